@@ -48,8 +48,9 @@ enum class Bug : std::uint8_t {
   PreVoteRaisesTerm,  // a pre-vote request raises the receiver's term (dissertation §9.6)
   PreVoteNotTold,     // a pre-candidate of an older term is not told of the newer one (etcd 8501)
   VoteInsideLease,    // a member votes for a candidate although it hears a leader (dissertation §4.2.3)
+  NoOwnEntry,         // a new leader appends no entry of its own term (§5.4.2, §8)
 };
-inline constexpr std::size_t kBugCount = 26;
+inline constexpr std::size_t kBugCount = 27;
 const char* describe(Bug bug);  // "old_term_commits", as scenarios name it
 
 // A set of bugs.

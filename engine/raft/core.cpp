@@ -204,6 +204,7 @@ void Core::become_leader() {
   observe(
       [&] { return Event{.kind = Event::Kind::BecameLeader, .last = log_.last_id(), .voters = voters}; });
   trace(TracePoint::Kind::BecameLeader);
+  if (makes(Bug::NoOwnEntry)) return;
   // Once an empty entry of this term is committed, everything before it is too (§5.4.2, §8).
   trace(TracePoint::Kind::EntryComing);
   log_.push({.term = term_, .index = log_.last_index() + 1});

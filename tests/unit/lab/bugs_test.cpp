@@ -276,6 +276,10 @@ std::vector<Harm> harms() {
         {"at_ms": 1010, "do": "reconfigure", "remove": ["S3"]},
         {"at_ms": 2500, "do": "heal_all"},
         {"at_ms": 2501, "do": "timeout", "node": "S3"})"},
+      // The new leader may not commit the entries of an older term by counting, and has no other.
+      {"no_own_entry", R"({"eventually": "S1.commit >= 2"})", three + R"(, "logs": {"S1": [1], "S2": [1]})",
+       R"(
+        {"at_ms": 20, "do": "timeout", "node": "S1"})"},
   };
 }
 
