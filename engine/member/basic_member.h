@@ -273,6 +273,9 @@ class BasicMember {
   const std::vector<raft::Address>& addresses() const { return addresses_; }
   // The state of the core. For a crashed member, only what its storage knows.
   raft::Status status() const;
+  // As raft::RawNode::fingerprint(), with the durable log, the writes under way and the waiting requests. Leaves out
+  // the state machine, the contents of requests, and places on the disk. REQUIRES: pump() has just returned.
+  std::uint64_t fingerprint() const;
 
  private:
   class Recorder : public raft::Observer {

@@ -604,5 +604,6 @@ raft::Status BasicMember<M>::status() const {
 
 }  // namespace raftarium::member
 
+#include "member/member_fingerprint_inl.h"
 #include "member/member_snapshots_inl.h"
 #include "member/member_writes_inl.h"

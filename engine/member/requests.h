@@ -16,6 +16,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash.h"
 #include "member/state_machine.h"
 #include "member/store_machine.h"
 #include "raft/raft.h"
@@ -145,6 +146,17 @@ class BasicRequests {
   }
   // Moves out the results of finished requests.
   void take(std::vector<Finished>& finished, std::vector<Answer>& answers);
+
+  // Adds how far each request has come, for BasicMember::fingerprint().
+  void add_to(base::Hasher& hasher) const {
+    hasher.add(life_, next_context_);
+    hasher.add(last_, writes_.size());
+    for (const auto& [ticket, write] : writes_) hasher.add(ticket, write.entry.index.value());
+    for (const auto& [ticket, read] : reads_) {
+      hasher.add(ticket, read.asked ? read.context : 0);
+      hasher.add(read.index.value());
+    }
+  }
 
  private:
   struct Write {

@@ -18,6 +18,7 @@ raftarium_module(
     bugs.cpp
     confchange.cpp
     encoding.cpp
+    fingerprint.cpp
     trace.cpp
   HEADERS bugs.h message.h packed_entries.h raft.h raw_node.h storage.h types.h
   DEPENDS base)

@@ -6,6 +6,7 @@
 //   follower.cpp     followers and candidates
 //   membership.cpp   configuration changes and snapshots
 //   bugs.cpp         the deliberate mistakes of bugs.h
+//   fingerprint.cpp  the state as one number, for searches
 //   trace.cpp        trace points for etcd's TLA+ specification
 
 #include <optional>
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "base/check.h"
+#include "base/hash.h"
 #include "base/prng.h"
 #include "raft/confchange.h"
 #include "raft/log.h"
@@ -91,6 +93,9 @@ class Core {
 
   // Commits the first configuration without agreement, because there is no quorum yet that could agree.
   void bootstrap(const std::vector<NodeId>& peers);
+
+  // See RawNode::fingerprint(). A new field of the core belongs there too.
+  void add_to(base::Hasher& hasher) const;
 
  private:
   Core(const Config& config, const Storage& storage, Observer* observer);

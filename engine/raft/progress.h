@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash.h"
 #include "raft/quorum.h"
 #include "raft/raw_node.h"
 #include "raft/types.h"
@@ -28,6 +29,7 @@ class Inflights {
   bool full() const { return count_ == capacity_ || (max_bytes_ != 0 && bytes_ >= max_bytes_); }
   int count() const { return count_; }
   int capacity() const { return capacity_; }
+  void add_to(base::Hasher& hasher) const;
 
  private:
   struct Sent {

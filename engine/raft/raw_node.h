@@ -360,6 +360,10 @@ class RawNode {
   Storage::EntriesResult entries(Index low, Index high, std::uint64_t max_size) const;
   Storage::TermResult term_of(Index index) const;
 
+  // Everything that decides what this member does next, as one number. Leaves out the random generator and how much
+  // of an election timeout has passed. REQUIRES: !has_ready().
+  std::uint64_t fingerprint() const;
+
   // For tests and teaching: sets the number of ticks until the next election timeout.
   void set_randomized_election_timeout(int ticks);
   // The core, for tests of the algorithm itself.

@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/hash.h"
 #include "raft/types.h"
 
 namespace raftarium::raft {
@@ -69,6 +70,8 @@ class ReadOnly {
     rounds_.clear();
     held_.clear();
   }
+
+  void add_to(base::Hasher& hasher) const;
 
  private:
   static constexpr unsigned kRoundBits = 24;  // 16 million reads in one tick
