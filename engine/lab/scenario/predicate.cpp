@@ -46,7 +46,7 @@ raft::Term last_term_of(const member::Member& member) {
   return member.storage().term(member.storage().last_index()).term;
 }
 
-Found attribute_of(const sim::World& world, raft::NodeId id, Attribute attribute, const std::string& key,
+Found attribute_of(const Subject& world, raft::NodeId id, Attribute attribute, const std::string& key,
                    std::string& room) {
   const member::Member& member = world.member(id);
   const bool up = member.running();
@@ -77,7 +77,7 @@ Found attribute_of(const sim::World& world, raft::NodeId id, Attribute attribute
     case Attribute::Durable:
       return {number(member.storage().last_index().value())};
     case Attribute::Minority:
-      return {world.reaches_quorum(id) ? 0 : 1};
+      return {world.whole.reaches_quorum(id) ? 0 : 1};
     case Attribute::Voters:
     case Attribute::Outgoing:
     case Attribute::Learners:
@@ -86,7 +86,7 @@ Found attribute_of(const sim::World& world, raft::NodeId id, Attribute attribute
     case Attribute::Joint:
       return configuration_of(member, attribute, room);
     case Attribute::Backlog:
-      return {number(world.backlog(id))};
+      return {number(world.whole.backlog(id))};
     case Attribute::TornBytes: {
       const auto& torn = member.storage().report().torn;
       return {torn ? number(torn->to - torn->from) : 0};
@@ -98,19 +98,19 @@ Found attribute_of(const sim::World& world, raft::NodeId id, Attribute attribute
   return {0, found == nullptr ? std::string_view() : std::string_view(found->value)};
 }
 
-std::int64_t fact_of(const sim::World& world, Fact fact) {
+std::int64_t fact_of(const Subject& world, Fact fact) {
   switch (fact) {
     case Fact::Violations:
-      return number(world.violations().size());
+      return number(world.whole.violations().size());
     case Fact::TimeMs:
-      return world.now_us() / 1000;
+      return world.whole.now_us() / 1000;
     case Fact::Leaders:
     case Fact::MaxTerm:
       break;
   }
   std::int64_t leaders = 0;
   std::int64_t max_term = 0;
-  for (std::size_t i = 1; i <= world.config().members; ++i) {
+  for (std::size_t i = 1; i <= world.size(); ++i) {
     const member::Member& member = world.member(raft::NodeId(i));
     if (!member.running()) continue;
     const raft::RawNode& node = member.node();
@@ -121,9 +121,9 @@ std::int64_t fact_of(const sim::World& world, Fact fact) {
 }
 
 // Returns the first running member that does not lead, or kNone.
-raft::NodeId first_follower(const sim::World& world) {
+raft::NodeId first_follower(const Subject& world) {
   const raft::NodeId leader = world.leader();
-  for (std::size_t i = 1; i <= world.config().members; ++i) {
+  for (std::size_t i = 1; i <= world.size(); ++i) {
     const raft::NodeId id(i);
     if (id != leader && world.process(id) == sim::ProcessState::Running) return id;
   }
@@ -132,12 +132,30 @@ raft::NodeId first_follower(const sim::World& world) {
 
 }  // namespace
 
-std::optional<Found> Predicate::Node::value(const sim::World& world, raft::NodeId looked_at,
+sim::ProcessState Subject::process(raft::NodeId id) const {
+  if (instead.empty()) return whole.process(id);
+  return member(id).running() ? sim::ProcessState::Running : sim::ProcessState::Crashed;
+}
+
+raft::NodeId Subject::leader() const {
+  raft::NodeId found;
+  raft::Term term;
+  for (raft::NodeId id(1); id.value() <= size(); ++id) {
+    if (process(id) != sim::ProcessState::Running) continue;
+    const raft::RawNode& node = member(id).node();
+    if (node.role() != raft::Role::Leader || node.term() < term) continue;
+    found = id;
+    term = node.term();
+  }
+  return found;
+}
+
+std::optional<Found> Predicate::Node::value(const Subject& world, raft::NodeId looked_at,
                                             std::string& room) const {
   const auto truth_value = [](bool b) { return Found{b ? 1 : 0}; };
   // Returns the request with this number, or null.
   const auto request = [&]() -> const sim::Request* {
-    const auto& all = world.requests();
+    const auto& all = world.whole.requests();
     const bool there = literal.number >= 1 && static_cast<std::uint64_t>(literal.number) <= all.size();
     return there ? &all[static_cast<std::size_t>(literal.number - 1)] : nullptr;
   };
@@ -150,17 +168,17 @@ std::optional<Found> Predicate::Node::value(const sim::World& world, raft::NodeI
       raft::NodeId id = member == raft::kNone ? looked_at : member;
       if (member == sim::kTheLeader) id = world.leader();
       if (member == sim::kAFollower) id = first_follower(world);
-      if (id == raft::kNone || id.value() > world.config().members) return std::nullopt;
+      if (id == raft::kNone || id.value() > world.size()) return std::nullopt;
       return attribute_of(world, id, attribute, literal.text, room);
     }
     case Kind::Requests:
       for (const sim::RequestState state : {sim::RequestState::Waiting, sim::RequestState::Committed,
                                             sim::RequestState::Refused, sim::RequestState::Unknown}) {
-        if (literal.text == sim::describe(state)) return Found{number(world.requests_in(state))};
+        if (literal.text == sim::describe(state)) return Found{number(world.whole.requests_in(state))};
       }
       return Found{0};
     case Kind::Faults:
-      return Found{number(world.faults().of(fault))};
+      return Found{number(world.whole.faults().of(fault))};
     case Kind::Request: {
       const sim::Request* found = request();
       if (found == nullptr) return std::nullopt;
@@ -189,8 +207,8 @@ std::optional<Found> Predicate::Node::value(const sim::World& world, raft::NodeI
   return truth_value(a && b && compare(*a, *b));
 }
 
-std::int64_t Predicate::Node::quantify(const sim::World& world) const {
-  const std::size_t members = world.config().members;
+std::int64_t Predicate::Node::quantify(const Subject& world) const {
+  const std::size_t members = world.size();
   std::int64_t holding = 0;
   for (std::size_t i = 1; i <= members; ++i) {
     const bool holds = left->truth(world, raft::NodeId(i));
@@ -250,7 +268,21 @@ const char* word_of(sim::ProcessState process) {
   return "paused";
 }
 
-bool Predicate::holds(const sim::World& world) const { return root_->truth(world, raft::kNone); }
+bool Predicate::holds(const sim::World& world) const { return holds(world, {}); }
+
+bool Predicate::holds(const sim::World& world, std::span<const member::Member* const> members) const {
+  return root_->truth({world, members}, raft::kNone);
+}
+
+bool Predicate::Node::is_about_members() const {
+  if (kind == Kind::Requests || kind == Kind::Request || kind == Kind::Told || kind == Kind::Faults)
+    return false;
+  if (kind == Kind::Fact) return fact == Fact::Leaders || fact == Fact::MaxTerm;
+  if (kind == Kind::Attribute) return attribute != Attribute::Minority && attribute != Attribute::Backlog;
+  return (!left || left->is_about_members()) && (!right || right->is_about_members());
+}
+
+bool Predicate::is_about_members() const { return root_->is_about_members(); }
 
 bool Predicate::speaks_of_violations() const { return root_->mentions(Fact::Violations); }
 

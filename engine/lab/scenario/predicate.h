@@ -22,6 +22,7 @@
 #include <cstddef>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -53,6 +54,10 @@ class Predicate {
                                        std::vector<PredicateMistake>& mistakes);
 
   bool holds(const sim::World& world) const;
+  // The same with these members in place of the world's own, S1 first. REQUIRES: is_about_members().
+  bool holds(const sim::World& world, std::span<const member::Member* const> members) const;
+  // Whether it uses nothing but the members' states: no time, requests, faults, violations, links or backlogs.
+  bool is_about_members() const;
   const std::string& text() const { return text_; }
   // Whether it mentions violations. They are then expected, and no failure by themselves.
   bool speaks_of_violations() const;

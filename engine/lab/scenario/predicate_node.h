@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -103,6 +104,19 @@ inline constexpr std::array<WordName, 11> kWords{{{"follower", About::Role},
 enum class Quantifier : std::uint8_t { Count, All, Any };
 enum class Comparison : std::uint8_t { Equal, Unequal, Less, AtMost, Greater, AtLeast };
 
+// The world that a predicate is about. A search may put other states in the place of its members.
+struct Subject {
+  const sim::World& whole;
+  std::span<const member::Member* const> instead{};  // empty: the world's own members
+
+  std::size_t size() const { return whole.config().members; }
+  const member::Member& member(raft::NodeId id) const {
+    return instead.empty() ? whole.member(id) : *instead[static_cast<std::size_t>(id.value() - 1)];
+  }
+  sim::ProcessState process(raft::NodeId id) const;
+  raft::NodeId leader() const;  // as sim::World::leader()
+};
+
 struct Predicate::Node {
   enum class Kind : std::uint8_t {
     Literal,
@@ -131,8 +145,8 @@ struct Predicate::Node {
   std::unique_ptr<Node> right;
 
   // Returns nullopt if the member or request does not exist. `room` holds texts that are made here.
-  std::optional<Found> value(const sim::World& world, raft::NodeId looked_at, std::string& room) const;
-  bool truth(const sim::World& world, raft::NodeId looked_at) const {
+  std::optional<Found> value(const Subject& world, raft::NodeId looked_at, std::string& room) const;
+  bool truth(const Subject& world, raft::NodeId looked_at) const {
     std::string room;
     const auto found = value(world, looked_at, room);
     return found && found->number != 0;
@@ -143,7 +157,8 @@ struct Predicate::Node {
   bool is_literal() const { return kind == Kind::Literal; }
   About about() const;          // REQUIRES: a word
   std::string in_text() const;  // "role", "request(1)", "crashed"
-  std::int64_t quantify(const sim::World& world) const;
+  std::int64_t quantify(const Subject& world) const;
+  bool is_about_members() const;
   bool mentions(lab::Fact wanted) const {
     return (kind == Kind::Fact && fact == wanted) || (left && left->mentions(wanted)) ||
            (right && right->mentions(wanted));

@@ -98,6 +98,7 @@ base::Status Run::act(const sim::Command& command) {
 void Run::look() {
   waited_.clear();
   if (world_.events().empty()) return;
+  if (!telling_) return pull_triggers();
   memory_.note(world_);
   waited_ = waits_.look(world_, memory_);
   pull_triggers();

@@ -44,10 +44,18 @@ class Run {
   bool has_due(sim::TimeUs time_us, const Journal& journal) const;
   // Takes one step: an action of the journal that is due, or the world's next event.
   void step(const Journal& journal);
+  // The same if no action of a journal is left, and quicker.
+  void step() {
+    world_.step();
+    if (telling_ || !waiting_.empty()) look();
+  }
   // Takes all steps until `time_us`, and sets the clock to it.
   void run_until(sim::TimeUs time_us, const Journal& journal);
   // Executes a command now. A command that makes no sense is refused and changes nothing.
   base::Status act(const sim::Command& command);
+  // For searches: from now on the run only plays its actions. story(), refused(), undone() and moments() are not kept
+  // up to date.
+  void stop_telling() { telling_ = false; }
   // See World::set_tracer().
   void set_tracer(raft::Observer* tracer) { world_.set_tracer(tracer); }
   // Actions so far that Raft's rules refused.
@@ -75,6 +83,7 @@ class Run {
   Memory memory_;
   Waits waits_;
   std::vector<StoryLine> waited_;  // waiting lines of the last step
+  bool telling_ = true;
 };
 
 // Returns the actions of a recording.
