@@ -305,7 +305,7 @@ void Core::broadcast_heartbeat(std::uint64_t context) {
 }
 
 void Core::on_append_response(const Message& message, Progress& peer) {
-  if (is_of_earlier_stay(message, peer)) [[unlikely]] {
+  if (is_of_earlier_stay(message, peer) && !makes(Bug::StaleAnswerCounts)) [[unlikely]] {
     ignore(message, Refusal::UnknownPeer);
     return;
   }
