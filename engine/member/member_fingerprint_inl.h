@@ -17,6 +17,12 @@ inline void add_response(const raft::Message& response, base::Hasher& hasher) {
   hasher.add(response.reject_hint.value(), response.context);
 }
 
+inline void add_snapshot(const raft::Snapshot& snapshot, base::Hasher& hasher) {
+  hasher.add(snapshot.index.value(), snapshot.term.value());
+  hasher.add(snapshot.data.view());
+}
+
+// The state machine follows from the snapshot and the log.
 template <StateMachine M>
 std::uint64_t BasicMember<M>::fingerprint() const {
   base::Hasher hasher;
@@ -28,7 +34,8 @@ std::uint64_t BasicMember<M>::fingerprint() const {
 
   const raft::HardState& durable = storage_.hard_state();
   hasher.add(durable.term.value(), durable.vote.value());
-  hasher.add(durable.commit.value(), storage_.snapshot().snapshot->index.value());
+  hasher.add(durable.commit.value());
+  add_snapshot(*storage_.snapshot().snapshot, hasher);
   const raft::Index last = storage_.last_index();
   for (raft::Index index = storage_.first_index(); index <= last; ++index) {
     hasher.add(index.value(), storage_.term(index).term.value());
@@ -36,7 +43,8 @@ std::uint64_t BasicMember<M>::fingerprint() const {
 
   hasher.add(syncing_ ? 1 : 0, unwritten_.size());
   for (const Write& write : writes_) {
-    hasher.add(write.must_sync ? 1 : 0, write.snapshot ? write.snapshot->index.value() : 0);
+    hasher.add(write.must_sync ? 1 : 0);
+    if (write.snapshot) add_snapshot(*write.snapshot, hasher);
     for (const raft::Message& response : write.responses) add_response(response, hasher);
   }
   return hasher.digest();
