@@ -43,7 +43,7 @@ if(NOT RAFTARIUM_LAB)
   return()
 endif()
 
-foreach(module archive json sim lab logs classroom cli cluster)
+foreach(module archive json sim lab hunt logs classroom cli cluster)
   raftarium_add_folder(engine/${module})
 endforeach()
 

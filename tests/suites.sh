@@ -8,7 +8,8 @@ failures=()
 # `./raftarium test` runs the verdict: whether this build can be trusted. --full runs the rest.
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
-full_suites="tidy-new asan fuzz desktop cluster incidents golden consumer wasm web"
+full_suites="tidy-new hunt asan fuzz desktop cluster incidents golden consumer wasm web"
+long_suites="bugs tsan"
 named_suites="debug tidy"  # run only by their names
 # These mostly wait, so the next suite starts beside them. Programs that draw use a core even while they wait, so no
 # build runs beside those.
@@ -134,6 +135,11 @@ suite_launcher() {
 
 suite_unit() {
   built "release tests" release raftarium-tests raftarium-cli || return 0
+  # The longest sizes of storms, for this build only.
+  if [ -n "$longest" ]; then
+    local -x RAFTARIUM_STORMS=${RAFTARIUM_STORMS:-1-10000} RAFTARIUM_SUCCESSIONS=${RAFTARIUM_SUCCESSIONS:-1-10000}
+    local -x RAFTARIUM_HUNTS=${RAFTARIUM_HUNTS:-1-2000}
+  fi
   RAFTARIUM_MORE_SCENARIOS=${RAFTARIUM_MORE_SCENARIOS:-$root/tests/scenarios/reported} programs release
 }
 
@@ -173,6 +179,39 @@ suite_kill() {
 suite_visit() {
   built "page for a visit" page raftarium-page || return 0
   count "a visit to the page" bash tests/web/run.sh --only "visit: " build/page/page
+}
+
+# storms PRESET COMMAND...: plays RAFTARIUM_DIGEST_SEEDS storms. Their digests must equal those of the release build.
+storms() {
+  local preset=$1
+  shift
+  mkdir -p build/digests
+  count "storms: $preset" python3 tests/hunt/digests.py "$preset" build/digests "${RAFTARIUM_DIGEST_SEEDS:-200}" "$@"
+}
+
+suite_hunt() {
+  built "hunt" release raftarium-cli || return 0
+  storms release build/release/bin/raftarium-cli
+  count "fuzz, explore and bugs" python3 tests/hunt/commands.py build/release/bin/raftarium-cli
+}
+
+# as_test COMMAND...: a command that passes if it ends with 0.
+as_test() {
+  if "$@"; then echo "1 passed, 0 failed"; else echo "0 passed, 1 failed"; fi
+}
+
+suite_bugs() {
+  built "bugs" release raftarium-cli || return 0
+  count "every bug is hunted" as_test build/release/bin/raftarium-cli bugs --check
+}
+
+# The searches and the real cluster. A data race ends its program.
+suite_tsan() {
+  built "tsan" tsan raftarium-test-hunt raftarium-cli raftarium-cluster raftarium-history raftarium-slow-syncs ||
+    return 0
+  local -x TSAN_OPTIONS=halt_on_error=1
+  count "tsan hunt" build/tsan/bin/raftarium-test-hunt
+  count "tsan cluster" python3 tests/cluster/cluster.py --seconds 30 build/tsan/bin
 }
 
 # RAFTARIUM_CLUSTER_SECONDS sets the length of each run.
@@ -223,6 +262,7 @@ suite_asan() {
   built "asan" asan "$tests" raftarium-cli raftarium-transcripts raftarium-fuzzers || return 0
   RAFTARIUM_STORMS=${RAFTARIUM_STORMS:-1-50} programs asan
   digests asan build/asan/bin/raftarium-cli
+  storms asan build/asan/bin/raftarium-cli
   if [ -n "${RAFTARIUM_ETCD_TESTDATA:-}" ]; then
     count "asan etcd's transcripts" build/asan/bin/raftarium-transcripts "$RAFTARIUM_ETCD_TESTDATA"
   fi
@@ -233,6 +273,7 @@ suite_wasm() {
   built "wasm" wasm raftarium-tests raftarium-cli raftarium-page || return 0
   programs wasm node
   digests wasm node build/wasm/bin/raftarium-cli.js
+  storms wasm node build/wasm/bin/raftarium-cli.js
 }
 
 suite_web() {
@@ -270,17 +311,19 @@ longest=
 long() {
   longest=1
   : "${RAFTARIUM_KILL_ROUNDS:=200}" "${RAFTARIUM_CLUSTER_SECONDS:=1800}" "${RAFTARIUM_FUZZ_SECONDS:=600}"
+  : "${RAFTARIUM_DIGEST_SEEDS:=10000}"
 }
 
 run_suites() {
-  local suites=() all="$verdict_suites $full_suites $named_suites" packages=$packages_full everything= suite
+  local suites=() packages=$packages_full everything= suite
+  local all="$verdict_suites $full_suites $long_suites $named_suites"
   while (($# > 0)); do
     case $1 in
       --quick) read -ra suites <<<"$quick_suites" ;;
       --full) read -ra suites <<<"$full_suites" ;;
       --long)
         long
-        everything="$verdict_suites $full_suites"
+        everything="$verdict_suites $full_suites $long_suites"
         ;;
       *)
         [[ " $all " == *" $1 "* ]] || fail "test: unknown suite \"$1\"; known: $all, --quick, --full and --long"

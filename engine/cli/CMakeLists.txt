@@ -5,9 +5,11 @@ if(NOT EMSCRIPTEN)
 endif()
 raftarium_module(
   NAME cli
-  SOURCES exercise.cpp export.cpp printable_stream.cpp run.cpp share.cpp usage.cpp ${native}
-  HEADERS commands.h printable_stream.h usage.h
-  DEPENDS archive classroom logs lab sim storage
+  SOURCES
+    bugs.cpp exercise.cpp explore.cpp export.cpp fuzz.cpp hunting.cpp printable_stream.cpp run.cpp share.cpp
+    stopwatch.cpp usage.cpp ${native}
+  HEADERS commands.h hunts.h printable_stream.h usage.h
+  DEPENDS archive classroom hunt logs lab sim storage
   EXCEPTIONS)
 
 raftarium_executable(NAME raftarium-cli SOURCES main.cpp DEPENDS cli EXCEPTIONS)

@@ -8,6 +8,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/commands.h"
+#include "cli/hunts.h"
 #include "cli/printable_stream.h"
 #include "cli/usage.h"
 
@@ -31,6 +32,89 @@ int ended(std::ostream& out, int status) {
       "with --data is intact; --resume continues it.\n",
       stderr);
   std::_Exit(2);
+}
+
+using raftarium::cli::number;
+
+void add_hunt_options(CLI::App& command, raftarium::cli::HuntOptions& options) {
+  command.add_option("--jobs", options.jobs, "Threads to use (default: one for each core)")
+      ->check(number("threads", 1, 1024));
+  command.add_flag("--json", options.json, "Print the result as JSON");
+}
+
+void add_target_options(CLI::App& command, raftarium::cli::TargetOptions& options) {
+  command.add_option("--from-ms", options.from_ms, "Begin at this moment of the scenario (default: 0)")
+      ->check(number("milliseconds", 0, 3'600'000));
+  command.add_option("--goal", options.goal,
+                     "Look for a state in which this predicate holds, instead of a failure");
+  command.add_option("--minutes", options.minutes, "Stop after this many minutes")
+      ->check(number("minutes", 1, 1'000'000));
+}
+
+CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
+  CLI::App* fuzz = program.add_subcommand(
+      "fuzz", "Play random storms, and shorten those that fail; exit code 1 if one does");
+  fuzz->add_option("--seeds", request.seeds,
+                   "One seed, or FIRST..LAST (default: 1..1000; with --minutes: all)");
+  fuzz->add_option("--profile", request.profile,
+                   "Kind of storm: calm, storm, disks, clocks, members or liveness (default: storm)");
+  fuzz->add_option("--shard", request.shard, "I/N: play only every Nth seed, beginning with the Ith");
+  CLI::Option* scenario = fuzz->add_option("--scenario", request.scenario,
+                                           "Use this scenario's cluster instead of random ones");
+  add_target_options(*fuzz, request.target);
+  fuzz->get_option("--from-ms")->needs(scenario);
+  fuzz->add_option("--bug", request.bugs, "Switch this bug on; `raftarium bugs` lists them")
+      ->excludes(scenario);
+  fuzz->add_option("--as-version", request.version,
+                   "Play as scenarios of this older version do, with its faults")
+      ->check(number("a version", 1, raftarium::sim::kNewestVersion))
+      ->excludes(scenario);
+  fuzz->add_option("--out", request.out, "Folder for the failing scenarios (default: the current one)");
+  fuzz->add_option("--shorten-seconds", request.shorten_seconds,
+                   "Longest time for shortening each kind of failure; 0: save it as it is (default: 60)")
+      ->check(number("seconds", 0, 86'400));
+  CLI::Option* merge = fuzz->add_option("--merge", request.merge,
+                                        "Join these results of shards (--json) instead of playing");
+  for (CLI::Option* option : fuzz->get_options()) {
+    if (option != merge && option != fuzz->get_help_ptr()) merge->excludes(option);
+  }
+  add_hunt_options(*fuzz, request.options);
+  return fuzz;
+}
+
+CLI::App* add_explore(CLI::App& program, raftarium::cli::ExploreRequest& request) {
+  using namespace raftarium;  // NOLINT(google-build-using-namespace): as in main()
+  CLI::App* explore = program.add_subcommand(
+      "explore", "Try every schedule within budgets; exit code 1 if one breaks a rule or meets the goal");
+  explore->add_option("file", request.file, "Scenario file (JSON); - reads standard input")->required();
+  add_target_options(*explore, request.target);
+  for (const hunt::BudgetName& budget : hunt::kBudgetNames) {
+    std::uint32_t& amount = request.budgets.*budget.amount;
+    explore
+        ->add_option(std::string("--") + budget.name, amount,
+                     budget.about + (" in one schedule (default: " + std::to_string(amount) + ")"))
+        ->check(number("a budget", 0, hunt::kMaxBudget));
+  }
+  explore->add_option("--memory-mb", request.memory_mb, "Stop before the search needs more (default: 2048)")
+      ->check(number("megabytes", 64, 4'000'000));
+  explore->add_option("--out", request.out, "File for the scenario of a find (default: NAME_found.json)");
+  add_hunt_options(*explore, request.options);
+  return explore;
+}
+
+CLI::App* add_bugs(CLI::App& program, raftarium::cli::BugsRequest& request) {
+  CLI::App* bugs =
+      program.add_subcommand("bugs", "List the bug switches, print a bug's scenario, or hunt them all");
+  bugs->add_option("names", request.names, "Bugs; without --check, prints the scenario of one");
+  CLI::Option* check =
+      bugs->add_flag("--check", request.check,
+                     "Find each bug by its scenario, by seeds and by exploration; exit code 1 if too few");
+  bugs->add_option("--seconds", request.seconds,
+                   "Longest time for the seeds of one bug; 0: no seeds (default: 60)")
+      ->check(number("seconds", 0, 86'400))
+      ->needs(check);
+  add_hunt_options(*bugs, request.options);
+  return bugs;
 }
 
 }  // namespace
@@ -92,6 +176,13 @@ int main(int argc, char** argv) {
       ->check(cli::number("milliseconds", 0, 3'600'000));
   export_it->add_flag("--heartbeats", request.heartbeats,
                       "svg only: also draw heartbeats and their answers");
+
+  cli::FuzzRequest to_fuzz;
+  const CLI::App* fuzz = add_fuzz(program, to_fuzz);
+  cli::ExploreRequest to_explore;
+  const CLI::App* explore = add_explore(program, to_explore);
+  cli::BugsRequest bugs_request;
+  const CLI::App* bugs = add_bugs(program, bugs_request);
 
   std::vector<std::string> lessons;
   CLI::App* lesson = program.add_subcommand("lesson", "Check lessons for students");
@@ -194,6 +285,9 @@ int main(int argc, char** argv) {
   if (*logs) return ended(out, cli::read_logs(logs_request, out, err));
   if (*wal) return ended(out, cli::wal(log, out, err));
 #endif
+  if (*fuzz) return ended(out, cli::fuzz(to_fuzz, out, err));
+  if (*explore) return ended(out, cli::explore(to_explore, out, err));
+  if (*bugs) return ended(out, cli::bugs(bugs_request, out, err));
   if (*check_lessons) return ended(out, cli::check_lessons(lessons, out, err));
   if (*check_exercises) return ended(out, cli::check_exercises(exercises, students, out, err));
   if (*share) return ended(out, cli::share(shared, title, out, err));

@@ -83,6 +83,7 @@ class World : private Scene {
   const std::vector<Event>& events() const { return events_; }
 
   const member::Member& member(raft::NodeId node) const { return replica(node).machine.member(); }
+  const member::Machine& machine(raft::NodeId node) const { return replica(node).machine; }
   // Returns null for a real disk.
   const storage::MemoryDisk* disk(raft::NodeId node) const { return replica(node).machine.simulated(); }
   const DiskSettings& disk_settings(raft::NodeId node) const { return replica(node).disk; }

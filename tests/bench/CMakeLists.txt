@@ -6,6 +6,7 @@ raftarium_executable(NAME raftarium-bench-core SOURCES core.cpp trio.cpp ideal.c
 raftarium_executable(NAME raftarium-bench-world SOURCES world.cpp DEPENDS bench bench_heap lab sim base)
 raftarium_executable(NAME raftarium-bench-classroom SOURCES classroom.cpp DEPENDS bench classroom)
 if(NOT EMSCRIPTEN)
+  raftarium_executable(NAME raftarium-bench-hunt SOURCES hunt.cpp DEPENDS bench hunt)
   raftarium_executable(NAME raftarium-bench-logs SOURCES logs.cpp DEPENDS bench logs base)
   raftarium_executable(NAME raftarium-bench-wal SOURCES wal.cpp DEPENDS bench storage raft base)
 endif()

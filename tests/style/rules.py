@@ -27,10 +27,11 @@ ENGINE_ARROWS = {
     "archive": {"base"},
     "json": {"base"},
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
+    "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "logs": {"archive", "lab", "json", "sim", "raft", "base"},
     "classroom": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
-    "cli": {"archive", "classroom", "logs", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
+    "cli": {"archive", "classroom", "hunt", "logs", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
@@ -44,17 +45,19 @@ WITHIN_VIZ = ("incident", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
     "engine/lab": ("scenario", "telling", "timeline", "exports"),
+    "engine/hunt": ("common", "storms", "explore", "bugs"),
     "engine/logs": ("lines", "files", "merge", "why", "tell"),
     "viz": ("drawing", "frame", "actions", "panels", "app", "incident", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
-EMBEDDING = {"lab", "classroom", "cli", "viz", "desktop", "web", "fonts"}
+EMBEDDING = {"hunt", "lab", "classroom", "cli", "viz", "desktop", "web", "fonts"}
 
 # External libraries: prefix of their includes -> folders that may use them. The first match decides.
 MAINS = ("engine/cli/main.cpp", "engine/cluster/main.cpp", "viz/desktop/main.cpp", "tests/bench/",
          "tests/datadriven/main.cpp")
 LIBRARIES = {
-    "nlohmann/": ("engine/json/", "engine/lab/", "engine/logs/", "engine/classroom/", "engine/cli/", "tests/"),
+    "nlohmann/": ("engine/json/", "engine/lab/", "engine/hunt/", "engine/logs/", "engine/classroom/", "engine/cli/",
+                  "tests/"),
     "CLI/": ("engine/cli/",) + MAINS,
     "imgui": ("viz/", "web/", "tests/unit/viz/", "tests/bench/viz.cpp"),
     "asio/": ("engine/cluster/", "tests/unit/cluster/"),
@@ -288,8 +291,8 @@ _OUTPUT = [
 ]
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
 _MAY_PRINT = ("engine/cli/", "engine/base/check.cpp")
-# A program on real machines: it has clocks, threads and a log of its own.
-_REAL = ("engine/cluster/",)
+# A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
+_REAL = ("engine/cluster/", "engine/cli/stopwatch.cpp")
 _MAY_CATCH = ("engine/json/", "engine/lab/", "engine/classroom/", "engine/cli/")
 
 

@@ -1,5 +1,5 @@
 // Worlds whose members have bugs must keep running: a broken property is a violation, never an abort.
-// (tests/unit/lab/bugs_test.cpp shows what each bug breaks.)
+// (assets/bugs shows what each bug breaks.)
 
 #include <string>
 

@@ -1,0 +1,123 @@
+// `raftarium explore`: tries every schedule within budgets, and says exactly what was searched.
+
+#include <array>
+#include <ostream>
+#include <utility>
+
+#include <nlohmann/json.hpp>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/hunting.h"
+#include "cli/stopwatch.h"
+#include "json/field_reader.h"
+
+namespace raftarium::cli {
+
+namespace {
+
+using End = hunt::Searched::End;
+
+std::uint64_t states_a_second(const hunt::Searched& searched, std::int64_t ms) {
+  return searched.generated * 1000 / static_cast<std::uint64_t>(ms);
+}
+
+std::string counts_of(const hunt::Searched& searched, std::int64_t ms) {
+  return base::text(grouped(searched.generated), " generated, ", grouped(searched.distinct),
+                    " distinct, depth ", searched.depth, ", ", grouped(states_a_second(searched, ms)),
+                    " states a second");
+}
+
+std::string exploration_json(const ExploreRequest& request, const hunt::Explored& explored, std::int64_t ms,
+                             const std::string& file) {
+  constexpr std::array kEnds{"finished", "found", "out_of_memory", "stopped"};
+  const hunt::Searched& searched = explored.searched;
+  json::Json all{{"end", kEnds.at(static_cast<std::size_t>(searched.end))},
+                 {"generated", searched.generated},
+                 {"distinct", searched.distinct},
+                 {"depth", searched.depth},
+                 {"states_per_second", states_a_second(searched, ms)},
+                 {"bytes", searched.bytes},
+                 {"member_states", explored.member_states},
+                 {"member_steps", explored.member_steps}};
+  for (const hunt::BudgetName& budget : hunt::kBudgetNames)
+    all["budgets"][budget.name] = request.budgets.*budget.amount;
+  if (searched.end == End::Found)
+    all["found"] = {{"moves", searched.moves.size()}, {"reason", explored.unplayed}};
+  if (explored.failure) {
+    all["found"].update(
+        {{"reason", describe(explored.failure->reason)}, {"why", explored.failure->why}, {"file", file}});
+  }
+  return base::printable_json(json::dumped(all));
+}
+
+std::string verdict_of(const ExploreRequest& request, const hunt::Explored& explored) {
+  const hunt::Searched& searched = explored.searched;
+  const char* wanted = request.target.goal.empty() ? "breaks a rule" : "meets the goal";
+  if (searched.end == End::Finished)
+    return base::text("Finished: no schedule within these budgets ", wanted, ".");
+  if (searched.end != End::Found) {
+    return base::text(
+        "NOT FINISHED: ",
+        searched.end == End::Stopped ? "it was stopped"
+                                     : base::text("it needs more than ", request.memory_mb, " MB"),
+        ". No schedule of fewer than ", searched.depth - 1, " moves ", wanted, "; longer ones may.");
+  }
+  if (explored.failure) {
+    return base::text("FOUND ", describe(explored.failure->reason), " after ", searched.moves.size(),
+                      " moves: ", explored.failure->why, ".");
+  }
+  return base::text(
+      "FOUND ", explored.unplayed, " after ", searched.moves.size(),
+      " moves, but a world does not play the schedule in the same way. Clients or a nemesis of the scenario "
+      "may be in its way: choose a moment at which they rest.");
+}
+
+}  // namespace
+
+int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err) {
+  const auto refuse = [&](const std::string& why) {
+    err << why << '\n';
+    return 2;
+  };
+  const auto scenario = open_scenario(request.file);
+  if (!scenario) return refuse(scenario.error().message);
+  auto target = read_target(request.target, &*scenario);
+  if (!target) return refuse("explore: " + target.error().message);
+  const std::string file = request.out.empty() ? scenario->name + "_found.json" : request.out;
+  if (is_same_file(request.file, file))
+    return refuse("explore: --out: expected another file than the scenario, got " + file);
+
+  const hunt::Exploration exploration{
+      std::move(*target), request.budgets, {jobs_of(request.options), request.memory_mb << 20U}};
+  const Interruption interruption;
+  const Stopwatch watch(request.target.minutes * 60);
+  ProgressLine progress(err);
+  const auto explored = hunt::explore(*scenario, exploration, [&](const hunt::Searched& so_far) {
+    if (progress.is_due()) progress.show(counts_of(so_far, watch.elapsed_ms()));
+    return !watch.is_over();
+  });
+  progress.clear();
+  if (!explored) return refuse("explore: " + explored.error().message);
+  const std::int64_t ms = watch.elapsed_ms();
+
+  const base::Status saved = explored->scenario ? save_scenario(*explored->scenario, file) : base::Status();
+  if (request.options.json) {
+    out << exploration_json(request, *explored, ms, file) << '\n';
+  } else {
+    out << "Explored " << scenario->name << " from " << base::seconds(exploration.target.from_us) << ": "
+        << scenario->cluster.members << " members, "
+        << (scenario->cluster.ordered_links ? "ordered" : "unordered") << " links; "
+        << describe(request.budgets) << "\n  " << counts_of(explored->searched, ms) << "\n  "
+        << grouped(explored->member_states) << " states of single members, "
+        << grouped(explored->searched.bytes >> 20U) << " MB, " << base::seconds(ms * 1000) << '\n'
+        << verdict_of(request, *explored) << '\n';
+    if (explored->scenario && saved) narrate_saved(*explored->scenario, file, out, err);
+  }
+  if (!saved) return refuse("explore: " + saved.error().message);
+  if (explored->searched.end == End::Found) return 1;
+  return explored->searched.end == End::Finished ? 0 : 3;
+}
+
+}  // namespace raftarium::cli

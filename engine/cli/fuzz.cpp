@@ -1,0 +1,325 @@
+// `raftarium fuzz`: plays storms, shortens the failures, and says what was exercised.
+
+#include "hunt/storms/fuzz.h"
+
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <csignal>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <ostream>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/hash.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/hunting.h"
+#include "cli/stopwatch.h"
+#include "hunt/storms/shorten.h"
+#include "json/did_you_mean.h"
+#include "json/given_file.h"
+
+namespace raftarium::cli {
+
+namespace {
+
+// Reads "A" or "A" `between` "B". The first stands for both.
+std::optional<std::pair<std::uint64_t, std::uint64_t>> two_numbers(std::string_view text,
+                                                                   std::string_view between) {
+  const auto number = [](std::string_view digits) -> std::optional<std::uint64_t> {
+    std::uint64_t value = 0;
+    const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
+    return error == std::errc() && end == digits.data() + digits.size() ? std::optional(value)
+                                                                        : std::nullopt;
+  };
+  const std::size_t at = text.find(between);
+  const auto first = number(text.substr(0, at));
+  const auto second = at == text.npos ? first : number(text.substr(at + between.size()));
+  if (!first || !second) return std::nullopt;
+  return std::pair(*first, *second);
+}
+
+base::Result<hunt::Seeds> read_seeds(const FuzzRequest& request) {
+  hunt::Seeds seeds{1, request.target.minutes > 0 ? hunt::kMaxSeed : 1000};
+  if (!request.seeds.empty()) {
+    const auto range = two_numbers(request.seeds, "..");
+    if (!range || range->first > range->second || range->second > hunt::kMaxSeed) {
+      return base::Error{base::text("--seeds: expected a seed, or FIRST..LAST as in 1..1000, up to ",
+                                    hunt::kMaxSeed, ", got \"", request.seeds, "\"")};
+    }
+    std::tie(seeds.first, seeds.last) = *range;
+  }
+  if (request.shard.empty()) return seeds;
+  const auto shard =
+      request.shard.find('/') == std::string::npos ? std::nullopt : two_numbers(request.shard, "/");
+  if (!shard || shard->first == 0 || shard->first > shard->second || shard->second > hunt::kMaxShards) {
+    return base::Error{base::text("--shard: expected I/N as in 2/4, with I from 1 to N and N up to ",
+                                  hunt::kMaxShards, ", got \"", request.shard, "\"")};
+  }
+  std::tie(seeds.shard, seeds.shards) = *shard;
+  return seeds;
+}
+
+base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request) {
+  hunt::StormPlan plan{.profile = hunt::profile_named(request.profile), .version = request.version};
+  if (plan.profile == nullptr) {
+    std::vector<std::string> known;
+    for (const hunt::Profile& profile : hunt::profiles()) known.emplace_back(profile.name);
+    return base::Error{"--profile: expected " + base::listed(known, "or") + ", got \"" + request.profile +
+                       "\"" + json::did_you_mean(request.profile, known)};
+  }
+  for (const std::string& name : request.bugs) {
+    const auto bug = read_bug(name);
+    if (!bug) return base::Error{"--bug: " + bug.error().message};
+    plan.bugs.insert(*bug);
+  }
+  std::optional<lab::Scenario> scenario;
+  if (!request.scenario.empty()) {
+    auto opened = open_scenario(request.scenario);
+    if (!opened) return opened.error();
+    scenario = std::move(*opened);
+  }
+  auto target = read_target(request.target, scenario ? &*scenario : nullptr);
+  if (!target) return target.error();
+  plan.target = std::move(*target);
+  if (scenario) plan.opening = hunt::opening_of(*scenario, plan.target.from_us);
+  return plan;
+}
+
+// Shards must agree in all of this.
+std::string what_is_played(const hunt::StormPlan& plan) {
+  std::string what = base::text("profile ", plan.profile->name);
+  for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+    if (plan.bugs.contains(static_cast<raft::Bug>(i)))
+      what += base::text(", bug ", raft::describe(static_cast<raft::Bug>(i)));
+  }
+  if (plan.version != sim::kNewestVersion) what += base::text(", as version ", plan.version);
+  if (plan.opening) {
+    base::Hasher hasher;
+    hasher.add(lab::to_json(*plan.opening, false));
+    what +=
+        base::text(", scenario ", plan.opening->name, " (", base::hex(hasher.digest()).substr(0, 6), ")");
+  }
+  if (plan.target.from_us > 0) what += " from " + base::seconds(plan.target.from_us);
+  if (plan.target.goal) what += ", goal " + plan.target.goal->text();
+  return what;
+}
+
+std::uint64_t total_of(const hunt::Tally& tally, const char* name) {
+  const auto found = tally.coverage.totals.find(name);
+  return found == tally.coverage.totals.end() ? 0 : found->second;
+}
+
+std::uint64_t failed_in(const hunt::Tally& tally) {
+  std::uint64_t failed = 0;
+  for (const hunt::Finding& finding : tally.findings) failed += finding.storms;
+  return failed;
+}
+
+std::string simulated_in(const hunt::Tally& tally) {
+  const std::uint64_t seconds = total_of(tally, "simulated_ms") / 1000;
+  if (seconds < 7200) return base::text(seconds / 60, " min ", seconds % 60, " s");
+  return grouped(seconds / 3600) + " h";
+}
+
+std::string rate_of(const hunt::Tally& tally, const Stopwatch& watch) {
+  return grouped(tally.storms * 60'000 / static_cast<std::uint64_t>(watch.elapsed_ms())) +
+         " seeds a minute";
+}
+
+// Prints "  title  item, item, ..." in lines of at most 110 columns.
+void print_items(std::ostream& out, const std::string& title, const std::vector<std::string>& items) {
+  constexpr std::size_t kIndent = 18;
+  constexpr std::size_t kWidth = 110;
+  std::string line = "  " + title;
+  line.resize(kIndent, ' ');
+  for (std::size_t i = 0; i < items.size(); ++i) {
+    if (line.size() > kIndent && line.size() + items[i].size() + 2 > kWidth)
+      out << std::exchange(line, std::string(kIndent, ' ')) << '\n';
+    line += (line.size() > kIndent ? " " : "") + items[i] + (i + 1 < items.size() ? ";" : "");
+  }
+  if (!items.empty()) out << line << '\n';
+}
+
+void print_tally(std::ostream& out, const hunt::Tally& tally) {
+  const auto total = [&](const char* name) { return grouped(total_of(tally, name)); };
+  out << "Storms: " << grouped(tally.storms) << " (" << tally.what << "), digest "
+      << base::hex(tally.digest) << '\n';
+  print_items(
+      out, "played",
+      {simulated_in(tally) + " simulated", total("events") + " events", total("faults") + " faults struck",
+       total("requests") + " requests", total("answered") + " answered"});
+  print_items(out, "progress",
+              {"judged in " + total("progress_judged"),
+               "a leader within 3 election timeouts in " + total("led_within_3_timeouts")});
+  print_items(out, "clients",
+              {"every answer checked against the log",
+               "histories also searched to the end in " + total("histories_searched")});
+  for (const hunt::CoveragePart& part : hunt::kCoverageParts) {
+    if (part.counts == &hunt::Coverage::totals) continue;
+    std::vector<std::string> items;
+    for (const auto& [name, count] : tally.coverage.*part.counts)
+      items.push_back(name + ": " + grouped(count));
+    print_items(out, part.name, items);
+  }
+  print_items(out, "WARNING, never", tally.coverage.missing());
+  if (total_of(tally, "given_up") > 0)
+    print_items(out, "WARNING",
+                {total("given_up") + " storms had too many steps and were not played to their end"});
+  for (const hunt::Finding& finding : tally.findings) {
+    out << "FOUND " << finding.reason << " in " << grouped(finding.storms) << ", first with seed "
+        << finding.seed << ": " << finding.why << (finding.file.empty() ? "" : "  (" + finding.file + ")")
+        << '\n';
+  }
+  if (tally.findings.empty()) out << "Nothing was found.\n";
+}
+
+int merge_shards(const FuzzRequest& request, std::ostream& out, std::ostream& err) {
+  std::optional<hunt::Tally> all;
+  for (const std::string& file : request.merge) {
+    const auto text = json::read_given_file(file);
+    const auto tally = text ? hunt::read_tally(json::given_name(file), *text) : text.error();
+    if (!tally) {
+      err << tally.error().message << '\n';
+      return 2;
+    }
+    if (!all) {
+      all = *tally;
+    } else if (const auto status = all->join(*tally); !status) {
+      err << json::given_name(file) << ": " << status.error().message << '\n';
+      return 2;
+    }
+  }
+  if (request.options.json) {
+    out << hunt::to_json(*all) << '\n';
+  } else {
+    print_tally(out, *all);
+  }
+  std::vector<std::string> missing;
+  for (const std::uint64_t shard : all->missing_shards()) missing.push_back(std::to_string(shard));
+  if (!missing.empty())
+    err << "Missing shards of " << all->of_shards << ": " << base::listed(missing) << '\n';
+  return all->findings.empty() && missing.empty() ? 0 : 1;
+}
+
+// A failed CHECK of the engine is a finding too. Only write() may be called here.
+void tell_seed_of_abort(int /*signal*/) {
+  const auto seed = hunt::seed_in_play();
+  if (!seed) return;
+  constexpr std::string_view kWords = "The program aborted in the storm of seed ";
+  std::array<char, 64> line{};
+  char* end = std::copy(kWords.begin(), kWords.end(), line.data());
+  end = std::to_chars(end, line.data() + line.size() - 1, *seed).ptr;
+  *end++ = '\n';
+  [[maybe_unused]] const auto written =
+      write(STDERR_FILENO, line.data(), static_cast<std::size_t>(end - line.data()));
+}
+
+class Fuzzing {
+ public:
+  Fuzzing(const FuzzRequest& request, hunt::StormPlan plan, const hunt::Seeds& seeds, std::ostream& out,
+          std::ostream& err)
+      : request_(request),
+        plan_(std::move(plan)),
+        seeds_(seeds),
+        tally_(hunt::empty_tally(what_is_played(plan_), seeds)),
+        out_(out),
+        err_(err),
+        progress_(err) {}
+
+  int run() {
+    const Interruption interruption;
+    const std::string rate = play();
+    bool saved = true;
+    for (hunt::Finding& finding : tally_.findings) saved = shorten_and_save(finding) && saved;
+    if (request_.options.json) {
+      out_ << hunt::to_json(tally_) << '\n';
+    } else {
+      print_tally(out_, tally_);
+      out_ << rate << '\n';
+    }
+    if (!saved) return 2;
+    return tally_.findings.empty() ? 0 : 1;
+  }
+
+ private:
+  // Returns how fast it was, in words.
+  std::string play() {
+    const Stopwatch watch(request_.target.minutes * 60);
+    const std::size_t jobs = jobs_of(request_.options);
+    std::signal(SIGABRT, tell_seed_of_abort);
+    hunt::play_storms(plan_, seeds_, jobs, [&](std::uint64_t seed, const hunt::Storm& storm) {
+      if (tally_.add(seed, storm)) {
+        progress_.clear();
+        err_ << "seed " << seed << ": " << describe(storm.failure->reason) << " at "
+             << base::seconds(storm.failure->time_us) << ": " << storm.failure->why << '\n'
+             << std::flush;
+      }
+      if (progress_.is_due()) {
+        progress_.show(base::text("seed ", seed, ", ", rate_of(tally_, watch), ", ", simulated_in(tally_),
+                                  " simulated, ", grouped(failed_in(tally_)), " found"));
+      }
+      return !watch.is_over() && !(plan_.target.goal && storm.failure);  // one way to a goal is enough
+    });
+    std::signal(SIGABRT, SIG_DFL);
+    progress_.clear();
+    return base::text(rate_of(tally_, watch), " on ", jobs, jobs == 1 ? " thread." : " threads.");
+  }
+
+  bool shorten_and_save(hunt::Finding& finding) {
+    const hunt::Storm storm = hunt::play_storm(plan_, finding.seed);
+    const Stopwatch watch(request_.shorten_seconds);
+    const hunt::ShortenOptions options{plan_.target, plan_.opening ? plan_.opening->actions.size() : 0};
+    const hunt::Shortened shortened =
+        hunt::shorten(storm.scenario, *storm.failure, options, [&](std::size_t actions) {
+          if (progress_.is_due())
+            progress_.show(base::text("shortening seed ", finding.seed, ": ", actions, " actions"));
+          return request_.shorten_seconds > 0 && !watch.is_over();
+        });
+    progress_.clear();
+    const std::string name = base::text(plan_.opening ? plan_.opening->name + "_" : "", plan_.profile->name,
+                                        "_", finding.seed, ".json");
+    const std::string file = (std::filesystem::path(request_.out) / name).string();
+    if (const auto status = save_scenario(shortened.scenario, file); !status) {
+      err_ << "fuzz: " << status.error().message << '\n';
+      return false;
+    }
+    finding.file = file;
+    if (request_.options.json) return true;
+    out_ << "Seed " << finding.seed << ", " << finding.reason << ": shortened from "
+         << shortened.actions_before << " to "
+         << shortened.scenario.actions.size() - options.opening_actions << " actions in "
+         << base::seconds(watch.elapsed_ms() * 1000) << ", saved as " << file << '\n';
+    narrate_saved(shortened.scenario, file, out_, err_);
+    out_ << '\n';
+    return true;
+  }
+
+  const FuzzRequest& request_;
+  hunt::StormPlan plan_;
+  hunt::Seeds seeds_;
+  hunt::Tally tally_;
+  std::ostream& out_;
+  std::ostream& err_;
+  ProgressLine progress_;
+};
+
+}  // namespace
+
+int fuzz(const FuzzRequest& request, std::ostream& out, std::ostream& err) {
+  if (!request.merge.empty()) return merge_shards(request, out, err);
+  const auto seeds = read_seeds(request);
+  auto plan = seeds ? read_plan(request) : seeds.error();
+  if (!plan) {
+    err << "fuzz: " << plan.error().message << '\n';
+    return 2;
+  }
+  return Fuzzing(request, std::move(*plan), *seeds, out, err).run();
+}
+
+}  // namespace raftarium::cli

@@ -1,0 +1,78 @@
+#include "cli/hunting.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <filesystem>
+#include <fstream>
+#include <ostream>
+#include <thread>
+#include <vector>
+
+#include "base/text.h"
+#include "cli/commands.h"
+#include "hunt/bugs/bug_hunt.h"
+#include "json/did_you_mean.h"
+
+namespace raftarium::cli {
+
+std::size_t jobs_of(const HuntOptions& options) {
+  return options.jobs > 0 ? options.jobs : std::max(1U, std::thread::hardware_concurrency());
+}
+
+std::string grouped(std::uint64_t number) {
+  std::string digits = std::to_string(number);
+  for (std::size_t at = digits.size(); at > 3;) digits.insert(at -= 3, ",");
+  return digits;
+}
+
+base::Result<raft::Bug> read_bug(const std::string& name) {
+  if (const auto bug = hunt::bug_named(name)) return *bug;
+  std::vector<std::string> known;
+  for (std::size_t i = 0; i < raft::kBugCount; ++i)
+    known.emplace_back(raft::describe(static_cast<raft::Bug>(i)));
+  return base::Error{"unknown bug \"" + name + "\"" + json::did_you_mean(name, known) +
+                     "; `raftarium bugs` lists them"};
+}
+
+base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::Scenario* scenario) {
+  hunt::Target target{.from_us = options.from_ms * 1000};
+  if (scenario != nullptr && target.from_us > scenario->end_us()) {
+    return base::Error{base::text("--from-ms: expected at most ", scenario->end_us() / 1000,
+                                  " (the scenario's end), got ", options.from_ms)};
+  }
+  if (options.goal.empty()) return target;
+  auto goal = lab::Predicate::parse(options.goal,
+                                    scenario != nullptr ? scenario->cluster.members : sim::kMaxMembers);
+  if (!goal) return base::Error{"--goal: " + goal.error().message};
+  target.goal = std::move(*goal);
+  return target;
+}
+
+base::Status save_scenario(const lab::Scenario& scenario, const std::string& file) {
+  std::error_code ignored;  // opening the file fails then, and says why
+  std::filesystem::create_directories(std::filesystem::path(file).parent_path(), ignored);
+  errno = 0;
+  std::ofstream stream(file, std::ios::binary);
+  stream << lab::to_json(scenario, true);
+  stream.close();
+  if (stream) return {};
+  return base::Error{file + " cannot be written: " + std::strerror(errno)};
+}
+
+void narrate_saved(const lab::Scenario& scenario, const std::string& file, std::ostream& out,
+                   std::ostream& err) {
+  constexpr std::size_t kMostActions = 100;
+  constexpr sim::TimeUs kLongestUs = 15'000'000;
+  RunOptions options;
+  options.files = {file};
+  if (scenario.actions.size() <= kMostActions && scenario.duration_us <= kLongestUs) {
+    out << '\n';
+    (void)run(options, out, err);
+  } else {
+    out << "Read its story:  raftarium run " << file << '\n';
+  }
+  out << "Watch it:  raftarium desktop " << file << "  (or drop the file on the page)\n";
+}
+
+}  // namespace raftarium::cli

@@ -1,0 +1,27 @@
+#pragma once
+// Helpers that `fuzz`, `explore` and `bugs` share.
+
+#include <cstdint>
+#include <iosfwd>
+#include <string>
+
+#include "base/result.h"
+#include "cli/hunts.h"
+#include "hunt/common/failure.h"
+
+namespace raftarium::cli {
+
+std::size_t jobs_of(const HuntOptions& options);
+std::string grouped(std::uint64_t number);  // "1,234,567"
+// An unknown name's error lists the known ones.
+base::Result<raft::Bug> read_bug(const std::string& name);
+// `scenario` may be null if clusters are random.
+base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::Scenario* scenario);
+
+// Makes the file's folder if it is missing.
+base::Status save_scenario(const lab::Scenario& scenario, const std::string& file);
+// Prints the story of a saved scenario if it is short enough to read, and how to watch it.
+void narrate_saved(const lab::Scenario& scenario, const std::string& file, std::ostream& out,
+                   std::ostream& err);
+
+}  // namespace raftarium::cli

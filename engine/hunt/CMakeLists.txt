@@ -1,0 +1,23 @@
+file(GLOB bug_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/bugs/*.json)
+raftarium_embed(NAME bug_scenarios FILES ${bug_scenarios})
+
+raftarium_module(
+  NAME hunt
+  SOURCES
+    common/failure.cpp common/workers.cpp
+    storms/blows.cpp storms/coverage.cpp storms/fuzz.cpp storms/health.cpp storms/profile.cpp storms/shorten.cpp
+    storms/simpler.cpp storms/storm.cpp storms/striker.cpp storms/trial.cpp storms/tally.cpp
+    explore/cluster_space.cpp explore/explore.cpp explore/members.cpp explore/replay.cpp explore/rules.cpp
+    explore/search.cpp
+    bugs/bug_hunt.cpp bugs/bug_searches.cpp
+  HEADERS
+    common/failure.h
+    storms/coverage.h storms/fuzz.h storms/profile.h storms/shorten.h storms/storm.h storms/tally.h
+    explore/explore.h explore/search.h
+    bugs/bug_hunt.h
+  DEPENDS lab json sim member storage raft kv base bug_scenarios)
+set_target_properties(raftarium_hunt PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
+if(NOT EMSCRIPTEN)
+  find_package(Threads REQUIRED)
+  target_link_libraries(raftarium_hunt PUBLIC Threads::Threads)
+endif()

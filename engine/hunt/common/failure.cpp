@@ -1,0 +1,72 @@
+#include "hunt/common/failure.h"
+
+#include <array>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "lab/timeline/run.h"
+
+namespace raftarium::hunt {
+
+namespace {
+
+// Cuts between two characters of UTF-8.
+std::string at_most(std::string text, std::size_t bytes) {
+  if (text.size() <= bytes) return text;
+  std::size_t end = bytes - 3;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80) --end;
+  return text.substr(0, end) + "...";
+}
+
+}  // namespace
+
+std::string describe(const Reason& reason) {
+  static constexpr std::array kWords{
+      "",           "goal",        "flood",        "no leader",     "no commit",
+      "later term", "wrong match", "stays behind", "leader deposed"};
+  if (reason.kind == Reason::Kind::Violation) return sim::describe(reason.property);
+  return kWords.at(static_cast<std::size_t>(reason.kind));
+}
+
+Failure goal_met(const lab::Predicate& goal, sim::TimeUs time_us) {
+  return {{Reason::Kind::Goal},
+          time_us,
+          "now " + goal.text(),
+          lab::Expectation{lab::Expectation::Kind::Eventually, goal, time_us, time_us}};
+}
+
+lab::Scenario opening_of(const lab::Scenario& scenario, sim::TimeUs time_us) {
+  lab::Scenario opening;
+  opening.name = scenario.name;
+  opening.cluster = scenario.cluster;
+  opening.duration_us = time_us;
+  if (time_us == 0) return opening;
+
+  std::vector<bool> done(scenario.actions.size() + 1, false);
+  lab::Run run(std::make_shared<const lab::Scenario>(scenario));
+  run.stop_telling();
+  const lab::Journal journal = lab::journal_of(scenario);
+  while (run.has_due(time_us, journal)) {
+    run.step(journal);
+    for (const sim::Event& event : run.world().events()) done[event.action] = true;
+  }
+  for (std::size_t i = 0; i < scenario.actions.size(); ++i) {
+    if (done[i + 1]) opening.actions.push_back(scenario.actions[i]);
+  }
+  return opening;
+}
+
+void explain(lab::Scenario& scenario, const Failure& failure, const std::string& how_found) {
+  constexpr std::size_t kMostSaid = 400;
+  constexpr std::size_t kMostDescribed = 3000;
+  const bool is_goal = failure.reason.kind == Reason::Kind::Goal;
+  scenario.title = is_goal ? "The goal is met" : "Broken: " + describe(failure.reason);
+  scenario.description = at_most(failure.why, kMostDescribed) + ". " + how_found;
+  scenario.expectations.clear();
+  if (failure.expectation) scenario.expectations.push_back(*failure.expectation);
+  scenario.moments = {
+      {failure.time_us, std::nullopt, scenario.title, at_most(failure.why + ".", kMostSaid)}};
+}
+
+}  // namespace raftarium::hunt

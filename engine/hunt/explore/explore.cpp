@@ -1,0 +1,84 @@
+#include "hunt/explore/explore.h"
+
+#include <vector>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "hunt/explore/cluster_space.h"
+#include "hunt/explore/replay.h"
+
+namespace raftarium::hunt {
+
+namespace {
+
+// From its beginning, a scenario's clients can be made to wait for as long as a schedule takes.
+lab::Scenario with_patient_clients(lab::Scenario opening) {
+  if (opening.duration_us > 0) return opening;
+  const auto give_patience = [](sim::WorldConfig& cluster) {
+    cluster.request_timeout_us = cluster.request_deadline_us = sim::kMaxLatencyUs;
+  };
+  give_patience(opening.cluster);
+  for (sim::WorldConfig& own : opening.cluster.own) give_patience(own);
+  return opening;
+}
+
+// Long pauses are easy to watch, but the scenario's own clients may act in them.
+void play_again(const lab::Scenario& opening, const Exploration& exploration,
+                const std::vector<Deed>& deeds, Explored& result) {
+  for (const sim::TimeUs pause_us : {50'000, 1000, 1}) {
+    Director director(opening, exploration.target);
+    result.failure = director.perform(deeds, pause_us);
+    if (!result.failure) continue;
+    result.scenario = director.scenario();
+    explain(*result.scenario, *result.failure,
+            base::text("A search through all schedules found this after ", deeds.size(), " moves, with ",
+                       describe(exploration.budgets),
+                       ". Clocks stand still, and each message is delivered by hand."));
+    return;
+  }
+}
+
+}  // namespace
+
+std::string describe(const Budgets& budgets) {
+  std::string all;
+  for (const BudgetName& budget : kBudgetNames) {
+    if (budgets.*budget.amount > 0)
+      all += base::text(all.empty() ? "" : ", ", budget.name, " ", budgets.*budget.amount);
+  }
+  return all.empty() ? "deliveries only" : all;
+}
+
+base::Result<Explored> explore(const lab::Scenario& scenario, const Exploration& exploration,
+                               base::FunctionRef<bool(const Searched&)> go_on) {
+  const Target& target = exploration.target;
+  if (target.goal && !target.goal->is_about_members()) {
+    return base::Error{"goal: expected a predicate about the members' states, got \"" +
+                       target.goal->text() +
+                       "\": explored states have no time, requests, faults, violations, links or backlogs"};
+  }
+  for (const BudgetName& budget : kBudgetNames) {
+    if (exploration.budgets.*budget.amount <= kMaxBudget) continue;
+    return base::Error{base::text(budget.name, ": expected 0 to ", kMaxBudget, ", got ",
+                                  exploration.budgets.*budget.amount)};
+  }
+  const lab::Scenario opening = with_patient_clients(opening_of(scenario, target.from_us));
+  // Nothing may end the opening early.
+  const Director frozen(opening, {.from_us = lab::kMaxDurationUs + 1});
+  if (!target.goal && !frozen.world().violations().empty()) {
+    const sim::Violation& first = frozen.world().violations().front();
+    return base::Error{base::text("expected a moment before the first violation (",
+                                  sim::describe(first.property), " at ", base::seconds(first.time_us),
+                                  "), got ", base::seconds(target.from_us))};
+  }
+  ClusterSpace space(frozen.world(), exploration, frozen.had_slow_disks());
+  Explored result{search(space, exploration.limits, go_on)};
+  result.member_states = space.members().states();
+  result.member_steps = space.members().steps();
+  if (result.searched.end != Searched::End::Found) return result;
+  play_again(opening, exploration, space.deeds_of(result.searched.moves), result);
+  if (!result.scenario) result.unplayed = space.broken() ? sim::describe(*space.broken()) : "the goal";
+  return result;
+}
+
+}  // namespace raftarium::hunt

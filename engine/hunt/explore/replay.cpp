@@ -1,0 +1,163 @@
+#include "hunt/explore/replay.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace raftarium::hunt {
+
+namespace {
+
+using Order = sim::Command::Kind;
+constexpr std::int64_t kStandsStill = -1'000'000;
+// A message or a sync that takes this long never ends within a schedule.
+constexpr sim::TimeUs kForeverUs = sim::kMaxLatencyUs;
+
+bool is_request(const Deed& deed) {
+  return deed.kind == Deed::Kind::Input &&
+         (deed.input.kind == Input::Kind::Write || deed.input.kind == Input::Kind::Read);
+}
+
+}  // namespace
+
+Director::Director(lab::Scenario opening, const Target& target)
+    : scenario_(std::move(opening)), trial_(scenario_, target) {
+  if (scenario_.duration_us > 0) trial_.run_before(scenario_.duration_us + 1);
+  freeze_network();
+  freeze_members();
+}
+
+bool Director::act(const sim::Command& command) {
+  if (trial_.is_over() || !world().check(command) || !world().in_vain(command).empty()) return false;
+  scenario_.actions.push_back({command, world().now_us(), std::nullopt, std::nullopt});
+  return trial_.act(command).ok();
+}
+
+void Director::freeze_network() {
+  // Messages that are lost already are dropped now, so that all others can be delivered.
+  std::vector<std::pair<std::uint64_t, bool>> flights;
+  for (const auto& [id, flight] : world().flights()) {
+    const bool is_cut = world().network().link(flight.message.from, flight.message.to).cut;
+    flights.emplace_back(id, is_cut || flight.fate != sim::LossReason::None);
+  }
+  act({.kind = Order::SetLink, .link = {.latency_min_us = kForeverUs}});
+  act({.kind = Order::HealAll});
+  for (const auto& [id, is_lost] : flights) {
+    act({.kind = is_lost ? Order::Drop : Order::Delay,
+         .message = id,
+         .delay_us = is_lost ? 0 : kForeverUs});
+  }
+}
+
+void Director::freeze_members() {
+  bool has_disk_settings = false;
+  for (const raft::NodeId node : world().members()) {
+    act({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
+    if (world().process_settings(node).is_slow()) act({.kind = Order::SetProcess, .node = node});
+    const sim::DiskSettings& disk = world().disk_settings(node);
+    had_slow_disks_ = had_slow_disks_ || disk.sync_min_us + disk.sync_mean_us > 0;
+    has_disk_settings = has_disk_settings || disk != sim::DiskSettings{};
+  }
+  if (has_disk_settings) act({.kind = Order::SetDisk});
+  sim::TimeUs quiet_us = world().now_us() + 1;
+  for (const raft::NodeId node : world().members()) {
+    act({.kind = Order::Resume, .node = node});
+    quiet_us = std::max(quiet_us, world().sync_ends_us(node).value_or(0) + 1);
+  }
+  trial_.run_before(quiet_us);
+}
+
+std::optional<Failure> Director::perform(const std::vector<Deed>& deeds, sim::TimeUs pause_us) {
+  // A request needs this long to its member, and so does an answer to its client. Earlier answers arrive before a
+  // request leaves.
+  const sim::TimeUs way_us = world().config().latency_min_us;
+  std::vector<sim::TimeUs> times_us;
+  sim::TimeUs time_us = world().now_us() / pause_us * pause_us + pause_us;
+  for (const Deed& deed : deeds) {
+    time_us += pause_us + (is_request(deed) ? 2 * way_us : 0);
+    times_us.push_back(time_us);
+  }
+  for (std::size_t i = 0; i < deeds.size() && !trial_.is_over(); ++i) {
+    trial_.run_before(times_us[i] - (is_request(deeds[i]) ? way_us : 0));
+    if (had_slow_disks_) plan_syncs(deeds, times_us, i);
+    if (!trial_.is_over() && !perform(deeds[i])) return std::nullopt;
+  }
+  if (!trial_.is_over()) trial_.run_before(time_us + way_us + 1);
+  if (trial_.failure()) scenario_.duration_us = std::max<sim::TimeUs>(trial_.failure()->time_us, 1000);
+  return trial_.failure();
+}
+
+// No command ends a sync. So a disk is told beforehand how long its next sync takes, if the deed may begin one.
+void Director::plan_syncs(const std::vector<Deed>& deeds, const std::vector<sim::TimeUs>& times_us,
+                          std::size_t at) {
+  raft::NodeId node = deeds[at].node;
+  for (const auto& [id, flight] : world().flights()) {
+    if (deeds[at].kind == Deed::Kind::Deliver && fingerprint_of(flight.message) == deeds[at].message)
+      node = flight.message.to;
+  }
+  if (node == raft::kNone) return;
+  const bool may_begin = !world().sync_ends_us(node) || deeds[at].input.kind == Input::Kind::Sync ||
+                         deeds[at].input.kind == Input::Kind::Crash;
+  if (!may_begin) return;
+  sim::TimeUs takes_us = kForeverUs;
+  for (std::size_t next = deeds.size(); next-- > at + 1;) {
+    if (deeds[next].node != node) continue;
+    if (deeds[next].input.kind == Input::Kind::Sync) takes_us = times_us[next] - times_us[at];
+    if (deeds[next].input.kind == Input::Kind::Crash) takes_us = kForeverUs;
+  }
+  if (takes_us != world().disk_settings(node).sync_min_us)
+    act({.kind = Order::SetDisk, .node = node, .disk = {.sync_min_us = takes_us}});
+}
+
+bool Director::perform(const Deed& deed) {
+  return deed.kind == Deed::Kind::Input ? give_input(deed) : move_message(deed);
+}
+
+bool Director::move_message(const Deed& deed) {
+  const sim::Flight* flight = nullptr;
+  std::size_t equal = 0;
+  for (const auto& [id, one] : world().flights()) {
+    if (fingerprint_of(one.message) == deed.message && equal++ == deed.nth) flight = &one;
+  }
+  if (flight == nullptr) return false;
+  if (deed.kind != Deed::Kind::Deliver)
+    return act(
+        {.kind = deed.kind == Deed::Kind::Drop ? Order::Drop : Order::Duplicate, .message = flight->id});
+  // Each part of a snapshot sends the next one off.
+  const std::uint64_t parts_left = flight->parts - flight->part;
+  bool delivered = act({.kind = Order::Deliver, .message = flight->id});
+  for (std::uint64_t i = 0; i < parts_left && delivered; ++i) {
+    wait(1);
+    delivered = !world().flights().empty() &&
+                act({.kind = Order::Deliver, .message = world().flights().rbegin()->first});
+  }
+  return delivered;
+}
+
+bool Director::give_input(const Deed& deed) {
+  const raft::NodeId node = deed.node;
+  switch (deed.input.kind) {
+    case Input::Kind::Timeout:
+      return act({.kind = Order::Timeout, .node = node});
+    case Input::Kind::Heartbeat: {
+      if (!world().member(node).running()) return false;
+      // A clock that stands still cannot jump.
+      const sim::TimeUs by_us =
+          ticks_to_heartbeat(world().member(node)) * world().config().of(node).tick_us;
+      act({.kind = Order::Drift, .node = node});
+      const bool jumped = act({.kind = Order::Jump, .node = node, .delay_us = by_us});
+      act({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
+      return jumped;
+    }
+    case Input::Kind::Write:
+    case Input::Kind::Read:
+      return act(request_of(deed.input, node));
+    case Input::Kind::Crash:
+      return act({.kind = Order::Crash, .node = node}) && act({.kind = Order::Restart, .node = node});
+    case Input::Kind::Restart:
+      return act({.kind = Order::Restart, .node = node});
+    default:  // a sync ends by itself
+      return true;
+  }
+}
+
+}  // namespace raftarium::hunt

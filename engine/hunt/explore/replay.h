@@ -1,0 +1,44 @@
+#pragma once
+// Turns moves of a search into the actions of a scenario.
+
+#include <optional>
+#include <vector>
+
+#include "hunt/explore/cluster_space.h"
+#include "hunt/storms/trial.h"
+
+namespace raftarium::hunt {
+
+// Director: a world in which nothing happens by itself, and the scenario that makes it so.
+class Director {
+ public:
+  // Plays the opening (see opening_of()) and freezes its world: clocks stand still, links are whole, and messages wait
+  // to be delivered. Paused members resume, and syncs that are under way end.
+  Director(lab::Scenario opening, const Target& target);
+
+  const sim::World& world() const { return trial_.world(); }
+  // Whether a sync of the scenario took time.
+  bool had_slow_disks() const { return had_slow_disks_; }
+
+  // Carries the deeds out, `pause_us` apart, and returns what the world's own checks find. Returns nullopt if
+  // something else got in between.
+  std::optional<Failure> perform(const std::vector<Deed>& deeds, sim::TimeUs pause_us);
+  const lab::Scenario& scenario() const { return scenario_; }
+
+ private:
+  bool act(const sim::Command& command);
+  void wait(sim::TimeUs time_us) { trial_.run_before(world().now_us() + time_us); }
+  void freeze_network();
+  void freeze_members();
+  bool perform(const Deed& deed);
+  bool move_message(const Deed& deed);
+  bool give_input(const Deed& deed);
+  // `times_us`: when each deed takes effect.
+  void plan_syncs(const std::vector<Deed>& deeds, const std::vector<sim::TimeUs>& times_us, std::size_t at);
+
+  lab::Scenario scenario_;
+  Trial trial_;
+  bool had_slow_disks_ = false;
+};
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,337 @@
+// The faults of storms. Each is one that Raft claims to survive. So no disk lies or rots here.
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "hunt/storms/health.h"
+#include "hunt/storms/profile.h"
+#include "hunt/storms/striker.h"
+
+namespace raftarium::hunt {
+
+namespace {
+
+using Act = sim::Command::Kind;
+using Happened = raft::Event::Kind;
+using raft::NodeId;
+
+// The leader in half of all cases, because its faults matter most.
+NodeId victim(Striker& s) {
+  const NodeId leader = s.world().leader();
+  return leader != raft::kNone && s.one_in(2) ? leader : s.any();
+}
+
+NodeId non_leader(Striker& s) { return s.any_but(s.world().leader()); }
+
+// Clients.
+
+// Values differ, so that a read tells which write it saw.
+sim::Command request(Striker& s, Act kind, NodeId through) {
+  sim::Command command{.kind = kind, .node = through, .key = "k0"};
+  if (kind == Act::Put || kind == Act::Swap)
+    command.value = std::to_string(s.world().requests().size() + 1);
+  return command;
+}
+
+bool write_once(Striker& s) {
+  constexpr std::array kWrites{Act::Put, Act::Put, Act::Swap, Act::Delete};
+  sim::Command command = request(s, kWrites.at(s.below(kWrites.size())), victim(s));
+  const kv::KeyValue* seen = s.world().member(command.node).store().find(command.key);
+  if (command.kind == Act::Swap && seen != nullptr) command.expected = seen->value;
+  return s.act(command);
+}
+
+bool read_everywhere(Striker& s) {
+  bool any = false;
+  for (const NodeId node : s.world().members()) {
+    const member::Member& member = s.world().member(node);
+    const bool leads = member.running() && member.node().role() == raft::Role::Leader;
+    if (leads || s.one_in(4)) any = s.act(request(s, Act::Read, node)) || any;
+  }
+  return any;
+}
+
+bool burst_through(Striker& s, NodeId through) {
+  sim::Command command{.kind = Act::Load, .node = through, .key = "k"};
+  command.load = {.clients = 2 + s.below(5), .count = 3 + s.below(12), .every_us = 5000, .keys = 3};
+  return s.act(command);
+}
+
+bool burst(Striker& s) { return burst_through(s, victim(s)); }
+
+// Processes.
+
+bool crash_member(Striker& s, NodeId node) {
+  return s.act({.kind = Act::Crash, .node = node, .unsynced = static_cast<member::Unsynced>(s.below(3))},
+               {.kind = Act::Restart, .node = node});
+}
+
+bool crash(Striker& s) { return crash_member(s, victim(s)); }
+
+bool power_failure(Striker& s) {
+  bool any = false;
+  for (const NodeId node : s.world().members()) any = crash_member(s, node) || any;
+  return any;
+}
+
+bool time_out(Striker& s) { return s.act({.kind = Act::Timeout, .node = non_leader(s)}); }
+
+bool two_candidates(Striker& s) {
+  const bool first = time_out(s);
+  return time_out(s) || first;
+}
+
+bool transfer(Striker& s) {
+  return s.act({.kind = Act::Transfer, .node = sim::kTheLeader, .peer = non_leader(s)});
+}
+
+// The network.
+
+bool isolate_member(Striker& s, NodeId node) {
+  return s.act({.kind = Act::Isolate, .node = node}, {.kind = Act::HealAll});
+}
+
+bool isolate(Striker& s) { return isolate_member(s, victim(s)); }
+
+// Cuts off `node` with some others.
+bool partition_around(Striker& s, NodeId node) {
+  std::vector<NodeId> group;
+  for (const NodeId other : s.world().members()) {
+    if (other == node || s.one_in(3)) group.push_back(other);
+  }
+  if (group.size() == s.world().config().members) return false;
+  return s.act({.kind = Act::Partition, .groups = {group, {sim::kTheOthers}}}, {.kind = Act::HealAll});
+}
+
+bool partition(Striker& s) { return partition_around(s, victim(s)); }
+
+std::pair<NodeId, NodeId> any_link(Striker& s) {
+  const NodeId one = victim(s);
+  const NodeId other = s.any_but(one);
+  return s.one_in(2) ? std::pair(one, other) : std::pair(other, one);
+}
+
+bool cut(Striker& s) {
+  const auto [from, to] = any_link(s);
+  return s.act({.kind = Act::Cut, .node = from, .peer = to}, {.kind = Act::Heal, .node = from, .peer = to});
+}
+
+sim::Command clogged(const Striker& s, NodeId from, NodeId to) {
+  sim::Command command{
+      .kind = Act::SetLink, .node = from, .peer = to, .link = usual_link(s.world().config())};
+  command.link.clogged = true;
+  return command;
+}
+
+bool clog(Striker& s) {
+  const auto [from, to] = any_link(s);
+  return s.act(clogged(s, from, to), {.kind = Act::Heal, .node = from, .peer = to});
+}
+
+// One link, or all of them.
+bool bad_links(Striker& s) {
+  sim::Command undo{.kind = Act::SetLink, .link = usual_link(s.world().config())};
+  if (s.one_in(2)) std::tie(undo.node, undo.peer) = any_link(s);
+  sim::Command command = undo;
+  command.link.latency_mean_us = std::min(s.about(s.timeout_us() / 4), sim::kMaxLatencyUs);
+  if (s.one_in(2)) command.link.loss_per_million = 10'000 * s.below(31);
+  if (s.one_in(2)) command.link.duplicate_per_million = 10'000 * s.below(51);
+  if (s.one_in(2)) command.link.replay_per_million = 10'000 * s.below(51);
+  return s.act(command, undo);
+}
+
+bool delay(Striker& s) {
+  if (s.world().flights().empty()) return false;
+  return s.act({.kind = Act::Delay,
+                .message = s.world().flights().rbegin()->first,
+                .delay_us = std::min(s.about(2 * s.timeout_us()), sim::kMaxJumpUs)});
+}
+
+// Waits for a decisive moment of some member, and strikes that member at once.
+bool ambush(Striker& s) {
+  constexpr std::array kMoments{Happened::BecameLeader,    Happened::BecameLeader,
+                                Happened::VoteCast,        Happened::CommitAdvanced,
+                                Happened::EntriesAppended, Happened::BecameCandidate};
+  const Happened wanted = kMoments.at(s.below(kMoments.size()));
+  NodeId node;
+  const auto has_come = [&](const sim::Event& event) {
+    const bool is_it = event.kind == sim::Event::Kind::Raft && event.raft.kind == wanted;
+    if (is_it) node = event.node;
+    return is_it;
+  };
+  if (!s.wait(3 * s.timeout_us(), has_come)) return false;
+  if (s.one_in(2)) s.act(request(s, s.one_in(2) ? Act::Read : Act::Put, node));
+  if (s.one_in(3)) return crash_member(s, node);
+  return s.one_in(2) ? isolate_member(s, node) : partition_around(s, node);
+}
+
+// The leader takes writes that only a minority gets, so that logs come to differ.
+bool strand_writes(Striker& s) {
+  const NodeId leader = s.world().leader();
+  return leader != raft::kNone && partition_around(s, leader) && burst_through(s, leader);
+}
+
+// Disks.
+
+bool change_disk(Striker& s, const sim::DiskSettings& disk) {
+  const NodeId node = victim(s);
+  return s.act({.kind = Act::SetDisk, .node = node, .disk = disk},
+               {.kind = Act::SetDisk, .node = node, .disk = usual_disk(s.world().config().of(node))});
+}
+
+bool slow_disk(Striker& s) {
+  return change_disk(s, {.sync_min_us = std::min(s.about(s.timeout_us() / 3), sim::kMaxSyncUs)});
+}
+
+// A member stops after an error of its disk. The storm restarts it later.
+bool failing_disk(Striker& s) {
+  constexpr std::array kErrors{
+      &sim::DiskSettings::write_error_per_million, &sim::DiskSettings::sync_error_per_million,
+      &sim::DiskSettings::read_error_per_million, &sim::DiskSettings::no_space_per_million,
+      &sim::DiskSettings::short_write_per_million};
+  sim::DiskSettings disk = usual_disk(s.world().config());
+  disk.*kErrors.at(s.below(kErrors.size())) = 100'000 * (1 + s.below(10));
+  if (!change_disk(s, disk)) return false;
+  s.act_later({.kind = Act::Restart, .node = sim::kTheCrashed});
+  return true;
+}
+
+bool snapshot(Striker& s) { return s.act({.kind = Act::Snapshot, .node = victim(s)}); }
+
+// Clocks.
+
+bool pause(Striker& s) {
+  const NodeId node = victim(s);
+  return s.act({.kind = Act::Pause, .node = node}, {.kind = Act::Resume, .node = node});
+}
+
+bool drift(Striker& s) {
+  const NodeId node = victim(s);
+  const std::int64_t percent = s.one_in(2) ? s.prng().between(-100, -1) : s.prng().between(1, 300);
+  return s.act({.kind = Act::Drift, .node = node, .drift_ppm = 10'000 * percent},
+               {.kind = Act::Drift, .node = node});
+}
+
+bool jump(Striker& s) {
+  return s.act({.kind = Act::Jump,
+                .node = victim(s),
+                .delay_us = std::min(s.about(s.timeout_us()), sim::kMaxJumpUs)});
+}
+
+bool slow_process(Striker& s) {
+  const sim::Command undo{.kind = Act::SetProcess, .node = victim(s)};
+  sim::Command command = undo;
+  command.process = {s.about(2000), 10'000, std::min(s.about(s.timeout_us()), sim::kMaxStepUs)};
+  return s.act(command, undo);
+}
+
+// Members.
+
+using Step = sim::Change::Kind;
+
+// Gives `node` another place than it has.
+sim::Change change_of(Striker& s, NodeId node) {
+  const raft::ConfState now = newest_configuration(s.world());
+  if (!now.has(node)) return {s.one_in(3) ? Step::AddLearner : Step::Add, node};
+  if (!now.has_voter(node)) return {s.one_in(3) ? Step::Remove : Step::Add, node};
+  return {s.one_in(3) ? Step::AddLearner : Step::Remove, node};
+}
+
+bool propose_change(Striker& s, Step step, NodeId node) {
+  return s.act({.kind = Act::Reconfigure, .changes = {{step, node}}});
+}
+
+// One change, or two right after each other.
+bool change_member(Striker& s) {
+  const bool first = s.act({.kind = Act::Reconfigure, .changes = {change_of(s, s.any())}});
+  if (s.one_in(3)) s.act({.kind = Act::Reconfigure, .changes = {change_of(s, s.any())}});
+  return first;
+}
+
+bool change_jointly(Striker& s) {
+  sim::Command command{.kind = Act::Reconfigure};
+  for (const NodeId node : s.world().members()) {
+    if (s.one_in(2)) command.changes.push_back(change_of(s, node));
+  }
+  // In the order in which a scenario's file has them.
+  std::stable_sort(command.changes.begin(), command.changes.end(),
+                   [](const sim::Change& a, const sim::Change& b) { return a.kind < b.kind; });
+  command.transition = static_cast<raft::ConfChangeTransition>(s.below(3));
+  if (command.transition != raft::ConfChangeTransition::JointExplicit) return s.act(command);
+  return s.act(command, {.kind = Act::LeaveJoint});
+}
+
+bool wipe_and_restart(Striker& s, NodeId node) {
+  s.act({.kind = Act::Crash, .node = node});
+  return s.act({.kind = Act::Wipe, .node = node, .joins = true}) &&
+         s.act({.kind = Act::Restart, .node = node});
+}
+
+// A new machine takes the name of a member. The last messages of the old one may come late.
+bool replace(Striker& s) {
+  const NodeId leader = s.world().leader();
+  const NodeId node = non_leader(s);
+  const bool is_late = leader != raft::kNone && s.one_in(2) && s.act(clogged(s, node, leader));
+  if (is_late) s.act(request(s, Act::Put, leader));
+  s.wait(s.about(s.timeout_us() / 2));
+  const bool removed = propose_change(s, Step::Remove, node);
+  s.wait(s.timeout_us());
+  if (may_be_replaced(s.world(), node) && wipe_and_restart(s, node))
+    propose_change(s, s.one_in(3) ? Step::AddLearner : Step::Add, node);
+  if (is_late) s.act_later({.kind = Act::Heal, .node = node, .peer = leader});
+  return removed;
+}
+
+// Removes a member that does not hear of it. One other member hears its vote requests before it is switched off.
+bool retire(Striker& s) {
+  const NodeId node = non_leader(s);
+  if (!s.act({.kind = Act::Isolate, .node = node})) return false;
+  if (s.one_in(2)) propose_change(s, Step::AddLearner, non_leader(s));
+  s.wait(s.timeout_us());
+  propose_change(s, Step::Remove, node);
+  s.wait(s.about(s.timeout_us()));
+  s.act({.kind = Act::Heal, .node = node, .peer = s.any_but(node)});
+  s.wait(s.about(s.timeout_us()));
+  if (!s.one_in(3)) s.act({.kind = Act::Crash, .node = node});
+  s.act_later({.kind = Act::HealAll});
+  return true;
+}
+
+constexpr Blow kBlows[] = {
+    {kClients, false, write_once},
+    {kClients, false, read_everywhere},
+    {kClients, false, burst},
+    {kProcesses, false, crash},
+    {kProcesses, true, time_out},
+    {kProcesses, true, two_candidates},
+    {kProcesses, false, transfer},
+    {kNetwork, false, isolate},
+    {kNetwork, false, partition},
+    {kNetwork, false, cut},
+    {kNetwork, false, clog},
+    {kNetwork, false, bad_links},
+    {kNetwork, false, delay},
+    {kNetwork, false, ambush},
+    {kNetwork, false, strand_writes},
+    {kDisks, false, power_failure},
+    {kDisks, true, slow_disk},
+    {kDisks, false, failing_disk},
+    {kDisks, false, snapshot},
+    {kClocks, true, pause},
+    {kClocks, true, drift},
+    {kClocks, true, jump},
+    {kClocks, true, slow_process},
+    {kMembers, false, change_member},
+    {kMembers, false, change_jointly},
+    {kMembers, false, replace},
+    {kMembers, false, retire},
+};
+
+}  // namespace
+
+std::span<const Blow> blows() { return kBlows; }
+
+}  // namespace raftarium::hunt

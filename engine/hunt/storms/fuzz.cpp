@@ -1,0 +1,37 @@
+#include "hunt/storms/fuzz.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "hunt/common/workers.h"
+
+namespace raftarium::hunt {
+
+namespace {
+
+thread_local std::optional<std::uint64_t> playing;
+
+}  // namespace
+
+void play_storms(const StormPlan& plan, const Seeds& seeds, std::size_t jobs,
+                 base::FunctionRef<bool(std::uint64_t seed, const Storm&)> take) {
+  // Batches begin small, so that an early failure is told early.
+  constexpr std::uint64_t kMostForAJob = 32;
+  std::vector<Storm> batch;
+  for (std::uint64_t done = 0; done < seeds.count(); done += batch.size()) {
+    const std::uint64_t wanted = std::clamp<std::uint64_t>(done, jobs, jobs * kMostForAJob);
+    batch.assign(static_cast<std::size_t>(std::min(wanted, seeds.count() - done)), {});
+    in_parallel(batch.size(), jobs, [&](std::size_t i) {
+      playing = seeds.at(done + i);
+      batch[i] = play_storm(plan, *playing);
+      playing.reset();
+    });
+    for (std::size_t i = 0; i < batch.size(); ++i) {
+      if (!take(seeds.at(done + i), batch[i])) return;
+    }
+  }
+}
+
+std::optional<std::uint64_t> seed_in_play() { return playing; }
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,248 @@
+#include "hunt/storms/health.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <string>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "sim/quorum.h"
+
+namespace raftarium::hunt {
+
+using base::text;
+using raft::NodeId;
+using Nodes = std::vector<NodeId>;
+
+namespace {
+
+bool is_running(const sim::World& world, NodeId node) {
+  return world.process(node) == sim::ProcessState::Running;
+}
+
+// The time in which messages and syncs must fit, so that no follower misses its leader.
+sim::TimeUs slack_us(const sim::World& world) {
+  sim::TimeUs least = sim::kMaxLatencyUs;
+  for (const NodeId node : world.members()) {
+    const sim::WorldConfig& own = world.config().of(node);
+    least = std::min(least, (own.election_ticks - own.heartbeat_ticks) * own.tick_us);
+  }
+  return least;
+}
+
+// The random parts of latencies and syncs are at most five times their mean (sim::exponential).
+constexpr sim::TimeUs kMostMeans = 5;
+
+bool is_healthy(const sim::World& world, NodeId node) {
+  constexpr std::int64_t kMostDriftPpm = 100'000;
+  if (!is_running(world, node) || world.process_settings(node).is_slow()) return false;
+  const sim::DiskSettings& disk = world.disk_settings(node);
+  const sim::DiskSettings faultless{.sync_min_us = disk.sync_min_us, .sync_mean_us = disk.sync_mean_us};
+  return disk == faultless && world.disk(node)->next_faults().empty() &&
+         disk.sync_min_us + kMostMeans * disk.sync_mean_us <= slack_us(world) / 4 &&
+         std::abs(world.drift_ppm(node)) <= kMostDriftPpm;
+}
+
+// Replays count as a fault, because an old heartbeat that comes again and again prevents elections.
+bool is_healthy(const sim::Link& link, sim::TimeUs slack) {
+  const bool whole = !link.cut && !link.clogged && link.loss_per_million == 0 &&
+                     link.replay_per_million == 0 && link.bytes_per_second == 0;
+  return whole && link.latency_min_us + kMostMeans * link.latency_mean_us <= slack * 3 / 5;
+}
+
+// The largest group of healthy members with healthy links among them, as far as a greedy choice finds it.
+Nodes healthy_core(const sim::World& world, const raft::ConfState& configuration) {
+  const sim::TimeUs slack = slack_us(world);
+  Nodes healthy = world.members();
+  std::erase_if(healthy, [&](NodeId node) { return !configuration.has(node) || !is_healthy(world, node); });
+  Nodes largest;
+  for (const NodeId first : healthy) {
+    Nodes group{first};
+    for (const NodeId node : healthy) {
+      const auto reaches = [&](NodeId other) {
+        return is_healthy(world.network().link(node, other), slack) &&
+               is_healthy(world.network().link(other, node), slack);
+      };
+      if (node != first && std::all_of(group.begin(), group.end(), reaches)) group.push_back(node);
+    }
+    if (group.size() > largest.size()) largest = std::move(group);
+  }
+  std::sort(largest.begin(), largest.end());
+  return largest;
+}
+
+// Whether a member outside the core is unable to keep it from working. `is_led`: the whole core follows one leader.
+bool is_harmless(const sim::World& world, NodeId outsider, const Nodes& core,
+                 const raft::ConfState& configuration, bool is_led) {
+  const auto is_blocked = [&](NodeId from, NodeId to) {
+    return world.network().link(from, to).cut || world.network().link(from, to).clogged;
+  };
+  const auto for_core = [&](const auto& holds) { return std::all_of(core.begin(), core.end(), holds); };
+  if (!is_running(world, outsider) || for_core([&](NodeId to) { return is_blocked(outsider, to); }))
+    return true;
+  // From here on the core hears it. It must not learn of the leader, which it could tell a later term.
+  const bool is_deaf = for_core([&](NodeId from) { return is_blocked(from, outsider); });
+  if (configuration.has(outsider) && !is_deaf) return false;
+  const raft::RawNode& node = world.member(outsider).node();
+  if (node.role() == raft::Role::Leader) return false;
+  if (!node.conf_state().has_voter(outsider) || world.config().of(outsider).pre_vote) return true;
+  return is_led && for_core([&](NodeId one) { return world.config().of(one).check_quorum; });
+}
+
+NodeId leader_within(const sim::World& world, const Nodes& core) {
+  NodeId found;
+  raft::Term term;
+  for (const NodeId id : core) {
+    const raft::RawNode& node = world.member(id).node();
+    if (node.role() != raft::Role::Leader || node.term() < term) continue;
+    found = id;
+    term = node.term();
+  }
+  return found;
+}
+
+std::string names_of(const Nodes& nodes) {
+  std::vector<std::string> names;
+  for (const NodeId node : nodes) names.push_back(sim::name(node));
+  return base::listed(names);
+}
+
+// `should`: a predicate that would hold now without the failure.
+Failure no_progress(const sim::World& world, Reason::Kind kind, std::string why,
+                    const std::string& should) {
+  const sim::TimeUs now = world.now_us();
+  return {{kind},
+          now,
+          std::move(why),
+          lab::Expectation{lab::Expectation::Kind::At, lab::Predicate::parse(should).value(), now, now}};
+}
+
+}  // namespace
+
+sim::TimeUs longest_timeout_us(const sim::WorldConfig& cluster) {
+  sim::TimeUs longest = 0;
+  for (NodeId node(1); node.value() <= cluster.members; ++node) {
+    longest = std::max(longest, 2 * cluster.of(node).election_ticks * cluster.of(node).tick_us);
+  }
+  return longest;
+}
+
+raft::ConfState newest_configuration(const sim::World& world) {
+  const member::Member* furthest = nullptr;
+  for (const NodeId node : world.members()) {
+    const member::Member& member = world.member(node);
+    if (member.running() && (furthest == nullptr || member.applied() > furthest->applied()))
+      furthest = &member;
+  }
+  return furthest == nullptr ? raft::ConfState{} : furthest->node().conf_state();
+}
+
+bool may_be_replaced(const sim::World& world, NodeId node) {
+  if (newest_configuration(world).has(node)) return false;
+  for (const NodeId other : world.members()) {
+    if (other == node) continue;
+    if (!world.member(other).running() || world.network().link(other, node).replay_per_million > 0)
+      return false;
+    const raft::ConfState known = world.member(other).node().conf_state();
+    if (known.has(node) && known.has(other)) return false;
+  }
+  return std::none_of(world.flights().begin(), world.flights().end(), [&](const auto& item) {
+    const raft::Message& message = item.second.message;
+    return message.to == node && message.type == raft::MessageType::MsgVote;
+  });
+}
+
+ProgressJudge::ProgressJudge(const sim::World& earlier, Nodes blank)
+    : blank_(std::move(blank)),
+      since_us_(earlier.now_us()),
+      configuration_(newest_configuration(earlier)),
+      core_(healthy_core(earlier, configuration_)),
+      leader_(leader_within(earlier, core_)) {
+  for (const NodeId node : earlier.members()) before_.push_back(earlier.member(node).status());
+  all_followed_ = leader_ != raft::kNone && std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
+                    return earlier.member(node).node().leader() == leader_;
+                  });
+}
+
+bool ProgressJudge::applies(const sim::World& later) const {
+  if (core_.empty() || newest_configuration(later) != configuration_) return false;
+  if (healthy_core(later, configuration_) != core_) return false;
+  const auto counts = [&](NodeId node) { return contains(core_, node) && !contains(blank_, node); };
+  const Nodes all = later.members();
+  return sim::is_quorum(configuration_, counts) && std::all_of(all.begin(), all.end(), [&](NodeId node) {
+           return contains(core_, node) || is_harmless(later, node, core_, configuration_, all_followed_);
+         });
+}
+
+std::optional<Failure> ProgressJudge::judge(const sim::World& later, bool elected) const {
+  const std::string lately = text("for ", base::seconds(later.now_us() - since_us_));
+  if (leader_ == raft::kNone) {
+    // A configuration is in force only for members that know that it is committed. The others may need outsiders.
+    const auto can_elect = [&](NodeId node) {
+      const raft::ConfState known = later.member(node).node().conf_state();
+      return known.has_voter(node) == configuration_.has_voter(node) &&
+             sim::is_quorum(
+                 known, [&](NodeId voter) { return contains(core_, voter) && !contains(blank_, voter); });
+    };
+    if (elected || !std::all_of(core_.begin(), core_.end(), can_elect)) return std::nullopt;
+    std::string any_leads;
+    for (const NodeId node : core_)
+      any_leads += text(any_leads.empty() ? "" : " or ", sim::name(node), ".role == leader");
+    return no_progress(later, Reason::Kind::NoLeader,
+                       text("a healthy majority (", names_of(core_), ") has had no leader ", lately),
+                       any_leads);
+  }
+  const std::string leader = sim::name(leader_);
+  const raft::Status& before = before_[static_cast<std::size_t>(leader_.value() - 1)];
+  const raft::RawNode& now = later.member(leader_).node();
+  if (now.role() != raft::Role::Leader || now.term() != before.hard_state.term) {
+    // A leader that has lost its vote is meant to step down.
+    if (!all_followed_ || !contains(configuration_.voters, leader_)) return std::nullopt;
+    return no_progress(later, Reason::Kind::Deposed,
+                       text(leader, " has lost the lead of term ", before.hard_state.term,
+                            ", although a healthy majority (", names_of(core_), ") followed it"),
+                       text(leader, ".role == leader and ", leader, ".term == ", before.hard_state.term));
+  }
+  if (auto failure = judge_followers(later)) return failure;
+  const auto moved = [&](NodeId node) { return has_moved(later, node); };
+  if (now.commit() >= before.last_index || std::any_of(core_.begin(), core_.end(), moved))
+    return std::nullopt;
+  return no_progress(later, Reason::Kind::NoCommit,
+                     text(leader, " leads a healthy majority, and has not committed its entry ",
+                          now.commit() + 1, " ", lately),
+                     text(leader, ".commit > ", now.commit()));
+}
+
+// A member that makes any progress is only slow.
+bool ProgressJudge::has_moved(const sim::World& later, NodeId node) const {
+  const raft::Status& before = before_[static_cast<std::size_t>(node.value() - 1)];
+  const raft::Status now = later.member(node).status();
+  return now.applied != before.applied || now.last_index != before.last_index;
+}
+
+std::optional<Failure> ProgressJudge::judge_followers(const sim::World& later) const {
+  const raft::RawNode& leader = later.member(leader_).node();
+  const raft::Index committed = before_[static_cast<std::size_t>(leader_.value() - 1)].hard_state.commit;
+  for (const NodeId id : core_) {
+    const raft::RawNode& node = later.member(id).node();
+    if (has_moved(later, id) || node.applied() >= committed || contains(blank_, id)) continue;
+    const std::string behind = text(sim::name(id), " stays at entry ", node.applied(), " while ",
+                                    sim::name(leader_), " leads and has committed ", leader.commit());
+    const std::string should = text(sim::name(id), ".applied > ", node.applied());
+    const raft::Index match = leader.match(id).value_or(raft::Index());
+    if (node.term() > leader.term()) {
+      return no_progress(later, Reason::Kind::LaterTerm,
+                         text(behind, ": it is in term ", node.term(), ", its leader in ", leader.term()),
+                         should);
+    }
+    if (match > node.last_index()) {
+      return no_progress(later, Reason::Kind::WrongMatch,
+                         text(behind, ": the leader believes that it has entry ", match), should);
+    }
+    return no_progress(later, Reason::Kind::StaysBehind, behind, should);
+  }
+  return std::nullopt;
+}
+
+}  // namespace raftarium::hunt

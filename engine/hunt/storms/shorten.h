@@ -1,0 +1,35 @@
+#pragma once
+// Shortens a failing scenario to one that fails for the same reason: actions first, then cluster, settings and time.
+//
+// All chance in a world comes from one generator, so every change also changes what follows it. A shorter scenario
+// therefore gets several seeds before it is given up.
+
+#include <cstdint>
+
+#include "base/function_ref.h"
+#include "hunt/common/failure.h"
+
+namespace raftarium::hunt {
+
+struct Shortened {
+  lab::Scenario scenario;  // with explain()'s title, moment and expectation
+  Failure failure;
+  std::size_t actions_before = 0;
+  std::uint64_t tries = 0;
+};
+
+struct ShortenOptions {
+  Target target{};
+  // The scenario begins with this many actions of an opening that ends at target.from_us. If that is not 0, they stay,
+  // and so do cluster and seed.
+  std::size_t opening_actions = 0;
+  // The work to spend, in steps of worlds. The result depends on it, but not on the machine.
+  std::uint64_t most_steps = 60'000'000;
+};
+
+// `go_on` is asked before each try with the fewest actions so far, and may be empty. If it returns false, the best
+// scenario so far is the result. REQUIRES: `scenario` fails with `failure`.
+Shortened shorten(const lab::Scenario& scenario, const Failure& failure, const ShortenOptions& options,
+                  base::FunctionRef<bool(std::size_t)> go_on = {});
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,166 @@
+#include "hunt/storms/storm.h"
+
+#include <algorithm>
+#include <vector>
+
+#include "hunt/storms/health.h"
+#include "hunt/storms/striker.h"
+#include "sim/quorum.h"
+
+namespace raftarium::hunt {
+
+namespace {
+
+using Do = sim::Command::Kind;
+
+lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
+  if (!plan.opening) {
+    lab::Scenario scenario;
+    scenario.cluster = random_cluster(*plan.profile, seed);
+    scenario.cluster.bugs = plan.bugs;
+    scenario.cluster.version = plan.version;
+    return scenario;
+  }
+  lab::Scenario scenario = *plan.opening;
+  if (scenario.duration_us > 0) return scenario;
+  scenario.cluster.seed = seed;
+  for (sim::WorldConfig& own : scenario.cluster.own) own.seed = seed;
+  return scenario;
+}
+
+// Each storm uses only some kinds of blows, a few of them often. That finds more than using all of them alike (Groce
+// and others, "Swarm Testing", 2012).
+std::vector<const Blow*> choose_blows(const StormPlan& plan, Striker& striker) {
+  const sim::WorldConfig& cluster = striker.world().config();
+  const auto reads_by_lease = [](const sim::WorldConfig& own) { return own.lease_reads; };
+  const bool has_leases =
+      cluster.lease_reads || std::any_of(cluster.own.begin(), cluster.own.end(), reads_by_lease);
+  const bool wants_stale_read =
+      plan.target.only == Reason{Reason::Kind::Violation, sim::Property::Linearizability};
+  std::vector<const Blow*> chosen;
+  for (const Blow& blow : blows()) {
+    if ((blow.area & plan.profile->areas) == 0 || (blow.breaks_leases && has_leases && !wants_stale_read))
+      continue;
+    const bool always = blow.area == kClients || (blow.area == kMembers && plan.profile->areas < kAllAreas);
+    const std::uint32_t weight = striker.one_in(2) ? 0 : 1U << striker.below(4);
+    chosen.insert(chosen.end(), weight + (always ? 1 : 0), &blow);
+  }
+  return chosen;
+}
+
+// Requests come at random, whatever happens to the cluster, and end well before the faults do.
+void begin_load(const Profile& profile, Striker& striker, sim::TimeUs length_us) {
+  sim::Command command{.kind = Do::Load, .key = "k"};
+  command.load = {
+      .open = true, .count = profile.least_requests + striker.below(100), .keys = 1 + striker.below(8)};
+  command.load.every_us =
+      std::clamp<sim::TimeUs>(length_us * 4 / 5 / command.load.count, 1, sim::kMaxJumpUs);
+  command.load.reads_per_million = 100'000 * striker.below(6);
+  striker.act(command);
+}
+
+// Returns the number of faults that struck.
+std::uint32_t rage(const StormPlan& plan, Striker& striker, const Trial& trial, sim::TimeUs end_us) {
+  constexpr std::uint32_t kMostIdle = 8;  // blows in a row that find nothing to strike
+  const std::vector<const Blow*> chosen = choose_blows(plan, striker);
+  const sim::TimeUs pause_us = striker.timeout_us() / 3 << striker.below(4);
+  std::uint32_t struck = 0;
+  std::uint32_t idle = 0;
+  while (!trial.is_over() && striker.world().now_us() < end_us) {
+    // Leaves enough time for the faults that are still owed.
+    const std::uint32_t owed = plan.profile->least_faults - std::min(struck, plan.profile->least_faults);
+    const sim::TimeUs now_us = striker.world().now_us();
+    striker.set_limit(
+        std::min(end_us, now_us + std::max<sim::TimeUs>((end_us - now_us) / (owed + 1), 1000)) / 1000 *
+        1000);
+    striker.wait(striker.about(pause_us));
+    const Blow& blow = *chosen[striker.below(chosen.size())];
+    bool has_struck = blow.strike(striker) && blow.area != kClients;
+    if (!has_struck && owed > 0 && ++idle >= kMostIdle) {
+      const raft::NodeId node = striker.any();
+      has_struck = striker.act({.kind = Do::Isolate, .node = node}, {.kind = Do::HealAll});
+    }
+    if (!has_struck) continue;
+    ++struck;
+    idle = 0;
+  }
+  return struck;
+}
+
+// Leaves each member outside a random majority down, cut off, or connected in one direction only.
+void leave_broken(Striker& striker) {
+  const raft::ConfState configuration = newest_configuration(striker.world());
+  std::vector<raft::NodeId> broken;
+  for (std::size_t tries = 0; tries < striker.world().config().members; ++tries) {
+    const raft::NodeId node = striker.any();
+    const auto stays = [&](raft::NodeId one) { return one != node && !contains(broken, one); };
+    if (!contains(broken, node) && sim::is_quorum(configuration, stays)) broken.push_back(node);
+  }
+  for (const raft::NodeId node : broken) {
+    const std::uint32_t how = striker.below(4);
+    if (how < 2) {
+      striker.act({.kind = how == 0 ? Do::Crash : Do::Isolate, .node = node});
+      continue;
+    }
+    for (const raft::NodeId peer : striker.world().members()) {
+      striker.act({.kind = Do::Cut, .node = how == 2 ? node : peer, .peer = how == 2 ? peer : node});
+    }
+  }
+}
+
+// A disk is lost while its member is in the cluster. Raft promises little then, but no member may run wild.
+void lose_a_disk(Striker& striker) {
+  const raft::NodeId node = striker.any_but(striker.world().leader());
+  for (const Do kind : {Do::Crash, Do::Wipe, Do::Restart}) striker.act({.kind = kind, .node = node});
+}
+
+void calm_down(const Profile& profile, Striker& striker) {
+  const sim::World& world = striker.world();
+  striker.undo_all();
+  striker.act({.kind = Do::HealAll});
+  sim::LinkSettings link = usual_link(world.config());
+  if (link.loss_per_million + link.replay_per_million > 0) {
+    link.loss_per_million = link.replay_per_million = 0;
+    striker.act({.kind = Do::SetLink, .link = link});
+  }
+  // Operators switch most removed members off.
+  const raft::ConfState configuration = newest_configuration(world);
+  for (const raft::NodeId node : world.members()) {
+    const bool is_wanted = configuration.voters.empty() || configuration.has(node) || striker.one_in(3);
+    striker.act({.kind = is_wanted ? Do::Restart : Do::Crash, .node = node});
+  }
+  if (profile.leaves_broken) leave_broken(striker);
+  if ((profile.areas & kMembers) != 0 && striker.one_in(10)) lose_a_disk(striker);
+}
+
+}  // namespace
+
+Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
+  const Profile& profile = *plan.profile;
+  Storm storm{beginning_of(plan, seed), std::nullopt, {}};
+  lab::Scenario& scenario = storm.scenario;
+  Trial trial(scenario, plan.target);
+  // Everything of the opening's last moment comes first.
+  const sim::TimeUs begin_us = scenario.duration_us == 0 ? 0 : scenario.duration_us + 1;
+  trial.run_before(begin_us);
+
+  Striker striker(trial, scenario.actions, seed);
+  const sim::TimeUs timeouts = striker.prng().between(profile.least_timeouts, profile.most_timeouts);
+  const sim::TimeUs end_us = std::min(begin_us + timeouts * striker.timeout_us(), lab::kMaxDurationUs);
+  const sim::TimeUs calm_us =
+      std::max(end_us - kCalmTimeouts * striker.timeout_us(), begin_us + (end_us - begin_us) / 5) / 1000 *
+      1000;
+  begin_load(profile, striker, calm_us - begin_us);
+  const std::uint32_t struck = rage(plan, striker, trial, calm_us);
+  calm_down(profile, striker);
+  trial.finish(end_us);
+
+  storm.failure = trial.failure();
+  scenario.duration_us = storm.failure ? std::max<sim::TimeUs>(storm.failure->time_us, 1000) : end_us;
+  storm.coverage = trial.coverage();
+  storm.coverage.totals["faults"] = struck;
+  storm.digest = trial.world().digest();
+  return storm;
+}
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,34 @@
+#pragma once
+// Storm: random clients and faults, followed by a calm in which the cluster must recover. The seed decides everything.
+
+#include <cstdint>
+#include <optional>
+
+#include "hunt/common/failure.h"
+#include "hunt/storms/coverage.h"
+#include "hunt/storms/profile.h"
+
+namespace raftarium::hunt {
+
+struct StormPlan {
+  const Profile* profile = nullptr;  // REQUIRES: not null
+  // The storm begins at the end of this scenario, see opening_of(). If that is at time 0, each storm gives the cluster
+  // its own seed. Without an opening, each storm has a random cluster.
+  std::optional<lab::Scenario> opening{};
+  raft::Bugs bugs{};                  // of random clusters
+  int version = sim::kNewestVersion;  // of random clusters, see sim::Behaviour
+  Target target{};
+};
+
+struct Storm {
+  lab::Scenario scenario;  // plays the same storm, up to its failure
+  std::optional<Failure> failure;
+  Coverage coverage;
+  std::uint64_t digest = 0;
+};
+
+// REQUIRES: seed <= kMaxSeed.
+Storm play_storm(const StormPlan& plan, std::uint64_t seed);
+inline constexpr std::uint64_t kMaxSeed = (std::uint64_t{1} << 53U) - 1;  // as in scenario files
+
+}  // namespace raftarium::hunt

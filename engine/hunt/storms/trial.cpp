@@ -1,0 +1,159 @@
+#include "hunt/storms/trial.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/text.h"
+#include "hunt/storms/health.h"
+#include "sim/linearizability.h"
+
+namespace raftarium::hunt {
+
+Trial::Trial(const lab::Scenario& scenario, Target target)
+    : run_(std::make_shared<const lab::Scenario>(scenario)),
+      journal_(lab::journal_of(scenario)),
+      target_(std::move(target)),
+      timeout_us_(longest_timeout_us(scenario.cluster)) {
+  run_.stop_telling();
+}
+
+void Trial::run_before(sim::TimeUs time_us, Stop stop) {
+  const sim::World& now = world();
+  while (!journal_.empty() && now.steps() <= journal_.back().step && run_.next_due_us(journal_) < time_us) {
+    run_.step(journal_);
+    look();
+  }
+  while (now.next_due_us() < time_us) {
+    run_.step();
+    if (now.events().empty()) continue;
+    look();
+    if (is_over()) return;
+    if (stop && std::any_of(now.events().begin(), now.events().end(), stop)) time_us = now.now_us() + 1;
+  }
+  if (!is_over()) run_.advance_to(time_us);
+}
+
+base::Status Trial::act(const sim::Command& command) {
+  base::Status status = run_.act(command);
+  if (status) look();
+  return status;
+}
+
+void Trial::look() {
+  const sim::World& now = world();
+  for (const sim::Event& event : now.events()) {
+    census_.note(now, event);
+    if (event.kind != sim::Event::Kind::Sent && event.kind != sim::Event::Kind::Delivered) note(event);
+  }
+  if (target_.goal && now.now_us() >= target_.from_us && target_.goal->holds(now))
+    fail(goal_met(*target_.goal, now.now_us()));
+}
+
+void Trial::note(const sim::Event& event) {
+  using Kind = sim::Event::Kind;
+  switch (event.kind) {
+    case Kind::Acted:
+      return note_act(event);
+    case Kind::StorageFailed:
+      last_fault_us_ = event.time_us;
+      return;
+    case Kind::Raft:
+      if (event.raft.kind == raft::Event::Kind::BecameLeader) last_election_us_ = event.time_us;
+      return;
+    case Kind::Violated:
+      return note_violations();
+    case Kind::Lost:
+      if (event.loss == sim::LossReason::NetworkFull) note_full_network();
+      return;
+    default:
+      return;
+  }
+}
+
+void Trial::note_act(const sim::Event& event) {
+  const bool in_vain = world().events().back().kind == sim::Event::Kind::ActRefused;
+  if (event.action != 0 && !in_vain) effective_.push_back(event.action);
+  const sim::Command& command = *event.command;
+  if (sim::is_of_clients(command.kind)) return;
+  last_fault_us_ = event.time_us;
+  const bool is_wiped = command.kind == sim::Command::Kind::Wipe;
+  if (is_wiped && (!command.joins || !may_be_replaced(world(), command.node)))
+    blank_.push_back(command.node);
+}
+
+void Trial::note_violations() {
+  const std::vector<sim::Violation>& all = world().violations();
+  const auto first_new =
+      all.begin() + static_cast<std::ptrdiff_t>(std::exchange(violations_seen_, all.size()));
+  if (!blank_.empty()) return;
+  for (const sim::Violation& violation : sim::gravest_first({first_new, all.end()})) {
+    fail({{Reason::Kind::Violation, violation.property}, violation.time_us, violation.why});
+  }
+}
+
+// A burst right after a fault is no flood, and neither are messages that wait for a link or a process. A network with a
+// low limit is meant to overflow.
+void Trial::note_full_network() {
+  constexpr std::int64_t kUsualLimit = 10'000;
+  const sim::World& now = world();
+  if (now.config().max_messages_in_flight < kUsualLimit) return;
+  if (now.now_us() < last_fault_us_ + kUsualTimeouts * timeout_us_ || std::exchange(was_full_, true))
+    return;
+  const auto waiting = std::count_if(now.flights().begin(), now.flights().end(), [&](const auto& item) {
+    return item.second.deliver_us < now.now_us();
+  });
+  if (waiting > kUsualLimit / 10) return;
+  const auto is_full = lab::Predicate::parse("faults(network_full) > 0");
+  fail({{Reason::Kind::Flood},
+        now.now_us(),
+        base::text("the members answer each other until ", now.flights().size(),
+                   " messages fill the network"),
+        lab::Expectation{lab::Expectation::Kind::Never, *is_full, 0, now.now_us()}});
+}
+
+void Trial::fail(Failure failure) {
+  if (!failure_ && failure.time_us >= target_.from_us && target_.wants(failure.reason))
+    failure_ = std::move(failure);
+}
+
+void Trial::finish(sim::TimeUs end_us) {
+  if (!is_over()) judge_progress(end_us);
+  if (!is_over()) judge_histories();
+}
+
+void Trial::judge_progress(sim::TimeUs end_us) {
+  const sim::TimeUs since_us = std::max(world().now_us(), end_us - kJudgedTimeouts * timeout_us_);
+  run_before(since_us);
+  if (is_over()) return;
+  const ProgressJudge judge(world(), blank_);
+  run_before(end_us);
+  judged_ = !is_over() && last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ && judge.applies(world());
+  if (!judged_) return;
+  if (auto failure = judge.judge(world(), last_election_us_ >= since_us)) fail(std::move(*failure));
+}
+
+// The checkers use the logs as their witness. This search is a second opinion that knows only what the clients saw. It
+// gives up early, because many unanswered writes would make it take longer than the storm.
+void Trial::judge_histories() {
+  constexpr std::uint64_t kMostStates = 2000;
+  const Reason reason{Reason::Kind::Violation, sim::Property::Linearizability};
+  if (!blank_.empty() || !target_.wants(reason) || !world().violations().empty()) return;
+  const auto verdict = sim::check_linearizability(sim::history_of(world().requests()), kMostStates);
+  searched_ = verdict.kind != sim::LinearizabilityVerdict::Kind::Unknown;
+  if (verdict.kind == sim::LinearizabilityVerdict::Kind::Broken)
+    fail({reason, world().now_us(), verdict.why});
+}
+
+Coverage Trial::coverage() const {
+  Coverage all = census_.coverage(world());
+  if (world().steps() >= kMostSteps) all.totals["given_up"] = 1;
+  if (searched_) all.totals["histories_searched"] = 1;
+  if (!judged_) return all;
+  all.totals["progress_judged"] = 1;
+  if (!failure_ && last_election_us_ <= last_fault_us_ + kUsualTimeouts * timeout_us_)
+    all.totals["led_within_3_timeouts"] = 1;
+  return all;
+}
+
+}  // namespace raftarium::hunt

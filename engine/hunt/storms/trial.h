@@ -1,0 +1,67 @@
+#pragma once
+// Trial: plays a scenario without telling its story, and stops at the first failure that the target wants.
+
+#include <cstdint>
+#include <optional>
+#include <vector>
+
+#include "base/function_ref.h"
+#include "hunt/common/failure.h"
+#include "hunt/storms/coverage.h"
+#include "lab/timeline/run.h"
+
+namespace raftarium::hunt {
+
+class Trial {
+ public:
+  // REQUIRES: the scenario is valid, and the actions of a recording come before target.from_us.
+  Trial(const lab::Scenario& scenario, Target target);
+
+  const sim::World& world() const { return run_.world(); }
+  const std::optional<Failure>& failure() const { return failure_; }
+  // True after a failure, and after so many steps that the run is given up.
+  bool is_over() const { return failure_ || world().steps() >= kMostSteps; }
+
+  // Plays everything that is due before `time_us`. Returns earlier, just after the first event for which `stop` is
+  // true. Either way, act() then has the same effect as an action that the scenario has for now.
+  using Stop = base::FunctionRef<bool(const sim::Event&)>;
+  void run_before(sim::TimeUs time_us, Stop stop = {});
+  base::Status act(const sim::Command& command);
+  // Plays to the end. Judges progress and the clients' histories there.
+  void finish(sim::TimeUs end_us);
+
+  // Numbers of the scenario's actions that have had an effect, from 1.
+  const std::vector<std::uint32_t>& effective() const { return effective_; }
+  Coverage coverage() const;
+
+ private:
+  static constexpr std::uint64_t kMostSteps = 3'000'000;
+  static constexpr sim::TimeUs kUsualTimeouts = 3;  // until a cluster has recovered from a fault
+
+  void look();
+  void note(const sim::Event& event);
+  void note_act(const sim::Event& event);
+  void note_violations();
+  void note_full_network();
+  void judge_progress(sim::TimeUs end_us);
+  void judge_histories();
+  void fail(Failure failure);
+
+  lab::Run run_;
+  lab::Journal journal_;
+  Target target_;
+  sim::TimeUs timeout_us_;
+  std::optional<Failure> failure_;
+  Census census_;
+  std::vector<std::uint32_t> effective_;
+  std::size_t violations_seen_ = 0;
+  bool was_full_ = false;  // the network
+  sim::TimeUs last_fault_us_ = 0;
+  sim::TimeUs last_election_us_ = 0;
+  bool judged_ = false;    // progress
+  bool searched_ = false;  // the clients' histories, to the end
+  // Members that lost their disks while others counted on them. Raft promises no safety after that.
+  std::vector<raft::NodeId> blank_;
+};
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,82 @@
+// raftarium-bench-hunt: what a storm costs beyond its world, and an explored state beyond a look-up. On one core.
+
+#include <vector>
+
+#include "base/check.h"
+#include "base/hash.h"
+#include "bench/bench.h"
+#include "hunt/explore/explore.h"
+#include "hunt/explore/table.h"
+#include "hunt/storms/storm.h"
+
+namespace raftarium::bench {
+namespace {
+
+// The rival is a bare world with all checkers, as in `bench world`, that gets the same actions.
+void measure_storms(Report& report) {
+  const std::string metric = "storms";
+  if (!report.wants(metric)) return;
+  constexpr std::uint64_t kStorms = 30;
+  const hunt::StormPlan plan{hunt::profile_named("storm")};
+  std::vector<hunt::Storm> storms(kStorms);
+  const auto with_hunter = [&] {
+    const double began = cpu_seconds();
+    for (std::uint64_t i = 0; i < kStorms; ++i) storms[i] = hunt::play_storm(plan, i + 1);
+    return kStorms * 60 / (cpu_seconds() - began);
+  };
+  with_hunter();
+  const auto bare = [&] {
+    const double began = cpu_seconds();
+    for (const hunt::Storm& storm : storms) {
+      sim::World world = sim::World::create(storm.scenario.cluster).value();
+      for (const lab::Action& action : storm.scenario.actions) world.schedule(action.at_us, action.command);
+      world.run_until(storm.scenario.duration_us - 1);
+      CHECK(world.digest() == storm.digest, "the world has played something else");
+    }
+    return kStorms * 60 / (cpu_seconds() - began);
+  };
+  report.compare({metric, "a minute", at_least(750)}, with_hunter,
+                 {{"their bare worlds", at_least(1 / 1.3), bare}});
+}
+
+void measure_exploration(Report& report) {
+  const std::string metric = "explored states, generated";
+  if (!report.wants(metric)) return;
+  lab::Scenario scenario;
+  scenario.cluster = {.members = 3, .pre_vote = false, .check_quorum = false, .ordered_links = true};
+  hunt::Searched searched;
+  const auto explore = [&] {
+    const double began = cpu_seconds();
+    searched = hunt::explore(scenario, {.budgets = {.timeouts = 2, .writes = 2}}).value().searched;
+    CHECK(searched.end == hunt::Searched::End::Finished, "the search has not finished");
+    return static_cast<double>(searched.generated) / (cpu_seconds() - began) / 1e6;
+  };
+  explore();
+  const auto key = [](std::uint64_t number) {
+    base::Hasher hasher;
+    hasher.add(number);
+    return hasher.digest();
+  };
+  hunt::Table<> table;
+  for (std::uint64_t i = 0; i < searched.distinct; ++i) table.add(key(i));
+  const auto look_up = [&] {
+    const double began = cpu_seconds();
+    for (std::uint64_t i = 0; i < searched.generated; ++i) keep(table.find(key(i)));
+    return static_cast<double>(searched.generated) / (cpu_seconds() - began) / 1e6;
+  };
+  report.compare({metric, "million/s", at_least(0.1)}, explore,
+                 {{"look-ups in a table of that size", at_least(0.1), look_up}});
+}
+
+}  // namespace
+}  // namespace raftarium::bench
+
+int main(int argc, char** argv) {
+  using namespace raftarium::bench;  // NOLINT(google-build-using-namespace): this is the whole program
+  const auto options = parse_options(argc, argv);
+  if (!options) return 2;
+  Report report("hunt", *options);
+  measure_storms(report);
+  measure_exploration(report);
+  return report.finish();
+}

@@ -1,0 +1,142 @@
+// Exploration of the real members.
+
+#include "hunt/explore/explore.h"
+
+#include <set>
+#include <vector>
+
+#include "hunt/explore/replay.h"
+#include "hunts.h"
+#include "support/seeds.h"
+
+namespace raftarium::hunt {
+namespace {
+
+const std::string kPlain = R"("pre_vote": false, "check_quorum": false, )";
+using End = Searched::End;
+
+Explored explored(const lab::Scenario& scenario, const Budgets& budgets, const Target& target = {},
+                  std::size_t jobs = 2) {
+  auto result = explore(scenario, {target, budgets, {.jobs = jobs}});
+  REQUIRE_MESSAGE(result.ok(), result.error().message);
+  return std::move(*result);
+}
+
+std::vector<std::uint64_t> fingerprints_in(const sim::World& world) {
+  std::vector<std::uint64_t> all;
+  for (const raft::NodeId node : world.members()) all.push_back(world.member(node).fingerprint());
+  std::multiset<std::uint64_t> messages;
+  for (const auto& [id, flight] : world.flights()) messages.insert(fingerprint_of(flight.message));
+  all.insert(all.end(), messages.begin(), messages.end());
+  return all;
+}
+
+std::vector<std::uint64_t> fingerprints_in(const ClusterSpace& space, State state, std::size_t members) {
+  std::vector<std::uint64_t> all;
+  for (const std::uint32_t number : state.subspan(2, members))
+    all.push_back(space.members().state(number).member().fingerprint());
+  std::multiset<std::uint64_t> messages;
+  for (const std::uint32_t number : state.subspan(2 + members))
+    messages.insert(fingerprint_of(space.members().message(number)));
+  all.insert(all.end(), messages.begin(), messages.end());
+  return all;
+}
+
+}  // namespace
+
+TEST_CASE("three members, one election and two values break no rule" * doctest::skip(test::kSanitized)) {
+  const Explored all = explored(scenario_with(kPlain + R"("members": 3)"), {.timeouts = 1, .writes = 2});
+  EXPECT(all.searched.end == End::Finished);
+  EXPECT(all.searched.distinct > 5000);
+  EXPECT(all.member_steps < all.searched.generated / 10);
+}
+
+// A state stands for all that have its fingerprint. If that left something out, a world would go another way.
+TEST_CASE("random walks through the looked-up steps end where a world ends") {
+  const Budgets budgets{
+      .timeouts = 3, .heartbeats = 2, .writes = 3, .reads = 2, .crashes = 2, .drops = 2, .duplicates = 2};
+  for (const char* cluster :
+       {R"("members": 3)", R"("members": 3, "pre_vote": false, "ordered_links": false)",
+        R"("members": 3, "check_quorum": false, "sync_min_us": 1000)",
+        R"("members": 2, "check_quorum": false, "snapshot_entries": 1, "snapshot_part_bytes": 40)"}) {
+    CAPTURE(std::string(cluster));
+    const lab::Scenario opening =
+        opening_of(scenario_with(cluster + std::string(R"(, "request_timeout_us": 4000000)")), 0);
+    const Director frozen(opening, {});
+    ClusterSpace space(frozen.world(), {.budgets = budgets}, frozen.had_slow_disks());
+    base::Prng prng(1);
+    for (std::size_t walk = 0; walk < 100 / test::kOneIn / test::kOneIn; ++walk) {
+      CAPTURE(walk);
+      Successors next;
+      space.begin(next);
+      std::vector<std::uint32_t> state;
+      std::vector<Move> moves;
+      while (next.size() > 0 && moves.size() <= 50) {
+        // The first moves deliver messages. Without a bias, the budgets would be gone before anything happens.
+        const auto count = static_cast<std::uint32_t>(next.size());
+        const Successors::One& chosen = next[prng.below(3) == 0 ? prng.below(count) : 0];
+        moves.push_back(chosen.move);
+        state.assign(next.state(chosen).begin(), next.state(chosen).end());
+        REQUIRE_MESSAGE(!space.is_wanted(state), std::string(sim::describe(*space.broken())));
+        next.truncate(0);
+        space.expand(state, next);
+      }
+      moves.erase(moves.begin());
+      Director director(opening, {});
+      REQUIRE_FALSE(director.perform(space.deeds_of(moves), 1000).has_value());
+      REQUIRE(fingerprints_in(director.world()) == fingerprints_in(space, state, opening.cluster.members));
+    }
+  }
+}
+
+TEST_CASE("a violation becomes a shortest scenario, the same with any number of threads") {
+  const lab::Scenario scenario = scenario_with(kPlain + R"("members": 3, "bugs": ["log_not_compared"])");
+  const Explored found = explored(scenario, {.timeouts = 2, .writes = 0});
+  REQUIRE(found.scenario.has_value());
+  // Timeout, request, vote, append, answer; timeout, request, vote. The second candidate must first learn the term.
+  EXPECT(found.searched.moves.size() == 9);
+  const lab::Played played = play_from_file(*found.scenario);
+  REQUIRE(played.violations.size() == 1);
+  EXPECT(played.violations.front().property == sim::Property::LeaderCompleteness);
+  EXPECT(played.undone.empty());
+
+  const Explored alone = explored(scenario, {.timeouts = 2, .writes = 0}, {}, 1);
+  EXPECT(lab::to_json(*alone.scenario, false) == lab::to_json(*found.scenario, false));
+  EXPECT(alone.searched.distinct == found.searched.distinct);
+}
+
+TEST_CASE("from a moment of a scenario: only a member with the committed entry can win") {
+  const lab::Scenario scenario = scenario_with(kPlain + R"("members": 3)", R"(
+      {"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 500, "do": "isolate", "node": "S3"},
+      {"at_ms": 505, "do": "put", "key": "y", "value": "5", "through": "S1"},
+      {"at_ms": 700, "do": "crash", "node": "S1"}, {"at_ms": 2000, "do": "wipe", "node": "S1"})");
+  const Budgets budgets{.timeouts = 1, .writes = 0};
+  const Explored s2 = explored(scenario, budgets, {.goal = goal("S2.role == leader"), .from_us = 710'000});
+  REQUIRE(s2.scenario.has_value());
+  EXPECT(play_from_file(*s2.scenario).ok);
+  const Explored s3 = explored(scenario, budgets, {.goal = goal("S3.role == leader"), .from_us = 710'000});
+  EXPECT(s3.searched.end == End::Finished);
+  // Before the write is committed, it can be lost.
+  const Explored lost =
+      explored(scenario, budgets, {.goal = goal("S3.role == leader and S1.last == 3"), .from_us = 525'000});
+  REQUIRE(lost.scenario.has_value());
+  EXPECT(play_from_file(*lost.scenario).ok);
+}
+
+TEST_CASE("goals that a state cannot answer, large budgets and broken beginnings are refused") {
+  const auto refusal = [](const lab::Scenario& scenario, const Exploration& exploration) {
+    const auto result = explore(scenario, exploration);
+    return result.ok() ? std::string() : result.error().message;
+  };
+  const lab::Scenario three = scenario_with(R"("members": 3)");
+  for (const char* text :
+       {"time_ms > 5", "any(minority)", "not requests(committed) == 0", "violations > 0"}) {
+    EXPECT(refusal(three, {{.goal = goal(text)}})
+               .starts_with("goal: expected a predicate about the members' states"));
+  }
+  EXPECT(refusal(three, {.budgets = {.drops = 16}}) == "drops: expected 0 to 15, got 16");
+  EXPECT(refusal(scenario_with(R"("members": 3, "bugs": ["vote_not_persisted"])"), {{.from_us = 2'000'000}})
+             .starts_with("expected a moment before the first violation (one vote a term at "));
+}
+
+}  // namespace raftarium::hunt

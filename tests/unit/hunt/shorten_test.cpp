@@ -1,0 +1,95 @@
+// Failing storms become short scenarios that fail for the same reason.
+
+#include "hunt/storms/shorten.h"
+
+#include <algorithm>
+
+#include "hunt/storms/fuzz.h"
+#include "hunts.h"
+#include "support/seeds.h"
+
+namespace raftarium::hunt {
+namespace {
+
+// Shortens the first storm that fails as the plan's target wants.
+Shortened shortened_first(const StormPlan& plan, const Seeds& seeds, std::uint64_t most_steps) {
+  std::optional<Storm> found;
+  play_storms(plan, seeds, 2, [&](std::uint64_t, const Storm& storm) {
+    if (storm.failure) found = storm;
+    return !found;
+  });
+  REQUIRE(found.has_value());
+  Shortened result = shorten(found->scenario, *found->failure,
+                             {plan.target, plan.opening ? plan.opening->actions.size() : 0, most_steps});
+  EXPECT(result.failure.reason == found->failure->reason);
+  return result;
+}
+
+}  // namespace
+
+TEST_CASE("a violation comes down to a few actions in a small cluster") {
+  StormPlan plan{profile_named("liveness")};
+  plan.bugs.insert(raft::Bug::LogNotCompared);
+  const Shortened result = shortened_first(plan, {1, 100}, test::kSanitized ? 200'000 : 1'000'000);
+  EXPECT(result.scenario.actions.size() <= 4);
+  EXPECT(result.scenario.actions.size() < result.actions_before);
+  EXPECT(result.scenario.cluster.members <= 3);
+  const lab::Played played = play_from_file(result.scenario);
+  EXPECT(
+      std::any_of(played.violations.begin(), played.violations.end(), [&](const sim::Violation& violation) {
+        return violation.property == result.failure.reason.property;
+      }));
+  EXPECT(played.undone.empty());
+}
+
+// Scenarios of version 2 play without the mends. RAFTARIUM_HUNTS=1-2000 searches for the faults anew, and also shortens
+// the two that take a quarter of a minute.
+TEST_CASE("three faults of the core are found again, and take at most eight actions" *
+          doctest::skip(test::kSanitized)) {
+  using Kind = Reason::Kind;
+  for (const auto& [kind, seed] :
+       {std::pair(Kind::LaterTerm, 401U), {Kind::WrongMatch, 172U}, {Kind::Flood, 18U}}) {
+    const Reason reason{kind};
+    CAPTURE(describe(reason));
+    const test::Seeds seeds = test::seeds_of("RAFTARIUM_HUNTS", {seed, seed});
+    const StormPlan plan{.profile = profile_named("members"), .version = 2, .target = {.only = reason}};
+    if (seeds.first == seeds.last && kind != Kind::WrongMatch) {
+      EXPECT(play_storm(plan, seeds.first).failure.has_value());
+      continue;
+    }
+    const std::uint64_t steps = kind == Kind::WrongMatch ? 3'000'000 : ShortenOptions().most_steps;
+    const Shortened result = shortened_first(plan, {seeds.first, seeds.last}, steps);
+    EXPECT(result.scenario.actions.size() <= 8);
+    const lab::Played played = play_from_file(result.scenario);
+    EXPECT_FALSE(played.verdicts.front().met);
+    EXPECT(played.undone.empty());
+  }
+}
+
+TEST_CASE("the way to a goal keeps the scenario up to its moment") {
+  const lab::Scenario scenario =
+      scenario_with(R"("members": 5)", R"({"at_ms": 600, "do": "put", "key": "x", "value": "5"})");
+  const Target target{.goal = goal("leaders == 2"), .from_us = 1'000'000};
+  const Shortened result = shortened_first({.profile = profile_named("liveness"),
+                                            .opening = opening_of(scenario, target.from_us),
+                                            .target = target},
+                                           {1, 100}, 2'000'000);
+  EXPECT(result.scenario.cluster.members == 5);
+  EXPECT(result.scenario.cluster.seed == scenario.cluster.seed);
+  EXPECT(result.scenario.actions.front().command == scenario.actions.front().command);
+  EXPECT(result.scenario.actions.size() <= 1 + 5);
+  EXPECT(play_from_file(result.scenario).ok);
+}
+
+TEST_CASE("a shortening that is stopped at once returns the storm as it is") {
+  StormPlan plan{profile_named("calm")};
+  plan.bugs.insert(raft::Bug::VoteNotPersisted);
+  const Storm storm = play_storm(plan, 2);
+  REQUIRE(storm.failure.has_value());
+  const Shortened result = shorten(storm.scenario, *storm.failure, {}, [](std::size_t) { return false; });
+  EXPECT(result.tries == 0);
+  EXPECT(result.scenario.actions.size() == storm.scenario.actions.size());
+  EXPECT_FALSE(play_from_file(result.scenario).violations.empty());
+}
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,107 @@
+// Storms are as heavy as promised, play again from their scenarios, and blame Raft only for what it owes.
+
+#include "hunt/storms/storm.h"
+
+#include "hunt/storms/fuzz.h"
+#include "hunt/storms/trial.h"
+#include "hunts.h"
+#include "support/seeds.h"
+
+namespace raftarium::hunt {
+namespace {
+
+// Returns the reason in words, or "nothing". Appends "unjudged" if progress was not owed.
+std::string outcome_of(const lab::Scenario& scenario) {
+  Trial trial(scenario, {});
+  trial.finish(scenario.duration_us);
+  if (trial.failure()) return describe(trial.failure()->reason);
+  return trial.coverage().totals.contains("progress_judged") ? "nothing" : "unjudged";
+}
+
+}  // namespace
+
+TEST_CASE("storms of every profile find nothing, and their scenarios play the same") {
+  const test::Seeds seeds = test::seeds_of("RAFTARIUM_HUNTS", {1, test::kSanitized ? 1 : 4});
+  for (const Profile& profile : profiles()) {
+    CAPTURE(std::string(profile.name));
+    play_storms({&profile}, {seeds.first, seeds.last}, 2, [&](std::uint64_t seed, const Storm& storm) {
+      CAPTURE(seed);
+      EXPECT_MESSAGE(!storm.failure, storm.failure.value_or(Failure{}).why);
+      EXPECT(storm.scenario.cluster.members >= profile.least_members);
+      EXPECT(storm.coverage.totals.at("faults") >= profile.least_faults);
+      EXPECT(storm.coverage.totals.at("requests") >= profile.least_requests);
+      const auto read = lab::parse_scenario("storm.json", [&] {
+        lab::Scenario titled = storm.scenario;
+        titled.title = "Storm";
+        return lab::to_json(titled, false);
+      }());
+      REQUIRE_MESSAGE(read.ok(), read.error().message);
+      Trial again(*read, {});
+      again.finish(read->duration_us);
+      EXPECT(again.world().digest() == storm.digest);
+      return true;
+    });
+  }
+}
+
+TEST_CASE("a storm has five members, 500 requests and 30 faults in 60 seconds") {
+  const Profile& profile = *profile_named("storm");
+  EXPECT(profile.least_members >= 5);
+  EXPECT(profile.least_requests >= 500);
+  EXPECT(profile.least_faults >= 30);
+  EXPECT(play_storm({&profile}, 2).coverage.totals.at("simulated_ms") == 60'000);
+}
+
+TEST_CASE("progress is owed only by a healthy majority that nobody disturbs") {
+  const std::string stuck = R"("members": 3, "bugs": ["equal_log_refused"])";
+  EXPECT(outcome_of(scenario_with(R"("members": 3)")) == "nothing");
+  EXPECT(outcome_of(scenario_with(stuck)) == "no leader");
+  EXPECT(outcome_of(scenario_with(stuck, R"({"at_ms": 0, "do": "crash", "node": "S1"})")) == "no leader");
+  for (
+      const char* excuse :
+      {R"({"at_ms": 0, "do": "crash", "node": "S1"}, {"at_ms": 0, "do": "isolate", "node": "S2"})",
+       R"({"at_ms": 0, "do": "set_link", "latency_min_us": 200000, "latency_mean_us": 0, "loss_per_million": 0})",
+       R"({"at_ms": 0, "do": "set_disk", "sync_min_us": 200000})",
+       R"({"at_ms": 9000, "do": "timeout", "node": "S1"})"}) {
+    CAPTURE(std::string(excuse));
+    EXPECT(outcome_of(scenario_with(stuck, excuse)) == "unjudged");
+  }
+  // Without PreVote and CheckQuorum, a member that hears nothing deposes every leader.
+  const std::string deaf =
+      R"({"at_ms": 0, "do": "cut", "from": "S1", "to": "S3"}, {"at_ms": 0, "do": "cut", "from": "S2", "to": "S3"})";
+  EXPECT(outcome_of(scenario_with(R"("members": 3, "pre_vote": false, "check_quorum": false)", deaf)) ==
+         "unjudged");
+  EXPECT(outcome_of(scenario_with(R"("members": 3)", deaf)) == "nothing");
+}
+
+TEST_CASE("a member that loses its disk while it counts may stay behind") {
+  const std::string lost =
+      R"({"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 1000, "do": "crash", "node": "S3"},
+      {"at_ms": 1000, "do": "wipe", "node": "S3"}, {"at_ms": 1000, "do": "restart", "node": "S3"},
+      {"at_ms": 1100, "do": "put", "key": "x", "value": "1"})";
+  EXPECT(outcome_of(scenario_with(R"("members": 3)", lost)) == "nothing");
+  EXPECT(outcome_of(scenario_with(R"("members": 3, "duplicate_per_million": 300000)", lost, 2)) == "flood");
+}
+
+TEST_CASE("a storm from a moment of a scenario leaves everything before it as it was") {
+  const lab::Scenario scenario = scenario_with(R"("members": 3)", R"(
+      {"when": {"leader_elected": {}}, "do": "put", "key": "x", "value": "5"},
+      {"at_ms": 5000, "do": "crash", "node": "S1"})");
+  const Target target{.goal = goal("leaders == 2"), .from_us = 1'000'000};
+  const StormPlan plan{.profile = profile_named("clocks"),
+                       .opening = opening_of(scenario, target.from_us),
+                       .target = target};
+  REQUIRE(plan.opening->actions.size() == 1);
+  std::optional<Storm> found;
+  play_storms(plan, {1, 50}, 1, [&](std::uint64_t, const Storm& storm) {
+    if (storm.failure) found = storm;
+    return !found;
+  });
+  REQUIRE(found.has_value());
+  Trial before(scenario, {});
+  Trial after(found->scenario, {});
+  for (Trial* trial : {&before, &after}) trial->run_before(target.from_us + 1);
+  EXPECT(before.world().digest() == after.world().digest());
+}
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,69 @@
+// Results of shards add up to the result of one run, and damaged ones are refused.
+
+#include "hunt/storms/tally.h"
+
+#include "hunt/storms/fuzz.h"
+#include "hunts.h"
+
+namespace raftarium::hunt {
+namespace {
+
+Tally tally_of(const Seeds& seeds, std::size_t jobs = 1) {
+  StormPlan plan{profile_named("liveness")};
+  plan.bugs.insert(raft::Bug::VoteNotPersisted);
+  Tally tally = empty_tally("test", seeds);
+  play_storms(plan, seeds, jobs, [&](std::uint64_t seed, const Storm& storm) {
+    tally.add(seed, storm);
+    return true;
+  });
+  return tally;
+}
+
+}  // namespace
+
+TEST_CASE("shards in any order add up to one run on several threads") {
+  Tally joined = tally_of({5, 15, 3, 3});
+  EXPECT(joined.missing_shards() == std::vector<std::uint64_t>{1, 2});
+  for (const std::uint64_t shard : {1U, 2U}) {
+    const auto read = read_tally("shard.json", to_json(tally_of({5, 15, 3, shard})));
+    REQUIRE_MESSAGE(read.ok(), read.error().message);
+    REQUIRE(joined.join(*read).ok());
+  }
+  Tally whole = tally_of({5, 15}, 3);
+  EXPECT(whole.storms == 11);
+  REQUIRE(whole.findings.size() == 1);
+  whole.of_shards = 3;
+  whole.shards = {1, 2, 3};
+  EXPECT(to_json(joined) == to_json(whole));
+}
+
+TEST_CASE("a shard beyond the seeds is empty, and foreign or repeated shards are refused") {
+  EXPECT(Seeds{1, 2, 4, 3}.count() == 0);
+  Tally first = empty_tally("a", {1, 9, 2, 1});
+  EXPECT(first.join(first).error().message == "expected each shard once, got shard 1/2 again");
+  EXPECT(first.join(empty_tally("b", {1, 9, 2, 2}))
+             .error()
+             .message.starts_with("expected a shard of the same search"));
+  EXPECT_FALSE(first.join(empty_tally("a", {1, 10, 2, 2})).ok());
+}
+
+TEST_CASE("a damaged result is read or refused with its place") {
+  const std::string whole = to_json(tally_of({1, 2}));
+  EXPECT(
+      read_tally("s.json", "{}").error().message.find("expected the output of `raftarium fuzz --json`") !=
+      std::string::npos);
+  base::Prng prng(1);
+  std::size_t refused = 0;
+  for (int i = 0; i < 500; ++i) {
+    constexpr std::string_view kBytes = "0-9.e\"[]{},:x\xff";
+    std::string damaged = whole;
+    damaged.replace(prng.below(static_cast<std::uint32_t>(whole.size())), prng.below(12), prng.below(3),
+                    kBytes[prng.below(kBytes.size())]);
+    const auto read = read_tally("s.json", damaged);
+    refused += read.ok() ? 0 : 1;
+    EXPECT((read.ok() || read.error().message.starts_with("s.json")));
+  }
+  EXPECT(refused > 250);
+}
+
+}  // namespace raftarium::hunt
