@@ -248,7 +248,7 @@ base::Result<M> BasicMember<M>::restore(storage::Disk& disk, const raft::Snapsho
   if constexpr (requires { machine->applied(); }) {
     if (machine && machine->applied() != index) {
       return base::Error{"snapshot " + std::to_string(index) +
-                         ": expected the store at this index, got it at " +
+                         ": expected the store as of this index, got it as of " +
                          std::to_string(machine->applied())};
     }
   }

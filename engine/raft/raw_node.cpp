@@ -34,7 +34,7 @@ const char* describe(Refusal refusal) {
       "accepted",
       "there is no leader",
       "leadership is being handed over",
-      "too much data is uncommitted",
+      "too much is uncommitted already",
       "forwarding proposals is switched off",
       "this member is not in the configuration",
       "an earlier configuration change is not applied yet",

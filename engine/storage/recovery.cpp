@@ -157,7 +157,7 @@ base::Result<DurableStorage> DurableStorage::create(Disk& disk, const Identity& 
   for (const std::string& name : *names) {
     const auto snapshot = parse_snapshot_name(name);
     if (parse_segment_name(name) || name == kVoteFileName || (snapshot && *snapshot != mark)) {
-      return base::Error{"the directory already belongs to a member: expected no " + name};
+      return base::Error{"a member has been here already: expected no " + name};
     }
     if (!is_temporary(name)) continue;
     if (auto status = disk.remove(name); !status) return status.error();

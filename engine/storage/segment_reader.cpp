@@ -154,7 +154,7 @@ void SegmentReader::note_damaged_header(std::span<const std::uint8_t> bytes) {
     std::uint32_t got = 0;
     for (unsigned i = 0; i < 4; ++i) got |= static_cast<std::uint32_t>(bytes[32 + i]) << (8U * i);
     damage_.why += ", got " + hex32(got);
-    if (got == expected) damage_.why = "a record's header has a correct checksum, but invalid contents";
+    if (got == expected) damage_.why = "a record's header has a good checksum and makes no sense";
   }
 }
 
@@ -171,7 +171,7 @@ void SegmentReader::note_damaged_payload(const RecordHeader& header, std::span<c
   damage_.like_torn =
       record.back() == 0 || count_blanks(content, offset_ + kRecordHeaderBytes, 0) > header.blanks;
   const std::uint32_t got = base::crc32c(content.first(header.length));
-  damage_.why = got == header.payload_crc ? "the padding of a record has changed"
+  damage_.why = got == header.payload_crc ? "the padding of a record is not as it was written"
                                           : "checksum mismatch in a record: expected " +
                                                 hex32(header.payload_crc) + ", got " + hex32(got);
 }

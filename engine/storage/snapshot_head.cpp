@@ -116,14 +116,14 @@ base::Result<SnapshotHead> decode_head(std::string_view begins, std::uint64_t fi
   }
   const Identity whose{get<std::uint64_t>(at + 16), raft::NodeId(get<std::uint64_t>(at + 24))};
   if (identity && whose != *identity) {
-    return refuse(mark, 16,
-                  "the snapshot belongs to another member: expected " + describe(*identity) + ", got " +
-                      describe(whose));
+    return refuse(
+        mark, 16,
+        "the snapshot of another member: expected " + describe(*identity) + ", got " + describe(whose));
   }
   const Mark of{raft::Term(get<std::uint64_t>(at + 40)), raft::Index(get<std::uint64_t>(at + 32))};
   if (of != mark) {
     return refuse(mark, 32,
-                  "the snapshot does not match its file name: expected index " +
+                  "the snapshot is not what its name says: expected index " +
                       std::to_string(mark.index.value()) + " term " + std::to_string(mark.term.value()) +
                       ", got index " + std::to_string(of.index.value()) + " term " +
                       std::to_string(of.term.value()));

@@ -20,8 +20,7 @@ base::Status rewrite(Disk& disk, File file, std::uint64_t from, std::uint64_t to
   if (bytes.empty()) return {};
   const auto got = disk.read(file, from, bytes);
   if (!got) return got.error();
-  if (*got < bytes.size())
-    return base::Error{"wal: the last segment became shorter while it was being read"};
+  if (*got < bytes.size()) return base::Error{"wal: the last segment became shorter while it was read"};
   return disk.write(file, from, bytes);
 }
 
@@ -158,7 +157,7 @@ void Wal::note_durable(std::uint64_t save) {
 }
 
 base::Status Wal::finish_sync(const SyncTicket& ticket, const base::Status& result) {
-  CHECK(syncing_ > 0, "the ticket was already finished");
+  CHECK(syncing_ > 0, "a ticket is finished twice");
   --syncing_;
   close_retired();
   if (failure_) return *failure_;

@@ -107,12 +107,12 @@ base::Result<SegmentHeader> decode_segment_header(std::span<const std::uint8_t> 
   header.first_save = get<std::uint64_t>(&bytes[48]);
   header.chain = get<std::uint32_t>(&bytes[56]);
   if (header.sequence != sequence) {
-    return base::Error{where + "16: the segment does not match its file name: expected number " +
+    return base::Error{where + "16: the segment is not what its name says: expected number " +
                        std::to_string(sequence) + ", got " + std::to_string(header.sequence)};
   }
   if (get<std::uint32_t>(&bytes[12]) != kSegmentHeaderBytes || header.first_index.is_zero() ||
       header.first_save == 0) {
-    return base::Error{where + "12: the segment header is invalid"};
+    return base::Error{where + "12: the segment header makes no sense"};
   }
   return header;
 }
@@ -239,7 +239,7 @@ void SaveEncoder::close_record(bool last) {
 }
 
 void SaveEncoder::finish() {
-  CHECK(open_, "the save is empty");
+  CHECK(open_, "a save of nothing");
   close_record(true);
 }
 

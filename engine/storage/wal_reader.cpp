@@ -40,7 +40,7 @@ class Reading {
     if (!header) return header.error();
     if (identity_ && header->identity != *identity_) {
       return refuse(sequence, 32,
-                    "the log belongs to another member: expected " + describe(*identity_) + ", got " +
+                    "the log of another member: expected " + describe(*identity_) + ", got " +
                         describe(header->identity));
     }
     if (sequence != sequences_.front()) {
@@ -51,7 +51,7 @@ class Reading {
       }
       if (header->first_save != end_.next_save) {
         return refuse(sequence, 48,
-                      "the previous segment is incomplete: expected save " +
+                      "the segment before it is not complete: expected save " +
                           std::to_string(end_.next_save) + ", got " + std::to_string(header->first_save) +
                           "; " + kNoWayBack);
       }
@@ -89,7 +89,7 @@ class Reading {
       if (record.header.chain != chain)
         return broken("broken chain", hex32(chain), hex32(record.header.chain));
       if (record.header.save != end_.next_save) {
-        return broken("a record with a wrong save number", std::to_string(end_.next_save),
+        return broken("a record of another save", std::to_string(end_.next_save),
                       std::to_string(record.header.save));
       }
       chain = record.header.crc;
@@ -116,10 +116,10 @@ class Reading {
     if (!last) {
       // If records are missing at a clean end, the next segment's chain and save number show it.
       if (found == SegmentReader::Found::End) return {};
-      return refuse_damage(sequence, damage, "the segment is sealed and was durable once");
+      return refuse_damage(sequence, damage, "the segment is sealed, it was durable once");
     }
     if (found == SegmentReader::Found::Damaged && !damage.like_torn) {
-      return refuse_damage(sequence, damage, "an interrupted write does not look like this");
+      return refuse_damage(sequence, damage, "no write that was cut short looks like this");
     }
     const std::uint64_t stop = reader.offset();
     const auto rest = reader.look_ahead(stop, end_.next_save);
@@ -129,10 +129,10 @@ class Reading {
       if (found == SegmentReader::Found::End) what = {stop, "expected a record's header, got zeros", true};
       return refuse_damage(
           sequence, what,
-          "the record at +" + std::to_string(rest->witness) + " shows that this one was durable");
+          "the record at +" + std::to_string(rest->witness) + " was written when this one was durable");
     }
     if (rest->end > stop || in_save) {
-      std::string why = found == SegmentReader::Found::Damaged ? damage.why : "a save is incomplete";
+      std::string why = found == SegmentReader::Found::Damaged ? damage.why : "a save is not complete";
       end_.torn = TornTail{sequence, end_.offset, std::max(rest->end, stop), std::move(why)};
     }
     return {};

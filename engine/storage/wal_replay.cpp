@@ -10,8 +10,8 @@ namespace raftarium::storage {
 namespace {
 
 base::Error nonsense(const WalRecord& record, const std::string& what) {
-  return base::Error{"wal " + segment_name(record.sequence) + '+' + std::to_string(record.offset) +
-                     ": invalid " + describe(record.header.type) + " record: " + what};
+  return base::Error{"wal " + segment_name(record.sequence) + '+' + std::to_string(record.offset) + ": a " +
+                     describe(record.header.type) + " record that no member writes: " + what};
 }
 
 std::string text(raft::Index index) { return std::to_string(index.value()); }
@@ -36,8 +36,8 @@ base::Status WalReplay::segment(const SegmentHeader& header) {
     identity_ = header.identity;
   } else if (header.first_index != last_ + 1) {
     return base::Error{"wal " + segment_name(header.sequence) +
-                       "+24: the segment does not continue the log: expected first index " +
-                       text(last_ + 1) + ", got " + text(header.first_index)};
+                       "+24: the segment does not follow: expected first index " + text(last_ + 1) +
+                       ", got " + text(header.first_index)};
   }
   segments_.push_back({header.sequence, header.first_index});
   return {};
@@ -92,16 +92,16 @@ base::Status WalReplay::apply_entries(const WalRecord& record) {
   if (reader.first() <= base_.index)
     skipped = std::min<std::uint64_t>(reader.count(), base_.index + 1 - reader.first());
   if (!reader.skip(skipped, last_term_)) {
-    return nonsense(
-        record, "expected " + std::to_string(reader.count()) + " entries with terms that never decrease");
+    return nonsense(record,
+                    "expected " + std::to_string(reader.count()) + " entries of terms that never fall");
   }
   std::array<raft::EntryPlace, raft::PackedEntries::kCapacity> places;
   raft::Index index = reader.first() + skipped;
   raft::Term term;
   while (const std::size_t count = reader.next(term, places)) {
     if (term < last_term_) {
-      return nonsense(record, "expected entry " + text(index) + " with a term of at least " +
-                                  text(last_term_) + ", got " + text(term));
+      return nonsense(record, "expected entry " + text(index) + " of a term from " + text(last_term_) +
+                                  ", got " + text(term));
     }
     last_term_ = term;
     index = index + count;
@@ -118,7 +118,7 @@ base::Status WalReplay::apply_hard_state(const WalRecord& record) {
   const raft::HardState state = decode_hard_state(record.payload.span(), ok);
   if (!ok) return nonsense(record, "expected 24 bytes");
   if (state.term < hard_state_.term || state.commit < hard_state_.commit) {
-    return nonsense(record, "expected at least term " + text(hard_state_.term) + " and commit " +
+    return nonsense(record, "expected a term from " + text(hard_state_.term) + " and a commit from " +
                                 text(hard_state_.commit) + ", got " + raft::describe(state));
   }
   hard_state_ = state;

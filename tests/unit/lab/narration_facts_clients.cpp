@@ -106,7 +106,7 @@ constexpr Sentence kClients[] = {
     {"There is no leader.", [](const Said& s) { return refused_with(s, raft::Refusal::NoLeader); }},
     {"Leadership is being handed over.",
      [](const Said& s) { return refused_with(s, raft::Refusal::LeaderTransferring); }},
-    {"Too much data is uncommitted.",
+    {"Too much is uncommitted already.",
      [](const Said& s) { return refused_with(s, raft::Refusal::UncommittedLimit); }},
     {"This member is not in the configuration.",
      [](const Said& s) { return refused_with(s, raft::Refusal::NotMember); }},

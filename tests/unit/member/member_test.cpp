@@ -45,7 +45,7 @@ TEST_CASE("start() refuses impossible options with the reason") {
   later.skip_to(7);
   auto mismatched = Member::start(config_of(kOne), disk, options_for({kOne}, {}, later.snapshot()));
   REQUIRE_FALSE(mismatched.ok());
-  EXPECT(mismatched.error().message == "snapshot 1: expected the store at this index, got it at 7");
+  EXPECT(mismatched.error().message == "snapshot 1: expected the store as of this index, got it as of 7");
 
   // The disk of another member.
   disk.wipe();

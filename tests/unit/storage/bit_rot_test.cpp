@@ -119,7 +119,7 @@ TEST_CASE("a lost durable sector is refused, because a later record proves that 
   const auto again = open(disk);
   REQUIRE_FALSE(again.ok());
   CAPTURE(again.error().message);
-  EXPECT(again.error().message.find("shows that this one was durable, so nothing was cut") !=
+  EXPECT(again.error().message.find("was written when this one was durable, so nothing was cut") !=
          std::string::npos);
 }
 

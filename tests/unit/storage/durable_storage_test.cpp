@@ -31,7 +31,7 @@ TEST_CASE("a disk with a member's data is refused for a new member") {
   create(disk);
   const auto second = DurableStorage::create(disk, kIdentity, kSmall, snapshot(1, 1));
   REQUIRE_FALSE(second.ok());
-  EXPECT(second.error().message == "the directory already belongs to a member: expected no 00000001.wal");
+  EXPECT(second.error().message == "a member has been here already: expected no 00000001.wal");
 }
 
 TEST_CASE("a member refuses the log of another member") {

@@ -106,9 +106,8 @@ TEST_CASE("an error says what was expected and what was found") {
   const std::string bytes = encode_snapshot(*snapshot(80, 1), {7, raft::NodeId(3)});
   other.set_contents(snapshot_at(80),
                      std::span(reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()));
-  EXPECT(says(
-      opinion(other),
-      "+16: the snapshot belongs to another member: expected cluster 7 member 2, got cluster 7 member 3"));
+  EXPECT(says(opinion(other),
+              "+16: the snapshot of another member: expected cluster 7 member 2, got cluster 7 member 3"));
 
   auto contents = disk.contents(segment);
   auto header = decode_segment_header(contents, *parse_segment_name(segment));
@@ -118,9 +117,8 @@ TEST_CASE("an error says what was expected and what was found") {
   std::copy(changed.begin(), changed.end(), contents.begin());
   other = disk;
   other.set_contents(segment, contents);
-  EXPECT(says(opinion(other),
-              segment + "+32: the log belongs to another member: expected cluster 7 member 2, got "
-                        "cluster 8 member 2"));
+  EXPECT(says(opinion(other), segment + "+32: the log of another member: expected cluster 7 member 2, got "
+                                        "cluster 8 member 2"));
   WalReplay replay(nullptr);  // accepts the log of any member
   const auto end = read_wal(other, *list_segments(other.names()), std::nullopt, replay);
   REQUIRE_FALSE(end.ok());

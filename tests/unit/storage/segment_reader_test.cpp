@@ -108,8 +108,8 @@ TEST_CASE("a decreasing term is reported with its entry") {
     WalReplay replay(snapshot(1, 1));
     const auto end = read_wal(disk, {1}, kIdentity, replay);
     REQUIRE_FALSE(end.ok());
-    EXPECT_MESSAGE(end.error().message.ends_with("expected entry " + std::to_string(bad) +
-                                                 " with a term of at least 5, got 4"),
-                   end.error().message);
+    EXPECT_MESSAGE(
+        end.error().message.ends_with("expected entry " + std::to_string(bad) + " of a term from 5, got 4"),
+        end.error().message);
   }
 }

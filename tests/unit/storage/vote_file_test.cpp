@@ -161,7 +161,7 @@ TEST_CASE("no new member is created where a log was lost") {
   EXPECT_FALSE(*DurableStorage::exists(disk));
   const auto again = DurableStorage::create(disk, kIdentity, kSmall, snapshot(1, 1));
   REQUIRE_FALSE(again.ok());
-  EXPECT(again.error().message == "the directory already belongs to a member: expected no member.vote");
+  EXPECT(again.error().message == "a member has been here already: expected no member.vote");
 }
 
 TEST_CASE("no two starts of a member have the same number, whatever one sector forgets") {
