@@ -118,11 +118,23 @@ void write_markdown(const Scenario& scenario, const ExportOptions& options, Expo
 }
 
 const char* word_of(sim::Event::Kind kind) {
-  static constexpr std::array kWords{"acted",         "act_refused",     "raft",
-                                     "sent",          "delivered",       "lost",
-                                     "request_sent",  "request_refused", "request_timed_out",
-                                     "request_done",  "violated",        "snapshot_part",
-                                     "snapshot_made", "recovered",       "storage_failed"};
+  static constexpr std::array kWords{"acted",
+                                     "act_refused",
+                                     "raft",
+                                     "sent",
+                                     "delivered",
+                                     "lost",
+                                     "request_sent",
+                                     "request_refused",
+                                     "request_timed_out",
+                                     "request_done",
+                                     "violated",
+                                     "snapshot_part",
+                                     "snapshot_made",
+                                     "recovered",
+                                     "storage_failed",
+                                     "snapshot_refused"};
+  static_assert(kWords.size() == static_cast<std::size_t>(sim::Event::Kind::SnapshotRefused) + 1);
   return kWords.at(static_cast<std::size_t>(kind));
 }
 
