@@ -208,7 +208,7 @@ def main():
     checks = Checks()
     with tempfile.TemporaryDirectory(prefix="raftarium-disks-") as name:
         folder = pathlib.Path(name)
-        a_slow_disk(programs, folder, checks, min(options.seconds, 60))
+        a_slow_disk(programs, folder, checks, options.seconds)
         a_full_disk(programs, folder, checks)
         a_majority_is_lost(programs, *a_move(programs, folder, checks), checks)
     print(f"{checks.passed} passed, {checks.failed} failed")

@@ -2,8 +2,8 @@
 """consumer.py BUILD: tests that other projects can use the library, installed or from its sources.
 
 Installs BUILD into a new folder, and builds programs outside this checkout, with find_package and with FetchContent.
-The programs in first/ use the library's first public interface and must still build and run unchanged. Prints "N
-passed, N failed" last.
+The programs in first/ and second/ were written against earlier releases, and must still build and run unchanged.
+Prints "N passed, N failed" last.
 """
 import os
 import pathlib
@@ -123,6 +123,14 @@ class Consumer:
             wanted = f"read: {value}\n" + "".join(f"member {i}: {value}, version {version}\n" for i in (1, 2, 3))
             self.check(said == wanted, "and has everything", said)
 
+    def used_as_second(self):
+        """Continues on the files that the same program has written with the second release."""
+        built = self.project("as in the second release", HERE / "second", f"-DCMAKE_PREFIX_PATH={self.prefix}")
+        data = shutil.copytree(ROOT / "tests/released/second/counter", self.folder / "counter")
+        for life, total in ((2, 110), (3, 165)):
+            said = self.call("a state machine of its own runs", built / "counter", data, life)
+            self.check(said == f"{total}\n", "and has everything", said)
+
 
 def main():
     if len(sys.argv) != 2:
@@ -135,6 +143,7 @@ def main():
         consumer.used_today()
         consumer.builds_alone()
         consumer.used_as_first()
+        consumer.used_as_second()
     print(f"{consumer.passed} passed, {consumer.failed} failed")
     sys.exit(consumer.failed > 0)
 

@@ -8,6 +8,11 @@ play, no acknowledged write may be missing, and every field must still exist wit
 If a recording's digest differs, behaviour has changed. That is allowed only for recordings listed in changed.json with
 a reason, and only if they do differ. Prints "N passed, N failed" last.
 
+second/ has what the second release wrote: links of every kind, hand-ins, and recordings of scenarios.
+The recordings have many faults of disks, because the words of their errors are part of the digest.
+Other tests open the rest of it: a device's store (unit/viz), a cluster (cluster/costs.py) and a library user's files
+(consumer). --make leaves that folder alone.
+
     released.py PROGRAM --make    writes all these files again with PROGRAM, for a release
 """
 import json
@@ -27,6 +32,7 @@ DATA = HERE / "data"
 LINKS = HERE / "links.json"
 FIELDS = HERE / "fields.json"
 CHANGED = HERE / "changed.json"
+SECOND = HERE / "second"
 
 
 def output_of(program, *arguments):
@@ -107,6 +113,23 @@ class Released:
             self.check(status == 0 and f"all {count} writes that were acknowledged before are there  (they are)" in out,
                        f"{data.name}: all {count} acknowledged writes are there", out + err)
 
+    def second_release(self, folder):
+        for file in files(SECOND / "recordings"):
+            status, out, err = output_of(self.program, "run", file)
+            self.check(status < 2 and "(it is the same)" in out, f"{file.name} goes as recorded", out[-2000:] + err)
+        status, out, err = output_of(self.program, "export", SECOND / "recordings/faults_36.json", "-f", "events")
+        self.check(status == 0 and '"kind":"snapshot_refused"' in out, "a refused snapshot is exported", err)
+        links = json.loads((SECOND / "links.json").read_text(encoding="utf-8"))
+        for name in ("session", "hand_in"):
+            (folder / f"{name}.txt").write_text("https://example.org/" + links[name], encoding="utf-8")
+        status, out, err = output_of(self.program, "run", folder / "session.txt")
+        self.check(status == 0 and "(it is the same)" in out, "a shared session goes as recorded", out + err)
+        status, out, err = output_of(self.program, "open", links["own_tasks"])
+        self.check(status == 0 and "==> cut_in_half.json <==" in out, "a link with own tasks opens", out + err)
+        for path, solved in ((SECOND / "hand_in.json", 1), (folder / "hand_in.txt", 1), (SECOND / "all_27.json", 27)):
+            status, out, err = output_of(self.program, "grade", path, "--out", "json")
+            self.check(status == 0 and out.count('"solved": true') == solved, f"{path.name} is graded", out + err)
+
     def fields_are_there(self, folder):
         now = programs_read(self.program, folder)
         for kind, fields in json.loads(FIELDS.read_text(encoding="utf-8")).items():
@@ -181,6 +204,7 @@ def main():
         shutil.copytree(DATA, copy)
         released.fields_are_there(copy)
         released.clusters_go_on(copy)
+        released.second_release(pathlib.Path(folder))
     print(f"{released.passed} passed, {released.failed} failed")
     return 1 if released.failed else 0
 
