@@ -23,6 +23,10 @@ std::uint64_t states_a_second(const hunt::Searched& searched, std::int64_t ms) {
   return searched.generated * 1000 / static_cast<std::uint64_t>(ms);
 }
 
+std::string counted(std::size_t count, const char* what) {
+  return base::text(count, " ", what, count == 1 ? "" : "s");
+}
+
 std::string counts_of(const hunt::Searched& searched, std::int64_t ms) {
   return base::text(grouped(searched.generated), " generated, ", grouped(searched.distinct),
                     " distinct, depth ", searched.depth, ", ", grouped(states_a_second(searched, ms)),
@@ -40,11 +44,14 @@ std::string exploration_json(const ExploreRequest& request, const hunt::Explored
                  {"states_per_second", states_a_second(searched, ms)},
                  {"bytes", searched.bytes},
                  {"member_states", explored.member_states},
-                 {"member_steps", explored.member_steps}};
+                 {"member_steps", explored.member_steps},
+                 {"failed_steps", explored.failed_steps}};
   for (const hunt::BudgetName& budget : hunt::kBudgetNames)
     all["budgets"][budget.name] = request.budgets.*budget.amount;
   if (searched.end == End::Found)
-    all["found"] = {{"moves", searched.moves.size()}, {"reason", explored.unplayed}};
+    all["found"] = {{"moves", searched.moves.size()},
+                    {"reason", explored.unplayed},
+                    {"confirmed", explored.failure.has_value()}};
   if (explored.failure) {
     all["found"].update(
         {{"reason", describe(explored.failure->reason)}, {"why", explored.failure->why}, {"file", file}});
@@ -65,13 +72,13 @@ std::string verdict_of(const ExploreRequest& request, const hunt::Explored& expl
         ". No schedule of fewer than ", searched.depth - 1, " moves ", wanted, "; longer ones may.");
   }
   if (explored.failure) {
-    return base::text("FOUND ", describe(explored.failure->reason), " after ", searched.moves.size(),
-                      " moves: ", explored.failure->why, ".");
+    return base::text("FOUND ", describe(explored.failure->reason), " after ",
+                      counted(searched.moves.size(), "move"), ": ", explored.failure->why, ".");
   }
-  return base::text(
-      "FOUND ", explored.unplayed, " after ", searched.moves.size(),
-      " moves, but a world does not play the schedule in the same way. Clients or a nemesis of the scenario "
-      "may be in its way: choose a moment at which they rest.");
+  return base::text("NOT CONFIRMED: the search reached ", explored.unplayed, " after ",
+                    counted(searched.moves.size(), "move"),
+                    ", but the simulator did not. The scenario's own clients or nemesis may interfere: "
+                    "choose a moment at which they rest.");
 }
 
 }  // namespace
@@ -103,20 +110,23 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
   const std::int64_t ms = watch.elapsed_ms();
 
   const base::Status saved = explored->scenario ? save_scenario(*explored->scenario, file) : base::Status();
+  if (!saved) return refuse(verdict_of(request, *explored) + "\nexplore: " + saved.error().message);
   if (request.options.json) {
     out << exploration_json(request, *explored, ms, file) << '\n';
   } else {
     out << "Explored " << scenario->name << " from " << base::seconds(exploration.target.from_us) << ": "
-        << scenario->cluster.members << " members, "
+        << counted(scenario->cluster.members, "member") << ", "
         << (scenario->cluster.ordered_links ? "ordered" : "unordered") << " links; "
         << describe(request.budgets) << "\n  " << counts_of(explored->searched, ms) << "\n  "
         << grouped(explored->member_states) << " states of single members, "
         << grouped(explored->searched.bytes >> 20U) << " MB, " << base::seconds(ms * 1000) << '\n'
         << verdict_of(request, *explored) << '\n';
-    if (explored->scenario && saved) narrate_saved(*explored->scenario, file, out, err);
+    if (explored->failed_steps > 0)
+      out << "WARNING: " << counted(explored->failed_steps, "step")
+          << " of single members ended with a failed disk or start, and nothing after them was explored.\n";
+    if (explored->scenario) narrate_saved(*explored->scenario, file, out, err);
   }
-  if (!saved) return refuse("explore: " + saved.error().message);
-  if (explored->searched.end == End::Found) return 1;
+  if (explored->scenario) return 1;
   return explored->searched.end == End::Finished ? 0 : 3;
 }
 

@@ -87,7 +87,10 @@ base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request) {
   auto target = read_target(request.target, scenario ? &*scenario : nullptr);
   if (!target) return target.error();
   plan.target = std::move(*target);
-  if (scenario) plan.opening = hunt::opening_of(*scenario, plan.target.from_us);
+  if (!scenario) return plan;
+  plan.opening = hunt::opening_of(*scenario, plan.target.from_us);
+  if (auto status = hunt::check_opening(*plan.opening, plan.target); !status)
+    return base::Error{"--from-ms: " + status.error().message};
   return plan;
 }
 
@@ -154,12 +157,16 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
       out, "played",
       {simulated_in(tally) + " simulated", total("events") + " events", total("faults") + " faults struck",
        total("requests") + " requests", total("answered") + " answered"});
-  print_items(out, "progress",
-              {"judged in " + total("progress_judged"),
-               "a leader within 3 election timeouts in " + total("led_within_3_timeouts")});
-  print_items(out, "clients",
-              {"every answer checked against the log",
-               "histories also searched to the end in " + total("histories_searched")});
+  if (total_of(tally, "for_a_goal") > 0) {
+    print_items(out, "rules", {"none was checked, because there is a goal"});
+  } else {
+    print_items(out, "progress",
+                {"judged in " + total("progress_judged"),
+                 "a leader within 3 election timeouts in " + total("led_within_3_timeouts")});
+    print_items(out, "clients",
+                {"every answer checked against the log",
+                 "histories also searched to the end in " + total("histories_searched")});
+  }
   for (const hunt::CoveragePart& part : hunt::kCoverageParts) {
     if (part.counts == &hunt::Coverage::totals) continue;
     std::vector<std::string> items;
@@ -171,12 +178,19 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
   if (total_of(tally, "given_up") > 0)
     print_items(out, "WARNING",
                 {total("given_up") + " storms had too many steps and were not played to their end"});
+  if (total_of(tally, "interrupted") > 0)
+    print_items(out, "WARNING", {"interrupted: not all seeds were played"});
   for (const hunt::Finding& finding : tally.findings) {
     out << "FOUND " << finding.reason << " in " << grouped(finding.storms) << ", first with seed "
         << finding.seed << ": " << finding.why << (finding.file.empty() ? "" : "  (" + finding.file + ")")
         << '\n';
   }
-  if (tally.findings.empty()) out << "Nothing was found.\n";
+  if (tally.findings.empty()) out << (tally.storms == 0 ? "No seed was played.\n" : "Nothing was found.\n");
+}
+
+int exit_status_of(const hunt::Tally& tally) {
+  if (!tally.findings.empty()) return 1;
+  return total_of(tally, "interrupted") > 0 ? 3 : 0;
 }
 
 int merge_shards(const FuzzRequest& request, std::ostream& out, std::ostream& err) {
@@ -204,7 +218,7 @@ int merge_shards(const FuzzRequest& request, std::ostream& out, std::ostream& er
   for (const std::uint64_t shard : all->missing_shards()) missing.push_back(std::to_string(shard));
   if (!missing.empty())
     err << "Missing shards of " << all->of_shards << ": " << base::listed(missing) << '\n';
-  return all->findings.empty() && missing.empty() ? 0 : 1;
+  return missing.empty() ? exit_status_of(*all) : 1;
 }
 
 // A failed CHECK of the engine is a finding too. Only write() may be called here.
@@ -243,8 +257,7 @@ class Fuzzing {
       print_tally(out_, tally_);
       out_ << rate << '\n';
     }
-    if (!saved) return 2;
-    return tally_.findings.empty() ? 0 : 1;
+    return saved ? exit_status_of(tally_) : 2;
   }
 
  private:
@@ -267,6 +280,8 @@ class Fuzzing {
       return !watch.is_over() && !(plan_.target.goal && storm.failure);  // one way to a goal is enough
     });
     std::signal(SIGABRT, SIG_DFL);
+    if (Interruption::has_come() && tally_.storms < seeds_.count())
+      tally_.coverage.totals["interrupted"] = 1;
     progress_.clear();
     return base::text(rate_of(tally_, watch), " on ", jobs, jobs == 1 ? " thread." : " threads.");
   }

@@ -34,7 +34,7 @@ struct FuzzRequest {
   std::int64_t shorten_seconds = 60;
   std::vector<std::string> merge;  // files
 };
-// Exit code 1: a storm failed or met the goal, or shards are missing.
+// Exit code 1: a storm failed or met the goal, or shards are missing; 3: it was interrupted before either.
 int fuzz(const FuzzRequest& request, std::ostream& out, std::ostream& err);
 
 struct ExploreRequest {
@@ -45,7 +45,7 @@ struct ExploreRequest {
   std::uint64_t memory_mb = 2048;
   std::string out;  // a file
 };
-// Exit code 0: the search has finished without a find; 1: a find; 3: it was stopped before either.
+// Exit code 0: the search has finished without a find; 1: a find; 3: neither is certain.
 int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err);
 
 struct BugsRequest {

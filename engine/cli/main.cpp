@@ -92,7 +92,7 @@ CLI::App* add_explore(CLI::App& program, raftarium::cli::ExploreRequest& request
     std::uint32_t& amount = request.budgets.*budget.amount;
     explore
         ->add_option(std::string("--") + budget.name, amount,
-                     budget.about + (" in one schedule (default: " + std::to_string(amount) + ")"))
+                     budget.about + (", per schedule (default: " + std::to_string(amount) + ")"))
         ->check(number("a budget", 0, hunt::kMaxBudget));
   }
   explore->add_option("--memory-mb", request.memory_mb, "Stop before the search needs more (default: 2048)")

@@ -44,6 +44,8 @@ Interruption::~Interruption() {
   std::signal(SIGTERM, SIG_DFL);
 }
 
+bool Interruption::has_come() { return interrupted; }
+
 ProgressLine::ProgressLine(std::ostream& err) : err_(err), on_terminal_(isatty(STDERR_FILENO) != 0) {}
 
 bool ProgressLine::is_due() const { return since_last_.elapsed_ms() >= (on_terminal_ ? 250 : 30'000); }

@@ -27,6 +27,8 @@ class Interruption {
   ~Interruption();
   Interruption(const Interruption&) = delete;
   Interruption& operator=(const Interruption&) = delete;
+
+  static bool has_come();
 };
 
 // A line of progress that replaces itself on a terminal. Elsewhere there is a new line every 30 seconds.

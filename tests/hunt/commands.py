@@ -58,14 +58,14 @@ class Commands:
         self.call("fuzz --merge three.json", 2, "three.json:1:1", "expected the output of")
 
     def storms(self):
-        self.call("fuzz --seeds 1..2", 0, "Storms: 2 (profile storm)", "Nothing was found.", "WARNING, never",
-                  "lying sync", "seeds a minute")
+        self.call("fuzz --seeds 1..2", 0, "Storms: 2 (profile storm)", "Nothing was found.", "seeds a minute")
+        self.call("fuzz --profile calm --seeds 1", 0, "WARNING, never", "torn crash")
         said = self.call("fuzz --profile calm --seeds 2 --bug vote_not_persisted --out found/here", 1,
                          "seed 2: one vote a term", "VIOLATED", "raftarium desktop found/here/calm_2.json")
         self.check(re.search(r"shortened from \d+ to 0 actions", said), "an election is all that it takes", said)
         self.call("run --quiet found/here/calm_2.json", 1, "VIOLATED one vote a term")
         self.call("fuzz --scenario three.json --from-ms 900 --profile clocks --goal 'leaders == 2' --shorten-seconds 1",
-                  1, "FOUND goal in 1")
+                  1, "FOUND goal in 1", "none was checked")
         for wrong, words in (("--seeds 5..1", "FIRST..LAST"), ("--shard 5/4", "I from 1 to N"), ("--shard 2", "I/N"),
                              ("--profile strom", '"storm"'), ("--bug second_vot", '"second_vote"'),
                              ("--goal 'leaders =='", "--goal: "), ("--scenario none.json", "none.json"),
@@ -78,8 +78,10 @@ class Commands:
                               cwd=self.folder) as process:
             process.stderr.readline()  # the first seed that fails
             process.send_signal(signal.SIGINT)
-            finding = json.loads(process.communicate(timeout=120)[0])["findings"][0]
+            result = process.communicate(timeout=120)[0]
+        finding = json.loads(result)["findings"][0]
         self.check((self.folder / finding["file"]).exists(), "Ctrl+C keeps what was found", finding)
+        self.call("fuzz --merge -", 1, "interrupted: not all seeds were played", given=result)
 
     def exploration(self):
         self.call("explore three.json --writes 2", 0, "3 members, ordered links; timeouts 1, writes 2", " distinct, ",

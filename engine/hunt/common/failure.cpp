@@ -1,10 +1,13 @@
 #include "hunt/common/failure.h"
 
+#include <algorithm>
 #include <array>
 #include <memory>
 #include <utility>
 #include <vector>
 
+#include "base/encoding.h"
+#include "base/text.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::hunt {
@@ -55,6 +58,27 @@ lab::Scenario opening_of(const lab::Scenario& scenario, sim::TimeUs time_us) {
     if (done[i + 1]) opening.actions.push_back(scenario.actions[i]);
   }
   return opening;
+}
+
+base::Status check_opening(const lab::Scenario& opening, const Target& target) {
+  constexpr sim::TimeUs kLatestUs = lab::kMaxDurationUs - 120'000'000;
+  const std::string got = ", got " + base::seconds(target.from_us);
+  if (target.from_us > kLatestUs)
+    return base::Error{"expected a moment up to " + base::seconds(kLatestUs) +
+                       ", because a scenario ends after an hour" + got};
+  if (target.goal || target.from_us == 0) return {};
+  lab::Run run(std::make_shared<const lab::Scenario>(opening));
+  run.stop_telling();
+  run.run_until(target.from_us, lab::journal_of(opening));
+  if (run.world().violations().empty()) return {};
+  const sim::Violation& first = run.world().violations().front();
+  return base::Error{base::text("expected a moment before the first violation (",
+                                sim::describe(first.property), " at ", base::seconds(first.time_us), ")",
+                                got)};
+}
+
+bool reads_by_lease(const sim::WorldConfig& cluster) {
+  return cluster.lease_reads || std::any_of(cluster.own.begin(), cluster.own.end(), reads_by_lease);
 }
 
 void explain(lab::Scenario& scenario, const Failure& failure, const std::string& how_found) {

@@ -54,6 +54,11 @@ Failure goal_met(const lab::Predicate& goal, sim::TimeUs time_us);
 // named moments or recording, and none of the actions that were still to come.
 lab::Scenario opening_of(const lab::Scenario& scenario, sim::TimeUs time_us);
 
+// Refuses an opening that leaves no time to search in, or that has broken a rule already while the target is a failure.
+base::Status check_opening(const lab::Scenario& opening, const Target& target);
+// Whether any member does.
+bool reads_by_lease(const sim::WorldConfig& cluster);
+
 // Gives the scenario a title, the failure's expectation, and a named moment at which a player stops.
 void explain(lab::Scenario& scenario, const Failure& failure, const std::string& how_found);
 

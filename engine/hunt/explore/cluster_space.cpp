@@ -139,7 +139,9 @@ class ClusterSpace::Expansion {
       if (feed(position(message.to), {In::Message, number}) && report(message, true))
         end(Deed::Kind::Deliver, In::Message, at);
     }
-    if (may_pass && space_.ordered_ && begin(Budget::Drops)) {
+    // On other links, losing a message is like never delivering it, unless its sender is told.
+    const bool loss_matters = space_.ordered_ || message.type == raft::MessageType::MsgSnap;
+    if (may_pass && loss_matters && begin(Budget::Drops)) {
       take();
       if (report(message, false)) end(Deed::Kind::Drop, In::Message, at);
     }

@@ -20,7 +20,7 @@ namespace raftarium::hunt {
 struct Deed {
   enum class Kind : std::uint8_t { Input, Deliver, Drop, Duplicate };
   Kind kind = Kind::Input;
-  raft::NodeId node{};  // Input: who gets it
+  raft::NodeId node{};  // Input: the receiver
   Input input{};
   std::uint64_t message = 0;  // its fingerprint_of()
   std::size_t nth = 0;        // of the equal messages in flight, from 0

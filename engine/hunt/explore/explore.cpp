@@ -2,7 +2,6 @@
 
 #include <vector>
 
-#include "base/encoding.h"
 #include "base/text.h"
 #include "hunt/explore/cluster_space.h"
 #include "hunt/explore/replay.h"
@@ -62,19 +61,19 @@ base::Result<Explored> explore(const lab::Scenario& scenario, const Exploration&
     return base::Error{base::text(budget.name, ": expected 0 to ", kMaxBudget, ", got ",
                                   exploration.budgets.*budget.amount)};
   }
+  if (!target.goal && exploration.budgets.reads > 0 && reads_by_lease(scenario.cluster)) {
+    return base::Error{
+        "reads: expected 0 in a cluster with lease_reads, because a lease never ends while clocks stand still"};
+  }
   const lab::Scenario opening = with_patient_clients(opening_of(scenario, target.from_us));
+  if (auto status = check_opening(opening, target); !status) return status.error();
   // Nothing may end the opening early.
   const Director frozen(opening, {.from_us = lab::kMaxDurationUs + 1});
-  if (!target.goal && !frozen.world().violations().empty()) {
-    const sim::Violation& first = frozen.world().violations().front();
-    return base::Error{base::text("expected a moment before the first violation (",
-                                  sim::describe(first.property), " at ", base::seconds(first.time_us),
-                                  "), got ", base::seconds(target.from_us))};
-  }
   ClusterSpace space(frozen.world(), exploration, frozen.had_slow_disks());
   Explored result{search(space, exploration.limits, go_on)};
   result.member_states = space.members().states();
   result.member_steps = space.members().steps();
+  result.failed_steps = space.members().failed_steps();
   if (result.searched.end != Searched::End::Found) return result;
   play_again(opening, exploration, space.deeds_of(result.searched.moves), result);
   if (!result.scenario) result.unplayed = space.broken() ? sim::describe(*space.broken()) : "the goal";

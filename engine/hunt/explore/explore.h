@@ -21,7 +21,7 @@ struct Budgets {
   std::uint32_t writes = 1;   // to the key x, through a leader
   std::uint32_t reads = 0;    // of x, linearizable, through a leader
   std::uint32_t crashes = 0;  // power failures; the member restarts at once
-  std::uint32_t drops = 0;  // only on ordered links: elsewhere a message may stay in flight for ever anyway
+  std::uint32_t drops = 0;  // unordered links need none, except for snapshots: a message may stay in flight
   std::uint32_t duplicates = 0;
 };
 inline constexpr std::uint32_t kMaxBudget = 15;
@@ -36,7 +36,7 @@ inline constexpr BudgetName kBudgetNames[] = {
     {"heartbeats", &Budgets::heartbeats, "Rounds of heartbeats"},
     {"writes", &Budgets::writes, "Writes to the key x"},
     {"reads", &Budgets::reads, "Linearizable reads of x"},
-    {"crashes", &Budgets::crashes, "Power failures, each with a restart"},
+    {"crashes", &Budgets::crashes, "Power failures with a restart"},
     {"drops", &Budgets::drops, "Lost messages"},
     {"duplicates", &Budgets::duplicates, "Messages that come twice"}};
 std::string describe(const Budgets& budgets);  // "timeouts 2, writes 1"
@@ -51,6 +51,7 @@ struct Explored {
   Searched searched;
   std::uint64_t member_states = 0;  // distinct ones
   std::uint64_t member_steps = 0;   // of real members; all others were looked up
+  std::uint64_t failed_steps = 0;   // left out, because a disk failed or a member did not start again
   // After a find: a scenario with the fewest moves that leads there, and what a world says about it. There is none if
   // clients or a nemesis of the scenario get in its way; `unplayed` then describes the find.
   std::optional<lab::Scenario> scenario{};

@@ -30,6 +30,11 @@ void lose_power(member::Machine& machine) {
   machine.crash(member::Unsynced::Lost, unused);
 }
 
+void finish_sync(MemberState& state) {
+  state.machine.member().finish_sync(*state.sync, state.machine.disk().sync(state.sync->file));
+  state.sync.reset();
+}
+
 // As sim::Checkers::check_promises(): an answer must survive a crash.
 void note_promise(const member::Member& member, const raft::Message& message, News& news) {
   const bool is_vote = message.type == raft::MessageType::MsgVoteResp;
@@ -42,9 +47,8 @@ void note_promise(const member::Member& member, const raft::Message& message, Ne
   if (is_vote && !message.reject) news.votes.emplace_back(message.term, message.to);
 }
 
-News news_of(const MemberState& before, const member::Member& member, const member::Output& output,
-             Input input) {
-  News news;
+void note_news(const MemberState& before, const member::Member& member, const member::Output& output,
+               Input input, News& news) {
   for (const raft::Message& message : output.messages) note_promise(member, message, news);
   for (const raft::Event& event : output.events) {
     news.elected = news.elected || event.kind == raft::Event::Kind::BecameLeader;
@@ -55,15 +59,14 @@ News news_of(const MemberState& before, const member::Member& member, const memb
       news.writes.emplace_back(write.id.index, static_cast<std::uint32_t>(write.command.client - 1));
   }
   for (const member::Answer& answer : output.answers) {
-    if (answer.end == member::RequestEnd::Committed) news.reads.push_back(answer.applied);
+    news.reads.emplace_back(answer.ticket, answer.applied);
   }
-  if (!before.running || !member.running() || input.kind == InputKind::Crash) return news;
+  if (!before.running || !member.running() || input.kind == InputKind::Crash) return;
   const raft::RawNode& was = before.member().node();
   const raft::RawNode& is = member.node();
   news.committed = is.role() == raft::Role::Leader && is.commit() > was.commit();
   if (is.term() < was.term()) news.broken = sim::Property::MonotonicTerm;
   if (is.commit() < was.commit()) news.broken = sim::Property::MonotonicCommit;
-  return news;
 }
 
 }  // namespace
@@ -144,7 +147,7 @@ MemberNumber Members::add(MemberState state) {
   return number;
 }
 
-bool Members::feed(MemberState& state, Input input) const {
+bool Members::feed(MemberState& state, Input input, News& news) const {
   member::Member& member = state.machine.member();
   switch (input.kind) {
     case InputKind::Message:
@@ -158,7 +161,7 @@ bool Members::feed(MemberState& state, Input input) const {
     case InputKind::Write:
       return member.propose(write_of(input)) == raft::Refusal::None;
     case InputKind::Read:
-      member.read(member::ReadMode::Linearizable, {.from = "x", .to = kv::key_end("x")});
+      news.asked = member.read(member::ReadMode::Linearizable, {.from = "x", .to = kv::key_end("x")});
       return true;
     case InputKind::Crash:
       lose_power(state.machine);
@@ -167,8 +170,7 @@ bool Members::feed(MemberState& state, Input input) const {
     case InputKind::Restart:
       return state.machine.restart().ok();
     case InputKind::Sync:
-      member.finish_sync(*state.sync, state.machine.disk().sync(state.sync->file));
-      state.sync.reset();
+      finish_sync(state);
       return true;
     case InputKind::Report:
       member.report_snapshot(raft::NodeId(input.number / 2), input.number % 2 == 1);
@@ -184,7 +186,7 @@ void Members::settle(MemberState& state, member::Output& output) const {
   while (member.wants_sync()) {
     state.sync = member.begin_sync();
     if (slow_disks_) return;
-    feed(state, {InputKind::Sync});
+    finish_sync(state);
     member.pump(output);
   }
 }
@@ -194,14 +196,15 @@ const Step& Members::step(MemberNumber from, Input input) {
   Step& step = steps_.emplace_back();
   steps_by_key_.add(key_of(from, input), &step);
   MemberState state{states_[from].machine, states_[from].sync};
-  step.possible = feed(state, input);
-  if (!step.possible) return step;
+  step.possible = feed(state, input, step.news);
   member::Output output;
-  settle(state, output);
-  // A member whose disk has failed takes no further part.
-  step.possible = !state.member().failure();
+  if (step.possible) settle(state, output);
+  if (!state.member().running() || state.member().failure()) {
+    step.possible = false;
+    ++failed_steps_;
+  }
   if (!step.possible) return step;
-  step.news = news_of(states_[from], state.member(), output, input);
+  note_news(states_[from], state.member(), output, input, step.news);
   for (const raft::Message& message : output.messages) step.sent.push_back(add(message));
   step.after = add(std::move(state));
   return step;

@@ -68,7 +68,9 @@ struct News {
   std::vector<std::pair<raft::Term, raft::NodeId>> votes;
   std::vector<std::pair<raft::Index, Mark>> applied;
   std::vector<std::pair<raft::Index, std::uint32_t>> writes;  // applied: the entry and the request's number
-  std::vector<raft::Index> reads;                             // answered as of these entries
+  member::Ticket asked = 0;                                   // of the read that this step has begun
+  std::vector<std::pair<member::Ticket, raft::Index>>
+      reads;  // ended: answered as of this entry; 0: refused
 
   bool any() const { return broken || elected || !votes.empty() || !applied.empty() || !reads.empty(); }
 };
@@ -101,6 +103,8 @@ class Members {
   const Step& step(MemberNumber from, Input input);
 
   std::size_t states() const { return states_.size(); }
+  // Steps that are left out because the member's disk failed, or did not let it start again.
+  std::size_t failed_steps() const { return failed_steps_; }
   std::size_t steps() const { return steps_.size(); }
   std::uint64_t bytes() const;
 
@@ -113,7 +117,7 @@ class Members {
   MemberNumber add(MemberState state);
   std::uint64_t fingerprint(const MemberState& state) const;
   // Returns false if the member refuses.
-  bool feed(MemberState& state, Input input) const;
+  bool feed(MemberState& state, Input input, News& news) const;
   void settle(MemberState& state, member::Output& output) const;
 
   bool slow_disks_;
@@ -126,6 +130,7 @@ class Members {
   Table<MessageNumber> messages_by_fingerprint_;
   Table<const Step*> steps_by_key_;
   std::uint64_t bytes_of_states_ = 0;
+  std::size_t failed_steps_ = 0;
 };
 
 std::uint64_t fingerprint_of(const raft::Message& message);

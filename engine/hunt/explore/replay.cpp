@@ -20,7 +20,7 @@ bool is_request(const Deed& deed) {
 }  // namespace
 
 Director::Director(lab::Scenario opening, const Target& target)
-    : scenario_(std::move(opening)), trial_(scenario_, target) {
+    : scenario_(std::move(opening)), trial_(scenario_, target, Trial::Excuses::None) {
   if (scenario_.duration_us > 0) trial_.run_before(scenario_.duration_us + 1);
   freeze_network();
   freeze_members();
@@ -59,6 +59,7 @@ void Director::freeze_members() {
   }
   if (has_disk_settings) act({.kind = Order::SetDisk});
   sim::TimeUs quiet_us = world().now_us() + 1;
+  if (world().requests_in(sim::RequestState::Waiting) > 0) quiet_us += world().config().latency_min_us;
   for (const raft::NodeId node : world().members()) {
     act({.kind = Order::Resume, .node = node});
     quiet_us = std::max(quiet_us, world().sync_ends_us(node).value_or(0) + 1);

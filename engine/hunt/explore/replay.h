@@ -13,7 +13,7 @@ namespace raftarium::hunt {
 class Director {
  public:
   // Plays the opening (see opening_of()) and freezes its world: clocks stand still, links are whole, and messages wait
-  // to be delivered. Paused members resume, and syncs that are under way end.
+  // to be delivered. Paused members resume, syncs that are under way end, and requests reach their members.
   Director(lab::Scenario opening, const Target& target);
 
   const sim::World& world() const { return trial_.world(); }

@@ -28,8 +28,12 @@ Past::Past(const sim::World& world) : settled_(raft::kMaxIndex) {
     }
   }
   for (const sim::Request& request : world.requests()) {
-    if (request.state == sim::RequestState::Committed && request.is_linearizable())
-      acknowledged_ = std::max(acknowledged_, request.index);
+    const bool waits = request.state == sim::RequestState::Waiting;
+    if (!request.is_linearizable() || (!waits && request.state != sim::RequestState::Committed)) continue;
+    // A waiting request has an index if its answer is on its way.
+    acknowledged_ = std::max(acknowledged_, request.index);
+    if (waits && request.index.is_zero() && !request.is_read() && request.read_in_start != 0)
+      open_writes_[static_cast<std::uint32_t>(request.id)] = request.at;
   }
 }
 
@@ -57,13 +61,12 @@ void Past::note_applied(const MemberState& state, const News& news) {
   }
 }
 
-// A member answers its reads in the order in which they came.
 void Past::note_requests(const MemberState& state, Input input, const News& news) {
   const raft::NodeId id = state.member().id();
   if (input.kind == Input::Kind::Write) open_writes_[input.number] = id;
-  if (input.kind == Input::Kind::Read) open_reads_[id].push_back(acknowledged_);
+  if (input.kind == Input::Kind::Read) open_reads_[{id, news.asked}] = acknowledged_;
   if (input.kind == Input::Kind::Crash) {
-    open_reads_.erase(id);
+    std::erase_if(open_reads_, [&](const auto& read) { return read.first.first == id; });
     std::erase_if(open_writes_, [&](const auto& write) { return write.second == id; });
   }
   for (const auto& [index, request] : news.writes) {
@@ -72,13 +75,12 @@ void Past::note_requests(const MemberState& state, Input input, const News& news
     open_writes_.erase(write);
     acknowledged_ = std::max(acknowledged_, index);
   }
-  for (const raft::Index as_of : news.reads) {
-    const auto reads = open_reads_.find(id);
-    if (reads == open_reads_.end()) continue;  // it was asked before the search began
-    if (as_of < reads->second.front()) note_broken(Property::Linearizability);
+  for (const auto& [ticket, as_of] : news.reads) {
+    const auto read = open_reads_.find({id, ticket});
+    if (read == open_reads_.end()) continue;  // it was asked before the search began
+    if (!as_of.is_zero() && as_of < read->second) note_broken(Property::Linearizability);
     acknowledged_ = std::max(acknowledged_, as_of);
-    reads->second.erase(reads->second.begin());
-    if (reads->second.empty()) open_reads_.erase(reads);
+    open_reads_.erase(read);
   }
 }
 
@@ -143,8 +145,9 @@ std::uint64_t Past::fingerprint() const {
     hasher.add(entry.in_term.value(), static_cast<std::uint64_t>(entry.revision.value_or(-1)));
   }
   for (const auto& [request, member] : open_writes_) hasher.add(request, member.value());
-  for (const auto& [member, floors] : open_reads_) {
-    for (const raft::Index floor : floors) hasher.add(member.value(), floor.value());
+  for (const auto& [read, floor] : open_reads_) {
+    hasher.add(read.first.value(), read.second);
+    hasher.add(floor.value());
   }
   return hasher.digest();
 }
@@ -152,7 +155,7 @@ std::uint64_t Past::fingerprint() const {
 std::uint64_t Past::bytes() const {
   constexpr std::uint64_t kOfANode = 100;  // of a map
   return sizeof(Past) + kOfANode * (leaders_.size() + votes_.size() + committed_.size() +
-                                    open_writes_.size() + 2 * open_reads_.size());
+                                    open_writes_.size() + open_reads_.size());
 }
 
 }  // namespace raftarium::hunt

@@ -51,7 +51,7 @@ class Past {
   // For reads: the newest entry as of which a client was answered, and what it was when each open read began.
   raft::Index acknowledged_;
   std::map<std::uint32_t, raft::NodeId> open_writes_;  // by request: the member that will answer
-  std::map<raft::NodeId, std::vector<raft::Index>> open_reads_;
+  std::map<std::pair<raft::NodeId, member::Ticket>, raft::Index> open_reads_;
 };
 
 }  // namespace raftarium::hunt

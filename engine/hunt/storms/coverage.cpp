@@ -1,5 +1,6 @@
 #include "hunt/storms/coverage.h"
 
+#include <algorithm>
 #include <array>
 
 #include "base/text.h"
@@ -14,6 +15,10 @@ constexpr std::array kTravelling{Type::MsgProp,          Type::MsgApp,        Ty
                                  Type::MsgPreVoteResp,   Type::MsgSnap,       Type::MsgHeartbeat,
                                  Type::MsgHeartbeatResp, Type::MsgTimeoutNow, Type::MsgReadIndex,
                                  Type::MsgReadIndexResp};
+// No storm causes these on purpose.
+constexpr std::array kNotOfStorms{sim::Fault::TakenOff,  sim::Fault::Hastened,    sim::Fault::NetworkFull,
+                                  sim::Fault::LyingSync, sim::Fault::Misdirected, sim::Fault::Damaged,
+                                  sim::Fault::Zeroed};
 // In the order of raft::Event::Kind.
 constexpr std::array kRoleNames{"follower", "pre_candidate", "candidate", "leader"};
 
@@ -41,8 +46,11 @@ std::vector<std::string> Coverage::missing() const {
   const auto expect = [&](const Counts& counts, const char* name) {
     if (!counts.contains(name)) names.emplace_back(name);
   };
-  for (std::size_t i = 0; i < sim::kFaultCount; ++i)
-    expect(faults, sim::describe(static_cast<sim::Fault>(i)));
+  for (std::size_t i = 0; i < sim::kFaultCount; ++i) {
+    const auto fault = static_cast<sim::Fault>(i);
+    if (std::find(kNotOfStorms.begin(), kNotOfStorms.end(), fault) == kNotOfStorms.end())
+      expect(faults, sim::describe(fault));
+  }
   for (const Type type : kTravelling) expect(messages, raft::describe(type));
   for (const char* role : kRoleNames) expect(roles, role);
   return names;

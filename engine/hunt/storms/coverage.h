@@ -21,7 +21,7 @@ struct Coverage {
   Counts configurations;  // "3 voters, 1 learner"
 
   void add(const Coverage& other);
-  // The faults, messages and roles that a world can have and these runs had not.
+  // The faults, messages and roles that storms can have and these runs had not.
   std::vector<std::string> missing() const;
 };
 

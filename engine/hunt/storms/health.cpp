@@ -81,7 +81,7 @@ bool is_harmless(const sim::World& world, NodeId outsider, const Nodes& core,
   const auto for_core = [&](const auto& holds) { return std::all_of(core.begin(), core.end(), holds); };
   if (!is_running(world, outsider) || for_core([&](NodeId to) { return is_blocked(outsider, to); }))
     return true;
-  // From here on the core hears it. It must not learn of the leader, which it could tell a later term.
+  // From here on the core hears it. It must not hear the leader, or its answer could carry a later term.
   const bool is_deaf = for_core([&](NodeId from) { return is_blocked(from, outsider); });
   if (configuration.has(outsider) && !is_deaf) return false;
   const raft::RawNode& node = world.member(outsider).node();
@@ -165,9 +165,19 @@ ProgressJudge::ProgressJudge(const sim::World& earlier, Nodes blank)
                   });
 }
 
+// A configuration is in force only for members that know that it is committed. The others may need outsiders.
+bool ProgressJudge::can_elect(const sim::World& later) const {
+  const auto counts = [&](NodeId voter) { return contains(core_, voter) && !contains(blank_, voter); };
+  return std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
+    const raft::ConfState known = later.member(node).node().conf_state();
+    return known.has_voter(node) == configuration_.has_voter(node) && sim::is_quorum(known, counts);
+  });
+}
+
 bool ProgressJudge::applies(const sim::World& later) const {
   if (core_.empty() || newest_configuration(later) != configuration_) return false;
   if (healthy_core(later, configuration_) != core_) return false;
+  if (leader_ == raft::kNone && !can_elect(later)) return false;
   const auto counts = [&](NodeId node) { return contains(core_, node) && !contains(blank_, node); };
   const Nodes all = later.members();
   return sim::is_quorum(configuration_, counts) && std::all_of(all.begin(), all.end(), [&](NodeId node) {
@@ -175,17 +185,18 @@ bool ProgressJudge::applies(const sim::World& later) const {
          });
 }
 
-std::optional<Failure> ProgressJudge::judge(const sim::World& later, bool elected) const {
+std::optional<Failure> ProgressJudge::judge(const sim::World& later, std::uint64_t elections) const {
   const std::string lately = text("for ", base::seconds(later.now_us() - since_us_));
+  constexpr std::uint64_t kTooManyElections = 3;
+  if (elections >= kTooManyElections) {
+    return no_progress(
+        later, Reason::Kind::Deposed,
+        text("a healthy majority (", names_of(core_), ") has elected ", elections,
+             " leaders one after the other"),
+        text(sim::name(core_.front()), ".term < ", later.member(core_.front()).node().term()));
+  }
   if (leader_ == raft::kNone) {
-    // A configuration is in force only for members that know that it is committed. The others may need outsiders.
-    const auto can_elect = [&](NodeId node) {
-      const raft::ConfState known = later.member(node).node().conf_state();
-      return known.has_voter(node) == configuration_.has_voter(node) &&
-             sim::is_quorum(
-                 known, [&](NodeId voter) { return contains(core_, voter) && !contains(blank_, voter); });
-    };
-    if (elected || !std::all_of(core_.begin(), core_.end(), can_elect)) return std::nullopt;
+    if (elections > 0) return std::nullopt;
     std::string any_leads;
     for (const NodeId node : core_)
       any_leads += text(any_leads.empty() ? "" : " or ", sim::name(node), ".role == leader");

@@ -34,10 +34,11 @@ class ProgressJudge {
 
   // Whether `later` owes progress at all.
   bool applies(const sim::World& later) const;
-  // `elected`: a member has become leader between the two moments. REQUIRES: applies(later).
-  std::optional<Failure> judge(const sim::World& later, bool elected) const;
+  // `elections`: how many were won between the two moments. REQUIRES: applies(later).
+  std::optional<Failure> judge(const sim::World& later, std::uint64_t elections) const;
 
  private:
+  bool can_elect(const sim::World& later) const;
   bool has_moved(const sim::World& later, raft::NodeId node) const;
   std::optional<Failure> judge_followers(const sim::World& later) const;
 

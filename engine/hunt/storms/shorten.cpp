@@ -127,7 +127,7 @@ class Shortener {
     }
   }
 
-  // Delta debugging (Zeller and Hildebrandt, 2002), from the end, because that leaves the earlier chance as it is.
+  // Delta debugging (Zeller and Hildebrandt, 2002), from the end, because earlier random draws then stay as they are.
   void drop_runs() {
     for (std::size_t length = std::max<std::size_t>((size() - first()) / 2, 1); length > 0; length /= 2) {
       for (std::size_t end = size(); end >= first() + length && !stopped_;
@@ -216,9 +216,8 @@ class Shortener {
 Shortened shorten(const lab::Scenario& scenario, const Failure& failure, const ShortenOptions& options,
                   base::FunctionRef<bool(std::size_t)> go_on) {
   Shortened result = Shortener(scenario, failure, options, go_on).run();
-  explain(
-      result.scenario, result.failure,
-      base::text("A random storm found this, and was shortened from ", result.actions_before, " actions."));
+  explain(result.scenario, result.failure,
+          base::text("A random storm of ", result.actions_before, " actions found this."));
   return result;
 }
 

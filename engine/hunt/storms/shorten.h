@@ -1,7 +1,7 @@
 #pragma once
 // Shortens a failing scenario to one that fails for the same reason: actions first, then cluster, settings and time.
 //
-// All chance in a world comes from one generator, so every change also changes what follows it. A shorter scenario
+// All chance in a world comes from one generator, so every change shifts all later random draws. A shorter scenario
 // therefore gets several seeds before it is given up.
 
 #include <cstdint>

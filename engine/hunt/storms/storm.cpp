@@ -31,10 +31,7 @@ lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
 // Each storm uses only some kinds of blows, a few of them often. That finds more than using all of them alike (Groce
 // and others, "Swarm Testing", 2012).
 std::vector<const Blow*> choose_blows(const StormPlan& plan, Striker& striker) {
-  const sim::WorldConfig& cluster = striker.world().config();
-  const auto reads_by_lease = [](const sim::WorldConfig& own) { return own.lease_reads; };
-  const bool has_leases =
-      cluster.lease_reads || std::any_of(cluster.own.begin(), cluster.own.end(), reads_by_lease);
+  const bool has_leases = reads_by_lease(striker.world().config());
   const bool wants_stale_read =
       plan.target.only == Reason{Reason::Kind::Violation, sim::Property::Linearizability};
   std::vector<const Blow*> chosen;
@@ -108,7 +105,7 @@ void leave_broken(Striker& striker) {
   }
 }
 
-// A disk is lost while its member is in the cluster. Raft promises little then, but no member may run wild.
+// A disk is lost while its member is in the cluster. Raft promises little then, but no member may flood the network.
 void lose_a_disk(Striker& striker) {
   const raft::NodeId node = striker.any_but(striker.world().leader());
   for (const Do kind : {Do::Crash, Do::Wipe, Do::Restart}) striker.act({.kind = kind, .node = node});
@@ -153,6 +150,10 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   begin_load(profile, striker, calm_us - begin_us);
   const std::uint32_t struck = rage(plan, striker, trial, calm_us);
   calm_down(profile, striker);
+  // A write shows that the cluster works again. It also commits older entries, so some storms do without it.
+  striker.set_limit(end_us);
+  striker.wait(kCalmTimeouts / 2 * striker.timeout_us());
+  if (seed % 4 != 0) striker.act({.kind = Do::Put, .key = "last", .value = "1"});
   trial.finish(end_us);
 
   storm.failure = trial.failure();

@@ -1,5 +1,5 @@
 #pragma once
-// Striker: the hand that breaks a running world. It watches the world, so it can strike the leader, or strike right
+// Striker: injects faults into a running world. It watches the world, so it can strike the leader, or strike right
 // after an election. It writes down what it does as actions, which play the same way without it.
 
 #include <cstdint>

@@ -10,10 +10,11 @@
 
 namespace raftarium::hunt {
 
-Trial::Trial(const lab::Scenario& scenario, Target target)
+Trial::Trial(const lab::Scenario& scenario, Target target, Excuses excuses)
     : run_(std::make_shared<const lab::Scenario>(scenario)),
       journal_(lab::journal_of(scenario)),
       target_(std::move(target)),
+      excuses_(excuses),
       timeout_us_(longest_timeout_us(scenario.cluster)) {
   run_.stop_telling();
 }
@@ -42,6 +43,7 @@ base::Status Trial::act(const sim::Command& command) {
 
 void Trial::look() {
   const sim::World& now = world();
+  if (now.now_us() <= target_.from_us) last_step_ = now.steps() + kMostSteps;
   for (const sim::Event& event : now.events()) {
     census_.note(now, event);
     if (event.kind != sim::Event::Kind::Sent && event.kind != sim::Event::Kind::Delivered) note(event);
@@ -59,7 +61,9 @@ void Trial::note(const sim::Event& event) {
       last_fault_us_ = event.time_us;
       return;
     case Kind::Raft:
-      if (event.raft.kind == raft::Event::Kind::BecameLeader) last_election_us_ = event.time_us;
+      if (event.raft.kind != raft::Event::Kind::BecameLeader) return;
+      last_election_us_ = event.time_us;
+      ++elections_;
       return;
     case Kind::Violated:
       return note_violations();
@@ -86,7 +90,7 @@ void Trial::note_violations() {
   const std::vector<sim::Violation>& all = world().violations();
   const auto first_new =
       all.begin() + static_cast<std::ptrdiff_t>(std::exchange(violations_seen_, all.size()));
-  if (!blank_.empty()) return;
+  if (!blank_.empty() && excuses_ == Excuses::LostDisks) return;
   for (const sim::Violation& violation : sim::gravest_first({first_new, all.end()})) {
     fail({{Reason::Kind::Violation, violation.property}, violation.time_us, violation.why});
   }
@@ -127,10 +131,12 @@ void Trial::judge_progress(sim::TimeUs end_us) {
   run_before(since_us);
   if (is_over()) return;
   const ProgressJudge judge(world(), blank_);
+  const std::uint64_t elections_before = elections_;
   run_before(end_us);
-  judged_ = !is_over() && last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ && judge.applies(world());
+  judged_ = !is_over() && !target_.goal && last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ &&
+            judge.applies(world());
   if (!judged_) return;
-  if (auto failure = judge.judge(world(), last_election_us_ >= since_us)) fail(std::move(*failure));
+  if (auto failure = judge.judge(world(), elections_ - elections_before)) fail(std::move(*failure));
 }
 
 // The checkers use the logs as their witness. This search is a second opinion that knows only what the clients saw. It
@@ -147,11 +153,13 @@ void Trial::judge_histories() {
 
 Coverage Trial::coverage() const {
   Coverage all = census_.coverage(world());
-  if (world().steps() >= kMostSteps) all.totals["given_up"] = 1;
+  if (world().steps() >= last_step_) all.totals["given_up"] = 1;
+  if (target_.goal) all.totals["for_a_goal"] = 1;
   if (searched_) all.totals["histories_searched"] = 1;
   if (!judged_) return all;
   all.totals["progress_judged"] = 1;
-  if (!failure_ && last_election_us_ <= last_fault_us_ + kUsualTimeouts * timeout_us_)
+  if (!failure_ && world().leader() != raft::kNone &&
+      last_election_us_ <= last_fault_us_ + kUsualTimeouts * timeout_us_)
     all.totals["led_within_3_timeouts"] = 1;
   return all;
 }

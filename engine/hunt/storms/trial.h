@@ -14,13 +14,15 @@ namespace raftarium::hunt {
 
 class Trial {
  public:
+  // Raft promises no safety after a member has lost its disk while others counted on it.
+  enum class Excuses : std::uint8_t { LostDisks, None };
   // REQUIRES: the scenario is valid, and the actions of a recording come before target.from_us.
-  Trial(const lab::Scenario& scenario, Target target);
+  Trial(const lab::Scenario& scenario, Target target, Excuses excuses = Excuses::LostDisks);
 
   const sim::World& world() const { return run_.world(); }
   const std::optional<Failure>& failure() const { return failure_; }
   // True after a failure, and after so many steps that the run is given up.
-  bool is_over() const { return failure_ || world().steps() >= kMostSteps; }
+  bool is_over() const { return failure_ || world().steps() >= last_step_; }
 
   // Plays everything that is due before `time_us`. Returns earlier, just after the first event for which `stop` is
   // true. Either way, act() then has the same effect as an action that the scenario has for now.
@@ -35,8 +37,8 @@ class Trial {
   Coverage coverage() const;
 
  private:
-  static constexpr std::uint64_t kMostSteps = 3'000'000;
-  static constexpr sim::TimeUs kUsualTimeouts = 3;  // until a cluster has recovered from a fault
+  static constexpr std::uint64_t kMostSteps = 3'000'000;  // after the opening
+  static constexpr sim::TimeUs kUsualTimeouts = 3;        // until a cluster has recovered from a fault
 
   void look();
   void note(const sim::Event& event);
@@ -50,7 +52,9 @@ class Trial {
   lab::Run run_;
   lab::Journal journal_;
   Target target_;
+  Excuses excuses_;
   sim::TimeUs timeout_us_;
+  std::uint64_t last_step_ = kMostSteps;
   std::optional<Failure> failure_;
   Census census_;
   std::vector<std::uint32_t> effective_;
@@ -58,9 +62,10 @@ class Trial {
   bool was_full_ = false;  // the network
   sim::TimeUs last_fault_us_ = 0;
   sim::TimeUs last_election_us_ = 0;
-  bool judged_ = false;    // progress
-  bool searched_ = false;  // the clients' histories, to the end
-  // Members that lost their disks while others counted on them. Raft promises no safety after that.
+  std::uint64_t elections_ = 0;  // that were won
+  bool judged_ = false;          // progress
+  bool searched_ = false;        // the clients' histories, to the end
+  // Members that lost their disks while others counted on them.
   std::vector<raft::NodeId> blank_;
 };
 

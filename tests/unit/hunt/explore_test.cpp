@@ -123,6 +123,31 @@ TEST_CASE("from a moment of a scenario: only a member with the committed entry c
   EXPECT(play_from_file(*lost.scenario).ok);
 }
 
+TEST_CASE("requests that are open at the moment neither hide a stale read nor make one up") {
+  const std::string opening =
+      R"({"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 200, "do": "isolate", "node": "S1"},
+      {"at_ms": 210, "do": "timeout", "node": "S2"}, {"at_ms": 500, "key": "x", "through": "S2", )";
+  const std::string cluster = kPlain + R"("members": 3, "election_ticks": 200, "heartbeat_ticks": 100)";
+  const Explored stale = explored(scenario_with(cluster + R"(, "bugs": ["read_without_quorum"])",
+                                                opening + R"("do": "put", "value": "1"})"),
+                                  {.timeouts = 0, .writes = 0, .reads = 1}, {.from_us = 515'000});
+  REQUIRE(stale.failure.has_value());
+  EXPECT(stale.failure->reason.property == sim::Property::Linearizability);
+  const Explored sound = explored(scenario_with(cluster, opening + R"("do": "read"})"),
+                                  {.timeouts = 0, .writes = 1, .reads = 1}, {.from_us = 515'000});
+  EXPECT(sound.searched.end == End::Finished);
+}
+
+TEST_CASE("a violation after a lost disk is found and saved") {
+  const Explored found = explored(scenario_with(kPlain + R"("members": 3)", R"(
+      {"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 500, "do": "pause", "node": "S3"},
+      {"at_ms": 500, "do": "isolate", "node": "S3"}, {"at_ms": 510, "do": "put", "key": "x", "value": "1"},
+      {"at_ms": 700, "do": "crash", "node": "S2"}, {"at_ms": 700, "do": "wipe", "node": "S2"})"),
+                                  {.writes = 0}, {.from_us = 700'000});
+  REQUIRE(found.scenario.has_value());
+  EXPECT_FALSE(play_from_file(*found.scenario).violations.empty());
+}
+
 TEST_CASE("goals that a state cannot answer, large budgets and broken beginnings are refused") {
   const auto refusal = [](const lab::Scenario& scenario, const Exploration& exploration) {
     const auto result = explore(scenario, exploration);
@@ -134,6 +159,9 @@ TEST_CASE("goals that a state cannot answer, large budgets and broken beginnings
     EXPECT(refusal(three, {{.goal = goal(text)}})
                .starts_with("goal: expected a predicate about the members' states"));
   }
+  EXPECT(refusal(three, {{.from_us = lab::kMaxDurationUs}}).starts_with("expected a moment up to"));
+  EXPECT(refusal(scenario_with(R"("lease_reads": true)"), {.budgets = {.reads = 1}})
+             .starts_with("reads: expected 0"));
   EXPECT(refusal(three, {.budgets = {.drops = 16}}) == "drops: expected 0 to 15, got 16");
   EXPECT(refusal(scenario_with(R"("members": 3, "bugs": ["vote_not_persisted"])"), {{.from_us = 2'000'000}})
              .starts_with("expected a moment before the first violation (one vote a term at "));
