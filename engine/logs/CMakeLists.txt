@@ -1,9 +1,13 @@
+# Messages, causes and remedies (assets/logs/README.md).
+file(GLOB tables CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/logs/*.json)
+raftarium_embed(NAME log_tables FILES ${tables})
+
 raftarium_module(
   NAME logs
   SOURCES
     lines/as_written.cpp lines/core_words.cpp lines/etcd_words.cpp lines/event.cpp lines/fields.cpp
     lines/file_names.cpp lines/hashicorp_words.cpp lines/order.cpp lines/own_words.cpp lines/record.cpp
-    lines/scan.cpp lines/search_word.cpp lines/stamp.cpp lines/width.cpp
+    lines/scan.cpp lines/search_word.cpp lines/stamp.cpp lines/tables.cpp lines/understand.cpp lines/width.cpp
     files/documents.cpp files/mail.cpp files/pages.cpp files/table.cpp files/unpack.cpp files/zip.cpp
     merge/agreement.cpp merge/anonymise.cpp merge/clocks.cpp merge/clusters.cpp merge/collection.cpp
     merge/files.cpp merge/history.cpp merge/jumps.cpp merge/members.cpp merge/messages.cpp merge/nameless.cpp
@@ -16,12 +20,12 @@ raftarium_module(
     tell/reproduce.cpp tell/scene.cpp
   HEADERS
     lines/as_written.h lines/event.h lines/fields.h lines/order.h lines/record.h lines/scan.h
-    lines/search_word.h lines/stamp.h lines/width.h
+    lines/search_word.h lines/stamp.h lines/tables.h lines/understand.h lines/width.h
     files/unpack.h
     merge/anonymise.h merge/clocks.h merge/collection.h merge/files.h merge/history.h merge/members.h
     merge/ndjson.h merge/reader.h merge/votes.h
     why/chronicle.h why/diagnosis.h why/judge.h why/memories.h why/outages.h why/reigns.h why/wording.h
     tell/account.h tell/at_moment.h tell/axis.h tell/news.h tell/report.h tell/reproduce.h
-  DEPENDS archive lab sim raft base
+  DEPENDS archive lab json sim raft base log_tables
   PRECOMPILE [["logs/merge/history.h"]])
 target_compile_options(raftarium_logs PRIVATE ${RAFTARIUM_SMALL_FLAGS})

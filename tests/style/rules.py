@@ -50,7 +50,7 @@ WINGS = {
     "viz": ("drawing", "frame", "actions", "panels", "app", "incident", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
-EMBEDDING = {"hunt", "lab", "classroom", "cli", "viz", "desktop", "web", "fonts"}
+EMBEDDING = {"hunt", "lab", "classroom", "logs", "cli", "viz", "desktop", "web", "fonts"}
 
 # External libraries: prefix of their includes -> folders that may use them. The first match decides.
 MAINS = ("engine/cli/main.cpp", "engine/cluster/main.cpp", "viz/desktop/main.cpp", "tests/bench/",

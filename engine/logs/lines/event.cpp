@@ -9,15 +9,48 @@ namespace raftarium::logs {
 namespace {
 
 constexpr std::array<const char*, kKinds> kNames = {
-    "started",        "restored",          "stopping",        "failed",     "follower",
-    "pre_candidate",  "candidate",         "leader",          "timed_out",  "no_quorum",
-    "follows",        "lost_leader",       "asked_vote",      "got_vote",   "got_refusal",
-    "cast_vote",      "refused_vote",      "higher_term",     "lower_term", "transfer_begun",
-    "transfer_asked", "transfer_done",     "configuration",   "added",      "promoted",
-    "removed",        "removed_self",      "refused_removed", "peer_up",    "peer_down",
-    "slow_sync",      "slow_apply",        "late_heartbeat",  "overloaded", "clock_apart",
-    "snapshot_sent",  "snapshot_restored", "appended",        "committed",  "sent",
-    "received"};
+    "started",        "restored",      "stopping",      "failed",
+    "refused_start",  "advertises",    "follower",      "pre_candidate",
+    "candidate",      "leader",        "timed_out",     "no_quorum",
+    "follows",        "lost_leader",   "no_leader",     "cannot_stand",
+    "asked_vote",     "got_vote",      "got_refusal",   "cast_vote",
+    "refused_vote",   "higher_term",   "lower_term",    "transfer_begun",
+    "transfer_asked", "transfer_done", "configuration", "added",
+    "promoted",       "removed",       "removed_self",  "refused_removed",
+    "peer_up",        "peer_down",     "slow_sync",     "slow_apply",
+    "late_heartbeat", "overloaded",    "clock_apart",   "alarm",
+    "alarm_cleared",  "sign",          "snapshot_sent", "snapshot_restored",
+    "appended",       "committed",     "sent",          "received"};
+constexpr std::array<const char*, kReasons> kReasonNames = {"",
+                                                            "timeout",
+                                                            "refused",
+                                                            "closed",
+                                                            "no_route",
+                                                            "unresolved",
+                                                            "certificate",
+                                                            "certificate_expired",
+                                                            "certificate_authority",
+                                                            "certificate_name",
+                                                            "not_tls",
+                                                            "other_cluster",
+                                                            "has_leader",
+                                                            "older_log",
+                                                            "already_voted",
+                                                            "not_a_voter",
+                                                            "not_in_configuration",
+                                                            "no_peers",
+                                                            "sealed",
+                                                            "no_space",
+                                                            "damaged",
+                                                            "lost_log",
+                                                            "already_bootstrapped",
+                                                            "member_count",
+                                                            "bad_settings",
+                                                            "address_in_use",
+                                                            "locked",
+                                                            "permission",
+                                                            "version",
+                                                            "panic"};
 
 }  // namespace
 
@@ -30,12 +63,13 @@ std::optional<Kind> kind_named(std::string_view name) {
   return std::nullopt;
 }
 
-const char* name_of(Reason reason) {
-  static constexpr std::array<const char*, 15> kReasons = {
-      "",           "timeout",   "refused",       "closed",      "no_route", "certificate", "other_cluster",
-      "has_leader", "older_log", "already_voted", "not_a_voter", "sealed",   "no_space",    "damaged",
-      "panic"};
-  return kReasons[static_cast<std::size_t>(reason)];
+const char* name_of(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
+
+std::optional<Reason> reason_named(std::string_view name) {
+  for (std::size_t i = 0; i < kReasonNames.size(); ++i) {
+    if (name == kReasonNames[i]) return static_cast<Reason>(i);
+  }
+  return std::nullopt;
 }
 
 Reason reason_of(std::string_view error) {
@@ -73,6 +107,7 @@ Reason reason_of(std::string_view error) {
 
 void Reading::clear() {
   is_event = known = false;
+  product = 0;
   saying = Saying();
   settings = Settings();
   voters.clear();

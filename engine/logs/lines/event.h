@@ -13,10 +13,12 @@ namespace raftarium::logs {
 
 enum class Kind : std::uint8_t {
   // The start and end of a process.
-  Started,   // the process starts; its name, version and settings may follow
-  Restored,  // its Raft core starts with the term and the log from its disk
-  Stopping,  // it was asked to shut down
-  Failed,    // it ends by itself or can no longer write: `reason`
+  Started,       // the process starts; its name, version and settings may follow
+  Restored,      // its Raft core starts with the term and the log from its disk
+  Stopping,      // it was asked to shut down
+  Failed,        // it ends by itself or can no longer write: `reason`
+  RefusedStart,  // it gives up while it starts: `reason`
+  Advertises,    // it tells the others to reach it at `detail`
   // Its role.
   Follower,
   PreCandidate,
@@ -25,8 +27,10 @@ enum class Kind : std::uint8_t {
   TimedOut,  // it heard no leader for an election timeout
   NoQuorum,  // it was leader and steps down, because no majority answers
   // The leader it knows.
-  Follows,     // `peer` is leader
-  LostLeader,  // it no longer knows one
+  Follows,      // `peer` is leader
+  LostLeader,   // it no longer knows one
+  NoLeader,     // a request failed because no leader is known
+  CannotStand,  // it misses a leader but may not start an election: `reason`
   // Votes. `peer` is the other member.
   AskedVote,    // self asks peer for its vote
   GotVote,      // peer votes for self
@@ -56,6 +60,10 @@ enum class Kind : std::uint8_t {
   LateHeartbeat,  // a leader sent it that late
   Overloaded,     // messages could not be sent and were dropped
   ClockApart,     // its clock differs from peer's by `duration_us`
+  // Alarms stop writes in the whole cluster. `peer` raised the alarm; `reason` is NoSpace or Damaged.
+  Alarm,
+  AlarmCleared,
+  Sign,  // a telling line that is no other event; `sign` names it
   // The log.
   SnapshotSent,
   SnapshotRestored,
@@ -75,18 +83,43 @@ enum class Reason : std::uint8_t {
   Refused,  // nothing listens there
   Closed,   // the other side closed the connection
   NoRoute,
-  Certificate,  // TLS verification failed
-  OtherCluster,
-  HasLeader,  // it knows a leader, or did until recently
-  OlderLog,   // the candidate's log ends earlier
+  Unresolved,   // the name in `detail` does not resolve
+  Certificate,  // TLS verification failed, and the line does not say why
+  CertificateExpired,
+  CertificateAuthority,  // an unknown authority signed it
+  CertificateName,       // it is not valid for the name or address
+  NotTls,                // only one side uses TLS
+  OtherCluster,          // `detail` is the id of the peer's cluster, and Settings::cluster is its own
+  HasLeader,             // it knows a leader, or its lease has not expired
+  OlderLog,              // the candidate's log ends earlier
   AlreadyVoted,
   NotAVoter,
-  Sealed,  // Vault is sealed: the process runs, but its Raft does not
+  NotInConfiguration,
+  NoPeers,  // it has no configuration at all
+  Sealed,   // Vault is sealed: the process runs, but its Raft does not
   NoSpace,
-  Damaged,  // a file is damaged
+  Damaged,              // a file is damaged
+  LostLog,              // the leader has committed `other_log.index` here, but the log ends at `log.index`
+  AlreadyBootstrapped,  // its data is gone, but the cluster knows it
+  MemberCount,          // its list of members differs from the cluster's
+  BadSettings,          // its settings contradict each other or its data
+  AddressInUse,
+  Locked,  // another process has its data open
+  Permission,
+  Version,  // its version does not fit the cluster or its data
   Panic,
 };
+inline constexpr std::size_t kReasons = static_cast<std::size_t>(Reason::Panic) + 1;
 const char* name_of(Reason reason);  // "timeout"
+std::optional<Reason> reason_named(std::string_view name);
+inline bool is_certificate(Reason reason) {
+  return reason >= Reason::Certificate && reason <= Reason::NotTls;
+}
+// Whether the process ends by itself with this event.
+inline bool is_fatal(Kind kind, Reason reason) {
+  return kind == Kind::RefusedStart ||
+         (kind == Kind::Failed && (reason == Reason::Panic || reason == Reason::LostLog));
+}
 // Recognises the errors that Go, Rust and the system report for connections and files.
 Reason reason_of(std::string_view error);
 
@@ -120,10 +153,14 @@ struct Saying {
   Reason reason = Reason::None;
   bool pre_vote = false;
   bool out_of_date = false;  // the event may have happened seconds before the line was written
+  bool of_client = false;    // the writer is a client or an agent, not a member
   std::string_view self;     // the member that writes the line, if it says so
   std::string_view peer;
-  std::string_view group;        // one of many in a process: TiKV's region
-  std::uint64_t term = 0;        // of self after the event; 0 if unknown
+  std::string_view leader;  // a third member that the line names as leader
+  std::string_view detail;  // a name, an address or an id; see Kind and Reason
+  std::string_view sign;    // the name that a table gives to the message, so that causes can refer to it
+  std::string_view group;   // one of many in a process: TiKV's region
+  std::uint64_t term = 0;   // of self after the event; 0 if unknown
   std::uint64_t other_term = 0;  // of peer
   LogEnd log;                    // of self
   LogEnd other_log;              // of peer
@@ -131,10 +168,14 @@ struct Saying {
   TimeUs duration_us = 0;
 };
 
+// An index of products() in tables.h. 0 if unknown.
+using ProductId = std::uint8_t;
+
 // Everything that one line tells.
 struct Reading {
   bool is_event = false;  // `saying` contains an event
   bool known = false;     // the line was understood, even if it is no event
+  ProductId product = 0;  // the writer, even if the line was not understood
   Saying saying;
   std::vector<std::string_view> voters;  // for a Configuration
   std::vector<std::string_view> outgoing;

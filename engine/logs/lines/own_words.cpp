@@ -103,10 +103,11 @@ bool read_own(Record& record, Reading& reading) {
   saying.pre_vote = untold || fields.get("pre_vote") == "true";
   saying.out_of_date = fields.get("out_of_date") == "true";
   if (fields.get("granted") == "false" && *kind == Kind::GotVote) saying.kind = Kind::GotRefusal;
-  for (std::size_t reason = 0; reason <= static_cast<std::size_t>(Reason::Panic); ++reason) {
-    if (fields.get("reason") == name_of(static_cast<Reason>(reason)))
-      saying.reason = static_cast<Reason>(reason);
-  }
+  saying.of_client = fields.get("of_client") == "true";
+  saying.leader = fields.get("known_leader");
+  saying.detail = fields.get("detail");
+  saying.sign = fields.get("sign");
+  saying.reason = reason_named(fields.get("reason")).value_or(Reason::None);
   if (saying.reason == Reason::None) saying.reason = reason_of(fields.get("reason", "error"));
   read_list(fields.get("voters"), record.fields, reading.voters);
   read_list(fields.get("outgoing"), record.fields, reading.outgoing);

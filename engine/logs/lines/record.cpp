@@ -27,6 +27,7 @@ void keep_better(Record& record, const Stamp& inner) {
   const TimeUs steps = apart >= 0 ? apart / kZoneStep : -((-apart + kZoneStep - 1) / kZoneStep);
   record.stamp->time_us += steps * kZoneStep;
   record.stamp->has_zone = true;
+  record.stamp->zone_minutes = static_cast<std::int16_t>(-steps * 15);
 }
 
 bool is_level(std::string_view word) {

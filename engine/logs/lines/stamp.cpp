@@ -71,6 +71,7 @@ void take_zone(Scan& scan, Stamp& stamp) {
   if (is_digit(ahead.next())) return;
   const TimeUs offset = (*hours * 60 + minutes) * 60 * kSecond;
   stamp.time_us -= west ? -offset : offset;
+  stamp.zone_minutes = static_cast<std::int16_t>((west ? -offset : offset) / (60 * kSecond));
   stamp.has_zone = true;
   scan = ahead;
 }

@@ -19,6 +19,7 @@ struct Stamp {
   bool has_zone = false;          // otherwise it is a local time
   bool has_year = true;           // syslog omits it; the time is then in kYearUnknown
   bool has_date = true;
+  std::int16_t zone_minutes = 0;  // east of UTC; add it to time_us to get the time as the line has it
 };
 inline constexpr int kYearUnknown = 2000;  // a leap year, so that every date exists
 

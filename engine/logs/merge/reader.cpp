@@ -7,7 +7,7 @@
 #include "base/encoding.h"
 #include "base/hash.h"
 #include "logs/lines/as_written.h"
-#include "logs/lines/words.h"
+#include "logs/lines/understand.h"
 
 namespace raftarium::logs {
 
@@ -257,34 +257,7 @@ Reader::Completeness Reader::completeness(bool was_cut) const {
   return {!record_.is_cut, true, much(saying.peer.size()), much(saying.term), names, rest};
 }
 
-bool Reader::understand(std::string_view text) {
-  reading_.clear();
-  take_apart(text, record_);
-  if (only_) record_.dialect = *only_;
-  // Lines that are checked against Raft's rules must be complete.
-  const bool is_judged = record_.dialect == Dialect::Own || record_.dialect == Dialect::Trace;
-  if (record_.is_cut && is_judged) return false;
-  if (read_end(record_, reading_)) return true;
-  switch (record_.dialect) {
-    case Dialect::Own:
-      return read_own(record_, reading_);
-    case Dialect::Trace:
-      return read_trace(record_, reading_);
-    case Dialect::Hashicorp:
-      return read_hashicorp(record_, reading_);
-    case Dialect::Etcd:
-    case Dialect::Tikv:
-      return read_core(record_, reading_) || read_etcd(record_, reading_);
-    case Dialect::Unknown:
-      break;
-  }
-  if (read_core(record_, reading_) || read_etcd(record_, reading_)) {
-    record_.dialect = Dialect::Etcd;
-  } else if (read_hashicorp(record_, reading_)) {
-    record_.dialect = Dialect::Hashicorp;
-  }
-  return reading_.known;
-}
+bool Reader::understand(std::string_view text) { return understand_line(text, only_, record_, reading_); }
 
 void Reader::keep_unread(std::string_view text) {
   const std::string_view logger = record_.logger;

@@ -1,0 +1,34 @@
+#pragma once
+// The files of assets/logs, which are built in. Each may have the sections "messages", "causes" and "remedies". A file
+// with a "product" describes that product.
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "logs/lines/event.h"
+#include "logs/lines/record.h"
+
+namespace raftarium::logs {
+
+struct TableFile {
+  std::string_view name;  // "vault.json"
+  std::string_view text;
+};
+// In the order of their names. The texts have no line breaks, so tests read the files themselves to report lines.
+std::vector<TableFile> built_in_tables();
+
+struct Product {
+  std::string name;       // "vault"
+  std::string title;      // "Vault"
+  ProductId library = 0;  // the product whose messages it also writes: hashicorp for Vault
+  Dialect dialect = Dialect::Unknown;
+  bool is_library = false;  // a line of it may come from any product that uses it
+  bool is_read = true;      // false if its logs are only recognised
+};
+// The first one is the unknown product, which has no name.
+const std::vector<Product>& products();
+// Returns 0 if there is no such product.
+ProductId product_named(std::string_view name);
+
+}  // namespace raftarium::logs
