@@ -134,7 +134,8 @@ struct Introduction {
   bool of_self = false;
   std::string_view id;
   std::string_view name;
-  std::string_view address;  // without a scheme: "10.0.0.1:2380"
+  std::string_view address;       // without a scheme: "10.0.0.1:2380"
+  bool of_self_if_first = false;  // the first such line after a start names the writer
 };
 
 // Settings of a process, as far as it reports them.
@@ -144,6 +145,7 @@ struct Settings {
   std::optional<bool> pre_vote;
   std::string_view version;
   std::string_view cluster;  // its id
+  std::string_view store;    // the id of a process with many groups
 };
 
 // An event as its line tells it. Members are named as in the line. etcd's ids are hexadecimal without leading zeros, as
@@ -152,9 +154,11 @@ struct Saying {
   Kind kind = Kind::Started;
   Reason reason = Reason::None;
   bool pre_vote = false;
-  bool out_of_date = false;  // the event may have happened seconds before the line was written
-  bool of_client = false;    // the writer is a client or an agent, not a member
-  std::string_view self;     // the member that writes the line, if it says so
+  bool out_of_date = false;    // the event may have happened seconds before the line was written
+  bool of_client = false;      // the writer is a client or an agent, not a member
+  bool term_is_next = false;   // with PreVote, this candidacy is only a pre-vote for `term`
+  bool may_name_self = false;  // a leader writes this line too, with its own name as `peer`
+  std::string_view self;       // the member that writes the line, if it says so
   std::string_view peer;
   std::string_view leader;  // a third member that the line names as leader
   std::string_view detail;  // a name, an address or an id; see Kind and Reason

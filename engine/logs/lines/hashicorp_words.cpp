@@ -84,6 +84,7 @@ bool read_state(const Record& record, Reading& reading) {
     }
   } else if (begins_with(state, "candidate")) {
     Saying& saying = reading.say(Kind::Candidate);
+    saying.term_is_next = true;
     saying.term = number_in(fields.get("term")).value_or(0);
     if (saying.term == 0) saying.term = Scan(behind(message, "in term ")).take_number().value_or(0);
   } else if (begins_with(state, "leader")) {
@@ -296,7 +297,8 @@ bool read_members(const Record& record, Reading& reading) {
     Scan server(field.empty() ? behind(message, "lan server ") : field);
     const std::string_view name = server.take_word();
     if (server.take_until("(addr: tcp/"))
-      reading.introductions.push_back({false, {}, name, server.rest().substr(0, server.rest().find(')'))});
+      reading.introductions.push_back(
+          {false, {}, name, server.rest().substr(0, server.rest().find(')')), lower(message[0]) == 'a'});
     return reading.known = true;
   }
   return false;
@@ -330,6 +332,7 @@ bool read_around(const Record& record, Reading& reading) {
   const std::string_view message = record.message;
   if (has_word(message, "new leader elected")) {
     const std::string_view field = record.fields.get("payload");
+    reading.saying.may_name_self = true;
     reading.say(Kind::Follows).peer =
         field.empty() ? Scan(behind(message, "elected: ")).take_word() : field;
     return true;

@@ -23,6 +23,8 @@ const std::vector<Product>& products() {
   return kAll;
 }
 
+std::vector<std::string_view> fixed_texts() { return {}; }
+
 ProductId product_named(std::string_view name) {
   for (std::size_t i = 0; i < products().size(); ++i) {
     if (products()[i].name == name) return static_cast<ProductId>(i);

@@ -23,12 +23,18 @@ struct Product {
   std::string title;      // "Vault"
   ProductId library = 0;  // the product whose messages it also writes: hashicorp for Vault
   Dialect dialect = Dialect::Unknown;
-  bool is_library = false;  // a line of it may come from any product that uses it
-  bool is_read = true;      // false if its logs are only recognised
+  bool is_library = false;   // a line of it may come from any product that uses it
+  bool is_read = true;       // false if its logs are only recognised
+  TimeUs election_us = 0;    // its default election timeout; 0 if unknown
+  std::string group_word{};  // "region"; empty if a process has only one Raft group
+  std::string store_word{};  // "store": a process with many groups
 };
 // The first one is the unknown product, which has no name.
 const std::vector<Product>& products();
 // Returns 0 if there is no such product.
 ProductId product_named(std::string_view name);
+
+// The fixed parts of all messages and errors, and the names of their fields, in lower case.
+std::vector<std::string_view> fixed_texts();
 
 }  // namespace raftarium::logs
