@@ -56,6 +56,9 @@ struct Event {
   TimeUs duration_us = 0;           // the longest one
   std::uint32_t process = kNobody;  // that reported it: an index of Collection::processes
   Names::Id peer = 0;
+  Names::Id leader = 0;  // a third member that the line names as leader
+  Names::Id detail = 0;  // see Saying::detail
+  Names::Id sign = 0;    // see Collection::sign()
   Place place;
   std::uint32_t times = 1;
   std::uint32_t text = 0;           // see Collection::text()
@@ -65,6 +68,8 @@ struct Event {
   Reason reason = Reason::None;
   bool pre_vote = false;
   bool out_of_date = false;  // see Saying::out_of_date
+  bool of_client = false;    // a client or an agent wrote the line, not a member
+  bool has_time = true;      // if not, the time is that of a neighbouring line
   bool guessed = false;  // the line names no member, so it is attributed to the last one named in the file
 };
 
@@ -103,6 +108,7 @@ struct Process {
   std::optional<bool> pre_vote;
   Names::Id version = 0;
   Dialect dialect = Dialect::Unknown;
+  ProductId product = 0;  // a library only if no line shows more
 };
 
 // Names of one member that occurred together in a line. 0 if unknown.
@@ -134,6 +140,7 @@ struct Collection {
   std::vector<std::string> files;  // the file with number 1 comes first
   std::vector<bool> newest_first;  // whether the file has its newest line first
   Names names;
+  Names signs;  // apart from the names, because they are not anonymised
   std::vector<Process> processes;
   std::vector<Event> events;  // in the order in which they were read
   std::vector<Configuration> configurations;
@@ -152,11 +159,18 @@ struct Collection {
   std::array<std::uint64_t, kDialects> by_dialect{};  // number of events
   TimeUs until_us = 0;                                // the last time covered by the logs; 0 if unknown
   bool has_year = true;                               // if not, all dates are in kYearUnknown
+  bool has_times = false;                             // if not, the events' times only give their order
+  // The time zone of the logs: add it to a time to get the time as they have it. 0 if they have several zones, and
+  // nullopt if they name none.
+  std::optional<TimeUs> zone_us;
+  bool has_several_zones = false;
+  ProductId foreign = 0;  // a product whose log was recognised but cannot be read
   // If nothing was read in the given dialect, the dialect that would have worked.
   Dialect otherwise = Dialect::Unknown;
 
   // The start of the event's line. Empty if there were too many to keep.
   std::string_view text(const Event& event) const { return {texts.c_str() + event.text}; }
+  const std::string& sign(const Event& event) const { return signs.text(event.sign); }
   std::string place(Place place) const;  // "n1.log:12"
   // In the same file, the line with the higher number was written later.
   std::uint32_t written(Place place) const;

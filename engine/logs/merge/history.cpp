@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "logs/lines/tables.h"
 #include "logs/merge/agreement.h"
 #include "logs/merge/clocks.h"
 #include "logs/merge/clusters.h"
@@ -88,6 +89,19 @@ Dialect History::program() const {
     }
   }
   return static_cast<Dialect>(std::max_element(events.begin(), events.end()) - events.begin());
+}
+
+ProductId History::product() const {
+  std::vector<std::pair<bool, std::uint64_t>> ranks(products().size());
+  for (const Member& member : members_.all) {
+    for (const std::uint32_t index : member.processes) {
+      const Process& process = found_.processes[index];
+      if (process.product == 0) continue;
+      ranks[process.product].first = !products()[process.product].is_library;
+      ranks[process.product].second += process.events + 1;
+    }
+  }
+  return static_cast<ProductId>(std::max_element(ranks.begin(), ranks.end()) - ranks.begin());
 }
 
 void History::drop_strangers() {
@@ -214,7 +228,7 @@ void History::drop_duplicates(bool of_files) {
   const auto same = [&](const Event& a, const Event& b) {
     return a.kind == b.kind && self(a) == self(b) && a.peer == b.peer && a.term == b.term &&
            a.other_term == b.other_term && a.pre_vote == b.pre_vote && a.reason == b.reason &&
-           a.configuration == b.configuration &&
+           a.configuration == b.configuration && a.sign == b.sign && a.detail == b.detail &&
            (a.kind != Kind::Committed ||
             (a.log.index == b.log.index && a.log.term == b.log.term && a.content == b.content));
   };

@@ -27,11 +27,14 @@ class History {
   std::uint64_t duplicates() const { return duplicates_; }
   // The program of most members.
   Dialect program() const;
+  // The product that wrote most events. A library only if no log shows more.
+  ProductId product() const;
 
   // The member that reported the event, and the other one involved. kNobody if unknown.
   std::uint32_t self(const Event& event) const { return members_.self(event); }
   std::uint32_t member_of(std::uint32_t process) const { return members_.of_process[process]; }
   std::uint32_t peer(const Event& event) const { return members_.peer(event); }
+  std::uint32_t leader(const Event& event) const { return members_.leader(event); }
   std::vector<std::uint32_t> members_of(const std::vector<Names::Id>& names) const;
   const Process& process(const Event& event) const { return found_.processes[event.process]; }
 

@@ -232,6 +232,7 @@ Members find_members(const Collection& found, Names::Id group) {
     if (event.process == kNobody || found.processes[event.process].group != group) continue;
     const auto is_somebody = [&](Names::Id name) { return anybody.count(same.set_of(name)) == 0; };
     if (event.peer != 0 && is_somebody(event.peer)) member_of(event.peer);
+    if (event.leader != 0 && is_somebody(event.leader)) member_of(event.leader);
     if (event.configuration == 0) continue;
     const Configuration& configuration = found.configurations[event.configuration - 1];
     for (const auto* const list : {&configuration.voters, &configuration.learners}) {

@@ -31,6 +31,7 @@ struct Members {
     return event.process == kNobody ? kNobody : of_process[event.process];
   }
   std::uint32_t peer(const Event& event) const { return event.peer == 0 ? kNobody : of_name[event.peer]; }
+  std::uint32_t leader(const Event& event) const { return of_name[event.leader]; }
 };
 
 // `group` is the Raft group to use if the logs contain several, or else 0.

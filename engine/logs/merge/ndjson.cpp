@@ -46,6 +46,10 @@ std::string to_ndjson(const History& history, const Event& event) {
   if (event.peer != 0) json["peer"] = member(event.peer);
   number("other_term", event.other_term);
   if (event.reason != Reason::None) json["reason"] = name_of(event.reason);
+  if (event.leader != 0) json["known_leader"] = member(event.leader);
+  if (event.sign != 0) json["sign"] = found.sign(event);
+  if (event.detail != 0) json["detail"] = found.names.text(event.detail);
+  if (event.of_client) json["of_client"] = true;
   if (event.pre_vote) json["pre_vote"] = true;
   if (event.out_of_date) json["out_of_date"] = true;
   number("log_term", event.log.term);

@@ -7,6 +7,7 @@
 #include "base/encoding.h"
 #include "base/hash.h"
 #include "logs/lines/as_written.h"
+#include "logs/lines/tables.h"
 #include "logs/lines/understand.h"
 
 namespace raftarium::logs {
@@ -36,6 +37,11 @@ std::size_t shortest(const std::vector<std::string_view>& ids) {
 bool is_flood(Kind kind) {
   switch (kind) {
     case Kind::PeerDown:
+    case Kind::NoLeader:
+    case Kind::CannotStand:
+    case Kind::Sign:
+    case Kind::Alarm:
+    case Kind::Advertises:
     case Kind::LowerTerm:
     case Kind::SlowApply:
     case Kind::SlowSync:
@@ -73,6 +79,7 @@ bool is_vital(Kind kind) {
   switch (kind) {
     case Kind::Started:
     case Kind::Restored:
+    case Kind::RefusedStart:
     case Kind::Stopping:
     case Kind::Leader:
     case Kind::Candidate:
@@ -285,6 +292,10 @@ void Reader::read(std::string_view text, bool is_cut) {
   }
   if (only_ && found_.events.empty() && found_.otherwise == Dialect::Unknown) try_otherwise(text);
   const bool known = understand(text);
+  if (!products()[reading_.product].is_read) {
+    found_.foreign = reading_.product;
+    return;
+  }
   is_cut = is_cut || record_.is_cut;
   if (is_cut) ++found_.cut;
   if (!known && !is_cut) keep_unread(text);
@@ -368,6 +379,12 @@ void Reader::date_early(Speakers& speakers, TimeUs time_us) {
 TimeUs Reader::time_of_line(Speakers& speakers) {
   if (!record_.stamp) return speakers.last_us += reading_.is_event ? 1 : 0;
   Stamp& stamp = *record_.stamp;
+  found_.has_times = true;
+  if (stamp.has_zone) {
+    const TimeUs zone_us = kSecondUs * 60 * stamp.zone_minutes;
+    found_.has_several_zones = found_.has_several_zones || found_.zone_us.value_or(zone_us) != zone_us;
+    found_.zone_us = found_.has_several_zones ? 0 : zone_us;
+  }
   // A time from syslog gets the year of the neighbouring lines.
   if (!stamp.has_year && is_year_known(speakers.last_us))
     stamp.time_us = in_year_of(stamp.time_us, speakers.last_us);
@@ -522,6 +539,8 @@ void Reader::introduce(std::uint32_t index) {
     if (field == decltype(value){}) field = value;
   };
   if (process.dialect == Dialect::Unknown) process.dialect = record_.dialect;
+  if (reading_.product != 0 && (process.product == 0 || products()[process.product].is_library))
+    process.product = reading_.product;
   fill(process.heartbeat_us, reading_.settings.heartbeat_us);
   fill(process.election_us, reading_.settings.election_us);
   fill(process.version, found_.names.id(reading_.settings.version));
@@ -645,6 +664,11 @@ bool Reader::keep_event(std::uint32_t process, bool guessed, TimeUs time_us) {
   event.duration_us = saying.duration_us;
   event.process = process;
   event.peer = found_.names.id(saying.peer);
+  event.leader = found_.names.id(saying.leader);
+  event.detail = found_.names.id(saying.detail);
+  event.sign = found_.signs.id(saying.sign);
+  event.of_client = saying.of_client;
+  event.has_time = record_.stamp.has_value();
   event.place = {file_, waiting_line_};
   event.precision_us = record_.stamp ? record_.stamp->precision_us : 1;
   event.kind = saying.kind;

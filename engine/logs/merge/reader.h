@@ -57,9 +57,10 @@ class Reader : public LineSink {
     std::vector<std::size_t> coarse;  // events since the last exact time that have only seconds
     std::vector<std::size_t> early;   // events without a time, which get that of the next line
   };
-  using Like = std::tuple<std::uint32_t, Kind, Reason, Names::Id, bool>;
+  using Like = std::tuple<std::uint32_t, Kind, Reason, Names::Id, Names::Id, Names::Id, bool>;
   static Like like(const Event& event) {
-    return {event.process, event.kind, event.reason, event.peer, event.out_of_date};
+    return {event.process, event.kind,   event.reason,     event.peer,
+            event.sign,    event.detail, event.out_of_date};
   }
 
   void settle();
