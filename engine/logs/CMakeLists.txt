@@ -8,6 +8,7 @@ raftarium_module(
     lines/as_written.cpp lines/core_words.cpp lines/etcd_words.cpp lines/event.cpp lines/fields.cpp
     lines/file_names.cpp lines/hashicorp_words.cpp lines/order.cpp lines/own_words.cpp lines/record.cpp
     lines/scan.cpp lines/search_word.cpp lines/stamp.cpp lines/tables.cpp lines/understand.cpp lines/width.cpp
+    lines/collectors.cpp
     files/documents.cpp files/mail.cpp files/pages.cpp files/table.cpp files/unpack.cpp files/zip.cpp
     merge/agreement.cpp merge/anonymise.cpp merge/clocks.cpp merge/clusters.cpp merge/collection.cpp
     merge/files.cpp merge/history.cpp merge/jumps.cpp merge/members.cpp merge/messages.cpp merge/nameless.cpp

@@ -13,6 +13,10 @@ namespace raftarium::logs {
 
 class Fields {
  public:
+  struct Field {
+    std::string_view key;
+    std::string_view value;
+  };
   // Further fields of a line are ignored.
   static constexpr std::size_t kMost = 64;
 
@@ -40,6 +44,7 @@ class Fields {
   bool enter(std::string_view outer);
   bool has(std::string_view key) const;
   bool empty() const { return all_.empty(); }
+  const std::vector<Field>& all() const { return all_; }
 
   // Reads the JSON object at the start of `text`: strings, numbers and words by name, nested fields as "outer.inner",
   // and lists as they are written. Returns the object's size in bytes, or 0 if there is none or it does not end.
@@ -58,10 +63,6 @@ class Fields {
   std::string_view hold(std::string text);
 
  private:
-  struct Field {
-    std::string_view key;
-    std::string_view value;
-  };
   std::size_t read_object(std::string_view text, std::size_t at, std::string_view outer, std::size_t depth);
   std::size_t break_off() {
     breaks_off_ = true;

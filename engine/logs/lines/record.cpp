@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include "logs/lines/as_written.h"
+#include "logs/lines/collectors.h"
 
 namespace raftarium::logs {
 
@@ -227,40 +227,13 @@ bool read_behind_stamp(std::string_view& text, Record& record) {
   return true;
 }
 
-// The source of the line, from the fields that a collector added.
-std::string_view pod_in(const Fields& fields) {
-  return fields.get_inner("pod_name", "pod.name", "podName", "pod", "_HOSTNAME");
-}
-std::string_view place_in(const Fields& fields) {
-  const std::string_view pod = pod_in(fields);
-  if (!pod.empty()) return pod;
-  return fields.get_inner("container_name", "compose_service", "attrs.name", "hostname", "host.name",
-                          "host", "logstream", "instance", "nodename", "node_name", "node", "container");
-}
-
-// journald writes a text with colours as a list of bytes.
-std::string_view text_of_bytes(std::string_view text, Fields& fields) {
-  if (text.size() < 2 || text[0] != '[' || !is_digit(text[1])) return text;
-  std::string bytes;
-  Scan scan(text.substr(1));
-  while (const auto byte = scan.take_number()) {
-    bytes += static_cast<char>(*byte);
-    scan.take(',');
-    scan.skip_blanks();
-  }
-  std::string held;
-  return fields.hold(std::string(as_written(bytes, held)));
-}
-
 // An object is either a record, or a collector's wrapper around one. For a wrapper, returns false and puts its content
 // into `text`.
 bool read_object(std::string_view& text, Record& record) {
   Fields& fields = record.fields;
   // hclog's own fields may have these names too: {"@message":"failed to contact","time":2507044982,…}.
-  const bool is_hclog = fields.has("@message") && fields.has("@timestamp");
-  const std::string_view when = is_hclog ? fields.get("@timestamp")
-                                         : fields.get("ts", "time", "@timestamp", "timestamp", "date",
-                                                      "__REALTIME_TIMESTAMP", "_time");
+  const bool is_hclog = fields.has("@message") && (fields.has("@level") || fields.has("@module"));
+  const std::string_view when = is_hclog ? fields.get("@timestamp") : time_in(fields);
   Scan scan(when);
   if (const auto stamp = take_stamp(scan, true)) {
     keep_better(record, *stamp);
@@ -288,24 +261,20 @@ bool read_object(std::string_view& text, Record& record) {
     record.message = fields.get("msg");
     return true;
   }
-  if (fields.has("@message")) {
+  if (is_hclog) {
     record.dialect = Dialect::Hashicorp;
     record.logger = fields.get("@module");
     record.message = fields.get("@message");
     return true;
   }
-  const std::string_view inner =
-      fields.get("log", "message", "MESSAGE", "textPayload", "line", "_raw", "text", "body");
-  if (const std::string_view place = place_in(fields); !place.empty()) record.label = place;
-  // Services put the log line one level deeper.
-  for (const std::string_view outer : {"jsonPayload", "_source", "result", "attributes"}) {
-    if (inner.empty() && fields.enter(outer)) return read_object(text, record);
-  }
+  if (const std::string_view source = source_in(fields); !source.empty()) record.label = source;
+  if (enter_record(fields)) return read_object(text, record);
+  const std::string_view inner = line_in(fields);
   if (inner.empty()) {
     record.message = text;
     return true;
   }
-  text = text_of_bytes(inner, fields);
+  text = inner;
   fields.forget();
   return false;
 }
@@ -334,7 +303,7 @@ bool take_labels(std::string_view& text, Record& record) {
   while (end < text.size() && text[end] != '}') end = text[end] == '"' ? end_of_quoted(text, end) : end + 1;
   if (end >= text.size()) return false;
   record.fields.read_pairs(text.substr(1, end - 1));
-  if (const std::string_view place = place_in(record.fields); !place.empty()) record.label = place;
+  if (const std::string_view place = source_in(record.fields); !place.empty()) record.label = place;
   record.fields.forget();
   text = text.substr(end + 1);
   return true;
