@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "base/text.h"
@@ -17,54 +18,43 @@ namespace {
 
 using Act = sim::Command::Kind;
 
-constexpr std::uint64_t kSeeds = 12;        // how many are tried
-constexpr int kMostTrials = 240;            // for all seeds together
-constexpr int kEarlier = 4;                 // by so many ticks a chosen candidate is earlier than any other
-constexpr std::size_t kMostCleanings = 4;   // passes that remove actions without effect
-constexpr std::size_t kMostExpected = 100;  // limit of a scenario
+constexpr std::uint64_t kSeeds = 24;
+constexpr int kMostTrials = 240;  // for all seeds together
+constexpr int kTrialsForCauses =
+    40;                       // after the leaders are right, to find a run in which the causes are too
+constexpr int kAttempts = 4;  // to get one leader
+constexpr std::size_t kMostCleanings = 4;  // passes that remove actions without effect
 
 // Returns the leaders of a scenario, except for very short reigns. Stops when they differ from `wanted`.
 std::vector<Lead> leads_of(const lab::Scenario& scenario, const std::vector<Lead>* wanted = nullptr) {
   lab::Run run(std::make_shared<const lab::Scenario>(scenario));
-  std::vector<Lead> over;
-  std::vector<Lead> now;
-  const auto end = [&](std::uint32_t member, TimeUs time_us) {
-    for (std::size_t i = 0; i < now.size(); ++i) {
-      if (now[i].member != member) continue;
-      now[i].until_us = time_us;
-      if (time_us - now[i].from_us >= kMomentUs) over.push_back(now[i]);
-      now.erase(now.begin() + static_cast<std::ptrdiff_t>(i));
-      return;
-    }
-  };
-  const auto astray = [&](TimeUs time_us) {
-    for (const Lead& lead : now) {
-      if (wanted == nullptr || time_us - lead.from_us < kMomentUs) continue;
-      const auto place = static_cast<std::size_t>(
-          std::count_if(over.begin(), over.end(),
-                        [&](const Lead& one) { return one.from_us < lead.from_us; }) +
-          std::count_if(now.begin(), now.end(),
-                        [&](const Lead& one) { return one.from_us < lead.from_us; }));
-      if (place >= wanted->size() || (*wanted)[place].member != lead.member) return true;
+  std::vector<Lead> leads;
+  const auto astray = [&] {
+    for (std::size_t i = 0; wanted != nullptr && i < leads.size(); ++i) {
+      if (run.world().now_us() - leads[i].from_us < kMomentUs) return false;  // it may yet be left out
+      if (i >= wanted->size() || (*wanted)[i].member != leads[i].member) return true;
     }
     return false;
   };
   const lab::Journal journal;
-  while (run.has_due(scenario.end_us(), journal) && !astray(run.world().now_us())) {
+  while (run.has_due(scenario.end_us(), journal) && !astray()) {
     run.step(journal);
     for (const sim::Event& event : run.world().events()) {
       const auto member = static_cast<std::uint32_t>(event.node.value()) - 1;
       const bool crashed = event.kind == sim::Event::Kind::Acted && event.command->kind == Act::Crash;
       const bool raft = event.kind == sim::Event::Kind::Raft;
-      if (crashed || (raft && event.raft.kind == raft::Event::Kind::BecameFollower))
-        end(member, event.time_us);
       if (raft && event.raft.kind == raft::Event::Kind::BecameLeader)
-        now.push_back({member, event.time_us, scenario.end_us(), false});
+        leads.push_back({member, event.time_us, scenario.end_us()});
+      if (!crashed && (!raft || event.raft.kind != raft::Event::Kind::BecameFollower)) continue;
+      const auto lead = std::find_if(leads.begin(), leads.end(), [&](const Lead& one) {
+        return one.member == member && one.until_us == scenario.end_us();
+      });
+      if (lead == leads.end()) continue;
+      lead->until_us = event.time_us;
+      if (lead->until_us - lead->from_us < kMomentUs) leads.erase(lead);
     }
   }
-  over.insert(over.end(), now.begin(), now.end());
-  std::sort(over.begin(), over.end(), [](const Lead& a, const Lead& b) { return a.from_us < b.from_us; });
-  return over;
+  return leads;
 }
 
 std::vector<std::uint32_t> course_in(const std::vector<Lead>& leads) {
@@ -74,13 +64,17 @@ std::vector<std::uint32_t> course_in(const std::vector<Lead>& leads) {
   return course;
 }
 
-lab::Action action_at(TimeUs at_us, Act kind, std::uint32_t member) {
-  lab::Action action;
-  action.at_us = std::max<TimeUs>(0, at_us);
-  action.command.kind = kind;
-  action.command.node = node_of(member);
-  return action;
-}
+// One run of the search. The scenario's expectations are the causes that it shows.
+struct Trial {
+  lab::Scenario scenario;
+  std::vector<std::size_t> unexplained;  // positions of the leads whose fall is forced or has another cause
+  std::vector<Lead> leads;
+  std::size_t same = 0;  // how many of the wanted leaders come first, in order
+  bool fell = false;     // another leader followed them
+  bool whole = false;    // it has all wanted leaders and no others
+
+  auto rank() const { return std::tuple(whole, scenario.expectations.size(), same); }
+};
 
 // Elections are random, but here the winners are known. One after the other, each next leader is made a candidate just
 // before another member would be one. This does not change anything earlier.
@@ -88,109 +82,110 @@ class Search {
  public:
   explicit Search(const Scene& scene) : scene_(scene) {}
 
-  // Returns the scenario that comes closest to the course.
-  lab::Scenario find() {
-    for (std::uint64_t seed = 1; seed <= kSeeds && trials_ < kMostTrials && !done_; ++seed) try_seed(seed);
-    return best_;
+  // Returns the trial that comes closest to the leaders, and then to the causes.
+  Trial find() {
+    const auto causes = static_cast<std::size_t>(std::count_if(
+        scene_.leads.begin(), scene_.leads.end(), [](const Lead& lead) { return lead.cause.has_value(); }));
+    Trial best;
+    for (std::uint64_t seed = 1; seed <= kSeeds && trials_left_ > 0; ++seed) {
+      Trial trial = try_seed(seed);
+      if (trial.whole) check_causes(trial);
+      if (seed == 1 || trial.rank() > best.rank()) best = std::move(trial);
+      if (best.whole && best.scenario.expectations.size() == causes) break;
+      if (best.whole) trials_left_ = std::min(trials_left_, kTrialsForCauses);
+    }
+    return best;
   }
-  const std::vector<Lead>& leads() const { return best_leads_; }
-  bool same_course() const { return done_; }
 
  private:
-  struct Tried {
-    std::vector<Lead> leads;
-    std::size_t same = 0;  // how many of the wanted leaders come first, in order
-    bool fell = false;     // another leader followed them
-  };
-
-  Tried play(const lab::Scenario& scenario) {
-    ++trials_;
-    Tried tried;
-    tried.leads = leads_of(scenario, &scene_.leads);
-    while (tried.same < tried.leads.size() && tried.same < scene_.leads.size() &&
-           tried.leads[tried.same].member == scene_.leads[tried.same].member)
-      ++tried.same;
-    tried.fell = tried.leads.size() > tried.same;
-    if (best_leads_.empty() || tried.same > best_same_ || is_whole(tried)) {
-      best_ = scenario;
-      best_leads_ = tried.leads;
-      best_same_ = tried.same;
-      done_ = is_whole(tried);
-    }
-    return tried;
+  void play(Trial& trial) {
+    --trials_left_;
+    trial.leads = leads_of(trial.scenario, &scene_.leads);
+    trial.same = 0;
+    while (trial.same < std::min(trial.leads.size(), scene_.leads.size()) &&
+           trial.leads[trial.same].member == scene_.leads[trial.same].member)
+      ++trial.same;
+    trial.fell = trial.leads.size() > trial.same;
+    trial.whole = trial.same == scene_.leads.size() && !trial.fell;
   }
-  bool is_whole(const Tried& tried) const { return tried.same == scene_.leads.size() && !tried.fell; }
 
-  void try_seed(std::uint64_t seed) {
-    lab::Scenario scenario = scene_.scenario;
-    scenario.cluster.seed = seed;
-    scenario.actions.push_back(
-        action_at(scene_.leads[0].from_us / 2, Act::Timeout, scene_.leads[0].member));
-    Tried now = play(scenario);
-    while (!done_ && now.same < scene_.leads.size() && trials_ < kMostTrials) {
-      bool better = false;
-      for (int attempt = 0; attempt < kEarlier && !better && trials_ < kMostTrials; ++attempt) {
-        lab::Scenario next = scenario;
-        if (!push(next, now, attempt)) return;
-        Tried tried = play(next);
-        better = tried.same > now.same || (tried.same == now.same && tried.fell && !now.fell);
-        if (!better) continue;
-        scenario = std::move(next);
-        now = std::move(tried);
-      }
-      if (!better) return;
+  Trial try_seed(std::uint64_t seed) {
+    Trial now;
+    now.scenario = scene_.scenario;
+    now.scenario.cluster.seed = seed;
+    add_action(now.scenario, scene_.leads[0].from_us / 2, Act::Timeout, scene_.leads[0].member);
+    play(now);
+    for (int attempt = 0; now.same < scene_.leads.size() && attempt < kAttempts && trials_left_ > 0;
+         ++attempt) {
+      Trial next = now;
+      if (!push(next, attempt)) break;
+      play(next);
+      if (std::pair(next.same, next.fell) <= std::pair(now.same, now.fell)) continue;
+      now = std::move(next);
+      attempt = -1;
     }
+    return now;
   }
 
   // Adds an action to get the next leader. `attempt` selects the way. Returns false if there is none left.
-  bool push(lab::Scenario& scenario, const Tried& now, int attempt) const {
-    const Lead& wanted = scene_.leads[now.same];
+  bool push(Trial& trial, int attempt) const {
+    const Lead& wanted = scene_.leads[trial.same];
+    lab::Scenario& scenario = trial.scenario;
     const sim::WorldConfig& cluster = scenario.cluster;
-    const TimeUs timeout_us = cluster.tick_us * cluster.election_ticks;
-    if (wanted.handed && attempt == 0 && !now.leads.empty()) {
-      lab::Action transfer =
-          action_at(std::max(wanted.from_us, now.leads[now.same - 1].from_us + kMomentUs), Act::Transfer,
-                    scene_.leads[now.same - 1].member);
-      transfer.command.peer = node_of(wanted.member);
-      scenario.actions.push_back(std::move(transfer));
-      return true;
-    }
-    if (now.fell) {  // another member has won
+    const bool hands_over = wanted.handed && attempt == 0;
+    if (trial.fell && !hands_over) {  // another member has won
       const TimeUs trips_us = 4 * (cluster.latency_min_us + cluster.latency_mean_us);
-      const TimeUs at_us = now.leads[now.same].from_us - trips_us - attempt * cluster.tick_us;
-      scenario.actions.push_back(action_at(at_us, Act::Timeout, wanted.member));
+      const TimeUs at_us = trial.leads[trial.same].from_us - trips_us - attempt * cluster.tick_us;
+      add_action(scenario, at_us, Act::Timeout, wanted.member);
       return true;
     }
-    if (now.same == 0) return false;
-    // The previous leader is still there, because the faults in the logs did not make it step down.
-    const std::uint32_t before = scene_.leads[now.same - 1].member;
-    const TimeUs from_us =
-        std::max(scene_.leads[now.same - 1].until_us, now.leads[now.same - 1].from_us + kMomentUs);
-    switch (attempt) {
-      case 0:
-        if (before == wanted.member) return push(scenario, now, 1);
-        scenario.actions.push_back(
-            action_at(std::max(from_us, wanted.from_us), Act::Timeout, wanted.member));
-        return true;
-      case 1:
-        scenario.actions.push_back(action_at(from_us, Act::Pause, before));
-        scenario.actions.push_back(action_at(from_us + 3 * timeout_us, Act::Resume, before));
-        return true;
-      default:
-        return false;
+    if (trial.same == 0 || attempt > 1) return false;
+    const Lead& before = scene_.leads[trial.same - 1];
+    const TimeUs earliest_us = trial.leads[trial.same - 1].from_us + kMomentUs;
+    if (hands_over) {
+      add_action(scenario, std::max(wanted.from_us, earliest_us), Act::Transfer, before.member).peer =
+          node_of(wanted.member);
+      return true;
+    }
+    // The faults in the logs have not deposed the previous leader.
+    trial.unexplained.push_back(trial.same - 1);
+    const TimeUs from_us = std::max(before.until_us, earliest_us);
+    if (attempt == 0 && before.member != wanted.member) {
+      add_action(scenario, std::max(from_us, wanted.from_us), Act::Timeout, wanted.member);
+    } else {
+      add_action(scenario, from_us, Act::Pause, before.member);
+      add_action(scenario, from_us + 3 * cluster.tick_us * cluster.election_ticks, Act::Resume,
+                 before.member);
+    }
+    return true;
+  }
+
+  // Keeps the causes that the trial shows as its expectations. A forced fall shows none.
+  void check_causes(Trial& trial) const {
+    std::vector<lab::Expectation>& shown = trial.scenario.expectations;
+    std::vector<std::size_t> asked;
+    for (std::size_t i = 0; i < scene_.leads.size(); ++i) {
+      const std::optional<lab::Expectation>& cause = scene_.leads[i].cause;
+      if (!cause || std::count(trial.unexplained.begin(), trial.unexplained.end(), i) > 0) continue;
+      shown.push_back(*cause);
+      shown.back().until_us = std::min(cause->until_us, trial.scenario.end_us());
+      asked.push_back(i);
+    }
+    if (asked.empty()) return;
+    const std::vector<lab::Verdict> verdicts = lab::play(trial.scenario, nullptr).verdicts;
+    for (std::size_t i = asked.size(); i-- > 0;) {
+      if (verdicts[i].met) continue;
+      shown.erase(shown.begin() + static_cast<std::ptrdiff_t>(i));
+      trial.unexplained.push_back(asked[i]);
     }
   }
 
   const Scene& scene_;
-  lab::Scenario best_;
-  std::vector<Lead> best_leads_;
-  std::size_t best_same_ = 0;
-  int trials_ = 0;
-  bool done_ = false;
+  int trials_left_ = kMostTrials;
 };
 
-// Removes actions that do not take place, and adds expectations about the leaders.
-void finish(lab::Scenario& scenario) {
+// Removes actions that do not take place, and adds expectations about the leaders. Returns the leaders.
+std::vector<std::uint32_t> finish(lab::Scenario& scenario) {
   const auto sooner = [](const lab::Action& a, const lab::Action& b) { return a.at_us < b.at_us; };
   std::stable_sort(scenario.actions.begin(), scenario.actions.end(), sooner);
   for (std::size_t i = 0; i < kMostCleanings; ++i) {
@@ -199,44 +194,37 @@ void finish(lab::Scenario& scenario) {
     for (auto deed = undone.rbegin(); deed != undone.rend(); ++deed)
       scenario.actions.erase(scenario.actions.begin() + static_cast<std::ptrdiff_t>(deed->action) - 1);
   }
-  scenario.expectations.clear();
-  for (const Lead& lead : leads_of(scenario)) {
-    if (scenario.expectations.size() == kMostExpected) break;
-    lab::Expectation expectation;
-    expectation.kind = lab::Expectation::Kind::At;
-    expectation.from_us = expectation.until_us = (lead.from_us + lead.until_us) / 2;
-    auto predicate = lab::Predicate::parse(sim::name(node_of(lead.member)) + ".role == leader");
-    if (!predicate) continue;
-    expectation.predicate = std::move(*predicate);
-    scenario.expectations.push_back(std::move(expectation));
+  const std::vector<Lead> leads = leads_of(scenario);
+  for (const Lead& lead : leads) {
+    const TimeUs at_us = (lead.from_us + lead.until_us) / 2;
+    scenario.expectations.push_back(expectation("@.role == leader", lead.member, at_us, at_us));
   }
+  if (scenario.expectations.size() > lab::kMaxExpectations)
+    scenario.expectations.resize(lab::kMaxExpectations);
+  return course_in(leads);
 }
 
-// Adds the setting that would have prevented the incident, according to the diagnosis. Returns false if there is none.
-bool add_remedy(const Account& account, sim::WorldConfig& cluster, std::string& remedy) {
-  const auto has = [&](Cause cause) {
-    return std::any_of(account.diagnosis.findings.begin(), account.diagnosis.findings.end(),
-                       [&](const Finding& finding) { return finding.cause == cause; });
-  };
-  if (!cluster.pre_vote && (has(Cause::Returner) || has(Cause::BrokenLink))) {
-    cluster.pre_vote = true;
-    remedy = "PreVote";
-    return true;
-  }
-  if (!has(Cause::Eager) && !has(Cause::SlowDisk) && !has(Cause::LeaderStalled)) return false;
-  cluster.election_ticks = std::min(cluster.election_ticks * 5, 1000);
-  remedy = "an election timeout that is five times as long";
-  return true;
-}
-
-// Creates the twin with the same faults and the remedy. It keeps the chosen candidates, unless there are fewer leaders
-// without them.
+// Creates the twin with the same faults and the setting that the diagnosis suggests, if that saves a leader. It keeps
+// the chosen candidates, unless there are fewer leaders without them.
 void mend(const Account& account, Reproduction& made) {
+  const auto found = [&](std::string_view cause) {
+    return std::any_of(account.diagnosis.findings.begin(), account.diagnosis.findings.end(),
+                       [&](const Finding& finding) { return has_cause(finding, cause); });
+  };
   lab::Scenario twin = made.scenario;
-  if (!add_remedy(account, twin.cluster, made.remedy)) return;
+  if (!twin.cluster.pre_vote && (found("returner") || found("broken_link"))) {
+    twin.cluster.pre_vote = true;
+    made.remedy = "PreVote";
+  } else if (found("eager") || found("slow_disk") || found("leader_stalled")) {
+    twin.cluster.election_ticks = std::min(twin.cluster.election_ticks * 5, 1000);
+    made.remedy = "an election timeout that is five times as long";
+  } else {
+    return;
+  }
   twin.name = "incident_mended";
   twin.title = "The same incident, with the remedy";
   twin.description = "The same faults at the same times, with " + made.remedy + ".";
+  twin.expectations.clear();
   lab::Scenario by_chance = twin;
   std::vector<lab::Action>& actions = by_chance.actions;
   const auto forced = [](const lab::Action& action) { return action.command.kind == Act::Timeout; };
@@ -244,8 +232,7 @@ void mend(const Account& account, Reproduction& made) {
   if (first != actions.end())
     actions.erase(std::remove_if(first + 1, actions.end(), forced), actions.end());
   for (lab::Scenario* scenario : {&twin, &by_chance}) {
-    finish(*scenario);
-    std::vector<std::uint32_t> course = course_of(*scenario);
+    std::vector<std::uint32_t> course = finish(*scenario);
     if (course.size() >= (made.mended ? made.mended_course : made.course).size()) continue;
     made.mended = std::move(*scenario);
     made.mended_course = std::move(course);
@@ -268,18 +255,17 @@ base::Result<Reproduction> reproduce(const Account& account) {
   const auto scene = make_scene(account);
   if (!scene) return scene.error();
   if (const base::Status status = sim::check(scene->scenario.cluster); !status) return status.error();
-  Search search(*scene);
+  Trial best = Search(*scene).find();
   Reproduction made;
-  made.scenario = search.find();
-  made.scenario.name = "incident";
-  made.scenario.title = "An incident, played again";
-  made.scenario.description =
-      "Made from the logs of a real cluster: its size, its settings, its faults. Silences are shorter than they "
-      "were, and who is elected is made to stand at the right moment.";
-  finish(made.scenario);
-  made.course = course_of(made.scenario);
+  made.scenario = std::move(best.scenario);
+  made.course = finish(made.scenario);
   made.wanted = course_in(scene->leads);
   made.same_course = made.course == made.wanted;
+  made.faults = scene->faults;
+  for (const std::size_t lead : best.unexplained) {
+    if (std::count(made.unexplained.begin(), made.unexplained.end(), made.wanted[lead]) == 0)
+      made.unexplained.push_back(made.wanted[lead]);
+  }
   mend(account, made);
   return made;
 }
@@ -287,15 +273,13 @@ base::Result<Reproduction> reproduce(const Account& account) {
 std::vector<std::string> in_words(const Account& account, const Reproduction& made) {
   const auto course = [&](const std::vector<std::uint32_t>& members) -> std::string {
     constexpr std::size_t kMostNamed = 12;
-    if (members.empty()) return "nobody leads";
-    if (members.size() == 1) return name(account.history, members[0]) + " leads all the time";
-    std::vector<std::string> named;
-    for (const std::uint32_t member : members) {
-      if (named.size() < kMostNamed) named.push_back(name(account.history, member));
-    }
-    if (members.size() > named.size())
-      named.push_back(std::to_string(members.size() - named.size()) + " more");
-    return base::listed(named) + " lead one after the other";
+    if (members.empty()) return "there is no leader";
+    std::string all =
+        name(account.history, members[0]) + (members.size() == 1 ? " leads all the time" : " leads");
+    for (std::size_t i = 1; i < members.size() && i < kMostNamed; ++i)
+      all += ", then " + name(account.history, members[i]) + (members[i] == members[i - 1] ? " again" : "");
+    if (members.size() > kMostNamed) all += base::text(", then ", members.size() - kMostNamed, " more");
+    return all;
   };
   const bool whole = made.wanted.size() == course_of(account).size();
   const std::string logs = whole ? "in the logs" : "in that part of the logs";
@@ -303,7 +287,12 @@ std::vector<std::string> in_words(const Account& account, const Reproduction& ma
   lines.push_back(
       "In the laboratory " + course(made.course) +
       (made.same_course ? ", as " + logs + '.' : "; " + logs + ' ' + course(made.wanted) + '.'));
-  if (made.mended) lines.push_back("With " + made.remedy + ' ' + course(made.mended_course) + ".");
+  if (!made.faults.empty()) lines.push_back("Faults, with long silences shortened: " + made.faults + '.');
+  if (!made.unexplained.empty()) {
+    lines.push_back("The scenario does not show the real cause of the fall of " +
+                    names(account.history, made.unexplained) + '.');
+  }
+  if (made.mended) lines.push_back("With " + made.remedy + ", " + course(made.mended_course) + ".");
   std::string who;
   for (std::uint32_t i = 0; i < account.history.members().size(); ++i)
     who += (i == 0 ? "" : ", ") + sim::name(node_of(i)) + " is " + name(account.history, i);

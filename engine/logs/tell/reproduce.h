@@ -1,7 +1,7 @@
 #pragma once
 // Reproduce: turns an incident into a scenario for the laboratory. It has the same number of members, settings and
-// faults, and the same members become leader in the same order. It contains nothing else from the logs, in particular
-// no names and addresses.
+// faults. The same members become leader in the same order, and fall for the same reasons. The scenario contains
+// nothing else from the logs, in particular no names and addresses.
 
 #include <cstdint>
 #include <optional>
@@ -19,6 +19,9 @@ struct Reproduction {
   std::vector<std::uint32_t> course;  // its leaders in order, by their index among the members
   std::vector<std::uint32_t> wanted;  // the leaders in the logs, as far as they are reproduced
   bool same_course = false;           // course == wanted
+  std::string faults;                 // "n1 is cut off for 3 s"; empty if there are none
+  // Leaders that no fault deposes as the logs say. The scenario has to force their fall, or shows another cause.
+  std::vector<std::uint32_t> unexplained;
   // A twin scenario with the same faults and a setting with which fewer leaders fall. Missing if no setting helps.
   std::optional<lab::Scenario> mended;
   std::vector<std::uint32_t> mended_course;
@@ -32,8 +35,8 @@ base::Result<Reproduction> reproduce(const Account& account);
 std::vector<std::uint32_t> course_of(const Account& account);
 std::vector<std::uint32_t> course_of(const lab::Scenario& scenario);
 
-// Describes the result, one sentence per line: the leaders, with and without the remedy, and which server is which
-// member.
+// Describes the result, one sentence per line: the leaders, the faults, the effect of the remedy, and which server
+// is which member.
 std::vector<std::string> in_words(const Account& account, const Reproduction& made);
 
 }  // namespace raftarium::logs

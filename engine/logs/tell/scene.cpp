@@ -1,7 +1,12 @@
 #include "logs/tell/scene.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
+
+#include "base/check.h"
+#include "base/text.h"
+#include "logs/why/wording.h"
 
 namespace raftarium::logs {
 
@@ -9,10 +14,47 @@ namespace {
 
 using Act = sim::Command::Kind;
 
-constexpr std::size_t kMostMembers = 15;      // limit of the laboratory
 constexpr TimeUs kMostPlayedUs = 90'000'000;  // in virtual time
 constexpr TimeUs kLeadInUs = 1'000'000;       // before the first leader
 constexpr TimeUs kLoadEveryUs = 100'000;      // between a client's writes, if the disk matters
+constexpr std::size_t kMostFaultsTold = 6;
+
+// A fault, by the laboratory's clock.
+struct Fault {
+  enum class Kind : std::uint8_t { Crash, Pause, Cut, Link, SlowDisk, Wipe, Removal };
+  Kind kind = Kind::Cut;
+  std::vector<std::uint32_t> members;
+  TimeUs from_us = 0;
+  TimeUs until_us = 0;
+  bool ends = true;    // otherwise it lasts to the end of the scenario
+  TimeUs sync_us = 0;  // for SlowDisk
+};
+
+// The words that follow one member and several, in the order of Fault::Kind.
+constexpr std::array<std::array<const char*, 2>, 7> kFaultWords{{{" is down", " are down"},
+                                                                 {" is paused", " are paused"},
+                                                                 {" is cut off", " are cut off"},
+                                                                 {"", " cannot reach each other"},
+                                                                 {" needs ", " need "},
+                                                                 {" loses its disk", " lose their disks"},
+                                                                 {" is removed", " are removed"}}};
+
+// The fault behind a cause of the diagnosis, and the state of the deposed leader "@" that shows it.
+struct Staging {
+  std::string_view cause;
+  Fault::Kind kind;
+  bool hits_leader;  // otherwise it hits a follower, whose higher term deposes the leader afterwards
+  const char* shown_by;
+};
+constexpr std::array<Staging, 6> kStagings{
+    {{"leader_died", Fault::Kind::Crash, true, "@.process == crashed"},
+     {"leader_stalled", Fault::Kind::Pause, true,
+      "@.role == leader and @.process == paused and max_term > @.term"},
+     {"leader_cut_off", Fault::Kind::Cut, true, "@.role == leader and @.minority"},
+     {"slow_disk", Fault::Kind::SlowDisk, true,
+      "@.role == leader and @.durable < @.last and max_term > @.term"},
+     {"returner", Fault::Kind::Cut, false, "@.role == leader and max_term > @.term"},
+     {"broken_link", Fault::Kind::Link, false, "@.role == leader and max_term > @.term"}}};
 
 // Converts the logs' times to the laboratory's, which start at 0 and have no long silences.
 class Clock {
@@ -58,20 +100,28 @@ class SceneMaker {
 
   base::Result<Scene> make() {
     const std::vector<const Reign*> reigns = reigns_that_count(account_);
-    if (reigns.empty()) return refuse("nobody leads in these logs");
-    if (history_.members().size() > kMostMembers) {
-      return refuse("they have " + std::to_string(history_.members().size()) +
-                    " members, and a laboratory has at most " + std::to_string(kMostMembers));
+    if (reigns.empty()) return refuse("they show no leader");
+    if (history_.members().size() > sim::kMaxMembers) {
+      return refuse(base::text("they have ", history_.members().size(),
+                               " members, and a laboratory has at most ", sim::kMaxMembers));
     }
     const std::size_t first = first_of(reigns);
     begin_us_ = reigns[first]->from_us;
     clock_.begin_at(begin_us_);
     set_cluster();
-    for (const Outage& outage : account_.chronicle.outages) play(outage);
-    for (const Change& change : account_.chronicle.changes) play(change);
-    play_disks(reigns);
-    for (std::size_t i = first; i < reigns.size() && clock_(reigns[i]->from_us) < kMostPlayedUs; ++i)
-      play(*reigns[i], i > first ? reigns[i - 1] : nullptr);
+    for (const Outage& outage : account_.chronicle.outages) add(outage);
+    for (const Change& change : account_.chronicle.changes) add(change);
+    for (const Event& event : history_.events()) {
+      if (event.reason == Reason::AlreadyBootstrapped || event.reason == Reason::LostLog) add_wipe(event);
+    }
+    for (std::size_t i = first; i < reigns.size() && clock_(reigns[i]->from_us) < kMostPlayedUs; ++i) {
+      const Reign& reign = *reigns[i];
+      const bool handed =
+          i > first && reigns[i - 1]->ending == Ending::HandedOver && reigns[i - 1]->other == reign.member;
+      scene_.leads.push_back({reign.member, clock_(reign.from_us), clock_(reign.until_us), handed});
+      const TimeUs next_us = i + 1 < reigns.size() ? reigns[i + 1]->from_us : reign.until_us;
+      add_cause(reign, std::min(reign.until_us, next_us));
+    }
     finish();
     return std::move(scene_);
   }
@@ -91,19 +141,6 @@ class SceneMaker {
     return first;
   }
 
-  void act(TimeUs at_us, sim::Command command) {
-    lab::Action action;
-    action.command = std::move(command);
-    action.at_us = std::max<TimeUs>(0, at_us);
-    scene_.scenario.actions.push_back(std::move(action));
-  }
-  void act(TimeUs at_us, Act kind, std::uint32_t member) {
-    sim::Command command;
-    command.kind = kind;
-    command.node = node_of(member);
-    act(at_us, std::move(command));
-  }
-
   void set_cluster() {
     sim::WorldConfig& cluster = scene_.scenario.cluster;
     cluster.ordered_links = true;
@@ -119,165 +156,209 @@ class SceneMaker {
     cluster.tick_us = std::clamp<TimeUs>(heartbeat_us, 1000, kSecondUs);
     cluster.heartbeat_ticks = 1;
     cluster.election_ticks = static_cast<int>(std::clamp<TimeUs>(timeout_us_ / cluster.tick_us, 2, 1000));
-    set_latency();
+    TimeUs trip_us = 2000;  // unless the logs show a slower network
+    for (const Finding& finding : account_.diagnosis.findings) {
+      if (has_cause(finding, "eager")) trip_us = std::max(trip_us, finding.measured_us);
+    }
+    cluster.latency_min_us = cluster.latency_mean_us = trip_us / 4;
     // Members that join later exist from the start, but are not yet part of the cluster.
     for (std::uint32_t member = 0; member < cluster.members; ++member) {
-      switch (membership_before(account_.chronicle, member, begin_us_).as) {
-        case Membership::As::Voter:
-          break;
-        case Membership::As::Learner:
-          cluster.learners.push_back(node_of(member));
-          break;
-        case Membership::As::Nothing:
-          cluster.spares.push_back(node_of(member));
-      }
+      const Membership::As as = membership_before(account_.chronicle, member, begin_us_).as;
+      if (as == Membership::As::Learner) cluster.learners.push_back(node_of(member));
+      if (as == Membership::As::Nothing) cluster.spares.push_back(node_of(member));
     }
   }
 
-  // Half a millisecond for each message, and as much by chance, unless the logs show a slower network.
-  void set_latency() {
-    TimeUs trip_us = 2000;
-    for (const Finding& finding : account_.diagnosis.findings) {
-      if (finding.cause == Cause::Eager) trip_us = std::max(trip_us, finding.measured_us);
-    }
-    scene_.scenario.cluster.latency_min_us = trip_us / 4;
-    scene_.scenario.cluster.latency_mean_us = trip_us / 4;
-  }
-
-  void play(const Outage& outage) {
+  void add(const Outage& outage) {
     if (outage.came_back && outage.until_us <= begin_us_) return;
-    const TimeUs from_us = std::max<TimeUs>(0, clock_(outage.from_us));
-    const TimeUs until_us = std::max(clock_(outage.until_us), from_us + 1000);
-    switch (outage.kind) {
-      case Outage::Kind::Down: {
-        sim::Command crash;
-        crash.kind = Act::Crash;
-        crash.node = node_of(outage.members[0]);
-        crash.unsynced = member::Unsynced::Kept;
-        act(from_us, crash);
-        if (outage.came_back) act(until_us, Act::Restart, outage.members[0]);
-        return;
+    Fault fault{Fault::Kind::Cut, outage.members, std::max<TimeUs>(0, clock_(outage.from_us))};
+    if (outage.kind == Outage::Kind::Down) fault.kind = Fault::Kind::Crash;
+    if (outage.kind == Outage::Kind::StoodStill) fault.kind = Fault::Kind::Pause;
+    if (outage.kind == Outage::Kind::Link) fault.kind = Fault::Kind::Link;
+    if (fault.kind != Fault::Kind::Cut) fault.members.resize(fault.kind == Fault::Kind::Link ? 2 : 1);
+    fault.until_us = std::max(clock_(outage.until_us), fault.from_us + 1000);
+    fault.ends = outage.came_back;
+    faults_.push_back(std::move(fault));
+  }
+
+  void add(const Change& change) {
+    const TimeUs at_us = clock_(change.time_us);
+    if (change.time_us < begin_us_ || at_us > kMostPlayedUs) return;
+    using Its = sim::Change::Kind;
+    static constexpr Its kKinds[] = {Its::Add, Its::AddLearner, Its::Promote, Its::AddLearner, Its::Remove};
+    add_action(scene_.scenario, at_us, Act::Reconfigure).changes = {
+        {kKinds[static_cast<std::size_t>(change.kind)], node_of(change.member)}};
+    if (change.kind == Change::Kind::Removed)
+      faults_.push_back({Fault::Kind::Removal, {change.member}, at_us, at_us, false});
+  }
+
+  // A member that has lost its data never joins again, so its attempts to start are left out.
+  void add_wipe(const Event& event) {
+    const std::uint32_t member = history_.self(event);
+    const auto is_crash = [&](const Fault& fault) {
+      return fault.kind == Fault::Kind::Crash && fault.members[0] == member;
+    };
+    const auto last = std::find_if(faults_.rbegin(), faults_.rend(), is_crash);
+    const bool wiped = std::any_of(faults_.begin(), faults_.end(), [&](const Fault& fault) {
+      return fault.kind == Fault::Kind::Wipe && fault.members[0] == member;
+    });
+    if (wiped || last == faults_.rend() || last->ends) return;
+    const TimeUs found_us = clock_(event.time_us);
+    const auto is_failing = [&](const Fault& fault) {
+      return is_crash(fault) && (!fault.ends || fault.until_us + timeout_us_ >= found_us);
+    };
+    const TimeUs down_us = std::find_if(faults_.begin(), faults_.end(), is_failing)->from_us;
+    faults_.erase(std::remove_if(faults_.begin(), faults_.end(), is_failing), faults_.end());
+    for (const Fault::Kind kind : {Fault::Kind::Crash, Fault::Kind::Wipe})
+      faults_.push_back({kind, {member}, down_us, down_us, false});
+  }
+
+  // Stages the finding that explains why the newest lead fell at `fell_us`, if there is one.
+  void add_cause(const Reign& reign, TimeUs fell_us) {
+    if (reign.ending == Ending::HandedOver || (reign.ending == Ending::GoesOn && fell_us == reign.until_us))
+      return;
+    for (const Finding& finding : account_.diagnosis.findings) {
+      if (!finding.moved_leader || finding.members.empty() ||
+          finding.from_us > reign.until_us + timeout_us_ || finding.until_us + kBecauseUs < fell_us)
+        continue;
+      for (const Staging& staging : kStagings) {
+        const bool is_leader = finding.members[0] == reign.member;
+        const bool fits = staging.kind == Fault::Kind::Link ? finding.members.size() > 1
+                                                            : is_leader == staging.hits_leader;
+        const bool crashed = reign.ending == Ending::Died || reign.ending == Ending::Stopped;
+        if (!has_cause(finding, staging.cause) || !fits || (crashed && staging.kind != Fault::Kind::Crash))
+          continue;
+        return stage(staging, finding, clock_(fell_us));
       }
-      case Outage::Kind::StoodStill:
-        act(from_us, Act::Pause, outage.members[0]);
-        if (outage.came_back) act(until_us, Act::Resume, outage.members[0]);
-        return;
-      case Outage::Kind::Link:
-        part(from_us, Act::Cut, outage.members[0], outage.members[1]);
-        if (outage.came_back) part(until_us, Act::Heal, outage.members[0], outage.members[1]);
-        return;
-      case Outage::Kind::CutOff:
-      case Outage::Kind::Unknown:
-        cut_off(outage, from_us, until_us);
     }
   }
 
-  void part(TimeUs at_us, Act kind, std::uint32_t a, std::uint32_t b) {
-    for (const auto& [from, to] : {std::pair{a, b}, std::pair{b, a}}) {
-      sim::Command command;
-      command.kind = kind;
-      command.node = node_of(from);
-      command.peer = node_of(to);
-      act(at_us, std::move(command));
+  // Logs show only part of a fault, and timeouts are random. So the fault is extended until it outlasts any timeout.
+  void stage(const Staging& staging, const Finding& finding, TimeUs fell_us) {
+    Lead& lead = scene_.leads.back();
+    const auto is_it = [&](const Fault& fault) {
+      return fault.kind == staging.kind && fault.from_us <= lead.until_us + timeout_us_ &&
+             (!fault.ends ||
+              fault.until_us + (staging.hits_leader ? 0 : kBecauseUs) >= fell_us - timeout_us_) &&
+             std::count(fault.members.begin(), fault.members.end(), finding.members[0]) > 0;
+    };
+    auto fault = std::find_if(faults_.begin(), faults_.end(), is_it);
+    if (fault == faults_.end()) {
+      fault = faults_.insert(fault, {staging.kind, finding.members, fell_us, lead.until_us, true,
+                                     std::min(finding.measured_us, sim::kMaxSyncUs)});
+      fault->members.resize(staging.kind == Fault::Kind::Link ? 2 : 1);
+    }
+    const TimeUs long_us = 2 * (timeout_us_ + scene_.scenario.cluster.tick_us);
+    const TimeUs latest_us = staging.hits_leader ? fell_us - timeout_us_ : fault->until_us - long_us;
+    if (staging.kind != Fault::Kind::Crash) {
+      fault->from_us = std::min(fault->from_us, std::max(latest_us, lead.from_us + 2 * kMomentUs));
+      fault->until_us = std::max(fault->until_us, fault->from_us + long_us);
+    }
+    lead.cause =
+        expectation(staging.shown_by, lead.member, fault->from_us, std::max(fault->until_us, fell_us));
+  }
+
+  void play(const Fault& fault) {
+    lab::Scenario& scenario = scene_.scenario;
+    const std::uint32_t member = fault.members[0];
+    const bool ends = fault.ends && fault.until_us <= kMostPlayedUs;
+    switch (fault.kind) {
+      case Fault::Kind::Crash:
+        add_action(scenario, fault.from_us, Act::Crash, member).unsynced = member::Unsynced::Kept;
+        if (ends) add_action(scenario, fault.until_us, Act::Restart, member);
+        return;
+      case Fault::Kind::Pause:
+        add_action(scenario, fault.from_us, Act::Pause, member);
+        if (ends) add_action(scenario, fault.until_us, Act::Resume, member);
+        return;
+      case Fault::Kind::SlowDisk:
+        add_action(scenario, fault.from_us, Act::SetDisk, member).disk.sync_min_us = fault.sync_us;
+        add_action(scenario, std::min(fault.until_us, fault.from_us + 2 * timeout_us_), Act::SetDisk,
+                   member);
+        scenario.cluster.blocking_storage = true;
+        return;
+      case Fault::Kind::Wipe:
+        add_action(scenario, fault.from_us, Act::Wipe, member);
+        return;
+      case Fault::Kind::Cut:
+      case Fault::Kind::Link:
+        return cut(fault, ends);
+      case Fault::Kind::Removal:
+        return;  // it is played with the other changes
     }
   }
 
   // Uses one partition if no other links are cut at the same time, and otherwise cuts each link.
-  void cut_off(const Outage& outage, TimeUs from_us, TimeUs until_us) {
-    const bool alone = std::none_of(
-        account_.chronicle.outages.begin(), account_.chronicle.outages.end(), [&](const Outage& other) {
-          const bool of_links = other.kind != Outage::Kind::Down && other.kind != Outage::Kind::StoodStill;
-          return &other != &outage && of_links && clock_(other.from_us) <= until_us &&
-                 clock_(other.until_us) >= from_us;
-        });
-    if (alone) {
-      sim::Command command;
-      command.kind = Act::Partition;
-      command.groups = {{}, {sim::kTheOthers}};
-      for (const std::uint32_t member : outage.members) command.groups[0].push_back(node_of(member));
-      act(from_us, command);
-      command = {};
-      command.kind = Act::HealAll;
-      if (outage.came_back) act(until_us, command);
+  void cut(const Fault& fault, bool ends) {
+    lab::Scenario& scenario = scene_.scenario;
+    const bool is_link = fault.kind == Fault::Kind::Link;
+    const bool alone = std::none_of(faults_.begin(), faults_.end(), [&](const Fault& other) {
+      return &other != &fault && (other.kind == Fault::Kind::Cut || other.kind == Fault::Kind::Link) &&
+             (!ends || other.from_us <= fault.until_us) && (!other.ends || other.until_us >= fault.from_us);
+    });
+    if (alone && !is_link) {
+      auto& groups = add_action(scenario, fault.from_us, Act::Partition).groups = {{}, {sim::kTheOthers}};
+      for (const std::uint32_t member : fault.members) groups[0].push_back(node_of(member));
+      if (ends) add_action(scenario, fault.until_us, Act::HealAll);
       return;
     }
-    for (const std::uint32_t inside : outage.members) {
-      for (std::uint32_t other = 0; other < history_.members().size(); ++other) {
-        if (outage.has(other)) continue;
-        part(from_us, Act::Cut, inside, other);
-        if (outage.came_back) part(until_us, Act::Heal, inside, other);
+    for (std::uint32_t from = 0; from < scenario.cluster.members; ++from) {
+      for (std::uint32_t to = 0; to < scenario.cluster.members; ++to) {
+        const auto inside = std::count(fault.members.begin(), fault.members.end(), from) +
+                            std::count(fault.members.begin(), fault.members.end(), to);
+        if (from == to || inside != (is_link ? 2 : 1)) continue;
+        add_action(scenario, fault.from_us, Act::Cut, from).peer = node_of(to);
+        if (ends) add_action(scenario, fault.until_us, Act::Heal, from).peer = node_of(to);
       }
     }
   }
 
-  void play(const Change& change) {
-    if (change.time_us < begin_us_) return;
-    using Its = sim::Change::Kind;
-    static constexpr Its kKinds[] = {Its::Add, Its::AddLearner, Its::Promote, Its::AddLearner, Its::Remove};
-    sim::Command command;
-    command.kind = Act::Reconfigure;
-    command.changes = {{kKinds[static_cast<std::size_t>(change.kind)], node_of(change.member)}};
-    act(clock_(change.time_us), std::move(command));
-  }
-
-  // Add clients that write, because a leader without writes never waits for its disk.
-  void play_disks(const std::vector<const Reign*>& reigns) {
-    bool slow = false;
-    for (const Reign* reign : reigns) {
-      if (reign->until_us <= begin_us_ || reign->ending == Ending::GoesOn) continue;
-      const TimeUs sync_us = std::min(longest_sync_us(*reign), 10 * kSecondUs);
-      if (sync_us == 0) continue;
-      sim::Command command;
-      command.kind = Act::SetDisk;
-      command.node = node_of(reign->member);
-      command.disk.sync_min_us = sync_us;
-      const TimeUs until_us = clock_(reign->until_us);
-      act(std::max(until_us - sync_us, clock_(reign->from_us) + kLoadEveryUs), command);
-      command.disk = {};
-      act(until_us, command);
-      slow = true;
+  // Lists the faults, with the members' real names or with the laboratory's.
+  std::string faults_in_words(bool real) const {
+    std::string all;
+    for (std::size_t i = 0; i < faults_.size() && i < kMostFaultsTold; ++i) {
+      const Fault& fault = faults_[i];
+      std::vector<std::string> hit;
+      for (const std::uint32_t member : fault.members)
+        hit.push_back(real ? name(history_, member) : sim::name(node_of(member)));
+      all += (i == 0 ? "" : "; ") + base::listed(hit) +
+             kFaultWords[static_cast<std::size_t>(fault.kind)][hit.size() > 1 ? 1 : 0];
+      if (fault.kind == Fault::Kind::SlowDisk) {
+        all += duration(fault.sync_us) + " to sync its disk";
+      } else if (fault.ends) {
+        all += " for " + duration(fault.until_us - fault.from_us);
+      }
     }
-    if (!slow) return;
-    scene_.scenario.cluster.blocking_storage = true;
-    sim::Command load;
-    load.kind = Act::Load;
-    load.key = "k";
-    load.load.every_us = kLoadEveryUs;
-    load.load.keys = 3;
-    load.load.count =
-        static_cast<std::uint32_t>(std::min(clock_(history_.end_us()), kMostPlayedUs) / kLoadEveryUs + 1);
-    act(kLeadInUs, std::move(load));
-  }
-
-  // Returns the sync that made the leader step down, or 0 if the disk was not the cause.
-  TimeUs longest_sync_us(const Reign& reign) const {
-    for (const Finding& finding : account_.diagnosis.findings) {
-      if (finding.cause == Cause::SlowDisk && finding.moved_leader && finding.members[0] == reign.member &&
-          finding.from_us <= reign.until_us && finding.until_us >= reign.until_us)
-        return finding.measured_us;
-    }
-    return 0;
-  }
-
-  void play(const Reign& reign, const Reign* before) {
-    Lead lead;
-    lead.member = reign.member;
-    lead.from_us = clock_(reign.from_us);
-    lead.until_us = clock_(reign.until_us);
-    lead.handed =
-        before != nullptr && before->ending == Ending::HandedOver && before->other == reign.member;
-    scene_.leads.push_back(lead);
+    if (faults_.size() > kMostFaultsTold)
+      all += base::text("; and ", faults_.size() - kMostFaultsTold, " more");
+    return all;
   }
 
   void finish() {
     lab::Scenario& scenario = scene_.scenario;
-    const auto late = [](const lab::Action& action) { return action.at_us > kMostPlayedUs; };
-    scenario.actions.erase(std::remove_if(scenario.actions.begin(), scenario.actions.end(), late),
-                           scenario.actions.end());
-    TimeUs last_us = std::min(clock_(history_.end_us()), kMostPlayedUs);
+    const auto late = [](const Fault& fault) { return fault.from_us > kMostPlayedUs; };
+    faults_.erase(std::remove_if(faults_.begin(), faults_.end(), late), faults_.end());
+    std::stable_sort(faults_.begin(), faults_.end(),
+                     [](const Fault& a, const Fault& b) { return a.from_us < b.from_us; });
+    for (const Fault& fault : faults_) play(fault);
+    TimeUs last_us =
+        std::max(std::min(clock_(history_.end_us()), kMostPlayedUs), scene_.leads.back().from_us);
     for (const lab::Action& action : scenario.actions) last_us = std::max(last_us, action.at_us);
-    last_us = std::max(last_us, scene_.leads.back().from_us);
     scenario.duration_us = (last_us + 4 * timeout_us_ + kSecondUs) / 1000 * 1000;
+    if (scenario.cluster.blocking_storage) {  // a leader without writes never waits for its disk
+      sim::Command& writes = add_action(scenario, kLeadInUs, Act::Load);
+      writes.key = "k";
+      writes.load.every_us = kLoadEveryUs;
+      writes.load.keys = 3;
+      writes.load.count = static_cast<std::uint32_t>(last_us / kLoadEveryUs + 1);
+    }
+    scene_.faults = faults_in_words(true);
+    scenario.name = "incident";
+    scenario.title = "An incident, played again";
+    scenario.description =
+        "Made from the logs of a real cluster, with its size, settings and faults. Long silences are shortened, and "
+        "timers are set so that the same members win the elections.";
+    if (!faults_.empty()) scenario.description += " Faults: " + faults_in_words(false) + '.';
   }
 
   const Account& account_;
@@ -285,12 +366,33 @@ class SceneMaker {
   TimeUs timeout_us_;
   Clock clock_;
   TimeUs begin_us_ = 0;
+  std::vector<Fault> faults_;
   Scene scene_;
 };
 
 }  // namespace
 
 base::Result<Scene> make_scene(const Account& account) { return SceneMaker(account).make(); }
+
+sim::Command& add_action(lab::Scenario& scenario, TimeUs at_us, Act kind, std::uint32_t member) {
+  lab::Action& action = scenario.actions.emplace_back();
+  action.at_us = std::max<TimeUs>(0, at_us);
+  action.command.kind = kind;
+  if (member != kNobody) action.command.node = node_of(member);
+  return action.command;
+}
+
+lab::Expectation expectation(std::string_view predicate, std::uint32_t member, TimeUs from_us,
+                             TimeUs until_us) {
+  std::string text;
+  for (const char c : predicate) text += c == '@' ? sim::name(node_of(member)) : std::string(1, c);
+  auto parsed = lab::Predicate::parse(text);
+  CHECK(parsed.ok(), text);
+  using Form = lab::Expectation::Kind;
+  return {from_us == until_us ? Form::At : Form::Eventually, std::move(*parsed), from_us, until_us};
+}
+
+bool has_cause(const Finding& finding, std::string_view cause) { return name_of(finding.cause) == cause; }
 
 std::vector<const Reign*> reigns_that_count(const Account& account) {
   std::vector<const Reign*> reigns;

@@ -22,16 +22,28 @@ struct Lead {
   TimeUs from_us = 0;
   TimeUs until_us = 0;
   bool handed = false;  // the previous leader transferred its leadership
+  // Met if the reign ends for the same reason as in the logs. nullopt if they show none that can be played.
+  std::optional<lab::Expectation> cause{};
 };
 
 struct Scene {
-  lab::Scenario scenario;
+  lab::Scenario scenario;   // its description lists the faults
   std::vector<Lead> leads;  // the expected result
+  std::string faults;  // with the members' real names: "n1 is cut off for 3 s". Empty if there are none
 };
 
 base::Result<Scene> make_scene(const Account& account);
 
+bool has_cause(const Finding& finding, std::string_view cause);
 std::vector<const Reign*> reigns_that_count(const Account& account);
 inline raft::NodeId node_of(std::uint32_t member) { return raft::NodeId(member + 1); }
+
+// Adds an action, and returns its command for further fields. The reference lasts until the next action is added.
+sim::Command& add_action(lab::Scenario& scenario, TimeUs at_us, sim::Command::Kind kind,
+                         std::uint32_t member = kNobody);
+
+// Expects `predicate` at some time in the range. Each "@" in it stands for the member.
+lab::Expectation expectation(std::string_view predicate, std::uint32_t member, TimeUs from_us,
+                             TimeUs until_us);
 
 }  // namespace raftarium::logs

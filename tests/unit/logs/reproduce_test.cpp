@@ -1,4 +1,4 @@
-// Reproducing an incident: the faults from the logs lead to the same sequence of leaders.
+// Reproducing an incident: the faults from the logs depose the same leaders, for the same reasons.
 
 #include "logs/tell/reproduce.h"
 
@@ -34,6 +34,8 @@ TEST_CASE("a slow disk deposes the leader again, and a longer timeout keeps it")
   const logs::Reproduction made = reproduced(account_of(logs::slow_disk()));
   EXPECT(made.same_course);
   EXPECT(made.course == Course{0, 1});
+  EXPECT(made.faults == "a needs 2.5 s to sync its disk");
+  EXPECT(made.unexplained.empty());
   REQUIRE(made.mended.has_value());
   EXPECT(made.mended_course == Course{0});
   EXPECT(made.remedy == "an election timeout that is five times as long");
@@ -56,6 +58,8 @@ TEST_CASE("an unexplained fall of a leader is reproduced as a pause") {
   const logs::Reproduction made = reproduced(account_of(lines));
   EXPECT(made.same_course);
   EXPECT(made.course == Course{0, 2});
+  EXPECT(made.unexplained == Course{0});
+  EXPECT(made.faults.empty());
 }
 
 TEST_CASE("from a long time with many leaders the worst part is reproduced") {
@@ -73,8 +77,7 @@ TEST_CASE("from a long time with many leaders the worst part is reproduced") {
 TEST_CASE("logs without a leader, or with too many members, are refused with the reason") {
   const auto nobody = logs::reproduce(account_of({at(0, "a", R"("event":"candidate","term":1)")}));
   REQUIRE(!nobody.ok());
-  EXPECT(nobody.error().message ==
-         "these logs cannot be played in the laboratory: nobody leads in these logs");
+  EXPECT(nobody.error().message == "these logs cannot be played in the laboratory: they show no leader");
   std::vector<std::string> lines = logs::first_election("a");
   std::string voters;
   for (int i = 0; i < 16; ++i) voters += (i == 0 ? "\"m" : ",\"m") + std::to_string(i) + '"';
