@@ -5,8 +5,8 @@ raftarium_embed(NAME log_tables FILES ${tables})
 raftarium_module(
   NAME logs
   SOURCES
-    lines/as_written.cpp lines/core_words.cpp lines/etcd_words.cpp lines/event.cpp lines/fields.cpp
-    lines/file_names.cpp lines/hashicorp_words.cpp lines/order.cpp lines/own_words.cpp lines/record.cpp
+    lines/as_written.cpp lines/event.cpp lines/fields.cpp
+    lines/file_names.cpp lines/order.cpp lines/own_words.cpp lines/pattern.cpp lines/record.cpp
     lines/scan.cpp lines/search_word.cpp lines/stamp.cpp lines/tables.cpp lines/understand.cpp lines/width.cpp
     lines/collectors.cpp
     files/documents.cpp files/mail.cpp files/pages.cpp files/table.cpp files/unpack.cpp files/zip.cpp
@@ -20,7 +20,7 @@ raftarium_module(
     tell/account.cpp tell/at_moment.cpp tell/axis.cpp tell/news.cpp tell/report.cpp tell/report_svg.cpp
     tell/reproduce.cpp tell/scene.cpp
   HEADERS
-    lines/as_written.h lines/event.h lines/fields.h lines/order.h lines/record.h lines/scan.h
+    lines/as_written.h lines/event.h lines/fields.h lines/order.h lines/pattern.h lines/record.h lines/rows.h lines/scan.h
     lines/search_word.h lines/stamp.h lines/tables.h lines/understand.h lines/width.h
     files/unpack.h
     merge/anonymise.h merge/clocks.h merge/collection.h merge/files.h merge/history.h merge/members.h

@@ -17,8 +17,6 @@ namespace {
 constexpr std::size_t kMostTag = 12;     // bytes of its name
 constexpr std::size_t kMostEscape = 10;  // "&#x1f600;"
 
-bool is_letter(char c) { return lower(c) >= 'a' && lower(c) <= 'z'; }
-
 template <std::size_t kCount>
 bool is_one_of(std::string_view name, const std::array<std::string_view, kCount>& names) {
   return std::find(names.begin(), names.end(), name) != names.end();

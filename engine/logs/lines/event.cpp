@@ -2,8 +2,6 @@
 
 #include <array>
 
-#include "logs/lines/scan.h"
-
 namespace raftarium::logs {
 
 namespace {
@@ -72,39 +70,6 @@ std::optional<Reason> reason_named(std::string_view name) {
   return std::nullopt;
 }
 
-Reason reason_of(std::string_view error) {
-  struct Word {
-    std::string_view word;
-    Reason reason;
-  };
-  static constexpr std::array<Word, 22> kWords = {{{"timeout", Reason::Timeout},
-                                                   {"timed out", Reason::Timeout},
-                                                   {"deadline exceeded", Reason::Timeout},
-                                                   {"connection refused", Reason::Refused},
-                                                   {"no route to host", Reason::NoRoute},
-                                                   {"unreachable", Reason::NoRoute},
-                                                   {"no such host", Reason::NoRoute},
-                                                   {"x509", Reason::Certificate},
-                                                   {"certificate", Reason::Certificate},
-                                                   {"tls:", Reason::Certificate},
-                                                   {"cluster id mismatch", Reason::OtherCluster},
-                                                   {"no space left", Reason::NoSpace},
-                                                   {"space exceeded", Reason::NoSpace},
-                                                   {"crc mismatch", Reason::Damaged},
-                                                   {"checksum", Reason::Damaged},
-                                                   {"corrupt", Reason::Damaged},
-                                                   {"eof", Reason::Closed},
-                                                   {"reset by peer", Reason::Closed},
-                                                   {"broken pipe", Reason::Closed},
-                                                   {"closed network", Reason::Closed},
-                                                   {"closing", Reason::Closed},
-                                                   {"panic", Reason::Panic}}};
-  for (const Word& known : kWords) {
-    if (has_word(error, known.word)) return known.reason;
-  }
-  return Reason::None;
-}
-
 void Reading::clear() {
   is_event = known = false;
   product = 0;
@@ -114,6 +79,7 @@ void Reading::clear() {
   outgoing.clear();
   learners.clear();
   introductions.clear();
+  rows.clear();
 }
 
 Saying& Reading::say(Kind kind) {

@@ -120,8 +120,6 @@ inline bool is_fatal(Kind kind, Reason reason) {
   return kind == Kind::RefusedStart ||
          (kind == Kind::Failed && (reason == Reason::Panic || reason == Reason::LostLog));
 }
-// Recognises the errors that Go, Rust and the system report for connections and files.
-Reason reason_of(std::string_view error);
 
 // The last entry of a log.
 struct LogEnd {
@@ -186,6 +184,7 @@ struct Reading {
   std::vector<std::string_view> learners;
   std::vector<Introduction> introductions;
   Settings settings;
+  std::vector<std::string_view> rows;  // of the tables that matched: "etcd.json: messages[3]"
 
   void clear();
   Saying& say(Kind kind);  // makes the line an event of this kind

@@ -217,6 +217,9 @@ void Fields::read_pairs(std::string_view text) {
     const std::size_t from = blank == kNone || blank < at ? at : blank + 1;
     const std::string_view key = text.substr(from, equals - from);
     at = equals + 1;
+    // hclog writes a value of several lines below its key, with a bar before each line.
+    if (text.substr(past_space(text, at), 2) == "| ")
+      return add(key, text.substr(past_space(text, at) + 2));
     if (at < text.size() && text[at] == '"') {
       const std::size_t end = end_of_quoted(text, at);
       if (end == kNone) {

@@ -1,9 +1,6 @@
-// Reads the format for all programs, Raftarium's own events, traces for etcd's TLA+ specification, and the last
-// messages of a process.
+#include "logs/lines/own_words.h"
 
 #include <string>
-
-#include "logs/lines/words.h"
 
 namespace raftarium::logs {
 
@@ -108,7 +105,6 @@ bool read_own(Record& record, Reading& reading) {
   saying.detail = fields.get("detail");
   saying.sign = fields.get("sign");
   saying.reason = reason_named(fields.get("reason")).value_or(Reason::None);
-  if (saying.reason == Reason::None) saying.reason = reason_of(fields.get("reason", "error"));
   read_list(fields.get("voters"), record.fields, reading.voters);
   read_list(fields.get("outgoing"), record.fields, reading.outgoing);
   read_list(fields.get("learners"), record.fields, reading.learners);
@@ -149,20 +145,6 @@ bool read_trace(Record& record, Reading& reading) {
     const std::string_view conf = fields.get("event.conf");  // [["1","2"],[]]
     read_list(conf.substr(0, conf.find(']')), record.fields, reading.voters);
   }
-  return true;
-}
-
-bool read_end(Record& record, Reading& reading) {
-  const std::string_view message = record.message;
-  const bool panic = begins_with(message, "panic:") || begins_with(message, "fatal error:");
-  const Reason reason = panic ? Reason::Panic : reason_of(record.fields.get("error"));
-  const bool disk =
-      reason == Reason::NoSpace || reason == Reason::Damaged || has_word(message, "no space left");
-  if (!panic && !disk) return false;
-  const Reason told = reason_of(message);
-  reading.say(Kind::Failed).reason = told == Reason::NoSpace || told == Reason::Damaged ? told
-                                     : reason == Reason::None                           ? told
-                                                                                        : reason;
   return true;
 }
 

@@ -40,8 +40,7 @@ bool is_level(std::string_view word) {
 }
 
 bool is_name_char(char c) {
-  return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || c == '.' || c == '-' || c == '_' ||
-         c == '/';
+  return is_digit(c) || is_letter(c) || c == '.' || c == '-' || c == '_' || c == '/';
 }
 
 // "raft: …", "storage.raft: …", "etcdserver/membership: …". Messages that begin with a level have no logger.
@@ -81,6 +80,7 @@ void read_tikv(std::string_view text, Record& record) {
     std::size_t end = text.size() > 1 && text[1] == '"' ? end_of_quoted(text, 1) : text.find(']', 1);
     if (end == kNone || end >= text.size()) break;
     const std::string_view inside = text.substr(1, end - 1);
+    if (bracket == 1) record.source = inside.substr(0, inside.find(':'));
     if (bracket == 2) {
       const bool quoted = inside.size() >= 2 && inside[0] == '"';
       record.message = quoted ? record.fields.unescaped(inside.substr(1, inside.size() - 2)) : inside;
@@ -113,26 +113,39 @@ void read_env_logger(std::string_view text, Record& record) {
   if (any && record.message[0] != '[') record.message = record.message.substr(0, first);
 }
 
-// From syslog: "host program[123]: "
-bool take_host(std::string_view& text, Record& record) {
-  const std::size_t host_end = text.find(' ');
-  if (host_end == kNone || host_end == 0 || text[host_end - 1] == ':') return false;
-  std::size_t end = host_end + 1;
-  while (end < text.size() && is_name_char(text[end])) ++end;
-  if (end > host_end + 1 && end < text.size() && text[end] == '[')
-    end = std::min(text.find(']', end), text.size() - 1) + 1;
-  if (end <= host_end + 1 || end + 1 >= text.size() || text[end] != ':' || text[end + 1] != ' ')
+// Takes "etcd[123]: " or "[nomad 123] ". Unless `is_likely`, a program needs its process id.
+bool take_program(std::string_view& text, Record& record, bool is_likely) {
+  Scan scan(text);
+  const bool bracketed = scan.take('[');
+  const std::string_view word = scan.take_word();
+  const std::string_view name = word.substr(0, word.find('['));
+  if (bracketed) {
+    if (!is_likely || !scan.take(' ') || !scan.take_number() || !scan.take("] ")) return false;
+  } else {
+    const bool has_id = name.size() < word.size() && word.back() == ']';
+    const bool is_name = is_likely && std::all_of(word.begin(), word.end(), is_name_char);
+    if (name.empty() || scan.done() || text[scan.at() - 1] != ':' || (!has_id && !is_name)) return false;
+  }
+  record.program = name;
+  text = trimmed(scan.rest());
+  return true;
+}
+
+// From syslog: "host program[123]: ". journalctl can leave out the host.
+bool take_host(std::string_view& text, Record& record, bool is_likely = true) {
+  if (take_program(text, record, false)) return true;
+  const std::string_view host = text.substr(0, text.find(' '));
+  std::string_view rest = text.substr(std::min(host.size() + 1, text.size()));
+  if (!std::all_of(host.begin(), host.end(), is_name_char) || !take_program(rest, record, is_likely))
     return false;
-  const std::string_view host = text.substr(0, host_end);
-  if (!std::all_of(host.begin(), host.end(), is_name_char)) return false;
   record.label = host;
-  text = text.substr(end + 2);
+  text = rest;
   return true;
 }
 
 // Whether a program's record begins here: an object, or a line with a date.
 bool begins_inner(std::string_view text) {
-  if (begins_with(text, "{\"") || begins_with(text, "raft2")) return true;
+  if (begins_with(text, "{\"") || begins_with(text, "raft2") || begins_with(text, "panic: ")) return true;
   Scan scan(text);
   const auto stamp = take_stamp(scan);
   return stamp && stamp->has_date;
@@ -167,63 +180,88 @@ void take_syslog(std::string_view& text, Record& record) {
   text = trimmed(scan.rest());
 }
 
+// Takes "INFO", "Warning:" or "[info]". Returns it with its brackets, or an empty text.
+std::string_view take_level(Scan& scan) {
+  const std::string_view text = trimmed(scan.rest()).substr(0, 16);
+  const bool bracketed = text.substr(0, 1) == "[";
+  const std::size_t end = bracketed ? text.find(']') : text.find_first_of(" \t:");
+  if (end == kNone || !is_level(bracketed ? trimmed(text.substr(1, end - 1)) : text.substr(0, end)))
+    return {};
+  scan.skip_blanks();
+  scan.skip(end + 1);
+  scan.skip_blanks();
+  return text.substr(0, end + 1);
+}
+
+// Takes the place in the program's source, as in "raft.go:757". A logger or a thread may precede it. Returns the file.
+std::string_view take_source(Scan& scan) {
+  Scan ahead = scan;
+  for (int words = 0; words < 2; ++words) {
+    const std::string_view word = ahead.take_word();
+    const std::string_view file = word.substr(0, word.find(':'));
+    const bool is_code = file.ends_with(".go") || file.ends_with(".rs") || file == "<unknown>";
+    if (!is_code || file.size() + 1 >= word.size() || !is_digit(word[file.size() + 1])) continue;
+    ahead.skip_blanks();
+    scan = ahead;
+    return file;
+  }
+  return {};
+}
+
+// Reads a level, a place in the source, a logger and a message with its fields. Returns false if `text` begins with
+// neither of the first two.
+bool read_levelled(std::string_view text, Record& record) {
+  Scan scan(text);
+  const std::string_view level = take_level(scan);
+  const std::string_view source = take_source(scan);
+  if (level.empty() && source.empty()) return false;
+  const bool is_old_pd = level.empty() && take_level(scan).ends_with(']');
+  split_logger(scan.rest(), record);
+  std::string_view& message = record.message;
+  if (level.ends_with(']')) {
+    if (lower(level[1]) != level[1]) record.dialect = Dialect::Hashicorp;
+    split_pairs(record);
+  } else if (!source.empty() && !source.ends_with(".go")) {
+    record.dialect = Dialect::Tikv;
+    record.source = ".rs";
+  } else if (is_old_pd) {
+    record.dialect = Dialect::Etcd;
+    record.source = source;
+    // "rafthttp: [peer b83a669e9ecde62d became inactive]"
+    if (message.starts_with('[') && message.ends_with(']')) message = message.substr(1, message.size() - 2);
+  } else if (!source.empty() && !level.empty()) {
+    // zap's format for people has its fields as an object at the end.
+    record.dialect = Dialect::Etcd;
+    const std::size_t object = message.find("{\"");
+    if (object != kNone && record.fields.read_json(message.substr(object)) > 0)
+      message = trimmed(message.substr(0, object));
+  }
+  return true;
+}
+
+// Reads a message that has nothing but perhaps a logger before it.
+void read_bare(std::string_view text, Record& record) {
+  split_logger(text, record);
+  if (!record.logger.empty()) split_pairs(record);
+}
+
 // Reads the rest after the time. Returns false if it only removed another prefix from `text`.
 bool read_behind_stamp(std::string_view& text, Record& record) {
-  Scan scan(text);
-  scan.skip_blanks();
-  text = scan.rest();
   // From container runtimes: "stderr F ".
-  if (scan.take("stdout ") || scan.take("stderr ")) {
+  if (Scan scan(text); scan.take("stdout ") || scan.take("stderr ")) {
     if (scan.next() == 'F' || scan.next() == 'P') scan.skip(2);
     text = scan.rest();
     return false;
   }
-  if (text.size() > 4 && text.substr(1, 3) == " | ") {
+  // From capnslog: "I | ". In a Markdown table, the bar has a backslash.
+  if (Scan scan(text.substr(1)); scan.take(" | ") || scan.take(" \\| ")) {
     record.dialect = Dialect::Etcd;
-    split_logger(text.substr(4), record);
+    split_logger(scan.rest(), record);
     return true;
   }
-  if (text[0] == '[') {
-    const std::size_t end = text.find(']');
-    if (end == kNone || !is_level(trimmed(text.substr(1, end - 1)))) {
-      record.message = text;
-      return true;
-    }
-    record.dialect = Dialect::Hashicorp;
-    split_logger(trimmed(text.substr(end + 1)), record);
-    split_pairs(record);
-    return true;
-  }
-  const std::string_view first = scan.take_word();
-  if (is_level(first)) {
-    // zap's format for people: "info  raft  v3@v3.0.0/raft.go:757  …"
-    for (int word = 0; word < 2; ++word) {
-      Scan ahead = scan;
-      if (ahead.take_word().find(".go:") != kNone) {
-        record.dialect = Dialect::Etcd;
-        scan = ahead;
-        break;
-      }
-      if (Scan second = ahead; word == 0 && second.take_word().find(".go:") == kNone) break;
-      scan = ahead;
-    }
-    split_logger(trimmed(scan.rest()), record);
-    return true;
-  }
-  // "raft.go:857: [info] …", "raft.rs:724: [INFO] [region 39] …"
-  if (const std::size_t colon = first.find(':'); colon != kNone && number_in(first.substr(colon + 1))) {
-    const bool rust = first.substr(0, colon).size() > 3 && first.substr(colon - 3, 3) == ".rs";
-    record.dialect = rust ? Dialect::Tikv : Dialect::Etcd;
-    std::string_view rest = trimmed(scan.rest());
-    if (!rest.empty() && rest[0] == '[') {
-      const std::size_t end = rest.find(']');
-      if (end != kNone && is_level(rest.substr(1, end - 1))) rest = trimmed(rest.substr(end + 1));
-    }
-    split_logger(rest, record);
-    return true;
-  }
+  if (read_levelled(text, record)) return true;
   if (take_host(text, record) || take_name(text, record)) return false;
-  split_logger(text, record);
+  read_bare(text, record);
   return true;
 }
 
@@ -371,6 +409,21 @@ std::string_view clean_label(std::string_view label) {
   return number_in(label) ? std::string_view() : label;
 }
 
+// Returns the end of a time that a web console puts before a line: "1/16/2017 8:10:10 PM", "Mon, Jan 10 2022 11:40:50
+// am | ". Such dates are ambiguous, and the line has its own. Returns 0 if there is none.
+std::size_t end_of_console_time(std::string_view text) {
+  constexpr std::size_t kMostDateBytes = 28;
+  const std::size_t colon = text.substr(0, kMostDateBytes).find(':');
+  if (colon == kNone || (!is_digit(text[0]) && text.find(", ") != 3)) return 0;
+  Scan scan(text);
+  scan.skip(colon + 1);
+  if (!scan.take_digits(2) || !scan.take(':') || !scan.take_digits(2)) return 0;
+  if (!scan.take(" am")) scan.take(" pm");
+  scan.take(" |");
+  scan.skip_blanks();
+  return begins_inner(scan.rest()) ? scan.at() : 0;
+}
+
 // Returns where a time or an object begins after a name: "etcd-0 | ", "[pod/etcd-0/etcd] ", "n3.log:", "etcd-0 etcd ".
 std::size_t end_of_label(std::string_view text) {
   const std::size_t most = std::min(text.size(), kMostPrefixBytes);
@@ -393,14 +446,19 @@ std::size_t end_of_label(std::string_view text) {
   return 0;
 }
 
-// Reads a time in brackets, as written by TiKV and env_logger. Returns false if there is none.
+// Reads a time in brackets, as written by TiKV, env_logger and log4j. Returns false if there is none.
 bool read_bracketed(std::string_view text, Record& record) {
   Scan scan(text.substr(1));
   const auto stamp = take_stamp(scan);
   if (!stamp) return false;
   keep_better(record, *stamp);
   if (scan.take(']')) {
-    read_tikv(scan.rest(), record);
+    const std::string_view rest = trimmed(scan.rest());
+    if (rest.starts_with('[')) {
+      read_tikv(rest, record);
+    } else if (!read_levelled(rest, record)) {
+      read_bare(rest, record);
+    }
   } else if (scan.take_until("]")) {
     read_env_logger(scan.rest(), record);
   } else {
@@ -448,13 +506,20 @@ bool peel(std::string_view& text, Record& record) {
     return false;
   }
   if (read_logfmt(text, record)) return true;
+  if (const std::size_t end = end_of_console_time(text); end > 0) {
+    text.remove_prefix(end);
+    return false;
+  }
   if (const std::size_t end = record.stamp ? 0 : end_of_label(text); end > 0) {
     const std::string_view label = clean_label(text.substr(0, end));
     if (!is_level(label)) record.label = label;
     text = text.substr(end);
     return false;
   }
-  split_logger(text, record);
+  // Collectors and people leave out the time.
+  if (text[0] == '[' && read_levelled(text, record)) return true;
+  if (!record.stamp && take_host(text, record, false)) return false;
+  read_bare(text, record);
   return true;
 }
 
@@ -468,7 +533,7 @@ const char* name_of(Dialect dialect) {
 
 void take_apart(std::string_view line, Record& record) {
   record.stamp.reset();
-  record.label = record.logger = record.message = {};
+  record.label = record.logger = record.program = record.source = record.message = {};
   record.dialect = Dialect::Unknown;
   record.is_cut = false;
   record.fields.clear();
@@ -484,6 +549,7 @@ bool begins_record(std::string_view line) {
   std::string_view text = unquoted(line);
   if (text.empty() || has_labels(text) || end_of_signs(text) > 0) return true;
   if (text[0] == '{' && text.size() > 1 && (text[1] == '"' || text[1] == '}')) return true;
+  if (Scan level(text); text[0] == '[' && !take_level(level).empty()) return true;
   if (text[0] == '[' || begins_with(text, "raft2")) text.remove_prefix(text[0] == '[' ? 1 : 4);
   Scan scan(text);
   if (take_stamp(scan) || take_seconds(scan)) return true;
@@ -492,7 +558,7 @@ bool begins_record(std::string_view line) {
   for (const std::string_view begin : kOther) {
     if (begins_with(text, begin)) return true;
   }
-  return end_of_label(text) > 0;
+  return end_of_label(text) > 0 || end_of_console_time(text) > 0;
 }
 
 }  // namespace raftarium::logs

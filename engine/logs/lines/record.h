@@ -27,8 +27,10 @@ const char* name_of(Dialect dialect);  // "etcd"
 
 struct Record {
   std::optional<Stamp> stamp;
-  std::string_view label;   // the line's source by its prefix: a host, container, pod or file
-  std::string_view logger;  // "raft", "storage.raft", "rafthttp"
+  std::string_view label;    // the line's source by its prefix: a host, container, pod or file
+  std::string_view logger;   // "raft", "storage.raft", "rafthttp"
+  std::string_view program;  // from syslog: "etcd"
+  std::string_view source;   // "raft.rs", in the forms of TiKV and PD only
   std::string_view message;
   Dialect dialect = Dialect::Unknown;
   Fields fields;

@@ -14,8 +14,6 @@ constexpr std::size_t kLongest = 32;
 constexpr std::size_t kMostWords = 64;
 constexpr std::size_t kMostSigns = 1000;  // of a message; the rest is not searched
 
-bool is_letter(char c) { return lower(c) >= 'a' && lower(c) <= 'z'; }
-
 // Words that programs write in every line.
 bool is_everywhere(std::string_view word) {
   static constexpr std::array<std::string_view, 8> kNames = {"level",  "caller",    "logger", "message",

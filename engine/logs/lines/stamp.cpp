@@ -53,27 +53,58 @@ void take_fraction(Scan& scan, Stamp& stamp) {
   }
 }
 
-// "Z", "UTC", "+08:00" or "+0800", possibly after a blank.
-void take_zone(Scan& scan, Stamp& stamp) {
+// Takes "+08:00" or "+0800", and returns minutes.
+std::optional<std::int64_t> take_offset(Scan& scan) {
   Scan ahead = scan;
-  const bool apart = ahead.take(' ');
-  if (ahead.take("utc") || ahead.take("gmt") || (!apart && ahead.take('Z'))) {
-    stamp.has_zone = true;
-    scan = ahead;
-    return;
-  }
   const bool west = ahead.next() == '-';
-  if (!ahead.take('+') && !ahead.take('-')) return;
-  const auto hours = ahead.take_digits(2);
-  if (!hours || *hours > 15) return;
+  const auto hours = ahead.take('+') || ahead.take('-') ? ahead.take_digits(2) : std::nullopt;
+  if (!hours || *hours > 15) return std::nullopt;
   ahead.take(':');
-  const std::int64_t minutes = ahead.take_digits(2).value_or(0);
-  if (is_digit(ahead.next())) return;
-  const TimeUs offset = (*hours * 60 + minutes) * 60 * kSecond;
-  stamp.time_us -= west ? -offset : offset;
-  stamp.zone_minutes = static_cast<std::int16_t>((west ? -offset : offset) / (60 * kSecond));
-  stamp.has_zone = true;
+  const std::int64_t minutes = *hours * 60 + ahead.take_digits(2).value_or(0);
+  if (is_digit(ahead.next())) return std::nullopt;
   scan = ahead;
+  return west ? -minutes : minutes;
+}
+
+// Takes the name of a zone. Returns its minutes, or nullopt if there is none or several zones have that name.
+std::optional<std::int64_t> take_zone_name(Scan& scan) {
+  struct Zone {
+    std::string_view name;
+    std::optional<std::int64_t> hours;
+  };
+  static constexpr std::array<Zone, 29> kZones = {
+      {{"UTC", 0},   {"GMT", 0},  {"WET", 0},  {"WEST", 1},  {"CET", 1},   {"CEST", 2},
+       {"EET", 2},   {"EEST", 3}, {"MSK", 3},  {"SAST", 2},  {"WIB", 7},   {"HKT", 8},
+       {"SGT", 8},   {"JST", 9},  {"KST", 9},  {"AEST", 10}, {"AEDT", 11}, {"NZST", 12},
+       {"NZDT", 13}, {"EST", -5}, {"EDT", -4}, {"CDT", -5},  {"MST", -7},  {"MDT", -6},
+       {"PST", -8},  {"PDT", -7}, {"CST", {}}, {"IST", {}},  {"BST", {}}}};
+  const std::string_view rest = scan.rest().substr(scan.next() == ' ' ? 1 : 0);
+  std::size_t size = 0;
+  while (size < rest.size() && rest[size] >= 'A' && rest[size] <= 'Z') ++size;
+  if (size < 3 || (size < rest.size() && (is_letter(rest[size]) || is_digit(rest[size]))))
+    return std::nullopt;
+  for (const Zone& zone : kZones) {
+    if (zone.name != rest.substr(0, size)) continue;
+    scan.skip(scan.rest().size() - rest.size() + size);
+    return zone.hours ? std::optional(*zone.hours * 60 + take_offset(scan).value_or(0)) : std::nullopt;
+  }
+  return std::nullopt;
+}
+
+// Takes "Z", "+08:00", "CET" or "+0100 CET", possibly after a blank.
+void take_zone(Scan& scan, Stamp& stamp) {
+  std::optional<std::int64_t> minutes = 0;
+  if (!scan.take('Z')) {
+    Scan ahead = scan;
+    ahead.take(' ');
+    minutes = take_offset(ahead);
+    if (minutes) scan = ahead;
+    if (const auto named = take_zone_name(scan); !minutes) minutes = named;
+  }
+  if (!minutes) return;
+  stamp.time_us -= *minutes * 60 * kSecond;
+  stamp.zone_minutes = static_cast<std::int16_t>(*minutes);
+  stamp.has_zone = true;
 }
 
 // Takes "19:03:19" with its fraction and zone, and adds it to the stamp's day.
@@ -86,6 +117,12 @@ bool take_clock(Scan& scan, Stamp& stamp) {
   if (!second || *second > 60) return false;
   stamp.time_us += ((*hour * 60 + *minute) * 60 + *second) * kSecond;
   take_fraction(scan, stamp);
+  Scan ahead = scan;
+  const bool afternoon = ahead.take(" pm");
+  if ((afternoon || ahead.take(" am")) && *hour <= 12 && (ahead.done() || is_blank(ahead.next()))) {
+    stamp.time_us += ((afternoon ? 12 : 0) - (*hour == 12 ? 12 : 0)) * 3600 * kSecond;
+    scan = ahead;
+  }
   return true;
 }
 
@@ -122,8 +159,12 @@ std::optional<Stamp> take_month_name(Scan& scan) {
   for (std::size_t i = 0; i < kMonths.size(); ++i) {
     if (begins_with(ahead.rest(), kMonths[i])) month = static_cast<std::int64_t>(i) + 1;
   }
-  if (month == 0) return std::nullopt;
-  ahead.skip(3);
+  if (month > 0) {
+    ahead.skip(3);
+  } else if (const auto number = ahead.take_number();
+             number && *number <= 12 && ahead.take("\xe6\x9c\x88")) {
+    month = static_cast<std::int64_t>(*number);  // "7月" in a Chinese or Japanese locale
+  }
   if (!ahead.take(' ')) return std::nullopt;
   ahead.skip_blanks();
   const auto day = ahead.take_number();
@@ -146,16 +187,17 @@ std::optional<Stamp> take_month_name(Scan& scan) {
   return stamp;
 }
 
-// From glog: "I0608 15:03:22.114363".
+// From glog: "I0608 15:03:22.114363". CockroachDB puts the year in front, and writes UTC: "I260608".
 std::optional<Stamp> take_glog(Scan& scan) {
   Scan ahead = scan;
   ahead.skip(1);
+  Stamp stamp;
+  stamp.has_year = stamp.has_zone = is_digit(ahead.rest()[4]);
+  const std::int64_t year = stamp.has_year ? 2000 + ahead.take_digits(2).value_or(0) : kYearUnknown;
   const auto month = ahead.take_digits(2);
   const auto day = month ? ahead.take_digits(2) : std::nullopt;
   if (!day || !is_date(*month, *day) || !ahead.take(' ')) return std::nullopt;
-  Stamp stamp;
-  stamp.has_year = false;
-  stamp.time_us = days_of(kYearUnknown, *month, *day) * kDay;
+  stamp.time_us = days_of(year, *month, *day) * kDay;
   if (!take_clock(ahead, stamp)) return std::nullopt;
   scan = ahead;
   return stamp;
@@ -210,7 +252,7 @@ std::optional<Stamp> take_stamp(Scan& scan, bool bare) {
   if (is_digit(rest[0])) {
     if (rest[2] == ':') return take_time_alone(scan);
     if (rest[4] == '-' || rest[4] == '/') return take_numbers(scan);
-    return bare ? take_since_1970(scan) : std::nullopt;
+    return bare ? take_since_1970(scan) : take_month_name(scan);
   }
   if (is_digit(rest[1])) {
     const bool level =

@@ -34,7 +34,7 @@ const std::vector<Product>& products();
 // Returns 0 if there is no such product.
 ProductId product_named(std::string_view name);
 
-// The fixed parts of all messages and errors, and the names of their fields, in lower case.
+// The fixed parts of all messages and errors, in lower case, and the names of their fields.
 std::vector<std::string_view> fixed_texts();
 
 }  // namespace raftarium::logs

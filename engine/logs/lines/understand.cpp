@@ -1,36 +1,301 @@
 #include "logs/lines/understand.h"
 
-#include "logs/lines/words.h"
+#include <algorithm>
+#include <string>
+
+#include "logs/lines/own_words.h"
+#include "logs/lines/rows.h"
 
 namespace raftarium::logs {
+
+namespace {
+
+constexpr int kMostMessagePrefixes = 3;
+
+// PD writes etcd's messages in TiKV's form, so these two dialects mix.
+bool may_write(const Product& product, Dialect form) {
+  if (product.dialect == Dialect::Unknown || form == Dialect::Unknown) return true;
+  return (product.dialect == Dialect::Hashicorp) == (form == Dialect::Hashicorp);
+}
+
+TimeUs microseconds_in(std::string_view text) {
+  if (text.empty()) return 0;
+  if (const auto ns = number_in(text)) return static_cast<TimeUs>(*ns / 1000);  // as Go writes them in JSON
+  return duration_in(text).value_or(0);
+}
+
+// Reads "1261494130475480991 4158118007251786778" or "1, 2".
+void read_id_list(std::string_view text, bool as_hex, Fields& fields, std::vector<std::string_view>& ids) {
+  for (Scan scan(text); !scan.done();) {
+    std::string_view id = scan.take_word();
+    if (as_hex) {
+      std::string digits;
+      for (std::uint64_t rest = number_in(id).value_or(0); rest > 0; rest /= 16)
+        digits.insert(digits.begin(), "0123456789abcdef"[rest % 16]);
+      id = fields.hold(std::move(digits));
+    }
+    if (!id.empty()) ids.push_back(id);
+  }
+}
+
+// Reads "[{Suffrage:Voter ID:a Address:10.0.0.1:8300} {Suffrage:Nonvoter …}]".
+void read_server_list(std::string_view text, Reading& reading) {
+  for (Scan scan(text); scan.take_until("{suffrage:");) {
+    const bool voter = scan.take("voter");
+    if (!scan.take_until("id:")) return;
+    const std::string_view id = scan.take_word();
+    if (!scan.take_until("address:")) return;
+    (voter ? reading.voters : reading.learners).push_back(id);
+    reading.introductions.push_back(
+        {false, id, {}, scan.rest().substr(0, scan.rest().find_first_of("} "))});
+  }
+}
+
+// Reads "n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380".
+void read_member_list(std::string_view list, Reading& reading) {
+  while (!list.empty()) {
+    const std::string_view one = list.substr(0, list.find(','));
+    if (const std::size_t equals = one.find('='); equals != kNone)
+      reading.introductions.push_back(
+          {false, {}, one.substr(0, equals), address_in(one.substr(equals + 1))});
+    list.remove_prefix(std::min(list.size(), one.size() + 1));
+  }
+}
+
+// Finds addresses in "read tcp 10.0.0.1:50212->10.0.0.2:2380: i/o timeout" and "dial tcp 10.0.0.2:2380: …". A fragment
+// may have them nowhere else. The servers of a cluster use the same port, unless they share a machine.
+void introduce_ends(std::string_view error, Fields& fields, Reading& reading) {
+  Scan scan(error);
+  if (!scan.take_until(" tcp ")) return;
+  const std::string_view ends = scan.take_word();
+  const std::size_t arrow = ends.find("->");
+  const std::string_view there = arrow == kNone ? ends : ends.substr(arrow + 2);
+  const std::string_view here = arrow == kNone ? std::string_view() : ends.substr(0, arrow);
+  // The server's port is the lower one, because systems assign high ports to clients.
+  constexpr std::uint64_t kFirstAssigned = 32'768;
+  const auto port_of = [&](std::string_view address) {
+    const std::size_t colon = address.rfind(':');
+    return colon == kNone ? kFirstAssigned : number_in(address.substr(colon + 1)).value_or(kFirstAssigned);
+  };
+  const std::uint64_t port = std::min(port_of(here), port_of(there));
+  if (port >= kFirstAssigned) return;
+  if (port == port_of(there)) reading.introductions.push_back({false, reading.saying.peer, {}, there});
+  const std::string_view host = here.substr(0, here.rfind(':'));
+  if (host.empty() || host == there.substr(0, there.rfind(':'))) return;
+  reading.introductions.push_back(
+      {true, {}, {}, fields.hold(std::string(host) + ':' + std::to_string(port))});
+}
+
+// Matches one record against the tables.
+class LineMatcher {
+ public:
+  LineMatcher(Record& record, Reading& reading) : record_(record), reading_(reading) {}
+
+  void read() {
+    const Dialect form = record_.dialect;
+    for (const std::string_view name :
+         {record_.source.substr(std::min(record_.source.rfind('.'), record_.source.size())), record_.logger,
+          record_.fields.get("caller"), record_.program}) {
+      if (reading_.product == 0) reading_.product = product_of(name);
+    }
+    std::string_view text = record_.message;
+    message_ = find(tables_.messages, text);
+    for (int i = 0; i < kMostMessagePrefixes && message_ != nullptr && !values_[Slot::Rest].empty(); ++i) {
+      text = values_[Slot::Rest];
+      values_.set(Slot::Rest, {});
+      message_ = find(tables_.messages, text);
+    }
+    if (message_ != nullptr) read_all(message_->fields);
+    read_all(tables_.fields[message_ != nullptr ? message_->product : reading_.product]);
+    if (message_ == nullptr) values_.set(Slot::Error, record_.fields.get("error", "err"));
+    if (message_ == nullptr) values_.offer(Slot::Error, text);
+    read_error(values_[Slot::Error]);
+    const Product& product = tables_.products[reading_.product];
+    reading_.known =
+        (message_ != nullptr || error_ != nullptr) && (product.is_read || reading_.product == 0);
+    if (reading_.known) {
+      // Other programs use etcd's core too, but only etcd writes it in this form.
+      if (product.is_library && form == Dialect::Etcd) reading_.product = product_named("etcd");
+      if (form == Dialect::Unknown) record_.dialect = product.dialect;
+      tell_event();
+      tell_members();
+      tell_settings();
+    }
+    reading_.saying.self = values_[Slot::Self];
+    reading_.saying.group = reading_.known || !values_[Slot::Self].empty() ? values_[Slot::Group] : "";
+    reading_.settings.cluster = values_[Slot::Cluster];
+  }
+
+  Reason reason_of(std::string_view error) {
+    const MessageRow* row = find(tables_.errors, error);
+    return row != nullptr ? row->reason : Reason::None;
+  }
+
+ private:
+  // Looks up "agent.server.raft", then "agent.server", then "agent".
+  ProductId product_of(std::string_view name) const {
+    while (!name.empty()) {
+      const auto found = tables_.loggers.find(name);
+      if (found != tables_.loggers.end() && may_write(tables_.products[found->second], record_.dialect))
+        return found->second;
+      const std::size_t cut = std::min(name.find('/'), name.rfind('.'));
+      name = name.substr(0, cut == kNone ? 0 : cut);
+    }
+    return 0;
+  }
+
+  bool read_field(const FieldRule& rule, Values& values) const {
+    std::string_view text;
+    for (std::size_t i = 0; i < rule.names.size() && text.empty(); ++i)
+      text = record_.fields.get(rule.names[i]);
+    for (std::size_t i = 0; i < rule.patterns.size() && !text.empty(); ++i) {
+      Values trial = values;
+      if (!rule.patterns[i].fits(text, trial)) continue;
+      values = trial;
+      return true;
+    }
+    return false;
+  }
+  void read_all(const std::vector<FieldRule>& rules) {
+    for (const FieldRule& rule : rules) read_field(rule, values_);
+  }
+
+  // Returns the first row that fits, or null.
+  const MessageRow* find(const RowList& list, std::string_view text) {
+    PatternIndex::Candidates candidates;
+    const std::size_t count = list.index.look_up(text, candidates);
+    for (std::size_t i = 0; i < count; ++i) {
+      const MessageRow& row = *list.choices[candidates[i]].row;
+      if (!may_write(tables_.products[row.product], record_.dialect)) continue;
+      Values trial = values_;
+      const auto holds = [&](const FieldRule& rule) { return read_field(rule, trial); };
+      if (!list.choices[candidates[i]].pattern->fits(text, trial) ||
+          !std::all_of(row.conditions.begin(), row.conditions.end(), holds))
+        continue;
+      values_ = trial;
+      reading_.rows.emplace_back(row.place);
+      const bool is_vague = reading_.product == 0 || tables_.products[reading_.product].is_library;
+      if (is_vague && row.product != 0 && (&list == &tables_.messages || row.event))
+        reading_.product = row.product;
+      return &row;
+    }
+    return nullptr;
+  }
+
+  // An error explains its message. Without a message, it counts only if it is an event, and if a known product wrote it.
+  void read_error(std::string_view text) {
+    if (!text.empty()) error_ = find(tables_.errors, text);
+    if (error_ == nullptr || message_ != nullptr) return;
+    if (!error_->event || (reading_.product == 0 && !error_->is(RowMark::Anywhere))) error_ = nullptr;
+  }
+
+  bool is(RowMark mark) const {
+    return (message_ != nullptr && message_->is(mark)) ||
+           (error_ != nullptr && error_->is(mark) && row_of_event() == error_);
+  }
+  const MessageRow* row_of_event() const {
+    if (error_ == nullptr) return message_;
+    return message_ == nullptr || !message_->event || error_->is(RowMark::Overrides) ? error_ : message_;
+  }
+  std::uint64_t number(Slot slot) const { return number_in(values_[slot]).value_or(0); }
+
+  void tell_event() {
+    const MessageRow& row = *row_of_event();
+    if (!row.event) return;
+    Saying& saying = reading_.say(*row.event);
+    saying.reason = row.reason;
+    saying.sign = row.sign;
+    if (error_ != nullptr) {
+      const bool says_more =
+          row.reason == Reason::None || (error_->event == row.event && error_->reason != Reason::None);
+      if (says_more) saying.reason = error_->reason;
+      if (!error_->sign.empty()) saying.sign = error_->sign;
+    }
+    // Only in hashicorp/raft can an address stand for an id.
+    const bool by_address = values_[Slot::Peer].empty() && record_.dialect == Dialect::Hashicorp;
+    saying.peer = values_[by_address ? Slot::PeerAddress : Slot::Peer];
+    saying.leader = values_[values_[Slot::Leader].empty() ? Slot::LeaderAddress : Slot::Leader];
+    saying.detail = values_[Slot::Detail];
+    saying.term = number(Slot::Term);
+    saying.other_term = number(Slot::OtherTerm);
+    saying.log = {number(Slot::LogTerm), number(Slot::Index)};
+    saying.other_log = {number(Slot::OtherLogTerm), number(Slot::OtherIndex)};
+    saying.duration_us = microseconds_in(values_[Slot::Duration]);
+    saying.pre_vote = is(RowMark::PreVote) || !values_[Slot::Vote].empty();
+    saying.out_of_date = is(RowMark::OutOfDate);
+    saying.of_client = is(RowMark::OfClient);
+    saying.term_is_next = is(RowMark::TermIsNext);
+    saying.may_name_self = is(RowMark::MayNameSelf);
+    // A refusal that names both logs has one of two reasons (§5.4.1).
+    if (saying.kind == Kind::RefusedVote && saying.reason == Reason::None &&
+        !values_[Slot::OtherIndex].empty()) {
+      const bool older = std::pair(saying.other_log.term, saying.other_log.index) <
+                         std::pair(saying.log.term, saying.log.index);
+      saying.reason = older ? Reason::OlderLog : Reason::AlreadyVoted;
+    }
+  }
+
+  void tell_members() {
+    const auto introduce = [&](bool of_self, std::string_view id, std::string_view name,
+                               std::string_view address) {
+      const int names = (id.empty() ? 0 : 1) + (name.empty() ? 0 : 1) + (address.empty() ? 0 : 1);
+      if (names > 1 || (of_self && id.empty() && names > 0))
+        reading_.introductions.push_back({of_self, id, name, address, is(RowMark::SelfIfFirst)});
+    };
+    introduce(false, values_[Slot::Peer], values_[Slot::PeerName], values_[Slot::PeerAddress]);
+    introduce(false, values_[Slot::Leader], {}, values_[Slot::LeaderAddress]);
+    introduce(true, values_[Slot::Self], values_[Slot::OwnName], values_[Slot::OwnAddress]);
+    read_id_list(values_[Slot::Voters], is(RowMark::DecimalIds), record_.fields, reading_.voters);
+    read_id_list(values_[Slot::Outgoing], is(RowMark::DecimalIds), record_.fields, reading_.outgoing);
+    read_id_list(values_[Slot::Learners], is(RowMark::DecimalIds), record_.fields, reading_.learners);
+    read_server_list(values_[Slot::Servers], reading_);
+    read_member_list(values_[Slot::Members], reading_);
+    const bool misses_peer =
+        reading_.is_event && reading_.saying.kind == Kind::PeerDown && !reading_.saying.peer.empty();
+    if (misses_peer && values_[Slot::Self].empty() && record_.dialect != Dialect::Hashicorp)
+      introduce_ends(values_[Slot::Error], record_.fields, reading_);
+  }
+
+  void tell_settings() {
+    Settings& settings = reading_.settings;
+    settings.version = values_[Slot::Version].substr(begins_with(values_[Slot::Version], "v") ? 1 : 0);
+    settings.store = values_[Slot::Store];
+    settings.heartbeat_us = microseconds_in(values_[Slot::Heartbeat]);
+    // Vault's election timeout is longer until it has joined. The lease is always half of the final one.
+    settings.election_us = std::max(microseconds_in(values_[Slot::ElectionTimeout]),
+                                    2 * microseconds_in(values_[Slot::Lease]));
+    if (!values_[Slot::PreVote].empty()) settings.pre_vote = begins_with(values_[Slot::PreVote], "true");
+    if (!values_[Slot::NoPreVote].empty())
+      settings.pre_vote = begins_with(values_[Slot::NoPreVote], "false");
+    if (is(RowMark::UsesPreVote)) settings.pre_vote = true;
+  }
+
+  const MessageTables& tables_ = built_in_message_tables();
+  Record& record_;
+  Reading& reading_;
+  Values values_;
+  const MessageRow* message_ = nullptr;
+  const MessageRow* error_ = nullptr;
+};
+
+}  // namespace
 
 bool understand_line(std::string_view line, std::optional<Dialect> only, Record& record, Reading& reading) {
   reading.clear();
   take_apart(line, record);
   if (only) record.dialect = *only;
-  // Lines that are checked against Raft's rules must be complete.
-  const bool is_judged = record.dialect == Dialect::Own || record.dialect == Dialect::Trace;
-  if (record.is_cut && is_judged) return false;
-  if (read_end(record, reading)) return true;
-  switch (record.dialect) {
-    case Dialect::Own:
-      return read_own(record, reading);
-    case Dialect::Trace:
-      return read_trace(record, reading);
-    case Dialect::Hashicorp:
-      return read_hashicorp(record, reading);
-    case Dialect::Etcd:
-    case Dialect::Tikv:
-      return read_core(record, reading) || read_etcd(record, reading);
-    case Dialect::Unknown:
-      break;
+  if (record.dialect != Dialect::Own && record.dialect != Dialect::Trace) {
+    LineMatcher(record, reading).read();
+    return reading.known;
   }
-  if (read_core(record, reading) || read_etcd(record, reading)) {
-    record.dialect = Dialect::Etcd;
-  } else if (read_hashicorp(record, reading)) {
-    record.dialect = Dialect::Hashicorp;
-  }
-  return reading.known;
+  // These lines are checked against Raft's rules, so they must be complete.
+  if (record.is_cut) return false;
+  if (record.dialect == Dialect::Trace) return read_trace(record, reading);
+  if (!read_own(record, reading)) return false;
+  if (const std::string_view error = record.fields.get("reason", "error");
+      !error.empty() && reading.saying.reason == Reason::None)
+    reading.saying.reason = LineMatcher(record, reading).reason_of(error);
+  return true;
 }
 
 }  // namespace raftarium::logs

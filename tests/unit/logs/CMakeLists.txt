@@ -10,7 +10,9 @@ raftarium_test(
     pieces_test.cpp reader_test.cpp record_test.cpp report_test.cpp reproduce_test.cpp truth_test.cpp
     unpack_test.cpp outages_test.cpp as_written_test.cpp mail_test.cpp jumps_test.cpp searched_test.cpp
     hashicorp_test.cpp
+    messages_test.cpp
     ${native}
-  DEPENDS logs lab zlib)
+  DEPENDS logs lab json zlib)
 target_compile_definitions(raftarium-test-logs PRIVATE
+  RAFTARIUM_MESSAGE_TABLES="${PROJECT_SOURCE_DIR}/assets/logs"
   RAFTARIUM_LOG_LINES="${CMAKE_CURRENT_SOURCE_DIR}/lines.txt")

@@ -87,6 +87,11 @@ TEST_CASE("prefixes of log collectors are removed") {
       {"\x1e" + json, ""},
       {"   17\t" + json, ""},
       {"17:" + text, ""},
+      {"10.0.0.1: " + json, "10.0.0.1"},
+      {"3/1/2026 11:00:00 AM" + text, ""},
+      {"01.03.2026 11:00:00 " + json, ""},
+      {"Sun, Mar 1 2026 11:00:00 am | " + text, ""},
+      {"2026-03-01 11:00:00.251 CET etcd " + json, "etcd"},
       {R"(2026-03-01T10:00:00Z {app="etcd", pod="etcd-1"} )" + text, "etcd-1"},
       {"2026-03-01T10:00:00.251999+00:00 stream-7 " + json, "stream-7"},
       {"2026-03-01 10:00:00.251\t" + text, ""},
@@ -100,6 +105,43 @@ TEST_CASE("prefixes of log collectors are removed") {
     EXPECT(found.time == "2026-03-01 10:00:00.250");
     EXPECT(found.label == prefix.label);
     EXPECT(found.message == core);
+  }
+}
+
+TEST_CASE("a zone is read by its offset or its name, and kept") {
+  struct Zone {
+    const char* text;
+    const char* utc;
+    int minutes;
+    bool is_known;
+  };
+  for (const Zone& zone :
+       {Zone{"+0800", "02:00:00.000", 480, true}, Zone{" -03:30", "13:30:00.000", -210, true},
+        Zone{" CET", "09:00:00.000", 60, true}, Zone{" CEST", "08:00:00.000", 120, true},
+        Zone{" +0800 CST", "02:00:00.000", 480, true}, Zone{" GMT+02:00", "08:00:00.000", 120, true},
+        Zone{" pm PST", "06:00:00.000", -480, true}, Zone{" IST", "10:00:00.000", 0, false}}) {
+    CAPTURE(zone.text);
+    const std::string line = std::string("2026-03-01 10:00:00") + zone.text + " ERR";
+    logs::Scan scan(line);
+    const auto stamp = logs::take_stamp(scan);
+    REQUIRE(stamp.has_value());
+    EXPECT(logs::time_of_day(stamp->time_us) == zone.utc);
+    EXPECT(stamp->zone_minutes == zone.minutes);
+    EXPECT(stamp->has_zone == zone.is_known);
+    EXPECT(scan.rest() == " ERR");
+  }
+}
+
+TEST_CASE("levels, threads and places in the source are removed") {
+  for (const char* before :
+       {"I0301 10:00:00.250113       1 raft.go:757] ", "I260301 10:00:00.250113 77 3@raft/raft.go:757  ",
+        "2026/03/01 10:00:00.250 INFO <unknown>:831: ", "2026/03/01 10:00:00 wal.go:403: Warning: ",
+        "2026-03-01T10:00:00.250Z [INFO]  raft@v1.3.9/api.go:588: ", "[2026-03-01 10:00:00,250] INFO ",
+        "7\xe6\x9c\x88 18 10:00:00 host7 etcd[1188]: ", "Mar  1 10:00:00 etcd[1188]: ",
+        "2026-03-01 10:00:00 host7 [nomad 1188]  raft: ", "[ERROR] storage.raft: ", "[warn] "}) {
+    CAPTURE(before);
+    EXPECT(apart(std::string(before) + "some words").message == "some words");
+    EXPECT(logs::begins_record(std::string(before) + "some words"));
   }
 }
 

@@ -1,0 +1,325 @@
+#include "logs/lines/pattern.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "json/did_you_mean.h"
+#include "logs/lines/scan.h"
+
+namespace raftarium::logs {
+
+namespace {
+
+using FieldType = Pattern::Type;
+
+struct SlotName {
+  const char* name;
+  FieldType type;  // Server stands for the product's type of ids
+};
+// In the order of Slot.
+constexpr std::array<SlotName, kSlots> kSlotNames = {{{"_", FieldType::Word},
+                                                      {"self", FieldType::Server},
+                                                      {"peer", FieldType::Server},
+                                                      {"leader", FieldType::Server},
+                                                      {"cluster", FieldType::Hex},
+                                                      {"group", FieldType::Number},
+                                                      {"store", FieldType::Number},
+                                                      {"own_name", FieldType::Word},
+                                                      {"own_address", FieldType::Word},
+                                                      {"peer_name", FieldType::Word},
+                                                      {"peer_address", FieldType::Word},
+                                                      {"leader_address", FieldType::Word},
+                                                      {"term", FieldType::Number},
+                                                      {"other_term", FieldType::Number},
+                                                      {"log_term", FieldType::Number},
+                                                      {"index", FieldType::Number},
+                                                      {"other_log_term", FieldType::Number},
+                                                      {"other_index", FieldType::Number},
+                                                      {"vote", FieldType::Vote},
+                                                      {"duration", FieldType::Duration},
+                                                      {"detail", FieldType::Word},
+                                                      {"error", FieldType::Text},
+                                                      {"voters", FieldType::Text},
+                                                      {"outgoing", FieldType::Text},
+                                                      {"learners", FieldType::Text},
+                                                      {"servers", FieldType::Text},
+                                                      {"members", FieldType::Text},
+                                                      {"version", FieldType::Word},
+                                                      {"heartbeat", FieldType::Duration},
+                                                      {"election_timeout", FieldType::Duration},
+                                                      {"lease", FieldType::Duration},
+                                                      {"pre_vote", FieldType::Word},
+                                                      {"no_pre_vote", FieldType::Word},
+                                                      {"rest", FieldType::Text}}};
+
+constexpr std::size_t kMostAlternatives = 64;
+constexpr std::size_t kMostIdDigits = 20;
+constexpr std::size_t kMostIndexedBytes = 16 * 1024;  // of a message
+constexpr std::uint32_t kNoLetters = 2'166'136'261U;  // FNV-1a
+
+std::uint32_t hash_with(std::uint32_t hash, char c) {
+  return (hash ^ static_cast<unsigned char>(c | ' ')) * 16'777'619U;
+}
+
+// Turns "a <b|c>" into "a b" and "a c". Without a bar, the brackets are text. Stops after too many.
+void expand_choices(const std::string& text, std::size_t from, std::vector<std::string>& all) {
+  if (all.size() > kMostAlternatives) return;
+  const std::size_t bar = text.find('|', from);
+  if (bar == kNone) return all.push_back(text);
+  const std::size_t open = text.rfind('<', bar);
+  const std::size_t close = text.find('>', bar);
+  if (open == kNone || open < from || close == kNone) return expand_choices(text, bar + 1, all);
+  for (std::size_t at = open + 1; at <= close;) {
+    const std::size_t end = std::min(text.find('|', at), close);
+    expand_choices(text.substr(0, open) + text.substr(at, end - at) + text.substr(close + 1),
+                   open + end - at, all);
+    at = end + 1;
+  }
+}
+
+template <class Test>
+std::size_t end_of_run(std::string_view text, std::size_t at, const Test& test) {
+  while (at < text.size() && test(text[at])) ++at;
+  return at;
+}
+
+}  // namespace
+
+const std::vector<std::string>& Pattern::type_names() {
+  static const std::vector<std::string> kTypes = {"word", "number", "hex",  "duration",
+                                                  "url",  "server", "vote", "text"};
+  return kTypes;
+}
+
+base::Result<std::vector<Pattern>> Pattern::parse(std::string_view text, Type ids) {
+  std::vector<std::string> texts;
+  expand_choices(std::string(text), 0, texts);
+  if (texts.size() > kMostAlternatives)
+    return base::Error{"expected at most 64 combinations of alternatives"};
+  std::vector<Pattern> all(texts.size());
+  for (std::size_t i = 0; i < texts.size(); ++i) {
+    if (const base::Status added = all[i].add(texts[i], ids); !added) return added.error();
+  }
+  return all;
+}
+
+// Reads "peer" or "peer:hex".
+base::Result<Pattern::Step> Pattern::field_of(std::string_view text, Type ids) {
+  if (text == "*") return Step{Type::Text};
+  const std::string name(text.substr(0, text.find(':')));
+  std::vector<std::string> names;
+  names.reserve(kSlots);
+  for (const SlotName& slot : kSlotNames) names.emplace_back(slot.name);
+  const auto slot = static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
+  if (slot == kSlots) return base::Error{"unknown field {" + name + "}" + json::did_you_mean(name, names)};
+  Step step{kSlotNames[slot].type == Type::Server ? ids : kSlotNames[slot].type, static_cast<Slot>(slot)};
+  if (name.size() == text.size()) return step;
+  const std::string type(text.substr(name.size() + 1));
+  const auto found = std::find(type_names().begin(), type_names().end(), type);
+  if (found == type_names().end())
+    return base::Error{"unknown type \"" + type + "\"" + json::did_you_mean(type, type_names())};
+  step.type = static_cast<Type>(found - type_names().begin());
+  return step;
+}
+
+base::Status Pattern::add(std::string_view text, Type ids) {
+  is_whole_ = text.ends_with("{$}");
+  if (is_whole_) text.remove_suffix(3);
+  bool is_optional = false;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const char next = at + 1 < text.size() ? text[at + 1] : ' ';
+    if (text.substr(at, 3) == "{?}") {
+      is_optional = true;
+      at += 2;
+      continue;
+    }
+    if (text[at] == '{' && ((next >= 'a' && next <= 'z') || next == '*' || next == '_')) {
+      const std::size_t close = text.find('}', at);
+      if (close == kNone) return base::Error{"expected } after " + std::string(text.substr(at))};
+      const auto step = field_of(text.substr(at + 1, close - at - 1), ids);
+      if (!step) return step.error();
+      if (!steps_.empty() && steps_.back().type == Type::Text)
+        return base::Error{"expected fixed words before " + std::string(text.substr(at, close + 1 - at))};
+      steps_.push_back(*step);
+      at = close;
+    } else {
+      if (steps_.empty() || steps_.back().type != Type::Fixed || is_optional) steps_.emplace_back();
+      steps_.back().fixed += lower(text[at]);
+    }
+    if (std::exchange(is_optional, false)) steps_.back().is_optional = true;
+  }
+  while (required_ < steps_.size() && !steps_[required_].is_optional) ++required_;
+  return {};
+}
+
+// Whether a field may continue the last word of this fixed text.
+bool Pattern::is_open(std::size_t step) const {
+  return step + 1 < steps_.size() && !steps_[step + 1].is_optional && steps_[step + 1].type != Type::Number;
+}
+
+// Returns npos if the fixed text is not at `at`. A blank stands for any number of them.
+std::size_t Pattern::end_of_fixed(std::size_t step, std::string_view text, std::size_t at) const {
+  const std::string& fixed = steps_[step].fixed;
+  for (const char c : fixed) {
+    if (at == text.size() || (c == ' ' ? !is_blank(text[at]) : c != lower(text[at]))) return kNone;
+    at = c == ' ' ? end_of_run(text, at, is_blank) : at + 1;
+  }
+  const bool within_word = at < text.size() && is_letter(text[at]) && is_letter(fixed.back());
+  return within_word && !is_open(step) ? kNone : at;
+}
+
+// Returns the first position from `at` to `last` where the step's fixed text begins, or npos.
+std::size_t Pattern::find_fixed(std::size_t step, std::string_view text, std::size_t at,
+                                std::size_t last) const {
+  if (step == steps_.size() || steps_[step].type != Type::Fixed) return kNone;
+  const char first = steps_[step].fixed[0];
+  for (const std::size_t from = at; at <= last && at < text.size(); ++at) {
+    if (first == ' ' ? !is_blank(text[at]) || (at > from && is_blank(text[at - 1]))
+                     : first != lower(text[at]))
+      continue;
+    const bool within_word = at > 0 && is_letter(first) && is_letter(text[at - 1]);
+    if (!within_word && end_of_fixed(step, text, at) != kNone) return at;
+  }
+  return kNone;
+}
+
+// Returns npos if no value of the step's type is at `at`.
+std::size_t Pattern::end_of_field(std::size_t step, std::string_view text, std::size_t at) const {
+  const Type type = steps_[step].type;
+  if (type == Type::Text) {
+    const std::size_t end = find_fixed(step + 1, text, at, text.size());
+    return end == kNone && !is_open(step) ? text.size() : end;
+  }
+  if (type == Type::Number || type == Type::Hex) {
+    const std::size_t end = end_of_run(text, at, type == Type::Hex ? is_hex_digit : is_digit);
+    const bool goes_on = type == Type::Hex && end < text.size() && is_letter(text[end]);
+    return end == at || end - at > kMostIdDigits || goes_on ? kNone : end;
+  }
+  if (type == Type::Duration) {
+    const auto fits = [](char c) {
+      return is_digit(c) || is_letter(c) || c == '.' || c == '-' || (c & 0x80) != 0;
+    };
+    return end_of_run(text, at, fits);
+  }
+  if (type == Type::Server && text.substr(at, 1) == "{")
+    return std::min(text.find('}', at), text.size() - 1) + 1;
+  const std::size_t blank = end_of_run(text, at, [](char c) { return !is_blank(c); });
+  return std::min(blank, find_fixed(step + 1, text, at, blank));
+}
+
+// Returns the position after the step, or npos if it does not fit.
+std::size_t Pattern::take(std::size_t step, std::string_view text, std::size_t at, Values& values) const {
+  const Type type = steps_[step].type;
+  if (type == Type::Fixed) return end_of_fixed(step, text, at);
+  const std::size_t end = end_of_field(step, text, at);
+  if (end == kNone) return kNone;
+  std::string_view value = text.substr(at, end - at);
+  if (type == Type::Server && value.substr(0, 1) == "{") {
+    // "{Voter vault-2 10.0.0.2:8201}"
+    Scan server(value.substr(1, value.find('}') - 1));
+    server.take_word();
+    value = server.take_word();
+    values.offer(Slot::PeerAddress, server.take_word());
+  }
+  if (type != Type::Text) value = Scan(value).take_word();
+  if (type == Type::Url) value = address_in(value);
+  if (type == Type::Vote && !has_word(value, "vote")) return kNone;
+  while (type == Type::Hex && value.size() > 1 && value[0] == '0') value.remove_prefix(1);
+  // raft-rs writes "vote" in the message, and "MsgRequestPreVote" in a field.
+  const Slot slot = steps_[step].slot;
+  const bool is_plain_vote =
+      slot == Slot::Vote && !has_word(value, "prevote") && !has_word(value, "pre-vote");
+  if (!is_plain_vote && value != "<nil>") values.offer(slot, value);
+  return end;
+}
+
+bool Pattern::fits(std::string_view text, Values& values) const {
+  std::size_t at = 0;
+  std::size_t matched = 0;  // the end of the last section that fit
+  for (std::size_t step = 0; step < steps_.size(); ++step) {
+    if (steps_[step].is_optional) at = matched = at == kNone ? matched : at;
+    if (at != kNone) at = take(step, text, at, values);
+    if (at == kNone && step < required_) return false;
+  }
+  return !is_whole_ || at == text.size();
+}
+
+bool Pattern::has(Slot slot) const {
+  return std::any_of(steps_.begin(), steps_.end(), [&](const Step& step) { return step.slot == slot; });
+}
+
+std::size_t Pattern::weight() const {
+  std::size_t sum = 0;
+  for (std::size_t step = 0; step < required_; ++step) sum += steps_[step].fixed.size();
+  return sum;
+}
+
+std::vector<std::string_view> Pattern::keys() const {
+  std::vector<std::string_view> words;
+  for (std::size_t step = 0; step < required_; ++step) {
+    const std::string_view fixed = steps_[step].fixed;
+    const bool begins =
+        step == 0 || steps_[step - 1].type == Type::Text || steps_[step - 1].type == Type::Number;
+    for (std::size_t at = 0; at < fixed.size(); ++at) {
+      const std::size_t end = end_of_run(fixed, at, is_letter);
+      if (end > at && (at > 0 || begins) && (end < fixed.size() || !is_open(step)))
+        words.push_back(fixed.substr(at, end - at));
+      at = end;
+    }
+  }
+  return words;
+}
+
+std::vector<std::string_view> Pattern::fixed_texts() const {
+  std::vector<std::string_view> texts;
+  for (const Step& step : steps_) {
+    if (step.type == Type::Fixed) texts.emplace_back(step.fixed);
+  }
+  return texts;
+}
+
+PatternIndex::PatternIndex(const std::vector<const Pattern*>& patterns) {
+  std::map<std::string_view, std::size_t> uses;
+  for (const Pattern* pattern : patterns) {
+    for (const std::string_view key : pattern->keys()) ++uses[key];
+  }
+  while (buckets_.size() < 4 * patterns.size()) buckets_.resize(2 * buckets_.size());
+  for (std::size_t i = 0; i < patterns.size(); ++i) {
+    const std::vector<std::string_view> keys = patterns[i]->keys();
+    const auto is_rarer = [&](std::string_view a, std::string_view b) {
+      return uses[a] * b.size() < uses[b] * a.size();  // short words are more frequent in other messages
+    };
+    std::uint32_t hash = kNoLetters;
+    for (const char c : *std::min_element(keys.begin(), keys.end(), is_rarer)) hash = hash_with(hash, c);
+    buckets_[hash & (buckets_.size() - 1)].push_back({hash, static_cast<std::uint32_t>(i)});
+  }
+}
+
+std::size_t PatternIndex::look_up(std::string_view text, Candidates& found) const {
+  text = text.substr(0, kMostIndexedBytes);
+  std::size_t count = 0;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    if (!is_letter(text[at])) continue;
+    std::uint32_t hash = kNoLetters;
+    for (; at < text.size() && is_letter(text[at]); ++at) hash = hash_with(hash, text[at]);
+    for (const Entry& entry : buckets_[hash & (buckets_.size() - 1)]) {
+      if (entry.hash != hash || count == found.size()) continue;
+      std::uint32_t* const end = found.data() + count;
+      std::uint32_t* const place = std::lower_bound(found.data(), end, entry.pattern);
+      if (place != end && *place == entry.pattern) continue;
+      std::copy_backward(place, end, end + 1);
+      *place = entry.pattern;
+      ++count;
+    }
+  }
+  return count;
+}
+
+std::string_view address_in(std::string_view url) {
+  while (!url.empty() && (url[0] == '[' || url[0] == '"')) url.remove_prefix(1);
+  if (const std::size_t scheme = url.find("://"); scheme != kNone) url.remove_prefix(scheme + 3);
+  return url.substr(0, url.find_first_of("/\",] ", url.empty() || url[0] != '[' ? 0 : url.find(']') + 1));
+}
+
+}  // namespace raftarium::logs

@@ -1,0 +1,167 @@
+// The messages in assets/logs: each row tests itself by its sample, and mistakes in a row are reported clearly.
+
+#include <algorithm>
+#include <deque>
+#include <fstream>
+#include <iterator>
+
+#include "json/field_reader.h"
+#include "logs/lines/rows.h"
+#include "logs/lines/understand.h"
+#include "readings.h"
+#include "support/test.h"
+
+using namespace raftarium;  // NOLINT(google-build-using-namespace)
+
+namespace {
+
+std::string line_yields(const std::string& line) {
+  logs::Record record;
+  logs::Reading reading;
+  logs::understand_line(line, std::nullopt, record, reading);
+  return yields_of(reading);
+}
+
+// Returns the mistakes of a table with one row, which is on line 2.
+std::string mistakes_in_row(const std::string& fields) {
+  const std::string text =
+      "{\"messages\": [\n{" + fields + R"(, "versions": "1", "sample": "a", "yields": "b"}]})";
+  const auto tables = logs::load_message_tables({{"new.json", text}});
+  return tables ? "" : tables.error().message;
+}
+
+// Returns what the pattern takes for {detail}, or "no" if it does not fit.
+std::string detail_taken(const char* words, const std::string& text) {
+  const auto patterns = logs::Pattern::parse(words, logs::Pattern::Type::Hex);
+  REQUIRE(patterns.ok());
+  for (const logs::Pattern& pattern : *patterns) {
+    logs::Values values;
+    if (pattern.fits(text, values)) return std::string(values[logs::Slot::Detail]);
+  }
+  return "no";
+}
+
+}  // namespace
+
+TEST_CASE("each row of messages and errors matches its sample, which yields what the row says") {
+  // The files are read from the disk, because the built-in ones have no lines to report.
+  std::deque<std::string> texts;
+  std::vector<logs::TableFile> files = logs::built_in_tables();
+  for (logs::TableFile& file : files) {
+    std::ifstream in(RAFTARIUM_MESSAGE_TABLES "/" + std::string(file.name));
+    file.text = texts.emplace_back(std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>());
+  }
+  const auto tables = logs::load_message_tables(files);
+  REQUIRE_MESSAGE(tables.ok(), tables.error().message);
+  std::size_t count = 0;
+  for (const logs::TableFile& file : files) {
+    const auto text = json::JsonText::parse(std::string(file.name), file.text);
+    for (const char* section : {"messages", "errors"}) {
+      for (std::size_t i = 0; text->root().contains(section) && i < text->root()[section].size();
+           ++i, ++count) {
+        const json::Json& row = text->root()[section][i];
+        const std::string path = json::FieldReader::item(section, i);
+        logs::Record record;
+        logs::Reading reading;
+        logs::understand_line(row["sample"].get_ref<const std::string&>(), std::nullopt, record, reading);
+        const json::Words matched(reading.rows.begin(), reading.rows.end());
+        const bool is_own =
+            std::count(matched.begin(), matched.end(), std::string(file.name) + ": " + path) > 0;
+        const std::string instead = matched.empty() ? "no row" : json::list(matched);
+        EXPECT_MESSAGE(is_own,
+                       text->error(path + ".sample", "expected this row to match \"" +
+                                                         std::string(record.message) + "\", got " + instead)
+                           .message);
+        const std::string got = yields_of(reading);
+        EXPECT_MESSAGE(got == row["yields"].get<std::string>(),
+                       text->error(path + ".yields", "the sample yields \"" + got + '"').message);
+      }
+    }
+  }
+  EXPECT(count == tables->messages.rows.size() + tables->errors.rows.size());
+  EXPECT(count > 250);
+}
+
+TEST_CASE("a mistake in a row is reported with its place and what was expected") {
+  EXPECT(mistakes_in_row(R"("words": "became leader at {term}", "event": "leader")").empty());
+  EXPECT(mistakes_in_row(R"("words": "became leader at {trem}")") ==
+         R"(new.json:2:11: messages[0].words: unknown field {trem} (did you mean "term"?))");
+  const std::pair<const char*, const char*> wrong[] = {
+      {R"("words": "lost {peer:hexx}")", R"(unknown type "hexx" (did you mean "hex"?))"},
+      {R"("words": "lost {peer")", "expected } after {peer"},
+      {R"("words": "lost {*}{peer}")", "expected fixed words before {peer}"},
+      {R"("words": "{peer}{?} is lost")", "expected at least one whole fixed word"},
+      {R"("words": "<a|b|c><a|b|c><a|b|c><a|b|c> x")", "at most 64 combinations"},
+      {R"("words": "won", "event": "leeder")", R"((did you mean "leader"?))"},
+      {R"("words": "won", "evnt": "leader")", R"(unknown field (did you mean "event"?))"},
+      {R"("words": "won", "event": "sign")", R"(the field "sign" is missing)"},
+      {R"("words": "won", "marks": ["prevote"])", "messages[0].marks[0]: expected one of: pre_vote"},
+      {R"("words": "won", "if": ["term"])", "messages[0].if: expected an object, got an array"},
+      {R"("words": "won", "fields": {"term": 5})", "messages[0].fields.term: expected a text, got 5"},
+      {R"("event": "leader")", R"(the field "words" is missing)"}};
+  for (const auto& one : wrong) {
+    const std::string message = mistakes_in_row(one.first);
+    EXPECT_MESSAGE(message.find(one.second) != std::string::npos, message);
+    EXPECT_MESSAGE(message.substr(0, 11) == "new.json:2:", message);
+  }
+}
+
+TEST_CASE("a mistake in a product is reported") {
+  const auto mistakes = [](const std::string& product) {
+    const std::string text = "{\"product\": " + product + "}";
+    const auto tables = logs::load_message_tables(
+        {{"a.json", R"({"product": {"name": "a", "title": "A", "loggers": ["x"]}})"}, {"b.json", text}});
+    return tables ? "" : tables.error().message;
+  };
+  EXPECT(mistakes(R"({"name": "b", "title": "B", "library": "a"})").empty());
+  EXPECT(mistakes(R"({"name": "a", "title": "B"})").find("another file describes this product") !=
+         std::string::npos);
+  EXPECT(
+      mistakes(R"({"name": "b", "title": "B", "library": "c"})").find("product.library: expected one of") !=
+      std::string::npos);
+  EXPECT(mistakes(R"({"name": "b", "title": "B", "loggers": ["x"]})").find("no other product has") !=
+         std::string::npos);
+  EXPECT(mistakes("5").find("expected an object, got 5") != std::string::npos);
+}
+
+TEST_CASE("the notation of patterns") {
+  EXPECT(detail_taken("lost {detail}", "LOST \t n1, and more") == "n1");
+  EXPECT(detail_taken("lost {detail}: gone", "lost [::1]:80: gone") == "[::1]:80");
+  EXPECT(detail_taken("lost", "lostness") == "no");
+  EXPECT(detail_taken("lost{$}", "lost it") == "no");
+  EXPECT(detail_taken("{*}to {detail}", "into a, to b") == "b");
+  EXPECT(detail_taken("<won|lost> {detail:hex}", "lost 00ff") == "ff");
+  EXPECT(detail_taken("lost {detail:hex}", "lost fear") == "no");
+  EXPECT(detail_taken("lost{?} in {term}{?} at {detail}", "lost at home") == "home");
+  EXPECT(detail_taken("lost{?} at {detail}", "lost").empty());
+  EXPECT(detail_taken("at {detail:url}", "at [\"https://[::1]:2380/raft\"]") == "[::1]:2380");
+  EXPECT(detail_taken("set {{detail:text}} <nil>", "set {a, b} <nil>") == "a, b");
+}
+
+TEST_CASE("the index offers only the patterns that share a rare word with a line, however many there are") {
+  std::vector<logs::Pattern> all;
+  for (int i = 0; i < 26 * 26; ++i) {
+    const std::string word = {'x', static_cast<char>('a' + i / 26), static_cast<char>('a' + i % 26)};
+    all.push_back(
+        logs::Pattern::parse("failed to " + word + " {peer}", logs::Pattern::Type::Word)->front());
+  }
+  std::vector<const logs::Pattern*> patterns;
+  patterns.reserve(all.size());
+  for (const logs::Pattern& pattern : all) patterns.push_back(&pattern);
+  const logs::PatternIndex index(patterns);
+  logs::PatternIndex::Candidates found;
+  REQUIRE(index.look_up("Failed to xba n1, failed to XAB, failed to xba", found) == 2);
+  EXPECT(found[0] == 1);
+  EXPECT(found[1] == 26);
+  EXPECT(index.look_up("failed to do anything", found) == 0);
+}
+
+TEST_CASE("an error without a row counts only if a known product wrote it") {
+  const std::string error = "request failed: error=\"x509: certificate signed by unknown authority\"";
+  EXPECT(line_yields("2026-03-01T10:00:00.250Z [ERROR] agent.server: " + error) ==
+         "consul: sign reason=certificate_authority sign=cert_authority");
+  EXPECT(line_yields("2026-03-01T10:00:00.250Z [ERROR] auth.ldap: " + error) == "not read");
+  EXPECT(line_yields(
+             R"(time="2026-03-01T10:00:00Z" level=error msg="failed to start container" error=timeout)") ==
+         "not read");
+}
