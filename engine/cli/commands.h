@@ -63,7 +63,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err);
 struct LogsRequest {
   std::vector<std::string> paths;  // files, folders, archives; "-": standard input
   std::string format;              // of all lines; empty: detected for each line
-  std::string group;               // the Raft group to report on; empty: the busiest
+  std::string group;               // the Raft group to report on; empty: the one with most trouble
   std::string report;              // a Markdown file; its diagram is written next to it
   // A file for a scenario that reproduces the incident; one with the remedy is written next to it.
   std::string reproduce;
@@ -71,6 +71,7 @@ struct LogsRequest {
   bool events = false;     // only the events, as NDJSON
   bool follow = false;     // keep reading as the files grow, and print what is new
   bool anonymise = false;  // no names or addresses
+  bool exit_code = false;  // end with 1 if the logs show any trouble
 };
 // Reads the logs of a real cluster. Exit code 1: they show that a rule of Raft was broken.
 int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -12,13 +13,15 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "json/did_you_mean.h"
-#include "logs/merge/anonymise.h"
+#include "logs/lines/tables.h"
 #include "logs/merge/files.h"
 #include "logs/merge/ndjson.h"
 #include "logs/merge/reader.h"
+#include "logs/tell/groups.h"
 #include "logs/tell/news.h"
 #include "logs/tell/report.h"
 #include "logs/tell/reproduce.h"
+#include "logs/why/wording.h"
 
 namespace raftarium::cli {
 
@@ -33,29 +36,77 @@ std::vector<std::string> formats() {
   return names;
 }
 
-void tell_unread(std::ostream& err, const logs::Collection& found, const logs::Unread& unread,
-                 const char* what) {
-  if (unread.lines == 0) return;
-  err << unread.lines << (unread.lines == 1 ? " line " : " lines ") << what << ", for example "
-      << found.place(unread.example) << ": " << unread.text << '\n';
+// Errors name files, so --anonymise only counts them.
+void tell_complaints(const std::vector<std::string>& complaints, const LogsRequest& request,
+                     std::ostream& err) {
+  if (!request.anonymise) {
+    for (const std::string& complaint : complaints) err << complaint << '\n';
+  } else if (!complaints.empty()) {
+    err << "logs: " << logs::counted(complaints.size(), "file")
+        << " cannot be read; leave out --anonymise to see why\n";
+  }
+}
+
+// Reports the lines that did not become events.
+void tell_left_out(const logs::Collection& found, std::ostream& err) {
+  for (const auto& [unread, what] : {std::pair(&found.unread_raft, " about Raft not understood"),
+                                     std::pair(&found.unread, " in an unknown format")}) {
+    if (unread->lines == 0) continue;
+    err << logs::counted(unread->lines, "line") << what << ", for example " << found.place(unread->example)
+        << (unread->text.empty() ? "" : ": ") << unread->text << '\n';
+  }
+  if (found.dropped > 0)
+    err << "logs: too many events or groups, so " << logs::counted(found.dropped, "event")
+        << " had to be left out; read a shorter period\n";
+  if (found.foreign != 0)
+    err << "logs: found a log of " << logs::products()[found.foreign].title << ", which cannot be read\n";
 }
 
 // Explains why no events were found.
-void tell_nothing(std::ostream& err, const logs::Collection& found, const std::string& format) {
+void tell_nothing(const logs::Collection& found, const std::string& format, std::ostream& err) {
   err << "logs: ";
-  if (found.lines == 0) {
-    err << "the files contain no lines";
-  } else {
-    err << "found nothing about Raft in " << found.lines << (found.lines == 1 ? " line" : " lines");
-  }
-  if (found.lines > 0 && !format.empty()) {
+  if (found.foreign == 0)
+    err << (found.lines == 0 ? "the files contain no lines"
+                             : "found nothing about Raft in " + logs::counted(found.lines, "line"));
+  if (found.lines > 0 && found.foreign == 0 && !format.empty()) {
     err << " with --format " << format << "; leave out --format";
     if (found.otherwise != logs::Dialect::Unknown) err << " to read them as " << name_of(found.otherwise);
     err << '\n';
     return;
   }
-  err << "; supported are logs of etcd, Consul, Nomad, Vault, TiKV and PD, and the format described in "
-         "assets/docs/log_format.md\n";
+  std::vector<std::string> titles;
+  for (const logs::Product& product : logs::products()) {
+    if (product.is_read && !product.is_library && !product.title.empty()) titles.push_back(product.title);
+  }
+  err << (found.foreign == 0 ? "; " : "") << "supported are logs of " << base::listed(titles)
+      << ", and the format described in assets/docs/log_format.md\n";
+}
+
+logs::Account account_of(logs::Collection found, const LogsRequest& request) {
+  logs::History history(std::move(found), request.group);
+  if (request.anonymise) history.anonymise();
+  return logs::Account(std::move(history));
+}
+
+// Without --exit-code, only a broken rule of Raft counts, and only in a report.
+int status_of(const logs::Account& account, const LogsRequest& request) {
+  const auto& findings = account.diagnosis.findings;
+  if (request.exit_code) return !findings.empty() || account.history.survey().has_trouble() ? 1 : 0;
+  return !request.events && !request.follow && !findings.empty() &&
+                 findings.front().cause == logs::Cause::BrokenRule
+             ? 1
+             : 0;
+}
+
+// With many groups, the overview comes first. The worst group follows if there is something to say about it.
+void write_for_people(const logs::Account& account, std::ostream& out) {
+  const logs::History& history = account.history;
+  if (history.survey().groups == 0) return write_text(account, out);
+  out << summary_of_groups(history) << '\n';
+  write_groups(history, out);
+  if (account.diagnosis.findings.empty() && history.survey().troubled.empty()) return;
+  out << "\nIn detail, " << name_of_group(history) << ":\n";
+  write_text(account, out);
 }
 
 // The logs that are read, which must not be overwritten.
@@ -133,30 +184,38 @@ int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, 
   paths.erase(dash, paths.end());
   const bool files_too = !paths.empty();
   logs::GrowingFiles files(std::move(paths), reader);
+  // After this silence, an election that is still open has failed.
+  constexpr std::chrono::seconds kSilence{10};
   logs::News news;
+  const logs::Collection& found = reader.collection();
   std::uint64_t events = 0;
+  auto last_event = std::chrono::steady_clock::now();
+  bool told_final = true;
   bool told_nothing = false;
+  int status = request.exit_code ? 2 : 0;
   while (true) {
     // Reports new lines in batches: the more events there are, the longer it takes to sort them.
-    const auto most_us = static_cast<std::int64_t>(300'000 + 2 * reader.collection().events.size());
-    const auto bytes = wait(input, most_us);
+    const auto bytes = wait(input, static_cast<std::int64_t>(300'000 + 2 * found.events.size()));
     if (bytes && input) files.add_input(*bytes);
     if (!bytes) files.end_input();
     input = input && bytes;
     files.read_more();
-    for (const std::string& complaint : files.take_complaints()) err << complaint << '\n';
+    tell_complaints(files.take_complaints(), request, err);
     if (input && !bytes->empty()) continue;
-    const bool misread = reader.collection().otherwise != logs::Dialect::Unknown && events == 0;
-    if (misread && reader.collection().events.empty() && !std::exchange(told_nothing, true))
-      tell_nothing(err, reader.collection(), request.format);
-    if (reader.collection().events_read != events) {
-      events = reader.collection().events_read;
-      logs::Collection found = reader.collection();
-      const std::string group = request.anonymise ? logs::anonymise(found, request.group) : request.group;
-      for (const std::string& line : news.tell(logs::Account(std::move(found), group))) out << line << '\n';
+    const bool misread = found.otherwise != logs::Dialect::Unknown && found.events.empty();
+    if (misread && !std::exchange(told_nothing, true)) tell_nothing(found, request.format, err);
+    const bool ends = !input && !files_too;
+    const bool grew = std::exchange(events, found.events_read) != found.events_read;
+    if (grew) last_event = std::chrono::steady_clock::now();
+    const bool is_final = ends || std::chrono::steady_clock::now() - last_event > kSilence;
+    if (grew || (is_final && !told_final)) {
+      const logs::Account account = account_of(found, request);
+      for (const std::string& line : news.tell(account, is_final)) out << line << '\n';
       out.flush();
+      told_final = is_final;
+      status = status_of(account, request);
     }
-    if (!input && !files_too) return 0;
+    if (ends) return status;
   }
 }
 
@@ -177,26 +236,24 @@ int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) 
   logs::Reader reader(only);
   if (request.follow) return follow(request, reader, out, err);
   const std::vector<std::string> complaints = logs::read_files(request.paths, reader);
-  for (const std::string& complaint : complaints) err << complaint << '\n';
-  const logs::Collection& found = reader.collection();
-  tell_unread(err, found, found.unread_raft, "about Raft not understood");
-  tell_unread(err, found, found.unread, "in an unknown format");
-  if (found.events.empty()) {
-    if (found.lines > 0 || complaints.empty()) tell_nothing(err, found, request.format);
+  tell_complaints(complaints, request, err);
+  const bool is_empty = reader.collection().events.empty();
+  const logs::Account account = account_of(reader.take(), request);
+  const logs::Collection& found = account.history.collection();
+  tell_left_out(found, err);
+  if (is_empty) {
+    if (found.lines > 0 || complaints.empty()) tell_nothing(found, request.format, err);
     return 2;
   }
-  logs::Collection all = reader.take();
-  const std::string group = request.anonymise ? logs::anonymise(all, request.group) : request.group;
-  const logs::Account account(std::move(all), group);
   if (account.history.group() == logs::kNobody) {
     const std::string known = other_groups(account.history);
-    err << "logs --group: no cluster, group or member is called \"" << request.group << "\"; "
+    err << "logs --group: no cluster, group or member "
+        << (request.anonymise ? "has this name" : "is called \"" + request.group + '"') << "; "
         << (known.empty() ? "these logs contain only one: leave out --group" : "choose one of " + known)
         << '\n';
     return 2;
   }
-  const auto& findings = account.diagnosis.findings;
-  const int status = !findings.empty() && findings.front().cause == logs::Cause::BrokenRule ? 1 : 0;
+  const int status = status_of(account, request);
   const bool for_programs = request.events || request.json;
   if (!request.report.empty() || !request.reproduce.empty()) {
     const Files files{request.paths, err};
@@ -209,12 +266,10 @@ int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) 
   if (request.events) {
     for (const logs::Event& event : account.history.events())
       out << to_ndjson(account.history, event) << '\n';
-    return 0;
-  }
-  if (request.json) {
+  } else if (request.json) {
     write_json(account, out);
   } else {
-    write_text(account, out);
+    write_for_people(account, out);
   }
   return status;
 }

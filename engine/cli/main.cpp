@@ -233,7 +233,7 @@ int main(int argc, char** argv) {
                    "Format of all lines: etcd, hashicorp, tikv, ndjson or etcd-tla (default: detected)");
   logs->add_option("--group", logs_request.group,
                    "Cluster or Raft group (TiKV region) to report on, if the logs contain several "
-                   "(default: the busiest)");
+                   "(default: the one with most trouble)");
   CLI::Option* report =
       logs->add_option("--report", logs_request.report,
                        "Write a postmortem page to this file (Markdown), and its diagram next to it (SVG)");
@@ -244,10 +244,13 @@ int main(int argc, char** argv) {
       logs->add_flag("--json", logs_request.json, "Print the whole report as one JSON object");
   CLI::Option* events =
       logs->add_flag("--events", logs_request.events, "Print every event, one JSON object per line");
-  logs->add_flag("--follow", logs_request.follow, "Keep reading as the files grow, and print what is new")
+  logs->add_flag("--follow", logs_request.follow,
+                 "Keep reading as the files grow; print what is new, and take back what was wrong")
       ->excludes(report, reproduce, json, events);
   logs->add_flag("--anonymise", logs_request.anonymise,
                  "Call members n1, n2, ... and leave out addresses, hosts, paths and keys in all output");
+  logs->add_flag("--exit-code", logs_request.exit_code,
+                 "End with 1 if the logs show trouble, and with 0 if not");
 
   cli::WalRequest log;
   CLI::App* wal = program.add_subcommand("wal", "Inspect or repair a member's log on disk");

@@ -9,10 +9,12 @@ raftarium_module(
     lines/file_names.cpp lines/order.cpp lines/own_words.cpp lines/pattern.cpp lines/record.cpp
     lines/scan.cpp lines/search_word.cpp lines/stamp.cpp lines/tables.cpp lines/understand.cpp lines/width.cpp
     lines/collectors.cpp
-    files/documents.cpp files/mail.cpp files/pages.cpp files/table.cpp files/unpack.cpp files/zip.cpp
-    merge/agreement.cpp merge/anonymise.cpp merge/clocks.cpp merge/clusters.cpp merge/collection.cpp
-    merge/files.cpp merge/history.cpp merge/jumps.cpp merge/members.cpp merge/messages.cpp merge/nameless.cpp
-    merge/ndjson.cpp merge/reader.cpp merge/votes.cpp
+    files/archives.cpp files/documents.cpp files/joiner.cpp files/mail.cpp files/pages.cpp files/prose.cpp
+    files/table.cpp files/unpack.cpp
+    merge/agreement.cpp merge/anonymise.cpp merge/clocks.cpp merge/collection.cpp merge/files.cpp merge/groups.cpp
+    merge/history.cpp merge/jumps.cpp merge/keeper.cpp merge/members.cpp merge/messages.cpp merge/ndjson.cpp
+    merge/reader.cpp merge/source.cpp merge/survey.cpp merge/times.cpp merge/votes.cpp
+    tell/groups.cpp
     why/causes.cpp why/chronicle.cpp why/diagnosis.cpp why/farewell.cpp why/hearsay.cpp why/judge.cpp
     why/memories.cpp why/outages.cpp why/reigns.cpp why/remedies.cpp why/repeats.cpp why/returner.cpp
     why/sides.cpp why/stalls.cpp why/steady.cpp why/summary.cpp why/timekeeping.cpp why/untold.cpp
@@ -22,9 +24,10 @@ raftarium_module(
   HEADERS
     lines/as_written.h lines/event.h lines/fields.h lines/order.h lines/pattern.h lines/record.h lines/rows.h lines/scan.h
     lines/search_word.h lines/stamp.h lines/tables.h lines/understand.h lines/width.h
-    files/unpack.h
-    merge/anonymise.h merge/clocks.h merge/collection.h merge/files.h merge/history.h merge/members.h
-    merge/ndjson.h merge/reader.h merge/votes.h
+    files/joiner.h files/prose.h files/unpack.h
+    merge/collection.h merge/files.h merge/groups.h merge/history.h merge/keeper.h merge/members.h merge/ndjson.h
+    merge/reader.h merge/source.h merge/votes.h
+    tell/groups.h
     why/chronicle.h why/diagnosis.h why/judge.h why/memories.h why/outages.h why/reigns.h why/wording.h
     tell/account.h tell/at_moment.h tell/axis.h tell/news.h tell/report.h tell/reproduce.h
   DEPENDS archive lab json sim raft base log_tables

@@ -3,7 +3,6 @@
 
 #include "base/check.h"
 #include "fuzz/targets.h"
-#include "logs/merge/anonymise.h"
 #include "logs/merge/ndjson.h"
 #include "logs/merge/reader.h"
 #include "logs/tell/report.h"
@@ -45,8 +44,9 @@ void log_files(Input input) {
   const logs::Account account(found);
   write_all(account);
   check_events(account);
-  anonymise(found);
-  write_all(logs::Account(std::move(found)));
+  logs::History nameless(std::move(found));
+  nameless.anonymise();
+  write_all(logs::Account(std::move(nameless)));
 }
 
 }  // namespace raftarium::fuzz

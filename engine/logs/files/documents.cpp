@@ -1,10 +1,12 @@
 #include "logs/files/documents.h"
 
 #include <algorithm>
-#include <array>
+
+#include <nlohmann/json.hpp>
 
 #include "logs/files/unpack.h"
-#include "logs/lines/scan.h"
+#include "logs/files/words.h"
+#include "logs/lines/collectors.h"
 
 namespace raftarium::logs {
 
@@ -13,45 +15,39 @@ namespace {
 constexpr std::size_t kMostLists = 4;  // nested in each other
 
 // Names that services use for their lists of results.
-constexpr std::array<std::string_view, 7> kLists = {"events", "hits",    "result",   "results",
-                                                    "values", "records", "logEvents"};
-constexpr std::string_view kPairs = "values";  // from Loki: [["1766012599311000000", "the line"], …]
+constexpr std::string_view kLists =
+    "events hits result results values records logevents data logs entries tables rows resourcelogs scopelogs logrecords";
 
-bool is_space(char c) { return is_blank(c) || c == '\r' || c == '\n'; }
-
-// Returns the position of the next word.
-std::size_t next_word(std::string_view text, std::size_t from) {
-  while (from < text.size() && is_space(text[from])) ++from;
-  return from;
+// Whether the text ends with the name of such a list: `"hits":`
+bool ends_with_list(std::string_view text) {
+  text = trimmed(text);
+  if (!text.ends_with(':')) return false;
+  text = trimmed(text.substr(0, text.size() - 1));
+  if (!text.ends_with('"')) return false;
+  text.remove_suffix(1);
+  return is_among(text.substr(text.rfind('"') + 1), kLists);
 }
 
-// `"hits": [ {`, which occurs in log lines only inside quotes.
-bool has_list(std::string_view text) {
-  return std::any_of(kLists.begin(), kLists.end(), [&](std::string_view name) {
-    const std::string key = '"' + std::string(name) + '"';
-    for (std::size_t at = text.find(key); at != kNone; at = text.find(key, at + 1)) {
-      std::size_t next = next_word(text, at + key.size());
-      if (next >= text.size() || text[next] != ':') continue;
-      next = next_word(text, next + 1);
-      if (next >= text.size() || text[next] != '[') continue;
-      next = next_word(text, next + 1);
-      if (next < text.size() && text[next] == '{') return true;
-    }
-    return false;
-  });
+std::string in_quotes(std::string_view text) {
+  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
 }
 
 }  // namespace
 
 bool Documents::begin(std::string_view text) {
-  const std::size_t first = next_word(text, 0);
-  if (first == text.size()) return false;
-  const std::size_t second = next_word(text, first + 1);
+  const std::size_t first = past_blanks(text, 0);
+  const std::size_t second = past_blanks(text, first + 1);
   if (second == text.size()) return false;
   if (text[first] == '[') return text[second] == '{';
   if (text[first] != '{' || text[second] != '"') return false;
-  const bool apart = text.substr(first, second - first).find_first_of("\r\n") != kNone;
-  return apart || has_list(text.substr(0, text.find('\n')));
+  if (text.substr(first, second - first).find_first_of("\r\n") != kNone) return true;
+  // In log lines, `"hits": [ {` occurs only inside quotes.
+  text = text.substr(0, text.find('\n'));
+  for (std::size_t at = text.find('['); at != kNone; at = text.find('[', at + 1)) {
+    const std::string_view item = text.substr(past_blanks(text, at + 1));
+    if ((item.starts_with('{') || item.starts_with('[')) && ends_with_list(text.substr(0, at))) return true;
+  }
+  return text.starts_with("{\"columns\":[");
 }
 
 void Documents::finish() {
@@ -74,12 +70,7 @@ void Documents::add(char c) {
     return;
   }
   if (depth_ == 0) return add_between(c);
-  if (is_space(c)) return;
-  if (c == '[' && opens_list()) {
-    const bool pairs = text_.compare(text_.size() - kPairs.size() - 2, kPairs.size(), kPairs) == 0;
-    lists_.push_back({std::exchange(text_, {}), std::exchange(depth_, 0), begun_at_, pairs, handed_out_});
-    return;
-  }
+  if (is_blank(c) || c == '\r' || ends || (c == '[' && opens_list())) return;
   if (c == ',' && depth_ == 1 && text_[0] == '[') commas_.push_back(text_.size());
   keep(c);
   in_quotes_ = c == '"';
@@ -90,10 +81,10 @@ void Documents::add(char c) {
 // Handles a character outside of all objects.
 void Documents::add_between(char c) {
   if (text_.empty()) {
-    if (is_space(c) || c == ',') return;
-    if (c == ']') return end_list();
+    if (is_blank(c) || c == '\r' || c == '\n' || c == ',') return;
+    if (c == ']') return end_list("[]");
     if (c == '[' && lists_.empty()) return;
-    if (c == '{' || (c == '[' && lists_.back().pairs)) {
+    if (c == '{' || c == '[') {
       begun_at_ = line_ + 1;
       depth_ = 1;
       handed_out_ = false;
@@ -101,12 +92,8 @@ void Documents::add_between(char c) {
       return keep(c);
     }
     if (!lists_.empty()) {  // the list contains something else, which stays in the object
-      List& list = lists_.back();
-      text_ = std::move(list.before) + '[';
-      depth_ = list.depth + 1;
-      begun_at_ = list.line;
-      handed_out_ = list.any;
-      lists_.pop_back();
+      end_list("[");
+      ++depth_;
       return add(c);
     }
   }
@@ -115,21 +102,28 @@ void Documents::add_between(char c) {
   text_.clear();
 }
 
-// Whether the object's text ends with the name of a list of results.
-bool Documents::opens_list() const {
-  if (lists_.size() >= kMostLists) return false;
-  return std::any_of(kLists.begin(), kLists.end(), [&](std::string_view name) {
-    const std::size_t size = name.size() + 3;  // "name":
-    if (text_.size() <= size) return false;
-    const std::string_view end = std::string_view(text_).substr(text_.size() - size);
-    return end[0] == '"' && end.substr(1, name.size()) == name && end.substr(name.size() + 1) == "\":";
-  });
+// Begins a list if the object's text ends with the name of one.
+bool Documents::opens_list() {
+  if (lists_.size() >= kMostLists || !ends_with_list(text_)) return false;
+  Fields fields;
+  fields.read_cut_json(text_);
+  List list{text_, std::exchange(depth_, 0), begun_at_, {}, {}, handed_out_};
+  for (const auto& column : nlohmann::json::parse(fields.get("columns", "fields"), nullptr, false)) {
+    const auto& name = column.contains("name") ? column["name"] : column;
+    if (name.is_string()) list.columns.push_back(in_quotes(name.get_ref<const std::string&>()));
+  }
+  const std::string_view source = source_in(fields);
+  list.source = !source.empty() ? in_quotes(source) : lists_.empty() ? std::string() : lists_.back().source;
+  lists_.push_back(std::move(list));
+  text_.clear();
+  return true;
 }
 
-void Documents::end_list() {
+// Returns to the object around the list. `begin` stands for the list in its text.
+void Documents::end_list(std::string_view begin) {
   if (lists_.empty()) return;
   List& list = lists_.back();
-  text_ = std::move(list.before) + "[]";
+  text_ = std::move(list.before.append(begin));
   depth_ = list.depth;
   begun_at_ = list.line;
   handed_out_ = list.any;
@@ -137,20 +131,39 @@ void Documents::end_list() {
 }
 
 void Documents::end_object() {
-  const bool pair = text_[0] == '[';
-  if (!handed_out_) take_(pair ? whole_pair() : text_, begun_at_);
+  const bool inherits = !lists_.empty() && !lists_.back().source.empty() && text_.starts_with("{\"");
+  if (inherits) text_.insert(1, "\"hostname\":" + lists_.back().source + ',');
+  if (!handed_out_) take_(text_[0] == '[' ? object_of_row() : text_, begun_at_);
   for (List& list : lists_) list.any = true;
   text_.clear();
 }
 
-// {"stream":{"pod":"etcd-0"},"time":"1766012599311000000","line":"…"}
-std::string Documents::whole_pair() const {
-  if (commas_.empty()) return text_;
+// Azure, Splunk and Elastic name the columns before the rows. CloudWatch Insights names each cell:
+// {"field":"@message","value":"…"}. Loki has a time and a line: ["1766012599311000000","…"].
+std::string Documents::object_of_row() const {
+  constexpr std::string_view kField = "{\"field\":";
+  constexpr std::string_view kValue = ",\"value\":";
   const List& list = lists_.back();
-  const std::size_t end = commas_.size() > 1 ? commas_[1] : text_.size() - 1;
-  return list.before.substr(0, list.before.size() - kPairs.size() - 3) +
-         "\"time\":" + text_.substr(1, commas_[0] - 1) +
-         ",\"line\":" + text_.substr(commas_[0] + 1, end - commas_[0] - 1) + std::string(list.depth, '}');
+  const bool is_pair = list.columns.empty() && !text_.substr(1, kField.size()).starts_with(kField);
+  const std::vector<std::string> pair = {"\"time\"", "\"line\""};
+  const std::vector<std::string>& columns = is_pair ? pair : list.columns;
+  std::string object =
+      is_pair ? list.before.substr(0, list.before.rfind('"', list.before.size() - 3)) : "{";
+  for (std::size_t i = 0, from = 1; i <= commas_.size() && from < text_.size(); ++i) {
+    const std::size_t end = std::min(i < commas_.size() ? commas_[i] : kNone, text_.size() - 1);
+    const std::string cell = text_.substr(from, end - from);
+    from = end + 1;
+    if (const std::size_t value = cell.find(kValue);
+        cell.starts_with(kField) && value != kNone && value > kField.size()) {
+      object +=
+          cell.substr(kField.size(), value - kField.size()) + ':' + cell.substr(value + kValue.size());
+      object.back() = ',';
+    } else if (i < columns.size()) {
+      object += columns[i] + ':' + cell + ',';
+    }
+  }
+  if (object.ends_with(',')) object.pop_back();
+  return object.append(is_pair ? list.depth : 1, '}');
 }
 
 }  // namespace raftarium::logs

@@ -33,16 +33,17 @@ class Documents {
     std::string before;  // the object's text before the list
     std::size_t depth = 0;
     std::uint64_t line = 0;
-    bool pairs = false;  // each item is a list of a time and a line
-    bool any = false;    // an item was passed on
+    std::vector<std::string> columns;  // in quotes; empty unless its items are rows of a table
+    std::string source;                // of all its items, in quotes
+    bool any = false;                  // an item was passed on
   };
 
   void add(char c);
   void add_between(char c);
-  bool opens_list() const;
-  void end_list();
+  bool opens_list();
+  void end_list(std::string_view begin);
   void end_object();
-  std::string whole_pair() const;
+  std::string object_of_row() const;
   void keep(char c);
 
   Take take_;
@@ -54,7 +55,7 @@ class Documents {
   bool escaped_ = false;
   bool handed_out_ = false;  // its items were passed on already
   std::vector<List> lists_;
-  std::vector<std::size_t> commas_;  // between the items of a pair
+  std::vector<std::size_t> commas_;  // between the cells of a row
 };
 
 }  // namespace raftarium::logs

@@ -1,5 +1,5 @@
 #pragma once
-// Formats: what the Unpacker finds in files. Private to logs/.
+// Formats: the kinds of files that the Unpacker reads. Private to logs/.
 
 #include <cstddef>
 #include <memory>
@@ -19,35 +19,45 @@ class Unpacker::Format {
   virtual void flush() {}
 };
 
-// A file inside an archive. If one cannot be read, the others still are.
-class Entry {
- public:
-  void begin(std::string name, LineSink& sink, int layer) {
-    file_ = std::make_unique<Unpacker>(std::move(name), sink, layer);
-  }
-  void add(std::string_view bytes) {
-    if (file_) hear(file_->add(bytes));
-  }
-  void end() {
-    if (file_) hear(file_->finish());
-    file_.reset();
-  }
-  // Describes what was wrong with the files that have ended.
-  base::Status complaint() const;
-
- private:
-  void hear(const base::Status& status);
-
-  std::unique_ptr<Unpacker> file_;
-  base::Status first_;
-  std::size_t others_ = 0;
+struct Origin {
+  std::string name;
+  LineSink& sink;
+  int layer = 0;  // the number of archives around the file
 };
 
-std::unique_ptr<Unpacker::Format> make_zip(std::string name, LineSink& sink, int layer);
+// A file with other files in it. If one cannot be read, the others still are.
+class Container : public Unpacker::Format {
+ public:
+  explicit Container(Origin origin) : origin_(std::move(origin)) {}
 
-// A mail, or the body of one in its encoded form. `begin` is the text that is_mail() accepted.
-bool is_mail(std::string_view begin);
-std::unique_ptr<Unpacker::Format> make_mail(std::string name, LineSink& sink, int layer,
-                                            std::string_view begin);
+ protected:
+  const Origin& origin() const { return origin_; }
+  // An empty path stands for the container's own text.
+  void begin_entry(const std::string& path, LineSink& sink);
+  void add_to_entry(std::string_view bytes) {
+    if (entry_) note(entry_->add(bytes));
+  }
+  void end_entry() {
+    if (entry_) note(entry_->finish());
+    entry_.reset();
+  }
+  // Returns the errors of the entries, or else `own`.
+  base::Status first_error(const base::Status& own = {}) const;
+
+ private:
+  void note(const base::Status& status);
+
+  Origin origin_;
+  std::unique_ptr<Unpacker> entry_;
+  base::Status first_;
+  std::size_t errors_ = 0;
+};
+
+inline constexpr std::size_t kTarBlock = 512;
+
+// Each returns null unless the first bytes of a file have this format.
+std::unique_ptr<Unpacker::Format> make_archive(const Origin& origin, std::string_view begin);
+// A mail, or the body of one in its encoded form.
+std::unique_ptr<Unpacker::Format> make_mail(const Origin& origin, std::string_view begin);
 
 }  // namespace raftarium::logs

@@ -2,21 +2,21 @@
 // Browsers save web pages in the same format (MHTML).
 
 #include <algorithm>
-#include <array>
+#include <deque>
 #include <set>
 #include <utility>
 #include <vector>
 
 #include "logs/files/formats.h"
+#include "logs/files/words.h"
 #include "logs/lines/record.h"
-#include "logs/lines/scan.h"
 
 namespace raftarium::logs {
 
 namespace {
 
 constexpr std::size_t kMostField = 16 * 1024;  // bytes of a field in a header
-constexpr std::size_t kMostMarks = 100'000;
+constexpr std::size_t kMostMarks = 300'000;
 constexpr std::size_t kShortestBroken = 60;  // length of lines that mail programs break with "="
 constexpr std::size_t kLongestSent = 78;     // length of the lines that they send
 
@@ -25,40 +25,31 @@ std::string_view without_return(std::string_view line) {
   return line;
 }
 
-std::string lowered(std::string_view text) {
-  std::string out;
-  for (const char c : text) out += lower(c);
-  return out;
-}
-
 // "Content-Type" of "Content-Type: text/plain". Empty if the line is no header field.
 std::string_view field_name(std::string_view line) {
   const std::string_view name = line.substr(0, std::min(line.find(':'), line.size()));
   const bool whole = name.size() < line.size() && std::all_of(name.begin(), name.end(), [](char c) {
-                       return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || c == '-';
+                       return is_digit(c) || is_letter(c) || c == '-';
                      });
   return whole ? name : std::string_view();
 }
 
 // Whether a field of this name occurs only in mails.
 bool is_of_mail(std::string_view name) {
-  static constexpr std::array<std::string_view, 11> kNames = {
-      "x-",         "arc-", "dkim-",   "return-path",  "delivered-to", "received",
-      "message-id", "from", "subject", "mime-version", "content-type"};
-  return std::any_of(kNames.begin(), kNames.end(), [&](std::string_view one) {
-    return begins_with(name, one) && (one.back() == '-' || name.size() == one.size());
-  });
+  return is_among(name.substr(0, name.find('-') + 1), "x- arc- dkim-") ||
+         is_among(name,
+                  "return-path delivered-to received message-id from subject mime-version content-type");
 }
 
 // The line before each message in a file with several ones (RFC 4155).
 bool is_postmark(std::string_view line) { return line.substr(0, 5) == "From "; }
 
 // "=3D" to "=". Invalid escapes stay unchanged.
-std::string from_quoted(std::string_view text) {
+std::string from_quoted(std::string_view text, char sign = '=') {
   std::string out;
   for (std::size_t i = 0; i < text.size(); ++i) {
     const bool escape =
-        text[i] == '=' && i + 2 < text.size() && is_hex_digit(text[i + 1]) && is_hex_digit(text[i + 2]);
+        text[i] == sign && i + 2 < text.size() && is_hex_digit(text[i + 1]) && is_hex_digit(text[i + 2]);
     out += escape ? static_cast<char>(hex_value(text[i + 1]) * 16 + hex_value(text[i + 2])) : text[i];
     if (escape) i += 2;
   }
@@ -71,8 +62,8 @@ class Base64 {
   std::string add(std::string_view text) {
     std::string out;
     for (const char c : text) {
-      const int value = value_of(c);
-      if (value < 0) continue;
+      const std::size_t value = kDigits.find(c == '-' ? '+' : c == '_' ? '/' : c);
+      if (value == kNone) continue;
       bits_ = (bits_ << 6U | static_cast<std::uint32_t>(value)) & 0xffffU;
       count_ += 6;
       if (count_ < 8) continue;
@@ -83,22 +74,11 @@ class Base64 {
   }
 
  private:
-  static int value_of(char c) {
-    if (c >= 'A' && c <= 'Z') return c - 'A';
-    if (c >= 'a' && c <= 'z') return c - 'a' + 26;
-    if (is_digit(c)) return c - '0' + 52;
-    return c == '+' || c == '-' ? 62 : c == '/' || c == '_' ? 63 : -1;
-  }
+  static constexpr std::string_view kDigits =
+      "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
   std::uint32_t bits_ = 0;
   unsigned count_ = 0;
 };
-
-// "n%C3%A4.log" to "nä.log".
-std::string from_percent(std::string_view text) {
-  std::string quoted;
-  for (const char c : text) quoted += c == '%' ? '=' : c;
-  return from_quoted(quoted);
-}
 
 // Decodes a name with non-English letters: "=?UTF-8?B?bjEubG9n?="
 std::string from_words(std::string_view text) {
@@ -138,7 +118,7 @@ std::string parameter(std::string_view value, std::string_view wanted) {
         const std::size_t language = found.empty() ? text.find('\'') : kNone;
         if (language != kNone)
           text = text.substr(std::min(text.find('\'', language + 1), text.size() - 1) + 1);
-        found += from_percent(text);
+        found += from_quoted(text, '%');
       } else {
         found += from_words(text);
       }
@@ -159,19 +139,15 @@ class Written : public LineSink {
       take_apart(text, record_);
       has_log_ = record_.stamp.has_value();
     }
-    while (marks_.size() > first_ + 1 && marks_[first_ + 1].line <= number) ++first_;
-    sink_.line(text, marks_.empty() ? number : marks_[first_].place + number - marks_[first_].line);
+    while (marks_.size() > 1 && marks_[1].line <= number) marks_.pop_front();
+    sink_.line(text, marks_.empty() ? number : marks_[0].place + number - marks_[0].line);
   }
   void end_text() override { sink_.end_text(); }
 
   // Notes that line `line` of the text is at line `place` of the mail.
   void mark(std::uint64_t line, std::uint64_t place) {
     const bool goes_on = !marks_.empty() && marks_.back().place + line == place + marks_.back().line;
-    if (goes_on) return;
-    if (first_ > kMostMarks)
-      marks_.erase(marks_.begin(), marks_.begin() + static_cast<std::ptrdiff_t>(first_));
-    if (first_ > kMostMarks) first_ = 0;
-    if (marks_.size() < 3 * kMostMarks) marks_.push_back({line, place});
+    if (!goes_on && marks_.size() < kMostMarks) marks_.push_back({line, place});
   }
   // Whether any line has a time, as log lines do.
   bool has_log() const { return has_log_; }
@@ -184,8 +160,7 @@ class Written : public LineSink {
   LineSink& sink_;
   Record record_;
   bool has_log_ = false;
-  std::vector<Mark> marks_;
-  std::size_t first_ = 0;  // the first mark still in use
+  std::deque<Mark> marks_;
 };
 
 // The headers of a message or one of its parts.
@@ -198,10 +173,9 @@ struct Head {
   bool del_space = false;  // that blank is not part of the text
 };
 
-class Mail : public Unpacker::Format {
+class Mail : public Container {
  public:
-  Mail(std::string name, LineSink& sink, int layer, bool has_head)
-      : name_(std::move(name)), sink_(sink), layer_(layer) {
+  Mail(const Origin& origin, bool has_head) : Container(origin) {
     if (has_head) return;
     head_.encoding = "quoted-printable";
     begin_body();
@@ -221,7 +195,7 @@ class Mail : public Unpacker::Format {
     if (!line_.empty()) take(std::exchange(line_, {}), false);
     if (place_ == Place::Head) begin_body();
     end_part();
-    return file_.complaint();
+    return first_error();
   }
 
  private:
@@ -300,8 +274,8 @@ class Mail : public Unpacker::Format {
 
   // Images, fonts, styles and signatures contain no logs.
   static bool is_of_no_use(std::string_view type) {
-    return begins_with(type, "image/") || begins_with(type, "audio/") || begins_with(type, "video/") ||
-           begins_with(type, "font/") || type == "text/css" || has_word(type, "signature");
+    return is_among(type.substr(0, type.find('/')), "image audio video font") || type == "text/css" ||
+           has_word(type, "signature");
   }
 
   void begin_body() {
@@ -319,12 +293,9 @@ class Mail : public Unpacker::Format {
     base64_ = Base64();
     lines_ = 0;
     soft_ = false;
-    if (body_.file.empty()) {
-      written_ = std::make_unique<Written>(sink_);
-      file_.begin(name_, *written_, layer_ + 1);
-    } else {
-      file_.begin(name_ + '/' + name_of_its_own(body_.file), sink_, layer_ + 1);
-    }
+    if (!body_.file.empty()) return begin_entry(name_of_its_own(body_.file), origin().sink);
+    written_ = std::make_unique<Written>(origin().sink);
+    begin_entry({}, *written_);
   }
 
   // Logs of several servers may have the same name. Adds a number, as browsers do: "etcd (2).log"
@@ -368,11 +339,11 @@ class Mail : public Unpacker::Format {
         if (c == '\n') written_->mark(++lines_, number_);
       }
     }
-    file_.add(text);
+    add_to_entry(text);
   }
 
   void end_part() {
-    file_.end();
+    end_entry();
     if (written_ && written_->has_log()) {
       for (Parts& parts : parts_) parts.has_log = true;
     }
@@ -380,9 +351,6 @@ class Mail : public Unpacker::Format {
     end_.clear();
   }
 
-  std::string name_;
-  LineSink& sink_;
-  int layer_;
   Place place_ = Place::Head;
   std::string line_;  // its end has not arrived yet
   std::uint64_t number_ = 0;
@@ -396,7 +364,6 @@ class Mail : public Unpacker::Format {
   Head body_;
   Base64 base64_;
   std::unique_ptr<Written> written_;
-  Entry file_;
   std::uint64_t lines_ = 0;  // that have begun
   std::string end_;          // the line end of its last line
   bool soft_ = false;        // its last line continues in the next one
@@ -429,11 +396,8 @@ bool has_head(std::string_view text) {
 
 }  // namespace
 
-bool is_mail(std::string_view begin) { return has_head(begin) || is_quoted(begin); }
-
-std::unique_ptr<Unpacker::Format> make_mail(std::string name, LineSink& sink, int layer,
-                                            std::string_view begin) {
-  return std::make_unique<Mail>(std::move(name), sink, layer, has_head(begin));
+std::unique_ptr<Unpacker::Format> make_mail(const Origin& origin, std::string_view begin) {
+  return has_head(begin) || is_quoted(begin) ? std::make_unique<Mail>(origin, has_head(begin)) : nullptr;
 }
 
 }  // namespace raftarium::logs

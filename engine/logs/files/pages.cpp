@@ -1,14 +1,13 @@
 #include "logs/files/pages.h"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 #include <utility>
 
 #include "base/encoding.h"
+#include "logs/files/words.h"
 #include "logs/lines/as_written.h"
 #include "logs/lines/fields.h"
-#include "logs/lines/scan.h"
 
 namespace raftarium::logs {
 
@@ -16,15 +15,6 @@ namespace {
 
 constexpr std::size_t kMostTag = 12;     // bytes of its name
 constexpr std::size_t kMostEscape = 10;  // "&#x1f600;"
-
-template <std::size_t kCount>
-bool is_one_of(std::string_view name, const std::array<std::string_view, kCount>& names) {
-  return std::find(names.begin(), names.end(), name) != names.end();
-}
-
-std::size_t past_blanks(std::string_view text, std::size_t at) {
-  return std::min(text.find_first_not_of(" \t\r\n", at), text.size());
-}
 
 }  // namespace
 
@@ -111,19 +101,19 @@ void Page::add_to_tag(char c, std::string& out) {
 }
 
 void Page::end_tag(std::string& out) {
-  static constexpr std::array<std::string_view, 3> kUnread = {"script", "style", "title"};
-  static constexpr std::array<std::string_view, 20> kLines = {
-      "br", "p",  "div", "tr", "li", "pre", "table",    "ul",      "ol",      "h1",
-      "h2", "h3", "h4",  "hr", "dt", "dd",  "textarea", "section", "article", "body"};
   in_tag_ = false;
   const std::string tag = std::exchange(tag_, {});
   std::string_view name = tag;
   const bool closes = name[0] == '/';
   name = name.substr(closes ? 1 : 0);
   name = name.substr(0, name.find_first_of("/ \t\r\n"));
-  if (!closes && is_one_of(name, kUnread)) {
+  if (!closes && is_among(name, "script style title")) {
     skipped_ = name;
-  } else if (is_one_of(name, kLines)) {
+  } else if (name.size() == 2 && name[0] == 'h' && is_digit(name[1])) {
+    // A heading is marked as in Markdown, so that it is read as prose.
+    lines_.end_line();
+    for (const char c : std::string_view(closes ? "" : "# ")) lines_.put(c, out);
+  } else if (is_among(name, "br p div tr li pre table ul ol hr dt dd textarea section article body")) {
     lines_.end_line();
   } else if (closes && (name == "td" || name == "th")) {
     lines_.put(' ', out);
@@ -198,16 +188,11 @@ void Strings::add_inside(char c, std::string& out) {
   const std::size_t size = kind == 'u' ? 6 : kind == 'x' ? 4 : 2;
   if (escape_.size() < size) return;
   std::string text(1, kind == 't' || kind == 'r' ? ' ' : kind);
-  if (size > 2) {
-    char32_t code = 0;
-    for (const char digit : escape_.substr(2))
-      code = code * 16 + (is_hex_digit(digit) ? hex_value(digit) : 0);
+  const auto code = static_cast<char32_t>(hex_in(std::string_view(escape_).substr(2)).value_or(' '));
+  if (size == 4) text[0] = static_cast<char>(code);  // a byte of UTF-8
+  if (size == 6) {
     text.clear();
-    if (size == 4) {
-      text += static_cast<char>(code);  // a byte of UTF-8
-    } else {
-      base::append_utf8(text, code >= 0xd800 && code < 0xe000 ? 0xfffd : code);
-    }
+    base::append_utf8(text, code >= 0xd800 && code < 0xe000 ? 0xfffd : code);
   }
   escape_.clear();
   if (kind == 'n') return lines_.end_line();

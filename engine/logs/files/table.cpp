@@ -1,26 +1,19 @@
 #include "logs/files/table.h"
 
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include <nlohmann/json.hpp>
 
 #include "logs/files/unpack.h"
-#include "logs/lines/scan.h"
+#include "logs/files/words.h"
+#include "logs/lines/collectors.h"
 
 namespace raftarium::logs {
 
 namespace {
 
 constexpr std::size_t kMostNameBytes = 60;
-
-// Names of the column with the log's lines, the most certain one first.
-constexpr std::array<std::string_view, 12> kLine = {"message", "log message", "log line", "line",
-                                                    "raw",     "textpayload", "log",      "content",
-                                                    "event",   "text",        "body",     "msg"};
-constexpr std::array<std::string_view, 7> kTime = {"time", "timestamp",     "date",     "datetime",
-                                                   "ts",   "event.created", "date/time"};
 
 struct Cells {
   std::vector<std::string> texts;
@@ -54,19 +47,14 @@ Cells cells_of(std::string_view text, char between) {
   return all;
 }
 
-// "@timestamp" and "_time" to "timestamp" and "time".
+// "@timestamp" and "TimeGenerated [UTC]" to "timestamp" and "timegenerated".
 std::string plain_name(std::string_view name) {
-  name = trimmed(name);
-  while (!name.empty() && (name[0] == '@' || name[0] == '_')) name.remove_prefix(1);
-  std::string plain;
-  for (const char c : name) plain += lower(c);
-  return plain;
+  name = trimmed(name.substr(0, name.ends_with(']') ? name.find(" [") : kNone));
+  return lowered(name.substr(std::min(name.find_first_not_of("@_"), name.size())));
 }
 
 bool is_name(std::string_view cell) {
-  return cell.size() <= kMostNameBytes && !std::any_of(cell.begin(), cell.end(), [](char c) {
-           return c == '{' || c == '}' || c == '[' || c == '=' || c == '|' || c == ';';
-         });
+  return cell.size() <= kMostNameBytes && cell.find_first_of("{}[=|;") == kNone;
 }
 
 }  // namespace
@@ -76,20 +64,19 @@ std::optional<Table> Table::begin(std::string_view line) {
     const std::vector<std::string> cells = cells_of(line, between).texts;
     // A single word is a column's name only in quotes. Otherwise it may be any text.
     if (cells.size() < 2 && (line.empty() || line[0] != '"')) continue;
-    if (!std::all_of(cells.begin(), cells.end(), is_name)) continue;
     Table table;
     table.between_ = between;
-    for (const std::string& cell : cells) table.names_.push_back(plain_name(cell));
     std::vector<std::string>& names = table.names_;
-    const auto called = [&](std::string_view name) { return std::find(names.begin(), names.end(), name); };
-    const auto known = std::find_if(kLine.begin(), kLine.end(),
-                                    [&](std::string_view name) { return called(name) != names.end(); });
-    if (known == kLine.end()) continue;
-    table.line_at_ = static_cast<std::size_t>(called(*known) - names.begin());
-    if (*known != "msg") names[table.line_at_] = "message";
-    for (const std::string_view name : kTime) {
-      if (called("time") == names.end() && called(name) != names.end()) *called(name) = "time";
-    }
+    for (const std::string& cell : cells) names.push_back(plain_name(cell));
+    table.line_at_ = column_of_lines(names);
+    const std::size_t time_at = column_of_times(names);
+    // A sentence may list such words too: "Attached: config, log, picture".
+    const bool is_prose = time_at == kNone && line.find(", ") != kNone;
+    if (table.line_at_ == kNone || is_prose || !std::all_of(names.begin(), names.end(), is_name)) continue;
+    // The names of a parsed line stay: "msg", "jsonpayload.msg".
+    if (std::string& name = names[table.line_at_]; name != "msg" && name.find('.') == kNone)
+      name = "message";
+    if (time_at != kNone && names[time_at].find('.') == kNone) names[time_at] = "time";
     return table;
   }
   return std::nullopt;

@@ -18,10 +18,13 @@ class LineSink {
  public:
   virtual ~LineSink() = default;
   virtual void begin_text(const std::string& name) = 0;  // "logs.tar.gz/n1.log"
-  virtual void line(std::string_view text,
-                    std::uint64_t number) = 0;  // counted from 1; without the line end
+  // Lines are counted from 1, and come without their end.
+  virtual void line(std::string_view text, std::uint64_t number) = 0;
   virtual void end_text() = 0;
 };
+
+// Whether macOS has added this file to a folder or an archive, for the attributes of other files.
+bool is_of_macos(std::string_view path);
 
 class Unpacker {
  public:

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <unordered_map>
+#include <map>
 
 #include "logs/lines/as_written.h"
 #include "logs/lines/scan.h"
@@ -37,7 +37,7 @@ constexpr std::string_view kTagged[] = {"pod_name:", R"(pod.name","value":{"stri
 // Returns the position of a name among those of its kind, or npos.
 std::size_t rank_of(std::string_view name, Holds holds) {
   static const auto kRanks = [] {
-    std::unordered_map<std::string_view, std::pair<Holds, std::size_t>> ranks;
+    std::map<std::string_view, std::pair<Holds, std::size_t>> ranks;
     for (const FieldNames& row : kFieldNames) {
       for (Scan scan(row.names); !scan.done();) ranks[scan.take_word()] = {row.holds, scan.at()};
     }
@@ -94,8 +94,10 @@ std::string_view line_in(Fields& fields) {
 }
 
 std::string_view time_in(const Fields& fields) {
-  const std::string_view usual = fields.get("ts", "time");
-  return usual.empty() ? best_field(fields, Holds::Time) : usual;
+  std::string_view time = fields.get("ts", "time");
+  if (time.empty()) time = best_field(fields, Holds::Time);
+  // "3/1/2026, 10:00 AM" is ambiguous, and must not be taken for 3 seconds since 1970.
+  return time.find_first_of("/.") < 3 && time.find(' ') != kNone ? std::string_view() : time;
 }
 
 // This runs for every line of a program, so it tries only the usual names.

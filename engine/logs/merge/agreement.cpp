@@ -1,4 +1,4 @@
-#include "logs/merge/agreement.h"
+// Finds jumps of clocks by the messages between members.
 
 #include <algorithm>
 #include <cstdlib>
@@ -6,7 +6,7 @@
 #include <tuple>
 #include <utility>
 
-#include "logs/merge/jumps.h"
+#include "logs/merge/clocks.h"
 #include "logs/merge/messages.h"
 
 namespace raftarium::logs {
@@ -22,10 +22,8 @@ class Agreement {
     const auto in_order = [&](std::size_t event) {
       return writes_in_order(found.processes[found.events[event].process]);
     };
-    const auto doubtful = [&](const Message& message) {
-      return !in_order(message.sent) || !in_order(message.received);
-    };
-    messages_.erase(std::remove_if(messages_.begin(), messages_.end(), doubtful), messages_.end());
+    std::erase_if(messages_,
+                  [&](const Message& one) { return !in_order(one.sent) || !in_order(one.received); });
   }
 
   void mend() {

@@ -1,229 +1,225 @@
-#include "logs/merge/anonymise.h"
+// Replaces all names in a history. A word of a quoted line stays only if it is known to be harmless, because a host, a
+// user or a key may look like any word.
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 
-#include "logs/lines/scan.h"
-#include "logs/merge/members.h"
+#include "logs/files/words.h"
+#include "logs/lines/tables.h"
+#include "logs/merge/history.h"
 
 namespace raftarium::logs {
 
 namespace {
 
+// Words of quoted fields and of common errors, which need not be in the products' tables.
+constexpr std::string_view kCommonWords =
+    "remote-peer-id peer-id to peer from took exceeded-duration term leader-id server-id error other_term log_term "
+    "removed-remote-peer-id index dial tcp udp lookup on read write connect connection refused reset by i o timeout no "
+    "such host route unexpected eof context deadline exceeded canceled broken pipe http https get post tls x509 is not "
+    "of for the a an at in or and has was with current time after before valid true false nil voter nonvoter follower "
+    "candidate leader node msgapp msgappresp msgvote msgvoteresp msgprevote msgprevoteresp msgheartbeat message stream "
+    "msgheartbeatresp msgrequestvote msgrequestprevote v2 reader writer nospace corrupt logterm vote peers commit";
+
 bool is_of_name(char c) {
-  return is_digit(c) || (lower(c) >= 'a' && lower(c) <= 'z') || c == '.' || c == '-' || c == '_' ||
+  return is_digit(c) || is_letter(c) || c == '.' || c == '-' || c == '_' ||
          static_cast<unsigned char>(c) >= 0x80;
 }
 
-// Removes the port from "10.0.0.1:2380". "[fe80::1]:2380" keeps its brackets.
-std::string_view host_of(std::string_view address) {
-  const std::size_t colon = address.rfind(':');
-  const bool port =
-      colon != kNone && colon + 1 < address.size() && number_in(address.substr(colon + 1)).has_value();
-  return port ? address.substr(0, colon) : address;
+// Returns the end of the word, the IPv6 address or the path that begins at `at`.
+std::size_t end_of_token(std::string_view text, std::size_t at) {
+  const auto past = [&](std::size_t from, const auto& is_part) {
+    while (from < text.size() && is_part(text[from])) ++from;
+    return from;
+  };
+  const bool follows_word =
+      at > 0 && (is_of_name(text[at - 1]) || text[at - 1] == ':' || text[at - 1] == '/');
+  if (text[at] == '/' && !follows_word) return past(at, [](char c) { return is_of_name(c) || c == '/'; });
+  const std::size_t open = text[at] == '[' ? 1 : 0;
+  const std::size_t close = past(at + open, [](char c) { return is_hex_digit(c) || c == ':' || c == '.'; });
+  const std::string_view six = text.substr(at, close - at);
+  if (six.find("::") != kNone || std::count(six.begin(), six.end(), ':') > 3)
+    return close + (text.substr(close).starts_with(']') ? open : 0);
+  std::size_t end = past(at, is_of_name);
+  while (end > at + 1 && (text[end - 1] == '.' || text[end - 1] == '-')) --end;
+  return std::max(end, at + 1);
 }
 
-bool is_ipv4(std::string_view word) {
-  std::size_t parts = 0;
-  while (!word.empty()) {
-    const std::size_t dot = std::min(word.find('.'), word.size());
-    const auto number = number_in(word.substr(0, dot));
-    if (!number || *number > 255) return false;
-    ++parts;
-    word.remove_prefix(std::min(dot + 1, word.size()));
-  }
-  return parts == 4;
-}
-
-// Whether a word is a domain name, such as "etcd-1.corp.example", and not a file name, a number or another word with a
-// point.
-bool is_domain(std::string_view word) {
-  const std::size_t dot = word.rfind('.');
-  if (dot == kNone || dot == 0 || dot + 1 == word.size() || word.find("..") != kNone) return false;
-  static constexpr std::array<std::string_view, 11> kEndings = {"go",  "rs",   "wal",  "snap", "log", "db",
-                                                                "tmp", "node", "raft", "yml",  "json"};
-  const std::string_view ending = word.substr(dot + 1);
-  const auto letter = [](char c) { return lower(c) >= 'a' && lower(c) <= 'z'; };
-  return std::all_of(ending.begin(), ending.end(), letter) &&
-         std::find(kEndings.begin(), kEndings.end(), ending) == kEndings.end();
+// Terms, indices, ports, durations and dates. Longer numbers may be ids.
+bool is_amount(std::string_view word) {
+  constexpr std::size_t kMostDigits = 10;
+  const bool is_date = word.starts_with("20") && word.size() >= 10 && word[4] == '-' && word[7] == '-';
+  if (word.ends_with('Z') && word.size() <= 3) word.remove_suffix(1);
+  return (number_in(word) && word.size() <= kMostDigits) || duration_in(word) ||
+         (is_date && word.find_first_not_of("0123456789-T") == kNone);
 }
 
 class Mask {
  public:
-  explicit Mask(const Collection& found, std::string_view group)
-      : found_(found), members_(find_members(found, group_called(found, group).value_or(0))) {
-    for (std::uint32_t member = 0; member < members_.all.size(); ++member) {
-      know(members_.all[member].id, member);
-      know(members_.all[member].name, member);
-      know(members_.all[member].address, member);
-    }
-    for (Names::Id id = 1; id < found.names.size(); ++id) {
-      if (members_.of_name[id] != kNobody) know(found.names.text(id), members_.of_name[id]);
-    }
-    for (std::size_t i = 0; i < found.processes.size(); ++i) {
-      const std::uint32_t member = members_.of_process[i];
-      if (member == kNobody) continue;
-      know(found.names.text(found.processes[i].label), member);
-    }
+  Mask() {
+    const auto allow = [this](std::string_view text) {
+      for (std::size_t at = 0, end = 0; at < text.size(); at = end) {
+        end = end_of_token(text, at);
+        allowed_.insert(lowered(text.substr(at, end - at)));
+      }
+    };
+    allow(kCommonWords);
+    for (const std::string_view text : fixed_texts()) allow(text);
+    for (std::size_t kind = 0; kind < kKinds; ++kind) allow(name_of(static_cast<Kind>(kind)));
   }
 
-  // With ten members or more, all numbers have two digits, so that sorting by name keeps the order.
-  std::string name(std::uint32_t member) const {
-    const std::string number = std::to_string(member + 1);
-    return (members_.all.size() > 9 && number.size() < 2 ? "n0" : "n") + number;
-  }
-  std::uint32_t member(Names::Id id) const { return members_.of_name[id]; }
-
-  // Names the files after the members whose logs are in them.
-  std::vector<std::string> files() const {
-    std::vector<std::set<std::uint32_t>> speakers(found_.files.size());
-    for (std::size_t i = 0; i < found_.processes.size(); ++i) {
-      const Process& process = found_.processes[i];
-      if (members_.of_process[i] != kNobody && process.first)
-        speakers[process.first.file - 1].insert(members_.of_process[i]);
+  void know(std::string_view text, const std::string& alias) {
+    if (text.empty()) return;
+    aliases_.emplace(text, alias);
+    // If a machine has several members, only the port distinguishes them.
+    if (const std::size_t colon = text.rfind(':'); colon != kNone && number_in(text.substr(colon + 1))) {
+      const auto [at, first] = aliases_.emplace(text.substr(0, colon), alias);
+      if (at->second != alias) at->second.clear();
     }
-    std::map<std::string, int> times;
-    std::vector<std::string> names;
-    for (const auto& who : speakers) {
-      const std::string stem = who.size() == 1 ? name(*who.begin()) : "logs";
-      const int count = ++times[stem];
-      names.push_back(stem + (count > 1 ? "-" + std::to_string(count) : "") + ".log");
-    }
-    return names;
+    // Ids also appear as decimal numbers.
+    if (const auto id = hex_in(text); id && text.size() >= 8) aliases_.emplace(std::to_string(*id), alias);
   }
 
-  std::string operator()(std::string_view text, Kind kind) {
-    // Clients' requests contain keys, so they are removed.
-    if (const std::size_t first = text.find('"'); kind == Kind::SlowApply && first != kNone) {
-      const std::size_t last = text.rfind('"');
-      return (*this)(text.substr(0, first), Kind::Started) + "\"...\"" +
-             (*this)(text.substr(last + 1), Kind::Started);
-    }
+  std::string operator()(std::string_view text) {
     std::string out;
-    std::size_t at = 0;
-    while (at < text.size()) {
-      if (const std::size_t after = end_of_path(text, at); after > at) {
+    for (std::size_t at = 0, end = 0; at < text.size(); at = end) {
+      end = end_of_token(text, at);
+      const std::string_view word = text.substr(at, end - at);
+      const std::size_t port =
+          text.substr(end).starts_with(':') ? text.find_first_not_of("0123456789", end + 1) : end;
+      auto known = aliases_.find(text.substr(at, port - at));
+      if (known == aliases_.end()) known = aliases_.find(word);
+      const bool is_host =
+          text.substr(0, at).ends_with("lookup ") || (word.size() > 2 && word.find_first_of(".:") != kNone);
+      if (known != aliases_.end() && !known->second.empty()) {
+        out += known->second;
+      } else if (word[0] == '/' && word.size() > 1) {
         out += "/...";
-        at = after;
-      } else if (const std::size_t close = end_of_brackets(text, at); close > at) {
-        out += host(text.substr(at, close - at), true);
-        at = close;
-      } else if (!is_of_name(text[at])) {
-        out += text[at++];
+      } else if ((word.size() == 1 && !is_of_name(word[0])) || is_amount(word) ||
+                 (known == aliases_.end() && !text.substr(0, at).ends_with("lookup ") &&
+                  allowed_.contains(lowered(word)))) {
+        out += word;
       } else {
-        std::size_t end = at;
-        while (end < text.size() && is_of_name(text[end])) ++end;
-        while (end > at + 1 && (text[end - 1] == '.' || text[end - 1] == '-')) --end;
-        std::size_t port = end;
-        if (port < text.size() && text[port] == ':') {
-          for (++port; port < text.size() && is_digit(text[port]);) ++port;
-        }
-        const bool looked_up = at >= 7 && text.substr(at - 7, 7) == "lookup ";
-        out += word(text.substr(at, end - at), text.substr(at, port - at), looked_up);
-        at = end;
+        auto& others = is_host ? hosts_ : words_;
+        out += (is_host ? "host" : "x") +
+               std::to_string(others.emplace(word, others.size() + 1).first->second);
       }
     }
     return out;
   }
 
  private:
-  void know(std::string_view text, std::uint32_t member) {
-    if (text.empty()) return;
-    known_.emplace(text, member);
-    const std::string_view host = host_of(text);
-    // If a machine has several members, only the port distinguishes them.
-    const auto [at, first] = known_.emplace(host, member);
-    if (!first && at->second != member && host != text) at->second = kNobody;
-    if (const auto id = hex(text)) known_.emplace(std::to_string(*id), member);
-  }
-  // Ids also appear as decimal numbers.
-  static std::optional<std::uint64_t> hex(std::string_view text) {
-    if (text.size() < 8 || text.size() > 16 || !std::all_of(text.begin(), text.end(), is_hex_digit))
-      return std::nullopt;
-    std::uint64_t value = 0;
-    for (const char c : text) value = value * 16 + hex_value(c);
-    return value;
-  }
-
-  // Returns the end of a path such as "/var/lib/etcd". The "/" in "I/O" begins none.
-  static std::size_t end_of_path(std::string_view text, std::size_t at) {
-    if (text[at] != '/' ||
-        (at > 0 && (is_of_name(text[at - 1]) || text[at - 1] == ':' || text[at - 1] == '/')))
-      return at;
-    std::size_t end = at + 1;
-    while (end < text.size() && (is_of_name(text[end]) || text[end] == '/')) ++end;
-    return end > at + 1 ? end : at;
-  }
-  static std::size_t end_of_brackets(std::string_view text, std::size_t at) {
-    if (text[at] != '[') return at;
-    const std::size_t close = text.find(']', at);
-    if (close == kNone) return at;
-    const std::string_view inner = text.substr(at + 1, close - at - 1);
-    const auto part = [](char c) { return is_hex_digit(c) || c == ':' || c == '.'; };
-    const bool address =
-        std::count(inner.begin(), inner.end(), ':') > 1 && std::all_of(inner.begin(), inner.end(), part);
-    return address ? close + 1 : at;
-  }
-
-  std::string word(std::string_view word, std::string_view with_port, bool looked_up) {
-    for (const std::string_view known : {with_port, word}) {
-      const auto found = known_.find(known);
-      if (found != known_.end() && found->second != kNobody) return name(found->second);
-    }
-    return is_ipv4(word) || is_domain(word) || looked_up ? host(word, false) : std::string(word);
-  }
-  // Replaces a host that is no member's.
-  std::string host(std::string_view host, bool bracketed) {
-    if (bracketed) {
-      const auto found = known_.find(host);
-      if (found != known_.end() && found->second != kNobody) return name(found->second);
-    }
-    const auto [at, first] = hosts_.emplace(host, hosts_.size() + 1);
-    return "host" + std::to_string(at->second);
-  }
-
-  const Collection& found_;
-  Members members_;
-  std::map<std::string, std::uint32_t, std::less<>> known_;  // kNobody if several members share it
+  std::set<std::string> allowed_;
+  std::map<std::string, std::string, std::less<>> aliases_;  // empty if several members share the text
   std::map<std::string, std::size_t, std::less<>> hosts_;
+  std::map<std::string, std::size_t, std::less<>> words_;
 };
+
+bool is_in_tables(const std::string& sign) {
+  static const std::vector<TableFile> kTables = built_in_tables();
+  const auto has = [&](const TableFile& file) {
+    return file.text.find("\"sign\": \"" + sign + '"') != kNone ||
+           file.text.find("\"sign\":\"" + sign + '"') != kNone;
+  };
+  return std::any_of(kTables.begin(), kTables.end(), has);
+}
+
+// Removes the keys and values that clients have sent.
+std::string without_contents(std::string_view text, Kind kind) {
+  if (kind == Kind::Committed) return std::string(text.substr(0, text.find(" entry=")));
+  const std::size_t first = kind == Kind::SlowApply ? text.find('"') : kNone;
+  if (first == kNone) return std::string(text);
+  return std::string(text.substr(0, first)) + "\"\"" + std::string(text.substr(text.rfind('"') + 1));
+}
+
+// Names each file after the member whose log it contains.
+std::vector<std::string> aliases_of_files(const Collection& found, const Members& members) {
+  std::vector<std::set<std::string>> writers(found.files.size());
+  for (const Member& member : members.all) {
+    for (const std::uint32_t process : member.processes)
+      writers[found.processes[process].first.file - 1].insert(member.name);
+  }
+  std::map<std::string, int> times;
+  std::vector<std::string> names;
+  for (const auto& who : writers) {
+    const std::string stem = who.size() == 1 ? *who.begin() : "logs";
+    const int count = ++times[stem];
+    names.push_back(stem + (count > 1 ? "-" + std::to_string(count) : "") + ".log");
+  }
+  return names;
+}
 
 }  // namespace
 
-std::string anonymise(Collection& found, std::string_view group) {
-  drop_wild_guesses(found);
-  Mask mask(found, group);
-  std::string texts(1, '\0');
+void History::anonymise() {
+  Mask mask;
+  auto& members = members_.all;
+  const bool all_on_one = std::count_if(members.begin(), members.end(), [](const Member& member) {
+                            return is_loopback(member.address);
+                          }) > 1;
+  // Every machine has these addresses, so they reveal nothing. They matter if a member advertises one.
+  const auto is_telling = [&](const std::string& address) {
+    const bool is_plain =
+        address.find_first_not_of("0123456789.:[]") == kNone || address.starts_with("localhost:");
+    return is_plain && (is_anywhere(address) || (is_loopback(address) && !all_on_one));
+  };
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    // With ten members or more, all numbers have two digits, so that the names stay sorted.
+    const std::string alias = (members.size() > 9 && i < 9 ? "n0" : "n") + std::to_string(i + 1);
+    for (std::string* const name : {&members[i].id, &members[i].name, &members[i].address}) {
+      if (name->empty() || (name == &members[i].address && is_telling(*name))) continue;
+      mask.know(std::exchange(*name, alias), alias);
+    }
+  }
+  std::vector<std::string> names(found_.names.size());
+  const std::vector<Names::Id> groups = groups_in(found_);
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    const std::string& name = found_.names.text(groups[i]);
+    const bool is_harmless = (number_in(name) && is_amount(name)) || product_named(name) != 0;
+    names[groups[i]] = is_harmless ? name : alias_of_group(i);
+  }
+  for (const Process& process : found_.processes) {
+    const std::string& version = found_.names.text(process.version);
+    names[process.version] = version.substr(0, version.find_first_not_of("v0123456789."));
+  }
+  for (Names::Id id = 1; id < names.size(); ++id) {
+    const std::string& name = found_.names.text(id);
+    const std::uint32_t member = members_.of_name[id];
+    if (is_telling(name)) names[id] = name;
+    if (member != kNobody) mask.know(name, members[member].name);
+    if (member != kNobody && names[id].empty()) names[id] = members[member].name;
+  }
+  for (std::size_t i = 0; i < found_.processes.size(); ++i) {
+    const std::uint32_t member = members_.of_process[i];
+    mask.know(found_.names.text(found_.processes[i].label), member == kNobody ? "" : members[member].name);
+  }
+  Collection masked;
   std::map<std::uint64_t, std::uint64_t>
-      contents;  // new numbers, because a short text could be guessed from its number
-  for (Event& event : found.events) {
+      contents;  // renumbered, because a short text could be guessed from its number
+  for (Event& event : found_.events) {
     if (event.content != 0)
       event.content = contents.emplace(event.content, contents.size() + 1).first->second;
-    if (event.text == 0) continue;
-    std::string text = mask(found.text(event), event.kind);
-    if (event.kind == Kind::Committed) text = text.substr(0, text.find(" entry="));
-    event.text = static_cast<std::uint32_t>(texts.size());
-    texts += text;
-    texts += '\0';
+    event.text = masked.keep_text(mask(without_contents(found_.text(event), event.kind)));
+    if (event.detail != 0 && names[event.detail].empty()) {
+      const std::string& detail = found_.names.text(event.detail);
+      names[event.detail] =
+          event.reason == Reason::Unresolved ? mask("lookup " + detail).substr(7) : mask(detail);
+    }
+    // In the format for any program, a sign is free text.
+    if (event.sign != 0 && is_generic(process(event).dialect) && !is_in_tables(found_.sign(event)))
+      event.sign = found_.signs.id(mask(found_.sign(event)));
   }
-  found.texts = std::move(texts);
-  found.files = mask.files();
-  found.unread.text.clear();
-  found.unread_raft.text.clear();
-  std::set<Names::Id> kept;  // versions and groups, which identify nobody
-  for (const Process& process : found.processes) kept.insert({process.version, process.group});
-  std::vector<std::string> names(found.names.size());
   for (Names::Id id = 1; id < names.size(); ++id) {
-    const std::uint32_t member = mask.member(id);
-    names[id] = kept.count(id) > 0  ? found.names.text(id)
-                : member != kNobody ? mask.name(member)
-                                    : "other-" + std::to_string(id);
+    if (names[id].empty()) names[id] = "other-" + std::to_string(id);
   }
-  const auto id = found.names.find(group);
-  found.names.rename(std::move(names));
-  return id ? found.names.text(*id) : std::string(group);
+  for (std::size_t i = 0; i < survey_.stores.size(); ++i)
+    survey_.stores[i].name = "store-" + std::to_string(i + 1);
+  found_.names.rename(std::move(names));
+  found_.texts = std::move(masked.texts);
+  found_.files = aliases_of_files(found_, members_);
+  found_.unread.text.clear();
+  found_.unread_raft.text.clear();
 }
 
 }  // namespace raftarium::logs

@@ -1,12 +1,10 @@
 #include "logs/merge/clocks.h"
 
 #include <algorithm>
-#include <array>
 #include <cstdlib>
 #include <map>
 #include <optional>
 
-#include "logs/merge/jumps.h"
 #include "logs/merge/messages.h"
 
 namespace raftarium::logs {

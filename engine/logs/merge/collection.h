@@ -1,5 +1,5 @@
 #pragma once
-// Collection: the events read from logs, with who reported them and where. The order, the clocks and the members'
+// Collection: the events read from logs, each with its process and its line. The order, the clocks and the members'
 // different names are not resolved yet. history.h does that.
 
 #include <array>
@@ -21,7 +21,7 @@ namespace raftarium::logs {
 class Names {
  public:
   using Id = std::uint32_t;
-  static constexpr std::size_t kMost = 200'000;  // further texts become empty
+  static constexpr std::size_t kMost = 600'000;  // further texts become empty
 
   Names() { texts_.emplace_back(); }
   Id id(std::string_view text);
@@ -44,6 +44,12 @@ struct Place {
 };
 
 inline constexpr std::uint32_t kNobody = 0xffff'ffffU;
+inline constexpr std::int32_t kCoarseUs = 100'000;  // less precise times are refined by other events
+
+// Whether any program may write this format. Its lines name their member, and may come in any order.
+inline bool is_generic(Dialect dialect) { return dialect == Dialect::Own || dialect == Dialect::Trace; }
+// Whether `product` is `library`, or also writes its messages. Every product is built on the unknown one.
+bool is_built_on(ProductId product, ProductId library);
 
 struct Event {
   TimeUs time_us = 0;   // by the clock of the member that reported it
@@ -70,15 +76,21 @@ struct Event {
   bool out_of_date = false;  // see Saying::out_of_date
   bool of_client = false;    // a client or an agent wrote the line, not a member
   bool has_time = true;      // if not, the time is that of a neighbouring line
-  bool guessed = false;  // the line names no member, so it is attributed to the last one named in the file
+  bool guessed = false;   // the line names no member, so it is attributed to the last one named in the file
+  bool is_loose = false;  // the line may be a title or a sentence
+
+  void move(TimeUs by_us) {
+    time_us += by_us;
+    until_us += by_us;
+  }
 };
 
 struct Configuration {
   std::vector<Names::Id> voters;
   std::vector<Names::Id> outgoing;  // the previous voters, in a joint configuration
   std::vector<Names::Id> learners;
-  friend bool operator==(const Configuration& a, const Configuration& b) {
-    return a.voters == b.voters && a.outgoing == b.outgoing && a.learners == b.learners;
+  friend bool operator<(const Configuration& a, const Configuration& b) {
+    return std::tie(a.voters, a.outgoing, a.learners) < std::tie(b.voters, b.outgoing, b.learners);
   }
 };
 
@@ -88,16 +100,20 @@ struct Process {
   Names::Id id = 0;     // its id in Raft
   Names::Id name = 0;   // its name for people
   Names::Id address = 0;
-  Names::Id group = 0;    // one of many in a program: TiKV's region
-  Names::Id cluster = 0;  // the cluster's id, as etcd reports it
+  Names::Id group = 0;           // one of many in a program: TiKV's region
+  Names::Id cluster = 0;         // the cluster's id, as etcd reports it
+  Names::Id store = 0;           // the id of a program with many groups
+  std::uint32_t host = kNobody;  // for a member of a group, the process of the whole program
+  std::uint32_t part = 0;        // of its file, if that was pasted together or read in parts
   Place first;
-  Place last;
   TimeUs first_us = 0;
   TimeUs last_us = 0;
   std::uint64_t lines = 0;
   std::uint64_t events = 0;  // excluding its start
   bool begins = false;       // its log contains its start
   bool restored = false;
+  bool has_times = false;
+  bool has_zone = false;
   bool searched = false;  // all its lines share a word, so the log may have been filtered
   // The first three different texts of its lines, as numbers. 0 if there are fewer.
   std::array<std::uint64_t, 3> sentences{};
@@ -109,6 +125,13 @@ struct Process {
   Names::Id version = 0;
   Dialect dialect = Dialect::Unknown;
   ProductId product = 0;  // a library only if no line shows more
+
+  void move(TimeUs by_us) {
+    first_us += by_us;
+    last_us += by_us;
+  }
+  // Takes what this process does not know from another record of the same run.
+  void learn_from(const Process& other);
 };
 
 // Names of one member that occurred together in a line. 0 if unknown.
@@ -124,8 +147,8 @@ struct Acquaintance {
 // A part of a log with wrong times, because the clock jumped before it, after it, or both.
 struct ClockJump {
   std::uint32_t process = kNobody;
-  Place from;        // none: from the start
-  Place until;       // the first line with right times again; none: to the end
+  Place from;        // empty if from the start
+  Place until;       // the first line with right times again; empty if there is none
   TimeUs by_us = 0;  // what was added to its times
 };
 
@@ -150,16 +173,15 @@ struct Collection {
 
   std::uint64_t lines = 0;
   std::uint64_t bytes = 0;
-  std::uint64_t events_read = 0;                      // before similar events were combined
-  std::uint64_t dropped = 0;                          // events beyond the limit
-  std::uint64_t untold = 0;                           // events whose member is unknown
-  std::uint64_t cut = 0;                              // lines whose end is missing
-  Unread unread;                                      // in no known format
-  Unread unread_raft;                                 // from the program's Raft part, but not understood
-  std::array<std::uint64_t, kDialects> by_dialect{};  // number of events
-  TimeUs until_us = 0;                                // the last time covered by the logs; 0 if unknown
-  bool has_year = true;                               // if not, all dates are in kYearUnknown
-  bool has_times = false;                             // if not, the events' times only give their order
+  std::uint64_t events_read = 0;  // before similar events were combined
+  std::uint64_t dropped = 0;      // events beyond the limit
+  std::uint64_t untold = 0;       // events whose member is unknown
+  std::uint64_t cut = 0;          // lines whose end is missing
+  Unread unread;                  // in no known format
+  Unread unread_raft;             // from the program's Raft part, but not understood
+  TimeUs until_us = 0;            // the last time covered by the logs; 0 if unknown
+  bool has_year = true;           // if not, all dates are in kYearUnknown
+  bool has_times = false;         // if not, the events' times only give their order
   // The time zone of the logs: add it to a time to get the time as they have it. 0 if they have several zones, and
   // nullopt if they name none.
   std::optional<TimeUs> zone_us;
@@ -170,6 +192,7 @@ struct Collection {
 
   // The start of the event's line. Empty if there were too many to keep.
   std::string_view text(const Event& event) const { return {texts.c_str() + event.text}; }
+  std::uint32_t keep_text(std::string_view text);  // returns its Event::text
   const std::string& sign(const Event& event) const { return signs.text(event.sign); }
   std::string place(Place place) const;  // "n1.log:12"
   // In the same file, the line with the higher number was written later.
@@ -178,7 +201,7 @@ struct Collection {
   std::string texts = std::string(1, '\0');
 };
 
-// Removes guessed events if lines of several members alternate.
+// Removes guessed events if lines of several members alternate, and loose ones from files that have a real log.
 void drop_wild_guesses(Collection& found);
 
 }  // namespace raftarium::logs

@@ -26,7 +26,8 @@ std::vector<std::string> files_of(const std::string& path, std::vector<std::stri
   fs::recursive_directory_iterator at(path, fs::directory_options::skip_permission_denied, error);
   for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
     std::error_code ignored;
-    if (at->is_regular_file(ignored)) files.push_back(at->path().string());
+    if (at->is_regular_file(ignored) && !is_of_macos(at->path().string()))
+      files.push_back(at->path().string());
     if (files.size() >= kMostFiles) {
       complaints.push_back(path + ": has more than " + std::to_string(kMostFiles) +
                            " files; the others are left out");
@@ -34,7 +35,7 @@ std::vector<std::string> files_of(const std::string& path, std::vector<std::stri
     }
   }
   if (error) complaints.push_back(path + ": " + error.message());
-  if (files.empty()) complaints.push_back(path + ": no file is in this folder");
+  if (files.empty()) complaints.push_back(path + ": the folder has no files");
   std::sort(files.begin(), files.end());
   return files;
 }

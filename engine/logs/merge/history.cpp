@@ -2,16 +2,11 @@
 
 #include <algorithm>
 #include <array>
-#include <map>
-#include <set>
+#include <numeric>
 #include <tuple>
 
 #include "logs/lines/tables.h"
-#include "logs/merge/agreement.h"
 #include "logs/merge/clocks.h"
-#include "logs/merge/clusters.h"
-#include "logs/merge/jumps.h"
-#include "logs/merge/messages.h"
 
 namespace raftarium::logs {
 
@@ -23,30 +18,48 @@ void put_in_order(Collection& found) {
     return std::tuple(event.time_us, event.place.file, found.written(event.place));
   };
   // Several events of the same line, such as a list, keep their order.
-  std::stable_sort(found.events.begin(), found.events.end(),
-                   [&](const Event& a, const Event& b) { return order_of(a) < order_of(b); });
+  const auto is_before = [&](const Event& a, const Event& b) { return order_of(a) < order_of(b); };
+  if (!std::is_sorted(found.events.begin(), found.events.end(), is_before))
+    std::stable_sort(found.events.begin(), found.events.end(), is_before);
+}
+
+// If all files are in one folder, removes its name from their paths.
+void shorten_paths(std::vector<std::string>& files) {
+  if (files.size() < 2) return;
+  std::string_view common = files.front();
+  for (const std::string& file : files) {
+    while (!file.starts_with(common)) common.remove_suffix(1);
+  }
+  const std::size_t folder = common.rfind('/') + 1;
+  for (std::string& file : files) file.erase(0, folder);
 }
 
 }  // namespace
 
 History::History(Collection found, std::string_view group) : found_(std::move(found)) {
+  shorten_paths(found_.files);
   drop_wild_guesses(found_);
+  complete_times(found_);
+  if (group.empty()) survey_ = survey_groups(found_);
   part_clusters(found_);
-  std::set<Names::Id> groups;
-  for (const Process& process : found_.processes) groups.insert(process.group);
-  if (groups.size() > 1) groups.erase(0);  // a program with several groups reports its own events here
-  groups_ = groups.size();
-  group_ = group_called(found_, group).value_or(kNobody);
+  groups_ = std::max<std::size_t>(groups_in(found_).size(), 1);
+  group_ =
+      survey_.troubled.empty() ? group_called(found_, group).value_or(kNobody) : survey_.troubled[0].group;
+  adopt_hosts(found_, group_);
   members_ = find_members(found_, group_);
-  drop_strangers();
-  set_years();
+  std::erase_if(found_.events, [&](const Event& event) { return self(event) == kNobody; });
   straighten_clocks(found_);
   straighten_by_messages(found_, members_);
   set_clocks();
   put_in_order(found_);
   drop_duplicates(true);  // before refining seconds, which may differ between two copies
-  refine_seconds();
+  refine_seconds(found_, members_);
+  put_in_order(found_);
   drop_duplicates(false);
+  std::vector<std::uint32_t> run_of(found_.processes.size());
+  std::iota(run_of.begin(), run_of.end(), 0U);
+  for (Member& member : members_.all) join_runs(member, run_of);
+  for (Event& event : found_.events) event.process = run_of[event.process];
   if (!found_.events.empty()) end_us_ = found_.until_us;
   for (const Event& event : found_.events) end_us_ = std::max({end_us_, event.time_us, event.until_us});
   for (const Member& member : members_.all) {
@@ -104,121 +117,44 @@ ProductId History::product() const {
   return static_cast<ProductId>(std::max_element(ranks.begin(), ranks.end()) - ranks.begin());
 }
 
-void History::drop_strangers() {
-  const auto stranger = [&](const Event& event) {
-    return event.process == kNobody || members_.of_process[event.process] == kNobody;
-  };
-  auto& events = found_.events;
-  events.erase(std::remove_if(events.begin(), events.end(), stranger), events.end());
-}
-
-// syslog omits the year. If other lines have one, use it.
-void History::set_years() {
-  constexpr TimeUs kFirstOf2001 = 978'307'200'000'000;
-  constexpr TimeUs kFirstOf1990 = 631'152'000'000'000;
-  const auto unknown = [&](TimeUs time_us) { return time_us > kFirstOf1990 && time_us < kFirstOf2001; };
-  TimeUs known_us = 0;
-  for (const Event& event : found_.events) {
-    if (!unknown(event.time_us)) known_us = std::max(known_us, event.time_us);
-  }
-  // Processes may start or end with lines that are no events and have only syslog's time.
-  const bool any =
-      std::any_of(found_.events.begin(), found_.events.end(),
-                  [&](const Event& event) { return unknown(event.time_us); }) ||
-      std::any_of(found_.processes.begin(), found_.processes.end(), [&](const Process& process) {
-        return unknown(process.first_us) || unknown(process.last_us);
-      });
-  found_.has_year = !any || known_us > kFirstOf2001;
-  if (!any || known_us < kFirstOf2001) return;
-  const auto move = [&](TimeUs& time_us) {
-    if (unknown(time_us)) time_us = in_year_of(time_us, known_us);
-  };
-  for (Event& event : found_.events) {
-    move(event.time_us);
-    move(event.until_us);
-  }
-  for (Process& process : found_.processes) {
-    move(process.first_us);
-    move(process.last_us);
-  }
-}
-
 void History::set_clocks() {
   const std::vector<TimeUs> offsets = clock_offsets(found_, members_);
-  for (std::size_t i = 0; i < offsets.size(); ++i) members_.all[i].offset_us = offsets[i];
-  for (Event& event : found_.events) {
-    const TimeUs offset_us = offsets[members_.of_process[event.process]];
-    event.time_us += offset_us;
-    event.until_us += offset_us;
+  for (std::size_t i = 0; i < offsets.size(); ++i) {
+    members_.all[i].offset_us = offsets[i];
+    for (const std::uint32_t process : members_.all[i].processes)
+      found_.processes[process].move(offsets[i]);
   }
-  for (std::size_t i = 0; i < found_.processes.size(); ++i) {
-    if (members_.of_process[i] == kNobody) continue;
-    found_.processes[i].first_us += offsets[members_.of_process[i]];
-    found_.processes[i].last_us += offsets[members_.of_process[i]];
-  }
+  for (Event& event : found_.events) event.move(offsets[self(event)]);
 }
 
-// Refines times given in seconds by the events that must have come before and after.
-void History::refine_seconds() {
-  constexpr std::int32_t kCoarseUs = 100'000;
-  constexpr int kRounds = 6;
-  auto& events = found_.events;
-  const auto coarse = [](const Event& event) { return event.precision_us > kCoarseUs; };
-  if (std::none_of(events.begin(), events.end(), coarse)) return;
-  const auto end_of = [](const Event& event) { return event.time_us + event.precision_us - 1; };
-  const auto order = [&](std::size_t before, std::size_t after) {
-    Event& cause = events[before];
-    Event& effect = events[after];
-    bool moved = false;
-    if (cause.time_us > effect.time_us && effect.precision_us > 1) {
-      const TimeUs end_us = end_of(effect);
-      effect.time_us = std::min(cause.time_us, end_us);
-      effect.precision_us = static_cast<std::int32_t>(end_us - effect.time_us + 1);
-      moved = true;
-    }
-    if (end_of(cause) > end_of(effect) && cause.precision_us > 1) {
-      const TimeUs end_us = std::max(end_of(effect), cause.time_us);
-      moved = moved || end_us != end_of(cause);
-      cause.precision_us = static_cast<std::int32_t>(end_us - cause.time_us + 1);
-    }
-    return moved;
+// One run of a program may continue in another file. If a file ends during the start, this would look like a restart.
+void History::join_runs(Member& member, std::vector<std::uint32_t>& run_of) {
+  constexpr TimeUs kMostGapUs = 60 * kSecondUs;
+  const auto continues = [](const Process& run, const Process& next) {
+    const TimeUs gap_us = next.first_us - run.last_us;
+    const bool is_starting = run.begins && !run.restored;
+    const bool is_apart = run.first.file != next.first.file || (run.part != next.part && is_starting);
+    if (!is_apart || is_generic(next.dialect) || gap_us < -kSecondUs || gap_us > kMostGapUs) return false;
+    // A program may write several lines about its start.
+    if (next.begins) return is_starting && run.events == 0 && gap_us < 2 * kSecondUs;
+    return !next.restored || is_starting;
   };
-  const auto pairs = causes_and_effects();
-  for (int round = 0; round < kRounds; ++round) {
-    bool moved = false;
-    for (const auto& [before, after] : pairs) moved = order(before, after) || moved;
-    for (std::size_t i = pairs.size(); i > 0; --i) {
-      moved = order(pairs[i - 1].first, pairs[i - 1].second) || moved;
+  std::vector<std::uint32_t> runs;
+  for (const std::uint32_t index : member.processes) {
+    const Process& next = found_.processes[index];
+    if (runs.empty() || !continues(found_.processes[runs.back()], next)) {
+      runs.push_back(index);
+      continue;
     }
-    if (!moved) break;
+    Process& run = found_.processes[run_of[index] = runs.back()];
+    run.learn_from(next);
+    run.last_us = std::max(run.last_us, next.last_us);
+    run.lines += next.lines;
+    run.events += next.events;
+    run.restored = run.restored || next.restored;
+    run.searched = run.searched && next.searched;
   }
-  // Use the middle of the remaining range, which keeps the order.
-  for (Event& event : events) {
-    if (coarse(event)) event.time_us += event.precision_us / 2;
-    event.until_us = std::max(event.until_us, event.time_us);
-  }
-  put_in_order(found_);
-}
-
-// Returns pairs of events with a known order: neighbours in a log, or a message sent and received.
-std::vector<std::pair<std::size_t, std::size_t>> History::causes_and_effects() const {
-  const auto& events = found_.events;
-  std::vector<std::pair<std::size_t, std::size_t>> pairs;
-  std::vector<std::size_t> in_logs(events.size());
-  for (std::size_t i = 0; i < events.size(); ++i) in_logs[i] = i;
-  const auto place = [&](std::size_t i) {
-    return std::tuple(events[i].process, events[i].place.file, found_.written(events[i].place));
-  };
-  std::stable_sort(in_logs.begin(), in_logs.end(),
-                   [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
-  for (std::size_t i = 1; i < in_logs.size(); ++i) {
-    if (events[in_logs[i]].process == events[in_logs[i - 1]].process)
-      pairs.push_back({in_logs[i - 1], in_logs[i]});
-  }
-  for (const Message& message : find_messages(found_, members_)) {
-    pairs.push_back({message.sent, message.received});
-  }
-  return pairs;
+  member.processes = std::move(runs);
 }
 
 // Removes events that occur in two files, or twice in one.
@@ -254,16 +190,16 @@ void History::drop_duplicates(bool of_files) {
 
 TimeUs election_timeout_us(const History& history) {
   TimeUs told_us = 0;
-  bool hashicorp = false;
+  TimeUs usual_us = kSecondUs;
   for (const Member& member : history.members()) {
     for (const std::uint32_t index : member.processes) {
       const Process& process = history.collection().processes[index];
       told_us = std::max(told_us, process.election_us);
-      hashicorp = hashicorp || process.dialect == Dialect::Hashicorp;
+      if (process.dialect == Dialect::Hashicorp) usual_us = 5 * kSecondUs;
     }
   }
-  if (told_us > 0) return told_us;
-  return hashicorp ? 5 * kSecondUs : kSecondUs;  // the defaults of Consul and etcd
+  const TimeUs default_us = products()[history.product()].election_us;
+  return told_us > 0 ? told_us : default_us > 0 ? default_us : usual_us;
 }
 
 }  // namespace raftarium::logs

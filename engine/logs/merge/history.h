@@ -4,18 +4,22 @@
 #include <cstdint>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
 
-#include "logs/merge/collection.h"
+#include "logs/merge/groups.h"
 #include "logs/merge/members.h"
 
 namespace raftarium::logs {
 
 class History {
  public:
-  // `group` selects one of several Raft groups in the logs, such as TiKV's regions. Empty selects the busiest one.
+  // `group` selects one of several Raft groups in the logs, such as TiKV's regions. Empty selects the one with the most
+  // trouble, or else the busiest.
   explicit History(Collection found, std::string_view group = {});
+
+  // Calls the members n1, n2, …, and replaces all other names, addresses, paths and keys, also in quoted lines and in
+  // the names of files. The result can be shown to anyone, and leads to the same diagnosis.
+  void anonymise();
 
   const std::vector<Member>& members() const { return members_.all; }
   const Member& member(std::uint32_t index) const { return members_.all[index]; }
@@ -24,6 +28,8 @@ class History {
   const Collection& collection() const { return found_; }
   Names::Id group() const { return group_; }  // kNobody if there is no group with the given name
   std::size_t groups() const { return groups_; }
+  // All groups and stores. Empty if a group was selected by name.
+  const Survey& survey() const { return survey_; }
   std::uint64_t duplicates() const { return duplicates_; }
   // The program of most members.
   Dialect program() const;
@@ -49,16 +55,14 @@ class History {
   TimeUs end_us() const { return end_us_; }
 
  private:
-  void set_years();
   void set_clocks();
-  void drop_strangers();
+  void join_runs(Member& member, std::vector<std::uint32_t>& run_of);
   void drop_duplicates(bool of_files);
-  void refine_seconds();
-  std::vector<std::pair<std::size_t, std::size_t>> causes_and_effects() const;
 
   Collection found_;
   Names::Id group_ = 0;
   std::size_t groups_ = 1;
+  Survey survey_;
   Members members_;
   std::uint64_t duplicates_ = 0;
   TimeUs end_us_ = 0;

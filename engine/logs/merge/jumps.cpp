@@ -1,10 +1,12 @@
-#include "logs/merge/jumps.h"
+// Finds clocks that jump within a log.
 
 #include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <tuple>
 #include <utility>
+
+#include "logs/merge/clocks.h"
 
 namespace raftarium::logs {
 
@@ -79,14 +81,10 @@ class Log {
     const bool before_all = last_us <= first_us && first_us - last_us < kRestartUs && !goes_on;
     const bool from_its_beginning =
         time_us(at) >= first_us && time_us(at) - first_us < (time_us(at - 1) - first_us) / 4;
-    return before_all || (from_its_beginning && !forward_before(at, back_us(at)));
+    return before_all || (from_its_beginning && forward(1, at, back_us(at)) == 0);
   }
 
-  // Returns the nearest position where time jumped forward by at least that much, or 0.
-  std::size_t forward_before(std::size_t at, TimeUs least_us) const { return forward(1, at, least_us); }
-  std::size_t forward_from(std::size_t at, TimeUs least_us) const {
-    return forward(at + 1, events_.size(), least_us);
-  }
+  // Returns the position of the smallest jump forward that is at least that long, or 0.
   std::size_t forward(std::size_t from, std::size_t until, TimeUs least_us) const {
     std::size_t nearest = 0;
     for (std::size_t i = from; i < until; ++i) {
@@ -100,8 +98,8 @@ class Log {
   // The clock was wrong between two jumps, or from the start until it was corrected.
   void straighten(std::size_t at) {
     const TimeUs by_us = back_us(at);
-    const std::size_t before = forward_before(at, by_us);
-    const std::size_t after = forward_from(at, by_us);
+    const std::size_t before = forward(1, at, by_us);
+    const std::size_t after = forward(at + 1, events_.size(), by_us);
     const bool is_after = after != 0 && (before == 0 || back_us(after) > back_us(before));
     const std::size_t from = is_after ? at : before;
     const std::size_t until = is_after ? after : at;
@@ -126,10 +124,6 @@ class Log {
 
 }  // namespace
 
-bool writes_in_order(const Process& process) {
-  return !process.mixed && process.dialect != Dialect::Own && process.dialect != Dialect::Trace;
-}
-
 std::optional<TimeUs> whole_quarters(TimeUs us, TimeUs most_beside_us) {
   const TimeUs quarters_us = (std::abs(us) + kQuarterUs - 1) / kQuarterUs * kQuarterUs;
   if (quarters_us - std::abs(us) > most_beside_us) return std::nullopt;
@@ -144,8 +138,7 @@ void move_times(Collection& found, const std::vector<std::size_t>& log,
   for (const std::size_t i : log) ends.try_emplace(found.events[i].process, i, i).first->second.second = i;
   for (const std::size_t i : part) {
     Event& event = found.events[i];
-    event.time_us += by_us;
-    event.until_us += by_us;
+    event.move(by_us);
     const auto& [first, last] = ends.at(event.process);
     if (i == first) found.processes[event.process].first_us += by_us;
     if (i == last) found.processes[event.process].last_us += by_us;
@@ -153,13 +146,12 @@ void move_times(Collection& found, const std::vector<std::size_t>& log,
 }
 
 void straighten_clocks(Collection& found) {
-  using Key = std::tuple<std::uint32_t, Names::Id, Names::Id, Names::Id>;  // file, label, group, id
+  using Key = std::tuple<std::uint32_t, std::uint32_t, Names::Id, Names::Id, Names::Id>;
   std::map<Key, std::vector<std::size_t>> logs;
   for (std::size_t i = 0; i < found.events.size(); ++i) {
-    if (found.events[i].process == kNobody) continue;
     const Process& process = found.processes[found.events[i].process];
     if (!writes_in_order(process)) continue;
-    logs[{process.first.file, process.label, process.group, process.id}].push_back(i);
+    logs[{process.first.file, process.part, process.label, process.group, process.id}].push_back(i);
   }
   for (auto& [key, events] : logs) {
     if (events.size() > 1) Log(found, std::move(events)).straighten();

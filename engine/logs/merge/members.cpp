@@ -7,298 +7,290 @@
 
 #include "logs/lines/file_names.h"
 #include "logs/lines/scan.h"
-#include "logs/merge/nameless.h"
 #include "logs/merge/sets.h"
 
 namespace raftarium::logs {
 
 namespace {
 
-// Sets of names that belong to the same member. Each set has at most one id.
-class SameMember {
- public:
-  explicit SameMember(std::size_t names) : sets_(names), id_(names, 0) {}
-  void is_id(Names::Id name) { id_[name] = name; }
-  Names::Id set_of(Names::Id name) { return sets_.of(name); }
-  Names::Id id_of(Names::Id name) { return id_[set_of(name)]; }
-  void join(Names::Id a, Names::Id b) {
-    if (a == 0 || b == 0) return;
-    a = set_of(a);
-    b = set_of(b);
-    if (id_[a] != 0 && id_[b] != 0) return;
-    if (id_[a] == 0) id_[a] = id_[b];
-    sets_.join(a, b);
-  }
-
- private:
-  Sets sets_;
-  std::vector<Names::Id> id_;  // of a set; 0 if none is known yet
-};
+using NameSet = std::set<Names::Id>;
 
 bool is_uuid(const std::string& id) { return id.size() == 36 && id[8] == '-' && id[13] == '-'; }
 
 // Whether the id was generated: "8e9e05c52164694d".
-bool is_number(const std::string& id) {
+bool is_generated(const std::string& id) {
   constexpr std::size_t kFewestDigits = 12;
-  return is_uuid(id) || (id.size() >= kFewestDigits &&
-                         std::all_of(id.begin(), id.end(), [](char c) { return is_hex_digit(c); }));
+  return is_uuid(id) || (id.size() >= kFewestDigits && std::all_of(id.begin(), id.end(), is_hex_digit));
 }
 
-// Returns the id of each process. For hashicorp/raft, a process without one gets the only id in its log, because a
-// sealed Vault does not report any.
-std::vector<Names::Id> told_ids(const Collection& found) {
-  std::map<std::pair<std::uint32_t, Names::Id>, std::set<Names::Id>> ids;  // by file and label
-  for (const Process& process : found.processes) {
-    if (process.id != 0) ids[{process.first.file, process.label}].insert(process.id);
+// Builds sets of names that belong to the same member. Each set has at most one id, which represents it.
+class Census {
+ public:
+  Census(const Collection& found, Names::Id group)
+      : found_(found),
+        logs_(found),
+        own_(found.processes.size(), 0),
+        sets_(found.names.size() + own_.size()),
+        is_id_(found.names.size() + own_.size(), false) {
+    for (const Event& event : found.events) {
+      if (found.processes[event.process].group != group) continue;
+      NameSet& peers = peers_[event.process];
+      if (event.peer != 0 && event.kind != Kind::Follows && event.kind != Kind::Alarm)
+        peers.insert(event.peer);
+      if (!event.of_client) servers_.insert(event.process);
+      for (const Names::Id name : {event.peer, event.leader}) mentioned_.insert(name);
+      if (event.configuration == 0) continue;
+      const Configuration& configuration = found.configurations[event.configuration - 1];
+      mentioned_.insert(configuration.voters.begin(), configuration.voters.end());
+      mentioned_.insert(configuration.learners.begin(), configuration.learners.end());
+    }
+    mentioned_.erase(0);
+    join_names();
+    name_by_other_runs(group);
+    name_by_logs();
+    match_nameless_logs();
   }
-  std::vector<Names::Id> told;
-  for (const Process& process : found.processes) {
-    told.push_back(process.id);
-    if (process.id != 0 || process.dialect != Dialect::Hashicorp || !process.begins) continue;
-    const std::set<Names::Id>& known = ids[{process.first.file, process.label}];
-    if (known.size() == 1) told.back() = *known.begin();
+
+  Members members() {
+    std::map<Names::Id, Member> by_set;
+    for (const auto& [process, peers] : peers_)
+      by_set[sets_.of(own_[process])].processes.push_back(process);
+    for (const Names::Id name : mentioned_) {
+      if (!anybody_.contains(sets_.of(name))) by_set[sets_.of(name)];
+    }
+    describe(by_set);
+    // Sort by name, so that the order of the files does not matter.
+    std::multimap<std::pair<std::string, std::string>, Names::Id> sorted;
+    for (const auto& [set, member] : by_set) sorted.emplace(std::pair(member.name, member.id), set);
+    Members members{{}, std::vector(own_.size(), kNobody), std::vector(is_id_.size(), kNobody)};
+    for (const auto& [name, set] : sorted) {
+      members.of_name[set] = static_cast<std::uint32_t>(members.all.size());
+      Member& member = members.all.emplace_back(std::move(by_set[set]));
+      for (const std::uint32_t process : member.processes)
+        members.of_process[process] = members.of_name[set];
+      std::stable_sort(member.processes.begin(), member.processes.end(),
+                       [&](std::uint32_t a, std::uint32_t b) {
+                         return found_.processes[a].first_us < found_.processes[b].first_us;
+                       });
+    }
+    for (Names::Id name = 1; name < found_.names.size(); ++name)
+      members.of_name[name] = members.of_name[sets_.of(name)];
+    return members;
   }
-  return told;
-}
 
-std::vector<bool> speaking(const Collection& found, Names::Id group) {
-  std::vector<bool> speaks(found.processes.size(), false);
-  for (const Event& event : found.events) {
-    if (event.process != kNobody && found.processes[event.process].group == group)
-      speaks[event.process] = true;
+ private:
+  const std::string& text(Names::Id name) const {
+    return found_.names.text(name < found_.names.size() ? name : 0);
   }
-  return speaks;
-}
+  Names::Id real(Names::Id address) const { return is_anywhere(text(address)) ? 0 : address; }
+  Names::Id told_by(const Process& process) const {
+    return process.id != 0 ? process.id : process.name != 0 ? process.name : real(process.address);
+  }
+  void join(Names::Id a, Names::Id b) {
+    if (!is_id_[sets_.of(b)]) return sets_.join(a, b);
+    if (!is_id_[sets_.of(a)]) sets_.join(b, a);
+  }
 
-// "pod/etcd-0/etcd" to "etcd-0". kubectl writes the first form.
-std::string plain_label(const std::string& label) {
-  if (label.rfind("pod/", 0) != 0) return label;
-  return label.substr(4, label.find('/', 4) - 4);
-}
+  void join_names() {
+    for (const Process& process : found_.processes) is_id_[process.id] = process.id != 0;
+    for (const Acquaintance& one : found_.acquaintances) is_id_[one.id] = one.id != 0;
+    for (const auto& [index, peers] : peers_) {
+      const Process& process = found_.processes[index];
+      own_[index] = told_by(process);
+      join(own_[index], process.name);
+      join(own_[index], real(process.address));
+    }
+    for (const Acquaintance& one : found_.acquaintances) {
+      if (real(one.address) != one.address) continue;
+      join(one.id != 0 ? one.id : one.name, one.address);
+      join(one.id, one.name);
+    }
+  }
 
-// If a log contains no name for its member, uses its host, pod or file, if these differ for all members.
-void name_by_places(const Collection& found, const std::vector<std::string>& file_names,
-                    std::vector<Member>& members) {
-  const auto by = [&](const auto& place_of) {
-    std::vector<std::string> places(members.size());
+  // A process without an id is the member of the other processes in its log, unless something contradicts that. This
+  // happens in rotated files, in pasted parts, and if a start fails early.
+  void name_by_other_runs(Names::Id group) {
+    struct Runs {
+      NameSet ids, others, names, addresses;
+      std::map<TimeUs, TimeUs> spans;
+    };
+    std::map<LogNames::Key, Runs> logs;
+    for (const Process& process : found_.processes) {
+      if (process.group != group || told_by(process) == 0) continue;
+      Runs& runs = logs[logs_.key(process)];
+      (process.id != 0 ? runs.ids : runs.others).insert(sets_.of(told_by(process)));
+      if (process.name != 0) runs.names.insert(process.name);
+      if (real(process.address) != 0) runs.addresses.insert(process.address);
+      if (process.id != 0 || runs.ids.empty()) runs.spans[process.first_us] = process.last_us;
+    }
+    for (const auto& [index, peers] : peers_) {
+      const Process& process = found_.processes[index];
+      const Runs& runs = logs[logs_.key(process)];
+      const NameSet& known = runs.ids.empty() ? runs.others : runs.ids;
+      if (process.id != 0 || process.mixed || known.size() != 1) continue;
+      const Names::Id member = *known.begin();
+      const auto after = runs.spans.lower_bound(process.last_us - kSecondUs);
+      const bool overlaps = own_[index] == 0 && after != runs.spans.begin() &&
+                            std::prev(after)->second > process.first_us + kSecondUs;
+      const bool differs =
+          own_[index] != 0 && (!process.begins || runs.names.size() > 1 || runs.addresses.size() > 1);
+      const bool is_peer = std::any_of(peers.begin(), peers.end(),
+                                       [&](Names::Id peer) { return sets_.of(peer) == sets_.of(member); });
+      if (overlaps || differs || is_peer) continue;
+      join(member, own_[index]);
+      own_[index] = member;
+    }
+  }
+
+  // The remaining processes are named after their logs. Pasted parts that overlap in time come from different members.
+  void name_by_logs() {
+    std::map<std::string, std::uint32_t> first_of;
+    for (const auto& [index, peers] : peers_) {
+      if (own_[index] != 0) continue;
+      const Process& process = found_.processes[index];
+      std::string name = logs_.name(process);
+      const Process& first = found_.processes[first_of.try_emplace(name, index).first->second];
+      if (process.has_times && first.first.file == process.first.file && first.part != process.part &&
+          first.first_us < process.last_us && process.first_us < first.last_us &&
+          first.first_us != process.first_us)
+        name += " (line " + std::to_string(process.first.line) + ')';
+      const std::size_t number = found_.names.size() + first_of.try_emplace(name, index).first->second;
+      own_[index] = found_.names.find(name).value_or(static_cast<Names::Id>(number));
+      log_names_[own_[index]] = name;
+    }
+  }
+
+  // Other logs mention the member of a nameless log by its id or address, so it could be listed twice. A log never
+  // mentions its own member as a peer.
+  void match_nameless_logs() {
+    std::map<Names::Id, NameSet> peers_of;
+    NameSet nameless;
+    NameSet all;
+    for (const auto& [index, peers] : peers_) {
+      if (!servers_.contains(index)) continue;
+      const Names::Id log = sets_.of(own_[index]);
+      NameSet& known = peers_of[log];
+      for (const Names::Id peer : peers) known.insert(*all.insert(sets_.of(peer)).first);
+      if (log_names_.contains(log) && !is_id_[log]) nameless.insert(log);
+    }
+    for (const auto& [index, peers] : peers_) {
+      if (told_by(found_.processes[index]) != 0) nameless.erase(sets_.of(own_[index]));
+    }
+    constexpr std::size_t kMostCompared = 100;
+    if (nameless.empty() || all.size() > kMostCompared || nameless.size() > kMostCompared) return;
+    NameSet without_log = all;
+    std::erase_if(without_log, [&](Names::Id peer) { return peers_of.contains(peer); });
+    const auto strangers = [&](Names::Id peer) {
+      NameSet logs = nameless;
+      std::erase_if(logs, [&](Names::Id log) { return peers_of[log].contains(peer); });
+      return logs;
+    };
+    // Three logs are usually those of a whole cluster.
+    const bool is_whole = without_log.size() <= nameless.size() &&
+                          (peers_of.size() > 2 || without_log.size() == nameless.size());
+    for (std::size_t before = 0; std::exchange(before, without_log.size()) != without_log.size();) {
+      for (const Names::Id peer : NameSet(without_log)) {
+        NameSet logs = strangers(peer);
+        // A log that mentions all others is certain. Otherwise there must be no choice.
+        if (logs.size() > 1 || !is_whole || peers_of.size() < 3)
+          std::erase_if(logs, [&](Names::Id log) {
+            return all.size() < 3 || peers_of[log].size() + 1 != all.size();
+          });
+        if (logs.size() != 1) continue;
+        join(*logs.begin(), peer);
+        nameless.erase(*logs.begin());
+        without_log.erase(peer);
+      }
+    }
+    for (const Names::Id peer : without_log) {
+      if (is_whole && !strangers(peer).empty()) anybody_.insert(peer);
+    }
+  }
+
+  void describe(std::map<Names::Id, Member>& members) {
+    for (const Acquaintance& one : found_.acquaintances) {
+      for (const Names::Id name : {one.id, one.name, one.address}) {
+        const auto member = members.find(sets_.of(name));
+        if (member == members.end()) continue;
+        if (member->second.name.empty()) member->second.name = text(one.name);
+        if (member->second.address.empty()) member->second.address = text(one.address);
+        break;
+      }
+    }
+    for (auto& [set, member] : members) {
+      if (is_id_[set]) member.id = text(set);
+      member.is_client = member.has_log();
+      for (const std::uint32_t index : member.processes) {
+        const Process& process = found_.processes[index];
+        member.is_client = member.is_client && !servers_.contains(index);
+        if (process.name != 0) member.name = text(process.name);
+        if (process.address != 0) member.address = text(process.address);
+        if (member.name.empty() && told_by(process) == 0 && process.address == 0 &&
+            log_names_.contains(own_[index]))
+          member.name = log_names_[own_[index]];
+      }
+    }
+    name_by_places(members, [&](const Process& process) {
+      return process.label == 0 ? std::string() : logs_.name(process);
+    });
+    name_by_places(members, [&](const Process& process) { return std::string(logs_.key(process).first); });
     std::map<std::string, int> times;
-    for (std::size_t i = 0; i < members.size(); ++i) {
-      std::set<std::string> own;
-      for (const std::uint32_t process : members[i].processes)
-        own.insert(place_of(found.processes[process]));
-      for (const std::string& place : own) ++times[place];
-      if (own.size() == 1) places[i] = *own.begin();
+    for (auto& [set, member] : members) {
+      const std::string plain_id = is_uuid(member.id) ? std::string() : member.id;
+      for (const std::string& name : {plain_id, member.address, text(set), log_names_[set]}) {
+        if (member.name.empty()) member.name = name;
+      }
+      ++times[member.name];
     }
-    for (std::size_t i = 0; i < members.size() && times.size() > 1; ++i) {
-      const bool nameless = members[i].name.empty() && is_number(members[i].id);
-      if (nameless && !places[i].empty() && times[places[i]] == 1) members[i].name = places[i];
+    for (auto& [set, member] : members) {
+      if (times[member.name] > 1 && !member.id.empty() && member.id != member.name)
+        member.name += " (" + member.id + ")";
     }
-  };
-  by([&](const Process& process) { return plain_label(found.names.text(process.label)); });
-  by([&](const Process& process) { return file_names[process.first.file - 1]; });
-}
+  }
 
-// Joins each log without a name to the id or address that only its member can have. Returns the ids that fit several
-// logs.
-std::set<Names::Id> name_logs(const Collection& found, Names::Id group, const std::vector<bool>& speaks,
-                              const std::vector<Names::Id>& own, SameMember& same) {
-  Mentions mentions;
-  std::set<Names::Id> nameless;
-  std::set<Names::Id> named;
-  for (std::size_t i = 0; i < found.processes.size(); ++i) {
-    if (!speaks[i]) continue;
-    const Process& process = found.processes[i];
-    const Names::Id log = same.set_of(own[i]);
-    mentions.try_emplace(log);
-    const bool is_named = same.id_of(log) != 0 || process.name != 0 || process.address != 0;
-    (is_named ? named : nameless).insert(log);
+  // Names members with a generated id after their host, pod or file, if these differ.
+  template <class PlaceOf>
+  void name_by_places(std::map<Names::Id, Member>& members, const PlaceOf& place_of) {
+    std::map<std::string, NameSet> sets_at;
+    std::map<Names::Id, std::set<std::string>> places_of;
+    for (const auto& [index, peers] : peers_) {
+      const std::string place = place_of(found_.processes[index]);
+      sets_at[place].insert(sets_.of(own_[index]));
+      places_of[sets_.of(own_[index])].insert(place);
+    }
+    for (const auto& [set, places] : places_of) {
+      Member& member = members[set];
+      const bool is_own = sets_at.size() > 1 && places.size() == 1 && sets_at[*places.begin()].size() == 1;
+      if (is_own && member.name.empty() && is_generated(member.id)) member.name = *places.begin();
+    }
   }
-  for (const Names::Id log : named) nameless.erase(log);
-  if (nameless.empty()) return {};
-  for (const Event& event : found.events) {
-    const bool tells = event.process != kNobody && found.processes[event.process].group == group;
-    if (tells && event.peer != 0) mentions[same.set_of(own[event.process])].insert(same.set_of(event.peer));
-  }
-  const Nameless logs = find_nameless(mentions, nameless);
-  for (const auto& [log, peer] : logs.known) same.join(log, peer);
-  return logs.anybody;
-}
 
-void name_them(std::vector<Member>& members) {
-  std::map<std::string, int> times;
-  for (const Member& member : members) ++times[member.name];
-  for (Member& member : members) {
-    if (times[member.name] > 1 && !member.id.empty() && member.id != member.name)
-      member.name += " (" + member.id + ")";
-  }
-}
-
-Names::Id busiest_group(const Collection& found) {
-  std::map<Names::Id, std::uint64_t> elections;
-  for (const Event& event : found.events) {
-    if (event.process == kNobody) continue;
-    const bool tells =
-        event.kind == Kind::Leader || event.kind == Kind::Candidate || event.kind == Kind::TimedOut;
-    elections[found.processes[event.process].group] += tells ? 100 : 1;
-  }
-  const auto most = std::max_element(elections.begin(), elections.end(),
-                                     [](const auto& a, const auto& b) { return a.second < b.second; });
-  return most == elections.end() ? 0 : most->first;
-}
+  const Collection& found_;
+  LogNames logs_;
+  std::vector<Names::Id> own_;  // by process; names that come from logs are numbered after all others
+  Sets sets_;
+  std::vector<bool> is_id_;
+  std::map<std::uint32_t, NameSet> peers_;  // of each process that has events
+  std::set<std::uint32_t> servers_;         // the processes among them that are no clients
+  NameSet mentioned_;
+  NameSet anybody_;  // mentioned members that fit several logs
+  std::map<Names::Id, std::string> log_names_;
+};
 
 }  // namespace
 
+LogNames::LogNames(const Collection& found) : found_(found), stems_(names_of_files(found.files)) {}
+
+std::string LogNames::name(const Process& process) const {
+  const std::string& label = found_.names.text(process.label);
+  if (label.empty()) return stems_[process.first.file - 1];
+  return label.starts_with("pod/") ? label.substr(4, label.find('/', 4) - 4) : label;  // from kubectl
+}
+
 bool is_anywhere(const std::string& address) {
-  return begins_with(address, "0.0.0.0") || begins_with(address, "[::]") || begins_with(address, ":");
+  return address.starts_with("0.0.0.0") || address.starts_with("[::]") || address.starts_with(':');
 }
 
-std::optional<Names::Id> group_called(const Collection& found, std::string_view name) {
-  if (name.empty()) return busiest_group(found);
-  const auto is_called = [&](Names::Id id) { return found.names.text(id) == name; };
-  const auto find = [&](const auto& is_it) {
-    const auto process = std::find_if(found.processes.begin(), found.processes.end(), is_it);
-    return process == found.processes.end() ? std::nullopt : std::optional(process->group);
-  };
-  if (const auto own = find([&](const Process& process) { return is_called(process.group); })) return own;
-  return find([&](const Process& process) {
-    return is_called(process.name) || is_called(process.id) || is_called(process.label) ||
-           is_called(process.address) || is_called(process.cluster);
-  });
-}
-
-Members find_members(const Collection& found, Names::Id group) {
-  const std::vector<bool> speaks = speaking(found, group);
-  // Names that come from files are numbered after all others.
-  std::vector<Names::Id> own(found.processes.size(), 0);
-  std::map<std::string, Names::Id> files;
-  const std::vector<std::string> file_names = names_of_files(found.files);
-  auto names = static_cast<Names::Id>(found.names.size());
-  const std::vector<Names::Id> ids = told_ids(found);
-  for (std::size_t i = 0; i < found.processes.size(); ++i) {
-    const Process& process = found.processes[i];
-    const bool somewhere = process.address != 0 && !is_anywhere(found.names.text(process.address));
-    own[i] = ids[i] != 0         ? ids[i]
-             : process.name != 0 ? process.name
-             : somewhere         ? process.address
-                                 : process.label;
-    if (own[i] != 0 || !speaks[i]) continue;
-    const std::string& stem = file_names[process.first.file - 1];
-    const auto known = found.names.find(stem);
-    const auto [file, first] = files.try_emplace(stem, known ? *known : names);
-    if (first && !known) ++names;
-    own[i] = file->second;
-  }
-
-  SameMember same(names);
-  for (const Process& process : found.processes) same.is_id(process.id);
-  for (const Acquaintance& one : found.acquaintances) same.is_id(one.id);
-  for (std::size_t i = 0; i < found.processes.size(); ++i) {
-    if (!speaks[i]) continue;
-    const Process& process = found.processes[i];
-    same.join(own[i], process.name);
-    if (process.address != 0 && !is_anywhere(found.names.text(process.address)))
-      same.join(own[i], process.address);
-  }
-  for (const Acquaintance& one : found.acquaintances) {
-    if (one.address != 0 && is_anywhere(found.names.text(one.address))) continue;
-    same.join(one.id != 0 ? one.id : one.name, one.address);
-    same.join(one.id, one.name);
-  }
-
-  const std::set<Names::Id> anybody = name_logs(found, group, speaks, own, same);
-
-  Members members;
-  members.of_process.assign(found.processes.size(), kNobody);
-  members.of_name.assign(names, kNobody);
-  std::map<Names::Id, std::uint32_t> by_set;
-  const auto text = [&](Names::Id name) {
-    return name < found.names.size() ? found.names.text(name) : std::string();
-  };
-  const auto member_of = [&](Names::Id name) {
-    const auto [at, first] =
-        by_set.try_emplace(same.set_of(name), static_cast<std::uint32_t>(members.all.size()));
-    if (first) {
-      members.all.emplace_back();
-      members.all.back().id = text(same.id_of(name));
-    }
-    return at->second;
-  };
-  for (std::size_t i = 0; i < found.processes.size(); ++i) {
-    if (!speaks[i]) continue;
-    members.of_process[i] = member_of(own[i]);
-    members.all[members.of_process[i]].processes.push_back(static_cast<std::uint32_t>(i));
-  }
-  for (const Event& event : found.events) {
-    if (event.process == kNobody || found.processes[event.process].group != group) continue;
-    const auto is_somebody = [&](Names::Id name) { return anybody.count(same.set_of(name)) == 0; };
-    if (event.peer != 0 && is_somebody(event.peer)) member_of(event.peer);
-    if (event.leader != 0 && is_somebody(event.leader)) member_of(event.leader);
-    if (event.configuration == 0) continue;
-    const Configuration& configuration = found.configurations[event.configuration - 1];
-    for (const auto* const list : {&configuration.voters, &configuration.learners}) {
-      for (const Names::Id id : *list) {
-        if (is_somebody(id)) member_of(id);
-      }
-    }
-  }
-
-  // Set the names for people.
-  for (const Acquaintance& one : found.acquaintances) {
-    for (const Names::Id name : {one.id, one.name, one.address}) {
-      const auto set = name == 0 ? by_set.end() : by_set.find(same.set_of(name));
-      if (set == by_set.end()) continue;
-      Member& member = members.all[set->second];
-      if (member.name.empty() && one.name != 0) member.name = text(one.name);
-      if (member.address.empty() && one.address != 0) member.address = text(one.address);
-      break;
-    }
-  }
-  for (std::size_t i = 0; i < found.processes.size(); ++i) {
-    if (members.of_process[i] == kNobody) continue;
-    const Process& process = found.processes[i];
-    Member& member = members.all[members.of_process[i]];
-    if (process.name != 0) member.name = text(process.name);
-    if (process.address != 0) member.address = text(process.address);
-    if (member.name.empty() && process.id == 0 && process.address == 0) {
-      member.name = process.label != 0 ? text(process.label) : file_names[process.first.file - 1];
-    }
-  }
-  name_by_places(found, file_names, members.all);
-  for (const auto& [set, at] : by_set) {
-    Member& member = members.all[at];
-    if (!member.name.empty()) continue;
-    const bool plain = !member.id.empty() && !is_uuid(member.id);
-    member.name = plain ? member.id : !member.address.empty() ? member.address : member.id;
-    if (member.name.empty()) member.name = text(set);
-  }
-  name_them(members.all);
-
-  // Sort by name, so that the order of the files does not matter.
-  std::vector<std::uint32_t> order(members.all.size());
-  std::iota(order.begin(), order.end(), 0U);
-  std::sort(order.begin(), order.end(), [&](std::uint32_t a, std::uint32_t b) {
-    const Member& one = members.all[a];
-    const Member& other = members.all[b];
-    return std::tie(one.name, one.id, a) < std::tie(other.name, other.id, b);
-  });
-  std::vector<std::uint32_t> place(order.size());
-  std::vector<Member> sorted;
-  for (std::uint32_t i = 0; i < order.size(); ++i) {
-    place[order[i]] = i;
-    sorted.push_back(std::move(members.all[order[i]]));
-  }
-  members.all = std::move(sorted);
-  for (std::uint32_t& member : members.of_process) member = member == kNobody ? kNobody : place[member];
-  for (Names::Id name = 1; name < names; ++name) {
-    const auto set = by_set.find(same.set_of(name));
-    if (set != by_set.end()) members.of_name[name] = place[set->second];
-  }
-  for (Member& member : members.all) {
-    std::sort(member.processes.begin(), member.processes.end(), [&](std::uint32_t a, std::uint32_t b) {
-      return std::pair(found.processes[a].first_us, a) < std::pair(found.processes[b].first_us, b);
-    });
-  }
-  return members;
-}
+Members find_members(const Collection& found, Names::Id group) { return Census(found, group).members(); }
 
 }  // namespace raftarium::logs

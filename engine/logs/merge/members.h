@@ -3,9 +3,9 @@
 // decides: a member that replaced another one with the same name and address is a different member.
 
 #include <cstdint>
-#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "logs/merge/collection.h"
@@ -18,6 +18,7 @@ struct Member {
   std::string address;
   std::vector<std::uint32_t> processes;  // in order of their starts; empty if its own log is missing
   TimeUs offset_us = 0;                  // the correction of its clock
+  bool is_client = false;                // its log is that of a client or an agent, so it is no real member
   bool has_log() const { return !processes.empty(); }
 };
 
@@ -27,10 +28,8 @@ struct Members {
   std::vector<std::uint32_t> of_name;     // by Names::Id; kNobody if the name is no member's
 
   // The member that reported the event, and the other one involved. kNobody if unknown.
-  std::uint32_t self(const Event& event) const {
-    return event.process == kNobody ? kNobody : of_process[event.process];
-  }
-  std::uint32_t peer(const Event& event) const { return event.peer == 0 ? kNobody : of_name[event.peer]; }
+  std::uint32_t self(const Event& event) const { return of_process[event.process]; }
+  std::uint32_t peer(const Event& event) const { return of_name[event.peer]; }
   std::uint32_t leader(const Event& event) const { return of_name[event.leader]; }
 };
 
@@ -39,9 +38,21 @@ Members find_members(const Collection& found, Names::Id group);
 
 // Whether every machine has this address, such as "[::]:8201".
 bool is_anywhere(const std::string& address);
+inline bool is_loopback(const std::string& address) {
+  return address.starts_with("127.") || address.starts_with("localhost:") || address.starts_with("[::1]");
+}
 
-// Finds a group by its name or a member's name. If `name` is empty, returns the one with the most events. Returns 0 if
-// there is only one group, and nullopt if none matches.
-std::optional<Names::Id> group_called(const Collection& found, std::string_view name);
+// Identifies the log that a process belongs to. Rotated files form one log.
+class LogNames {
+ public:
+  using Key = std::pair<std::string_view, Names::Id>;  // the file's name and the label
+  explicit LogNames(const Collection& found);
+  Key key(const Process& process) const { return {stems_[process.first.file - 1], process.label}; }
+  std::string name(const Process& process) const;  // its pod or host, or else its file
+
+ private:
+  const Collection& found_;
+  std::vector<std::string> stems_;
+};
 
 }  // namespace raftarium::logs

@@ -8,27 +8,10 @@
 
 namespace raftarium::logs {
 
-namespace {
-
-// Adds microseconds only if they are not 0.
-std::string time_in(TimeUs time_us) {
-  std::string time = date_and_time(time_us);
-  time[time.find(' ')] = 'T';
+std::string iso_time(TimeUs time_us) {
   const std::string micros = std::to_string(1000 + (time_us % 1000 + 1000) % 1000).substr(1);
-  return time + (micros == "000" ? "" : micros) + 'Z';
+  return date(time_us) + 'T' + time_of_day(time_us) + (micros == "000" ? "" : micros) + 'Z';
 }
-
-// "#00000000000000ff": identifies an entry without revealing its content.
-std::string content_in(std::uint64_t content) {
-  std::array<char, 18> text{};
-  std::snprintf(text.data(), text.size(), "#%016" PRIx64, content);
-  return text.data();
-}
-
-// "100ms", the form of durations in this format.
-std::string milliseconds(TimeUs us) { return std::to_string(us / 1000) + "ms"; }
-
-}  // namespace
 
 std::string to_ndjson(const History& history, const Event& event) {
   using Json = nlohmann::ordered_json;
@@ -37,7 +20,7 @@ std::string to_ndjson(const History& history, const Event& event) {
     const std::vector<std::uint32_t> members = history.members_of({id});
     return members.empty() ? found.names.text(id) : history.member(members[0]).name;
   };
-  Json json = {{"time", time_in(event.time_us)}, {"member", history.member(history.self(event)).name}};
+  Json json = {{"time", iso_time(event.time_us)}, {"member", history.member(history.self(event)).name}};
   json["event"] = name_of(event.kind);
   const auto number = [&](const char* key, std::uint64_t value) {
     if (value != 0) json[key] = value;
@@ -54,7 +37,10 @@ std::string to_ndjson(const History& history, const Event& event) {
   if (event.out_of_date) json["out_of_date"] = true;
   number("log_term", event.log.term);
   number("index", event.log.index);
-  if (event.content != 0) json["entry"] = content_in(event.content);
+  // A number identifies the entry without revealing its content.
+  std::array<char, 18> entry{};
+  std::snprintf(entry.data(), entry.size(), "#%016" PRIx64, event.content);
+  if (event.content != 0) json["entry"] = entry.data();
   number("duration_us", static_cast<std::uint64_t>(event.duration_us));
   if (event.configuration != 0) {
     const Configuration& configuration = found.configurations[event.configuration - 1];
@@ -67,10 +53,11 @@ std::string to_ndjson(const History& history, const Event& event) {
   }
   if (event.kind == Kind::Started || event.kind == Kind::Restored) {
     const Process& who = history.process(event);
-    if (who.heartbeat_us > 0) json["heartbeat"] = milliseconds(who.heartbeat_us);
-    if (who.election_us > 0) json["election_timeout"] = milliseconds(who.election_us);
+    if (who.heartbeat_us > 0) json["heartbeat"] = std::to_string(who.heartbeat_us / 1000) + "ms";
+    if (who.election_us > 0) json["election_timeout"] = std::to_string(who.election_us / 1000) + "ms";
     if (who.pre_vote) json["pre_vote"] = *who.pre_vote;
   }
+  if (!found.has_times) json["time_unknown"] = true;
   if (event.times > 1) json["times"] = event.times;
   json["place"] = found.place(event.place);
   if (const std::string_view text = found.text(event); !text.empty()) json["text"] = std::string(text);

@@ -326,24 +326,12 @@ class Storyteller {
   std::vector<Sentence> story_;
 };
 
-// If all files are in one folder, removes its name from their paths.
-Collection with_short_names(Collection found) {
-  if (found.files.size() < 2) return found;
-  std::string common = found.files.front().substr(0, found.files.front().rfind('/') + 1);
-  for (const std::string& file : found.files) {
-    while (file.compare(0, common.size(), common) != 0) {
-      common = common.substr(0, common.size() - 1);
-      common = common.substr(0, common.rfind('/') + 1);
-    }
-  }
-  for (std::string& file : found.files) file = file.substr(common.size());
-  return found;
-}
-
 }  // namespace
 
-Account::Account(Collection found, std::string_view group)
-    : history(with_short_names(std::move(found)), group),
+Account::Account(Collection found, std::string_view group) : Account(History(std::move(found), group)) {}
+
+Account::Account(History told)
+    : history(std::move(told)),
       chronicle(make_chronicle(history)),
       diagnosis(diagnose(history, chronicle)),
       story(Storyteller(history, chronicle).tell()) {}

@@ -18,6 +18,7 @@ struct Sentence {
 
 struct Account {
   explicit Account(Collection found, std::string_view group = {});
+  explicit Account(History told);
 
   History history;
   Chronicle chronicle;

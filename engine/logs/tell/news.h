@@ -1,7 +1,6 @@
 #pragma once
-// News: reports what is new about a cluster whose logs grow.
+// News: reports what is new about a cluster whose logs grow, and takes back what later lines have disproved.
 
-#include <set>
 #include <string>
 #include <vector>
 
@@ -11,12 +10,20 @@ namespace raftarium::logs {
 
 class News {
  public:
-  // Returns new sentences and causes in order, one per line. A sentence that has changed, for example
-  // because it counts elections, is returned again.
-  std::vector<std::string> tell(const Account& account);
+  // Returns the lines to print. While an election is under way, its result and the causes are held back, unless
+  // `is_final` says that no more lines are expected soon.
+  std::vector<std::string> tell(const Account& account, bool is_final = false);
 
  private:
-  std::set<std::string> told_;
+  struct Item {
+    std::string subject;  // an item replaces an earlier one about the same subject
+    std::string lead;     // its time, or "why:"
+    std::string text;
+    bool stays = false;  // it is never taken back
+  };
+  static std::vector<Item> items_of(const Account& account, bool holds_back);
+
+  std::vector<Item> told_;
 };
 
 }  // namespace raftarium::logs

@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <map>
 
-#include "logs/merge/jumps.h"
+#include "logs/merge/clocks.h"
 #include "logs/why/remedies.h"
 #include "logs/why/repeats.h"
 #include "logs/why/wording.h"

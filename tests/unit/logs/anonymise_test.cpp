@@ -1,7 +1,5 @@
 // Anonymised logs, which can be shared with others.
 
-#include "logs/merge/anonymise.h"
-
 #include <sstream>
 
 #include "cluster.h"
@@ -35,6 +33,12 @@ std::vector<std::string> secretive_lines() {
       "2026-03-01 10:00:05.1 I | wal: no space left on device: write /srv/bank/etcd/member/wal/1.wal"};
 }
 
+logs::Account anonymised(logs::Collection found) {
+  logs::History history(std::move(found));
+  history.anonymise();
+  return logs::Account(std::move(history));
+}
+
 // Returns the report in every format.
 std::string all_of(const logs::Account& account) {
   std::ostringstream out;
@@ -55,8 +59,7 @@ TEST_CASE("anonymised reports contain no names of members, hosts, paths or keys"
       "gold", "/srv", "secrets"};
   logs::Collection found = logs::read_lines(secretive_lines(), "/home/me/bank/aa11.log");
   const std::string before = all_of(logs::Account(found));
-  logs::anonymise(found);
-  const std::string after = all_of(logs::Account(found));
+  const std::string after = all_of(anonymised(found));
   for (const char* secret : kSecrets) EXPECT_MESSAGE(after.find(secret) == std::string::npos, secret);
   EXPECT(before.find("bank-db-7 leads in term 5.") != std::string::npos);
   EXPECT(after.find("n1 leads in term 5.") != std::string::npos);
@@ -68,7 +71,7 @@ TEST_CASE("members on the same machine are distinguished by their ports") {
       {"2026-03-01T10:00:00.5Z [INFO]  raft: entering leader state: leader=\"Node at 127.0.0.1:8300 [Leader]\"",
        "2026-03-01T10:00:01.5Z [ERROR] raft: failed to heartbeat to: peer=127.0.0.1:8301 error=\"dial tcp "
        "127.0.0.1:8301: connect: connection refused\""});
-  logs::anonymise(found);
+  found = anonymised(found).history.collection();
   EXPECT(found.text(found.events.back()).find("n2") != std::string::npos);
   EXPECT(found.text(found.events.back()).find("127") == std::string::npos);
 }

@@ -6,7 +6,6 @@
 
 #include "cluster.h"
 #include "lab/exports/export.h"
-#include "logs/merge/anonymise.h"
 #include "logs/merge/ndjson.h"
 #include "support/test.h"
 
@@ -230,9 +229,8 @@ TEST_CASE("votes and leaders are checked from etcd's own lines, up to a start on
 TEST_CASE("violations stay the same in anonymised logs and in exported events") {
   const Lines lines = {at(1, "a", R"("event":"committed","term":2,"index":7,"entry":"password=1")"),
                        at(2, "b", R"("event":"committed","term":2,"index":7,"entry":"password=2")")};
-  Collection nameless = logs::read_lines(lines);
-  logs::anonymise(nameless);
-  const logs::History history(std::move(nameless));
+  logs::History history(logs::read_lines(lines));
+  history.anonymise();
   EXPECT(told(history) == "state machine safety 1 2");
   Lines again;
   for (const logs::Event& event : history.events()) again.push_back(to_ndjson(history, event));

@@ -18,6 +18,17 @@ inline Collection read_lines(const std::vector<std::string>& lines, const std::s
   return reader.take();
 }
 
+// Reads files by their names and bytes.
+inline Collection read_texts(const std::vector<std::pair<std::string, std::string>>& files) {
+  Reader reader;
+  for (const auto& [name, bytes] : files) {
+    Unpacker unpacker(name, reader);
+    static_cast<void>(unpacker.add(bytes));
+    static_cast<void>(unpacker.finish());
+  }
+  return reader.take();
+}
+
 // Returns an event with the fields that it has: "candidate self=8e9e term=3".
 inline std::string words(const Collection& found, const Event& event) {
   std::string text = name_of(event.kind);

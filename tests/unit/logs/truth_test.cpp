@@ -10,7 +10,6 @@
 
 #include "lab/timeline/play.h"
 #include "lines.h"
-#include "logs/merge/anonymise.h"
 #include "logs/merge/ndjson.h"
 #include "logs/merge/reader.h"
 #include "logs/tell/at_moment.h"
@@ -292,8 +291,8 @@ void expect_same_elsewhere(const fs::path& folder) {
     return all + account.diagnosis.summary.substr(account.diagnosis.summary.find(' '));
   };
   const logs::Account account(read_folder(folder));
-  logs::Collection nameless = read_folder(folder);
-  logs::anonymise(nameless);
+  logs::History nameless(read_folder(folder));
+  nameless.anonymise();
   EXPECT(times(logs::Account(std::move(nameless))) == times(account));
   std::vector<std::string> lines;
   for (const logs::Event& event : account.history.events())

@@ -30,7 +30,7 @@ std::string tar(const std::vector<std::pair<std::string, std::string>>& files) {
       size[--i] = static_cast<char>('0' + left % 8);
     }
     header.replace(124, 11, size);
-    header[156] = '0';
+    header[156] = name.starts_with("PaxHeaders/") ? 'x' : '0';
     header.replace(257, 5, "ustar");
     out += header + text + std::string((512 - text.size() % 512) % 512, '\0');
   }
@@ -84,6 +84,16 @@ TEST_CASE("gzip, concatenated gzip files, tar, and nested archives") {
     EXPECT(all.error.empty());
     EXPECT(all.text == "[logs.tar/n1.log]1:one .[logs.tar/old/n2.log]1:two .");
   }
+}
+
+TEST_CASE("tar with long names in pax headers, and with the extra files of macOS") {
+  const std::string name = std::string(120, 'a') + "/n1.log";
+  const std::string archive = tar({{"PaxHeaders/n1.log", "20 mtime=1.23456789\n137 path=" + name + '\n'},
+                                   {name.substr(0, 100), "one\n"},
+                                   {"logs/._n2.log", "attributes"},
+                                   {"logs/n2.log", "two\n"}});
+  for (const std::size_t part : {1U, 13U, 100'000U})
+    EXPECT(unpacked(archive, part).text == "[f/" + name + "]1:one .[f/logs/n2.log]1:two .");
 }
 
 TEST_CASE("zip, with folders, extra files of macOS, and a nested archive") {

@@ -1,0 +1,172 @@
+#include "logs/files/prose.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "logs/files/words.h"
+#include "logs/lines/record.h"
+
+namespace raftarium::logs {
+
+namespace {
+
+// People use these words, and log lines do not.
+constexpr std::string_view kPersonal =
+    "i i'm i've i'd my me our us we're we've hi hello hey thanks thank thx anyone anybody someone idea ideas "
+    "here here's why what's commented wrote says think guess tried saw noticed getting";
+// Words that end with a digit and name no member.
+constexpr std::string_view kNoMembers =
+    "x509 sha256 ipv4 ipv6 amd64 arm64 x86_64 utf8 ec2 s3 rke2 base64 http2 step1 step2 step3";
+constexpr std::string_view kNumbered = "node server member host peer instance master store";
+// A caption with other words may mention a member that it is not about.
+constexpr std::string_view kOfCaptions =
+    "log logs output from of on for the in and here are is pod container machine leader follower new old first second "
+    "third details summary b br etcd consul nomad vault tikv pd";
+
+bool is_sentence(std::string_view text) {
+  if (text.empty() || text[0] == '[' || text.find_first_of("=|{") != kNone) return false;
+  if (begins_with(text, "we ") || text.ends_with(" AM") || text.ends_with(" PM")) return true;
+  for (Scan scan(text); !scan.done();) {
+    const std::string_view word = scan.take_word();
+    if (is_among(word.substr(0, word.find_first_of("?!")), kPersonal)) return true;
+  }
+  return false;
+}
+
+// Returns the only word that looks like a member's name: "etcd-1", "node 2". Returns an empty text if there are several.
+std::string member_in(std::string_view text, bool is_command = false) {
+  std::string plain(text);
+  std::replace_if(
+      plain.begin(), plain.end(),
+      [](char c) { return !is_letter(c) && !is_digit(c) && c != '-' && c != '_' && c != '.'; }, ' ');
+  std::string name;
+  std::string before;
+  for (std::string word : base::words_in(plain)) {
+    if (word.ends_with(".log")) word.resize(word.size() - 4);
+    if (number_in(word) && is_among(before, kNumbered)) word = lowered(before) + word;
+    before = word;
+    const bool is_version =
+        word.size() > 1 && ((lower(word[0]) == 'v' && is_digit(word[1])) || word.find('.') != kNone);
+    if (word.empty() || !is_letter(word[0]) || !is_digit(word.back()) || is_version ||
+        is_among(word, kNoMembers)) {
+      if (is_command || word.find_first_not_of("-_.") == kNone || is_among(word, kOfCaptions) ||
+          is_among(word, kNumbered))
+        continue;
+      return {};
+    }
+    if (!name.empty() && name != word) return {};
+    name = word;
+  }
+  return name;
+}
+
+// Returns the position after a shell's prompt, or 0: "$ ", "root@host:~# ", "[root@host ~]$ ".
+std::size_t end_of_prompt(std::string_view line) {
+  if (line.starts_with("$ ")) return 2;
+  const std::string_view first = line.substr(0, line.find(' '));
+  if (first.find('@') == kNone || first.find('"') != kNone) return 0;
+  const std::size_t end = line[0] == '[' ? line.find(']') + 1 : first.size() - 1;
+  return end < line.size() && (line[end] == '#' || line[end] == '$') ? end + 1 : 0;
+}
+
+// Returns the position after "[10:32] <alice> " or "[10:32 AM] alice: ", or 0.
+std::size_t end_of_speaker(std::string_view line) {
+  const std::size_t close = line[0] == '[' ? line.find_first_not_of("0123456789:/-., APM", 1) : kNone;
+  if (close == kNone || !line.substr(close).starts_with("] ")) return 0;
+  const std::string_view nick = line.substr(close + 2, line.find(' ', close + 2) - close - 2);
+  const bool in_minutes = std::count(line.begin(), line.begin() + close, ':') == 1;
+  return (nick.starts_with('<') && nick.ends_with('>')) || (in_minutes && nick.ends_with(':'))
+             ? close + 2 + nick.size()
+             : 0;
+}
+
+// Returns where an object or a date begins, or npos.
+std::size_t begin_of_record(std::string_view line) {
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    if (at > 0 && !is_blank(line[at - 1]) && line[at - 1] != '`') continue;
+    Scan scan(line.substr(at));
+    if (scan.take("{\"")) return at;
+    scan.take('[');
+    if (const auto stamp = take_stamp(scan); stamp && stamp->has_date) return at;
+  }
+  return kNone;
+}
+
+// Keeps the log line that a sentence quotes, if there is one.
+Prose::Is quoted_in(std::string_view& line) {
+  const std::size_t at = begin_of_record(line);
+  if (at == kNone) return Prose::Is::Text;
+  line = line.substr(at, at > 0 && line[at - 1] == '`' ? line.find('`', at) - at : kNone);
+  Record record;
+  take_apart(line, record);
+  return record.dialect != Dialect::Unknown || !record.logger.empty() ? Prose::Is::Excerpt
+                                                                      : Prose::Is::Text;
+}
+
+}  // namespace
+
+// A fence may share its line with the first or last line of the log.
+Prose::Is Prose::read_fence(std::string_view& line) {
+  const std::size_t from = std::min(line.find_first_not_of("`~"), line.size());
+  const std::size_t until = std::max(from, line.find_last_not_of("`~") + 1);
+  const bool closes = line.size() - until >= 3;
+  line = trimmed(line.substr(from, until - from));
+  const bool is_log = line.find(' ') != kNone;  // a single word names the language
+  if ((from >= 3) != closes) is_fenced_ = !is_fenced_;
+  ends_part_ = !is_fenced_;
+  return !is_log ? Is::Text : closes ? Is::Excerpt : Is::Log;
+}
+
+bool Prose::is_caption(std::string_view line) const {
+  const std::size_t marks = line.find_first_not_of('#');
+  if (marks > 0 && marks != kNone && line[marks] == ' ') return true;
+  if (line.starts_with("<summary>") || line.starts_with("<details><summary>")) return true;
+  if (line.starts_with("**") && (line.ends_with("**") || line.ends_with(':'))) return true;
+  if (!line.ends_with(':') || line.find_first_of("[]{}=\"") != kNone || begins_record(line)) return false;
+  // The continuation of a wrapped line may end with a colon too.
+  return !after_log_ || is_capitalised(line) ||
+         (line.find(' ') == kNone && !member_in(line).empty() && !is_hex_digit(line[0]));
+}
+
+Prose::Is Prose::classify(std::string_view& line) {
+  std::string_view text = trimmed(line);
+  if (text.empty() || (text.starts_with("{\"") && text.back() == '}')) return Is::Log;
+  if (text.starts_with("```") || text.starts_with("~~~") || text.ends_with("```"))
+    return read_fence(line = text);
+  if (text.starts_with("Common labels: {")) return Is::Text;  // above an export from Grafana
+  // tail and head write "==> n1.log <==" above a file, again whenever it grows.
+  if (text.starts_with("==> ") && text.ends_with(" <==") && text.size() > 8) {
+    name_ = text.substr(4, text.size() - 8);
+    return Is::Text;
+  }
+  if (const std::size_t prompt = end_of_prompt(text); prompt > 0) {
+    ++part_;
+    name_ = member_in(text.substr(prompt, text.find('|') - prompt), true);
+    return Is::Command;
+  }
+  if (const std::size_t speaker = end_of_speaker(text); speaker > 0) {
+    line = trimmed(text.substr(speaker));
+    return line.starts_with("```") ? read_fence(line) : quoted_in(line);
+  }
+  const std::size_t record = begin_of_record(text);
+  if (record == kNone && is_caption(text)) {
+    ++part_;
+    name_ = member_in(text);
+    return Is::Text;
+  }
+  const std::string_view before = trimmed(text.substr(0, record));
+  if (record != kNone && is_among(before, "- * + \xe2\x80\xa2")) line = text.substr(record);  // a bullet
+  const bool quotes = record != kNone && record > 1 && text[record - 1] == '`';
+  return quotes || (!is_fenced_ && is_sentence(before)) ? quoted_in(line) : Is::Log;
+}
+
+Prose::Is Prose::read(std::string_view& line) {
+  if (std::exchange(ends_part_, false)) ++part_;
+  const Is is = classify(line);
+  is_found_ = is_found_ || is == Is::Text || is == Is::Excerpt;
+  after_log_ = is == Is::Log && !trimmed(line).empty();
+  return is;
+}
+
+}  // namespace raftarium::logs

@@ -1,0 +1,196 @@
+#include "logs/merge/groups.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "logs/lines/tables.h"
+#include "logs/merge/members.h"
+#include "logs/merge/sets.h"
+
+namespace raftarium::logs {
+
+namespace {
+
+// A log that shows only a library belongs to the product that uses it, if there is exactly one.
+void part_programs(Collection& found) {
+  const auto product_of = [](const Process& process) {
+    return process.product != 0 || is_generic(process.dialect) ? process.product
+                                                               : product_named(name_of(process.dialect));
+  };
+  std::set<ProductId> seen;
+  for (const Event& event : found.events) {
+    if (!event.of_client) seen.insert(product_of(found.processes[event.process]));
+  }
+  seen.erase(0);
+  const auto program_of = [&](const Process& process) {
+    const ProductId own = product_of(process);
+    ProductId best = own;
+    for (const ProductId other : seen) {
+      if (own == 0 || !is_built_on(other, own) || is_built_on(best, other)) continue;
+      if (!is_built_on(other, best)) return own;
+      best = other;
+    }
+    return best;
+  };
+  std::map<ProductId, bool> has_groups;
+  for (const Process& process : found.processes) {
+    if (seen.contains(program_of(process))) has_groups[program_of(process)] |= process.group != 0;
+  }
+  if (has_groups.size() < 2) return;
+  for (Process& process : found.processes) {
+    const ProductId program = program_of(process);
+    if (process.group == 0 && seen.contains(program) && !has_groups[program])
+      process.group = found.names.id(products()[program].name);
+  }
+}
+
+Names::Id busiest_group(const Collection& found) {
+  std::map<Names::Id, std::uint64_t> weights;
+  for (const Event& event : found.events) {
+    const bool tells =
+        event.kind == Kind::Leader || event.kind == Kind::Candidate || event.kind == Kind::TimedOut;
+    weights[found.processes[event.process].group] += tells ? 100 : 1;
+  }
+  if (weights.size() > 1) weights.erase(0);  // the stores themselves
+  const auto most = std::max_element(weights.begin(), weights.end(),
+                                     [](const auto& a, const auto& b) { return a.second < b.second; });
+  return most == weights.end() ? 0 : most->first;
+}
+
+// Joins the processes of each cluster, by everything that connects them: members they mention, addresses, names, and
+// common logs. A cluster restored from a snapshot has new ids, but everything else stays. Processes are numbered after
+// the names, from `first` on.
+Sets circles_of(const Collection& found, Names::Id first) {
+  Sets circles(first + found.processes.size());
+  const auto lives_at = [&](Names::Id who, Names::Id address) {
+    if (address != 0 && !is_anywhere(found.names.text(address))) circles.join(who, address);
+  };
+  for (const Acquaintance& one : found.acquaintances) {
+    circles.join(one.id, one.name);
+    lives_at(one.id != 0 ? one.id : one.name, one.address);
+  }
+  std::map<std::pair<std::uint32_t, Names::Id>, Names::Id> logs;  // by file and label
+  for (std::size_t i = 0; i < found.processes.size(); ++i) {
+    const Process& process = found.processes[i];
+    const Names::Id self = first + static_cast<Names::Id>(i);
+    for (const Names::Id name : {process.id, process.name, process.cluster}) circles.join(self, name);
+    lives_at(self, process.address);
+    circles.join(self, logs.try_emplace({process.first.file, process.label}, self).first->second);
+  }
+  for (const Event& event : found.events) {
+    const Names::Id self = first + event.process;
+    circles.join(self, event.peer);
+    if (event.reason == Reason::OtherCluster) circles.join(self, event.detail);
+    if (event.configuration == 0) continue;
+    const Configuration& configuration = found.configurations[event.configuration - 1];
+    for (const auto* const members :
+         {&configuration.voters, &configuration.outgoing, &configuration.learners}) {
+      for (const Names::Id member : *members) circles.join(self, member);
+    }
+  }
+  return circles;
+}
+
+}  // namespace
+
+void part_clusters(Collection& found) {
+  part_programs(found);
+  const auto first = static_cast<Names::Id>(found.names.size());
+  Sets circles = circles_of(found, first);
+  const auto circle_of = [&](std::size_t process) {
+    return circles.of(first + static_cast<Names::Id>(process));
+  };
+
+  // The clusters and their names. Only processes that report a cluster's id can belong to different ones.
+  std::map<Names::Id, std::string> clusters;
+  for (std::size_t i = 0; i < found.processes.size(); ++i) {
+    const Process& process = found.processes[i];
+    if (process.dialect != Dialect::Etcd || process.cluster == 0 ||
+        !products()[process.product].group_word.empty())
+      continue;
+    const std::string& name = found.names.text(process.name != 0 ? process.name : process.cluster);
+    std::string& called = clusters[circle_of(i)];
+    if (called.empty() || name < called) called = name;
+  }
+  if (clusters.size() < 2) return;
+  for (std::size_t i = 0; i < found.processes.size(); ++i) {
+    const Process& process = found.processes[i];
+    // If the cluster of one process is unknown, separate none.
+    if (process.dialect == Dialect::Etcd && process.events > 0 && !clusters.contains(circle_of(i))) return;
+  }
+  for (std::size_t i = 0; i < found.processes.size(); ++i) {
+    const auto cluster = clusters.find(circle_of(i));
+    if (cluster != clusters.end()) found.processes[i].group = found.names.id(cluster->second);
+  }
+}
+
+std::vector<Names::Id> groups_in(const Collection& found) {
+  std::set<Names::Id> groups;
+  for (const Process& process : found.processes) groups.insert(process.group);
+  groups.erase(0);
+  return {groups.begin(), groups.end()};
+}
+
+std::optional<Names::Id> group_called(const Collection& found, std::string_view name) {
+  if (name.empty()) return busiest_group(found);
+  const std::vector<Names::Id> groups = groups_in(found);
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    if (found.names.text(groups[i]) == name || alias_of_group(i) == name) return groups[i];
+  }
+  for (const Process& process : found.processes) {
+    bool is_called = name == name_of(process.dialect) || name == products()[process.product].name;
+    for (const Names::Id id : {process.name, process.id, process.label, process.address, process.cluster})
+      is_called = is_called || found.names.text(id) == name;
+    if (is_called && (process.group != 0 || groups.empty())) return process.group;
+  }
+  return std::nullopt;
+}
+
+void adopt_hosts(Collection& found, Names::Id group) {
+  auto& all = found.processes;
+  const LogNames logs(found);
+  std::map<std::uint32_t, std::vector<std::uint32_t>> guests;  // by host
+  std::map<LogNames::Key, Names::Id> ids;  // in this group; kNobody if a log has only other groups
+  for (std::uint32_t i = 0; i < all.size(); ++i) {
+    if (all[i].host == kNobody) continue;
+    Names::Id& id = ids.try_emplace(logs.key(all[i]), kNobody).first->second;
+    if (all[i].group != group) continue;
+    id = all[i].id;
+    guests[all[i].host].push_back(i);
+  }
+  if (guests.empty()) return;
+  for (std::uint32_t i = 0; i < all.size(); ++i) {
+    Process& host = all[i];
+    if (host.group != 0) continue;
+    const auto known = ids.find(logs.key(host));
+    const Names::Id id = known == ids.end() ? 0 : known->second;
+    const auto own = guests.find(i);
+    if (own == guests.end()) {
+      // This run ended before it mentioned the group.
+      if (id == kNobody || is_generic(host.dialect)) continue;
+      host.group = group;
+      if (id != 0) host.id = id;
+    } else if (all[own->second.front()].id != all[own->second.back()].id) {
+      guests.erase(own);  // several stores share this log
+    } else {
+      for (const std::uint32_t guest : own->second) all[guest].learn_from(host);
+      Process& first = all[own->second.front()];
+      first.begins = first.begins || host.begins;
+      first.first_us = std::min(first.first_us, host.first_us);
+      all[own->second.back()].last_us = std::max(all[own->second.back()].last_us, host.last_us);
+    }
+  }
+  for (Event& event : found.events) {
+    const auto own = guests.find(event.process);
+    if (own == guests.end()) continue;
+    const auto later =
+        std::partition_point(own->second.begin() + 1, own->second.end(),
+                             [&](std::uint32_t guest) { return all[guest].first_us <= event.time_us; });
+    event.process = *std::prev(later);
+  }
+}
+
+}  // namespace raftarium::logs

@@ -1,0 +1,121 @@
+// Completes and refines times that the lines give only in part.
+
+#include <algorithm>
+#include <numeric>
+
+#include "logs/merge/clocks.h"
+#include "logs/merge/messages.h"
+
+namespace raftarium::logs {
+
+namespace {
+
+constexpr TimeUs kDayUs = 86'400 * kSecondUs;
+constexpr TimeUs kFirstOf2000Us = 10'957 * kDayUs;  // the date of times that have none
+
+template <class Change>
+void change_times(Collection& found, const Change& change) {
+  for (Event& event : found.events) {
+    change(event.time_us, event.process);
+    change(event.until_us, event.process);
+  }
+  for (std::uint32_t i = 0; i < found.processes.size(); ++i) {
+    change(found.processes[i].first_us, i);
+    change(found.processes[i].last_us, i);
+  }
+}
+
+// syslog omits the year, and some programs omit the date.
+void complete_dates(Collection& found) {
+  const auto lacks_year = [](TimeUs time_us) {
+    return time_us >= kFirstOf2000Us && !is_year_known(time_us);
+  };
+  TimeUs known_us = 0;
+  bool any = false;
+  change_times(found, [&](const TimeUs& time_us, std::uint32_t /*process*/) {
+    known_us = std::max(known_us, time_us);
+    any = any || lacks_year(time_us);
+  });
+  found.has_year = !any || is_year_known(known_us);
+  change_times(found, [&](TimeUs& time_us, std::uint32_t /*process*/) {
+    if (!lacks_year(time_us)) return;
+    const bool lacks_date = time_us < kFirstOf2000Us + kDayUs;
+    time_us = lacks_date ? known_us / kDayUs * kDayUs + time_us % kDayUs : in_year_of(time_us, known_us);
+  });
+}
+
+// Returns pairs of events with a known order: neighbours in a log, or a message sent and received.
+std::vector<Message> causes_and_effects(const Collection& found, const Members& members) {
+  const auto& events = found.events;
+  std::vector<std::size_t> in_logs(events.size());
+  std::iota(in_logs.begin(), in_logs.end(), std::size_t{0});
+  const auto place = [&](std::size_t i) {
+    return std::pair(events[i].process, found.written(events[i].place));
+  };
+  std::stable_sort(in_logs.begin(), in_logs.end(),
+                   [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
+  std::vector<Message> pairs;
+  for (std::size_t i = 1; i < in_logs.size(); ++i) {
+    if (events[in_logs[i]].process == events[in_logs[i - 1]].process)
+      pairs.push_back({in_logs[i - 1], in_logs[i]});
+  }
+  const std::vector<Message> messages = find_messages(found, members);
+  pairs.insert(pairs.end(), messages.begin(), messages.end());
+  return pairs;
+}
+
+// Narrows the ranges of both times, so that the cause can come first. Returns whether one has changed.
+bool put_before(Event& cause, Event& effect) {
+  const auto end_of = [](const Event& event) { return event.time_us + event.precision_us; };
+  const std::pair before(cause.precision_us, effect.precision_us);
+  const TimeUs end_us = end_of(effect);
+  effect.time_us = std::clamp(cause.time_us, effect.time_us, end_us - 1);
+  effect.precision_us = static_cast<std::int32_t>(end_us - effect.time_us);
+  cause.precision_us =
+      static_cast<std::int32_t>(std::clamp(end_us, cause.time_us + 1, end_of(cause)) - cause.time_us);
+  return before != std::pair(cause.precision_us, effect.precision_us);
+}
+
+}  // namespace
+
+void complete_times(Collection& found) {
+  const auto& all = found.processes;
+  std::vector<TimeUs> moves(all.size(), 0);
+  const auto move = [&](TimeUs& time_us, std::uint32_t process) { time_us += moves[process]; };
+  const auto is_dated = [](const Process& process) {
+    return process.has_times || process.last_us >= kSecondUs;
+  };
+  for (std::size_t i = 0; i < all.size(); ++i)
+    moves[i] = is_dated(all[i]) && !all[i].has_zone ? -found.zone_us.value_or(0) : 0;
+  change_times(found, move);
+  complete_dates(found);
+  // A log without any time follows the one that was read before it, or else begins with the first one.
+  const auto first = std::find_if(all.begin(), all.end(), is_dated);
+  TimeUs beside_us = first == all.end() ? 0 : first->first_us;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (is_dated(all[i])) beside_us = all[i].last_us;
+    moves[i] = is_dated(all[i]) ? 0 : beside_us;
+  }
+  change_times(found, move);
+}
+
+void refine_seconds(Collection& found, const Members& members) {
+  constexpr int kRounds = 6;
+  auto& events = found.events;
+  const auto coarse = [](const Event& event) { return event.precision_us > kCoarseUs; };
+  if (std::none_of(events.begin(), events.end(), coarse)) return;
+  std::vector<Message> pairs = causes_and_effects(found, members);
+  // Go through the pairs in both directions, because a limit affects earlier and later events.
+  for (int pass = 0, calm = 0; pass < 2 * kRounds && calm < 2; ++pass) {
+    ++calm;
+    for (const auto& [cause, effect] : pairs) calm = put_before(events[cause], events[effect]) ? 0 : calm;
+    std::reverse(pairs.begin(), pairs.end());
+  }
+  // Use the middle of the remaining range, which keeps the order.
+  for (Event& event : events) {
+    if (coarse(event)) event.time_us += event.precision_us / 2;
+    event.until_us = std::max(event.until_us, event.time_us);
+  }
+}
+
+}  // namespace raftarium::logs

@@ -1,0 +1,165 @@
+#include "logs/tell/groups.h"
+
+#include <algorithm>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "logs/lines/tables.h"
+#include "logs/merge/ndjson.h"
+#include "logs/why/wording.h"
+
+namespace raftarium::logs {
+
+namespace {
+
+constexpr std::size_t kMostRows = 10;
+
+template <class Of>
+struct Column {
+  const char* title;
+  const char* key;  // in JSON
+  std::uint64_t Of::*number;
+};
+constexpr Column<Tally> kTallyColumns[] = {{"elections won", "elections_won", &Tally::won},
+                                           {"failed", "elections_failed", &Tally::failed},
+                                           {"leaders replaced", "leaders_replaced", &Tally::replacements},
+                                           {"lost majority", "step_downs", &Tally::step_downs}};
+constexpr Column<StoreView> kStoreColumns[] = {{"starts", "starts", &StoreView::starts},
+                                               {"shutdowns", "shutdowns", &StoreView::stops},
+                                               {"failures", "failures", &StoreView::failures},
+                                               {"slow syncs", "slow_syncs", &StoreView::slow_syncs},
+                                               {"warnings", "warnings", &StoreView::warnings}};
+
+std::string word_of(const History& history, std::string Product::*word, const char* otherwise) {
+  const std::string& own = products()[history.survey().product].*word;
+  return own.empty() ? otherwise : own;
+}
+std::string group_word(const History& history) { return word_of(history, &Product::group_word, "group"); }
+std::string store_word(const History& history) { return word_of(history, &Product::store_word, "server"); }
+
+// A table by columns, each with its title first.
+using Columns = std::vector<std::vector<std::string>>;
+
+// Leaves out columns in which all numbers are 0.
+template <class Of, std::size_t kCount>
+void add_columns(Columns& table, const std::vector<Of>& rows, const Column<Of> (&columns)[kCount]) {
+  for (const Column<Of>& column : columns) {
+    if (std::all_of(rows.begin(), rows.end(), [&](const Of& row) { return row.*column.number == 0; }))
+      continue;
+    table.push_back({column.title});
+    for (const Of& row : rows) table.back().push_back(std::to_string(row.*column.number));
+  }
+}
+
+void write_table(Columns table, std::ostream& out) {
+  for (auto& column : table) {
+    std::size_t width = 0;
+    for (std::string& cell : column) {
+      cell = base::printable(cell);
+      std::replace_if(
+          cell.begin(), cell.end(), [](char c) { return c == '|' || c == '<' || c == '['; }, '_');
+      width = std::max(width, cell.size());
+    }
+    column.insert(column.begin() + 1, std::string(width, '-'));
+    for (std::string& cell : column) cell.resize(width, ' ');
+  }
+  out << '\n';
+  for (std::size_t row = 0; row < table[0].size(); ++row) {
+    for (const auto& column : table) out << "| " << column[row] << ' ';
+    out << "|\n";
+  }
+}
+
+}  // namespace
+
+std::string name_of_group(const History& history) {
+  const std::string& name = history.collection().names.text(history.group());
+  return product_named(name) != 0 ? products()[product_named(name)].title
+                                  : group_word(history) + ' ' + name;
+}
+
+std::string summary_of_groups(const History& history) {
+  const Survey& survey = history.survey();
+  const std::string all = counted(survey.groups, group_word(history).c_str()) + " on " +
+                          counted(survey.stores.size(), store_word(history).c_str());
+  std::uint64_t won = 0;
+  std::string failures;
+  for (const StoreView& store : survey.stores) {
+    won += store.tally.won;
+    if (store.failures > 0)
+      failures += base::text("The ", store_word(history), ' ', store.name, " failed. ");
+  }
+  if (survey.troubled.empty()) {
+    return failures + "None of " + all + " lost a leader or an election" +
+           (won == 0               ? "."
+            : won == survey.groups ? "; there were as many elections, each with a winner."
+                                   : "; there were " + counted(won, "election") + " with a winner.");
+  }
+  const auto leaderless = std::count_if(survey.troubled.begin(), survey.troubled.end(),
+                                        [](const GroupView& view) { return view.ends_without_leader; });
+  return base::text(failures, survey.troubled.size(), " of ", all, " had trouble; ",
+                    leaderless == 0 ? "none" : std::to_string(leaderless),
+                    " of them still had failing elections at the end.");
+}
+
+void write_groups(const History& history, std::ostream& out) {
+  const Survey& survey = history.survey();
+  if (survey.groups == 0) return;
+  Columns table{{store_word(history)}, {group_word(history) + 's'}};
+  std::vector<Tally> tallies;
+  for (const StoreView& store : survey.stores) {
+    table[0].push_back(store.name);
+    table[1].push_back(std::to_string(store.groups));
+    tallies.push_back(store.tally);
+  }
+  add_columns(table, tallies, kTallyColumns);
+  add_columns(table, survey.stores, kStoreColumns);
+  write_table(std::move(table), out);
+  if (survey.troubled.empty()) return;
+  table = {{group_word(history)}, {"trouble from"}, {"until"}};
+  tallies.clear();
+  for (std::size_t i = 0; i < std::min(kMostRows, survey.troubled.size()); ++i) {
+    const GroupView& view = survey.troubled[i];
+    table[0].push_back(history.collection().names.text(view.group));
+    table[1].push_back(time_of_day(view.from_us + history.collection().zone_us.value_or(0)));
+    table[2].push_back(view.ends_without_leader
+                           ? "the end"
+                           : time_of_day(view.until_us + history.collection().zone_us.value_or(0)));
+    tallies.push_back(view.tally);
+  }
+  add_columns(table, tallies, kTallyColumns);
+  write_table(std::move(table), out);
+  if (survey.troubled.size() > kMostRows)
+    out << '\n' << survey.troubled.size() - kMostRows << " more had trouble; --json lists them all.\n";
+}
+
+std::string groups_as_json(const History& history) {
+  using Json = nlohmann::ordered_json;
+  const Survey& survey = history.survey();
+  Json json = {{"count", survey.groups},
+               {"summary", summary_of_groups(history)},
+               {"reported", history.collection().names.text(history.group())},
+               {"stores", Json::array()},
+               {"troubled", Json::array()}};
+  const auto add = [](Json& to, const auto& from, const auto& columns) {
+    for (const auto& column : columns) to[column.key] = from.*column.number;
+  };
+  for (const StoreView& store : survey.stores) {
+    Json& row = json["stores"].emplace_back(Json{{"name", store.name}, {"groups", store.groups}});
+    add(row, store.tally, kTallyColumns);
+    add(row, store, kStoreColumns);
+  }
+  for (const GroupView& view : survey.troubled) {
+    add(json["troubled"].emplace_back(Json{{"group", history.collection().names.text(view.group)},
+                                           {"from", iso_time(view.from_us)},
+                                           {"until", iso_time(view.until_us)},
+                                           {"ends_without_leader", view.ends_without_leader}}),
+        view.tally, kTallyColumns);
+  }
+  return json.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace raftarium::logs
