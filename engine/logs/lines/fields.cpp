@@ -1,5 +1,7 @@
 #include "logs/lines/fields.h"
 
+#include <algorithm>
+
 #include "base/encoding.h"
 #include "logs/lines/scan.h"
 
@@ -53,12 +55,10 @@ std::string_view whole_number(std::string_view value) {
 }  // namespace
 
 std::size_t end_of_quoted(std::string_view text, std::size_t at) {
-  for (std::size_t i = at + 1; i < text.size(); ++i) {
-    if (text[i] == '\\') {
-      ++i;
-    } else if (text[i] == '"') {
-      return i + 1;
-    }
+  for (std::size_t quote = text.find('"', at + 1); quote != kNone; quote = text.find('"', quote + 1)) {
+    std::size_t plain = quote;  // the start of the backslashes before it
+    while (plain > at + 1 && text[plain - 1] == '\\') --plain;
+    if ((quote - plain) % 2 == 0) return quote + 1;
   }
   return kNone;
 }
@@ -119,10 +119,10 @@ std::string_view Fields::unescaped(std::string_view raw) {
   std::string text;
   text.reserve(raw.size());
   for (std::size_t i = 0; i < raw.size(); ++i) {
-    if (raw[i] != '\\' || i + 1 == raw.size()) {
-      text += raw[i];
-      continue;
-    }
+    const std::size_t escape = std::min(raw.substr(0, raw.size() - 1).find('\\', i), raw.size());
+    text.append(raw, i, escape - i);
+    i = escape;
+    if (i == raw.size()) break;
     const char c = raw[++i];
     if (c == 'n') {
       text += '\n';

@@ -235,14 +235,19 @@ std::size_t Pattern::take(std::size_t step, std::string_view text, std::size_t a
 }
 
 bool Pattern::fits(std::string_view text, Values& values) const {
+  const Values::Filled before = values.filled();
+  bool has_required = required_ == 0;
   std::size_t at = 0;
   std::size_t matched = 0;  // the end of the last section that fit
   for (std::size_t step = 0; step < steps_.size(); ++step) {
     if (steps_[step].is_optional) at = matched = at == kNone ? matched : at;
     if (at != kNone) at = take(step, text, at, values);
-    if (at == kNone && step < required_) return false;
+    if (at == kNone && step < required_) break;
+    has_required = step + 1 >= required_;
   }
-  return !is_whole_ || at == text.size();
+  if (has_required && (!is_whole_ || at == text.size())) return true;
+  values.go_back(before);
+  return false;
 }
 
 bool Pattern::has(Slot slot) const {

@@ -56,16 +56,29 @@ inline constexpr std::size_t kSlots = static_cast<std::size_t>(Slot::Rest) + 1;
 // The texts that the fields of a line have taken.
 class Values {
  public:
-  std::string_view operator[](Slot slot) const { return all_[static_cast<std::size_t>(slot)]; }
+  using Filled = std::uint64_t;  // a bit for each slot
+
+  std::string_view operator[](Slot slot) const {
+    return (filled_ & bit_of(slot)) != 0 ? all_[static_cast<std::size_t>(slot)] : std::string_view();
+  }
   // The first text stays.
   void offer(Slot slot, std::string_view text) {
-    if ((*this)[slot].empty()) set(slot, text);
+    if (text.empty() || (filled_ & bit_of(slot)) != 0) return;
+    all_[static_cast<std::size_t>(slot)] = text;
+    filled_ |= bit_of(slot);
   }
-  void set(Slot slot, std::string_view text) { all_[static_cast<std::size_t>(slot)] = text; }
+  void forget(Slot slot) { filled_ &= ~bit_of(slot); }
+  // go_back() forgets all texts that were offered after filled().
+  Filled filled() const { return filled_; }
+  void go_back(Filled before) { filled_ = before; }
 
  private:
+  static Filled bit_of(Slot slot) { return Filled{1} << static_cast<std::size_t>(slot); }
+
   std::array<std::string_view, kSlots> all_;
+  Filled filled_ = 0;
 };
+static_assert(kSlots <= 64);
 
 class Pattern {
  public:
@@ -75,7 +88,7 @@ class Pattern {
   // Returns one pattern for each choice of the alternatives in `text`. `ids` is the type of fields that name a member.
   static base::Result<std::vector<Pattern>> parse(std::string_view text, Type ids);
 
-  // Matches the start of `text`. If it returns false, `values` may have changed.
+  // Matches the start of `text`. If it returns false, `values` is unchanged.
   bool fits(std::string_view text, Values& values) const;
 
   bool has(Slot slot) const;

@@ -22,7 +22,7 @@ void keep_better(Record& record, const Stamp& inner) {
   }
   const Stamp outer = *record.stamp;
   record.stamp = inner;
-  if (inner.has_zone || !outer.has_zone) return;
+  if (inner.has_zone || !outer.has_zone || !outer.has_date) return;
   const TimeUs apart = outer.time_us - inner.time_us + kZoneStep / 2;
   const TimeUs steps = apart >= 0 ? apart / kZoneStep : -((-apart + kZoneStep - 1) / kZoneStep);
   record.stamp->time_us += steps * kZoneStep;
@@ -219,7 +219,7 @@ bool read_levelled(std::string_view text, Record& record) {
   split_logger(scan.rest(), record);
   std::string_view& message = record.message;
   if (level.ends_with(']')) {
-    if (lower(level[1]) != level[1]) record.dialect = Dialect::Hashicorp;
+    if (record.stamp && lower(level[1]) != level[1]) record.dialect = Dialect::Hashicorp;
     split_pairs(record);
   } else if (!source.empty() && !source.ends_with(".go")) {
     record.dialect = Dialect::Tikv;

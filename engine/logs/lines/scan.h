@@ -15,7 +15,7 @@ inline bool is_digit(char c) { return c >= '0' && c <= '9'; }
 inline bool is_hex_digit(char c) { return is_digit(c) || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F'); }
 inline bool is_blank(char c) { return c == ' ' || c == '\t'; }
 inline char lower(char c) { return c >= 'A' && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : c; }
-inline bool is_letter(char c) { return lower(c) >= 'a' && lower(c) <= 'z'; }
+inline bool is_letter(char c) { return static_cast<unsigned char>((c | ' ') - 'a') < 26; }
 // REQUIRES: is_hex_digit(c).
 inline std::uint32_t hex_value(char c) {
   return static_cast<std::uint32_t>(is_digit(c) ? c - '0' : lower(c) - 'a' + 10);

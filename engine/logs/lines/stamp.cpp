@@ -210,6 +210,7 @@ std::optional<Stamp> take_time_alone(Scan& scan) {
   stamp.time_us = days_of(kYearUnknown, 1, 1) * kDay;
   Scan ahead = scan;
   if (!take_clock(ahead, stamp)) return std::nullopt;
+  take_zone(ahead, stamp);
   scan = ahead;
   return stamp;
 }

@@ -102,12 +102,12 @@ class LineMatcher {
     message_ = find(tables_.messages, text);
     for (int i = 0; i < kMostMessagePrefixes && message_ != nullptr && !values_[Slot::Rest].empty(); ++i) {
       text = values_[Slot::Rest];
-      values_.set(Slot::Rest, {});
+      values_.forget(Slot::Rest);
       message_ = find(tables_.messages, text);
     }
     if (message_ != nullptr) read_all(message_->fields);
     read_all(tables_.fields[message_ != nullptr ? message_->product : reading_.product]);
-    if (message_ == nullptr) values_.set(Slot::Error, record_.fields.get("error", "err"));
+    if (message_ == nullptr) values_.offer(Slot::Error, record_.fields.get("error", "err"));
     if (message_ == nullptr) values_.offer(Slot::Error, text);
     read_error(values_[Slot::Error]);
     const Product& product = tables_.products[reading_.product];
@@ -144,20 +144,15 @@ class LineMatcher {
     return 0;
   }
 
-  bool read_field(const FieldRule& rule, Values& values) const {
+  bool read_field(const FieldRule& rule) {
     std::string_view text;
     for (std::size_t i = 0; i < rule.names.size() && text.empty(); ++i)
       text = record_.fields.get(rule.names[i]);
-    for (std::size_t i = 0; i < rule.patterns.size() && !text.empty(); ++i) {
-      Values trial = values;
-      if (!rule.patterns[i].fits(text, trial)) continue;
-      values = trial;
-      return true;
-    }
-    return false;
+    const auto fits = [&](const Pattern& pattern) { return pattern.fits(text, values_); };
+    return !text.empty() && std::any_of(rule.patterns.begin(), rule.patterns.end(), fits);
   }
   void read_all(const std::vector<FieldRule>& rules) {
-    for (const FieldRule& rule : rules) read_field(rule, values_);
+    for (const FieldRule& rule : rules) read_field(rule);
   }
 
   // Returns the first row that fits, or null.
@@ -167,12 +162,13 @@ class LineMatcher {
     for (std::size_t i = 0; i < count; ++i) {
       const MessageRow& row = *list.choices[candidates[i]].row;
       if (!may_write(tables_.products[row.product], record_.dialect)) continue;
-      Values trial = values_;
-      const auto holds = [&](const FieldRule& rule) { return read_field(rule, trial); };
-      if (!list.choices[candidates[i]].pattern->fits(text, trial) ||
-          !std::all_of(row.conditions.begin(), row.conditions.end(), holds))
+      const Values::Filled before = values_.filled();
+      if (!list.choices[candidates[i]].pattern->fits(text, values_)) continue;
+      const auto holds = [&](const FieldRule& rule) { return read_field(rule); };
+      if (!std::all_of(row.conditions.begin(), row.conditions.end(), holds)) {
+        values_.go_back(before);
         continue;
-      values_ = trial;
+      }
       reading_.rows.emplace_back(row.place);
       const bool is_vague = reading_.product == 0 || tables_.products[reading_.product].is_library;
       if (is_vague && row.product != 0 && (&list == &tables_.messages || row.event))

@@ -87,6 +87,7 @@ TEST_CASE("prefixes of log collectors are removed") {
       {"\x1e" + json, ""},
       {"   17\t" + json, ""},
       {"17:" + text, ""},
+      {"12:00:00.251 CEST etcd " + json, "etcd"},
       {"10.0.0.1: " + json, "10.0.0.1"},
       {"3/1/2026 11:00:00 AM" + text, ""},
       {"01.03.2026 11:00:00 " + json, ""},
