@@ -12,6 +12,7 @@
 
 #include "logs/files/unpack.h"
 #include "logs/merge/reader.h"
+#include "logs/why/wording.h"
 #include "viz/app/guest.h"
 #include "viz/drawing/json_writer.h"
 #include "viz/incident/incident.h"
@@ -127,9 +128,9 @@ Reading& reading() {
 // Text for the screen reader: the beginning of the picture.
 std::string in_words(const logs::Account& account) {
   constexpr std::size_t kMostSentences = 38;
-  std::string words = heading(account) + ".\n" + account.diagnosis.summary;
+  std::string words = account.diagnosis.summary + "\n" + heading(account) + ".";
   for (std::size_t i = 0; i < std::min(kMostSentences, account.story.size()); ++i)
-    words += "\n" + logs::time_of_day(account.story[i].time_us) + " " + account.story[i].what;
+    words += "\n" + logs::when(account.history, account.story[i].time_us) + " " + account.story[i].what;
   return words;
 }
 

@@ -91,9 +91,8 @@ logs::Account account_of(logs::Collection found, const LogsRequest& request) {
 // Without --exit-code, only a broken rule of Raft counts, and only in a report.
 int status_of(const logs::Account& account, const LogsRequest& request) {
   const auto& findings = account.diagnosis.findings;
-  if (request.exit_code) return !findings.empty() || account.history.survey().has_trouble() ? 1 : 0;
-  return !request.events && !request.follow && !findings.empty() &&
-                 findings.front().cause == logs::Cause::BrokenRule
+  if (request.exit_code) return account.diagnosis.trouble || account.history.survey().has_trouble() ? 1 : 0;
+  return !request.events && !request.follow && !findings.empty() && findings.front().cause == "broken_rule"
              ? 1
              : 0;
 }

@@ -15,10 +15,9 @@ raftarium_module(
     merge/history.cpp merge/jumps.cpp merge/keeper.cpp merge/members.cpp merge/messages.cpp merge/ndjson.cpp
     merge/reader.cpp merge/source.cpp merge/survey.cpp merge/times.cpp merge/votes.cpp
     tell/groups.cpp
-    why/causes.cpp why/chronicle.cpp why/diagnosis.cpp why/farewell.cpp why/hearsay.cpp why/judge.cpp
-    why/memories.cpp why/outages.cpp why/reigns.cpp why/remedies.cpp why/repeats.cpp why/returner.cpp
-    why/sides.cpp why/stalls.cpp why/steady.cpp why/summary.cpp why/timekeeping.cpp why/untold.cpp
-    why/wording.cpp
+    why/cases.cpp why/chronicle.cpp why/diagnosis.cpp why/facts.cpp why/fall_facts.cpp why/hearsay.cpp
+    why/judge.cpp why/knowledge.cpp why/memories.cpp why/outage_facts.cpp why/outages.cpp why/reigns.cpp
+    why/sides.cpp why/stalls.cpp why/wording.cpp
     tell/account.cpp tell/at_moment.cpp tell/axis.cpp tell/news.cpp tell/report.cpp tell/report_svg.cpp
     tell/reproduce.cpp tell/scene.cpp
   HEADERS
@@ -28,7 +27,8 @@ raftarium_module(
     merge/collection.h merge/files.h merge/groups.h merge/history.h merge/keeper.h merge/members.h merge/ndjson.h
     merge/reader.h merge/source.h merge/votes.h
     tell/groups.h
-    why/chronicle.h why/diagnosis.h why/judge.h why/memories.h why/outages.h why/reigns.h why/wording.h
+    why/chronicle.h why/diagnosis.h why/facts.h why/judge.h why/knowledge.h why/memories.h why/outages.h
+    why/ranges.h why/reigns.h why/wording.h
     tell/account.h tell/at_moment.h tell/axis.h tell/news.h tell/report.h tell/reproduce.h
   DEPENDS archive lab json sim raft base log_tables
   PRECOMPILE [["logs/merge/history.h"]])

@@ -40,7 +40,7 @@ export const tests = {
     assert.ok(!(await loaded(lab)).includes('logs.wasm'), 'nobody needs it who has no logs');
     await drop(lab, logs);
     const story = await shown(lab);
-    assert.match(story, /^3 members/);
+    assert.match(story, /^3 members/m);
     assert.match(story, /S3 leads in term 2/);
     assert.match(story, /S2 leads in term 3/);
     await picture(lab, 'page-logs');

@@ -81,8 +81,9 @@ class Incident : public GrowingIncident {
       return draw_story(rest);
     }
     const bool three = rest.w >= kThreeColumns;
-    Rect side = rest.cut_right(rest.w * (three ? 0.32F : 0.45F));
-    rest.cut_right(kMargin);
+    // The answer comes first.
+    Rect side = rest.cut_left(rest.w * (three ? 0.32F : 0.45F));
+    rest.cut_left(kMargin);
     if (three) {
       draw_causes(side);
       draw_stage(rest.cut_right(rest.w * 0.48F));
@@ -124,7 +125,10 @@ class Incident : public GrowingIncident {
       lanes_.step(-1);
     const Pen pen = ui_->semibold(type::kBody, theme().text);
     draw_text(ui_->list(), pen, {head.x, head.center().y},
-              fitted(pen, members() == 0 ? "The servers" : "At " + when(history(), lanes_.moment().time_us),
+              fitted(pen,
+                     members() == 0 || !history().collection().has_times
+                         ? "The servers"
+                         : "At " + when(history(), lanes_.moment().time_us),
                      head.w - 8));
     const logs::EventIndex asked = draw_incident_stage(*ui_, area, history(), lanes_.moment());
     if (asked != logs::kNoEvent) lanes_.choose(asked);
@@ -174,7 +178,9 @@ class Incident : public GrowingIncident {
     draw_text(list, ui_->semibold(type::kLarge, theme().text), {area.x, area.y + 12},
               fitted(ui_->semibold(type::kLarge, theme().text), title_, room));
     const Pen small = ui_->regular(type::kSmall, theme().muted);
-    draw_text(list, small, {area.x, area.y + 34}, fitted(small, heading(account()), room));
+    const std::string zone = date_and_zone(history());
+    draw_text(list, small, {area.x, area.y + 34},
+              fitted(small, heading(account()) + (zone.empty() ? "" : "; " + zone), room));
   }
 
   // Draws the log line behind the selection.
@@ -259,35 +265,36 @@ class Incident : public GrowingIncident {
 
   void draw_causes(const Rect& area) {
     scrolled("why", "Why", area, [&](Vec2 at, float width, const Rect&) {
-      std::size_t number = 0;
-      if (account().diagnosis.findings.empty()) {
-        const Pen pen = ui_->regular(type::kBody, theme().text);
-        draw_wrapped(ui_->list(), pen, at + Vec2{4, 4}, width - 8, account().diagnosis.summary);
-        return at.y + wrapped_height(pen, width - 8, account().diagnosis.summary) + 8;
+      const logs::Diagnosis& diagnosis = account().diagnosis;
+      const auto say = [&](const Pen& pen, const std::string& text) {
+        draw_wrapped(ui_->list(), pen, at + Vec2{8, 0}, width - 16, text);
+        at.y += wrapped_height(pen, width - 16, text) + 5;
+      };
+      if (diagnosis.findings.empty()) {
+        at.y += 6;
+        say(ui_->semibold(type::kBody, theme().text), diagnosis.summary);
+        say(ui_->regular(type::kSmall, theme().muted), diagnosis.advice);
       }
-      for (const logs::Finding& finding : account().diagnosis.findings) {
+      std::size_t number = 0;
+      for (const logs::Finding& finding : diagnosis.findings) {
         const std::string name = "incident.why." + std::to_string(number++);
-        const auto say = [&](const Pen& pen, const std::string& text) {
-          draw_wrapped(ui_->list(), pen, at + Vec2{8, 0}, width - 16, text);
-          at.y += wrapped_height(pen, width - 16, text) + 5;
-        };
         const Vec2 top = at;
         at.y += 6;
-        say(ui_->semibold(type::kBody, theme().text), finding.what);
-        say(ui_->regular(type::kSmall, theme().muted), finding.why);
-        say(ui_->regular(type::kSmall, theme().text), "What to do: " + finding.remedy);
+        say(ui_->semibold(type::kBody, theme().text),
+            finding.what + " (" + sureness_in_words(finding) + ")");
+        for (const auto& [label, text] : parts_of(finding)) {
+          const bool acts = text == finding.remedy || text == finding.harm;
+          say(ui_->regular(type::kSmall, acts ? theme().text : theme().muted), label + (": " + text));
+        }
         ui_->region(name, {top.x, top.y, width, at.y - top.y});
         std::size_t line_number = 0;
         const Pen mono = ui_->mono(type::kTiny, theme().muted);
-        for (const logs::EventIndex sign : finding.evidence) {
+        for (const logs::EventIndex sign : finding.quoted()) {
           const Rect place{at.x + 4, at.y, width - 8, ui_->narrow() ? kTouchTarget : 20};
           if (row(name + ".line." + std::to_string(line_number++), place, sign == lanes_.chosen()))
             lanes_.go_to_event(sign);
-          draw_text(
-              ui_->list(), mono, {place.x + 4, place.center().y},
-              fitted(mono,
-                     when(history(), history().events()[sign].time_us) + "  " + quote(history(), sign),
-                     place.w - 8));
+          draw_text(ui_->list(), mono, {place.x + 4, place.center().y},
+                    fitted(mono, dated_quote(history(), sign), place.w - 8));
           at.y += place.h;
         }
         at.y += 12;

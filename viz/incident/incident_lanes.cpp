@@ -71,11 +71,6 @@ Told::Told(logs::Account its_account)
   }
 }
 
-std::string when(const logs::History& history, logs::TimeUs time_us) {
-  const bool one_day = logs::date(history.begin_us()) == logs::date(history.end_us());
-  return one_day ? logs::time_of_day(time_us) : logs::date_and_time(time_us).substr(5);
-}
-
 IncidentLanes::IncidentLanes(std::shared_ptr<const Told> told, bool grows, bool briefly)
     : told_(std::move(told)),
       grows_(grows),

@@ -1,6 +1,6 @@
 #pragma once
-// The lanes of an incident: one line per server, with time from left to right and a colour for each term. They show who
-// led, who was unreachable and who voted. The playhead marks the moment that the rest of the window shows.
+// The lanes of an incident: one line per server, with time from left to right and a colour for each term. They show
+// reigns, outages and votes. The playhead marks the moment that the rest of the window shows.
 
 #include <cstdint>
 #include <memory>
@@ -10,6 +10,7 @@
 #include "logs/merge/votes.h"
 #include "logs/tell/at_moment.h"
 #include "logs/tell/axis.h"
+#include "logs/why/wording.h"
 #include "viz/drawing/ui.h"
 
 namespace raftarium::viz {
@@ -33,9 +34,6 @@ struct Told {
   logs::Moments moments;
   std::vector<std::vector<Stretch>> lanes;  // by member
 };
-
-// The time of day, with the date if the logs cover several days.
-std::string when(const logs::History& history, logs::TimeUs time_us);
 
 class IncidentLanes {
  public:

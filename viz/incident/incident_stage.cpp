@@ -311,7 +311,7 @@ class IncidentStage {
   void draw_caption(std::size_t member, const Rect& area) {
     const logs::MemberThen& then = moment_.members[member];
     if (!is_there(then)) return;
-    const auto number = [](const logs::Fact<std::uint64_t>& fact) {
+    const auto number = [](const logs::Known<std::uint64_t>& fact) {
       return fact.value ? std::to_string(*fact.value) : std::string("?");
     };
     const Pen pen = ui_.mono(type::kTiny, theme().muted);

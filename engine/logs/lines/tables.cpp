@@ -30,7 +30,7 @@ class MessageLoader {
 
   base::Status read() {
     if (reader_.is_object(root_, "",
-                          {"about", "product", "fields", "messages", "errors", "causes", "remedies"})) {
+                          {"about", "product", "fields", "messages", "errors", "phrases", "causes", "remedies"})) {
       if (root_.contains("product")) read_product(root_["product"]);
       read_rows("messages", tables_.messages.rows);
       read_rows("errors", tables_.errors.rows);

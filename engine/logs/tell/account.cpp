@@ -1,13 +1,11 @@
 #include "logs/tell/account.h"
 
-#include <algorithm>
 #include <cstdlib>
-#include <initializer_list>
 #include <map>
 #include <set>
 
 #include "base/text.h"
-#include "logs/why/farewell.h"
+#include "logs/why/hearsay.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -28,7 +26,7 @@ class Storyteller {
     tell_elections(chronicle_.reigns.size());
     for (const Outage& outage : chronicle_.outages) tell_outage(outage);
     for (const Change& change : chronicle_.changes) tell_change(change);
-    tell_pace();
+    tell_troubles();
     std::stable_sort(story_.begin(), story_.end(),
                      [](const Sentence& a, const Sentence& b) { return a.time_us < b.time_us; });
     return std::move(story_);
@@ -39,12 +37,13 @@ class Storyteller {
   std::string name(std::uint32_t member) const { return logs::name(history_, member); }
   void say(TimeUs time_us, std::string what, EventIndex event, bool about = false) {
     const bool coarse = event != kNoEvent && events()[event].precision_us >= kSecondUs;
+    if (what.starts_with("this ")) what[0] = 'T';
     story_.push_back({time_us, about || coarse, std::move(what), event});
   }
 
   // An outage that ends with the start has its own sentence.
   bool starts_again(std::uint32_t member, TimeUs time_us) const {
-    return std::any_of(chronicle_.outages.begin(), chronicle_.outages.end(), [&](const Outage& outage) {
+    return any_of(chronicle_.outages, [&](const Outage& outage) {
       return outage.kind == Outage::Kind::Down && outage.came_back && outage.members[0] == member &&
              std::abs(outage.until_us - time_us) < kAtOnceUs;
     });
@@ -56,8 +55,7 @@ class Storyteller {
     for (EventIndex i = 0; i < events().size(); ++i) {
       const Event& event = events()[i];
       const std::uint32_t self = history_.self(event);
-      const bool begins = event.kind == Kind::Started || event.kind == Kind::Restored;
-      if (!seen.insert(self).second || !begins || starts_again(self, event.time_us)) continue;
+      if (!seen.insert(self).second || !is_start(event) || starts_again(self, event.time_us)) continue;
       first.emplace(event.time_us, std::pair(self, i));
     }
     std::vector<std::uint32_t> together;
@@ -83,15 +81,11 @@ class Storyteller {
   // Returns the members whose votes the leader had received when it was elected.
   std::vector<std::uint32_t> voters_of(const Reign& reign) const {
     std::vector<std::uint32_t> voters;
-    for (EventIndex i = history_.first_at(reign.from_us - 30 * kSecondUs); i < events().size(); ++i) {
-      const Event& event = events()[i];
-      // Lines of the same millisecond may have been sorted.
-      if (event.time_us > reign.from_us + (i > reign.begun ? 0 : kSecondUs)) break;
+    for (const Event& event : between(history_, reign.from_us - 30 * kSecondUs,
+                                      std::max(reign.from_us, events()[reign.begun].time_us))) {
       const bool vote = event.kind == Kind::GotVote && !event.pre_vote && event.term == reign.term;
-      if (vote && history_.self(event) == reign.member) voters.push_back(history_.peer(event));
+      if (vote && history_.self(event) == reign.member) add_member(voters, history_.peer(event));
     }
-    std::sort(voters.begin(), voters.end());
-    voters.erase(std::unique(voters.begin(), voters.end()), voters.end());
     return voters;
   }
 
@@ -140,16 +134,14 @@ class Storyteller {
             name(reign.member) + " hands over" + (reign.other == kNobody ? "" : " to " + other) + '.',
             reign.ended);
       case Ending::Stopped:
-        return say(
-            reign.until_us,
-            led + (was_sealed(history_, {reign.ended}) ? ": it was sealed." : ": it was asked to end."),
-            reign.ended);
+        return say(reign.until_us,
+                   led + (was_sealed(history_, {reign.ended}) ? ": it was sealed." : ": it was shut down."),
+                   reign.ended);
       case Ending::Died: {
         const bool exact = is_end_seen(history_, reign);
-        const bool inferred =
-            std::any_of(chronicle_.outages.begin(), chronicle_.outages.end(), [&](const Outage& outage) {
-              return outage.is_inferred && outage.has(reign.member) && outage.from_us == reign.until_us;
-            });
+        const bool inferred = any_of(chronicle_.outages, [&](const Outage& outage) {
+          return outage.is_inferred && outage.has(reign.member) && outage.from_us == reign.until_us;
+        });
         return say(reign.until_us, led + (exact ? "" : ", now or later") + ": its process has ended.",
                    reign.ended, !exact || inferred);
       }
@@ -174,25 +166,21 @@ class Storyteller {
   }
 
   void tell_elections(EventIndex from, EventIndex until) {
-    std::map<std::uint32_t, std::uint64_t> stood;
+    std::vector<std::uint32_t> who;
     std::uint64_t count = 0;
     EventIndex first = kNoEvent;
     for (EventIndex i = from; i < until; ++i) {
       const Event& event = events()[i];
       if (event.kind != Kind::Candidate) continue;
-      const bool won =
-          std::any_of(chronicle_.reigns.begin(), chronicle_.reigns.end(), [&](const Reign& other) {
-            return other.member == history_.self(event) && other.term == event.term;
-          });
+      const bool won = any_of(chronicle_.reigns, [&](const Reign& other) {
+        return other.member == history_.self(event) && other.term == event.term;
+      });
       if (won) continue;
-      ++stood[history_.self(event)];
+      add_member(who, history_.self(event));
       ++count;
       if (first == kNoEvent) first = i;
     }
     if (count == 0) return;
-    std::vector<std::uint32_t> who;
-    who.reserve(stood.size());
-    for (const auto& one : stood) who.push_back(one.first);
     say(events()[first].time_us,
         names(history_, who) + (who.size() == 1 ? " stands" : " stand") + " for election and " +
             (who.size() == 1 ? "does" : "do") + " not win" +
@@ -201,29 +189,18 @@ class Storyteller {
   }
 
   // Whether the sentence about a reign covers this event.
-  bool has_ended_reign(std::uint32_t member, TimeUs time_us, std::initializer_list<Ending> endings) const {
-    return std::any_of(chronicle_.reigns.begin(), chronicle_.reigns.end(), [&](const Reign& reign) {
+  bool has_ended_reign(std::uint32_t member, TimeUs time_us, Ending one, Ending other) const {
+    return any_of(chronicle_.reigns, [&](const Reign& reign) {
       return reign.member == member && std::abs(reign.until_us - time_us) <= kAtOnceUs &&
-             std::find(endings.begin(), endings.end(), reign.ending) != endings.end();
+             is_one_of(reign.ending, one, other);
     });
   }
 
-  // Returns the line that reports the member's crash at this time.
-  EventIndex crash_at(std::uint32_t member, TimeUs time_us) const {
-    for (EventIndex i = history_.first_at(time_us - kAtOnceUs); i < events().size(); ++i) {
-      if (events()[i].time_us > time_us + kAtOnceUs) break;
-      if (is_crash(events()[i]) && history_.self(events()[i]) == member) return i;
-    }
-    return kNoEvent;
-  }
-  static bool is_crash(const Event& event) {
-    return event.kind == Kind::Failed && event.reason == Reason::Panic;
-  }
   // Whether the crash has a sentence already, as the end of a reign or the start of an outage.
   bool is_told(const Event& crash) const {
     const std::uint32_t member = history_.self(crash);
-    return has_ended_reign(member, crash.time_us, {Ending::Died}) ||
-           std::any_of(chronicle_.outages.begin(), chronicle_.outages.end(), [&](const Outage& outage) {
+    return has_ended_reign(member, crash.time_us, Ending::Died, Ending::Died) ||
+           any_of(chronicle_.outages, [&](const Outage& outage) {
              return outage.kind == Outage::Kind::Down && outage.members[0] == member &&
                     std::abs(outage.from_us - crash.time_us) <= kAtOnceUs;
            });
@@ -231,12 +208,23 @@ class Storyteller {
 
   void tell_end(const Outage& outage) {
     const std::uint32_t member = outage.members[0];
-    if (has_ended_reign(member, outage.from_us, {Ending::Died, Ending::Stopped})) return;
-    const EventIndex crash = outage.was_asked ? kNoEvent : crash_at(member, outage.from_us);
+    if (has_ended_reign(member, outage.from_us, Ending::Died, Ending::Stopped)) return;
+    const auto ends = [&](const Event& event) {
+      return !outage.was_asked && is_fatal(event) && history_.self(event) == member;
+    };
+    const EventIndex crash =
+        index_of(history_,
+                 first_of(between(history_, outage.from_us - kAtOnceUs, outage.from_us + kAtOnceUs), ends));
+    if (crash != kNoEvent && events()[crash].kind == Kind::RefusedStart)
+      return say(outage.from_us, name(member) + " cannot start.", crash);
     const EventIndex sign = outage.signs.empty() ? kNoEvent : outage.signs.front();
+    // A refused connection does not show since when the member is down.
+    if (sign != kNoEvent && events()[sign].reason == Reason::Refused &&
+        events()[sign].time_us == outage.from_us)
+      return say(outage.from_us, name(member) + " refuses connections.", sign);
     say(outage.from_us,
         name(member) + (was_sealed(history_, outage.signs) ? " is sealed."
-                        : outage.was_asked                 ? " ends, as it was asked to."
+                        : outage.was_asked                 ? " is shut down."
                         : crash != kNoEvent                ? " crashes."
                         : outage.is_beginning_seen()       ? " goes down."
                                                            : " goes down, now or later."),
@@ -262,6 +250,11 @@ class Storyteller {
         back = whom + " goes on, after " + duration(outage.until_us - outage.from_us) + '.';
         break;
       case Outage::Kind::CutOff:
+        if (is_only_witness(history_, outage)) {
+          say(outage.from_us, whom + " reaches no other member.", sign, about);
+          back = whom + " reaches others again, after " + duration(outage.until_us - outage.from_us) + '.';
+          break;
+        }
         say(outage.from_us, whom + (one ? " is" : " are") + " cut off from the others.", sign, about);
         break;
       case Outage::Kind::Link:
@@ -276,48 +269,51 @@ class Storyteller {
 
   void tell_change(const Change& change) {
     const bool removed = change.kind == Change::Kind::Removed;
-    if (removed && has_ended_reign(change.member, change.time_us, {Ending::Removed})) return;
+    if (removed && has_ended_reign(change.member, change.time_us, Ending::Removed, Ending::Removed)) return;
     static constexpr const char* kWords[] = {" is added as a voter.", " is added as a learner.",
                                              " becomes a voter.", " becomes a learner.",
                                              " is removed from the cluster."};
     say(change.time_us, name(change.member) + kWords[static_cast<std::size_t>(change.kind)], change.event);
   }
 
-  // Tells about slow disks and late heartbeats once per member and minute.
-  void tell_pace() {
-    struct Slow {
-      std::uint64_t times = 0;
-      TimeUs longest_us = 0;
-      EventIndex first = kNoEvent;
-    };
-    std::map<std::tuple<TimeUs, std::uint32_t, Kind>, Slow> slow;
-    for (EventIndex i = 0; i < events().size(); ++i) {
-      const Event& event = events()[i];
-      const bool tells = event.kind == Kind::SlowSync || event.kind == Kind::Failed;
-      if (!tells || (is_crash(event) && is_told(event))) continue;
-      Slow& one = slow[{event.time_us / (60 * kSecondUs), history_.self(event), event.kind}];
-      if (one.first == kNoEvent) one.first = i;
-      one.times += event.times;
-      one.longest_us = std::max(one.longest_us, event.duration_us);
+  // Tells about slow disks, alarms and failures once per member and minute.
+  void tell_troubles() {
+    static constexpr std::tuple<Kind, Reason, const char*> kTroubles[] = {
+        {Kind::SlowSync, Reason::None, " for a sync"},
+        {Kind::Failed, Reason::NoSpace, " has no space left"},
+        {Kind::Failed, Reason::Damaged, " finds damaged data"},
+        {Kind::Failed, Reason::None, " crashes"},
+        {Kind::RefusedStart, Reason::None, " cannot start"},
+        {Kind::RemovedSelf, Reason::None, " learns that it was removed"},
+        {Kind::Alarm, Reason::NoSpace, " reports that the database has no space left"},
+        {Kind::Alarm, Reason::None, " reports corrupt data"},
+        {Kind::AlarmCleared, Reason::None, " reports that the alarm is disarmed"}};
+    std::map<std::tuple<TimeUs, std::uint32_t, std::string_view>, Fact> troubles;
+    for (const Event& event : events()) {
+      const auto* words = first_of(std::span(kTroubles), [&](const auto& one) {
+        return std::get<Kind>(one) == event.kind &&
+               is_one_of(std::get<Reason>(one), Reason::None, event.reason);
+      });
+      if (words == nullptr || (is_fatal(event) && is_told(event))) continue;
+      const bool in_changes =
+          membership_before(chronicle_, history_.self(event), event.time_us + kAtOnceUs).since != nullptr;
+      if (event.kind == Kind::RemovedSelf && in_changes) continue;
+      const Fact fact = fact_of(history_, event);
+      const auto [known, first] = troubles.try_emplace(
+          {event.time_us / (60 * kSecondUs), fact.members[0], std::get<2>(*words)}, fact);
+      if (!first) known->second.join(fact);
     }
-    for (const auto& [key, one] : slow) {
-      std::string what = std::get<2>(key) == Kind::SlowSync ? "The disk of " : "";
-      what += name(std::get<1>(key));
-      const std::string often =
-          one.times > 1 ? ", " + logs::times(one.times) + " within a minute" : std::string();
-      if (std::get<2>(key) == Kind::SlowSync) {
-        what += one.times > 1 ? " takes up to " : " takes ";
-        what += duration(one.longest_us);
-        what += " for a sync";
-      } else {
-        const Reason reason = events()[one.first].reason;
-        what += reason == Reason::NoSpace   ? " has no space left"
-                : reason == Reason::Damaged ? " finds damaged data"
-                                            : " crashes";
-      }
-      what += often;
-      what += '.';
-      say(events()[one.first].time_us, std::move(what), one.first);
+    for (const auto& [key, fact] : troubles) {
+      const EventIndex first = *std::min_element(fact.lines.begin(), fact.lines.end());
+      const bool often = fact.count > 1;
+      const std::string who =
+          events()[first].kind != Kind::SlowSync
+              ? name(fact.members[0])
+              : base::text("The disk of ", name(fact.members[0]), often ? " takes up to " : " takes ",
+                           duration(fact.amount_us));
+      say(fact.from_us,
+          base::text(who, std::get<2>(key), often ? ", " + times(fact.count) + " within a minute." : "."),
+          first);
     }
   }
 
@@ -343,6 +339,23 @@ std::string quote(const History& history, EventIndex event) {
   return history.collection().place(one.place) + (text.empty() ? "" : "  ") + std::string(text);
 }
 
+std::string dated_quote(const History& history, EventIndex event) {
+  const std::string time = when(history, history.events()[event].time_us);
+  return (time.empty() || !history.events()[event].has_time ? "" : time + "  ") + quote(history, event);
+}
+
+std::vector<std::pair<const char*, std::string>> parts_of(const Finding& finding) {
+  std::vector<std::pair<const char*, std::string>> parts = {
+      {"What to do", finding.remedy}, {"Risk", finding.harm}, {"See", finding.page}, {"Why", finding.why}};
+  std::erase_if(parts, [](const auto& part) { return part.second.empty(); });
+  return parts;
+}
+
+const char* sureness_in_words(const Finding& finding) {
+  if (finding.cause == "unexplained") return "cause unknown";
+  return finding.sureness == Sureness::Possible ? "only a guess" : name_of(finding.sureness);
+}
+
 std::string heading(const Account& account) {
   const History& history = account.history;
   std::set<std::string> versions;
@@ -352,16 +365,18 @@ std::string heading(const Account& account) {
       if (version != 0) versions.insert(history.collection().names.text(version));
     }
   }
-  static constexpr std::array<const char*, kDialects> kPrograms = {"",           "etcd", "hashicorp/raft",
-                                                                   "TiKV or PD", "",     ""};
-  std::string program = kPrograms[static_cast<std::size_t>(history.program())];
-  if (!versions.empty()) program += ' ' + base::listed({versions.begin(), versions.end()});
+  std::string program = products()[history.product()].title;
+  if (!versions.empty())
+    program += (program.empty() ? "" : " ") + base::listed({versions.begin(), versions.end()});
   std::size_t with_log = 0;
-  for (const Member& member : history.members()) with_log += member.has_log() ? 1 : 0;
-  const std::size_t members = history.members().size();
+  std::size_t members = 0;
+  for (const Member& member : history.members()) {
+    members += member.is_client ? 0 : 1;
+    with_log += member.has_log() && !member.is_client ? 1 : 0;
+  }
   return counted(members, "member") +
          (with_log < members ? " (logs of " + std::to_string(with_log) + ")" : "") + ", " +
-         duration(history.end_us() - history.begin_us()) + ", " +
+         (history.collection().has_times ? duration(history.end_us() - history.begin_us()) + ", " : "") +
          counted(account.chronicle.reigns.size(), "reign") + (program.empty() ? "" : ": " + program) +
          (history.groups() > 1 ? ", one of " + counted(history.groups(), "Raft group") : "");
 }

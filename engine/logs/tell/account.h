@@ -28,6 +28,12 @@ struct Account {
 
 // "n1.log:12  the line that says it"
 std::string quote(const History& history, EventIndex event);
+// The same after the line's time, if it has one.
+std::string dated_quote(const History& history, EventIndex event);
+// The texts below a finding's sentence, in order and with their labels: "What to do", "Risk", "See" and "Why".
+std::vector<std::pair<const char*, std::string>> parts_of(const Finding& finding);
+// "certain", "likely", "only a guess" or "cause unknown"
+const char* sureness_in_words(const Finding& finding);
 // "5 members, 41 s, 3 reigns: etcd 3.4.23"
 std::string heading(const Account& account);
 

@@ -1,7 +1,5 @@
 #include "logs/tell/at_moment.h"
 
-#include <algorithm>
-
 namespace raftarium::logs {
 
 namespace {
@@ -9,8 +7,7 @@ namespace {
 constexpr TimeUs kLongestUs = 10 * kSecondUs;  // how long a vote is shown in transit
 
 bool is_role(Kind kind) {
-  return kind == Kind::Follower || kind == Kind::PreCandidate || kind == Kind::Candidate ||
-         kind == Kind::Leader;
+  return is_one_of(kind, Kind::Follower, Kind::PreCandidate, Kind::Candidate, Kind::Leader);
 }
 
 raft::Role role_of(Kind kind) {
@@ -18,10 +15,6 @@ raft::Role role_of(Kind kind) {
          : kind == Kind::Candidate    ? raft::Role::Candidate
          : kind == Kind::PreCandidate ? raft::Role::PreCandidate
                                       : raft::Role::Follower;
-}
-
-bool is_among(const std::vector<std::uint32_t>& members, std::uint32_t member) {
-  return std::find(members.begin(), members.end(), member) != members.end();
 }
 
 bool lasts(const Outage& outage, TimeUs time_us) {
@@ -34,8 +27,8 @@ bool parts(const Outage& outage) {
 
 // Whether the outage separates two members.
 bool is_between(const Outage& outage, std::uint32_t a, std::uint32_t b) {
-  const bool one = is_among(outage.members, a);
-  const bool other = is_among(outage.members, b);
+  const bool one = outage.has(a);
+  const bool other = outage.has(b);
   return outage.kind == Outage::Kind::Link ? one && other : one != other;
 }
 
@@ -60,9 +53,8 @@ void Moments::hear(EventIndex at) {
   const std::uint32_t peer = history_.peer(event);
   std::vector<Step>& steps = steps_[self];
   MemberThen then = steps.empty() ? MemberThen() : steps.back().then;
-  const bool begins = event.kind == Kind::Started || event.kind == Kind::Restored;
-  const bool ends =
-      event.kind == Kind::Stopping || (event.kind == Kind::Failed && event.reason == Reason::Panic);
+  const bool begins = is_start(event);
+  const bool ends = event.kind == Kind::Stopping || is_fatal(event);
   if (begins) then = {};
   if (ends && then.being == Being::Runs) {
     then.being = Being::Down;
@@ -76,8 +68,7 @@ void Moments::hear(EventIndex at) {
   // In this line, hashicorp/raft reports the next term.
   const bool tells_term = event.kind != Kind::TimedOut && event.term > then.term.value.value_or(0);
   if (tells_term) then.term = {event.term, at};
-  const bool has_leader = event.kind == Kind::Leader || event.kind == Kind::Follows ||
-                          (event.kind == Kind::Follower && peer != kNobody);
+  const bool has_leader = knows_leader(event);
   if (event.kind == Kind::Appended) tells_entries_[self] = true;
   const bool grows = has_leader && !tells_entries_[self] && then.last.value.has_value();
   if (grows) then.last = {};
@@ -183,9 +174,9 @@ void Moments::find_partings() {
       const std::uint32_t self = history_.self(event);
       const std::uint32_t peer = history_.peer(event);
       if (event.kind != Kind::PeerDown || peer == kNobody || !is_between(outage, self, peer)) continue;
-      const bool known = std::any_of(
-          parting.complaints.begin(), parting.complaints.end(),
-          [&](const Complaint& complaint) { return complaint.self == self && complaint.peer == peer; });
+      const bool known = any_of(parting.complaints, [&](const Complaint& complaint) {
+        return complaint.self == self && complaint.peer == peer;
+      });
       if (!known) parting.complaints.push_back({self, peer, i});
     }
     partings_.push_back(std::move(parting));
@@ -229,7 +220,7 @@ Moment Moments::at(TimeUs time_us) const {
     moment.partings.push_back(parting);
     std::vector<Complaint>& complaints = moment.partings.back().complaints;
     const auto later = [&](const Complaint& one) { return history_.events()[one.says].time_us > time_us; };
-    complaints.erase(std::remove_if(complaints.begin(), complaints.end(), later), complaints.end());
+    std::erase_if(complaints, later);
     if (parting.outage->kind == Outage::Kind::Link) continue;
     // Separate the members of this outage from the others on their previous side.
     const std::vector<int> before = moment.sides;
@@ -292,7 +283,7 @@ void Moments::set_being(std::uint32_t member, TimeUs time_us, MemberThen& then) 
     if (time_us < first.first_us && first.begins) is(Being::NotYet, kNoEvent);
   }
   for (const Outage& outage : account_.chronicle.outages) {
-    if (parts(outage) || !is_among(outage.members, member) || !lasts(outage, time_us)) continue;
+    if (parts(outage) || !outage.has(member) || !lasts(outage, time_us)) continue;
     // Only the member's own line may show that it came back.
     const Step* step = outage.came_back ? nullptr : step_at(member, time_us);
     const bool by_itself = step != nullptr && history_.self(history_.events()[step->says]) == member;
@@ -314,7 +305,7 @@ bool Moments::is_replaced(std::uint32_t member, TimeUs time_us) const {
   const auto& processes = history_.collection().processes;
   const Member& its = history_.member(member);
   if (its.address.empty()) return false;
-  return std::any_of(history_.members().begin(), history_.members().end(), [&](const Member& other) {
+  return any_of(history_.members(), [&](const Member& other) {
     if (&other == &its || other.address != its.address || !other.has_log()) return false;
     const TimeUs first_us = processes[other.processes.front()].first_us;
     return first_us <= time_us && (!its.has_log() || processes[its.processes.front()].first_us < first_us);

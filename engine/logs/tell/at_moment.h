@@ -16,7 +16,7 @@ namespace raftarium::logs {
 
 // A value from the logs, and the line that shows it.
 template <class Value>
-struct Fact {
+struct Known {
   std::optional<Value> value;  // nullopt: unknown
   EventIndex says = kNoEvent;
 };
@@ -35,10 +35,10 @@ enum class Being : std::uint8_t {
 struct MemberThen {
   Being being = Being::Runs;
   EventIndex being_says = kNoEvent;
-  Fact<raft::Role> role;
-  Fact<std::uint64_t> term;
-  Fact<std::uint64_t> commit;
-  Fact<std::uint64_t>
+  Known<raft::Role> role;
+  Known<std::uint64_t> term;
+  Known<std::uint64_t> commit;
+  Known<std::uint64_t>
       last;  // last entry of its log; under a leader, the log may grow without a line about it
   bool learner = false;
 };

@@ -49,9 +49,10 @@ std::vector<News::Item> News::items_of(const Account& account, bool holds_back) 
     return items;
   }
   for (const Finding& finding : account.diagnosis.findings) {
-    items.push_back({name_of(finding.cause) + names(history, finding.members),
-                     "  why: ", finding.what + ' ' + finding.why});
+    items.push_back(
+        {finding.cause + names(history, finding.members), "  why: ", finding.what + ' ' + finding.why});
     if (!finding.remedy.empty()) items.push_back({{}, "  what to do: ", finding.remedy, true});
+    if (!finding.harm.empty()) items.push_back({{}, "  risk: ", finding.harm, true});
   }
   return items;
 }

@@ -13,29 +13,11 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-// The date, or both dates if the logs span several days.
-std::string date_line(const History& history) {
-  const std::string first = date(history.begin_us());
-  const std::string last = date(history.end_us());
-  if (!history.collection().has_year) return first.substr(5) + " (the logs tell no year)";
-  return first == last ? first : first + " to " + last;
-}
-
-std::string when(const History& history, TimeUs time_us) {
-  const bool one_day = date(history.begin_us()) == date(history.end_us());
-  return one_day ? time_of_day(time_us) : date_and_time(time_us);
-}
-
-const char* sureness_in_words(Sureness sureness) {
-  switch (sureness) {
-    case Sureness::Certain:
-      return "certain";
-    case Sureness::Likely:
-      return "likely";
-    case Sureness::Possible:
-      return "only a guess";
-  }
-  return "";
+// "What happened, 2026-12-17, times in UTC"
+std::string title_of_story(const History& history) {
+  const std::string when = date_and_zone(history);
+  return when.empty() ? "What happened, in the order of the lines, which have no times"
+                      : "What happened, " + when;
 }
 
 std::string clock_line(const History& history) {
@@ -54,11 +36,11 @@ std::string untold_line(const History& history) {
   std::string line;
   if (cut > 0)
     line = counted(cut, "line") + (cut == 1 ? " is" : " are") +
-           " cut off at the end, and said more. Whole lines can tell what is missing here.";
+           " cut off at the end. Whole lines may tell more.";
   if (untold == 0) return line;
-  return line + (line.empty() ? "" : " ") + "Several members speak by turns in one file, and " +
-         counted(untold, "event") + (untold == 1 ? " does" : " do") +
-         " not say whose: left out. Each member's log as a file of its own tells more.";
+  return line + (line.empty() ? "" : " ") + "Several members write to one file, and " +
+         counted(untold, "event") + (untold == 1 ? " names no member and is" : " name no member and are") +
+         " left out. One file per member tells more.";
 }
 
 // Escapes a text from the logs for Markdown, and keeps it on one line.
@@ -96,15 +78,26 @@ Json line_json(const History& history, EventIndex event) {
           {"text", std::string(found.text(one))}};
 }
 
-const char* name_of(Ending ending) {
-  static constexpr const char* kNames[] = {"goes_on", "higher_term", "no_quorum", "handed_over",
-                                           "stopped", "died",        "removed",   "unseen"};
-  return kNames[static_cast<std::size_t>(ending)];
+Json finding_json(const History& history, const Finding& finding) {
+  Json json = {{"what", finding.what},         {"cause", finding.cause},
+               {"name", finding.name},         {"sureness", name_of(finding.sureness)},
+               {"planned", finding.planned},   {"members", names_json(history, finding.members)},
+               {"from", iso(finding.from_us)}, {"until", iso(finding.until_us)},
+               {"no_writes", nullptr},         {"remedy", finding.remedy},
+               {"harm", finding.harm},         {"page", finding.page},
+               {"why", finding.why},           {"evidence", Json::array()}};
+  if (const std::optional<Fact>& gap = finding.no_writes) {
+    static constexpr const char* kBounds[] = {"exact", "about", "at_least", "at_most"};
+    json["no_writes"] = {
+        {"from", iso(gap->from_us)},     {"until", iso(gap->until_us)},
+        {"duration_us", gap->amount_us}, {"bound", kBounds[static_cast<std::size_t>(gap->bound)]},
+        {"goes_on", gap->goes_on},       {"through", names_json(history, gap->members)}};
+  }
+  for (const EventIndex event : finding.evidence) json["evidence"].push_back(line_json(history, event));
+  if (!finding.rule.empty()) json["rule"] = finding.rule;
+  return json;
 }
-const char* name_of(Outage::Kind kind) {
-  static constexpr const char* kNames[] = {"down", "stood_still", "cut_off", "link", "unknown"};
-  return kNames[static_cast<std::size_t>(kind)];
-}
+
 const char* name_of(Change::Kind kind) {
   static constexpr const char* kNames[] = {"added_voter", "added_learner", "promoted", "demoted",
                                            "removed"};
@@ -132,27 +125,24 @@ std::string other_groups(const History& history) {
 
 void write_text(const Account& account, std::ostream& out) {
   const History& history = account.history;
-  out << heading(account) << '\n';
-  if (account.diagnosis.findings.empty()) out << '\n' << account.diagnosis.summary << '\n';
-  std::size_t number = 0;
-  for (const Finding& finding : account.diagnosis.findings) {
-    out << '\n'
-        << ++number << ". " << finding.what << "  (" << sureness_in_words(finding.sureness) << ")\n";
-    out << "   " << finding.why << '\n';
-    out << "   What to do: " << finding.remedy << '\n';
-    for (const EventIndex event : finding.evidence) {
-      out << "     " << when(history, history.events()[event].time_us) << "  " << quote(history, event)
-          << '\n';
-    }
+  const Diagnosis& diagnosis = account.diagnosis;
+  if (diagnosis.findings.empty()) out << diagnosis.summary << '\n' << diagnosis.advice << "\n\n";
+  for (const Finding& finding : diagnosis.findings) {
+    out << (&finding == &diagnosis.findings.front() ? "" : "Also: ") << finding.what << "  ("
+        << sureness_in_words(finding) << ")\n";
+    for (const auto& [label, text] : parts_of(finding)) out << "  " << label << ": " << text << '\n';
+    for (const EventIndex event : finding.quoted()) out << "    " << dated_quote(history, event) << '\n';
+    out << '\n';
   }
-  out << "\nWhat happened, " << date_line(history) << '\n';
+  out << (account.story.empty() ? date_and_zone(history) : title_of_story(history))
+      << (account.story.empty() && !history.collection().has_times ? "" : "\n");
   for (const Sentence& sentence : account.story) {
     out << (sentence.about ? " ~" : "  ") << when(history, sentence.time_us) << "  " << sentence.what
         << '\n';
   }
-  if (const std::string clocks = clock_line(history); !clocks.empty()) {
-    out << "\nClocks were set right: " << clocks << ".\n";
-  }
+  out << heading(account) << '\n';
+  if (const std::string clocks = clock_line(history); !clocks.empty())
+    out << "\nClocks were corrected: " << clocks << ".\n";
   if (const std::string untold = untold_line(history); !untold.empty()) out << '\n' << untold << '\n';
   if (const std::string others = other_groups(history); !others.empty())
     out << "\nThe other Raft groups in these logs: " << others << '\n';
@@ -160,22 +150,22 @@ void write_text(const Account& account, std::ostream& out) {
 
 void write_markdown(const Account& account, const std::string& diagram, std::ostream& out) {
   const History& history = account.history;
-  out << "# What happened to this cluster, " << date_line(history) << "\n\n"
-      << markdown(heading(account)) << "\n\n";
-  if (account.diagnosis.findings.empty()) out << markdown(account.diagnosis.summary) << "\n\n";
-  if (!diagram.empty()) out << "![Who led when](<" << diagram << ">)\n";
-  if (!account.diagnosis.findings.empty()) out << "\n## Why\n";
-  for (const Finding& finding : account.diagnosis.findings) {
-    out << "\n### " << markdown(finding.what) << "\n\n"
-        << markdown(finding.why) << " (" << sureness_in_words(finding.sureness) << ")\n\n**What to do:** "
-        << markdown(finding.remedy) << "\n";
+  const Diagnosis& diagnosis = account.diagnosis;
+  out << "# " << markdown(diagnosis.summary) << "\n\n";
+  if (diagnosis.findings.empty()) out << markdown(diagnosis.advice) << "\n\n";
+  for (const Finding& finding : diagnosis.findings) {
+    if (&finding != &diagnosis.findings.front()) out << "## Also: " << markdown(finding.what) << "\n\n";
+    out << "**How sure:** " << sureness_in_words(finding) << ".\n\n";
+    for (const auto& [label, text] : parts_of(finding))
+      out << "**" << label << ":** " << (text == finding.page ? '<' + text + '>' : markdown(text))
+          << "\n\n";
+    for (const EventIndex event : finding.quoted())
+      out << "- " << markdown(dated_quote(history, event)) << '\n';
     if (!finding.evidence.empty()) out << '\n';
-    for (const EventIndex event : finding.evidence) {
-      out << "- " << when(history, history.events()[event].time_us) << " "
-          << markdown(quote(history, event)) << '\n';
-    }
   }
-  out << "\n## Timeline\n\n| time | what happened | says |\n|---|---|---|\n";
+  out << "## " << title_of_story(history) << "\n\n" << markdown(heading(account)) << "\n\n";
+  if (!diagram.empty()) out << "![The leaders over time](<" << diagram << ">)\n\n";
+  out << "| time | what happened | line |\n|---|---|---|\n";
   for (const Sentence& sentence : account.story) {
     const std::string place = sentence.event == kNoEvent
                                   ? std::string()
@@ -192,8 +182,15 @@ void write_json(const Account& account, std::ostream& out) {
   const Collection& found = history.collection();
   Json json = {{"summary", account.diagnosis.summary},
                {"healthy", account.diagnosis.healthy},
+               {"trouble", account.diagnosis.trouble},
+               {"advice", account.diagnosis.advice},
+               {"findings", Json::array()},
+               {"product", products()[history.product()].name},
+               {"zone_minutes", found.zone_us ? Json(*found.zone_us / (60 * kSecondUs)) : Json()},
                {"from", iso(history.begin_us())},
                {"until", iso(history.end_us())}};
+  for (const Finding& finding : account.diagnosis.findings)
+    json["findings"].push_back(finding_json(history, finding));
   json["members"] = Json::array();
   for (const Member& member : history.members()) {
     json["members"].push_back({{"name", member.name},
@@ -228,21 +225,6 @@ void write_json(const Account& account, std::ostream& out) {
                                {"member", history.member(change.member).name},
                                {"time", iso(change.time_us)},
                                {"line", line_json(history, change.event)}});
-  }
-  json["findings"] = Json::array();
-  for (const Finding& finding : account.diagnosis.findings) {
-    Json evidence = Json::array();
-    for (const EventIndex event : finding.evidence) evidence.push_back(line_json(history, event));
-    json["findings"].push_back({{"cause", name_of(finding.cause)},
-                                {"sureness", name_of(finding.sureness)},
-                                {"members", names_json(history, finding.members)},
-                                {"from", iso(finding.from_us)},
-                                {"until", iso(finding.until_us)},
-                                {"what", finding.what},
-                                {"why", finding.why},
-                                {"remedy", finding.remedy},
-                                {"evidence", std::move(evidence)}});
-    if (!finding.rule.empty()) json["findings"].back()["rule"] = finding.rule;
   }
   json["story"] = Json::array();
   for (const Sentence& sentence : account.story) {

@@ -39,22 +39,9 @@ constexpr std::string_view kLook = R"(
 std::string xml(const std::string& text) {
   std::string out;
   for (const char c : base::printable(text)) {
-    switch (c) {
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '&':
-        out += "&amp;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      default:
-        out += c;
-    }
+    static constexpr const char* kEntities[] = {"&lt;", "&gt;", "&amp;", "&quot;"};
+    const std::size_t special = std::string_view("<>&\"").find(c);
+    out += special == kNone ? std::string(1, c) : kEntities[special];
   }
   return out;
 }
@@ -104,12 +91,12 @@ class Drawing {
       last = at;
       line("grid", at, kTopEdge - 12, at, bottom, "/>\n");
       out_ << "<text class=\"muted\" x=\"" << at << "\" y=\"" << kTopEdge - 18 << "\">"
-           << time_of_day(sentence.time_us) << "</text>\n";
+           << when(history_, sentence.time_us) << "</text>\n";
     }
     for (const auto& [from_us, until_us] : axis_.folds()) {
       const std::int64_t at = (x(from_us) + x(until_us)) / 2;
       line("fold", at, kTopEdge - 8, at, bottom, "><title>");
-      out_ << duration(until_us - from_us) << " in which nothing is told</title></line>\n";
+      out_ << duration(until_us - from_us) << " without events</title></line>\n";
     }
   }
 
@@ -119,7 +106,7 @@ class Drawing {
     out_ << "<text x=\"16\" y=\"" << y(member) + 4 << "\">" << xml(who.name) << "</text>\n";
     if (!who.has_log()) {
       out_ << "<text class=\"muted\" x=\"" << kLeftEdge << "\" y=\"" << y(member) + 4
-           << "\">its log is not here</text>\n";
+           << "\">no log</text>\n";
     }
     for (const std::uint32_t index : who.processes) {
       const Process& process = history_.collection().processes[index];
@@ -133,9 +120,7 @@ class Drawing {
              << "</title></line>\n";
         since_us = until_us;
       };
-      for (EventIndex i = history_.first_at(process.first_us); i < history_.events().size(); ++i) {
-        const Event& event = history_.events()[i];
-        if (event.time_us > process.last_us) break;
+      for (const Event& event : between(history_, process.first_us, process.last_us)) {
         if (event.process != index || event.term <= term || event.kind == Kind::TimedOut) continue;
         finish(event.time_us);
         term = event.term;
@@ -150,8 +135,8 @@ class Drawing {
       const std::int64_t until = std::max(x(reign.until_us), from + 3);
       line("reign", from, y(reign.member), until, y(reign.member), " stroke=\"");
       out_ << colour(reign.term) << "\"><title>" << xml(history_.member(reign.member).name)
-           << " leads in term " << reign.term << ", " << time_of_day(reign.from_us) << " to "
-           << time_of_day(reign.until_us) << "</title></line>\n";
+           << " leads in term " << reign.term << ", " << when(history_, reign.from_us) << " to "
+           << when(history_, reign.until_us) << "</title></line>\n";
       if (until - from > 56) {
         out_ << "<text class=\"in\" x=\"" << from + 6 << "\" y=\"" << y(reign.member) + 4 << "\">term "
              << reign.term << "</text>\n";

@@ -392,7 +392,7 @@ lab::Expectation expectation(std::string_view predicate, std::uint32_t member, T
   return {from_us == until_us ? Form::At : Form::Eventually, std::move(*parsed), from_us, until_us};
 }
 
-bool has_cause(const Finding& finding, std::string_view cause) { return name_of(finding.cause) == cause; }
+bool has_cause(const Finding& finding, std::string_view cause) { return finding.cause == cause; }
 
 std::vector<const Reign*> reigns_that_count(const Account& account) {
   std::vector<const Reign*> reigns;

@@ -1,27 +1,21 @@
 #include "logs/why/chronicle.h"
 
-#include <algorithm>
 #include <deque>
+
+#include "logs/why/hearsay.h"
 
 namespace raftarium::logs {
 
 namespace {
 
-constexpr TimeUs kCalmUs =
-    500'000;  // after a member has found a leader; until then, it reads its own log again
-constexpr TimeUs kSeenUs = 500'000;       // how long a process may run before others see that it is back
+constexpr TimeUs kCalmUs = 500'000;  // a member replays its log until this long after it finds a leader
+constexpr TimeUs kSeenUs = 500'000;  // how long a process may run before others see that it is back
 constexpr TimeUs kOneChangeUs = 100'000;  // between lines about the same change
-
-bool contains(const std::vector<std::uint32_t>& members, std::uint32_t member) {
-  return std::binary_search(members.begin(), members.end(), member);
-}
 
 struct Belonging {
   std::vector<std::uint32_t> voters;
   std::vector<std::uint32_t> learners;
-  friend bool operator==(const Belonging& a, const Belonging& b) {
-    return a.voters == b.voters && a.learners == b.learners;
-  }
+  friend bool operator==(const Belonging&, const Belonging&) = default;
 };
 
 Belonging belonging(const History& history, const Event& event) {
@@ -32,12 +26,8 @@ Belonging belonging(const History& history, const Event& event) {
 // Returns the configuration before the first one mentioned: the same, with any member that is removed at that moment.
 Belonging one_before(const History& history, Belonging told, EventIndex at) {
   const TimeUs time_us = history.events()[at].time_us;
-  for (EventIndex i = at; i < history.events().size(); ++i) {
-    const Event& event = history.events()[i];
-    if (event.time_us > time_us + kOneChangeUs) break;
-    const std::uint32_t gone = history.peer(event);
-    if (event.kind != Kind::Removed || gone == kNobody || contains(told.voters, gone)) continue;
-    told.voters.insert(std::upper_bound(told.voters.begin(), told.voters.end(), gone), gone);
+  for (const Event& event : between(history, time_us, time_us + kOneChangeUs)) {
+    if (event.kind == Kind::Removed) add_member(told.voters, history.peer(event));
   }
   return told;
 }
@@ -48,26 +38,29 @@ void compare(const Belonging& before, const Belonging& after, TimeUs time_us, Ev
     changes.push_back({kind, member, time_us, event});
   };
   for (const std::uint32_t member : after.voters) {
-    if (contains(before.voters, member)) continue;
-    add(contains(before.learners, member) ? Change::Kind::Promoted : Change::Kind::AddedVoter, member);
+    if (has_member(before.voters, member)) continue;
+    add(has_member(before.learners, member) ? Change::Kind::Promoted : Change::Kind::AddedVoter, member);
   }
   for (const std::uint32_t member : after.learners) {
-    if (contains(before.learners, member)) continue;
-    add(contains(before.voters, member) ? Change::Kind::Demoted : Change::Kind::AddedLearner, member);
+    if (has_member(before.learners, member)) continue;
+    add(has_member(before.voters, member) ? Change::Kind::Demoted : Change::Kind::AddedLearner, member);
   }
   for (const auto* list : {&before.voters, &before.learners}) {
     for (const std::uint32_t member : *list) {
-      if (!contains(after.voters, member) && !contains(after.learners, member))
+      if (!has_member(after.voters, member) && !has_member(after.learners, member))
         add(Change::Kind::Removed, member);
     }
   }
 }
 
-// Whether the member was cut off or down during an outage that the leader was not part of.
-bool is_apart(const Chronicle& chronicle, std::uint32_t member, std::uint32_t leader, TimeUs time_us) {
-  return std::any_of(chronicle.outages.begin(), chronicle.outages.end(), [&](const Outage& outage) {
+// Whether the member was cut off or down during an outage that the leader was not part of. If the only witness never
+// hears of the leader again, the leader may be the one that failed.
+bool is_apart(const History& history, const Chronicle& chronicle, std::uint32_t member,
+              std::uint32_t leader, TimeUs time_us) {
+  return any_of(chronicle.outages, [&](const Outage& outage) {
     return outage.has(member) && !outage.has(leader) && outage.from_us <= time_us + kSecondUs &&
-           outage.until_us + kSecondUs >= time_us;
+           outage.until_us + kSecondUs >= time_us &&
+           (!is_only_witness(history, outage) || is_heard_after(history, leader, time_us));
   });
 }
 
@@ -80,9 +73,11 @@ void find_last_word(const History& history, const Chronicle& chronicle, Reign& r
     const std::uint32_t self = history.self(event);
     const bool misses = event.kind == Kind::TimedOut || event.kind == Kind::Candidate ||
                         (event.kind == Kind::LostLeader && history.peer(event) == reign.member);
-    if (misses && !is_apart(chronicle, self, reign.member, event.time_us))
+    if (misses && !is_apart(history, chronicle, self, reign.member, event.time_us))
       lost[self] = std::min(lost[self], i);
     if (event.kind == Kind::Follows && history.peer(event) == reign.member) lost[self] = kNoEvent;
+    // A member that refuses a vote in the leader's name still hears it.
+    if (history.leader(event) == reign.member) std::fill(lost.begin(), lost.end(), kNoEvent);
   }
   std::size_t telling = 0;
   for (std::uint32_t member = 0; member < lost.size(); ++member) {
@@ -98,6 +93,49 @@ void find_last_word(const History& history, const Chronicle& chronicle, Reign& r
   reign.ended = last;
 }
 
+// A leader was cut off if it missed its majority while that majority missed it and elected another one. A short cut
+// leaves no other trace, because etcd gives up a connection only after seconds.
+std::optional<Outage> unreported_cut(const History& history, const Chronicle& chronicle,
+                                     const Reign& reign) {
+  if (reign.ending != Ending::NoQuorum || history.program() == Dialect::Hashicorp ||
+      outage_of(chronicle, reign.member, reign.until_us) != nullptr)
+    return std::nullopt;
+  const TimeUs timeout_us = election_timeout_us(history);
+  const auto around = between(history, std::max(reign.from_us, reign.until_us - 2 * timeout_us),
+                              reign.until_us + 4 * timeout_us);
+  const auto by_other = [&](Kind kind) {
+    return first_of(around, [&](const Event& event) {
+      return event.kind == kind && history.self(event) != reign.member;
+    });
+  };
+  const Event* missed = by_other(Kind::TimedOut);
+  const Event* elected = by_other(Kind::Leader);
+  if (missed == nullptr || elected == nullptr || missed->time_us > reign.until_us + timeout_us)
+    return std::nullopt;
+  const TimeUs from_us =
+      std::max(reign.from_us, std::min(missed->time_us, reign.until_us) - timeout_us * 3 / 2);
+  const auto later = between(history, from_us, history.end_us());
+  const auto is_by = [&](const Event& event) { return history.self(event) == reign.member; };
+  const auto is_about = [&](const Event& event) { return history.peer(event) == reign.member; };
+  const Event* back = first_of(later, [&](const Event& event) {
+    return is_heard(event.kind) && event.peer != 0 && is_by(event) != is_about(event) &&
+           event.time_us > missed->time_us;
+  });
+  const bool slow = any_of(later, [&](const Event& event) {
+    return is_one_of(event.kind, Kind::SlowSync, Kind::LateHeartbeat) && is_by(event) &&
+           event.time_us - event.duration_us < reign.until_us + timeout_us;
+  });
+  if (slow || (back != nullptr && back->time_us <= elected->time_us)) return std::nullopt;
+  const TimeUs until_us = back == nullptr ? history.end_us() : back->time_us;
+  const Event* failed = first_of(between(history, from_us, until_us), [&](const Event& event) {
+    return event.kind == Kind::PeerDown && is_about(event);
+  });
+  Outage cut{Outage::Kind::CutOff,        {reign.member}, from_us, until_us,
+             {index_of(history, missed)}, back != nullptr};
+  if (failed != nullptr) cut.signs.insert(cut.signs.begin(), index_of(history, failed));
+  return cut;
+}
+
 }  // namespace
 
 std::vector<Change> find_changes(const History& history, const std::vector<Reign>& reigns) {
@@ -108,7 +146,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
     // If a log begins in the middle, its member may have had a leader before.
     const Process* first =
         member.has_log() ? &history.collection().processes[member.processes.front()] : nullptr;
-    const bool begins = first == nullptr || first->begins || first->restored;
+    const bool begins = first == nullptr || shows_start(*first);
     calm_from.push_back(begins ? history.end_us() : first->first_us + kCalmUs);
   }
   std::deque<Belonging> recent;
@@ -116,12 +154,12 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
   for (EventIndex i = 0; i < history.events().size(); ++i) {
     const Event& event = history.events()[i];
     const std::uint32_t self = history.self(event);
-    if (event.kind == Kind::Started || event.kind == Kind::Restored) calm_from[self] = history.end_us();
+    if (is_start(event)) calm_from[self] = history.end_us();
     const bool leads = event.kind == Kind::Leader || event.kind == Kind::Follows;
     // Only voters are elected. The logs may lack the line about the promotion.
-    if (event.kind == Kind::Leader && contains(now.learners, self)) {
-      now.learners.erase(std::find(now.learners.begin(), now.learners.end(), self));
-      now.voters.insert(std::upper_bound(now.voters.begin(), now.voters.end(), self), self);
+    if (event.kind == Kind::Leader && has_member(now.learners, self)) {
+      std::erase(now.learners, self);
+      add_member(now.voters, self);
     }
     if (leads) calm_from[self] = std::min(calm_from[self], event.time_us + kCalmUs);
     if (event.configuration == 0) continue;
@@ -137,7 +175,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
       }
       continue;
     }
-    const bool by_leader = std::any_of(reigns.begin(), reigns.end(), [&](const Reign& reign) {
+    const bool by_leader = any_of(reigns, [&](const Reign& reign) {
       return reign.member == self && reign.from_us <= event.time_us && reign.until_us >= event.time_us;
     });
     if (known && !by_leader) continue;
@@ -191,6 +229,11 @@ Chronicle make_chronicle(const History& history) {
   for (Reign& reign : chronicle.reigns) {
     const bool open = reign.ending == Ending::GoesOn || reign.ending == Ending::Unseen;
     if (reign.by_others && open) find_last_word(history, chronicle, reign);
+    if (const std::optional<Outage> cut = unreported_cut(history, chronicle, reign)) {
+      const auto is_later = [&](const Outage& outage) { return outage.from_us > cut->from_us; };
+      chronicle.outages.insert(std::find_if(chronicle.outages.begin(), chronicle.outages.end(), is_later),
+                               *cut);
+    }
   }
   for (const Event& event : history.events()) {
     if (event.configuration == 0) continue;
@@ -219,12 +262,16 @@ Membership membership_before(const Chronicle& chronicle, std::uint32_t member, T
 }
 
 const Outage* outage_of(const Chronicle& chronicle, std::uint32_t member, TimeUs time_us) {
-  const Outage* found = nullptr;
-  for (const Outage& outage : chronicle.outages) {
-    const bool on = outage.from_us <= time_us && outage.until_us + kBecauseUs >= time_us;
-    if (on && outage.has(member)) found = &outage;
-  }
-  return found;
+  return last_of(chronicle.outages, [&](const Outage& outage) {
+    return outage.from_us <= time_us && outage.until_us + kBecauseUs >= time_us && outage.has(member);
+  });
+}
+
+bool is_paused(const Chronicle& chronicle, std::uint32_t member, TimeUs time_us) {
+  return any_of(chronicle.outages, [&](const Outage& outage) {
+    return outage.kind == Outage::Kind::StoodStill && outage.has(member) && time_us >= outage.from_us &&
+           time_us <= outage.until_us + kSecondUs;
+  });
 }
 
 const Reign* leader_at(const Chronicle& chronicle, TimeUs time_us) {

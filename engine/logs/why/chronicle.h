@@ -1,12 +1,10 @@
 #pragma once
-// Chronicle: the history of a cluster as episodes: who led, who was unreachable, and who joined or left.
+// Chronicle: the history of a cluster as episodes: reigns, outages, and changes of its members.
 
 #include <cstdint>
 #include <vector>
 
-#include "logs/merge/history.h"
 #include "logs/why/outages.h"
-#include "logs/why/reigns.h"
 
 namespace raftarium::logs {
 
@@ -44,6 +42,9 @@ inline constexpr TimeUs kBecauseUs = 5 * kSecondUs;
 
 // Returns the member's outage at this time, or one that ended within kBecauseUs before, or null.
 const Outage* outage_of(const Chronicle& chronicle, std::uint32_t member, TimeUs time_us);
+
+// Whether the member stood still at this time, or has just continued.
+bool is_paused(const Chronicle& chronicle, std::uint32_t member, TimeUs time_us);
 
 // The member's role after all changes before this time. Nothing if it was added later.
 Membership membership_before(const Chronicle& chronicle, std::uint32_t member, TimeUs time_us);

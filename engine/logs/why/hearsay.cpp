@@ -1,40 +1,31 @@
 #include "logs/why/hearsay.h"
 
-#include <algorithm>
 #include <iterator>
 #include <map>
 #include <utility>
 
 namespace raftarium::logs {
 
-bool is_contact(Kind kind) {
-  switch (kind) {
-    case Kind::PeerUp:
-    case Kind::GotVote:
-    case Kind::GotRefusal:
-    case Kind::CastVote:
-    case Kind::RefusedVote:
-    case Kind::HigherTerm:
-    case Kind::LowerTerm:
-    case Kind::TransferAsked:
-      return true;
-    default:
-      return false;
-  }
+bool is_heard_after(const History& history, std::uint32_t member, TimeUs time_us) {
+  return any_of(between(history, time_us + 1, history.end_us()), [&](const Event& event) {
+    return history.self(event) == member || (is_heard(event.kind) && history.peer(event) == member);
+  });
 }
 
-bool is_heard(Kind kind) { return is_contact(kind) || kind == Kind::Follows; }
+bool is_only_witness(const History& history, const Outage& outage) {
+  for (std::uint32_t member = 0; member < history.members().size(); ++member) {
+    if (history.tells_of(member, outage.from_us, outage.until_us) != outage.has(member)) return false;
+  }
+  return outage.kind == Outage::Kind::CutOff && outage.members.size() == 1;
+}
 
 bool ran_before(const History& history, EventIndex given_up) {
-  const std::vector<Event>& events = history.events();
-  const std::uint32_t self = history.self(events[given_up]);
-  const TimeUs silent_us = events[given_up].time_us - kGivenUpUs;
-  for (EventIndex i = history.first_at(silent_us); i < given_up; ++i) {
-    if (events[i].time_us > silent_us + kGivenUpUs - kAwakeUs) return false;
-    const bool due = events[i].time_us > silent_us + kBeatUs || events[i].kind == Kind::TimedOut;
-    if (due && history.self(events[i]) == self) return true;
-  }
-  return false;
+  const Event& sign = history.events()[given_up];
+  const TimeUs silent_us = sign.time_us - kGivenUpUs;
+  return any_of(between(history, silent_us, sign.time_us - kAwakeUs), [&](const Event& event) {
+    return (event.time_us > silent_us + kBeatUs || event.kind == Kind::TimedOut) &&
+           history.self(event) == history.self(sign);
+  });
 }
 
 Hearsay::Hearsay(const History& history) : of_(history.members().size()), to_(history.members().size()) {
@@ -64,14 +55,12 @@ TimeUs Hearsay::last_us(std::uint32_t member, TimeUs from_us, TimeUs until_us) c
 }
 
 TimeUs Hearsay::last_across(const std::vector<std::uint32_t>& some, TimeUs until_us) const {
-  const auto is_one = [&](std::uint32_t member) {
-    return std::find(some.begin(), some.end(), member) != some.end();
-  };
   TimeUs last_us = 0;
   for (std::uint32_t member = 0; member < of_.size(); ++member) {
     const auto until = std::lower_bound(of_[member].begin(), of_[member].end(), until_us, is_before);
-    const auto last = std::find_if(std::make_reverse_iterator(until), of_[member].rend(),
-                                   [&](const Heard& heard) { return is_one(heard.by) != is_one(member); });
+    const auto last = std::find_if(
+        std::make_reverse_iterator(until), of_[member].rend(),
+        [&](const Heard& heard) { return has_member(some, heard.by) != has_member(some, member); });
     if (last != of_[member].rend()) last_us = std::max(last_us, last->time_us);
   }
   return last_us;
@@ -89,7 +78,7 @@ bool Hearsay::by_others(std::uint32_t member, const std::set<std::uint32_t>& but
 
 bool Hearsay::is_kept(std::uint32_t member, const std::set<std::uint32_t>& but, TimeUs from_us,
                       TimeUs until_us) const {
-  return std::any_of(to_[member].begin(), to_[member].end(), [&](const Connection& connection) {
+  return any_of(to_[member], [&](const Connection& connection) {
     return connection.from_us < from_us && connection.until_us > until_us && but.count(connection.by) == 0;
   });
 }

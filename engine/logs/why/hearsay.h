@@ -4,20 +4,27 @@
 #include <set>
 #include <vector>
 
-#include "logs/why/reigns.h"
+#include "logs/why/outages.h"
 
 namespace raftarium::logs {
 
 // Whether the event shows that its member reached the other one.
-bool is_contact(Kind kind);
+inline bool is_contact(Kind kind) {
+  return is_one_of(kind, Kind::PeerUp, Kind::GotVote, Kind::GotRefusal, Kind::CastVote, Kind::RefusedVote,
+                   Kind::HigherTerm, Kind::LowerTerm, Kind::TransferAsked);
+}
 // Whether the event shows that the other member was running.
-bool is_heard(Kind kind);
+inline bool is_heard(Kind kind) { return is_contact(kind) || kind == Kind::Follows; }
+// Whether the member wrote a line after this time, or another member heard from it.
+bool is_heard_after(const History& history, std::uint32_t member, TimeUs time_us);
+// Whether the outage is that of the only member whose log covers it. It may then be the others that failed.
+bool is_only_witness(const History& history, const Outage& outage);
 
-inline constexpr TimeUs kAwakeUs =
-    kSecondUs / 2;  // a member runs at least this long before others hear it again
-inline constexpr TimeUs kGivenUpUs = 5 * kSecondUs;  // after this silence, etcd closes a connection
-inline constexpr TimeUs kBeatUs =
-    kGivenUpUs / 3;  // the most time between two messages on a working connection
+inline constexpr TimeUs kGapUs = 10 * kSecondUs;       // between complaints about one problem, at most
+inline constexpr TimeUs kFarewellUs = 60 * kSecondUs;  // from the request to shut down until the end
+inline constexpr TimeUs kAwakeUs = kSecondUs / 2;      // a member runs this long before others hear it
+inline constexpr TimeUs kGivenUpUs = 5 * kSecondUs;    // after this silence, etcd closes a connection
+inline constexpr TimeUs kBeatUs = kGivenUpUs / 3;      // between messages on a working connection
 
 // Whether the member that closed a silent connection was running during the silence: it wrote lines or missed its
 // leader.

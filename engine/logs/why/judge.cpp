@@ -1,13 +1,10 @@
 #include "logs/why/judge.h"
 
-#include <algorithm>
 #include <map>
 #include <utility>
 
 #include "base/text.h"
-#include "lab/telling/rules.h"
 #include "logs/why/memories.h"
-#include "logs/why/remedies.h"
 #include "logs/why/wording.h"
 #include "sim/checkers.h"
 
@@ -25,16 +22,16 @@ class Judge {
   explicit Judge(const History& history)
       : history_(history), memories_(history), members_(history.members().size()) {}
 
-  std::vector<Finding> judge() {
+  std::vector<Fact> judge() {
     for (EventIndex i = 0; i < events().size(); ++i) {
       if (memories_.is_sure(events()[i])) look_at(i);
     }
     for (const auto& [term, leaders] : leaders_) {
       for (const EventIndex leader : leaders) check_complete(leader);
     }
-    std::vector<Finding> findings;
-    for (const sim::Violation& violation : violations_.all()) findings.push_back(finding_of(violation));
-    return findings;
+    std::vector<Fact> facts;
+    for (const sim::Violation& violation : violations_.all()) facts.push_back(fact_of(violation));
+    return facts;
   }
 
  private:
@@ -57,10 +54,6 @@ class Judge {
   const std::vector<Event>& events() const { return history_.events(); }
   std::string name(std::uint32_t member) const { return logs::name(history_, member); }
   std::uint32_t self(EventIndex event) const { return history_.self(events()[event]); }
-  bool is_own(const Event& event) const {
-    const Dialect dialect = history_.process(event).dialect;
-    return dialect == Dialect::Own || dialect == Dialect::Trace;
-  }
 
   // In a violation, members and events are numbered from 1.
   void violate(Property property, std::vector<std::uint32_t> members, std::uint64_t about, std::string why,
@@ -77,23 +70,18 @@ class Judge {
     violations_.add(std::move(violation));
   }
 
-  Finding finding_of(const sim::Violation& violation) const {
-    Finding finding;
-    finding.cause = Cause::BrokenRule;
-    finding.sureness = Sureness::Certain;
+  Fact fact_of(const sim::Violation& violation) const {
+    Fact fact;
     for (const raft::NodeId node : violation.nodes)
-      finding.members.push_back(static_cast<std::uint32_t>(node.value() - 1));
-    finding.evidence = {static_cast<EventIndex>(violation.earlier.event - 1),
-                        static_cast<EventIndex>(violation.later.event - 1)};
-    finding.from_us = events()[finding.evidence.front()].time_us;
-    finding.until_us = violation.last_us;
-    finding.rule = sim::describe(violation.property);
-    finding.what = finding.rule + " is broken: " + violation.why + '.';
-    finding.what[0] = static_cast<char>(finding.what[0] - 'a' + 'A');
-    if (violation.times > 1) finding.what += " It is seen " + times(violation.times) + '.';
-    finding.why = lab::rule_of(violation.property);
-    finding.remedy = remedy_for(violation.property, history_);
-    return finding;
+      fact.members.push_back(static_cast<std::uint32_t>(node.value() - 1));
+    fact.lines = {static_cast<EventIndex>(violation.earlier.event - 1),
+                  static_cast<EventIndex>(violation.later.event - 1)};
+    fact.from_us = events()[fact.lines.front()].time_us;
+    fact.until_us = violation.last_us;
+    fact.count = violation.times;
+    fact.detail = sim::describe(violation.property);
+    fact.other_detail = violation.why;
+    return fact;
   }
 
   void look_at(EventIndex at) {
@@ -101,7 +89,7 @@ class Judge {
     const std::uint32_t who = history_.self(event);
     const std::uint32_t peer = history_.peer(event);
     Said& said = members_[who];
-    if (said.process != event.process || event.kind == Kind::Started || event.kind == Kind::Restored) {
+    if (said.process != event.process || is_start(event)) {
       said.process = event.process;
       said.term = said.commit = kNoEvent;
       check_found(at, said);
@@ -151,7 +139,8 @@ class Judge {
       return;
     }
     const Event& before = events()[said.term];
-    if (event.term == before.term || !is_own(event) || !is_later(event, before)) return;
+    if (event.term == before.term || !is_own(history_.process(event).dialect) || !is_later(event, before))
+      return;
     const std::string who = name(history_.self(event));
     violate(Property::MonotonicTerm, {history_.self(event)}, before.term,
             text(who, " was in term ", before.term, " and is in term ", event.term), said.term, at);
@@ -168,8 +157,7 @@ class Judge {
     if (said.vote != kNoEvent) {
       const auto votes = votes_.find({who, events()[said.vote].term});
       const bool received =
-          votes != votes_.end() && std::any_of(votes->second.begin(), votes->second.end(),
-                                               [](const Vote& given) { return given.received; });
+          votes != votes_.end() && any_of(votes->second, [](const Vote& given) { return given.received; });
       if (received) promise(said.vote, said);
     }
     if (said.promise == kNoEvent || events()[said.promise].term <= found) return;
@@ -303,14 +291,13 @@ class Judge {
   std::vector<Said> members_;
   std::map<std::uint64_t, std::vector<EventIndex>> leaders_;  // by term; the last line of each leader
   std::map<Ballot, std::vector<Vote>> votes_;
-  std::map<Entry, EventIndex> entries_;  // and which line committed it
-  std::map<Entry, EventIndex>
-      furthest_;  // the highest committed index, by cluster and by the member's term
+  std::map<Entry, EventIndex> entries_;   // and which line committed it
+  std::map<Entry, EventIndex> furthest_;  // the highest commit, by cluster and term
   sim::Violations violations_;
 };
 
 }  // namespace
 
-std::vector<Finding> find_broken_rules(const History& history) { return Judge(history).judge(); }
+std::vector<Fact> find_broken_rules(const History& history) { return Judge(history).judge(); }
 
 }  // namespace raftarium::logs

@@ -4,11 +4,12 @@
 
 #include <vector>
 
-#include "logs/why/diagnosis.h"
+#include "logs/why/facts.h"
 
 namespace raftarium::logs {
 
-// Returns one finding per mistake, however often it occurs. Its evidence is the two lines.
-std::vector<Finding> find_broken_rules(const History& history);
+// Returns one fact per mistake, however often it occurs, with the two lines. The details are the name of the rule and
+// what the members did.
+std::vector<Fact> find_broken_rules(const History& history);
 
 }  // namespace raftarium::logs

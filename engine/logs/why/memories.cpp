@@ -1,6 +1,5 @@
 #include "logs/why/memories.h"
 
-#include <algorithm>
 #include <numeric>
 
 namespace raftarium::logs {
@@ -11,28 +10,9 @@ constexpr TimeUs kDisorderUs = 10'000;  // threads may write lines in the wrong 
 
 // Whether the event shows that its two members belong to the same cluster.
 bool is_meeting(Kind kind) {
-  switch (kind) {
-    case Kind::Follows:
-    case Kind::Follower:
-    case Kind::LostLeader:
-    case Kind::AskedVote:
-    case Kind::GotVote:
-    case Kind::GotRefusal:
-    case Kind::CastVote:
-    case Kind::RefusedVote:
-    case Kind::HigherTerm:
-    case Kind::TransferBegun:
-    case Kind::TransferAsked:
-    case Kind::TransferDone:
-    case Kind::Added:
-    case Kind::Promoted:
-    case Kind::Removed:
-    case Kind::PeerUp:
-    case Kind::SnapshotSent:
-      return true;
-    default:
-      return false;
-  }
+  return (kind >= Kind::AskedVote && kind <= Kind::HigherTerm) ||
+         (kind >= Kind::TransferBegun && kind <= Kind::Removed) ||
+         is_one_of(kind, Kind::Follows, Kind::Follower, Kind::LostLeader, Kind::PeerUp, Kind::SnapshotSent);
 }
 
 bool any_between(const std::vector<TimeUs>& times, TimeUs from_us, TimeUs until_us) {
@@ -42,15 +22,7 @@ bool any_between(const std::vector<TimeUs>& times, TimeUs from_us, TimeUs until_
 
 // The term of a new disk, or of one restored from a backup.
 std::uint64_t first_term(Dialect dialect) {
-  switch (dialect) {
-    case Dialect::Etcd:
-    case Dialect::Trace:
-      return 1;
-    case Dialect::Tikv:
-      return 5;
-    default:
-      return 0;
-  }
+  return dialect == Dialect::Tikv ? 5 : is_one_of(dialect, Dialect::Etcd, Dialect::Trace) ? 1 : 0;
 }
 
 }  // namespace
@@ -87,7 +59,7 @@ void Memories::find_clusters() {
     for (const std::uint32_t index : history_.member(member).processes) {
       const Process& process = history_.collection().processes[index];
       std::uint32_t& first = of_file[process.first.file];
-      if (!is_own(process)) continue;
+      if (!is_own(process.dialect)) continue;
       if (first == kNobody) first = member;
       join(member, first);
     }
@@ -102,7 +74,7 @@ void Memories::find_clusters() {
   for (std::uint32_t member = 0; member < count; ++member) {
     const auto& processes = history_.member(member).processes;
     if (processes.empty() || sizes[clusters_[member]] > 1) continue;
-    if (is_own(history_.collection().processes[processes.front()]))
+    if (is_own(history_.collection().processes[processes.front()].dialect))
       clusters_[member] = static_cast<std::uint32_t>(largest);
   }
 }
@@ -111,16 +83,12 @@ bool Memories::is_alone(std::uint32_t member) const {
   return std::count(clusters_.begin(), clusters_.end(), clusters_[member]) < 2;
 }
 
-bool Memories::is_own(const Process& process) const {
-  return process.dialect == Dialect::Own || process.dialect == Dialect::Trace;
-}
-
 void Memories::find_terms() {
   const auto& processes = history_.collection().processes;
   terms_found_.resize(processes.size(), 0);
   for (const Event& event : history_.events()) {
-    if (event.kind != Kind::Started && event.kind != Kind::Restored) continue;
-    if (event.term > first_term(processes[event.process].dialect)) terms_found_[event.process] = event.term;
+    if (is_start(event) && event.term > first_term(processes[event.process].dialect))
+      terms_found_[event.process] = event.term;
   }
 }
 
@@ -151,8 +119,7 @@ void Memories::find_beginnings() {
       doubtful_[self] = true;
     }
     if (current[self] == event.process) {
-      const bool again = event.kind == Kind::Started || event.kind == Kind::Restored;
-      if (again && terms_found_[event.process] == 0) beginnings_.push_back(event.time_us);
+      if (is_start(event) && terms_found_[event.process] == 0) beginnings_.push_back(event.time_us);
       continue;
     }
     const bool is_first = current[self] == kNobody;
@@ -160,9 +127,9 @@ void Memories::find_beginnings() {
     if (begun[event.process]) doubtful_[self] = true;
     begun[event.process] = true;
     // The first known line of a member that uses its own program is no restart.
-    const bool begins = process.begins || process.restored;
+    const bool begins = shows_start(process);
     if (!is_first || begins) starts_[self].push_back(event.time_us);
-    const bool may_be_empty = is_first ? begins && !is_own(process) : true;
+    const bool may_be_empty = is_first ? begins && !is_own(process.dialect) : true;
     if (may_be_empty && terms_found_[event.process] == 0) beginnings_.push_back(event.time_us);
   }
 }
@@ -170,9 +137,9 @@ void Memories::find_beginnings() {
 bool Memories::is_sure(const Event& event) const {
   const Process& process = history_.process(event);
   if (event.guessed || doubtful_[history_.self(event)]) return false;
-  if (is_own(process)) return true;
+  if (is_own(process.dialect)) return true;
   const bool is_core = process.dialect == Dialect::Etcd || process.dialect == Dialect::Tikv;
-  return is_core && (process.begins || process.restored);
+  return is_core && shows_start(process);
 }
 
 bool Memories::can_compare(const Event& a, const Event& b) const {

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "logs/merge/history.h"
+#include "logs/why/ranges.h"
 
 namespace raftarium::logs {
 
@@ -33,7 +33,6 @@ class Memories {
   void find_clusters();
   void find_terms();
   void find_beginnings();
-  bool is_own(const Process& process) const;
 
   const History& history_;
   std::vector<std::uint32_t> clusters_;     // by member

@@ -1,13 +1,10 @@
 #include "logs/why/outages.h"
 
-#include <algorithm>
 #include <map>
 #include <set>
 
-#include "logs/why/farewell.h"
 #include "logs/why/hearsay.h"
 #include "logs/why/sides.h"
-#include "logs/why/stalls.h"
 
 namespace raftarium::logs {
 
@@ -15,8 +12,7 @@ namespace {
 
 constexpr TimeUs kStartUs = 2 * kSecondUs;    // until a new process answers all others
 constexpr TimeUs kAnswerUs = 10 * kSecondUs;  // how long hashicorp/raft waits for an answer
-constexpr TimeUs kEndUs =
-    2 * kSecondUs;  // connections that break this shortly before the end of the logs are no outage
+constexpr TimeUs kEndUs = 2 * kSecondUs;      // a break this close to the end of the logs is no outage
 
 // A time in which one member does not reach another one.
 struct Silence {
@@ -54,8 +50,7 @@ class Outages {
       if (event.kind == Kind::Restored && raft_us_[event.process] == 0 && is_hashicorp(event))
         raft_us_[event.process] = event.time_us;
       if (event.kind == Kind::Leader) elected_us_ = std::max(elected_us_, event.time_us);
-      const bool follows = event.kind == Kind::Follows || (event.kind == Kind::Follower && peer != kNobody);
-      if (event.kind != Kind::Leader && !follows) continue;
+      if (!knows_leader(event)) continue;
       TimeUs& first = had_leader_us_[history_.self(event)];
       first = std::min(first, event.time_us);
     }
@@ -83,7 +78,7 @@ class Outages {
   TimeUs joins_first_us(std::uint32_t member) const {
     return joins_us(history_.member(member).processes.front());
   }
-  bool begins(std::uint32_t index) const { return process(index).begins || process(index).restored; }
+  bool begins(std::uint32_t index) const { return shows_start(process(index)); }
   // Connections that break at the end of the logs prove nothing, unless the others continued and elected a leader.
   bool is_last_moment(TimeUs time_us) const {
     return time_us > history_.end_us() - kEndUs && time_us >= elected_us_;
@@ -107,22 +102,22 @@ class Outages {
         const Process& after = process(processes[i]);
         if (!begins(processes[i])) continue;
         if (after.first_us < before.last_us) continue;  // the same run, in two files
-        Outage outage;
-        outage.kind = Outage::Kind::Down;
-        outage.members = {member};
-        outage.from_us = heard_.last_us(member, before.last_us, after.first_us - kSecondUs);
-        outage.until_us = joins_us(processes[i]);
-        outage.came_back = i + 1 < processes.size() || !stays_sealed(history_, processes[i]);
-        if (!outage.came_back) outage.until_us = history_.end_us();
-        found_.push_back(outage);
+        const TimeUs from_us = heard_.last_us(member, before.last_us, after.first_us - kSecondUs);
+        const bool back = i + 1 < processes.size() || !stays_sealed(history_, processes[i]);
+        found_.push_back({Outage::Kind::Down,
+                          {member},
+                          from_us,
+                          back ? joins_us(processes[i]) : history_.end_us(),
+                          {},
+                          back});
       }
     }
     find_stops();
     // The end is when the process reports it, or when the first of the others notices it.
     for (EventIndex i = 0; i < history_.events().size(); ++i) {
       const Event& event = history_.events()[i];
-      const bool asked = event.kind == Kind::Stopping;
-      const bool says_so = asked || (event.kind == Kind::Failed && event.reason == Reason::Panic);
+      const bool asked = is_request_to_stop(history_, event);
+      const bool says_so = asked || is_fatal(event);
       const std::uint32_t whom = event.kind == Kind::PeerDown ? history_.peer(event)
                                  : says_so                    ? history_.self(event)
                                                               : kNobody;
@@ -130,7 +125,6 @@ class Outages {
       for (Outage& outage : found_) {
         if (outage.members[0] != whom || event.time_us > outage.until_us) continue;
         // A process may take some time to shut down. hashicorp/raft contacts a new learner just before it is running.
-        // A learner of hashicorp/raft's is called just before it is there.
         const bool called = !says_so && is_hashicorp(event);
         const TimeUs early_us = asked ? kFarewellUs : called ? 0 : kSecondUs;
         const bool within =
@@ -163,7 +157,7 @@ class Outages {
   // Whether no other process of the member started between the event and the end of the outage.
   bool is_last_run(const Event& event, const Outage& outage) const {
     const auto& processes = history_.member(outage.members[0]).processes;
-    return std::none_of(processes.begin(), processes.end(), [&](std::uint32_t index) {
+    return !any_of(processes, [&](std::uint32_t index) {
       return process(index).first_us > event.time_us && joins_us(index) < outage.until_us;
     });
   }
@@ -172,40 +166,33 @@ class Outages {
   void find_stops() {
     for (EventIndex i = 0; i < history_.events().size(); ++i) {
       const Event& event = history_.events()[i];
-      const bool failed = event.kind == Kind::Failed && event.reason == Reason::Panic;
-      if (event.kind != Kind::Stopping && !failed) continue;
+      const bool failed = is_fatal(event);
+      if (!failed && !is_request_to_stop(history_, event)) continue;
       const std::uint32_t self = history_.self(event);
       const bool last = history_.member(self).processes.back() == event.process;
-      const bool known = std::any_of(found_.begin(), found_.end(), [&](const Outage& outage) {
+      const bool known = any_of(found_, [&](const Outage& outage) {
         return outage.members[0] == self && event.time_us >= outage.from_us &&
                event.time_us <= outage.until_us;
       });
       if (!last || known || is_last_moment(event.time_us)) continue;
-      Outage outage;
-      outage.kind = Outage::Kind::Down;
-      outage.members = {self};
-      outage.from_us = event.time_us;
-      outage.until_us = seen_again_us(self, event.time_us);
-      outage.came_back = outage.until_us < history_.end_us();
-      outage.was_asked = !failed;
-      outage.signs = {i};
-      found_.push_back(outage);
+      // Others may reach it again, although its own log does not show its return.
+      const Event* back = first_of(between(history_, event.time_us + kSecondUs, history_.end_us() - 1),
+                                   [&](const Event& other) {
+                                     return is_one_of(other.kind, Kind::PeerUp, Kind::Follows) &&
+                                            history_.peer(other) == self && history_.self(other) != self;
+                                   });
+      found_.push_back({Outage::Kind::Down,
+                        {self},
+                        event.time_us,
+                        back == nullptr ? history_.end_us() : back->time_us,
+                        {i},
+                        back != nullptr});
+      found_.back().was_asked = !failed;
     }
-  }
-
-  // When others reach a member again after its shutdown, if its own log does not show its return. Returns the end of
-  // the logs if they do not.
-  TimeUs seen_again_us(std::uint32_t member, TimeUs ended_us) const {
-    for (EventIndex i = history_.first_at(ended_us + kSecondUs); i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
-      const bool reaches = event.kind == Kind::PeerUp || event.kind == Kind::Follows;
-      if (reaches && history_.peer(event) == member && history_.self(event) != member) return event.time_us;
-    }
-    return history_.end_us();
   }
 
   bool is_down(std::uint32_t member, TimeUs time_us) const {
-    return std::any_of(found_.begin(), found_.end(), [&](const Outage& outage) {
+    return any_of(found_, [&](const Outage& outage) {
       return outage.kind == Outage::Kind::Down && outage.members[0] == member &&
              time_us >= outage.from_us - kSecondUs && time_us <= outage.until_us + kStartUs;
     });
@@ -213,7 +200,7 @@ class Outages {
 
   // A member that shuts down closes its connections itself.
   bool is_ending(std::uint32_t member, TimeUs time_us) const {
-    return std::any_of(found_.begin(), found_.end(), [&](const Outage& outage) {
+    return any_of(found_, [&](const Outage& outage) {
       return outage.was_asked && outage.members[0] == member && time_us >= outage.from_us &&
              time_us < outage.until_us;
     });
@@ -228,9 +215,7 @@ class Outages {
     return begins(history_.member(member).processes.front());
   }
 
-  bool is_hashicorp(const Event& event) const {
-    return history_.process(event).dialect == Dialect::Hashicorp;
-  }
+  bool is_hashicorp(const Event& event) const { return logs::is_hashicorp(history_, event); }
   // How long the silence had lasted before the event that complains about it.
   TimeUs waited_us(const Event& event) const {
     if (event.duration_us > 0 || !is_hashicorp(event) || event.reason != Reason::Timeout)
@@ -283,7 +268,7 @@ class Outages {
       if (removed.count(peer) > 0 || removed.count(self) > 0 || is_down(peer, event.time_us)) continue;
       if (is_ending(self, event.time_us)) continue;
       if (is_not_yet(peer, event.time_us, event.reason)) continue;
-      if (is_last_moment(event.time_us)) continue;
+      if (is_last_moment(event.time_us) && (at == open.end() || event.reason != Reason::Refused)) continue;
       // Requests that timed out, and probes, may be reported after the others are back.
       const auto met = met_us.find({self, peer});
       const TimeUs vain_us = is_hashicorp(event) ? waited_us(event) : kGivenUpUs;
@@ -312,11 +297,11 @@ class Outages {
       const TimeUs gone_us = std::min(gone_us_[silence.self], gone_us_[silence.peer]);
       return !silence.met_again && silence.from_us > gone_us - kSecondUs;
     };
-    silences_.erase(std::remove_if(silences_.begin(), silences_.end(), leaves), silences_.end());
+    std::erase_if(silences_, leaves);
   }
 
   bool stood_still(std::uint32_t member, TimeUs from_us, TimeUs until_us) const {
-    return std::any_of(found_.begin(), found_.end(), [&](const Outage& outage) {
+    return any_of(found_, [&](const Outage& outage) {
       return outage.kind == Outage::Kind::StoodStill && outage.members[0] == member &&
              outage.from_us < until_us && outage.until_us + kGapUs > from_us;
     });
@@ -327,7 +312,7 @@ class Outages {
     const auto weak = [&](const Silence& silence) {
       return !silence.strong || stood_still(silence.peer, silence.from_us, silence.until_us);
     };
-    silences_.erase(std::remove_if(silences_.begin(), silences_.end(), weak), silences_.end());
+    std::erase_if(silences_, weak);
     std::sort(silences_.begin(), silences_.end(),
               [](const Silence& a, const Silence& b) { return a.from_us < b.from_us; });
     std::vector<Silence> together;
@@ -348,14 +333,11 @@ class Outages {
   std::vector<std::uint32_t> present(TimeUs from_us, TimeUs until_us) const {
     std::vector<std::uint32_t> members;
     for (std::uint32_t member = 0; member < count_; ++member) {
-      const auto& processes = history_.member(member).processes;
-      const bool there = std::any_of(processes.begin(), processes.end(), [&](std::uint32_t index) {
-        return process(index).first_us <= until_us && process(index).last_us + kGapUs >= from_us;
-      });
-      const bool spoken_of = std::any_of(silences_.begin(), silences_.end(), [&](const Silence& silence) {
+      const bool there = history_.tells_of(member, from_us - kGapUs - 1, until_us);
+      const bool spoken_of = any_of(silences_, [&](const Silence& silence) {
         return silence.peer == member && silence.from_us <= until_us && silence.until_us >= from_us;
       });
-      const bool unseen = processes.empty() || outlives_its_log(member, from_us);
+      const bool unseen = !history_.member(member).has_log() || outlives_its_log(member, from_us);
       const bool elsewhere = unseen && gone_us_[member] > until_us;
       if (there || spoken_of || elsewhere) members.push_back(member);
     }
@@ -400,7 +382,7 @@ class Outages {
     const auto is_about = [&](const Silence& silence) {
       return gone.count(silence.self) > 0 || gone.count(silence.peer) > 0;
     };
-    together.erase(std::remove_if(together.begin(), together.end(), is_about), together.end());
+    std::erase_if(together, is_about);
     if (!together.empty()) explain_network(together);
   }
 
@@ -412,16 +394,13 @@ class Outages {
     for (const Silence& silence : together) {
       seen_us = std::min(seen_us, history_.events()[silence.sign].time_us);
       until_us = std::max(until_us, silence.until_us);
-      breaks.broken.insert({std::min(silence.self, silence.peer), std::max(silence.self, silence.peer)});
+      breaks.broken.insert(pair_of(silence.self, silence.peer));
       breaks.complaining.insert(silence.self);
     }
-    for (EventIndex i = history_.first_at(seen_us); i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
-      if (event.time_us > until_us - kStartUs) break;
-      const std::uint32_t self = history_.self(event);
+    for (const Event& event : between(history_, seen_us, until_us - kStartUs)) {
       const std::uint32_t peer = history_.peer(event);
       if (is_contact(event.kind) && peer != kNobody)
-        breaks.whole.insert({std::min(self, peer), std::max(self, peer)});
+        breaks.whole.insert(pair_of(history_.self(event), peer));
     }
     breaks.seen_us = seen_us;
     breaks.until_us = until_us;
@@ -433,16 +412,10 @@ class Outages {
 
   // Adds an outage for the members of one side, which are sorted.
   void add_outage(const std::vector<std::uint32_t>& side, const std::vector<Silence>& together) {
-    const auto among = [&](std::uint32_t member) {
-      return std::binary_search(side.begin(), side.end(), member);
-    };
-    Outage outage;
-    outage.members = side;
-    outage.from_us = history_.end_us();
-    outage.until_us = 0;
+    Outage outage{Outage::Kind::CutOff, side, history_.end_us()};
     TimeUs met_us = history_.end_us();
     for (const Silence& silence : together) {
-      if (among(silence.self) == among(silence.peer)) continue;
+      if (outage.has(silence.self) == outage.has(silence.peer)) continue;
       outage.from_us = std::min(outage.from_us, silence.from_us);
       outage.until_us = std::max(outage.until_us, silence.until_us);
       if (silence.met_again && !silence.faint) met_us = std::min(met_us, silence.until_us);
@@ -480,7 +453,7 @@ class Outages {
   // Whether the silence comes from a member that shut down or was removed. Its last lines complain about others, which
   // continue.
   bool is_farewell(const Outage& outage, const std::vector<Silence>& together) const {
-    return !outage.came_back && std::all_of(together.begin(), together.end(), [&](const Silence& silence) {
+    return !outage.came_back && all_of(together, [&](const Silence& silence) {
       const auto speaks_on = [&](std::uint32_t member) {
         return history_.tells_of(member, silence.until_us + kAwakeUs, history_.end_us());
       };
@@ -504,8 +477,7 @@ class Outages {
                               !is_missed(outage, together);
     // Without a connection that was given up, there was no silence.
     const bool at_once = outage.kind == Outage::Kind::StoodStill &&
-                         std::none_of(outage.signs.begin(), outage.signs.end(),
-                                      [this](EventIndex sign) { return is_given_up(sign); });
+                         !any_of(outage.signs, [this](EventIndex sign) { return is_given_up(sign); });
     const TimeUs seen_us = history_.events()[outage.signs.front()].time_us;
     return outage.until_us - (about_others || at_once ? seen_us : outage.from_us) < kAwakeUs;
   }
@@ -518,14 +490,13 @@ class Outages {
       const bool outside =
           outage.has(silence.peer) && (!outage.has(silence.self) || outage.kind == Outage::Kind::Link);
       if (!outside || !is_given_up(silence.sign)) continue;
-      const bool had_others = std::none_of(together.begin(), together.end(), [&](const Silence& other) {
+      const bool had_others = !any_of(together, [&](const Silence& other) {
         return other.self == silence.self && !outage.has(other.peer);
       });
       if (had_others && ran_before(history_, silence.sign)) return true;
       witnesses.insert(silence.self);
     }
-    return witnesses.size() > 1 &&
-           std::none_of(together.begin(), together.end(), [&](const Silence& silence) {
+    return witnesses.size() > 1 && !any_of(together, [&](const Silence& silence) {
              return witnesses.count(silence.self) > 0 && witnesses.count(silence.peer) > 0;
            });
   }
@@ -550,12 +521,8 @@ class Outages {
   }
 
   bool speaks(std::uint32_t member, TimeUs from_us, TimeUs until_us) const {
-    const auto& events = history_.events();
-    for (EventIndex i = history_.first_at(from_us); i < events.size(); ++i) {
-      if (events[i].time_us >= until_us) return false;
-      if (history_.self(events[i]) == member) return true;
-    }
-    return false;
+    return any_of(between(history_, from_us, until_us - 1),
+                  [&](const Event& event) { return history_.self(event) == member; });
   }
 
   Outage::Kind kind_of(const Outage& outage, const std::vector<Silence>& together) const {
@@ -563,7 +530,7 @@ class Outages {
     if (new_beginning_us(outage) > 0) return Outage::Kind::Down;
     const std::uint32_t member = outage.members[0];
     if (absent(together).count(member) > 0) return Outage::Kind::Down;
-    const bool complains = std::any_of(together.begin(), together.end(), [&](const Silence& silence) {
+    const bool complains = any_of(together, [&](const Silence& silence) {
       return silence.self == member && silence.from_us < outage.until_us - kAwakeUs;
     });
     if (complains) return Outage::Kind::CutOff;
@@ -577,23 +544,17 @@ class Outages {
     const bool closed_first = !outage.signs.empty() && outage.until_us - outage.from_us > kSecondUs &&
                               history_.events()[outage.signs.front()].reason == Reason::Closed;
     if (outage.came_back) return closed_first ? Outage::Kind::Down : Outage::Kind::StoodStill;
-    const bool closed = std::any_of(outage.signs.begin(), outage.signs.end(), [&](EventIndex sign) {
-      return history_.events()[sign].reason == Reason::Closed;
-    });
+    const bool closed = any_of(
+        outage.signs, [&](EventIndex sign) { return history_.events()[sign].reason == Reason::Closed; });
     return closed ? Outage::Kind::Down : Outage::Kind::Unknown;
   }
 
   // Whether the outage's members included the leader that others missed.
   bool has_led(const Outage& outage, TimeUs time_us) const {
-    for (EventIndex i = history_.first_at(time_us - 6 * kSecondUs); i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
-      if (event.time_us > time_us) return false;
-      const std::uint32_t leader = history_.peer(event);
-      if (event.kind == Kind::TimedOut && leader != kNobody && outage.has(leader) &&
-          !outage.has(history_.self(event)))
-        return true;
-    }
-    return false;
+    return any_of(between(history_, time_us - 6 * kSecondUs, time_us), [&](const Event& event) {
+      return event.kind == Kind::TimedOut && outage.has(history_.peer(event)) &&
+             !outage.has(history_.self(event));
+    });
   }
 
   // etcd gives up connections seconds after they break. Elections begin earlier, after one to two timeouts.
@@ -609,15 +570,14 @@ class Outages {
         !has_led(outage, first_us))
       return;
     const TimeUs met_us = heard_.last_across(outage.members, first_us);
-    for (EventIndex i = history_.first_at(std::max(first_us - 6 * kSecondUs, met_us));
-         i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
-      if (event.time_us >= first_us + timeout_us) break;
+    for (const Event& event :
+         between(history_, std::max(first_us - 6 * kSecondUs, met_us), first_us + timeout_us - 1)) {
       const std::uint32_t self = history_.self(event);
       const bool inside = outage.has(self);
       const bool stands = event.kind == Kind::TimedOut || (inside && event.kind == Kind::NoQuorum);
       const bool had_leader = event.peer != 0 || event.time_us >= had_leader_us_[self];
-      if (!stands || !had_leader) continue;  // this is the first election
+      // The first election and a repeated one do not show when a leader was lost.
+      if (!stands || !had_leader || history_.collection().sign(event) == "election_failed") continue;
       outage.from_us = std::max(met_us, std::min(first_us, event.time_us - timeout_us * 3 / 2));
       return;
     }
@@ -652,8 +612,7 @@ class Outages {
     for (const Silence& silence : together) {
       if (is_stall(silence, together)) return add_outage({silence.peer}, together);
     }
-    Outage outage;
-    outage.kind = Outage::Kind::Link;
+    Outage outage{Outage::Kind::Link};
     const Silence* worst = &together.front();
     for (const Silence& silence : together) {
       if (silence.until_us - silence.from_us > worst->until_us - worst->from_us) worst = &silence;
@@ -695,5 +654,28 @@ class Outages {
 }  // namespace
 
 std::vector<Outage> find_outages(const History& history) { return Outages(history).find(); }
+
+const char* name_of(Outage::Kind kind) {
+  static constexpr const char* kNames[] = {"down", "stood_still", "cut_off", "link", "unknown"};
+  return kNames[static_cast<std::size_t>(kind)];
+}
+
+bool was_sealed(const History& history, const std::vector<EventIndex>& signs) {
+  const auto stops = [&](bool sealed) {
+    return any_of(signs, [&](EventIndex sign) {
+      return sign != kNoEvent && history.events()[sign].kind == Kind::Stopping &&
+             (history.events()[sign].reason == Reason::Sealed) == sealed;
+    });
+  };
+  return stops(true) && !stops(false);
+}
+
+bool stays_sealed(const History& history, std::uint32_t process) {
+  const Process& one = history.collection().processes[process];
+  // A log that contains only errors does not show when the member was unsealed.
+  return one.dialect == Dialect::Hashicorp && one.begins && !one.restored &&
+         any_process(history, history.member_of(process),
+                     [](const Process& other) { return other.restored; });
+}
 
 }  // namespace raftarium::logs

@@ -1,6 +1,5 @@
 #include "logs/why/reigns.h"
 
-#include <algorithm>
 #include <set>
 #include <utility>
 
@@ -14,24 +13,14 @@ constexpr TimeUs kTransferUs = 10'000'000;  // how long a leader tries to transf
 
 class Reigns {
  public:
-  explicit Reigns(const History& history)
-      : history_(history),
-        leads_(history.members().size(), kNoEvent),
-        term_(history.members().size(), 0),
-        heir_(history.members().size(), kNobody),
-        transfer_(history.members().size(), kNoEvent),
-        last_(history.members().size(), kNoEvent),
-        higher_(history.members().size(), kNoEvent),
-        removed_(history.members().size(), kNoEvent),
-        stepped_(history.members().size(), kNoEvent),
-        tells_role_(history.members().size(), false) {}
+  explicit Reigns(const History& history) : history_(history), of_(history.members().size()) {}
 
   std::vector<Reign> find() {
     for (const Event& event : history_.events()) {
       if (event.kind == Kind::Leader) told_.insert({history_.self(event), event.term});
     }
     for (EventIndex i = 0; i < history_.events().size(); ++i) look(i);
-    for (std::uint32_t member = 0; member < leads_.size(); ++member) finish(member, kNoEvent);
+    for (std::uint32_t member = 0; member < of_.size(); ++member) finish(member, kNoEvent);
     std::sort(reigns_.begin(), reigns_.end(), [](const Reign& a, const Reign& b) {
       return std::tuple(a.from_us, a.term, a.member) < std::tuple(b.from_us, b.term, b.member);
     });
@@ -40,6 +29,18 @@ class Reigns {
   }
 
  private:
+  struct State {
+    std::size_t leads = kNoEvent;    // its current reign
+    std::size_t last = kNoEvent;     // its last reign
+    std::uint64_t term = 0;          // the highest that it reported
+    std::uint32_t heir = kNobody;    // its chosen successor
+    EventIndex transfer = kNoEvent;  // when it began a transfer
+    EventIndex higher = kNoEvent;    // when it last received a higher term
+    EventIndex removed = kNoEvent;   // the first line about its removal
+    EventIndex stepped = kNoEvent;   // when it last reported that it does not lead
+    bool tells_role = false;         // its log contains its roles
+  };
+
   // If a leader does not name its successor, it is the next leader.
   void name_heirs() {
     for (std::size_t i = 0; i + 1 < reigns_.size(); ++i) {
@@ -52,8 +53,8 @@ class Reigns {
   }
 
   bool hands_over(std::uint32_t member, TimeUs time_us) const {
-    const EventIndex begun = transfer_[member];
-    return heir_[member] != kNobody ||
+    const EventIndex begun = of_[member].transfer;
+    return of_[member].heir != kNobody ||
            (begun != kNoEvent && time_us - history_.events()[begun].time_us < kTransferUs);
   }
 
@@ -61,23 +62,29 @@ class Reigns {
     const Event& event = history_.events()[at];
     const std::uint32_t self = history_.self(event);
     const std::uint32_t peer = history_.peer(event);
-    if (event.term > 0) term_[self] = std::max(term_[self], event.term);
-    if (tells_role(event.kind)) tells_role_[self] = true;
-    if (event.kind == Kind::Follower || event.kind == Kind::Candidate) stepped_[self] = at;
+    if (event.term > 0) of_[self].term = std::max(of_[self].term, event.term);
+    if (is_start(event) ||
+        is_one_of(event.kind, Kind::Follower, Kind::PreCandidate, Kind::Candidate, Kind::Leader))
+      of_[self].tells_role = true;
+    if (is_start(event) || is_fatal(event)) return end(at, self, Ending::Died, kNobody);
+    if (event.kind == Kind::Follower || event.kind == Kind::Candidate) of_[self].stepped = at;
     switch (event.kind) {
       case Kind::Leader:
-        return begin(at, self, event.term > 0 ? event.term : term_[self], false);
+        return begin(at, self, event.term > 0 ? event.term : of_[self].term, false);
       case Kind::Follows:
         return hear_of(at, self, peer, event.term);
       case Kind::Follower:
         // hashicorp/raft names the leader it follows in this line.
         if (peer != kNobody && peer != self) hear_of(at, self, peer, event.term);
         return end(at, self, hands_over(self, event.time_us) ? Ending::HandedOver : ending_by(event),
-                   heir_[self]);
+                   of_[self].heir);
       case Kind::HigherTerm:
-        higher_[self] = at;
-        if (leads_[self] == kNoEvent) return explain_end(at, self, peer);
-        if (hands_over(self, event.time_us)) return end(at, self, Ending::HandedOver, heir_[self]);
+        of_[self].higher = at;
+        // In hashicorp/raft, only a leader names the member with the higher term.
+        if (peer != kNobody && is_hashicorp(history_, event) && of_[self].last == kNoEvent)
+          return led_before(at, self);
+        if (of_[self].leads == kNoEvent) return explain_end(at, self, peer);
+        if (hands_over(self, event.time_us)) return end(at, self, Ending::HandedOver, of_[self].heir);
         return end(at, self, Ending::HigherTerm, peer);
       case Kind::TimedOut:
         // hashicorp/raft names the previous leader in this line.
@@ -92,35 +99,36 @@ class Reigns {
         led_before(at, self);
         return end(at, self, Ending::NoQuorum, kNobody);
       case Kind::TransferBegun:
-        heir_[self] = peer;
-        transfer_[self] = at;
+        of_[self].heir = peer;
+        of_[self].transfer = at;
         return;
       case Kind::TransferAsked:
         // The leader's own log may be missing.
-        if (peer != kNobody && leads_[peer] != kNoEvent && reigns_[leads_[peer]].by_others)
+        if (peer != kNobody && of_[peer].leads != kNoEvent && reigns_[of_[peer].leads].by_others)
           end(at, peer, Ending::HandedOver, self);
         return;
       case Kind::Candidate:
       case Kind::PreCandidate:
         // Others may have reported the same event earlier.
-        if (leads_[self] != kNoEvent && event.term > 0 && reigns_[leads_[self]].by_others &&
-            reigns_[leads_[self]].term == event.term)
+        if (of_[self].leads != kNoEvent && event.term > 0 && reigns_[of_[self].leads].by_others &&
+            reigns_[of_[self].leads].term == event.term)
           return;
         return end(at, self, ending_by(event), kNobody);
       case Kind::RemovedSelf:
         return end(at, self, Ending::Removed, kNobody);
       case Kind::Removed:
       case Kind::RefusedRemoved:
-        if (peer != kNobody) removed_[peer] = std::min(removed_[peer], at);
+        if (peer != kNobody) of_[peer].removed = std::min(of_[peer].removed, at);
         return end(at, peer, Ending::Removed, kNobody);
       case Kind::Stopping:
-        return end(at, self, Ending::Stopped, kNobody);
-      case Kind::Failed:
-        if (event.reason == Reason::Panic) end(at, self, Ending::Died, kNobody);
+        return end(at, self, is_request_to_stop(history_, event) ? Ending::Stopped : Ending::Died, kNobody);
+      case Kind::RefusedVote:
+        // A refusal may be the only line that names the leader.
+        if (!reigns_.empty() || history_.leader(event) == kNobody) return;
+        begin(at, history_.leader(event), 0, history_.leader(event) != self);
+        reigns_.back().before = true;
+        reigns_.back().from_us = history_.begin_us();
         return;
-      case Kind::Started:
-      case Kind::Restored:
-        return end(at, self, Ending::Died, kNobody);
       default:
         return;
     }
@@ -128,19 +136,14 @@ class Reigns {
 
   // The leader has changed its role, and the line with the reason is missing. Only a higher term is certain.
   Ending ending_by(const Event& event) const {
-    const std::size_t leads = leads_[history_.self(event)];
+    const std::size_t leads = of_[history_.self(event)].leads;
     const bool higher =
         leads != kNoEvent && event.term > reigns_[leads].term && event.kind == Kind::Follower;
     return higher ? Ending::HigherTerm : Ending::Unseen;
   }
 
-  static bool tells_role(Kind kind) {
-    return kind == Kind::Started || kind == Kind::Restored || kind == Kind::Follower ||
-           kind == Kind::PreCandidate || kind == Kind::Candidate || kind == Kind::Leader;
-  }
-
   bool is_known(std::uint32_t member, std::uint64_t term) const {
-    return std::any_of(reigns_.rbegin(), reigns_.rend(), [&](const Reign& reign) {
+    return any_of(reigns_, [&](const Reign& reign) {
       return reign.member == member && (reign.term == term || term == 0) &&
              (term != 0 || reign.ending == Ending::GoesOn);
     });
@@ -149,8 +152,8 @@ class Reigns {
   void begin(EventIndex at, std::uint32_t member, std::uint64_t term, bool by_others) {
     const TimeUs time_us = history_.events()[at].time_us;
     // By their clocks, others may have reported the leader before it did.
-    if (leads_[member] != kNoEvent && !by_others) {
-      Reign& known = reigns_[leads_[member]];
+    if (of_[member].leads != kNoEvent && !by_others) {
+      Reign& known = reigns_[of_[member].leads];
       if (known.by_others && known.term == term) {
         known.by_others = false;
         known.begun = at;
@@ -159,21 +162,21 @@ class Reigns {
     }
     // No member leads the same term twice. If it seems to, clocks differ: it was leader before its process seemed to
     // start.
-    const std::size_t last = last_[member];
+    const std::size_t last = of_[member].last;
     if (last != kNoEvent && term > 0 && reigns_[last].term == term &&
         reigns_[last].ending == Ending::Died) {
-      leads_[member] = last;
+      of_[member].leads = last;
       reigns_[last] = {member, term, time_us, time_us, Ending::GoesOn, kNobody, at, kNoEvent, by_others};
       return;
     }
     finish(member, at);
-    leads_[member] = last_[member] = reigns_.size();
+    of_[member].leads = of_[member].last = reigns_.size();
     reigns_.push_back({member, term, time_us, time_us, Ending::GoesOn, kNobody, at, kNoEvent, by_others});
   }
 
   // A reign ends without a line about its start, so it began before the logs.
   void led_before(EventIndex at, std::uint32_t member) {
-    if (member == kNobody || last_[member] != kNoEvent) return;
+    if (member == kNobody || of_[member].last != kNoEvent) return;
     const Event& event = history_.events()[at];
     const std::uint32_t self = history_.self(event);
     begin(at, member, 0, self != member);
@@ -181,16 +184,16 @@ class Reigns {
     const auto& [before, lost_us] = lost_;
     reign.before = before == kNobody;
     reign.from_us = reign.before ? std::min(history_.process(event).first_us, event.time_us) : lost_us;
-    const EventIndex higher = higher_[member];
+    const EventIndex higher = of_[member].higher;
     const bool told =
         self == member && higher != kNoEvent && event.time_us - history_.events()[higher].time_us < kSoonUs;
     if (told) {
       reign.term = history_.events()[higher].term;
       end(higher, member, Ending::HigherTerm, history_.peer(history_.events()[higher]));
-    } else if (removed_[member] != kNoEvent) {
-      end(removed_[member], member, Ending::Removed, kNobody);
-    } else if (self != member && stepped_[member] != kNoEvent) {
-      end(stepped_[member], member, Ending::Unseen, kNobody);  // this line only reports it later
+    } else if (of_[member].removed != kNoEvent) {
+      end(of_[member].removed, member, Ending::Removed, kNobody);
+    } else if (self != member && of_[member].stepped != kNoEvent) {
+      end(of_[member].stepped, member, Ending::Unseen, kNobody);  // this line only reports it later
     } else if (self != member) {
       return;  // only this member has lost it; it may still be leader
     } else if (event.kind != Kind::NoQuorum) {
@@ -207,13 +210,13 @@ class Reigns {
     const TimeUs time_us = history_.events()[at].time_us;
     const bool tells = history_.tells_of(leader, time_us);
     // The leader's own line is better, unless its log may have been filtered.
-    if (tells && tells_role_[leader] && (term == 0 || told_.count({leader, term}) > 0)) return;
-    const bool is_first = term_[leader] == 0 || term_[leader] >= term;
+    if (tells && of_[leader].tells_role && (term == 0 || told_.count({leader, term}) > 0)) return;
+    const bool is_first = of_[leader].term == 0 || of_[leader].term >= term;
     const auto is_earlier = [&](const Reign& reign) { return reign.term > 0 && reign.term < term; };
-    const bool before = is_first && std::none_of(reigns_.begin(), reigns_.end(), is_earlier);
+    const bool before = is_first && !any_of(reigns_, is_earlier);
     begin(at, leader, term, true);
     if (term == 0) end_told_by(at, self, leader);
-    if (!tells || tells_role_[leader] || !before) return;
+    if (!tells || of_[leader].tells_role || !before) return;
     Reign& reign = reigns_.back();
     const std::uint32_t first = history_.member(leader).processes.front();
     reign.before = true;
@@ -222,40 +225,40 @@ class Reigns {
 
   // If a member's other lines are missing, it may mention its own election as others do.
   void hear_of_itself(EventIndex at, std::uint32_t self, std::uint64_t term) {
-    if (term > 0 && !tells_role_[self]) begin(at, self, term, false);
+    if (term > 0 && !of_[self].tells_role) begin(at, self, term, false);
   }
 
   // Without terms, a member that names a new leader also ends the reign of the previous one it named.
   void end_told_by(EventIndex at, std::uint32_t witness, std::uint32_t next) {
-    for (std::uint32_t member = 0; member < leads_.size(); ++member) {
-      if (member == next || leads_[member] == kNoEvent) continue;
-      const Reign& reign = reigns_[leads_[member]];
+    for (std::uint32_t member = 0; member < of_.size(); ++member) {
+      if (member == next || of_[member].leads == kNoEvent) continue;
+      const Reign& reign = reigns_[of_[member].leads];
       const bool told = reign.by_others && reign.term == 0 && reign.begun != kNoEvent;
       if (told && history_.self(history_.events()[reign.begun]) == witness) finish(member, at);
     }
   }
 
   void end(EventIndex at, std::uint32_t member, Ending ending, std::uint32_t other) {
-    if (member == kNobody || leads_[member] == kNoEvent) return;
-    Reign& reign = reigns_[leads_[member]];
+    if (member == kNobody || of_[member].leads == kNoEvent) return;
+    Reign& reign = reigns_[of_[member].leads];
     // Only others mentioned this leader, and they mentioned the next one long ago.
     const TimeUs long_since_us = history_.events()[at].time_us - kSoonUs;
     const auto is_next = [&](const Reign& next) {
       return next.member != member && next.term > reign.term && next.from_us < long_since_us;
     };
-    if (reign.by_others && std::any_of(reigns_.begin(), reigns_.end(), is_next)) return finish(member, at);
+    if (reign.by_others && any_of(reigns_, is_next)) return finish(member, at);
     reign.until_us = history_.events()[at].time_us;
     reign.ending = ending;
     reign.other = other;
     reign.ended = at;
-    leads_[member] = transfer_[member] = kNoEvent;
-    heir_[member] = kNobody;
+    of_[member].leads = of_[member].transfer = kNoEvent;
+    of_[member].heir = kNobody;
   }
 
   // Lines of the same millisecond may have been sorted, so that the reason comes after the end.
   void explain_end(EventIndex at, std::uint32_t member, std::uint32_t peer) {
-    if (last_[member] == kNoEvent) return;
-    Reign& reign = reigns_[last_[member]];
+    if (of_[member].last == kNoEvent) return;
+    Reign& reign = reigns_[of_[member].last];
     const bool open = reign.ending == Ending::HigherTerm && reign.other == kNobody;
     if (!open || history_.events()[at].time_us - reign.until_us > kMillisecondUs) return;
     reign.other = peer;
@@ -265,10 +268,10 @@ class Reigns {
   // Ends a reign without a line about its end: when the next leader of a later term begins, or at this event, or at the
   // end of the logs.
   void finish(std::uint32_t member, EventIndex at) {
-    if (leads_[member] == kNoEvent) return;
-    Reign& reign = reigns_[leads_[member]];
-    leads_[member] = transfer_[member] = kNoEvent;
-    heir_[member] = kNobody;
+    if (of_[member].leads == kNoEvent) return;
+    Reign& reign = reigns_[of_[member].leads];
+    of_[member].leads = of_[member].transfer = kNoEvent;
+    of_[member].heir = kNobody;
     reign.until_us = at == kNoEvent ? history_.end_us() : history_.events()[at].time_us;
     reign.ending = at == kNoEvent ? Ending::GoesOn : Ending::Unseen;
     reign.ended = at;
@@ -285,15 +288,7 @@ class Reigns {
 
   const History& history_;
   std::vector<Reign> reigns_;
-  std::vector<std::size_t> leads_;    // by member, its current reign, or kNoEvent
-  std::vector<std::uint64_t> term_;   // by member, the highest term it reported
-  std::vector<std::uint32_t> heir_;   // by member, its chosen successor
-  std::vector<EventIndex> transfer_;  // by member, when it began a transfer
-  std::vector<std::size_t> last_;     // by member, its last reign, or kNoEvent
-  std::vector<EventIndex> higher_;    // by member, when it last received a higher term
-  std::vector<EventIndex> removed_;   // by member, the first line about its removal
-  std::vector<EventIndex> stepped_;   // by member, when it last reported that it does not lead
-  std::vector<bool> tells_role_;      // by member, whether its log contains its roles
+  std::vector<State> of_;  // by member
   // Leaders that report their own election, with the term.
   std::set<std::pair<std::uint32_t, std::uint64_t>> told_;
   std::pair<std::uint32_t, TimeUs> lost_{kNobody, 0};  // the last leader that a member lost, and when
@@ -307,9 +302,21 @@ bool tells_own_end(const History& history, const Reign& reign) {
 
 bool is_end_seen(const History& history, const Reign& reign) {
   if (reign.ended == kNoEvent) return reign.ending != Ending::Died;
-  const Event& event = history.events()[reign.ended];
-  return history.self(event) != reign.member ||
-         (event.kind != Kind::Started && event.kind != Kind::Restored);
+  return !tells_own_end(history, reign) || !is_start(history.events()[reign.ended]);
+}
+
+bool is_request_to_stop(const History& history, const Event& event) {
+  const auto gives_up = [&](const Event& other) {
+    return other.process == event.process && other.kind == Kind::RefusedStart;
+  };
+  return event.kind == Kind::Stopping &&
+         !any_of(between(history, event.time_us - kSoonUs, event.time_us + kSoonUs), gives_up);
+}
+
+const char* name_of(Ending ending) {
+  static constexpr const char* kNames[] = {"goes_on", "higher_term", "no_quorum", "handed_over",
+                                           "stopped", "died",        "removed",   "unseen"};
+  return kNames[static_cast<std::size_t>(ending)];
 }
 
 std::vector<Reign> find_reigns(const History& history) { return Reigns(history).find(); }

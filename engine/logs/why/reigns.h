@@ -1,16 +1,12 @@
 #pragma once
-// Reigns: who was leader in which term, from when to when, and why each reign ended.
+// Reigns: the leaders with their terms and times, and how each reign ended.
 
 #include <cstdint>
-#include <optional>
 #include <vector>
 
-#include "logs/merge/history.h"
+#include "logs/why/ranges.h"
 
 namespace raftarium::logs {
-
-using EventIndex = std::size_t;  // position in History::events()
-inline constexpr EventIndex kNoEvent = static_cast<EventIndex>(-1);
 
 enum class Ending : std::uint8_t {
   GoesOn,      // it lasts to the end of the logs
@@ -22,6 +18,7 @@ enum class Ending : std::uint8_t {
   Removed,     // it was removed from the cluster
   Unseen,      // others elected another leader, and the logs do not show what happened to this one
 };
+const char* name_of(Ending ending);  // "higher_term"
 
 struct Reign {
   std::uint32_t member = kNobody;
@@ -36,11 +33,14 @@ struct Reign {
   bool before = false;     // it was leader already when the logs begin; `from_us` is their start
 };
 
-// Otherwise, only the next start of the process shows the end, so it was leader until some time after `until_us`.
+// False if only the next start of the process shows the end. It was then leader until some time after `until_us`.
 bool is_end_seen(const History& history, const Reign& reign);
 
 // Whether the leader itself reports the end.
 bool tells_own_end(const History& history, const Reign& reign);
+
+// Whether a shutdown was requested. etcd also closes its server when it cannot start.
+bool is_request_to_stop(const History& history, const Event& event);
 
 // In order of their start.
 std::vector<Reign> find_reigns(const History& history);

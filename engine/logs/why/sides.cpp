@@ -1,26 +1,20 @@
 #include "logs/why/sides.h"
 
-#include <algorithm>
-
 #include "logs/why/hearsay.h"
 
 namespace raftarium::logs {
 
 namespace {
 
-constexpr TimeUs kMissedUs =
-    2 * kSecondUs;  // a log must begin this long before the end of an outage to show anything about it
+constexpr TimeUs kMissedUs = 2 * kSecondUs;   // a log must begin this long before an outage ends
 constexpr TimeUs kMissingUs = 5 * kSecondUs;  // how long a member is missing before the leader reports it
 
 // Joins sides that never tried to contact each other, because nothing shows that they were separated.
 void join_sides(std::vector<std::vector<std::uint32_t>>& sides, const std::set<Pair>& broken) {
-  const auto has = [](const std::vector<std::uint32_t>& side, std::uint32_t member) {
-    return std::binary_search(side.begin(), side.end(), member);
-  };
   const auto are_apart = [&](const auto& one, const auto& other) {
-    return std::any_of(broken.begin(), broken.end(), [&](const Pair& pair) {
-      return (has(one, pair.first) && has(other, pair.second)) ||
-             (has(one, pair.second) && has(other, pair.first));
+    return any_of(broken, [&](const Pair& pair) {
+      return (has_member(one, pair.first) && has_member(other, pair.second)) ||
+             (has_member(one, pair.second) && has_member(other, pair.first));
     });
   };
   for (std::size_t i = 0; i < sides.size(); ++i) {
@@ -29,8 +23,7 @@ void join_sides(std::vector<std::vector<std::uint32_t>>& sides, const std::set<P
         ++j;
         continue;
       }
-      sides[i].insert(sides[i].end(), sides[j].begin(), sides[j].end());
-      std::sort(sides[i].begin(), sides[i].end());
+      for (const std::uint32_t member : sides[j]) add_member(sides[i], member);
       sides.erase(sides.begin() + static_cast<std::ptrdiff_t>(j));
       j = i + 1;
     }
@@ -42,9 +35,8 @@ void join_sides(std::vector<std::vector<std::uint32_t>>& sides, const std::set<P
 Callers::Callers(const History& history)
     : always_(history.members().size(), true), leads_(history.members().size()) {
   for (std::uint32_t member = 0; member < always_.size(); ++member) {
-    for (const std::uint32_t index : history.member(member).processes) {
-      if (history.collection().processes[index].dialect == Dialect::Hashicorp) always_[member] = false;
-    }
+    always_[member] =
+        !any_process(history, member, [](const Process& one) { return one.dialect == Dialect::Hashicorp; });
     all_ = all_ && always_[member];
   }
   std::vector<bool> leads(always_.size(), false);
@@ -57,31 +49,19 @@ Callers::Callers(const History& history)
     if (always_[self]) continue;
     if (event.time_us - last_us[self] > kAwakeUs) before_us[self] = last_us[self];
     last_us[self] = event.time_us;
-    switch (event.kind) {
-      case Kind::Leader:
-        leads_[self].push_back({event.time_us, history.end_us()});
-        leads[self] = true;
-        break;
-      case Kind::Follower:
-      case Kind::Candidate:
-      case Kind::PreCandidate:
-      case Kind::Started:
-      case Kind::Restored:
-        if (leads[self])
-          leads_[self].back().until_us = std::max(leads_[self].back().from_us, before_us[self]);
-        leads[self] = false;
-        break;
-      default:
-        break;
-    }
+    if (event.kind == Kind::Leader) leads_[self].push_back({event.time_us, history.end_us()});
+    const bool steps_down =
+        is_start(event) || is_one_of(event.kind, Kind::Follower, Kind::Candidate, Kind::PreCandidate);
+    if (steps_down && leads[self])
+      leads_[self].back().until_us = std::max(leads_[self].back().from_us, before_us[self]);
+    leads[self] = event.kind == Kind::Leader || (leads[self] && !steps_down);
   }
 }
 
 bool Callers::calls(std::uint32_t member, TimeUs from_us, TimeUs until_us) const {
   // A leader that steps down soon may not have noticed all missing members.
   const TimeUs least_us = std::min(kMissingUs, until_us - from_us);
-  return always_[member] ||
-         std::any_of(leads_[member].begin(), leads_[member].end(), [&](const Span& span) {
+  return always_[member] || any_of(leads_[member], [&](const Span& span) {
            return std::min(span.until_us, until_us) - std::max(span.from_us, from_us) >= least_us;
          });
 }
@@ -103,7 +83,7 @@ std::vector<std::vector<std::uint32_t>> find_sides(const History& history, const
     std::vector<std::uint32_t> side{first};
     for (std::size_t i = 0; i < side.size(); ++i) {
       for (const std::uint32_t other : members) {
-        const Pair pair{std::min(side[i], other), std::max(side[i], other)};
+        const Pair pair = pair_of(side[i], other);
         const bool told = would_complain(side[i]) || would_complain(other) || breaks.whole.count(pair) > 0;
         const bool reached = told && breaks.broken.count(pair) == 0;
         if (reached && seen.insert(other).second) side.push_back(other);
@@ -121,13 +101,11 @@ std::vector<std::vector<std::uint32_t>> find_sides(const History& history, const
     // The side that lost most connections was probably the one cut off. If two sides lost each other, the one
     // that does not report it was probably cut off.
     const auto suspicion = [&](const std::vector<std::uint32_t>& side) {
-      const auto has = [&](std::uint32_t member) {
-        return std::binary_search(side.begin(), side.end(), member);
-      };
+      const auto has = [&](std::uint32_t member) { return has_member(side, member); };
       const auto lost = std::count_if(breaks.broken.begin(), breaks.broken.end(), [&](const Pair& pair) {
         return has(pair.first) != has(pair.second);
       });
-      return std::pair(lost, std::none_of(breaks.complaining.begin(), breaks.complaining.end(), has));
+      return std::pair(lost, !any_of(breaks.complaining, has));
     };
     std::stable_sort(sides.begin(), sides.end(),
                      [&](const auto& a, const auto& b) { return suspicion(a) < suspicion(b); });

@@ -6,14 +6,15 @@
 #include <utility>
 #include <vector>
 
-#include "logs/merge/history.h"
+#include "logs/why/ranges.h"
 
 namespace raftarium::logs {
 
 using Pair = std::pair<std::uint32_t, std::uint32_t>;  // two members, the lower index first
+inline Pair pair_of(std::uint32_t a, std::uint32_t b) { return {std::min(a, b), std::max(a, b)}; }
 
-// Which members contact all others at a time. In hashicorp/raft, only the leader does, so silence between two other
-// members proves nothing.
+// Tells which members contact all others at a time. In hashicorp/raft, only the leader does, so silence between
+// two other members proves nothing.
 class Callers {
  public:
   explicit Callers(const History& history);

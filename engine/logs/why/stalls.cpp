@@ -1,6 +1,4 @@
-#include "logs/why/stalls.h"
-
-#include <algorithm>
+// Finds leaders whose process was paused and then continued, as their own logs show.
 
 #include "logs/why/hearsay.h"
 
@@ -8,127 +6,91 @@ namespace raftarium::logs {
 
 namespace {
 
-class Stalls {
- public:
-  explicit Stalls(const History& history) : history_(history) {}
+void add_stall(std::vector<Outage>& found, std::uint32_t member, TimeUs from_us, TimeUs until_us,
+               std::vector<EventIndex> signs) {
+  const auto same = [&](const Outage& other) {
+    return other.has(member) && other.from_us < until_us && other.until_us + kSecondUs > from_us;
+  };
+  if (last_of(found, same) == nullptr)
+    found.push_back({Outage::Kind::StoodStill, {member}, from_us, until_us, std::move(signs), true});
+}
 
-  std::vector<Outage> find() {
-    find_late_heartbeats();
-    find_silent_leaders();
-    return std::move(found_);
+// Finds leaders that sent heartbeats far too late although their disk was not slow.
+void find_late_heartbeats(const History& history, std::vector<Outage>& found) {
+  const TimeUs timeout_us = election_timeout_us(history);
+  for (const Event& event : history.events()) {
+    if (event.kind != Kind::LateHeartbeat || event.duration_us < timeout_us / 5) continue;
+    const std::uint32_t self = history.self(event);
+    const TimeUs from_us = event.time_us - event.duration_us - history.process(event).heartbeat_us;
+    const bool slow_disk =
+        any_of(between(history, from_us, event.time_us + kSecondUs + kGapUs), [&](const Event& sync) {
+          return sync.kind == Kind::SlowSync && history.self(sync) == self &&
+                 sync.time_us - sync.duration_us <= event.time_us + kSecondUs;
+        });
+    // etcd reports only syncs of a second or more, so a short delay may well come from the disk.
+    const bool missed = event.duration_us >= 2 * timeout_us ||
+                        any_of(between(history, from_us, event.time_us), seeks_votes);
+    if (!slow_disk && (missed || is_own(history.process(event).dialect)))
+      add_stall(found, self, from_us, event.time_us, {index_of(history, &event)});
   }
+}
 
- private:
-  bool slow_disk(std::uint32_t member, TimeUs from_us, TimeUs until_us) const {
-    const auto& events = history_.events();
-    for (EventIndex i = history_.first_at(from_us); i < events.size(); ++i) {
-      if (events[i].time_us > until_us + 10 * kSecondUs) return false;
-      const bool slow = events[i].kind == Kind::SlowSync && history_.self(events[i]) == member;
-      if (slow && events[i].time_us - events[i].duration_us <= until_us) return true;
-    }
-    return false;
-  }
-
-  // Finds leaders that sent heartbeats seconds too late although their disk was not slow.
-  void find_late_heartbeats() {
-    const TimeUs least_us = election_timeout_us(history_) / 5;
-    for (EventIndex i = 0; i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
-      if (event.kind != Kind::LateHeartbeat || event.duration_us < least_us) continue;
-      const std::uint32_t self = history_.self(event);
-      const TimeUs from_us = event.time_us - event.duration_us - history_.process(event).heartbeat_us;
-      if (slow_disk(self, from_us, event.time_us + kSecondUs)) continue;
-      const auto same = [&](const Outage& outage) {
-        return outage.members[0] == self && event.time_us - outage.until_us < kSecondUs;
-      };
-      if (std::any_of(found_.rbegin(), found_.rend(), same)) continue;
-      Outage outage;
-      outage.kind = Outage::Kind::StoodStill;
-      outage.members = {self};
-      outage.from_us = from_us;
-      outage.until_us = event.time_us;
-      outage.came_back = true;
-      outage.signs = {i};
-      found_.push_back(outage);
-    }
-  }
-
-  // The lines of a member so far.
+// A running leader hears of its successor at once. A leader that is cut off soon loses its majority. If neither
+// happened, and it learns of its successor much later, it was paused.
+void find_silent_leaders(const History& history, std::vector<Outage>& found) {
   struct Speech {
     bool leads = false;
-    EventIndex last = kNoEvent;
-    EventIndex pause = kNoEvent;   // the last line before a burst that includes `last`
-    EventIndex before = kNoEvent;  // the last line before its silence
-    TimeUs again_us = 0;           // when it continued to write
+    const Event* last = nullptr;
+    const Event* pause = nullptr;   // the last line before a burst that includes `last`
+    const Event* before = nullptr;  // the last line before its silence
+    TimeUs again_us = 0;            // when it continued to write
   };
-
-  // A running leader hears of its successor at once. A leader that is cut off soon loses its majority. If neither
-  // happened, and it learns of its successor much later, it was paused.
-  void find_silent_leaders() {
-    const TimeUs least_us = 2 * election_timeout_us(history_);
-    const auto& events = history_.events();
-    std::vector<Speech> all(history_.members().size());
-    EventIndex elected = kNoEvent;
-    for (EventIndex i = 0; i < events.size(); ++i) {
-      const Event& event = events[i];
-      Speech& self = all[history_.self(event)];
-      if (self.last != kNoEvent && event.time_us - events[self.last].time_us > kAwakeUs)
-        self.pause = self.last;
-      if (self.last != kNoEvent && event.time_us - events[self.last].time_us > least_us) {
-        self.before = self.last;
-        self.again_us = event.time_us;
-      }
-      self.last = i;
-      const bool awake = self.before != kNoEvent && event.time_us - self.again_us < kAwakeUs;
-      const bool learns = event.kind == Kind::HigherTerm && self.leads && awake && elected != kNoEvent;
-      if (learns && elected > self.before && self.again_us - events[elected].time_us > least_us / 2)
-        add(history_.self(event), self.before, elected, i);
-      if (is_late(event, self, elected)) add(history_.self(event), self.pause, elected, i);
-      if (event.kind == Kind::Leader) elected = i;
-      self.leads = event.kind == Kind::Leader ||
-                   (self.leads && event.kind != Kind::Follower && event.kind != Kind::NoQuorum);
-    }
-  }
-
-  bool is_hashicorp(const Event& event) const {
-    return history_.process(event).dialect == Dialect::Hashicorp;
-  }
-
-  // In hashicorp/raft, a running leader steps down long before others miss it.
-  bool is_late(const Event& event, const Speech& self, EventIndex elected) const {
-    return event.kind == Kind::NoQuorum && is_hashicorp(event) && self.leads && elected != kNoEvent &&
-           self.pause != kNoEvent && elected > self.pause &&
-           event.time_us - history_.events()[elected].time_us > kAwakeUs;
-  }
-
-  void add(std::uint32_t member, EventIndex before, EventIndex elected, EventIndex after) {
-    const auto& events = history_.events();
-    Outage outage;
-    outage.kind = Outage::Kind::StoodStill;
-    outage.members = {member};
-    outage.until_us = events[after].time_us;
-    EventIndex missed = elected;
-    // Its elections may take several rounds. The first candidate shows when the leader was missed.
-    for (EventIndex i = before; i < elected && missed == elected && is_hashicorp(events[after]); ++i) {
-      if (events[i].kind == Kind::TimedOut && history_.self(events[i]) != member) missed = i;
-    }
-    outage.from_us =
-        std::max(events[before].time_us, events[missed].time_us - election_timeout_us(history_) * 3 / 2);
-    outage.came_back = true;
-    outage.signs = {elected, after};
-    const auto same = [&](const Outage& other) {
-      return other.members[0] == member && other.from_us < outage.until_us &&
-             other.until_us + kGapUs > outage.from_us;
+  const TimeUs timeout_us = election_timeout_us(history);
+  std::vector<Speech> all(history.members().size());
+  const Event* elected = nullptr;
+  for (const Event& event : history.events()) {
+    const std::uint32_t member = history.self(event);
+    const auto add = [&](const Event* before) {
+      // The elections of hashicorp/raft may take several rounds. The first candidate shows when the leader was missed.
+      const Event* missed = first_of(std::span(before, elected), [&](const Event& other) {
+        return other.kind == Kind::TimedOut && history.self(other) != member &&
+               is_hashicorp(history, event);
+      });
+      const TimeUs from_us = (missed == nullptr ? elected : missed)->time_us - timeout_us * 3 / 2;
+      add_stall(found, member, std::max(before->time_us, from_us), event.time_us,
+                {index_of(history, elected), index_of(history, &event)});
     };
-    if (std::none_of(found_.begin(), found_.end(), same)) found_.push_back(std::move(outage));
+    Speech& self = all[member];
+    const TimeUs silent_us = self.last == nullptr ? 0 : event.time_us - self.last->time_us;
+    if (silent_us > kAwakeUs) self.pause = self.last;
+    if (silent_us > 2 * timeout_us) {
+      self.before = self.last;
+      self.again_us = event.time_us;
+    }
+    self.last = &event;
+    if (self.leads && elected != nullptr) {
+      const bool awake = self.before != nullptr && event.time_us - self.again_us < kAwakeUs;
+      if (event.kind == Kind::HigherTerm && awake && elected > self.before &&
+          self.again_us - elected->time_us > timeout_us)
+        add(self.before);
+      // In hashicorp/raft, a running leader steps down long before others miss it.
+      const bool late =
+          self.pause != nullptr && elected > self.pause && event.time_us - elected->time_us > kAwakeUs;
+      if (event.kind == Kind::NoQuorum && is_hashicorp(history, event) && late) add(self.pause);
+    }
+    if (event.kind == Kind::Leader) elected = &event;
+    self.leads = event.kind == Kind::Leader ||
+                 (self.leads && !is_one_of(event.kind, Kind::Follower, Kind::NoQuorum));
   }
-
-  const History& history_;
-  std::vector<Outage> found_;
-};
+}
 
 }  // namespace
 
-std::vector<Outage> find_stalls(const History& history) { return Stalls(history).find(); }
+std::vector<Outage> find_stalls(const History& history) {
+  std::vector<Outage> found;
+  find_late_heartbeats(history, found);
+  find_silent_leaders(history, found);
+  return found;
+}
 
 }  // namespace raftarium::logs

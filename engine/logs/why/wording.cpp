@@ -1,8 +1,144 @@
 #include "logs/why/wording.h"
 
+#include <cstdlib>
+
 #include "base/text.h"
+#include "logs/why/knowledge.h"
 
 namespace raftarium::logs {
+
+namespace {
+
+using Ask = std::function<std::optional<Fact>(std::string_view)>;
+
+constexpr std::string_view kFieldsOfFacts =
+    "members,others,amount,from,until,count,times,number,other_number,detail,other_detail,open";
+
+// "{fact.field one/many}". The fact defaults to the principal one, and the field to the members.
+struct Slot {
+  explicit Slot(std::string_view text) {
+    // The forms follow the field, which follows the last dot.
+    const std::size_t start = text.rfind('.') + 1;
+    if (text.find('/', start) != kNone) {
+      const std::size_t blank = text.find(' ', start);
+      const bool named = blank != kNone && lists(kFieldsOfFacts, text.substr(start, blank - start));
+      forms = text.substr(named ? blank + 1 : 0);
+      text = text.substr(0, named ? blank : 0);
+    }
+    const std::size_t dot = text.rfind('.');
+    if (!text.empty()) field = text.substr(dot + 1);
+    if (dot != kNone) question = text.substr(0, dot);
+  }
+  std::string_view question;
+  std::string_view field = "members";
+  std::string_view forms;
+};
+
+// Shows a time only as precisely as the length of its fact deserves. Returns an empty text if the logs have no times.
+std::string rounded_time(const History& history, const Fact& fact, TimeUs time_us) {
+  std::string text = when(history, time_us);
+  const TimeUs span_us = fact.until_us - fact.from_us;
+  const bool whole = span_us <= 0 || span_us >= 10 * kSecondUs || fact.goes_on;
+  if (!text.empty()) text.resize(text.size() - (whole ? 4 : span_us >= kSecondUs ? 2 : 0));
+  return text;
+}
+
+// Returns an empty text if the value is unknown.
+std::string value_of(const History& history, const Fact& fact, const Slot& slot) {
+  static constexpr const char* kBounds[] = {"", "about ", "at least ", "at most "};
+  const auto number = [](std::uint64_t value) {
+    return value == 0 ? std::string() : std::to_string(value);
+  };
+  const std::string_view field = slot.field;
+  const std::vector<std::uint32_t>& members = field == "others" ? fact.others : fact.members;
+  if (!slot.forms.empty()) {
+    const bool one = field == "count" ? fact.count == 1 : members.size() == 1;
+    return std::string(one ? slot.forms.substr(0, slot.forms.find('/'))
+                           : slot.forms.substr(slot.forms.find('/') + 1));
+  }
+  if (field == "members" || field == "others") return names(history, members);
+  if (field == "amount")
+    return fact.amount_us < 1000 ? ""
+                                 : kBounds[static_cast<std::size_t>(fact.bound)] + duration(fact.amount_us);
+  if (field == "from" || field == "until")
+    return rounded_time(history, fact, field == "from" ? fact.from_us : fact.until_us);
+  if (field == "open") return fact.goes_on ? "on" : "";
+  if (field == "times") return fact.count == 0 ? "" : times(fact.count);
+  if (field == "detail" || field == "other_detail")
+    return field == "detail" ? fact.detail : fact.other_detail;
+  return number(field == "count" ? fact.count : field == "number" ? fact.number : fact.other_number);
+}
+
+class Filler {
+ public:
+  Filler(const History& history, const Phrases& phrases, const Ask& fact)
+      : history_(history), phrases_(phrases), fact_(fact) {}
+
+  // Takes words up to the end of an alternative. Returns nullopt if a slot in them is empty, or if they are not wanted.
+  std::optional<std::string> take(std::string_view& words, bool wanted, bool optional) const {
+    std::string text;
+    while (!words.empty() && words[0] != ']' && words[0] != '|') {
+      if (words[0] == '[') {
+        std::optional<std::string> chosen;
+        while (words[0] != ']') {
+          words.remove_prefix(1);
+          if (auto one = take(words, wanted && !chosen, true)) chosen = std::move(one);
+        }
+        text += chosen.value_or("");
+      } else if (words[0] == '{') {
+        const std::size_t end = words.find('}');
+        const auto value = wanted ? slot(words.substr(1, end - 1)) : std::nullopt;
+        wanted = wanted && (value || !optional);
+        text += value.value_or("");
+        words.remove_prefix(end);
+      } else {
+        text += words[0];
+      }
+      words.remove_prefix(1);
+    }
+    return wanted ? std::optional(text) : std::nullopt;
+  }
+
+ private:
+  std::optional<std::string> slot(std::string_view text) const {
+    if (text[0] == '?' || text[0] == '!')
+      return fact_(text.substr(1)).has_value() == (text[0] == '?') ? std::optional(std::string())
+                                                                   : std::nullopt;
+    if (text[0] == '@') {
+      const auto phrase = phrases_.find(text.substr(1));
+      std::string_view words = phrase == phrases_.end() ? std::string_view() : phrase->second;
+      return take(words, true, false);
+    }
+    const Slot slot(text);
+    const std::optional<Fact> fact = fact_(slot.question);
+    std::string value = fact ? value_of(history_, *fact, slot) : std::string();
+    // A form may be empty: "{/s}".
+    return value.empty() && (!fact || slot.forms.empty()) ? std::nullopt : std::optional(std::move(value));
+  }
+
+  const History& history_;
+  const Phrases& phrases_;
+  const Ask& fact_;
+};
+
+std::string check_slot(std::string_view text, const Phrases& phrases) {
+  if (text.empty()) return "expected a value between { and }";
+  if (text[0] == '@')
+    return phrases.count(text.substr(1)) > 0 ? "" : base::text("unknown phrase \"", text.substr(1), '"');
+  const bool is_condition = text[0] == '?' || text[0] == '!';
+  const Slot slot(text);
+  if (!is_condition && !lists(kFieldsOfFacts, slot.field))
+    return base::text("expected one of ", kFieldsOfFacts, ", got \"", slot.field, '"');
+  const std::string_view condition = is_condition ? text.substr(1) : slot.question;
+  if (lists("repeats,several", condition) || (condition.empty() && !is_condition)) return {};
+  for (const std::string_view fact : alternatives(condition)) {
+    if (std::string mistake = check_question(fact.substr(fact.starts_with('!') ? 1 : 0)); !mistake.empty())
+      return mistake;
+  }
+  return {};
+}
+
+}  // namespace
 
 std::string duration(TimeUs us) {
   if (us < 0) return "-" + duration(-us);
@@ -33,7 +169,16 @@ std::string times(std::uint64_t count) {
 }
 
 std::string name(const History& history, std::uint32_t member) {
-  return member == kNobody ? "somebody" : history.member(member).name;
+  if (member == kNobody) return "a member";
+  // The name of a single pasted file says nothing about its writer.
+  const auto is_named = [](const Process& process) {
+    return process.id + process.name + process.address + process.label > 0;
+  };
+  const bool nameless = history.collection().files.size() == 1 && history.member(member).has_log() &&
+                        !any_process(history, member, is_named);
+  return !nameless                          ? history.member(member).name
+         : history.member(member).is_client ? "this client"
+                                            : "this member";
 }
 
 std::string names(const History& history, const std::vector<std::uint32_t>& members) {
@@ -41,6 +186,47 @@ std::string names(const History& history, const std::vector<std::uint32_t>& memb
   all.reserve(members.size());
   for (const std::uint32_t member : members) all.push_back(name(history, member));
   return base::listed(all);
+}
+
+std::string when(const History& history, TimeUs time_us) {
+  if (!history.collection().has_times) return {};
+  const TimeUs zone_us = history.collection().zone_us.value_or(0);
+  const bool one_day = date(history.begin_us() + zone_us) == date(history.end_us() + zone_us);
+  return one_day ? time_of_day(time_us + zone_us) : date_and_time(time_us + zone_us).substr(5);
+}
+
+std::string date_and_zone(const History& history) {
+  const Collection& found = history.collection();
+  if (!found.has_times) return {};
+  const TimeUs zone_us = found.zone_us.value_or(0);
+  const std::size_t year = found.has_year ? 0 : 5;
+  const std::string first = date(history.begin_us() + zone_us).substr(year);
+  const std::string last = date(history.end_us() + zone_us).substr(year);
+  const std::string dates =
+      first + (first == last ? "" : " to " + last) + (found.has_year ? "" : " (no year in the logs)");
+  if (!found.zone_us) return dates + ", times as in the logs, which name no zone";
+  if (found.has_several_zones) return dates + ", times in UTC, because the logs use several zones";
+  return dates + ", times in UTC" +
+         (zone_us == 0 ? "" : (zone_us < 0 ? "-" : "+") + time_of_day(std::abs(zone_us)).substr(0, 5));
+}
+
+std::string fill(std::string_view words, const History& history, const Phrases& phrases, const Ask& fact) {
+  return Filler(history, phrases, fact).take(words, true, false).value_or("");
+}
+
+std::string check_template(std::string_view words, const Phrases& phrases) {
+  int depth = 0;
+  for (std::size_t at = 0; at < words.size(); ++at) {
+    depth += words[at] == '[' ? 1 : words[at] == ']' ? -1 : 0;
+    if (depth < 0 || (depth == 0 && words[at] == '|')) return base::text("expected [ before ", words[at]);
+    if (words[at] != '{') continue;
+    const std::size_t end = words.find('}', at);
+    if (end == kNone) return "expected } after {";
+    if (std::string mistake = check_slot(words.substr(at + 1, end - at - 1), phrases); !mistake.empty())
+      return mistake;
+    at = end;
+  }
+  return depth == 0 ? "" : "expected ] after [";
 }
 
 }  // namespace raftarium::logs

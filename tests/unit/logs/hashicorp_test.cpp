@@ -101,7 +101,7 @@ TEST_CASE("a Vault that is sealed and unsealed stays one process and one member"
   REQUIRE(account.chronicle.outages.size() == 1);
   EXPECT(is_near(seconds_in(account.chronicle.outages[0].until_us), 50, 0.01));
   EXPECT(account.diagnosis.findings[0].what ==
-         "a led and was sealed; there was no leader for 500 ms, until b was elected.");
+         "No writes from 10:00:30.000 to 10:00:30.500 (500 ms): the leader a was sealed.");
 }
 
 TEST_CASE("a line without a time gets the time of the next line") {
@@ -125,7 +125,7 @@ TEST_CASE("a leader that steps down only after its successor was elected was pau
                   says(50, "entering follower state: follower=\"Node at 10.0.0.1:8201 [Follower]\"")});
   const Account account = account_of_vaults(all);
   REQUIRE(account.diagnosis.findings.size() == 1);
-  EXPECT(account.diagnosis.findings[0].cause == logs::Cause::LeaderStalled);
+  EXPECT(account.diagnosis.findings[0].cause == "leader_stalled");
   EXPECT(is_near(seconds_in(account.diagnosis.findings[0].from_us), 30, 2.5));
 }
 
@@ -205,7 +205,7 @@ TEST_CASE("a restarted Vault stays out of the cluster until it is unsealed") {
   EXPECT(!account.chronicle.outages[0].came_back);
   REQUIRE(account.diagnosis.findings.size() == 1);
   CAPTURE(account.diagnosis.findings[0].why);
-  EXPECT(account.diagnosis.findings[0].why.find("began again at 10:01:02.000 and is sealed") !=
+  EXPECT(account.diagnosis.findings[0].why.find("started again at 10:01:02 and is sealed") !=
          std::string::npos);
 }
 

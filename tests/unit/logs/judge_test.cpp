@@ -21,9 +21,9 @@ using Lines = std::vector<std::string>;
 // Returns the broken rules with the numbers of the lines that show them: "election safety 2 5".
 std::string told(const logs::History& history) {
   std::string all;
-  for (const logs::Finding& finding : logs::find_broken_rules(history)) {
-    all += (all.empty() ? "" : ", ") + finding.rule;
-    for (const logs::EventIndex event : finding.evidence)
+  for (const logs::Fact& fact : logs::find_broken_rules(history)) {
+    all += (all.empty() ? "" : ", ") + fact.detail;
+    for (const logs::EventIndex event : fact.lines)
       all += ' ' + std::to_string(history.events()[event].place.line);
   }
   return all;
@@ -72,7 +72,7 @@ TEST_CASE("two leaders in one term are reported with both lines") {
   const logs::Account account = logs::account_of(kTwoLeaders);
   REQUIRE(!account.diagnosis.findings.empty());
   const logs::Finding& first = account.diagnosis.findings.front();
-  EXPECT(first.cause == logs::Cause::BrokenRule);
+  EXPECT(first.cause == "broken_rule");
   EXPECT(first.what == "Election safety is broken: a and b both lead term 3.");
   EXPECT(first.why == "Each term has at most one leader (Raft paper §5.2).");
   EXPECT(account.diagnosis.summary == first.what);

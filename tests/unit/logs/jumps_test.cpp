@@ -57,7 +57,7 @@ std::string terms_led(const Account& account) {
 std::string clock_findings(const Account& account) {
   std::string all;
   for (const logs::Finding& finding : account.diagnosis.findings) {
-    if (finding.cause == logs::Cause::ClockApart) all += finding.what + ' ';
+    if (finding.cause == "clock_apart") all += finding.what + ' ';
   }
   return all;
 }

@@ -160,7 +160,7 @@ TEST_CASE("followers paused one after the other are distinguished from a broken 
   EXPECT(outages(cluster.without("a1").account()) == "b2 stood still 10 20, c3 stood still 26 36");
   REQUIRE(account.diagnosis.findings.size() == 2);
   EXPECT(account.diagnosis.findings[0].what ==
-         "The process of b2 stood still for about 9.8 s. The leader stayed.");
+         "The process of b2 stood still for about 9.8 s; the leader stayed.");
 }
 
 TEST_CASE("a member that several others gave up was unreachable for seconds, even if it is soon back") {
@@ -182,7 +182,7 @@ TEST_CASE("a member that several others gave up was unreachable for seconds, eve
       EXPECT(outages(account).find("a1") == std::string::npos);
     } else {
       EXPECT(outages(account) == "a1 unknown 20 25");
-      EXPECT(account.diagnosis.findings[0].cause == logs::Cause::LeaderCutOff);
+      EXPECT(account.diagnosis.findings[0].cause == "leader_cut_off");
     }
   }
 }
@@ -198,8 +198,7 @@ TEST_CASE("a member that one other gave up was unreachable too, if that one was 
     const Account account = cluster.without("a1").without("c3").account();
     REQUIRE(account.diagnosis.findings.size() == 1);
     EXPECT(outages(account) == (ran ? "a1 unknown 20 25" : ""));
-    EXPECT(account.diagnosis.findings[0].cause ==
-           (ran ? logs::Cause::LeaderCutOff : logs::Cause::Unexplained));
+    EXPECT(account.diagnosis.findings[0].cause == (ran ? "leader_cut_off" : "unexplained"));
   }
 }
 
@@ -217,10 +216,9 @@ TEST_CASE("one follower's log shows which returning member deposed two leaders i
   const Account account = cluster.without("a1").without("c3").account();
   REQUIRE(account.diagnosis.findings.size() == 1);
   const logs::Finding& finding = account.diagnosis.findings[0];
-  EXPECT(finding.cause == logs::Cause::Returner);
-  EXPECT(finding.what.find("brought down a1, a healthy leader") != std::string::npos);
-  EXPECT(finding.what.find("Another leader fell by the same return, at 10:00:20.500.") !=
-         std::string::npos);
+  EXPECT(finding.cause == "returner");
+  EXPECT(finding.what.find("deposed the healthy leader a1") != std::string::npos);
+  EXPECT(finding.why.find("It happened twice, last at 10:00:20.") != std::string::npos);
 }
 
 TEST_CASE("a member that reports a higher term has not necessarily returned") {
@@ -230,7 +228,8 @@ TEST_CASE("a member that reports a higher term has not necessarily returned") {
       .says(21, "b2", "raft.node: b2 elected leader a1 at term 10");
   const Account account = cluster.finds(90, "b2", "c3").without("a1").without("c3").account();
   REQUIRE(account.diagnosis.findings.size() == 1);
-  EXPECT(account.diagnosis.findings[0].what.find("a1 had a higher term and brought down b2") == 0);
+  EXPECT(account.diagnosis.findings[0].what.find(
+             ": a1 had a higher term and deposed the healthy leader b2") != std::string::npos);
 }
 
 TEST_CASE("a candidate before an election did not stand against its winner") {
@@ -287,7 +286,7 @@ TEST_CASE("a refused connection means that the process is down, even if logs are
     const Account account = cluster.account();
     EXPECT(outages(account) == "c3 down 10 16");
     REQUIRE(account.diagnosis.findings.size() == 1);
-    EXPECT(account.diagnosis.findings[0].cause == logs::Cause::LeaderDied);
+    EXPECT(account.diagnosis.findings[0].cause == "leader_died");
   }
 }
 
@@ -307,8 +306,8 @@ TEST_CASE("one refused connection is no outage if others reach the process") {
       const Account account = with_log ? cluster.account() : cluster.without("c3").account();
       EXPECT(outages(account) == "b2 and c3 link 20 51");
       REQUIRE(account.diagnosis.findings.size() == 1);
-      EXPECT(account.diagnosis.findings[0].cause == logs::Cause::BrokenLink);
-      EXPECT(account.diagnosis.findings[0].leader_stayed);
+      EXPECT(account.diagnosis.findings[0].cause == "broken_link");
+      EXPECT(account.diagnosis.findings[0].what.ends_with("; the leader stayed."));
     }
   }
 }
@@ -321,9 +320,9 @@ TEST_CASE("stopping all members ends the leader too") {
   lines.push_back(logs::at(23, "b", R"("event":"candidate","term":2)"));
   lines.push_back(logs::at(23.1, "b", R"("event":"leader","term":2)"));
   lines.push_back(logs::at(60, "b", R"("event":"peer_up","peer":"a")"));
-  EXPECT(findings(logs::account_of(lines)) ==
-         "a led and was asked to end; there was no leader for 3.1 s, until b was elected. "
-         "b was down for 2 s, as it was asked to end. c was down for 2 s, as it was asked to end. ");
+  EXPECT(
+      findings(logs::account_of(lines)) ==
+      "No writes from 10:00:20.0 to 10:00:23.1 (3.1 s): the leader a was shut down, and so were b and c. ");
 }
 
 TEST_CASE("a process may take a while to shut down") {
@@ -344,9 +343,8 @@ TEST_CASE("a log that begins after the shutdown request does not show whether th
   const Account account = cluster.finds(31, "c3", "a1").starts(60, "c3").finds(100, "a1", "b2").account();
   REQUIRE(account.diagnosis.findings.size() == 1);
   const logs::Finding& finding = account.diagnosis.findings[0];
-  EXPECT(finding.what ==
-         "The process of c3, which led, ended; there was no leader for 1 s, until a1 was elected.");
-  EXPECT(finding.why.find("begins too late to say whether it was asked to end") != std::string::npos);
+  EXPECT(finding.what == "No writes from 10:00:45.0 to 10:00:46.0 (1 s): the leader c3 went down.");
+  EXPECT(finding.why.find("begins too late to show a shutdown") != std::string::npos);
 }
 
 TEST_CASE("in a file of several members, only lines that surely belong to one are attributed") {
@@ -386,10 +384,9 @@ TEST_CASE("a leader that shuts down together with its majority is not cut off") 
   }
   cluster.says(20.1, "a1", "received signal; shutting down");
   cluster.says(22, "a1", "a1 stepped down to follower since quorum is not active").elects(30, "a1", 3);
-  EXPECT(findings(cluster.account()) ==
-         "a1 led and was asked to end; there was no leader for 9.9 s, until a1 was elected. "
-         "b2 was down from 10:00:20.000 to the end of the logs, as it was asked to end. "
-         "c3 was down from 10:00:20.000 to the end of the logs, as it was asked to end. ");
+  EXPECT(
+      findings(cluster.account()) ==
+      "No writes from 10:00:20.1 to 10:00:30.0 (9.9 s): the leader a1 was shut down, and so were b2 and c3. ");
 }
 
 TEST_CASE("a removed leader has not lost its majority to a network fault") {
@@ -401,8 +398,9 @@ TEST_CASE("a removed leader has not lost its majority to a network fault") {
   lines.push_back(logs::at(21.1, "b", R"("event":"leader","term":2)"));
   const Account account = logs::account_of(lines);
   REQUIRE(account.diagnosis.findings.size() == 1);
-  EXPECT(account.diagnosis.findings[0].what ==
-         "a led and was removed from the cluster; there was no leader for 500 ms, until b was elected.");
+  EXPECT(
+      account.diagnosis.findings[0].what ==
+      "No writes from 10:00:20.600 to 10:00:21.100 (500 ms): the leader a was removed from the cluster.");
 }
 
 TEST_CASE("an outage without a visible start is at most as long as the gap in the log") {
@@ -429,8 +427,8 @@ TEST_CASE("the story gives the gap in the log as the longest possible outage") {
         {logs::at(0, "b", R"("event":"started")"), logs::at(1, "b", follows + '1'),
          logs::at(9000, "b", R"("event":"started")"), logs::at(9001, "b", follows + std::to_string(term))});
     // If a member leads the same term before and after the gap, it led all the time.
-    EXPECT(findings(account).find(std::string("b was down for at most 2 h 30 min.") +
-                                  (term == 1 ? " The leader stayed. " : " ")) != std::string::npos);
+    EXPECT(findings(account).find(std::string("b was down for at most 2 h 30 min") +
+                                  (term == 1 ? "; the leader stayed. " : ". ")) != std::string::npos);
     EXPECT((findings(account).find("stayed") != std::string::npos) == (term == 1));
     const auto end = std::find_if(account.story.begin(), account.story.end(), [](const auto& sentence) {
       return sentence.what == "b goes down, now or later.";
@@ -453,12 +451,12 @@ TEST_CASE("a member that wins soon after its return has not deposed the previous
   for (const std::string self : {"a1", "b2"})
     cluster.loses(26.1, self, "c3", "EOF").finds(27.7, self, "c3").finds(90, self, "c3");
   const std::string found = findings(cluster.without("a1").without("c3").account());
-  EXPECT(found.find("brought down") == std::string::npos);
+  EXPECT(found.find("deposed") == std::string::npos);
   EXPECT(found.find("The lead went from c3 to a1, and these logs do not say why.") != std::string::npos);
   // The missing member led until just before.
   const std::string both = findings(cluster.without("c3").account());
   EXPECT(both.find("c3 was out of reach for 1.6 s. ") != std::string::npos);
-  EXPECT(both.find("c3 was out of reach for 1.6 s. The leader stayed.") == std::string::npos);
+  EXPECT(both.find("c3 was out of reach for 1.6 s; the leader stayed.") == std::string::npos);
 }
 
 TEST_CASE("if several members were away together, only the leader's log shows which one deposed it") {
@@ -478,5 +476,5 @@ TEST_CASE("if several members were away together, only the leader's log shows wh
   EXPECT(told.find("e5 came back after") != std::string::npos);
   const std::string found = findings(cluster.without("a1").without("c3").account());
   EXPECT(found.find("a1 and e5 came back after") != std::string::npos);
-  EXPECT(found.find("out of reach, and one of them brought down c3") != std::string::npos);
+  EXPECT(found.find("out of reach, and one of them deposed the healthy leader c3") != std::string::npos);
 }

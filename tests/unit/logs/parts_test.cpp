@@ -42,7 +42,7 @@ TEST_CASE("if only other logs can explain a change of leader, the report asks fo
   REQUIRE(account.diagnosis.findings.size() == 1);
   const logs::Finding& finding = account.diagnosis.findings[0];
   EXPECT(finding.what == "The lead went from a to b, and these logs do not say why.");
-  EXPECT(finding.why.find("The logs of a and b can tell.") != std::string::npos);
+  EXPECT(finding.remedy.find("Add the logs of a and b") != std::string::npos);
 }
 
 TEST_CASE("the log of a member that returned with a higher term shows what it did") {
@@ -62,7 +62,7 @@ TEST_CASE("the log of a member that returned with a higher term shows what it di
   const logs::Account account = account_of(lines);
   REQUIRE(!account.diagnosis.findings.empty());
   const logs::Finding& finding = account.diagnosis.findings[0];
-  EXPECT(finding.cause == logs::Cause::Returner);
+  EXPECT(finding.cause == "returner");
   REQUIRE(finding.members.size() == 1);
   EXPECT(name(account, finding.members[0]) == "c");
   EXPECT(finding.sureness == logs::Sureness::Likely);
@@ -85,7 +85,7 @@ TEST_CASE("a leader's death is found even if its own log begins with its return"
   lines.push_back(at(30, "a", R"("event":"slow_apply","duration":"200ms")"));
   const logs::Account account = account_of(lines);
   REQUIRE(!account.diagnosis.findings.empty());
-  EXPECT(account.diagnosis.findings[0].cause == logs::Cause::LeaderDied);
+  EXPECT(account.diagnosis.findings[0].cause == "leader_died");
   EXPECT(name(account, account.diagnosis.findings[0].members[0]) == "c");
   const auto starts = std::count_if(
       account.story.begin(), account.story.end(),
@@ -94,9 +94,8 @@ TEST_CASE("a leader's death is found even if its own log begins with its return"
 }
 
 TEST_CASE("a leader elected before the logs begin is recognised") {
-  const logs::Account quiet = account_of({at(9, "a", R"("event":"slow_apply","duration":"200ms")")});
-  EXPECT(quiet.diagnosis.summary ==
-         "These logs do not say who leads, and nobody stands for election in them.");
+  const logs::Account quiet = account_of({at(9, "a", R"("event":"peer_up","peer":"b")")});
+  EXPECT(quiet.diagnosis.summary == "These lines show neither a leader nor a cause of trouble.");
   const logs::Account told = account_of({at(9, "a", R"("event":"slow_apply","duration":"200ms")"),
                                          at(10, "c", R"("event":"started")"),
                                          at(11, "c", R"("event":"follows","leader":"a","term":2)"),
@@ -133,9 +132,10 @@ TEST_CASE("a leader whose log breaks off has stopped, even if only one other mem
             "failed to heartbeat to: peer=v0:8201 error=\"dial tcp: connection refused\"")});
   REQUIRE(!account.diagnosis.findings.empty());
   const logs::Finding& finding = account.diagnosis.findings[0];
-  EXPECT(finding.cause == logs::Cause::LeaderDied);
+  EXPECT(finding.cause == "leader_died");
   // A follower stands for election after a timeout, so the leader ended that much earlier.
-  EXPECT(finding.leaderless_us > 5'000'000);
+  REQUIRE(finding.no_writes.has_value());
+  EXPECT(finding.no_writes->amount_us > 5'000'000);
 }
 
 TEST_CASE("logs of two programs belong to two clusters") {

@@ -35,7 +35,7 @@ TEST_CASE("a leader that fell is recognised even if the line about its election 
          "aa11 leads in term 7 when these logs begin.\n"
          "aa11 no longer leads: bb22 has told it of term 9.\n");
   REQUIRE(!etcd_piece.diagnosis.findings.empty());
-  EXPECT(etcd_piece.diagnosis.findings[0].cause == logs::Cause::Returner);
+  EXPECT(etcd_piece.diagnosis.findings[0].cause == "returner");
 
   const logs::Account consul_piece = account_of(
       {"2026/03/01 10:00:01 [WARN] raft: Failed to contact 10.0.0.2:8300 in 1.2s",
@@ -44,7 +44,8 @@ TEST_CASE("a leader that fell is recognised even if the line about its election 
        "2026/03/01 10:00:02 [INFO] raft: Node at 10.0.0.1:8300 [Follower] entering Follower state",
        "2026/03/01 10:00:02 [INFO] consul: cluster leadership lost"});
   EXPECT(consul_piece.diagnosis.summary ==
-         "10.0.0.1:8300 led and heard no majority any more; who led next these logs do not say.");
+         "The leader 10.0.0.1:8300 stepped down, because answers from 10.0.0.2:8300 and 10.0.0.3:8300 "
+         "were 1.2 s late.");
   EXPECT(consul_piece.diagnosis.findings[0].evidence.size() == 3);
 }
 
@@ -131,7 +132,7 @@ TEST_CASE("changes are reported even if the leader was elected before the logs b
   const logs::Account account = account_of(lines);
   REQUIRE(account.diagnosis.findings.size() == 1);
   EXPECT(account.diagnosis.findings[0].what ==
-         "a led and was removed from the cluster; there was no leader for 1.1 s, until b was elected.");
+         "No writes from 10:00:20.0 to 10:00:21.1 (1.1 s): the leader a was removed from the cluster.");
   REQUIRE(account.chronicle.changes.size() == 1);
   EXPECT(account.chronicle.changes[0].kind == logs::Change::Kind::Removed);
 }
@@ -200,7 +201,7 @@ TEST_CASE("in filtered logs a restart is found from lost connections, without in
       etcd("06.400", "cc33 became follower at term 3"), active("cc33", "aa11"),
       etcd("30.000", "raft.node: cc33 elected leader bb22 at term 3")};
   EXPECT(account({first, second, third}).diagnosis.summary ==
-         "The process of aa11, which led, ended; there was no leader for 1.4 s, until bb22 was elected.");
+         "No writes from 10:00:05.0 to 10:00:06.4 (1.4 s): the leader aa11 went down.");
   EXPECT(account({first, {second[0], second[2]}, {third[0], third[2]}}).diagnosis.summary ==
          "The lead went from aa11 to bb22, and these logs do not say why.");
 }

@@ -19,8 +19,7 @@ namespace {
 
 std::string causes(const Account& account) {
   std::string all;
-  for (const logs::Finding& finding : account.diagnosis.findings)
-    all += std::string(name_of(finding.cause)) + ' ';
+  for (const logs::Finding& finding : account.diagnosis.findings) all += std::string(finding.cause) + ' ';
   return all;
 }
 
@@ -67,9 +66,8 @@ TEST_CASE("a report without problems claims no more than the logs show") {
   lines.push_back(at(600, "b", R"("event":"peer_up","peer":"a")"));
   const Account account = account_of(lines);
   EXPECT(account.diagnosis.healthy);
-  EXPECT(account.diagnosis.summary ==
-         "a leads, and these logs tell of no trouble. A follower that stood still for a while may leave no "
-         "trace in them.");
+  EXPECT(account.diagnosis.summary == "a leads, and these logs show no trouble.");
+  EXPECT(account.diagnosis.advice == "A follower that paused briefly may leave no trace in them.");
   std::ostringstream out;
   write_text(account, out);
   EXPECT(out.str().find("10:00:01.020  a leads in term 1, with the votes of a.") != std::string::npos);
@@ -81,8 +79,7 @@ TEST_CASE("a leader that waits for its disk is distinguished from one that is cu
   EXPECT(account.diagnosis.findings[0].sureness == logs::Sureness::Certain);
   EXPECT(
       account.diagnosis.findings[0].what ==
-      "The disk of a, which led, took up to 2.5 s for one sync; there was no leader for 100 ms, until b was "
-      "elected.");
+      "No writes from 10:00:17.5 to 10:00:20.3 (about 2.8 s): the disk of the leader a took 2.5 s for one sync.");
   REQUIRE(!account.diagnosis.findings[0].evidence.empty());
   EXPECT(quote(account.history, account.diagnosis.findings[0].evidence[0]).substr(0, 17) ==
          "cluster.ndjson:12");
@@ -96,8 +93,10 @@ TEST_CASE("a silent leader that learns late of its successor was paused") {
   lines.push_back(at(60, "a", R"("event":"peer_up","peer":"b")"));
   const Account account = account_of(lines);
   EXPECT(causes(account) == "leader_stalled ");
-  EXPECT(account.diagnosis.summary ==
-         "The process of a, which led, stood still for 5.4 s; b was elected meanwhile.");
+  EXPECT(
+      account.diagnosis.summary ==
+      "No writes from 10:00:19.6 to 10:00:21.1 (about 1.5 s): the process of the leader a stood still for "
+      "about 5.4 s.");
 }
 
 TEST_CASE("repeated problems are reported once, with the longest duration") {
@@ -108,11 +107,10 @@ TEST_CASE("repeated problems are reported once, with the longest duration") {
   const Account account = account_of_files(lines);
   EXPECT(causes(account) == "leader_died ");
   EXPECT(account.diagnosis.findings[0].why.find(
-             "It was back after 2.2 s. The longest time until it was back was 5.8 s.") !=
-         std::string::npos);
+             "It was back after 5.8 s. It happened twice, last at 10:01:00") != std::string::npos);
   EXPECT(account.diagnosis.summary ==
-         "The process of a, which led, ended without a word; there was no leader for 1.2 s, until b was "
-         "elected. It happened twice, last at 10:01:00.000. The longest time without a leader was 4.8 s.");
+         "No writes from 10:01:00.0 to 10:01:04.8 (4.8 s): the leader a crashed or was killed "
+         "(the worst of 2 times).");
 }
 
 TEST_CASE("repeated outages of a member are reported with the longest duration and whether it returned") {
@@ -125,12 +123,10 @@ TEST_CASE("repeated outages of a member are reported with the longest duration a
   away(40, 9);
   lines.push_back(at(90, "b", R"("event":"peer_up","peer":"a")"));
   EXPECT(account_of(lines).diagnosis.findings.at(0).what ==
-         "c was down for 2 s. The leader stayed. It happened twice, last at 10:00:40.000, for up to 9 s.");
+         "c was down for 9 s; the leader stayed (the worst of 2 times).");
   away(70, 0);
-  EXPECT(
-      account_of(lines).diagnosis.findings.at(0).what ==
-      "c was down for 2 s. The leader stayed. It happened 3 times, last at 10:01:10.000, and then to the end of "
-      "the logs.");
+  EXPECT(account_of(lines).diagnosis.findings.at(0).what ==
+         "c was down from 10:01:10 to the end of the logs; the leader stayed (the worst of 3 times).");
 }
 
 TEST_CASE("the end of a process is reported once, in the most informative sentence") {
@@ -148,8 +144,8 @@ TEST_CASE("the end of a process is reported once, in the most informative senten
   EXPECT(told(account, "c crashes.") == 1);
   EXPECT(told(account, "c goes down.") == 0);
   EXPECT(told(account, "c starts again, after 2 s.") == 1);
-  EXPECT(told(account, "a no longer leads: it was asked to end.") == 1);
-  EXPECT(told(account, "a ends, as it was asked to.") == 0);
+  EXPECT(told(account, "a no longer leads: it was shut down.") == 1);
+  EXPECT(told(account, "a is shut down.") == 0);
 }
 
 TEST_CASE("election timeouts that are too short are explained by the duration of votes") {
@@ -157,8 +153,8 @@ TEST_CASE("election timeouts that are too short are explained by the duration of
   CAPTURE(causes(account));
   REQUIRE(!account.diagnosis.findings.empty());
   const logs::Finding& finding = account.diagnosis.findings[0];
-  EXPECT(finding.cause == logs::Cause::Eager);
-  EXPECT(finding.why.find("A vote and its answer took 600 ms, and whoever hears nothing for 1 s stands") ==
+  EXPECT(finding.cause == "eager");
+  EXPECT(finding.why.find("A vote and its answer took 600 ms, and a member stands after 1 s of silence") ==
          0);
 }
 
@@ -171,8 +167,10 @@ TEST_CASE("without a leader, the report names the candidates and the members tha
   }
   const Account account = account_of(lines);
   EXPECT(causes(account).substr(0, 12) == "no_majority ");
-  EXPECT(account.diagnosis.findings[0].what == "a stood for election, and nobody won.");
-  EXPECT(account.diagnosis.findings[0].why == "b and c could not be reached: no majority answered.");
+  EXPECT(account.diagnosis.findings[0].what ==
+         "No writes through a from 10:00:00 on (at least 6 s): a finds no leader, because it cannot reach "
+         "b and c (connection refused).");
+  EXPECT(account.diagnosis.findings[0].remedy.starts_with("Start b and c if down."));
 }
 
 TEST_CASE("an end that no log shows is drawn and written as uncertain") {

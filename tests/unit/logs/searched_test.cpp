@@ -81,9 +81,8 @@ logs::Account cut_at(std::size_t width, const std::vector<logs::EtcdLog>& member
 }  // namespace
 
 TEST_CASE("complete logs show which members led, stopped and returned") {
-  EXPECT(
-      account_of_logs(killed_leader()).diagnosis.summary ==
-      "The process of cc33, which led, ended without a word; there was no leader for 1.5 s, until bb22 was elected.");
+  EXPECT(account_of_logs(killed_leader()).diagnosis.summary ==
+         "No writes from 10:00:20.0 to 10:00:21.5 (1.5 s): the leader cc33 crashed or was killed.");
 }
 
 TEST_CASE("logs filtered for errors do not show that no member returned or led") {
@@ -93,11 +92,10 @@ TEST_CASE("logs filtered for errors do not show that no member returned or led")
                                                {20.1, "lost TCP streaming connection with remote peer"}},
                                               {{20, "raft.node: bb22 lost leader cc33 at term 3"},
                                                {30, "lost TCP streaming connection with remote peer"}}});
-  EXPECT(lost.diagnosis.summary == "cc33 no longer leads; who led next these logs do not say.");
+  EXPECT(lost.diagnosis.summary == "cc33 no longer leads, and these logs do not say why.");
   const logs::Account down = account_of_logs(searched(killed_leader(), "refused"));
   REQUIRE(!down.diagnosis.findings.empty());
-  EXPECT(down.diagnosis.findings[0].what ==
-         "cc33 was down from 10:00:20.500 on, until when these logs do not say.");
+  EXPECT(down.diagnosis.findings[0].what == "cc33 was down from 10:00:20 on.");
 }
 
 TEST_CASE("logs filtered for one word do not show that a process stopped unexpectedly") {
@@ -106,11 +104,10 @@ TEST_CASE("logs filtered for one word do not show that a process stopped unexpec
     members[2].insert(members[2].begin() + 3, {10, "cc33 received MsgVoteResp from aa11"});
   for (logs::EtcdLine& line : members[2]) line.fields = R"(,"logger":"raft")";
   const logs::Account raft = account_of_logs(members);
-  EXPECT(raft.diagnosis.summary.find("The process of cc33, which led, ended; ") == 0);
-  EXPECT(raft.diagnosis.findings.at(0).why.find("All its lines have one word") != std::string::npos);
+  EXPECT(raft.diagnosis.summary.ends_with("he leader cc33 went down."));
+  EXPECT(raft.diagnosis.findings.at(0).why.find("seems filtered by a word") != std::string::npos);
   members[2].insert(members[2].begin() + 3, {10, "opened backend db"});
-  EXPECT(account_of_logs(members).diagnosis.summary.find(
-             "The process of cc33, which led, ended without a word") == 0);
+  EXPECT(account_of_logs(members).diagnosis.summary.ends_with("the leader cc33 crashed or was killed."));
 }
 
 TEST_CASE("words that collectors add to each line are no sign of filtering") {
@@ -123,16 +120,15 @@ TEST_CASE("words that collectors add to each line are no sign of filtering") {
       texts.back().push_back(logs::time_at(line.s) + " stderr F " +
                              logs::etcd(line.s, line.message, line.fields + R"(,"logger":"etcdserver")"));
   }
-  EXPECT(account_of_texts(texts).diagnosis.summary.find(
-             "The process of cc33, which led, ended without a word") == 0);
+  EXPECT(account_of_texts(texts).diagnosis.summary.ends_with("the leader cc33 crashed or was killed."));
 }
 
 TEST_CASE("a log with hardly any lines does not show that a process stopped unexpectedly") {
   const logs::Account account = account_of_logs(searched(killed_leader(), " became "));
   REQUIRE(!account.diagnosis.findings.empty());
   for (const logs::Finding& finding : account.diagnosis.findings) {
-    EXPECT(finding.what.find("without a word") == std::string::npos);
-    EXPECT(finding.why.find("without a word") == std::string::npos);
+    EXPECT(finding.what.find("crashed") == std::string::npos);
+    EXPECT(finding.why.find("without a shutdown") == std::string::npos);
   }
 }
 
@@ -162,7 +158,7 @@ TEST_CASE("in logs filtered for elections, the member's own name counts too") {
 TEST_CASE("logs filtered for candidates do not show that none of them won") {
   const logs::Account account = account_of_logs(searched(killed_leader(), "candidate"));
   EXPECT(account.diagnosis.findings.at(0).what ==
-         "bb22 and cc33 stood for election. Who won these logs do not say.");
+         "bb22 and cc33 stood for election, and these lines do not say who won.");
 }
 
 TEST_CASE("a leader stepped down for a higher term only if a line says so") {
@@ -178,7 +174,8 @@ TEST_CASE("a truncated line gives only its complete values") {
     CAPTURE(width);
     const logs::Account account = cut_at(width, killed_leader());
     EXPECT(account.history.members().size() == 3);
-    EXPECT(account.diagnosis.summary.find("The process of cc33, which led, ended") == 0);
+    EXPECT(account.diagnosis.findings.at(0).cause == "leader_died");
+    EXPECT(account.diagnosis.summary.find("he leader cc33 ") != std::string::npos);
     EXPECT(account.history.collection().cut > 0);
   }
   // Half an id names no member, and half a number is no term.

@@ -107,7 +107,7 @@ class Story {
   bool keeps_the_rules() const { return logs::find_broken_rules(history_).empty(); }
   std::string first_cause() const {
     const logs::Diagnosis diagnosis = logs::diagnose(history_, chronicle_);
-    return diagnosis.findings.empty() ? "healthy" : name_of(diagnosis.findings.front().cause);
+    return diagnosis.findings.empty() ? "healthy" : diagnosis.findings.front().cause;
   }
 
  private:
@@ -269,7 +269,7 @@ void expect_again(const fs::path& folder) {
   REQUIRE_MESSAGE(opened.ok(), opened.error().message);
   EXPECT(lab::play(*opened, nullptr).ok);
   for (const logs::Finding& finding : account.diagnosis.findings) {
-    if (finding.cause != logs::Cause::Returner) continue;
+    if (finding.cause != "returner") continue;
     REQUIRE(made->mended.has_value());
     EXPECT(made->mended->cluster.pre_vote);
     EXPECT(lab::play(*made->mended, nullptr).ok);

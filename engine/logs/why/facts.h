@@ -1,0 +1,91 @@
+#pragma once
+// Facts: named questions to the logs. An answer has times, members, amounts and lines, but no sentence. The causes in
+// assets/logs refer to facts by name; the README there lists them.
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "logs/why/chronicle.h"
+
+namespace raftarium::logs {
+
+inline constexpr std::size_t kMostEvidence = 6;      // lines per fact or finding
+inline constexpr TimeUs kNearbyUs = 10 * kSecondUs;  // between a line and the trouble that it may explain
+
+// Empty lists, empty texts and 0 mean unknown.
+struct Fact {
+  enum class Bound : std::uint8_t { Exact, About, AtLeast, AtMost };
+
+  std::vector<std::uint32_t> members = {};
+  TimeUs from_us = 0;
+  TimeUs until_us = 0;
+  TimeUs amount_us = 0;
+  std::vector<EventIndex> lines = {};  // the most telling first
+  std::vector<std::uint32_t> others =
+      {};                      // the other side, such as the peers that `members` complain about
+  Bound bound = Bound::Exact;  // of the amount
+  bool goes_on = false;        // to the end of the logs
+  std::uint64_t count = 0;
+  std::uint64_t number = 0;  // a term or an index
+  std::uint64_t other_number = 0;
+  std::string detail = {};  // a name, an address or an id
+  std::string other_detail = {};
+
+  // Adds a line, unless it is kNoEvent, is included already, or there are enough.
+  void prove(EventIndex line);
+  // Adds another occurrence. The amount becomes the longer one.
+  void join(const Fact& more);
+};
+
+// Something in the logs that needs an explanation.
+struct Case {
+  Fact fact = {};
+  const Reign* reign = nullptr;    // the leader that fell
+  const Outage* outage = nullptr;  // for a fall, the leader's own outage if it had one
+};
+
+struct Inquiry {
+  const History& history;
+  const Chronicle& chronicle;
+  TimeUs timeout_us;  // of elections
+  const Fact& about;
+  const Reign* reign;
+  const Outage* outage;
+  std::string_view argument;  // the text after the colon in "at_least:1s"
+
+  const Event& event(EventIndex line) const { return history.events()[line]; }
+};
+
+// Returns nullopt if the fact does not hold. `question` is a name with an optional argument: "at_least:1s".
+std::optional<Fact> ask(Inquiry inquiry, std::string_view question);
+// Returns what was expected instead of this question, or an empty text if it is valid.
+std::string check_question(std::string_view question);
+
+// The kinds of cases: "line", "fall", "outage", "no_leader", …
+std::vector<std::string> kinds_of_cases();
+// REQUIRES: `kind` is one of kinds_of_cases().
+std::vector<Case> find_cases(const History& history, const Chronicle& chronicle, std::string_view kind);
+
+// The rest is for the files that define facts.
+struct NamedFact {
+  enum class Takes : std::uint8_t { Nothing, Lines, Duration, Number, Words };
+  const char* name;
+  std::optional<Fact> (*find)(const Inquiry&);
+  Takes takes = Takes::Nothing;
+};
+std::span<const NamedFact> facts_of_falls();    // asked only with a reign
+std::span<const NamedFact> facts_of_outages();  // asked only with an outage
+
+inline std::optional<Fact> holds(bool truth) { return truth ? std::optional(Fact()) : std::nullopt; }
+Fact fact_of(const History& history, const Event& event);
+Fact fact_of(const Outage& outage);
+// Whether a list with commas contains the word.
+bool lists(std::string_view words, std::string_view word);
+// Whether the logs would show an election that succeeded. Filtered logs may not.
+bool tell_of_leaders(const History& history);
+
+}  // namespace raftarium::logs

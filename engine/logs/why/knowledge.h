@@ -1,0 +1,64 @@
+#pragma once
+// Knowledge: the causes, remedies and phrases of assets/logs. The README there describes their fields.
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "logs/lines/tables.h"
+
+namespace raftarium::logs {
+
+enum class Sureness : std::uint8_t { Certain, Likely, Possible };
+const char* name_of(Sureness sureness);
+
+// Kinds of trouble. Each one can lead to those before it.
+enum class Symptom : std::uint8_t { None, Election, Slowness, Unreachable, Down };
+
+struct Remedy {
+  std::vector<std::string> causes;
+  std::string product;
+  std::string versions;  // "<3.5", ">=1.18"; empty for all
+  std::string text;
+  std::string harm;
+  std::string page;
+};
+
+struct Cause {
+  std::string name;
+  std::string family;  // the name for programs, which several causes may share
+  std::string about;   // a kind of case
+  // Each condition is a fact, or several with " or " between them. "!" before a fact negates it.
+  std::vector<std::string> shown_by;
+  std::vector<std::string> contradicted_by;
+  std::vector<std::string> certain_if;
+  Sureness sureness = Sureness::Likely;
+  Symptom symptom = Symptom::None;   // it is left out if an earlier cause explains this
+  Symptom explains = Symptom::None;  // the gravest symptom that it explains
+  bool planned = false;
+  std::string no_writes;  // the fact that gives the time without writes
+  std::string what;
+  std::string why;
+  Remedy remedy;  // for products without their own
+  std::vector<std::string> sample;
+};
+
+struct Knowledge {
+  std::vector<Cause> causes;  // a case gets the first one that fits; the gravest come first
+  std::vector<Remedy> remedies;
+  std::map<std::string, std::string, std::less<>> phrases;
+
+  // Prefers a remedy for the product, then for its library. `version` may be empty.
+  const Remedy& remedy_for(const Cause& cause, ProductId product, std::string_view version) const;
+};
+
+// Takes the sections "causes", "remedies" and "phrases" of all files. The error names file, line and mistake.
+base::Result<Knowledge> load_knowledge(const std::vector<TableFile>& files);
+const Knowledge& built_in_knowledge();
+
+// The facts of a condition, each with its "!" if it has one.
+std::vector<std::string_view> alternatives(std::string_view condition);
+
+}  // namespace raftarium::logs
