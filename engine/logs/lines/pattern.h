@@ -92,6 +92,7 @@ class Pattern {
   bool fits(std::string_view text, Values& values) const;
 
   bool has(Slot slot) const;
+  bool floats() const { return !steps_.empty() && steps_[0].type == Type::Text; }  // it begins with {*}
   std::size_t weight() const;                  // the number of fixed characters that every match contains
   std::vector<std::string_view> keys() const;  // the whole words among them
   std::vector<std::string_view> fixed_texts() const;

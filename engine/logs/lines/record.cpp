@@ -115,6 +115,7 @@ void read_env_logger(std::string_view text, Record& record) {
 
 // Takes "etcd[123]: " or "[nomad 123] ". Unless `is_likely`, a program needs its process id.
 bool take_program(std::string_view& text, Record& record, bool is_likely) {
+  if (text.empty()) return false;
   Scan scan(text);
   const bool bracketed = scan.take('[');
   const std::string_view word = scan.take_word();
@@ -123,7 +124,9 @@ bool take_program(std::string_view& text, Record& record, bool is_likely) {
     if (!is_likely || !scan.take(' ') || !scan.take_number() || !scan.take("] ")) return false;
   } else {
     const bool has_id = name.size() < word.size() && word.back() == ']';
-    const bool is_name = is_likely && std::all_of(word.begin(), word.end(), is_name_char);
+    // "Advertise Addrs: " in a banner is no host with a program.
+    const bool is_name =
+        is_likely && lower(text[0]) == text[0] && std::all_of(word.begin(), word.end(), is_name_char);
     if (name.empty() || scan.done() || text[scan.at() - 1] != ':' || (!has_id && !is_name)) return false;
   }
   record.program = name;

@@ -1,6 +1,7 @@
 #include "logs/lines/understand.h"
 
 #include <algorithm>
+#include <array>
 #include <string>
 
 #include "logs/lines/own_words.h"
@@ -16,6 +17,15 @@ constexpr int kMostMessagePrefixes = 3;
 bool may_write(const Product& product, Dialect form) {
   if (product.dialect == Dialect::Unknown || form == Dialect::Unknown) return true;
   return (product.dialect == Dialect::Hashicorp) == (form == Dialect::Hashicorp);
+}
+
+// Whether a person may have written the line: it has no time, level or logger, and does not begin like an error.
+bool may_be_sentence(std::string_view line, const Record& record) {
+  static constexpr std::array<std::string_view, 7> kOpenings = {"error",     "panic", "fatal", "failed",
+                                                                "exception", "==> ",  "* "};
+  const auto opens = [&](std::string_view opening) { return begins_with(record.message, opening); };
+  return record.message.size() == trimmed(line).size() &&
+         std::none_of(kOpenings.begin(), kOpenings.end(), opens);
 }
 
 TimeUs microseconds_in(std::string_view text) {
@@ -91,7 +101,9 @@ class LineMatcher {
  public:
   LineMatcher(Record& record, Reading& reading) : record_(record), reading_(reading) {}
 
-  void read() {
+  // In a sentence, only rows that match from its first word on count, because it may quote a message.
+  void read(bool is_sentence) {
+    is_sentence_ = is_sentence;
     const Dialect form = record_.dialect;
     for (const std::string_view name :
          {record_.source.substr(std::min(record_.source.rfind('.'), record_.source.size())), record_.logger,
@@ -162,6 +174,7 @@ class LineMatcher {
     for (std::size_t i = 0; i < count; ++i) {
       const MessageRow& row = *list.choices[candidates[i]].row;
       if (!may_write(tables_.products[row.product], record_.dialect)) continue;
+      if (is_sentence_ && list.choices[candidates[i]].pattern->floats()) continue;
       const Values::Filled before = values_.filled();
       if (!list.choices[candidates[i]].pattern->fits(text, values_)) continue;
       const auto holds = [&](const FieldRule& rule) { return read_field(rule); };
@@ -178,7 +191,7 @@ class LineMatcher {
     return nullptr;
   }
 
-  // An error explains its message. Without a message, it counts only if it is an event, and if a known product wrote it.
+  // An error explains its message. Without a message, it counts only as an event of a known product.
   void read_error(std::string_view text) {
     if (!text.empty()) error_ = find(tables_.errors, text);
     if (error_ == nullptr || message_ != nullptr) return;
@@ -270,6 +283,7 @@ class LineMatcher {
   Record& record_;
   Reading& reading_;
   Values values_;
+  bool is_sentence_ = false;
   const MessageRow* message_ = nullptr;
   const MessageRow* error_ = nullptr;
 };
@@ -281,7 +295,7 @@ bool understand_line(std::string_view line, std::optional<Dialect> only, Record&
   take_apart(line, record);
   if (only) record.dialect = *only;
   if (record.dialect != Dialect::Own && record.dialect != Dialect::Trace) {
-    LineMatcher(record, reading).read();
+    LineMatcher(record, reading).read(may_be_sentence(line, record));
     return reading.known;
   }
   // These lines are checked against Raft's rules, so they must be complete.

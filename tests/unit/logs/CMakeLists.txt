@@ -17,4 +17,5 @@ raftarium_test(
   DEPENDS logs lab json zlib)
 target_compile_definitions(raftarium-test-logs PRIVATE
   RAFTARIUM_MESSAGE_TABLES="${PROJECT_SOURCE_DIR}/assets/logs"
+  RAFTARIUM_PRODUCT_LOGS="${CMAKE_CURRENT_SOURCE_DIR}/products"
   RAFTARIUM_LOG_LINES="${CMAKE_CURRENT_SOURCE_DIR}/lines.txt")

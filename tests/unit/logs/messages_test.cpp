@@ -4,10 +4,13 @@
 #include <deque>
 #include <fstream>
 #include <iterator>
+#include <sstream>
 
 #include "json/field_reader.h"
+#include "lines.h"
 #include "logs/lines/rows.h"
 #include "logs/lines/understand.h"
+#include "logs/tell/report.h"
 #include "readings.h"
 #include "support/test.h"
 
@@ -164,4 +167,38 @@ TEST_CASE("an error without a row counts only if a known product wrote it") {
   EXPECT(line_yields(
              R"(time="2026-03-01T10:00:00Z" level=error msg="failed to start container" error=timeout)") ==
          "not read");
+}
+
+TEST_CASE("a sentence that quotes a message is no event") {
+  EXPECT(line_yields("Error: etcdserver: no leader") == "etcd: no_leader sign=no_leader of_client");
+  for (const char* sentence : {"We saw etcdserver: no leader last week.", "It took too long (5s) to fix.",
+                               "Is this about the QuorumPeer?", "Maybe there was no space left on device."})
+    EXPECT_MESSAGE(line_yields(sentence) == "not read", sentence);
+}
+
+// products/NAME.log has the logs of a few members. NAME.txt has their reigns, and the cause of the first finding.
+TEST_CASE("a small log of a product is told rightly") {
+  std::size_t count = 0;
+  for (const logs::Product& product : logs::products()) {
+    const std::string path = RAFTARIUM_PRODUCT_LOGS "/" + product.name;
+    std::ifstream log(path + ".log");
+    if (!log.is_open()) continue;
+    std::vector<std::string> lines;
+    for (std::string line; std::getline(log, line);) lines.push_back(line);
+    const logs::Account account(logs::read_lines(lines, "all.log"));
+    std::string told = std::to_string(account.history.members().size()) + " members\n";
+    for (const logs::Reign& reign : account.chronicle.reigns) {
+      told += account.history.member(reign.member).name + " leads term " + std::to_string(reign.term) +
+              " from " + logs::time_of_day(reign.from_us) + " UTC\n";
+    }
+    std::ostringstream report;
+    write_json(account, report);
+    told += "cause: " + json::dumped(json::Json::parse(report.str())["findings"][0]["cause"]) + '\n';
+    std::ifstream right(path + ".txt");
+    EXPECT_MESSAGE(told == std::string(std::istreambuf_iterator<char>(right), {}), product.name,
+                   ".txt: got\n", told);
+    EXPECT(logs::products()[account.history.collection().processes[0].product].name == product.name);
+    ++count;
+  }
+  EXPECT(count > 0);
 }

@@ -146,6 +146,11 @@ TEST_CASE("levels, threads and places in the source are removed") {
   }
 }
 
+TEST_CASE("two words before a colon are a host and a program only if the second is not capitalised") {
+  EXPECT(apart("Mar  1 10:00:00 host7 etcd: x").label == "host7");
+  EXPECT(apart("2026-03-01T10:00:00Z  Advertise Addrs: x").message == "Advertise Addrs: x");
+}
+
 TEST_CASE("a collector's time gives the time zone of a line without one") {
   const Apart found = apart("2026-03-01T08:00:00.251999Z stderr F 2026-03-01 10:00:00.250113 I | raft: x");
   EXPECT(found.time == "2026-03-01 08:00:00.250");
