@@ -298,19 +298,21 @@ class Storyteller {
       const bool in_changes =
           membership_before(chronicle_, history_.self(event), event.time_us + kAtOnceUs).since != nullptr;
       if (event.kind == Kind::RemovedSelf && in_changes) continue;
-      const Fact fact = fact_of(history_, event);
-      const auto [known, first] = troubles.try_emplace(
-          {event.time_us / (60 * kSecondUs), fact.members[0], std::get<2>(*words)}, fact);
-      if (!first) known->second.join(fact);
+      // Every member reports an alarm.
+      const bool of_all = is_one_of(event.kind, Kind::Alarm, Kind::AlarmCleared);
+      const std::tuple key{event.time_us / (60 * kSecondUs), of_all ? kNobody : history_.self(event),
+                           std::string_view(std::get<2>(*words))};
+      const auto [known, first] = troubles.try_emplace(key, fact_of(history_, event));
+      if (!first) known->second.join(fact_of(history_, event));
     }
     for (const auto& [key, fact] : troubles) {
       const EventIndex first = *std::min_element(fact.lines.begin(), fact.lines.end());
-      const bool often = fact.count > 1;
-      const std::string who =
-          events()[first].kind != Kind::SlowSync
-              ? name(fact.members[0])
-              : base::text("The disk of ", name(fact.members[0]), often ? " takes up to " : " takes ",
-                           duration(fact.amount_us));
+      const Kind kind = events()[first].kind;
+      const bool often = fact.count > 1 && is_one_of(kind, Kind::SlowSync, Kind::Failed);
+      std::string who = std::get<1>(key) == kNobody ? "The cluster" : name(fact.members[0]);
+      if (kind == Kind::SlowSync)
+        who =
+            base::text("The disk of ", who, often ? " takes up to " : " takes ", duration(fact.amount_us));
       say(fact.from_us,
           base::text(who, std::get<2>(key), often ? ", " + times(fact.count) + " within a minute." : "."),
           first);

@@ -74,7 +74,9 @@ Cases leaderless_cases(const History& history, const Chronicle& chronicle) {
   std::map<std::uint32_t, Spell> late;
   for (const Event& event : history.events()) {
     const std::uint32_t self = history.self(event);
-    const bool is_early = event.time_us < first_led_us;
+    // Lines with times in whole seconds may share the time of the election.
+    const bool is_early = event.time_us < first_led_us ||
+                          (!reigns.front().before && index_of(history, &event) < reigns.front().begun);
     if (!is_early && !(led_at_last && event.time_us > reigns.back().from_us)) continue;
     if (knows_leader(event) || event.kind == Kind::Follower) late.erase(self);
     const bool says_so = is_one_of(event.kind, Kind::NoLeader, Kind::CannotStand);

@@ -121,10 +121,11 @@ std::optional<Outage> unreported_cut(const History& history, const Chronicle& ch
     return is_heard(event.kind) && event.peer != 0 && is_by(event) != is_about(event) &&
            event.time_us > missed->time_us;
   });
-  const bool slow = any_of(later, [&](const Event& event) {
-    return is_one_of(event.kind, Kind::SlowSync, Kind::LateHeartbeat) && is_by(event) &&
-           event.time_us - event.duration_us < reign.until_us + timeout_us;
-  });
+  const bool slow =
+      any_of(between(history, from_us, reign.until_us + kLongestSyncUs), [&](const Event& event) {
+        return is_one_of(event.kind, Kind::SlowSync, Kind::LateHeartbeat) && is_by(event) &&
+               event.time_us - event.duration_us < reign.until_us + timeout_us;
+      });
   if (slow || (back != nullptr && back->time_us <= elected->time_us)) return std::nullopt;
   const TimeUs until_us = back == nullptr ? history.end_us() : back->time_us;
   const Event* failed = first_of(between(history, from_us, until_us), [&](const Event& event) {

@@ -18,6 +18,7 @@ struct Draft {
   Fact all;       // the principal facts of all cases
   std::vector<Fact> scopes;  // of each case: the members and the time that it can explain
   std::optional<Fact> no_writes;
+  Fact fell;  // the leaders whose fall has no cause of its own
   bool moved_leader = false;
   bool lasts = false;  // a line's trouble is not over when the logs end
 };
@@ -27,6 +28,22 @@ bool is_shared(const Cause& cause) { return cause.about == "line" || cause.about
 
 auto gravity(const std::optional<Fact>& no_writes) {
   return std::pair(no_writes && no_writes->goes_on, no_writes ? no_writes->amount_us : -1);
+}
+
+// The count is how often a cause recurred. The number is how many leaders fell instead, if it happened only once. The
+// others are the further members of planned work.
+std::optional<Fact> repeats_of(const Draft& draft) {
+  if (is_shared(*draft.cause) || draft.scopes.size() < 2) return std::nullopt;
+  Fact repeats{{}, draft.all.from_us};
+  for (const std::uint32_t member : draft.all.members) {
+    if (!has_member(draft.principal.members, member)) repeats.others.push_back(member);
+  }
+  const bool once =
+      all_of(draft.scopes, [&](const Fact& scope) { return scope.from_us == repeats.from_us; });
+  for (const Fact& scope : draft.scopes)
+    repeats.until_us = std::max(repeats.until_us, once ? scope.until_us : scope.from_us);
+  if (!draft.cause->planned) (once ? repeats.number : repeats.count) = draft.scopes.size();
+  return repeats;
 }
 
 class Doctor {
@@ -141,6 +158,8 @@ class Doctor {
       draft->scopes.push_back(std::move(scope));
     } else if (cause.about == "line" && draft->cause->about == "line") {
       draft->scopes.push_back(std::move(scope));
+    } else if (one.reign != nullptr) {
+      add_member(draft->fell.members, one.reign->member);
     }
     draft->moved_leader = draft->moved_leader || one.reign != nullptr || cause.about == "no_leader";
     if (cause.about == "no_leader" && no_writes && draft->no_writes &&
@@ -171,7 +190,8 @@ class Doctor {
       return (known.cause == &cause && (is_shared(cause) || same)) ||
              (cause.planned && known.cause->planned && known.cause->symptom == cause.symptom);
     });
-    if (draft == drafts_.end()) return drafts_.insert(draft, {&cause, one, principal, principal, {}, {}});
+    if (draft == drafts_.end())
+      return drafts_.insert(draft, {&cause, one, principal, principal, {}, {}, {}});
     draft->all.join(principal);
     return draft;
   }
@@ -183,20 +203,13 @@ class Doctor {
       if (question.empty()) return shared ? draft.all : draft.principal;
       if (question == "several") return holds(draft.principal.members.size() > 1);
       if (question == "no_writes") return draft.no_writes;
-      if (question != "repeats") return check(about, question);
-      // The count is how often this cause recurred, and the others are further members of planned work.
-      Fact repeats = draft.all;
-      repeats.others = draft.all.members;
-      std::erase_if(repeats.others,
-                    [&](std::uint32_t member) { return has_member(draft.principal.members, member); });
-      repeats.count = draft.cause->planned ? 0 : draft.scopes.size();
-      repeats.until_us = 0;
-      for (const Fact& scope : draft.scopes)
-        repeats.until_us =
-            std::max(repeats.until_us, scope.from_us == repeats.from_us ? scope.until_us : scope.from_us);
-      return shared || draft.scopes.size() < 2 ? std::nullopt : std::optional(repeats);
+      if (question == "fell") return draft.fell;
+      return question == "repeats" ? repeats_of(draft) : check(about, question);
     };
-    return std::string(trimmed(fill(words, history_, knowledge_.phrases, fact)));
+    std::string text(trimmed(fill(words, history_, knowledge_.phrases, fact)));
+    if (const std::size_t at = text.find("leader this member"); at != kNone)
+      text.replace(at, 18, "leader (this member)");
+    return text;
   }
 
   Finding finding_of(const Draft& draft) const {

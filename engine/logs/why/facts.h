@@ -1,6 +1,7 @@
 #pragma once
 // Facts: named questions to the logs. An answer has times, members, amounts and lines, but no sentence. The causes in
-// assets/logs refer to facts by name; the README there lists them.
+// assets/logs refer to facts by the names in the tables at the ends of facts.cpp, fall_facts.cpp and
+// outage_facts.cpp.
 
 #include <cstdint>
 #include <optional>

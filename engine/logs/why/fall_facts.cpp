@@ -12,9 +12,8 @@ namespace {
 
 using Bound = Fact::Bound;
 
-constexpr TimeUs kNoTimeToCommitUs = 10'000;        // a shorter reign does not end a time without writes
-constexpr TimeUs kLongestSyncUs = 300 * kSecondUs;  // a slow sync is reported only when it ends
-constexpr TimeUs kFreshUs = 60 * kSecondUs;         // a process has just started
+constexpr TimeUs kNoTimeToCommitUs = 10'000;  // a shorter reign does not end a time without writes
+constexpr TimeUs kFreshUs = 60 * kSecondUs;   // a process has just started
 
 // The next leader, or null. It may have been elected before this reign ended.
 const Reign* successor(const Chronicle& chronicle, const Reign& reign) {

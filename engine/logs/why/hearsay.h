@@ -20,11 +20,12 @@ bool is_heard_after(const History& history, std::uint32_t member, TimeUs time_us
 // Whether the outage is that of the only member whose log covers it. It may then be the others that failed.
 bool is_only_witness(const History& history, const Outage& outage);
 
-inline constexpr TimeUs kGapUs = 10 * kSecondUs;       // between complaints about one problem, at most
-inline constexpr TimeUs kFarewellUs = 60 * kSecondUs;  // from the request to shut down until the end
-inline constexpr TimeUs kAwakeUs = kSecondUs / 2;      // a member runs this long before others hear it
-inline constexpr TimeUs kGivenUpUs = 5 * kSecondUs;    // after this silence, etcd closes a connection
-inline constexpr TimeUs kBeatUs = kGivenUpUs / 3;      // between messages on a working connection
+inline constexpr TimeUs kGapUs = 10 * kSecondUs;           // between complaints about one problem, at most
+inline constexpr TimeUs kLongestSyncUs = 300 * kSecondUs;  // a slow sync is reported only when it ends
+inline constexpr TimeUs kFarewellUs = 60 * kSecondUs;      // from the request to shut down until the end
+inline constexpr TimeUs kAwakeUs = kSecondUs / 2;          // a member runs this long before others hear it
+inline constexpr TimeUs kGivenUpUs = 5 * kSecondUs;        // after this silence, etcd closes a connection
+inline constexpr TimeUs kBeatUs = kGivenUpUs / 3;          // between messages on a working connection
 
 // Whether the member that closed a silent connection was running during the silence: it wrote lines or missed its
 // leader.

@@ -130,7 +130,7 @@ std::string check_slot(std::string_view text, const Phrases& phrases) {
   if (!is_condition && !lists(kFieldsOfFacts, slot.field))
     return base::text("expected one of ", kFieldsOfFacts, ", got \"", slot.field, '"');
   const std::string_view condition = is_condition ? text.substr(1) : slot.question;
-  if (lists("repeats,several", condition) || (condition.empty() && !is_condition)) return {};
+  if (lists("repeats,several,fell", condition) || (condition.empty() && !is_condition)) return {};
   for (const std::string_view fact : alternatives(condition)) {
     if (std::string mistake = check_question(fact.substr(fact.starts_with('!') ? 1 : 0)); !mistake.empty())
       return mistake;

@@ -118,6 +118,22 @@ TEST_CASE("every cause is the first answer to its sample, in whole sentences") {
   }
 }
 
+TEST_CASE("every sign that a cause asks for is given by a message") {
+  std::string tables;
+  for (const logs::TableFile& file : logs::built_in_tables()) tables += file.text;
+  std::erase(tables, ' ');
+  for (const logs::Cause& cause : logs::built_in_knowledge().causes) {
+    for (const std::string& condition : cause.shown_by) {
+      for (std::size_t at = condition.find('#'); at != std::string::npos;
+           at = condition.find('#', at + 1)) {
+        const std::string sign = condition.substr(at + 1, condition.find_first_of(", ", at) - at - 1);
+        CAPTURE(sign);
+        EXPECT(tables.find(base::text(R"("sign":")", sign, '"')) != std::string::npos);
+      }
+    }
+  }
+}
+
 TEST_CASE("every remedy is chosen for its product and versions, and fits the samples of its causes") {
   const logs::Knowledge& known = logs::built_in_knowledge();
   for (const logs::Cause& cause : known.causes) {

@@ -218,7 +218,7 @@ TEST_CASE("one follower's log shows which returning member deposed two leaders i
   const logs::Finding& finding = account.diagnosis.findings[0];
   EXPECT(finding.cause == "returner");
   EXPECT(finding.what.find("deposed the healthy leader a1") != std::string::npos);
-  EXPECT(finding.why.find("It happened twice, last at 10:00:20.") != std::string::npos);
+  EXPECT(finding.why.find("2 leaders fell by it, the last at 10:00:20.") != std::string::npos);
 }
 
 TEST_CASE("a member that reports a higher term has not necessarily returned") {
