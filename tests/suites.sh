@@ -162,6 +162,7 @@ suite_scenarios() {
   count "twins" python3 tests/scenarios/twins.py build/release/bin/raftarium-cli
   count "needed" python3 tests/scenarios/needed.py build/release/bin/raftarium-cli
   count "results" python3 tests/scenarios/results.py build/release/bin/raftarium-cli
+  count "logs" python3 tests/logs/logs.py build/release/bin/raftarium-cli
   count "what earlier builds wrote" python3 tests/released/released.py build/release/bin/raftarium-cli
   count "schema" python3 tests/scenarios/schema.py build/release/bin/raftarium-cli
   count "traces for etcd's specification" python3 tests/scenarios/traces.py build/release/bin/raftarium-cli

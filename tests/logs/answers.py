@@ -1,0 +1,97 @@
+"""What `logs` must and must not say about each input. All patterns are regular expressions, and ignore case.
+
+The files in inputs/ have invented names and addresses, and the products' fixed messages. The folders run_* are logs of
+real etcd clusters, with a truth.txt of what was done. The judgements are model-made.
+"""
+import dataclasses
+
+
+@dataclasses.dataclass
+class Case:
+    input: str
+    answer: str = ""  # in the first sentence, which --json calls the summary
+    says: tuple = ()  # anywhere in the output
+    never: tuple = ()
+    trouble: bool = None  # whether --exit-code ends with 1; None if either is right
+    leaders: tuple = None  # in order
+    members: int = None
+    options: tuple = ()
+    like: str = None  # another input that has the same members, leaders and causes
+
+
+# No input shows a majority that is lost for good, or a line from 1970.
+NEVER = (r"force-new-cluster|peers\.json", r"\b1970\b", "nothing speaks of Raft")
+# All members' logs are there.
+WHOLE = r"(other members'|others') logs|logs of the other"
+CERTIFICATES = r"certificate|\bTLS\b"
+NO_SPACE = r"no space|quota|out of space"
+REJOIN = (r"remove", r"add (it|\w+) (again|anew|back)|member add")
+
+CASES = [
+    # A leader falls.
+    Case("leader_paused", r"\ba\b.*(stood still|paused|stalled)", never=(WHOLE,), trouble=True, leaders=("a", "b")),
+    Case("leader_cut_off", r"\ba\b.*cut off", never=(WHOLE,), trouble=True, leaders=("a", "b")),
+    Case("outage_length", r"no writes.*\(?(about )?2\.[2-9] s.*\ba\b.*cut off", never=(WHOLE,), trouble=True),
+    Case("long_sync", r"disk.* 8(\.0)? s", never=("not slow", WHOLE), trouble=True, leaders=("a", "b")),
+    Case("one_link", r"a and b.*reach each other", says=("Pre-?Vote",), trouble=True, leaders=("a", "a")),
+    Case("vault_returner", r"kv-2.*kv-0", says=("restart|started again", "Pre-?Vote", r"1\.18"), never=("guess",),
+         trouble=True),
+    Case("two_machines_gone", says=("cut off",), never=("healthy leader",), trouble=True),
+    Case("prevote_livelock", "pre-?vote", says=("8334", r"3\.0"), trouble=True),
+    # One line tells.
+    Case("cluster_id.log", r"aa11.*cluster", says=("7777", "5555"), never=("guess", r"\n2\. "), trouble=True),
+    Case("certificate_expired.log", "certificate.*expired", never=("snapshot restore", r"\n2\. "), trouble=True),
+    Case("names_unresolved.log", "resolve", says=("kv-1", "kv-2", "DNS", "headless"), never=("07:59:52",),
+         trouble=True),
+    Case("own_address.log", r"\[::\]", says=("cluster_addr",), never=("goes down",), trouble=True),
+    Case("removed_member.log", "removed", says=("data directory", REJOIN[1]), trouble=True),
+    Case("wiped_member.log", r"aa11.*lost.*(data|log)", says=REJOIN, trouble=True),
+    Case("start_refused", r"n2.*(start|data)", says=REJOIN, never=("nothing is wrong", "was shut down"), trouble=True),
+    Case("removed_member_ends", r"n1.*removed", never=("memory",)),
+    Case("late_heartbeats.log", "heartbeat", says=(r"disk[\s\S]*(processor|CPU)",), trouble=True),
+    Case("no_leader.log", r"no (leader|writes).* 4(\.\d)? s", says=("sync",), trouble=True),
+    Case("leader_in_refusal.log", r"192\.0\.2\.12", says=(r"192\.0\.2\.3\S* (leads|led)",), trouble=True),
+    Case("elections_without_winner.log", r"no (leader|writes).* 13(\.0)? s", never=("no trouble",), trouble=True),
+    # Prose is no log.
+    Case("heading.md", never=("mismatch after a restart", r"\d{4} h", "another cluster")),
+    Case("fences.md", says=(r"(kv-2\S*|6{8}-[-0-9]+) led",), never=("```",)),
+    Case("shell_prompt.log", options=("--anonymise",), never=(r"db7|198\.51|aa11",)),
+    # Other products and forms.
+    Case("old_tikv.log", "election|no leader", says=("TiKV", "region 2"), never=("None of",)),
+    Case("cockroach.log", "election|no leader", says=("CockroachDB",)),
+    Case("consul_and_nomad", says=("Consul", "Nomad", "(two|2) (clusters|Raft groups)"),
+         never=(r"192\.0\.2\.1:8300 to host2",)),
+    Case("cloud_console.log", says=(r"bb22\S* leads",)),
+    Case("time_zone.log", says=(r"15:00:00[\s\S]*", r"\+08:?00|UTC\+8"), never=("07:00:00",)),
+    Case("etcd_alarm_disarmed", says=("space is back|disarmed|cleared",), never=("has no space",)),
+    Case("etcd_alarm_corrupt", "corrupt", never=(NO_SPACE,), trouble=True),
+    Case("etcd_text_alarm", NO_SPACE, never=(CERTIFICATES,), trouble=True),
+    Case("etcd_client_probe", never=(CERTIFICATES,), trouble=False),
+    Case("tikv_shut_down", says=("shut down",), never=("crash",)),
+    Case("consul_vote_given_again", never=("refuse",), trouble=False, options=("--events",)),
+    Case("consul_snapshot_sent", says=("snapshot_sent",), never=("not understood",), options=("--events",)),
+    *(Case(f"collectors/{product}_{form}", members=3, like=f"collectors/{product}_grafana.json")
+      for product in ("etcd", "nomad")
+      for form in ("aws_filter_log_events.json", "aws_insights.json", "azure.csv", "azure_query.json")),
+    Case("archives/long_names_pax.tar", members=3, like="archives/long_names_gnu.tar"),
+    Case("archives/nomad_pax.tar", members=3, like="archives/nomad_gnu.tar"),
+    Case("archives/made_on_macos.tar.gz", members=3, never=(r"\._[abc]", "no known form")),
+    # Real runs.
+    Case("run_removed", r"n1.*removed", never=("memory", "crash"), leaders=("n3",)),
+    Case("run_wiped", r"n2.*(start|data)", says=REJOIN, never=("nothing is wrong",), trouble=True, leaders=("n1",)),
+    Case("run_power", r"no writes.*\b1[01](\.\d)? s.*(all|n1, n2 and n3)", never=(WHOLE, r"\n2\. "), trouble=True,
+         leaders=("n1", "n3")),
+]
+
+# For --reproduce: the input, the fault in words, the actions that make it, and whether it deposes the first leader.
+REPRODUCED = [
+    ("leader_paused", r"a is paused", ("pause", "resume"), True),
+    ("leader_cut_off", r"a is cut off", ("partition", "heal_all"), True),
+    ("outage_length", r"a is cut off", ("partition", "heal_all"), True),
+    ("long_sync", r"a needs 8(\.0)? s to sync", ("set_disk",), True),
+    ("one_link", r"a and b cannot reach each other", ("cut", "heal"), True),
+    ("vault_returner", r"kv-2\S* is cut off", ("partition", "heal_all"), True),
+    ("run_power", r"(n\d is down for [^;]*(; )?){3}", ("crash", "restart"), True),
+    ("run_removed", r"n1 is removed", ("reconfigure",), False),
+    ("run_wiped", r"n2 loses its disk", ("wipe",), False),
+]

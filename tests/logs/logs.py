@@ -1,0 +1,145 @@
+#!/usr/bin/env python3
+"""logs.py PROGRAM [--only NAME]: checks what `PROGRAM logs` says about pasted and real logs.
+
+answers.py has what is right for each input. Scenarios from --reproduce are played with and without their faults, to
+check that the fault is what deposes the leader. Prints "N passed, N failed" last.
+"""
+import argparse
+import functools
+import json
+import os
+import pathlib
+import re
+import select
+import subprocess
+import sys
+import tempfile
+import time
+
+sys.dont_write_bytecode = True
+from answers import CASES, NEVER, REPRODUCED  # noqa: E402
+
+INPUTS = pathlib.Path(__file__).resolve().parent / "inputs"
+
+
+def run(program, *arguments):
+    return subprocess.run([program, *arguments], capture_output=True, text=True, check=False, timeout=120)
+
+
+def has(pattern, text):
+    return re.search(pattern, text, re.IGNORECASE) is not None
+
+
+def outline(told):
+    """The members, leaders and causes of a report."""
+    return (sorted(member["name"] for member in told["members"]), [leader["member"] for leader in told["leaders"]],
+            [finding["cause"] for finding in told["findings"]])
+
+
+def check_answer(case, program, _):
+    path = INPUTS / case.input
+    plain = run(program, "logs", *case.options, path)
+    text = plain.stdout + plain.stderr
+    flowing = re.sub(r"\n +", " ", text)  # long sentences are wrapped
+    data = run(program, "logs", "--json", "--exit-code", path)
+    if plain.returncode != 0 or not data.stdout:
+        yield f"it ends with {plain.returncode}: {plain.stderr}"
+        return
+    told = json.loads(data.stdout)
+    if not has(case.answer, told["summary"]):
+        yield f"expected the answer /{case.answer}/, got: {told['summary']}"
+    yield from (f"it does not say /{pattern}/" for pattern in case.says if not has(pattern, flowing))
+    yield from (f"it says /{pattern}/" for pattern in NEVER + case.never if has(pattern, flowing))
+    members, leaders, _ = outline(told)
+    for what, expected, got in (("trouble", case.trouble, data.returncode == 1),
+                                ("members", case.members, len(members)), ("leaders", case.leaders, tuple(leaders))):
+        if expected is not None and expected != got:
+            yield f"expected {what} {expected}, got {got}"
+    if case.like:
+        other = outline(json.loads(run(program, "logs", "--json", INPUTS / case.like).stdout))
+        if outline(told) != other:
+            yield f"expected {other} as in {case.like}, got {outline(told)}"
+
+
+def check_reproduction(row, program, folder):
+    name, words, actions, deposes = row
+    file = folder / "incident.json"
+    made = run(program, "logs", "--reproduce", file, INPUTS / name)
+    if not has("as in the logs", made.stdout) or not has(words, made.stdout) or has("real cause", made.stdout):
+        yield f"expected the same leaders and /{words}/, got: {made.stdout}{made.stderr}"
+        return
+    scenario = json.loads(file.read_text())
+    if run(program, "run", "--quiet", file).returncode != 0:
+        yield "the scenario fails"
+    if not any(action["do"] in actions for action in scenario["actions"]):
+        yield f"the scenario has none of {actions}"
+
+    def is_deposed(left_out):
+        """Plays it without these actions. Only the first election is arranged."""
+        first = next(action for action in scenario["actions"] if action["do"] == "timeout")
+        kept = [one for one in scenario["actions"] if one is first or one["do"] not in ("timeout", *left_out)]
+        stays = [{"always": f"{first['node']}.role == leader", "from_ms": 1000, "by_ms": scenario["duration_ms"]}]
+        file.write_text(json.dumps({**scenario, "actions": kept, "expect": stays}))
+        return not json.loads(run(program, "run", "--json", file).stdout)["expectations"][0]["met"]
+
+    if is_deposed(()) != deposes:
+        yield f"expected that the faults alone {'depose' if deposes else 'spare'} the leader"
+    if deposes and is_deposed(actions):
+        yield f"the leader falls even without {actions}"
+
+
+def check_many_regions(program, folder):
+    """Regions are kept apart, however many there are."""
+    file = folder / "tikv.log"
+    file.write_text("".join(
+        f'[2027/03/01 08:00:{i // 1000:02}.{i % 1000:03} +00:00] [INFO] [raft.rs:874] ["became leader at term '
+        f'{6 + i % 3}"] [term={6 + i % 3}] [raft_id={4 * i + 5}] [region_id={4 * i + 4}]\n' for i in range(20_100)))
+    data = run(program, "logs", "--json", "--exit-code", file)
+    leaders = json.loads(data.stdout)["leaders"]
+    if len(leaders) != 1 or data.returncode != 0:
+        yield f"expected one leader and no trouble, got {len(leaders)} and the exit code {data.returncode}"
+    if not has("20,?100 regions", run(program, "logs", file).stdout):
+        yield "it does not count 20,100 regions"
+
+
+def check_follow(program, _):
+    """A candidate whose log has not gone on yet has not lost."""
+    lines = (INPUTS / "growing.log").read_bytes().splitlines(keepends=True)
+    with subprocess.Popen([program, "logs", "--follow", "-"], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT) as reader:
+        reader.stdin.write(b"".join(lines[:5]))
+        reader.stdin.flush()
+        early = b""
+        until = time.monotonic() + 30
+        while b"bb22" not in early and time.monotonic() < until and reader.poll() is None:
+            if select.select([reader.stdout], [], [], 0.2)[0]:
+                early += os.read(reader.stdout.fileno(), 1 << 16)
+        text = (early + reader.communicate(b"".join(lines[5:]), timeout=30)[0]).decode()
+    if has("does not win|(nobody leads|no leader) in the rest", text) or not has(r"bb22\S* leads", text):
+        yield f"expected that bb22 stands and then leads, got:\n{text}"
+
+
+def main():
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("program")
+    parser.add_argument("--only", default="", help="run the checks whose name contains this")
+    options = parser.parse_args()
+    checks = {case.input: functools.partial(check_answer, case) for case in CASES}
+    checks.update({f"reproduce {row[0]}": functools.partial(check_reproduction, row) for row in REPRODUCED})
+    checks.update({"many regions": check_many_regions, "follow": check_follow})
+    passed = failed = 0
+    with tempfile.TemporaryDirectory(prefix="raftarium-logs-") as folder:
+        for name, check in checks.items():
+            if options.only not in name:
+                continue
+            wrong = list(check(options.program, pathlib.Path(folder)))
+            for line in wrong:
+                print(f"FAIL {name}: {line}")
+            passed += not wrong
+            failed += bool(wrong)
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed or not passed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
