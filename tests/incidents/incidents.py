@@ -250,6 +250,8 @@ def play(logs, what, chance):
         after = cluster.leader()
         time.sleep(3)  # so that the last event is not taken for the end of the log
     finally:
+        for process in cluster.running.values():  # all logs end at once, so that no member reports the end of another
+            process.send_signal(signal.SIGSTOP)
         for process in cluster.running.values():
             process.kill()
             process.wait()

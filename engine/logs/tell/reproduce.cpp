@@ -105,7 +105,7 @@ class Search {
     while (trial.same < std::min(trial.leads.size(), scene_.leads.size()) &&
            trial.leads[trial.same].member == scene_.leads[trial.same].member)
       ++trial.same;
-    trial.fell = trial.leads.size() > trial.same;
+    trial.fell = trial.leads.size() > trial.same && !(scene_.open_end && trial.same == scene_.leads.size());
     trial.whole = trial.same == scene_.leads.size() && !trial.fell;
   }
 
@@ -260,7 +260,13 @@ base::Result<Reproduction> reproduce(const Account& account) {
   made.scenario = std::move(best.scenario);
   made.course = finish(made.scenario);
   made.wanted = course_in(scene->leads);
-  made.same_course = made.course == made.wanted;
+  made.open_end = scene->open_end;
+  made.same_course = made.course.size() >= made.wanted.size() &&
+                     std::equal(made.wanted.begin(), made.wanted.end(), made.course.begin()) &&
+                     (made.open_end || made.course.size() == made.wanted.size());
+  if (best.whole && made.open_end && best.leads.back().until_us == made.scenario.end_us() &&
+      best.leads.size() == made.wanted.size() && !scene->leads.back().cause)
+    best.unexplained.push_back(made.wanted.size() - 1);
   made.faults = scene->faults;
   for (const std::size_t lead : best.unexplained) {
     if (std::count(made.unexplained.begin(), made.unexplained.end(), made.wanted[lead]) == 0)
@@ -271,32 +277,38 @@ base::Result<Reproduction> reproduce(const Account& account) {
 }
 
 std::vector<std::string> in_words(const Account& account, const Reproduction& made) {
-  const auto course = [&](const std::vector<std::uint32_t>& members) -> std::string {
+  const auto who = [&](std::uint32_t member) {
+    return member < account.history.members().size() ? name(account.history, member)
+                                                     : "a member without a log";
+  };
+  const auto course = [&](const std::vector<std::uint32_t>& members, bool falls = false) -> std::string {
     constexpr std::size_t kMostNamed = 12;
     if (members.empty()) return "there is no leader";
-    std::string all =
-        name(account.history, members[0]) + (members.size() == 1 ? " leads all the time" : " leads");
+    std::string all = who(members[0]) + (members.size() == 1 && !falls ? " leads all the time" : " leads");
     for (std::size_t i = 1; i < members.size() && i < kMostNamed; ++i)
-      all += ", then " + name(account.history, members[i]) + (members[i] == members[i - 1] ? " again" : "");
+      all += ", then " + who(members[i]) + (members[i] == members[i - 1] ? " again" : "");
     if (members.size() > kMostNamed) all += base::text(", then ", members.size() - kMostNamed, " more");
     return all;
   };
   const bool whole = made.wanted.size() == course_of(account).size();
   const std::string logs = whole ? "in the logs" : "in that part of the logs";
   std::vector<std::string> lines;
-  lines.push_back(
-      "In the laboratory " + course(made.course) +
-      (made.same_course ? ", as " + logs + '.' : "; " + logs + ' ' + course(made.wanted) + '.'));
+  const bool as_logs = made.same_course && !made.open_end;
+  lines.push_back("In the laboratory " + course(made.course) +
+                  (as_logs ? ", as " + logs : "; " + logs + ' ' + course(made.wanted, made.open_end)) +
+                  (made.open_end ? " and falls, and they show no successor." : "."));
+  if (made.faults.empty() && made.unexplained.empty() && account.diagnosis.trouble)
+    lines.emplace_back("The scenario does not show the trouble in these logs: it has no faults.");
   if (!made.faults.empty()) lines.push_back("Faults, with long silences shortened: " + made.faults + '.');
   if (!made.unexplained.empty()) {
     lines.push_back("The scenario does not show the real cause of the fall of " +
                     names(account.history, made.unexplained) + '.');
   }
   if (made.mended) lines.push_back("With " + made.remedy + ", " + course(made.mended_course) + ".");
-  std::string who;
-  for (std::uint32_t i = 0; i < account.history.members().size(); ++i)
-    who += (i == 0 ? "" : ", ") + sim::name(node_of(i)) + " is " + name(account.history, i);
-  lines.push_back(who + '.');
+  std::string servers;
+  for (std::uint32_t i = 0; i < made.scenario.cluster.members; ++i)
+    servers += (i == 0 ? "" : ", ") + sim::name(node_of(i)) + " is " + who(i);
+  lines.push_back(servers + '.');
   return lines;
 }
 

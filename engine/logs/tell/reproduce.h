@@ -18,7 +18,8 @@ struct Reproduction {
   lab::Scenario scenario;
   std::vector<std::uint32_t> course;  // its leaders in order, by their index among the members
   std::vector<std::uint32_t> wanted;  // the leaders in the logs, as far as they are reproduced
-  bool same_course = false;           // course == wanted
+  bool same_course = false;           // course == wanted; if `open_end`, further leaders may follow
+  bool open_end = false;              // the last wanted leader falls, and the logs do not show the next
   std::string faults;                 // "n1 is cut off for 3 s"; empty if there are none
   // Leaders that no fault deposes as the logs say. The scenario has to force their fall, or shows another cause.
   std::vector<std::uint32_t> unexplained;

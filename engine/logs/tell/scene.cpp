@@ -112,6 +112,9 @@ class SceneMaker {
     for (const Outage& outage : account_.chronicle.outages) add(outage);
     for (const Change& change : account_.chronicle.changes) add(change);
     for (const Event& event : history_.events()) {
+      const std::uint32_t self = history_.self(event);
+      if (event.kind == Kind::RemovedSelf && self != kNobody && !has(Fault::Kind::Removal, self))
+        add(Change{Change::Kind::Removed, self, event.time_us});
       if (event.reason == Reason::AlreadyBootstrapped || event.reason == Reason::LostLog) add_wipe(event);
     }
     for (std::size_t i = first; i < reigns.size() && clock_(reigns[i]->from_us) < kMostPlayedUs; ++i) {
@@ -121,6 +124,7 @@ class SceneMaker {
       scene_.leads.push_back({reign.member, clock_(reign.from_us), clock_(reign.until_us), handed});
       const TimeUs next_us = i + 1 < reigns.size() ? reigns[i + 1]->from_us : reign.until_us;
       add_cause(reign, std::min(reign.until_us, next_us));
+      scene_.open_end = i + 1 == reigns.size() && reign.ending != Ending::GoesOn;
     }
     finish();
     return std::move(scene_);
@@ -145,6 +149,8 @@ class SceneMaker {
     sim::WorldConfig& cluster = scene_.scenario.cluster;
     cluster.ordered_links = true;
     cluster.members = history_.members().size();
+    // A fragment that names two members most likely misses the third, without which no election could be won.
+    if (cluster.members == 2 && account_.chronicle.voters.empty()) cluster.members = 3;
     TimeUs heartbeat_us = 0;
     cluster.pre_vote = std::any_of(history_.events().begin(), history_.events().end(),
                                    [](const Event& event) { return event.kind == Kind::PreCandidate; });
@@ -167,6 +173,12 @@ class SceneMaker {
       if (as == Membership::As::Learner) cluster.learners.push_back(node_of(member));
       if (as == Membership::As::Nothing) cluster.spares.push_back(node_of(member));
     }
+  }
+
+  bool has(Fault::Kind kind, std::uint32_t member) const {
+    return std::any_of(faults_.begin(), faults_.end(), [&](const Fault& fault) {
+      return fault.kind == kind && fault.members[0] == member;
+    });
   }
 
   void add(const Outage& outage) {
@@ -199,10 +211,7 @@ class SceneMaker {
       return fault.kind == Fault::Kind::Crash && fault.members[0] == member;
     };
     const auto last = std::find_if(faults_.rbegin(), faults_.rend(), is_crash);
-    const bool wiped = std::any_of(faults_.begin(), faults_.end(), [&](const Fault& fault) {
-      return fault.kind == Fault::Kind::Wipe && fault.members[0] == member;
-    });
-    if (wiped || last == faults_.rend() || last->ends) return;
+    if (has(Fault::Kind::Wipe, member) || last == faults_.rend() || last->ends) return;
     const TimeUs found_us = clock_(event.time_us);
     const auto is_failing = [&](const Fault& fault) {
       return is_crash(fault) && (!fault.ends || fault.until_us + timeout_us_ >= found_us);

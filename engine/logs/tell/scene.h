@@ -29,6 +29,7 @@ struct Lead {
 struct Scene {
   lab::Scenario scenario;   // its description lists the faults
   std::vector<Lead> leads;  // the expected result
+  bool open_end = false;    // the last leader falls, and the logs do not show the next
   std::string faults;  // with the members' real names: "n1 is cut off for 3 s". Empty if there are none
 };
 

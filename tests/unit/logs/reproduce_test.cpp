@@ -62,6 +62,32 @@ TEST_CASE("an unexplained fall of a leader is reproduced as a pause") {
   EXPECT(made.faults.empty());
 }
 
+TEST_CASE("a leader that is cut off at the end of the logs falls again, and any successor will do") {
+  std::vector<std::string> lines = logs::first_election("a");
+  lines.push_back(at(20, "a", R"("event":"peer_down","peer":"b","reason":"timeout")"));
+  lines.push_back(at(20, "a", R"("event":"peer_down","peer":"c","reason":"timeout")"));
+  lines.push_back(at(20.1, "a", R"("event":"no_quorum","term":1)"));
+  const logs::Account account = account_of(lines);
+  const logs::Reproduction made = reproduced(account);
+  EXPECT(made.open_end);
+  EXPECT(made.same_course);
+  EXPECT(made.wanted == Course{0});
+  EXPECT(made.course.size() > 1);
+  EXPECT(made.faults.find("a is cut off") == 0);
+  EXPECT(made.unexplained.empty());
+  EXPECT(logs::in_words(account, made)[0].find("in the logs a leads and falls") != std::string::npos);
+}
+
+TEST_CASE("a fragment that names two members is played with three, so that its election can be won") {
+  const logs::Account account = account_of({at(0, "b", R"("event":"follows","term":1,"leader":"a")"),
+                                            at(20, "b", R"("event":"candidate","term":2)"),
+                                            at(20.1, "b", R"("event":"leader","term":2)")});
+  const logs::Reproduction made = reproduced(account);
+  EXPECT(made.scenario.cluster.members == 3);
+  EXPECT(made.same_course);
+  EXPECT(logs::in_words(account, made).back().find("S3 is a member without a log") != std::string::npos);
+}
+
 TEST_CASE("from a long time with many leaders the worst part is reproduced") {
   std::vector<std::string> lines = logs::first_election("a");
   for (int i = 0; i < 200; ++i) {
