@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <optional>
@@ -184,17 +183,18 @@ int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, 
   const bool files_too = !paths.empty();
   logs::GrowingFiles files(std::move(paths), reader);
   // After this silence, an election that is still open has failed.
-  constexpr std::chrono::seconds kSilence{10};
+  constexpr logs::TimeUs kSilenceUs = 10 * logs::kSecondUs;
   logs::News news;
   const logs::Collection& found = reader.collection();
   std::uint64_t events = 0;
-  auto last_event = std::chrono::steady_clock::now();
+  logs::TimeUs silent_us = 0;
   bool told_final = true;
   bool told_nothing = false;
   int status = request.exit_code ? 2 : 0;
   while (true) {
     // Reports new lines in batches: the more events there are, the longer it takes to sort them.
-    const auto bytes = wait(input, static_cast<std::int64_t>(300'000 + 2 * found.events.size()));
+    const auto most_us = static_cast<logs::TimeUs>(300'000 + 2 * found.events.size());
+    const auto bytes = wait(input, most_us);
     if (bytes && input) files.add_input(*bytes);
     if (!bytes) files.end_input();
     input = input && bytes;
@@ -205,8 +205,8 @@ int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, 
     if (misread && !std::exchange(told_nothing, true)) tell_nothing(found, request.format, err);
     const bool ends = !input && !files_too;
     const bool grew = std::exchange(events, found.events_read) != found.events_read;
-    if (grew) last_event = std::chrono::steady_clock::now();
-    const bool is_final = ends || std::chrono::steady_clock::now() - last_event > kSilence;
+    silent_us = grew ? 0 : silent_us + most_us;
+    const bool is_final = ends || silent_us > kSilenceUs;
     if (grew || (is_final && !told_final)) {
       const logs::Account account = account_of(found, request);
       for (const std::string& line : news.tell(account, is_final)) out << line << '\n';

@@ -24,7 +24,8 @@ raftarium_module(
     lines/as_written.h lines/event.h lines/fields.h lines/order.h lines/pattern.h lines/record.h lines/rows.h
     lines/scan.h lines/search_word.h lines/stamp.h lines/tables.h lines/understand.h lines/width.h
     files/joiner.h files/prose.h files/unpack.h
-    merge/collection.h merge/files.h merge/groups.h merge/history.h merge/keeper.h merge/members.h merge/ndjson.h
+    merge/collection.h merge/files.h merge/groups.h merge/history.h merge/keeper.h
+    merge/members.h merge/ndjson.h
     merge/reader.h merge/source.h merge/votes.h
     tell/groups.h
     why/chronicle.h why/diagnosis.h why/facts.h why/judge.h why/knowledge.h why/memories.h why/outages.h

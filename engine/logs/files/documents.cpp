@@ -16,7 +16,8 @@ constexpr std::size_t kMostLists = 4;  // nested in each other
 
 // Names that services use for their lists of results.
 constexpr std::string_view kLists =
-    "events hits result results values records logevents data logs entries tables rows resourcelogs scopelogs logrecords";
+    "events hits result results values records logevents data logs entries tables rows resourcelogs "
+    "scopelogs logrecords";
 
 // Whether the text ends with the name of such a list: `"hits":`
 bool ends_with_list(std::string_view text) {

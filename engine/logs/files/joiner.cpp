@@ -109,7 +109,7 @@ bool Joiner::continues(std::string_view text) {
   const std::string joined = without_breaks(before, true);
   if (understand_line(joined, only_, record_, reading_) || !record_.stamp) return false;
   return understand_line(joined + ' ' + std::string(text), only_, record_, reading_) ||
- understand_line(without_breaks(before, false).append(text), only_, record_, reading_);
+         understand_line(without_breaks(before, false).append(text), only_, record_, reading_);
 }
 
 void Joiner::flush() {

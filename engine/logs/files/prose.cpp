@@ -34,7 +34,7 @@ bool is_sentence(std::string_view text) {
   return false;
 }
 
-// Returns the only word that looks like a member's name: "etcd-1", "node 2". Returns an empty text if there are several.
+// Returns the only word that looks like a member's name: "etcd-1", "node 2". Otherwise the result is empty.
 std::string member_in(std::string_view text, bool is_command = false) {
   std::string plain(text);
   std::replace_if(
@@ -158,13 +158,16 @@ Prose::Is Prose::classify(std::string_view& line) {
   const std::string_view before = trimmed(text.substr(0, record));
   if (record != kNone && is_among(before, "- * + \xe2\x80\xa2")) line = text.substr(record);  // a bullet
   const bool quotes = record != kNone && record > 1 && text[record - 1] == '`';
+  // Single backticks may enclose several lines.
+  if (std::count(text.begin(), text.end(), '`') == 1 && (text.front() == '`' || text.back() == '`'))
+    line = text.substr(text.front() == '`' ? 1 : 0, text.size() - 1);
   return quotes || (!is_fenced_ && is_sentence(before)) ? quoted_in(line) : Is::Log;
 }
 
 Prose::Is Prose::read(std::string_view& line) {
   if (std::exchange(ends_part_, false)) ++part_;
   const Is is = classify(line);
-  is_found_ = is_found_ || is == Is::Text || is == Is::Excerpt;
+  is_found_ = is_found_ || is == Is::Excerpt || (is == Is::Text && !line.starts_with("==> "));
   after_log_ = is == Is::Log && !trimmed(line).empty();
   return is;
 }

@@ -1,6 +1,7 @@
 #include "logs/lines/collectors.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <map>
 
@@ -11,7 +12,7 @@ namespace raftarium::logs {
 
 namespace {
 
-enum class Holds : std::uint8_t { Line, Wrapper, Time, Stream, Host, Container };
+enum class Holds : std::uint8_t { Line, Wrapper, Time, Stream, Host, Container, Nothing };
 struct FieldNames {
   Holds holds;
   std::string_view names;  // the most certain one first
@@ -34,44 +35,63 @@ constexpr FieldNames kFieldNames[] = {
 constexpr std::string_view kTagged[] = {"pod_name:", R"(pod.name","value":{"stringvalue":")",
                                         R"(host.name","value":{"stringvalue":")"};
 
-// Returns the position of a name among those of its kind, or npos.
-std::size_t rank_of(std::string_view name, Holds holds) {
+using Rank = std::pair<Holds, std::size_t>;  // with the position among the names of its kind
+
+Rank rank_of(std::string_view name) {
   static const auto kRanks = [] {
-    std::map<std::string_view, std::pair<Holds, std::size_t>> ranks;
+    std::map<std::string_view, Rank> ranks;
     for (const FieldNames& row : kFieldNames) {
-      for (Scan scan(row.names); !scan.done();) ranks[scan.take_word()] = {row.holds, scan.at()};
+      for (Scan scan(row.names); !scan.done();) {
+        const std::string_view word = scan.take_word();
+        ranks[word] = {row.holds, scan.at()};
+      }
     }
     return ranks;
   }();
-  std::string letters;
+  std::array<char, 20> letters{};  // longer than all known names
+  std::size_t size = 0;
   for (const char c : name) {
-    if (lower(c) >= 'a' && lower(c) <= 'z') letters += lower(c);
+    if (is_letter(c) && size < letters.size()) letters[size++] = lower(c);
   }
-  const auto found = kRanks.find(letters);
-  return found != kRanks.end() && found->second.first == holds ? found->second.second : kNone;
+  const auto found = kRanks.find({letters.data(), size});
+  return found != kRanks.end() ? found->second : Rank{Holds::Nothing, 0};
 }
 
 // The same for a name inside any object: "kubernetes.pod_name", "k8s.pod.name".
-std::size_t inner_rank_of(std::string_view name, Holds holds) {
+Rank inner_rank_of(std::string_view name) {
   const std::size_t last = name.find_last_of("./");
-  if (last == kNone || last == 0) return rank_of(name, holds);
-  return std::min(rank_of(name.substr(last + 1), holds),
-                  rank_of(name.substr(name.find_last_of("./", last - 1) + 1), holds));
+  const Rank rank = rank_of(name.substr(last + 1));
+  if (rank.first != Holds::Nothing || last == kNone || last == 0) return rank;
+  return rank_of(name.substr(name.find_last_of("./", last - 1) + 1));
 }
 
-std::string_view best_field(const Fields& fields, Holds holds) {
-  std::pair<std::size_t, std::string_view> best{kNone, {}};
-  for (const Fields::Field& field : fields.all()) {
-    const std::size_t rank = (holds > Holds::Time ? inner_rank_of : rank_of)(field.key, holds);
-    if (rank < best.first && !field.value.empty()) best = {rank, field.value};
+// The best value of each kind.
+class BestFields {
+ public:
+  BestFields(const Fields& fields, Rank (*rank_of_name)(std::string_view)) {
+    for (const Fields::Field& field : fields.all()) {
+      const auto [holds, rank] = rank_of_name(field.key);
+      auto& best = best_[static_cast<std::size_t>(holds)];
+      if (!field.value.empty() && (best.second.empty() || rank < best.first)) best = {rank, field.value};
+    }
   }
-  return best.second;
+  std::string_view operator[](Holds holds) const { return best_[static_cast<std::size_t>(holds)].second; }
+
+ private:
+  std::array<std::pair<std::size_t, std::string_view>, static_cast<std::size_t>(Holds::Nothing) + 1>
+      best_{};
+};
+
+std::string_view line_field(const Fields& fields) {
+  const std::string_view usual = fields.get("log", "message");
+  return usual.empty() ? BestFields(fields, rank_of)[Holds::Line] : usual;
 }
 
 std::size_t best_column(const std::vector<std::string>& names, Holds holds) {
   std::pair<std::size_t, std::size_t> best{kNone, kNone};
   for (std::size_t i = 0; i < names.size(); ++i) {
-    if (const std::size_t rank = inner_rank_of(names[i], holds); rank < best.first) best = {rank, i};
+    const Rank rank = inner_rank_of(names[i]);
+    if (rank.first == holds && rank.second < best.first) best = {rank.second, i};
   }
   return best.second;
 }
@@ -79,7 +99,7 @@ std::size_t best_column(const std::vector<std::string>& names, Holds holds) {
 }  // namespace
 
 std::string_view line_in(Fields& fields) {
-  const std::string_view text = best_field(fields, Holds::Line);
+  const std::string_view text = line_field(fields);
   if (text.size() < 2 || text[0] != '[' || !is_digit(text[1]) ||
       text.find_first_not_of("[]0123456789, ") != kNone)
     return text;
@@ -95,7 +115,7 @@ std::string_view line_in(Fields& fields) {
 
 std::string_view time_in(const Fields& fields) {
   std::string_view time = fields.get("ts", "time");
-  if (time.empty()) time = best_field(fields, Holds::Time);
+  if (time.empty()) time = BestFields(fields, rank_of)[Holds::Time];
   // "3/1/2026, 10:00 AM" is ambiguous, and must not be taken for 3 seconds since 1970.
   return time.find_first_of("/.") < 3 && time.find(' ') != kNone ? std::string_view() : time;
 }
@@ -106,25 +126,26 @@ std::string_view pod_in(const Fields& fields) {
 }
 
 std::string_view source_in(Fields& fields) {
-  if (const std::string_view stream = best_field(fields, Holds::Stream); !stream.empty()) return stream;
+  const BestFields best(fields, inner_rank_of);
+  if (!best[Holds::Stream].empty()) return best[Holds::Stream];
   const std::string_view tags = fields.get_inner("tags", "ddtags", "resource.attributes");
   for (const std::string_view before : kTagged) {
     Scan scan(tags);
     if (scan.take_until(before)) return scan.rest().substr(0, scan.rest().find_first_of("\","));
   }
   // Members may share a host or a container's name, but not both.
-  const std::string_view host = best_field(fields, Holds::Host);
-  const std::string_view container = best_field(fields, Holds::Container);
+  const std::string_view host = best[Holds::Host];
+  const std::string_view container = best[Holds::Container];
   if (host.empty() || container.empty()) return host.empty() ? container : host;
   return fields.hold(std::string(host) + '/' + std::string(container));
 }
 
 bool enter_record(Fields& fields) {
-  const std::string_view line = best_field(fields, Holds::Line);
+  const std::string_view line = line_field(fields);
   if (line.empty()) {
     for (const Fields::Field& field : fields.all()) {
       const std::string_view outer = field.key.substr(0, field.key.find('.'));
-      const bool wraps = rank_of(outer, Holds::Wrapper) != kNone || rank_of(outer, Holds::Line) != kNone;
+      const bool wraps = rank_of(outer).first <= Holds::Wrapper;
       if (wraps && outer.size() < field.key.size()) return fields.enter(outer);
     }
     return false;

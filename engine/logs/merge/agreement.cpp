@@ -85,7 +85,7 @@ class Agreement {
   };
   using Apart = std::map<std::uint32_t, Bounds>;  // by the other member
 
-  // Whether there is work left for another pass. If many clocks in large logs jump, some contradictions remain.
+  // Whether the limit of work allows another pass. If many clocks in large logs jump, some contradictions remain.
   bool has_time() {
     work_ += messages_.size() + found_.events.size();
     return work_ <= kMostWork;
@@ -106,36 +106,9 @@ class Agreement {
     return all;
   }
 
-  static void narrow(Bounds& bounds, const Bounds& by) {
-    if (by.least) bounds.least = std::max(bounds.least.value_or(*by.least), *by.least);
-    if (by.most) bounds.most = std::min(bounds.most.value_or(*by.most), *by.most);
-    bounds.messages += by.messages;
-  }
-  static Bounds moved(Bounds bounds, TimeUs by_us) {
-    if (bounds.least) *bounds.least += by_us;
-    if (bounds.most) *bounds.most += by_us;
-    return bounds;
-  }
-
-  static Bounds sum(const Bounds& a, const Bounds& b) {
-    Bounds both;
-    if (a.least && b.least) both.least = *a.least + *b.least;
-    if (a.most && b.most) both.most = *a.most + *b.most;
-    return both;
-  }
-  static Bounds negative(const Bounds& bounds) {
-    Bounds other;
-    if (bounds.most) other.least = -*bounds.most;
-    if (bounds.least) other.most = -*bounds.least;
-    return other;
-  }
-
   // For small contradictions, takes the middle.
   static Bounds settled(const Bounds& bounds) {
-    if (bounds.contradiction_us() == 0) return bounds;
-    Bounds middle;
-    middle.least = middle.most = bounds.nearest_us();
-    return middle;
+    return bounds.contradiction_us() == 0 ? bounds : exactly(bounds.nearest_us());
   }
 
   std::vector<std::size_t> events_of(std::uint32_t member) const {
@@ -159,15 +132,13 @@ class Agreement {
     for (const auto& [pair, met] : pairs) {
       if (pair.first != member && pair.second != member) continue;
       const std::uint32_t other = pair.first == member ? pair.second : pair.first;
-      Peer peer{other, Bounds()};
-      peer.ahead.least = peer.ahead.most = 0;
+      Peer peer{other, exactly(0)};
       for (const auto& [known, as] : peers) {
-        const auto both = pairs.find({std::min(known, other), std::max(known, other)});
-        if (as.as != known || both == pairs.end()) continue;
-        const Bounds& apart = both->second;
-        const bool agree = apart.least && apart.most && std::abs(*apart.most - *apart.least) < kApartUs / 4;
-        if (!agree) continue;
-        peer = {known, known < other ? apart : negative(apart)};
+        const Bounds apart = between(pairs, known, other);
+        if (as.as != known || !apart.least || !apart.most ||
+            std::abs(*apart.most - *apart.least) >= kApartUs / 4)
+          continue;
+        peer = {known, apart};
         break;
       }
       peers.emplace(other, peer);
@@ -175,18 +146,14 @@ class Agreement {
     return peers;
   }
 
-  std::vector<Moment> moments_of(std::uint32_t member, const Peers& peers) const {
+  // Returns what each message that the member sent or received shows, in order of time.
+  std::vector<Moment> moments_of(std::uint32_t member) const {
     std::vector<Moment> moments;
-    for (const Message& message : messages_) {
-      const bool sends = self(message.sent) == member;
-      if (!sends && self(message.received) != member) continue;
-      Moment moment{
-          sends ? message.sent : message.received, self(sends ? message.received : message.sent), {}};
-      moment.bounds.add(found_.events[message.sent], found_.events[message.received], !sends);
-      const Peer& peer = peers.at(moment.other);
-      moment.other = peer.as;
-      moment.bounds = sum(moment.bounds, peer.ahead);
-      moments.push_back(moment);
+    for (const auto& [sent, received] : messages_) {
+      const bool sends = self(sent) == member;
+      if (!sends && self(received) != member) continue;
+      moments.push_back({sends ? sent : received, self(sends ? received : sent), {}});
+      moments.back().bounds.add(found_.events[sent], found_.events[received], !sends);
     }
     std::stable_sort(moments.begin(), moments.end(), [this](const Moment& a, const Moment& b) {
       return time_us(a.event) < time_us(b.event);
@@ -202,12 +169,12 @@ class Agreement {
     for (const auto& [other, bounds] : after) {
       const auto known = before.find(other);
       if (known == before.end()) continue;
-      all.emplace_back(sum(settled(bounds), negative(settled(known->second))), voices.at(other));
+      all.emplace_back(settled(bounds) + -settled(known->second), voices.at(other));
     }
     TimeUs best_us = 0;
     TimeUs least_us = beside(all, 0);
     Bounds together;
-    for (const auto& [one, count] : all) narrow(together, one);
+    for (const auto& [one, count] : all) together.narrow(one);
     std::vector<TimeUs> tries{likely(together)};
     for (const auto& [one, count] : all) tries.push_back(likely(one));
     for (const TimeUs by_us : tries) {
@@ -232,9 +199,7 @@ class Agreement {
     const TimeUs nearest_us = bounds.nearest_us();
     if (nearest_us == 0 || bounds.contradiction_us() > 0) return nearest_us;
     const auto quarters_us = whole_quarters(nearest_us, std::abs(nearest_us) / 10);
-    const bool fits = quarters_us && (!bounds.least || *quarters_us >= *bounds.least) &&
-                      (!bounds.most || *quarters_us <= *bounds.most);
-    if (fits) return *quarters_us;
+    if (quarters_us && bounds.contains(*quarters_us)) return *quarters_us;
     const bool close = bounds.least && bounds.most && *bounds.most - *bounds.least < kApartUs;
     return close ? *bounds.least + (*bounds.most - *bounds.least) / 2 : nearest_us;
   }
@@ -244,13 +209,15 @@ class Agreement {
     const Peers peers = peers_of(member, pairs);
     std::map<std::uint32_t, TimeUs> voices;
     for (const auto& [other, peer] : peers) ++voices[peer.as];
-    const std::vector<Moment> moments = moments_of(member, peers);
+    std::vector<Moment> moments = moments_of(member);
+    for (Moment& moment : moments)
+      moment = {moment.event, peers.at(moment.other).as, moment.bounds + peers.at(moment.other).ahead};
     std::vector<std::size_t> begins{0};  // starts of the parts in which the messages agree
     std::vector<Apart> parts(1);
     for (std::size_t i = 0; i < moments.size(); ++i) {
       Bounds& bounds = parts.back()[moments[i].other];
       Bounds both = bounds;
-      narrow(both, moments[i].bounds);
+      both.narrow(moments[i].bounds);
       if (both.contradiction_us() < kApartUs) {
         bounds = both;
         continue;
@@ -276,10 +243,10 @@ class Agreement {
       }
       for (const auto& [other, bounds] : parts[part]) {
         Bounds both = usual[other];
-        narrow(both, moved(bounds, -by_us));
+        both.narrow(bounds + exactly(-by_us));
         TimeUs& left_us = left[other];
         left_us = std::max(left_us, both.contradiction_us());
-        usual[other] = both.contradiction_us() < kApartUs ? both : moved(bounds, -by_us);
+        usual[other] = both.contradiction_us() < kApartUs ? both : bounds + exactly(-by_us);
       }
     }
     for (const auto& [other, left_us] : left) plan.left_us += voices.at(other) * left_us;
@@ -352,9 +319,8 @@ class Agreement {
     Bounds usual;
     if (const auto known = met.find(other); known != met.end()) usual = known->second;
     for (const auto& [third, bounds] : met) {
-      const auto known = pairs.find({std::min(other, third), std::max(other, third)});
-      if (known == pairs.end() || known->second.contradiction_us() > 0) continue;
-      narrow(usual, sum(bounds, other < third ? known->second : negative(known->second)));
+      const Bounds apart = between(pairs, other, third);
+      if (apart.contradiction_us() == 0) usual.narrow(bounds + apart);
     }
     return usual;
   }
@@ -365,22 +331,14 @@ class Agreement {
     if (member == kNobody) return;
     Apart right;  // while the clock was right
     Apart wrong;
-    for (const Message& message : messages_) {
-      const bool sends = self(message.sent) == member;
-      if (!sends && self(message.received) != member) continue;
-      const Event& own = found_.events[sends ? message.sent : message.received];
-      (is_within(own, jump) ? wrong : right)[self(sends ? message.received : message.sent)].add(
-          found_.events[message.sent], found_.events[message.received], !sends);
-    }
+    for (const Moment& moment : moments_of(member))
+      (is_within(found_.events[moment.event], jump) ? wrong : right)[moment.other].narrow(moment.bounds);
     const Meetings pairs = contradictions().pairs;
     Bounds all;
-    for (const auto& [other, bounds] : wrong)
-      narrow(all, sum(bounds, negative(usual_of(other, pairs, right))));
-    std::vector<std::size_t> within;
+    for (const auto& [other, bounds] : wrong) all.narrow(bounds + -usual_of(other, pairs, right));
     const std::vector<std::size_t> own = events_of(member);
-    for (const std::size_t event : own) {
-      if (is_within(found_.events[event], jump)) within.push_back(event);
-    }
+    std::vector<std::size_t> within = own;
+    std::erase_if(within, [&](std::size_t event) { return !is_within(found_.events[event], jump); });
     if (within.empty()) return;
     const Bounds room = room_for(own, within, jump);
     TimeUs by_us = all.nearest_us();
@@ -399,8 +357,7 @@ class Agreement {
       if (event.place.file != jump.until.file || is_within(event, jump)) continue;
       const bool after = found_.written(event.place) >= found_.written(jump.until);
       const TimeUs to_us = event.time_us - time_us(after ? part.back() : part.front());
-      if (after) room.most = std::min(room.most.value_or(to_us), to_us);
-      if (!after) room.least = std::max(room.least.value_or(to_us), to_us);
+      room.narrow(after ? Bounds{{}, to_us} : Bounds{to_us, {}});
     }
     return room;
   }

@@ -20,7 +20,8 @@ constexpr std::string_view kCommonWords =
     "such host route unexpected eof context deadline exceeded canceled broken pipe http https get post tls x509 is not "
     "of for the a an at in or and has was with current time after before valid true false nil voter nonvoter follower "
     "candidate leader node msgapp msgappresp msgvote msgvoteresp msgprevote msgprevoteresp msgheartbeat message stream "
-    "msgheartbeatresp msgrequestvote msgrequestprevote v2 reader writer nospace corrupt logterm vote peers commit";
+    "msgheartbeatresp msgrequestvote msgrequestprevote v2 reader writer nospace corrupt logterm vote peers commit "
+    "applied remaining ticks through cancelled";
 
 bool is_of_name(char c) {
   return is_digit(c) || is_letter(c) || c == '.' || c == '-' || c == '_' ||

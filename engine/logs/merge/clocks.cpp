@@ -28,9 +28,7 @@ class Comparison {
   std::optional<TimeUs> apart(std::uint32_t first, std::uint32_t second) const {
     const auto found = bounds_.find({std::min(first, second), std::max(first, second)});
     if (found == bounds_.end()) return by_leaders(first, second);
-    const Bounds& bounds = found->second;
-    const TimeUs offset = offset_in(bounds);
-    return first < second ? offset : -offset;
+    return first < second ? offset_in(found->second) : -offset_in(found->second);
   }
   std::size_t pairs(std::uint32_t first, std::uint32_t second) const {
     const auto found = bounds_.find({std::min(first, second), std::max(first, second)});
@@ -55,7 +53,7 @@ class Comparison {
     if (bounds.contradiction_us() >= kJumpedUs) return std::clamp<TimeUs>(0, *most, *least);
     if (least && most && wrong) {
       const auto zone_us = whole_quarters(bounds.nearest_us(), kNearQuarterUs);
-      if (zone_us && *zone_us >= *least && *zone_us <= *most) return *zone_us;
+      if (zone_us && bounds.contains(*zone_us)) return *zone_us;
       return *least + (*most - *least) / 2;
     }
     if (wrong) return least && *least > kAgreeUs ? *least : *most;
@@ -128,39 +126,32 @@ std::vector<TimeUs> clock_offsets(const Collection& found, const Members& member
   std::vector<TimeUs> offsets(count, 0);
   if (count > kMost) return offsets;
   const Comparison clocks(found, members);
-  std::vector<bool> set(count, false);
-  // Start with the member that most others had contact with, and continue with the pair known best.
+  // Start with the member that most others had contact with, and continue with the pair that met most often.
   std::vector<std::size_t> met(count, 0);
+  std::vector<std::uint32_t> left;
   for (std::uint32_t a = 0; a < count; ++a) {
-    for (std::uint32_t b = 0; b < count; ++b) met[a] += a == b ? 0 : clocks.pairs(a, b);
+    for (std::uint32_t b = 0; b < count; ++b) met[a] += clocks.pairs(a, b);
+    if (members.all[a].has_log()) left.push_back(a);
   }
-  while (true) {
-    std::optional<std::uint32_t> start;
-    for (std::uint32_t i = 0; i < count; ++i) {
-      if (!set[i] && members.all[i].has_log() && (!start || met[i] > met[*start])) start = i;
-    }
-    if (!start) break;
-    set[*start] = true;
-    std::vector<std::uint32_t> group{*start};
-    while (true) {
-      struct Next {
-        std::size_t pairs = 0;
-        std::uint32_t from = 0;
-        std::uint32_t to = kNobody;
-        TimeUs apart_us = 0;
-      } next;
+  while (!left.empty()) {
+    std::vector<std::uint32_t> group;
+    std::uint32_t next =
+        *std::max_element(left.begin(), left.end(), [&](auto a, auto b) { return met[a] < met[b]; });
+    while (next != kNobody) {
+      std::erase(left, next);
+      group.push_back(std::exchange(next, kNobody));
+      std::size_t most = 0;
+      TimeUs offset_us = 0;
       for (const std::uint32_t from : group) {
-        for (std::uint32_t to = 0; to < count; ++to) {
-          if (set[to] || !members.all[to].has_log()) continue;
-          const std::size_t pairs = clocks.pairs(from, to) + 1;
-          if (pairs <= next.pairs) continue;
-          if (const auto apart = clocks.apart(from, to)) next = {pairs, from, to, *apart};
+        for (const std::uint32_t to : left) {
+          const auto apart_us = clocks.pairs(from, to) < most ? std::nullopt : clocks.apart(from, to);
+          if (!apart_us) continue;
+          most = clocks.pairs(from, to) + 1;
+          next = to;
+          offset_us = offsets[from] + *apart_us;
         }
       }
-      if (next.to == kNobody) break;
-      offsets[next.to] = offsets[next.from] + next.apart_us;
-      set[next.to] = true;
-      group.push_back(next.to);
+      if (next != kNobody) offsets[next] = offset_us;
     }
     go_by_most(group, offsets);
   }

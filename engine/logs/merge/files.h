@@ -31,8 +31,7 @@ class GrowingFiles {
   std::vector<std::string> take_complaints();
 
  private:
-  class File;
-  void find_files();
+  struct File;
 
   std::vector<std::string> paths_;
   Reader& reader_;

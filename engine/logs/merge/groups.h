@@ -18,7 +18,8 @@ struct Tally {
   std::uint64_t failed = 0;        // the candidate had to try again
   std::uint64_t replacements = 0;  // won after another leader, which did not hand over
   std::uint64_t step_downs = 0;    // of leaders that no majority answered
-  bool has_trouble() const { return failed + replacements + step_downs > 0; }
+  std::uint64_t open = 0;          // without a winner when the logs end
+  std::uint64_t troubles() const { return failed + replacements + step_downs + open; }
 };
 
 struct GroupView {
@@ -26,7 +27,6 @@ struct GroupView {
   Tally tally;
   TimeUs from_us = 0;  // of its trouble
   TimeUs until_us = 0;
-  bool ends_without_leader = false;
 };
 
 // A store is a program that has a member in many groups.
@@ -43,6 +43,7 @@ struct StoreView {
 
 struct Survey {
   std::size_t groups = 0;  // 0 unless a program has several
+  std::size_t led = 0;     // groups that elected a leader
   ProductId product = 0;
   std::vector<StoreView> stores;    // by name
   std::vector<GroupView> troubled;  // the worst first

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <numeric>
 #include <tuple>
 
@@ -14,8 +15,16 @@ namespace {
 
 // Sorts by time. Events of the same time stay in the order of their log.
 void put_in_order(Collection& found) {
+  // Rotated files of one log are ordered by their first lines.
+  const LogNames logs(found);
+  std::map<std::string_view, std::uint32_t> first_files;
+  std::vector<std::pair<std::uint32_t, TimeUs>> ranks(found.files.size() + 1);
+  for (const Process& process : found.processes) {
+    auto& rank = ranks[process.first.file];
+    if (rank.first == 0) rank = {first_files.try_emplace(logs.key(process).first, process.first.file).first->second, process.first_us};
+  }
   const auto order_of = [&](const Event& event) {
-    return std::tuple(event.time_us, event.place.file, found.written(event.place));
+    return std::tuple(event.time_us, ranks[event.place.file], event.place.file, found.written(event.place));
   };
   // Several events of the same line, such as a list, keep their order.
   const auto is_before = [&](const Event& a, const Event& b) { return order_of(a) < order_of(b); };

@@ -39,6 +39,7 @@ class Census {
         peers.insert(event.peer);
       if (!event.of_client) servers_.insert(event.process);
       for (const Names::Id name : {event.peer, event.leader}) mentioned_.insert(name);
+      leaders_.insert(event.leader);
       if (event.configuration == 0) continue;
       const Configuration& configuration = found.configurations[event.configuration - 1];
       mentioned_.insert(configuration.voters.begin(), configuration.voters.end());
@@ -205,6 +206,8 @@ class Census {
     for (const Names::Id peer : without_log) {
       if (is_whole && !strangers(peer).empty()) anybody_.insert(peer);
     }
+    // A leader matters too much to be left out.
+    for (const Names::Id leader : leaders_) anybody_.erase(sets_.of(leader));
   }
 
   void describe(std::map<Names::Id, Member>& members) {
@@ -273,6 +276,7 @@ class Census {
   std::map<std::uint32_t, NameSet> peers_;  // of each process that has events
   std::set<std::uint32_t> servers_;         // the processes among them that are no clients
   NameSet mentioned_;
+  NameSet leaders_;
   NameSet anybody_;  // mentioned members that fit several logs
   std::map<Names::Id, std::string> log_names_;
 };

@@ -9,77 +9,48 @@ namespace raftarium::logs {
 namespace {
 
 enum class What : std::uint8_t { Ask, Answer, Reign, Transfer };
-struct Sent {
-  What what;
-  std::uint32_t from;
-  std::uint32_t to;
-  std::uint64_t term;
-  bool pre_vote;
-  friend bool operator<(const Sent& a, const Sent& b) {
-    return std::tie(a.what, a.from, a.to, a.term, a.pre_vote) <
-           std::tie(b.what, b.from, b.to, b.term, b.pre_vote);
-  }
-};
+using Shows = std::pair<Kind, What>;
+constexpr Shows kSends[] = {{Kind::AskedVote, What::Ask},
+                            {Kind::CastVote, What::Answer},
+                            {Kind::RefusedVote, What::Answer},
+                            {Kind::TransferBegun, What::Transfer},
+                            {Kind::Leader, What::Reign}};
+constexpr Shows kReceives[] = {{Kind::HigherTerm, What::Ask},         {Kind::CastVote, What::Ask},
+                               {Kind::GotVote, What::Answer},         {Kind::GotRefusal, What::Answer},
+                               {Kind::TransferAsked, What::Transfer}, {Kind::Follows, What::Reign},
+                               {Kind::Follower, What::Reign}};
 
-std::optional<Sent> sent_in(const Event& event, const Members& members) {
-  const std::uint32_t from = members.self(event);
-  const std::uint32_t to = members.peer(event);
-  switch (event.kind) {
-    case Kind::AskedVote:
-      return Sent{What::Ask, from, to, event.term, event.pre_vote};
-    case Kind::CastVote:
-    case Kind::RefusedVote:
-      return Sent{What::Answer, from, to, event.term, event.pre_vote};
-    case Kind::TransferBegun:
-      return Sent{What::Transfer, from, to, event.term, false};
-    case Kind::Leader:
-      return Sent{What::Reign, from, kNobody, event.term, false};
-    default:
-      return std::nullopt;
-  }
-}
+// Identifies a message by its kind, sender, receiver and term, and by whether it is a pre-vote.
+using MessageKey = std::tuple<What, std::uint32_t, std::uint32_t, std::uint64_t, bool>;
 
-// The message whose arrival the event shows.
-std::optional<Sent> received_in(const Event& event, const Members& members) {
-  const std::uint32_t from = members.peer(event);
-  const std::uint32_t to = members.self(event);
-  switch (event.kind) {
-    case Kind::HigherTerm:
-      return Sent{What::Ask, from, to, event.other_term, event.pre_vote};
-    case Kind::CastVote:
-      return Sent{What::Ask, from, to, event.term, event.pre_vote};
-    case Kind::GotVote:
-    case Kind::GotRefusal:
-      return Sent{What::Answer, from, to, event.term, event.pre_vote};
-    case Kind::TransferAsked:
-      return Sent{What::Transfer, from, to, event.term, false};
-    case Kind::Follows:
-    case Kind::Follower:
-      return Sent{What::Reign, from, kNobody, event.term, false};
-    default:
-      return std::nullopt;
+template <class Table>
+std::optional<MessageKey> key_of(const Event& event, const Table& table, std::uint32_t from,
+                                 std::uint32_t to) {
+  const std::uint64_t term = event.kind == Kind::HigherTerm ? event.other_term : event.term;
+  for (const auto& [kind, what] : table) {
+    if (kind != event.kind || term == 0 || from == kNobody || from == to) continue;
+    return MessageKey{what, from, what == What::Reign ? kNobody : to, term,
+                      what <= What::Answer && event.pre_vote};
   }
+  return std::nullopt;
 }
 
 }  // namespace
 
 std::vector<Message> find_messages(const Collection& found, const Members& members) {
-  std::map<Sent, std::size_t> all;
+  std::map<MessageKey, std::size_t> all;
   const auto& events = found.events;
   for (std::size_t i = 0; i < events.size(); ++i) {
-    const auto sent = sent_in(events[i], members);
-    if (!sent || sent->from == kNobody || sent->from == sent->to) continue;
-    const auto [at, first] = all.try_emplace(*sent, i);
-    if (!first && events[i].time_us < events[at->second].time_us) at->second = i;
+    const auto key = key_of(events[i], kSends, members.self(events[i]), members.peer(events[i]));
+    if (!key) continue;
+    std::size_t& first = all.try_emplace(*key, i).first->second;
+    if (events[i].time_us < events[first].time_us) first = i;
   }
   std::vector<Message> messages;
   for (std::size_t i = 0; i < events.size(); ++i) {
-    const std::uint32_t self = members.self(events[i]);
-    const auto received = received_in(events[i], members);
-    if (!received || received->term == 0 || received->from == kNobody || received->from == self ||
-        self == kNobody)
-      continue;
-    if (const auto sent = all.find(*received); sent != all.end()) messages.push_back({sent->second, i});
+    const auto key = key_of(events[i], kReceives, members.peer(events[i]), members.self(events[i]));
+    if (const auto sent = key ? all.find(*key) : all.end(); sent != all.end())
+      messages.push_back({sent->second, i});
   }
   return messages;
 }
@@ -104,13 +75,24 @@ TimeUs Bounds::nearest_us() const {
 }
 
 void Bounds::add(const Event& sent, const Event& received, bool to_second) {
-  ++messages;
   const TimeUs difference = sent.time_us - (received.time_us + received.precision_us - 1);
-  if (to_second) {
-    least = least ? std::max(*least, difference) : difference;
-  } else {
-    most = most ? std::min(*most, -difference) : -difference;
-  }
+  narrow(to_second ? Bounds{difference, {}, 1} : Bounds{{}, -difference, 1});
+}
+
+void Bounds::narrow(const Bounds& by) {
+  if (by.least) least = std::max(least.value_or(*by.least), *by.least);
+  if (by.most) most = std::min(most.value_or(*by.most), *by.most);
+  messages += by.messages;
+}
+
+Bounds operator+(const Bounds& a, const Bounds& b) {
+  return {a.least && b.least ? std::optional(*a.least + *b.least) : std::nullopt,
+          a.most && b.most ? std::optional(*a.most + *b.most) : std::nullopt};
+}
+
+Bounds operator-(const Bounds& bounds) {
+  return {bounds.most ? std::optional(-*bounds.most) : std::nullopt,
+          bounds.least ? std::optional(-*bounds.least) : std::nullopt};
 }
 
 }  // namespace raftarium::logs

@@ -28,14 +28,24 @@ struct Bounds {
 
   // Adds a message between `first` and `second`, in either direction.
   void add(const Event& sent, const Event& received, bool to_second);
+  void narrow(const Bounds& by);
+  bool contains(TimeUs us) const { return least.value_or(us) <= us && us <= most.value_or(us); }
   // Returns the difference nearest to 0 within the limits.
   TimeUs nearest_us() const;
   // By how much the limits contradict each other. 0 if they do not.
   TimeUs contradiction_us() const { return least && most ? std::max<TimeUs>(0, *least - *most) : 0; }
 };
+inline Bounds exactly(TimeUs us) { return {us, us}; }
+Bounds operator+(const Bounds& a, const Bounds& b);
+Bounds operator-(const Bounds& bounds);
 
 // The limits for the clocks of each pair of members, with the lower index first.
 using Meetings = std::map<std::pair<std::uint32_t, std::uint32_t>, Bounds>;
 Meetings meetings_in(const std::vector<Message>& messages, const Collection& found, const Members& members);
+// Returns how far the clock of `first` is ahead, whichever index is lower.
+inline Bounds between(const Meetings& meetings, std::uint32_t first, std::uint32_t second) {
+  const auto found = meetings.find({std::min(first, second), std::max(first, second)});
+  return found == meetings.end() ? Bounds() : first < second ? found->second : -found->second;
+}
 
 }  // namespace raftarium::logs

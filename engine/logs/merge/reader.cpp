@@ -26,6 +26,9 @@ void Reader::end_text() {
   if (file_ == 0) return;
   texts_[file_ - 1].joiner.settle();
   found_.newest_first[file_ - 1] = texts_[file_ - 1].joiner.is_newest_first();
+  // On a page that people wrote, lines that are no log are expected.
+  if (texts_[file_ - 1].joiner.has_prose()) found_.unread = unread_before_;
+  unread_before_ = found_.unread;
 }
 
 void Reader::go_on(std::uint32_t file) {
@@ -66,8 +69,7 @@ void Reader::read(const WholeLine& line) {
 
 void Reader::keep_unread(const WholeLine& line) {
   const bool of_raft = record_.logger == "raft" || record_.logger.ends_with(".raft");
-  const bool is_prose = line.is_loose && texts_[file_ - 1].joiner.has_prose();
-  if (!of_raft && (record_.stamp || is_prose)) return;
+  if (!of_raft && record_.stamp) return;
   Unread& unread = of_raft ? found_.unread_raft : found_.unread;
   if (unread.lines++ > 0) return;
   unread.example = {file_, line.number};

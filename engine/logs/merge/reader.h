@@ -61,6 +61,7 @@ class Reader : public LineSink {
   Keeper keeper_{found_};
   std::deque<Text> texts_;
   std::uint32_t file_ = 0;
+  Unread unread_before_;                   // without the current text
   std::vector<Role> roles_;                // by process
   std::map<TimeUs, std::uint64_t> zones_;  // the number of lines in each
   std::set<Acquaintance> acquainted_;

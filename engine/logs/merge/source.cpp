@@ -30,7 +30,7 @@ bool is_of_raft(const Record& record) {
 
 Event Source::add(Record& record, const Reading& reading, Place place) {
   Event line;
-  line.place = place;
+  line.place = place_ = place;
   line.has_time = record.stamp.has_value();
   line.time_us = line.until_us =
       line.has_time ? time_of(*record.stamp) : (last_us_ += reading.is_event ? 1 : 0);
@@ -75,10 +75,7 @@ void Source::note_line(Process& process, const Record& record, const Reading& re
     *std::find_if(sentences.begin(), sentences.end(),
                   [&](auto one) { return one == 0 || one == sentence; }) = sentence;
   }
-  if (process.lines++ == 0) {
-    process.first = line.place;
-    process.first_us = line.time_us;
-  }
+  if (process.lines++ == 0) process.first_us = line.time_us;
   // If lines of several members alternate, the guessed member is uncertain.
   if (!line.guessed || !process.mixed || process.lines == 1) process.last_us = line.time_us;
 }
@@ -157,6 +154,7 @@ std::uint32_t Source::add_process() {
   Process& process = found_.processes.emplace_back();
   process.label = label_;
   process.part = part_;
+  process.first = place_;
   process.mixed = returns_ > kMostReturns;
   process.searched = word_.is_found();
   return all_.emplace_back(static_cast<std::uint32_t>(found_.processes.size() - 1));
@@ -184,11 +182,13 @@ void Source::come_back_to(std::uint32_t process) {
 
 // hashicorp/raft tells its role with its address instead of its id. Returns whether the line is of this kind.
 bool Source::follow_address(const Reading& reading) {
-  const auto own = std::find_if(reading.introductions.begin(), reading.introductions.end(),
-                                [](const Introduction& one) { return one.of_self && !one.address.empty(); });
+  const auto own =
+      std::find_if(reading.introductions.begin(), reading.introductions.end(),
+                   [](const Introduction& one) { return one.of_self && !one.address.empty(); });
   if (own == reading.introductions.end() || is_anywhere(std::string(own->address))) return false;
   const Names::Id address = found_.names.id(own->address);
-  const bool is_role = says(reading, Kind::Follower) || says(reading, Kind::Candidate) || says(reading, Kind::Leader);
+  const bool is_role =
+      says(reading, Kind::Follower) || says(reading, Kind::Candidate) || says(reading, Kind::Leader);
   const auto known = by_address_.find(address);
   // Other lines may give the same member another address, such as its name in DNS.
   if (is_role && current().address != 0 && current().address != address) {
@@ -235,7 +235,7 @@ std::uint32_t Source::writer(const Reading& reading, Names::Id id) {
 // A program with many groups has one process as their host, and one more for each group. `is_named`: the host has the
 // same id as its groups' members.
 std::uint32_t Source::writer_in(Names::Id group, const Reading& reading, Names::Id id, bool is_named) {
-  if (current_ == kNobody) current_ = add_process();
+  if (current_ == kNobody && !is_named) current_ = add_process();
   const auto named = by_id_.find({0, id});
   const std::uint32_t host = !is_named ? current_ : named != by_id_.end() ? named->second : kNobody;
   // Some lines name only the group.

@@ -48,6 +48,7 @@ class Source {
   Names::Id label_;
   std::uint32_t part_;
   std::size_t first_event_;
+  Place place_;  // of the current line
   ProductId product_ = 0;
   std::uint32_t current_ = kNobody;
   std::vector<std::uint32_t> all_;

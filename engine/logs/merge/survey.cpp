@@ -17,21 +17,24 @@ constexpr TimeUs kRetryUs = 60 * kSecondUs;  // a later election is no retry
 constexpr std::pair<Kind, std::uint64_t StoreView::*> kStoreEvents[] = {
     {Kind::Started, &StoreView::starts},      {Kind::Stopping, &StoreView::stops},
     {Kind::Failed, &StoreView::failures},     {Kind::RefusedStart, &StoreView::failures},
-    {Kind::SlowSync, &StoreView::slow_syncs}, {Kind::PeerDown, &StoreView::warnings}, {Kind::Sign, &StoreView::warnings}};
+    {Kind::SlowSync, &StoreView::slow_syncs}, {Kind::PeerDown, &StoreView::warnings},
+    {Kind::Sign, &StoreView::warnings}};
 
 // One member of one group.
 struct Replica {
   const Event* attempt = nullptr;  // its last election, while no leader is known
+  bool stands = false;             // it is still a candidate
   bool was_asked = false;          // by a leader that hands over
 };
 struct GroupState {
   GroupView view;
+  TimeUs led_us = 0;           // the last sign of a leader
   std::uint64_t led_term = 0;  // of the last known leader
 };
 
 void count_election(const Event& event, Replica& replica, GroupState& group, StoreView& store) {
   const auto count = [&](std::uint64_t Tally::*what, TimeUs from_us) {
-    if (!group.view.tally.has_trouble()) group.view.from_us = from_us;
+    if (group.view.tally.troubles() == 0) group.view.from_us = from_us;
     if (what != &Tally::won) group.view.until_us = event.time_us;
     ++(group.view.tally.*what);
     ++(store.tally.*what);
@@ -41,13 +44,13 @@ void count_election(const Event& event, Replica& replica, GroupState& group, Sto
   if (event.kind == Kind::NoQuorum) count(&Tally::step_downs, event.time_us);
   if (event.kind == Kind::PreCandidate || event.kind == Kind::Candidate) {
     replica.attempt = &event;
+    replica.stands = true;
     const bool goes_on =
         before != nullptr && before->kind == Kind::PreCandidate && event.kind == Kind::Candidate;
     if (before == nullptr || goes_on || event.time_us - before->time_us > kRetryUs ||
         event.time_us == before->time_us)
       return;
     count(&Tally::failed, before->time_us);
-    group.view.ends_without_leader = true;
   }
   if (event.kind == Kind::Leader) {
     count(&Tally::won, event.time_us);
@@ -55,11 +58,13 @@ void count_election(const Event& event, Replica& replica, GroupState& group, Sto
       count(&Tally::replacements, event.time_us);
     group.led_term = std::max(group.led_term, event.term);
   }
+  if (event.kind == Kind::Follower) replica.stands = false;
   // raft-rs does not log whom a member follows, only the new term.
   const bool follows = event.kind == Kind::Follower && before != nullptr && event.term > before->term;
   if (event.kind == Kind::Leader || event.kind == Kind::Follows || follows) {
-    if (group.view.ends_without_leader) group.view.until_us = event.time_us;
-    group.view.ends_without_leader = false;
+    if (before != nullptr && before->time_us <= group.view.until_us + kRetryUs)
+      group.view.until_us = event.time_us;
+    group.led_us = event.time_us;
     replica = {};
   }
 }
@@ -109,17 +114,27 @@ Survey survey_groups(const Collection& found) {
     if (group != 0) count_election(*event, members[event->process], groups[group], store);
     for (const auto& [kind, number] : kStoreEvents) store.*number += event->kind == kind ? event->times : 0;
   }
+  for (std::size_t i = 0; i < members.size(); ++i) {
+    if (!members[i].stands) continue;
+    GroupState& group = groups[found.processes[i].group];
+    const TimeUs time_us = members[i].attempt->time_us;
+    if (time_us <= group.led_us) continue;
+    if (group.view.tally.troubles() == 0) group.view.from_us = time_us;
+    group.view.until_us = std::max(group.view.until_us, time_us);
+    ++group.view.tally.open;
+    ++store_of[i]->tally.open;
+  }
   for (auto& [name, store] : stores) {
     store.name = name;
     if (store.groups + store.starts + store.stops + store.failures > 0) survey.stores.push_back(store);
   }
   for (auto& [group, state] : groups) {
     state.view.group = group;
-    if (state.view.tally.has_trouble()) survey.troubled.push_back(state.view);
+    survey.led += state.view.tally.won > 0 ? 1 : 0;
+    if (state.view.tally.troubles() > 0) survey.troubled.push_back(state.view);
   }
   const auto harm = [](const GroupView& view) {
-    return std::pair(view.ends_without_leader,
-                     view.tally.failed + view.tally.replacements + view.tally.step_downs);
+    return std::pair(view.tally.open > 0, view.tally.troubles());
   };
   std::stable_sort(survey.troubled.begin(), survey.troubled.end(),
                    [&](const GroupView& a, const GroupView& b) { return harm(a) > harm(b); });

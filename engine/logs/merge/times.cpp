@@ -49,15 +49,22 @@ std::vector<Message> causes_and_effects(const Collection& found, const Members& 
   const auto& events = found.events;
   std::vector<std::size_t> in_logs(events.size());
   std::iota(in_logs.begin(), in_logs.end(), std::size_t{0});
+  const auto process = [&](std::size_t i) -> const Process& { return found.processes[events[i].process]; };
   const auto place = [&](std::size_t i) {
-    return std::pair(events[i].process, found.written(events[i].place));
+    return std::tuple(members.self(events[i]), process(i).first_us, events[i].process,
+                      found.written(events[i].place));
   };
   std::stable_sort(in_logs.begin(), in_logs.end(),
                    [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
   std::vector<Message> pairs;
   for (std::size_t i = 1; i < in_logs.size(); ++i) {
-    if (events[in_logs[i]].process == events[in_logs[i - 1]].process)
-      pairs.push_back({in_logs[i - 1], in_logs[i]});
+    const std::size_t before = in_logs[i - 1];
+    const std::size_t after = in_logs[i];
+    // A log may continue in another file.
+    const bool follows = members.self(events[before]) == members.self(events[after]) &&
+                         process(after).first_us > process(before).first_us + kSecondUs &&
+                         process(after).first_us + kSecondUs > process(before).last_us;
+    if (follows || events[before].process == events[after].process) pairs.push_back({before, after});
   }
   const std::vector<Message> messages = find_messages(found, members);
   pairs.insert(pairs.end(), messages.begin(), messages.end());

@@ -26,7 +26,8 @@ struct Column {
 constexpr Column<Tally> kTallyColumns[] = {{"elections won", "elections_won", &Tally::won},
                                            {"failed", "elections_failed", &Tally::failed},
                                            {"leaders replaced", "leaders_replaced", &Tally::replacements},
-                                           {"lost majority", "step_downs", &Tally::step_downs}};
+                                           {"lost majority", "step_downs", &Tally::step_downs},
+                                           {"open at the end", "elections_open", &Tally::open}};
 constexpr Column<StoreView> kStoreColumns[] = {{"starts", "starts", &StoreView::starts},
                                                {"shutdowns", "shutdowns", &StoreView::stops},
                                                {"failures", "failures", &StoreView::failures},
@@ -94,15 +95,17 @@ std::string summary_of_groups(const History& history) {
   }
   if (survey.troubled.empty()) {
     return failures + "None of " + all + " lost a leader or an election" +
-           (won == 0               ? "."
-            : won == survey.groups ? "; there were as many elections, each with a winner."
-                                   : "; there were " + counted(won, "election") + " with a winner.");
+           (won == 0 ? "."
+            : won == survey.groups && survey.led == won
+                ? ". Each elected a leader once."
+                : ". They had " + counted(won, "successful election") + '.');
   }
   const auto leaderless = std::count_if(survey.troubled.begin(), survey.troubled.end(),
-                                        [](const GroupView& view) { return view.ends_without_leader; });
-  return base::text(failures, survey.troubled.size(), " of ", all, " had trouble; ",
-                    leaderless == 0 ? "none" : std::to_string(leaderless),
-                    " of them still had failing elections at the end.");
+                                        [](const GroupView& view) { return view.tally.open > 0; });
+  const std::string end =
+      leaderless == 0 ? "No election is" : base::text("In ", leaderless, " of them, an election is");
+  return base::text(failures, survey.troubled.size(), " of ", all, " had trouble. ", end,
+                    " still without a winner when the logs end.");
 }
 
 void write_groups(const History& history, std::ostream& out) {
@@ -125,7 +128,7 @@ void write_groups(const History& history, std::ostream& out) {
     const GroupView& view = survey.troubled[i];
     table[0].push_back(history.collection().names.text(view.group));
     table[1].push_back(time_of_day(view.from_us + history.collection().zone_us.value_or(0)));
-    table[2].push_back(view.ends_without_leader
+    table[2].push_back(view.tally.open > 0
                            ? "the end"
                            : time_of_day(view.until_us + history.collection().zone_us.value_or(0)));
     tallies.push_back(view.tally);
@@ -156,7 +159,7 @@ std::string groups_as_json(const History& history) {
     add(json["troubled"].emplace_back(Json{{"group", history.collection().names.text(view.group)},
                                            {"from", iso_time(view.from_us)},
                                            {"until", iso_time(view.until_us)},
-                                           {"ends_without_leader", view.ends_without_leader}}),
+                                           {"ends_without_leader", view.tally.open > 0}}),
         view.tally, kTallyColumns);
   }
   return json.dump(-1, ' ', false, Json::error_handler_t::replace);

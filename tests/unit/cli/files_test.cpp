@@ -206,4 +206,34 @@ TEST_CASE("a report never overwrites a log, and can be combined with other outpu
   EXPECT(unknown.err.find("called \"nobody\"; these logs contain only one") != std::string::npos);
 }
 
+TEST_CASE("logs --exit-code ends with 1 only if there is trouble") {
+  const test::Folder folder;
+  const std::string leads = "2026-03-01 10:00:00.100000 I | raft: aa11 became leader at term 2\n";
+  const std::string full = "2026-03-01 10:00:09.100000 C | wal: write 1.wal: no space left on device\n";
+  LogsRequest request;
+  request.paths = {folder.write("bad.log", leads + full)};
+  EXPECT(told(request).status == 0);
+  request.exit_code = true;
+  EXPECT(told(request).status == 1);
+  request.events = true;
+  EXPECT(told(request).status == 1);
+  request.paths = {folder.write("good.log", leads)};
+  EXPECT(told(request).status == 0);
+}
+
+TEST_CASE("logs --anonymise names no host and no file in its errors") {
+  const test::Folder folder;
+  LogsRequest request;
+  request.anonymise = true;
+  const std::string unknown = "root@bank.example:/srv# cat etcd.log\n";
+  for (const char* rest : {"", "2026-03-01 10:00:00.100000 I | raft: aa11 became leader at term 2\n"}) {
+    request.paths = {folder.write("bank.log", unknown + rest), folder.write("bank.pdf", "%PDF-1.4"),
+                     folder.at("bank.gz")};
+    const Said errors = told(request);
+    EXPECT(errors.err.find(".log:1") != std::string::npos);
+    EXPECT(errors.err.find("2 files cannot be read") != std::string::npos);
+    EXPECT((errors.err + errors.out).find("bank") == std::string::npos);
+  }
+}
+
 }  // namespace raftarium::cli

@@ -54,6 +54,24 @@ TEST_CASE("growing files are read from the last position, rotated and new ones f
   EXPECT(growing.take_complaints().empty());
 }
 
+TEST_CASE("news wait for the end of an election, and take back what later lines disprove") {
+  std::vector<std::string> lines = logs::first_election("a");
+  logs::News news;
+  const auto told = [&](const std::vector<std::string>& more, bool is_final) {
+    lines.insert(lines.end(), more.begin(), more.end());
+    return joined(news.tell(logs::account_of(lines), is_final));
+  };
+  told({}, false);
+  EXPECT(told({at(20, "b", R"("event":"candidate","term":2)")}, false) ==
+         "  10:00:20.000  b stands for election.\n");
+  const std::string early = told({}, true);
+  EXPECT(early.find("not win") != std::string::npos);
+  const std::string later = told({at(20.5, "b", R"("event":"leader","term":2)")}, false);
+  EXPECT(later.find("taken back: b st") != std::string::npos);
+  EXPECT(later.find("b leads in term 2") != std::string::npos);
+  EXPECT(told({}, true).empty());
+}
+
 TEST_CASE("the last line of a growing file stays with that file") {
   const raftarium::test::Folder files;
   for (int term = 1; term <= 20; ++term) {  // long enough to be recognised as text, not as an archive

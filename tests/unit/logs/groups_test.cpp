@@ -53,7 +53,7 @@ TEST_CASE("each store has a view, and the group with the worst trouble is report
   EXPECT(survey.stores[0].tally.won == 3);
   EXPECT(survey.stores[1].tally.failed == 2);
   REQUIRE(survey.troubled.size() == 2);
-  EXPECT(survey.troubled[0].ends_without_leader);
+  EXPECT(survey.troubled[0].tally.open == 1);
   EXPECT(survey.troubled[1].tally.replacements == 1);
   EXPECT(history.collection().names.text(history.group()) == "30");
   EXPECT(summary_of_groups(history).starts_with("2 of 3 "));

@@ -47,6 +47,7 @@ TEST_CASE("headings, sentences and commands that quote a message are no events")
       "I see this: " + kElected,
       "It printed `" + kElected + "` and hung.",
       "- " + kElected,
+      "`" + kElected + "\n`",
       "> ```text\n> " + kElected + "\n> ```",
       "```" + kElected + "```",
       "```" + kElected + "\n```",
