@@ -16,7 +16,6 @@
 #include "logs/merge/files.h"
 #include "logs/merge/ndjson.h"
 #include "logs/merge/reader.h"
-#include "logs/tell/groups.h"
 #include "logs/tell/news.h"
 #include "logs/tell/report.h"
 #include "logs/tell/reproduce.h"
@@ -81,30 +80,33 @@ void tell_nothing(const logs::Collection& found, const std::string& format, std:
       << ", and the format described in assets/docs/log_format.md\n";
 }
 
+// If the logs contain several clusters and the busiest has no trouble, reports on another one that has.
 logs::Account account_of(logs::Collection found, const LogsRequest& request) {
-  logs::History history(std::move(found), request.group);
-  if (request.anonymise) history.anonymise();
-  return logs::Account(std::move(history));
+  constexpr std::size_t kMostCopied = 300'000;  // events
+  constexpr std::size_t kMostClusters = 10;
+  const auto tell = [&](logs::Collection all, const std::string& group) {
+    logs::History history(std::move(all), group);
+    if (request.anonymise) history.anonymise();
+    return logs::Account(std::move(history));
+  };
+  if (!request.group.empty() || found.events.size() > kMostCopied)
+    return tell(std::move(found), request.group);
+  logs::Account busiest = tell(found, {});
+  const std::size_t clusters = busiest.history.survey().groups > 0 ? 1 : busiest.history.groups();
+  for (std::size_t i = 0;
+       clusters > 1 && !busiest.diagnosis.trouble && i < std::min(clusters, kMostClusters); ++i) {
+    if (logs::Account other = tell(found, logs::alias_of_group(i)); other.diagnosis.trouble) return other;
+  }
+  return busiest;
 }
 
 // Without --exit-code, only a broken rule of Raft counts, and only in a report.
 int status_of(const logs::Account& account, const LogsRequest& request) {
   const auto& findings = account.diagnosis.findings;
-  if (request.exit_code) return account.diagnosis.trouble || account.history.survey().has_trouble() ? 1 : 0;
+  if (request.exit_code) return account.diagnosis.trouble ? 1 : 0;
   return !request.events && !request.follow && !findings.empty() && findings.front().cause == "broken_rule"
              ? 1
              : 0;
-}
-
-// With many groups, the overview comes first. The worst group follows if there is something to say about it.
-void write_for_people(const logs::Account& account, std::ostream& out) {
-  const logs::History& history = account.history;
-  if (history.survey().groups == 0) return write_text(account, out);
-  out << summary_of_groups(history) << '\n';
-  write_groups(history, out);
-  if (account.diagnosis.findings.empty() && history.survey().troubled.empty()) return;
-  out << "\nIn detail, " << name_of_group(history) << ":\n";
-  write_text(account, out);
 }
 
 // The logs that are read, which must not be overwritten.
@@ -268,7 +270,7 @@ int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) 
   } else if (request.json) {
     write_json(account, out);
   } else {
-    write_for_people(account, out);
+    write_text(account, out);
   }
   return status;
 }

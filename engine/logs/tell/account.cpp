@@ -5,6 +5,7 @@
 #include <set>
 
 #include "base/text.h"
+#include "logs/tell/groups.h"
 #include "logs/why/hearsay.h"
 #include "logs/why/wording.h"
 
@@ -332,7 +333,12 @@ Account::Account(History told)
     : history(std::move(told)),
       chronicle(make_chronicle(history)),
       diagnosis(diagnose(history, chronicle)),
-      story(Storyteller(history, chronicle).tell()) {}
+      story(Storyteller(history, chronicle).tell()) {
+  if (history.survey().groups == 0) return;
+  diagnosis.trouble = diagnosis.trouble || history.survey().has_trouble();
+  diagnosis.healthy = diagnosis.healthy && !diagnosis.trouble;
+  if (diagnosis.findings.empty()) diagnosis.summary = summary_of_groups(history);
+}
 
 std::string quote(const History& history, EventIndex event) {
   if (event == kNoEvent) return {};

@@ -41,6 +41,14 @@ std::string word_of(const History& history, std::string Product::*word, const ch
 std::string group_word(const History& history) { return word_of(history, &Product::group_word, "group"); }
 std::string store_word(const History& history) { return word_of(history, &Product::store_word, "server"); }
 
+// Names come from the logs, and must not act as markup.
+std::string plain(const std::string& text) {
+  std::string out = base::printable(text);
+  std::replace_if(
+      out.begin(), out.end(), [](char c) { return c == '|' || c == '<' || c == '['; }, '_');
+  return out;
+}
+
 // A table by columns, each with its title first.
 using Columns = std::vector<std::vector<std::string>>;
 
@@ -59,9 +67,7 @@ void write_table(Columns table, std::ostream& out) {
   for (auto& column : table) {
     std::size_t width = 0;
     for (std::string& cell : column) {
-      cell = base::printable(cell);
-      std::replace_if(
-          cell.begin(), cell.end(), [](char c) { return c == '|' || c == '<' || c == '['; }, '_');
+      cell = plain(cell);
       width = std::max(width, cell.size());
     }
     column.insert(column.begin() + 1, std::string(width, '-'));
@@ -110,7 +116,7 @@ std::string summary_of_groups(const History& history) {
 
 void write_groups(const History& history, std::ostream& out) {
   const Survey& survey = history.survey();
-  if (survey.groups == 0) return;
+  out << plain(summary_of_groups(history)) << '\n';
   Columns table{{store_word(history)}, {group_word(history) + 's'}};
   std::vector<Tally> tallies;
   for (const StoreView& store : survey.stores) {
@@ -127,10 +133,8 @@ void write_groups(const History& history, std::ostream& out) {
   for (std::size_t i = 0; i < std::min(kMostRows, survey.troubled.size()); ++i) {
     const GroupView& view = survey.troubled[i];
     table[0].push_back(history.collection().names.text(view.group));
-    table[1].push_back(time_of_day(view.from_us + history.collection().zone_us.value_or(0)));
-    table[2].push_back(view.tally.open > 0
-                           ? "the end"
-                           : time_of_day(view.until_us + history.collection().zone_us.value_or(0)));
+    table[1].push_back(when(history, view.from_us));
+    table[2].push_back(view.tally.open > 0 ? "the end" : when(history, view.until_us));
     tallies.push_back(view.tally);
   }
   add_columns(table, tallies, kTallyColumns);

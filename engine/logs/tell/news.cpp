@@ -28,9 +28,6 @@ EventIndex open_election(const History& history) {
 std::vector<News::Item> News::items_of(const Account& account, bool holds_back) {
   const History& history = account.history;
   const EventIndex open = holds_back ? open_election(history) : kNoEvent;
-  const auto time = [&](TimeUs time_us) {
-    return time_of_day(time_us + history.collection().zone_us.value_or(0));
-  };
   // Times may change slightly as clocks are corrected, so a sentence is identified by its line.
   const auto place = [&](EventIndex event) {
     return event == kNoEvent ? std::string() : history.collection().place(history.events()[event].place);
@@ -40,11 +37,12 @@ std::vector<News::Item> News::items_of(const Account& account, bool holds_back) 
     const bool is_open = open != kNoEvent && sentence.event != kNoEvent && sentence.event >= open;
     if (!is_open)
       items.push_back({place(sentence.event),
-                       (sentence.about ? " ~" : "  ") + time(sentence.time_us) + "  ", sentence.what});
+                       (sentence.about ? " ~" : "  ") + when(history, sentence.time_us) + "  ",
+                       sentence.what});
   }
   if (open != kNoEvent) {
     const Event& event = history.events()[open];
-    items.push_back({place(open), "  " + time(event.time_us) + "  ",
+    items.push_back({place(open), "  " + when(history, event.time_us) + "  ",
                      name(history, history.self(event)) + " stands for election.", true});
     return items;
   }

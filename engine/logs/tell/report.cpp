@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "base/encoding.h"
+#include "logs/tell/groups.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -126,6 +127,9 @@ std::string other_groups(const History& history) {
 void write_text(const Account& account, std::ostream& out) {
   const History& history = account.history;
   const Diagnosis& diagnosis = account.diagnosis;
+  // With many groups, the story of a single one is told only if it shows trouble.
+  const bool has_many = history.survey().groups > 0;
+  if (has_many && diagnosis.findings.empty() && !diagnosis.trouble) return write_groups(history, out);
   if (diagnosis.findings.empty()) out << diagnosis.summary << '\n' << diagnosis.advice << "\n\n";
   for (const Finding& finding : diagnosis.findings) {
     out << (&finding == &diagnosis.findings.front() ? "" : "Also: ") << finding.what << "  ("
@@ -144,7 +148,10 @@ void write_text(const Account& account, std::ostream& out) {
   if (const std::string clocks = clock_line(history); !clocks.empty())
     out << "\nClocks were corrected: " << clocks << ".\n";
   if (const std::string untold = untold_line(history); !untold.empty()) out << '\n' << untold << '\n';
-  if (const std::string others = other_groups(history); !others.empty())
+  if (has_many)
+    write_groups(history,
+                 out << "\nThis was " << name_of_group(history) << "; --group shows another one.\n\n");
+  if (const std::string others = other_groups(history); !others.empty() && !has_many)
     out << "\nThe other Raft groups in these logs: " << others << '\n';
 }
 
@@ -175,6 +182,9 @@ void write_markdown(const Account& account, const std::string& diagram, std::ost
   }
   if (const std::string untold = untold_line(history); !untold.empty())
     out << '\n' << markdown(untold) << '\n';
+  if (history.survey().groups > 0)
+    write_groups(history, out << "\n## All groups\n\nThe story above is that of "
+                              << markdown(name_of_group(history)) << ".\n\n");
 }
 
 void write_json(const Account& account, std::ostream& out) {
@@ -233,6 +243,7 @@ void write_json(const Account& account, std::ostream& out) {
                              {"what", sentence.what},
                              {"line", line_json(history, sentence.event)}});
   }
+  if (history.survey().groups > 0) json["groups"] = Json::parse(groups_as_json(history), nullptr, false);
   json["read"] = {{"lines", found.lines},
                   {"events", found.events_read},
                   {"twice", history.duplicates()},

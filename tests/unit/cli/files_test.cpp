@@ -219,6 +219,12 @@ TEST_CASE("logs --exit-code ends with 1 only if there is trouble") {
   EXPECT(told(request).status == 1);
   request.paths = {folder.write("good.log", leads)};
   EXPECT(told(request).status == 0);
+  // Another cluster has trouble, although it is not the busiest.
+  request.paths.push_back(
+      folder.write("vault.log",
+                   "2026-03-01T10:00:00.000Z [ERROR] storage.raft: failed to append to logs: "
+                   "error=\"write raft.db: no space left on device\"\n"));
+  EXPECT(told(request).status == 1);
 }
 
 TEST_CASE("logs --anonymise names no host and no file in its errors") {

@@ -64,6 +64,22 @@ TEST_CASE("each store has a view, and the group with the worst trouble is report
          std::string::npos);
 }
 
+TEST_CASE("Consul and Nomad are two clusters, even in the journal of one host") {
+  const auto leads = [](const std::string& logger, const std::string& address) {
+    return "Mar  1 10:00:00 h1 agent[7]: " + logs::time_at(0) + " [INFO]  " + logger +
+           ": entering leader state: leader=\"Node at " + address + " [Leader]\"";
+  };
+  const logs::Collection found =
+      logs::read_lines({leads("agent.server.raft", "10.0.0.1:8300"), leads("nomad.raft", "10.0.0.1:4647")});
+  for (const auto& [product, member] :
+       {std::pair("consul", "10.0.0.1:8300"), std::pair("nomad", "10.0.0.1:4647")}) {
+    const logs::History history(found, product);
+    EXPECT(history.groups() == 2);
+    REQUIRE(history.members().size() == 1);
+    EXPECT(history.member(0).name == member);
+  }
+}
+
 TEST_CASE("the failure of a store belongs to its member in every group") {
   auto files = two_stores();
   files[0].second += store_line(10, "failed to write", " [error=\"No space left on device\"]");
