@@ -63,6 +63,12 @@ void tell_left_out(const logs::Collection& found, std::ostream& err) {
 // Explains why no events were found.
 void tell_nothing(const logs::Collection& found, const std::string& format, std::ostream& err) {
   err << "logs: ";
+  for (const logs::Process& process : found.processes) {
+    if (process.product == 0 || !format.empty()) continue;
+    err << "this is a log of " << logs::products()[process.product].title
+        << ", but no line tells of an election or a fault; add the minutes before it, and the other members' logs\n";
+    return;
+  }
   if (found.foreign == 0)
     err << (found.lines == 0 ? "the files contain no lines"
                              : "found nothing about Raft in " + logs::counted(found.lines, "line"));
