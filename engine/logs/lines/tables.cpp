@@ -29,8 +29,9 @@ class MessageLoader {
       : name_(name), root_(text.root()), reader_(text), products_(products), tables_(tables) {}
 
   base::Status read() {
-    if (reader_.is_object(root_, "",
-                          {"about", "product", "fields", "messages", "errors", "phrases", "causes", "remedies"})) {
+    if (reader_.is_object(
+            root_, "",
+            {"about", "product", "fields", "messages", "errors", "phrases", "causes", "remedies"})) {
       if (root_.contains("product")) read_product(root_["product"]);
       read_rows("messages", tables_.messages.rows);
       read_rows("errors", tables_.errors.rows);

@@ -30,7 +30,7 @@ struct Account {
 std::string quote(const History& history, EventIndex event);
 // The same after the line's time, if it has one.
 std::string dated_quote(const History& history, EventIndex event);
-// The texts below a finding's sentence, in order and with their labels: "What to do", "Risk", "See" and "Why".
+// The texts below a finding's sentence, in order and with labels: remedy, risk, page and reasoning.
 std::vector<std::pair<const char*, std::string>> parts_of(const Finding& finding);
 // "certain", "likely", "only a guess" or "cause unknown"
 const char* sureness_in_words(const Finding& finding);

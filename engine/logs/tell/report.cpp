@@ -14,11 +14,10 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-// "What happened, 2026-12-17, times in UTC"
 std::string title_of_story(const History& history) {
   const std::string when = date_and_zone(history);
-  return when.empty() ? "What happened, in the order of the lines, which have no times"
-                      : "What happened, " + when;
+  return "What happened" +
+         (when.empty() ? " (in the order of the lines, which have no times)" : ", " + when);
 }
 
 std::string clock_line(const History& history) {

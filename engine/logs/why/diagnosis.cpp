@@ -203,12 +203,12 @@ class Doctor {
       if (question.empty()) return shared ? draft.all : draft.principal;
       if (question == "several") return holds(draft.principal.members.size() > 1);
       if (question == "no_writes") return draft.no_writes;
-      if (question == "fell") return draft.fell;
+      if (question == "fell" && !draft.fell.members.empty()) return draft.fell;
       return question == "repeats" ? repeats_of(draft) : check(about, question);
     };
+    // "the leader this member" is just "the leader".
     std::string text(trimmed(fill(words, history_, knowledge_.phrases, fact)));
-    if (const std::size_t at = text.find("leader this member"); at != kNone)
-      text.replace(at, 18, "leader (this member)");
+    if (const std::size_t at = text.find("leader this member"); at != kNone) text.replace(at, 18, "leader");
     return text;
   }
 

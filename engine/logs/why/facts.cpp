@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "json/did_you_mean.h"
+#include "logs/lines/tables.h"
 #include "logs/why/hearsay.h"
 
 namespace raftarium::logs {
@@ -171,10 +172,12 @@ std::optional<Fact> was_removed(const Inquiry& in, const std::vector<std::uint32
 
 // The member ended when it was removed, and was not started again.
 std::optional<Fact> just_removed(const Inquiry& in) {
-  const std::optional<Fact> removal = was_removed(in, in.about.members);
-  const auto starts = [&](const Process& process) { return process.first_us > removal->from_us; };
-  const bool at_once = removal && in.about.until_us - removal->from_us < kNearbyUs;
-  return at_once && !any_process(in.history, in.about.members[0], starts) ? removal : std::nullopt;
+  std::optional<Fact> removal = was_removed(in, in.about.members);
+  if (!removal || in.about.until_us - removal->from_us >= kNearbyUs) return std::nullopt;
+  // After a restart, the member reads its removal again from its log.
+  const auto& runs = in.history.member(in.about.members[0]).processes;
+  const TimeUs started_us = runs.size() < 2 ? 0 : in.history.collection().processes[runs.back()].first_us;
+  return started_us > in.about.from_us - kNearbyUs ? std::nullopt : removal;
 }
 
 // The other side still calls, although it was removed a while ago. Its last connections close by themselves.
@@ -388,6 +391,15 @@ std::optional<Fact> last_leader(const Inquiry& in) {
   return Fact{{in.chronicle.reigns.back().member}};
 }
 
+// The Raft group, if the product has many: "region 12".
+std::optional<Fact> the_group(const Inquiry& in) {
+  const std::string& word = products()[in.history.product()].group_word;
+  if (word.empty() || is_one_of(in.history.group(), Names::Id{0}, kNobody)) return std::nullopt;
+  Fact group;
+  group.detail = word + ' ' + in.history.collection().names.text(in.history.group());
+  return group;
+}
+
 constexpr NamedFact kFactsOfAnyCase[] = {
     {"case", the_case},
     {"is", line_is, Takes::Lines},
@@ -426,6 +438,7 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"filtered", are_filtered},
     {"show_winners", show_winners},
     {"own_program", is_own_program},
+    {"group", the_group},
     {"timeout", the_timeout},
     {"last_leader", last_leader},
 };
@@ -469,6 +482,7 @@ Fact fact_of(const History& history, const Event& event) {
   fact.number = event.log.index;
   fact.other_number = event.other_log.index;
   fact.detail = history.collection().names.text(event.detail);
+  if (history.leader(event) != kNobody) fact.other_detail = history.member(history.leader(event)).name;
   return fact;
 }
 

@@ -238,6 +238,7 @@ std::optional<Fact> returner(const Inquiry& in) {
   fact.other_number = reign.term;
   if (outage == nullptr) return fact.number > 0 || fact.count > 1 ? std::optional(fact) : std::nullopt;
   fact.amount_us = outage->until_us - outage->from_us;
+  if (outage->from_us < in.history.begin_us() + kSecondUs) fact.bound = Bound::AtLeast;
   for (const EventIndex sign : outage->signs) fact.prove(sign);
   return fact;
 }

@@ -58,8 +58,9 @@ std::string value_of(const History& history, const Fact& fact, const Slot& slot)
   }
   if (field == "members" || field == "others") return names(history, members);
   if (field == "amount")
-    return fact.amount_us < 1000 ? ""
-                                 : kBounds[static_cast<std::size_t>(fact.bound)] + duration(fact.amount_us);
+    return fact.amount_us < (fact.goes_on ? kSecondUs : 1000)
+               ? ""
+               : kBounds[static_cast<std::size_t>(fact.bound)] + duration(fact.amount_us);
   if (field == "from" || field == "until")
     return rounded_time(history, fact, field == "from" ? fact.from_us : fact.until_us);
   if (field == "open") return fact.goes_on ? "on" : "";
