@@ -127,15 +127,15 @@ std::string_view pod_in(const Fields& fields) {
 
 std::string_view source_in(Fields& fields) {
   const BestFields best(fields, inner_rank_of);
-  if (!best[Holds::Stream].empty()) return best[Holds::Stream];
+  if (!best[Holds::Stream].empty()) return trimmed(best[Holds::Stream]);
   const std::string_view tags = fields.get_inner("tags", "ddtags", "resource.attributes");
   for (const std::string_view before : kTagged) {
     Scan scan(tags);
     if (scan.take_until(before)) return scan.rest().substr(0, scan.rest().find_first_of("\","));
   }
   // Members may share a host or a container's name, but not both.
-  const std::string_view host = best[Holds::Host];
-  const std::string_view container = best[Holds::Container];
+  const std::string_view host = trimmed(best[Holds::Host]);
+  const std::string_view container = trimmed(best[Holds::Container]);
   if (host.empty() || container.empty()) return host.empty() ? container : host;
   return fields.hold(std::string(host) + '/' + std::string(container));
 }

@@ -21,7 +21,9 @@ void put_in_order(Collection& found) {
   std::vector<std::pair<std::uint32_t, TimeUs>> ranks(found.files.size() + 1);
   for (const Process& process : found.processes) {
     auto& rank = ranks[process.first.file];
-    if (rank.first == 0) rank = {first_files.try_emplace(logs.key(process).first, process.first.file).first->second, process.first_us};
+    if (rank.first == 0)
+      rank = {first_files.try_emplace(logs.key(process).first, process.first.file).first->second,
+              process.first_us};
   }
   const auto order_of = [&](const Event& event) {
     return std::tuple(event.time_us, ranks[event.place.file], event.place.file, found.written(event.place));

@@ -78,13 +78,11 @@ TEST_CASE("members on the same machine are distinguished by their ports") {
 
 TEST_CASE("words that look like no address are replaced too, also in details, signs and groups") {
   const std::string own = R"("event":"peer_down","peer":"b","group":"payroll","reason":"unresolved",)";
-  const std::string after = all_of(anonymised(logs::read_lines(
-      {logs::at(
-           1, "a",
-           own +
-               R"("detail":"goldbox","sign":"acme_alarm",)"
- R"("text":"mallory at fd00:1234::7 is valid for ledger")"),
-       logs::at(2, "a", R"("event":"follower","term":2,"group":"invoices")")})));
+  const std::string after = all_of(anonymised(
+      logs::read_lines({logs::at(1, "a",
+                                 own + R"("detail":"goldbox","sign":"acme_alarm",)"
+                                       R"("text":"mallory at fd00:1234::7 is valid for ledger")"),
+                        logs::at(2, "a", R"("event":"follower","term":2,"group":"invoices")")})));
   for (const char* secret : {"payroll", "invoices", "goldbox", "acme", "mallory", "fd00", "1234", "ledger"})
     EXPECT_MESSAGE(after.find(secret) == std::string::npos, secret);
   EXPECT(after.find(" is valid for ") != std::string::npos);
@@ -92,7 +90,7 @@ TEST_CASE("words that look like no address are replaced too, also in details, si
 
 TEST_CASE("an address that every machine has stays, because it explains an outage") {
   const logs::Account account = anonymised(logs::read_lines(
-      {"2026-03-01T10:00:00.5Z [INFO]  raft: entering candidate state: node=\"Node at [::]:8201 [Candidate]\" term=6"}));
+      {"2026-03-01T10:00:00Z [INFO]  raft: entering candidate state: node=\"Node at [::]:8201 [Candidate]\" term=6"}));
   EXPECT(account.history.member(0).name == "n1");
   EXPECT(account.history.member(0).address == "[::]:8201");
 }

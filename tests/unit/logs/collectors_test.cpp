@@ -16,9 +16,8 @@ TEST_CASE("exports of log services give the line and its source") {
        R"({"events": [{"logStreamName": "etcd-1", "timestamp": 1772359200300, "message": "LINE"}]})"},
       {"CloudWatch subscription",
        R"({"logStream":"etcd-1","logEvents":[{"id":"1","timestamp":1772359200300,"message":"LINE"}]})"},
-      {"Insights",
-       R"({"results":[[{"field":"@logStream","value":"etcd-1"},)"
- R"({"field":"@message","value":"LINE"}]],"status":"Complete"})"},
+      {"Insights", R"({"results":[[{"field":"@logStream","value":"etcd-1"},)"
+                   R"({"field":"@message","value":"LINE"}]],"status":"Complete"})"},
       {"Insights console",
        R"([{"@timestamp":"2026-03-01 10:00:00.300","@logStream":"etcd-1","@message":"LINE"}])"},
       {"Azure",
