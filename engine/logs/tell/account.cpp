@@ -337,9 +337,7 @@ Account::Account(History told)
   if (history.survey().groups == 0) return;
   diagnosis.trouble = diagnosis.trouble || history.survey().has_trouble();
   diagnosis.healthy = diagnosis.healthy && !diagnosis.trouble;
-  for (Finding& finding : diagnosis.findings) finding.what.insert(0, "In " + name_of_group(history) + ": ");
-  diagnosis.summary =
-      diagnosis.findings.empty() ? summary_of_groups(history) : diagnosis.findings.front().what;
+  if (diagnosis.findings.empty()) diagnosis.summary = summary_of_groups(history);
 }
 
 std::string quote(const History& history, EventIndex event) {

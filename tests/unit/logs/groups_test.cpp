@@ -60,7 +60,7 @@ TEST_CASE("each store has a view, and the group with the worst trouble is report
   EXPECT(logs::Account(history).diagnosis.trouble);
   // Without the log of its old leader, the region has a finding, which names it.
   const logs::Account alone(logs::read_texts({two_stores()[1]}));
-  EXPECT(alone.diagnosis.summary.starts_with("In region 30: "));
+  EXPECT(alone.diagnosis.summary.find("region 30") != std::string::npos);
   std::ostringstream out;
   write_groups(history, out);
   EXPECT(out.str().find("| 10:00:21.000 | the end ") != std::string::npos);
