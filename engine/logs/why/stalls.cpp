@@ -52,7 +52,7 @@ void find_silent_leaders(const History& history, std::vector<Outage>& found) {
     const std::uint32_t member = history.self(event);
     const auto add = [&](const Event* before) {
       // The elections of hashicorp/raft may take several rounds. The first candidate shows when the leader was missed.
-      const Event* missed = first_of(std::span(before, elected), [&](const Event& other) {
+      const Event* missed = first_of(std::span<const Event>(before, elected), [&](const Event& other) {
         return other.kind == Kind::TimedOut && history.self(other) != member &&
                is_hashicorp(history, event);
       });
