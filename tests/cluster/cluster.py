@@ -335,7 +335,7 @@ def tell(data, checks, programs, killed):
     """`raftarium logs` can tell the story from the members' own logs."""
     story = logs(data, programs)
     shown = story.stdout[:2000] + story.stderr
-    checks.check(story.stdout.startswith("3 members"), "their logs tell of three members", shown)
+    checks.check("\n3 members, " in story.stdout, "their logs tell of three members", shown)
     checks.check(killed == 0 or "starts again, after" in story.stdout, "of those that were killed", shown)
     checks.check(not story.stderr, "and every line is understood", shown)
 
