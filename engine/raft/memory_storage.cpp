@@ -6,6 +6,28 @@
 
 namespace raftarium::raft {
 
+namespace {
+
+// A chunk may keep this many bytes of compacted entries. Copying it for fewer is not worth the time.
+constexpr std::uint64_t kMaxCompactedBytes = 1U << 20U;
+
+// Replaces the chunk by a copy whose entries before `first` are empty, if that frees enough memory.
+void release_before(Index first, std::shared_ptr<PackedEntries>& chunk) {
+  std::uint64_t bytes = 0;
+  for (Index index = chunk->first(); index < first; ++index) bytes += chunk->entry_size(index);
+  if (bytes <= kMaxCompactedBytes) return;
+  auto lighter = std::make_shared<PackedEntries>(chunk->first());
+  base::BytesArena payloads(chunk->small_total());
+  for (Index index = chunk->first(); index < chunk->end(); ++index) {
+    Entry entry = chunk->entry(index, payloads);
+    if (index < first) entry.data = {};
+    lighter->push(entry);
+  }
+  chunk = std::move(lighter);
+}
+
+}  // namespace
+
 const char* describe(StorageError error) {
   switch (error) {
     case StorageError::None:
@@ -141,10 +163,19 @@ StorageError MemoryStorage::compact(Index index) {
   if (index <= base_.index) return StorageError::Compacted;
   CHECK(index <= last_, "compaction at ", index, " beyond the last index ", last_);
   base_ = {term(index).term, index};
-  std::size_t whole = 0;
-  while (whole < full_.size() && full_[whole]->end() <= index + 1) ++whole;
-  full_.drop_prefix(whole);
-  if (last_chunk_->end() <= index + 1) last_chunk_ = nullptr;
+  // A new vector, because drop_prefix() would keep up to 63 removed chunks alive, with all their payloads.
+  decltype(full_) kept;
+  for (Chunk chunk : full_) {
+    if (chunk->end() <= index + 1) continue;
+    release_before(index + 1, chunk);
+    kept.append(std::move(chunk));
+  }
+  full_ = std::move(kept);
+  if (last_chunk_->end() <= index + 1) {
+    last_chunk_ = nullptr;
+  } else {
+    release_before(index + 1, last_chunk_);
+  }
   return StorageError::None;
 }
 

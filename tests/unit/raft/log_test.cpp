@@ -120,6 +120,34 @@ TEST_CASE("storage: truncation, compaction and copies over many chunks") {
   EXPECT(storage.term(Index(702)).term == Term(3));
 }
 
+TEST_CASE("storage: compaction frees large payloads, also those in the middle of a chunk") {
+  constexpr std::size_t kPayload = 16U << 10U;
+  const std::vector<std::uint8_t> payload(kPayload, 'x');
+  std::vector<base::BytesArena> blocks;
+  MemoryStorage storage;
+  for (std::uint64_t index = 1; index <= 700; ++index) {
+    blocks.emplace_back(kPayload);
+    const base::Bytes data = index % 10 == 0 ? base::Bytes("small") : blocks.back().append(payload);
+    storage.push({Term(1 + index / 450), Index(index), EntryType::Normal, data});
+  }
+  const auto held = [&] {
+    return std::count_if(blocks.begin(), blocks.end(), [](const auto& block) { return !block.unshared(); });
+  };
+  EXPECT(held() == 630);
+  {
+    const MemoryStorage copy = storage;
+    REQUIRE(storage.compact(Index(400)) == StorageError::None);
+    const auto rest = [](const MemoryStorage& of) {
+      return of.entries(Index(401), Index(701), kNoLimit).entries;
+    };
+    EXPECT(rest(storage) == rest(copy));
+    EXPECT(copy.entries(Index(399), Index(400), kNoLimit).entries.front().data.size() == kPayload);
+  }
+  EXPECT(held() == 270);
+  REQUIRE(storage.compact(Index(690)) == StorageError::None);
+  EXPECT(held() == 9);
+}
+
 TEST_CASE("an entry counts as many bytes as in etcd's encoding") {
   const auto size = [](EntryType type, const std::string& data) {
     return Entry{Term(1), Index(300), type, raftarium::base::Bytes(data)}.size();
