@@ -16,7 +16,6 @@ from source import CPP, Finding, is_code, line_at, read_tree
 MORE = {
     ("texts", "assets/lessons"): 12,
     ("texts", "assets/scenarios"): 1,  # the title of another scenario
-    ("texts", "engine/logs"): 5,
 }
 
 ODD = re.compile(
