@@ -5,6 +5,20 @@
 
 namespace raftarium::raft {
 
+namespace {
+
+// Entries with larger payloads stay out of the pool, because its blocks keep their entries until they are used again.
+constexpr std::size_t kMaxPooledBytes = 4U << 10U;
+
+bool is_large(const base::Bytes& payload) { return payload.size() > kMaxPooledBytes; }
+
+bool any_large(const Entries& entries) {
+  return std::any_of(entries.begin(), entries.end(),
+                     [](const Entry& entry) { return is_large(entry.data); });
+}
+
+}  // namespace
+
 EntryArena EntryPool::take(std::size_t capacity) {
   if (capacity > kBlockEntries) return EntryArena(capacity);
   // Round robin: the oldest block is the most likely to be free, and no block keeps old entries for long.
@@ -85,7 +99,7 @@ void Tail::truncate_to(Index end) {
 void Tail::append(const Entries& entries) {
   // A few entries are cheaper to copy than to keep as a segment of their own.
   constexpr std::size_t kWorthSharing = 16;
-  if (entries.size() < kWorthSharing) {
+  if (entries.size() < kWorthSharing && !any_large(entries)) {
     push_run(entries.size(), [first = entries.begin()](std::size_t i) -> const Entry& { return first[i]; });
     return;
   }
@@ -94,13 +108,20 @@ void Tail::append(const Entries& entries) {
 }
 
 void Tail::push(Term term, std::span<base::Bytes> payloads) {
-  push_run(payloads.size(), [&, first = end_](std::size_t i) {
+  const auto make = [&, first = end_](std::size_t i) {
     return Entry{.term = term, .index = first + i, .data = std::move(payloads[i])};
-  });
+  };
+  if (std::none_of(payloads.begin(), payloads.end(), is_large)) return push_run(payloads.size(), make);
+  EntryArena own(payloads.size());
+  for (std::size_t i = 0; i < payloads.size(); ++i) own.push(make(i));
+  append(own.all());
 }
 
 void Tail::push(Entry entry) {
-  push_run(1, [&](std::size_t) { return std::move(entry); });
+  if (!is_large(entry.data)) return push_run(1, [&](std::size_t) { return std::move(entry); });
+  EntryArena own(1);
+  own.push(std::move(entry));
+  append(own.all());
 }
 
 template <class Make>
@@ -138,13 +159,18 @@ Entries Tail::gather(Index low, Index high) const {
   std::size_t at = segments_.size() - 1;
   while (segments_[at].first > low) --at;
   if (high <= segments_[at].end()) return segments_[at].part(low, high);
-  EntryArena gathered = pool_.take(high - low);
-  for (; at < segments_.size() && segments_[at].first < high; ++at) {
-    const Segment& segment = segments_[at];
-    for (const Entry& entry : segment.part(std::max(low, segment.first), std::min(high, segment.end()))) {
-      gathered.push(entry);
+  const auto each_part = [&](const auto& visit) {
+    for (std::size_t i = at; i < segments_.size() && segments_[i].first < high; ++i) {
+      const Segment& segment = segments_[i];
+      visit(segment.part(std::max(low, segment.first), std::min(high, segment.end())));
     }
-  }
+  };
+  bool large = false;
+  each_part([&](const Entries& part) { large = large || any_large(part); });
+  EntryArena gathered = large ? EntryArena(high - low) : pool_.take(high - low);
+  each_part([&](const Entries& part) {
+    for (const Entry& entry : part) gathered.push(entry);
+  });
   return gathered.all();
 }
 

@@ -148,6 +148,24 @@ TEST_CASE("storage: compaction frees large payloads, also those in the middle of
   EXPECT(held() == 9);
 }
 
+TEST_CASE("the tail frees large payloads once they are durable and applied") {
+  const std::vector<std::uint8_t> payload(16U << 10U, 'x');
+  base::BytesArena block(3 * payload.size());
+  Tail tail(Index(1));
+  tail.append(run(1, {1}));
+  tail.push({Term(1), Index(2), EntryType::Normal, block.append(payload)});
+  std::vector<base::Bytes> proposed{block.append(payload), base::Bytes("small")};
+  tail.push(Term(1), proposed);
+  tail.append(std::vector<Entry>{{Term(1), Index(5), EntryType::Normal, block.append(payload)}});
+  tail.append(run(6, {1}));
+  EXPECT(tail.slice(Index(1), Index(7))[2].data.size() == payload.size());
+  tail.accept_in_progress();
+  tail.stable_in_progress();
+  EXPECT(!block.unshared());
+  tail.release_to(Index(6));
+  EXPECT(block.unshared());
+}
+
 TEST_CASE("an entry counts as many bytes as in etcd's encoding") {
   const auto size = [](EntryType type, const std::string& data) {
     return Entry{Term(1), Index(300), type, raftarium::base::Bytes(data)}.size();
