@@ -44,7 +44,7 @@ std::string member_in(std::string_view text, bool is_command = false) {
   std::string before;
   for (std::string word : base::words_in(plain)) {
     if (word.ends_with(".log")) word.resize(word.size() - 4);
-    if (number_in(word) && is_among(before, kNumbered)) word = lowered(before) + word;
+    if (number_in(word) && is_among(before, kNumbered)) word.insert(0, lowered(before));
     before = word;
     const bool is_version =
         word.size() > 1 && ((lower(word[0]) == 'v' && is_digit(word[1])) || word.find('.') != kNone);

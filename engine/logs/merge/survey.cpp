@@ -96,7 +96,7 @@ Survey survey_groups(const Collection& found) {
     if (process.group == 0 && !is_built_on(process.product, survey.product)) continue;
     std::string name = is_generic(process.dialect) ? found.names.text(process.id) : logs.name(process);
     if (const auto id = ids.find(name); id != ids.end())
-      name = found.names.text(id->second) + " (" + name + ')';
+      name.insert(0, found.names.text(id->second) + " (").push_back(')');
     store_of[i] = &stores[name];
     if (process.group != 0 && replicas.emplace(store_of[i], process.group).second) ++store_of[i]->groups;
   }

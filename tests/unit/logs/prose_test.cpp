@@ -91,9 +91,9 @@ TEST_CASE("lines without a time are read, and never date an incident in 1970") {
   const std::string lines = "aa11 became candidate at term 6\naa11 became leader at term 6\n";
   EXPECT(events_of_page(lines) == "candidate self=aa11 term=6;leader self=aa11 term=6;");
   EXPECT(!logs::read_texts({{"a.log", lines}}).has_times);
+  const std::string page = "```\n" + kElected + "\n```\n```\n" + lines + "```";
   for (const logs::Collection& found :
-       {logs::read_texts({{"a.log", lines}, {"b.log", kElected}}),
-        logs::read_texts({{"a.md", "```\n" + kElected + "\n```\n```\n" + lines + "```"}})}) {
+       {logs::read_texts({{"a.log", lines}, {"b.log", kElected}}), logs::read_texts({{"a.md", page}})}) {
     const logs::History history(found);
     EXPECT(history.events().size() == 3);
     EXPECT(history.end_us() - history.begin_us() < logs::kSecondUs);

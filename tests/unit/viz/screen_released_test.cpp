@@ -65,17 +65,17 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
 
 TEST_CASE("links with contents that the second release has made open on the screen") {
   const Texts links = released("links.json");
-  for (const auto& [kind, shown] : Texts{{"session", "S2"},
-                                         {"own_tasks", "cut_in_half"},
-                                         {"set", "Week 3"},
-                                         {"hand_in", "ada@example.org"}}) {
-    CAPTURE(kind);
+  for (const auto& each : Texts{{"session", "S2"},
+                                {"own_tasks", "cut_in_half"},
+                                {"set", "Week 3"},
+                                {"hand_in", "ada@example.org"}}) {
+    CAPTURE(each.first);
     Screen screen;
-    REQUIRE(screen.app().open_link("https://example.org/" + links.at(kind)).ok());
+    REQUIRE(screen.app().open_link("https://example.org/" + links.at(each.first)).ok());
     screen.draw(3);
     std::string all = screen.app().view_json();
     for (const NotedText& text : screen.written()) all += text.text;
-    EXPECT(all.find(shown) != std::string::npos);
+    EXPECT(all.find(each.second) != std::string::npos);
   }
 }
 
