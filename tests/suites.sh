@@ -223,8 +223,11 @@ suite_cluster() {
   count "cluster, its network cut" python3 tests/cluster/partitions.py --seconds "$seconds" build/release/bin
   local slow_seconds=60 costs=()
   if [ -n "$longest" ]; then slow_seconds=$((2 * seconds)) costs=(--seconds "$seconds" --overwrites 10000); fi
-  count "cluster, its disks" python3 tests/cluster/disks.py --seconds "$slow_seconds" build/release/bin
   count "cluster, its costs" python3 tests/cluster/costs.py "${costs[@]}" build/release/bin
+  # Runs alone: it demands that the leader stays, and other tests can take the cores for longer than a timeout.
+  finish
+  count "cluster, its disks" python3 tests/cluster/disks.py --seconds "$slow_seconds" build/release/bin
+  finish
 }
 
 # Breaks a real cluster of etcd in one way, chosen by RAFTARIUM_INCIDENT_SEED.

@@ -30,7 +30,7 @@ Shortened shortened_first(const StormPlan& plan, const Seeds& seeds, std::uint64
 TEST_CASE("a violation comes down to a few actions in a small cluster") {
   StormPlan plan{profile_named("liveness")};
   plan.bugs.insert(raft::Bug::LogNotCompared);
-  const Shortened result = shortened_first(plan, {1, 100}, test::kSanitized ? 200'000 : 1'000'000);
+  const Shortened result = shortened_first(plan, {1, 100}, 1'000'000);
   EXPECT(result.scenario.actions.size() <= 4);
   EXPECT(result.scenario.actions.size() < result.actions_before);
   EXPECT(result.scenario.cluster.members <= 3);
