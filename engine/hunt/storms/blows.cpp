@@ -1,4 +1,5 @@
 // The faults of storms. Each is one that Raft claims to survive. So no disk lies or rots here.
+// No call has two arguments that draw random numbers, because compilers evaluate arguments in different orders.
 
 #include <algorithm>
 #include <array>
@@ -38,7 +39,8 @@ sim::Command request(Striker& s, Act kind, NodeId through) {
 
 bool write_once(Striker& s) {
   constexpr std::array kWrites{Act::Put, Act::Put, Act::Swap, Act::Delete};
-  sim::Command command = request(s, kWrites.at(s.below(kWrites.size())), victim(s));
+  const NodeId through = victim(s);
+  sim::Command command = request(s, kWrites.at(s.below(kWrites.size())), through);
   const kv::KeyValue* seen = s.world().member(command.node).store().find(command.key);
   if (command.kind == Act::Swap && seen != nullptr) command.expected = seen->value;
   return s.act(command);
@@ -193,7 +195,8 @@ bool failing_disk(Striker& s) {
       &sim::DiskSettings::read_error_per_million, &sim::DiskSettings::no_space_per_million,
       &sim::DiskSettings::short_write_per_million};
   sim::DiskSettings disk = usual_disk(s.world().config());
-  disk.*kErrors.at(s.below(kErrors.size())) = 100'000 * (1 + s.below(10));
+  const std::uint32_t per_million = 100'000 * (1 + s.below(10));
+  disk.*kErrors.at(s.below(kErrors.size())) = per_million;
   if (!change_disk(s, disk)) return false;
   s.act_later({.kind = Act::Restart, .node = sim::kTheCrashed});
   return true;
