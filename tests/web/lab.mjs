@@ -1,6 +1,6 @@
 // Lab: uses the page like a person, by pointer, touch and keys. Reads its state from window.raftarium.
 
-const patienceMs = 30_000; // for one condition; software rendering on a busy machine draws few pictures a second
+const patienceMs = 60_000; // for one condition; software rendering on a busy machine draws few pictures a second
 const doubleClickMs = 500;
 const samePlace = 24; // pixels between two clicks that may count as a double click
 
