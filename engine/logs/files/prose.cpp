@@ -81,10 +81,32 @@ std::size_t end_of_speaker(std::string_view line) {
              : 0;
 }
 
+// If a quotation begins at `at`, returns the mark that will close it.
+std::string_view quote_before(std::string_view line, std::size_t at) {
+  static constexpr std::pair<std::string_view, std::string_view> kQuotes[] = {
+      {"`", "`"}, {" \"", "\""}, {" '", "'"}, {" \xe2\x80\x9c", "\xe2\x80\x9d"}};
+  for (const auto& [opens, closes] : kQuotes) {
+    if (line.substr(0, at).ends_with(opens)) return closes;
+  }
+  return {};
+}
+
+// Returns the end of the quotation that begins at `at`, or npos. The log line may have quotes of its own.
+std::size_t end_of_quotation(std::string_view line, std::size_t at) {
+  const std::string_view mark = quote_before(line, at);
+  std::size_t end = mark.empty() ? kNone : line.find(mark, at);
+  while (mark != "`" && end != kNone && std::string_view("=[({:, ").find(line[end - 1]) != kNone) {
+    const std::size_t closes = line.find(mark, end + 1);
+    if (closes == kNone) break;
+    end = line.find(mark, closes + 1);
+  }
+  return end;
+}
+
 // Returns where an object or a date begins, or npos.
 std::size_t begin_of_record(std::string_view line) {
   for (std::size_t at = 0; at < line.size(); ++at) {
-    if (at > 0 && !is_blank(line[at - 1]) && line[at - 1] != '`') continue;
+    if (at > 0 && !is_blank(line[at - 1]) && quote_before(line, at).empty()) continue;
     Scan scan(line.substr(at));
     if (scan.take("{\"")) return at;
     scan.take('[');
@@ -97,11 +119,19 @@ std::size_t begin_of_record(std::string_view line) {
 Prose::Is quoted_in(std::string_view& line) {
   const std::size_t at = begin_of_record(line);
   if (at == kNone) return Prose::Is::Text;
-  line = line.substr(at, at > 0 && line[at - 1] == '`' ? line.find('`', at) - at : kNone);
+  line = line.substr(at, end_of_quotation(line, at) - at);
   Record record;
   take_apart(line, record);
-  return record.dialect != Dialect::Unknown || !record.logger.empty() ? Prose::Is::Excerpt
-                                                                      : Prose::Is::Text;
+  // A sentence may name a time too, but no level or logger follows it.
+  Scan scan(line.substr(line.starts_with('[') ? 1 : 0));
+  const bool has_prefix = take_stamp(scan) && scan.rest().find(record.message) > 2;
+  return record.dialect != Dialect::Unknown || !record.logger.empty() || has_prefix ? Prose::Is::Excerpt
+                                                                                    : Prose::Is::Text;
+}
+
+// Whether these words before a date are no collector's prefix, which has at most three: "The controller keeps saying".
+bool is_introduction(std::string_view text) {
+  return is_capitalised(text) && text.find_first_of("=|{[") == kNone && base::words_in(text).size() > 3;
 }
 
 }  // namespace
@@ -161,7 +191,12 @@ Prose::Is Prose::classify(std::string_view& line) {
   // Single backticks may enclose several lines.
   if (std::count(text.begin(), text.end(), '`') == 1 && (text.front() == '`' || text.back() == '`'))
     line = text.substr(text.front() == '`' ? 1 : 0, text.size() - 1);
-  return quotes || (!is_fenced_ && is_sentence(before)) ? quoted_in(line) : Is::Log;
+  if (quotes || (!is_fenced_ && is_sentence(before))) return quoted_in(line);
+  const bool may_quote =
+      record != kNone && (is_introduction(before) || !quote_before(text, record).empty());
+  if (!may_quote || is_fenced_ || quoted_in(text) != Is::Excerpt) return Is::Log;
+  line = text;
+  return Is::Excerpt;
 }
 
 Prose::Is Prose::read(std::string_view& line) {

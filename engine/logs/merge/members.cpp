@@ -161,6 +161,37 @@ class Census {
     }
   }
 
+  // Returns pairs of a log and a peer that cannot be its writer: the log goes on and misses nobody, while others miss
+  // that peer.
+  std::set<std::pair<Names::Id, Names::Id>> bystanders() {
+    constexpr TimeUs kRepeatUs = 10 * kSecondUs;  // between complaints about one outage, at most
+    std::map<Names::Id, std::set<TimeUs>> missed;
+    std::map<Names::Id, std::vector<TimeUs>> calm;
+    NameSet troubled;
+    for (const Event& event : found_.events) {
+      if (!peers_.contains(event.process)) continue;
+      const Names::Id log = sets_.of(own_[event.process]);
+      if (event.kind == Kind::PeerDown)
+        missed[sets_.of(event.peer)].insert({event.time_us, event.until_us});
+      if (event.kind == Kind::PeerDown || event.kind == Kind::TimedOut || event.kind <= Kind::RefusedStart)
+        troubled.insert(log);
+      calm[log].push_back(event.time_us);
+    }
+    std::set<std::pair<Names::Id, Names::Id>> pairs;
+    for (const auto& [log, times] : calm) {
+      for (const auto& peer : missed) {
+        const auto is_meanwhile = [&](TimeUs time_us) {
+          const auto next = peer.second.upper_bound(time_us);
+          return next != peer.second.begin() && next != peer.second.end() &&
+                 *next - *std::prev(next) <= kRepeatUs;
+        };
+        if (!troubled.contains(log) && std::any_of(times.begin(), times.end(), is_meanwhile))
+          pairs.emplace(log, peer.first);
+      }
+    }
+    return pairs;
+  }
+
   // Other logs mention the member of a nameless log by its id or address, so it could be listed twice. A log never
   // mentions its own member as a peer.
   void match_nameless_logs() {
@@ -181,13 +212,21 @@ class Census {
     if (nameless.empty() || all.size() > kMostCompared || nameless.size() > kMostCompared) return;
     NameSet without_log = all;
     std::erase_if(without_log, [&](Names::Id peer) { return peers_of.contains(peer); });
+    const std::set<std::pair<Names::Id, Names::Id>> apart = bystanders();
     const auto strangers = [&](Names::Id peer) {
       NameSet logs = nameless;
-      std::erase_if(logs, [&](Names::Id log) { return peers_of[log].contains(peer); });
+      std::erase_if(logs, [&](Names::Id log) {
+        return peers_of[log].contains(peer) || apart.contains({log, peer});
+      });
       return logs;
     };
-    // Three logs are usually those of a whole cluster.
-    const bool is_whole = without_log.size() <= nameless.size() &&
+    // Three logs are usually those of a whole cluster, unless a peer fits none of them, or one has too many peers.
+    const bool shows_more = std::any_of(without_log.begin(), without_log.end(),
+                                        [&](Names::Id peer) { return strangers(peer).empty(); }) ||
+                            std::any_of(peers_of.begin(), peers_of.end(), [&](const auto& log) {
+                              return log.second.size() >= peers_of.size();
+                            });
+    const bool is_whole = !shows_more && without_log.size() <= nameless.size() &&
                           (peers_of.size() > 2 || without_log.size() == nameless.size());
     for (std::size_t before = 0; std::exchange(before, without_log.size()) != without_log.size();) {
       for (const Names::Id peer : NameSet(without_log)) {

@@ -46,6 +46,11 @@ TEST_CASE("headings, sentences and commands that quote a message are no events")
       "Attached: config, log, picture\n" + kElected,
       "I see this: " + kElected,
       "It printed `" + kElected + "` and hung.",
+      "The first member keeps printing " + kElected,
+      "It says \"" + kElected + "\", and then nothing.",
+      "It says '" + kElected + "'.",
+      "It says \xe2\x80\x9c" + kElected + "\xe2\x80\x9d again.",
+      "I think that at 2026-03-01 10:00:05 " + kQuoted + "\n\n" + kElected,
       "- " + kElected,
       "`" + kElected + "\n`",
       "> ```text\n> " + kElected + "\n> ```",
@@ -56,6 +61,14 @@ TEST_CASE("headings, sentences and commands that quote a message are no events")
     CAPTURE(page);
     EXPECT(events_of_page(page) == "leader self=aa11 term=5;");
   }
+}
+
+TEST_CASE("a line that a sentence quotes keeps its own quotes, and needs no known form") {
+  const std::string vault = vault_follows(0, "10.0.0.1:8201");
+  EXPECT(members_in({{"issue.md", "It says \"" + vault.substr(0, vault.size() - 1) + "\" twice."}}) ==
+         "10.0.0.1:8201 ");
+  EXPECT(events_of_page("It says \"2026-03-01 10:00:00 INFO  [io] KafkaRaftClient:31 - [RaftManager id=4] "
+                        "Election has timed out\n\", and then nothing.") == "timed_out self=4;");
 }
 
 TEST_CASE("a fence or a sentence after the longest line is not part of its last word") {
@@ -145,4 +158,25 @@ TEST_CASE("three logs of warnings alone have three members") {
          "a b c ");
   EXPECT(members_in({{"a.log", lost + "dd44"}, {"b.log", lost + "dd44"}, {"c.log", lost + "dd44"}}) ==
          "a b c dd44? ");
+}
+
+TEST_CASE("three logs without names are not the whole cluster if their lines show more members") {
+  const auto lost = [](int second, const std::string& peer) {
+    return logs::time_at(second) + " W | rafthttp: lost the TCP streaming connection with peer " + peer +
+           '\n';
+  };
+  const auto slow = [](int second) { return logs::time_at(second) + " W | wal: sync duration of 1.5s\n"; };
+  // All of them miss dd44, so ee55 need not be the one that does not name it.
+  EXPECT(members_in({{"a.log", lost(1, "dd44") + lost(1, "ee55")},
+                     {"b.log", lost(1, "dd44") + lost(1, "ee55")},
+                     {"c.log", lost(1, "dd44")}}) == "a b c dd44? ee55? ");
+  // a has three peers.
+  EXPECT(members_in({{"a.log", lost(1, "dd44") + lost(1, "ee55") + lost(1, "bb22")},
+                     {"b.log", lost(1, "dd44")},
+                     {"c.log", lost(1, "ee55")}}) == "a b bb22? c dd44? ee55? ");
+  // c works on and misses nobody while the others miss dd44.
+  const std::string misses = lost(1, "dd44") + lost(6, "dd44") + lost(11, "dd44");
+  EXPECT(members_in({{"a.log", misses}, {"b.log", misses}, {"c.log", slow(4)}}) == "a b c dd44? ");
+  EXPECT(members_in({{"a.log", misses}, {"b.log", slow(8)}, {"c.log", slow(4)}}) == "a b c dd44? ");
+  EXPECT(members_in({{"a.log", misses}, {"b.log", misses}, {"c.log", slow(0)}}) == "a b c ");
 }
