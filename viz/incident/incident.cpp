@@ -4,6 +4,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/text.h"
 #include "logs/tell/reproduce.h"
 #include "viz/drawing/layout.h"
 #include "viz/incident/incident_lanes.h"
@@ -17,8 +18,10 @@ constexpr const char* kTitle = "Logs of this cluster";
 constexpr float kMargin = 16;
 constexpr float kLane = 36;
 constexpr float kLeastLane = 15;
-constexpr float kTimes = 104;          // px for the time of a sentence
-constexpr float kHeading = 34;         // px above a column
+constexpr float kTimes = 104;     // px for the time of a sentence
+constexpr float kHeading = 34;    // px above a column
+constexpr float kQuoteHead = 18;  // px for the time and place of a quoted line
+constexpr int kQuotedLines = 3;
 constexpr float kOutOfSight = 600;     // px around a list that are drawn too
 constexpr float kThreeColumns = 1100;  // px; in narrower windows, the stage and the causes share a place
 
@@ -183,6 +186,14 @@ class Incident : public GrowingIncident {
               fitted(small, heading(account()) + (zone.empty() ? "" : "; " + zone), room));
   }
 
+  // Returns an event's file and line. A path that is too wide loses its front, which tells least.
+  std::string place_within(const Pen& pen, const logs::Event& event, float width) const {
+    std::string place = history().collection().place(event.place);
+    while (place.find('/') != std::string::npos && text_width(pen, place) > width)
+      place.erase(0, place.find('/') + 1);
+    return place;
+  }
+
   // Draws the log line behind the selection.
   void draw_line(Rect area) {
     area.cut_top(8);
@@ -192,7 +203,10 @@ class Incident : public GrowingIncident {
     const bool none = lanes_.chosen() == logs::kNoEvent;
     const Pen pen =
         none ? ui_->regular(type::kSmall, theme().muted) : ui_->mono(type::kSmall, theme().text);
-    const std::string text = none ? lanes_.no_line() : quote(history(), lanes_.chosen());
+    const logs::Event* event = none ? nullptr : &history().events()[lanes_.chosen()];
+    const std::string text =
+        none ? lanes_.no_line()
+             : base::text(place_within(pen, *event, room.w / 3), "  ", history().collection().text(*event));
     draw_wrapped(ui_->list(), pen, room.min(), room.w, fitted_lines(pen, text, room.w, 2));
   }
 
@@ -290,11 +304,17 @@ class Incident : public GrowingIncident {
         std::size_t line_number = 0;
         const Pen mono = ui_->mono(type::kTiny, theme().muted);
         for (const logs::EventIndex sign : finding.quoted()) {
-          const Rect place{at.x + 4, at.y, width - 8, ui_->narrow() ? kTouchTarget : 20};
+          const logs::Event& event = history().events()[sign];
+          const std::string time = event.has_time ? when(history(), event.time_us) + "  " : "";
+          const float room = width - 16;
+          const std::string head = time + place_within(mono, event, room - text_width(mono, time));
+          const Words text = fitted_lines(mono, history().collection().text(event), room, kQuotedLines);
+          const float high = kQuoteHead + wrapped_height(mono, room, text) + 4;
+          const Rect place{at.x + 4, at.y, width - 8, std::max(high, ui_->narrow() ? kTouchTarget : 0)};
           if (row(name + ".line." + std::to_string(line_number++), place, sign == lanes_.chosen()))
             lanes_.go_to_event(sign);
-          draw_text(ui_->list(), mono, {place.x + 4, place.center().y},
-                    fitted(mono, dated_quote(history(), sign), place.w - 8));
+          draw_text(ui_->list(), mono, {place.x + 4, place.y + kQuoteHead / 2}, fitted(mono, head, room));
+          draw_wrapped(ui_->list(), mono, {place.x + 4, place.y + kQuoteHead}, room, text);
           at.y += place.h;
         }
         at.y += 12;

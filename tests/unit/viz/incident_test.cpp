@@ -162,3 +162,14 @@ TEST_CASE("long names are cut to the parts that distinguish them") {
   EXPECT(shortened({"10.0.0.1", "10.0.1.1"}) == "10.0.0.1 10.0.1.1 ");
   EXPECT(shortened({"8e9e05c52164694d", "8e9e05c5216469ff"}) == "…4694d …469ff ");
 }
+
+TEST_CASE("a long path does not hide the text of a quoted line") {
+  Screen screen({1280, 800});
+  const std::string folders = "/home/operator/incidents/2026-03-01/collected/from/all/machines/var/log/";
+  screen.app().receive(make_incident(logs::Account(logs::read_lines(crash(), folders + "all.ndjson"))));
+  screen.draw(3);
+  const std::string words = screen.words_in("incident.why.0.line.0", screen.written());
+  CAPTURE(words);
+  EXPECT(words.find("all.ndjson:") != std::string::npos);
+  EXPECT(words.find("peer_down peer=a") != std::string::npos);
+}
