@@ -52,6 +52,12 @@ CASES = [
     Case("no_leader.log", r"no (leader|writes).* 4(\.\d)? s", says=("sync",), trouble=True),
     Case("leader_in_refusal.log", r"192\.0\.2\.12", says=(r"192\.0\.2\.3\S* (leads|led)",), trouble=True),
     Case("elections_without_winner.log", r"no (leader|writes).* 13(\.0)? s", never=("no trouble",), trouble=True),
+    Case("k3s_alarm.log", NO_SPACE, says=("alarm disarm",), trouble=True),
+    Case("kraft_unreachable.log", "cannot reach 0 and 2", says=("controller.quorum.voters",), trouble=True),
+    Case("two_servers.log", r"no majority while 192\.0\.2\.1", says=("only these two members",), trouble=True),
+    Case("one_voter.log", "s1 is the only voter.*gossip.*s2 and s3 have no vote", never=("Also:", "two members"),
+         trouble=True),
+    Case("own_leader_ignored.log", "41 no longer leads.*43 still takes it for the leader", trouble=True),
     # Prose is no log.
     Case("heading.md", never=("mismatch after a restart", r"\d{4} h", "another cluster")),
     Case("fences.md", says=(r"(kv-2\S*|6{8}-[-0-9]+) led",), never=("```",)),

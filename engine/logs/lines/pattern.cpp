@@ -230,6 +230,9 @@ std::size_t Pattern::take(std::size_t step, std::string_view text, std::size_t a
   const Slot slot = steps_[step].slot;
   const bool is_plain_vote =
       slot == Slot::Vote && !has_word(value, "prevote") && !has_word(value, "pre-vote");
+  const auto repeats = [&](const Step& earlier) { return earlier.slot == slot; };
+  const bool differs = slot != Slot::None && !values[slot].empty() && values[slot] != value;
+  if (differs && std::any_of(steps_.data(), steps_.data() + step, repeats)) return kNone;
   if (!is_plain_vote && value != "<nil>") values.offer(slot, value);
   return end;
 }

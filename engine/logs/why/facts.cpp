@@ -309,13 +309,15 @@ std::optional<Fact> never_joined(const Inquiry& in) {
       }));
 }
 
-// The learners in the configuration of the case's line, if there are several.
+// The learners in the configuration of the case's line, if there are several. The others are its voters.
 std::optional<Fact> learners(const Inquiry& in) {
   const std::uint32_t configuration =
       in.about.lines.empty() ? 0 : in.event(in.about.lines.front()).configuration;
   if (configuration == 0) return std::nullopt;
   Fact fact = in.about;
-  fact.members = in.history.members_of(in.history.collection().configurations[configuration - 1].learners);
+  const Configuration& told = in.history.collection().configurations[configuration - 1];
+  fact.members = in.history.members_of(told.learners);
+  fact.others = in.history.members_of(told.voters);
   return fact.members.size() > 1 ? std::optional(fact) : std::nullopt;
 }
 
@@ -332,6 +334,11 @@ std::optional<Fact> missing_logs(const Inquiry& in) {
 
 std::optional<Fact> voters_are(const Inquiry& in) {
   return holds(in.chronicle.voters.size() == number_in(in.argument));
+}
+
+// The logs name so many members. There may be more.
+std::optional<Fact> members_are(const Inquiry& in) {
+  return holds(in.chronicle.voters.empty() && in.history.members().size() == number_in(in.argument));
 }
 
 // The cluster had one voter at this time, like a new one. Vault seals it after creating its keys.
@@ -411,6 +418,7 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"at_least", at_least, Takes::Duration},
     {"times", so_often, Takes::Number},
     {"voters", voters_are, Takes::Number},
+    {"members", members_are, Takes::Number},
     {"detail_is", detail_is, Takes::Words},
     {"may_hide_stop", may_hide_stop, Takes::Words},
     {"goes_on", still_goes_on},

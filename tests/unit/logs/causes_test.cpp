@@ -145,7 +145,7 @@ TEST_CASE("every remedy is chosen for its product and versions, and fits the sam
       CAPTURE(remedy.product);
       const char* version = remedy.versions.empty() ? "" : remedy.versions[0] == '<' ? "0.1" : "v99.0.1";
       EXPECT(&known.remedy_for(cause, logs::product_named(remedy.product), version) == &remedy);
-      EXPECT((remedy.page.empty() || remedy.page.starts_with("https://")));
+      EXPECT(remedy.page.starts_with("https://"));
       if (!account) account = account_of_sample(cause.sample);
       logs::Knowledge alone{{cause}, {}, known.phrases};
       alone.causes[0].remedy = remedy;
