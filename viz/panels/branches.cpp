@@ -29,8 +29,9 @@ void name_field(Selection& selection, CommandSink& commands, Ui& ui, const Rect&
   state.begun = true;
   outline(ui.list(), field, ink(theme.accent), kCorner, 1.5F);
   if (written.entered) {
-    const std::string name = trimmed(state.name).substr(0, RenameState::kLongest);
-    if (!name.empty()) commands.steer({Kind::RenameBranch, static_cast<std::int64_t>(state.branch), name});
+    const std::string typed = trimmed(state.name).substr(0, RenameState::kLongest);
+    if (!typed.empty())
+      commands.steer({Kind::RenameBranch, static_cast<std::int64_t>(state.branch), typed});
   }
   if (written.entered || written.left) selection.renaming.reset();
 }

@@ -74,9 +74,9 @@ void draw_card(const Metrics& metrics, const Series& series, bool stacked, Ui& u
     const float x = plot.x + step * static_cast<float>(i);
     const Rect column{x, plot.y - 4, step, plot.h + 8};
     const bool pointed = column.contains(mouse) && ImGui::IsWindowHovered();
-    const double value = series.slices[i];
-    if (value > 0) {
-      const float high = std::max(2.0F, static_cast<float>(value / series.most) * plot.h);
+    const double amount = series.slices[i];
+    if (amount > 0) {
+      const float high = std::max(2.0F, static_cast<float>(amount / series.most) * plot.h);
       fill(list, {x + 0.5F, plot.bottom() - high, std::max(1.5F, step - 1), high},
            ink(color, pointed ? 1.0F : 0.8F), 1);
     }
@@ -86,7 +86,7 @@ void draw_card(const Metrics& metrics, const Series& series, bool stacked, Ui& u
       ui.tooltip_now(text::kNotKeptLong, text::seconds(series.known_us, 2) + " s");
       continue;
     }
-    const Words what = short_number(value) + (series.unit.empty() ? " " + series.name : " " + series.unit);
+    const Words what = short_number(amount) + (series.unit.empty() ? " " + series.name : " " + series.unit);
     ui.tooltip_now(what, text::seconds(from, 1) + " – " + text::seconds(from + metrics.slice_us, 1) + " s");
   }
 }
