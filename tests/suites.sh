@@ -163,6 +163,7 @@ suite_scenarios() {
   count "needed" python3 tests/scenarios/needed.py build/release/bin/raftarium-cli
   count "results" python3 tests/scenarios/results.py build/release/bin/raftarium-cli
   count "logs" python3 tests/logs/logs.py build/release/bin/raftarium-cli
+  count "grading" python3 tests/grading/grading.py build/release/bin/raftarium-cli
   count "what earlier builds wrote" python3 tests/released/released.py build/release/bin/raftarium-cli
   count "schema" python3 tests/scenarios/schema.py build/release/bin/raftarium-cli
   count "traces for etcd's specification" python3 tests/scenarios/traces.py build/release/bin/raftarium-cli

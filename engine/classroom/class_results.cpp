@@ -3,15 +3,18 @@
 #include <algorithm>
 #include <map>
 
+#include "base/encoding.h"
 #include "classroom/grade.h"
+#include "classroom/own_tasks.h"
 
 namespace raftarium::classroom {
 
 namespace {
 
 const Exercise* exercise_named(const std::vector<Exercise>& more, const std::string& name) {
-  const auto own =
-      std::find_if(more.begin(), more.end(), [&](const Exercise& one) { return one.name == name; });
+  const auto own = std::find_if(more.begin(), more.end(), [&](const Exercise& one) {
+    return one.name == name || own_name(one.name) == name;
+  });
   return own != more.end() ? &*own : find_exercise(name);
 }
 
@@ -43,16 +46,35 @@ std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<
   return results;
 }
 
+std::vector<CommonMistake> common_mistakes(const GradeBook& book, const std::vector<Exercise>& more) {
+  constexpr std::size_t kMost = 3;
+  std::map<std::pair<std::string, std::string>, std::uint32_t> counts;  // by exercise and answer
+  for (const Grade& grade : book.grades) {
+    for (const std::string& answer : grade.mistakes) ++counts[{grade.exercise, answer}];
+  }
+  std::vector<CommonMistake> all;
+  for (const auto& [key, students] : counts) {
+    const Exercise* exercise = exercise_named(more, key.first);
+    if (exercise == nullptr) continue;
+    all.push_back({exercise->title, key.second, students,
+                   exercise->refuted_by.empty()
+                       ? "?exercise=" + base::query_encoded(exercise->name)
+                       : "?scenario=" + base::query_encoded(exercise->refuted_by)});
+  }
+  std::stable_sort(all.begin(), all.end(),
+                   [](const CommonMistake& a, const CommonMistake& b) { return a.students > b.students; });
+  all.resize(std::min(all.size(), kMost));
+  return all;
+}
+
 std::vector<std::string> without_work(const GradeBook& book, const Roster& roster) {
   std::vector<std::string> names;
-  for (const Roster::Student& student : roster.students) {
-    const auto is_theirs = [&](const Grade& grade) {
-      return std::find(student.ids.begin(), student.ids.end(), grade.student) != student.ids.end();
-    };
-    const bool has_name = !student.name.empty();  // some rosters have only ids
-    if (student.is_maximum || (!has_name && student.ids.empty())) continue;
-    if (std::none_of(book.grades.begin(), book.grades.end(), is_theirs))
-      names.push_back(has_name ? student.name : student.ids.front());
+  for (std::size_t row = 0; row < roster.students.size(); ++row) {
+    if (!roster.students[row].is_person() || roster.first_row(row) != row || book.remarks.count(row) > 0)
+      continue;
+    if (std::none_of(book.grades.begin(), book.grades.end(),
+                     [&](const Grade& grade) { return grade.row == row; }))
+      names.push_back(roster.students[row].called());
   }
   return names;
 }

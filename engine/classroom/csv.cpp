@@ -1,7 +1,9 @@
 #include "classroom/csv.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "base/encoding.h"
 #include "json/given_text.h"
 
 namespace raftarium::classroom {
@@ -11,19 +13,27 @@ namespace {
 constexpr std::size_t kMostBytes = 16U << 20U;
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-// The most frequent separator in the first line, outside quotes.
+constexpr std::size_t kMostCells = 2'000'000;
+
+// The separator that divides most of the first lines into the same number of cells, outside quotes. Titles above the
+// header and commas in names do not mislead it.
 char separator_of(std::string_view text) {
+  constexpr std::size_t kLines = 30;
   char best = ',';
-  std::ptrdiff_t most = 0;
-  const std::string_view first = text.substr(0, text.find('\n'));
+  std::pair<std::ptrdiff_t, std::size_t> most;  // lines, and separators in each
   for (const char candidate : {',', ';', '\t'}) {
+    std::vector<std::size_t> counts(1);
     bool quoted = false;
-    const auto count = std::count_if(first.begin(), first.end(), [&](char c) {
-      if (c == '"') quoted = !quoted;
-      return !quoted && c == candidate;
-    });
-    if (count > most) {
-      most = count;
+    for (std::size_t at = 0; at < text.size() && counts.size() <= kLines; ++at) {
+      if (text[at] == '"') quoted = !quoted;
+      if (quoted) continue;
+      if (text[at] == candidate) ++counts.back();
+      if ((text[at] == '\n' || text[at] == '\r') && counts.back() > 0) counts.push_back(0);
+    }
+    for (const std::size_t count : counts) {
+      const std::pair found(std::count(counts.begin(), counts.end(), count), count);
+      if (count == 0 || found <= most) continue;
+      most = found;
       best = candidate;
     }
   }
@@ -38,13 +48,14 @@ bool begins_with_mark(std::string_view bytes) {
 
 bool is_number(const std::string& cell) {
   const std::size_t first = cell[0] == '-' || cell[0] == '+' ? 1 : 0;
-  return cell.size() > first && cell.find_first_not_of("0123456789.", first) == std::string::npos;
+  return cell.size() > first && cell.find_first_not_of("0123456789.,", first) == std::string::npos;
 }
 
 std::string cell_text(std::string cell) {
   const bool formula =
       !cell.empty() && std::string_view("=+-@\t\r").find(cell[0]) != std::string_view::npos;
-  if (formula && !is_number(cell)) cell.insert(0, 1, '\'');
+  // A lone "-" is Moodle's "no grade".
+  if (formula && !is_number(cell) && cell != "-") cell.insert(0, 1, '\'');
   if (cell.find_first_of(",;\"\n\r\t") == std::string::npos) return cell;
   std::string quoted = "\"";
   for (const char c : cell) quoted += c == '"' ? "\"\"" : std::string(1, c);
@@ -53,15 +64,39 @@ std::string cell_text(std::string cell) {
 
 }  // namespace
 
+std::optional<std::string> from_windows_1252(std::string_view bytes) {
+  // The bytes 0x80 to 0x9f. All others are their own code points.
+  constexpr std::u16string_view kSpecial = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
+  static_assert(kSpecial.size() == 0x20);
+  if (begins_with_mark(bytes) || bytes.find('\0') != bytes.npos) return std::nullopt;
+  std::size_t valid = 0;
+  while (const std::size_t length = base::character_at(bytes, valid).bytes) valid += length;
+  if (valid == bytes.size()) return std::nullopt;
+  std::string text;
+  for (const char c : bytes) {
+    const auto byte = static_cast<unsigned char>(c);
+    base::append_utf8(text,
+                      byte >= 0x80 && byte < 0xa0 ? char32_t{kSpecial[byte - 0x80U]} : char32_t{byte});
+  }
+  return text;
+}
+
 base::Result<Table> read_table(const std::string& file, std::string_view bytes) {
-  const auto given = json::GivenText::decode(file, bytes, kMostBytes);
+  if (bytes.substr(0, 4) == "PK\3\4" || bytes.substr(0, 4) == "\xd0\xcf\x11\xe0")
+    return base::Error{file + ": expected a CSV file, got a workbook or an archive; save the table as CSV"};
+  const auto converted = from_windows_1252(bytes);
+  const auto given = json::GivenText::whole(file, converted ? *converted : bytes, kMostBytes);
   if (!given) return given.error();
   const std::string& text = given->text();
-  const char separator = separator_of(text);
+  const bool names_separator = text.size() > 5 && text.rfind("sep=", 0) == 0;  // a first line for Excel
+  const char separator = names_separator ? text[4] : separator_of(text);
+  const base::Error too_large{file + ": expected at most " + std::to_string(kMostCells) + " cells"};
+  std::size_t cells = 0;
   std::vector<Row> rows(1, Row(1));
   bool quoted = false;
   std::size_t opened = 0;
-  for (std::size_t at = 0; at < text.size(); ++at) {
+  for (std::size_t at = names_separator ? 5 : 0; at < text.size(); ++at) {
+    if (cells > kMostCells) return too_large;
     const char c = text[at];
     std::string& cell = rows.back().back();
     if (quoted) {
@@ -72,13 +107,16 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
       } else {
         quoted = false;
       }
-    } else if (c == '"' && cell.empty()) {
+    } else if (c == '"' && cell.find_first_not_of(' ') == std::string::npos) {
+      cell.clear();
       quoted = true;
       opened = at;
     } else if (c == separator) {
       rows.back().emplace_back();
+      ++cells;
     } else if (c == '\n' || (c == '\r' && (at + 1 == text.size() || text[at + 1] != '\n'))) {
       rows.emplace_back(1);
+      ++cells;
     } else if (c != '\r') {
       cell += c;
     }
@@ -94,9 +132,19 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   };
   rows.erase(std::remove_if(rows.begin(), rows.end(), is_blank), rows.end());
   if (rows.empty()) return base::Error{file + ": expected a table with a header, got nothing"};
-  Table table{std::move(rows.front()), {rows.begin() + 1, rows.end()}, separator, begins_with_mark(bytes)};
-  for (Row& row : table.rows) row.resize(table.header.size());
-  return table;
+  // A title may be shorter than the rows below it.
+  std::size_t width = rows.front().size();
+  for (const Row& row : rows) {
+    for (std::size_t i = width; i < row.size(); ++i) width = row[i].empty() ? width : i + 1;
+  }
+  if (rows.size() > kMostCells / width) return too_large;
+  for (Row& row : rows) row.resize(width);
+  // With the mark, Excel shows the accents that it wrote itself.
+  return Table{std::move(rows.front()),
+               {rows.begin() + 1, rows.end()},
+               separator,
+               begins_with_mark(bytes) || converted.has_value(),
+               converted.has_value()};
 }
 
 std::string to_csv(const Table& table) {

@@ -1,6 +1,7 @@
 #pragma once
 // Reads and writes CSV tables (RFC 4180) as school systems and spreadsheets do.
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,12 +17,17 @@ struct Table {
   std::vector<Row> rows;  // each as long as the header
   // The input's own format, kept for writing: some localized spreadsheets read only the separator that they write.
   char separator = ',';
-  bool has_mark = false;  // byte order mark, which tells Excel that the file is Unicode
+  bool has_mark = false;          // byte order mark, which tells Excel that the file is Unicode
+  bool was_windows_1252 = false;  // the input was no Unicode
 };
 
-// Accepts any encoding, and commas, semicolons or tabs, whichever is most frequent in the first line. Skips empty
-// rows and fills missing cells with empty text. Errors name the line.
+// Accepts Unicode and Windows-1252, and commas, semicolons or tabs, whichever divides most of the first lines. Skips
+// empty rows and fills missing cells with empty text. Errors name the line.
 base::Result<Table> read_table(const std::string& file, std::string_view bytes);
+
+// Windows-1252 as UTF-8. Excel's plain "CSV" and Notepad's "ANSI" are written in it. Returns nullopt if the bytes are
+// Unicode, or no text at all.
+std::optional<std::string> from_windows_1252(std::string_view bytes);
 
 // Writes UTF-8, with quotes where needed. An apostrophe is put before text that a spreadsheet would take for a
 // formula.

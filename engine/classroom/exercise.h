@@ -33,7 +33,8 @@ struct Answer {
   std::string says;
   std::optional<lab::Predicate> holds;
   std::optional<raft::Bug> bug;
-  std::string why;  // explanation for students who choose it
+  std::string why;        // explanation for students who choose it
+  std::size_t place = 0;  // its position in the file, from 0; a variant has another order
 };
 
 // A state to be reached after all goals before it.
@@ -59,23 +60,30 @@ struct Sample {
   std::vector<lab::Action> acts;
   std::string answer;
   std::string hears;  // part of the expected feedback; empty: this solves the exercise
+  std::string reason{};
 };
 
 struct Exercise {
-  std::string name;  // the file's name without folder and extension
+  std::string name;      // the file's name without folder and extension
+  std::string formerly;  // its name in earlier releases, which links and hand-ins may use; may be empty
   std::string title;
   std::string misconception;  // the wrong belief that the exercise disproves
+  std::string refuted_by;     // a built-in scenario that disproves it too; may be empty
   std::string task;
   std::vector<std::string> hints;  // each says more than the one before
   lab::Scenario scenario;          // includes `bugs` if there is a bug to find: do not show it
   std::string question;
   std::vector<Answer> answers;
+  std::string second_question;  // asks why; empty if there is none
+  std::vector<Answer> reasons;  // its answers
+  std::string because;          // explains the right answer; empty: its `why` does
   std::vector<Goal> goals;
   std::vector<Allowance> allowed;  // the only actions allowed; empty: any action, any number of times
   std::uint32_t par = 0;           // number of actions that are enough; 0: nothing to do
   std::vector<Advice> advice;
   std::vector<Sample> samples;        // the first one is the solution
   std::vector<sim::Property> unsaid;  // see leaves_unsaid()
+  std::size_t cases = 1;              // see case_of()
   std::uint64_t revision = 0;         // hash of the file's text
   std::string text;                   // the file's text, from which each student's variant is made
 
@@ -93,16 +101,32 @@ base::Result<Exercise> read_exercise(const std::string& file, std::string_view j
 
 // The built-in exercises by name (assets/exercises).
 const std::vector<Exercise>& exercises();
-// Returns null if there is none.
+// Also finds an exercise by its former name. Returns null if there is none.
 const Exercise* find_exercise(std::string_view name);
+// Today's name of a built-in exercise that was renamed. Any other name is returned unchanged.
+std::string present_name(const std::string& name);
+// The built-in exercises of earlier releases (assets/exercises/former), one in each line: its file's name, a space, and
+// its JSON. The page loads the same text on demand.
+std::string former_exercises();
+// The versions of one exercise in such a text, with their names of that time. Skips lines that cannot be read.
+std::vector<Exercise> versions_in(std::string_view former, const std::string& name);
 // The exercise as it was in some release. Returns null if no release had this revision.
 const Exercise* find_exercise(std::string_view name, std::uint64_t revision);
 
 // Normalizes an id: removes spaces around it and converts it to lower case.
 std::string normal_id(std::string_view student);
-// The student's own variant: its seed, names of servers, words and order of answers depend on `student`. If `student`
-// is empty, the exercise stays as it is in the file.
+// The student's own variant: its case, seed, names of servers, words and order of answers depend on `student`. If
+// `student` is empty, the exercise stays as it is in the file.
 Exercise exercise_for(const Exercise& exercise, std::string_view student);
+
+// Cases differ in more than names, so that they have different solutions. Case 0 is the file itself; the others are
+// the file with one entry of "cases" applied. REQUIRES: number < exercise.cases.
+base::Result<Exercise> case_of(const Exercise& exercise, std::size_t number);
+std::size_t case_for(const Exercise& exercise, std::string_view student);
+// The student's variant with the solution of `neighbour`, translated to the student's servers and words. Returns an
+// error if that solution needs a server or an answer that the variant lacks. REQUIRES: both ids are not empty.
+base::Result<Exercise> with_solution_of(const Exercise& exercise, std::string_view student,
+                                        std::string_view neighbour);
 
 // The seed of that variant. It shows whose work a recording is.
 std::uint64_t seed_for(const Exercise& exercise, std::string_view student);
@@ -111,7 +135,8 @@ std::uint64_t seed_for(const Exercise& exercise, std::string_view student);
 struct Work {
   std::string answer;  // Answer::says; empty if there is no question
   std::optional<lab::Scenario>
-      recording;  // lab::Timeline::recording() of the branch on which the goal is reached
+      recording;         // lab::Timeline::recording() of the branch on which the goal is reached
+  std::string reason{};  // the answer to the second question
 };
 
 struct Judgement {
@@ -122,6 +147,7 @@ struct Judgement {
   sim::TimeUs time_us = 0;  // virtual time at which the last goal was reached
   // Why the recording does not count, even if it reaches the goals: it was edited, or belongs to another exercise.
   std::string refused;
+  bool lacks_reason = false;  // the answer is right, but its reason is wrong or missing
 };
 
 Judgement judge(const Exercise& exercise, const Work& work);
@@ -136,9 +162,12 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
 // Plays a sample like a student would. The error names the action that makes no sense, and why.
 base::Result<Work> perform(const Exercise& exercise, const Sample& sample);
 
-// Tests a new exercise with `students` variants. Doing nothing must not solve it, the solution must solve it within
-// par, each wrong sample must fail with the expected feedback, and exactly one answer must be right. Returns one line
-// per problem.
+// True if this is the right one of exercise.answers or exercise.reasons.
+bool is_right(const Exercise& exercise, const Answer& answer);
+
+// Tests each case of a new exercise, and `students` variants. Doing nothing must not solve it, the solution must solve
+// it within par, each wrong sample must fail with the expected feedback, and exactly one answer must be right. Returns
+// one line per problem.
 std::vector<std::string> check(const Exercise& exercise, std::size_t students);
 
 }  // namespace raftarium::classroom

@@ -85,6 +85,41 @@ void shuffle(std::vector<T>& items, base::Prng& prng) {
     std::swap(items[i - 1], items[prng.below(static_cast<std::uint32_t>(i))]);
 }
 
+// Makes a student's variant from `root`, the text of one case. That case has `members` servers.
+base::Result<Exercise> variant(const Exercise& exercise, Json root, std::size_t members,
+                               const std::string& id) {
+  base::Prng prng(hash(exercise.name, id));
+  Own own;
+  for (std::size_t i = 0; i < members; ++i) own.servers.push_back(i);
+  shuffle(own.servers, prng);
+  std::vector<std::string> words(kWords.begin(), kWords.end());
+  shuffle(words, prng);
+  if (root.contains("own_words")) {
+    for (const Json& word : root["own_words"]) {
+      own.words.emplace_back(word.get<std::string>(), words.back());
+      words.pop_back();
+    }
+  }
+  root = all_renamed(root, own);
+  root["scenario"]["seed"] = seed_for(exercise, id);
+  auto read = read_exercise(exercise.name + ".json", json::dumped(root));
+  if (!read) return read;
+  shuffle(read->answers, prng);
+  shuffle(read->reasons, prng);
+  read->revision = exercise.revision;
+  read->text = exercise.text;
+  read->cases = exercise.cases;
+  return read;
+}
+
+Json root_of(const Exercise& exercise) {
+  return json::JsonText::read(exercise.name, exercise.text)->root();
+}
+
+Exercise own_case(const Exercise& exercise, std::string_view student) {
+  return case_of(exercise, case_for(exercise, student)).value();
+}
+
 }  // namespace
 
 std::string normal_id(std::string_view student) {
@@ -103,31 +138,28 @@ std::uint64_t seed_for(const Exercise& exercise, std::string_view student) {
   return hash(exercise.name, normal_id(student)) % kSeeds;
 }
 
+std::size_t case_for(const Exercise& exercise, std::string_view student) {
+  const std::string id = normal_id(student);
+  base::Prng prng(hash(exercise.name, id), 1);
+  return id.empty() ? 0 : prng.below(static_cast<std::uint32_t>(exercise.cases));
+}
+
 Exercise exercise_for(const Exercise& exercise, std::string_view student) {
   const std::string id = normal_id(student);
   if (id.empty()) return exercise;
-  const std::uint64_t seed = hash(exercise.name, id);
-  base::Prng prng(seed);
-  Json root = json::JsonText::read(exercise.name, exercise.text)->root();
-  Own own;
-  for (std::size_t i = 0; i < exercise.scenario.cluster.members; ++i) own.servers.push_back(i);
-  shuffle(own.servers, prng);
-  std::vector<std::string> words(kWords.begin(), kWords.end());
-  shuffle(words, prng);
-  if (root.contains("own_words")) {
-    for (const Json& word : root["own_words"]) {
-      own.words.emplace_back(word.get<std::string>(), words.back());
-      words.pop_back();
-    }
-  }
-  root = all_renamed(root, own);
-  root["scenario"]["seed"] = seed_for(exercise, id);
-  auto read = read_exercise(exercise.name + ".json", json::dumped(root));
-  CHECK(read.ok(), exercise.name, " of ", id, ": ", read.error().message);
-  shuffle(read->answers, prng);
-  read->revision = exercise.revision;
-  read->text = exercise.text;
-  return std::move(*read);
+  const Exercise one = own_case(exercise, id);
+  auto own = variant(exercise, root_of(one), one.scenario.cluster.members, id);
+  CHECK(own.ok(), exercise.name, " of ", id, ": ", own.error().message);
+  return std::move(*own);
+}
+
+base::Result<Exercise> with_solution_of(const Exercise& exercise, std::string_view student,
+                                        std::string_view neighbour) {
+  const Exercise one = own_case(exercise, student);
+  Json root = root_of(one);
+  root["solution"] = root_of(own_case(exercise, neighbour))["solution"];
+  root.erase("wrong");
+  return variant(exercise, std::move(root), one.scenario.cluster.members, normal_id(student));
 }
 
 }  // namespace raftarium::classroom

@@ -1,6 +1,7 @@
 // The format of exercises.
 
 #include <algorithm>
+#include <utility>
 
 #include "base/hash.h"
 #include "classroom/exercise.h"
@@ -19,6 +20,7 @@ constexpr std::size_t kMostText = 2000;
 constexpr std::size_t kMostShort = 300;
 constexpr std::size_t kMostHints = 3;
 constexpr std::size_t kMostAnswers = 6;
+constexpr std::size_t kMostCases = 10;
 constexpr std::size_t kMostGoals = 10;
 constexpr std::size_t kMostSamples = 10;
 
@@ -53,10 +55,12 @@ class Reader {
       : file_(std::move(file)), fields_(text), root_(text.root()), exercise_(exercise) {}
 
   void read() {
-    if (!fields_.is_object(
-            root_, "",
-            {"exercise", "title", "misconception", "task", "hints", "own_words", "scenario", "question",
-             "answers", "unsaid", "goals", "allowed", "par", "advice", "solution", "wrong"}))
+    if (!fields_.is_object(root_, "", {"exercise", "title",      "misconception",   "task",
+                                       "hints",    "own_words",  "scenario",        "question",
+                                       "answers",  "unsaid",     "goals",           "allowed",
+                                       "par",      "advice",     "solution",        "wrong",
+                                       "formerly", "refuted_by", "second_question", "reasons",
+                                       "because",  "cases"}))
       return;
     if (!fields_.integer(root_, "", "exercise", 1, kExerciseVersion))
       fields_.miss("", {"exercise"},
@@ -65,6 +69,15 @@ class Reader {
     exercise_.misconception = fields_.text(root_, "", "misconception", kMostShort, true);
     exercise_.task = fields_.text(root_, "", "task", kMostText, true);
     exercise_.question = fields_.text(root_, "", "question", kMostText, false);
+    exercise_.second_question = fields_.text(root_, "", "second_question", kMostText, false);
+    exercise_.because = fields_.text(root_, "", "because", kMostText, false);
+    exercise_.formerly = fields_.text(root_, "", "formerly", kMostShort, false);
+    exercise_.refuted_by = fields_.text(root_, "", "refuted_by", kMostShort, false);
+    each("cases", kMostCases, [&](const Json& value, const std::string& path) {
+      if (!value.is_object() || value.contains("cases"))
+        fields_.complain(path, "expected the fields that differ in this case, without \"cases\"");
+      ++exercise_.cases;
+    });
     each("hints", kMostHints, [&](const Json& value, const std::string& path) {
       if (!value.is_string()) return fields_.complain(path, "expected a text, got " + json::kind_of(value));
       exercise_.hints.push_back(value.get<std::string>());
@@ -73,7 +86,10 @@ class Reader {
       if (!value.is_string() || value.get_ref<const std::string&>().empty())
         fields_.complain(path, "expected a word, got " + json::kind_of(value));
     });
-    each("answers", kMostAnswers, [&](const Json& value, const std::string& path) { answer(value, path); });
+    each("answers", kMostAnswers,
+         [&](const Json& value, const std::string& path) { answer(value, path, exercise_.answers); });
+    each("reasons", kMostAnswers,
+         [&](const Json& value, const std::string& path) { answer(value, path, exercise_.reasons); });
     each("unsaid", sim::kPropertyCount, [&](const Json& value, const std::string& path) {
       json::Words known;
       for (std::size_t i = 0; i < sim::kPropertyCount; ++i)
@@ -105,6 +121,10 @@ class Reader {
       fields_.miss("", {"answers", "goals"}, "expected \"answers\" to choose from, or \"goals\" to reach");
     if (exercise_.answers.empty() != exercise_.question.empty())
       fields_.miss("", {"question", "answers"}, "\"question\" and \"answers\" need each other");
+    if (exercise_.reasons.empty() != exercise_.second_question.empty() ||
+        (exercise_.answers.empty() && !exercise_.reasons.empty()))
+      fields_.miss("", {"second_question", "reasons"},
+                   "\"second_question\" and \"reasons\" need each other, and a \"question\"");
     if (exercise_.answers.size() == 1)
       fields_.complain("answers", "expected at least two answers, got one");
     if (exercise_.goals.empty() != (exercise_.par == 0))
@@ -133,12 +153,13 @@ class Reader {
     return read;
   }
 
-  void answer(const Json& value, const std::string& path) {
+  void answer(const Json& value, const std::string& path, std::vector<Answer>& all) {
     if (!fields_.is_object(value, path, {"says", "if", "bug", "why"})) return;
     Answer answer;
     answer.says = fields_.text(value, path, "says", kMostShort, true);
     answer.why = fields_.text(value, path, "why", kMostText, true);
-    for (const Answer& other : exercise_.answers) {
+    answer.place = all.size();
+    for (const Answer& other : all) {
       if (other.says == answer.says) fields_.complain(path, "two answers say the same");
     }
     if (value.contains("if") == value.contains("bug"))
@@ -153,7 +174,7 @@ class Reader {
       if (const auto bug = fields_.choice(value["bug"], FieldReader::join(path, "bug"), known))
         answer.bug = static_cast<raft::Bug>(*bug);
     }
-    exercise_.answers.push_back(std::move(answer));
+    all.push_back(std::move(answer));
   }
 
   void allowances() {
@@ -173,16 +194,27 @@ class Reader {
   // The actions have the format of scenarios and are read by the same code.
   void sample(const Json& value, const std::string& path) {
     const bool wrong = path != "solution";
-    json::Words known{"do", "answer"};
+    json::Words known{"do", "answer", "reason"};
     if (wrong) known.emplace_back("hears");
     if (!fields_.is_object(value, path, known)) return;
     Sample sample;
-    sample.answer = fields_.text(value, path, "answer", kMostShort, false);
+    const auto chosen = [&](const char* field, const std::vector<Answer>& all, const char* wanted) {
+      std::string says = fields_.text(value, path, field, kMostShort, false);
+      const bool offered =
+          std::any_of(all.begin(), all.end(), [&](const Answer& answer) { return answer.says == says; });
+      if (!offered && (!says.empty() || !all.empty())) fields_.complain(path, wanted);
+      return says;
+    };
+    sample.answer =
+        chosen("answer", exercise_.answers, "expected an \"answer\" that is one of \"answers\"");
+    sample.reason = chosen("reason", exercise_.reasons, "expected a \"reason\" that is one of \"reasons\"");
     if (wrong) sample.hears = fields_.text(value, path, "hears", kMostShort, true);
-    const bool offered = std::any_of(exercise_.answers.begin(), exercise_.answers.end(),
-                                     [&](const Answer& answer) { return answer.says == sample.answer; });
-    if (!offered && (!sample.answer.empty() || !exercise_.answers.empty()))
-      fields_.complain(path, "expected an \"answer\" that is one of \"answers\"");
+    // All cases share one list of mistakes, and the mistake of one case may be the solution of another.
+    const bool chooses_right = wrong && root_.contains("cases") && !value.contains("do") &&
+                               !exercise_.samples.empty() && exercise_.goals.empty() &&
+                               sample.answer == exercise_.samples.front().answer &&
+                               (sample.reason == exercise_.samples.front().reason);
+    if (chooses_right) return;
     if (value.contains("do")) {
       Json carrier = root_["scenario"];
       carrier.erase("expect");
@@ -205,11 +237,36 @@ class Reader {
   Exercise& exercise_;
 };
 
+// Reads everything except the contents of "cases".
+base::Result<Exercise> read_one_case(const std::string& file, std::string_view json) {
+  const auto given = json::GivenText::decode(file, json, json::kMaxJsonBytes);
+  if (!given) return given.error();
+  const auto text = json::JsonText::read(file, json);
+  if (!text) return text.error();
+  if (!text->root().is_object())
+    return text->error("", "expected an object, got " + json::kind_of(text->root()));
+  Exercise exercise;
+  const auto scenario = text->root().find("scenario");
+  if (scenario == text->root().end() || !scenario->is_object())
+    return text->error("", "the field \"scenario\" is missing: the cluster and its events");
+  auto read = lab::parse_scenario(file, alone(given->text(), text->value_at("scenario")));
+  if (!read) return read.error();
+  exercise.name = read->name;
+  exercise.scenario = std::move(*read);
+  Reader reader(file, *text, exercise);
+  reader.read();
+  if (!reader.sound()) return reader.error();
+  exercise.text = json::dumped(text->root());
+  base::Hasher hasher;
+  hasher.add(exercise.text);
+  exercise.revision = hasher.digest();
+  return exercise;
+}
+
 std::vector<Exercise> read_all(std::span<const embedded::File> files) {
   std::vector<Exercise> read;
   for (const embedded::File& file : files) {
-    auto exercise = read_exercise(std::string(file.name),
-                                  {reinterpret_cast<const char*>(file.bytes.data()), file.bytes.size()});
+    auto exercise = read_one_case(std::string(file.name), file.text());  // the tests read their cases
     CHECK(exercise.ok(), exercise.error().message);
     exercise->name.resize(
         std::min(exercise->name.size(), exercise->name.find('.')));  // removes the version's number, too
@@ -249,28 +306,23 @@ bool is_exercise(std::string_view bytes) {
 }
 
 base::Result<Exercise> read_exercise(const std::string& file, std::string_view json) {
-  const auto given = json::GivenText::decode(file, json, json::kMaxJsonBytes);
-  if (!given) return given.error();
-  const auto text = json::JsonText::read(file, json);
-  if (!text) return text.error();
-  if (!text->root().is_object())
-    return text->error("", "expected an object, got " + json::kind_of(text->root()));
-  Exercise exercise;
-  const auto scenario = text->root().find("scenario");
-  if (scenario == text->root().end() || !scenario->is_object())
-    return text->error("", "the field \"scenario\" is missing: the cluster and its events");
-  auto read = lab::parse_scenario(file, alone(given->text(), text->value_at("scenario")));
-  if (!read) return read.error();
-  exercise.name = read->name;
-  exercise.scenario = std::move(*read);
-  Reader reader(file, *text, exercise);
-  reader.read();
-  if (!reader.sound()) return reader.error();
-  exercise.text = json::dumped(text->root());
-  base::Hasher hasher;
-  hasher.add(exercise.text);
-  exercise.revision = hasher.digest();
+  auto exercise = read_one_case(file, json);
+  for (std::size_t i = 1; exercise && i < exercise->cases; ++i) {
+    if (const auto one = case_of(*exercise, i); !one)
+      return base::Error{file + ": with cases[" + std::to_string(i - 1) + "]: " + one.error().message};
+  }
   return exercise;
+}
+
+base::Result<Exercise> case_of(const Exercise& exercise, std::size_t number) {
+  Json root = json::JsonText::read(exercise.name, exercise.text)->root();
+  if (exercise.cases > 1) {
+    const Json all = std::exchange(root["cases"], Json::array());
+    if (number > 0) root.merge_patch(all[number - 1]);
+  }
+  auto read = read_one_case(exercise.name + ".json", json::dumped(root));
+  if (read) read->revision = exercise.revision;
+  return read;
 }
 
 const std::vector<Exercise>& exercises() {
@@ -279,19 +331,45 @@ const std::vector<Exercise>& exercises() {
 }
 
 const Exercise* find_exercise(std::string_view name) {
-  const auto found = std::find_if(exercises().begin(), exercises().end(),
-                                  [&](const Exercise& exercise) { return exercise.name == name; });
+  const auto found = std::find_if(exercises().begin(), exercises().end(), [&](const Exercise& exercise) {
+    return exercise.name == name || (exercise.formerly == name && !name.empty());
+  });
   return found == exercises().end() ? nullptr : &*found;
+}
+
+std::string present_name(const std::string& name) {
+  const Exercise* known = find_exercise(name);
+  return known == nullptr ? name : known->name;
+}
+
+std::string former_exercises() {
+  std::string all;
+  for (const embedded::File& file : embedded::former_exercises::files())
+    all.append(file.name).append(" ").append(file.text()).append("\n");
+  return all;
+}
+
+std::vector<Exercise> versions_in(std::string_view former, const std::string& name) {
+  std::vector<Exercise> versions;
+  while (!former.empty()) {
+    const std::string_view line = former.substr(0, former.find('\n'));
+    former.remove_prefix(std::min(line.size() + 1, former.size()));
+    const std::string then(line.substr(0, line.find('.')));
+    if (present_name(then) != present_name(name)) continue;
+    auto read = read_exercise(then + ".json", line.substr(line.find(' ') + 1));
+    if (read) versions.push_back(std::move(*read));
+  }
+  return versions;
 }
 
 const Exercise* find_exercise(std::string_view name, std::uint64_t revision) {
   static const std::vector<Exercise> kFormer = read_all(embedded::former_exercises::files());
   const Exercise* present = find_exercise(name);
   if (present != nullptr && present->revision == revision) return present;
-  const auto found = std::find_if(kFormer.begin(), kFormer.end(), [&](const Exercise& exercise) {
-    return exercise.name == name && exercise.revision == revision;
-  });
-  return found == kFormer.end() ? nullptr : &*found;
+  for (const Exercise& former : kFormer) {
+    if (former.name == name && former.revision == revision) return &former;
+  }
+  return nullptr;
 }
 
 }  // namespace raftarium::classroom

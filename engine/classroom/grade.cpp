@@ -1,52 +1,83 @@
 #include "classroom/grade.h"
 
 #include <algorithm>
-#include <map>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "base/hash.h"
+#include "base/text.h"
 #include "classroom/own_tasks.h"
-#include "json/field_reader.h"
+#include "classroom/seating.h"
 
 namespace raftarium::classroom {
 
 namespace {
 
-using json::Json;
-using Key = std::pair<std::string, std::string>;  // student, exercise
+// Wrong first answers, in the words of the student's case before its servers were renamed.
+std::vector<std::string> first_mistakes(const Exercise& exercise, const Exercise& own,
+                                        const std::string& student, const Submission& submission) {
+  std::vector<std::string> mistakes;
+  const auto note = [&](std::vector<Answer> Exercise::*answers, const std::string& first) {
+    for (const Answer& answer : own.*answers) {
+      if (answer.says != first || is_right(own, answer)) continue;
+      const Exercise plain = case_of(exercise, case_for(exercise, student)).value();
+      mistakes.push_back((plain.*answers)[answer.place].says);
+    }
+  };
+  // Earlier releases kept only the last answer.
+  const bool is_first = submission.first_answer.empty() && submission.attempts == 1;
+  note(&Exercise::answers, is_first ? submission.work.answer : submission.first_answer);
+  note(&Exercise::reasons, submission.first_reason);
+  return mistakes;
+}
 
 class Grader {
  public:
-  Grader(const std::vector<Exercise>& more, const Roster* roster) : roster_(roster) {
+  Grader(const std::vector<Exercise>& more, const Roster* roster, const Assignment* set)
+      : roster_(roster), set_(set) {
     for (const Exercise& exercise : more) own_[own_name(exercise.name)] = &exercise;
+    if (set == nullptr) return;
+    for (const Exercise& exercise : set->brought) own_[exercise.name] = &exercise;
   }
 
   // Notes a student whose work others could have copied.
   void note(const std::string& student) { students_.insert(normal_id(student)); }
 
-  void add(const std::string& file, const HandIn& hand_in) {
+  // Returns false if none of its exercises counts.
+  bool add(const std::string& file, const HandIn& hand_in, const Seat& seat) {
+    bool counts_any = false;
     for (const Submission& submission : hand_in.submissions) {
-      Grade grade = graded(hand_in.student, submission);
+      const Exercise* known = exercise_of(submission);
+      const std::string column = column_of(submission, known);
+      if (column.empty()) continue;
+      counts_any = true;
+      Grade grade;
+      grade.student = normal_id(hand_in.student);
+      grade.exercise = column;
+      grade.attempts = submission.attempts;
+      grade.seconds = submission.seconds;
       grade.file = file;
-      const Key key{whose(grade.student), grade.exercise};
-      std::vector<Count>& counts = counts_[key];
-      count(counts, {submission.attempts, submission.seconds, digest_of(submission.work)});
-      Grade& best = grades_.try_emplace(key, grade).first->second;
-      const auto rank = [](const Grade& g) { return std::tuple(g.solved, g.refused.empty(), ~g.acts); };
-      if (rank(grade) > rank(best)) best = std::move(grade);
+      grade.row = seat.row;
+      grade.refused = seat.refused;
+      if (grade.refused.empty()) replay(submission, known, grade);
+      keep(std::move(grade), submission);
     }
+    return counts_any;
   }
 
   std::vector<Grade> grades() const {
     std::vector<Grade> all;
-    all.reserve(grades_.size());
-    for (const auto& [key, best] : grades_) {
-      all.push_back(best);
-      all.back().attempts = all.back().seconds = 0;
-      for (const Count& count : counts_.at(key)) {
-        all.back().attempts += count.attempts;
-        all.back().seconds += count.seconds;
+    all.reserve(results_.size());
+    for (const auto& [key, result] : results_) {
+      Grade& grade = all.emplace_back(result.best);
+      // An exercise that was handed in under both of its names has one column.
+      if (columns_.count(present_name(grade.exercise)) > 0 && own_.count(grade.exercise) == 0)
+        grade.exercise = present_name(grade.exercise);
+      grade.attempts = grade.seconds = 0;
+      for (const Count& count : result.counts) {
+        grade.attempts += count.attempts;
+        grade.seconds += count.seconds;
       }
     }
     return all;
@@ -76,37 +107,49 @@ class Grader {
   }
   static std::uint64_t digest_of(const Work& work) {
     base::Hasher hasher;
-    hasher.add(work.answer);
+    hasher.add(work.answer + work.reason);
     hasher.add(work.recording ? lab::to_json(*work.recording, false) : std::string());
     return hasher.digest();
   }
 
-  bool takes_part(const std::string& id) const {
-    return roster_ == nullptr || roster_->find(id) != nullptr;
-  }
-  // Maps all ids of a student to the first one.
-  std::string whose(const std::string& id) const {
-    const Roster::Student* student = roster_ == nullptr ? nullptr : roster_->find(id);
-    return student == nullptr ? id : student->ids.front();
+  // Keeps the best grade of each student and exercise.
+  void keep(Grade grade, const Submission& submission) {
+    columns_.insert(grade.exercise);
+    const bool has_id = grade.row && !roster_->students[*grade.row].ids.empty();
+    const Key key{has_id ? roster_->students[*grade.row].ids.front() : grade.student, grade.row,
+                  own_.count(grade.exercise) > 0 ? grade.exercise : present_name(grade.exercise)};
+    Result& result = results_.try_emplace(key, Result{grade, {}}).first->second;
+    if (grade.refused.empty() || result.counts.empty())
+      count(result.counts, {submission.attempts, submission.seconds, digest_of(submission.work)});
+    const auto rank = [](const Grade& g) { return std::tuple(g.solved, g.refused.empty(), ~g.acts); };
+    if (grade.mistakes.empty()) grade.mistakes = result.best.mistakes;
+    if (rank(grade) > rank(result.best)) result.best = std::move(grade);
   }
 
-  Grade graded(const std::string& student, const Submission& submission) const {
-    Grade grade;
-    grade.student = normal_id(student);
-    grade.exercise = submission.exercise;
-    grade.attempts = submission.attempts;
-    grade.seconds = submission.seconds;
-    const Exercise* known = exercise_of(submission);
-    if (known != nullptr) grade.exercise = known->name;
-    if (!takes_part(grade.student)) {
-      grade.refused = "no student on the roster has this id";
-    } else if (known == nullptr) {
+  // The name under which a submission counts. Returns an empty text if it is not in the set.
+  std::string column_of(const Submission& submission, const Exercise* known) const {
+    std::string name = known == nullptr ? submission.exercise : known->name;
+    if (set_ == nullptr) return name;
+    const bool is_own =
+        known != nullptr && known != find_exercise(submission.exercise, submission.revision);
+    for (const std::string& wanted : set_->names) {
+      const auto own = own_.find(wanted);
+      const bool is_it = own == own_.end() ? !is_own && present_name(wanted) == present_name(name)
+                                           : (is_own ? own->second->revision == known->revision
+                                                     : known == nullptr && name == wanted);
+      if (is_it) return wanted;
+    }
+    return {};
+  }
+
+  void replay(const Submission& submission, const Exercise* known, Grade& grade) const {
+    if (known == nullptr) {
       const bool is_named =
           own_.count(submission.exercise) > 0 || find_exercise(submission.exercise) != nullptr;
       grade.refused = is_named ? "it was made with another version of the exercise"
                                : "there is no exercise of this name";
+      return;
     }
-    if (!grade.refused.empty()) return grade;
     Exercise done = *known;
     done.name = submission.exercise;  // the variant depends on this name
     const Exercise own = exercise_for(done, grade.student);
@@ -117,11 +160,12 @@ class Grader {
     grade.refused = judgement.refused;
     grade.acts = judgement.acts;
     grade.time_us = judgement.time_us;
-    if (!grade.refused.empty() && submission.work.recording) {
+    if (grade.refused.empty()) {
+      grade.mistakes = first_mistakes(done, own, grade.student, submission);
+    } else if (submission.work.recording) {
       const std::string other = author(done, submission.work.recording->cluster.seed, grade.student);
       if (!other.empty()) grade.refused = "this is the work of " + other;
     }
-    return grade;
   }
 
   // The exercise as it was when the student did it. A class may have started a built-in exercise in an earlier
@@ -144,157 +188,71 @@ class Grader {
     return {};
   }
 
+  using Key = std::tuple<std::string, std::optional<std::size_t>, std::string>;  // student, row, exercise
+  struct Result {
+    Grade best;
+    std::vector<Count> counts;
+  };
+
   const Roster* roster_;
+  const Assignment* set_;
   std::map<std::string, const Exercise*, std::less<>> own_;  // by name
   std::set<std::string> students_;
-  std::map<Key, Grade> grades_;  // the best grade for each key
-  std::map<Key, std::vector<Count>> counts_;
+  std::set<std::string> columns_;
+  std::map<Key, Result> results_;
 };
-
-std::string seconds_of(sim::TimeUs time_us) {
-  return std::to_string(time_us / 1'000'000) + "." + std::to_string(time_us / 100'000 % 10);
-}
-
-// For students without a readable submission: one of the unreadable files may be theirs.
-std::string unread_told(const GradeBook& book) {
-  constexpr std::size_t kMost = 5;
-  std::string all;
-  for (std::size_t i = 0; i < std::min(kMost, book.unread_files.size()); ++i)
-    all += (i > 0 ? ", " : "") + book.unread_files[i];
-  if (book.unread_files.size() > kMost) all += " and others";
-  return all.empty() ? all : "no readable work from this student; unreadable files: " + all;
-}
-
-std::string verdict(const Grade& grade) {
-  return grade.refused.empty() ? grade.says : "Refused: " + grade.refused;
-}
 
 }  // namespace
 
-GradeBook grade(const std::vector<HandedIn>& files, const std::vector<Exercise>& more,
-                const Roster* roster) {
+GradeBook grade(const HandInFiles& found, const std::vector<Exercise>& more, const Roster* roster,
+                const Assignment* set) {
   GradeBook book;
-  Grader grader(more, roster);
-  if (roster != nullptr) {
-    for (const Roster::Student& student : roster->students) {
-      for (const std::string& id : student.ids) grader.note(id);
-    }
+  Grader grader(more, roster, set);
+  Seating seating(roster, book.remarks);
+  for (std::size_t row = 0; roster != nullptr && row < roster->students.size(); ++row) {
+    for (const std::string& id : roster->students[row].ids) grader.note(id);
   }
-  std::vector<std::pair<std::string, HandIn>> read;
-  for (const HandedIn& file : files) {
+  const auto complain = [&](const HandedIn& file, const std::string& why) {
+    book.unread.push_back(why);
+    if (!seating.place_unread(file, why)) book.unread_files.push_back(file.file);
+  };
+  std::vector<std::pair<const HandedIn*, HandIn>> read;
+  for (const HandedIn& file : found.files) {
     auto hand_in = read_hand_in(file.file, file.bytes);
     if (!hand_in) {
-      book.unread.push_back(hand_in.error().message);
-      book.unread_files.push_back(file.file);
+      complain(file, hand_in.error().message);
       continue;
     }
     grader.note(hand_in->student);
-    read.emplace_back(file.file, std::move(*hand_in));
+    seating.note(file, hand_in->student);
+    read.emplace_back(&file, std::move(*hand_in));
   }
-  for (const auto& entry : read) grader.add(entry.first, entry.second);
+  for (std::size_t i = 0; i < found.unread.size(); ++i) complain(found.unread_files[i], found.unread[i]);
+  for (const auto& [file, hand_in] : read) {
+    const Seat seat = seating.place(*file, hand_in.student);
+    if (!grader.add(file->file, hand_in, seat) && seat.row)
+      seating.remark(*seat.row, set == nullptr ? "handed in a file without exercises"
+                                               : "handed in a file without exercises of this set");
+  }
   book.grades = grader.grades();
+  book.has_set = set != nullptr;
+  std::set<std::string> names;
+  for (const Grade& grade : book.grades) names.insert(grade.exercise);
+  book.exercises = set != nullptr ? set->names : std::vector(names.begin(), names.end());
   return book;
 }
 
-Table to_table(const GradeBook& book, const Roster* roster) {
-  std::set<std::string> names;
-  for (const Grade& grade : book.grades) names.insert(grade.exercise);
-  Table table;
-  std::vector<std::pair<Row, Roster::Student>> students;  // the first cells, and the student
-  if (roster != nullptr) {
-    table = roster->table;
-    table.rows.clear();
-    for (std::size_t i = 0; i < roster->table.rows.size(); ++i)
-      students.emplace_back(roster->table.rows[i], roster->students[i]);
-  } else {
-    table.header = {"student"};
-    for (const Grade& grade : book.grades) {
-      if (students.empty() || students.back().first.front() != grade.student)
-        students.push_back({{grade.student}, {grade.student, {grade.student}}});
-    }
-  }
-  for (const std::string& name : names) table.header.push_back(name);
-  for (const char* column : {"solved", "attempts", "actions", "minutes", "remarks"})
-    table.header.emplace_back(column);
-  for (auto& [row, student] : students) {
-    const std::vector<std::string>& ids = student.ids;
-    if (student.is_maximum) {
-      for (std::size_t i = 0; i < names.size(); ++i) row.emplace_back("1");
-      row.push_back(std::to_string(names.size()));
-      row.resize(table.header.size());
-      table.rows.push_back(row);
-      continue;
-    }
-    std::size_t solved = 0;
-    std::uint32_t attempts = 0;
-    std::uint32_t acts = 0;
-    std::uint32_t seconds = 0;
-    std::string remarks;
-    bool has_work = false;
-    for (const std::string& name : names) {
-      std::string mark;
-      for (const Grade& grade : book.grades) {
-        if (grade.exercise != name || std::find(ids.begin(), ids.end(), grade.student) == ids.end())
-          continue;
-        has_work = true;
-        mark = grade.solved ? "1" : "0";
-        solved += grade.solved ? 1 : 0;
-        attempts += grade.attempts;
-        acts += grade.acts;
-        seconds += grade.seconds;
-        if (!grade.refused.empty()) remarks += (remarks.empty() ? "" : "; ") + name + ": " + grade.refused;
-      }
-      row.push_back(mark);
-    }
-    for (const std::uint64_t sum : {std::uint64_t{solved}, std::uint64_t{attempts}, std::uint64_t{acts},
-                                    std::uint64_t{(seconds + 30) / 60}})
-      row.push_back(std::to_string(sum));
-    if (ids.empty()) remarks = "the roster has no id for this student, so work cannot be matched";
-    row.push_back(has_work || ids.empty() ? remarks : unread_told(book));
-    table.rows.push_back(row);
-  }
-  return table;
+GradeBook grade(const std::vector<HandedIn>& files, const std::vector<Exercise>& more,
+                const Roster* roster) {
+  return grade(HandInFiles{files}, more, roster, nullptr);
 }
 
-std::string acts_told(const Grade& grade) {
-  return std::to_string(grade.acts) + (grade.acts == 1 ? " action (" : " actions (") +
-         std::to_string(grade.par) + (grade.par == 1 ? " is enough)" : " are enough)");
-}
-
-std::string to_json(const GradeBook& book) {
-  Json root = {{"grades", Json::array()}, {"unread", book.unread}};
-  for (const Grade& grade : book.grades) {
-    Json one = {{"student", grade.student}, {"exercise", grade.exercise}, {"solved", grade.solved},
-                {"says", grade.says},       {"actions", grade.acts},      {"par", grade.par},
-                {"time_us", grade.time_us}, {"attempts", grade.attempts}, {"seconds", grade.seconds},
-                {"file", grade.file}};
-    if (!grade.refused.empty()) one["refused"] = grade.refused;
-    root["grades"].push_back(std::move(one));
+std::vector<std::string> ids_in(const std::vector<HandedIn>& files) {
+  std::vector<std::string> ids;
+  for (const HandedIn& file : files) {
+    if (const auto hand_in = read_hand_in(file.file, file.bytes)) ids.push_back(hand_in->student);
   }
-  return json::dumped(root, 1) + "\n";
-}
-
-std::string to_gradescope(const GradeBook& book) {
-  Json root = {{"tests", Json::array()}};
-  for (const Grade& grade : book.grades) {
-    std::string output = verdict(grade);
-    if (grade.par > 0 && grade.refused.empty())
-      output += "\n" + acts_told(grade) + ", " + seconds_of(grade.time_us) + " s of virtual time.";
-    root["tests"].push_back({{"name", grade.exercise},
-                             {"score", grade.solved ? 1 : 0},
-                             {"max_score", 1},
-                             {"status", grade.solved ? "passed" : "failed"},
-                             {"output", output}});
-  }
-  std::string unread;
-  for (const std::string& why : book.unread) unread += why + "\n";
-  if (root["tests"].empty()) {
-    root["score"] = 0;
-    unread +=
-        "Nothing was handed in that can be graded. Save a hand-in from the exercises' page, and submit that file.\n";
-  }
-  if (!unread.empty()) root["output"] = unread;
-  return json::dumped(root, 1) + "\n";
+  return ids;
 }
 
 }  // namespace raftarium::classroom

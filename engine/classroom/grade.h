@@ -1,34 +1,31 @@
 #pragma once
 // Grades submissions by replaying their recordings. Detects recordings that were edited, made with another version,
 // or made for another student.
+//
+// Work is replayed under the id that it was made for, because that id decides its variant. The roster only decides the
+// row. Every doubt about a row becomes a remark in that row.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "classroom/csv.h"
+#include "classroom/collector.h"
 #include "classroom/hand_in.h"
+#include "classroom/roster.h"
 
 namespace raftarium::classroom {
 
-// The students of a course, as exported by a school system.
-struct Roster {
-  struct Student {
-    std::string name;
-    // All ids of this student (e-mail, login, number), normalized by normal_id().
-    std::vector<std::string> ids;
-    bool is_maximum = false;  // not a student: Canvas's row "Points Possible"
-  };
-  Table table;                    // as it was read
-  std::vector<Student> students;  // one for each row
-
-  // Returns null if no student has this id.
-  const Student* find(const std::string& id) const;
+// The exercises that count, from a teacher's set.
+struct Assignment {
+  std::string title;
+  std::vector<std::string> names;  // of its exercises, as the link spells them; lessons do not count
+  std::vector<Exercise> brought;   // the teacher's own exercises, which the link contains
 };
-// Recognizes the column names of Canvas, Moodle, Blackboard, Gradescope and GitHub Classroom. If there is no such
-// column, the error lists the expected ones.
-base::Result<Roster> read_roster(const std::string& file, std::string_view bytes);
+// `text` contains the link to a set or to one exercise. `more`: as for grade(). Refuses unknown names.
+base::Result<Assignment> read_assignment(const std::string& file, std::string_view text,
+                                         const std::vector<Exercise>& more);
 
 // The result of one student in one exercise: the best of all submissions.
 struct Grade {
@@ -43,25 +40,31 @@ struct Grade {
   std::uint32_t attempts = 0;  // as counted by the page
   std::uint32_t seconds = 0;
   std::string file;
+  std::optional<std::size_t>
+      row{};  // in the roster; nullopt without a roster, or if the student is not on it
+  // First answers that were wrong, in the words of the exercise's file, so that they are the same for all students.
+  std::vector<std::string> mistakes{};
 };
 // "3 actions (2 are enough)"
 std::string acts_told(const Grade& grade);
 
-struct HandedIn {
-  std::string file;  // its name, for messages
-  std::string bytes;
-};
-
 struct GradeBook {
   std::vector<Grade> grades;              // by student, then by exercise
   std::vector<std::string> unread;        // files that are not hand-ins, and why
-  std::vector<std::string> unread_files;  // their names
+  std::vector<std::string> unread_files;  // names of those whose student is unknown
+  std::vector<std::string> exercises;     // that count: the set's, or all that were handed in
+  bool has_set = false;
+  std::map<std::size_t, std::vector<std::string>> remarks;  // by the roster's row
 };
 
 // `more`: exercises besides the built-in ones; they win if the names are equal. With a roster, hand-ins of students
-// who are not on it are refused.
+// who are not on it are refused. With a set, other exercises are left out.
+GradeBook grade(const HandInFiles& found, const std::vector<Exercise>& more, const Roster* roster,
+                const Assignment* set);
 GradeBook grade(const std::vector<HandedIn>& files, const std::vector<Exercise>& more,
                 const Roster* roster);
+// The ids in the readable files, for read_roster().
+std::vector<std::string> ids_in(const std::vector<HandedIn>& files);
 
 // The results of a class in one exercise, without refused submissions.
 struct ClassResult {
@@ -74,12 +77,26 @@ struct ClassResult {
 // Hardest exercise first: by the share of students who solved it, then by the number of attempts. `more`: as for
 // grade().
 std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<Exercise>& more);
-// Names of the students on the roster who have no grades.
-std::vector<std::string> without_work(const GradeBook& book, const Roster& roster);
 
-// One row per student. With a roster, its own rows and columns come first, so that the school system can import the
-// table.
-Table to_table(const GradeBook& book, const Roster* roster);
+struct CommonMistake {
+  std::string title;  // of the exercise
+  std::string answer;
+  std::uint32_t students = 0;  // who chose it first
+  std::string refuted_by;      // the end of a link: "?scenario=figure_7", or the exercise itself
+};
+// The three wrong first answers that most students chose, the most common first.
+std::vector<CommonMistake> common_mistakes(const GradeBook& book, const std::vector<Exercise>& more);
+
+// Names of the students on the roster who have neither grades nor remarks.
+std::vector<std::string> without_work(const GradeBook& book, const Roster& roster);
+// The remarks of a roster's row as one text, with the reasons of its refusals.
+std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row);
+
+// For people: each student's results, and a summary for the next lecture.
+std::string students_told(const GradeBook& book);
+std::string class_told(const GradeBook& book, const std::vector<Exercise>& more, const Roster* roster);
+
+// For programs. grade_table.h has the tables for school systems.
 std::string to_json(const GradeBook& book);
 // The results.json that Gradescope expects from an autograder.
 std::string to_gradescope(const GradeBook& book);

@@ -1,6 +1,7 @@
 #include "classroom/hand_in.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 #include <utility>
 
@@ -18,8 +19,15 @@ using json::dumped;
 using json::FieldReader;
 using json::Json;
 
-constexpr std::string_view kMark = "#h=";
+constexpr std::string_view kHandInMark = "#h=";
 constexpr std::size_t kMostId = 200;
+
+constexpr std::array<const char*, 4> kAnswerFields{"answer", "reason", "first_answer", "first_reason"};
+// In the order of kAnswerFields.
+template <class One>
+auto texts_of(One& one) {
+  return std::array{&one.work.answer, &one.work.reason, &one.first_answer, &one.first_reason};
+}
 
 // Checksum of everything except the checksum itself.
 std::string seal_of(Json root) {
@@ -36,7 +44,10 @@ Json json_of(const HandIn& hand_in) {
                 {"revision", base::hex(submission.revision)},
                 {"attempts", submission.attempts},
                 {"seconds", submission.seconds}};
-    if (!submission.work.answer.empty()) one["answer"] = submission.work.answer;
+    const auto texts = texts_of(submission);
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+      if (!texts[i]->empty()) one[kAnswerFields[i]] = *texts[i];
+    }
     if (submission.work.recording) one["recording"] = lab::json_of(*submission.work.recording);
     root["exercises"].push_back(std::move(one));
   }
@@ -46,7 +57,8 @@ Json json_of(const HandIn& hand_in) {
 
 void read_submission(FieldReader& fields, const Json& value, const std::string& path, HandIn& hand_in) {
   if (!fields.is_object(value, path,
-                        {"exercise", "revision", "attempts", "seconds", "answer", "recording"}))
+                        {"exercise", "revision", "attempts", "seconds", "answer", "reason", "first_answer",
+                         "first_reason", "recording"}))
     return;
   constexpr std::int64_t kMost = 1'000'000;
   Submission one;
@@ -60,7 +72,9 @@ void read_submission(FieldReader& fields, const Json& value, const std::string& 
   }
   one.attempts = static_cast<std::uint32_t>(fields.integer(value, path, "attempts", 0, kMost).value_or(0));
   one.seconds = static_cast<std::uint32_t>(fields.integer(value, path, "seconds", 0, kMost).value_or(0));
-  one.work.answer = fields.text(value, path, "answer", 2000, false);
+  const auto texts = texts_of(one);
+  for (std::size_t i = 0; i < texts.size(); ++i)
+    *texts[i] = fields.text(value, path, kAnswerFields[i], 2000, false);
   if (value.contains("recording")) {
     auto recording = lab::parse_scenario("recording", dumped(value["recording"]));
     if (recording) {
@@ -89,16 +103,16 @@ base::Result<HandIn> read_json(const std::string& file, std::string_view bytes) 
   }
   const std::string seal = fields.text(root, "", "seal", 16, true);
   if (fields.complaints() > 0) return fields.error();
-  if (const std::string expected = seal_of(root); seal != expected)
-    return text->error("seal", "it was changed after it was made: expected " + expected + ", got " + seal);
+  if (seal != seal_of(root)) return base::Error{file + ": it was changed after it was made"};
   return hand_in;
 }
 
 // Reads all links in a text such as a mail. All must be from the same student.
 base::Result<HandIn> read_links(const std::string& file, std::string_view text) {
   HandIn all;
-  for (std::size_t at = text.find(kMark); at != std::string_view::npos; at = text.find(kMark, at + 1)) {
-    const auto json = lab::unfold_first(text.substr(at + kMark.size()));
+  for (std::size_t at = text.find(kHandInMark); at != std::string_view::npos;
+       at = text.find(kHandInMark, at + 1)) {
+    const auto json = lab::unfold_first(text.substr(at + kHandInMark.size()));
     if (!json) return base::Error{file + ": " + json.error().message};
     auto one = read_json(file, *json);
     if (!one) return one;
@@ -121,7 +135,7 @@ std::string to_json(const HandIn& hand_in) { return dumped(json_of(hand_in), 1) 
 base::Result<std::string> to_link(const HandIn& hand_in) {
   auto folded = lab::fold(dumped(json_of(hand_in)));
   if (!folded) return folded.error();
-  return std::string(kMark) + *folded;
+  return std::string(kHandInMark) + *folded;
 }
 
 bool is_hand_in(std::string_view bytes) {
@@ -129,8 +143,15 @@ bool is_hand_in(std::string_view bytes) {
   if (!given) return false;
   const std::string& text = given->text();
   const std::size_t first = text.find('"');
-  const std::size_t link = text.find(kMark);
+  const std::size_t link = text.find(kHandInMark);
   return link < first || json::has_field(text, "hand_in");
+}
+
+std::size_t link_without_work(std::string_view text) {
+  std::size_t first = text.npos;
+  for (const char* part : {"?exercise=", "?lesson=", "?set=", "?scenario=", "#s=", "#t="})
+    first = std::min(first, text.find(part));
+  return first;
 }
 
 base::Result<HandIn> read_hand_in(const std::string& file, std::string_view bytes) {
@@ -138,9 +159,14 @@ base::Result<HandIn> read_hand_in(const std::string& file, std::string_view byte
   const auto given = json::GivenText::decode(file, bytes, json::kMaxJsonBytes);
   if (!given) return given.error();
   const std::string& text = given->text();
-  const std::size_t mark = text.find(kMark);
-  if (mark == std::string::npos || text.find('{') < mark) return read_json(file, bytes);
-  return read_links(file, text);
+  const std::size_t mark = text.find(kHandInMark);
+  if (json::has_field(text, "hand_in")) return read_json(file, bytes);
+  if (mark != std::string::npos) return read_links(file, text);
+  if (link_without_work(text) < text.find('{'))
+    return base::Error{
+        file +
+        ": this link has no work in it. For a link with work, press \"Hand in\", then \"Copy a link\""};
+  return read_json(file, bytes);
 }
 
 }  // namespace raftarium::classroom

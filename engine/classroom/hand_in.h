@@ -23,6 +23,9 @@ struct Submission {
   // As counted by the page. These cannot be verified.
   std::uint32_t attempts = 0;
   std::uint32_t seconds = 0;
+  std::string
+      first_answer{};  // the first one that was chosen, right or wrong; empty in files of earlier releases
+  std::string first_reason{};
 };
 
 struct HandIn {
@@ -30,13 +33,17 @@ struct HandIn {
   std::vector<Submission> submissions;
 };
 
-// As a file, with a checksum that reveals accidental or careless changes.
+// As a file, with a checksum that reveals accidental or careless changes. The checksum has no secret, so it proves
+// nothing to a grader.
 std::string to_json(const HandIn& hand_in);
 // "#h=...", to be appended to the page's address. Refuses a hand-in that is too long for a link.
 base::Result<std::string> to_link(const HandIn& hand_in);
 
 // True if the text is meant as a hand-in, as a file or as a link.
 bool is_hand_in(std::string_view bytes);
+
+// The position of a link to a task or a scenario, as *Share* makes it. Returns npos if there is none.
+std::size_t link_without_work(std::string_view text);
 
 // Reads a file or a link in any encoding. Refuses a hand-in whose checksum does not match.
 base::Result<HandIn> read_hand_in(const std::string& file, std::string_view bytes);

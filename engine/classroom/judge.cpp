@@ -6,6 +6,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/exercise.h"
+#include "classroom/library.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
 
@@ -81,11 +82,11 @@ void play(const Exercise& exercise, const lab::Scenario& scenario, Judgement& ju
   judgement.says = "Not reached yet: " + exercise.goals[judgement.reached].says + ".";
 }
 
-// For each answer, whether it is right.
-std::vector<bool> right_answers(const Exercise& exercise) {
+// For each of `answers`, whether it is right.
+std::vector<bool> right_answers(const Exercise& exercise, const std::vector<Answer>& answers) {
   std::vector<bool> right;
   std::optional<lab::Run> run;
-  for (const Answer& answer : exercise.answers) {
+  for (const Answer& answer : answers) {
     if (answer.bug) {
       right.push_back(exercise.scenario.cluster.bugs.contains(*answer.bug));
       continue;
@@ -128,17 +129,18 @@ std::string wrongly_told(const Exercise& exercise) {
   return all_unsaid ? "all broken promises are \"unsaid\", so nothing shows the bug" : "";
 }
 
-void judge_answer(const Exercise& exercise, const std::string& says, Judgement& judgement) {
-  const auto chosen = std::find_if(exercise.answers.begin(), exercise.answers.end(),
+void judge_answer(const Exercise& exercise, const std::vector<Answer>& answers, const std::string& says,
+                  Judgement& judgement) {
+  const auto chosen = std::find_if(answers.begin(), answers.end(),
                                    [&](const Answer& answer) { return answer.says == says; });
+  judgement.solved = false;
   if (says.empty()) {
     judgement.says = "Choose an answer.";
-  } else if (chosen == exercise.answers.end()) {
+  } else if (chosen == answers.end()) {
     judgement.refused = "the answer is not one of this student's choices";
   } else {
-    const auto at = static_cast<std::size_t>(chosen - exercise.answers.begin());
-    judgement.solved = right_answers(exercise)[at];
-    judgement.says = chosen->why;
+    judgement.solved = is_right(exercise, *chosen);
+    judgement.says = judgement.solved && !exercise.because.empty() ? exercise.because : chosen->why;
   }
 }
 
@@ -200,6 +202,10 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
   return {};
 }
 
+bool is_right(const Exercise& exercise, const Answer& answer) {
+  return right_answers(exercise, {answer}).front();
+}
+
 Judgement judge(const Exercise& exercise, const Work& work) {
   Judgement judgement;
   if (!exercise.goals.empty()) {
@@ -224,13 +230,18 @@ Judgement judge(const Exercise& exercise, const Work& work) {
                          : "Solved with " + std::to_string(judgement.acts) +
                                " actions. It can be done with " + std::to_string(exercise.par) + ".";
   }
-  if (!exercise.answers.empty()) judge_answer(exercise, work.answer, judgement);
+  if (!exercise.answers.empty()) judge_answer(exercise, exercise.answers, work.answer, judgement);
+  if (judgement.solved && !exercise.reasons.empty()) {
+    judge_answer(exercise, exercise.reasons, work.reason, judgement);
+    judgement.lacks_reason = !judgement.solved;
+    if (judgement.lacks_reason) judgement.says.insert(0, "The answer is right, but not the reason. ");
+  }
   if (!judgement.refused.empty()) judgement.solved = false;
   return judgement;
 }
 
 base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
-  Work work{sample.answer, std::nullopt};
+  Work work{sample.answer, std::nullopt, sample.reason};
   if (exercise.goals.empty()) return work;
   lab::Timeline timeline(exercise.scenario);
   const sim::TimeUs end_us = exercise.scenario.end_us();
@@ -281,15 +292,23 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
 
 std::vector<std::string> check(const Exercise& exercise, std::size_t students) {
   std::vector<std::string> wrong;
-  for (std::size_t i = 0; i <= students && wrong.size() < 10; ++i) {
-    const std::string student = i == 0 ? "" : "student" + std::to_string(i);
-    const Exercise own = exercise_for(exercise, student);
+  if (!exercise.refuted_by.empty() && !built_in_scenario(exercise.refuted_by))
+    wrong.push_back(exercise.name + ": refuted_by: there is no built-in scenario \"" + exercise.refuted_by +
+                    "\"");
+  for (std::size_t i = 0; i < exercise.cases + students && wrong.size() < 10; ++i) {
+    const bool is_case = i < exercise.cases;
+    std::string student = i == 0 ? "" : base::text("cases[", i - 1, "]");
+    if (!is_case) student = base::text("student", i - exercise.cases + 1);
+    const auto made = is_case ? case_of(exercise, i) : exercise_for(exercise, student);
+    if (!made) return {made.error().message};
+    const Exercise& own = *made;
     const auto complain = [&](const std::string& what) {
       const std::string whose = student.empty() ? std::string() : base::text(" for ", student);
       wrong.push_back(base::text(exercise.name, whose, ": ", what));
     };
-    if (!own.answers.empty()) {
-      const std::vector<bool> right = right_answers(own);
+    for (const std::vector<Answer>* answers : {&own.answers, &own.reasons}) {
+      if (answers->empty()) continue;
+      const std::vector<bool> right = right_answers(own, *answers);
       const auto count = std::count(right.begin(), right.end(), true);
       if (count != 1) complain("expected one right answer, got " + std::to_string(count));
     }

@@ -1,76 +1,227 @@
-// Reads rosters of school systems, which are recognized by their column names.
+#include "classroom/roster.h"
 
 #include <algorithm>
 #include <array>
+#include <set>
 
-#include "classroom/grade.h"
+#include "base/text.h"
+#include "classroom/exercise.h"
+#include "classroom/ids.h"
 #include "json/field_reader.h"
 
 namespace raftarium::classroom {
 
 namespace {
 
-// Columns that identify a student, by school system.
-constexpr std::array<const char*, 16> kIds{"email",        "email address",
-                                           "e-mail",       "e-mail address",  // Moodle, Gradescope
-                                           "sis login id", "sis user id",
-                                           "id",  // Canvas
-                                           "id number",    "username",
-                                           "student id",   "user name",        // Moodle, Blackboard
-                                           "sid",                              // Gradescope
-                                           "identifier",   "github_username",  // GitHub Classroom
-                                           "student",      "login"};
-constexpr std::array<const char*, 5> kNames{"name", "full name", "student name", "display name", "student"};
-constexpr std::array<const char*, 2> kFirstNames{"first name", "firstname"};
-constexpr std::array<const char*, 4> kLastNames{"last name", "surname", "lastname", "family name"};
+// Headings, as heading_of() writes them.
+constexpr std::array kIds{"email",
+                          "email address",
+                          "e-mail",
+                          "e-mail address",
+                          "id number",  // Moodle, Gradescope
+                          "sis login id",
+                          "sis user id",
+                          "id",  // Canvas
+                          "username",
+                          "student id",
+                          "user name",  // Blackboard, Classroom 50
+                          "orgdefinedid",
+                          "org defined id",  // Brightspace
+                          "sid",             // Gradescope
+                          "identifier",
+                          "github username",  // GitHub Classroom
+                          "student",
+                          "login",
+                          "student number",  // tables of teachers
+                          "id-nummer",
+                          "e-mail-adresse",
+                          "anmeldename",
+                          "matrikelnummer"};
+constexpr std::array kNames{"name",    "full name",          "student name", "display name",
+                            "student", "vollstandiger name", "nom complet",  "nombre completo"};
+constexpr std::array kFirstNames{"first name", "firstname", "given name", "vorname",
+                                 "prenom",     "nombre",    "voornaam"};
+constexpr std::array kLastNames{"last name", "surname",        "lastname",    "family name", "nachname",
+                                "nom",       "nom de famille", "apellido(s)", "apellidos",   "achternaam"};
+// Canvas adds this student to every course.
+constexpr std::array kOtherRows{"student, test", "test student"};
+constexpr std::size_t kMostAboveHeader = 20;  // rows
+
+// Ignores capitals, accents, blanks and underscores.
+std::string heading_of(const std::string& cell) {
+  std::string heading = plain_id(cell);
+  std::erase(heading, '_');
+  return heading;
+}
 
 template <std::size_t size>
-bool is_one(const std::array<const char*, size>& names, const std::string& column) {
-  return std::any_of(names.begin(), names.end(), [&](const char* name) { return column == name; });
+bool is_one(const std::array<const char*, size>& names, const std::string& cell) {
+  const std::string heading = heading_of(cell);
+  return std::any_of(names.begin(), names.end(),
+                     [&](const char* name) { return heading == heading_of(name); });
 }
 
 std::string joined(const std::string& a, const std::string& b) {
   return a + (a.empty() || b.empty() ? "" : " ") + b;
 }
 
-}  // namespace
-
-const Roster::Student* Roster::find(const std::string& id) const {
-  const auto student = std::find_if(students.begin(), students.end(), [&](const Student& one) {
-    return std::find(one.ids.begin(), one.ids.end(), id) != one.ids.end();
-  });
-  return student == students.end() ? nullptr : &*student;
+std::size_t filled_cells(const Row& row) {
+  return static_cast<std::size_t>(std::count_if(
+      row.begin(), row.end(), [](const std::string& cell) { return !normal_id(cell).empty(); }));
 }
 
-base::Result<Roster> read_roster(const std::string& file, std::string_view bytes) {
+// Removes titles and notes above the header. A list without a header gets an empty one.
+void find_header(Table& table, const std::set<std::string>& handed_in) {
+  std::vector<Row>& rows = table.rows;
+  rows.insert(rows.begin(), table.header);
+  const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::min(rows.size(), kMostAboveHeader));
+  const auto has = [](const Row& row, const auto& test) {
+    return std::any_of(row.begin(), row.end(), test);
+  };
+  const auto is_of_student = [&](const Row& row) {
+    return has(row, [&](const std::string& cell) { return handed_in.count(plain_id(cell)) > 0; });
+  };
+  std::size_t widest = 0;
+  for (auto row = rows.begin(); row != end; ++row) widest = std::max(widest, filled_cells(*row));
+  const auto is_wide = [&](const Row& row) { return 2 * filled_cells(row) > widest; };
+  auto header = std::find_if(rows.begin(), end, [&](const Row& row) {
+    return is_wide(row) && has(row, [](const std::string& cell) { return is_one(kIds, cell); });
+  });
+  if (header == end) {
+    header = std::find_if(rows.begin(), end, is_wide);
+    if (header == end) header = rows.begin();
+    const bool has_address =
+        has(*header, [](const std::string& cell) { return cell.find('@') != cell.npos; });
+    if (has_address || is_of_student(*header)) header = rows.insert(header, Row(table.header.size()));
+  }
+  table.header = *header;
+  rows.erase(rows.begin(), header + 1);
+}
+
+// Which columns have ids: those with a known heading, and those with ids that the known ones lack.
+std::vector<bool> id_columns(const Table& table, std::set<std::string> wanted) {
+  constexpr std::size_t kShortest = 3;  // shorter cells may be marks
+  std::vector<bool> is_id;
+  for (const std::string& heading : table.header) {
+    const std::size_t column = is_id.size();
+    is_id.push_back(is_one(kIds, heading));
+    if (!is_id.back()) continue;
+    for (const Row& row : table.rows) wanted.erase(plain_id(row[column]));
+  }
+  std::set<std::string> logins;
+  for (const std::string& id : wanted) logins.insert(login_in(id));
+  for (std::size_t column = 0; column < is_id.size(); ++column) {
+    const std::string& heading = table.header[column];
+    if (is_id[column] || is_one(kFirstNames, heading) || is_one(kLastNames, heading)) continue;
+    std::set<std::string> values;
+    std::size_t filled = 0;
+    std::size_t addresses = 0;
+    bool fits = false;
+    for (const Row& row : table.rows) {
+      const std::string id = plain_id(row[column]);
+      if (id.empty()) continue;
+      ++filled;
+      values.insert(id);
+      addresses += id.find('@') != id.npos ? 1 : 0;
+      fits = fits || (id.size() >= kShortest && logins.count(login_in(id)) > 0);
+    }
+    is_id[column] = (fits || 2 * addresses > filled) && 4 * values.size() >= 3 * filled;
+  }
+  return is_id;
+}
+
+}  // namespace
+
+std::size_t Roster::first_row(std::size_t row) const {
+  const auto first = std::find_if(students.begin(), students.end(), [&](const Student& one) {
+    return one.ids == students[row].ids && one.name == students[row].name;
+  });
+  return static_cast<std::size_t>(first - students.begin());
+}
+
+base::Result<Roster> read_roster(const std::string& file, std::string_view bytes,
+                                 const std::vector<std::string>& handed_in) {
+  constexpr std::size_t kMostRows = 20'000;
+  constexpr std::size_t kMostColumns = 1000;
   auto table = read_table(file, bytes);
   if (!table) return table.error();
-  std::vector<std::string> columns;
-  for (const std::string& cell : table->header) columns.push_back(normal_id(cell));
-  const bool known = std::any_of(columns.begin(), columns.end(),
-                                 [](const std::string& column) { return is_one(kIds, column); });
-  if (!known) {
+  if (table->rows.size() > kMostRows)
+    return base::Error{
+        base::text(file, ": expected at most ", kMostRows, " rows, got ", table->rows.size())};
+  if (table->header.size() > kMostColumns)
+    return base::Error{
+        base::text(file, ": expected at most ", kMostColumns, " columns, got ", table->header.size())};
+  std::set<std::string> wanted;
+  for (const std::string& id : handed_in) wanted.insert(plain_id(id));
+  wanted.erase("");
+  find_header(*table, wanted);
+  const Row& header = table->header;
+  const std::vector<bool> is_id = id_columns(*table, wanted);
+  if (std::count(is_id.begin(), is_id.end(), true) == 0) {
     return base::Error{file + ":1:1: expected a column with the students' ids, as " +
-                       json::list({kIds.begin(), kIds.end()}) + "; got " + json::list(columns)};
+                       json::list({kIds.begin(), kIds.end()}) + "; got " + json::list(header) +
+                       ". No column has an id that was handed in"};
   }
+  const auto column_of = [&](const auto& names) {
+    const auto found = std::find_if(header.begin(), header.end(),
+                                    [&](const std::string& cell) { return is_one(names, cell); });
+    return static_cast<std::size_t>(found - header.begin());
+  };
+  const std::size_t whole = column_of(kNames);
+  const std::size_t first = column_of(kFirstNames);
+  const std::size_t last = column_of(kLastNames);
+  const std::size_t inner = column_of(std::array{"id"});
   Roster roster;
   for (const Row& row : table->rows) {
+    const auto cell = [&](std::size_t column) { return column < row.size() ? row[column] : std::string(); };
     Roster::Student student;
-    std::string first;
-    std::string last;
-    for (std::size_t i = 0; i < columns.size(); ++i) {
-      if (is_one(kNames, columns[i]) && student.name.empty()) student.name = row[i];
-      if (is_one(kFirstNames, columns[i])) first = row[i];
-      if (is_one(kLastNames, columns[i])) last = row[i];
-      const std::string id = normal_id(row[i]);
-      if (is_one(kIds, columns[i]) && !id.empty()) student.ids.push_back(id);
+    // Beside a first name, "Name" is the family name.
+    student.name = last < row.size() && !cell(whole).empty()
+                       ? cell(whole)
+                       : joined(cell(first), joined(cell(last), cell(whole)));
+    for (std::size_t i = 0; i < row.size(); ++i) {
+      if (is_id[i] && !plain_id(row[i]).empty() && row[i] != "-") student.ids.push_back(normal_id(row[i]));
     }
-    if (student.name.empty()) student.name = joined(first, last);
+    if (std::count(student.ids.begin(), student.ids.end(), normal_id(cell(inner))) == 1)
+      student.inner_id = normal_id(cell(inner));
     student.is_maximum = normal_id(row.front()) == "points possible";
-    if (student.is_maximum) student.ids.clear();
+    student.is_other =
+        (student.ids.empty() && normal_id(student.name).empty()) || is_one(kOtherRows, student.name);
+    if (!student.is_person()) student.ids.clear();
     roster.students.push_back(std::move(student));
   }
   roster.table = std::move(*table);
+  return roster;
+}
+
+base::Result<Roster> read_submitters(const std::string& file, std::string_view bytes,
+                                     const Roster* course) {
+  const auto root = json::Json::parse(bytes, nullptr, false);
+  Roster roster;
+  roster.table.header = {"email"};
+  std::vector<std::string> addresses;
+  const bool has_users = root.is_object() && root.contains("users") && root["users"].is_array();
+  for (const json::Json& user : has_users ? root["users"] : json::Json::array()) {
+    const auto text = [&](const char* field) {
+      return user.is_object() && user.contains(field) && user[field].is_string()
+                 ? user[field].get<std::string>()
+                 : std::string();
+    };
+    const std::string email = normal_id(text("email"));
+    if (email.empty()) continue;
+    Roster::Student student{text("name"), {email}};
+    if (!text("sid").empty()) student.ids.push_back(normal_id(text("sid")));
+    for (std::size_t i = 0; course != nullptr && i < course->students.size(); ++i) {
+      const std::vector<std::string>& ids = course->students[i].ids;
+      if (std::count(ids.begin(), ids.end(), email) > 0)
+        student.ids.insert(student.ids.end(), ids.begin(), ids.end());
+    }
+    addresses.push_back(email);
+    roster.table.rows.push_back({text("email")});
+    roster.students.push_back(std::move(student));
+  }
+  if (roster.students.empty()) return base::Error{file + ": expected \"users\", each with an \"email\""};
+  roster.only_knows = "Gradescope knows you as " + base::listed(addresses, "or");
   return roster;
 }
 

@@ -1,6 +1,7 @@
 #include "classroom/task_set.h"
 
 #include "base/encoding.h"
+#include "classroom/exercise.h"
 #include "json/did_you_mean.h"
 
 namespace raftarium::classroom {
@@ -27,7 +28,8 @@ std::string to_link(const TaskSet& set) {
   std::string link = "?set=";
   for (std::size_t i = 0; i < set.names.size(); ++i)
     link += (i == 0 ? "" : "+") + base::query_encoded(set.names[i]);
-  return set.title.empty() ? link : link + "&title=" + base::query_encoded(set.title);
+  if (!set.title.empty()) link += "&title=" + base::query_encoded(set.title);
+  return set.id.empty() ? link : link + "&id=" + base::query_encoded(set.id);
 }
 
 bool is_task_set(std::string_view text) {
@@ -41,10 +43,12 @@ bool is_task_set(std::string_view text) {
 LinkedTasks read_task_set(std::string_view text, const std::vector<std::string>& known) {
   LinkedTasks read;
   read.set.title = shortened(base::query_value(text, "title").value_or(""));
+  read.set.id = shortened(base::query_value(text, "id").value_or(""));
   const std::string names = base::query_value(text, "set").value_or("");
   for (std::size_t at = 0; at < names.size();) {
     const std::size_t end = std::min(names.find_first_of(" ,", at), names.size());
-    const std::string name = names.substr(at, end - at);
+    std::string name = names.substr(at, end - at);
+    if (std::find(known.begin(), known.end(), name) == known.end()) name = present_name(name);
     at = end + 1;
     if (name.empty() || read.set.place(name) > 0) continue;
     if (std::find(known.begin(), known.end(), name) != known.end()) {

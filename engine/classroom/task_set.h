@@ -1,6 +1,6 @@
 #pragma once
 // TaskSet: the lessons and exercises that a teacher has chosen for a class, in order. It is stored in a link such as
-// "?set=elections+split_vote+stale_read&title=Week+3", which may also contain some of the tasks (own_tasks.h).
+// "?set=elections+split_vote&title=Week+3&id=your+login", which may also contain some of the tasks (own_tasks.h).
 
 #include <algorithm>
 #include <cstddef>
@@ -16,6 +16,7 @@ struct TaskSet {
 
   std::string title;               // may be empty
   std::vector<std::string> names;  // all different
+  std::string id{};  // the id that students are asked for: "your Canvas login, like soneill"; may be empty
 
   // Position of a task, from 1. Returns 0 if it is not in the set.
   std::size_t place(std::string_view name) const {

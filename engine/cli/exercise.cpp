@@ -2,6 +2,7 @@
 
 #include "base/encoding.h"
 #include "classroom/exercise.h"
+#include "classroom/fairness.h"
 #include "classroom/lesson_check.h"
 #include "cli/commands.h"
 #include "json/given_file.h"
@@ -42,6 +43,12 @@ int check_exercises(const std::vector<std::string>& files, std::size_t students,
     for (const std::string& what : wrong) out << "  " << base::printable(what) << '\n';
     out << (wrong.empty() ? "ok" : "FAILED") << ' ' << exercise->name << "  " << describe(exercise->kind())
         << ": " << base::printable(exercise->title) << '\n';
+    if (wrong.empty() && students > 0) {
+      const classroom::Fairness fairness = classroom::fairness_of(*exercise);
+      out << "  solved by a neighbour's solution: " << fairness.neighbour_percent << " %, by "
+          << (exercise->goals.empty() ? "a guess: " : "random actions: ") << fairness.random_percent
+          << " %\n";
+    }
     if (!wrong.empty() && status == 0) status = 1;
   }
   return status;

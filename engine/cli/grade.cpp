@@ -7,9 +7,8 @@
 #include <fstream>
 #include <ostream>
 
-#include <nlohmann/json.hpp>
-
 #include "base/encoding.h"
+#include "classroom/grade_table.h"
 #include "cli/commands.h"
 #include "cli/hand_in_files.h"
 #include "json/given_file.h"
@@ -42,23 +41,40 @@ base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& f
   return exercises;
 }
 
-// The students who submitted, from the metadata that Gradescope adds to a submission.
-base::Result<classroom::Roster> submitters(const std::string& file) {
-  const auto text = json::read_given_file(file);
-  if (!text) return text.error();
-  const auto json = nlohmann::json::parse(*text, nullptr, false);
-  classroom::Roster roster;
-  roster.table.header = {"email"};
-  if (json.is_object() && json.contains("users") && json["users"].is_array()) {
-    for (const auto& user : json["users"]) {
-      if (!user.is_object() || !user.contains("email") || !user["email"].is_string()) continue;
-      const auto email = user["email"].get<std::string>();
-      roster.table.rows.push_back({email});
-      roster.students.push_back({email, {classroom::normal_id(email)}});
-    }
+// `given`: a link, or a file that contains one.
+base::Result<classroom::Assignment> assignment_in(const std::string& given,
+                                                  const std::vector<classroom::Exercise>& more) {
+  std::error_code error;
+  if (given.find('=') != std::string::npos && !fs::exists(given, error))
+    return classroom::read_assignment("--set", given, more);
+  const auto text = json::read_given_file(given);
+  return text ? classroom::read_assignment(given, *text, more) : text.error();
+}
+
+// Returns nullopt if the request has no roster. Gradescope's submitters narrow the roster of the course.
+base::Result<std::optional<classroom::Roster>> roster_of(const GradeRequest& request,
+                                                         const HandInFiles& found) {
+  std::optional<classroom::Roster> roster;
+  if (!request.roster.empty()) {
+    const auto text = json::read_given_file(request.roster);
+    auto read =
+        text ? classroom::read_roster(request.roster, *text, classroom::ids_in(found.files)) : text.error();
+    if (!read) return read.error();
+    roster = std::move(*read);
   }
-  if (roster.students.empty()) return base::Error{file + ": expected \"users\", each with an \"email\""};
+  if (!request.metadata.empty()) {
+    const auto text = json::read_given_file(request.metadata);
+    auto read = text ? classroom::read_submitters(request.metadata, *text, roster ? &*roster : nullptr)
+                     : text.error();
+    if (!read) return read.error();
+    roster = std::move(*read);
+  }
   return roster;
+}
+
+// "grades.csv" → "grades.details.csv"
+std::string details_file(const std::string& out) {
+  return fs::path(out).replace_extension(".details.csv").string();
 }
 
 base::Status write(const std::string& file, const std::string& text) {
@@ -67,49 +83,6 @@ base::Status write(const std::string& file, const std::string& text) {
   out.close();
   if (out) return {};
   return base::Error{file + ": cannot be written"};
-}
-
-void tell(const classroom::GradeBook& book, std::ostream& out) {
-  std::string student;
-  for (const classroom::Grade& grade : book.grades) {
-    if (grade.student != student) out << base::printable(student = grade.student) << '\n';
-    out << (grade.solved            ? "  solved      "
-            : grade.refused.empty() ? "  not solved  "
-                                    : "  REFUSED     ")
-        << base::printable(grade.exercise) << "  ";
-    if (!grade.refused.empty()) {
-      out << base::printable(grade.refused) << '\n';
-      continue;
-    }
-    if (grade.par > 0) out << classroom::acts_told(grade) << ", ";
-    out << grade.attempts << (grade.attempts == 1 ? " attempt, " : " attempts, ")
-        << (grade.seconds + 30) / 60 << " min";
-    if (!grade.solved) out << ": " << base::printable(grade.says);
-    out << '\n';
-  }
-}
-
-// A summary for the next class: the results of each exercise, and students without hand-ins.
-void tell_class(const classroom::GradeBook& book, const std::vector<classroom::Exercise>& more,
-                const classroom::Roster* roster, std::ostream& out) {
-  const auto results = classroom::class_results(book, more);
-  const bool several =
-      std::any_of(results.begin(), results.end(),
-                  [](const classroom::ClassResult& result) { return result.students > 1; });
-  if (several)
-    out << "\nClass results, hardest exercise first, with the misconception that each one disproves\n";
-  for (const classroom::ClassResult& result : results) {
-    if (!several) break;
-    const std::uint32_t tenths = (result.attempts * 10 + result.students / 2) / result.students;
-    out << "  " << result.solved << " of " << result.students << " solved, " << tenths / 10 << '.'
-        << tenths % 10 << " attempts each  " << base::printable(result.title) << ": \""
-        << base::printable(result.misconception) << "\"\n";
-  }
-  if (roster == nullptr) return;
-  std::string names;
-  for (const std::string& name : classroom::without_work(book, *roster))
-    names += (names.empty() ? "" : "; ") + name;
-  if (!names.empty()) out << "\nNothing handed in: " << base::printable(names) << '\n';
 }
 
 // Removes the command's own files from `paths`: the roster and the tables of an earlier run may be in the same
@@ -128,7 +101,8 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
   }
   const auto is_own = [&](const std::string& path) {
     return is_of(path, request.roster) || is_of(path, request.metadata) || is_of(path, request.out) ||
-           is_of(path, request.results);
+           is_of(path, request.results) || is_of(path, request.set) ||
+           (!request.out.empty() && is_of(path, details_file(request.out)));
   };
   paths.erase(std::remove_if(paths.begin(), paths.end(), is_own), paths.end());
   return {};
@@ -143,6 +117,10 @@ void explain(const std::vector<classroom::HandedIn>& files, std::ostream& out) {
       out << base::printable(submission.exercise) << " of " << base::printable(hand_in->student) << '\n';
       if (!submission.work.answer.empty())
         out << "  answered: " << base::printable(submission.work.answer) << '\n';
+      if (!submission.work.reason.empty())
+        out << "  because: " << base::printable(submission.work.reason) << '\n';
+      if (!submission.first_answer.empty() && submission.first_answer != submission.work.answer)
+        out << "  first answer: " << base::printable(submission.first_answer) << '\n';
       if (!submission.work.recording) continue;
       lab::StoryFold fold;
       const auto say = [&](const lab::StoryLine& line) {
@@ -158,6 +136,32 @@ void explain(const std::vector<classroom::HandedIn>& files, std::ostream& out) {
       fold.tell_rest(say);
     }
   }
+}
+
+// Writes the grades as `request.out` says. Notes about the table go to `err`.
+base::Status write_grades(const GradeRequest& request, const classroom::GradeBook& book,
+                          const classroom::Roster* roster, const classroom::Marking& marking,
+                          std::ostream& out, std::ostream& err) {
+  if (request.out == "json") out << to_json(book);
+  if (ends_with(request.out, ".json")) return write(request.out, to_json(book));
+  if (request.out == "json" || (request.out.empty() && request.column.empty())) return {};
+  const auto tables = classroom::to_tables(book, roster, marking);
+  if (!tables) return base::Error{"grade: " + tables.error().message};
+  for (const std::string& note : tables->notes) err << base::printable(note) << '\n';
+  if (request.out.empty()) return {};
+  if (request.out == "csv") {
+    out << to_csv(tables->to_import);
+    for (std::size_t row = 0; tables->details && row < roster->students.size(); ++row) {
+      const std::string remarks = remarks_of(book, *roster, row);
+      if (!remarks.empty()) err << base::printable(roster->students[row].called() + ": " + remarks) << '\n';
+    }
+    return {};
+  }
+  if (tables->details) {
+    if (auto done = write(details_file(request.out), to_csv(*tables->details)); !done) return done;
+    err << details_file(request.out) << " has the remarks and each exercise. Do not import it.\n";
+  }
+  return write(request.out, to_csv(tables->to_import));
 }
 
 }  // namespace
@@ -184,22 +188,24 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
   if (!paths) return fail(paths.error());
   if (const auto status = leave_out_own_files(request, *paths); !status) return fail(status.error());
   if (paths->empty()) return fail({"grade: expected hand-ins (files, folders or zip archives), got none"});
-  const auto more = exercises_in(request.exercises);
+  auto more = exercises_in(request.exercises);
   if (!more) return fail(more.error());
 
-  std::optional<classroom::Roster> roster;
-  if (!request.roster.empty() || !request.metadata.empty()) {
-    const auto text = request.roster.empty() ? std::string() : json::read_given_file(request.roster);
-    if (!text) return fail(text.error());
-    auto read = request.roster.empty() ? submitters(request.metadata)
-                                       : classroom::read_roster(request.roster, *text);
-    if (!read) return fail(read.error());
-    roster = std::move(*read);
+  std::optional<classroom::Assignment> set;
+  if (!request.set.empty()) {
+    auto given = assignment_in(request.set, *more);
+    if (!given) return fail(given.error());
+    set = std::move(*given);
+    more->insert(more->end(), set->brought.begin(), set->brought.end());
   }
 
   const HandInFiles read = read_hand_in_files(*paths);
-  classroom::GradeBook book = classroom::grade(read.files, *more, roster ? &*roster : nullptr);
-  book.unread.insert(book.unread.end(), read.unread.begin(), read.unread.end());
+  const auto listed = roster_of(request, read);
+  if (!listed) return fail(listed.error());
+  const classroom::Roster* roster = *listed ? &**listed : nullptr;
+  const classroom::GradeBook book = classroom::grade(read, *more, roster, set ? &*set : nullptr);
+  if (roster != nullptr && roster->table.was_windows_1252)
+    err << request.roster << ": is not UTF-8, so it was read as Windows-1252\n";
 
   if (!request.results.empty()) {
     if (const auto done = write(request.results, classroom::to_gradescope(book)); !done)
@@ -209,17 +215,12 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     for (const std::string& why : read.unread) err << why << '\n';
     return 2;
   }
-  const bool json = request.out == "json" || ends_with(request.out, ".json");
-  const std::string text = json ? to_json(book) : to_csv(to_table(book, roster ? &*roster : nullptr));
-  if (request.out == "json" || request.out == "csv") {
-    out << text;
-  } else {
-    if (!request.out.empty()) {
-      if (const auto done = write(request.out, text); !done) return fail(done.error());
-    }
+  const classroom::Marking marking{request.column, set ? set->title : "", request.points};
+  if (const auto done = write_grades(request, book, roster, marking, out, err); !done)
+    return fail(done.error());
+  if (request.out != "json" && request.out != "csv") {
     if (request.explain) explain(read.files, out);
-    tell(book, out);
-    tell_class(book, *more, roster ? &*roster : nullptr, out);
+    out << students_told(book) << class_told(book, *more, roster);
   }
   for (const std::string& why : book.unread) err << why << '\n';
   const bool refused = std::any_of(book.grades.begin(), book.grades.end(),

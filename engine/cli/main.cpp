@@ -198,7 +198,7 @@ int main(int argc, char** argv) {
   exercise->require_subcommand(1);
   CLI::App* check_exercises = exercise->add_subcommand(
       "check",
-      "Check that the solution solves each exercise and that wrong answers fail with a helpful message");
+      "Check each exercise's solution and feedback, and measure how often copying or chance solves it");
   check_exercises->add_option("files", exercises, "Exercise files (JSON); - reads standard input")
       ->required();
   check_exercises->add_option("--students", students, "Number of student variants to check (default: 10)")
@@ -211,6 +211,14 @@ int main(int argc, char** argv) {
                     "Hand-ins: files, files that contain a link, folders, zip archives");
   grade->add_option("--roster", to_grade.roster,
                     "Table of the students (CSV), as exported by school systems");
+  grade->add_option("--set", to_grade.set,
+                    "Link of the set whose exercises count, or a file with that link");
+  grade->add_option("--column", to_grade.column, "Column of the roster that gets the marks")
+      ->needs("--roster");
+  grade
+      ->add_option("--points", to_grade.points,
+                   "Mark for solving all exercises (default: the column's maximum, or one for each)")
+      ->check(cli::number("points", 1, 10'000));
   grade->add_option(
       "--out", to_grade.out,
       "Write the grades to this file (.csv or .json), or to standard output as \"csv\" or \"json\"");

@@ -29,7 +29,7 @@ ENGINE_ARROWS = {
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "logs": {"archive", "lab", "json", "sim", "raft", "base"},
-    "classroom": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
+    "classroom": {"archive", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
     "cli": {"archive", "classroom", "hunt", "logs", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
 }
@@ -38,7 +38,7 @@ ARROWS = {
     "viz": ENGINE_ARROWS["classroom"] | {"classroom", "fonts"},
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"classroom", "cluster", "logs", "viz", "incident", "fonts"},
-    "web": {"viz", "incident", "logs", "base", "fonts"},
+    "web": {"classroom", "json", "viz", "incident", "logs", "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
 WITHIN_VIZ = ("incident", "desktop")

@@ -17,8 +17,9 @@ TESTS = {}
 DESIGN = """raft→base · storage→raft,base · kv→base · member→raft,storage,kv,base ·
 sim→member,raft,storage,kv,base · json→base · archive→base ·
 lab→json,sim,member,raft,storage,kv,base · cli→archive,lab,json,sim,member,raft,storage,kv,base ·
-viz→lab,json,sim,member,raft,storage,kv,base · desktop→viz,cluster,lab,json,sim,member,raft,storage,kv,base ·
-cluster→member,raft,storage,kv,base · web→viz,logs,base"""
+viz→archive,lab,json,sim,member,raft,storage,kv,base ·
+desktop→archive,viz,cluster,lab,json,sim,member,raft,storage,kv,base ·
+cluster→member,raft,storage,kv,base · web→viz,logs,json,base"""
 FOLDERS = {"viz": "viz", "desktop": "viz/desktop", "web": "web"}
 
 

@@ -49,6 +49,7 @@ struct Card {
   std::string button{};
   std::string progress{};  // "2 of 6"; empty if it is not part of a series
   std::string back{};      // label of the back button; empty: no button
+  std::string whose{};     // the id of the student whose work this is; may be empty
   std::string leave{};     // label of the button to leave; empty: no button
 };
 
@@ -69,6 +70,7 @@ struct Chrome {
   std::optional<Card> card;
   std::string student;                // the id under which exercises are done; may be empty
   std::vector<std::string> done;      // names of solved exercises
+  std::vector<std::string> tried;     // names of exercises with work to hand in, solved or not
   std::vector<std::string> followed;  // names of finished lessons
   std::optional<TaskSet> set;         // a teacher's set, while its link is open
 

@@ -186,6 +186,7 @@ void App::say(const std::string& notice, bool bad) {
 
 void App::show(std::optional<Card> card) {
   if (card) card->id = ++cards_;
+  if (card && (is_exercising() || (is_led() && chrome_.set))) card->whose = work_.student();
   selection_.asked = card && !card->choices.empty() && card->verdict.empty();
   chrome_.card = std::move(card);
   drawn_ = false;

@@ -182,6 +182,8 @@ class App : public CommandSink, private Workbench {
   ExerciseActivity& start_exercise(const classroom::Exercise& exercise, bool stays);
   bool open_own_exercise(const std::string& name, const lab::Scenario& scenario);
   bool asks_for_student(const std::string& exercise);
+  bool is_exercising() const { return is_led() && std::string_view(activity_->task().kind) == "exercise"; }
+  std::vector<classroom::Exercise> former_versions(const std::string& exercise) const;
   void ask_for_student(const std::string& exercise);
   void set_student(const std::string& id);
   void hand_in(bool as_link);

@@ -120,6 +120,10 @@ void App::carry_out(const Steering& steering) {
   if (steering.kind == Kind::ChooseFiles && host_.choose_files) return host_.choose_files();
   if (steering.kind == Kind::ShareSet) return share_task_set();
   if (steering.kind == Kind::SetStudent) return set_student(steering.text);
+  if (steering.kind == Kind::AskStudent) {
+    set_student("");
+    return ask_for_student(is_exercising() ? activity_->task().name : "");
+  }
   if (steering.kind == Kind::HandIn) return hand_in(steering.number == 1);
   if (!timeline_) return;
   const bool moves = moves_in_time(steering.kind);

@@ -31,7 +31,7 @@ void App::share_task() {
   if (!brings) return say(brings.error().message, true);
   host_.share("?" + std::string(task.kind) + "=" + base::query_encoded(task.name) +
               (chrome_.set ? "&" + to_link(*chrome_.set).substr(1) : "") + *brings);
-  say(text::kLinkCopied, false);
+  say(is_exercising() ? text::kSharedWithoutWork : text::kLinkCopied, false);
 }
 
 void App::share_task_set() {

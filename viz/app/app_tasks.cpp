@@ -108,19 +108,22 @@ base::Status App::open_exercise(const std::string& name, bool anew) {
     return base::Error{"unknown exercise \"" + name + "\"; there are: " + known};
   }
   ExerciseActivity& begun = start_exercise(*exercise, false);
-  if (!anew && !selection_.presenting && chrome_.is_done(name)) begun.show_solved();
+  if (!anew && !selection_.presenting && chrome_.is_done(exercise->name)) begun.show_solved();
   return {};
 }
 
 base::Status App::open_linked_exercise(const std::string& name) {
   base::Status opened = open_exercise(name);
   if (opened.ok() && !work_.has_chosen_student()) ask_for_student(name);
+  if (opened.ok()) say(text::kOpenedWithoutWork, false);
   return opened;
 }
 
 base::Status App::open_exercise_text(const std::string& name, const std::string& json) {
   const auto brought = bring(name, json);
-  return brought ? open_linked_exercise(*brought) : brought.error();
+  base::Status opened = brought ? open_linked_exercise(*brought) : brought.error();
+  if (opened.ok()) chrome_.notice.clear();  // it is about links
+  return opened;
 }
 
 ExerciseActivity& App::start_exercise(const classroom::Exercise& exercise, bool stays) {
@@ -150,11 +153,20 @@ bool App::open_own_exercise(const std::string& name, const lab::Scenario& scenar
   work_.recall();
   const auto known = find_exercise(brought_, name);
   if (!known) return false;
-  if (lab::to_json(classroom::exercise_for(*known, work_.student()).scenario, false) !=
-      lab::to_json(scenario, false))
-    return false;
-  start_exercise(*known, false);
-  return true;
+  const auto starts = [&](const classroom::Exercise& exercise) {
+    const bool is_it = lab::to_json(classroom::exercise_for(exercise, work_.student()).scenario, false) ==
+                       lab::to_json(scenario, false);
+    if (is_it) start_exercise(exercise, false);
+    return is_it;
+  };
+  if (starts(*known)) return true;
+  // The session may have begun before the exercise was revised.
+  const std::vector<classroom::Exercise> former = former_versions(name);
+  return std::any_of(former.rbegin(), former.rend(), starts);
+}
+
+std::vector<classroom::Exercise> App::former_versions(const std::string& exercise) const {
+  return classroom::versions_in(host_.former_exercises ? host_.former_exercises() : "", exercise);
 }
 
 // A teacher's exercises need the student's id first. Without it they could not be handed in.
@@ -175,6 +187,7 @@ void App::set_student(const std::string& id) {
   work_.set_student(id);
   activity_->student_changed();
   selection_.student = work_.student();
+  if (chrome_.card) show(chrome_.card);  // it names the student
 }
 
 base::Status App::open_task_set(const std::string& link) {
@@ -222,7 +235,7 @@ void App::hand_in(bool as_link) {
     const auto link = classroom::to_link(work);
     if (!link) return say(link.error().message, true);
     if (host_.share) host_.share(*link);
-    return say(text::kLinkCopied, false);
+    return say(text::kLinkWithWork, false);
   }
   if (!host_.save) return;
   const auto saved =
@@ -236,7 +249,18 @@ base::Status App::open_hand_in(classroom::HandIn hand_in) {
     return base::Error{"the hand-in of " + hand_in.student + " has no exercises"};
   keep_session();
   place_ = {};
-  begin(std::make_unique<HandInActivity>(bench(), brought_, std::move(hand_in)));
+  HandInActivity::Exercises exercises;
+  for (const classroom::Submission& one : hand_in.submissions) {
+    auto known = find_exercise(brought_, one.exercise);
+    if (known && known->revision != one.revision) {
+      for (classroom::Exercise& former : former_versions(one.exercise)) {
+        if (former.revision == one.revision) known = std::move(former);
+      }
+    }
+    exercises.push_back(known ? std::optional(classroom::exercise_for(*known, hand_in.student))
+                              : std::nullopt);
+  }
+  begin(std::make_unique<HandInActivity>(bench(), std::move(exercises), std::move(hand_in)));
   return {};
 }
 

@@ -31,12 +31,15 @@ void ExerciseActivity::keep_submission() {
 // The answer was judged when it was given, so judging it again is not another attempt.
 void ExerciseActivity::recall_answer() {
   const classroom::Submission* before = work_.find(own().name);
-  if (before != nullptr && bench().chrome().is_done(own().name))
-    progress_.answer_again(before->work.answer, timeline());
+  if (before != nullptr && before->revision == own().revision &&
+      bench().chrome().is_done(classroom::present_name(own().name)))
+    progress_.answer_again(before->work, timeline());
   progress_.take_submission();
 }
 
 void ExerciseActivity::show_solved() {
+  const classroom::Submission* before = work_.find(own().name);
+  if (before != nullptr && before->revision != own().revision) return;  // its answers are others now
   if (progress_.waits_for_answer()) bench().seek(timeline().scenario().end_us());
   recall_answer();
   show();
@@ -78,7 +81,7 @@ void ExerciseActivity::next() {
 }
 
 void ExerciseActivity::hint() {
-  if (progress_.solved()) {
+  if (progress_.offers_hand_in()) {
     bench().selection().wanted_popup = "hand_in";
   } else {
     progress_.hint();
@@ -91,7 +94,8 @@ void ExerciseActivity::choose(std::size_t answer) {
   progress_.choose(answer, timeline());
   keep_submission();
   show();
-  if (!predicts || progress_.solved()) return;
+  if (!predicts || progress_.waits_for_answer() || timeline().now_us() >= timeline().scenario().end_us())
+    return;
   // The user waits for the result now, so the rest takes 12 s if the fastest speed allows it.
   constexpr double kMostS = 12;
   bench().playback().hurry(timeline().scenario().end_us() - timeline().now_us(), kMostS);

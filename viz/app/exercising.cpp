@@ -27,49 +27,65 @@ Card Exercising::card() const {
     card.text.push_back(lab::paragraph(own_.hints[i]));
     card.text.back().item = true;
   }
-  if (shows_answers()) card.text.push_back(lab::paragraph(own_.question, lab::Phrase::Face::Strong));
+  const std::vector<classroom::Answer>& answers = shows_reasons() ? own_.reasons : own_.answers;
+  const std::optional<std::size_t> chosen = shows_reasons() ? reason_ : chosen_;
+  if (shows_reasons())
+    card.text.push_back(lab::paragraph(own_.question + " You say: " + own_.answers[*chosen_].says + "."));
+  if (shows_answers())
+    card.text.push_back(
+        lab::paragraph(shows_reasons() ? own_.second_question : own_.question, lab::Phrase::Face::Strong));
   card.still = waits_for_answer();
   if (card.still) card.text.push_back(lab::paragraph(text::kThenSee));
   for (std::size_t i = 0; i < own_.goals.size(); ++i)
     card.goals.push_back({own_.goals[i].says, i < reached_});
   // The chosen answer is marked right or wrong when it has been judged.
-  for (std::size_t i = 0; shows_answers() && i < own_.answers.size(); ++i) {
+  for (std::size_t i = 0; shows_answers() && i < answers.size(); ++i) {
     using Mark = Card::Choice::Mark;
-    Mark mark = chosen_ == i ? Mark::Chosen : Mark::None;
-    if (judgement_ && chosen_ == i) mark = judgement_->solved ? Mark::Right : Mark::Wrong;
-    card.choices.push_back({mark, own_.answers[i].says});
+    Mark mark = chosen == i ? Mark::Chosen : Mark::None;
+    if (judgement_ && chosen == i) mark = judgement_->solved ? Mark::Right : Mark::Wrong;
+    card.choices.push_back({mark, answers[i].says});
   }
   if (judgement_) {
     card.verdict = judgement_->refused.empty() ? judgement_->says : judgement_->refused;
     card.is_good = judgement_->solved;
-  } else if (chosen_) {
+  } else if (has_answered()) {
     card.verdict = text::kWaitAndSee;
     card.waits = true;
     card.is_good = true;
   }
   if (solved()) {
     card.button = text::kNextExercise;
-    card.hint = text::kHandIn;
   } else {
     if (!own_.goals.empty() && !all_reached()) card.button = text::kCheck;
     if (hints_ < own_.hints.size()) card.hint = text::kHint;
   }
+  if (offers_hand_in()) card.hint = text::kHandIn;
   card.back = text::kStartAgain;
   card.leave = text::kLeaveExercise;
   return card;
 }
 
 void Exercising::choose(std::size_t answer, const lab::Timeline& timeline) {
-  if (answer >= own_.answers.size() || !shows_answers() || solved()) return;
-  if (chosen_ && chosen_ != answer && !judgement_) ++dropped_;
-  chosen_ = answer;
+  const bool is_reason = shows_reasons();
+  const std::vector<classroom::Answer>& answers = is_reason ? own_.reasons : own_.answers;
+  if (answer >= answers.size() || !shows_answers() || solved()) return;
+  std::optional<std::size_t>& chosen = is_reason ? reason_ : chosen_;
+  if (chosen && chosen != answer && !judgement_) ++dropped_;
+  reason_.reset();
+  chosen = answer;
   judgement_.reset();
-  if (finds_bug() || !own_.goals.empty() || timeline.now_us() >= own_.scenario.end_us()) check(timeline);
+  // The first answer is stored at once, because the student may start again before it is judged.
+  if (std::string& first = is_reason ? first_reason_ : first_answer_; first.empty()) {
+    first = answers[answer].says;
+    submit(timeline, 0);
+  }
+  if (has_answered() && (finds_bug() || !own_.goals.empty() || timeline.now_us() >= own_.scenario.end_us()))
+    check(timeline);
 }
 
 bool Exercising::look(const lab::Timeline& timeline) {
   if (own_.goals.empty()) {
-    const bool over = chosen_ && !judgement_ && timeline.now_us() >= own_.scenario.end_us();
+    const bool over = has_answered() && !judgement_ && timeline.now_us() >= own_.scenario.end_us();
     if (over) check(timeline);
     return over;
   }
@@ -88,12 +104,15 @@ void Exercising::look_again(const lab::Timeline& timeline) {
   if (all_reached() && own_.answers.empty()) check(timeline);
 }
 
-void Exercising::answer_again(const std::string& answer, const lab::Timeline& timeline) {
+void Exercising::answer_again(const classroom::Work& work, const lab::Timeline& timeline) {
   if (!shows_answers() || solved()) return;
   for (std::size_t i = 0; i < own_.answers.size(); ++i) {
-    if (own_.answers[i].says == answer) chosen_ = i;
+    if (own_.answers[i].says == work.answer) chosen_ = i;
   }
-  if (chosen_) check(timeline);
+  for (std::size_t i = 0; i < own_.reasons.size(); ++i) {
+    if (own_.reasons[i].says == work.reason) reason_ = i;
+  }
+  if (has_answered()) check(timeline);
 }
 
 std::string Exercising::refusal(const lab::Timeline& timeline, const sim::Command& command) const {
@@ -107,14 +126,19 @@ std::optional<classroom::Submission> Exercising::take_submission() {
   return std::exchange(submission_, std::nullopt);
 }
 
-void Exercising::check(const lab::Timeline& timeline) {
-  classroom::Work work;
-  if (chosen_) work.answer = own_.answers[*chosen_].says;
-  if (!own_.goals.empty()) work.recording = timeline.recording(false);
-  judgement_ = classroom::judge(own_, work);
+void Exercising::submit(const lab::Timeline& timeline, std::uint32_t attempts) {
+  const auto seconds = static_cast<std::uint32_t>(attempts == 0 ? 0 : std::exchange(seconds_, 0));
   submission_ =
-      classroom::Submission{own_.name, own_.revision, std::move(work), 1 + std::exchange(dropped_, 0),
-                            static_cast<std::uint32_t>(std::exchange(seconds_, 0))};
+      classroom::Submission{own_.name, own_.revision, {}, attempts, seconds, first_answer_, first_reason_};
+  classroom::Work& work = submission_->work;
+  if (chosen_) work.answer = own_.answers[*chosen_].says;
+  if (reason_) work.reason = own_.reasons[*reason_].says;
+  if (!own_.goals.empty()) work.recording = timeline.recording(false);
+}
+
+void Exercising::check(const lab::Timeline& timeline) {
+  submit(timeline, 1 + std::exchange(dropped_, 0));
+  judgement_ = classroom::judge(own_, submission_->work);
 }
 
 bool Exercising::hides(const std::string& event) const {

@@ -23,7 +23,7 @@ class Exercising {
   Card card() const;
 
   // True if time stands still until the student has predicted the result.
-  bool waits_for_answer() const { return own_.goals.empty() && !finds_bug() && !chosen_; }
+  bool waits_for_answer() const { return own_.goals.empty() && !finds_bug() && !has_answered(); }
   void choose(std::size_t answer, const lab::Timeline& timeline);
   void hint() { ++hints_; }
   // Call after each step of the world. Returns true if there is something new to say.
@@ -33,7 +33,7 @@ class Exercising {
   // Call after a jump in time. Determines again which goals are reached.
   void look_again(const lab::Timeline& timeline);
   // Gives an earlier answer again, if it is still one of the choices.
-  void answer_again(const std::string& answer, const lab::Timeline& timeline);
+  void answer_again(const classroom::Work& work, const lab::Timeline& timeline);
   // Returns why the exercise does not allow the command, or an empty text.
   std::string refusal(const lab::Timeline& timeline, const sim::Command& command) const;
 
@@ -42,7 +42,9 @@ class Exercising {
   bool is_quiet() const { return !own_.unsaid.empty() && !solved(); }
   bool hides(const std::string& event) const;
   void keep_quiet(Frame& frame) const;
-  // Returns the submission of the last check, or nullopt if it was taken already.
+  // True if the hint button hands in: the exercise is solved, or it was tried with all hints.
+  bool offers_hand_in() const { return solved() || (judgement_ && hints_ >= own_.hints.size()); }
+  // Returns the submission of the last check or first answer, or nullopt if it was taken already.
   std::optional<classroom::Submission> take_submission();
   void spend(double real_s) { seconds_ += real_s; }
 
@@ -50,12 +52,22 @@ class Exercising {
   bool finds_bug() const { return own_.kind() == classroom::ExerciseKind::FindBug; }
   bool all_reached() const { return reached_ == own_.goals.size(); }
   bool shows_answers() const { return !own_.answers.empty() && all_reached(); }
+  bool has_answered() const { return chosen_ && (own_.reasons.empty() || reason_); }
+  // True if the card has the second question. It returns to the first one if that was answered wrongly.
+  bool shows_reasons() const {
+    return !own_.reasons.empty() && chosen_ &&
+           (!judgement_ || judgement_->solved || judgement_->lacks_reason);
+  }
+  void submit(const lab::Timeline& timeline, std::uint32_t attempts);
 
   classroom::Exercise own_;
   std::size_t hints_ = 0;              // shown
   std::size_t reached_ = 0;            // goals
   std::optional<std::size_t> chosen_;  // answer
-  std::uint32_t dropped_ = 0;          // answers that the student replaced before they were judged
+  std::optional<std::size_t> reason_;
+  std::string first_answer_;
+  std::string first_reason_;
+  std::uint32_t dropped_ = 0;  // answers that the student replaced before they were judged
   std::optional<classroom::Judgement> judgement_;
   std::optional<classroom::Submission> submission_;
   double seconds_ = 0;

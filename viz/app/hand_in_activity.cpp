@@ -17,24 +17,24 @@ void HandInActivity::begin() {
 }
 
 void HandInActivity::choose(std::size_t submission) {
-  const classroom::Submission& chosen = all_.submissions.at(submission);
   Card card;
   card.title = all_.student;
-  for (const classroom::Submission& one : all_.submissions) {
+  card.part_of = text::kHandedInBy;
+  for (std::size_t i = 0; i < exercises_.size(); ++i) {
     using Mark = Card::Choice::Mark;
-    const auto known = find_exercise(brought_, one.exercise);
-    const auto judged = known ? classroom::judge(classroom::exercise_for(*known, all_.student), one.work)
-                              : classroom::Judgement();
+    const classroom::Submission& one = all_.submissions[i];
+    const std::optional<classroom::Exercise>& known = exercises_[i];
+    const auto judged = known ? classroom::judge(*known, one.work) : classroom::Judgement();
     card.choices.push_back(
         {judged.solved ? Mark::Right : Mark::Wrong, known ? known->title : one.exercise});
-    if (&one != &chosen) continue;
+    if (i != submission) continue;
     card.verdict = judged.refused.empty() ? judged.says : judged.refused;
     card.is_good = judged.solved;
     if (!one.work.answer.empty()) card.verdict = "\"" + one.work.answer + "\" " + card.verdict;
     if (one.work.recording) {
       bench().load(one.exercise, *one.work.recording);
     } else if (known) {
-      bench().load(one.exercise, classroom::exercise_for(*known, all_.student).scenario);
+      bench().load(one.exercise, known->scenario);
     }
   }
   if (!bench().has_cluster()) return;

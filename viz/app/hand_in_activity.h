@@ -2,17 +2,22 @@
 // HandInActivity: a teacher looks at the work that a student has handed in. Each exercise is judged again, and played
 // as the student solved it.
 
+#include <optional>
+#include <vector>
+
 #include "classroom/hand_in.h"
-#include "viz/app/brought.h"
 #include "viz/app/free_play.h"
 
 namespace raftarium::viz {
 
 class HandInActivity : public FreePlay {
  public:
+  // For each submission the student's variant of its exercise, or nullopt if that is unknown.
+  using Exercises = std::vector<std::optional<classroom::Exercise>>;
+
   // REQUIRES: the hand-in has submissions.
-  HandInActivity(Workbench& bench, const Brought& brought, classroom::HandIn all)
-      : FreePlay(bench), brought_(brought), all_(std::move(all)) {}
+  HandInActivity(Workbench& bench, Exercises exercises, classroom::HandIn all)
+      : FreePlay(bench), exercises_(std::move(exercises)), all_(std::move(all)) {}
 
   void begin() override;
   void leave() override { bench().leave_activity(false); }
@@ -21,7 +26,7 @@ class HandInActivity : public FreePlay {
   bool shares_cluster() const override { return false; }
 
  private:
-  const Brought& brought_;
+  Exercises exercises_;
   classroom::HandIn all_;
 };
 

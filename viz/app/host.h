@@ -35,6 +35,8 @@ struct Host {
   // only as long as the window or tab.
   std::function<void(const std::string& name, const std::string& text)> keep;
   std::function<std::string(const std::string& name)> kept;
+  // Returns classroom::former_exercises(). Called only for work that was done with an earlier release.
+  std::function<std::string()> former_exercises;
   bool reduced_motion = false;
   bool dark = true;
 };

@@ -46,6 +46,7 @@ void draw_areas(const PanelRoom& room) {
   }
   if (layout.card.h > 0) {
     ui.begin_area(Area::Card);
+    ui.region("panel.card", layout.card);
     draw_card(*chrome.card, commands, ui, layout.card);
   }
   if (layout.dock.h > 0) {

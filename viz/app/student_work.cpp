@@ -32,6 +32,16 @@ void StudentWork::keep_names(const std::string& place, const std::vector<std::st
   if (host_.keep) host_.keep(place, text);
 }
 
+std::string StudentWork::listed_as(const std::string& exercise) const {
+  return brought_.find(exercise) != nullptr ? exercise : classroom::present_name(exercise);
+}
+
+void StudentWork::note_tried() {
+  chrome_.tried.clear();
+  for (const classroom::Submission& one : work_.submissions)
+    chrome_.tried.push_back(listed_as(one.exercise));
+}
+
 void StudentWork::recall() {
   if (std::exchange(recalled_, true)) return;
   if (host_.kept) {
@@ -52,6 +62,8 @@ void StudentWork::catch_up() {
   auto read = classroom::read_hand_in("kept", work);
   if (read.ok()) work_.submissions = std::move(read->submissions);
   chrome_.done = names_in(host_.kept(done_by(work_.student)));
+  for (std::string& name : chrome_.done) name = listed_as(name);
+  note_tried();
   // If a teacher has changed an exercise since, the student has to solve it again.
   for (const classroom::Submission& one : work_.submissions) {
     const classroom::OwnTask* own = brought_.find(one.exercise);
@@ -67,6 +79,7 @@ void StudentWork::set_student(const std::string& id) {
   if (host_.keep) host_.keep(kStudent, work_.student);
   work_.submissions.clear();
   chrome_.done.clear();
+  chrome_.tried.clear();
   catch_up();
 }
 
@@ -77,29 +90,35 @@ void StudentWork::stay_anonymous() {
 
 const classroom::Submission* StudentWork::find(const std::string& exercise) const {
   const auto& all = work_.submissions;
-  const auto found = std::find_if(
-      all.begin(), all.end(), [&](const classroom::Submission& one) { return one.exercise == exercise; });
+  const auto found = std::find_if(all.begin(), all.end(), [&](const classroom::Submission& one) {
+    return listed_as(one.exercise) == listed_as(exercise);
+  });
   return found == all.end() ? nullptr : &*found;
 }
 
 void StudentWork::add(classroom::Submission fresh, bool solved) {
   catch_up();
   auto& done = chrome_.done;
-  const bool was_solved = std::find(done.begin(), done.end(), fresh.exercise) != done.end();
-  if (solved && !was_solved) done.push_back(fresh.exercise);
+  const std::string name = listed_as(fresh.exercise);
+  const bool was_solved = std::find(done.begin(), done.end(), name) != done.end();
+  if (solved && !was_solved) done.push_back(name);
   auto& all = work_.submissions;
   const auto known = std::find_if(all.begin(), all.end(), [&](const classroom::Submission& one) {
-    return one.exercise == fresh.exercise;
+    return listed_as(one.exercise) == name;
   });
   if (known == all.end()) {
     all.push_back(std::move(fresh));
   } else {
-    fresh.attempts += known->attempts;
-    fresh.seconds += known->seconds;
+    fresh.attempts = known->attempts += fresh.attempts;
+    fresh.seconds = known->seconds += fresh.seconds;
+    if (known->revision == fresh.revision && !known->first_answer.empty())
+      fresh.first_answer = known->first_answer;
+    if (known->revision == fresh.revision && !known->first_reason.empty())
+      fresh.first_reason = known->first_reason;
     // A solved exercise stays solved if a later attempt fails.
-    if (was_solved && !solved) fresh.work = std::move(known->work);
-    *known = std::move(fresh);
+    if (solved || !was_solved) *known = std::move(fresh);
   }
+  note_tried();
   if (!host_.keep) return;
   classroom::HandIn kept = work_;
   if (kept.student.empty()) kept.student = "nobody";  // read_hand_in() requires a name
@@ -117,8 +136,9 @@ void StudentWork::note_followed(const std::string& lesson) {
 classroom::HandIn StudentWork::to_hand_in() const {
   classroom::HandIn work = work_;
   if (chrome_.set) {
-    std::erase_if(work.submissions,
-                  [&](const classroom::Submission& one) { return chrome_.set->place(one.exercise) == 0; });
+    std::erase_if(work.submissions, [&](const classroom::Submission& one) {
+      return chrome_.set->place(listed_as(one.exercise)) == 0;
+    });
   }
   return work;
 }

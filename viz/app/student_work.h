@@ -39,6 +39,9 @@ class StudentWork {
   classroom::HandIn to_hand_in() const;
 
  private:
+  // The name under which the gallery lists the exercise of a submission. A built-in one may have been renamed since.
+  std::string listed_as(const std::string& exercise) const;
+  void note_tried();
   void keep_names(const std::string& place, const std::vector<std::string>& names) const;
 
   const Host& host_;

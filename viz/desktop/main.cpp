@@ -400,6 +400,7 @@ int start(const Options& options) {
     host.lesson_left = [] { keep("met", ""); };
     host.keep = keep;
     host.kept = kept;
+    host.former_exercises = raftarium::classroom::former_exercises;
     App app(std::move(host));
     window.app = &app;
     install_callbacks(window);

@@ -39,8 +39,16 @@ inline constexpr const char* kShowMe = "Show me";
 inline constexpr const char* kEnough = "Enough";
 inline constexpr const char* kNoQuestion = "There is nothing to ask about yet. Let time run first.";
 inline constexpr const char* kWhoAreYou =
-    "Enter the id by which your teacher knows you: an e-mail address, a login or a number. Your "
-    "exercises are made from it, so enter it before you begin. Nothing is sent anywhere.";
+    "Enter the id by which your teacher knows you: an e-mail address, a login or a number. "
+    "Gradescope knows only your e-mail address.";
+inline constexpr const char* kMadeFromId =
+    "Your exercises are made from it, so enter it before you begin. Nothing is sent anywhere.";
+inline constexpr const char* kSomebodyElse = "Somebody else is here";
+inline constexpr const char* kHandedInBy = "Work handed in by";
+inline constexpr const char* kSharedWithoutWork =
+    "Link copied. It has no work in it. For your work, use Hand in.";
+inline constexpr const char* kOpenedWithoutWork = "This link opens an exercise. It has no work in it.";
+inline constexpr const char* kLinkWithWork = "Link copied. It has your work in it.";
 inline constexpr const char* kForNobody = "Try without an id";
 inline constexpr const char* kForNobodyTip = "Without an id, you cannot hand anything in.";
 inline constexpr const char* kSolvedByNobody =
@@ -347,6 +355,7 @@ inline constexpr const char* kMakingSet = "Choose lessons and exercises, in your
 inline constexpr const char* kYourTasks = "Your tasks";
 inline constexpr const char* kWholeGallery = "Show everything else that can be opened.";
 inline constexpr const char* kSetTitle = "Title, such as Week 3";
+inline constexpr const char* kSetId = "Id, such as your Canvas login";
 inline constexpr const char* kSetCopied = "Link copied. It opens these tasks.";
 inline constexpr const char* kSetHint = "Your teacher has chosen these.";
 inline constexpr const char* kGallerySearch = "Search";

@@ -48,11 +48,26 @@ std::span<const lab::Paragraph> text_of(const Card& card, bool narrow) {
   return card.text;
 }
 
+float height_of_whose(const Card& card, bool narrow) {
+  return card.whose.empty() ? 0 : narrow ? kTouchTarget : 28;
+}
+
 float height_of_head(const Card& card) { return kHead + (card.part_of.empty() ? 0 : kPartOf); }
+
+// Names the student, so that the next one at this computer does not work under that id.
+void draw_whose(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
+  const Rect other = row.cut_right(ui.button_width(text::kSomebodyElse));
+  const Pen pen = ui.semibold(type::kSmall, ui.theme().accent);
+  draw_text(ui.list(), pen, {row.x, row.center().y}, fitted(pen, card.whose, row.w));
+  ui.region("card.whose", row);
+  if (ui.button(other, {"card.other", text::kSomebodyElse, "", "", Icon::None, Button::Style::Ghost, true}))
+    commands.steer({Steering::Kind::AskStudent, 0, {}});
+}
 
 // Height of everything except the part between title and buttons.
 float height_around(const Card& card, bool narrow) {
-  return 14 + height_of_head(card) + 14 + height_of_card_button(narrow) + 16;
+  return std::max(14.0F, height_of_whose(card, narrow) + 4) + height_of_head(card) + 14 +
+         height_of_card_button(narrow) + 16;
 }
 
 // Height of the part between title and buttons.
@@ -199,7 +214,11 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   fill(list, area, ink(ground));
   fill(list, {area.x, area.y, 3, area.h}, ink(theme.accent));
   Rect rest = area.inset(kMargin, 0);
-  rest.cut_top(14);
+  const bool by_corner = leaves_by_corner(card, ui, rest.w);
+  Rect whose = rest.cut_top(std::max(14.0F, height_of_whose(card, ui.narrow()) + 4));
+  whose.cut_bottom(4);
+  if (by_corner) whose.cut_right(height_of_card_button(ui.narrow()) - kMargin);
+  if (!card.whose.empty()) draw_whose(card, commands, ui, whose);
   const float wanted = height_of_body(card, ui, ui.kept<CardProse>(), ui.narrow(), rest.w);
   // If the text has to be scrolled on a phone, leave out the line above the title.
   const bool brief = ui.narrow() && height_around(card, true) + wanted > area.h + kSpare;
@@ -210,7 +229,7 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   }
   Rect head = rest.cut_top(kHead);
   Rect corner;
-  if (leaves_by_corner(card, ui, rest.w)) {
+  if (by_corner) {
     const float size = height_of_card_button(ui.narrow());
     corner = {area.right() - size, area.y, size, size};
     head.cut_right(size - kMargin);

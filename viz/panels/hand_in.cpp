@@ -25,11 +25,14 @@ const ScenarioInfo* find_exercise(const Chrome& chrome, const std::string& name)
 // Titles of solved and unsolved exercises. With a teacher's set, only its exercises, in its order.
 struct Tally {
   std::string solved;
-  std::string open;  // only with a set
+  std::string open;       // only with a set
+  bool has_work = false;  // solved or not
 };
 
 Tally tally_of(const Chrome& chrome) {
   Tally tally;
+  for (const std::string& name : chrome.tried)
+    tally.has_work = tally.has_work || !chrome.set || chrome.set->place(name) > 0;
   for (const std::string& name : chrome.set ? chrome.set->names : chrome.done) {
     const ScenarioInfo* exercise = find_exercise(chrome, name);
     if (exercise == nullptr && chrome.set) continue;  // a lesson
@@ -51,15 +54,17 @@ Says says_of(const Chrome& chrome, const Tally& tally) {
   Says says;
   if (chrome.student.empty()) {
     says.title = "Who are you?";
-    says.before.emplace_back(text::kWhoAreYou);
+    says.before.push_back(chrome.set && !chrome.set->id.empty() ? "Your teacher asks for: " + chrome.set->id
+                                                                : text::kWhoAreYou);
+    says.before.emplace_back(text::kMadeFromId);
     if (!tally.solved.empty()) says.after.emplace_back(text::kSolvedByNobody);
     return says;
   }
   says.after.push_back(tally.solved.empty() ? text::kNoneSolved : "Solved: " + tally.solved + ".");
   if (!tally.open.empty()) says.after.push_back("Still to do: " + tally.open + ".");
   // Says where the file was saved, because this pop-up covers other notices.
-  if (!tally.solved.empty())
-    says.after.push_back(chrome.notice.empty() ? text::kGiveToTeacher : chrome.notice);
+  if (tally.has_work && tally.solved.empty()) says.after.back() += " You can hand in what you have tried.";
+  if (tally.has_work) says.after.push_back(chrome.notice.empty() ? text::kGiveToTeacher : chrome.notice);
   return says;
 }
 
@@ -77,12 +82,12 @@ void draw(const std::vector<std::string>& paragraphs, const Pen& pen, Ui& ui, Re
 }
 
 // Returns true if the id was entered.
-bool draw_field(bool asked, bool is_new, Selection& selection, Ui& ui, Rect row) {
+bool draw_field(bool asked, bool is_new, const char* example, Selection& selection, Ui& ui, Rect row) {
   const Theme& theme = ui.theme();
   const Rect set = row.cut_right(ui.button_width("Use this id"));
   row.cut_right(8);
   const Written written = ui.text_field(
-      row, {"hand_in.student", ui.mono(type::kBody, theme.text), theme.ground, "ada@example.org", asked},
+      row, {"hand_in.student", ui.mono(type::kBody, theme.text), theme.ground, example, asked},
       selection.student);
   outline(ui.list(), row, ink(written.active ? theme.accent : theme.line), kCorner);
   const Button me{"hand_in.me", "Use this id", "", "Enter", Icon::None, Button::Style::Plain, is_new};
@@ -134,14 +139,15 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
     ImGui::CloseCurrentPopup();
   };
   const bool is_new = classroom::normal_id(selection.student) != chrome.student;
-  if (draw_field(asked, is_new, selection, ui, rest.cut_top(target))) {
+  const char* example = chrome.set && !chrome.set->id.empty() ? "" : "ada@example.org";
+  if (draw_field(asked, is_new, example, selection, ui, rest.cut_top(target))) {
     commands.steer({Steering::Kind::SetStudent, 0, selection.student});
     go_on();
   }
   rest.cut_top(kBetween);
   draw(says.after, words, ui, rest);
   if (known) {
-    draw_ways(chrome, !tally.solved.empty() && !is_new, commands, ui, rest.cut_top(target));
+    draw_ways(chrome, tally.has_work && !is_new, commands, ui, rest.cut_top(target));
   } else if (buttons) {
     const Rect at = rest.cut_top(target).cut_left(ui.button_width(text::kForNobody));
     if (ui.button(at, {"hand_in.nobody", text::kForNobody, text::kForNobodyTip, "", Icon::None,

@@ -1,4 +1,4 @@
-// The set of lessons and exercises that a teacher is choosing: its title, size and link.
+// The set of lessons and exercises that a teacher is choosing: its title, the id that it asks for, its size and link.
 
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
@@ -38,16 +38,20 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
     making.on = false;
   if (ui.narrow()) area.cut_bottom(4);
 
-  Rect field =
-      ui.narrow() ? area.cut_top(row) : Rect{buttons.x, buttons.y, std::min(260.0F, buttons.w / 2), row};
-  const std::string before = making.set.title;
-  const Written written = ui.text_field(
-      field, {"set.title", ui.regular(type::kBody, theme.text), theme.panel, text::kSetTitle, false},
-      making.set.title);
-  outline(ui.list(), field, ink(written.active ? theme.accent : theme.line), kCorner);
-  if (making.set.title != before) making.copied = false;
+  Rect fields =
+      ui.narrow() ? area.cut_top(row) : Rect{buttons.x, buttons.y, std::min(460.0F, 0.7F * buttons.w), row};
   Rect words = area;
-  if (!ui.narrow()) words = {field.right() + 14, buttons.y, buttons.right() - field.right() - 14, row};
+  if (!ui.narrow()) words = {fields.right() + 14, buttons.y, buttons.right() - fields.right() - 14, row};
+  const auto write = [&](const Rect& field, const char* name, const char* example, std::string& value) {
+    const std::string before = value;
+    const Written written = ui.text_field(
+        field, {name, ui.regular(type::kBody, theme.text), theme.panel, example, false}, value);
+    outline(ui.list(), field, ink(written.active ? theme.accent : theme.line), kCorner);
+    if (value != before) making.copied = false;
+  };
+  write(fields.cut_left(0.42F * fields.w), "set.title", text::kSetTitle, making.set.title);
+  fields.cut_left(8);
+  write(fields, "set.id", text::kSetId, making.set.id);
   const Pen pen = ui.regular(type::kSmall, theme.muted);
   const std::string told = making.copied ? std::string(text::kSetCopied)
                                          : std::to_string(count) + (count == 1 ? " task" : " tasks");

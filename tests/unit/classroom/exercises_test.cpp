@@ -204,9 +204,9 @@ TEST_CASE("A limit for single links allows the same as the solution's actions on
     CAPTURE(one.exercise);
     const Exercise& exercise = *find_exercise(one.exercise);
     Sample sample = exercise.samples.front();
-    const auto at_once = std::find_if(sample.acts.begin(), sample.acts.end(), [](const lab::Action& act) {
-      return act.command.kind == Kind::Isolate || act.command.kind == Kind::Partition ||
-             act.command.kind == Kind::HealAll;
+    const auto at_once = std::find_if(sample.acts.begin(), sample.acts.end(), [&](const lab::Action& act) {
+      if (one.kind == Kind::Heal) return act.command.kind == Kind::HealAll;
+      return act.command.kind == Kind::Isolate || act.command.kind == Kind::Partition;
     });
     REQUIRE(at_once != sample.acts.end());
     lab::Action act = *at_once;

@@ -4,6 +4,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/encoding.h"
+#include "base/hash.h"
+#include "classroom/grade_table.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {
@@ -40,13 +43,10 @@ GradeBook graded(const std::vector<HandIn>& hand_ins, const Roster* roster = nul
 Grade after(const std::function<void(Json& root, Json& first)>& change) {
   Json root = Json::parse(to_json(hand_in_of(kAda)));
   change(root, root["exercises"][0]);
-  root["seal"] = "0000000000000000";
-  const std::string wanted = "expected ";
-  const auto refused = read_hand_in("changed", root.dump());
-  REQUIRE_FALSE(refused.ok());
-  const std::string& why = refused.error().message;
-  REQUIRE_MESSAGE(why.find("changed after it was made") != std::string::npos, why);
-  root["seal"] = why.substr(why.find(wanted) + wanted.size(), 16);
+  root.erase("seal");
+  base::Hasher hasher;  // the seal has no secret
+  hasher.add(root.dump());
+  root["seal"] = base::hex(hasher.digest());
   // Ben's hand-in makes his id known as a possible author.
   const GradeBook book = grade({{"changed", root.dump()}, {"ben", to_json(HandIn{kBen, {}})}}, {}, nullptr);
   REQUIRE(book.unread.empty());
@@ -118,7 +118,7 @@ TEST_CASE("Altered hand-ins are refused, even if the seal fits") {
               "another student's work"));
   EXPECT(
       says(refusal([&](Json&, Json& first) { first["recording"]["seed"] = 5; }), "another student's work"));
-  EXPECT(says(refusal([&](Json&, Json& first) { first["recording"]["cluster"]["members"] = 5; }),
+  EXPECT(says(refusal([&](Json&, Json& first) { first["recording"]["cluster"]["members"] = 7; }),
               "differs from the exercise"));
   EXPECT(says(
       refusal([&](Json&, Json& first) { first["recording"]["cluster"]["bugs"] = {"read_without_quorum"}; }),
@@ -133,6 +133,7 @@ TEST_CASE("Altered hand-ins are refused, even if the seal fits") {
                 by_hand(first)["node"] = "S9";
                 by_hand(first)["do"] = "heal_all";
                 by_hand(first).erase("node");
+                by_hand(first).erase("groups");
               }),
               "does not match the recording"));
   EXPECT(says(refusal([&](Json&, Json& first) { acts(first).erase(acts(first).size() - 1); }),
@@ -370,7 +371,7 @@ TEST_CASE("Tables keep text as text") {
   const std::string csv = to_csv(table);
   EXPECT(
       csv ==
-      "name,note\r\n\"'=HYPERLINK(\"\"http://x\"\")\",\"a, \"\"b\"\"\nc\"\r\n-3.5,'@SUM(A1)\r\n'+x,'-\r\n");
+      "name,note\r\n\"'=HYPERLINK(\"\"http://x\"\")\",\"a, \"\"b\"\"\nc\"\r\n-3.5,'@SUM(A1)\r\n'+x,-\r\n");
   const auto again = read_table("t.csv", csv);
   REQUIRE(again.ok());
   EXPECT(again->rows[0][1] == "a, \"b\"\nc");

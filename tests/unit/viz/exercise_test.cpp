@@ -18,6 +18,7 @@ struct Student : Screen {
       : Screen({1280, 800}, host(kept, handed_in)) {}
   static Host host(std::map<std::string, std::string>& kept, std::string* handed_in) {
     Host host;
+    host.former_exercises = classroom::former_exercises;
     host.keep = [&kept](const std::string& name, const std::string& text) { kept[name] = text; };
     host.kept = [&kept](const std::string& name) { return kept[name]; };
     host.save = [handed_in](const std::string& name, const std::string& text) {
@@ -40,9 +41,11 @@ struct Student : Screen {
     key(static_cast<ImGuiKey>(ImGuiKey_0 + static_cast<int>(other)));
     key(ImGuiKey_I);
     const auto term = [&] { return find_member(frame(), raft::NodeId(other))->status.hard_state.term; };
-    const raft::Term before = term();
+    std::string goals = words_in("panel.card");
+    std::replace(goals.begin(), goals.end(), '\n', ' ');
+    const raft::Term wanted(std::stoull(goals.substr(goals.find("term ", goals.find("reached")) + 5)));
     app().set_playing(true);
-    for (int i = 0; i < 2000 && term() == before; ++i) draw(1, 0.05);
+    for (int i = 0; i < 20'000 && term() < wanted; ++i) draw(1, 0.05);
     key(ImGuiKey_H);
     app().set_playing(!by_steps);
     wait();
@@ -51,6 +54,18 @@ struct Student : Screen {
       draw(1);
     }
     REQUIRE(solved());
+  }
+  // Presses the only choice with these words. Ignores spaces, because they are missing at line breaks.
+  void answer(std::string wanted) {
+    std::erase(wanted, ' ');
+    std::vector<std::string> found;
+    for (int i = 0; has("card.choice." + std::to_string(i)); ++i) {
+      std::string says = words_in("card.choice." + std::to_string(i));
+      std::erase_if(says, [](char c) { return c == ' ' || c == '\n'; });
+      if (says == wanted) found.push_back("card.choice." + std::to_string(i));
+    }
+    REQUIRE(found.size() == 1);
+    click(found.front());
   }
   // Lets time run until the program stops it.
   void wait() {
@@ -72,23 +87,10 @@ TEST_SUITE("exercises on the screen") {
       Student ada(kept);
       REQUIRE(ada.app().open_exercise(exercise.name).ok());
       ada.draw(3);
-      const std::string right = classroom::exercise_for(exercise, "ada@example.org").samples.front().answer;
-      std::size_t answers = 0;
-      for (std::size_t i = 0; i < exercise.answers.size(); ++i) {
-        const std::string name = "card.choice." + std::to_string(i);
-        REQUIRE(ada.has(name));
-        std::string says = ada.words_in(name);
-        says.erase(std::remove(says.begin(), says.end(), '\n'), says.end());
-        std::string wanted = right;
-        // Ignore spaces, because they are missing at line breaks.
-        says.erase(std::remove(says.begin(), says.end(), ' '), says.end());
-        wanted.erase(std::remove(wanted.begin(), wanted.end(), ' '), wanted.end());
-        answers += says == wanted ? 1 : 0;
-        if (says != wanted) continue;
-        ada.click(name);
-        ada.wait();
-      }
-      EXPECT(answers == 1);
+      const classroom::Sample right = classroom::exercise_for(exercise, "ada@example.org").samples.front();
+      ada.answer(right.answer);
+      if (!right.reason.empty()) ada.answer(right.reason);
+      ada.wait();
       EXPECT(ada.solved());
       ++done;
     }
@@ -404,7 +406,7 @@ TEST_SUITE("exercises on the screen") {
 
     // After the teacher changes a word, it is a new exercise, which is not solved yet.
     std::string mended = like->text;
-    mended.replace(mended.find("Who leads"), 3, "Which server");
+    mended.replace(mended.find("Who votes"), 3, "Which server");
     REQUIRE(ada.app().open_exercise_text("of_my_own.json", like->text).ok());
     ada.draw(3);
     EXPECT(ada.solved());
@@ -519,6 +521,86 @@ TEST_SUITE("exercises on the screen") {
     EXPECT(ticks().find("Saved exercises_of_ada_example_org.json") != std::string::npos);
     kept["student"] = "ben@example.org";
     EXPECT(ticks().find("no exercise has been tried") != std::string::npos);
+  }
+
+  TEST_CASE("a second question asks why, and the hand-in keeps the first answers") {
+    std::map<std::string, std::string> kept;
+    Student ada(kept);
+    REQUIRE(ada.app().open_exercise("four_servers").ok());
+    ada.draw(3);
+    ada.answer("Yes");
+    ada.click("card.back");  // before the answer is judged
+    ada.answer("No");
+    EXPECT(ada.view("playing") == "false");
+    ada.answer("It needs four servers");
+    ada.wait();
+    EXPECT_FALSE(ada.solved());
+    ada.answer("It needs three servers");
+    EXPECT(ada.solved());
+    const classroom::Submission work =
+        classroom::read_hand_in("kept", kept["work of "]).value().submissions.at(0);
+    EXPECT(work.first_answer == "Yes");
+    EXPECT(work.first_reason == "It needs four servers");
+    EXPECT(work.attempts == 2);
+  }
+
+  TEST_CASE(
+      "a set says which id it asks for, and the next student at the computer is asked with one press") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      std::map<std::string, std::string> kept{{"student", "soneill"}};
+      Student ben(kept);
+      ben.resize(size);
+      REQUIRE(ben.app().open_link("?exercise=longest_log&set=longest_log&id=your+Canvas+login").ok());
+      ben.draw(3);
+      EXPECT(ben.view("notice").find("no work in it") != std::string::npos);
+      EXPECT(ben.words_in("card.whose") == "soneill\n");
+      ben.click("card.other");
+      ben.draw(3);
+      EXPECT(kept["student"].empty());
+      EXPECT(ben.words_in("hand_in").find("your Canvas login") != std::string::npos);
+      ben.type("bokri");
+      ben.click("hand_in.me");
+      ben.draw(3);
+      EXPECT(ben.words_in("card.whose") == "bokri\n");
+    }
+  }
+
+  TEST_CASE("a student who has solved nothing hands in what was tried") {
+    std::map<std::string, std::string> kept{{"student", "ada@example.org"}};
+    std::string handed_in;
+    Student ada(kept, &handed_in);
+    REQUIRE(ada.app().open_exercise("split_vote").ok());
+    ada.draw(3);
+    ada.click("card.next");                              // "Check"
+    for (int i = 0; i < 4; ++i) ada.click("card.hint");  // three hints, then "Hand in"
+    ada.click("hand_in.file");
+    const classroom::GradeBook book = classroom::grade({{"ada.json", handed_in}}, {}, nullptr);
+    REQUIRE(book.grades.size() == 1);
+    EXPECT((!book.grades[0].solved && book.grades[0].refused.empty()));
+  }
+
+  TEST_CASE(
+      "work under an exercise's former name stays solved, is handed in, and is shown to the teacher") {
+    const classroom::Exercise then =
+        classroom::versions_in(classroom::former_exercises(), "late_answer").at(0);
+    const classroom::Work work{classroom::exercise_for(then, "ada").samples.front().answer, std::nullopt};
+    std::map<std::string, std::string> kept{
+        {"student", "ada"},
+        {"done by ada", "late_answer"},
+        {"work of ada", to_json(classroom::HandIn{"ada", {{"late_answer", then.revision, work, 1, 9}}})}};
+    std::string handed_in;
+    Student ada(kept, &handed_in);
+    REQUIRE(ada.app().open_link("?exercise=late_answer&set=late_answer").ok());
+    ada.draw(3);
+    EXPECT(ada.view("scenario") == "three_terms");
+    ada.answer("Half of the votes are enough");
+    ada.app().steer({Steering::Kind::HandIn, 0, {}});
+    ada.draw(3);
+    EXPECT(classroom::grade({{"ada.json", handed_in}}, {}, nullptr).grades.at(0).solved);
+    REQUIRE(ada.app().open_text("ada.json", handed_in).ok());
+    ada.draw(3);
+    EXPECT(ada.words_in("card.choice.0") == then.title + "\n");
+    EXPECT(ada.words_in("card.verdict").find("Right.") != std::string::npos);
   }
 
   TEST_CASE("a question about this moment, its answer, and what the engine saw") {

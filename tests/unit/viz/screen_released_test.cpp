@@ -21,6 +21,7 @@ Texts released(const std::string& file) {
 
 Host device_with(Texts& kept, std::string& saved) {
   Host host;
+  host.former_exercises = classroom::former_exercises;
   host.keep = [&kept](const std::string& name, const std::string& text) { kept[name] = text; };
   host.kept = [&kept](const std::string& name) { return kept[name]; };
   host.save = [&saved](const std::string& name, const std::string& text) {

@@ -297,7 +297,7 @@ TEST_SUITE("sets of tasks") {
     device.kept["student"] = "möller";
     const auto begin = [&] {
       auto tab = std::make_unique<Screen>(Vec2{1280, 800}, device.host());
-      REQUIRE(tab->app().open_text("shared", "?set=four_servers+longest_log+agreement").ok());
+      REQUIRE(tab->app().open_text("shared", "?set=fresh_read+longest_log+agreement").ok());
       tab->draw(3);
       return tab;
     };
@@ -312,7 +312,7 @@ TEST_SUITE("sets of tasks") {
     };
     const auto one = begin();
     const auto two = begin();
-    solve(*two, "four_servers");
+    solve(*two, "fresh_read");
     solve(*one, "longest_log");
     one->key(ImGuiKey_G);
     one->click("gallery.hand_in");
@@ -324,9 +324,9 @@ TEST_SUITE("sets of tasks") {
   TEST_CASE("a visitor without an id is asked once for a set, and told what that means") {
     Device device;
     Screen student({390, 844}, device.host());
-    REQUIRE(student.app().open_text("shared", "?set=four_servers+longest_log").ok());
+    REQUIRE(student.app().open_text("shared", "?set=fresh_read+longest_log").ok());
     student.draw(3);
-    student.click("exercise.four_servers");
+    student.click("exercise.fresh_read");
     student.click("hand_in.nobody");
     for (int i = 0; i < 6 && !student.has("card.next"); ++i) {
       REQUIRE(student.has("card.choice." + std::to_string(i)));
@@ -341,8 +341,8 @@ TEST_SUITE("sets of tasks") {
     student.click("hand_in.me");
     student.click("hand_in.me");  // same id: nothing changes
     EXPECT(device.kept["student"] == "ada@example.org");
-    EXPECT(student.words_in("hand_in").find("Still to do: One more server, The longest log.") !=
-           std::string::npos);
+    EXPECT(student.words_in("hand_in").find(
+               "Still to do: An answer that has to be new, The longest log.") != std::string::npos);
     student.key(ImGuiKey_Escape);
     student.draw(2);
     // With an id, the student gets another variant.

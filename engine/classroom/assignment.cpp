@@ -1,0 +1,90 @@
+// Reads which exercises count from the link of a set.
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "classroom/grade.h"
+#include "classroom/own_tasks.h"
+#include "classroom/task_set.h"
+#include "embedded/lesson_list.h"
+#include "json/given_text.h"
+#include "json/json_reader.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+std::vector<std::string> lesson_names() {
+  const std::string_view list = embedded::lesson_list::files().front().text();
+  std::vector<std::string> names;
+  for (std::size_t end = list.find(".md): "); end != list.npos; end = list.find(".md): ", end + 1)) {
+    const std::size_t begin = list.rfind('(', end) + 1;
+    names.emplace_back(list.substr(begin, end - begin));
+  }
+  return names;
+}
+
+// The query of the first link to a set or an exercise, as a set. Returns an empty text if there is none.
+std::string query_in(const std::string& text) {
+  for (std::string word : base::words_in(text)) {
+    word.erase(0, word.find('?') + 1);
+    word = "?" + word.substr(0, word.find_first_of("#\"<>)"));
+    for (std::size_t at = word.find("&amp;"); at != word.npos; at = word.find("&amp;", at + 1))
+      word.erase(at + 1, 4);
+    if (base::query_value(word, "set") && word.find("set=") != word.npos) return word;
+    const auto one = base::query_value(word, "exercise");
+    if (one && !one->empty()) return "?set=" + base::query_encoded(*one);
+  }
+  return {};
+}
+
+}  // namespace
+
+base::Result<Assignment> read_assignment(const std::string& file, std::string_view text,
+                                         const std::vector<Exercise>& more) {
+  const auto converted = from_windows_1252(text);
+  const auto given = json::GivenText::whole(file, converted ? *converted : text, json::kMaxJsonBytes);
+  if (!given) return given.error();
+  const std::string query = query_in(given->text());
+  if (query.empty() || !is_task_set(query))
+    return base::Error{file + ": expected the link of a set, such as \"?set=longest_log+split_vote\""};
+  Assignment assignment;
+  std::vector<std::string> lessons = lesson_names();
+  std::vector<std::string> known;
+  if (given->text().find("#t=") != std::string::npos) {
+    const auto tasks = tasks_in(given->text());
+    if (!tasks) return base::Error{file + ": " + tasks.error().message};
+    for (const OwnTask& task : *tasks) {
+      (task.is_lesson ? lessons : known).push_back(task.name);
+      if (task.is_lesson) continue;
+      assignment.brought.push_back(read_exercise(task.name + ".json", task.text).value());
+      assignment.brought.back().name = task.name;
+    }
+  }
+  for (const Exercise& exercise : more) known.push_back(own_name(exercise.name));
+  // A lesson gives way to a teacher's exercise of the same name.
+  std::erase_if(lessons,
+                [&](const std::string& name) { return std::count(known.begin(), known.end(), name) > 0; });
+  known.insert(known.end(), lessons.begin(), lessons.end());
+  for (const Exercise& exercise : exercises()) {
+    known.push_back(exercise.name);
+    if (!exercise.formerly.empty()) known.push_back(exercise.formerly);
+  }
+  const LinkedTasks linked = read_task_set(query, known);
+  if (!linked.wrong.empty()) return base::Error{file + ": " + linked.wrong};
+  assignment.title = linked.set.title;
+  for (const std::string& name : linked.set.names) {
+    const auto is_same = [&](const std::string& other) {
+      return present_name(other) == present_name(name);
+    };
+    if (std::count(lessons.begin(), lessons.end(), name) == 0 &&
+        std::none_of(assignment.names.begin(), assignment.names.end(), is_same))
+      assignment.names.push_back(name);
+  }
+  if (assignment.names.empty())
+    return base::Error{file + ": this set has only lessons, which are not graded"};
+  return assignment;
+}
+
+}  // namespace raftarium::classroom

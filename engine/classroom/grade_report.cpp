@@ -1,0 +1,168 @@
+// Tells the grades to people and to programs.
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "classroom/grade.h"
+#include "json/field_reader.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+using json::Json;
+
+std::string seconds_of(sim::TimeUs time_us) {
+  return std::to_string(time_us / 1'000'000) + "." + std::to_string(time_us / 100'000 % 10);
+}
+
+std::string verdict(const Grade& grade) {
+  return grade.refused.empty() ? grade.says : "Refused: " + grade.refused;
+}
+
+// For students without a readable submission: one of the unreadable files may be theirs.
+std::string unread_told(const GradeBook& book) {
+  constexpr std::size_t kMost = 5;
+  std::string all;
+  for (std::size_t i = 0; i < std::min(kMost, book.unread_files.size()); ++i)
+    all += (i > 0 ? ", " : "") + book.unread_files[i];
+  if (book.unread_files.size() > kMost) all += " and others";
+  return all.empty() ? all : "no readable work from this student; unreadable files: " + all;
+}
+
+}  // namespace
+
+std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row) {
+  if (!roster.students[row].is_person()) return {};
+  row = roster.first_row(row);
+  const auto found = book.remarks.find(row);
+  std::vector<std::string> all = found == book.remarks.end() ? std::vector<std::string>() : found->second;
+  bool has_work = false;
+  for (const Grade& grade : book.grades) {
+    if (grade.row != row) continue;
+    has_work = true;
+    if (!grade.refused.empty() && std::count(all.begin(), all.end(), grade.refused) == 0)
+      all.push_back(grade.exercise + ": " + grade.refused);
+  }
+  if (all.empty() && !has_work) {
+    return roster.students[row].ids.empty()
+               ? "the roster has no id for this student, so work cannot be matched"
+               : unread_told(book);
+  }
+  std::string text;
+  for (const std::string& one : all) text += (text.empty() ? "" : "; ") + one;
+  return text;
+}
+
+std::string students_told(const GradeBook& book) {
+  base::TextBuilder out;
+  std::string student;
+  for (const Grade& grade : book.grades) {
+    if (grade.student != student) out << base::printable(student = grade.student) << '\n';
+    out << (grade.solved            ? "  solved      "
+            : grade.refused.empty() ? "  not solved  "
+                                    : "  REFUSED     ")
+        << base::printable(grade.exercise) << "  ";
+    if (!grade.refused.empty()) {
+      out << base::printable(grade.refused) << '\n';
+      continue;
+    }
+    if (grade.par > 0) out << acts_told(grade) << ", ";
+    out << grade.attempts << (grade.attempts == 1 ? " attempt, " : " attempts, ")
+        << (grade.seconds + 30) / 60 << " min";
+    if (!grade.solved) out << ": " << base::printable(grade.says);
+    out << '\n';
+  }
+  return out.take();
+}
+
+std::string class_told(const GradeBook& book, const std::vector<Exercise>& more, const Roster* roster) {
+  base::TextBuilder out;
+  const std::vector<ClassResult> results = class_results(book, more);
+  if (std::any_of(results.begin(), results.end(),
+                  [](const ClassResult& result) { return result.students > 1; })) {
+    out << "\nClass results, hardest exercise first, with the misconception that each one disproves\n";
+    for (const ClassResult& result : results) {
+      const std::uint32_t tenths = (result.attempts * 10 + result.students / 2) / result.students;
+      out << "  " << result.solved << " of " << result.students << " solved, " << tenths / 10 << '.'
+          << tenths % 10 << " attempts each  " << base::printable(result.title) << ": \""
+          << base::printable(result.misconception) << "\"\n";
+    }
+    const std::vector<CommonMistake> mistakes = common_mistakes(book, more);
+    if (!mistakes.empty()) out << "\nMost common wrong first answers, with the link that refutes each\n";
+    for (const CommonMistake& mistake : mistakes) {
+      out << "  " << mistake.students << (mistake.students == 1 ? " student  " : " students  ")
+          << base::printable(mistake.title) << ": \"" << base::printable(mistake.answer) << "\"  "
+          << mistake.refuted_by << '\n';
+    }
+  }
+  if (roster == nullptr) return out.take();
+  if (!book.remarks.empty()) out << "\nRemarks\n";
+  for (const auto& entry : book.remarks) {
+    out << "  "
+        << base::printable(roster->students[entry.first].called() + ": " +
+                           remarks_of(book, *roster, entry.first))
+        << '\n';
+  }
+  std::string names;
+  for (const std::string& name : without_work(book, *roster)) names += (names.empty() ? "" : "; ") + name;
+  if (!names.empty()) out << "\nNothing handed in: " << base::printable(names) << '\n';
+  return out.take();
+}
+
+std::string acts_told(const Grade& grade) {
+  return std::to_string(grade.acts) + (grade.acts == 1 ? " action (" : " actions (") +
+         std::to_string(grade.par) + (grade.par == 1 ? " is enough)" : " are enough)");
+}
+
+std::string to_json(const GradeBook& book) {
+  Json root = {{"grades", Json::array()}, {"unread", book.unread}};
+  for (const Grade& grade : book.grades) {
+    Json one = {{"student", grade.student}, {"exercise", grade.exercise}, {"solved", grade.solved},
+                {"says", grade.says},       {"actions", grade.acts},      {"par", grade.par},
+                {"time_us", grade.time_us}, {"attempts", grade.attempts}, {"seconds", grade.seconds},
+                {"file", grade.file}};
+    if (!grade.refused.empty()) one["refused"] = grade.refused;
+    if (!grade.mistakes.empty()) one["wrong_first_answers"] = grade.mistakes;
+    if (const auto remarks = grade.row ? book.remarks.find(*grade.row) : book.remarks.end();
+        remarks != book.remarks.end())
+      one["remarks"] = remarks->second;
+    root["grades"].push_back(std::move(one));
+  }
+  return json::dumped(root, 1) + "\n";
+}
+
+std::string to_gradescope(const GradeBook& book) {
+  Json root = {{"tests", Json::array()}};
+  for (const Grade& grade : book.grades) {
+    std::string output = verdict(grade);
+    if (grade.par > 0 && grade.refused.empty())
+      output += "\n" + acts_told(grade) + ", " + seconds_of(grade.time_us) + " s of virtual time.";
+    root["tests"].push_back({{"name", grade.exercise},
+                             {"score", grade.solved ? 1 : 0},
+                             {"max_score", 1},
+                             {"status", grade.solved ? "passed" : "failed"},
+                             {"output", output}});
+  }
+  std::string unread;
+  for (const std::string& why : book.unread) unread += why + "\n";
+  if (root["tests"].empty()) {
+    root["score"] = 0;
+    unread +=
+        "Nothing was handed in that can be graded. Save a hand-in from the exercises' page, and submit that file.\n";
+  }
+  for (const std::string& name : book.exercises) {
+    if (std::none_of(book.grades.begin(), book.grades.end(),
+                     [&](const Grade& grade) { return grade.exercise == name; }))
+      root["tests"].push_back({{"name", name},
+                               {"score", 0},
+                               {"max_score", 1},
+                               {"status", "failed"},
+                               {"output", "Not handed in."}});
+  }
+  if (!unread.empty()) root["output"] = unread;
+  return json::dumped(root, 1) + "\n";
+}
+
+}  // namespace raftarium::classroom

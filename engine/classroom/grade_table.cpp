@@ -1,0 +1,276 @@
+#include "classroom/grade_table.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "classroom/ids.h"
+#include "json/field_reader.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+// The expectations of a school system's import. A system is recognized by a part of one of its headings.
+struct SchoolSystem {
+  const char* sign;
+  const char* before_title;  // in the heading of a column for marks: the text that ends before its title
+  const char* after_title;   // and the text that begins after it
+  const char* before_maximum;
+  bool ignores_columns;    // its import asks nothing about further columns
+  const char* new_column;  // the ending of a heading that it makes a column for marks; empty: any heading
+};
+constexpr std::array<SchoolSystem, 3> kSchoolSystems{{
+    {"End-of-Line Indicator", "", " Points Grade", "MaxPoints:", false, " Points Grade"},  // Brightspace
+    {"[Total Pts:", "", " [Total Pts:", "[Total Pts:", false, ""},                         // Blackboard
+    {"", ": ", " (", "", true, ""},  // Canvas, Moodle, and all others
+}};
+// Moodle's grading worksheet has one column for the mark, and its maximum in each row.
+struct Worksheet {
+  const char* mark;
+  const char* maximum;
+};
+constexpr std::array<Worksheet, 4> kWorksheets{{{"grade", "maximum grade"},
+                                                {"bewertung", "bestwertung"},
+                                                {"note", "note maximale"},
+                                                {"calificacion", "calificacion maxima"}}};
+constexpr std::array kSums{"solved", "attempts", "actions", "minutes", "remarks"};
+constexpr const char* kReadOnly = "(read only)";  // under a column that Canvas shall ignore
+
+const SchoolSystem& system_of(const Table& table) {
+  return *std::find_if(kSchoolSystems.begin(), kSchoolSystems.end() - 1, [&](const SchoolSystem& system) {
+    return std::any_of(table.header.begin(), table.header.end(),
+                       [&](const std::string& cell) { return cell.find(system.sign) != cell.npos; });
+  });
+}
+
+std::optional<std::size_t> column_headed(const Table& table, const char* heading) {
+  const auto found = std::find_if(table.header.begin(), table.header.end(), [&](const std::string& cell) {
+    return plain_id(cell) == plain_id(heading);
+  });
+  if (found == table.header.end()) return std::nullopt;
+  return static_cast<std::size_t>(found - table.header.begin());
+}
+
+// The worksheet's columns for the mark and the maximum. Returns nullopt for other tables.
+std::optional<std::pair<std::size_t, std::size_t>> worksheet_columns(const Table& table) {
+  for (const Worksheet& sheet : kWorksheets) {
+    const auto mark = column_headed(table, sheet.mark);
+    const auto maximum = column_headed(table, sheet.maximum);
+    if (mark && maximum) return std::pair(*mark, *maximum);
+  }
+  return std::nullopt;
+}
+
+// "Week 3 (90344)" → "Week 3". Returns an empty text if the heading is not of this kind.
+std::string title_in(const std::string& heading, const SchoolSystem& system) {
+  const std::size_t end = heading.rfind(system.after_title);
+  return end == std::string::npos ? std::string() : heading.substr(0, end);
+}
+
+std::vector<std::size_t> columns_titled(const Table& table, const std::string& wanted) {
+  const SchoolSystem& system = system_of(table);
+  std::array<std::vector<std::size_t>, 3>
+      found;  // by the heading, the title, and the title without its kind
+  for (std::size_t i = 0; i < table.header.size() && !plain_id(wanted).empty(); ++i) {
+    const std::string title = title_in(table.header[i], system);
+    const std::size_t kind = title.find(system.before_title);
+    const std::array<std::string, 3> spellings{
+        table.header[i], title,
+        kind == title.npos ? title : title.substr(kind + std::string_view(system.before_title).size())};
+    for (std::size_t k = 0; k < found.size(); ++k) {
+      if (plain_id(spellings[k]) == plain_id(wanted)) found[k].push_back(i);
+    }
+  }
+  return *std::find_if(found.begin(), found.end() - 1,
+                       [](const auto& columns) { return !columns.empty(); });
+}
+
+// Returns nullopt if the marks need a new column.
+base::Result<std::optional<std::size_t>> column_for_marks(const Roster& roster, const Marking& marking) {
+  const Table& table = roster.table;
+  const std::vector<std::size_t> found =
+      columns_titled(table, marking.column.empty() ? marking.title : marking.column);
+  if (found.size() == 1) return std::optional(found.front());
+  if (const auto sheet = worksheet_columns(table)) return std::optional(sheet->first);
+  if (marking.column.empty()) return std::optional<std::size_t>();
+  std::vector<std::string> headings;
+  headings.reserve(found.size());
+  for (const std::size_t column : found) headings.push_back(table.header[column]);
+  if (!found.empty())
+    return base::Error{"several columns are called \"" + marking.column +
+                       "\"; give the whole heading: " + json::list(headings)};
+  const std::vector<std::string> titles = mark_columns(roster);
+  return base::Error{"the roster has no column \"" + marking.column + "\"" +
+                     json::did_you_mean(marking.column, titles) + "; it has: " + json::list(titles)};
+}
+
+// The first number in a text, in hundredths: "up to 2,5 Score" is 250. Returns 0 if there is none.
+std::uint64_t hundredths_in(std::string_view text) {
+  constexpr std::size_t kMostDigits = 7;
+  const auto is_digit = [&](std::size_t at) {
+    return at < text.size() && text[at] >= '0' && text[at] <= '9';
+  };
+  std::size_t at = std::min(text.find_first_of("0123456789"), text.size());
+  std::uint64_t value = 0;
+  for (std::size_t digits = 0; is_digit(at); ++at) {
+    if (++digits > kMostDigits) return 0;
+    value = 10 * value + static_cast<std::uint64_t>(text[at] - '0');
+  }
+  bool goes_on = at < text.size() && (text[at] == '.' || text[at] == ',');
+  for (std::size_t place = 1; place <= 2; ++place) {
+    goes_on = goes_on && is_digit(at + place);
+    value = 10 * value + (goes_on ? static_cast<std::uint64_t>(text[at + place] - '0') : 0);
+  }
+  return value;
+}
+
+// In hundredths. Returns 0 if the roster does not tell it.
+std::uint64_t maximum_of(const Roster& roster, std::size_t column) {
+  const Table& table = roster.table;
+  for (std::size_t row = 0; row < table.rows.size(); ++row) {
+    if (roster.students[row].is_maximum) return hundredths_in(table.rows[row][column]);
+  }
+  const auto sheet = worksheet_columns(table);
+  if (sheet && !table.rows.empty()) return hundredths_in(table.rows.front()[sheet->second]);
+  const std::string_view sign = system_of(table).before_maximum;
+  const std::size_t at = sign.empty() ? sign.npos : table.header[column].rfind(sign);
+  return at == sign.npos ? 0 : hundredths_in(std::string_view(table.header[column]).substr(at));
+}
+
+// Tables with semicolons come from languages with a decimal comma.
+std::string decimal(std::uint64_t hundredths, const Table& table) {
+  const std::string whole = std::to_string(hundredths / 100);
+  if (hundredths % 100 == 0) return whole;
+  return whole + (table.separator == ';' ? "," : ".") + std::to_string(100 + hundredths % 100).substr(1);
+}
+
+// The cells of one student: each exercise, and kSums without the remarks.
+template <class IsTheirs>
+Row result_cells(const GradeBook& book, const IsTheirs& is_theirs) {
+  Row cells(book.exercises.size(), book.has_set ? "0" : "");
+  std::array<std::uint64_t, 4> sums{};
+  for (const Grade& grade : book.grades) {
+    if (!is_theirs(grade)) continue;
+    const auto column = std::find(book.exercises.begin(), book.exercises.end(), grade.exercise);
+    if (column == book.exercises.end()) continue;
+    cells[static_cast<std::size_t>(column - book.exercises.begin())] = grade.solved ? "1" : "0";
+    sums = {sums[0] + (grade.solved ? 1 : 0), sums[1] + grade.attempts, sums[2] + grade.acts,
+            sums[3] + grade.seconds};
+  }
+  sums[3] = (sums[3] + 30) / 60;
+  for (const std::uint64_t sum : sums) cells.push_back(std::to_string(sum));
+  return cells;
+}
+
+Table table_without_roster(const GradeBook& book) {
+  Table table;
+  table.header = {"student"};
+  for (const Grade& first : book.grades) {
+    if (!table.rows.empty() && table.rows.back().front() == first.student) continue;
+    const auto is_theirs = [&](const Grade& grade) { return grade.student == first.student; };
+    Row& row = table.rows.emplace_back(result_cells(book, is_theirs));
+    row.insert(row.begin(), first.student);
+    std::string& remarks = row.emplace_back();
+    for (const Grade& grade : book.grades) {
+      if (is_theirs(grade) && !grade.refused.empty())
+        remarks += (remarks.empty() ? "" : "; ") + grade.exercise + ": " + grade.refused;
+    }
+  }
+  return table;
+}
+
+// Fills `column` of `table` from the numbers of solved exercises in `whole`. Returns notes for the teacher.
+std::vector<std::string> fill_marks(const GradeBook& book, const Roster& roster, const Table& whole,
+                                    std::size_t column, std::uint64_t maximum, Table& table) {
+  const std::uint64_t count = std::max<std::uint64_t>(book.exercises.size(), 1);
+  if (maximum == 0) maximum = 100 * count;
+  std::size_t replaced = 0;
+  for (std::size_t row = 0; row < table.rows.size(); ++row) {
+    if (!roster.students[row].is_person()) continue;
+    const std::uint64_t solved = hundredths_in(whole.rows[row][whole.header.size() - kSums.size()]) / 100;
+    const std::uint64_t mark = (solved * maximum + count / 2) / count;
+    std::string& cell = table.rows[row][column];
+    replaced += cell.find_first_of("0123456789") != cell.npos && hundredths_in(cell) != mark ? 1 : 0;
+    cell = decimal(mark, table);
+  }
+  std::vector<std::string> notes{base::text("The column \"", table.header[column],
+                                            "\" has the marks: ", decimal(maximum, table), " for solving ",
+                                            count, count == 1 ? " exercise." : " exercises.")};
+  if (!book.has_set)
+    notes.emplace_back("No set was given, so every exercise that any student handed in counts.");
+  if (replaced > 0)
+    notes.push_back(base::text(
+        replaced, replaced == 1 ? " earlier mark in it was" : " earlier marks in it were", " replaced."));
+  return notes;
+}
+
+}  // namespace
+
+std::vector<std::string> mark_columns(const Roster& roster) {
+  const Table& table = roster.table;
+  if (const auto sheet = worksheet_columns(table)) return {table.header[sheet->first]};
+  std::vector<std::string> titles;
+  for (const std::string& heading : table.header) {
+    const std::string title = title_in(heading, system_of(table));
+    if (!title.empty()) titles.push_back(columns_titled(table, title).size() == 1 ? title : heading);
+  }
+  return titles.empty() ? table.header : titles;
+}
+
+Table to_table(const GradeBook& book, const Roster* roster) {
+  Table table = roster == nullptr ? table_without_roster(book) : roster->table;
+  table.header.insert(table.header.end(), book.exercises.begin(), book.exercises.end());
+  table.header.insert(table.header.end(), kSums.begin(), kSums.end());
+  for (std::size_t row = 0; roster != nullptr && row < table.rows.size(); ++row) {
+    const Roster::Student& student = roster->students[row];
+    Row& cells = table.rows[row];
+    if (student.is_person()) {
+      const std::size_t first = roster->first_row(row);
+      const Row results = result_cells(book, [&](const Grade& grade) { return grade.row == first; });
+      cells.insert(cells.end(), results.begin(), results.end());
+      cells.push_back(remarks_of(book, *roster, row));
+    }
+    cells.resize(table.header.size(), student.is_maximum ? kReadOnly : "");
+    if (student.is_maximum) cells[cells.size() - kSums.size()] = std::to_string(book.exercises.size());
+  }
+  return table;
+}
+
+base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster, const Marking& marking) {
+  const Table whole = to_table(book, roster);
+  GradeTables tables{whole, std::nullopt, {}};
+  if (roster == nullptr) return tables;
+  const auto found = column_for_marks(*roster, marking);
+  if (!found) return found.error();
+  const SchoolSystem& system = system_of(roster->table);
+  Table& table = tables.to_import;
+  const std::size_t solved = whole.header.size() - kSums.size();
+  std::size_t column = found->value_or(solved);
+  std::uint64_t maximum = std::uint64_t{100} * marking.points;
+  if (*found && maximum == 0) maximum = maximum_of(*roster, column);
+  if (!system.ignores_columns) {
+    tables.details = whole;
+    table = roster->table;
+  }
+  if (!*found && (!system.ignores_columns || maximum > 0)) {
+    // The last column of Brightspace has to stay the last.
+    column =
+        system.ignores_columns ? solved : column_headed(table, system.sign).value_or(table.header.size());
+    const auto at = static_cast<std::ptrdiff_t>(column);
+    table.header.insert(table.header.begin() + at,
+                        (marking.title.empty() ? "Raftarium" : marking.title) + system.new_column);
+    for (std::size_t row = 0; row < table.rows.size(); ++row)
+      table.rows[row].insert(table.rows[row].begin() + at,
+                             roster->students[row].is_maximum ? decimal(maximum, table) : "");
+  } else if (!*found) {
+    return tables;
+  }
+  tables.notes = fill_marks(book, *roster, whole, column, maximum, table);
+  for (std::size_t row = 0; system.ignores_columns && row < table.rows.size(); ++row) {
+    if (roster->students[row].is_maximum) table.rows[row][table.header.size() - kSums.size()] = kReadOnly;
+  }
+  return tables;
+}
+
+}  // namespace raftarium::classroom

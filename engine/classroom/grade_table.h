@@ -1,0 +1,36 @@
+#pragma once
+// Writes grades into the roster, so that the school system that exported it can import it.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "classroom/grade.h"
+
+namespace raftarium::classroom {
+
+struct Marking {
+  std::string column;   // the roster's column for the marks, by its title; empty: see `title`
+  std::string title{};  // of the set; a column with this title gets the marks
+  std::uint32_t points =
+      0;  // the mark for solving everything; 0: the column's maximum, or one for each exercise
+};
+
+struct GradeTables {
+  Table to_import;
+  std::optional<Table> details;  // each exercise and the remarks, if the system's import cannot ignore them
+  std::vector<std::string> notes;  // for the teacher: what was filled in, and how
+};
+
+// Refuses a column that the roster lacks. Without a column, the marks are in a new one.
+base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster, const Marking& marking);
+
+// The titles of the columns that can take marks.
+std::vector<std::string> mark_columns(const Roster& roster);
+
+// One row per student, with a column for each exercise, the sums and the remarks. With a roster, its own rows and
+// columns come first.
+Table to_table(const GradeBook& book, const Roster* roster);
+
+}  // namespace raftarium::classroom

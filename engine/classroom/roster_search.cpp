@@ -1,0 +1,164 @@
+#include "classroom/roster_search.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "classroom/exercise.h"
+#include "classroom/ids.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+using Rows = RosterSearch::Rows;
+
+void index_row(std::map<std::string, Rows>& index, const std::string& key, std::size_t row) {
+  if (key.empty()) return;
+  Rows& rows = index[key];
+  if (rows.empty() || rows.back() != row) rows.push_back(row);
+}
+
+Rows rows_at(const std::map<std::string, Rows>& index, const std::string& key) {
+  const auto found = index.find(key);
+  return found == index.end() ? Rows() : found->second;
+}
+
+// The rows that are in both, or all of `rows` if there are none.
+Rows narrowed(const Rows& rows, const Rows& by) {
+  Rows both;
+  std::set_intersection(rows.begin(), rows.end(), by.begin(), by.end(), std::back_inserter(both));
+  return both.empty() ? rows : both;
+}
+
+std::vector<std::string> split_at(const std::string& text, std::string_view between) {
+  std::vector<std::string> parts;
+  for (std::size_t at = 0; at <= text.size();) {
+    const std::size_t end = std::min(text.find(between, at), text.size());
+    parts.push_back(text.substr(at, end - at));
+    at = end + between.size();
+  }
+  return parts;
+}
+
+bool has_only(const std::string& text, const char* characters) {
+  return !text.empty() && text.find_first_not_of(characters) == std::string::npos;
+}
+
+}  // namespace
+
+RosterSearch::RosterSearch(const Roster& roster) : roster_(roster) {
+  for (std::size_t row = 0; row < roster.students.size(); ++row) {
+    const Roster::Student& student = roster.students[row];
+    if (!student.is_person() || roster.first_row(row) != row) continue;
+    people_.push_back(row);
+    index_row(names_, name_key(student.name), row);
+    for (const std::string& id : student.ids) {
+      if (id == student.inner_id) {
+        index_row(inner_, plain_id(id), row);
+        continue;
+      }
+      index_row(exact_, id, row);
+      index_row(plain_, plain_id(id), row);
+      index_row(logins_, login_in(plain_id(id)), row);
+    }
+  }
+}
+
+RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
+  const std::string typed = normal_id(id);
+  const std::string plain = plain_id(id);
+  const std::string login = login_in(plain);
+  const auto has_id = [&](std::size_t row, const auto& fits) {
+    const std::vector<std::string>& ids = roster_.students[row].ids;
+    return std::any_of(ids.begin(), ids.end(), [&](const std::string& one) { return fits(plain_id(one)); });
+  };
+  Found found{rows_at(exact_, typed), true};
+  if (found.rows.empty()) found = {rows_at(plain_, plain), false};
+  // Students know their student number, but hardly the system's own.
+  const Rows inner = rows_at(inner_, plain);
+  if (!found.rows.empty()) {
+    std::set_difference(inner.begin(), inner.end(), found.rows.begin(), found.rows.end(),
+                        std::back_inserter(found.also));
+    return found;
+  }
+  if (!inner.empty()) return {inner, roster_.students[inner.front()].inner_id == typed};
+  for (const std::size_t row : rows_at(logins_, login)) {
+    const auto fits = [&](const std::string& one) {
+      return login_in(one) == login && may_share_login(one, plain);
+    };
+    (has_id(row, fits) ? found.rows : found.likely).push_back(row);
+  }
+  if (found.rows.empty()) found.rows = rows_at(names_, name_key(id));
+  if (!found.rows.empty()) return {found.rows, false};
+  if (found.likely.empty()) found.likely = named(login);
+  if (!found.likely.empty()) return found;
+  std::copy_if(people_.begin(), people_.end(), std::back_inserter(found.likely), [&](std::size_t row) {
+    return has_id(row, [&](const std::string& one) { return differs_by_typo(login_in(one), login); });
+  });
+  return found;
+}
+
+Rows RosterSearch::named(const std::string& text) const {
+  Rows rows = rows_at(names_, name_key(text));
+  if (!rows.empty()) return rows;
+  std::copy_if(people_.begin(), people_.end(), std::back_inserter(rows),
+               [&](std::size_t row) { return spells_name(text, roster_.students[row].name); });
+  return rows;
+}
+
+// "Ada Lovelace_4471124_assignsubmission_file". The number is in the grading worksheet, not in the gradebook.
+Rows RosterSearch::in_moodle(const std::string& part) const {
+  const std::size_t end = part.find("_assignsubmission_");
+  const std::size_t number =
+      end == std::string::npos || end == 0 ? std::string::npos : part.rfind('_', end - 1);
+  if (number == std::string::npos) return {};
+  const Rows rows = rows_at(plain_, "participant" + part.substr(number + 1, end - number - 1));
+  return rows.empty() ? named(part.substr(0, number)) : rows;
+}
+
+// "Week 3_ada_attempt_2026-12-20-14-05-10_exercises.json". The title and the login may contain underscores too.
+Rows RosterSearch::in_blackboard(const std::string& part) const {
+  const std::size_t end = part.find("_attempt_");
+  if (end == std::string::npos) return {};
+  for (std::size_t at = part.find('_'); at < end; at = part.find('_', at + 1)) {
+    Rows rows = rows_at(plain_, plain_id(part.substr(at + 1, end - at - 1)));
+    if (!rows.empty()) return rows;
+  }
+  return {};
+}
+
+// "12345-67890 - Ada Lovelace - Dec 20, 2026 203 PM". Some schools add the login or the number.
+Rows RosterSearch::in_brightspace(const std::string& part) const {
+  const std::vector<std::string> fields = split_at(part, " - ");
+  if (fields.size() < 3 || !has_only(fields[0], "0123456789-")) return {};
+  Rows rows;
+  for (std::size_t i = 1; i + 1 < fields.size(); ++i) {
+    Rows fit = rows_at(plain_, plain_id(fields[i]));
+    if (fit.empty()) fit = named(fields[i]);
+    rows = rows.empty() ? fit : narrowed(rows, fit);
+  }
+  return rows;
+}
+
+// "lovelaceada_8813_1234567_exercises.json", or "lovelaceada_LATE_8813_…". The number is Canvas's own.
+Rows RosterSearch::in_canvas(const std::string& part) const {
+  std::vector<std::string> fields = split_at(part, "_");
+  std::erase_if(fields, [](const std::string& field) { return normal_id(field) == "late"; });
+  if (fields.size() < 3 || !has_only(fields[1], "0123456789")) return {};
+  return narrowed(named(fields[0]), rows_at(inner_, plain_id(fields[1])));
+}
+
+Rows RosterSearch::senders(const std::string& path, const std::string& told) const {
+  if (!told.empty()) return by_id(told).rows;
+  // Outer names come first, because students choose the inner ones.
+  for (const std::string& part : split_at(path, "/")) {
+    for (const auto system : {&RosterSearch::in_moodle, &RosterSearch::in_blackboard,
+                              &RosterSearch::in_brightspace, &RosterSearch::in_canvas}) {
+      Rows rows = (this->*system)(part);
+      if (!rows.empty()) return rows;
+    }
+  }
+  return {};
+}
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,273 @@
+#!/usr/bin/env python3
+"""grading.py PROGRAM: grades as a teacher would, with the exports of school systems. All names in files/ are invented.
+
+The functions `imported_by_*` are short models of each system's import. They return the marks that it would store, and
+fail if it would ask a question or refuse the file. Prints "N passed, N failed" last.
+"""
+import csv
+import io
+import json
+import pathlib
+import quopri
+import re
+import subprocess
+import sys
+import tempfile
+import traceback
+import zipfile
+
+FILES = pathlib.Path(__file__).resolve().parent / "files"
+ALL_27 = FILES.parents[1] / "released/second/all_27.json"
+WEEK = "https://raft.example/?set=elections+longest_log+split_vote+four_servers&title=Week+3"
+ADA = "ada.lovelace+raft@example.org"
+PROGRAM = FOLDER = None
+
+
+def grade(*arguments):
+    done = subprocess.run([PROGRAM, "grade", *map(str, arguments)], cwd=FILES, capture_output=True, check=False)
+    return done.returncode, done.stdout.decode("utf-8-sig"), done.stderr.decode()
+
+
+def written(name, content):
+    path = FOLDER / name
+    path.write_bytes(content if isinstance(content, bytes) else content.encode())
+    return path
+
+
+def text_of(name):
+    return (FILES / name).read_text(encoding="utf-8-sig")
+
+
+def rows_in(text):
+    separator = max(",;\t", key=text.split("\n")[0].count)
+    return list(csv.reader(io.StringIO(text, newline=""), delimiter=separator))
+
+
+def table(*arguments):
+    status, out, err = grade(*arguments, "--out", "csv")
+    assert status < 2, err
+    return rows_in(out)
+
+
+def row_of(rows, part):
+    found = [dict(zip(rows[0], row)) for row in rows[1:] if any(part in cell for cell in row[:4])]
+    assert len(found) == 1, (part, rows)
+    return found[0]
+
+
+def imported_by_canvas(rows):
+    """After lib/gradebook_importer.rb of Canvas."""
+    header = rows[0]
+    assert header[:2] == ["Student", "ID"], header
+    points = next(row for row in rows if "Points Possible" in row[0])
+    students = [row for row in rows[1:] if row is not points and
+                not all(re.fullmatch(r"\s*(Muted|Manual Posting.*)?\s*", cell) for cell in row)]
+    assert all(row[1] for row in students), "asks which student a row is"
+    marks = {}
+    for i in range(header.index("Section") + 1, len(header)):
+        if re.search("(Current|Final) Score", header[i]) or re.search(r"read\s+only", points[i]):
+            continue
+        assert re.search(r"\(\d+\)$", header[i]), f"asks about the new assignment {header[i]}"
+        marks[header[i]] = {row[1]: row[i] for row in students}
+    return marks
+
+
+def imported_by_moodle(rows, column):
+    """After grade/import/csv of Moodle, with this column mapped to its grade item."""
+    at = rows[0].index(column)
+    assert all(re.fullmatch(r"-|[\d.,]*", row[at]) for row in rows[1:]), "refuses a grade that is no number"
+    return {row[2]: row[at] for row in rows[1:]}
+
+
+def imported_by_worksheet(rows):
+    """After mod/assign/feedback/offline/importgradeslib.php of Moodle, which ignores other columns."""
+    identifier, mark, changed = (rows[0].index(name) for name in ("Identifier", "Grade", "Last modified (grade)"))
+    assert all(row[changed] == "-" for row in rows[1:])
+    return {row[identifier].removeprefix("Participant "): row[mark] for row in rows[1:]}
+
+
+def imported_by_blackboard(rows):
+    """After "Work Offline With Grade Data": a column without its number becomes a new one."""
+    own = ("Last Name", "First Name", "Username", "Student ID", "Last Access", "Availability")
+    assert all(name in own or re.search(r"\|\d+$", name) for name in rows[0]), rows[0]
+    return {row[rows[0].index("Username")]: row[-1] for row in rows[1:]}
+
+
+def imported_by_brightspace(rows):
+    """After "Importing grades" of D2L."""
+    own = ("OrgDefinedId", "Username", "Last Name", "First Name", "Email")
+    assert rows[0][-1] == "End-of-Line Indicator" and all(row[-1] == "#" for row in rows[1:]), rows
+    assert all(name in own or " Points Grade" in name for name in rows[0][:-1]), rows[0]
+    return {row[0]: row[-2] for row in rows[1:]}
+
+
+def test_an_address_finds_its_login():
+    row = row_of(table("siobhan_types_her_email.json", "--roster", "canvas.csv"), "soneill")
+    assert int(row["solved"]) > 0 and row["remarks"] == "handed in as soneill@example.org", row
+
+
+def test_zeros_that_excel_lost():
+    row = row_of(table("ben_0012345.json", "--roster", "excel_lost_zeros.csv"), "bokri")
+    assert int(row["solved"]) > 0 and row["remarks"] == "handed in as 0012345", row
+
+
+def test_gradescope_says_which_id_it_knows():
+    results = FOLDER / "results.json"
+    asked = ["ben_0012345.json", "--metadata", "submission_metadata.json", "--results", results]
+    assert grade(*asked)[0] == 1
+    told = json.loads(results.read_text())["tests"][0]["output"]
+    assert "Gradescope knows you as ben.okri@example.org, but these exercises were made for 0012345" in told, told
+    assert grade(*asked, "--roster", "moodle_gradebook.csv", "--set", "?set=longest_log+lying_disks")[0] == 0
+    scores = {test["name"]: test["score"] for test in json.loads(results.read_text())["tests"]}
+    assert scores == {"longest_log": 1, "lying_disks": 0}, scores
+
+
+def test_only_the_set_counts():
+    for given in (WEEK, written("week.txt", f"Dear class,\r\nhere it is: <{WEEK}>\r\n".encode("utf-16"))):
+        rows = table(ALL_27, "--set", given)
+        assert rows[0][1:5] == ["longest_log", "split_vote", "four_servers", "solved"], rows[0]
+        assert [row[4] for row in rows[1:]] == ["3"], rows
+    rows = table("ada.json", "--roster", "canvas.csv", "--set", "?set=longest_log+stale_read")
+    assert rows[2][-5] == "2" and row_of(rows, "Lovelace")["stale_read"] == row_of(rows, "Okri")["longest_log"] == "0"
+    status, _, err = grade("ada.json", "--set", "?set=longest_lgo")
+    assert status == 2 and 'did you mean "longest_log"' in err, err
+
+
+def test_a_set_may_use_either_name_of_an_exercise():
+    for name in ("generous_voter", "leaders_of_one_term"):
+        assert [row[1] for row in table(ALL_27, "--set", f"?set={name}")] == [name, "1"]
+
+
+def test_canvas_takes_the_table():
+    rows = table("ada.json", "--roster", "canvas.csv", "--set", WEEK, "--column", "Week 3 Raft")
+    marks = imported_by_canvas(rows)
+    assert marks["Week 3 Raft (90344)"] == {"8812": "0", "8813": "3", "8814": "0", "8815": "0", "8816": "0",
+                                            "8817": "0", "8999": ""}, marks
+    assert marks["Homework 1 (90211)"]["8813"] == "8.00"
+    assert [cell for cell in rows[1] if cell] == ["Manual Posting"]
+
+
+def test_marks_are_scaled_to_the_column():
+    asked = ["ada.json", "--roster", "canvas.csv", "--set", WEEK.replace("elections", "stale_read"), "--column"]
+    assert row_of(table(*asked, "week 3 raft"), "Lovelace")["Week 3 Raft (90344)"] == "2.25"
+    assert row_of(table(*asked, "Week 3 Raft", "--points", 10), "Lovelace")["Week 3 Raft (90344)"] == "7.50"
+    assert "6 earlier marks in it were replaced" in grade(*asked, "Homework 1", "--out", "csv")[2]
+    status, _, err = grade(*asked, "Week 3 Rfat")
+    assert status == 2 and "it has: Homework 1, Week 3 Raft" in err, err
+
+
+def test_moodle_takes_the_gradebook():
+    rows = table("ada.json", "--roster", "moodle_gradebook.csv", "--set", WEEK, "--column", "Week 3 Raft")
+    assert imported_by_moodle(rows, "Assignment: Week 3 Raft (Real)")["0012002"] == "3"
+    assert set(imported_by_moodle(rows, "Course total (Real)").values()) == {"-"}
+
+
+def test_moodle_takes_the_worksheet():
+    marks = imported_by_worksheet(table("ada.json", "--roster", "moodle_worksheet.csv"))
+    assert (marks["4471124"], marks["4471125"]) == ("3", "0"), marks
+
+
+def test_blackboard_takes_the_table():
+    lines = [["Last Name", "First Name", "Username", "Student ID", "Week 3 [Total Pts: 6 Score] |4711"],
+             ["Lovelace", "Ada", "ada", "0012002", "Needs Grading"], ["Okri", "Ben", "bokri", "0012345", ""]]
+    roster = written("gc.xls", "".join("\t".join(f'"{c}"' for c in line) + "\r\n" for line in lines).encode("utf-16"))
+    status, _, err = grade("blackboard.zip", "--roster", roster, "--set", WEEK, "--out", FOLDER / "marks.csv")
+    assert status == 0, err
+    marks = imported_by_blackboard(rows_in((FOLDER / "marks.csv").read_text(encoding="utf-8-sig")))
+    assert marks["ada"] == "6" and marks["bokri"] != "0", marks
+    details = rows_in((FOLDER / "marks.details.csv").read_text(encoding="utf-8-sig"))
+    assert row_of(details, "Lovelace")["remarks"] == f"handed in as {ADA}, which is not on the roster; counted " \
+        "because the school system names this student"
+
+
+def test_brightspace_takes_the_table():
+    asked = ["ben_0012345.json", "--roster", "brightspace_orgid.csv", "--set", "?set=longest_log"]
+    assert imported_by_brightspace(table(*asked, "--column", "Week 3 Raft"))["#0012345"] == "3"
+    marks = imported_by_brightspace(table(*asked))
+    assert (marks["#0012345"], marks["#0012002"]) == ("1", "0"), marks
+
+
+def test_a_changed_file_tells_no_number():
+    status, _, err = grade("edited.json")
+    assert status == 1 and err == "edited.json: it was changed after it was made\n", err
+    assert "was changed" in row_of(table("edited.json", "--roster", "canvas.csv"), "8812")["remarks"]
+
+
+def test_a_file_in_the_folder_of_another():
+    rows = table("same_file_two_folders.zip", "--roster", "moodle_gradebook.csv")
+    ada, ben = row_of(rows, "Lovelace"), row_of(rows, "Okri")
+    assert (ada["solved"], ben["solved"]) == ("3", "0")
+    assert ada["remarks"] == ben["remarks"] == f"the file of Ben Okri is the work of Ada Lovelace ({ADA})", ben
+
+
+def test_a_shared_link_has_no_work():
+    assert 'this link has no work in it. For a link with work, press "Hand in"' in grade("share_link.txt")[2]
+
+
+def test_receipts_of_blackboard_are_left_out():
+    status, out, err = grade("blackboard.zip", "--roster", "moodle_gradebook.csv", "--out", "csv")
+    assert (status, err) == (0, "") and row_of(rows_in(out), "Siobhán")["remarks"] == "", out + err
+
+
+def test_work_is_found_in_documents_and_mails():
+    link = re.search(r'http[^"]*', text_of("word.rtf"))[0]
+    wanted = table(written("link.txt", link))
+    assert wanted[1][0] == "0012345"
+    with zipfile.ZipFile(FOLDER / "writer.odt", "w") as document:
+        document.writestr("mimetype", "application/vnd.oasis.opendocument.text")
+        document.writestr("content.xml", f"<text:p>{link[:90]}<text:span>{link[90:]}</text:span></text:p>")
+    mail = b"Content-Transfer-Encoding: quoted-printable\n\n" + quopri.encodestring(f"Grüße\n{link}\n".encode())
+    for file in ("week_3_ben.docx", "word.rtf", FOLDER / "writer.odt", written("mail.eml", mail),
+                 written("text.html", f'<style>p {{}}</style><p><a href="{link}">{link[:60]}…</a></p>'),
+                 written("ansi.txt", f"Grüße {link}".encode("cp1252")),
+                 written("safe.txt", "https://safe.example/?url=" + link.replace("#h=", "%23h%3D") + "&data=1")):
+        assert table(file) == wanted, file
+    pasted = "{\\rtf1{\\fonttbl{\\f0 Menlo;}}\\f0 " + re.sub(r"([{}\n])", r"\\\1", text_of("ada.json")) + "}"
+    assert table(written("pasted.rtf", pasted)) == table("ada.json")
+    assert "is a document, not a hand-in" in grade(written("essay.rtf", "{\\rtf1 I did it.}"))[2]
+
+
+def test_windows_1252_is_read_and_said():
+    roster = written("excel.csv", text_of("canvas.csv").encode("cp1252"))
+    status, out, err = grade("ada.json", "--roster", roster, "--out", "csv")
+    assert status == 0 and "read as Windows-1252" in err and row_of(rows_in(out), "Siobhán")["solved"] == "0", err
+
+
+def test_an_id_that_two_rows_have():
+    rows = table("ben_0012345.json", "--roster", "two_with_one_id.csv")
+    kim, ben = row_of(rows, "Abe"), row_of(rows, "Okri")
+    assert kim["solved"] == "0" and int(ben["solved"]) > 0
+    assert kim["remarks"] == ben["remarks"] and "its work is counted for Okri, Ben" in ben["remarks"], ben
+
+
+def test_columns_are_found_by_their_ids():
+    rosters = ["moodle_de.csv", "brightspace_orgid.csv",
+               written("title.csv", "CS 440, autumn\n\nExported;today\nWer;Kennung;Gruppe;Raum\nBen;12345;1;A\n"),
+               written("separator.csv", 'sep=|\r\nStudent ID|Name\r\n="0012345"|Ben\r\n'),
+               written("bare.csv", "0012002\n0012345\n")]
+    for roster in rosters:
+        status, out, err = grade("ben_0012345.json", "--roster", roster, "--out", "json")
+        assert status == 0 and json.loads(out)["grades"][0]["solved"], (roster, out, err)
+    assert row_of(table("ada.json", "--roster", "classroom50.csv"), "ada-gh")["solved"] == "0"
+    assert "save the table as CSV" in grade("ada.json", "--roster", "blackboard.zip")[2]
+
+
+def main():
+    global PROGRAM, FOLDER
+    PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
+    tests = [test for name, test in globals().items() if name.startswith("test_")]
+    failed = 0
+    for test in tests:
+        with tempfile.TemporaryDirectory() as folder:
+            FOLDER = pathlib.Path(folder)
+            try:
+                test()
+            except (AssertionError, LookupError, ValueError, OSError):
+                failed += 1
+                print(f"FAIL {test.__name__}\n{traceback.format_exc()}")
+    print(f"{len(tests) - failed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

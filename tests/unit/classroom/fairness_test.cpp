@@ -1,0 +1,72 @@
+#include "classroom/fairness.h"
+
+#include <fstream>
+#include <iterator>
+
+#include "base/text.h"
+#include "support/seeds.h"
+#include "support/test.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+const char* const kWhoLeads = R"({
+  "exercise": 1, "title": "Lead", "misconception": "It is a guess.", "task": "A timer runs out.",
+  "question": "Who leads?",
+  "answers": [{"says": "S1", "if": "S1.role == leader", "why": "No."},
+    {"says": "None", "if": "leaders == 0", "why": "No."}],
+  "because": "Right.", "solution": {"answer": "S1"}, "cases": [CASES],
+  "scenario": {"raftarium": 2, "title": "Lead", "duration_ms": 100, "cluster": {"members": 3, "latency_mean_us": 0},
+    "actions": [{"at_ms": 1, "do": "timeout", "node": "S1"}]}
+})";
+
+base::Result<Exercise> with_cases(const std::string& cases) {
+  std::string text = kWhoLeads;
+  return read_exercise("lead.json", text.replace(text.find("CASES"), 5, cases));
+}
+
+}  // namespace
+
+TEST_CASE("Other names do not stop a neighbour's solution, but other cases do") {
+  const Fairness alike = fairness_of(with_cases("").value());
+  EXPECT(alike.neighbour_percent == 100);
+  EXPECT(alike.random_percent == 50);
+  const Exercise two =
+      with_cases(R"({"scenario": {"actions": []}, "solution": {"answer": "None"}})").value();
+  EXPECT(check(two, 4).empty());
+  EXPECT(fairness_of(two).neighbour_percent > 35);
+  EXPECT(fairness_of(two).neighbour_percent < 65);
+}
+
+TEST_CASE("Mistakes in a case are found, even if no student of the check gets it") {
+  EXPECT(with_cases(R"({"tusk": ""})").error().message.find("with cases[0]: ") != std::string::npos);
+  EXPECT(with_cases("5").error().message.find("cases[0]: expected the fields that differ") !=
+         std::string::npos);
+  EXPECT(check(with_cases(R"({"scenario": {"actions": []}})").value(), 0) ==
+         std::vector<std::string>{"lead for cases[0]: the solution does not solve it: No."});
+}
+
+TEST_CASE("A right answer with a wrong reason does not solve an exercise") {
+  const Exercise& exercise = *find_exercise("four_servers");
+  EXPECT(judge(exercise, {"No", std::nullopt, "It needs three servers"}).solved);
+  for (const char* reason : {"It needs two servers", ""}) {
+    const Judgement judgement = judge(exercise, {"No", std::nullopt, reason});
+    EXPECT((!judgement.solved && judgement.lacks_reason));
+  }
+  EXPECT_FALSE(judge(exercise, {"Yes", std::nullopt, "It needs three servers"}).solved);
+}
+
+TEST_CASE("The README of the exercises has the measured figures") {
+  std::ifstream file(RAFTARIUM_EXERCISES_README);
+  const std::string page{std::istreambuf_iterator<char>(file), {}};
+  for (const Exercise& exercise : test::some_of(exercises())) {
+    const Fairness fairness = fairness_of(exercise);
+    const std::string row =
+        base::text("| `", exercise.name, "` | ", exercise.cases, " | ", fairness.neighbour_percent, " % | ",
+                   fairness.random_percent, " % |");
+    EXPECT_MESSAGE(page.find(row) != std::string::npos, row);
+  }
+}
+
+}  // namespace raftarium::classroom

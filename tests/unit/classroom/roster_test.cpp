@@ -1,0 +1,98 @@
+#include "classroom/roster.h"
+
+#include "classroom/grade_table.h"
+#include "classroom/ids.h"
+#include "classroom/roster_search.h"
+#include "support/test.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+using RowNumbers = RosterSearch::Rows;
+
+const char* const kCourse =
+    "Name,Email,SID\n"
+    "Ada Lovelace,ada@example.org,0012001\n"
+    "José Núñez,jnunez@example.org,0012002\n"
+    "Kim Lee,kim@cs.example.org,77345\n"
+    "Kim Lee,kim@math.example.org,88345\n";
+
+HandedIn longest_log_of(const std::string& file, const std::string& id, const std::string& first = "") {
+  const Exercise& exercise = *find_exercise("longest_log");
+  const Work work{exercise_for(exercise, id).samples.front().answer, std::nullopt};
+  return {file, to_json(HandIn{id, {{exercise.name, exercise.revision, work, 2, 9, first}}})};
+}
+
+}  // namespace
+
+TEST_CASE("Ids are the same however people and spreadsheets write them") {
+  for (const char* id :
+       {"12345", "0012345", "#0012345", "'0012345", "=\"0012345\"", "12345.0", "12 345", "１２３４５"})
+    EXPECT(plain_id(id) == "12345");
+  for (const char* id : {"JOSÉ@example.org", "jose\xcc\x81@example.org", "<mailto:jose@example.org>",
+                         "José N <jose@example.org>", "\xe2\x80\x8bjose@example.org\xc2\xa0"})
+    EXPECT(plain_id(id) == "jose@example.org");
+  EXPECT(plain_id("000") == "0");
+  EXPECT(plain_id("#").empty());
+  EXPECT(login_in(plain_id("CAMPUS\\Ada")) == "ada");
+  EXPECT(differs_by_typo("soneill", "sonelil"));
+  EXPECT(differs_by_typo("soneil", "soneill"));
+  EXPECT_FALSE(differs_by_typo("soneill", "sonexyl"));
+}
+
+TEST_CASE("An id finds its row only if no other row fits") {
+  const Roster roster = read_roster("course.csv", kCourse).value();
+  const RosterSearch search(roster);
+  EXPECT(search.by_id("ADA").rows == RowNumbers{0});
+  EXPECT(search.by_id("Nunez, Jose").rows == RowNumbers{1});
+  EXPECT(search.by_id("kim").rows == RowNumbers{2, 3});
+  EXPECT(search.by_id("kim@cs.example.org").rows == RowNumbers{2});
+  for (const char* similar : {"ada@elsewhere.example", "ada.lovelace@elsewhere.example", "adaa"}) {
+    EXPECT(search.by_id(similar).rows.empty());
+    EXPECT(search.by_id(similar).likely == RowNumbers{0});
+  }
+  EXPECT(search.senders("week_12001_exercises.json", "").empty());
+}
+
+TEST_CASE("Without a sender, a doubtful id gets no mark, and its likely owners get a remark") {
+  const Roster roster = read_roster("course.csv", kCourse).value();
+  const Table table = to_table(
+      grade({longest_log_of("a.json", "jnunze"), longest_log_of("b.json", "kim")}, {}, &roster), &roster);
+  for (const Row& row : table.rows) EXPECT(row[4] == "0");
+  EXPECT(table.rows[0].back().empty());
+  EXPECT(table.rows[1].back() == "not counted: a.json was made for jnunze, which may be this student");
+  EXPECT(table.rows[2].back() == "the id kim may be Kim Lee or Kim Lee, so its work is not counted");
+  EXPECT(table.rows[3].back() == table.rows[2].back());
+}
+
+TEST_CASE("Namesakes are told apart by their ids, and a student in two sections has the mark in both") {
+  const Roster roster =
+      read_roster("course.csv", std::string(kCourse) + "Kim Lee,kim@math.example.org,88345\n").value();
+  const Table table = to_table(
+      grade({longest_log_of("Kim Lee_5_assignsubmission_file/a.json", "88345")}, {}, &roster), &roster);
+  EXPECT(Row{table.rows[2][4], table.rows[3][4], table.rows[4][4]} == Row{"0", "1", "1"});
+}
+
+TEST_CASE("The summary counts a wrong first answer under one name, whatever the servers are called") {
+  const Exercise& exercise = *find_exercise("longest_log");
+  const std::string wrong = exercise.answers[1].says;  // it names a server
+  std::vector<HandedIn> files;
+  for (int i = 0; files.size() < 4; ++i) {
+    const std::string id = "student" + std::to_string(i);
+    const Exercise own = exercise_for(exercise, id);
+    for (const Answer& answer : own.answers) {
+      if (answer.place == 1 && !is_right(own, answer)) files.push_back(longest_log_of(id, id, answer.says));
+    }
+  }
+  files.push_back(longest_log_of("right", "ada", exercise_for(exercise, "ada").samples.front().answer));
+  const GradeBook book = grade(files, {}, nullptr);
+  const std::vector<CommonMistake> mistakes = common_mistakes(book, {});
+  REQUIRE(mistakes.size() == 1);
+  EXPECT(mistakes[0].answer == wrong);
+  EXPECT(class_told(book, {}, nullptr)
+             .find("4 students  The longest log: \"" + wrong + "\"  ?scenario=figure_7") !=
+         std::string::npos);
+}
+
+}  // namespace raftarium::classroom
