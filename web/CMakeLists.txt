@@ -11,6 +11,11 @@ set_target_properties(raftarium-web PROPERTIES OUTPUT_NAME raftarium)
 add_executable(raftarium-web-logs logs.cpp)
 set_target_properties(raftarium-web-logs PROPERTIES OUTPUT_NAME logs)
 target_link_libraries(raftarium-web-logs PRIVATE raftarium::incident)
+# The grader has no canvas, and is loaded on demand too. Its link is quick, because few visits need it.
+add_executable(raftarium-web-grader grader.cpp)
+set_target_properties(raftarium-web-grader PROPERTIES OUTPUT_NAME grader)
+target_compile_options(raftarium-web-grader PRIVATE -fno-exceptions)
+target_link_libraries(raftarium-web-grader PRIVATE raftarium_options raftarium::classroom)
 foreach(part raftarium_surface raftarium-web raftarium-web-logs)
   target_include_directories(${part} PRIVATE ${PROJECT_SOURCE_DIR})
   target_compile_options(${part} PRIVATE -fno-exceptions)
@@ -34,6 +39,9 @@ endif()
 if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)  # newer versions export HEAPU8 only on request
   set(memory ,HEAPU8)
 endif()
+target_link_options(raftarium-web-grader PRIVATE
+  -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createGrader -sENVIRONMENT=web -sFILESYSTEM=0 -sDYNAMIC_EXECUTION=0
+  -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0 -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
 foreach(program raftarium-web raftarium-web-logs)
   target_link_libraries(${program} PRIVATE raftarium_surface)
   target_link_options(${program} PRIVATE
@@ -61,6 +69,8 @@ add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page/index.html
   COMMAND ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
           --program $<TARGET_FILE_DIR:raftarium-web> --out ${CMAKE_BINARY_DIR}/page ${parts} ${compress}
+          --former ${PROJECT_SOURCE_DIR}/assets/exercises/former
+  DEPENDS raftarium-web-grader
   DEPENDS raftarium-web raftarium-web-logs assemble.mjs bundle.mjs split.mjs ${page_files}
   COMMENT "Putting the page together"
   VERBATIM)

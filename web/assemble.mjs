@@ -1,4 +1,4 @@
-// Puts the site together: node assemble.mjs --page FOLDER --program FOLDER --out FOLDER
+// Puts the site together: node assemble.mjs --page FOLDER --program FOLDER --out FOLDER --former FOLDER
 //     [--split WASM-SPLIT --scenarios FOLDER] [--uncompressed]
 //
 // Files that belong to one version are in a folder named after its content, so browsers can cache them forever. Files
@@ -15,9 +15,10 @@ import { split } from './split.mjs';
 
 const { values: options } = parseArgs({
   options: { page: { type: 'string' }, program: { type: 'string' }, out: { type: 'string' },
-    split: { type: 'string' }, scenarios: { type: 'string' }, uncompressed: { type: 'boolean' } },
+    former: { type: 'string' }, split: { type: 'string' }, scenarios: { type: 'string' },
+    uncompressed: { type: 'boolean' } },
 });
-for (const name of ['page', 'program', 'out']) {
+for (const name of ['page', 'program', 'out', 'former']) {
   if (!options[name]) {
     console.error(`assemble.mjs: --${name} FOLDER is missing`);
     process.exit(2);
@@ -56,6 +57,13 @@ const lengths = { firstBytes: wasm, restBytes: rest, logsBytes: versioned.get('l
 const build = Object.entries(lengths).map(([name, part]) => `export const ${name} = ${part?.length ?? 0};\n`).join('');
 versioned.set('page.js', bundle((name) => (name === 'build.mjs' ? build : page(name)), 'page.mjs'));
 versioned.set('style.css', page('style.css'));
+
+// Loaded only to grade a class, and to show work that was done with exercises of earlier releases.
+late.push('grader.js', 'grader.wasm', 'former.txt');
+versioned.set('grader.js', `${readFileSync(join(options.program, 'grader.js'))}\n${page('grading.js')}`);
+versioned.set('grader.wasm', readFileSync(join(options.program, 'grader.wasm')));
+versioned.set('former.txt', readdirSync(options.former).sort().map((name) =>
+  `${name} ${JSON.stringify(JSON.parse(readFileSync(join(options.former, name), 'utf8')))}\n`).join(''));
 
 // The fixed files contain the version, and index.html the hashes of its scripts, so the version has to cover their
 // text too.

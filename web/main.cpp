@@ -96,6 +96,11 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
     page_recall(name.c_str());
     return std::exchange(surface().in, {});
   };
+  host.former_exercises = [] {
+    surface().in.clear();
+    page_former();
+    return std::exchange(surface().in, {});
+  };
   surface().picture = std::make_unique<Laboratory>(std::move(host));
   return true;
 }

@@ -9,6 +9,7 @@ EM_JS(void, page_save, (const char* name, const char* text), {
   Module["page"]["save"](UTF8ToString(name), UTF8ToString(text));
 })
 EM_JS(void, page_choose_files, (void), { Module["page"]["chooseFiles"](); })
+EM_JS(void, page_former, (void), { Module["page"]["former"](); })
 EM_JS(void, page_theme, (bool dark), { Module["page"]["theme"](!!dark); })
 EM_JS(void, page_opened, (const char* kind, const char* name, int place, const char* brings, bool stays), {
   Module["page"]["opened"](UTF8ToString(kind), UTF8ToString(name), place, UTF8ToString(brings), !!stays);

@@ -23,6 +23,7 @@ if (!version) {
 }
 const read = (name) => readFileSync(join(options.page, version, name), 'utf8');
 const parts = ['raftarium.wasm', 'raftarium.rest.wasm', 'logs.wasm'];
+parts.push('grader.wasm', 'former.txt');
 const there = readdirSync(join(options.page, version));
 
 // Replaces fetch.js: gives load.mjs the same object, with the program from the file itself.
@@ -41,11 +42,14 @@ window.raftariumFirst = window.raftariumFetch('raftarium.wasm');`;
 // Turns a module written by em++ into an expression.
 const valueOf = (name) => {
   const text = read(name);
-  const returned = text.replace(/export default Module;\s*$/, 'return Module;');
+  const returned = text.replace(/export default (\w+);\s*$/, 'return $1;');
   if (returned === text) throw new Error(`single.mjs: ${name}: expected a module of em++`);
   return `(() => {\n${returned}\n})()`;
 };
 const page = read('page.js').replace(/^import createProgram from [^\n]*\n/, '')
+  .replace("import('./grader.js')", () => `{ default: ${valueOf('grader.js')} }`)
+  .replace("new URL('former.txt', import.meta.url)",
+    "`data:;base64,${document.getElementById('former.txt').textContent}`")
   .replace("= import('./logs.js')", '= Promise.resolve({ default: programOfLogs })');
 if (/^(import|export) |= import\(/m.test(page)) throw new Error('single.mjs: page.js has an import that is not known');
 const programs = { createProgram: 'raftarium.js', programOfLogs: 'logs.js' };
@@ -55,6 +59,7 @@ const embedded = (name) => `<script type="text/plain" id="${name}">${
   readFileSync(join(options.page, version, name)).toString('base64')}</script>`;
 const icon = readFileSync(join(options.page, 'icon.svg')).toString('base64');
 const csp = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; " +
+  'connect-src data:; ' +
   "img-src data:; base-uri 'none'; form-action 'none'";
 
 // The replacement is a function because replace() would interpret a $ in a script.

@@ -76,6 +76,7 @@ export const tests = {
     await teacher.click('set.copy');
     const link = '?set=elections+votes_in_figure_7&title=Week+3';
     await teacher.page.waitForURL(`**/${link}`);
+    await teacher.page.waitForSelector('#share-why >> text=It works only on this computer');
 
     const student = await open(link, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
     const tasks = await student.until('the tasks', ({ regions }) => regions['lesson.elections'] &&

@@ -12,6 +12,7 @@ import { Lab } from './lab.mjs';
 import * as cluster from './cluster_test.mjs';
 import * as exercise from './exercise_test.mjs';
 import * as firefox from './firefox_test.mjs';
+import * as grading from './grading_test.mjs';
 import * as history from './history_test.mjs';
 import * as hosts from './hosts_test.mjs';
 import * as input from './input_test.mjs';
@@ -28,7 +29,7 @@ import * as touch from './touch_test.mjs';
 import * as visit from './visit_test.mjs';
 
 const suites = [
-  visit, queue, server, cluster, input, touch, lesson, exercise, logs, share, session, history, page, hosts,
+  visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
   single, offline, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));

@@ -26,6 +26,10 @@ declare module '*/build.mjs' {
   export const logsBytes: number;
   export const restBytes: number;
 }
+declare module '*/grader.js' {
+  export default function showGrading(files: object[], page: object): Promise<void>;
+}
+declare function createGrader(module: object): Promise<any>; // before grading.js
 declare module '*/raftarium.js' {
   export default function createProgram(module: object): Promise<any>;
 }

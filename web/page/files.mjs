@@ -1,9 +1,12 @@
 // Files that are dropped on the page or chosen, and pasted text: scenarios, lessons, hand-ins, links, and logs of
 // real clusters, recognised by their content. Also downloads exported files.
 
+import { areOfClass, gradeClass } from './classes.mjs';
+
 const mostBytes = 4 << 20; // the program's own limit, in the longest encoding
 const mostFiles = 10_000; // in a folder
 const mostTasks = 60; // the program's own limit
+const gradeIsAsked = /[?&]grade\b/.test(location.search); // the address changes when a scenario opens
 
 /**
  * @param {object} parts
@@ -61,10 +64,14 @@ export function connectFiles({ program, link, logs, typing, tell, wake }) {
     }
   });
 
-  // A single file may be anything. Several files are lessons and exercises, or logs.
+  const grade = async (files) => tell(await gradeClass(files, { download, filesIn }));
+  if (gradeIsAsked) grade([]);
+
+  // A single file may be anything. Several files are those of a class, lessons and exercises, or logs.
   async function take(files) {
     const [first] = files;
     let refused = '';
+    if (await areOfClass(files)) return grade(files);
     if (files.length > 1 && await areTasks(files)) {
       for (const one of files) await take([one]);
       return;
@@ -123,7 +130,7 @@ async function filesIn(transfer) {
   return found;
 }
 
-const types = { svg: 'image/svg+xml', md: 'text/markdown', json: 'application/json' };
+const types = { svg: 'image/svg+xml', md: 'text/markdown', json: 'application/json', csv: 'text/csv' };
 
 export function download(name, text) {
   const type = types[name.split('.').at(-1)] ?? 'text/plain';

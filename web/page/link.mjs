@@ -67,7 +67,7 @@ export class Link {
   // The teacher's set of tasks, as a part of a query.
   get #set() {
     const query = this.#query;
-    return ['set', 'title'].filter((field) => query.has(field))
+    return ['set', 'title', 'id'].filter((field) => query.has(field))
       .map((field) => `&${field}=${encodeURIComponent(query.get(field))}`).join('');
   }
 
@@ -131,7 +131,8 @@ export class Link {
 
   // The lesson to open. New visitors whose link asks for nothing get the first one.
   get #lesson() {
-    const asks = ['scenario', 'exercise', 'set', 't', 'paused', 'nonstop'].some((name) => this.#query.has(name));
+    const asks = ['scenario', 'exercise', 'set', 't', 'paused', 'nonstop', 'grade']
+      .some((name) => this.#query.has(name));
     return this.#query.get('lesson') ?? (asks || recall('met') ? undefined : firstLesson);
   }
 

@@ -2,6 +2,7 @@
 // screen.
 
 import { connectFiles, download } from './files.mjs';
+import { formerExercises } from './classes.mjs';
 import { Keys } from './keys.mjs';
 import { Link } from './link.mjs';
 import { Parts } from './load.mjs';
@@ -66,6 +67,7 @@ async function run() {
       ...calls,
       share: (query) => sharing.share(query),
       save: (name, text) => download(name, text),
+      former: () => program.hand(formerExercises()),
       theme: (dark) => preferences.choose(dark),
       opened: (...now) => link.opened(...now),
       unkept: (moment) => link.unkept(moment),

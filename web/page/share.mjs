@@ -42,8 +42,11 @@ export class Sharing {
     const copied = await copy(address);
     const long = address.length > mostInChats;
     const isOfMoment = /^\?scenario=|#s=/.test(query); // the session's file has no tasks or hand-ins
-    if (copied && !long) return;
+    // Students cannot reach a page on their teacher's computer.
+    const isLocal = query.startsWith('?set=') && /^(localhost|127\.[\d.]+|\[::1]|)$/.test(location.hostname);
+    if (copied && !long && !isLocal) return;
     const tells = [copied ? 'The link is copied.' : 'The browser did not allow copying. Here is the link.'];
+    if (isLocal) tells.push('It works only on this computer. For a class, put the page on a server.');
     if (long) {
       const length = address.length.toLocaleString('en');
       const instead = isOfMoment ? 'send a file instead.' : 'send it by mail, or put it on your course page.';

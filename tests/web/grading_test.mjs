@@ -1,0 +1,54 @@
+// Grading in the page: a teacher drops a roster and the school system's archive, and saves the table.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+
+const given = (name) => fileURLToPath(new URL(`../grading/files/${name}`, import.meta.url));
+const loaded = (lab) => lab.page.evaluate(() =>
+  performance.getEntriesByType('resource').map(({ name }) => name).join());
+
+async function saved(page, button) {
+  const coming = page.waitForEvent('download');
+  await page.click(button);
+  return readFileSync(await (await coming).path(), 'utf8');
+}
+
+export const tests = {
+  'grading: a roster and an archive become a table': async ({ open, picture }) => {
+    const lab = await open('?set=longest_log+split_vote+four_servers&title=Week+3');
+    const { page } = lab;
+    assert.doesNotMatch(await loaded(lab), /grader|former/, 'students do not load the grader');
+    await page.setInputFiles('#files', [given('canvas.csv'), given('same_file_two_folders.zip')]);
+    const table = await page.textContent('#grading-table');
+    assert.match(table, /Okri, Ben0 of 3the file of Okri, Ben is the work of Lovelace/);
+    assert.match(table, /=HYPERLINK/, 'names stay text');
+    await page.selectOption('#grading-column', 'Week 3 Raft');
+    await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');
+    await picture(lab, 'page-grading');
+    assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,8.00,3,/);
+
+    await page.fill('#grading-set', '?set=longest_lgo');
+    await page.press('#grading-set', 'Enter');
+    await page.waitForSelector('#grading-told >> text=did you mean "longest_log"');
+    assert.ok(await page.isHidden('#grading-save'));
+    await page.click('#grading-close');
+    await page.waitForSelector('#grading', { state: 'detached' });
+  },
+
+  'grading: a link opens the dialog, and files are added one by one': async ({ open }) => {
+    const { page } = await open('?grade');
+    await page.waitForSelector('#grading-told >> text=Add the hand-ins');
+    await page.setInputFiles('#grading-files', given('week_3_ben.docx'));
+    await page.waitForSelector('#grading-told >> text=Add the roster');
+    await page.setInputFiles('#grading-files', given('brightspace_orgid.csv'));
+    assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,.*handed in as 0012345/);
+  },
+
+  'grading: a hand-in of an earlier release is shown with its exercise of that time': async ({ open }) => {
+    const lab = await open('?scenario=first_election');
+    await lab.page.setInputFiles('#files', given('siobhan_types_her_email.json'));
+    await lab.until('it is judged', ({ view }) => /^(Solved|.*Right\.)/.test(view.card?.verdict));
+    assert.match(await loaded(lab), /former\.txt/);
+  },
+};

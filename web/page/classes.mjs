@@ -1,0 +1,43 @@
+// What only teachers and returning students need is loaded on demand: the grader, and former exercises.
+
+// Signs in a file's name and first bytes: the header of a roster, and names in the archives of school systems.
+const ofRoster = /^.*\.(csv|tsv|xls)\n.*(student|(first|last|vor|full).?name|e-?mail|definedid)/i;
+const ofArchive = /_assignsubmission_|_attempt_\d|submission_\d+\/|exercises(_of_|\.json)/;
+
+/**
+ * True for a roster, an archive of hand-ins, or several hand-ins.
+ * @param {import('./logs.mjs').Given[]} files
+ */
+export async function areOfClass(files) {
+  for (const { name, file } of files.slice(0, 20)) {
+    const isZip = /\.zip$/i.test(name); // its names are at its end
+    const text = `${name}\n${await (isZip ? file.slice(-9000) : file.slice(0, 2000)).text().catch(() => '')}`;
+    if (isZip ? ofArchive.test(text) : ofRoster.test(text.replaceAll('\0', ''))) return true;
+    if (files.length > 1 && /"exercises":|#h=/.test(text)) return true;
+  }
+  return false;
+}
+
+// Shows the dialog of grading.js. Returns an error message, or an empty text.
+export async function gradeClass(files, page) {
+  try {
+    const binary = await window.raftariumFetch(new URL('grader.wasm', import.meta.url).href).module;
+    (await import('./grader.js')).default(files, { ...page, binary });
+    return '';
+  } catch {
+    return 'The grader could not be loaded. Check your network.';
+  }
+}
+
+// Waits for the answer, because the program asks in the middle of opening a file. Without a network it goes on with
+// today's exercises.
+export function formerExercises() {
+  try {
+    const request = new XMLHttpRequest();
+    request.open('GET', new URL('former.txt', import.meta.url), false);
+    request.send();
+    return request.responseText;
+  } catch {
+    return '';
+  }
+}
