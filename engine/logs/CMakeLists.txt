@@ -21,8 +21,9 @@ raftarium_module(
     tell/account.cpp tell/at_moment.cpp tell/axis.cpp tell/news.cpp tell/report.cpp tell/report_svg.cpp
     tell/reproduce.cpp tell/scene.cpp
   HEADERS
-    lines/as_written.h lines/event.h lines/fields.h lines/order.h lines/pattern.h lines/record.h lines/rows.h
-    lines/scan.h lines/search_word.h lines/stamp.h lines/tables.h lines/understand.h lines/width.h
+    lines/as_written.h lines/event.h lines/fields.h lines/lists.h lines/order.h lines/pattern.h lines/record.h
+    lines/rows.h lines/scan.h lines/search_word.h lines/stamp.h lines/tables.h lines/understand.h
+    lines/width.h
     files/joiner.h files/prose.h files/unpack.h
     merge/collection.h merge/files.h merge/groups.h merge/history.h merge/keeper.h
     merge/members.h merge/ndjson.h

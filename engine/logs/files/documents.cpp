@@ -4,9 +4,11 @@
 
 #include <nlohmann/json.hpp>
 
+#include "json/field_reader.h"
 #include "logs/files/unpack.h"
-#include "logs/files/words.h"
 #include "logs/lines/collectors.h"
+#include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
@@ -14,23 +16,14 @@ namespace {
 
 constexpr std::size_t kMostLists = 4;  // nested in each other
 
-// Names that services use for their lists of results.
-constexpr std::string_view kLists =
-    "events hits result results values records logevents data logs entries tables rows resourcelogs "
-    "scopelogs logrecords";
-
-// Whether the text ends with the name of such a list: `"hits":`
+// Whether the text ends with the name of a service's list of results: `"hits":`
 bool ends_with_list(std::string_view text) {
   text = trimmed(text);
   if (!text.ends_with(':')) return false;
   text = trimmed(text.substr(0, text.size() - 1));
   if (!text.ends_with('"')) return false;
   text.remove_suffix(1);
-  return is_among(text.substr(text.rfind('"') + 1), kLists);
-}
-
-std::string in_quotes(std::string_view text) {
-  return nlohmann::json(text).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return word_list("collector_lists").has(text.substr(text.rfind('"') + 1));
 }
 
 }  // namespace
@@ -111,10 +104,12 @@ bool Documents::opens_list() {
   List list{text_, std::exchange(depth_, 0), begun_at_, {}, {}, handed_out_};
   for (const auto& column : nlohmann::json::parse(fields.get("columns", "fields"), nullptr, false)) {
     const auto& name = column.contains("name") ? column["name"] : column;
-    if (name.is_string()) list.columns.push_back(in_quotes(name.get_ref<const std::string&>()));
+    if (name.is_string()) list.columns.push_back(json::dumped(name));
   }
   const std::string_view source = source_in(fields);
-  list.source = !source.empty() ? in_quotes(source) : lists_.empty() ? std::string() : lists_.back().source;
+  list.source = !source.empty()  ? json::dumped(source)
+                : lists_.empty() ? std::string()
+                                 : lists_.back().source;
   lists_.push_back(std::move(list));
   text_.clear();
   return true;

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "logs/files/words.h"
 #include "logs/lines/as_written.h"
+#include "logs/lines/scan.h"
 #include "logs/lines/understand.h"
 
 namespace raftarium::logs {

@@ -8,8 +8,8 @@
 #include <vector>
 
 #include "logs/files/formats.h"
-#include "logs/files/words.h"
 #include "logs/lines/record.h"
+#include "logs/lines/scan.h"
 
 namespace raftarium::logs {
 
@@ -28,9 +28,8 @@ std::string_view without_return(std::string_view line) {
 // "Content-Type" of "Content-Type: text/plain". Empty if the line is no header field.
 std::string_view field_name(std::string_view line) {
   const std::string_view name = line.substr(0, std::min(line.find(':'), line.size()));
-  const bool whole = name.size() < line.size() && std::all_of(name.begin(), name.end(), [](char c) {
-                       return is_digit(c) || is_letter(c) || c == '-';
-                     });
+  const bool whole = name.size() < line.size() &&
+                     all_of(name, [](char c) { return is_digit(c) || is_letter(c) || c == '-'; });
   return whole ? name : std::string_view();
 }
 
@@ -285,8 +284,7 @@ class Mail : public Container {
       parts_.push_back({std::move(head.boundary), head.type == "multipart/alternative", false});
       return;
     }
-    const bool said = std::any_of(parts_.begin(), parts_.end(),
-                                  [](const Parts& parts) { return parts.alternative && parts.has_log; });
+    const bool said = any_of(parts_, [](const Parts& parts) { return parts.alternative && parts.has_log; });
     if (is_of_no_use(head.type) || (said && head.file.empty())) return;
     place_ = Place::Body;
     body_ = std::move(head);

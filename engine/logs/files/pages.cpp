@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "logs/files/words.h"
 #include "logs/lines/as_written.h"
 #include "logs/lines/fields.h"
+#include "logs/lines/scan.h"
 
 namespace raftarium::logs {
 
@@ -188,12 +188,9 @@ void Strings::add_inside(char c, std::string& out) {
   const std::size_t size = kind == 'u' ? 6 : kind == 'x' ? 4 : 2;
   if (escape_.size() < size) return;
   std::string text(1, kind == 't' || kind == 'r' ? ' ' : kind);
-  const auto code = static_cast<char32_t>(hex_in(std::string_view(escape_).substr(2)).value_or(' '));
+  const std::uint64_t code = hex_in(std::string_view(escape_).substr(2)).value_or(' ');
   if (size == 4) text[0] = static_cast<char>(code);  // a byte of UTF-8
-  if (size == 6) {
-    text.clear();
-    base::append_utf8(text, code >= 0xd800 && code < 0xe000 ? 0xfffd : code);
-  }
+  if (size == 6) append_unit(text.erase(), code);
   escape_.clear();
   if (kind == 'n') return lines_.end_line();
   for (const char one : text) lines_.put(one, out);

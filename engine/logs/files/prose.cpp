@@ -4,32 +4,20 @@
 #include <utility>
 
 #include "base/text.h"
-#include "logs/files/words.h"
 #include "logs/lines/record.h"
+#include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
 namespace {
-
-// People use these words, and log lines do not.
-constexpr std::string_view kPersonal =
-    "i i'm i've i'd my me our us we're we've hi hello hey thanks thank thx anyone anybody someone idea ideas "
-    "here here's why what's commented wrote says think guess tried saw noticed getting";
-// Words that end with a digit and name no member.
-constexpr std::string_view kNoMembers =
-    "x509 sha256 ipv4 ipv6 amd64 arm64 x86_64 utf8 ec2 s3 rke2 base64 http2 step1 step2 step3";
-constexpr std::string_view kNumbered = "node server member host peer instance master store";
-// A caption with other words may mention a member that it is not about.
-constexpr std::string_view kOfCaptions =
-    "log logs output from of on for the in and here are is pod container machine leader follower new old first second "
-    "third details summary b br etcd consul nomad vault tikv pd";
 
 bool is_sentence(std::string_view text) {
   if (text.empty() || text[0] == '[' || text.find_first_of("=|{") != kNone) return false;
   if (begins_with(text, "we ") || text.ends_with(" AM") || text.ends_with(" PM")) return true;
   for (Scan scan(text); !scan.done();) {
     const std::string_view word = scan.take_word();
-    if (is_among(word.substr(0, word.find_first_of("?!")), kPersonal)) return true;
+    if (word_list("personal").has(word.substr(0, word.find_first_of("?!")))) return true;
   }
   return false;
 }
@@ -44,14 +32,15 @@ std::string member_in(std::string_view text, bool is_command = false) {
   std::string before;
   for (std::string word : base::words_in(plain)) {
     if (word.ends_with(".log")) word.resize(word.size() - 4);
-    if (number_in(word) && is_among(before, kNumbered)) word.insert(0, lowered(before));
+    if (number_in(word) && word_list("numbered").has(before)) word.insert(0, lowered(before));
     before = word;
     const bool is_version =
         word.size() > 1 && ((lower(word[0]) == 'v' && is_digit(word[1])) || word.find('.') != kNone);
     if (word.empty() || !is_letter(word[0]) || !is_digit(word.back()) || is_version ||
-        is_among(word, kNoMembers)) {
-      if (is_command || word.find_first_not_of("-_.") == kNone || is_among(word, kOfCaptions) ||
-          is_among(word, kNumbered))
+        word_list("no_members").has(word)) {
+      // A caption with other words may mention a member that it is not about.
+      if (is_command || word.find_first_not_of("-_.") == kNone || word_list("of_captions").has(word) ||
+          word_list("numbered").has(word))
         continue;
       return {};
     }

@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "logs/files/unpack.h"
-#include "logs/files/words.h"
 #include "logs/lines/collectors.h"
+#include "logs/lines/scan.h"
 
 namespace raftarium::logs {
 
@@ -72,7 +72,7 @@ std::optional<Table> Table::begin(std::string_view line) {
     const std::size_t time_at = column_of_times(names);
     // A sentence may list such words too: "Attached: config, log, picture".
     const bool is_prose = time_at == kNone && line.find(", ") != kNone;
-    if (table.line_at_ == kNone || is_prose || !std::all_of(names.begin(), names.end(), is_name)) continue;
+    if (table.line_at_ == kNone || is_prose || !all_of(names, is_name)) continue;
     // The names of a parsed line stay: "msg", "jsonpayload.msg".
     if (std::string& name = names[table.line_at_]; name != "msg" && name.find('.') == kNone)
       name = "message";

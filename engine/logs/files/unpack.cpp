@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <optional>
 
-#include "base/encoding.h"
 #include "logs/files/documents.h"
 #include "logs/files/formats.h"
 #include "logs/files/pages.h"
 #include "logs/files/table.h"
+#include "logs/lines/fields.h"
 
 namespace raftarium::logs {
 
@@ -111,8 +111,7 @@ struct Wide {
       const char32_t byte = static_cast<unsigned char>(c);
       unit = big_endian ? (unit << 8U | byte) & 0xffffU : unit >> 8U | byte << 8U;
       is_half = !is_half;
-      if (!is_half && unit != 0xfeff)
-        base::append_utf8(out, unit >= 0xd800 && unit < 0xe000 ? 0xfffd : unit);
+      if (!is_half && unit != 0xfeff) append_unit(out, unit);
     }
   }
   bool big_endian = false;

@@ -1,10 +1,11 @@
 #include "logs/lines/as_written.h"
 
-#include <algorithm>
-#include <array>
+#include <span>
+#include <utility>
 
 #include "base/encoding.h"
 #include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
@@ -27,42 +28,27 @@ std::string without_colours(std::string_view line) {
   return text;
 }
 
-struct Rewrite {
-  std::string_view from;
-  std::string_view to;
-};
+using Rewrite = std::pair<std::string_view, std::string_view>;
 
-template <std::size_t kCount>
-bool holds_any(std::string_view line, const std::array<Rewrite, kCount>& rewrites) {
-  return std::any_of(rewrites.begin(), rewrites.end(),
-                     [&](const Rewrite& one) { return holds(line, one.from); });
-}
-
-template <std::size_t kCount>
-std::string rewritten(std::string_view line, const std::array<Rewrite, kCount>& rewrites) {
+std::string rewritten(std::string_view line, std::span<const Rewrite> rewrites) {
   std::string text;
   while (!line.empty()) {
-    std::size_t taken = 0;
-    for (const Rewrite& one : rewrites) {
-      if (taken > 0 || line.substr(0, one.from.size()) != one.from) continue;
-      taken = one.from.size();
-      text += one.to;
-    }
-    if (taken == 0) text += line[0];
-    line.remove_prefix(taken > 0 ? taken : 1);
+    const Rewrite* one =
+        first_of(rewrites, [&](const Rewrite& known) { return line.starts_with(known.first); });
+    text += one != nullptr ? one->second : line.substr(0, 1);
+    line.remove_prefix(one != nullptr ? one->first.size() : 1);
   }
   return text;
 }
 
 // Blanks that do not break, and characters without width.
-constexpr std::array<Rewrite, 4> kBlanks = {
-    {{"\xc2\xa0", " "}, {"\xe2\x80\xaf", " "}, {"\xe2\x80\x8b", ""}, {"\xef\xbb\xbf", ""}}};
+constexpr Rewrite kBlanks[] = {
+    {"\xc2\xa0", " "}, {"\xe2\x80\xaf", " "}, {"\xe2\x80\x8b", ""}, {"\xef\xbb\xbf", ""}};
 // Curly quotes, as word processors insert them.
-constexpr std::array<Rewrite, 3> kBent = {
-    {{"\xe2\x80\x9c", "\""}, {"\xe2\x80\x9d", "\""}, {"\xe2\x80\x9e", "\""}}};
+constexpr Rewrite kBent[] = {{"\xe2\x80\x9c", "\""}, {"\xe2\x80\x9d", "\""}, {"\xe2\x80\x9e", "\""}};
 // Quotes in a text inside another one, as JSON and tables escape them.
-constexpr std::array<Rewrite, 2> kEscaped = {{{"\\\"", "\""}, {"\\\\", "\\"}}};
-constexpr std::array<Rewrite, 1> kDoubled = {{{"\"\"", "\""}}};
+constexpr Rewrite kEscaped[] = {{"\\\"", "\""}, {"\\\\", "\\"}};
+constexpr Rewrite kDoubled[] = {{"\"\"", "\""}};
 
 std::string without_escapes(std::string_view line) {
   constexpr std::size_t kMostName = 8;
@@ -84,26 +70,12 @@ std::string without_escapes(std::string_view line) {
 }  // namespace
 
 std::optional<char32_t> html_character(std::string_view name) {
-  struct Named {
-    std::string_view name;
-    char32_t code;
-  };
-  static constexpr std::array<Named, 6> kNamed = {
-      {{"quot", '"'}, {"amp", '&'}, {"lt", '<'}, {"gt", '>'}, {"apos", '\''}, {"nbsp", ' '}}};
-  for (const Named& one : kNamed) {
-    if (name == one.name) return one.code;
-  }
+  if (const std::string_view named = word_list("html_characters").meaning(name); !named.empty())
+    return named[0];
   if (name.size() < 2 || name[0] != '#') return std::nullopt;
-  const std::uint32_t base = lower(name[1]) == 'x' ? 16 : 10;
-  name.remove_prefix(base == 16 ? 2 : 1);
-  char32_t code = 0;
-  for (const char c : name) {
-    if (!(base == 16 ? is_hex_digit(c) : is_digit(c)) || code > 0x10'ffff) return std::nullopt;
-    code = code * base + hex_value(c);
-  }
-  const bool none = code > 0x10'ffff || (code >= 0xd800 && code < 0xe000) || name.empty();
-  if (none) return std::nullopt;
-  return code <= ' ' || code == 0xa0 ? ' ' : code;
+  const auto code = lower(name[1]) == 'x' ? hex_in(name.substr(2)) : number_in(name.substr(1));
+  if (!code || *code > 0x10'ffff || (*code >= 0xd800 && *code < 0xe000)) return std::nullopt;
+  return *code <= ' ' || *code == 0xa0 ? ' ' : static_cast<char32_t>(*code);
 }
 
 std::string_view as_written(std::string_view line, std::string& held) {
@@ -114,7 +86,8 @@ std::string_view as_written(std::string_view line, std::string& held) {
     line = held;
   };
   if (holds(line, "\x1b")) hold(without_colours(line));
-  if (holds_any(line, kBlanks)) hold(rewritten(line, kBlanks));
+  if (any_of(kBlanks, [&](const Rewrite& one) { return holds(line, one.first); }))
+    hold(rewritten(line, kBlanks));
   // If a plain quote is left, the program itself wrote the escapes.
   for (int i = 0; i < kMostEscapes && holds(line, "&") && !holds(line, "\""); ++i)
     hold(without_escapes(line));

@@ -1,50 +1,30 @@
 #include "logs/lines/collectors.h"
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <map>
 
 #include "logs/lines/as_written.h"
 #include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
 namespace {
 
 enum class Holds : std::uint8_t { Line, Wrapper, Time, Stream, Host, Container, Nothing };
-struct FieldNames {
-  Holds holds;
-  std::string_view names;  // the most certain one first
-};
-// Docker, journald, Fluent Bit, Vector, Loki and Grafana, Elastic, Splunk, Datadog, Graylog, OpenTelemetry, and the
-// services of Amazon, Google and Microsoft.
-constexpr FieldNames kFieldNames[] = {
-    {Holds::Line,
-     "log message logmessage logentry logline syslogmessage shortmessage textpayload line raw content "
-     "bodystringvalue eventoriginal event text body msg"},
-    {Holds::Wrapper, "jsonpayload source result attributes logprocessed json properties"},
-    {Holds::Time,
-     "ts time timestamp timegenerated timegeneratedutc timeunixnano date datetime realtimetimestamp "
-     "eventcreated"},
-    {Holds::Stream, "podname pod logstreamname logstream"},
-    {Holds::Host, "hostname host computer instance resourcename nodename node instanceid"},
-    {Holds::Container, "containername composeservice attrsname container"}};
-
-// Lists of tags name the source after these words: Datadog's, and OpenTelemetry's.
-constexpr std::string_view kTagged[] = {"pod_name:", R"(pod.name","value":{"stringvalue":")",
-                                        R"(host.name","value":{"stringvalue":")"};
+// Their lists in words.json.
+constexpr const char* kListsOfFields[] = {"collector_line",   "collector_wrapper", "collector_time",
+                                          "collector_stream", "collector_host",    "collector_container"};
 
 using Rank = std::pair<Holds, std::size_t>;  // with the position among the names of its kind
 
 Rank rank_of(std::string_view name) {
   static const auto kRanks = [] {
     std::map<std::string_view, Rank> ranks;
-    for (const FieldNames& row : kFieldNames) {
-      for (Scan scan(row.names); !scan.done();) {
-        const std::string_view word = scan.take_word();
-        ranks[word] = {row.holds, scan.at()};
-      }
+    for (std::size_t holds = 0; holds < std::size(kListsOfFields); ++holds) {
+      for (const std::string& word : word_list(kListsOfFields[holds]).words)
+        ranks.emplace(word, Rank{static_cast<Holds>(holds), ranks.size()});
     }
     return ranks;
   }();
@@ -129,7 +109,7 @@ std::string_view source_in(Fields& fields) {
   const BestFields best(fields, inner_rank_of);
   if (!best[Holds::Stream].empty()) return trimmed(best[Holds::Stream]);
   const std::string_view tags = fields.get_inner("tags", "ddtags", "resource.attributes");
-  for (const std::string_view before : kTagged) {
+  for (const std::string& before : word_list("collector_tags").words) {
     Scan scan(tags);
     if (scan.take_until(before)) return scan.rest().substr(0, scan.rest().find_first_of("\","));
   }

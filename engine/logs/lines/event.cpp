@@ -54,20 +54,12 @@ constexpr std::array<const char*, kReasons> kReasonNames = {"",
 
 const char* name_of(Kind kind) { return kNames[static_cast<std::size_t>(kind)]; }
 
-std::optional<Kind> kind_named(std::string_view name) {
-  for (std::size_t i = 0; i < kNames.size(); ++i) {
-    if (name == kNames[i]) return static_cast<Kind>(i);
-  }
-  return std::nullopt;
-}
+std::optional<Kind> kind_named(std::string_view name) { return position_in<Kind>(kNames, name); }
 
 const char* name_of(Reason reason) { return kReasonNames[static_cast<std::size_t>(reason)]; }
 
 std::optional<Reason> reason_named(std::string_view name) {
-  for (std::size_t i = 0; i < kReasonNames.size(); ++i) {
-    if (name == kReasonNames[i]) return static_cast<Reason>(i);
-  }
-  return std::nullopt;
+  return position_in<Reason>(kReasonNames, name);
 }
 
 void Reading::clear() {

@@ -112,9 +112,6 @@ enum class Reason : std::uint8_t {
 inline constexpr std::size_t kReasons = static_cast<std::size_t>(Reason::Panic) + 1;
 const char* name_of(Reason reason);  // "timeout"
 std::optional<Reason> reason_named(std::string_view name);
-inline bool is_certificate(Reason reason) {
-  return reason >= Reason::Certificate && reason <= Reason::NotTls;
-}
 // Whether the process ends by itself with this event.
 inline bool is_fatal(Kind kind, Reason reason) {
   return kind == Kind::RefusedStart ||
@@ -146,28 +143,32 @@ struct Settings {
   std::string_view store;    // the id of a process with many groups
 };
 
-// An event as its line tells it. Members are named as in the line. etcd's ids are hexadecimal without leading zeros, as
-// etcd prints them. All texts live as long as the record they come from.
-struct Saying {
+// The part of an event that names nobody.
+struct Happening {
+  std::uint64_t term = 0;        // of self after the event; 0 if unknown
+  std::uint64_t other_term = 0;  // of peer
+  LogEnd log;                    // of self
+  LogEnd other_log;              // of peer
+  TimeUs duration_us = 0;        // the longest one, if several events are counted as one
   Kind kind = Kind::Started;
   Reason reason = Reason::None;
   bool pre_vote = false;
-  bool out_of_date = false;    // the event may have happened seconds before the line was written
-  bool of_client = false;      // the writer is a client or an agent, not a member
+  bool out_of_date = false;  // the event may have happened seconds before the line was written
+  bool of_client = false;    // the writer is a client or an agent, not a member
+};
+
+// An event as its line tells it. Members are named as in the line. etcd's ids are hexadecimal without leading zeros, as
+// etcd prints them. All texts live as long as the record they come from.
+struct Saying : Happening {
   bool term_is_next = false;   // with PreVote, this candidacy is only a pre-vote for `term`
   bool may_name_self = false;  // a leader writes this line too, with its own name as `peer`
   std::string_view self;       // the member that writes the line, if it says so
   std::string_view peer;
-  std::string_view leader;  // a third member that the line names as leader
-  std::string_view detail;  // a name, an address or an id; see Kind and Reason
-  std::string_view sign;    // the name that a table gives to the message, so that causes can refer to it
-  std::string_view group;   // one of many in a process: TiKV's region
-  std::uint64_t term = 0;   // of self after the event; 0 if unknown
-  std::uint64_t other_term = 0;  // of peer
-  LogEnd log;                    // of self
-  LogEnd other_log;              // of peer
-  std::string_view content;      // of a committed entry, which `log` names
-  TimeUs duration_us = 0;
+  std::string_view leader;   // a third member that the line names as leader
+  std::string_view detail;   // a name, an address or an id; see Kind and Reason
+  std::string_view sign;     // the name that a table gives to the message, so that causes can refer to it
+  std::string_view group;    // one of many in a process: TiKV's region
+  std::string_view content;  // of a committed entry, which `log` names
 };
 
 // An index of products() in tables.h. 0 if unknown.

@@ -11,11 +11,6 @@ namespace {
 
 constexpr std::size_t kMostDepth = 8;
 
-std::size_t past_space(std::string_view text, std::size_t at) {
-  while (at < text.size() && (is_blank(text[at]) || text[at] == '\r' || text[at] == '\n')) ++at;
-  return at;
-}
-
 // Returns the position after a list, or after an object that is too deep to be read.
 std::size_t end_of_nested(std::string_view text, std::size_t at) {
   std::size_t depth = 0;
@@ -31,17 +26,6 @@ std::size_t end_of_nested(std::string_view text, std::size_t at) {
     ++at;
   }
   return kNone;
-}
-
-// Reads four hexadecimal digits.
-std::optional<char32_t> hex_code(std::string_view text, std::size_t at) {
-  if (at + 4 > text.size()) return std::nullopt;
-  char32_t code = 0;
-  for (std::size_t i = at; i < at + 4; ++i) {
-    if (!is_hex_digit(text[i])) return std::nullopt;
-    code = code * 16 + hex_value(text[i]);
-  }
-  return code;
 }
 
 // Turns "2.0" into "2", because some programs write all numbers with a point.
@@ -61,6 +45,10 @@ std::size_t end_of_quoted(std::string_view text, std::size_t at) {
     if ((quote - plain) % 2 == 0) return quote + 1;
   }
   return kNone;
+}
+
+void append_unit(std::string& text, std::uint64_t unit) {
+  base::append_utf8(text, unit >= 0xd800 && unit < 0xe000 ? 0xfffd : static_cast<char32_t>(unit));
 }
 
 std::string_view whole_words(std::string_view text) {
@@ -87,8 +75,8 @@ std::string_view Fields::get(std::string_view key) const {
 std::string_view Fields::get_inner(std::string_view key) const {
   for (const Field& field : all_) {
     const std::size_t size = field.key.size();
-    const bool ends = size >= key.size() && field.key.substr(size - key.size()) == key;
-    if (ends && (size == key.size() || field.key[size - key.size() - 1] == '.')) return field.value;
+    if (field.key.ends_with(key) && (size == key.size() || field.key[size - key.size() - 1] == '.'))
+      return field.value;
   }
   return {};
 }
@@ -96,8 +84,8 @@ std::string_view Fields::get_inner(std::string_view key) const {
 bool Fields::enter(std::string_view outer) {
   std::vector<Field> inner;
   for (const Field& field : all_) {
-    const bool in = field.key.size() > outer.size() && field.key[outer.size()] == '.' &&
-                    field.key.substr(0, outer.size()) == outer;
+    const bool in =
+        field.key.size() > outer.size() && field.key[outer.size()] == '.' && field.key.starts_with(outer);
     if (in) inner.push_back({field.key.substr(outer.size() + 1), field.value});
   }
   if (inner.empty()) return false;
@@ -106,10 +94,7 @@ bool Fields::enter(std::string_view outer) {
 }
 
 bool Fields::has(std::string_view key) const {
-  for (const Field& field : all_) {
-    if (field.key == key) return true;
-  }
-  return false;
+  return any_of(all_, [&](const Field& field) { return field.key == key; });
 }
 
 std::string_view Fields::hold(std::string text) { return held_.emplace_back(std::move(text)); }
@@ -124,18 +109,11 @@ std::string_view Fields::unescaped(std::string_view raw) {
     i = escape;
     if (i == raw.size()) break;
     const char c = raw[++i];
-    if (c == 'n') {
-      text += '\n';
-    } else if (c == 't') {
-      text += '\t';
-    } else if (c == 'r') {
-      text += '\r';
-    } else if (const auto code = c == 'u' ? hex_code(raw, i + 1) : std::nullopt) {
+    if (const auto code = c == 'u' && i + 4 < raw.size() ? hex_in(raw.substr(i + 1, 4)) : std::nullopt) {
       i += 4;
-      const bool half = *code >= 0xd800 && *code < 0xe000;
-      base::append_utf8(text, half ? 0xfffd : *code);
+      append_unit(text, *code);
     } else {
-      text += c;
+      text += c == 'n' ? '\n' : c == 't' ? '\t' : c == 'r' ? '\r' : c;
     }
   }
   return hold(std::move(text));
@@ -143,7 +121,7 @@ std::string_view Fields::unescaped(std::string_view raw) {
 
 std::size_t Fields::read_object(std::string_view text, std::size_t at, std::string_view outer,
                                 std::size_t depth) {
-  at = past_space(text, at + 1);
+  at = past_blanks(text, at + 1);
   if (at < text.size() && text[at] == '}') return at + 1;
   while (at < text.size()) {
     if (text[at] != '"') return kNone;
@@ -151,10 +129,10 @@ std::size_t Fields::read_object(std::string_view text, std::size_t at, std::stri
     if (key_end == kNone) return break_off();
     std::string_view key = unescaped(text.substr(at + 1, key_end - at - 2));
     if (!outer.empty()) key = hold(std::string(outer) + '.' + std::string(key));
-    at = past_space(text, key_end);
+    at = past_blanks(text, key_end);
     if (at >= text.size()) return break_off();
     if (text[at] != ':') return kNone;
-    at = past_space(text, at + 1);
+    at = past_blanks(text, at + 1);
     if (at >= text.size()) return break_off();
     const std::size_t from = at;
     if (text[at] == '"') {
@@ -179,11 +157,11 @@ std::size_t Fields::read_object(std::string_view text, std::size_t at, std::stri
       const std::string_view value = whole_number(text.substr(from, at - from));
       if (value != "null") add(key, value);
     }
-    at = past_space(text, at);
+    at = past_blanks(text, at);
     if (at >= text.size()) return break_off();
     if (text[at] == '}') return at + 1;
     if (text[at] != ',') return kNone;
-    at = past_space(text, at + 1);
+    at = past_blanks(text, at + 1);
   }
   return break_off();
 }
@@ -209,7 +187,7 @@ bool Fields::read_cut_json(std::string_view text) {
 void Fields::read_pairs(std::string_view text) {
   std::size_t at = 0;
   while (at < text.size()) {
-    at = past_space(text, at);
+    at = past_blanks(text, at);
     const std::size_t equals = text.find('=', at);
     if (equals == kNone) return;
     // Text between two pairs belongs to neither of them.
@@ -218,8 +196,8 @@ void Fields::read_pairs(std::string_view text) {
     const std::string_view key = text.substr(from, equals - from);
     at = equals + 1;
     // hclog writes a value of several lines below its key, with a bar before each line.
-    if (text.substr(past_space(text, at), 2) == "| ")
-      return add(key, text.substr(past_space(text, at) + 2));
+    if (text.substr(past_blanks(text, at), 2) == "| ")
+      return add(key, text.substr(past_blanks(text, at) + 2));
     if (at < text.size() && text[at] == '"') {
       const std::size_t end = end_of_quoted(text, at);
       if (end == kNone) {

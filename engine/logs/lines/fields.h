@@ -74,6 +74,9 @@ class Fields {
   bool breaks_off_ = false;  // the object was cut off
 };
 
+// Appends a unit of UTF-16. Half of a pair becomes U+FFFD.
+void append_unit(std::string& text, std::uint64_t unit);
+
 // Removes the last word of a cut text, because part of it may be missing.
 std::string_view whole_words(std::string_view text);
 

@@ -16,21 +16,10 @@ struct Split {
 };
 
 // Splits a path, and removes the number or date that log rotation adds.
-Split split(const std::string& path) {
-  Split parts;
-  std::size_t end = path.size();
-  while (true) {
-    const std::size_t slash = end == 0 ? std::string::npos : path.rfind('/', end - 1);
-    const std::size_t from = slash == std::string::npos ? 0 : slash + 1;
-    const std::string part = path.substr(from, end - from);
-    if (end == path.size()) {
-      parts.stem = part.substr(0, part.find('.', 1));
-    } else {
-      parts.folders.push_back(part);
-    }
-    if (slash == std::string::npos) break;
-    end = slash;
-  }
+Split split_path(const std::string& path) {
+  const std::vector<std::string_view> names = split(path, "/");
+  Split parts{{names.rbegin() + 1, names.rend()},
+              std::string(names.back().substr(0, names.back().find('.', 1)))};
   const std::size_t day = parts.stem.find("-20");
   if (day != std::string::npos && day > 0 && day + 3 < parts.stem.size() && is_digit(parts.stem[day + 3]))
     parts.stem.resize(day);
@@ -39,8 +28,8 @@ Split split(const std::string& path) {
 
 // Whether one of these folders is inside another one, as for archived logs.
 bool is_within(const std::set<std::vector<std::string>>& folders) {
-  return std::any_of(folders.begin(), folders.end(), [&](const std::vector<std::string>& outer) {
-    return std::any_of(folders.begin(), folders.end(), [&](const std::vector<std::string>& inner) {
+  return any_of(folders, [&](const std::vector<std::string>& outer) {
+    return any_of(folders, [&](const std::vector<std::string>& inner) {
       return inner.size() > outer.size() && std::equal(outer.rbegin(), outer.rend(), inner.rbegin());
     });
   });
@@ -52,7 +41,7 @@ std::vector<std::string> names_of_files(const std::vector<std::string>& files) {
   std::vector<Split> all;
   std::map<std::string, std::set<std::vector<std::string>>> folders;  // by stem
   for (const std::string& file : files) {
-    all.push_back(split(file));
+    all.push_back(split_path(file));
     folders[all.back().stem].insert(all.back().folders);
   }
   std::vector<std::string> names;

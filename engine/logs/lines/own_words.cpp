@@ -2,6 +2,8 @@
 
 #include <string>
 
+#include "logs/lines/tables.h"
+
 namespace raftarium::logs {
 
 namespace {
@@ -25,41 +27,6 @@ void read_list(std::string_view text, Fields& fields, std::vector<std::string_vi
   }
 }
 
-struct Synonym {
-  std::string_view word;
-  Kind kind;
-};
-// Likely words that are not in the format's table, and the names of Raftarium's own events.
-constexpr Synonym kSynonyms[] = {{"start", Kind::Started},
-                                 {"stop", Kind::Stopping},
-                                 {"crash", Kind::Failed},
-                                 {"crashed", Kind::Failed},
-                                 {"became_follower", Kind::Follower},
-                                 {"became_candidate", Kind::Candidate},
-                                 {"became_pre_candidate", Kind::PreCandidate},
-                                 {"became_leader", Kind::Leader},
-                                 {"elected", Kind::Leader},
-                                 {"election", Kind::TimedOut},
-                                 {"election_timeout", Kind::TimedOut},
-                                 {"step_down", Kind::NoQuorum},
-                                 {"quorum_lost", Kind::NoQuorum},
-                                 {"request_vote", Kind::AskedVote},
-                                 {"vote", Kind::CastVote},
-                                 {"vote_cast", Kind::CastVote},
-                                 {"vote_refused", Kind::RefusedVote},
-                                 {"vote_received", Kind::GotVote},
-                                 {"higher_term_seen", Kind::HigherTerm},
-                                 {"append", Kind::Appended},
-                                 {"entries_appended", Kind::Appended},
-                                 {"commit", Kind::Committed},
-                                 {"commit_advanced", Kind::Committed},
-                                 {"configuration_changed", Kind::Configuration},
-                                 {"send", Kind::Sent},
-                                 {"receive", Kind::Received},
-                                 {"delivered", Kind::Received},
-                                 {"transfer_started", Kind::TransferBegun},
-                                 {"recovered", Kind::Started}};
-
 // Commands to a server in Raftarium's own events: "restart S2".
 std::optional<Kind> kind_of_act(std::string_view text) {
   if (begins_with(text, "restart ")) return Kind::Started;
@@ -70,11 +37,8 @@ std::optional<Kind> kind_of_act(std::string_view text) {
 std::optional<Kind> kind_of(std::string_view word) {
   std::string plain(word);
   for (char& c : plain) c = c == ' ' || c == '-' ? '_' : lower(c);
-  if (const auto kind = kind_named(plain)) return kind;
-  for (const Synonym& synonym : kSynonyms) {
-    if (plain == synonym.word) return synonym.kind;
-  }
-  return std::nullopt;
+  const auto kind = kind_named(plain);
+  return kind ? kind : kind_named(word_list("events").meaning(plain));
 }
 
 }  // namespace
@@ -124,13 +88,7 @@ bool read_trace(Record& record, Reading& reading) {
       number_in(fields.get(name == "Commit" ? "event.state.commit" : "event.log")).value_or(0);
   const bool vote = fields.get("event.msg.type") == "RequestVoteRequest";
   const bool answer = fields.get("event.msg.type") == "RequestVoteResponse";
-  std::optional<Kind> kind;
-  if (name == "InitState") kind = Kind::Restored;
-  if (name == "BecomeFollower") kind = Kind::Follower;
-  if (name == "BecomeCandidate") kind = Kind::Candidate;
-  if (name == "BecomeLeader") kind = Kind::Leader;
-  if (name == "Commit") kind = Kind::Committed;
-  if (name == "ApplyConfChange") kind = Kind::Configuration;
+  std::optional<Kind> kind = kind_named(word_list("trace_events").meaning(name));
   if (name.substr(0, 4) == "Send" && vote) kind = Kind::AskedVote;
   if (name.substr(0, 7) == "Receive" && answer) {
     kind = fields.get("event.msg.reject") == "true" ? Kind::GotRefusal : Kind::GotVote;

@@ -111,15 +111,14 @@ base::Result<Pattern::Step> Pattern::field_of(std::string_view text, Type ids) {
   std::vector<std::string> names;
   names.reserve(kSlots);
   for (const SlotName& slot : kSlotNames) names.emplace_back(slot.name);
-  const auto slot = static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());
+  const std::size_t slot = position_in(names, name).value_or(kSlots);
   if (slot == kSlots) return base::Error{"unknown field {" + name + "}" + json::did_you_mean(name, names)};
   Step step{kSlotNames[slot].type == Type::Server ? ids : kSlotNames[slot].type, static_cast<Slot>(slot)};
   if (name.size() == text.size()) return step;
   const std::string type(text.substr(name.size() + 1));
-  const auto found = std::find(type_names().begin(), type_names().end(), type);
-  if (found == type_names().end())
-    return base::Error{"unknown type \"" + type + "\"" + json::did_you_mean(type, type_names())};
-  step.type = static_cast<Type>(found - type_names().begin());
+  const auto found = position_in<Type>(type_names(), type);
+  if (!found) return base::Error{"unknown type \"" + type + "\"" + json::did_you_mean(type, type_names())};
+  step.type = *found;
   return step;
 }
 
@@ -254,7 +253,7 @@ bool Pattern::fits(std::string_view text, Values& values) const {
 }
 
 bool Pattern::has(Slot slot) const {
-  return std::any_of(steps_.begin(), steps_.end(), [&](const Step& step) { return step.slot == slot; });
+  return any_of(steps_, [&](const Step& step) { return step.slot == slot; });
 }
 
 std::size_t Pattern::weight() const {

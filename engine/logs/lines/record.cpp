@@ -34,7 +34,7 @@ bool is_level(std::string_view word) {
   static constexpr std::array<std::string_view, 14> kLevels = {
       "trace", "debug", "debu", "info", "notice",   "warn",  "warning",
       "err",   "error", "erro", "crit", "critical", "fatal", "panic"};
-  return std::any_of(kLevels.begin(), kLevels.end(), [&](std::string_view level) {
+  return any_of(kLevels, [&](std::string_view level) {
     return word.size() == level.size() && begins_with(word, level);
   });
 }
@@ -125,8 +125,7 @@ bool take_program(std::string_view& text, Record& record, bool is_likely) {
   } else {
     const bool has_id = name.size() < word.size() && word.back() == ']';
     // "Advertise Addrs: " in a banner is no host with a program.
-    const bool is_name =
-        is_likely && lower(text[0]) == text[0] && std::all_of(word.begin(), word.end(), is_name_char);
+    const bool is_name = is_likely && lower(text[0]) == text[0] && all_of(word, is_name_char);
     if (name.empty() || scan.done() || text[scan.at() - 1] != ':' || (!has_id && !is_name)) return false;
   }
   record.program = name;
@@ -139,8 +138,7 @@ bool take_host(std::string_view& text, Record& record, bool is_likely = true) {
   if (take_program(text, record, false)) return true;
   const std::string_view host = text.substr(0, text.find(' '));
   std::string_view rest = text.substr(std::min(host.size() + 1, text.size()));
-  if (!std::all_of(host.begin(), host.end(), is_name_char) || !take_program(rest, record, is_likely))
-    return false;
+  if (!all_of(host, is_name_char) || !take_program(rest, record, is_likely)) return false;
   record.label = host;
   text = rest;
   return true;
@@ -158,7 +156,7 @@ bool begins_inner(std::string_view text) {
 bool take_name(std::string_view& text, Record& record) {
   const std::size_t end = std::min(text.find_first_of(" \t"), text.size());
   const std::string_view name = text.substr(0, end);
-  if (name.empty() || is_level(name) || !std::all_of(name.begin(), name.end(), is_name_char)) return false;
+  if (name.empty() || is_level(name) || !all_of(name, is_name_char)) return false;
   const std::string_view rest = trimmed(text.substr(end));
   if (!begins_inner(rest) || (rest[0] == '{' && rest.back() != '}')) return false;
   record.label = name;

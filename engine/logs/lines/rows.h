@@ -5,7 +5,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -63,6 +62,7 @@ struct MessageTables {
   std::vector<Product> products{1};
   std::vector<std::vector<FieldRule>> fields{1};  // by product: fields that any of its lines may have
   std::map<std::string, ProductId, std::less<>> loggers;
+  std::map<std::string, WordList, std::less<>> words;
   RowList messages;
   RowList errors;
 };

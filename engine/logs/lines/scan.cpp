@@ -1,6 +1,7 @@
 #include "logs/lines/scan.h"
 
 #include <limits>
+#include <utility>
 
 namespace raftarium::logs {
 
@@ -21,10 +22,26 @@ std::size_t find_word(std::string_view text, std::string_view word) {
 }
 
 std::string_view trimmed(std::string_view text) {
-  const auto blank = [](char c) { return is_blank(c) || c == '\r' || c == '\n'; };
-  while (!text.empty() && blank(text.front())) text.remove_prefix(1);
-  while (!text.empty() && blank(text.back())) text.remove_suffix(1);
+  text.remove_prefix(past_blanks(text, 0));
+  while (!text.empty() && past_blanks(text, text.size() - 1) == text.size()) text.remove_suffix(1);
   return text;
+}
+
+std::string lowered(std::string_view text) {
+  std::string out;
+  for (const char c : text) out += lower(c);
+  return out;
+}
+
+bool is_among(std::string_view word, std::string_view words) {
+  return !word.empty() && is_in(split(words, " "), lowered(word));
+}
+
+std::vector<std::string_view> split(std::string_view text, std::string_view mark) {
+  std::vector<std::string_view> parts;
+  for (std::size_t at = 0; at <= text.size(); at += parts.back().size() + mark.size())
+    parts.push_back(text.substr(at, text.find(mark, at) - at));
+  return parts;
 }
 
 void Scan::skip_blanks() {
@@ -54,12 +71,8 @@ std::string_view Scan::take_word() {
   skip_blanks();
   const std::size_t from = at_;
   while (!done() && !is_blank(text_[at_])) ++at_;
-  std::string_view word = text_.substr(from, at_ - from);
-  while (!word.empty() &&
-         (word.back() == ',' || word.back() == '.' || word.back() == ';' || word.back() == ':')) {
-    word.remove_suffix(1);
-  }
-  return word;
+  const std::string_view word = text_.substr(from, at_ - from);
+  return word.substr(0, word.find_last_not_of(",.;:") + 1);
 }
 
 std::optional<std::int64_t> Scan::take_digits(std::size_t count) {
@@ -93,32 +106,23 @@ std::optional<std::uint64_t> number_in(std::string_view text) {
   return scan.done() ? value : std::nullopt;
 }
 
-namespace {
-
-// The microseconds of a unit, and the length of its name, which is 0 if there is none.
-struct Unit {
-  std::int64_t us = 0;  // 0 for nanoseconds
-  std::size_t bytes = 0;
-};
-Unit unit_at(std::string_view text) {
-  if (text.substr(0, 2) == "ms") return {1000, 2};
-  if (text.substr(0, 2) == "us") return {1, 2};
-  if (text.substr(0, 3) == "\xc2\xb5s" || text.substr(0, 3) == "\xce\xbcs") return {1, 3};
-  if (text.substr(0, 2) == "ns") return {0, 2};
-  if (text.substr(0, 1) == "s") return {1'000'000, 1};
-  if (text.substr(0, 1) == "m") return {60'000'000, 1};
-  if (text.substr(0, 1) == "h") return {3'600'000'000, 1};
-  return {};
+std::optional<std::uint64_t> hex_in(std::string_view text) {
+  if (text.empty() || text.size() > 16 || !all_of(text, is_hex_digit)) return std::nullopt;
+  std::uint64_t number = 0;
+  for (const char c : text) number = number * 16 + hex_value(c);
+  return number;
 }
 
-}  // namespace
-
 std::optional<std::int64_t> duration_in(std::string_view text) {
-  constexpr std::uint64_t kMostOfAUnit = 1'000'000;  // a century in hours
+  constexpr std::uint64_t kMostOfAUnit = 1'000'000;        // a century in hours
+  using Unit = std::pair<std::string_view, std::int64_t>;  // with its microseconds; 0 for nanoseconds
+  static constexpr Unit kUnits[] = {{"ms", 1000},      {"us", 1},           {"\xc2\xb5s", 1},
+                                    {"\xce\xbcs", 1},  {"ns", 0},           {"s", 1'000'000},
+                                    {"m", 60'000'000}, {"h", 3'600'000'000}};
   Scan scan(text);
   const bool negative = scan.take('-');
   std::int64_t total = 0;
-  bool any = false;
+  if (scan.done()) return std::nullopt;
   while (!scan.done()) {
     const auto whole = scan.take_number();
     if (!whole || *whole > kMostOfAUnit * 1000) return std::nullopt;
@@ -131,15 +135,13 @@ std::optional<std::int64_t> duration_in(std::string_view text) {
         scan.skip(1);
       }
     }
-    const Unit unit = unit_at(scan.rest());
-    if (unit.bytes == 0) return std::nullopt;
-    scan.skip(unit.bytes);
-    if (*whole > kMostOfAUnit && unit.us > 1'000'000) return std::nullopt;
+    const Unit* unit =
+        first_of(kUnits, [&](const Unit& one) { return scan.rest().starts_with(one.first); });
+    if (unit == nullptr || (*whole > kMostOfAUnit && unit->second > 1'000'000)) return std::nullopt;
+    scan.skip(unit->first.size());
     const auto value = static_cast<std::int64_t>(*whole);
-    total += unit.us == 0 ? value / 1000 : value * unit.us + part * unit.us / 1'000'000;
-    any = true;
+    total += unit->second == 0 ? value / 1000 : value * unit->second + part * unit->second / 1'000'000;
   }
-  if (!any) return std::nullopt;
   return negative ? -total : total;
 }
 

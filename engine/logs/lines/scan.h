@@ -5,7 +5,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
+
+#include "logs/lines/lists.h"
 
 namespace raftarium::logs {
 
@@ -29,6 +33,20 @@ inline bool has_word(std::string_view text, std::string_view word) {
   return find_word(text, word) != std::string_view::npos;
 }
 std::string_view trimmed(std::string_view text);
+// Returns the position of the next character that is neither a blank nor a line end, or the size.
+inline std::size_t past_blanks(std::string_view text, std::size_t at) {
+  while (at < text.size() && (is_blank(text[at]) || text[at] == '\r' || text[at] == '\n')) ++at;
+  return std::min(at, text.size());
+}
+std::string lowered(std::string_view text);
+// True for "Word", but not for "WORD" or "word".
+inline bool is_capitalised(std::string_view text) {
+  return text.size() > 1 && text[0] != lower(text[0]) && text[1] >= 'a' && text[1] <= 'z';
+}
+// Ignores case. REQUIRES: `words` are in lower case, with blanks between them.
+bool is_among(std::string_view word, std::string_view words);
+// The parts between the marks, including empty ones.
+std::vector<std::string_view> split(std::string_view text, std::string_view mark);
 
 class Scan {
  public:
@@ -58,6 +76,7 @@ class Scan {
 
 // Returns nullopt unless the whole text is a number.
 std::optional<std::uint64_t> number_in(std::string_view text);
+std::optional<std::uint64_t> hex_in(std::string_view text);  // of at most 64 bits
 // Returns the microseconds of a duration as Go writes it: "1m23.456s", "101.5ms", "0s", "438.062µs".
 std::optional<std::int64_t> duration_in(std::string_view text);
 

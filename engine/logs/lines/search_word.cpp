@@ -1,9 +1,7 @@
 #include "logs/lines/search_word.h"
 
-#include <algorithm>
-#include <array>
-
 #include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
@@ -14,13 +12,6 @@ constexpr std::size_t kLongest = 32;
 constexpr std::size_t kMostWords = 64;
 constexpr std::size_t kMostSigns = 1000;  // of a message; the rest is not searched
 
-// Words that programs write in every line.
-bool is_everywhere(std::string_view word) {
-  static constexpr std::array<std::string_view, 8> kNames = {"level",  "caller",    "logger", "message",
-                                                             "module", "timestamp", "info",   "time"};
-  return std::find(kNames.begin(), kNames.end(), word) != kNames.end();
-}
-
 std::vector<std::string> words_in(std::string_view line) {
   std::vector<std::string> words;
   std::string word;
@@ -29,7 +20,8 @@ std::vector<std::string> words_in(std::string_view line) {
       word += lower(line[i]);
       continue;
     }
-    if (word.size() >= kShortest && word.size() <= kLongest && !is_everywhere(word)) words.push_back(word);
+    if (word.size() >= kShortest && word.size() <= kLongest && !word_list("in_every_line").has(word))
+      words.push_back(word);
     word.clear();
   }
   return words;
@@ -55,8 +47,10 @@ void SearchWord::add(std::string_view message, bool of_raft) {
     return;
   }
   for (std::string& word : words_) word = common_part(word, message);
-  const auto is_gone = [](const std::string& word) { return word.empty() || is_everywhere(word); };
-  words_.erase(std::remove_if(words_.begin(), words_.end(), is_gone), words_.end());
+  const auto is_gone = [](const std::string& word) {
+    return word.empty() || word_list("in_every_line").has(word);
+  };
+  std::erase_if(words_, is_gone);
 }
 
 }  // namespace raftarium::logs

@@ -2,12 +2,13 @@
 
 #include <array>
 
+#include "logs/lines/tables.h"
+
 namespace raftarium::logs {
 
 namespace {
 
-constexpr TimeUs kSecond = 1'000'000;
-constexpr TimeUs kDay = 86'400 * kSecond;
+constexpr TimeUs kDay = 86'400 * kSecondUs;
 
 // Converts dates to days since 1970 and back, by Howard Hinnant's "days from civil".
 std::int64_t days_of(std::int64_t year, std::int64_t month, std::int64_t day) {
@@ -40,7 +41,7 @@ std::int64_t floor_div(std::int64_t a, std::int64_t b) { return a >= 0 ? a / b :
 
 // Takes the part after a point or comma. Without one, the precision is a second.
 void take_fraction(Scan& scan, Stamp& stamp) {
-  stamp.precision_us = kSecond;
+  stamp.precision_us = kSecondUs;
   if ((scan.next() != '.' && scan.next() != ',') || scan.rest().size() < 2 || !is_digit(scan.rest()[1]))
     return;
   scan.skip(1);
@@ -68,27 +69,16 @@ std::optional<std::int64_t> take_offset(Scan& scan) {
 
 // Takes the name of a zone. Returns its minutes, or nullopt if there is none or several zones have that name.
 std::optional<std::int64_t> take_zone_name(Scan& scan) {
-  struct Zone {
-    std::string_view name;
-    std::optional<std::int64_t> hours;
-  };
-  static constexpr std::array<Zone, 29> kZones = {
-      {{"UTC", 0},   {"GMT", 0},  {"WET", 0},  {"WEST", 1},  {"CET", 1},   {"CEST", 2},
-       {"EET", 2},   {"EEST", 3}, {"MSK", 3},  {"SAST", 2},  {"WIB", 7},   {"HKT", 8},
-       {"SGT", 8},   {"JST", 9},  {"KST", 9},  {"AEST", 10}, {"AEDT", 11}, {"NZST", 12},
-       {"NZDT", 13}, {"EST", -5}, {"EDT", -4}, {"CDT", -5},  {"MST", -7},  {"MDT", -6},
-       {"PST", -8},  {"PDT", -7}, {"CST", {}}, {"IST", {}},  {"BST", {}}}};
   const std::string_view rest = scan.rest().substr(scan.next() == ' ' ? 1 : 0);
   std::size_t size = 0;
   while (size < rest.size() && rest[size] >= 'A' && rest[size] <= 'Z') ++size;
   if (size < 3 || (size < rest.size() && (is_letter(rest[size]) || is_digit(rest[size]))))
     return std::nullopt;
-  for (const Zone& zone : kZones) {
-    if (zone.name != rest.substr(0, size)) continue;
-    scan.skip(scan.rest().size() - rest.size() + size);
-    return zone.hours ? std::optional(*zone.hours * 60 + take_offset(scan).value_or(0)) : std::nullopt;
-  }
-  return std::nullopt;
+  const std::string_view zone = word_list("zones").meaning(rest.substr(0, size));
+  if (!zone.empty()) scan.skip(scan.rest().size() - rest.size() + size);
+  const std::optional<TimeUs> ahead_us = duration_in(zone);
+  return ahead_us ? std::optional(*ahead_us / (60 * kSecondUs) + take_offset(scan).value_or(0))
+                  : std::nullopt;
 }
 
 // Takes "Z", "+08:00", "CET" or "+0100 CET", possibly after a blank.
@@ -102,7 +92,7 @@ void take_zone(Scan& scan, Stamp& stamp) {
     if (const auto named = take_zone_name(scan); !minutes) minutes = named;
   }
   if (!minutes) return;
-  stamp.time_us -= *minutes * 60 * kSecond;
+  stamp.time_us -= *minutes * 60 * kSecondUs;
   stamp.zone_minutes = static_cast<std::int16_t>(*minutes);
   stamp.has_zone = true;
 }
@@ -115,37 +105,34 @@ bool take_clock(Scan& scan, Stamp& stamp) {
   if (!minute || *minute > 59 || !scan.take(':')) return false;
   const auto second = scan.take_digits(2);
   if (!second || *second > 60) return false;
-  stamp.time_us += ((*hour * 60 + *minute) * 60 + *second) * kSecond;
+  stamp.time_us += ((*hour * 60 + *minute) * 60 + *second) * kSecondUs;
   take_fraction(scan, stamp);
   Scan ahead = scan;
   const bool afternoon = ahead.take(" pm");
   if ((afternoon || ahead.take(" am")) && *hour <= 12 && (ahead.done() || is_blank(ahead.next()))) {
-    stamp.time_us += ((afternoon ? 12 : 0) - (*hour == 12 ? 12 : 0)) * 3600 * kSecond;
+    stamp.time_us += ((afternoon ? 12 : 0) - (*hour == 12 ? 12 : 0)) * 3600 * kSecondUs;
     scan = ahead;
   }
   return true;
 }
 
-bool is_date(std::int64_t month, std::int64_t day) {
-  return month >= 1 && month <= 12 && day >= 1 && day <= 31;
+// Takes the clock after a date, if both are valid.
+std::optional<Stamp> take_clock_of(const Day& day, Scan& scan, Stamp stamp) {
+  if (day.month < 1 || day.month > 12 || day.day < 1 || day.day > 31) return std::nullopt;
+  stamp.time_us = days_of(day.year, day.month, day.day) * kDay;
+  return take_clock(scan, stamp) ? std::optional(stamp) : std::nullopt;
 }
 
 std::optional<Stamp> take_numbers(Scan& scan) {
-  Stamp stamp;
-  Scan ahead = scan;
-  const auto year = ahead.take_digits(4);
-  const char between = ahead.next();
-  if (!year || (between != '-' && between != '/')) return std::nullopt;
-  ahead.skip(1);
-  const auto month = ahead.take_digits(2);
-  if (!month || !ahead.take(between)) return std::nullopt;
-  const auto day = ahead.take_digits(2);
-  if (!day || !is_date(*month, *day) || *year < 1970) return std::nullopt;
-  if (!ahead.take('T') && !ahead.take(' ') && !ahead.take('_')) return std::nullopt;
-  stamp.time_us = days_of(*year, *month, *day) * kDay;
-  if (!take_clock(ahead, stamp)) return std::nullopt;
-  take_zone(ahead, stamp);
-  scan = ahead;
+  const auto year = scan.take_digits(4);
+  const char between = scan.next();
+  scan.skip(1);
+  const auto month = scan.take_digits(2);
+  const auto day = month && scan.take(between) ? scan.take_digits(2) : std::nullopt;
+  if (!year || *year < 1970 || !day || !(scan.take('T') || scan.take(' ') || scan.take('_')))
+    return std::nullopt;
+  auto stamp = take_clock_of({*year, *month, *day}, scan, {});
+  if (stamp) take_zone(scan, *stamp);
   return stamp;
 }
 
@@ -154,89 +141,69 @@ std::optional<Stamp> take_numbers(Scan& scan) {
 std::optional<Stamp> take_month_name(Scan& scan) {
   static constexpr std::array<std::string_view, 12> kMonths = {"jan", "feb", "mar", "apr", "may", "jun",
                                                                "jul", "aug", "sep", "oct", "nov", "dec"};
-  Scan ahead = scan;
   std::int64_t month = 0;
-  for (std::size_t i = 0; i < kMonths.size(); ++i) {
-    if (begins_with(ahead.rest(), kMonths[i])) month = static_cast<std::int64_t>(i) + 1;
-  }
-  if (month > 0) {
-    ahead.skip(3);
-  } else if (const auto number = ahead.take_number();
-             number && *number <= 12 && ahead.take("\xe6\x9c\x88")) {
+  if (const auto* name = first_of(kMonths, [&](std::string_view one) { return scan.take(one); })) {
+    month = name - kMonths.data() + 1;
+  } else if (const auto number = scan.take_number(); number && *number <= 12 && scan.take("\xe6\x9c\x88")) {
     month = static_cast<std::int64_t>(*number);  // "7月" in a Chinese or Japanese locale
   }
-  if (!ahead.take(' ')) return std::nullopt;
-  ahead.skip_blanks();
-  const auto day = ahead.take_number();
-  ahead.take(',');
-  if (!day || !is_date(month, static_cast<std::int64_t>(*day)) || !ahead.take(' ')) return std::nullopt;
-  Stamp stamp;
-  std::int64_t year = kYearUnknown;
-  stamp.has_year = false;
-  if (Scan with_year = ahead; const auto told = with_year.take_digits(4)) {
-    if (with_year.take(' ') && *told >= 1970) {
-      with_year.take("@ ");
-      year = *told;
-      stamp.has_year = true;
-      ahead = with_year;
-    }
-  }
-  stamp.time_us = days_of(year, month, static_cast<std::int64_t>(*day)) * kDay;
-  if (!take_clock(ahead, stamp)) return std::nullopt;
-  scan = ahead;
-  return stamp;
+  if (!scan.take(' ')) return std::nullopt;
+  scan.skip_blanks();
+  const auto day = scan.take_number();
+  scan.take(',');
+  if (!day || !scan.take(' ')) return std::nullopt;
+  Scan ahead = scan;
+  const std::int64_t year = ahead.take_digits(4).value_or(0);
+  const bool has_year = year >= 1970 && ahead.take(' ');
+  ahead.take("@ ");
+  if (has_year) scan = ahead;
+  return take_clock_of({has_year ? year : kYearUnknown, month, static_cast<std::int64_t>(*day)}, scan,
+                       {.has_year = has_year});
 }
 
 // From glog: "I0608 15:03:22.114363". CockroachDB puts the year in front, and writes UTC: "I260608".
 std::optional<Stamp> take_glog(Scan& scan) {
-  Scan ahead = scan;
-  ahead.skip(1);
-  Stamp stamp;
-  stamp.has_year = stamp.has_zone = is_digit(ahead.rest()[4]);
-  const std::int64_t year = stamp.has_year ? 2000 + ahead.take_digits(2).value_or(0) : kYearUnknown;
-  const auto month = ahead.take_digits(2);
-  const auto day = month ? ahead.take_digits(2) : std::nullopt;
-  if (!day || !is_date(*month, *day) || !ahead.take(' ')) return std::nullopt;
-  stamp.time_us = days_of(year, *month, *day) * kDay;
-  if (!take_clock(ahead, stamp)) return std::nullopt;
-  scan = ahead;
-  return stamp;
+  scan.skip(1);
+  const bool has_year = is_digit(scan.rest()[4]);
+  const std::int64_t year = has_year ? 2000 + scan.take_digits(2).value_or(0) : kYearUnknown;
+  const auto month = scan.take_digits(2);
+  const auto day = month ? scan.take_digits(2) : std::nullopt;
+  if (!day || !scan.take(' ')) return std::nullopt;
+  return take_clock_of({year, *month, *day}, scan, {.has_zone = has_year, .has_year = has_year});
 }
 
 std::optional<Stamp> take_time_alone(Scan& scan) {
-  Stamp stamp;
-  stamp.has_date = false;
-  stamp.has_year = false;
-  stamp.time_us = days_of(kYearUnknown, 1, 1) * kDay;
-  Scan ahead = scan;
-  if (!take_clock(ahead, stamp)) return std::nullopt;
-  take_zone(ahead, stamp);
-  scan = ahead;
+  auto stamp = take_clock_of({kYearUnknown, 1, 1}, scan, {.has_year = false, .has_date = false});
+  if (stamp) take_zone(scan, *stamp);
   return stamp;
 }
 
 // Seconds, milliseconds, microseconds or nanoseconds since 1970, depending on the number of digits.
 std::optional<Stamp> take_since_1970(Scan& scan) {
-  Scan ahead = scan;
-  const auto whole = ahead.take_number();
+  const std::size_t from = scan.at();
+  const auto whole = scan.take_number();
   if (!whole) return std::nullopt;
-  Stamp stamp;
-  stamp.has_zone = true;
-  const std::size_t digits = ahead.at() - scan.at();
+  const std::size_t digits = scan.at() - from;
   const auto value = static_cast<TimeUs>(*whole & 0x7fff'ffff'ffff'ffffU);
-  if (digits >= 18) {
-    stamp.time_us = value / 1000;
-  } else if (digits >= 15) {
-    stamp.time_us = value;
-  } else if (digits >= 12) {
-    stamp.time_us = value * 1000;
-    stamp.precision_us = 1000;
-  } else {
-    stamp.time_us = value * kSecond;
-    take_fraction(ahead, stamp);
-  }
-  scan = ahead;
+  if (digits >= 15) return Stamp{.time_us = digits >= 18 ? value / 1000 : value, .has_zone = true};
+  if (digits >= 12) return Stamp{.time_us = value * 1000, .precision_us = 1000, .has_zone = true};
+  Stamp stamp{.time_us = value * kSecondUs, .has_zone = true};
+  take_fraction(scan, stamp);
   return stamp;
+}
+
+// Chooses the form by the first characters. Unlike take_stamp(), it may move the scan even if it finds no time.
+std::optional<Stamp> take_any_form(Scan& scan, bool bare) {
+  const std::string_view rest = scan.rest();
+  if (rest.size() < 8) return bare ? take_since_1970(scan) : std::nullopt;
+  if (is_digit(rest[0])) {
+    if (rest[2] == ':') return take_time_alone(scan);
+    if (rest[4] == '-' || rest[4] == '/') return take_numbers(scan);
+    return bare ? take_since_1970(scan) : take_month_name(scan);
+  }
+  if (is_digit(rest[1]))
+    return is_one_of(rest[0], 'I', 'W', 'E', 'F', 'D') ? take_glog(scan) : std::nullopt;
+  return rest[3] == ' ' ? take_month_name(scan) : std::nullopt;
 }
 
 std::string padded(std::int64_t value, std::size_t digits) {
@@ -247,20 +214,10 @@ std::string padded(std::int64_t value, std::size_t digits) {
 }  // namespace
 
 std::optional<Stamp> take_stamp(Scan& scan, bool bare) {
-  const std::string_view rest = scan.rest();
-  if (rest.size() < 8)
-    return bare && !rest.empty() && is_digit(rest[0]) ? take_since_1970(scan) : std::nullopt;
-  if (is_digit(rest[0])) {
-    if (rest[2] == ':') return take_time_alone(scan);
-    if (rest[4] == '-' || rest[4] == '/') return take_numbers(scan);
-    return bare ? take_since_1970(scan) : take_month_name(scan);
-  }
-  if (is_digit(rest[1])) {
-    const bool level =
-        rest[0] == 'I' || rest[0] == 'W' || rest[0] == 'E' || rest[0] == 'F' || rest[0] == 'D';
-    return level ? take_glog(scan) : std::nullopt;
-  }
-  return rest[3] == ' ' ? take_month_name(scan) : std::nullopt;
+  Scan ahead = scan;
+  const std::optional<Stamp> stamp = take_any_form(ahead, bare);
+  if (stamp) scan = ahead;
+  return stamp;
 }
 
 TimeUs in_year_of(TimeUs time_us, TimeUs other_us) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "base/check.h"
 #include "embedded/log_tables.h"
 #include "json/field_reader.h"
 #include "logs/lines/rows.h"
@@ -29,12 +30,13 @@ class MessageLoader {
       : name_(name), root_(text.root()), reader_(text), products_(products), tables_(tables) {}
 
   base::Status read() {
-    if (reader_.is_object(
-            root_, "",
-            {"about", "product", "fields", "messages", "errors", "phrases", "causes", "remedies"})) {
+    if (reader_.is_object(root_, "",
+                          {"about", "product", "fields", "messages", "errors", "words", "phrases", "causes",
+                           "remedies"})) {
       if (root_.contains("product")) read_product(root_["product"]);
       read_rows("messages", tables_.messages.rows);
       read_rows("errors", tables_.errors.rows);
+      if (root_.contains("words")) read_words(root_["words"]);
     }
     if (reader_.complaints() > 0) return reader_.error();
     return {};
@@ -88,6 +90,19 @@ class MessageLoader {
     });
   }
 
+  void read_words(const Json& lists) {
+    for (const auto& list : lists.items()) {
+      for (const auto& one : list.value().items()) {
+        if (!one.value().is_string())
+          return reader_.complain("words." + list.key(),
+                                  "expected texts, got " + json::kind_of(one.value()));
+        WordList& known = tables_.words[list.key()];
+        known.meanings.push_back(one.value().get<std::string>());
+        known.words.push_back(list.value().is_object() ? one.key() : known.meanings.back());
+      }
+    }
+  }
+
   std::vector<Pattern> read_patterns(const std::string& words, const std::string& path) {
     auto patterns = Pattern::parse(words, ids_);
     if (patterns) return std::move(*patterns);
@@ -107,8 +122,7 @@ class MessageLoader {
       FieldRule& rule = rules.emplace_back();
       rule.patterns =
           read_patterns(text(all, path, names.c_str(), true), json::FieldReader::join(path, names));
-      for (std::size_t at = 0; at < names.size(); at += rule.names.back().size() + 1)
-        rule.names.push_back(names.substr(at, names.find('|', at) - at));
+      for (const std::string_view name : split(names, "|")) rule.names.emplace_back(name);
     }
     return rules;
   }
@@ -128,8 +142,7 @@ class MessageLoader {
       row.product = product_;
       if (const std::string words = text(object, path, "words", true); !words.empty())
         row.words = read_patterns(is_error ? "{*}" + words : words, path + ".words");
-      if (std::any_of(row.words.begin(), row.words.end(),
-                      [](const Pattern& one) { return one.keys().empty(); }))
+      if (any_of(row.words, [](const Pattern& one) { return one.keys().empty(); }))
         reader_.complain(path + ".words",
                          "expected at least one whole fixed word in each alternative, before any {?}");
       row.conditions = read_fields(object, path, "if");
@@ -223,6 +236,12 @@ ProductId product_named(std::string_view name) {
     if (products()[i].name == name) return static_cast<ProductId>(i);
   }
   return 0;
+}
+
+const WordList& word_list(std::string_view name) {
+  const auto found = built_in_message_tables().words.find(name);
+  CHECK(found != built_in_message_tables().words.end(), name);
+  return found->second;
 }
 
 std::vector<std::string_view> fixed_texts() {

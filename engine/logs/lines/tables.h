@@ -34,6 +34,21 @@ const std::vector<Product>& products();
 // Returns 0 if there is no such product.
 ProductId product_named(std::string_view name);
 
+// A list of words.json. Each word may have a meaning.
+struct WordList {
+  std::vector<std::string> words;
+  std::vector<std::string> meanings;
+
+  bool has(std::string_view word) const { return is_in(words, lowered(word)); }  // ignores case
+  // Returns an empty text if the word is missing. Case matters.
+  std::string_view meaning(std::string_view word) const {
+    const auto at = position_in(words, word);
+    return at ? std::string_view(meanings[*at]) : std::string_view();
+  }
+};
+// REQUIRES: words.json has this list.
+const WordList& word_list(std::string_view name);
+
 // The fixed parts of all messages and errors, in lower case, and the names of their fields.
 std::vector<std::string_view> fixed_texts();
 

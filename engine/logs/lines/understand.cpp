@@ -1,9 +1,9 @@
 #include "logs/lines/understand.h"
 
 #include <algorithm>
-#include <array>
 #include <string>
 
+#include "base/encoding.h"
 #include "logs/lines/own_words.h"
 #include "logs/lines/rows.h"
 
@@ -21,11 +21,8 @@ bool may_write(const Product& product, Dialect form) {
 
 // Whether a person may have written the line: it has no time, level or logger, and does not begin like an error.
 bool may_be_sentence(std::string_view line, const Record& record) {
-  static constexpr std::array<std::string_view, 7> kOpenings = {"error",     "panic", "fatal", "failed",
-                                                                "exception", "==> ",  "* "};
   const auto opens = [&](std::string_view opening) { return begins_with(record.message, opening); };
-  return record.message.size() == trimmed(line).size() &&
-         std::none_of(kOpenings.begin(), kOpenings.end(), opens);
+  return record.message.size() == trimmed(line).size() && !any_of(word_list("error_openings").words, opens);
 }
 
 TimeUs microseconds_in(std::string_view text) {
@@ -38,12 +35,8 @@ TimeUs microseconds_in(std::string_view text) {
 void read_id_list(std::string_view text, bool as_hex, Fields& fields, std::vector<std::string_view>& ids) {
   for (Scan scan(text); !scan.done();) {
     std::string_view id = scan.take_word();
-    if (as_hex) {
-      std::string digits;
-      for (std::uint64_t rest = number_in(id).value_or(0); rest > 0; rest /= 16)
-        digits.insert(digits.begin(), "0123456789abcdef"[rest % 16]);
-      id = fields.hold(std::move(digits));
-    }
+    if (as_hex) id = fields.hold(base::hex(number_in(id).value_or(0)));
+    if (as_hex) id.remove_prefix(std::min(id.find_first_not_of('0'), id.size()));
     if (!id.empty()) ids.push_back(id);
   }
 }
@@ -63,12 +56,10 @@ void read_server_list(std::string_view text, Reading& reading) {
 
 // Reads "n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380".
 void read_member_list(std::string_view list, Reading& reading) {
-  while (!list.empty()) {
-    const std::string_view one = list.substr(0, list.find(','));
+  for (const std::string_view one : split(list, ",")) {
     if (const std::size_t equals = one.find('='); equals != kNone)
       reading.introductions.push_back(
           {false, {}, one.substr(0, equals), address_in(one.substr(equals + 1))});
-    list.remove_prefix(std::min(list.size(), one.size() + 1));
   }
 }
 
@@ -161,7 +152,7 @@ class LineMatcher {
     for (std::size_t i = 0; i < rule.names.size() && text.empty(); ++i)
       text = record_.fields.get(rule.names[i]);
     const auto fits = [&](const Pattern& pattern) { return pattern.fits(text, values_); };
-    return !text.empty() && std::any_of(rule.patterns.begin(), rule.patterns.end(), fits);
+    return !text.empty() && any_of(rule.patterns, fits);
   }
   void read_all(const std::vector<FieldRule>& rules) {
     for (const FieldRule& rule : rules) read_field(rule);
@@ -178,7 +169,7 @@ class LineMatcher {
       const Values::Filled before = values_.filled();
       if (!list.choices[candidates[i]].pattern->fits(text, values_)) continue;
       const auto holds = [&](const FieldRule& rule) { return read_field(rule); };
-      if (!std::all_of(row.conditions.begin(), row.conditions.end(), holds)) {
+      if (!all_of(row.conditions, holds)) {
         values_.go_back(before);
         continue;
       }
@@ -258,7 +249,7 @@ class LineMatcher {
     read_id_list(values_[Slot::Outgoing], is(RowMark::DecimalIds), record_.fields, reading_.outgoing);
     read_id_list(values_[Slot::Learners], is(RowMark::DecimalIds), record_.fields, reading_.learners);
     read_server_list(values_[Slot::Servers], reading_);
-    read_member_list(values_[Slot::Members], reading_);
+    if (!values_[Slot::Members].empty()) read_member_list(values_[Slot::Members], reading_);
     const bool misses_peer =
         reading_.is_event && reading_.saying.kind == Kind::PeerDown && !reading_.saying.peer.empty();
     if (misses_peer && values_[Slot::Self].empty() && record_.dialect != Dialect::Hashicorp)

@@ -1,6 +1,5 @@
 #include "logs/lines/width.h"
 
-#include <algorithm>
 #include <string>
 
 #include "base/hash.h"
@@ -12,8 +11,8 @@ namespace {
 
 // Counts characters of UTF-8, not bytes.
 std::size_t signs_in(std::string_view text) {
-  return static_cast<std::size_t>(std::count_if(
-      text.begin(), text.end(), [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
+  return static_cast<std::size_t>(
+      count_of(text, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));
 }
 
 }  // namespace

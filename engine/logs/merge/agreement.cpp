@@ -47,9 +47,8 @@ class Agreement {
       carry_out(best);
       now = contradictions();
     }
-    found_.clocks_contradict = std::any_of(now.pairs.begin(), now.pairs.end(), [](const auto& one) {
-      return one.second.contradiction_us() >= kApartUs;
-    });
+    found_.clocks_contradict =
+        any_of(now.pairs, [](const auto& one) { return one.second.contradiction_us() >= kApartUs; });
   }
 
  private:
@@ -116,8 +115,7 @@ class Agreement {
     for (std::size_t i = 0; i < found_.events.size(); ++i) {
       if (self(i) == member) own.push_back(i);
     }
-    std::stable_sort(own.begin(), own.end(),
-                     [this](std::size_t a, std::size_t b) { return time_us(a) < time_us(b); });
+    sort_by(own, [this](std::size_t one) { return time_us(one); });
     return own;
   }
 
@@ -155,9 +153,7 @@ class Agreement {
       moments.push_back({sends ? sent : received, self(sends ? received : sent), {}});
       moments.back().bounds.add(found_.events[sent], found_.events[received], !sends);
     }
-    std::stable_sort(moments.begin(), moments.end(), [this](const Moment& a, const Moment& b) {
-      return time_us(a.event) < time_us(b.event);
-    });
+    sort_by(moments, [this](const Moment& one) { return time_us(one.event); });
     return moments;
   }
 
@@ -255,8 +251,7 @@ class Agreement {
 
   // Whether the clock is only too fast or too slow. Such a clock drifts far without jumping.
   static bool drifts(const Plan& plan) {
-    return std::all_of(plan.steps.begin(), plan.steps.end(),
-                       [](const Step& step) { return std::abs(step.by_us) < 2 * kApartUs; });
+    return all_of(plan.steps, [](const Step& step) { return std::abs(step.by_us) < 2 * kApartUs; });
   }
 
   // The first contradicting message begins a part. Earlier messages may still belong after the jump.

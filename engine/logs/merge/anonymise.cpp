@@ -5,23 +5,14 @@
 #include <map>
 #include <set>
 
-#include "logs/files/words.h"
+#include "logs/lines/rows.h"
+#include "logs/lines/scan.h"
 #include "logs/lines/tables.h"
 #include "logs/merge/history.h"
 
 namespace raftarium::logs {
 
 namespace {
-
-// Words of quoted fields and of common errors, which need not be in the products' tables.
-constexpr std::string_view kCommonWords =
-    "remote-peer-id peer-id to peer from took exceeded-duration term leader-id server-id error other_term log_term "
-    "removed-remote-peer-id index dial tcp udp lookup on read write connect connection refused reset by i o timeout no "
-    "such host route unexpected eof context deadline exceeded canceled broken pipe http https get post tls x509 is not "
-    "of for the a an at in or and has was with current time after before valid true false nil voter nonvoter follower "
-    "candidate leader node msgapp msgappresp msgvote msgvoteresp msgprevote msgprevoteresp msgheartbeat message stream "
-    "msgheartbeatresp msgrequestvote msgrequestprevote v2 reader writer nospace corrupt logterm vote peers commit "
-    "applied remaining ticks through cancelled";
 
 bool is_of_name(char c) {
   return is_digit(c) || is_letter(c) || c == '.' || c == '-' || c == '_' ||
@@ -65,7 +56,9 @@ class Mask {
         allowed_.insert(lowered(text.substr(at, end - at)));
       }
     };
-    allow(kCommonWords);
+    for (const char* list : {"quoted_fields", "harmless"}) {
+      for (const std::string& word : word_list(list).words) allow(word);
+    }
     for (const std::string_view text : fixed_texts()) allow(text);
     for (std::size_t kind = 0; kind < kKinds; ++kind) allow(name_of(static_cast<Kind>(kind)));
   }
@@ -118,12 +111,9 @@ class Mask {
 };
 
 bool is_in_tables(const std::string& sign) {
-  static const std::vector<TableFile> kTables = built_in_tables();
-  const auto has = [&](const TableFile& file) {
-    return file.text.find("\"sign\": \"" + sign + '"') != kNone ||
-           file.text.find("\"sign\":\"" + sign + '"') != kNone;
-  };
-  return std::any_of(kTables.begin(), kTables.end(), has);
+  const auto has = [&](const MessageRow& row) { return row.sign == sign; };
+  return any_of(built_in_message_tables().messages.rows, has) ||
+         any_of(built_in_message_tables().errors.rows, has);
 }
 
 // Removes the keys and values that clients have sent.
@@ -156,9 +146,8 @@ std::vector<std::string> aliases_of_files(const Collection& found, const Members
 void History::anonymise() {
   Mask mask;
   auto& members = members_.all;
-  const bool all_on_one = std::count_if(members.begin(), members.end(), [](const Member& member) {
-                            return is_loopback(member.address);
-                          }) > 1;
+  const bool all_on_one =
+      count_of(members, [](const Member& member) { return is_loopback(member.address); }) > 1;
   // Every machine has these addresses, so they reveal nothing. They matter if a member advertises one.
   const auto is_telling = [&](const std::string& address) {
     const bool is_plain =

@@ -108,8 +108,8 @@ class Comparison {
 void go_by_most(const std::vector<std::uint32_t>& group, std::vector<TimeUs>& offsets) {
   constexpr TimeUs kSameUs = 1'000'000;
   const auto agreeing = [&](TimeUs offset) {
-    return std::count_if(group.begin(), group.end(),
-                         [&](std::uint32_t other) { return std::abs(offsets[other] - offset) < kSameUs; });
+    return count_of(group,
+                    [&](std::uint32_t other) { return std::abs(offsets[other] - offset) < kSameUs; });
   };
   TimeUs right = 0;
   for (const std::uint32_t member : group) {

@@ -1,7 +1,5 @@
 #include "logs/merge/collection.h"
 
-#include <algorithm>
-
 #include "logs/lines/tables.h"
 
 namespace raftarium::logs {

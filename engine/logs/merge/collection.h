@@ -51,15 +51,10 @@ inline bool is_generic(Dialect dialect) { return dialect == Dialect::Own || dial
 // Whether `product` is `library`, or also writes its messages. Every product is built on the unknown one.
 bool is_built_on(ProductId product, ProductId library);
 
-struct Event {
-  TimeUs time_us = 0;   // by the clock of the member that reported it
-  TimeUs until_us = 0;  // time of the last event counted here
-  std::uint64_t term = 0;
-  std::uint64_t other_term = 0;
-  LogEnd log;
-  LogEnd other_log;
+struct Event : Happening {
+  TimeUs time_us = 0;               // by the clock of the member that reported it
+  TimeUs until_us = 0;              // time of the last event counted here
   std::uint64_t content = 0;        // of a committed entry: a number unique to its text; 0 if unknown
-  TimeUs duration_us = 0;           // the longest one
   std::uint32_t process = kNobody;  // that reported it: an index of Collection::processes
   Names::Id peer = 0;
   Names::Id leader = 0;  // a third member that the line names as leader
@@ -70,12 +65,7 @@ struct Event {
   std::uint32_t text = 0;           // see Collection::text()
   std::uint32_t configuration = 0;  // an index of Collection::configurations, from 1
   std::int32_t precision_us = 1;
-  Kind kind = Kind::Started;
-  Reason reason = Reason::None;
-  bool pre_vote = false;
-  bool out_of_date = false;  // see Saying::out_of_date
-  bool of_client = false;    // a client or an agent wrote the line, not a member
-  bool has_time = true;      // if not, the time is that of a neighbouring line
+  bool has_time = true;   // if not, the time is that of a neighbouring line
   bool guessed = false;   // the line names no member, so it is attributed to the last one named in the file
   bool is_loose = false;  // the line may be a title or a sentence
 

@@ -50,8 +50,7 @@ void part_programs(Collection& found) {
 Names::Id busiest_group(const Collection& found) {
   std::map<Names::Id, std::uint64_t> weights;
   for (const Event& event : found.events) {
-    const bool tells =
-        event.kind == Kind::Leader || event.kind == Kind::Candidate || event.kind == Kind::TimedOut;
+    const bool tells = is_one_of(event.kind, Kind::Leader, Kind::Candidate, Kind::TimedOut);
     weights[found.processes[event.process].group] += tells ? 100 : 1;
   }
   if (weights.size() > 1) weights.erase(0);  // the stores themselves

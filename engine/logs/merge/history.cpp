@@ -73,11 +73,15 @@ History::History(Collection found, std::string_view group) : found_(std::move(fo
   for (Event& event : found_.events) event.process = run_of[event.process];
   if (!found_.events.empty()) end_us_ = found_.until_us;
   for (const Event& event : found_.events) end_us_ = std::max({end_us_, event.time_us, event.until_us});
+  for (const Process* run : runs()) end_us_ = std::max(end_us_, run->last_us);
+}
+
+std::vector<const Process*> History::runs() const {
+  std::vector<const Process*> all;
   for (const Member& member : members_.all) {
-    for (const std::uint32_t process : member.processes) {
-      end_us_ = std::max(end_us_, found_.processes[process].last_us);
-    }
+    for (const std::uint32_t index : member.processes) all.push_back(&process(index));
   }
+  return all;
 }
 
 std::vector<std::uint32_t> History::members_of(const std::vector<Names::Id>& names) const {
@@ -91,10 +95,8 @@ std::vector<std::uint32_t> History::members_of(const std::vector<Names::Id>& nam
 }
 
 bool History::tells_of(std::uint32_t member, TimeUs from_us, TimeUs until_us) const {
-  const auto& processes = members_.all[member].processes;
-  return std::any_of(processes.begin(), processes.end(), [&](std::uint32_t index) {
-    const Process& process = found_.processes[index];
-    return process.first_us <= until_us && process.last_us > from_us;
+  return any_of(members_.all[member].processes, [&](std::uint32_t index) {
+    return process(index).first_us <= until_us && process(index).last_us > from_us;
   });
 }
 
@@ -106,24 +108,16 @@ std::size_t History::first_at(TimeUs time_us) const {
 
 Dialect History::program() const {
   std::array<std::uint64_t, kDialects> events{};
-  for (const Member& member : members_.all) {
-    for (const std::uint32_t index : member.processes) {
-      const Process& process = found_.processes[index];
-      events[static_cast<std::size_t>(process.dialect)] += process.events + 1;
-    }
-  }
+  for (const Process* run : runs()) events[static_cast<std::size_t>(run->dialect)] += run->events + 1;
   return static_cast<Dialect>(std::max_element(events.begin(), events.end()) - events.begin());
 }
 
 ProductId History::product() const {
   std::vector<std::pair<bool, std::uint64_t>> ranks(products().size());
-  for (const Member& member : members_.all) {
-    for (const std::uint32_t index : member.processes) {
-      const Process& process = found_.processes[index];
-      if (process.product == 0) continue;
-      ranks[process.product].first = !products()[process.product].is_library;
-      ranks[process.product].second += process.events + 1;
-    }
+  for (const Process* run : runs()) {
+    if (run->product == 0) continue;
+    ranks[run->product].first = !products()[run->product].is_library;
+    ranks[run->product].second += run->events + 1;
   }
   return static_cast<ProductId>(std::max_element(ranks.begin(), ranks.end()) - ranks.begin());
 }
@@ -202,12 +196,9 @@ void History::drop_duplicates(bool of_files) {
 TimeUs election_timeout_us(const History& history) {
   TimeUs told_us = 0;
   TimeUs usual_us = kSecondUs;
-  for (const Member& member : history.members()) {
-    for (const std::uint32_t index : member.processes) {
-      const Process& process = history.collection().processes[index];
-      told_us = std::max(told_us, process.election_us);
-      if (process.dialect == Dialect::Hashicorp) usual_us = 5 * kSecondUs;
-    }
+  for (const Process* run : history.runs()) {
+    told_us = std::max(told_us, run->election_us);
+    if (run->dialect == Dialect::Hashicorp) usual_us = 5 * kSecondUs;
   }
   const TimeUs default_us = products()[history.product()].election_us;
   return told_us > 0 ? told_us : default_us > 0 ? default_us : usual_us;

@@ -43,6 +43,15 @@ class History {
   std::uint32_t leader(const Event& event) const { return members_.leader(event); }
   std::vector<std::uint32_t> members_of(const std::vector<Names::Id>& names) const;
   const Process& process(const Event& event) const { return found_.processes[event.process]; }
+  const Process& process(std::uint32_t index) const { return found_.processes[index]; }
+  const std::vector<Process>& processes() const { return found_.processes; }
+  // The processes of all members, without those of other groups.
+  std::vector<const Process*> runs() const;
+  const std::string& text(Names::Id name) const { return found_.names.text(name); }
+  // REQUIRES: the event has one.
+  const Configuration& configuration(const Event& event) const {
+    return found_.configurations[event.configuration - 1];
+  }
 
   // Whether the member's own log covers this time.
   bool tells_of(std::uint32_t member, TimeUs from_us, TimeUs until_us) const;

@@ -21,8 +21,7 @@ class Log {
  public:
   Log(Collection& found, std::vector<std::size_t> events) : found_(found), events_(std::move(events)) {
     const auto written = [&](std::size_t event) { return found_.written(found_.events[event].place); };
-    std::stable_sort(events_.begin(), events_.end(),
-                     [&](std::size_t a, std::size_t b) { return written(a) < written(b); });
+    sort_by(events_, written);
   }
 
   void straighten() {
@@ -31,7 +30,7 @@ class Log {
       if (back_us(i) > kSwappedUs) back.push_back(i);
     }
     if (back.empty() || back.size() > kMostJumps) return;
-    if (std::any_of(back.begin(), back.end(), [this](std::size_t at) { return is_appended(at); })) return;
+    if (any_of(back, [this](std::size_t at) { return is_appended(at); })) return;
     for (const std::size_t at : back) {
       if (back_us(at) > kSwappedUs) straighten(at);
     }

@@ -4,7 +4,8 @@
 
 #include "base/encoding.h"
 #include "base/hash.h"
-#include "logs/files/words.h"
+#include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
@@ -23,10 +24,6 @@ constexpr Kind kFloods[] = {Kind::PeerDown,      Kind::LowerTerm,  Kind::SlowApp
 constexpr Kind kVital[] = {Kind::Started, Kind::Restored,  Kind::RefusedStart, Kind::Stopping,
                            Kind::Leader,  Kind::Candidate, Kind::NoQuorum,     Kind::Configuration,
                            Kind::Added,   Kind::Promoted,  Kind::Removed,      Kind::RemovedSelf};
-// These fields are quoted after the message.
-constexpr std::string_view kQuotedFields[] = {
-    "remote-peer-id",    "peer-id", "to",        "peer",      "from",  "took",
-    "exceeded-duration", "term",    "leader-id", "server-id", "error", "removed-remote-peer-id"};
 
 // Returns the same number for the same text. Texts written by to_ndjson() are such numbers already.
 std::uint64_t number_of_content(std::string_view text) {
@@ -47,7 +44,7 @@ std::string text_of(const Record& record, const Saying& saying) {
     if (!value.empty()) text.append(1, ' ').append(name).append(1, '=').append(value);
   };
   if (!is_generic(record.dialect)) {
-    for (const std::string_view key : kQuotedFields) {
+    for (const std::string& key : word_list("quoted_fields").words) {
       if (text.find(record.fields.get(key)) == kNone) add(key, record.fields.get(key));
     }
     return text;
@@ -68,31 +65,21 @@ std::string text_of(const Record& record, const Saying& saying) {
 bool Keeper::keep(Event event, const Record& record, const Reading& reading) {
   ++found_.events_read;
   const Saying& saying = reading.saying;
-  event.kind = saying.kind;
-  event.reason = saying.reason;
-  event.term = saying.term;
-  event.other_term = saying.other_term;
-  event.log = saying.log;
-  event.other_log = saying.other_log;
+  static_cast<Happening&>(event) = saying;
   event.content = number_of_content(saying.content);
-  event.duration_us = saying.duration_us;
+
   event.peer = found_.names.id(saying.peer);
   event.leader = found_.names.id(saying.leader);
   event.detail = found_.names.id(saying.detail);
   event.sign = found_.signs.id(saying.sign);
-  event.pre_vote = saying.pre_vote;
-  event.out_of_date = saying.out_of_date;
-  event.of_client = saying.of_client;
-  const auto is_in = [&](const auto& kinds) {
-    return std::count(std::begin(kinds), std::end(kinds), event.kind) > 0;
-  };
+
   const bool is_entry = event.kind == Kind::Committed && event.log.index > 0;
-  const bool is_flood = is_in(kFloods) && !is_entry && !event.is_loose;
+  const bool is_flood = is_in(kFloods, event.kind) && !is_entry && !event.is_loose;
   const Like like{event.process, event.kind,   event.reason,     event.peer,
                   event.sign,    event.detail, event.out_of_date};
   const auto before = is_flood ? last_like_.find(like) : last_like_.end();
   if (before != last_like_.end() && count_in(found_.events[before->second], event)) return false;
-  if (found_.events.size() >= (is_in(kVital) ? kMostEvents : kMostEvents * 3 / 4)) {
+  if (found_.events.size() >= (is_in(kVital, event.kind) ? kMostEvents : kMostEvents * 3 / 4)) {
     ++found_.dropped;
     return false;
   }

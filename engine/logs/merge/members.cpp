@@ -1,8 +1,6 @@
 #include "logs/merge/members.h"
 
-#include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 
 #include "logs/lines/file_names.h"
@@ -20,7 +18,7 @@ bool is_uuid(const std::string& id) { return id.size() == 36 && id[8] == '-' && 
 // Whether the id was generated: "8e9e05c52164694d".
 bool is_generated(const std::string& id) {
   constexpr std::size_t kFewestDigits = 12;
-  return is_uuid(id) || (id.size() >= kFewestDigits && std::all_of(id.begin(), id.end(), is_hex_digit));
+  return is_uuid(id) || (id.size() >= kFewestDigits && all_of(id, is_hex_digit));
 }
 
 // Builds sets of names that belong to the same member. Each set has at most one id, which represents it.
@@ -69,10 +67,7 @@ class Census {
       Member& member = members.all.emplace_back(std::move(by_set[set]));
       for (const std::uint32_t process : member.processes)
         members.of_process[process] = members.of_name[set];
-      std::stable_sort(member.processes.begin(), member.processes.end(),
-                       [&](std::uint32_t a, std::uint32_t b) {
-                         return found_.processes[a].first_us < found_.processes[b].first_us;
-                       });
+      sort_by(member.processes, [&](std::uint32_t one) { return found_.processes[one].first_us; });
     }
     for (Names::Id name = 1; name < found_.names.size(); ++name)
       members.of_name[name] = members.of_name[sets_.of(name)];
@@ -135,8 +130,8 @@ class Census {
                             std::prev(after)->second > process.first_us + kSecondUs;
       const bool differs =
           own_[index] != 0 && (!process.begins || runs.names.size() > 1 || runs.addresses.size() > 1);
-      const bool is_peer = std::any_of(peers.begin(), peers.end(),
-                                       [&](Names::Id peer) { return sets_.of(peer) == sets_.of(member); });
+      const bool is_peer =
+          any_of(peers, [&](Names::Id peer) { return sets_.of(peer) == sets_.of(member); });
       if (overlaps || differs || is_peer) continue;
       join(member, own_[index]);
       own_[index] = member;
@@ -185,8 +180,7 @@ class Census {
           return next != peer.second.begin() && next != peer.second.end() &&
                  *next - *std::prev(next) <= kRepeatUs;
         };
-        if (!troubled.contains(log) && std::any_of(times.begin(), times.end(), is_meanwhile))
-          pairs.emplace(log, peer.first);
+        if (!troubled.contains(log) && any_of(times, is_meanwhile)) pairs.emplace(log, peer.first);
       }
     }
     return pairs;
@@ -221,11 +215,9 @@ class Census {
       return logs;
     };
     // Three logs are usually those of a whole cluster, unless a peer fits none of them, or one has too many peers.
-    const bool shows_more = std::any_of(without_log.begin(), without_log.end(),
-                                        [&](Names::Id peer) { return strangers(peer).empty(); }) ||
-                            std::any_of(peers_of.begin(), peers_of.end(), [&](const auto& log) {
-                              return log.second.size() >= peers_of.size();
-                            });
+    const bool shows_more =
+        any_of(without_log, [&](Names::Id peer) { return strangers(peer).empty(); }) ||
+        any_of(peers_of, [&](const auto& log) { return log.second.size() >= peers_of.size(); });
     const bool is_whole = !shows_more && without_log.size() <= nameless.size() &&
                           (peers_of.size() > 2 || without_log.size() == nameless.size());
     for (std::size_t before = 0; std::exchange(before, without_log.size()) != without_log.size();) {

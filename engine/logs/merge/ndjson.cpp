@@ -1,10 +1,8 @@
 #include "logs/merge/ndjson.h"
 
-#include <array>
-#include <cinttypes>
-#include <cstdio>
-
 #include <nlohmann/json.hpp>
+
+#include "base/encoding.h"
 
 namespace raftarium::logs {
 
@@ -38,9 +36,7 @@ std::string to_ndjson(const History& history, const Event& event) {
   number("log_term", event.log.term);
   number("index", event.log.index);
   // A number identifies the entry without revealing its content.
-  std::array<char, 18> entry{};
-  std::snprintf(entry.data(), entry.size(), "#%016" PRIx64, event.content);
-  if (event.content != 0) json["entry"] = entry.data();
+  if (event.content != 0) json["entry"] = '#' + base::hex(event.content);
   number("duration_us", static_cast<std::uint64_t>(event.duration_us));
   if (event.configuration != 0) {
     const Configuration& configuration = found.configurations[event.configuration - 1];

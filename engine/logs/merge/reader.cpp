@@ -142,7 +142,7 @@ bool Reader::refine_by_role(std::uint32_t index) {
     saying.kind = Kind::PreCandidate;
   }
   if (saying.kind == Kind::Leader && saying.term == 0) saying.term = role.next_term;
-  if (saying.kind == Kind::Leader || saying.kind == Kind::Follower || saying.kind == Kind::Candidate)
+  if (is_one_of(saying.kind, Kind::Leader, Kind::Follower, Kind::Candidate))
     role.leads = saying.kind == Kind::Leader;
   // All servers of Consul and Nomad name the new leader, so the leader names itself.
   if (!saying.may_name_self || !role.leads) return true;

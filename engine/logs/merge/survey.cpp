@@ -4,7 +4,6 @@
 #include <map>
 #include <set>
 
-#include "logs/lines/tables.h"
 #include "logs/merge/groups.h"
 #include "logs/merge/members.h"
 
@@ -72,8 +71,7 @@ void count_election(const Event& event, Replica& replica, GroupState& group, Sto
 }  // namespace
 
 bool Survey::has_trouble() const {
-  return !troubled.empty() || std::any_of(stores.begin(), stores.end(),
-                                          [](const StoreView& store) { return store.failures > 0; });
+  return !troubled.empty() || any_of(stores, [](const StoreView& store) { return store.failures > 0; });
 }
 
 Survey survey_groups(const Collection& found) {
@@ -104,8 +102,7 @@ Survey survey_groups(const Collection& found) {
   for (const Event& event : found.events) {
     if (store_of[event.process] != nullptr) events.push_back(&event);
   }
-  std::stable_sort(events.begin(), events.end(),
-                   [](const Event* a, const Event* b) { return a->time_us < b->time_us; });
+  sort_by(events, &Event::time_us);
   std::vector<Replica> members(found.processes.size());
   std::map<Names::Id, GroupState> groups;
   for (const Event* event : events) {

@@ -54,8 +54,7 @@ std::vector<Message> causes_and_effects(const Collection& found, const Members& 
     return std::tuple(members.self(events[i]), process(i).first_us, events[i].process,
                       found.written(events[i].place));
   };
-  std::stable_sort(in_logs.begin(), in_logs.end(),
-                   [&](std::size_t a, std::size_t b) { return place(a) < place(b); });
+  sort_by(in_logs, place);
   std::vector<Message> pairs;
   for (std::size_t i = 1; i < in_logs.size(); ++i) {
     const std::size_t before = in_logs[i - 1];
@@ -110,7 +109,7 @@ void refine_seconds(Collection& found, const Members& members) {
   constexpr int kRounds = 6;
   auto& events = found.events;
   const auto coarse = [](const Event& event) { return event.precision_us > kCoarseUs; };
-  if (std::none_of(events.begin(), events.end(), coarse)) return;
+  if (!any_of(events, coarse)) return;
   std::vector<Message> pairs = causes_and_effects(found, members);
   // Go through the pairs in both directions, because a limit affects earlier and later events.
   for (int pass = 0, calm = 0; pass < 2 * kRounds && calm < 2; ++pass) {

@@ -189,7 +189,7 @@ void Moments::find_turns() {
   }
   for (const Ballot& ballot : ballots_) turns_.push_back({ballot.sent_us, ballot.says});
   for (const Outage& outage : account_.chronicle.outages) {
-    turns_.push_back({outage.from_us, outage.signs.empty() ? kNoEvent : outage.signs.front()});
+    turns_.push_back({outage.from_us, outage.first_sign()});
     if (outage.came_back) turns_.push_back({outage.until_us, kNoEvent});
   }
   for (const Change& change : account_.chronicle.changes) turns_.push_back({change.time_us, change.event});
@@ -200,9 +200,7 @@ void Moments::find_turns() {
     const Kind kind = history_.events()[turn.says].kind;
     return kind == Kind::Leader ? 4 : kind == Kind::Candidate ? 3 : is_role(kind) ? 2 : 1;
   };
-  std::stable_sort(turns_.begin(), turns_.end(), [&](const Turn& a, const Turn& b) {
-    return a.time_us != b.time_us ? a.time_us < b.time_us : weight(a) > weight(b);
-  });
+  sort_by(turns_, [&](const Turn& one) { return std::pair(one.time_us, -weight(one)); });
   turns_.erase(std::unique(turns_.begin(), turns_.end(),
                            [](const Turn& a, const Turn& b) { return a.time_us == b.time_us; }),
                turns_.end());
@@ -260,8 +258,7 @@ MemberThen Moments::member_at(std::uint32_t member, TimeUs time_us) const {
   }
   // The last known state of a member is valid until a new leader appears without a line of that member.
   const Member& its = history_.member(member);
-  const bool speaks =
-      its.has_log() && time_us <= history_.collection().processes[its.processes.back()].last_us;
+  const bool speaks = its.has_log() && time_us <= history_.process(its.processes.back()).last_us;
   const Reign* leader = speaks ? nullptr : leader_at(account_.chronicle, time_us);
   if (leader != nullptr && leader->member != member && leader->term > then.term.value.value_or(0)) {
     then.role = {};
@@ -279,7 +276,7 @@ void Moments::set_being(std::uint32_t member, TimeUs time_us, MemberThen& then) 
   };
   const Member& its = history_.member(member);
   if (its.has_log()) {
-    const Process& first = history_.collection().processes[its.processes.front()];
+    const Process& first = history_.process(its.processes.front());
     if (time_us < first.first_us && first.begins) is(Being::NotYet, kNoEvent);
   }
   for (const Outage& outage : account_.chronicle.outages) {
@@ -291,7 +288,7 @@ void Moments::set_being(std::uint32_t member, TimeUs time_us, MemberThen& then) 
     is(!outage.is_beginning_seen()         ? Being::Unseen
        : outage.kind == Outage::Kind::Down ? Being::Down
                                            : Being::StandsStill,
-       outage.signs.empty() ? kNoEvent : outage.signs.front());
+       outage.first_sign());
   }
   const Membership belongs = membership_before(account_.chronicle, member, time_us + 1);
   then.learner = belongs.as == Membership::As::Learner;
@@ -302,7 +299,7 @@ void Moments::set_being(std::uint32_t member, TimeUs time_us, MemberThen& then) 
 }
 
 bool Moments::is_replaced(std::uint32_t member, TimeUs time_us) const {
-  const auto& processes = history_.collection().processes;
+  const auto& processes = history_.processes();
   const Member& its = history_.member(member);
   if (its.address.empty()) return false;
   return any_of(history_.members(), [&](const Member& other) {

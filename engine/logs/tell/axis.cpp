@@ -14,8 +14,7 @@ Axis::Axis(const Account& account) {
   std::vector<TimeUs> moments{account.history.begin_us(), account.history.end_us()};
   for (const Sentence& sentence : account.story) moments.push_back(sentence.time_us);
   for (const Event& event : account.history.events()) {
-    const bool tells =
-        event.kind == Kind::AskedVote || event.kind == Kind::Candidate || event.kind == Kind::SlowSync;
+    const bool tells = is_one_of(event.kind, Kind::AskedVote, Kind::Candidate, Kind::SlowSync);
     if (tells) moments.push_back(event.time_us);
   }
   std::sort(moments.begin(), moments.end());

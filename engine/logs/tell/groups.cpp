@@ -56,8 +56,7 @@ using Columns = std::vector<std::vector<std::string>>;
 template <class Of, std::size_t kCount>
 void add_columns(Columns& table, const std::vector<Of>& rows, const Column<Of> (&columns)[kCount]) {
   for (const Column<Of>& column : columns) {
-    if (std::all_of(rows.begin(), rows.end(), [&](const Of& row) { return row.*column.number == 0; }))
-      continue;
+    if (all_of(rows, [&](const Of& row) { return row.*column.number == 0; })) continue;
     table.push_back({column.title});
     for (const Of& row : rows) table.back().push_back(std::to_string(row.*column.number));
   }
@@ -83,7 +82,7 @@ void write_table(Columns table, std::ostream& out) {
 }  // namespace
 
 std::string name_of_group(const History& history) {
-  const std::string& name = history.collection().names.text(history.group());
+  const std::string& name = history.text(history.group());
   return product_named(name) != 0 ? products()[product_named(name)].title
                                   : group_word(history) + ' ' + name;
 }
@@ -106,8 +105,8 @@ std::string summary_of_groups(const History& history) {
                 ? ". Each elected a leader once."
                 : ". They had " + counted(won, "successful election") + '.');
   }
-  const auto leaderless = std::count_if(survey.troubled.begin(), survey.troubled.end(),
-                                        [](const GroupView& view) { return view.tally.open > 0; });
+  const auto leaderless =
+      count_of(survey.troubled, [](const GroupView& view) { return view.tally.open > 0; });
   const std::string end =
       leaderless == 0 ? "No election is" : base::text("In ", leaderless, " of them, an election is");
   return base::text(failures, survey.troubled.size(), " of ", all, " had trouble. ", end,
@@ -132,7 +131,7 @@ void write_groups(const History& history, std::ostream& out) {
   tallies.clear();
   for (std::size_t i = 0; i < std::min(kMostRows, survey.troubled.size()); ++i) {
     const GroupView& view = survey.troubled[i];
-    table[0].push_back(history.collection().names.text(view.group));
+    table[0].push_back(history.text(view.group));
     table[1].push_back(when(history, view.from_us));
     table[2].push_back(view.tally.open > 0 ? "the end" : when(history, view.until_us));
     tallies.push_back(view.tally);
@@ -148,7 +147,7 @@ std::string groups_as_json(const History& history) {
   const Survey& survey = history.survey();
   Json json = {{"count", survey.groups},
                {"summary", summary_of_groups(history)},
-               {"reported", history.collection().names.text(history.group())},
+               {"reported", history.text(history.group())},
                {"stores", Json::array()},
                {"troubled", Json::array()}};
   const auto add = [](Json& to, const auto& from, const auto& columns) {
@@ -160,7 +159,7 @@ std::string groups_as_json(const History& history) {
     add(row, store, kStoreColumns);
   }
   for (const GroupView& view : survey.troubled) {
-    add(json["troubled"].emplace_back(Json{{"group", history.collection().names.text(view.group)},
+    add(json["troubled"].emplace_back(Json{{"group", history.text(view.group)},
                                            {"from", iso_time(view.from_us)},
                                            {"until", iso_time(view.until_us)},
                                            {"ends_without_leader", view.tally.open > 0}}),

@@ -1,6 +1,5 @@
 #include "logs/tell/news.h"
 
-#include <algorithm>
 #include <set>
 
 #include "logs/why/wording.h"
@@ -15,8 +14,7 @@ EventIndex open_election(const History& history) {
   for (EventIndex i = 0; i < history.events().size(); ++i) {
     const Kind kind = history.events()[i].kind;
     if (kind == Kind::Leader || kind == Kind::Follows) first = kNoEvent;
-    const bool begins = kind == Kind::TimedOut || kind == Kind::PreCandidate || kind == Kind::Candidate;
-    if (begins && first == kNoEvent) first = i;
+    if (seeks_votes(history.events()[i]) && first == kNoEvent) first = i;
   }
   const bool is_recent = first != kNoEvent &&
                          history.end_us() - history.events()[first].time_us < election_timeout_us(history);

@@ -53,10 +53,6 @@ std::string markdown(const std::string& text) {
   return out;
 }
 
-std::string member_or_null(const History& history, std::uint32_t member) {
-  return member == kNobody ? std::string() : history.member(member).name;
-}
-
 Json names_json(const History& history, const std::vector<std::uint32_t>& members) {
   Json list = Json::array();
   for (const std::uint32_t member : members) list.push_back(history.member(member).name);
@@ -98,20 +94,13 @@ Json finding_json(const History& history, const Finding& finding) {
   return json;
 }
 
-const char* name_of(Change::Kind kind) {
-  static constexpr const char* kNames[] = {"added_voter", "added_learner", "promoted", "demoted",
-                                           "removed"};
-  return kNames[static_cast<std::size_t>(kind)];
-}
-
 }  // namespace
 
 std::string other_groups(const History& history) {
   constexpr std::size_t kNamed = 8;
   std::set<std::string> names;
-  for (const Process& process : history.collection().processes) {
-    if (process.group != history.group() && process.group != 0)
-      names.insert(history.collection().names.text(process.group));
+  for (const Process& process : history.processes()) {
+    if (process.group != history.group() && process.group != 0) names.insert(history.text(process.group));
   }
   std::string options;
   std::size_t left = names.size();
@@ -216,7 +205,7 @@ void write_json(const Account& account, std::ostream& out) {
                                {"from", iso(reign.from_us)},
                                {"until", iso(reign.until_us)},
                                {"ending", name_of(reign.ending)},
-                               {"other", member_or_null(history, reign.other)},
+                               {"other", reign.other == kNobody ? "" : history.member(reign.other).name},
                                {"line", line_json(history, reign.begun)}});
   }
   json["outages"] = Json::array();

@@ -109,7 +109,7 @@ class Drawing {
            << "\">no log</text>\n";
     }
     for (const std::uint32_t index : who.processes) {
-      const Process& process = history_.collection().processes[index];
+      const Process& process = history_.process(index);
       TimeUs since_us = process.first_us;
       std::uint64_t term = 0;
       const auto finish = [&](TimeUs until_us) {

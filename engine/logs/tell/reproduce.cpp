@@ -84,8 +84,8 @@ class Search {
 
   // Returns the trial that comes closest to the leaders, and then to the causes.
   Trial find() {
-    const auto causes = static_cast<std::size_t>(std::count_if(
-        scene_.leads.begin(), scene_.leads.end(), [](const Lead& lead) { return lead.cause.has_value(); }));
+    const auto causes = static_cast<std::size_t>(
+        count_of(scene_.leads, [](const Lead& lead) { return lead.cause.has_value(); }));
     Trial best;
     for (std::uint64_t seed = 1; seed <= kSeeds && trials_left_ > 0; ++seed) {
       Trial trial = try_seed(seed);
@@ -166,7 +166,7 @@ class Search {
     std::vector<std::size_t> asked;
     for (std::size_t i = 0; i < scene_.leads.size(); ++i) {
       const std::optional<lab::Expectation>& cause = scene_.leads[i].cause;
-      if (!cause || std::count(trial.unexplained.begin(), trial.unexplained.end(), i) > 0) continue;
+      if (!cause || is_in(trial.unexplained, i)) continue;
       shown.push_back(*cause);
       shown.back().until_us = std::min(cause->until_us, trial.scenario.end_us());
       asked.push_back(i);
@@ -208,8 +208,8 @@ std::vector<std::uint32_t> finish(lab::Scenario& scenario) {
 // the chosen candidates, unless there are fewer leaders without them.
 void mend(const Account& account, Reproduction& made) {
   const auto found = [&](std::string_view cause) {
-    return std::any_of(account.diagnosis.findings.begin(), account.diagnosis.findings.end(),
-                       [&](const Finding& finding) { return has_cause(finding, cause); });
+    return any_of(account.diagnosis.findings,
+                  [&](const Finding& finding) { return finding.cause == cause; });
   };
   lab::Scenario twin = made.scenario;
   if (!twin.cluster.pre_vote && (found("returner") || found("broken_link"))) {
@@ -269,8 +269,7 @@ base::Result<Reproduction> reproduce(const Account& account) {
     best.unexplained.push_back(made.wanted.size() - 1);
   made.faults = scene->faults;
   for (const std::size_t lead : best.unexplained) {
-    if (std::count(made.unexplained.begin(), made.unexplained.end(), made.wanted[lead]) == 0)
-      made.unexplained.push_back(made.wanted[lead]);
+    if (!is_in(made.unexplained, made.wanted[lead])) made.unexplained.push_back(made.wanted[lead]);
   }
   mend(account, made);
   return made;

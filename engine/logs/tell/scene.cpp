@@ -152,9 +152,9 @@ class SceneMaker {
     // A fragment that names two members most likely misses the third, without which no election could be won.
     if (cluster.members == 2 && account_.chronicle.voters.empty()) cluster.members = 3;
     TimeUs heartbeat_us = 0;
-    cluster.pre_vote = std::any_of(history_.events().begin(), history_.events().end(),
-                                   [](const Event& event) { return event.kind == Kind::PreCandidate; });
-    for (const Process& process : history_.collection().processes) {
+    cluster.pre_vote =
+        any_of(history_.events(), [](const Event& event) { return event.kind == Kind::PreCandidate; });
+    for (const Process& process : history_.processes()) {
       heartbeat_us = std::max(heartbeat_us, process.heartbeat_us);
       if (process.pre_vote) cluster.pre_vote = *process.pre_vote;
     }
@@ -164,7 +164,7 @@ class SceneMaker {
     cluster.election_ticks = static_cast<int>(std::clamp<TimeUs>(timeout_us_ / cluster.tick_us, 2, 1000));
     TimeUs trip_us = 2000;  // unless the logs show a slower network
     for (const Finding& finding : account_.diagnosis.findings) {
-      if (has_cause(finding, "eager")) trip_us = std::max(trip_us, finding.measured_us);
+      if (finding.cause == "eager") trip_us = std::max(trip_us, finding.measured_us);
     }
     cluster.latency_min_us = cluster.latency_mean_us = trip_us / 4;
     // Members that join later exist from the start, but are not yet part of the cluster.
@@ -176,9 +176,8 @@ class SceneMaker {
   }
 
   bool has(Fault::Kind kind, std::uint32_t member) const {
-    return std::any_of(faults_.begin(), faults_.end(), [&](const Fault& fault) {
-      return fault.kind == kind && fault.members[0] == member;
-    });
+    return any_of(faults_,
+                  [&](const Fault& fault) { return fault.kind == kind && fault.members[0] == member; });
   }
 
   void add(const Outage& outage) {
@@ -217,7 +216,7 @@ class SceneMaker {
       return is_crash(fault) && (!fault.ends || fault.until_us + timeout_us_ >= found_us);
     };
     const TimeUs down_us = std::find_if(faults_.begin(), faults_.end(), is_failing)->from_us;
-    faults_.erase(std::remove_if(faults_.begin(), faults_.end(), is_failing), faults_.end());
+    std::erase_if(faults_, is_failing);
     for (const Fault::Kind kind : {Fault::Kind::Crash, Fault::Kind::Wipe})
       faults_.push_back({kind, {member}, down_us, down_us, false});
   }
@@ -235,7 +234,7 @@ class SceneMaker {
         const bool fits = staging.kind == Fault::Kind::Link ? finding.members.size() > 1
                                                             : is_leader == staging.hits_leader;
         const bool crashed = reign.ending == Ending::Died || reign.ending == Ending::Stopped;
-        if (!has_cause(finding, staging.cause) || !fits || (crashed && staging.kind != Fault::Kind::Crash))
+        if (finding.cause != staging.cause || !fits || (crashed && staging.kind != Fault::Kind::Crash))
           continue;
         return stage(staging, finding, clock_(fell_us));
       }
@@ -249,7 +248,7 @@ class SceneMaker {
       return fault.kind == staging.kind && fault.from_us <= lead.until_us + timeout_us_ &&
              (!fault.ends ||
               fault.until_us + (staging.hits_leader ? 0 : kBecauseUs) >= fell_us - timeout_us_) &&
-             std::count(fault.members.begin(), fault.members.end(), finding.members[0]) > 0;
+             is_in(fault.members, finding.members[0]);
     };
     auto fault = std::find_if(faults_.begin(), faults_.end(), is_it);
     if (fault == faults_.end()) {
@@ -301,7 +300,7 @@ class SceneMaker {
   void cut(const Fault& fault, bool ends) {
     lab::Scenario& scenario = scene_.scenario;
     const bool is_link = fault.kind == Fault::Kind::Link;
-    const bool alone = std::none_of(faults_.begin(), faults_.end(), [&](const Fault& other) {
+    const bool alone = !any_of(faults_, [&](const Fault& other) {
       return &other != &fault && (other.kind == Fault::Kind::Cut || other.kind == Fault::Kind::Link) &&
              (!ends || other.from_us <= fault.until_us) && (!other.ends || other.until_us >= fault.from_us);
     });
@@ -346,9 +345,8 @@ class SceneMaker {
   void finish() {
     lab::Scenario& scenario = scene_.scenario;
     const auto late = [](const Fault& fault) { return fault.from_us > kMostPlayedUs; };
-    faults_.erase(std::remove_if(faults_.begin(), faults_.end(), late), faults_.end());
-    std::stable_sort(faults_.begin(), faults_.end(),
-                     [](const Fault& a, const Fault& b) { return a.from_us < b.from_us; });
+    std::erase_if(faults_, late);
+    sort_by(faults_, &Fault::from_us);
     for (const Fault& fault : faults_) play(fault);
     TimeUs last_us =
         std::max(std::min(clock_(history_.end_us()), kMostPlayedUs), scene_.leads.back().from_us);
@@ -400,8 +398,6 @@ lab::Expectation expectation(std::string_view predicate, std::uint32_t member, T
   using Form = lab::Expectation::Kind;
   return {from_us == until_us ? Form::At : Form::Eventually, std::move(*parsed), from_us, until_us};
 }
-
-bool has_cause(const Finding& finding, std::string_view cause) { return finding.cause == cause; }
 
 std::vector<const Reign*> reigns_that_count(const Account& account) {
   std::vector<const Reign*> reigns;

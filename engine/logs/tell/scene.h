@@ -35,7 +35,6 @@ struct Scene {
 
 base::Result<Scene> make_scene(const Account& account);
 
-bool has_cause(const Finding& finding, std::string_view cause);
 std::vector<const Reign*> reigns_that_count(const Account& account);
 inline raft::NodeId node_of(std::uint32_t member) { return raft::NodeId(member + 1); }
 

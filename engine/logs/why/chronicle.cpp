@@ -19,7 +19,7 @@ struct Belonging {
 };
 
 Belonging belonging(const History& history, const Event& event) {
-  const Configuration& configuration = history.collection().configurations[event.configuration - 1];
+  const Configuration& configuration = history.configuration(event);
   return {history.members_of(configuration.voters), history.members_of(configuration.learners)};
 }
 
@@ -145,8 +145,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
   std::vector<TimeUs> calm_from;
   for (const Member& member : history.members()) {
     // If a log begins in the middle, its member may have had a leader before.
-    const Process* first =
-        member.has_log() ? &history.collection().processes[member.processes.front()] : nullptr;
+    const Process* first = member.has_log() ? &history.process(member.processes.front()) : nullptr;
     const bool begins = first == nullptr || shows_start(*first);
     calm_from.push_back(begins ? history.end_us() : first->first_us + kCalmUs);
   }
@@ -167,7 +166,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
     const Belonging told = belonging(history, event);
     if (told == now || told.voters.empty()) continue;
     const bool calm = event.time_us >= calm_from[self];
-    const bool known = std::find(recent.begin(), recent.end(), told) != recent.end();
+    const bool known = is_in(recent, told);
     // Before the first leader, the largest configuration that any member reports is the first one.
     if (!calm) {
       if (changes.empty() &&
@@ -187,6 +186,12 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
     now = told;
   }
   return changes;
+}
+
+const char* name_of(Change::Kind kind) {
+  static constexpr const char* kNames[] = {"added_voter", "added_learner", "promoted", "demoted",
+                                           "removed"};
+  return kNames[static_cast<std::size_t>(kind)];
 }
 
 Chronicle make_chronicle(const History& history) {

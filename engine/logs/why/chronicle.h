@@ -16,6 +16,7 @@ struct Change {
   TimeUs time_us = 0;
   EventIndex event = kNoEvent;
 };
+const char* name_of(Change::Kind kind);  // "added_voter"
 // In order. A change that a member only reads again from its log after a start does not count.
 std::vector<Change> find_changes(const History& history, const std::vector<Reign>& reigns);
 

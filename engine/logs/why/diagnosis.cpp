@@ -1,7 +1,6 @@
 #include "logs/why/diagnosis.h"
 
 #include <map>
-#include <tuple>
 
 #include "logs/why/wording.h"
 
@@ -65,8 +64,7 @@ class Doctor {
           draft.moved_leader || draft.no_writes || draft.lasts || draft.cause->about == "broken_rule";
       return !grave ? 2 : draft.cause->planned ? 1 : 0;
     };
-    std::stable_sort(drafts_.begin(), drafts_.end(),
-                     [&](const Draft& a, const Draft& b) { return rank(a) < rank(b); });
+    sort_by(drafts_, rank);
     Diagnosis diagnosis;
     for (const Draft& draft : drafts_) diagnosis.findings.push_back(finding_of(draft));
     diagnosis.healthy = drafts_.empty() && !chronicle_.reigns.empty();
@@ -85,7 +83,7 @@ class Doctor {
     return logs::ask({history_, chronicle_, timeout_us_, one.fact, one.reign, one.outage, {}}, question);
   }
   std::optional<Fact> check(const Case& one, std::string_view condition) const {
-    for (const std::string_view fact : alternatives(condition)) {
+    for (const std::string_view fact : split(condition, " or ")) {
       if (auto found = fact[0] == '!' ? holds(!ask(one, fact.substr(1))) : ask(one, fact)) return found;
     }
     return std::nullopt;
@@ -215,10 +213,9 @@ class Doctor {
   Finding finding_of(const Draft& draft) const {
     const Cause& cause = *draft.cause;
     const Process* versioned =
-        last_of(history_.collection().processes, [](const Process& one) { return one.version != 0; });
+        last_of(history_.processes(), [](const Process& one) { return one.version != 0; });
     const Remedy& remedy = knowledge_.remedy_for(
-        cause, history_.product(),
-        history_.collection().names.text(versioned == nullptr ? 0 : versioned->version));
+        cause, history_.product(), history_.text(versioned == nullptr ? 0 : versioned->version));
     const Fact& principal = is_shared(cause) ? draft.all : draft.principal;
     const auto is_met = [&](const std::string& condition) {
       return check(draft.worst, condition).has_value();

@@ -56,9 +56,7 @@ template <class Test>
 std::optional<Fact> gather(const Inquiry& in, TimeUs from_us, TimeUs until_us, const Test& test) {
   std::optional<Fact> all;
   for (const Event& event : between(in.history, from_us, until_us)) {
-    if (!matches(in, event) || !test(event)) continue;
-    if (all) all->join(fact_of(in.history, event));
-    if (!all) all = fact_of(in.history, event);
+    if (matches(in, event) && test(event)) join(all, fact_of(in.history, event));
   }
   return all;
 }
@@ -152,7 +150,7 @@ std::optional<Fact> clock_was_corrected(const Inquiry& in) {
 // The logs are too short for reigns and outages, so single complaints are all they can tell.
 std::optional<Fact> is_fragment(const Inquiry& in) {
   const bool brief = in.history.end_us() - in.history.begin_us() < kNearbyUs;
-  const bool starts = any_of(in.history.collection().processes, shows_start);
+  const bool starts = any_of(in.history.processes(), shows_start);
   return holds(in.chronicle.outages.empty() && (in.chronicle.reigns.empty() || (brief && !starts)));
 }
 
@@ -176,7 +174,7 @@ std::optional<Fact> just_removed(const Inquiry& in) {
   if (!removal || in.about.until_us - removal->from_us >= kNearbyUs) return std::nullopt;
   // After a restart, the member reads its removal again from its log.
   const auto& runs = in.history.member(in.about.members[0]).processes;
-  const TimeUs started_us = runs.size() < 2 ? 0 : in.history.collection().processes[runs.back()].first_us;
+  const TimeUs started_us = runs.size() < 2 ? 0 : in.history.process(runs.back()).first_us;
   return started_us > in.about.from_us - kNearbyUs ? std::nullopt : removal;
 }
 
@@ -353,7 +351,7 @@ std::optional<Fact> was_alone(const Inquiry& in) {
 std::optional<Fact> has_pre_vote(const Inquiry& in) {
   const auto lacks = [](const Process& process) { return !process.pre_vote.value_or(true); };
   const auto asks = [](const Event& event) { return event.kind == Kind::PreCandidate || event.pre_vote; };
-  return holds(!any_of(in.history.collection().processes, lacks) && any_of(in.history.events(), asks));
+  return holds(!any_of(in.history.processes(), lacks) && any_of(in.history.events(), asks));
 }
 
 // Names the first reason why a request to shut down may be missing from the member's log. Empty if there is none.
@@ -380,11 +378,10 @@ std::optional<Fact> may_hide_stop(const Inquiry& in) {
 
 std::optional<Fact> lines_are_cut(const Inquiry& in) { return holds(in.history.collection().cut > 0); }
 std::optional<Fact> are_filtered(const Inquiry& in) {
-  return holds(
-      any_of(in.history.collection().processes, [](const Process& process) { return process.searched; }));
+  return holds(any_of(in.history.processes(), [](const Process& process) { return process.searched; }));
 }
 std::optional<Fact> show_winners(const Inquiry& in) { return holds(tell_of_leaders(in.history)); }
-std::optional<Fact> is_own_program(const Inquiry& in) { return holds(is_own(in.history.program())); }
+std::optional<Fact> is_own_program(const Inquiry& in) { return holds(is_generic(in.history.program())); }
 std::optional<Fact> the_case(const Inquiry& in) { return in.about; }
 std::optional<Fact> still_goes_on(const Inquiry& in) { return holds(in.about.goes_on); }
 std::optional<Fact> the_timeout(const Inquiry& in) { return Fact{{}, 0, 0, in.timeout_us}; }
@@ -403,7 +400,7 @@ std::optional<Fact> the_group(const Inquiry& in) {
   const std::string& word = products()[in.history.product()].group_word;
   if (word.empty() || is_one_of(in.history.group(), Names::Id{0}, kNobody)) return std::nullopt;
   Fact group;
-  group.detail = word + ' ' + in.history.collection().names.text(in.history.group());
+  group.detail = word + ' ' + in.history.text(in.history.group());
   return group;
 }
 
@@ -458,8 +455,7 @@ const NamedFact* fact_named(std::span<const NamedFact> facts, std::string_view n
 }  // namespace
 
 void Fact::prove(EventIndex line) {
-  const bool known = line == kNoEvent || std::find(lines.begin(), lines.end(), line) != lines.end();
-  if (!known && lines.size() < kMostEvidence) lines.push_back(line);
+  if (line != kNoEvent && !is_in(lines, line) && lines.size() < kMostEvidence) lines.push_back(line);
 }
 
 void Fact::join(const Fact& more) {
@@ -489,7 +485,7 @@ Fact fact_of(const History& history, const Event& event) {
   fact.count = event.times;
   fact.number = event.log.index;
   fact.other_number = event.other_log.index;
-  fact.detail = history.collection().names.text(event.detail);
+  fact.detail = history.text(event.detail);
   if (history.leader(event) != kNobody) fact.other_detail = history.member(history.leader(event)).name;
   return fact;
 }
@@ -512,7 +508,7 @@ bool tell_of_leaders(const History& history) {
     return any_of(history.events(), [&](const Event& event) { return is_one_of(event.kind, kinds...); });
   };
   // A log filtered by a word that timeouts and candidacies share would also show the leader's lines.
-  return is_own(history.program()) ||
+  return is_generic(history.program()) ||
          any(Kind::Leader, Kind::Follows, Kind::Follower, Kind::NoLeader, Kind::CannotStand) ||
          (any(Kind::TimedOut) && any(Kind::Candidate, Kind::PreCandidate));
 }
@@ -544,9 +540,15 @@ std::string check_question(std::string_view question) {
                ? ""
                : base::text("the fact ", name, " expects ", kExpected[takes], ", got \"", argument, '"');
   }
-  const std::string meant = json::meant_word(std::string(name), known);
-  return base::text("unknown fact \"", name, '"',
-                    meant.empty() ? "" : " (did you mean \"" + meant + "\"?)");
+  return base::text("unknown fact \"", name, '"', json::did_you_mean(name, known));
+}
+
+std::string check_condition(std::string_view condition) {
+  for (const std::string_view fact : split(condition, " or ")) {
+    if (std::string mistake = check_question(fact.substr(fact.starts_with('!') ? 1 : 0)); !mistake.empty())
+      return mistake;
+  }
+  return {};
 }
 
 }  // namespace raftarium::logs

@@ -42,6 +42,12 @@ struct Fact {
   void join(const Fact& more);
 };
 
+// Adds an occurrence to those so far, of which there may be none.
+inline void join(std::optional<Fact>& all, const Fact& more) {
+  if (all) return all->join(more);
+  all = more;
+}
+
 // Something in the logs that needs an explanation.
 struct Case {
   Fact fact = {};
@@ -65,6 +71,8 @@ struct Inquiry {
 std::optional<Fact> ask(Inquiry inquiry, std::string_view question);
 // Returns what was expected instead of this question, or an empty text if it is valid.
 std::string check_question(std::string_view question);
+// The same for questions with " or " between them. Each may have a "!" before it.
+std::string check_condition(std::string_view condition);
 
 // The kinds of cases: "line", "fall", "outage", "no_leader", …
 std::vector<std::string> kinds_of_cases();

@@ -122,8 +122,7 @@ std::optional<Fact> leader_sync(const Inquiry& in) {
     // A paused process also reports a slow sync.
     const bool paused = is_paused(in.chronicle, in.reign->member, event.time_us);
     if (paused || event.time_us - event.duration_us > fell_us + 2 * in.timeout_us) continue;
-    if (slow) slow->join(fact_of(in.history, event));
-    if (!slow) slow = fact_of(in.history, event);
+    join(slow, fact_of(in.history, event));
   }
   if (!slow) return slow;
   slow->from_us = std::min(in.event(slow->lines.front()).time_us - slow->amount_us, fell_us);
@@ -331,7 +330,7 @@ std::optional<Fact> just_returned(const Inquiry& in) {
            fell_us - one.until_us < kBecauseUs;
   });
   const auto prevents = [](const Process& process) { return process.pre_vote.value_or(false); };
-  if (outage == nullptr || any_of(in.history.collection().processes, prevents)) return std::nullopt;
+  if (outage == nullptr || any_of(in.history.processes(), prevents)) return std::nullopt;
   return Fact{outage->members, outage->until_us, fell_us, fell_us - outage->until_us};
 }
 

@@ -139,7 +139,8 @@ class Judge {
       return;
     }
     const Event& before = events()[said.term];
-    if (event.term == before.term || !is_own(history_.process(event).dialect) || !is_later(event, before))
+    if (event.term == before.term || !is_generic(history_.process(event).dialect) ||
+        !is_later(event, before))
       return;
     const std::string who = name(history_.self(event));
     violate(Property::MonotonicTerm, {history_.self(event)}, before.term,

@@ -67,10 +67,7 @@ class KnowledgeReader {
   }
   std::vector<std::string> conditions(const char* field) {
     std::vector<std::string> all = texts(field);
-    for (const std::string& condition : all) {
-      for (const std::string_view fact : alternatives(condition))
-        complain(field, check_question(fact.substr(fact.starts_with('!') ? 1 : 0)));
-    }
+    for (const std::string& condition : all) complain(field, check_condition(condition));
     return all;
   }
   // Returns the position of the field's value among the words, or `otherwise` if the field is missing.
@@ -154,17 +151,6 @@ class KnowledgeReader {
 
 const char* name_of(Sureness sureness) { return kSurenesses[static_cast<std::size_t>(sureness)]; }
 
-std::vector<std::string_view> alternatives(std::string_view condition) {
-  constexpr std::string_view kOr = " or ";
-  std::vector<std::string_view> facts;
-  for (std::size_t at = condition.find(kOr); at != std::string_view::npos; at = condition.find(kOr)) {
-    facts.push_back(condition.substr(0, at));
-    condition.remove_prefix(at + kOr.size());
-  }
-  facts.push_back(condition);
-  return facts;
-}
-
 const Remedy& Knowledge::remedy_for(const Cause& cause, ProductId product, std::string_view version) const {
   // A product that embeds another one, as PD does etcd, has other commands and options.
   for (ProductId id = product; id != 0 && (id == product || products()[id].is_library);
@@ -173,8 +159,7 @@ const Remedy& Knowledge::remedy_for(const Cause& cause, ProductId product, std::
       const bool older = version_in(version) < version_in(remedy.versions);
       const bool in_range =
           remedy.versions.empty() || (!version.empty() && older == (remedy.versions[0] == '<'));
-      return remedy.product == products()[id].name && in_range &&
-             std::find(remedy.causes.begin(), remedy.causes.end(), cause.name) != remedy.causes.end();
+      return remedy.product == products()[id].name && in_range && is_in(remedy.causes, cause.name);
     });
     if (found != nullptr) return *found;
   }

@@ -58,7 +58,4 @@ struct Knowledge {
 base::Result<Knowledge> load_knowledge(const std::vector<TableFile>& files);
 const Knowledge& built_in_knowledge();
 
-// The facts of a condition, each with its "!" if it has one.
-std::vector<std::string_view> alternatives(std::string_view condition);
-
 }  // namespace raftarium::logs

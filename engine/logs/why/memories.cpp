@@ -1,6 +1,6 @@
 #include "logs/why/memories.h"
 
-#include <numeric>
+#include "logs/merge/sets.h"
 
 namespace raftarium::logs {
 
@@ -36,12 +36,8 @@ Memories::Memories(const History& history) : history_(history) {
 void Memories::find_clusters() {
   const auto count = static_cast<std::uint32_t>(history_.members().size());
   clusters_.resize(count);
-  std::iota(clusters_.begin(), clusters_.end(), 0U);
-  const auto root = [&](std::uint32_t member) {
-    while (clusters_[member] != member) member = clusters_[member] = clusters_[clusters_[member]];
-    return member;
-  };
-  const auto join = [&](std::uint32_t a, std::uint32_t b) { clusters_[root(a)] = root(b); };
+  Sets sets(count + 1);  // members count from 1 here
+  const auto join = [&](std::uint32_t a, std::uint32_t b) { sets.join(b + 1, a + 1); };
   std::vector<bool> seen(history_.collection().configurations.size(), false);
   for (const Event& event : history_.events()) {
     const std::uint32_t self = history_.self(event);
@@ -49,7 +45,7 @@ void Memories::find_clusters() {
     if (peer != kNobody && is_meeting(event.kind)) join(self, peer);
     if (event.configuration == 0 || seen[event.configuration - 1]) continue;
     seen[event.configuration - 1] = true;
-    const Configuration& configuration = history_.collection().configurations[event.configuration - 1];
+    const Configuration& configuration = history_.configuration(event);
     for (const std::uint32_t member : history_.members_of(configuration.voters)) join(self, member);
     for (const std::uint32_t member : history_.members_of(configuration.learners)) join(self, member);
   }
@@ -57,24 +53,24 @@ void Memories::find_clusters() {
   std::vector<std::uint32_t> of_file(history_.collection().files.size() + 1, kNobody);
   for (std::uint32_t member = 0; member < count; ++member) {
     for (const std::uint32_t index : history_.member(member).processes) {
-      const Process& process = history_.collection().processes[index];
+      const Process& process = history_.process(index);
       std::uint32_t& first = of_file[process.first.file];
-      if (!is_own(process.dialect)) continue;
+      if (!is_generic(process.dialect)) continue;
       if (first == kNobody) first = member;
       join(member, first);
     }
   }
-  for (std::uint32_t member = 0; member < count; ++member) clusters_[member] = root(member);
+  for (std::uint32_t member = 0; member < count; ++member) clusters_[member] = sets.of(member + 1) - 1;
   // Traces that mention no other member belong to the same cluster, unless there are several.
   std::vector<std::uint32_t> sizes(count, 0);
   for (const std::uint32_t cluster : clusters_) ++sizes[cluster];
   const auto is_several = [](std::uint32_t size) { return size > 1; };
-  if (std::count_if(sizes.begin(), sizes.end(), is_several) > 1) return;
+  if (count_of(sizes, is_several) > 1) return;
   const auto largest = std::max_element(sizes.begin(), sizes.end()) - sizes.begin();
   for (std::uint32_t member = 0; member < count; ++member) {
     const auto& processes = history_.member(member).processes;
     if (processes.empty() || sizes[clusters_[member]] > 1) continue;
-    if (is_own(history_.collection().processes[processes.front()].dialect))
+    if (is_generic(history_.process(processes.front()).dialect))
       clusters_[member] = static_cast<std::uint32_t>(largest);
   }
 }
@@ -84,7 +80,7 @@ bool Memories::is_alone(std::uint32_t member) const {
 }
 
 void Memories::find_terms() {
-  const auto& processes = history_.collection().processes;
+  const auto& processes = history_.processes();
   terms_found_.resize(processes.size(), 0);
   for (const Event& event : history_.events()) {
     if (is_start(event) && event.term > first_term(processes[event.process].dialect))
@@ -93,7 +89,7 @@ void Memories::find_terms() {
 }
 
 void Memories::find_beginnings() {
-  const auto& processes = history_.collection().processes;
+  const auto& processes = history_.processes();
   const std::size_t count = history_.members().size();
   doubtful_.resize(count, false);
   starts_.resize(count);
@@ -129,7 +125,7 @@ void Memories::find_beginnings() {
     // The first known line of a member that uses its own program is no restart.
     const bool begins = shows_start(process);
     if (!is_first || begins) starts_[self].push_back(event.time_us);
-    const bool may_be_empty = is_first ? begins && !is_own(process.dialect) : true;
+    const bool may_be_empty = is_first ? begins && !is_generic(process.dialect) : true;
     if (may_be_empty && terms_found_[event.process] == 0) beginnings_.push_back(event.time_us);
   }
 }
@@ -137,7 +133,7 @@ void Memories::find_beginnings() {
 bool Memories::is_sure(const Event& event) const {
   const Process& process = history_.process(event);
   if (event.guessed || doubtful_[history_.self(event)]) return false;
-  if (is_own(process.dialect)) return true;
+  if (is_generic(process.dialect)) return true;
   const bool is_core = process.dialect == Dialect::Etcd || process.dialect == Dialect::Tikv;
   return is_core && shows_start(process);
 }

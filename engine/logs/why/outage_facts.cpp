@@ -67,7 +67,7 @@ std::optional<Fact> all_ran(const Inquiry& in) {
 std::optional<Fact> still_sealed(const Inquiry& in) {
   const auto& runs = in.history.member(in.outage->members[0]).processes;
   if (in.outage->came_back || runs.empty() || !stays_sealed(in.history, runs.back())) return std::nullopt;
-  return Fact{in.outage->members, in.history.collection().processes[runs.back()].first_us};
+  return Fact{in.outage->members, in.history.process(runs.back()).first_us};
 }
 
 // The member lost all others, and no other log says which side failed.
@@ -99,7 +99,7 @@ std::optional<Fact> leader_stayed(const Inquiry& in) {
            reign.until_us + kBecauseUs > outage.from_us;
   });
   if (leader == nullptr || leader->until_us < outage.until_us || has_just_led) return std::nullopt;
-  const auto& processes = in.history.collection().processes;
+  const auto& processes = in.history.processes();
   std::vector<bool> follows(processes.size(), false);
   for (const Event& event : in.history.events()) {
     const std::optional<bool> leads = shows_leader(in.history, *leader, event);

@@ -38,7 +38,7 @@ class Outages {
         had_leader_us_(count_, history.end_us()),
         gone_us_(count_, history.end_us() + 1),
         known_us_(count_, history.end_us() + 1),
-        raft_us_(history.collection().processes.size(), 0) {}
+        raft_us_(history.processes().size(), 0) {}
 
   std::vector<Outage> find() {
     for (const Event& event : history_.events()) {
@@ -63,13 +63,13 @@ class Outages {
     find_silences();
     for (Outage& outage : find_stalls(history_)) found_.push_back(std::move(outage));
     join_silences();
-    std::stable_sort(found_.begin(), found_.end(),
-                     [](const Outage& a, const Outage& b) { return a.from_us < b.from_us; });
+    sort_by(found_, &Outage::from_us);
     return std::move(found_);
   }
 
  private:
-  const Process& process(std::uint32_t index) const { return history_.collection().processes[index]; }
+  const Process& process(std::uint32_t index) const { return history_.process(index); }
+  const Event& line(EventIndex index) const { return history_.events()[index]; }
   TimeUs first_us(std::uint32_t member) const {
     return process(history_.member(member).processes.front()).first_us;
   }
@@ -115,7 +115,7 @@ class Outages {
     find_stops();
     // The end is when the process reports it, or when the first of the others notices it.
     for (EventIndex i = 0; i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
+      const Event& event = line(i);
       const bool asked = is_request_to_stop(history_, event);
       const bool says_so = asked || is_fatal(event);
       const std::uint32_t whom = event.kind == Kind::PeerDown ? history_.peer(event)
@@ -141,7 +141,7 @@ class Outages {
   // hashicorp/raft may notice seconds later that a process is gone. It ended when the others began to miss it.
   void set_end(Outage& outage) const {
     if (outage.was_asked || outage.signs.empty()) return;
-    const Event& sign = history_.events()[outage.signs.front()];
+    const Event& sign = line(outage.signs.front());
     if (sign.reason != Reason::Refused || !is_hashicorp(sign)) return;
     TimeUs last_us = 0;  // of its own lines
     for (const std::uint32_t index : history_.member(outage.members[0]).processes) {
@@ -165,7 +165,7 @@ class Outages {
   // Finds members that shut down or crashed and did not start again, while the others continued.
   void find_stops() {
     for (EventIndex i = 0; i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
+      const Event& event = line(i);
       const bool failed = is_fatal(event);
       if (!failed && !is_request_to_stop(history_, event)) continue;
       const std::uint32_t self = history_.self(event);
@@ -231,7 +231,7 @@ class Outages {
   // Every change of the configuration lists all members. Consul adds servers again that it had removed.
   void take_back(const Event& event, std::set<std::uint32_t>& removed) {
     if (event.configuration == 0) return;
-    const Configuration& now = history_.collection().configurations[event.configuration - 1];
+    const Configuration& now = history_.configuration(event);
     for (const auto* names : {&now.voters, &now.learners}) {
       for (const std::uint32_t member : history_.members_of(*names)) removed.erase(member);
     }
@@ -242,7 +242,7 @@ class Outages {
     std::map<Pair, TimeUs> met_us;  // the last contact
     std::set<std::uint32_t> removed;
     for (EventIndex i = 0; i < history_.events().size(); ++i) {
-      const Event& event = history_.events()[i];
+      const Event& event = line(i);
       const std::uint32_t self = history_.self(event);
       const std::uint32_t peer = history_.peer(event);
       if (event.kind == Kind::Removed && peer != kNobody) {
@@ -392,7 +392,7 @@ class Outages {
     TimeUs seen_us = history_.end_us();  // when the first member complains
     Breaks breaks;
     for (const Silence& silence : together) {
-      seen_us = std::min(seen_us, history_.events()[silence.sign].time_us);
+      seen_us = std::min(seen_us, line(silence.sign).time_us);
       until_us = std::max(until_us, silence.until_us);
       breaks.broken.insert(pair_of(silence.self, silence.peer));
       breaks.complaining.insert(silence.self);
@@ -441,7 +441,7 @@ class Outages {
   TimeUs told_beginning_us(const Outage& outage, const std::vector<Silence>& together) const {
     TimeUs first_us = 0;
     for (const Silence& silence : together) {
-      const Event& sign = history_.events()[silence.sign];
+      const Event& sign = line(silence.sign);
       const bool told = is_hashicorp(sign) && sign.duration_us > 0;
       if (told && outage.has(silence.self) != outage.has(silence.peer) &&
           (first_us == 0 || silence.from_us < first_us))
@@ -465,8 +465,8 @@ class Outages {
   // Whether connections were refused only because the member was just starting or being added.
   bool is_moment(const Outage& outage) const {
     return outage.kind == Outage::Kind::Down && outage.came_back && !outage.signs.empty() &&
-           is_hashicorp(history_.events()[outage.signs.front()]) &&
-           outage.until_us - history_.events()[outage.signs.front()].time_us < kAwakeUs;
+           is_hashicorp(line(outage.signs.front())) &&
+           outage.until_us - line(outage.signs.front()).time_us < kAwakeUs;
   }
 
   // A connection that is restored at once was closed on purpose, and no member was away. If a member gives up a
@@ -478,7 +478,7 @@ class Outages {
     // Without a connection that was given up, there was no silence.
     const bool at_once = outage.kind == Outage::Kind::StoodStill &&
                          !any_of(outage.signs, [this](EventIndex sign) { return is_given_up(sign); });
-    const TimeUs seen_us = history_.events()[outage.signs.front()].time_us;
+    const TimeUs seen_us = line(outage.signs.front()).time_us;
     return outage.until_us - (about_others || at_once ? seen_us : outage.from_us) < kAwakeUs;
   }
 
@@ -505,7 +505,7 @@ class Outages {
   // failure, both would complain. A paused process refuses no connections, and no other member hears from it.
   bool is_stall(const Silence& silence, const std::vector<Silence>& together) const {
     if (silence.refused_us > 0 || is_reached(silence, together)) return false;
-    const TimeUs seen_us = history_.events()[silence.sign].time_us;
+    const TimeUs seen_us = line(silence.sign).time_us;
     return silence.met_again && silence.until_us - seen_us > 2 * election_timeout_us(history_) &&
            history_.tells_of(silence.peer, seen_us) &&
            !speaks(silence.peer, seen_us, silence.until_us - kAwakeUs);
@@ -525,6 +525,10 @@ class Outages {
                   [&](const Event& event) { return history_.self(event) == member; });
   }
 
+  bool is_closed_first(const Outage& outage) const {
+    return !outage.signs.empty() && line(outage.signs.front()).reason == Reason::Closed;
+  }
+
   Outage::Kind kind_of(const Outage& outage, const std::vector<Silence>& together) const {
     if (outage.members.size() > 1) return Outage::Kind::CutOff;
     if (new_beginning_us(outage) > 0) return Outage::Kind::Down;
@@ -541,11 +545,10 @@ class Outages {
     if (first_us(member) > outage.from_us) return Outage::Kind::Unknown;  // its log begins with its return
     // The system closes the connections of a process that ended, but not of a paused one. The line about its next start
     // may be missing, for example in a filtered log.
-    const bool closed_first = !outage.signs.empty() && outage.until_us - outage.from_us > kSecondUs &&
-                              history_.events()[outage.signs.front()].reason == Reason::Closed;
+    const bool closed_first = is_closed_first(outage) && outage.until_us - outage.from_us > kSecondUs;
     if (outage.came_back) return closed_first ? Outage::Kind::Down : Outage::Kind::StoodStill;
-    const bool closed = any_of(
-        outage.signs, [&](EventIndex sign) { return history_.events()[sign].reason == Reason::Closed; });
+    const bool closed =
+        any_of(outage.signs, [&](EventIndex sign) { return line(sign).reason == Reason::Closed; });
     return closed ? Outage::Kind::Down : Outage::Kind::Unknown;
   }
 
@@ -562,12 +565,9 @@ class Outages {
     const TimeUs timeout_us = election_timeout_us(history_);
     const TimeUs first_us = outage.from_us;
     // A process that ends closes its connections at once.
-    if (outage.kind == Outage::Kind::Down && !outage.signs.empty() &&
-        history_.events()[outage.signs.front()].reason == Reason::Closed)
-      return;
+    if (outage.kind == Outage::Kind::Down && is_closed_first(outage)) return;
     // The event says, or its kind implies, since when there was silence. For a new leader, this may be too late.
-    if (!outage.signs.empty() && waited_us(history_.events()[outage.signs.front()]) > 0 &&
-        !has_led(outage, first_us))
+    if (!outage.signs.empty() && waited_us(line(outage.signs.front())) > 0 && !has_led(outage, first_us))
       return;
     const TimeUs met_us = heard_.last_across(outage.members, first_us);
     for (const Event& event :
@@ -586,7 +586,7 @@ class Outages {
 
   // Whether etcd gave up a silent connection.
   bool is_given_up(EventIndex sign) const {
-    const Event& event = history_.events()[sign];
+    const Event& event = line(sign);
     return history_.process(event).dialect == Dialect::Etcd && event.reason == Reason::Timeout &&
            !event.out_of_date;
   }
@@ -594,11 +594,11 @@ class Outages {
   // When the connections broke that etcd gave up later.
   TimeUs given_up_us(const std::vector<EventIndex>& signs, TimeUs seen_us) const {
     if (signs.empty() || !is_given_up(signs.front())) return seen_us;
-    const TimeUs first_us = history_.events()[signs.front()].time_us;
+    const TimeUs first_us = line(signs.front()).time_us;
     TimeUs last_us = first_us;
     int streams = 0;
     for (const EventIndex sign : signs) {
-      const Event& event = history_.events()[sign];
+      const Event& event = line(sign);
       if (!is_given_up(sign) || event.time_us > first_us + kBeatUs) continue;
       streams += 2;  // one stream for entries, and one for other messages
       last_us = std::max(last_us, event.until_us > first_us + kBeatUs ? event.time_us : event.until_us);
@@ -623,7 +623,7 @@ class Outages {
     outage.from_us = given_up_us({together.front().sign}, from_us);
     outage.until_us = until_us;
     // If one of the two stops writing, the link is not the cause. Either its process or only its log has ended.
-    const TimeUs seen_us = history_.events()[worst->sign].time_us;
+    const TimeUs seen_us = line(worst->sign).time_us;
     for (const std::uint32_t member : {worst->self, worst->peer}) {
       const bool silent = history_.member(member).has_log() &&
                           !history_.tells_of(member, seen_us + kAwakeUs, history_.end_us());
@@ -671,7 +671,7 @@ bool was_sealed(const History& history, const std::vector<EventIndex>& signs) {
 }
 
 bool stays_sealed(const History& history, std::uint32_t process) {
-  const Process& one = history.collection().processes[process];
+  const Process& one = history.process(process);
   // A log that contains only errors does not show when the member was unsealed.
   return one.dialect == Dialect::Hashicorp && one.begins && !one.restored &&
          any_process(history, history.member_of(process),

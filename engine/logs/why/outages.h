@@ -27,6 +27,7 @@ struct Outage {
   bool was_asked = false;              // for Down: it was shut down and did not crash
   static constexpr std::size_t kMostSigns = 6;
 
+  EventIndex first_sign() const { return signs.empty() ? kNoEvent : signs.front(); }
   // False if the process ended at an unknown time after from_us.
   bool is_beginning_seen() const { return kind != Kind::Down || !signs.empty(); }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Searches in lists and in the events of a history.
+// Searches in the events of a history.
 
 #include <algorithm>
 #include <span>
@@ -22,32 +22,8 @@ inline EventIndex index_of(const History& history, const Event* event) {
   return event == nullptr ? kNoEvent : static_cast<EventIndex>(event - history.events().data());
 }
 
-// Returns null if no element passes the test.
-template <class List, class Test>
-auto* first_of(const List& list, const Test& test) {
-  const auto found = std::find_if(list.begin(), list.end(), test);
-  return found == list.end() ? nullptr : &*found;
-}
-template <class List, class Test>
-auto* last_of(const List& list, const Test& test) {
-  const auto found = std::find_if(list.rbegin(), list.rend(), test);
-  return found == list.rend() ? nullptr : &*found;
-}
-template <class List, class Test>
-bool any_of(const List& list, const Test& test) {
-  return std::any_of(list.begin(), list.end(), test);
-}
-template <class List, class Test>
-bool all_of(const List& list, const Test& test) {
-  return std::all_of(list.begin(), list.end(), test);
-}
-template <class T, class... Others>
-bool is_one_of(T value, Others... others) {
-  return ((value == others) || ...);
-}
-
 inline bool has_member(const std::vector<std::uint32_t>& members, std::uint32_t member) {
-  return std::find(members.begin(), members.end(), member) != members.end();
+  return is_in(members, member);
 }
 // Keeps the list sorted and without duplicates. Ignores kNobody.
 inline void add_member(std::vector<std::uint32_t>& members, std::uint32_t member) {
@@ -59,7 +35,7 @@ inline void add_member(std::vector<std::uint32_t>& members, std::uint32_t member
 template <class Test>
 bool any_process(const History& history, std::uint32_t member, const Test& test) {
   return any_of(history.member(member).processes,
-                [&](std::uint32_t index) { return test(history.collection().processes[index]); });
+                [&](std::uint32_t index) { return test(history.process(index)); });
 }
 inline bool shows_start(const Process& process) { return process.begins || process.restored; }
 inline bool is_start(const Event& event) { return is_one_of(event.kind, Kind::Started, Kind::Restored); }
@@ -75,7 +51,5 @@ inline bool knows_leader(const Event& event) {
 inline bool is_hashicorp(const History& history, const Event& event) {
   return history.process(event).dialect == Dialect::Hashicorp;
 }
-// Whether the program uses the format for all programs.
-inline bool is_own(Dialect dialect) { return is_one_of(dialect, Dialect::Own, Dialect::Trace); }
 
 }  // namespace raftarium::logs

@@ -41,6 +41,8 @@ class Reigns {
     bool tells_role = false;         // its log contains its roles
   };
 
+  const Event& line(EventIndex index) const { return history_.events()[index]; }
+
   // If a leader does not name its successor, it is the next leader.
   void name_heirs() {
     for (std::size_t i = 0; i + 1 < reigns_.size(); ++i) {
@@ -55,11 +57,11 @@ class Reigns {
   bool hands_over(std::uint32_t member, TimeUs time_us) const {
     const EventIndex begun = of_[member].transfer;
     return of_[member].heir != kNobody ||
-           (begun != kNoEvent && time_us - history_.events()[begun].time_us < kTransferUs);
+           (begun != kNoEvent && time_us - line(begun).time_us < kTransferUs);
   }
 
   void look(EventIndex at) {
-    const Event& event = history_.events()[at];
+    const Event& event = line(at);
     const std::uint32_t self = history_.self(event);
     const std::uint32_t peer = history_.peer(event);
     if (event.term > 0) of_[self].term = std::max(of_[self].term, event.term);
@@ -150,7 +152,7 @@ class Reigns {
   }
 
   void begin(EventIndex at, std::uint32_t member, std::uint64_t term, bool by_others) {
-    const TimeUs time_us = history_.events()[at].time_us;
+    const TimeUs time_us = line(at).time_us;
     // By their clocks, others may have reported the leader before it did.
     if (of_[member].leads != kNoEvent && !by_others) {
       Reign& known = reigns_[of_[member].leads];
@@ -177,7 +179,7 @@ class Reigns {
   // A reign ends without a line about its start, so it began before the logs.
   void led_before(EventIndex at, std::uint32_t member) {
     if (member == kNobody || of_[member].last != kNoEvent) return;
-    const Event& event = history_.events()[at];
+    const Event& event = line(at);
     const std::uint32_t self = history_.self(event);
     begin(at, member, 0, self != member);
     Reign& reign = reigns_.back();
@@ -186,10 +188,10 @@ class Reigns {
     reign.from_us = reign.before ? std::min(history_.process(event).first_us, event.time_us) : lost_us;
     const EventIndex higher = of_[member].higher;
     const bool told =
-        self == member && higher != kNoEvent && event.time_us - history_.events()[higher].time_us < kSoonUs;
+        self == member && higher != kNoEvent && event.time_us - line(higher).time_us < kSoonUs;
     if (told) {
-      reign.term = history_.events()[higher].term;
-      end(higher, member, Ending::HigherTerm, history_.peer(history_.events()[higher]));
+      reign.term = line(higher).term;
+      end(higher, member, Ending::HigherTerm, history_.peer(line(higher)));
     } else if (of_[member].removed != kNoEvent) {
       end(of_[member].removed, member, Ending::Removed, kNobody);
     } else if (self != member && of_[member].stepped != kNoEvent) {
@@ -207,7 +209,7 @@ class Reigns {
   void hear_of(EventIndex at, std::uint32_t self, std::uint32_t leader, std::uint64_t term) {
     if (leader == kNobody || is_known(leader, term)) return;
     if (leader == self) return hear_of_itself(at, self, term);
-    const TimeUs time_us = history_.events()[at].time_us;
+    const TimeUs time_us = line(at).time_us;
     const bool tells = history_.tells_of(leader, time_us);
     // The leader's own line is better, unless its log may have been filtered.
     if (tells && of_[leader].tells_role && (term == 0 || told_.count({leader, term}) > 0)) return;
@@ -220,7 +222,7 @@ class Reigns {
     Reign& reign = reigns_.back();
     const std::uint32_t first = history_.member(leader).processes.front();
     reign.before = true;
-    reign.from_us = std::min(history_.collection().processes[first].first_us, time_us);
+    reign.from_us = std::min(history_.process(first).first_us, time_us);
   }
 
   // If a member's other lines are missing, it may mention its own election as others do.
@@ -234,7 +236,7 @@ class Reigns {
       if (member == next || of_[member].leads == kNoEvent) continue;
       const Reign& reign = reigns_[of_[member].leads];
       const bool told = reign.by_others && reign.term == 0 && reign.begun != kNoEvent;
-      if (told && history_.self(history_.events()[reign.begun]) == witness) finish(member, at);
+      if (told && history_.self(line(reign.begun)) == witness) finish(member, at);
     }
   }
 
@@ -242,12 +244,12 @@ class Reigns {
     if (member == kNobody || of_[member].leads == kNoEvent) return;
     Reign& reign = reigns_[of_[member].leads];
     // Only others mentioned this leader, and they mentioned the next one long ago.
-    const TimeUs long_since_us = history_.events()[at].time_us - kSoonUs;
+    const TimeUs long_since_us = line(at).time_us - kSoonUs;
     const auto is_next = [&](const Reign& next) {
       return next.member != member && next.term > reign.term && next.from_us < long_since_us;
     };
     if (reign.by_others && any_of(reigns_, is_next)) return finish(member, at);
-    reign.until_us = history_.events()[at].time_us;
+    reign.until_us = line(at).time_us;
     reign.ending = ending;
     reign.other = other;
     reign.ended = at;
@@ -260,7 +262,7 @@ class Reigns {
     if (of_[member].last == kNoEvent) return;
     Reign& reign = reigns_[of_[member].last];
     const bool open = reign.ending == Ending::HigherTerm && reign.other == kNobody;
-    if (!open || history_.events()[at].time_us - reign.until_us > kMillisecondUs) return;
+    if (!open || line(at).time_us - reign.until_us > kMillisecondUs) return;
     reign.other = peer;
     reign.ended = at;
   }
@@ -272,7 +274,7 @@ class Reigns {
     Reign& reign = reigns_[of_[member].leads];
     of_[member].leads = of_[member].transfer = kNoEvent;
     of_[member].heir = kNobody;
-    reign.until_us = at == kNoEvent ? history_.end_us() : history_.events()[at].time_us;
+    reign.until_us = at == kNoEvent ? history_.end_us() : line(at).time_us;
     reign.ending = at == kNoEvent ? Ending::GoesOn : Ending::Unseen;
     reign.ended = at;
     for (const Reign& next : reigns_) {

@@ -102,17 +102,15 @@ std::vector<std::vector<std::uint32_t>> find_sides(const History& history, const
     // that does not report it was probably cut off.
     const auto suspicion = [&](const std::vector<std::uint32_t>& side) {
       const auto has = [&](std::uint32_t member) { return has_member(side, member); };
-      const auto lost = std::count_if(breaks.broken.begin(), breaks.broken.end(), [&](const Pair& pair) {
-        return has(pair.first) != has(pair.second);
-      });
+      const auto lost =
+          count_of(breaks.broken, [&](const Pair& pair) { return has(pair.first) != has(pair.second); });
       return std::pair(lost, !any_of(breaks.complaining, has));
     };
-    std::stable_sort(sides.begin(), sides.end(),
-                     [&](const auto& a, const auto& b) { return suspicion(a) < suspicion(b); });
+    sort_by(sides, suspicion);
     join_sides(sides, breaks.broken);
   }
   const auto weight = [&](const std::vector<std::uint32_t>& side) {
-    return std::pair(side.size(), std::count_if(side.begin(), side.end(), tells));
+    return std::pair(side.size(), count_of(side, tells));
   };
   std::stable_sort(sides.begin(), sides.end(),
                    [&](const auto& a, const auto& b) { return weight(a) > weight(b); });

@@ -30,7 +30,7 @@ void find_late_heartbeats(const History& history, std::vector<Outage>& found) {
     // etcd reports only syncs of a second or more, so a short delay may well come from the disk.
     const bool missed = event.duration_us >= 2 * timeout_us ||
                         any_of(between(history, from_us, event.time_us), seeks_votes);
-    if (!slow_disk && (missed || is_own(history.process(event).dialect)))
+    if (!slow_disk && (missed || is_generic(history.process(event).dialect)))
       add_stall(found, self, from_us, event.time_us, {index_of(history, &event)});
   }
 }

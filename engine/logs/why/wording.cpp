@@ -3,7 +3,6 @@
 #include <cstdlib>
 
 #include "base/text.h"
-#include "logs/why/knowledge.h"
 
 namespace raftarium::logs {
 
@@ -131,12 +130,10 @@ std::string check_slot(std::string_view text, const Phrases& phrases) {
   if (!is_condition && !lists(kFieldsOfFacts, slot.field))
     return base::text("expected one of ", kFieldsOfFacts, ", got \"", slot.field, '"');
   const std::string_view condition = is_condition ? text.substr(1) : slot.question;
-  if (lists("repeats,several,fell", condition) || (condition.empty() && !is_condition)) return {};
-  for (const std::string_view fact : alternatives(condition)) {
-    if (std::string mistake = check_question(fact.substr(fact.starts_with('!') ? 1 : 0)); !mistake.empty())
-      return mistake;
-  }
-  return {};
+  if (lists("repeats,several,fell", condition) || condition.starts_with("told:") ||
+      (condition.empty() && !is_condition))
+    return {};
+  return check_condition(condition);
 }
 
 }  // namespace
@@ -148,11 +145,11 @@ std::string duration(TimeUs us) {
     const std::string part = rounded % 10 == 0 ? std::string() : '.' + std::to_string(rounded % 10);
     return std::to_string(rounded / 10) + part + name;
   };
-  constexpr TimeUs kSecond = 1'000'000;
-  if (us < kSecond) return std::to_string((us + 500) / 1000) + " ms";
-  if (us < 120 * kSecond) return tenths(us, kSecond, " s");
-  if (us < 7200 * kSecond) return std::to_string((us + 30 * kSecond) / (60 * kSecond)) + " min";
-  const TimeUs minutes = (us + 30 * kSecond) / (60 * kSecond);
+
+  if (us < kSecondUs) return std::to_string((us + 500) / 1000) + " ms";
+  if (us < 120 * kSecondUs) return tenths(us, kSecondUs, " s");
+  if (us < 7200 * kSecondUs) return std::to_string((us + 30 * kSecondUs) / (60 * kSecondUs)) + " min";
+  const TimeUs minutes = (us + 30 * kSecondUs) / (60 * kSecondUs);
   const std::string rest = minutes % 60 == 0 ? std::string() : " " + std::to_string(minutes % 60) + " min";
   return std::to_string(minutes / 60) + " h" + rest;
 }
