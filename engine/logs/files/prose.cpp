@@ -73,7 +73,8 @@ std::size_t end_of_speaker(std::string_view line) {
 // If a quotation begins at `at`, returns the mark that will close it.
 std::string_view quote_before(std::string_view line, std::size_t at) {
   static constexpr std::pair<std::string_view, std::string_view> kQuotes[] = {
-      {"`", "`"}, {" \"", "\""}, {" '", "'"}, {" \xe2\x80\x9c", "\xe2\x80\x9d"}};
+      {"`", "`"},    {"**", "**"}, {"__", "__"},
+      {" \"", "\""}, {" '", "'"},  {" \xe2\x80\x9c", "\xe2\x80\x9d"}};
   for (const auto& [opens, closes] : kQuotes) {
     if (line.substr(0, at).ends_with(opens)) return closes;
   }

@@ -51,6 +51,8 @@ TEST_CASE("headings, sentences and commands that quote a message are no events")
       "It says '" + kElected + "'.",
       "It says \xe2\x80\x9c" + kElected + "\xe2\x80\x9d again.",
       "I think that at 2026-03-01 10:00:05 " + kQuoted + "\n\n" + kElected,
+      "**" + kElected + "**",
+      "__" + kElected + "__",
       "- " + kElected,
       "`" + kElected + "\n`",
       "> ```text\n> " + kElected + "\n> ```",
