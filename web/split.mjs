@@ -47,13 +47,33 @@ export async function split(tool, program, scenarios) {
     writeFileSync(file('called'), called);
     run('wasm-split', whole, `--profile=${file('called')}`, '--placeholder-namespace=later',
       '-o1', file('first'), '-o2', file('rest'));
-    run('wasm-dis', file('first'), '-o', file('text'));
-    writeFileSync(file('text'), withOnePlaceholder(readFileSync(file('text'), 'latin1')), 'latin1');
-    run('wasm-as', file('text'), '-o', file('first'));
-    return [readFileSync(file('first')), readFileSync(file('rest'))];
+    const rewritten = (part, change) => {
+      run('wasm-dis', file(part), '-o', file('text'));
+      writeFileSync(file('text'), change(readFileSync(file('text'), 'latin1')), 'latin1');
+      run('wasm-as', file('text'), '-o', file(part));
+      return readFileSync(file(part));
+    };
+    return [rewritten('first', (text) => withOnePlaceholder(alikeTogether(text))), rewritten('rest', alikeTogether)];
   } finally {
     rmSync(folder, { recursive: true });
   }
+}
+
+// Orders the functions so that they compress better: those with floating point apart from the others, and those that
+// begin alike next to each other. The most called ones get the numbers below 128, which take one byte.
+function alikeTogether(text) {
+  const functions = /^ \(func [^]*?\n \)\n/gm;
+  const calls = new Map();
+  for (const [, name] of text.matchAll(/\(call (\$[^\s)]+)/g)) calls.set(name, (calls.get(name) ?? 0) + 1);
+  const all = (text.match(functions) ?? []).map((code) => {
+    const hasFloats = (code.match(/f(32|64)\./g)?.length ?? 0) * 400 > code.length;
+    const shape = code.replace(/^.*\n( +\(local .*\n)*/, '').replace(/\$[\w$]+|[\s()]+|offset=\d+|-?\d{3,}/g, '');
+    return { code, key: Number(hasFloats) + shape, calls: calls.get(/\$\S+/.exec(code)[0]) ?? 0 };
+  });
+  const imported = text.match(/^ \(import "(?!later").*\(func /gm)?.length ?? 0;
+  const often = all.sort((a, b) => b.calls - a.calls).splice(0, Math.max(0, 128 - imported));
+  const ordered = [...often, ...all.sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key))];
+  return text.replace(functions, () => ordered.shift().code);
 }
 
 // wasm-split imports one placeholder for each function of the second part that is in the first part's table, which
