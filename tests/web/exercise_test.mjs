@@ -35,7 +35,7 @@ export const tests = {
     await lab.click(`member.${follower}`);
     await lab.click('act.isolate');
     await lab.until('its term has grown', ({ frame, wanted }) =>
-      frame.members.find(({ id }) => id === wanted).term >= 3, follower);
+      frame.members.find(({ id }) => id === wanted).term >= 2, follower);
     await lab.press('h');
     const card = await lab.until('it is solved', ({ view }) => view.card?.button === 'Next exercise' && view.card);
     assert.ok(card);

@@ -4,6 +4,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
+export const name = 'grading';
+
 const given = (name) => fileURLToPath(new URL(`../grading/files/${name}`, import.meta.url));
 const loaded = (lab) => lab.page.evaluate(() =>
   performance.getEntriesByType('resource').map(({ name }) => name).join());
@@ -15,7 +17,7 @@ async function saved(page, button) {
 }
 
 export const tests = {
-  'grading: a roster and an archive become a table': async ({ open, picture }) => {
+  'a roster and an archive become a table': async ({ open, picture }) => {
     const lab = await open('?set=longest_log+split_vote+four_servers&title=Week+3');
     const { page } = lab;
     assert.doesNotMatch(await loaded(lab), /grader|former/, 'students do not load the grader');
@@ -36,7 +38,7 @@ export const tests = {
     await page.waitForSelector('#grading', { state: 'detached' });
   },
 
-  'grading: a link opens the dialog, and files are added one by one': async ({ open }) => {
+  'a link opens the dialog, and files are added one by one': async ({ open }) => {
     const { page } = await open('?grade');
     await page.waitForSelector('#grading-told >> text=Add the hand-ins');
     await page.setInputFiles('#grading-files', given('week_3_ben.docx'));
@@ -45,7 +47,7 @@ export const tests = {
     assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,.*handed in as 0012345/);
   },
 
-  'grading: a hand-in of an earlier release is shown with its exercise of that time': async ({ open }) => {
+  'a hand-in of an earlier release is shown with its exercise of that time': async ({ open }) => {
     const lab = await open('?scenario=first_election');
     await lab.page.setInputFiles('#files', given('siobhan_types_her_email.json'));
     await lab.until('it is judged', ({ view }) => /^(Solved|.*Right\.)/.test(view.card?.verdict));

@@ -115,7 +115,8 @@ base::Status App::open_exercise(const std::string& name, bool anew) {
 base::Status App::open_linked_exercise(const std::string& name) {
   base::Status opened = open_exercise(name);
   if (opened.ok() && !work_.has_chosen_student()) ask_for_student(name);
-  if (opened.ok()) say(text::kOpenedWithoutWork, false);
+  // The question for the id says it too, and a notice would cover its field.
+  if (opened.ok() && work_.has_chosen_student()) say(text::kOpenedWithoutWork, false);
   return opened;
 }
 

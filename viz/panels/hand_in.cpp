@@ -118,7 +118,9 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   const float room = width - 2 * kMargin;
   const Pen words = ui.regular(type::kBody, ui.theme().text);
   const Tally tally = tally_of(chrome);
-  const Says says = says_of(chrome, tally);
+  Says says = says_of(chrome, tally);
+  if (!selection.for_whom.empty() && !chrome.set)
+    says.after.emplace_back("This is the exercise itself. It has no work in it.");
   const bool known = !chrome.student.empty();
   const bool buttons = known || !selection.for_whom.empty();
   const float height = kHead + height_of(says.before, words, room) + target + kBetween +

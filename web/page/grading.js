@@ -9,6 +9,7 @@ const fieldStyle = 'display: block; box-sizing: border-box; width: 100%; min-hei
   'padding: 0 12px; border: 1px solid var(--line); border-radius: 6px; background: var(--ground); color: inherit; ' +
   'font: inherit; font-size: 16px';
 const cellStyle = 'padding: 6px 12px 6px 0; border-top: 1px solid var(--line); text-align: left; vertical-align: top';
+const wrapping = 'overflow-wrap: anywhere; min-width: 7em';
 
 // Children that are strings stay text.
 function element(tag, properties = {}, ...children) {
@@ -52,7 +53,7 @@ async function graded(binary, files, { set, column, points }) {
 // Doubts come first, then ids that were only written in another way.
 function tableOf(rows) {
   const row = (tag, cells) => element('tr', {}, ...cells.map((cell, i) =>
-    element(tag, { css: `${cellStyle}; ${i === 1 ? 'white-space: nowrap' : 'overflow-wrap: break-word'}` }, cell)));
+    element(tag, { css: `${cellStyle}; ${i === 1 ? 'white-space: nowrap' : wrapping}` }, cell)));
   const weight = ([, , remarks]) => Number(remarks !== '') + Number(!/^(handed in as [^,;]*)?$/.test(remarks));
   const sorted = [...rows].sort((a, b) => weight(b) - weight(a));
   return element('table', { id: 'grading-table', css: 'width: 100%; border-collapse: collapse' },
