@@ -11,7 +11,7 @@ raftarium_module(
     explore/search.cpp
     bugs/bug_hunt.cpp bugs/bug_searches.cpp
   HEADERS
-    common/failure.h
+    common/failure.h common/workers.h
     storms/coverage.h storms/fuzz.h storms/profile.h storms/shorten.h storms/storm.h storms/tally.h
     explore/explore.h explore/search.h
     bugs/bug_hunt.h

@@ -21,7 +21,7 @@ raftarium_module(
     telling/narration_waits.h telling/rules.h
     timeline/causes.h timeline/deeds.h timeline/kept_session.h timeline/moments.h timeline/play.h timeline/run.h
     timeline/timeline.h timeline/trace.h
-    exports/export.h exports/export_text.h
+    exports/export.h exports/export_svg.h exports/export_text.h
   DEPENDS json sim member raft kv base glossary md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_options(raftarium_lab PRIVATE ${RAFTARIUM_SMALL_FLAGS})

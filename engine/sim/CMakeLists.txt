@@ -7,6 +7,7 @@ raftarium_module(
     act_checks.cpp acts_in_vain.cpp command.cpp event.cpp faults.cpp fields.cpp nemesis.cpp violations.cpp
     world_config.cpp
   HEADERS
-    checkers.h command.h event.h faults.h fields.h linearizability.h network.h quorum.h world.h world_config.h
+    agenda.h checkers.h command.h event.h faults.h fields.h linearizability.h network.h quorum.h violations.h world.h
+    world_config.h
   DEPENDS member storage raft kv base)
 target_compile_options(raftarium_sim PRIVATE ${RAFTARIUM_STEP_FLAGS})

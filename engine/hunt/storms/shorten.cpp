@@ -69,15 +69,20 @@ class Shortener {
     end_us = std::min(end_us, lab::kMaxDurationUs);
     for (std::uint64_t i = 0; i < seeds_ && has_time(); ++i) {
       if (i > 0) give_seed(candidate, ++last_seed_);
-      Trial trial(candidate, options_.target);
-      trial.finish(end_us);
+      const Tried tried = options_.play ? options_.play(candidate) : play(candidate, end_us);
       ++best_.tries;
-      steps_ += kStepsOfAStart + trial.world().steps();
-      if (!trial.failure()) continue;
-      keep(std::move(candidate), trial);
+      steps_ += tried.steps;
+      if (!tried.failure) continue;
+      keep(std::move(candidate), tried);
       return true;
     }
     return false;
+  }
+
+  Tried play(const lab::Scenario& candidate, sim::TimeUs end_us) const {
+    Trial trial(candidate, options_.target);
+    trial.finish(end_us);
+    return {trial.failure(), trial.effective(), kStepsOfAStart + trial.world().steps()};
   }
 
   static void give_seed(lab::Scenario& scenario, std::uint64_t seed) {
@@ -86,8 +91,8 @@ class Shortener {
   }
 
   // Leaves out actions that had no effect, and the time after the failure.
-  void keep(lab::Scenario candidate, const Trial& trial) {
-    const std::vector<std::uint32_t>& effective = trial.effective();
+  void keep(lab::Scenario candidate, const Tried& tried) {
+    const std::vector<std::uint32_t>& effective = tried.effective;
     std::vector<lab::Action> kept;
     for (std::size_t i = 0; i < candidate.actions.size(); ++i) {
       const bool counts =
@@ -95,7 +100,7 @@ class Shortener {
       if (counts) kept.push_back(std::move(candidate.actions[i]));
     }
     candidate.actions = std::move(kept);
-    best_.failure = *trial.failure();
+    best_.failure = *tried.failure;
     candidate.duration_us = std::max(best_.failure.time_us, kMsUs);
     best_.scenario = std::move(candidate);
     ++gains_;

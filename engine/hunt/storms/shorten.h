@@ -5,6 +5,8 @@
 // therefore gets several seeds before it is given up.
 
 #include <cstdint>
+#include <optional>
+#include <vector>
 
 #include "base/function_ref.h"
 #include "hunt/common/failure.h"
@@ -18,6 +20,13 @@ struct Shortened {
   std::uint64_t tries = 0;
 };
 
+// The result of playing one candidate.
+struct Tried {
+  std::optional<Failure> failure;
+  std::vector<std::uint32_t> effective;  // numbers of the actions that had an effect, from 1
+  std::uint64_t steps = 0;
+};
+
 struct ShortenOptions {
   Target target{};
   // The scenario begins with this many actions of an opening that ends at target.from_us. If that is not 0, they stay,
@@ -25,6 +34,8 @@ struct ShortenOptions {
   std::size_t opening_actions = 0;
   // The work to spend, in steps of worlds. The result depends on it, but not on the machine.
   std::uint64_t most_steps = 60'000'000;
+  // Plays candidates in something else than a world of our engine. It decides which failures count. May be empty.
+  base::FunctionRef<Tried(const lab::Scenario&)> play{};
 };
 
 // `go_on` is asked before each try with the fewest actions so far, and may be empty. If it returns false, the best

@@ -83,6 +83,7 @@ const char* look_of(raft::MessageType type) {
 }
 
 std::string title_of(const sim::Event& event) {
+  if (!event.text.empty()) return event.text;
   std::string title =
       std::string(raft::describe(event.message_type)) + " of term " + std::to_string(event.term.value());
   if (event.message_entries > 0) title += ", " + std::to_string(event.message_entries) + " entries";
@@ -112,11 +113,11 @@ std::int64_t SpaceTimeDiagram::y(raft::NodeId node) const {
 }
 
 void SpaceTimeDiagram::add(const sim::World& world) {
-  for (const sim::Event& event : world.events()) note(world, event);
+  for (const sim::Event& event : world.events()) note(event);
   note_spans(world);
 }
 
-void SpaceTimeDiagram::note(const sim::World& world, const sim::Event& event) {
+void SpaceTimeDiagram::note(const sim::Event& event) {
   using Kind = sim::Event::Kind;
   using RaftKind = raft::Event::Kind;
   switch (event.kind) {
@@ -164,23 +165,28 @@ void SpaceTimeDiagram::note(const sim::World& world, const sim::Event& event) {
                         "violation", event.text});
       return;
     default:
-      (void)world;
       return;
   }
 }
 
 void SpaceTimeDiagram::note_spans(const sim::World& world) {
   for (const raft::NodeId node : world.members()) {
-    auto& lane = lanes_[node.value() - 1];
+    const auto& lane = lanes_[node.value() - 1];
     const member::Member& member = world.member(node);
     const raft::Term term = member.running() ? member.node().term() : lane.back().term;
     const char* look = world.process(node) == sim::ProcessState::Crashed  ? "crashed"
                        : world.process(node) == sim::ProcessState::Paused ? "paused"
                                                                           : "running";
-    if (lane.back().term == term && std::string_view(lane.back().look) == look) continue;
-    lane.back().until_us = world.now_us();
-    lane.push_back({world.now_us(), end_us_, term, look});
+    note_span(node, world.now_us(), term, look);
   }
+}
+
+void SpaceTimeDiagram::note_span(raft::NodeId node, sim::TimeUs time_us, raft::Term term,
+                                 const char* look) {
+  auto& lane = lanes_[node.value() - 1];
+  if (lane.back().term == term && std::string_view(lane.back().look) == look) return;
+  lane.back().until_us = time_us;
+  lane.push_back({time_us, end_us_, term, look});
 }
 
 void SpaceTimeDiagram::write(ExportText& out) const {

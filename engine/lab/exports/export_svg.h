@@ -1,5 +1,5 @@
 #pragma once
-// Draws a space-time diagram as SVG: a line per member, time from left to right, messages as arrows. Private to lab/.
+// Draws a space-time diagram as SVG: a line per member, time from left to right, messages as arrows.
 
 #include <map>
 #include <string>
@@ -15,6 +15,9 @@ class SpaceTimeDiagram {
  public:
   SpaceTimeDiagram(const Scenario& scenario, const ExportOptions& options);
   void add(const sim::World& world);
+  // For runs without a world. `look` is "running", "paused" or "crashed". A message's text replaces its title.
+  void note(const sim::Event& event);
+  void note_span(raft::NodeId node, sim::TimeUs time_us, raft::Term term, const char* look);
   void write(ExportText& out) const;
 
  private:
@@ -47,7 +50,6 @@ class SpaceTimeDiagram {
   std::int64_t x(sim::TimeUs time_us) const;
   std::int64_t y(raft::NodeId node) const;
   void note_spans(const sim::World& world);
-  void note(const sim::World& world, const sim::Event& event);
   void write_lanes(ExportText& out) const;
   void write_arrows(ExportText& out) const;
   void write_marks(ExportText& out) const;
