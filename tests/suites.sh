@@ -8,7 +8,7 @@ failures=()
 # `./raftarium test` runs the verdict: whether this build can be trusted. --full runs the rest.
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
-full_suites="tidy-new hunt asan fuzz desktop cluster incidents golden consumer wasm web"
+full_suites="tidy-new hunt check asan fuzz desktop cluster incidents golden consumer wasm web"
 long_suites="bugs tsan"
 named_suites="debug tidy"  # run only by their names
 # These mostly wait, so the next suite starts beside them. Programs that draw use a core even while they wait, so no
@@ -195,6 +195,11 @@ suite_hunt() {
   built "hunt" release raftarium-cli || return 0
   storms release build/release/bin/raftarium-cli
   count "fuzz, explore and bugs" python3 tests/hunt/commands.py build/release/bin/raftarium-cli
+}
+
+suite_check() {
+  built "check" release raftarium-cli raftarium-engine-node || return 0
+  count "programs of others" python3 tests/check/check.py build/release/bin ${longest:+--long}
 }
 
 # as_test COMMAND...: a command that passes if it ends with 0.

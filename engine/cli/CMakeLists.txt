@@ -2,14 +2,15 @@
 set(native)
 if(NOT EMSCRIPTEN)
   set(native data_directory.cpp grade.cpp hand_in_files.cpp logs.cpp wal.cpp)
+  list(APPEND native check.cpp export_recording.cpp grade_programs.cpp program_files.cpp)
 endif()
 raftarium_module(
   NAME cli
   SOURCES
     bugs.cpp exercise.cpp explore.cpp export.cpp fuzz.cpp hunting.cpp printable_stream.cpp run.cpp share.cpp
     stopwatch.cpp usage.cpp ${native}
-  HEADERS commands.h hunts.h printable_stream.h usage.h
-  DEPENDS archive classroom hunt logs lab sim storage
+  HEADERS commands.h hunts.h printable_stream.h programs.h usage.h
+  DEPENDS archive check classroom hunt logs lab sim storage
   EXCEPTIONS)
 
 raftarium_executable(NAME raftarium-cli SOURCES main.cpp DEPENDS cli EXCEPTIONS)
@@ -35,6 +36,13 @@ if(NOT EMSCRIPTEN AND NOT RAFTARIUM_SANITIZE)
     COMMAND ${CMAKE_COMMAND} -E copy ${CMAKE_CURRENT_SOURCE_DIR}/autograder/setup.sh
             ${CMAKE_CURRENT_SOURCE_DIR}/autograder/run_autograder ${folder}
     COMMAND ${CMAKE_COMMAND} -E tar cf ${CMAKE_BINARY_DIR}/bin/autograder.zip --format=zip
+            setup.sh run_autograder raftarium
+    WORKING_DIRECTORY ${folder} VERBATIM)
+  # The same program with the scripts for `grade --programs`.
+  add_custom_command(TARGET raftarium-autograder POST_BUILD
+    COMMAND ${CMAKE_COMMAND} -E copy ${CMAKE_CURRENT_SOURCE_DIR}/autograder/programs/setup.sh
+            ${CMAKE_CURRENT_SOURCE_DIR}/autograder/programs/run_autograder ${folder}
+    COMMAND ${CMAKE_COMMAND} -E tar cf ${CMAKE_BINARY_DIR}/bin/autograder_programs.zip --format=zip
             setup.sh run_autograder raftarium
     WORKING_DIRECTORY ${folder} VERBATIM)
 endif()

@@ -47,11 +47,8 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> two_numbers(std::string_v
 base::Result<hunt::Seeds> read_seeds(const FuzzRequest& request) {
   hunt::Seeds seeds{1, request.target.minutes > 0 ? hunt::kMaxSeed : 1000};
   if (!request.seeds.empty()) {
-    const auto range = two_numbers(request.seeds, "..");
-    if (!range || range->first > range->second || range->second > hunt::kMaxSeed) {
-      return base::Error{base::text("--seeds: expected a seed, or FIRST..LAST as in 1..1000, up to ",
-                                    hunt::kMaxSeed, ", got \"", request.seeds, "\"")};
-    }
+    const auto range = read_seed_range(request.seeds);
+    if (!range) return range.error();
     std::tie(seeds.first, seeds.last) = *range;
   }
   if (request.shard.empty()) return seeds;
@@ -325,6 +322,13 @@ class Fuzzing {
 };
 
 }  // namespace
+
+base::Result<std::pair<std::uint64_t, std::uint64_t>> read_seed_range(const std::string& text) {
+  const auto range = two_numbers(text, "..");
+  if (range && range->first <= range->second && range->second <= hunt::kMaxSeed) return *range;
+  return base::Error{base::text("--seeds: expected a seed, or FIRST..LAST as in 1..1000, up to ",
+                                hunt::kMaxSeed, ", got \"", text, "\"")};
+}
 
 int fuzz(const FuzzRequest& request, std::ostream& out, std::ostream& err) {
   if (!request.merge.empty()) return merge_shards(request, out, err);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <iosfwd>
 #include <string>
+#include <utility>
 
 #include "base/result.h"
 #include "cli/hunts.h"
@@ -13,6 +14,8 @@ namespace raftarium::cli {
 
 std::size_t jobs_of(const HuntOptions& options);
 std::string grouped(std::uint64_t number);  // "1,234,567"
+// "7" or "1..1000": the first and the last seed.
+base::Result<std::pair<std::uint64_t, std::uint64_t>> read_seed_range(const std::string& text);
 // An unknown name's error lists the known ones.
 base::Result<raft::Bug> read_bug(const std::string& name);
 // `scenario` may be null if clusters are random.

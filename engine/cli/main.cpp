@@ -1,5 +1,6 @@
 // raftarium-cli: the command line.
 
+#include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <iostream>
@@ -10,6 +11,7 @@
 #include "cli/commands.h"
 #include "cli/hunts.h"
 #include "cli/printable_stream.h"
+#include "cli/programs.h"
 #include "cli/usage.h"
 
 namespace {
@@ -116,6 +118,67 @@ CLI::App* add_bugs(CLI::App& program, raftarium::cli::BugsRequest& request) {
   add_hunt_options(*bugs, request.options);
   return bugs;
 }
+
+#ifndef __EMSCRIPTEN__
+CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
+  CLI::App* check = program.add_subcommand(
+      "check", "Test your own Raft, in any language: check [OPTIONS] -- PROGRAM; exit code 1 if it fails");
+  CLI::Option* file =
+      check->add_option("file", request.file, "Scenario or recording to play instead of storms");
+  CLI::Option* seed = check->add_option("--seed", request.seed, "Play this one run, without shortening it")
+                          ->check(number("a seed", 0, (std::int64_t{1} << 53) - 1));
+  check->add_option("--seeds", request.seeds, "FIRST..LAST (default: 1..20; in real time: 1)")
+      ->excludes(seed);
+  CLI::Option* stage = check->add_option(
+      "--stage", request.stage, "Stage of the course kit: election, replication, persistence or reads");
+  check
+      ->add_option(
+          "--profile", request.profile,
+          "Kind of storm: calm, network, clocks, disks, storm or liveness (default: storm; in real "
+          "time: network)")
+      ->excludes(stage, file);
+  check->add_option("--servers", request.servers, "Servers in a storm (default: 3 to 5, by the seed)")
+      ->check(number("servers", 1, raftarium::sim::kMaxMembers))
+      ->excludes(file);
+  check
+      ->add_option(
+          "--election-ms", request.election_ms,
+          "Your shortest election timeout; faults last in proportion (default: 150; in real time: 1000)")
+      ->check(number("milliseconds", 60, 5000));
+  check->add_flag("--story", request.story, "Print the whole run, with the program's standard error");
+  check->add_option("--record", request.record, "Write the recording to this file, even if the run passes");
+  check->add_option("--out", request.out,
+                    "Folder for the files of a failed run (default: the current one)");
+  check
+      ->add_option("--shorten-seconds", request.shorten_seconds,
+                   "Longest time for shortening; 0: save the run as it is (default: 60)")
+      ->check(number("seconds", 0, 86'400));
+  check
+      ->add_option("--answer-seconds", request.program.answer_seconds,
+                   "Longest real time for init_ok and for each tick_ok (default: 10)")
+      ->check(number("seconds", 1, 86'400));
+  check
+      ->add_option("--run-seconds", request.program.run_seconds,
+                   "Longest real time for a run in virtual time; 0: no limit (default: 300)")
+      ->check(number("seconds", 0, 86'400));
+  check
+      ->add_option("--memory-mb", request.program.memory_mb,
+                   "Memory of each process; 0: no limit (default: 2048)")
+      ->check(number("megabytes", 0, 4'000'000));
+  add_hunt_options(*check, request.options);
+  return check;
+}
+
+void add_program_grading(CLI::App& grade, raftarium::cli::ProgramGrading& grading) {
+  CLI::Option* programs = grade.add_flag(
+      "--programs", grading.is_wanted, "The hand-ins are programs for the course kit: build and run them");
+  for (const char* other : {"--roster", "--set", "--column", "--points", "--exercises", "--metadata"})
+    programs->excludes(other);
+  grade.add_option("--stage", grading.stages, "With --programs: grade only this stage; may be repeated")
+      ->allow_extra_args(false)
+      ->needs(programs);
+}
+#endif
 
 }  // namespace
 
@@ -231,6 +294,17 @@ int main(int argc, char** argv) {
   grade->add_option("--metadata", to_grade.metadata,
                     "Gradescope's submission_metadata.json, which names the students");
 
+  cli::ProgramGrading program_grading;
+  add_program_grading(*grade, program_grading);
+  cli::CheckRequest to_check;
+  const CLI::App* check = add_check(program, to_check);
+  // Everything after "--" is the command line of the program to check.
+  char** const dashes = std::find(argv, argv + argc, std::string_view("--"));
+  if (dashes != argv + argc && argv[1] == std::string_view("check")) {
+    to_check.program.words.assign(dashes + 1, argv + argc);
+    argc = static_cast<int>(dashes - argv);
+  }
+
   cli::LogsRequest logs_request;
   CLI::App* logs =
       program.add_subcommand("logs", "Read logs of a real cluster: who led, what failed, and why");
@@ -292,6 +366,11 @@ int main(int argc, char** argv) {
     return 2;
   }
 #ifndef __EMSCRIPTEN__
+  if (*check) return ended(out, cli::check_program(to_check, out, err));
+  if (program_grading.is_wanted)
+    return ended(out, cli::grade_programs(to_grade, program_grading, out, err));
+  if (const auto status = *export_it ? cli::export_recording(request, out, err) : std::nullopt)
+    return ended(out, *status);
   if (*grade) return ended(out, cli::grade(to_grade, out, err));
   if (*logs) return ended(out, cli::read_logs(logs_request, out, err));
   if (*wal) return ended(out, cli::wal(log, out, err));

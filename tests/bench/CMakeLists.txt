@@ -7,6 +7,11 @@ raftarium_executable(NAME raftarium-bench-world SOURCES world.cpp DEPENDS bench 
 raftarium_executable(NAME raftarium-bench-classroom SOURCES classroom.cpp DEPENDS bench classroom)
 if(NOT EMSCRIPTEN)
   raftarium_executable(NAME raftarium-bench-hunt SOURCES hunt.cpp DEPENDS bench hunt)
+  raftarium_executable(NAME raftarium-bench-check SOURCES check.cpp DEPENDS bench check)
+  add_dependencies(raftarium-bench-check raftarium-engine-node)
+  target_compile_definitions(raftarium-bench-check PRIVATE
+    RAFTARIUM_ENGINE_NODE="$<TARGET_FILE:raftarium-engine-node>"
+    RAFTARIUM_PAPER_RAFT="${PROJECT_SOURCE_DIR}/tests/check/paper_raft.py")
   raftarium_executable(NAME raftarium-bench-logs SOURCES logs.cpp DEPENDS bench logs base)
   raftarium_executable(NAME raftarium-bench-wal SOURCES wal.cpp DEPENDS bench storage raft base)
 endif()

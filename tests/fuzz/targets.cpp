@@ -13,7 +13,8 @@ const std::vector<Target>& targets() {
                                                {"scenario", scenario},
                                                {"link", link},
                                                {"grading", grading},
-                                               {"log_files", log_files}};
+                                               {"log_files", log_files},
+                                               {"recording", recording}};
   return kTargets;
 }
 

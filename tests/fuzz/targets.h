@@ -26,6 +26,7 @@ void peer(Input input);        // a running member gets arbitrary messages
 void scenario(Input input);    // a scenario file is parsed, written and parsed again
 void log_files(Input input);   // logs of a cluster are read, explained and written in every form
 void grading(Input input);     // a file is read as a roster, as a set, and as hand-ins
+void recording(Input input);   // a recording of a foreign program is read and written in every form
 void link(Input input);  // a link is opened; if the first byte is odd, the rest is its decoded content
 
 struct Target {

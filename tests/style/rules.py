@@ -29,35 +29,41 @@ ENGINE_ARROWS = {
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "logs": {"archive", "lab", "json", "sim", "raft", "base"},
+    "check": {"hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
     "classroom": {"archive", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
-    "cli": {"archive", "classroom", "hunt", "logs", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
+    "cli": {"archive", "check", "classroom", "hunt", "logs", "lab", "json", "sim", "member", "raft", "storage", "kv",
+            "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
     "viz": ENGINE_ARROWS["classroom"] | {"classroom", "fonts"},
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
-    "desktop": ENGINE_ARROWS["classroom"] | {"classroom", "cluster", "logs", "viz", "incident", "fonts"},
-    "web": {"classroom", "json", "viz", "incident", "logs", "base", "fonts"},
+    "watch": {"viz", "check", "lab", "sim", "raft", "base"},
+    "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
+                                             "fonts"},
+    "web": {"classroom", "json", "viz", "incident", "watch", "check", "logs", "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
-WITHIN_VIZ = ("incident", "desktop")
+WITHIN_VIZ = ("incident", "watch", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
     "engine/lab": ("scenario", "telling", "timeline", "exports"),
     "engine/hunt": ("common", "storms", "explore", "bugs"),
     "engine/logs": ("lines", "files", "merge", "why", "tell"),
-    "viz": ("drawing", "frame", "actions", "panels", "app", "incident", "desktop"),
+    "engine/check": ("record", "judge", "run", "search"),
+    "viz": ("drawing", "frame", "actions", "panels", "app", "incident", "watch", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
-EMBEDDING = {"hunt", "lab", "classroom", "logs", "cli", "viz", "desktop", "web", "fonts"}
+EMBEDDING = {"check", "hunt", "lab", "classroom", "logs", "cli", "viz", "desktop", "web", "fonts"}
 
 # External libraries: prefix of their includes -> folders that may use them. The first match decides.
 MAINS = ("engine/cli/main.cpp", "engine/cluster/main.cpp", "viz/desktop/main.cpp", "tests/bench/",
          "tests/datadriven/main.cpp")
+PROCESS = "engine/check/run/process.cpp"  # starts foreign programs
 LIBRARIES = {
     "nlohmann/": ("engine/json/", "engine/lab/", "engine/hunt/", "engine/logs/", "engine/classroom/", "engine/cli/",
-                  "tests/"),
+                  "tests/", "assets/kit/"),
     "CLI/": ("engine/cli/",) + MAINS,
     "imgui": ("viz/", "web/", "tests/unit/viz/", "tests/bench/viz.cpp"),
     "asio/": ("engine/cluster/", "tests/unit/cluster/"),
@@ -76,11 +82,14 @@ LIBRARIES = {
     "raft.h": ("tests/bench/",),       # canonical raft, for comparison
     "raft/fixture.h": ("tests/bench/",),
     # POSIX, for the real disk and for programs.
-    "fcntl.h": ("engine/storage/", "tests/"),
-    "unistd.h": ("engine/storage/", "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
+    "fcntl.h": ("engine/storage/", PROCESS, "tests/"),
+    "unistd.h": ("engine/storage/", PROCESS, "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
+    "grp.h": (PROCESS,),
+    "poll.h": (PROCESS,),
+    "sched.h": (PROCESS,),
     "dirent.h": ("engine/storage/", "tests/"),
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
-    "sys/": ("engine/storage/", "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
+    "sys/": ("engine/storage/", PROCESS, "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
     "netinet/": ("engine/cluster/", "tests/bench/"),
 }
 _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")
@@ -292,7 +301,7 @@ _OUTPUT = [
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
 _MAY_PRINT = ("engine/cli/", "engine/base/check.cpp")
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
-_REAL = ("engine/cluster/", "engine/cli/stopwatch.cpp")
+_REAL = ("engine/cluster/", "engine/cli/stopwatch.cpp", PROCESS)
 _MAY_CATCH = ("engine/json/", "engine/lab/", "engine/classroom/", "engine/cli/")
 
 

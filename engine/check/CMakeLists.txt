@@ -1,0 +1,28 @@
+# Recordings can be read everywhere. Only native programs can start processes.
+set(native)
+set(native_headers)
+set(native_modules)
+if(NOT EMSCRIPTEN)
+  file(GLOB stage_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/stages/*.json)
+  raftarium_embed(NAME stage_scenarios FILES ${stage_scenarios})
+  set(native
+    judge/told_judge.cpp
+    run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
+    run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp
+    search/search.cpp search/stages.cpp search/storm.cpp)
+  set(native_headers
+    run/fit.h run/process.h run/recording_file.h run/run.h search/search.h search/stages.h search/storm.h)
+  set(native_modules hunt logs stage_scenarios)
+endif()
+
+raftarium_module(
+  NAME check
+  SOURCES
+    record/exports.cpp record/json_view.cpp record/recording.cpp record/rules.cpp record/told.cpp record/verdict.cpp
+    record/words.cpp judge/history.cpp ${native}
+  HEADERS
+    record/exports.h record/json_view.h record/recording.h record/rules.h record/told.h record/verdict.h
+    record/words.h judge/history.h ${native_headers}
+  DEPENDS lab json sim raft base ${native_modules}
+  PRECOMPILE [["lab/scenario/scenario.h"]])
+target_compile_options(raftarium_check PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -1,0 +1,128 @@
+#include "check/judge/history.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "check/record/words.h"
+
+namespace raftarium::check {
+
+namespace {
+
+using sim::Operation;
+
+constexpr std::int64_t kNoSuchKey = 20;
+constexpr std::int64_t kPreconditionFailed = 22;
+constexpr std::int64_t kDefiniteCodes[] = {1, 10, 11, 12, 14, 20, 21, 22, 30};
+constexpr std::uint64_t kMostSearchedStates = 300'000;
+
+std::string_view type_of(Operation::Kind kind) {
+  return kind == Operation::Kind::Read ? "read" : kind == Operation::Kind::Write ? "write" : "cas";
+}
+
+}  // namespace
+
+std::string json_value(const std::string& text) {
+  const auto number = view_of(text).number();
+  return number && std::to_string(*number) == text ? text : json_string(text);
+}
+
+base::Result<Outcome> outcome_of(std::string_view asked, const JsonView& answer) {
+  const std::string type = answer["type"].text();
+  if (type == base::text(asked, "_ok")) {
+    if (asked != "read" || !answer["value"].raw().empty()) return Outcome::Done;
+    return base::Error{"read_ok; expected the field \"value\" in it"};
+  }
+  if (type != "error")
+    return base::Error{base::text(body_in_words(answer.raw()), "; expected ", asked, "_ok or error")};
+  const auto code = answer["code"].number();
+  if (!code) return base::Error{"an error; expected a number in its field \"code\""};
+  if ((*code == kNoSuchKey && asked != "write") || (*code == kPreconditionFailed && asked == "cas"))
+    return Outcome::Done;
+  const bool is_definite = std::count(std::begin(kDefiniteCodes), std::end(kDefiniteCodes), *code) > 0;
+  return is_definite ? Outcome::Refused : Outcome::Open;
+}
+
+std::string History::call(Operation operation, std::size_t line) {
+  std::string body =
+      base::text("{\"type\":\"", type_of(operation.kind), "\",\"msg_id\":", calls_.size() + 1,
+                 ",\"key\":", json_value(operation.key));
+  if (operation.kind == Operation::Kind::Write) body += ",\"value\":" + json_value(operation.value);
+  if (operation.kind == Operation::Kind::Swap)
+    body += ",\"from\":" + json_value(operation.expected) + ",\"to\":" + json_value(operation.value);
+  keys_.insert(operation.key);
+  operation.called = line;
+  calls_.push_back({std::move(operation)});
+  return body + "}";
+}
+
+base::Result<std::optional<Outcome>> History::take(std::uint64_t client, const JsonView& answer,
+                                                   std::size_t line) {
+  const std::uint64_t id = answer["in_reply_to"].count();
+  if (id == 0 || id > calls_.size() || calls_[id - 1].operation.number != client)
+    return base::Error{body_in_words(answer.raw()) +
+                       "; expected the msg_id of its request in \"in_reply_to\""};
+  Call& call = calls_[id - 1];
+  Operation& operation = call.operation;
+  if (call.outcome == Outcome::Done || call.outcome == Outcome::Refused) return std::optional<Outcome>();
+  const auto outcome = outcome_of(type_of(operation.kind), answer);
+  if (!outcome) return outcome.error();
+  call.outcome = *outcome;
+  call.answer_line = line;
+  if (*outcome != Outcome::Done) return std::optional(*outcome);
+  operation.returned = line;
+  const bool is_error = answer["type"].text() == "error";
+  if (is_error && answer["code"].number() == kNoSuchKey) operation.kind = Operation::Kind::Read;
+  if (operation.kind == Operation::Kind::Swap) operation.succeeded = !is_error;
+  if (operation.kind == Operation::Kind::Read) {
+    operation.found = !is_error && !answer["value"].is_missing();
+    operation.value = answer["value"].text();
+  }
+  return std::optional(Outcome::Done);
+}
+
+std::optional<Finding> History::judge(std::string& remark) const {
+  std::vector<Operation> operations;
+  for (const Call& call : calls_) {
+    const bool may_write = call.operation.kind != Operation::Kind::Read && call.outcome != Outcome::Refused;
+    if (may_write || call.outcome == Outcome::Done) operations.push_back(call.operation);
+  }
+  const sim::LinearizabilityVerdict verdict = sim::check_linearizability(operations, kMostSearchedStates);
+  if (verdict.kind == sim::LinearizabilityVerdict::Kind::Unknown)
+    remark = "linearizability is not decided: " + verdict.why;
+  if (verdict.kind != sim::LinearizabilityVerdict::Kind::Broken) return std::nullopt;
+  return finding_of(verdict);
+}
+
+Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
+  Finding finding{Rule::Linearizability, verdict.why};
+  const Call* last = nullptr;
+  for (const Call& call : calls_) {
+    const bool is_named =
+        std::count(verdict.numbers.begin(), verdict.numbers.end(), call.operation.number) > 0;
+    if (!is_named || call.outcome == Outcome::Refused) continue;
+    const bool is_done = call.outcome == Outcome::Done;
+    finding.facts.push_back(is_done ? call.answer_line : static_cast<std::size_t>(call.operation.called));
+    if (finding.facts.back() < finding.line) continue;
+    finding.line = finding.facts.back() + 1;
+    last = &call;
+  }
+  if (verdict.numbers.size() > 1 || last == nullptr) return finding;
+  // A single operation contradicts the state of its key, so show what last changed that or was said not to.
+  const Operation& stuck = last->operation;
+  std::size_t wanted = 2;
+  for (auto call = calls_.rbegin(); call != calls_.rend(); ++call) {
+    const Operation& other = call->operation;
+    if (&*call == last || other.key != stuck.key || other.kind == Operation::Kind::Read ||
+        !other.succeeded || call->answer_line >= finding.line)
+      continue;
+    const bool came_true = call->outcome == Outcome::Refused && stuck.found && other.value == stuck.value;
+    if (!came_true && (call->outcome != Outcome::Done || wanted == 0)) continue;
+    finding.facts.push_back(call->answer_line);
+    wanted -= came_true ? 0 : 1;
+  }
+  return finding;
+}
+
+}  // namespace raftarium::check

@@ -1,0 +1,51 @@
+#pragma once
+// History: the operations of Maelstrom's workload lin-kv, their results, and whether they are linearizable.
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "check/record/json_view.h"
+#include "check/record/recording.h"
+#include "sim/linearizability.h"
+
+namespace raftarium::check {
+
+// Keys and values that are written like integers are sent as numbers, as in Maelstrom.
+std::string json_value(const std::string& text);
+
+// The fate of an operation, by its answer.
+enum class Outcome : std::uint8_t {
+  Done,     // also a missing key, and a cas that did not fit
+  Refused,  // a definite error: it never takes effect
+  Open,     // an indefinite error
+};
+// `asked` is the type of the request. The error completes "n1 answers c5 with ...".
+base::Result<Outcome> outcome_of(std::string_view asked, const JsonView& answer);
+
+class History {
+ public:
+  // Returns the body of the request that line number `line` sends. operation.number is the client.
+  std::string call(sim::Operation operation, std::size_t line);
+  // Takes the answer that arrives at `client` in line number `line`. Returns nullopt for a second answer.
+  base::Result<std::optional<Outcome>> take(std::uint64_t client, const JsonView& answer, std::size_t line);
+
+  // `remark` is set if the search has given up.
+  std::optional<Finding> judge(std::string& remark) const;
+  const std::set<std::string>& keys() const { return keys_; }
+
+ private:
+  struct Call {
+    sim::Operation operation;
+    std::optional<Outcome> outcome{};
+    std::size_t answer_line = 0;
+  };
+  Finding finding_of(const sim::LinearizabilityVerdict& verdict) const;
+
+  std::vector<Call> calls_;  // msg_id is the position, from 1
+  std::set<std::string> keys_;
+};
+
+}  // namespace raftarium::check

@@ -1,0 +1,109 @@
+#include "check/judge/told_judge.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/hash.h"
+#include "base/text.h"
+#include "logs/merge/reader.h"
+#include "logs/why/judge.h"
+
+namespace raftarium::check {
+
+namespace {
+
+constexpr std::string_view kJudgedEvents[] = {"leader",     "follower",  "candidate",
+                                              "asked_vote", "cast_vote", "got_vote"};
+
+std::uint64_t content_of(const std::string& text) {
+  base::Hasher hasher;
+  hasher.add(text);
+  return text.empty() ? 0 : hasher.digest();
+}
+
+}  // namespace
+
+bool is_known_event(const std::string& event) { return logs::kind_named(event).has_value(); }
+
+void ToldJudge::take(std::size_t line, NodeId node, const Told& told, const Portrait& before) {
+  if (told.pre_vote || told.refused) return;
+  Known& known = servers_[node.value() - 1];
+  known.highest_term = std::max(known.highest_term, told.term);
+  if (told.is_start() && told.has_term && known.start) {
+    Saying& start = sayings_[*std::exchange(known.start, std::nullopt)];
+    start.line = line;
+    start.term = std::max<std::uint64_t>(told.term, 1);
+    start.found_nothing = told.term == 0;
+  }
+  Saying saying{line, node, told.event, told.term, told.peer, told.index, told.entry.term};
+  if (told.event == "committed") return take_commit(std::move(saying), told, before);
+  if (std::find(std::begin(kJudgedEvents), std::end(kJudgedEvents), told.event) == std::end(kJudgedEvents))
+    return;
+  if (told.event == "leader" && told.entry.term == 0 && !before.log.empty()) {
+    saying.index = before.log.rbegin()->first;
+    saying.log_term = before.log.rbegin()->second.term;
+  }
+  sayings_.push_back(std::move(saying));
+}
+
+// A commit index commits all entries before it too.
+void ToldJudge::take_commit(Saying saying, const Told& told, const Portrait& before) {
+  saying.term = std::max(told.term, before.term);
+  saying.content = content_of(told.entry.text);
+  for (auto at = before.log.upper_bound(before.commit);
+       at != before.log.end() && at->first <= told.index && size() < kMaxLines; ++at) {
+    Saying& one = at->first == told.index ? saying : sayings_.emplace_back(saying);
+    if (at->first != told.index || one.log_term == 0) one.log_term = at->second.term;
+    one.index = at->first;
+    one.content = content_of(at->second.text);
+  }
+  sayings_.push_back(std::move(saying));
+}
+
+// Until the process tells what it has found, it is taken to remember its term.
+void ToldJudge::restarted(std::size_t line, NodeId node) {
+  Known& known = servers_[node.value() - 1];
+  const bool is_new = std::exchange(known.wiped, false);
+  known.start = is_new ? std::nullopt : std::optional(sayings_.size());
+  sayings_.push_back({line, node, "started", is_new ? 0 : std::max<std::uint64_t>(known.highest_term, 1)});
+}
+
+void ToldJudge::wiped(NodeId node) { servers_[node.value() - 1] = {0, true, std::nullopt}; }
+
+// The judge orders events by time, and many have the same. So their numbers stand for the time.
+std::string ToldJudge::log_line(const Saying& saying, std::size_t number) {
+  base::TextBuilder out;
+  out << "{\"time_us\":" << number << ",\"member\":\"" << server_name(saying.node) << "\",\"event\":\""
+      << saying.event << "\",\"term\":" << saying.term << ",\"index\":" << saying.index
+      << ",\"log_term\":" << saying.log_term;
+  if (saying.peer != raft::kNone) out << ",\"peer\":\"" << server_name(saying.peer) << '"';
+  if (saying.content != 0) out << ",\"entry\":\"" << saying.content << '"';
+  out << '}';
+  return out.take();
+}
+
+std::optional<Finding> ToldJudge::judge() const {
+  if (sayings_.empty()) return std::nullopt;
+  logs::Reader reader;
+  reader.begin_text("told.ndjson");
+  for (std::size_t i = 0; i < sayings_.size(); ++i) reader.line(log_line(sayings_[i], i + 1), i + 1);
+  reader.end_text();
+  const logs::History history(reader.take());
+  std::optional<Finding> first;
+  for (const logs::Fact& fact : logs::find_broken_rules(history)) {
+    const auto rule = rule_named(fact.detail);
+    if (!rule) continue;
+    Finding finding{*rule, fact.other_detail};
+    for (const logs::EventIndex event : fact.lines) {
+      const Saying& saying = sayings_[history.events()[event].place.line - 1];
+      finding.facts.push_back(saying.line);
+      finding.line = std::max(finding.line, saying.line + 1);
+      if (saying.event == "committed") finding.about = saying.index;
+      if (saying.found_nothing && finding.why.ends_with(" term 1")) finding.why.back() = '0';
+    }
+    if (!first || finding.line < first->line) first = std::move(finding);
+  }
+  return first;
+}
+
+}  // namespace raftarium::check

@@ -1,0 +1,232 @@
+#include "check/record/json_view.h"
+
+#include <algorithm>
+#include <charconv>
+
+#include "base/encoding.h"
+#include "base/text.h"
+
+namespace raftarium::check {
+
+namespace {
+
+constexpr std::string_view kEscapeLetters = "\"\\/bfnrt";
+constexpr std::string_view kEscaped = "\"\\/\b\f\n\r\t";
+constexpr char32_t kReplacement = 0xFFFD;
+
+// The four digits after "\u".
+std::optional<char32_t> code_unit(std::string_view text) {
+  if (text.size() < 4) return std::nullopt;
+  std::uint32_t code = 0;
+  const char* const end = text.data() + 4;
+  if (std::from_chars(text.data(), end, code, 16).ptr != end) return std::nullopt;
+  return static_cast<char32_t>(code);
+}
+
+// Each skip_ function returns false at a mistake, and leaves the position there.
+class Scanner {
+ public:
+  explicit Scanner(std::string_view text) : begin_(text.data()), at_(begin_), end_(begin_ + text.size()) {}
+
+  std::size_t position() const { return static_cast<std::size_t>(at_ - begin_); }
+  const char* expected() const { return expected_; }
+  void skip_blanks() {
+    while (at_ != end_ && (*at_ == ' ' || *at_ == '\t' || *at_ == '\r' || *at_ == '\n')) ++at_;
+  }
+  bool take(char c) {
+    skip_blanks();
+    return take_here(c);
+  }
+
+  bool skip_value(int levels_left) {
+    skip_blanks();
+    if (at_ == end_) return fail("a value");
+    if (*at_ == '"') return skip_string();
+    if (*at_ == '{' || *at_ == '[')
+      return levels_left > 0 ? skip_list(levels_left - 1) : fail("at most 64 levels");
+    if (*at_ == '-' || (*at_ >= '0' && *at_ <= '9')) return skip_number();
+    return take_word("true") || take_word("false") || take_word("null") || fail("a value");
+  }
+
+  bool skip_string() {
+    if (!take('"')) return fail("a name in double quotes");
+    for (; at_ != end_ && *at_ != '"'; ++at_) {
+      if (static_cast<unsigned char>(*at_) < 0x20) return fail("no control character in a string");
+      if (*at_ != '\\') continue;
+      if (++at_ == end_) break;
+      const bool known = *at_ == 'u' ? code_unit(rest().substr(1)).has_value()
+                                     : kEscapeLetters.find(*at_) != std::string_view::npos;
+      if (!known) return fail("an escape of JSON");
+    }
+    return take_here('"') || fail("the end of the string");
+  }
+
+ private:
+  std::string_view rest() const { return {at_, static_cast<std::size_t>(end_ - at_)}; }
+  bool fail(const char* expected) {
+    expected_ = expected;
+    return false;
+  }
+  bool take_here(char c) {
+    if (at_ == end_ || *at_ != c) return false;
+    ++at_;
+    return true;
+  }
+  bool take_word(std::string_view word) {
+    if (!rest().starts_with(word)) return false;
+    at_ += word.size();
+    return true;
+  }
+  bool skip_digits() {
+    const char* const first = at_;
+    while (at_ != end_ && *at_ >= '0' && *at_ <= '9') ++at_;
+    return at_ != first || fail("a digit");
+  }
+  bool skip_number() {
+    take_here('-');
+    if (!take_here('0') && !skip_digits()) return false;
+    if (take_here('.') && !skip_digits()) return false;
+    if (!take_here('e') && !take_here('E')) return true;
+    if (!take_here('+')) take_here('-');
+    return skip_digits();
+  }
+  bool skip_list(int levels_left) {
+    const bool is_object = *at_++ == '{';
+    const char close = is_object ? '}' : ']';
+    if (take(close)) return true;
+    do {
+      if (is_object && !(skip_string() && (take(':') || fail("a colon")))) return false;
+      if (!skip_value(levels_left)) return false;
+    } while (take(','));
+    return take(close) || fail(is_object ? "a comma or }" : "a comma or ]");
+  }
+
+  const char* begin_;
+  const char* at_;
+  const char* end_;
+  const char* expected_ = "";
+};
+
+// Reads "\uXXXX", or a pair of them, at the start of `rest`, and removes it.
+char32_t take_code(std::string_view& rest) {
+  const char32_t first = *code_unit(rest.substr(2));
+  rest.remove_prefix(6);
+  if (first < 0xD800 || first > 0xDFFF) return first;
+  const char32_t second = rest.starts_with("\\u") ? *code_unit(rest.substr(2)) : 0;
+  if (first > 0xDBFF || second < 0xDC00 || second > 0xDFFF) return kReplacement;
+  rest.remove_prefix(6);
+  return 0x10000 + ((first - 0xD800) << 10U) + (second - 0xDC00);
+}
+
+}  // namespace
+
+base::Result<JsonView> JsonView::parse(std::string_view text) {
+  Scanner scanner(text);
+  const auto mistake = [&](const char* expected) {
+    return base::Error{base::text("column ", scanner.position() + 1, ": expected ", expected)};
+  };
+  scanner.skip_blanks();
+  const std::size_t from = scanner.position();
+  if (!scanner.skip_value(kMaxJsonLevels)) return mistake(scanner.expected());
+  const JsonView view(text.substr(from, scanner.position() - from));
+  scanner.skip_blanks();
+  if (scanner.position() != text.size()) return mistake("the end of the line");
+  return view;
+}
+
+std::optional<std::int64_t> JsonView::number() const {
+  constexpr std::ptrdiff_t kMostDigits = 18;
+  std::int64_t whole = 0;
+  const auto [end, error] = std::from_chars(raw_.data(), raw_.data() + raw_.size(), whole);
+  if (error != std::errc() || end - raw_.data() > kMostDigits) return std::nullopt;
+  const std::string_view rest = raw_.substr(static_cast<std::size_t>(end - raw_.data()));
+  if (rest.find_first_of("eE") != std::string_view::npos) return std::nullopt;
+  const bool has_fraction = rest.find_first_of("123456789") != std::string_view::npos;
+  return has_fraction && raw_.front() != '-' ? whole + 1 : whole;
+}
+
+std::uint64_t JsonView::count() const {
+  return static_cast<std::uint64_t>(std::max<std::int64_t>(0, number().value_or(0)));
+}
+
+std::string JsonView::text() const {
+  if (!is_string()) return is_missing() ? std::string() : std::string(raw_);
+  std::string_view rest = raw_.substr(1, raw_.size() - 2);
+  std::string content;
+  for (std::size_t at = rest.find('\\'); at != std::string_view::npos; at = rest.find('\\')) {
+    content += rest.substr(0, at);
+    rest.remove_prefix(at);
+    if (rest[1] == 'u') {
+      base::append_utf8(content, take_code(rest));
+    } else {
+      content += kEscaped[kEscapeLetters.find(rest[1])];
+      rest.remove_prefix(2);
+    }
+  }
+  return content += rest;
+}
+
+// Ends when `take` returns false.
+template <class Take>
+void JsonView::each(const Take& take) const {
+  Scanner scanner(raw_);
+  if ((!scanner.take('{') && !scanner.take('[')) || scanner.take('}') || scanner.take(']')) return;
+  const auto next = [&] {
+    scanner.skip_blanks();
+    const std::size_t from = scanner.position();
+    scanner.skip_value(kMaxJsonLevels);
+    return raw_.substr(from, scanner.position() - from);
+  };
+  do {
+    std::string_view name;
+    if (is_object()) {
+      name = next();
+      name = name.substr(1, name.size() - 2);
+      scanner.take(':');
+    }
+    if (!take(Field{name, JsonView(next())})) return;
+  } while (scanner.take(','));
+}
+
+std::vector<JsonView::Field> JsonView::fields() const {
+  std::vector<Field> all;
+  each([&](const Field& field) {
+    all.push_back(field);
+    return true;
+  });
+  return all;
+}
+
+JsonView JsonView::operator[](std::string_view name) const {
+  JsonView found;
+  each([&](const Field& field) {
+    if (field.name == name) found = field.value;
+    return field.name != name;
+  });
+  return found;
+}
+
+JsonView view_of(std::string_view text) {
+  const auto view = JsonView::parse(text);
+  return view ? *view : JsonView();
+}
+
+std::string json_string(std::string_view text) {
+  std::string json = "\"";
+  for (std::size_t at = 0; at < text.size();) {
+    const base::Character character = base::character_at(text, at);
+    at += std::max<std::size_t>(character.bytes, 1);
+    if (character.bytes == 0) {
+      base::append_utf8(json, kReplacement);
+    } else if (character.code == '"' || character.code == '\\') {
+      json += {'\\', static_cast<char>(character.code)};
+    } else if (character.code < 0x20) {
+      json += "\\u" + base::hex(character.code).substr(12);
+    } else {
+      base::append_utf8(json, character.code);
+    }
+  }
+  return json + '"';
+}
+
+}  // namespace raftarium::check

@@ -1,0 +1,198 @@
+#include "check/record/recording.h"
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "check/record/json_view.h"
+
+namespace raftarium::check {
+
+namespace {
+
+constexpr std::string_view kRecordingSign = "{\"raftarium_check\":";
+constexpr std::array<std::string_view, 8> kLineKinds{"act",  "note", "sent", "arrived",
+                                                     "lost", "tick", "told", "said"};
+
+std::uint64_t number_after(char letter, std::string_view name) {
+  if (name.size() < 2 || name[0] != letter || name[1] == '0') return 0;
+  std::uint64_t number = 0;
+  const char* const end = name.data() + name.size();
+  return std::from_chars(name.data() + 1, end, number).ptr == end ? number : 0;
+}
+
+bool has_body(Line::Kind kind) { return kind == Line::Kind::Sent || kind == Line::Kind::Told; }
+
+void write_line(const Line& line, base::TextBuilder& out) {
+  out << "{\"time_us\":" << line.time_us << ",\"is\":\"" << kLineKinds[static_cast<std::size_t>(line.kind)]
+      << '"';
+  if (line.number != 0) out << ",\"number\":" << line.number;
+  if (!line.from.empty()) out << ",\"from\":" << json_string(line.from);
+  if (!line.to.empty()) out << ",\"to\":" << json_string(line.to);
+  if (!line.src.empty()) out << ",\"src\":" << json_string(line.src);
+  if (line.due_us != 0) out << ",\"due_us\":" << line.due_us;
+  if (has_body(line.kind)) {
+    out << ",\"body\":" << line.text;
+  } else if (!line.text.empty()) {
+    out << ",\"text\":" << json_string(line.text);
+  }
+  out << "}\n";
+}
+
+// The scenario is a string, so that programs that look for scenarios do not take the file for one.
+void write_head(const Recording& recording, base::TextBuilder& out) {
+  out << kRecordingSign << "1,\"program\":" << json_string(recording.program)
+      << ",\"real_time\":" << (recording.real_time ? "true" : "false")
+      << ",\"lines\":" << recording.lines.size();
+  if (recording.ending_us) out << ",\"ending_us\":" << *recording.ending_us;
+  if (const auto& finding = recording.finding) {
+    out << ",\"finding\":{\"rule\":" << json_string(row_of(finding->rule).name)
+        << ",\"why\":" << json_string(finding->why) << ",\"line\":" << finding->line
+        << ",\"about\":" << finding->about << ",\"facts\":[";
+    for (std::size_t i = 0; i < finding->facts.size(); ++i) out << (i > 0 ? "," : "") << finding->facts[i];
+    out << "]}";
+  }
+  out << ",\"scenario\":" << json_string(lab::to_json(recording.scenario, false)) << "}\n";
+}
+
+base::Status read_head(const JsonView& head, Recording& recording) {
+  if (head["raftarium_check"].number() != 1)
+    return base::Error{"expected a recording of version 1, got version " +
+                       base::printable(base::beginning(head["raftarium_check"].raw(), 20))};
+  auto scenario = lab::parse_scenario("its scenario", head["scenario"].text());
+  if (!scenario) return scenario.error();
+  recording.scenario = std::move(*scenario);
+  recording.program = head["program"].text();
+  recording.real_time = head["real_time"].is_true();
+  recording.ending_us = head["ending_us"].number();
+  const std::uint64_t lines = head["lines"].count();
+  if (lines > 2 * kMaxLines)
+    return base::Error{base::text("expected at most ", 2 * kMaxLines, " lines, got ", lines)};
+  const JsonView found = head["finding"];
+  if (found.is_missing()) return {};
+  const auto rule = rule_named(found["rule"].text());
+  if (!rule || found["line"].count() > lines)
+    return base::Error{"finding: expected a known rule and a line"};
+  Finding finding{*rule, found["why"].text(), static_cast<std::size_t>(found["line"].count())};
+  finding.about = found["about"].count();
+  for (const JsonView::Field& fact : found["facts"].fields()) {
+    if (fact.value.count() >= lines) return base::Error{"finding: expected facts among the lines"};
+    finding.facts.push_back(static_cast<std::size_t>(fact.value.count()));
+  }
+  recording.finding = std::move(finding);
+  return {};
+}
+
+bool names_only_servers(const sim::Command& command, std::size_t servers) {
+  const auto is_server = [&](NodeId node) { return node.value() <= servers; };
+  const auto are_servers = [&](const std::vector<NodeId>& group) {
+    return std::all_of(group.begin(), group.end(), is_server);
+  };
+  return is_server(command.node) && is_server(command.peer) &&
+         std::all_of(command.groups.begin(), command.groups.end(), are_servers);
+}
+
+// Returns what was expected instead, or null.
+const char* mistake_in(const Line& line, const Recording& recording) {
+  const auto is_server = [&](const std::string& name) {
+    return server_named(name, recording.servers()) != raft::kNone;
+  };
+  if (line.time_us < recording.time_after(recording.lines.size()) || line.time_us > lab::kMaxDurationUs)
+    return "a time_us from that of the line before up to an hour";
+  for (const std::string* name : {&line.from, &line.to}) {
+    if (server_named(*name) != raft::kNone && !is_server(*name)) return "a server of the cluster";
+  }
+  if (has_body(line.kind) && !line.text.starts_with('{')) return "a body";
+  switch (line.kind) {
+    case Line::Kind::Act: {
+      const bool known = line.number < recording.scenario.actions.size() &&
+                         names_only_servers(recording.command(line), recording.servers());
+      return known ? nullptr : "the number of an action that names its servers";
+    }
+    case Line::Kind::Sent:
+      return line.number == recording.sent.size() + 1 ? nullptr : "the next number of a message";
+    case Line::Kind::Arrived:
+    case Line::Kind::Lost:
+      return line.number >= 1 && line.number <= recording.sent.size() ? nullptr : "a message that was sent";
+    case Line::Kind::Tick:
+      return is_server(line.to) ? nullptr : "a server in \"to\"";
+    case Line::Kind::Told:
+    case Line::Kind::Said:
+      return is_server(line.from) ? nullptr : "a server in \"from\"";
+    case Line::Kind::Note:
+      break;
+  }
+  return nullptr;
+}
+
+base::Status read_line(const JsonView& json, Recording& recording) {
+  const auto* const kind = std::find(kLineKinds.begin(), kLineKinds.end(), json["is"].text());
+  if (kind == kLineKinds.end()) return base::Error{"expected a known kind of line in \"is\""};
+  Line line{static_cast<Line::Kind>(kind - kLineKinds.begin()), json["time_us"].number().value_or(-1),
+            json["number"].count(), json["from"].text(), json["to"].text()};
+  line.text = has_body(line.kind) ? std::string(json["body"].raw()) : json["text"].text();
+  line.due_us = static_cast<TimeUs>(json["due_us"].count());
+  line.src = json["src"].text();
+  if (const char* expected = mistake_in(line, recording))
+    return base::Error{base::text("expected ", expected)};
+  recording.add(std::move(line));
+  return {};
+}
+
+}  // namespace
+
+std::string server_name(NodeId node) { return "n" + std::to_string(node.value()); }
+
+NodeId server_named(std::string_view name, std::size_t servers) {
+  const std::uint64_t number = number_after('n', name);
+  return NodeId(number <= servers ? number : 0);
+}
+
+std::uint64_t client_named(std::string_view name) { return number_after('c', name); }
+
+void Recording::add(Line line) {
+  if (line.kind == Line::Kind::Sent) sent.push_back(lines.size());
+  lines.push_back(std::move(line));
+}
+
+lab::Scenario Recording::replayable() const {
+  lab::Scenario again = scenario;
+  if (!ending_us) return again;
+  std::erase_if(again.actions, [&](const lab::Action& action) { return action.at_us > *ending_us; });
+  again.duration_us = std::max<TimeUs>(*ending_us, 1);
+  return again;
+}
+
+bool is_recording(std::string_view beginning) { return beginning.starts_with(kRecordingSign); }
+
+std::string to_ndjson(const Recording& recording) {
+  base::TextBuilder out;
+  write_head(recording, out);
+  for (const Line& line : recording.lines) write_line(line, out);
+  return out.take();
+}
+
+base::Result<Recording> parse_recording(const std::string& file, std::string_view text) {
+  if (!is_recording(text)) return base::Error{file + ": expected a recording of `raftarium check`"};
+  Recording recording;
+  std::uint64_t announced = 0;
+  for (std::size_t number = 1; !text.empty() && recording.lines.size() <= announced; ++number) {
+    const std::size_t end = std::min(text.find('\n'), text.size());
+    const auto json = JsonView::parse(text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+    if (json && number == 1) announced = (*json)["lines"].count();
+    const base::Status read = !json         ? base::Status(json.error())
+                              : number == 1 ? read_head(*json, recording)
+                                            : read_line(*json, recording);
+    if (!read) return base::Error{base::text(file, ":", number, ": ", read.error().message)};
+  }
+  if (recording.lines.size() == announced) return recording;
+  return base::Error{
+      base::text(file, ": expected ", announced, " lines after the first, got ",
+                 recording.lines.size() > announced ? "more" : base::text(recording.lines.size()))};
+}
+
+}  // namespace raftarium::check

@@ -1,0 +1,338 @@
+#include "check/run/process.h"
+
+#include <fcntl.h>
+#include <grp.h>
+#include <poll.h>
+#include <sched.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <csignal>
+#include <cstdlib>
+#include <cstring>
+#include <filesystem>
+#include <system_error>
+#include <utility>
+
+#include "base/text.h"
+
+namespace raftarium::check {
+
+namespace {
+
+constexpr uid_t kNobodyUser = 65534;
+constexpr rlim_t kMostProcesses = 512;         // threads count too
+constexpr rlim_t kMostSharedProcesses = 4096;  // if all other processes of the user count too
+constexpr rlim_t kMostFileBytes = 256U << 20U;
+constexpr std::size_t kMostErrorBytes = 1U << 20U;
+constexpr std::size_t kPieceBytes = 1U << 16U;
+
+std::string system_reason(int error) { return std::generic_category().message(error); }
+
+void close_fd(int& fd) {
+  if (fd >= 0) ::close(std::exchange(fd, -1));
+}
+
+void set_limit(int resource, rlim_t most) {
+  const rlimit both{most, most};
+  ::setrlimit(static_cast<decltype(RLIMIT_DATA)>(resource), &both);
+}
+
+// The functions down to become() run between fork and exec, so they must not allocate.
+
+struct Confinement {
+  bool isolated = false;  // has its own network, and its next child begins its own tree of processes
+  bool counted_alone = false;
+  bool is_root = false;
+};
+
+Confinement leave_the_system() {
+  constexpr int kSpaces = CLONE_NEWNET | CLONE_NEWPID | CLONE_NEWIPC;
+  Confinement confinement;
+  if (::geteuid() == 0) {
+    confinement.isolated = ::unshare(kSpaces) == 0;
+    confinement.counted_alone =
+        ::setgroups(0, nullptr) == 0 && ::setgid(kNobodyUser) == 0 && ::setuid(kNobodyUser) == 0;
+    confinement.is_root = !confinement.counted_alone;
+  }
+  if (!confinement.isolated && ::unshare(CLONE_NEWUSER | kSpaces) == 0)
+    confinement.isolated = confinement.counted_alone = true;
+  return confinement;
+}
+
+void close_from(unsigned first) {
+  if (::syscall(SYS_close_range, first, ~0U, 0) == 0) return;
+  for (int fd = static_cast<int>(first); fd < 4096; ++fd) ::close(fd);
+}
+
+// Returns only in the child. The parent ends as the child does.
+void continue_in_child() {
+  const pid_t child = ::fork();
+  if (child == 0) return void(::prctl(PR_SET_PDEATHSIG, SIGKILL));
+  close_from(0);
+  int status = 0;
+  if (child < 0 || ::waitpid(child, &status, 0) < 0) ::_exit(126);
+  if (WIFSIGNALED(status)) ::kill(::getpid(), WTERMSIG(status));
+  ::_exit(WEXITSTATUS(status));
+}
+
+// `fds`: the three streams, and a pipe for errno if the program cannot be started.
+[[noreturn]] void become(const Program& program, const std::string& own_folder, char* const* words,
+                         char* const* environment, const std::array<int, 4>& fds) {
+  constexpr int kReport = 3;
+  const auto give_up = [] {
+    const int error = errno;
+    ::_exit(::write(kReport, &error, sizeof error) < 0 ? 126 : 127);
+  };
+  ::setpgid(0, 0);
+  std::array<int, 4> copies{};
+  for (std::size_t i = 0; i < fds.size(); ++i) copies[i] = ::fcntl(fds[i], F_DUPFD, kReport + 1);
+  for (std::size_t i = 0; i < fds.size(); ++i) ::dup2(copies[i], static_cast<int>(i));
+  ::fcntl(kReport, F_SETFD, FD_CLOEXEC);
+  close_from(kReport + 1);
+  std::signal(SIGPIPE, SIG_DFL);
+  set_limit(RLIMIT_CORE, 0);
+  if (!program.folder.empty() && ::chdir(program.folder.c_str()) != 0) give_up();
+  Confinement confinement;
+  if (program.confined) {
+    confinement = leave_the_system();
+    if (confinement.is_root) give_up();
+    ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
+    set_limit(RLIMIT_NPROC, confinement.counted_alone ? kMostProcesses : kMostSharedProcesses);
+    set_limit(RLIMIT_FSIZE, kMostFileBytes);
+  }
+  ::mkdir(own_folder.c_str(), 0700);   // as the user of the program; it exists after a restart
+  ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // a change of the user clears it
+  if (confinement.isolated) continue_in_child();
+  if (program.memory_mb > 0) set_limit(RLIMIT_DATA, static_cast<rlim_t>(program.memory_mb) << 20U);
+  ::execvpe(words[0], words, environment);
+  give_up();
+  __builtin_unreachable();
+}
+
+std::vector<std::string> environment_of(const Program& program, const std::string& own_folder) {
+  std::vector<std::string> all{"RAFTARIUM_DIR=" + own_folder};
+  if (program.confined)
+    all.insert(all.end(), {"HOME=" + own_folder, "TMPDIR=" + own_folder, "LANG=C.UTF-8"});
+  for (char** one = environ; *one != nullptr; ++one) {
+    const std::string_view variable = *one;
+    if (program.confined ? variable.starts_with("PATH=") : !variable.starts_with("RAFTARIUM_DIR="))
+      all.emplace_back(variable);
+  }
+  return all;
+}
+
+std::vector<char*> pointers_to(std::vector<std::string>& texts) {
+  std::vector<char*> pointers;
+  pointers.reserve(texts.size() + 1);
+  for (std::string& text : texts) pointers.push_back(text.data());
+  pointers.push_back(nullptr);
+  return pointers;
+}
+
+struct Pipe {
+  Pipe() {
+    if (::pipe2(ends.data(), O_CLOEXEC) != 0) ends = {-1, -1};
+  }
+  Pipe(const Pipe&) = delete;
+  Pipe& operator=(const Pipe&) = delete;
+  ~Pipe() {
+    for (int& fd : ends) close_fd(fd);
+  }
+  int keep(std::size_t end) {
+    ::fcntl(ends[end], F_SETFL, O_NONBLOCK);
+    return std::exchange(ends[end], -1);
+  }
+  std::array<int, 2> ends{-1, -1};
+};
+
+// Appends what can be read at once, and closes `fd` at its end. Returns whether there may be more.
+bool read_piece(int& fd, std::string& to, std::size_t most_bytes) {
+  if (fd < 0) return false;
+  std::array<char, kPieceBytes> piece;
+  const ssize_t got = ::read(fd, piece.data(), piece.size());
+  if (got == 0) close_fd(fd);
+  if (got > 0 && to.size() < most_bytes) to.append(piece.data(), static_cast<std::size_t>(got));
+  return got == static_cast<ssize_t>(piece.size());
+}
+
+}  // namespace
+
+std::string Program::command_line() const {
+  constexpr std::string_view kPlain =
+      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=./:,@%";
+  std::string line;
+  for (const std::string& word : words) {
+    const bool is_plain = !word.empty() && word.find_first_not_of(kPlain) == std::string::npos;
+    line += line.empty() ? "" : " ";
+    line += is_plain ? "" : "'";
+    for (const char c : word) line += c == '\'' ? std::string("'\\''") : std::string(1, c);
+    line += is_plain ? "" : "'";
+  }
+  return line;
+}
+
+std::int64_t real_now_us() {
+  const auto now = std::chrono::steady_clock::now().time_since_epoch();
+  return std::chrono::duration_cast<std::chrono::microseconds>(now).count();
+}
+
+bool can_take_network_away() {
+  const pid_t child = ::fork();
+  if (child == 0) ::_exit(leave_the_system().isolated ? 0 : 1);
+  int status = 1;
+  return child > 0 && ::waitpid(child, &status, 0) == child && status == 0;
+}
+
+base::Result<std::unique_ptr<Scratch>> Scratch::make() {
+  const char* const given = std::getenv("TMPDIR");
+  std::error_code error;
+  const std::string parent =
+      std::filesystem::absolute(given != nullptr && *given != 0 ? given : "/tmp", error);
+  std::string path = parent + "/raftarium-check-" + std::string(6, 'X');
+  if (::mkdtemp(path.data()) == nullptr)
+    return base::Error{"no folder can be made in " + parent + ": " + system_reason(errno)};
+  return std::unique_ptr<Scratch>(new Scratch(std::move(path)));
+}
+
+Scratch::~Scratch() {
+  std::error_code error;
+  std::filesystem::remove_all(path_, error);
+}
+
+void Scratch::hand_over() const {
+  namespace fs = std::filesystem;
+  if (::geteuid() != 0) return;
+  std::error_code error;
+  // The folder itself comes last, so that no program can change it meanwhile.
+  for (fs::recursive_directory_iterator at(path_, error), end; !error && at != end; at.increment(error)) {
+    if (::lchown(at->path().c_str(), kNobodyUser, kNobodyUser) != 0) return;
+  }
+  if (::lchown(path_.c_str(), kNobodyUser, kNobodyUser) != 0) return;
+}
+
+base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
+                                                      const std::string& own_folder) {
+  const auto refuse = [&](int error) {
+    return base::Error{program.words.front() + " cannot be started: " + system_reason(error)};
+  };
+  std::signal(SIGPIPE, SIG_IGN);  // a process may end before it has read its input
+  std::vector<std::string> words = program.words;
+  std::vector<std::string> environment = environment_of(program, own_folder);
+  const std::vector<char*> word_pointers = pointers_to(words);
+  const std::vector<char*> environment_pointers = pointers_to(environment);
+  Pipe input;
+  Pipe output;
+  Pipe errors;
+  Pipe report;
+  const std::array fds{input.ends[0], output.ends[1], errors.ends[1], report.ends[1]};
+  if (*std::min_element(fds.begin(), fds.end()) < 0) return refuse(errno);
+  const pid_t pid = ::fork();
+  if (pid < 0) return refuse(errno);
+  if (pid == 0) become(program, own_folder, word_pointers.data(), environment_pointers.data(), fds);
+  std::unique_ptr<Process> process(new Process);
+  process->pid_ = pid;
+  process->input_fd_ = input.keep(1);
+  process->output_fd_ = output.keep(0);
+  process->errors_fd_ = errors.keep(0);
+  close_fd(report.ends[1]);
+  int error = 0;
+  while (::read(report.ends[0], &error, sizeof error) < 0 && errno == EINTR) {
+  }
+  if (error != 0) return refuse(error);
+  return process;
+}
+
+Process::~Process() {
+  ::kill(-pid_, SIGKILL);
+  ::kill(pid_, SIGKILL);  // it may have left its group
+  while (::waitpid(pid_, nullptr, 0) < 0 && errno == EINTR) {
+  }
+  for (int* fd : {&input_fd_, &output_fd_, &errors_fd_}) close_fd(*fd);
+}
+
+void Process::wait(std::span<Process* const> processes, std::int64_t most_us) {
+  thread_local std::vector<pollfd> fds;
+  fds.clear();
+  for (const Process* process : processes) {
+    fds.push_back({process->output_fd_, POLLIN, 0});
+    fds.push_back({process->errors_fd_, POLLIN, 0});
+    fds.push_back({process->input_.empty() ? -1 : process->input_fd_, POLLOUT, 0});
+  }
+  most_us = std::max<std::int64_t>(most_us, 0);
+  const timespec most{most_us / 1'000'000, most_us % 1'000'000 * 1000};
+  if (::ppoll(fds.data(), fds.size(), &most, nullptr) <= 0) return;
+  for (std::size_t i = 0; i < processes.size(); ++i) {
+    if (fds[3 * i].revents != 0) processes[i]->read_output();
+    if (fds[3 * i + 1].revents != 0) processes[i]->read_errors();
+    if (fds[3 * i + 2].revents != 0) processes[i]->write_input();
+  }
+}
+
+void Process::send(std::string_view lines) {
+  input_ += lines;
+  write_input();
+}
+
+void Process::write_input() {
+  const ssize_t written = ::write(input_fd_, input_.data(), input_.size());
+  if (written >= 0) {
+    input_.erase(0, static_cast<std::size_t>(written));
+  } else if (errno == EPIPE) {
+    input_.clear();
+  }
+}
+
+void Process::read_output() {
+  output_.erase(0, std::exchange(taken_, 0));
+  read_piece(output_fd_, output_, 2 * kMaxLineBytes);
+}
+
+bool Process::read_errors() { return read_piece(errors_fd_, errors_, kMostErrorBytes); }
+
+std::optional<std::string_view> Process::next_line() {
+  const std::size_t end = output_.find('\n', taken_);
+  if (end == std::string::npos) return std::nullopt;
+  const std::size_t begin = std::exchange(taken_, end + 1);
+  return std::string_view(output_).substr(begin, end - begin);
+}
+
+std::string Process::take_errors(bool all) {
+  while (read_errors() && errors_.size() < kMostErrorBytes) {
+  }
+  const std::size_t end =
+      all || errors_.size() >= kMostErrorBytes ? errors_.size() : errors_.rfind('\n') + 1;
+  std::string taken = errors_.substr(0, end);
+  errors_.erase(0, end);
+  return taken;
+}
+
+// The process is not reaped, so that its number cannot belong to another one when the destructor kills it.
+std::optional<int> Process::end_status() const {
+  for (int tries = 0; tries < 1000; ++tries) {
+    siginfo_t info{};
+    if (::waitid(P_PID, static_cast<id_t>(pid_), &info, WEXITED | WNOHANG | WNOWAIT) == 0 &&
+        info.si_pid != 0)
+      return info.si_code == CLD_EXITED ? info.si_status : -info.si_status;
+    ::usleep(1000);
+  }
+  return std::nullopt;
+}
+
+void Process::set_paused(bool paused) const { ::kill(-pid_, paused ? SIGSTOP : SIGCONT); }
+
+std::string end_in_words(std::optional<int> status) {
+  if (!status) return "closed its standard output";
+  if (*status >= 0) return base::text("ended with exit status ", *status);
+  return base::text("was killed by signal ", -*status, " (", ::strsignal(-*status), ")");
+}
+
+}  // namespace raftarium::check

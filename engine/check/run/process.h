@@ -1,0 +1,98 @@
+#pragma once
+// Process: one running copy of a foreign program, with pipes for its three streams. No call blocks for longer than it
+// is told to. The process and its children end with this object, or with the thread that made it.
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+
+namespace raftarium::check {
+
+inline constexpr std::size_t kMaxLineBytes = 4U << 20U;
+inline constexpr std::size_t kMaxUnreadBytes = 16U << 20U;  // of input that a process has not taken
+
+struct Program {
+  std::vector<std::string> words{};  // the command line
+  std::string folder{};              // its working folder; empty: ours
+  std::int64_t answer_seconds = 10;  // real time for init_ok, and for each tick_ok
+  std::int64_t run_seconds = 300;    // real time for one run in virtual time; 0: no limit
+  std::int64_t memory_mb = 2048;     // of each process; 0: no limit
+  // For a stranger's program: no network, few processes, small files, a bare environment, and not as root.
+  bool confined = false;
+
+  std::string command_line() const;  // as a shell takes it
+};
+
+// Microseconds of a clock that never goes back.
+std::int64_t real_now_us();
+// Whether this system lets confined programs be cut off from the network.
+bool can_take_network_away();
+
+// A new folder for temporary files. It is removed with this object.
+class Scratch {
+ public:
+  static base::Result<std::unique_ptr<Scratch>> make();
+  Scratch(const Scratch&) = delete;
+  Scratch& operator=(const Scratch&) = delete;
+  ~Scratch();
+
+  const std::string& path() const { return path_; }
+  // Lets confined programs change everything in it.
+  void hand_over() const;
+
+ private:
+  explicit Scratch(std::string path) : path_(std::move(path)) {}
+  std::string path_;
+};
+
+class Process {
+ public:
+  // `own_folder` is made if it is missing, and becomes RAFTARIUM_DIR. The error has the system's reason.
+  static base::Result<std::unique_ptr<Process>> start(const Program& program,
+                                                      const std::string& own_folder);
+  Process(const Process&) = delete;
+  Process& operator=(const Process&) = delete;
+  ~Process();
+
+  // Waits until one of the processes has printed something, and reads it. Passes on waiting input.
+  static void wait(std::span<Process* const> processes, std::int64_t most_us);
+
+  void send(std::string_view lines);
+  std::size_t unread_bytes() const { return input_.size(); }
+  // The next whole line of standard output. It is valid until the next wait().
+  std::optional<std::string_view> next_line();
+  // Output after the last whole line.
+  std::string_view unfinished_line() const { return std::string_view(output_).substr(taken_); }
+  // Whole lines of standard error, or with `all` everything. Bytes beyond a megabyte between two calls are dropped.
+  std::string take_errors(bool all);
+  bool has_closed_output() const { return output_fd_ < 0; }
+  // Waits up to a second for the end. Returns the exit status, minus the signal, or nullopt if it still runs.
+  std::optional<int> end_status() const;
+  void set_paused(bool paused) const;
+
+ private:
+  Process() = default;
+  void write_input();
+  void read_output();
+  bool read_errors();
+
+  int pid_ = -1;
+  int input_fd_ = -1;
+  int output_fd_ = -1;
+  int errors_fd_ = -1;
+  std::string input_;
+  std::string output_;
+  std::size_t taken_ = 0;  // of output_
+  std::string errors_;
+};
+
+// "ended with exit status 1", "was killed by signal 11 (Segmentation fault)"
+std::string end_in_words(std::optional<int> status);
+
+}  // namespace raftarium::check

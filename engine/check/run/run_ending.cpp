@@ -1,0 +1,226 @@
+// The ending of every run checks that the cluster makes progress. If the scenario leaves faults behind that spare a
+// majority, that majority must work. Then everything is repaired, and all servers must work.
+//
+// It is no part of the scenario, so shortening cannot make a run fail by leaving out a repair.
+
+#include <algorithm>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "check/run/run.h"
+
+namespace raftarium::check {
+
+namespace {
+
+constexpr TimeUs kPatientTimeouts = 100;
+constexpr TimeUs kPatientTimeoutsInRealTime = 30;
+constexpr TimeUs kLeastRealPatienceUs = 20'000'000;  // such a program has timeouts of its own
+constexpr TimeUs kMostPatienceUs = 60'000'000;
+constexpr TimeUs kSteadyTimeouts = 10;
+constexpr std::size_t kMostKeysRead = 16;
+constexpr std::int64_t kMostFastPpm = 1'000'000;
+constexpr std::int64_t kMostSlowPpm = -250'000;
+
+std::string names_of(const std::vector<NodeId>& group) {
+  std::vector<std::string> names;
+  names.reserve(group.size());
+  for (const NodeId node : group) names.push_back(server_name(node));
+  return base::listed(names);
+}
+
+// Whether Raft's timing holds on this link (Raft paper §5.6).
+bool is_sound(const sim::Link& link, TimeUs timeout_us) {
+  return !link.cut && !link.clogged && link.loss_per_million == 0 && link.bytes_per_second == 0 &&
+         link.duplicate_per_million + link.replay_per_million == 0 &&
+         link.latency_min_us + link.latency_mean_us <= timeout_us / 6;
+}
+
+bool is_sound(const sim::DiskSettings& disk, TimeUs timeout_us) {
+  return disk.sync_min_us + disk.sync_mean_us <= timeout_us / 10;
+}
+
+}  // namespace
+
+void Run::play_ending() {
+  recording_.ending_us = now_us_ - 1;
+  for (Wire& wire : wires_) wire.last_due_us = wire.free_us = 0;
+  const std::vector<NodeId> majority = sound_majority();
+  if (!majority.empty() && majority.size() < servers_.size()) {
+    add({Line::Kind::Note,
+         0,
+         1,
+         {},
+         {},
+         "no more faults; " + names_of(majority) + " are a majority and must work"});
+    demand(majority);
+  }
+  if (is_over()) return;
+  add({Line::Kind::Note, 0, 1, {}, {}, "the faults end; all servers must work"});
+  repair();
+  std::vector<NodeId> all;
+  for (const Server& one : servers_) all.push_back(one.id);
+  demand(all);
+  if (setup_.elections_only) return;
+  const std::set<std::string> keys = history_.keys();
+  std::size_t read = 0;
+  for (auto key = keys.begin(); key != keys.end() && read++ < kMostKeysRead; ++key)
+    demand_answer(all, {.kind = sim::Command::Kind::Read, .key = *key});
+  if (followers_tell_commits_) demand_catching_up();
+}
+
+// A majority whose links are sound, and which no other server can disturb. Empty if there is none.
+std::vector<NodeId> Run::sound_majority() const {
+  for (const Server& first : servers_) {
+    std::vector<NodeId> group;
+    for (const Server& one : servers_) {
+      if (one.runs() && first.runs() && network_.connected(first.id, one.id)) group.push_back(one.id);
+    }
+    const auto is_well = [&](NodeId node) {
+      const auto suits = [&](const Server& other) {
+        if (other.id == node || !other.runs()) return other.state != Server::State::Starting;
+        if (contains(group, other.id)) return is_sound(network_.link(other.id, node), timeout_us());
+        return network_.link(other.id, node).cut;
+      };
+      const std::int64_t drift_ppm = server(node).clock.drift_ppm();
+      return drift_ppm >= kMostSlowPpm && drift_ppm <= kMostFastPpm &&
+             is_sound(server(node).disk, timeout_us()) &&
+             std::all_of(servers_.begin(), servers_.end(), suits);
+    };
+    if (2 * group.size() > servers_.size() && std::all_of(group.begin(), group.end(), is_well))
+      return group;
+  }
+  return {};
+}
+
+void Run::repair() {
+  using Kind = sim::Command::Kind;
+  const auto does = [&](const sim::Command& command) { static_cast<void>(act(command)); };
+  const auto any_link = [&](auto is_wrong) {
+    for (const Server& from : servers_) {
+      for (const Server& to : servers_) {
+        if (from.id != to.id && is_wrong(network_.link(from.id, to.id))) return true;
+      }
+    }
+    return false;
+  };
+  if (any_link([](const sim::Link& link) { return link.cut || link.clogged; }))
+    does({.kind = Kind::HealAll});
+  if (any_link([&](const sim::Link& link) { return !is_sound(link, timeout_us()); })) {
+    does({.kind = Kind::SetLink,
+          .link = {std::min(cluster().latency_min_us, timeout_us() / 10),
+                   std::min(cluster().latency_mean_us, timeout_us() / 20)}});
+  }
+  for (Server& one : servers_) {
+    if (!is_sound(one.disk, timeout_us())) does({.kind = Kind::SetDisk, .node = one.id});
+    if (one.clock.drift_ppm() != 0) does({.kind = Kind::Drift, .node = one.id});
+    if (one.state == Server::State::Crashed) does({.kind = Kind::Restart, .node = one.id});
+    if (one.state == Server::State::Paused) does({.kind = Kind::Resume, .node = one.id});
+  }
+}
+
+bool Run::wait_for(TimeUs until_us, base::FunctionRef<bool()> is_met) {
+  const TimeUs slice_us = std::clamp<TimeUs>(timeout_us() / 15, 1000, 20'000);
+  while (!is_over() && !is_met() && now_us_ < until_us) run_before(std::min(now_us_ + slice_us, until_us));
+  return !is_over() && is_met();
+}
+
+TimeUs Run::patience_us() const {
+  if (!recording_.real_time) return std::min(kPatientTimeouts * timeout_us(), kMostPatienceUs);
+  return std::clamp(kPatientTimeoutsInRealTime * timeout_us(), kLeastRealPatienceUs, kMostPatienceUs);
+}
+
+void Run::demand(const std::vector<NodeId>& group) {
+  if (setup_.elections_only) return demand_leader(group);
+  demand_answer(group, {.kind = sim::Command::Kind::Put, .key = "0"});
+}
+
+// With all servers, the leader must also stay for a while.
+void Run::demand_leader(const std::vector<NodeId>& group) {
+  const TimeUs until_us = now_us_ + patience_us();
+  const auto led_term = [&]() -> std::uint64_t {
+    std::uint64_t highest = 0;
+    for (const NodeId node : group) highest = std::max(highest, server(node).portrait.term);
+    const auto leads = [&](NodeId node) { return server(node).portrait.leads(); };
+    const auto one = std::find_if(group.begin(), group.end(), leads);
+    const bool is_alone = std::count_if(group.begin(), group.end(), leads) == 1;
+    return is_alone && server(*one).portrait.term == highest ? highest : 0;
+  };
+  bool was_led = false;
+  while (now_us_ < until_us && wait_for(until_us, [&] { return led_term() != 0; })) {
+    was_led = true;
+    const std::uint64_t term = led_term();
+    const TimeUs steady_us = std::min(kSteadyTimeouts * timeout_us(), kMostPatienceUs);
+    if (group.size() < servers_.size() ||
+        !wait_for(now_us_ + steady_us, [&] { return led_term() != term; }))
+      return;
+  }
+  const std::string within = " within " + base::seconds(patience_us());
+  fail(Rule::NoLeader,
+       was_led        ? base::text("no leader of ", names_of(group), " stays for ", kSteadyTimeouts,
+                                   " election timeouts")
+       : tells_roles_ ? names_of(group) + " have not exactly one leader" + within
+                      : "no server tells lab that it is a candidate or the leader" + within,
+       last_arrivals(""));
+}
+
+// Asks the servers in turn. A late answer to an earlier request counts too.
+void Run::demand_answer(const std::vector<NodeId>& group, sim::Command command) {
+  constexpr std::size_t kProbeValues = 1'000'000;  // above the numbers of requests
+  const TimeUs until_us = now_us_ + patience_us();
+  const auto first = static_cast<std::ptrdiff_t>(requests_.size());
+  const auto is_answered = [&] {
+    return std::any_of(requests_.begin() + first, requests_.end(),
+                       [](const Request& one) { return one.is_done; });
+  };
+  const bool writes = command.kind == sim::Command::Kind::Put;
+  for (std::size_t turn = 0; now_us_ < until_us && !is_over(); ++turn) {
+    const NodeId best = writes ? leader() : last_answered_;
+    command.node = turn % 2 == 0 && contains(group, best) ? best : group[turn / 2 % group.size()];
+    if (writes) command.value = base::text(kProbeValues + requests_.size());
+    const std::size_t number = open_request(command);
+    wait_for(now_us_ + 2 * timeout_us(), [&] { return requests_[number - 1].has_ended || is_answered(); });
+    if (wait_for(now_us_ + timeout_us() / 2, is_answered)) return;
+  }
+  if (is_over()) return;
+  const bool lacks_leader = tells_roles_ && !contains(group, leader());
+  fail(lacks_leader ? Rule::NoLeader : Rule::NoProgress,
+       base::text(names_of(group), " can talk, but ", lacks_leader ? "have no leader and " : "",
+                  "complete no ", writes ? "write" : "read", " within ", base::seconds(patience_us())),
+       last_arrivals(""));
+}
+
+void Run::demand_catching_up() {
+  const auto by_commit = [](const Server& a, const Server& b) {
+    return a.portrait.commit < b.portrait.commit;
+  };
+  const auto slowest = [&] { return std::min_element(servers_.begin(), servers_.end(), by_commit); };
+  const std::uint64_t goal = std::max_element(servers_.begin(), servers_.end(), by_commit)->portrait.commit;
+  if (wait_for(now_us_ + patience_us(), [&] { return slowest()->portrait.commit >= goal; })) return;
+  fail(Rule::StaysBehind,
+       base::text(slowest()->name, " has committed only ", slowest()->portrait.commit, " of ", goal,
+                  " entries after ", base::seconds(patience_us())),
+       last_arrivals(slowest()->name));
+}
+
+// The last messages from or to a server, or of all if `of` is empty. They show what the cluster is busy with.
+std::vector<std::size_t> Run::last_arrivals(const std::string& of) const {
+  std::size_t of_servers = 6;
+  std::size_t of_clients = of.empty() ? 2 : 0;
+  std::vector<std::size_t> lines;
+  for (std::size_t i = recording_.lines.size(); i-- > 0 && of_servers + of_clients > 0;) {
+    if (recording_.lines[i].kind != Line::Kind::Arrived) continue;
+    const Line& sent = recording_.message(recording_.lines[i].number);
+    const bool is_of_client = client_named(sent.from) + client_named(sent.to) != 0;
+    const bool is_of_peers = server_named(sent.from) != raft::kNone && server_named(sent.to) != raft::kNone;
+    std::size_t& left = is_of_client ? of_clients : of_servers;
+    if (left == 0 || !(is_of_client || is_of_peers) || !(of.empty() || sent.from == of || sent.to == of))
+      continue;
+    lines.push_back(i);
+    --left;
+  }
+  return lines;
+}
+
+}  // namespace raftarium::check

@@ -1,0 +1,31 @@
+#pragma once
+// Stages: the parts in which a course builds Raft. Each has directed scenarios in assets/kit/stages, and storms.
+
+#include <span>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "check/search/storm.h"
+
+namespace raftarium::check {
+
+struct Stage {
+  Profile profile;  // has the stage's name
+  bool elections_only;
+};
+inline constexpr std::uint64_t kStageStorms = 50;
+
+std::span<const Stage> stages();
+// The errors list the known names.
+base::Result<Stage> stage_named(const std::string& name);
+base::Result<Profile> profile_named(const std::string& name);
+// In the order of their files.
+std::vector<lab::Scenario> scenarios_of(const Stage& stage);
+// Plays the scenarios on `jobs` threads. `election_ms` is as in StormPlan. Only the first failed run keeps its lines.
+std::vector<Played> play_scenarios(const Setup& setup, const Stage& stage, std::int64_t election_ms,
+                                   std::size_t jobs);
+// The same scenario for a program with this shortest election timeout.
+lab::Scenario stretched(lab::Scenario scenario, std::int64_t election_ms);
+
+}  // namespace raftarium::check

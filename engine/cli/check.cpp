@@ -1,0 +1,298 @@
+// `raftarium check`: plays scenarios and storms with a foreign program, and prints the verdict.
+
+#include <filesystem>
+#include <ostream>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/text.h"
+#include "check/record/exports.h"
+#include "check/record/json_view.h"
+#include "check/record/verdict.h"
+#include "check/run/recording_file.h"
+#include "check/search/search.h"
+#include "check/search/stages.h"
+#include "cli/hunting.h"
+#include "cli/programs.h"
+#include "cli/stopwatch.h"
+
+namespace raftarium::cli {
+
+namespace {
+
+constexpr std::uint64_t kUsualStorms = 20;
+
+class Checking {
+ public:
+  Checking(const CheckRequest& request, std::ostream& out, std::ostream& err)
+      : request_(request), out_(out), err_(err), setup_{request.program, false, Interruption::has_come} {}
+
+  int run() {
+    if (const base::Status status = prepare(); !status) return refuse(status.error().message);
+    if (!request_.file.empty()) return play_file();
+    check::Played greeted = check::greet(setup_);
+    if (!greeted.error.empty() || greeted.recording.finding) return conclude(std::move(greeted));
+    plan_.real_time = greeted.recording.real_time;
+    if (stage_ && plan_.real_time)
+      return refuse("--stage needs a program in virtual time, which says \"tick\": true in its init_ok");
+    // Maelstrom does not restart nodes unless asked to, so most of its programs save nothing.
+    if (plan_.profile.name == nullptr)
+      plan_.profile = *check::profile_named(plan_.real_time ? "network" : "storm");
+    if (stage_ && !seeds_) {
+      if (auto failed = play_stage()) return conclude(std::move(*failed));
+    }
+    return play_storms();
+  }
+
+ private:
+  int refuse(const std::string& why) {
+    err_ << why << '\n';
+    return 2;
+  }
+  void say(const std::string& text) {
+    if (!request_.options.json) out_ << text << std::flush;
+  }
+
+  base::Status prepare() {
+    plan_.servers = request_.servers;
+    plan_.election_ms = request_.election_ms;
+    if (request_.seed) seeds_.emplace(*request_.seed, *request_.seed);
+    if (!request_.seeds.empty()) {
+      const auto seeds = read_seed_range(request_.seeds);
+      if (!seeds) return seeds.error();
+      seeds_ = *seeds;
+    }
+    if (!request_.profile.empty()) {
+      const auto profile = check::profile_named(request_.profile);
+      if (!profile) return profile.error();
+      plan_.profile = *profile;
+    }
+    if (!request_.stage.empty()) {
+      const auto stage = check::stage_named(request_.stage);
+      if (!stage) return stage.error();
+      stage_ = *stage;
+      plan_.profile = stage->profile;
+      setup_.elections_only = stage->elections_only;
+    }
+    if (!request_.record.empty() && !request_.file.empty() && is_same_file(request_.file, request_.record))
+      return base::Error{"--record: " + request_.record + " is the input and would be overwritten"};
+    if (request_.program.words.empty() && !check::is_recording_file(request_.file))
+      return base::Error{"check: expected a program after --, as in: raftarium check -- python3 raft.py"};
+    return {};
+  }
+
+  int play_file() {
+    lab::Scenario scenario;
+    if (check::is_recording_file(request_.file)) {
+      auto recording = check::read_recording_file(request_.file);
+      if (!recording) return refuse(recording.error().message);
+      if (request_.program.words.empty()) return conclude({std::move(*recording)});
+      scenario = recording->replayable();
+    } else {
+      auto opened = open_scenario(request_.file);
+      if (!opened) return refuse(opened.error().message);
+      scenario = std::move(*opened);
+    }
+    scenario.name = request_.file;
+    name_ = std::filesystem::path(request_.file).stem().string();
+    if (request_.election_ms != 0) scenario = check::stretched(std::move(scenario), request_.election_ms);
+    if (!scenario.expectations.empty())
+      remarks_.emplace_back("\"expect\" is about Raftarium's engine, so it is not judged");
+    const std::uint64_t first = seeds_ ? seeds_->first : scenario.cluster.seed;
+    say(scenario.title + "\n");
+    return conclude(search(seeds_ ? seeds_->second - first + 1 : 1, [&](std::uint64_t number) {
+      lab::Scenario seeded = scenario;
+      seeded.cluster.seed = first + number;
+      for (sim::WorldConfig& own : seeded.cluster.own) own.seed = seeded.cluster.seed;
+      return check::play(setup_, seeded);
+    }));
+  }
+
+  // Returns the first run that fails.
+  std::optional<check::Played> play_stage() {
+    std::optional<check::Played> first;
+    for (check::Played& played :
+         check::play_scenarios(setup_, *stage_, request_.election_ms, jobs_of(request_.options))) {
+      const check::Recording& recording = played.recording;
+      if (!played.error.empty()) return std::move(played);
+      say(base::text(recording.finding ? "FAIL " : "ok   ", recording.scenario.title,
+                     recording.finding ? ": " : "",
+                     recording.finding ? check::row_of(recording.finding->rule).name : "", "\n"));
+      if (!recording.finding) ++scenarios_passed_;
+      if (!recording.finding || first) continue;
+      name_ = recording.scenario.name;
+      first = std::move(played);
+    }
+    if (first)
+      say("\n" + first->recording.scenario.title + ". " + first->recording.scenario.description + "\n");
+    return first;
+  }
+
+  int play_storms() {
+    const std::uint64_t usual = plan_.real_time ? 1 : stage_ ? check::kStageStorms : kUsualStorms;
+    const std::pair<std::uint64_t, std::uint64_t> seeds = seeds_.value_or(std::pair(1, usual));
+    say(base::text("Profile ", plan_.profile.name, seeds.first == seeds.second ? ", seed " : ", seeds ",
+                   seeds.first, seeds.first == seeds.second ? "" : base::text("..", seeds.second), ", in ",
+                   plan_.real_time ? "real" : "virtual", " time.\n"));
+    check::Played played = search(seeds.second - seeds.first + 1, [&](std::uint64_t number) {
+      return check::play_storm(setup_, plan_, seeds.first + number);
+    });
+    if (!played.error.empty() || !played.recording.finding) return conclude(std::move(played));
+    failed_seed_ = played.recording.scenario.cluster.seed;
+    name_ = base::text(plan_.profile.name, "_", *failed_seed_);
+    say(base::text("Seed ", *failed_seed_, " fails.\n"));
+    if (!request_.seed) played = shortened(std::move(played));
+    return conclude(std::move(played));
+  }
+
+  check::Played search(std::uint64_t count, base::FunctionRef<check::Played(std::uint64_t)> play) {
+    ProgressLine progress(err_);
+    searched_ = check::search(count, jobs_of(request_.options), play, [&](std::uint64_t passed) {
+      if (progress.is_due())
+        progress.show(base::text(grouped(passed), " of ", grouped(count), " runs have passed"));
+    });
+    remarks_.insert(remarks_.end(), searched_.remarks.begin(), searched_.remarks.end());
+    return std::move(*searched_.shown);
+  }
+
+  check::Played shortened(check::Played played) {
+    const check::Rule rule = played.recording.finding->rule;
+    const bool takes_long = rule == check::Rule::Silence || rule == check::Rule::Flood;
+    if (plan_.real_time || request_.shorten_seconds == 0 || takes_long || rule == check::Rule::Repeatable)
+      return played;
+    const std::size_t before = check::scenario_of(played).actions.size();
+    const Stopwatch stopwatch(request_.shorten_seconds);
+    ProgressLine progress(err_);
+    played = check::shorten(setup_, std::move(played), [&](std::size_t actions) {
+      if (progress.is_due()) progress.show(base::text("shortening: ", actions, " of ", before, " actions"));
+      return !stopwatch.is_over();
+    });
+    progress.clear();
+    say(base::text("Shortened from ", before, " to ", check::scenario_of(played).actions.size(),
+                   " actions.\n"));
+    return played;
+  }
+
+  std::string quoted(const std::string& word) const { return check::Program{{word}}.command_line(); }
+
+  // The command that plays `what` again.
+  std::string again(const std::string& what, bool is_storm) const {
+    std::string line = "raftarium check " + what;
+    if (stage_) line += " --stage " + request_.stage;
+    if (is_storm && !request_.profile.empty()) line += " --profile " + request_.profile;
+    if (is_storm && request_.servers != 0) line += base::text(" --servers ", request_.servers);
+    if (is_storm && request_.election_ms != 0) line += base::text(" --election-ms ", request_.election_ms);
+    return line + " -- " + request_.program.command_line();
+  }
+
+  base::Status save(const check::Played& played) {
+    const bool keeps = played.recording.finding && !name_.empty();
+    const std::string stem = (std::filesystem::path(request_.out) / ("check_" + name_)).string();
+    if (keeps && (request_.file.empty() || seeds_)) {
+      // A seed that is played again must not replace its shortened scenario.
+      if (!request_.seed || !request_.file.empty()) scenario_file_ = stem + ".json";
+    } else if (keeps && request_.election_ms == 0) {
+      replayed_file_ = request_.file;
+    }
+    if (!scenario_file_.empty()) {
+      replayed_file_ = scenario_file_;
+      if (auto saved = save_scenario(check::scenario_of(played), scenario_file_); !saved) return saved;
+    }
+    recording_file_ = !request_.record.empty() ? request_.record : keeps ? stem + ".ndjson" : "";
+    return recording_file_.empty() ? base::Status()
+                                   : write_whole_file(recording_file_, to_ndjson(played.recording));
+  }
+
+  void tell_failure(const check::Recording& recording) {
+    say("\n" + check::verdict_of(recording));
+    if (recording.real_time) say("A run in real time does not repeat exactly.\n");
+    if (failed_seed_ || !replayed_file_.empty() || !recording_file_.empty()) say("\n");
+    if (failed_seed_)
+      say("The whole run again: " + again(base::text("--seed ", *failed_seed_), true) + "\n");
+    if (!replayed_file_.empty()) say("This run again:      " + again(quoted(replayed_file_), false) + "\n");
+    if (!recording_file_.empty())
+      say("Watch it:            raftarium desktop " + quoted(recording_file_) + "\n");
+  }
+
+  void tell_success() {
+    const check::Outcomes& all = searched_.outcomes;
+    if (searched_.passed == 0) return say("ok: the recording has no finding.\n");
+    say(base::text("ok: ", grouped(searched_.passed), searched_.passed == 1 ? " run, " : " runs, ",
+                   base::seconds(searched_.played_us), ", ", grouped(all.messages), " messages, ",
+                   grouped(all.answered), " of ", grouped(all.requests), " requests completed.\n"));
+    if (all.told == 0)
+      say("The program tells lab no events, so only the results of clients were judged.\n");
+  }
+
+  void tell_json(const check::Played& played) {
+    const check::Recording& recording = played.recording;
+    base::TextBuilder json;
+    json << "{\"ok\":" << (recording.finding ? "false" : "true")
+         << ",\"real_time\":" << (recording.real_time ? "true" : "false")
+         << ",\"passed\":" << searched_.passed + scenarios_passed_
+         << ",\"messages\":" << searched_.outcomes.messages
+         << ",\"requests\":" << searched_.outcomes.requests
+         << ",\"completed\":" << searched_.outcomes.answered;
+    if (failed_seed_) json << ",\"seed\":" << *failed_seed_;
+    if (recording.finding) {
+      json << ",\"rule\":" << check::json_string(check::row_of(recording.finding->rule).name)
+           << ",\"why\":" << check::json_string(recording.finding->why)
+           << ",\"time_us\":" << recording.time_after(recording.finding->line)
+           << ",\"actions\":" << check::scenario_of(played).actions.size()
+           << ",\"verdict\":" << check::json_string(check::verdict_of(recording));
+    }
+    if (!scenario_file_.empty()) json << ",\"scenario\":" << check::json_string(scenario_file_);
+    if (!recording_file_.empty()) json << ",\"recording\":" << check::json_string(recording_file_);
+    out_ << base::printable_json(json.take()) << "}\n";
+  }
+
+  int conclude(check::Played played) {
+    if (!played.error.empty() && Interruption::has_come()) {
+      err_ << "interrupted after " << searched_.passed << " runs that passed\n";
+      return 3;
+    }
+    if (!played.error.empty()) return refuse(played.error);
+    for (const std::string& remark : remarks_) err_ << "note: " << base::one_line(remark) << '\n';
+    const base::Status saved = save(played);
+    if (!saved) scenario_file_ = replayed_file_ = recording_file_ = "";
+    if (request_.story) {
+      const check::Recording& recording = played.recording;
+      for (const check::Line& line : recording.lines) {
+        if (check::is_in_story(recording, line)) say(check::timed_words(recording, line) + "\n");
+      }
+    }
+    if (request_.options.json) {
+      tell_json(played);
+    } else if (played.recording.finding) {
+      tell_failure(played.recording);
+    } else {
+      tell_success();
+    }
+    return !saved ? refuse(saved.error().message) : played.recording.finding ? 1 : 0;
+  }
+
+  const CheckRequest& request_;
+  std::ostream& out_;
+  std::ostream& err_;
+  Interruption interruption_;
+  check::Setup setup_;
+  check::StormPlan plan_;
+  std::optional<check::Stage> stage_;
+  std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds_;
+  check::Searched searched_;
+  std::uint64_t scenarios_passed_ = 0;
+  std::vector<std::string> remarks_;
+  std::optional<std::uint64_t> failed_seed_;
+  std::string name_;  // for the files of a failed run; empty: none are written
+  std::string scenario_file_;
+  std::string replayed_file_;
+  std::string recording_file_;
+};
+
+}  // namespace
+
+int check_program(const CheckRequest& request, std::ostream& out, std::ostream& err) {
+  return Checking(request, out, err).run();
+}
+
+}  // namespace raftarium::cli

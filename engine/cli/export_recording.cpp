@@ -1,0 +1,53 @@
+// `raftarium export` for the recordings of `check`.
+
+#include <cerrno>
+#include <filesystem>
+#include <fstream>
+#include <ostream>
+#include <system_error>
+
+#include "base/text.h"
+#include "check/record/exports.h"
+#include "check/run/recording_file.h"
+#include "cli/programs.h"
+
+namespace raftarium::cli {
+
+base::Status write_whole_file(const std::string& file, const std::string& text) {
+  std::error_code ignored;  // opening the file fails then, and says why
+  std::filesystem::create_directories(std::filesystem::path(file).parent_path(), ignored);
+  errno = 0;
+  std::ofstream stream(file, std::ios::binary);
+  stream << text;
+  stream.close();
+  if (stream) return {};
+  return base::Error{file + " cannot be written: " + std::generic_category().message(errno)};
+}
+
+std::optional<int> export_recording(const ExportRequest& request, std::ostream& out, std::ostream& err) {
+  const auto format = lab::parse_export_format(request.format);
+  const bool to_file = !request.target.empty() && request.target != "-";
+  // export_scenario() refuses an unknown format, and the input as the target.
+  if (!format || !check::is_recording_file(request.file) ||
+      (to_file && is_same_file(request.file, request.target)))
+    return std::nullopt;
+  const auto fail = [&](const std::string& what) {
+    err << "export: " << what << '\n';
+    return 2;
+  };
+  const auto recording = check::read_recording_file(request.file);
+  if (!recording) return fail(recording.error().message);
+  lab::ExportOptions options{*format, request.from_ms * 1000};
+  if (request.until_ms > 0) options.until_us = request.until_ms * 1000;
+  options.heartbeats = request.heartbeats;
+  const sim::TimeUs end_us = std::min(options.until_us, recording->scenario.duration_us);
+  if (options.from_us >= end_us)
+    return fail(base::text("--from-ms: expected less than ", end_us / 1000, ", got ", request.from_ms));
+  const auto text = check::exported(*recording, options);
+  if (!text) return fail(text.error().message);
+  if (!to_file) out << *text;
+  const base::Status written = to_file ? write_whole_file(request.target, *text) : base::Status();
+  return written ? 0 : fail(written.error().message);
+}
+
+}  // namespace raftarium::cli

@@ -1,0 +1,209 @@
+// `raftarium grade --programs`: runs the stages of the course kit with each student's program.
+
+#include <filesystem>
+#include <ostream>
+#include <utility>
+
+#include "base/text.h"
+#include "check/record/json_view.h"
+#include "check/record/verdict.h"
+#include "check/search/search.h"
+#include "check/search/stages.h"
+#include "classroom/csv.h"
+#include "cli/hunting.h"
+#include "cli/program_files.h"
+#include "cli/programs.h"
+
+namespace raftarium::cli {
+
+namespace {
+
+constexpr std::size_t kStormPoints = 4;  // each directed scenario has 1
+
+struct StageGrade {
+  std::string stage;
+  std::size_t points = 0;
+  std::size_t most = 0;
+  std::string feedback{};
+};
+
+struct ProgramGrade {
+  std::string name;
+  std::string problem{};  // why the program could not run
+  std::vector<StageGrade> stages{};
+
+  std::size_t sum(std::size_t StageGrade::*part) const {
+    std::size_t all = 0;
+    for (const StageGrade& stage : stages) all += stage.*part;
+    return all;
+  }
+};
+
+void grade_stage(const check::Program& program, const check::Stage& stage, StageGrade& grade) {
+  const check::Setup setup{program, stage.elections_only};
+  const std::size_t jobs = jobs_of({});
+  std::string verdict;
+  const auto count = [&](const std::string& title, const check::Played& played, std::size_t points) {
+    const auto& finding = played.recording.finding;
+    if (!finding && played.error.empty()) return void(grade.points += points);
+    grade.feedback +=
+        base::text("FAIL ", title, ": ", finding ? check::row_of(finding->rule).name : played.error, "\n");
+    if (finding && verdict.empty()) verdict = "\n" + title + "\n" + check::verdict_of(played.recording);
+  };
+  for (const check::Played& played : check::play_scenarios(setup, stage, 0, jobs))
+    count(played.recording.scenario.title, played, 1);
+  const check::Searched searched = check::search(check::kStageStorms, jobs, [&](std::uint64_t number) {
+    return check::play_storm(setup, {stage.profile}, number + 1);
+  });
+  count(base::text("--stage ", grade.stage, " --seed ", searched.passed + 1), *searched.shown,
+        kStormPoints);
+  grade.feedback += verdict;
+}
+
+// Returns why the stages cannot be played, or an empty text.
+std::string problem_of(const check::Program& program) {
+  const check::Setup setup{program};
+  const check::Played greeted = check::greet(setup);
+  if (greeted.recording.finding) return check::verdict_of(greeted.recording);
+  if (!greeted.error.empty() || !greeted.recording.real_time) return greeted.error;
+  return "the stages need virtual time: say \"tick\": true in init_ok";
+}
+
+ProgramGrade grade_program(const ProgramFiles& files, const std::vector<check::Stage>& stages) {
+  const auto built = build_program(files);
+  ProgramGrade grade{files.name, built ? problem_of(built->program) : built.error().message};
+  for (const check::Stage& stage : stages) {
+    grade.stages.push_back(
+        {stage.profile.name, 0, check::scenarios_of(stage).size() + kStormPoints, grade.problem});
+    if (grade.problem.empty()) grade_stage(built->program, stage, grade.stages.back());
+  }
+  return grade;
+}
+
+std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
+
+std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades) {
+  classroom::Table table;
+  table.header = {"hand-in"};
+  for (const StageGrade& stage : grades.front().stages) table.header.push_back(stage.stage);
+  table.header.insert(table.header.end(), {"points", "of", "problem"});
+  for (const ProgramGrade& grade : grades) {
+    classroom::Row& row = table.rows.emplace_back(classroom::Row{grade.name});
+    for (const StageGrade& stage : grade.stages) row.push_back(base::text(stage.points));
+    row.insert(row.end(), {base::text(grade.sum(&StageGrade::points)),
+                           base::text(grade.sum(&StageGrade::most)), first_line_of(grade.problem)});
+  }
+  return classroom::to_csv(table);
+}
+
+// Gradescope's results.json, with the name of the hand-in.
+std::string program_grade_as_json(const ProgramGrade& grade) {
+  base::TextBuilder json;
+  json << "{\"name\":" << check::json_string(grade.name) << ",\"score\":" << grade.sum(&StageGrade::points)
+       << ",\"tests\":[";
+  for (const StageGrade& stage : grade.stages) {
+    json << (&stage == &grade.stages.front() ? "" : ",") << "{\"name\":\"" << stage.stage
+         << "\",\"score\":" << stage.points << ",\"max_score\":" << stage.most
+         << R"(,"output_format":"text","output":)" << check::json_string(stage.feedback) << '}';
+  }
+  return json.take() + "]}";
+}
+
+std::string program_grades_as_json(const std::vector<ProgramGrade>& grades) {
+  std::string json;
+  for (const ProgramGrade& grade : grades)
+    json += (json.empty() ? "[" : ",\n") + program_grade_as_json(grade);
+  return json + "]\n";
+}
+
+void tell_program_grade(const ProgramGrade& grade, bool explain, std::ostream& out) {
+  out << base::one_line(grade.name) << ": " << grade.sum(&StageGrade::points) << " of "
+      << grade.sum(&StageGrade::most);
+  if (!grade.problem.empty()) {
+    out << "; " << (explain ? grade.problem : first_line_of(grade.problem)) << std::endl;
+    return;
+  }
+  for (const StageGrade& stage : grade.stages) out << "; " << stage.stage << ' ' << stage.points;
+  out << std::endl;
+  for (const StageGrade& stage : grade.stages) out << (explain ? stage.feedback : "");
+}
+
+// The build puts it next to this program.
+base::Status copy_autograder(const std::string& folder, std::ostream& out) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path made = fs::read_symlink("/proc/self/exe", error).parent_path() / "autograder_programs.zip";
+  if (!fs::exists(made, error))
+    return base::Error{made.string() + ": not found; ./raftarium grade --programs --gradescope builds it"};
+  fs::create_directories(folder, error);
+  const fs::path copy = fs::path(folder) / "autograder.zip";
+  if (!fs::copy_file(made, copy, fs::copy_options::overwrite_existing, error))
+    return base::Error{folder + ": " + error.message()};
+  out << copy.string() << '\n';
+  return {};
+}
+
+base::Result<std::vector<ProgramFiles>> programs_to_grade(const GradeRequest& request,
+                                                          const check::Scratch& scratch) {
+  if (request.paths.empty())
+    return base::Error{"grade: expected hand-ins (folders or zip archives), got none"};
+  if (!request.results.empty() && request.paths.size() > 1)
+    return base::Error{base::text("--results: expected one hand-in, got ", request.paths.size())};
+  if (!request.results.empty())
+    return std::vector<ProgramFiles>{{request.paths.front(), request.paths.front()}};
+  std::vector<ProgramFiles> all;
+  for (const std::string& path : request.paths) {
+    const auto found = programs_in(path, scratch);
+    if (!found) return found.error();
+    all.insert(all.end(), found->begin(), found->end());
+  }
+  return all;
+}
+
+}  // namespace
+
+int grade_programs(const GradeRequest& request, const ProgramGrading& grading, std::ostream& out,
+                   std::ostream& err) {
+  const auto fail = [&](const base::Error& error) {
+    err << error.message << '\n';
+    return 2;
+  };
+  std::vector<check::Stage> stages;
+  for (const std::string& name : grading.stages) {
+    const auto stage = check::stage_named(name);
+    if (!stage) return fail(stage.error());
+    stages.push_back(*stage);
+  }
+  if (!request.gradescope.empty()) {
+    if (!stages.empty())
+      return fail({"--stage: an autograder reads its stages from the file \"stages\" in its zip"});
+    if (const auto copied = copy_autograder(request.gradescope, out); !copied) return fail(copied.error());
+    if (request.paths.empty()) return 0;
+  }
+  if (stages.empty()) stages.assign(check::stages().begin(), check::stages().end());
+  const auto scratch = check::Scratch::make();
+  if (!scratch) return fail(scratch.error());
+  const auto programs = programs_to_grade(request, **scratch);
+  if (!programs) return fail(programs.error());
+  if (!check::can_take_network_away())
+    err << "warning: this system does not let us take the network from programs\n";
+
+  const bool prints_table = request.out == "csv" || request.out == "json";
+  std::vector<ProgramGrade> grades;
+  bool all_run = true;
+  for (const ProgramFiles& files : *programs) {
+    grades.push_back(grade_program(files, stages));
+    all_run = all_run && grades.back().problem.empty();
+    tell_program_grade(grades.back(), request.explain, prints_table ? err : out);
+  }
+  const bool as_json = request.out == "json" || request.out.ends_with(".json");
+  const std::string table = as_json ? program_grades_as_json(grades) : program_grades_as_csv(grades);
+  if (prints_table) out << table;
+  base::Status written;
+  if (!prints_table && !request.out.empty()) written = write_whole_file(request.out, table);
+  if (written && !request.results.empty())
+    written = write_whole_file(request.results, program_grade_as_json(grades.front()) + "\n");
+  return !written ? fail(written.error()) : all_run ? 0 : 1;
+}
+
+}  // namespace raftarium::cli
