@@ -10,7 +10,7 @@ set_target_properties(raftarium-web PROPERTIES OUTPUT_NAME raftarium)
 # The log reader is a separate program that is loaded on demand, because the size of the laboratory is limited.
 add_executable(raftarium-web-logs logs.cpp)
 set_target_properties(raftarium-web-logs PROPERTIES OUTPUT_NAME logs)
-target_link_libraries(raftarium-web-logs PRIVATE raftarium::incident)
+target_link_libraries(raftarium-web-logs PRIVATE raftarium::incident raftarium::watch)
 # The grader has no canvas, and is loaded on demand too. Its link is quick, because few visits need it.
 add_executable(raftarium-web-grader grader.cpp)
 set_target_properties(raftarium-web-grader PROPERTIES OUTPUT_NAME grader)

@@ -1,6 +1,6 @@
 // The log reader of the page: reads logs of real clusters and shows what happened. It is loaded when the visitor
 // opens logs. While it reads, the laboratory stays on the canvas; then it draws there instead. Closing it frees all
-// its memory (page/logs.mjs).
+// its memory (page/logs.mjs). It shows recordings of `raftarium check` in the same way.
 
 #include <emscripten/emscripten.h>
 
@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include "check/record/verdict.h"
 #include "logs/files/unpack.h"
 #include "logs/merge/reader.h"
 #include "logs/why/wording.h"
@@ -17,6 +18,7 @@
 #include "viz/drawing/json_writer.h"
 #include "viz/incident/incident.h"
 #include "viz/panels/panels.h"
+#include "viz/watch/watch.h"
 #include "web/page_calls.h"
 #include "web/surface.h"
 
@@ -30,6 +32,7 @@ EM_JS(void, page_reproduce, (const char* name, const char* json), {
 
 namespace {
 
+namespace check = raftarium::check;
 namespace logs = raftarium::logs;
 namespace viz = raftarium::viz;
 using raftarium::web::surface;
@@ -37,6 +40,7 @@ using raftarium::web::text_out;
 
 constexpr double kSettleS = 0.7;
 constexpr double kNoticeS = 6;
+constexpr std::size_t kMostRecordingBytes = 100'000'000;
 
 class LogsPicture : public raftarium::web::Picture {
  public:
@@ -59,6 +63,7 @@ class LogsPicture : public raftarium::web::Picture {
     if (notice_s_ <= 0) chrome_.notice.clear();
     wish_ = draw_whole(*guest_, ui_, chrome_, {theme(), reduced_motion_, real_s});
     if (!wish_.notice.empty()) say(wish_.notice, true);
+    if (wish_.moves) wake();
     ++pictures_;
   }
   void has_drawn() override {
@@ -116,6 +121,9 @@ class LogsPicture : public raftarium::web::Picture {
 struct Reading {
   logs::Reader reader;
   std::optional<logs::Unpacker> file;
+  std::string name;  // of the file
+  bool is_at_start = false;
+  std::optional<std::string> recording;  // the file's bytes, if it is a recording
   std::unique_ptr<viz::Guest> guest;
   std::string story;
 };
@@ -134,6 +142,29 @@ std::string in_words(const logs::Account& account) {
   return words;
 }
 
+raftarium::base::Status take_bytes(const std::string& bytes) {
+  Reading& now = reading();
+  if (std::exchange(now.is_at_start, false) && check::is_recording(bytes)) now.recording.emplace();
+  if (!now.recording) return now.file->add(bytes);
+  if (now.recording->size() + bytes.size() > kMostRecordingBytes) {
+    now.recording.reset();
+    return raftarium::base::Error{now.name +
+                                  ": the page opens recordings of up to 100 MB; use ./raftarium desktop"};
+  }
+  *now.recording += bytes;
+  return {};
+}
+
+raftarium::base::Status finish_file() {
+  Reading& now = reading();
+  if (!now.recording) return now.file->finish();
+  auto recording = check::parse_recording(now.name, *std::exchange(now.recording, std::nullopt));
+  if (!recording) return recording.error();
+  now.story = recording->finding ? check::verdict_of(*recording) : "A run of a program. No rule is broken.";
+  now.guest = viz::make_watch(std::move(*recording));
+  return {};
+}
+
 const char* why_not(const raftarium::base::Status& read) {
   return text_out(read.ok() ? "" : read.error().message);
 }
@@ -143,11 +174,15 @@ const char* why_not(const raftarium::base::Status& read) {
 extern "C" {
 
 // Begins a file. Its name is in text_in().
-EMSCRIPTEN_KEEPALIVE void begin_file() { reading().file.emplace(surface().in, reading().reader); }
+EMSCRIPTEN_KEEPALIVE void begin_file() {
+  reading().name = surface().in;
+  reading().is_at_start = true;
+  reading().file.emplace(surface().in, reading().reader);
+}
 // Reads the file's next bytes from text_in(). Returns an error message, after which the file takes no more bytes, or
 // an empty text.
-EMSCRIPTEN_KEEPALIVE const char* read_bytes() { return why_not(reading().file->add(surface().in)); }
-EMSCRIPTEN_KEEPALIVE const char* end_file() { return why_not(reading().file->finish()); }
+EMSCRIPTEN_KEEPALIVE const char* read_bytes() { return why_not(take_bytes(surface().in)); }
+EMSCRIPTEN_KEEPALIVE const char* end_file() { return why_not(finish_file()); }
 // Bytes read so far, after unpacking.
 EMSCRIPTEN_KEEPALIVE double bytes_read() {
   return static_cast<double>(reading().reader.collection().bytes);
@@ -156,6 +191,7 @@ EMSCRIPTEN_KEEPALIVE double bytes_read() {
 // Analyses all files. Returns false if none of them mentions Raft.
 EMSCRIPTEN_KEEPALIVE bool understand() {
   reading().file.reset();
+  if (reading().guest) return true;  // a recording
   if (reading().reader.collection().events.empty()) return false;
   logs::Account account(reading().reader.take());
   reading().story = in_words(account);

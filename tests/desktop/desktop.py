@@ -18,6 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import incident
+import programs
 from driver import NEEDED, ROOT, Desktop, Failed, leader_of, member_of, pause
 
 # Sessions wait most of the time, for elections and for pictures.
@@ -217,6 +218,7 @@ def scenario(name):
 # The longest first, so that none of them runs alone at the end.
 SESSIONS = [
     *incident.SESSIONS,
+    *programs.SESSIONS,
     ("a first session", ["--speed", "1"],
      [elects_a_leader, crashes_the_leader_with_the_right_button, elects_another_leader_in_a_higher_term, undoes_it,
       partitions_with_a_stroke, understands_every_kind_of_key, finds_an_action_by_its_words]),

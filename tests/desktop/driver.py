@@ -57,7 +57,7 @@ class Desktop:
         self.program = self.start(program, arguments)
 
     def start(self, program, arguments):
-        return subprocess.Popen([program, *arguments, *self.options], env=self.environment, cwd=self.folder)
+        return subprocess.Popen([program, *self.options, *arguments], env=self.environment, cwd=self.folder)
 
     def start_again(self):
         """Kills the program and starts it again without a file."""

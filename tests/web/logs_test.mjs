@@ -54,6 +54,19 @@ export const tests = {
     await lab.leader();
   },
 
+  'a recording of a program opens at its verdict, and steps back': async ({ open, picture }) => {
+    const lab = await open('?scenario=first_election&t=600000&paused');
+    const recording = new URL('../fuzz/corpus/recording/vote_not_saved.ndjson', import.meta.url);
+    await drop(lab, [['run.ndjson', readFileSync(recording, 'utf8')]]);
+    const story = await lab.until('the stage', ({ view, regions }) =>
+      regions['watch.title'] && regions['member.3'] && view.story);
+    assert.match(story, /^Broken: one vote a term/);
+    await picture(lab, 'page-recording');
+    await lab.click('transport.start');
+    await lab.click('watch.close');
+    await lab.until('the laboratory', ({ frame }) => frame?.members.length > 0);
+  },
+
   'on a phone, compressed, by the menu': async ({ open, picture }) => {
     const lab = await open('?t=600000&paused', {
       viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true,

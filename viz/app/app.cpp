@@ -363,10 +363,8 @@ void App::receive(std::unique_ptr<Guest> guest) {
 void App::draw_guest(double real_s) {
   Guest::Wish wish = draw_whole(*guest_, ui_, chrome_, {theme(), host_.reduced_motion, real_s});
   drawn_ = true;
-  if (wish.leaves) {
-    guest_.reset();
-    wake();
-  }
+  if (wish.leaves) guest_.reset();
+  if (wish.leaves || wish.moves) wake();
   if (wish.scenario) {
     const std::string name = wish.scenario->name;
     open_scenario(name, std::move(*wish.scenario));

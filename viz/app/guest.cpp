@@ -15,7 +15,8 @@ void begin_whole_window() {
 }
 
 Guest::Wish draw_whole(Guest& guest, Ui& ui, const Chrome& chrome, const Manner& manner) {
-  const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key); };
+  const bool has_keys = guest.take_keys(ui);
+  const auto pressed = [&](ImGuiKey key) { return !has_keys && ImGui::IsKeyPressed(key); };
   if (pressed(ImGuiKey_Tab)) ui.move_focus(ImGui::GetIO().KeyShift ? -1 : 1);
   if (pressed(ImGuiKey_UpArrow)) ui.move_focus({0, -1});
   if (pressed(ImGuiKey_DownArrow)) ui.move_focus({0, 1});

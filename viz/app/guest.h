@@ -17,6 +17,7 @@ class Guest {
   // Requests to App after a picture.
   struct Wish {
     bool leaves = false;
+    bool moves = false;                     // the next picture is due at once
     std::optional<lab::Scenario> scenario;  // opens it and leaves the view
     std::string notice;                     // an error message for the user
   };
@@ -25,6 +26,8 @@ class Guest {
   Guest(const Guest&) = delete;
   Guest& operator=(const Guest&) = delete;
   virtual ~Guest() = default;
+  // Called before each picture. If it returns true, Tab, Enter and Escape are the guest's own business.
+  virtual bool take_keys(Ui&) { return false; }
   virtual Wish draw(Ui& ui, const Rect& window) = 0;
 };
 

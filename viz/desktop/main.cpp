@@ -17,11 +17,13 @@
 #include <iterator>
 #include <sstream>
 
+#include "check/run/recording_file.h"
 #include "json/given_file.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
 #include "viz/app/app.h"
 #include "viz/desktop/follower.h"
+#include "viz/desktop/live_program.h"
 #include "viz/desktop/servers.h"
 
 namespace {
@@ -35,6 +37,8 @@ struct Options {
   std::string file;
   std::vector<std::string> follow;
   std::string attach;
+  bool check = false;
+  std::vector<std::string> program;  // the words after "--"
   std::string lesson;
   std::string exercise;
   std::string size = "1280x800";
@@ -95,6 +99,12 @@ raftarium::base::Status open_file(App& app, const std::string& name) {
 // Opens the files as logs of a real cluster if they are. Otherwise returns what is wrong with the first one as a
 // scenario.
 raftarium::base::Status open_files(Window& window, const std::vector<std::string>& names) {
+  if (names.size() == 1 && raftarium::check::is_recording_file(names.front())) {
+    auto recording = raftarium::check::read_recording_file(names.front());
+    if (!recording) return recording.error();
+    window.app->receive(raftarium::viz::make_watch(std::move(*recording)));
+    return {};
+  }
   std::error_code error;
   const bool several = names.size() > 1 || std::filesystem::is_directory(names.front(), error);
   raftarium::base::Status opened = several ? raftarium::base::Error{"no logs of Raft are in these files"}
@@ -143,6 +153,16 @@ raftarium::base::Result<std::string> save_here(const std::string& name, const st
   file.close();
   if (!file) return raftarium::base::Error{path.string() + ": cannot be written"};
   return path.string();
+}
+
+raftarium::base::Status watch_program(App& app, const Options& options) {
+  if (options.program.empty())
+    return raftarium::base::Error{
+        "--check: expected a program after --, as in: --check -- python3 raft.py"};
+  auto live = raftarium::viz::start_live_program(options.program, options.file);
+  if (!live) return live.error();
+  app.receive(make_watch(std::move(*live), save_here));
+  return {};
 }
 
 // Path at which the item `name` is kept between runs; empty if there is no home folder.
@@ -405,6 +425,7 @@ int start(const Options& options) {
     window.app = &app;
     install_callbacks(window);
     const auto opened = options.gallery             ? raftarium::base::Status{}
+                        : options.check             ? watch_program(app, options)
                         : !options.lesson.empty()   ? app.open_lesson(options.lesson)
                         : !options.exercise.empty() ? app.open_exercise(options.exercise)
                         : !options.attach.empty()   ? attach(window, options.attach)
@@ -439,15 +460,17 @@ int main(int argc, char** argv) {
   Options options;
   CLI::App line{"A Raft laboratory in a window."};
   line.set_version_flag("-V,--version", "raftarium " RAFTARIUM_VERSION);
-  line.add_option("file", options.file,
-                  "Scenario or exercise (JSON), lesson (Markdown), a hand-in, a link, or logs of a real "
-                  "cluster (a file or a folder); default: your last session, or the first lesson");
+  line.add_option(
+      "file", options.file,
+      "Scenario or exercise (JSON), lesson (Markdown), a hand-in, a link, a recording of `check`, or logs of a real "
+      "cluster (a file or a folder); default: your last session, or the first lesson");
   line.add_option(
       "--follow", options.follow,
       "Show logs of a real cluster as they grow (files or folders, which may be empty at first)");
   line.add_option(
       "--attach", options.attach,
       "Show the cluster that `raftarium cluster --data DIR` runs in this folder, live, and inject faults into it");
+  line.add_flag("--check", options.check, "Run your own Raft on the stage: [SCENARIO] --check -- PROGRAM");
   line.add_option("--lesson", options.lesson, "Start with this lesson, such as first_steps");
   line.add_option("--exercise", options.exercise, "Start with this exercise, such as split_vote");
   line.add_option("--size", options.size, "Window size, WIDTHxHEIGHT")->capture_default_str();
@@ -463,6 +486,11 @@ int main(int argc, char** argv) {
                 "Play at constant speed, without stopping at the moments that a scenario explains");
   line.add_flag("--still", options.still, "Reduced motion: steps instead of animations");
   line.add_flag("--light", options.light, "Light colours");
+  char** const dashes = std::find(argv, argv + argc, std::string_view("--"));
+  if (dashes != argv + argc && std::find(argv, dashes, std::string_view("--check")) != dashes) {
+    options.program.assign(dashes + 1, argv + argc);
+    argc = static_cast<int>(dashes - argv);
+  }
   CLI11_PARSE(line, argc, argv);
   return start(options);
 }

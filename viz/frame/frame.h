@@ -51,6 +51,10 @@ struct MemberView {
   sim::ProcessSettings pace;      // speed of its process
   std::size_t backlog = 0;        // arrived messages and requests that its process has not finished
   std::string own;  // its settings that differ from the other members', in words; usually empty
+  // A foreign program shows only what it tells (viz/watch).
+  bool timer_known = true;
+  bool role_known = true;  // and the term
+  bool log_known = true;   // and the commit index
 };
 
 // Role of a member in a configuration.

@@ -13,6 +13,7 @@ const char* role_word(const MemberView& member, Standing standing) {
   if (!member.stopped_by.empty()) return "disk failed";
   if (member.process == Process::Crashed) return "crashed";
   if (member.process == Process::Paused) return "paused";
+  if (!member.role_known) return "role unknown";
   if (standing == Standing::Learner) return "learner";
   if (standing == Standing::Outside) return "outside";
   switch (member.status.soft_state.role) {
@@ -56,7 +57,7 @@ void draw_timer(Ui& ui, const MemberView& member, Standing standing, Vec2 at, fl
   const bool votes = standing != Standing::Learner && standing != Standing::Outside;
   const bool counts =
       votes && member.process != Process::Crashed && member.status.soft_state.role != raft::Role::Leader;
-  if (!counts) return;
+  if (!counts || !member.timer_known) return;
   const bool round = member.status.soft_state.role == raft::Role::Follower;
   const float radius = r + (round ? 6.0F : kDiamond + 5);
   ui.list()->AddCircle(im(at), radius, ink(ui.theme().line, 0.8F), 64, 2);
@@ -80,7 +81,7 @@ void draw_label(const Stage& stage, const MemberView& member, Vec2 at, Rgb color
   const bool crashed = member.process == Process::Crashed;
   const Standing standing = standing_of(stage.frame.configuration, member.id);
   const Words name = text::node(member.id.value());
-  const Words term = digits(member.status.hard_state.term.value());
+  const Words term = member.role_known ? digits(member.status.hard_state.term.value()) : "?";
   const Rgb role_color = crashed ? theme.bad : leads ? color : theme.muted;
   draw_server_words(stage.ui, shape_of(member, standing),
                     {role_word(member, standing), name, term, role_color, crashed ? theme.muted : color,
@@ -99,6 +100,7 @@ Words troubles_of(const MemberView& member) {
 
 void draw_caption(const Stage& stage, std::size_t which) {
   const MemberView& member = stage.frame.members[which];
+  if (!member.log_known) return;
   const Vec2 at = stage.at[which];
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();

@@ -1,0 +1,415 @@
+#include "viz/watch/reel.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/sort.h"
+#include "base/text.h"
+#include "check/judge/history.h"
+#include "check/record/words.h"
+#include "viz/frame/find.h"
+#include "viz/frame/quorum.h"
+
+namespace raftarium::viz {
+namespace {
+
+using check::Line;
+using Deed = sim::Command::Kind;
+
+constexpr std::size_t kReelRequests = 60;
+constexpr std::size_t kReelTraced = 3000;
+
+// Caches of the panels compare versions, so no two reels may use the same.
+std::uint64_t next_version() {
+  static std::uint64_t last = std::uint64_t{1} << 48U;
+  return ++last;
+}
+
+lab::Mark::Kind mark_kind_of(Deed kind) {
+  if (kind == Deed::Crash || kind == Deed::Pause) return lab::Mark::Kind::Crash;
+  if (kind == Deed::Restart || kind == Deed::Resume) return lab::Mark::Kind::Restart;
+  return sim::is_of_clients(kind) ? lab::Mark::Kind::Client : lab::Mark::Kind::Network;
+}
+
+std::string request_text(const check::JsonView& body) {
+  const std::string type = body["type"].text();
+  const std::string key = body["key"].text();
+  if (type == "write") return base::printable("put " + key + "=" + body["value"].text());
+  if (type == "read") return base::printable("read " + key);
+  return base::printable("swap " + key + " from " + body["from"].text() + " to " + body["to"].text());
+}
+
+template <class T>
+std::vector<T> last_of(const std::vector<T>& all, std::size_t most) {
+  return {all.end() - static_cast<std::ptrdiff_t>(std::min(all.size(), most)), all.end()};
+}
+
+template <class Trace>
+auto traced(Trace& trace, std::uint64_t id) {
+  const auto at =
+      std::lower_bound(trace.begin(), trace.end(), id,
+                       [](const lab::TracedMessage& one, std::uint64_t wanted) { return one.id < wanted; });
+  return at == trace.end() || at->id != id ? nullptr : &*at;
+}
+
+}  // namespace
+
+std::string with_screen_names(std::string words) {
+  for (std::size_t at = 0; at + 1 < words.size(); ++at) {
+    const bool begins_word = at == 0 || words[at - 1] == ' ';
+    if (begins_word && words[at] == 'n' && words[at + 1] >= '1' && words[at + 1] <= '9') words[at] = 'S';
+  }
+  return words;
+}
+
+std::string words_on_screen(const check::Recording& recording, const Line& line) {
+  if (line.kind == Line::Kind::Act) return base::printable(sim::describe(recording.command(line)));
+  if (line.kind == Line::Kind::Said)
+    return with_screen_names(line.from) + " | " + base::printable(line.text);
+  return with_screen_names(check::in_words(recording, line));
+}
+
+Reel::Reel(const check::Recording& recording) : recording_(recording), state_(first_state()) {
+  frame_.scenario_title = base::printable(recording.scenario.title);
+  frame_.scenario_description = base::printable(recording.program);
+  frame_.seed = recording.scenario.cluster.seed;
+  for (raft::NodeId node(1); node.value() <= recording.servers(); ++node)
+    frame_.configuration.voters.push_back(node);
+}
+
+Reel::State Reel::first_state() const {
+  const sim::WorldConfig& cluster = recording_.scenario.cluster;
+  const sim::Link link{{cluster.latency_min_us, cluster.latency_mean_us, cluster.loss_per_million,
+                        cluster.duplicate_per_million, cluster.replay_per_million}};
+  return {{cluster.members, link},
+          0,
+          std::vector<Server>(cluster.members, {.disk = {cluster.sync_min_us, cluster.sync_mean_us}})};
+}
+
+void Reel::seek_line(std::size_t line) {
+  line = std::min(line, recording_.lines.size());
+  if (line < state_.lines) state_ = first_state();
+  while (state_.lines < line) take(recording_.lines[state_.lines++]);
+  now_us_ = recording_.time_after(line);
+  framed_entry_.reset();
+}
+
+void Reel::seek_time(std::int64_t time_us) {
+  time_us = std::clamp<std::int64_t>(time_us, 0,
+                                     std::max(end_us(), recording_.time_after(recording_.lines.size())));
+  const auto after = std::partition_point(recording_.lines.begin(), recording_.lines.end(),
+                                          [&](const Line& line) { return line.time_us <= time_us; });
+  seek_line(static_cast<std::size_t>(after - recording_.lines.begin()));
+  now_us_ = time_us;
+}
+
+bool Reel::begins_step(std::size_t at) const {
+  const std::vector<Line>& lines = recording_.lines;
+  const Line::Kind kind = lines[at].kind;
+  const bool is_output = kind == Line::Kind::Sent || kind == Line::Kind::Told || kind == Line::Kind::Said;
+  return at == 0 || !is_output || lines[at].time_us != lines[at - 1].time_us;
+}
+
+std::optional<std::size_t> Reel::next_step() const {
+  std::size_t at = line();
+  while (at < recording_.lines.size() && recording_.lines[at].kind == Line::Kind::Tick) ++at;
+  if (at == recording_.lines.size()) return std::nullopt;
+  for (++at; at < recording_.lines.size() && !begins_step(at);) ++at;
+  return at;
+}
+
+std::size_t Reel::previous_step() const {
+  std::size_t at = line();
+  const auto skip_ticks = [&] {
+    while (at > 0 && recording_.lines[at - 1].kind == Line::Kind::Tick) --at;
+  };
+  skip_ticks();
+  while (at > 0 && !begins_step(--at)) {
+  }
+  skip_ticks();
+  return at;
+}
+
+void Reel::take(const Line& line) {
+  if (line.kind == Line::Kind::Act) take_act(recording_.command(line));
+  if (line.kind == Line::Kind::Sent) take_sent(line);
+  if (line.kind == Line::Kind::Arrived || line.kind == Line::Kind::Lost) take_end(line);
+  if (line.kind != Line::Kind::Told) return;
+  const raft::NodeId node = check::server_named(line.from);
+  state_.servers[node.value() - 1].portrait.take(node, check::read_told(line, recording_.servers()));
+}
+
+void Reel::take_act(const sim::Command& command) {
+  const Deed kind = command.kind;
+  if ((kind >= Deed::Isolate && kind <= Deed::HealAll) || kind == Deed::SetLink)
+    return state_.network.change(command);
+  for (std::size_t i = 0; i < state_.servers.size(); ++i) {
+    Server& one = state_.servers[i];
+    if (command.node != raft::kNone && command.node.value() != i + 1) continue;
+    if (kind == Deed::Crash) one.process = Process::Crashed;
+    if (kind == Deed::Pause) one.process = Process::Paused;
+    if (kind == Deed::Restart || kind == Deed::Resume) one.process = Process::Running;
+    if (kind == Deed::Restart || kind == Deed::Wipe) one.portrait = {};
+    if (kind == Deed::Drift) one.drift_ppm = command.drift_ppm;
+    if (kind == Deed::SetDisk) one.disk = command.disk;
+  }
+}
+
+void Reel::take_sent(const Line& line) {
+  const raft::NodeId from = check::server_named(line.from);
+  const raft::NodeId to = check::server_named(line.to);
+  if (const std::uint64_t client = check::client_named(line.from); client != 0) {
+    RequestView& request = state_.requests[client];
+    if (request.attempts++ == 0) request.sent_us = line.time_us;
+    request.id = client;
+    request.text = request_text(check::view_of(line.text));
+    request.read = request.text.starts_with("read");
+    request.node = to;
+    request.open = true;
+    request.state = "waiting";
+    request.status = sim::RequestState::Waiting;
+    request.done_us =
+        line.time_us + recording_.scenario.cluster.request_timeout_us;  // unless it is answered
+  }
+  if (from != raft::kNone && line.to == "disk") ++state_.servers[from.value() - 1].unsaved;
+  if (from == raft::kNone || to == raft::kNone || from == to) return;
+  const check::Likeness likeness = check::likeness_of(line);
+  lab::TracedMessage& message = state_.trace.emplace_back();
+  message.id = line.number;
+  // The laboratory has no words for MsgHup, which suits a message that looks like nothing known.
+  message.type = likeness.type == raft::MessageType::MsgProp && line.src.empty() ? raft::MessageType::MsgHup
+                                                                                 : likeness.type;
+  message.from = from;
+  message.to = to;
+  message.term = raft::Term(likeness.term);
+  message.entries = std::min<std::uint64_t>(likeness.entries, 999);
+  message.bytes = line.text.size();
+  message.reject = likeness.refuses;
+  message.sent_us = line.time_us;
+  message.sent_event = state_.lines;
+  state_.flights.push_back(line.number);
+}
+
+void Reel::take_end(const Line& line) {
+  const Line& sent = recording_.message(line.number);
+  const bool arrives = line.kind == Line::Kind::Arrived;
+  if (lab::TracedMessage* message = traced(state_.trace, line.number)) {
+    message->ended_us = line.time_us;
+    message->ended_event = state_.lines;
+    message->lost = !arrives;
+    std::erase(state_.flights, line.number);
+  }
+  if (const raft::NodeId owner = check::server_named(sent.from);
+      owner != raft::kNone && sent.to == "disk") {
+    Server& one = state_.servers[owner.value() - 1];
+    one.unsaved -= std::min<std::uint64_t>(one.unsaved, 1);
+    if (!arrives) return;
+    one.last_save = line.number;
+    const lab::DiskWork before = state_.disk_work.empty() ? lab::DiskWork() : state_.disk_work.back();
+    state_.disk_work.push_back(
+        {line.time_us, state_.lines, before.writes + 1, before.syncs + 1, before.bytes + sent.text.size()});
+  }
+  const auto asked = state_.requests.find(check::client_named(sent.to));
+  if (asked == state_.requests.end() || !asked->second.open || !arrives) return;
+  RequestView& request = asked->second;
+  const auto outcome = check::outcome_of(request.read                      ? "read"
+                                         : request.text.starts_with("put") ? "write"
+                                                                           : "cas",
+                                         check::view_of(sent.text));
+  request.status = !outcome || *outcome == check::Outcome::Open ? sim::RequestState::Unknown
+                   : *outcome == check::Outcome::Done           ? sim::RequestState::Committed
+                                                                : sim::RequestState::Refused;
+  request.state = check::body_in_words(sent.text);
+  request.open = false;
+  request.done_us = line.time_us;
+}
+
+void Reel::index_new_lines() {
+  for (; indexed_ < recording_.lines.size(); ++indexed_) {
+    const Line& line = recording_.lines[indexed_];
+    lab::Mark mark{lab::Mark::Kind::Leader,        line.time_us, indexed_ + 1,
+                   check::server_named(line.from), {},           {}};
+    bool is_marked = line.kind == Line::Kind::Act;
+    bool is_told = is_marked || line.kind == Line::Kind::Said || line.kind == Line::Kind::Note;
+    if (line.kind == Line::Kind::Act) {
+      mark.kind = mark_kind_of(recording_.command(line).kind);
+      mark.node = recording_.command(line).node;
+    } else if (line.kind == Line::Kind::Told) {
+      const check::Told told = check::read_told(line, recording_.servers());
+      mark.term = raft::Term(told.term);
+      if (told.event == "committed") mark.kind = lab::Mark::Kind::Commit;
+      is_marked = told.event == "leader" || told.event == "committed";
+      is_told = true;
+      tells_roles_ =
+          tells_roles_ || told.event == "leader" || told.event == "candidate" || told.event == "started";
+      tells_logs_ = tells_logs_ || told.event == "appended";
+    }
+    if (!is_told) continue;
+    mark.text = words_on_screen(recording_, line);
+    story_.push_back({line.time_us, mark.event, mark.node, mark.term, mark.text, {}});
+    if (is_marked) frame_.marks.push_back(std::move(mark));
+  }
+  if (!recording_.finding || std::exchange(has_finding_, true)) return;
+  const check::Finding& finding = *recording_.finding;
+  frame_.marks.push_back({lab::Mark::Kind::Violation,
+                          recording_.time_after(finding.line),
+                          finding.line,
+                          {},
+                          {},
+                          base::text("Broken: ", check::row_of(finding.rule).name)});
+  base::sort_stably(frame_.marks, [](const lab::Mark& a, const lab::Mark& b) { return a.event < b.event; });
+}
+
+MemberView Reel::member_view(raft::NodeId node, std::uint64_t first_entry) const {
+  const Server& one = server(node);
+  const check::Portrait& portrait = one.portrait;
+  MemberView view;
+  view.id = view.status.id = node;
+  view.process = one.process;
+  view.disk = one.disk;
+  view.drift_ppm = one.drift_ppm;
+  view.checks_quorum = view.timer_known = false;
+  view.role_known = portrait.role.has_value();
+  view.log_known = tells_logs_;
+  view.status.conf_state = frame_.configuration;
+  if (one.process != Process::Crashed)
+    view.status.soft_state = {portrait.leader, portrait.role.value_or(raft::Role::Follower)};
+  view.status.hard_state = {raft::Term(portrait.term), portrait.vote, raft::Index(portrait.commit)};
+  view.status.votes_granted = portrait.voters;
+  view.status.first_index = raft::Index(1);
+  if (portrait.log.empty()) return view;
+  const std::uint64_t last = portrait.log.rbegin()->first;
+  view.durable = view.status.last_index = raft::Index(last);
+  view.status.last_term = raft::Term(portrait.log.rbegin()->second.term);
+  // Entries before the first one that was told are left out. Later gaps get a question mark.
+  for (std::uint64_t index = std::max(first_entry, portrait.log.begin()->first);
+       index <= last && index < first_entry + kEntriesShown; ++index) {
+    const auto told = portrait.log.find(index);
+    const check::ToldEntry entry = told == portrait.log.end() ? check::ToldEntry{0, "?"} : told->second;
+    view.entries.push_back({raft::Term(entry.term), raft::Index(index),
+                            entry.text.empty() ? "–" : base::printable(base::beginning(entry.text, 100)),
+                            index <= portrait.commit, raft::EntryType::Normal, base::Bytes(entry.text)});
+  }
+  return view;
+}
+
+void Reel::add_members(raft::Index entry) {
+  constexpr std::uint64_t kBefore = 40;
+  std::uint64_t last = 0;
+  for (const Server& one : state_.servers) {
+    if (!one.portrait.log.empty()) last = std::max(last, one.portrait.log.rbegin()->first);
+  }
+  const std::uint64_t first = entry.is_zero() ? last + 1 - std::min(last, kEntriesShown)
+                                              : entry.value() - std::min(entry.value() - 1, kBefore);
+  frame_.members.clear();
+  for (const raft::NodeId node : frame_.configuration.voters)
+    frame_.members.push_back(member_view(node, first));
+}
+
+void Reel::add_links() {
+  const std::vector<raft::NodeId>& all = frame_.configuration.voters;
+  frame_.links.clear();
+  frame_.islands.clear();
+  std::vector<raft::NodeId> placed;
+  for (const raft::NodeId from : all) {
+    for (const raft::NodeId to : all) {
+      if (from != to) frame_.links.push_back({state_.network.link(from, to), from, to});
+    }
+    if (contains(placed, from)) continue;
+    const std::size_t first = placed.size();
+    placed.push_back(from);
+    for (std::size_t i = first; i < placed.size(); ++i) {
+      for (const raft::NodeId to : all) {
+        if (!contains(placed, to) && state_.network.connected(placed[i], to) &&
+            state_.network.connected(to, placed[i]))
+          placed.push_back(to);
+      }
+    }
+    auto& island =
+        frame_.islands.emplace_back(placed.begin() + static_cast<std::ptrdiff_t>(first), placed.end());
+    std::sort(island.begin(), island.end());
+  }
+  for (MemberView& member : frame_.members)
+    member.leads_minority = is_leader(member) && !reached_by(frame_, member).decides();
+}
+
+void Reel::add_messages() {
+  frame_.messages.clear();
+  for (const std::uint64_t id : state_.flights) {
+    const lab::TracedMessage& sent = *traced(state_.trace, id);
+    MessageView& view = frame_.messages.emplace_back();
+    view.id = id;
+    view.message.type = sent.type;
+    view.message.from = sent.from;
+    view.message.to = sent.to;
+    view.message.term = sent.term;
+    view.message.reject = sent.reject;
+    view.message.entries = std::vector<raft::Entry>(static_cast<std::size_t>(sent.entries));
+    view.sent_us = sent.sent_us;
+    view.deliver_us = std::max(recording_.message(id).due_us, sent.sent_us + 1);
+    view.travelled = std::min(1.0, static_cast<double>(now_us_ - view.sent_us) /
+                                       static_cast<double>(view.deliver_us - view.sent_us));
+    view.doomed = !state_.network.connected(sent.from, sent.to);
+  }
+  frame_.trace = last_of(state_.trace, kReelTraced);
+  frame_.trace_from_us = state_.trace.size() > kReelTraced ? frame_.trace.front().sent_us : 0;
+  frame_.disk_work = last_of(state_.disk_work, kReelTraced);
+  frame_.disk_work_from_us = state_.disk_work.size() > kReelTraced ? frame_.disk_work.front().time_us : 0;
+  frame_.requests.clear();
+  const auto shown = static_cast<std::ptrdiff_t>(std::min(state_.requests.size(), kReelRequests));
+  for (auto at = std::prev(state_.requests.end(), shown); at != state_.requests.end(); ++at) {
+    RequestView& request = frame_.requests.emplace_back(at->second);
+    if (request.open && now_us_ >= request.done_us) {
+      request.open = false;
+      request.status = sim::RequestState::Unknown;
+      request.state = "no answer";
+    }
+    if (request.open) request.done_us = 0;
+  }
+  frame_.requests_from_us = state_.requests.size() > kReelRequests ? frame_.requests.front().sent_us : 0;
+}
+
+// Lists only the rules that the program's lines allow to judge.
+void Reel::add_rules() {
+  using Kind = check::RuleRow::Kind;
+  const auto& finding = recording_.finding;
+  frame_.properties.clear();
+  frame_.broken.clear();
+  for (const check::RuleRow& row : check::rules()) {
+    const bool is_broken = finding && finding->rule == row.rule && line() >= finding->line;
+    const bool of_logs =
+        row.rule >= check::Rule::MonotonicCommit && row.rule <= check::Rule::StateMachineSafety;
+    const bool is_judged = row.kind == Kind::Clients || row.rule == check::Rule::Protocol ||
+                           (row.kind == Kind::Told && (of_logs ? tells_logs_ : tells_roles_));
+    if (!is_judged && !is_broken) continue;
+    const std::string why = is_broken ? with_screen_names(base::printable(finding->why)) : "";
+    frame_.properties.push_back({row.name, !is_broken, why, is_broken ? finding->line : 0, row.says});
+    if (!is_broken) continue;
+    const std::int64_t time_us = recording_.time_after(finding->line);
+    frame_.broken.push_back({row.name, why, finding->line, time_us, time_us});
+  }
+  frame_.violations = frame_.broken.size();
+}
+
+const Frame& Reel::frame(raft::Index entry) {
+  const bool has_grown =
+      indexed_ < recording_.lines.size() || has_finding_ != recording_.finding.has_value();
+  if (framed_entry_ == entry && !has_grown) return frame_;
+  framed_entry_ = entry;
+  index_new_lines();
+  frame_.version = next_version();
+  frame_.time_us = now_us_;
+  frame_.event = line();
+  frame_.branches = {{0, 0, 0, 0, end_us(), recording_.lines.size(), "main"}};
+  add_members(entry);
+  add_links();
+  add_messages();
+  add_rules();
+  while (!frame_.story.empty() && frame_.story.back().event > line()) frame_.story.pop_back();
+  for (std::size_t i = frame_.story.size(); i < story_.size() && story_[i].event <= line(); ++i)
+    frame_.story.push_back(story_[i]);
+  return frame_;
+}
+
+}  // namespace raftarium::viz

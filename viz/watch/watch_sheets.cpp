@@ -1,0 +1,171 @@
+#include "viz/watch/watch_sheets.h"
+
+#include <imgui.h>
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "check/record/json_view.h"
+#include "check/record/words.h"
+#include "lab/scenario/predicate.h"
+#include "viz/actions/controls.h"
+#include "viz/drawing/text.h"
+#include "viz/frame/find.h"
+#include "viz/panels/panels.h"
+#include "viz/panels/sheet.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr std::size_t kMostOfAField = 600;  // bytes
+constexpr std::size_t kMostFields = 30;
+
+// A child window that scrolls. `fill_in` draws into its sheet.
+template <class FillIn>
+void draw_scrolled_sheet(Ui& ui, const char* name, const Rect& area, const FillIn& fill_in) {
+  fill(ui.list(), area, ink(ui.theme().panel));
+  ImGui::SetCursorScreenPos(im(area.min()));
+  ImGui::BeginChild(name, {area.w, area.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
+  const Vec2 origin = vec(ImGui::GetCursorScreenPos());
+  Sheet sheet{ui, {origin.x + 18, origin.y, area.w - 36, area.h}, origin.y + 2};
+  fill_in(sheet);
+  ImGui::SetCursorScreenPos(im(origin));
+  ImGui::Dummy({area.w - 12, sheet.y - origin.y + 8});
+  fade_scrolled(area, ui.theme().panel);
+  ui.scroll_by_keys(name, area);
+  ImGui::EndChild();
+}
+
+void draw_paragraph(Sheet& sheet, const Pen& pen, std::string_view words) {
+  sheet.y += draw_wrapped(sheet.ui.list(), pen, {sheet.area.x, sheet.y + 6}, sheet.area.w, words) + 8;
+}
+
+std::string field_text(std::string_view raw) {
+  return base::printable(base::beginning(raw, kMostOfAField));
+}
+
+void draw_body_sheet(const WatchRoom& room, const check::Line& sent, Sheet& sheet) {
+  const check::JsonView body = check::view_of(sent.text);
+  sheet.head(with_screen_names(field_text(sent.from + " → " + sent.to)),
+             field_text(base::beginning(body["type"].text(), 24)), "", room.ui.theme().muted);
+  sheet.pair("sent", text::seconds(sent.time_us) + " s");
+  std::size_t shown = 0;
+  for (const auto& [name, value] : body.fields()) {
+    if (name != "type" && shown++ < kMostFields)
+      sheet.pair(field_text(base::beginning(name, 18)), field_text(value.raw()));
+  }
+  for (const MessageView& message : room.asked.frame.messages) {
+    if (message.id == sent.number && room.can_act) sheet.offers(message_offers(message), room.asked);
+  }
+}
+
+void draw_server_sheet(const WatchRoom& room, const MemberView& member, Sheet& sheet) {
+  const Theme& theme = room.ui.theme();
+  const raft::Status& status = member.status;
+  const char* state = member.process != Process::Running ? lab::word_of(member.process)
+                      : member.role_known                ? lab::word_of(status.soft_state.role)
+                                                         : "role unknown";
+  sheet.head(text::node(member.id.value()), state, check::server_name(member.id) + " to the program",
+             member.role_known ? term_color(theme, status.hard_state.term) : theme.muted);
+  std::vector<Offer> offers;
+  for (const Act act : acts_for(member)) {
+    const Control& control = control_of(act);
+    if (act == Act::Transfer || !room.can_act) continue;
+    offers.push_back({control.name, control.words(), control.tooltip,
+                      command_for(room.asked.frame, act, member.id), act == Act::Crash});
+  }
+  if (!offers.empty()) sheet.offers(offers, room.asked);
+  const auto told = [&](const char* label, bool is_known, const Words& value) {
+    sheet.pair(label, is_known ? value : "unknown", is_known ? theme.text : theme.muted);
+  };
+  const raft::NodeId vote = status.hard_state.vote;
+  told("term", member.role_known, digits(status.hard_state.term.value()));
+  told("vote", vote != raft::kNone, text::node(vote.value()));
+  told("commit", member.log_known || !status.hard_state.commit.is_zero(),
+       digits(status.hard_state.commit.value()));
+  told("last entry", member.log_known, digits(status.last_index.value()));
+  sheet.pair("saves under way", digits(room.reel.server(member.id).unsaved));
+}
+
+// Each line of the verdict is a way to its moment.
+void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
+  Ui& ui = room.ui;
+  const Theme& theme = ui.theme();
+  const check::Recording& recording = room.reel.recording();
+  if (!recording.finding) {
+    sheet.heading("No rule is broken");
+    return draw_paragraph(sheet, ui.regular(type::kSmall, theme.muted),
+                          "Select a server or a message to see what the program has printed.");
+  }
+  const check::Finding& finding = *recording.finding;
+  draw_paragraph(sheet, ui.medium(type::kSmall, theme.bad),
+                 with_screen_names(base::printable(finding.why)) + ".");
+  for (const std::size_t at : room.evidence) {
+    const check::Line& line = recording.lines[at];
+    const bool is_fact = std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end();
+    const Pen pen = ui.regular(type::kSmall, is_fact                 ? theme.bad
+                                             : at < room.reel.line() ? theme.text
+                                                                     : theme.muted);
+    const std::string words = words_on_screen(recording, line);
+    constexpr float kTime = 48;
+    const Rect row{sheet.area.x, sheet.y, sheet.area.w,
+                   wrapped_height(pen, sheet.area.w - kTime, words) + 6};
+    const Item it = ui.item("evidence." + digits(at), row);
+    if (it.hovered || at + 1 == room.reel.line())
+      fill(ui.list(), row.inset(-6, 0), ink(theme.hover), kCorner);
+    draw_text(ui.list(), ui.mono(type::kTiny, theme.muted), {row.x, row.y + 10},
+              text::seconds(line.time_us));
+    draw_wrapped(ui.list(), pen, {row.x + kTime, row.y + 3}, row.w - kTime, words);
+    if (it.clicked)
+      room.asked.commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(at + 1), {}});
+    sheet.y += row.h;
+  }
+  draw_paragraph(sheet, ui.regular(type::kSmall, theme.muted),
+                 Words("Usual causes: ") + check::row_of(finding.rule).usually + ".");
+}
+
+}  // namespace
+
+void draw_watch_inspector(const WatchRoom& room, const Rect& area) {
+  const Frame& frame = room.asked.frame;
+  Selection& selection = room.asked.selection;
+  const check::Recording& recording = room.reel.recording();
+  const auto request = std::find_if(
+      frame.requests.begin(), frame.requests.end(),
+      [&](const RequestView& view) { return selection.request_shown && view.id == selection.request; });
+  draw_scrolled_sheet(room.ui, "inspector", area, [&](Sheet& sheet) {
+    if (selection.message != 0 && selection.message <= recording.sent.size()) {
+      draw_body_sheet(room, recording.message(selection.message), sheet);
+    } else if (const LinkView* link = find_link(frame, selection.link.from, selection.link.to)) {
+      draw_link_sheet(frame, *link, selection, room.asked.commands, room.ui, sheet);
+    } else if (request != frame.requests.end()) {
+      draw_request_sheet(frame, *request, room.asked.commands, room.ui, sheet);
+    } else if (const MemberView* member = find_member(frame, selection.member)) {
+      draw_server_sheet(room, *member, sheet);
+    } else {
+      draw_verdict_sheet(room, sheet);
+    }
+  });
+}
+
+void draw_saves(const WatchRoom& room, const Rect& area) {
+  draw_scrolled_sheet(room.ui, "saves", area, [&](Sheet& sheet) {
+    sheet.heading("The last save that is durable. A program's own files are unknown.");
+    for (const MemberView& member : room.asked.frame.members) {
+      const std::uint64_t save = room.reel.server(member.id).last_save;
+      const check::JsonView body =
+          check::view_of(save == 0 ? std::string_view() : room.reel.recording().message(save).text);
+      sheet.pair(
+          text::node(member.id.value()),
+          save == 0 ? "none" : field_text(body["key"].text()) + " = " + field_text(body["value"].raw()));
+    }
+  });
+}
+
+void draw_unknown(Ui& ui, const Rect& area, const char* why) {
+  fill(ui.list(), area, ink(ui.theme().panel));
+  draw_wrapped(ui.list(), ui.regular(type::kSmall, ui.theme().muted), area.min() + Vec2{20, 18},
+               area.w - 40, why);
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,26 @@
+#pragma once
+// The inspector for a foreign program: its own lines instead of the state of our engine.
+
+#include <vector>
+
+#include "viz/panels/offer_row.h"
+#include "viz/watch/reel.h"
+
+namespace raftarium::viz {
+
+struct WatchRoom {
+  const Reel& reel;
+  const std::vector<std::size_t>& evidence;  // of the finding
+  bool can_act;
+  Asked asked;
+  Ui& ui;
+};
+
+// The selected message, link, request or server. Without a selection, the verdict.
+void draw_watch_inspector(const WatchRoom& room, const Rect& area);
+// The last save of each server.
+void draw_saves(const WatchRoom& room, const Rect& area);
+// Fills a panel with the reason why it is empty.
+void draw_unknown(Ui& ui, const Rect& area, const char* why);
+
+}  // namespace raftarium::viz
