@@ -41,6 +41,7 @@ std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<
     result.attempts += grade.attempts;
   }
   std::vector<ClassResult> results;
+  results.reserve(by_name.size());
   for (auto& [name, result] : by_name) results.push_back(std::move(result));
   std::stable_sort(results.begin(), results.end(), is_harder);
   return results;

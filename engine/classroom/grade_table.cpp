@@ -140,7 +140,7 @@ std::uint64_t maximum_of(const Roster& roster, std::size_t column) {
 
 // Tables with semicolons come from languages with a decimal comma.
 std::string decimal(std::uint64_t hundredths, const Table& table) {
-  const std::string whole = std::to_string(hundredths / 100);
+  std::string whole = std::to_string(hundredths / 100);
   if (hundredths % 100 == 0) return whole;
   return whole + (table.separator == ';' ? "," : ".") + std::to_string(100 + hundredths % 100).substr(1);
 }
