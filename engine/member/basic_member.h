@@ -133,6 +133,7 @@ struct Options {
   // For simulations only: behaves as the first release did, so that recordings of it play as before. It had faults that
   // raft::Config::answer_older_leaders, number_stays and patient_probes mend.
   bool as_first_released = false;
+  bool number_setbacks = true;  // see raft::Config; only simulations of older recordings turn it off
 };
 
 template <StateMachine M>
@@ -144,8 +145,8 @@ class BasicMember {
   using Output = BasicOutput<M>;
 
   // Starts a member from the contents of `disk`, or from options.first if the disk is empty. Always sets
-  // async_storage_writes, see_successors_through, answer_older_leaders, number_stays and patient_probes in the
-  // configuration.
+  // async_storage_writes, see_successors_through, answer_older_leaders, number_stays, patient_probes and
+  // number_setbacks in the configuration.
   static base::Result<BasicMember> start(const raft::Config& config, storage::Disk& disk,
                                          const Options& options);
 

@@ -74,6 +74,7 @@ BasicMember<M>::BasicMember(const raft::Config& config, storage::Disk& disk,
   config_.answer_older_leaders = !options.as_first_released;
   config_.number_stays = !options.as_first_released;
   config_.patient_probes = !options.as_first_released;
+  config_.number_setbacks = !options.as_first_released && options.number_setbacks;
 }
 
 template <StateMachine M>

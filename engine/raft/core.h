@@ -168,6 +168,7 @@ class Core {
   void push_own(std::span<base::Bytes> payloads);
   void on_read_index(const Message& message);
   void on_append_response(const Message& message, Progress& peer);
+  [[gnu::cold]] void on_rejection(const Message& message, Progress& peer);
   void on_heartbeat_response(const Message& message, Progress& peer);
   void on_snapshot_status(const Message& message, Progress& peer);
   void on_transfer(const Message& message, Progress& peer);
@@ -190,7 +191,12 @@ class Core {
   bool committed_in_term() const;
   // Whether `answer` is to an append that was sent before the member was removed and added again.
   bool is_of_earlier_stay(const Message& answer, const Progress& peer) const {
-    return config_.number_stays && answer.context > kNeedsNoAnswer && answer.context != peer.stay;
+    return config_.number_stays && answer.context > kNeedsNoAnswer &&
+           (answer.context - peer.stay) % Progress::kSetback != 0;
+  }
+  // Whether `answer` is to an append that was sent before the leader last went back to probing this member.
+  bool is_before_setback(const Message& answer, const Progress& peer) const {
+    return config_.number_setbacks && answer.context > kNeedsNoAnswer && answer.context != peer.stamp();
   }
   void start_read(const PendingRead& read);
   void answer_read(const PendingRead& read, Index read_index);

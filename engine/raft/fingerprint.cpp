@@ -9,7 +9,7 @@ namespace {
 void add_progress(const Progress& peer, base::Hasher& hasher) {
   hasher.add(peer.match.value(), peer.next.value());
   hasher.add(peer.sent_commit.value(), peer.pending_snapshot.value());
-  hasher.add(peer.heard, peer.stay);
+  hasher.add(peer.heard, peer.stamp());
   hasher.add(peer.heartbeat_before, static_cast<std::uint64_t>(peer.state));
   hasher.add(peer.flow_paused ? 1 : 0, peer.recent_active ? 1 : 0);
   peer.inflights.add_to(hasher);

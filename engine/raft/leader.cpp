@@ -256,7 +256,7 @@ bool Core::maybe_send_append(Progress& peer, bool send_if_empty) {
   const std::size_t count = found.entries.size();
   const std::uint64_t bytes = config_.max_inflight_bytes == 0 ? 0 : payload_total(found.entries);
   Message& append = compose(MessageType::MsgApp, peer.id);
-  if (config_.number_stays) append.context = peer.stay;
+  if (config_.number_stays) append.context = peer.stamp();
   append.log_term = prev_term.term;
   append.index = prev;
   append.commit = log_.committed();
@@ -280,7 +280,7 @@ bool Core::maybe_send_snapshot(Progress& peer) {
   });
   peer.become_snapshot(found.snapshot->index);
   Message& install = compose(MessageType::MsgSnap, peer.id);
-  if (config_.number_stays) install.context = peer.stay;
+  if (config_.number_stays) install.context = peer.stamp();
   install.snapshot = found.snapshot;
   return true;
 }
@@ -315,32 +315,14 @@ void Core::on_append_response(const Message& message, Progress& peer) {
     return;
   }
   peer.recent_active = true;
-  if (message.reject) {
-    // It is late, or the follower has lost entries. Asking again at once would bring the same answer.
-    if (config_.patient_probes && message.index <= peer.match) return;
-    Index probe = message.reject_hint;
-    // The follower has skipped its conflicting terms. Skip ours too: no entry with a term above the hint's can match.
-    if (!message.log_term.is_zero()) {
-      probe = log_.find_conflict_by_term(message.reject_hint, message.log_term).index;
-    }
-    if (makes(Bug::MatchFromHint)) peer.maybe_update(message.reject_hint);
-    if (peer.maybe_decrease(message.index, probe)) {
-      observe([&] {
-        return Event{.kind = Event::Kind::ProbeBack, .peer = peer.id, .entry = {Term(), peer.next}};
-      });
-      if (peer.state == ProgressState::Replicate) peer.become_probe();
-      if (makes(Bug::ProbeStaysPut)) peer.next = message.index + 1;
-      maybe_send_append(peer, true);
-    }
-    return;
-  }
+  if (message.reject) return on_rejection(message, peer);
   // A repeated answer is news only to a probe, because it confirms the guess.
   const bool news = peer.maybe_update(message.index) ||
                     (peer.match == message.index && peer.state == ProgressState::Probe);
   if (!news) return;
   switch (peer.state) {
     case ProgressState::Probe:
-      peer.become_replicate();
+      if (!is_before_setback(message, peer)) peer.become_replicate();
       break;
     case ProgressState::Snapshot:
       // The peer's log connects to ours again, whether or not the snapshot did it.
@@ -362,6 +344,28 @@ void Core::on_append_response(const Message& message, Progress& peer) {
   }
   if (peer.id == lead_transferee_ && peer.match == log_.last_index()) send_timeout_now(peer.id);
   if (is_leaving() && log_.committed() >= farewell_) leave();
+}
+
+void Core::on_rejection(const Message& message, Progress& peer) {
+  if (is_before_setback(message, peer)) return;
+  // It is late, or the follower has lost entries. Asking again at once would bring the same answer.
+  if (config_.patient_probes && message.index <= peer.match) return;
+  Index probe = message.reject_hint;
+  // The follower has skipped its conflicting terms. Skip ours too: no entry with a term above the hint's can match.
+  if (!message.log_term.is_zero()) {
+    probe = log_.find_conflict_by_term(message.reject_hint, message.log_term).index;
+  }
+  if (makes(Bug::MatchFromHint)) peer.maybe_update(message.reject_hint);
+  if (!peer.maybe_decrease(message.index, probe)) return;
+  observe([&] {
+    return Event{.kind = Event::Kind::ProbeBack, .peer = peer.id, .entry = {Term(), peer.next}};
+  });
+  if (peer.state == ProgressState::Replicate) {
+    peer.become_probe();
+    if (config_.number_setbacks) ++peer.setbacks;
+  }
+  if (makes(Bug::ProbeStaysPut)) peer.next = message.index + 1;
+  maybe_send_append(peer, true);
 }
 
 void Core::on_heartbeat_response(const Message& message, Progress& peer) {

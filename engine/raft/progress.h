@@ -63,10 +63,16 @@ struct Progress {
   // newest heartbeat before it. Members of older releases do not repeat the number of their stay.
   std::uint64_t stay = 0;
   std::uint64_t heartbeat_before = 0;
+  std::uint16_t setbacks =
+      0;  // with Config::number_setbacks: how often a rejection has ended Replicate; wraps
   bool recent_active = false;  // heard from since the last quorum check
   bool flow_paused = false;    // send no appends until it answers, only heartbeats
   bool is_learner = false;
   Inflights inflights{1, 0};
+
+  // Appends carry this number, and answers repeat it: the stay in the low bits, the setbacks above them.
+  static constexpr std::uint64_t kSetback = std::uint64_t{1} << 48U;
+  std::uint64_t stamp() const { return stay + setbacks * kSetback; }
 
   void become_probe();
   void become_replicate();

@@ -87,6 +87,10 @@ struct Config {
   // If a follower rejects an entry that it had confirmed, ask again after its next heartbeat. False: as in etcd, ask at
   // once, which never ends if the follower has lost its log.
   bool patient_probes = false;
+  // After a rejection, answers to earlier appends neither end the probing nor begin it again. Needs number_stays.
+  // False: as in etcd, late answers do both, and each time the whole window is sent again. On links that reorder, that
+  // floods the network.
+  bool number_setbacks = false;
   std::uint64_t seed = 0;  // for the randomised election timeout
   Bugs bugs{};             // deliberate mistakes for lessons and tests
 };

@@ -422,6 +422,47 @@ TEST_CASE("answers of followers that do not repeat the number of their stay coun
   EXPECT(cluster.applied_text(1) == "x y ");
 }
 
+TEST_CASE("answers from before a rejection do not make the leader send its window again") {
+  constexpr std::size_t kEntries = 20;
+  for (const bool numbers : {false, true}) {
+    Options options;
+    options.configure = [numbers](Config& c) {
+      c.number_stays = true;
+      c.number_setbacks = numbers;
+      c.max_size_per_msg = 0;
+    };
+    Cluster cluster(options);
+    cluster.elect(1);
+    std::vector<Message> appends;
+    std::vector<Message> answers;
+    cluster.filter = [&](const Message& m) {
+      const bool is_append = m.to == id(3) && m.type == MessageType::MsgApp;
+      if (is_append && !m.entries.empty()) appends.push_back(m);
+      if (m.from == id(3)) answers.push_back(m);
+      return !is_append && m.from != id(3);
+    };
+    for (std::size_t i = 0; i < kEntries; ++i) cluster.propose(1, "x");
+    cluster.settle();
+    REQUIRE(appends.size() == kEntries);
+    // Late appends overtake early ones, so rejections and confirmations take turns.
+    const std::vector<Message> window = std::exchange(appends, {});
+    for (std::size_t i = 0; i < 5; ++i) {
+      for (const std::size_t at : {kEntries - 1 - i, i}) {
+        cluster[3].step(window[at]);
+        cluster.settle();
+      }
+    }
+    for (const Message& answer : std::exchange(answers, {})) {
+      cluster[1].step(answer);
+      cluster.settle();
+    }
+    EXPECT((numbers ? appends.size() <= 6 : appends.size() > 4 * kEntries));
+    cluster.filter = [](const Message&) { return true; };
+    for (int i = 0; i < 3; ++i) cluster.tick_all();
+    EXPECT(cluster[1].match(id(3)) == cluster[1].last_index());
+  }
+}
+
 TEST_CASE("etcd-io/raft 349: a follower that has lost its log is not asked for it again and again") {
   Options options;
   options.configure = [](Config& c) { c.patient_probes = true; };
