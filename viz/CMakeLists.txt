@@ -31,8 +31,8 @@ raftarium_module(
   SOURCES
     app/activity.cpp app/app.cpp app/app_control.cpp app/app_link.cpp app/app_sessions.cpp app/app_tasks.cpp
     app/brought.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/guest.cpp
-    app/hand_in_activity.cpp app/lesson_activity.cpp app/question_activity.cpp app/screen.cpp app/shelf.cpp
-    app/student_work.cpp
+    app/hand_in_activity.cpp app/lesson_activity.cpp app/question_activity.cpp app/screen.cpp
+    app/search_activity.cpp app/shelf.cpp app/student_work.cpp
     frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/find.cpp frame/frame.cpp frame/frame_json.cpp
     frame/health.cpp frame/linearization.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/progress.cpp
     frame/quorum.cpp

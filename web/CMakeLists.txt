@@ -52,6 +52,15 @@ foreach(program raftarium-web raftarium-web-logs)
     -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
 endforeach()
 
+# The search of "Break this" runs in a worker, and is loaded on demand too.
+add_executable(raftarium-web-hunt hunt.cpp)
+set_target_properties(raftarium-web-hunt PROPERTIES OUTPUT_NAME hunt)
+target_compile_options(raftarium-web-hunt PRIVATE -fno-exceptions)
+target_link_libraries(raftarium-web-hunt PRIVATE raftarium_options raftarium::hunt)
+target_link_options(raftarium-web-hunt PRIVATE
+  -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createHunt -sENVIRONMENT=worker -sFILESYSTEM=0 -sDYNAMIC_EXECUTION=0
+  -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0 -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
+
 # wasm-split is part of Binaryen, which em++ needs anyway. Without it the program is loaded in one piece.
 set(parts)
 if(NOT RAFTARIUM_QUICK)
@@ -70,7 +79,7 @@ add_custom_command(
   COMMAND ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
           --program $<TARGET_FILE_DIR:raftarium-web> --out ${CMAKE_BINARY_DIR}/page ${parts} ${compress}
           --former ${PROJECT_SOURCE_DIR}/assets/exercises/former
-  DEPENDS raftarium-web-grader
+  DEPENDS raftarium-web-grader raftarium-web-hunt
   DEPENDS raftarium-web raftarium-web-logs assemble.mjs bundle.mjs split.mjs ${page_files}
   COMMENT "Putting the page together"
   VERBATIM)

@@ -10,7 +10,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
-import { bundle } from './bundle.mjs';
+import { bare, bundle } from './bundle.mjs';
 import { split } from './split.mjs';
 
 const { values: options } = parseArgs({
@@ -37,8 +37,6 @@ async function parts() {
 }
 
 const page = (name) => readFileSync(join(options.page, name), 'utf8');
-// Drops comment lines from a script.
-const script = (text) => text.replace(/^\s*\/\/.*\n/gm, '');
 const sha256 = (data, encoding) => createHash('sha256').update(data).digest(encoding);
 
 // Name -> content: files in the version's folder, and files with a fixed name.
@@ -49,14 +47,15 @@ const [wasm, rest] = await parts();
 versioned.set('raftarium.wasm', wasm);
 if (rest) versioned.set('raftarium.rest.wasm', rest);
 versioned.set('raftarium.js', readFileSync(join(options.program, 'raftarium.js')));
-// Loaded only when the visitor opens logs.
-const late = ['logs.js', 'logs.wasm'];
+// Loaded only when the visitor opens logs, or searches.
+const late = ['logs.js', 'logs.wasm', 'hunt.js', 'hunt.wasm'];
 for (const name of late) versioned.set(name, readFileSync(join(options.program, name)));
+versioned.set('hunt.js', `${versioned.get('hunt.js')}\n${bare(page('hunter.js'))}`);
 // Named .js because many servers send .mjs with a type that browsers do not run.
 const lengths = { firstBytes: wasm, restBytes: rest, logsBytes: versioned.get('logs.wasm') };
 const build = Object.entries(lengths).map(([name, part]) => `export const ${name} = ${part?.length ?? 0};\n`).join('');
 versioned.set('page.js', bundle((name) => (name === 'build.mjs' ? build : page(name)), 'page.mjs'));
-versioned.set('style.css', page('style.css'));
+versioned.set('style.css', bare(page('style.css')));
 
 // Loaded only to grade a class, and to show work that was done with exercises of earlier releases.
 late.push('grader.js', 'grader.wasm', 'former.txt');
@@ -80,9 +79,9 @@ function fill(template, values) {
   });
 }
 
-const early = script(page('early.js')).trim();
-const trouble = script(page('trouble.js')).trim();
-const fetching = script(page('fetch.js')).trim();
+const early = bare(page('early.js')).trim();
+const trouble = bare(page('trouble.js')).trim();
+const fetching = bare(page('fetch.js')).trim();
 const inline = [early, trouble, fetching].map((text) => `'sha256-${sha256(text, 'base64')}'`);
 const modules = [...versioned.keys()].filter((name) => name.endsWith('.js') && !late.includes(name));
 fixed.set('index.html', fill(page('index.html'), {
@@ -108,7 +107,7 @@ for (const name of readdirSync(options.page).sort()) {
 }
 const files = [...fixed.keys(), ...[...versioned.keys()].map((name) => `${version}/${name}`)];
 const isLate = (file) => late.some((name) => file === `${version}/${name}`);
-fixed.set('sw.js', fill(script(page('sw.js')), {
+fixed.set('sw.js', fill(bare(page('sw.js')), {
   VERSION: version,
   FILES: JSON.stringify(files.filter((file) => !isLate(file)), null, 2),
   LATE: JSON.stringify(files.filter(isLate)),

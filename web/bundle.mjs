@@ -1,10 +1,15 @@
 // Joins modules into one script, which loads faster: bundle(read, 'page.mjs')
 //
 // Supports only what our modules use: named imports from './NAME.mjs', on one line or several, and exported
-// declarations. Each module keeps its own scope. Comment lines are dropped.
+// declarations. Each module keeps its own scope.
 
 const imports = /^import (\{[^}]*\}) from '\.\/([\w-]+\.mjs)';\n/gm;
 const exports = /^export (?=(?:async )?(?:class|const|function) (\w+))/gm;
+
+// Drops comment lines and indentation from a script or a style sheet. No text in it may span lines.
+export function bare(text) {
+  return text.replace(/^ *\/\*[^]*?\*\/$|^ *\/\/.*$|(?<=[;,{]) \/\/ [^'`\n]*$/gm, '').replace(/^\s+/gm, '');
+}
 
 // `read` returns a module's text by its name. Imports from other places stay imports.
 export function bundle(read, main) {
@@ -17,7 +22,7 @@ export function bundle(read, main) {
   function add(name) {
     const exported = [];
     const needed = [];
-    let text = read(name).replace(/^\s*\/\/.*\n/gm, '');
+    let text = read(name);
     text = text.replace(imports, (_, names, from) => (needed.push(from), `const ${names} = ${variable(from)};\n`));
     text = text.replace(exports, (_, declared) => (exported.push(declared), ''));
     text = text.replace(/^import .*\n/gm, (line) => (elsewhere.push(line), ''));
@@ -30,5 +35,5 @@ export function bundle(read, main) {
     parts.push(name === main ? text : whole);
   }
   add(main);
-  return elsewhere.join('') + parts.join('');
+  return bare(elsewhere.join('') + parts.join(''));
 }

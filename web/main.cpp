@@ -88,6 +88,7 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
   };
   host.lesson_left = page_lesson_left;
   host.unkept = [](const std::string& moment) { page_unkept(moment.c_str()); };
+  host.search = [](const std::string& request) { page_search(request.c_str()); };
   host.keep = [](const std::string& name, const std::string& text) {
     page_keep(name.c_str(), text.c_str());
   };
@@ -136,6 +137,9 @@ EMSCRIPTEN_KEEPALIVE void seek(double time_us) { app().seek(static_cast<std::int
 EMSCRIPTEN_KEEPALIVE void play(bool playing) { app().set_playing(playing); }
 EMSCRIPTEN_KEEPALIVE void set_nonstop() { app().set_nonstop(); }
 EMSCRIPTEN_KEEPALIVE void present() { app().present(); }
+
+// The search that page_search() has begun reports text_in().
+EMSCRIPTEN_KEEPALIVE void searched(bool done) { app().searched(surface().in, done); }
 
 // These call page_share() and page_save() when the next picture is drawn.
 EMSCRIPTEN_KEEPALIVE void share() { app().steer({Steering::Kind::Share, 0, {}}); }

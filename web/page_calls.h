@@ -15,6 +15,7 @@ void page_unkept(const char* moment);                // viz::Host
 void page_lesson_left(void);                         // the lesson was finished or skipped
 void page_keep(const char* name, const char* text);  // stores a text for the next visit
 void page_recall(const char* name);                  // writes the stored text to text_in(); empty if none
+void page_search(const char* request);               // viz::Host
 void page_cursor(int cursor);                        // an ImGuiMouseCursor
 void page_tell(const char* news);                    // for screen readers: one sentence per line
 void page_mark(const char* name);                    // sets a performance mark

@@ -22,8 +22,7 @@ if (!version) {
   process.exit(2);
 }
 const read = (name) => readFileSync(join(options.page, version, name), 'utf8');
-const parts = ['raftarium.wasm', 'raftarium.rest.wasm', 'logs.wasm'];
-parts.push('grader.wasm', 'former.txt');
+const parts = ['raftarium.wasm', 'raftarium.rest.wasm', 'logs.wasm', 'hunt.wasm', 'grader.wasm', 'former.txt'];
 const there = readdirSync(join(options.page, version));
 
 // Replaces fetch.js: gives load.mjs the same object, with the program from the file itself.
@@ -50,17 +49,18 @@ const page = read('page.js').replace(/^import createProgram from [^\n]*\n/, '')
   .replace("import('./grader.js')", () => `{ default: ${valueOf('grader.js')} }`)
   .replace("new URL('former.txt', import.meta.url)",
     "`data:;base64,${document.getElementById('former.txt').textContent}`")
-  .replace("= import('./logs.js')", '= Promise.resolve({ default: programOfLogs })');
+  .replace("= import('./logs.js')", '= Promise.resolve({ default: programOfLogs })')
+  .replace("new URL('hunt.js', import.meta.url)", 'URL.createObjectURL(new Blob([scriptOfHunt]))');
 if (/^(import|export) |= import\(/m.test(page)) throw new Error('single.mjs: page.js has an import that is not known');
 const programs = { createProgram: 'raftarium.js', programOfLogs: 'logs.js' };
-const script = Object.entries(programs).map(([name, file]) => `const ${name} = ${valueOf(file)};\n`).join('') + page;
+const script = Object.entries(programs).map(([name, file]) => `const ${name} = ${valueOf(file)};\n`).join('') +
+  `const scriptOfHunt = ${JSON.stringify(read('hunt.js'))};\n${page}`;
 
 const embedded = (name) => `<script type="text/plain" id="${name}">${
   readFileSync(join(options.page, version, name)).toString('base64')}</script>`;
 const icon = readFileSync(join(options.page, 'icon.svg')).toString('base64');
 const csp = "default-src 'none'; script-src 'unsafe-inline' 'wasm-unsafe-eval'; style-src 'unsafe-inline'; " +
-  'connect-src data:; ' +
-  "img-src data:; base-uri 'none'; form-action 'none'";
+  "connect-src data:; img-src data:; worker-src blob:; base-uri 'none'; form-action 'none'";
 
 // The replacement is a function because replace() would interpret a $ in a script.
 const replaced = (text, from, to) => {

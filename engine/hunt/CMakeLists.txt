@@ -10,11 +10,13 @@ raftarium_module(
     explore/cluster_space.cpp explore/explore.cpp explore/members.cpp explore/replay.cpp explore/rules.cpp
     explore/search.cpp
     bugs/bug_hunt.cpp bugs/bug_searches.cpp
+    quest/goals.cpp quest/quest.cpp
   HEADERS
     common/failure.h common/workers.h
     storms/coverage.h storms/fuzz.h storms/profile.h storms/shorten.h storms/storm.h storms/tally.h
     explore/explore.h explore/search.h
     bugs/bug_hunt.h
+    quest/quest.h
   DEPENDS lab json sim member storage raft kv base bug_scenarios)
 set_target_properties(raftarium_hunt PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 if(NOT EMSCRIPTEN)

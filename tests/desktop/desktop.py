@@ -216,6 +216,21 @@ def scenario(name):
 
 
 # The longest first, so that none of them runs alone at the end.
+def searches_for_two_leaders(desktop, memory):
+    def card(state):
+        return state["view"].get("card", {})
+
+    desktop.palette("break this", "search")
+    desktop.until("the goals", lambda s: card(s).get("title") == "Break this")
+    desktop.click("card.choice.1")
+    desktop.until("a find", lambda s: card(s).get("button") == "Show me")
+    desktop.click("card.next")
+    desktop.until("it is shown", lambda s: card(s).get("button") == "Once more")
+    desktop.click("card.hint")
+    desktop.until("two leaders", lambda s: [m["role"] for m in s["frame"]["members"]].count("leader") == 2)
+    desktop.picture(memory["pictures"], "desktop_search")
+
+
 SESSIONS = [
     *incident.SESSIONS,
     *programs.SESSIONS,
@@ -225,6 +240,7 @@ SESSIONS = [
     ("the window", ["--gallery", "--still"],
      [begins_with_the_gallery, the_wheel_enlarges_and_shift_with_a_drag_moves, files_are_saved, files_are_dropped_in,
       the_link_goes_to_the_clipboard]),
+    ("a search", [scenario("first_election"), "--at", "0.6", "--paused"], [searches_for_two_leaders]),
     ("at rest", [scenario("fifty_clients"), "--at", "2", "--paused"], [idles_when_nothing_moves]),
     ("left and come back", [scenario("first_election"), "--at", "1"], [comes_back_with_all_branches]),
 ]

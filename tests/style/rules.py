@@ -41,15 +41,15 @@ ARROWS = {
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
     "watch": {"viz", "check", "lab", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
-                                             "fonts"},
-    "web": {"classroom", "json", "viz", "incident", "watch", "check", "logs", "base", "fonts"},
+                                             "hunt", "fonts"},
+    "web": {"classroom", "json", "viz", "incident", "watch", "check", "hunt", "logs", "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
 WITHIN_VIZ = ("incident", "watch", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
     "engine/lab": ("scenario", "telling", "timeline", "exports"),
-    "engine/hunt": ("common", "storms", "explore", "bugs"),
+    "engine/hunt": ("common", "storms", "explore", "bugs", "quest"),
     "engine/logs": ("lines", "files", "merge", "why", "tell"),
     "engine/check": ("record", "judge", "run", "search"),
     "viz": ("drawing", "frame", "actions", "panels", "app", "incident", "watch", "desktop"),

@@ -21,6 +21,7 @@ import * as lesson from './lesson_test.mjs';
 import * as page from './page_test.mjs';
 import * as offline from './offline_test.mjs';
 import * as queue from './queue_test.mjs';
+import * as search from './search_test.mjs';
 import * as session from './session_test.mjs';
 import * as server from './server_test.mjs';
 import * as share from './share_test.mjs';
@@ -30,7 +31,7 @@ import * as visit from './visit_test.mjs';
 
 const suites = [
   visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
-  single, offline, firefox,
+  search, single, offline, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test

@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { small } from './browser.mjs';
+import { Lab } from './lab.mjs';
 import { drop, logs } from './logs_test.mjs';
 
 export const name = 'single';
@@ -25,6 +26,12 @@ export const tests = {
     const page = await context.newPage();
     await page.goto(`${pathToFileURL(file)}?scenario=first_election&nonstop`);
     await page.waitForFunction(() => performance.getEntriesByName('raftarium:leader')[0]);
+    // The search runs in a worker, which has no file to load either.
+    const lab = new Lab(page, '');
+    await lab.click('more');
+    await lab.click('more.search');
+    await lab.click('card.choice.1');
+    await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
     await page.goto(`${pathToFileURL(file)}?exercise=split_vote`);
     await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
     await drop({ page }, logs);

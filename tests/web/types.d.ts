@@ -37,6 +37,8 @@ declare module '*/logs.js' {
   export default function createLogs(module: object): Promise<any>;
 }
 
+declare function createHunt(module: object): Promise<any>; // before hunter.js
+
 // The address, set by serve() (web/serve.mjs).
 declare module 'http' {
   interface Server {

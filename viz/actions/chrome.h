@@ -41,11 +41,12 @@ struct Card {
   std::vector<lab::Paragraph> text;
   std::vector<Goal> goals{};
   std::vector<Choice> choices{};
-  std::string verdict{};  // on the answer or on the goals
-  bool is_good = false;   // the verdict is positive
-  bool still = false;     // time stands still until an answer is chosen
-  bool waits = false;     // an answer was chosen, and the simulation is testing it
-  std::string hint{};     // label of the hint button; empty: no button
+  const char* field = nullptr;  // hint of a field for an answer in the user's own words; null: no field
+  std::string verdict{};        // on the answer or on the goals
+  bool is_good = false;         // the verdict is positive
+  bool still = false;           // time stands still until an answer is chosen
+  bool waits = false;           // an answer was chosen, and the simulation is testing it
+  std::string hint{};           // label of the hint button; empty: no button
   std::string button{};
   std::string progress{};  // "2 of 6"; empty if it is not part of a series
   std::string back{};      // label of the back button; empty: no button
@@ -59,6 +60,7 @@ struct Chrome {
   bool can_share = false;
   bool can_export = false;
   bool can_choose_files = false;
+  bool can_search = false;  // "Break this"
   bool slow_motion = true;  // at elections, crashes and violations
   std::uint32_t breakpoints = kStopAtMoment;
   std::string scenario;

@@ -46,12 +46,14 @@ struct Steering {
     CardLeave,   // leaves the lesson or exercise
     CardChoose,  // number: index of the chosen answer
     CardHint,
+    CardWrite,  // text: what was written into the card's field
     // Text: its name; number 1 skips the question for the student's id, which exercises of a set ask first.
     OpenExercise,
     SetStudent,  // text: the id under which exercises are done
     AskStudent,  // forgets the id, and asks for the next one
     HandIn,      // number: 1: as a link; otherwise as a file
     Ask,         // asks a question about this moment
+    Search,      // "Break this"
     ShareSet,    // shares a link to the exercises and lessons chosen in the gallery
   };
   Kind kind = Kind::TogglePlay;

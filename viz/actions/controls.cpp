@@ -39,6 +39,8 @@ constexpr std::array kControls = {
     Control{"undo", "Undo your last act", "", text::kUndo, "U", "Ctrl + Z", Steer{Kind::Undo}},
     Control{"ask", "Ask me a question about this moment", "Ask me", text::kAskMe, "Y", "",
             Steer{Kind::Ask}},
+    Control{"search", "Break this: search for a schedule that breaks a rule", text::kBreakThis,
+            text::kBreakThisTip, "", "", Steer{Kind::Search}},
     Control{"hand_in", "Hand in my exercises", "Hand in …", "", "", "", Opens{"hand_in"}},
     Control{"moment.next", "To the next moment that the scenario explains", "", "", "", "",
             Steer{Kind::NextMoment}},

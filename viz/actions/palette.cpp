@@ -55,6 +55,7 @@ void add_controls(const Frame& frame, const Chrome& chrome, const Selection& sel
     const auto* steer = std::get_if<Steer>(&control.does);
     if (steer != nullptr && steer->kind == Kind::Share && !chrome.can_share) continue;
     if (steer != nullptr && steer->kind == Kind::ChooseFiles && !chrome.can_choose_files) continue;
+    if (steer != nullptr && steer->kind == Kind::Search && !chrome.can_search) continue;
     if (control.name == std::string_view("make_set") && !chrome.can_share) continue;
     const auto* walk = std::get_if<Walk>(&control.does);
     if (walk != nullptr && !next_subject(*walk, frame, selection)) continue;

@@ -89,6 +89,8 @@ class Activity {
   virtual void leave() {}
   virtual void hint() {}
   virtual void choose(std::size_t /*answer*/) {}
+  virtual void write(const std::string& /*answer*/) {}
+  virtual void searched(const std::string& /*report*/, bool /*done*/) {}
   // The user wants to be asked about the present moment.
   virtual void ask() {}
 

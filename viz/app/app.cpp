@@ -293,6 +293,7 @@ void App::draw(double real_s) {
   refresh();
   chrome_.playing = playback_.playing();
   chrome_.speed = playback_.speed();
+  chrome_.can_search = host_.search && !is_led() && !chrome_.set;  // it would solve the tasks
 
   activity_->follow();
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);

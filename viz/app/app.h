@@ -66,6 +66,8 @@ class App : public CommandSink, private Workbench {
   // Applies the part of a link's query that describes the view (link_view.h). The user is told what is wrong with it.
   void look_as(const std::string& query);
   void say(const std::string& notice, bool bad) override;
+  // A report of the search that Host::search has begun: its progress, or its answer.
+  void searched(const std::string& report, bool done) { activity_->searched(report, done); }
   // Whether a lesson or an exercise decides when time runs.
   bool is_led() const { return *activity_->task().kind != 0; }
   void set_playing(bool playing);

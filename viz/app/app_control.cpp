@@ -8,6 +8,7 @@
 #include "viz/actions/acts.h"
 #include "viz/actions/exports.h"
 #include "viz/app/app.h"
+#include "viz/app/search_activity.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 
@@ -292,6 +293,14 @@ void App::change(const Steering& steering) {
       break;
     case Kind::CardHint:
       activity_->hint();
+      break;
+    case Kind::CardWrite:
+      activity_->write(steering.text);
+      break;
+    case Kind::Search:
+      if (!chrome_.can_search) break;
+      playback_.pause();
+      begin(std::make_unique<SearchActivity>(bench(), host_));
       break;
     case Kind::Ask:
       activity_->ask();

@@ -4,8 +4,8 @@ endif()
 
 raftarium_executable(
   NAME raftarium-desktop
-  SOURCES follower.cpp live_program.cpp local_cluster.cpp main.cpp servers.cpp
-  DEPENDS cluster incident watch viz check logs imgui_glfw
+  SOURCES follower.cpp live_program.cpp local_cluster.cpp main.cpp searcher.cpp servers.cpp
+  DEPENDS cluster hunt incident watch viz check logs imgui_glfw
   EXCEPTIONS)
 find_package(Threads REQUIRED)
 target_link_libraries(raftarium-desktop PRIVATE Threads::Threads)

@@ -24,6 +24,7 @@
 #include "viz/app/app.h"
 #include "viz/desktop/follower.h"
 #include "viz/desktop/live_program.h"
+#include "viz/desktop/searcher.h"
 #include "viz/desktop/servers.h"
 
 namespace {
@@ -58,6 +59,7 @@ struct Options {
 struct Window {
   GLFWwindow* handle = nullptr;
   App* app = nullptr;
+  raftarium::viz::Searcher* searcher = nullptr;
   double scale = 1;  // framebuffer pixels per interface pixel, without zoom
   double enlarged = 1;
   // Number of key and button presses, and how many of them a picture has taken into account.
@@ -333,6 +335,7 @@ void run(Window& window, const Options& options) {
   double written_s = 0;
   while (glfwWindowShouldClose(window.handle) == 0) {
     if (window.has_news.exchange(false)) window.app->wake();
+    if (const auto report = window.searcher->take()) window.app->searched(report->text, report->done);
     if (window.app->wants_frame()) {
       const double rest = last + least_between - glfwGetTime();
       if (rest > 0) {
@@ -421,6 +424,9 @@ int start(const Options& options) {
     host.keep = keep;
     host.kept = kept;
     host.former_exercises = raftarium::classroom::former_exercises;
+    raftarium::viz::Searcher searcher([&window] { window.tell_news(); });
+    window.searcher = &searcher;
+    host.search = [&searcher](const std::string& request) { searcher.search(request); };
     App app(std::move(host));
     window.app = &app;
     install_callbacks(window);

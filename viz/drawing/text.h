@@ -37,6 +37,18 @@ inline constexpr const char* kQuestion = "What do you think?";
 inline constexpr const char* kAnotherQuestion = "Another one";
 inline constexpr const char* kShowMe = "Show me";
 inline constexpr const char* kEnough = "Enough";
+inline constexpr const char* kBreakThis = "Break this";
+inline constexpr const char* kBreakThisTip =
+    "Search for faults that break a rule from this moment on, or that meet your goal.";
+inline constexpr const char* kWhatShallHappen =
+    "What shall happen? The search tries faults from this moment on.";
+inline constexpr const char* kOwnGoal = "or write: x=5 is lost";
+inline constexpr const char* kSearchBegins = "The search begins.";
+inline constexpr const char* kStopSearch = "Cancel";
+inline constexpr const char* kAnotherGoal = "Another goal";
+inline constexpr const char* kOnceMore = "Once more";
+inline constexpr const char* kToTheFind = "To the end";
+inline constexpr const char* kSearchOutdated = "The cluster has changed, so the search has ended.";
 inline constexpr const char* kNoQuestion = "There is nothing to ask about yet. Let time run first.";
 inline constexpr const char* kWhoAreYou =
     "Enter the id by which your teacher knows you: an e-mail address, a login or a number. "

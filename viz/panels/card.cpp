@@ -11,6 +11,7 @@ namespace {
 
 struct CardProse : Prose {
   std::uint64_t scrolled = 0;  // id of the last card that was scrolled to its start position
+  std::string written;         // in the card's field
 };
 
 constexpr float kMargin = 18;
@@ -79,6 +80,7 @@ float height_of_body(const Card& card, const Ui& ui, const Prose& prose, bool na
   for (const Card::Choice& choice : card.choices) {
     if (shows_choice(card, choice, narrow)) height += height_of_choice(choice, ui, narrow, width) + 6;
   }
+  if (card.field != nullptr) height += height_of_card_button(narrow);
   if (!card.verdict.empty())
     height += kBetweenParts + wrapped_height(pen_of_card(ui, 0), width - 14, card.verdict);
   return height;
@@ -140,6 +142,19 @@ void draw_verdict(const Card& card, Ui& ui, const Rect& area) {
   ui.region("card.verdict", area);
 }
 
+void draw_card_field(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
+  const Theme& theme = ui.theme();
+  std::string& text = ui.kept<CardProse>().written;
+  const Rect go = row.cut_right(ui.button_width("Go"));
+  row.cut_right(6);
+  const Written written =
+      ui.text_field(row, {"card.field", pen_of_card(ui, theme.text), theme.ground, card.field}, text);
+  outline(ui.list(), row, ink(written.active ? theme.accent : theme.line), kCorner);
+  if (ui.button(go, {"card.go", "Go", "", "Enter", Icon::None, Button::Style::Plain, !text.empty()}) ||
+      written.entered)
+    commands.steer({Steering::Kind::CardWrite, 0, text});
+}
+
 void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
   const Prose& prose = ui.kept<CardProse>();
   prose.draw(ui, rest.min());
@@ -156,6 +171,8 @@ void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
       commands.steer({Steering::Kind::CardChoose, static_cast<std::int64_t>(i), {}});
     rest.cut_top(6);
   }
+  if (card.field != nullptr)
+    draw_card_field(card, commands, ui, rest.cut_top(height_of_card_button(ui.narrow())));
   if (card.verdict.empty()) return;
   rest.cut_top(kBetweenParts);
   draw_verdict(card, ui, rest.cut_top(wrapped_height(pen_of_card(ui, 0), rest.w - 14, card.verdict)));

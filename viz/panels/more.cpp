@@ -100,6 +100,7 @@ void fill_list(MoreList& more) {
   const Chrome& chrome = more.chrome;
   for (const char* name : {"palette", "undo", "branches", "gallery"}) more.put(name);
   if (chrome.can_choose_files) more.put("open");
+  if (chrome.can_search) more.put("search");
 
   more.grid.heading("Go to");
   for (const char* name : {"start", "end", "previous", "next"}) more.put(name);

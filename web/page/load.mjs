@@ -76,6 +76,15 @@ export async function startLogs(module) {
   });
 }
 
+// Keeps a program that was loaded on demand for offline use (sw.js).
+export async function keepLate(name) {
+  try {
+    (await navigator.serviceWorker?.ready)?.active.postMessage(name);
+  } catch {
+    // Without a service worker it needs a network.
+  }
+}
+
 function fetchRest() {
   return moduleOf(window.raftariumFetch(new URL('raftarium.rest.wasm', import.meta.url).href), restBytes);
 }

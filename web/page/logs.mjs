@@ -1,7 +1,7 @@
 // Logs of real clusters. A separate program (web/logs.cpp) reads them on this device and shows the result in place of
 // the laboratory. It reads in pieces, so that the page stays responsive.
 
-import { startLogs } from './load.mjs';
+import { keepLate, startLogs } from './load.mjs';
 import { Program } from './program.mjs';
 import { Trouble } from './splash.mjs';
 
@@ -65,7 +65,7 @@ export class Logs {
       if (reading.stopped || refused) return refused;
       this.#show(module);
       if (reading.remarks.length > 0) this.#shown.say(reading.remarks.join('\n'), true);
-      keepForOffline();
+      keepLate('logs');
       return '';
     } catch (error) {
       if (error instanceof Trouble) return `${error.message} ${error.advice}`;
@@ -160,15 +160,6 @@ export class Logs {
     this.#shown.become(module);
     this.#shown.start(dark, reducedMotion, mac);
     this.#screen.wake();
-  }
-}
-
-// Keeps the log reader for offline use, once it has been used (sw.js).
-async function keepForOffline() {
-  try {
-    (await navigator.serviceWorker?.ready)?.active.postMessage('late');
-  } catch {
-    // Without a service worker it needs a network.
   }
 }
 

@@ -13,6 +13,7 @@ import { Preferences } from './preferences.mjs';
 import { Program } from './program.mjs';
 import { InputQueue } from './queue.mjs';
 import { askForGraphics, Screen } from './screen.mjs';
+import { search } from './search.mjs';
 import { Sharing } from './share.mjs';
 import { Splash, takeTroubleBack, tellTrouble, Trouble } from './splash.mjs';
 import { Teller } from './teller.mjs';
@@ -74,6 +75,7 @@ async function run() {
       lessonLeft: () => remember('met', 'yes'),
       keep,
       recall: (name) => program.hand(recall(name) ?? ''),
+      search: (request) => search(request, (...report) => (program.searched(...report), screen.wake())),
       chooseFiles: () => document.getElementById('files').click(),
       mark: (name) => performance.mark(`raftarium:${name}`),
     },

@@ -86,6 +86,12 @@ export class Program {
     this.#give(text);
   }
 
+  // Passes on a report of the search.
+  searched(report, done) {
+    this.#give(report);
+    this.#module._searched(done);
+  }
+
   // Shows a notice to the user.
   say(notice, bad) {
     this.#give(notice);

@@ -6,7 +6,7 @@
 
 const version = '@VERSION@';
 const files = @FILES@;
-const late = @LATE@; // the log reader: kept once it was used, then with each version
+const late = @LATE@; // programs that are loaded on demand: each is kept once it was used, then with each version
 // All copies of the page on a host share its caches, so the name says which copy owns a cache.
 const ofThisCopy = ` of ${self.registration.scope}`;
 const cacheName = `Raftarium ${version}${ofThisCopy}`;
@@ -14,7 +14,7 @@ const isOfEarlierReleases = (name) => name.startsWith('raftarium-'); // shared b
 const patienceMs = 4000; // for a network that does not answer
 
 self.addEventListener('install', (event) => event.waitUntil(keep()));
-self.addEventListener('message', (event) => event.waitUntil(keepLate()));
+self.addEventListener('message', (event) => event.waitUntil(keepLate(event.data)));
 self.addEventListener('activate', (event) => event.waitUntil(forgetOthers()));
 self.addEventListener('fetch', (event) => {
   const { request } = event;
@@ -37,7 +37,7 @@ function pathInScope(url) {
 async function keep() {
   try {
     const cache = await caches.open(cacheName);
-    const wanted = (await lateIsUsed()) ? [...files, ...late] : files;
+    const wanted = [...files, ...await lateInUse()];
     await Promise.all(wanted.map(async (file) => cache.put(file, await arrived(file))));
     const index = await (await cache.match('index.html')).text();
     if (!index.includes(version)) throw new Error('The site changed during the download; try the next visit.');
@@ -48,21 +48,20 @@ async function keep() {
   if (await olderOneIsOfNoUse()) await self.skipWaiting();
 }
 
-async function keepLate() {
+async function keepLate(program) {
   const cache = await caches.open(cacheName);
-  for (const file of late) {
+  for (const file of late.filter((name) => name.includes(`/${program}.`))) {
     if (!(await cache.match(file))) await cache.put(file, await arrived(file));
   }
 }
 
-async function lateIsUsed() {
-  const names = late.map((file) => file.slice(version.length));
+async function lateInUse() {
+  const requests = [];
   for (const name of await caches.keys()) {
     if (!name.endsWith(ofThisCopy) && !isOfEarlierReleases(name)) continue;
-    const requests = await (await caches.open(name)).keys();
-    if (requests.some(({ url }) => names.some((ending) => url.endsWith(ending)))) return true;
+    requests.push(...await (await caches.open(name)).keys());
   }
-  return false;
+  return late.filter((file) => requests.some(({ url }) => url.endsWith(file.slice(version.length))));
 }
 
 async function arrived(file) {

@@ -12,17 +12,12 @@
 
 namespace raftarium::hunt {
 
-namespace {
-
-// Cuts between two characters of UTF-8.
 std::string at_most(std::string text, std::size_t bytes) {
   if (text.size() <= bytes) return text;
   std::size_t end = bytes - 3;
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xc0U) == 0x80) --end;
   return text.substr(0, end) + "...";
 }
-
-}  // namespace
 
 std::string describe(const Reason& reason) {
   static constexpr std::array kWords{

@@ -59,6 +59,9 @@ base::Status check_opening(const lab::Scenario& opening, const Target& target);
 // Whether any member does.
 bool reads_by_lease(const sim::WorldConfig& cluster);
 
+// Cuts a longer text between two characters of UTF-8, and ends it with "...".
+std::string at_most(std::string text, std::size_t bytes);
+
 // Gives the scenario a title, the failure's expectation, and a named moment at which a player stops.
 void explain(lab::Scenario& scenario, const Failure& failure, const std::string& how_found);
 

@@ -65,7 +65,8 @@ base::Result<Explored> explore(const lab::Scenario& scenario, const Exploration&
     return base::Error{
         "reads: expected 0 in a cluster with lease_reads, because a lease never ends while clocks stand still"};
   }
-  const lab::Scenario opening = with_patient_clients(opening_of(scenario, target.from_us));
+  const lab::Scenario opening =
+      exploration.is_opening ? scenario : with_patient_clients(opening_of(scenario, target.from_us));
   if (auto status = check_opening(opening, target); !status) return status.error();
   // Nothing may end the opening early.
   const Director frozen(opening, {.from_us = lab::kMaxDurationUs + 1});

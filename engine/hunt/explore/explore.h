@@ -45,6 +45,8 @@ struct Exploration {
   Target target{};  // from_us: the moment from which to explore; `only` is not used
   Budgets budgets{};
   SearchLimits limits{};
+  // The scenario ends at target.from_us already. Its later actions are not explored, but a find must work beside them.
+  bool is_opening = false;
 };
 
 struct Explored {

@@ -41,12 +41,13 @@ Found configuration_of(const member::Member& member, Attribute attribute, std::s
   }
 }
 
-raft::Term last_term_of(const member::Member& member) {
-  if (member.running()) return member.node().term_of(member.node().last_index()).term;
-  return member.storage().term(member.storage().last_index()).term;
+// Returns 0 if the log does not have the entry.
+Found term_at(const member::Member& member, raft::Index index) {
+  const auto found = member.running() ? member.node().term_of(index) : member.storage().term(index);
+  return {found.error == raft::StorageError::None ? number(found.term.value()) : 0};
 }
 
-Found attribute_of(const Subject& world, raft::NodeId id, Attribute attribute, const std::string& key,
+Found attribute_of(const Subject& world, raft::NodeId id, Attribute attribute, const Value& argument,
                    std::string& room) {
   const member::Member& member = world.member(id);
   const bool up = member.running();
@@ -71,7 +72,9 @@ Found attribute_of(const Subject& world, raft::NodeId id, Attribute attribute, c
     case Attribute::Last:
       return {number((up ? member.node().last_index() : member.storage().last_index()).value())};
     case Attribute::LastTerm:
-      return {number(last_term_of(member).value())};
+      return term_at(member, up ? member.node().last_index() : member.storage().last_index());
+    case Attribute::TermAt:
+      return term_at(member, raft::Index(static_cast<std::uint64_t>(argument.number)));
     case Attribute::Snapshot:
       return {number(member.storage().snapshot().snapshot->index.value())};
     case Attribute::Durable:
@@ -94,7 +97,7 @@ Found attribute_of(const Subject& world, raft::NodeId id, Attribute attribute, c
     case Attribute::Stored:
       break;
   }
-  const kv::KeyValue* found = member.store().find(key);
+  const kv::KeyValue* found = member.store().find(argument.text);
   return {0, found == nullptr ? std::string_view() : std::string_view(found->value)};
 }
 
@@ -169,7 +172,7 @@ std::optional<Found> Predicate::Node::value(const Subject& world, raft::NodeId l
       if (member == sim::kTheLeader) id = world.leader();
       if (member == sim::kAFollower) id = first_follower(world);
       if (id == raft::kNone || id.value() > world.size()) return std::nullopt;
-      return attribute_of(world, id, attribute, literal.text, room);
+      return attribute_of(world, id, attribute, literal, room);
     }
     case Kind::Requests:
       for (const sim::RequestState state : {sim::RequestState::Waiting, sim::RequestState::Committed,

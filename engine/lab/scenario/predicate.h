@@ -9,6 +9,7 @@
 // One member     S1.ATTRIBUTE  leader.ATTRIBUTE  follower.ATTRIBUTE
 // All members    count(PREDICATE)  all(PREDICATE)  any(PREDICATE); attributes inside need no member before them
 // Attributes     role process term vote leader commit applied first last last_term minority value("KEY") backlog
+//                term_at(INDEX): the term of that entry of its log, or 0
 //                torn_bytes: how much was cut off the end of its log when it started last
 //                voters outgoing learners (texts like "S1,S2"), voter learner joint: in the configuration that it uses
 // Words          leader follower candidate pre_candidate · running crashed paused ·

@@ -53,14 +53,15 @@ enum class Attribute : std::uint8_t {
   Learner,
   Joint,
   Backlog,
-  TornBytes
+  TornBytes,
+  TermAt
 };
 struct AttributeName {
   const char* name;
   Attribute attribute;
   Type type;
 };
-inline constexpr std::array<AttributeName, 22> kAttributes{
+inline constexpr std::array<AttributeName, 23> kAttributes{
     {{"role", Attribute::Role, Type::Word},           {"process", Attribute::Process, Type::Word},
      {"term", Attribute::Term, Type::Number},         {"vote", Attribute::Vote, Type::Member},
      {"leader", Attribute::Leader, Type::Member},     {"commit", Attribute::Commit, Type::Number},
@@ -71,7 +72,8 @@ inline constexpr std::array<AttributeName, 22> kAttributes{
      {"voters", Attribute::Voters, Type::Text},       {"outgoing", Attribute::Outgoing, Type::Text},
      {"learners", Attribute::Learners, Type::Text},   {"voter", Attribute::Voter, Type::Truth},
      {"learner", Attribute::Learner, Type::Truth},    {"joint", Attribute::Joint, Type::Truth},
-     {"backlog", Attribute::Backlog, Type::Number},   {"torn_bytes", Attribute::TornBytes, Type::Number}}};
+     {"backlog", Attribute::Backlog, Type::Number},   {"torn_bytes", Attribute::TornBytes, Type::Number},
+     {"term_at", Attribute::TermAt, Type::Number}}};
 
 enum class Fact : std::uint8_t { Leaders, Violations, MaxTerm, TimeMs };
 struct FactName {

@@ -287,6 +287,10 @@ class PredicateParser {
       Owned node = make(Node::Kind::Attribute, known.type);
       node->member = member;
       node->attribute = known.attribute;
+      if (known.attribute == Attribute::TermAt) {
+        if (!take("(")) return expected("(INDEX) after term_at");
+        return with_number(std::move(node));
+      }
       if (known.attribute != Attribute::Stored) return node;
       if (!take("(")) return expected("(\"KEY\") after value");
       if (token_.empty() || token_.front() != '"') return expected("a key in quotes");
@@ -325,18 +329,22 @@ class PredicateParser {
     Owned node = word == "requests"  ? make(Node::Kind::Requests, Type::Number)
                  : word == "request" ? make(Node::Kind::Request, Type::Word)
                                      : make(Node::Kind::Told, Type::Text);
-    if (word != "requests") {
-      const auto parsed = number_here();
-      if (!parsed) return nullptr;
-      node->literal.number = *parsed;
-    } else {
-      const std::vector<std::string> states{"waiting", "committed", "refused", "unknown"};
-      if (std::find(states.begin(), states.end(), token_) == states.end()) {
-        return expected("waiting, committed, refused or unknown");
-      }
-      node->literal.text = token_;
-      next();
+    if (word != "requests") return with_number(std::move(node));
+    const std::vector<std::string> states{"waiting", "committed", "refused", "unknown"};
+    if (std::find(states.begin(), states.end(), token_) == states.end()) {
+      return expected("waiting, committed, refused or unknown");
     }
+    node->literal.text = token_;
+    next();
+    if (!take(")")) return expected("\")\"");
+    return node;
+  }
+
+  // Reads the node's argument, and the parenthesis after it.
+  Owned with_number(Owned node) {
+    const auto parsed = number_here();
+    if (!parsed) return nullptr;
+    node->literal.number = *parsed;
     if (!take(")")) return expected("\")\"");
     return node;
   }

@@ -314,6 +314,18 @@ base::Status Timeline::act(const sim::Command& command) {
   return {};
 }
 
+void Timeline::seek_last_act() {
+  const Journal& journal = impl_->here().journal;
+  while (!journal.empty() && world().steps() <= journal.back().step) impl_->advance_one();
+}
+
+void Timeline::branch_off(const Journal& acts) {
+  impl_->fork_again(acts.front());
+  // As if done by hand, because the numbers of actions refer to the scenario.
+  for (const JournalItem& item : acts)
+    impl_->here().journal.push_back({item.step, item.time_us, item.command});
+}
+
 bool Timeline::undo() {
   Impl& i = *impl_;
   const Branch& b = i.here();

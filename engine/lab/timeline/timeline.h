@@ -105,6 +105,11 @@ class Timeline {
   // Executes a command now. At the end of a branch, the command is added to it. In the past, it starts a new branch,
   // which becomes the current one. A command that makes no sense, such as one for an unknown member, is refused.
   base::Status act(const sim::Command& command);
+  // Goes to just after the branch's last command, if that is still to come.
+  void seek_last_act();
+  // Starts a new branch with these commands, and goes to just before the first one. REQUIRES: there is at least one,
+  // and they were recorded on this branch, after its own.
+  void branch_off(const Journal& acts);
   // Returns to just before the last command that precedes the position. That is on the parent branch if the command
   // started this one.
   bool undo();

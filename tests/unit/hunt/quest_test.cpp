@@ -1,0 +1,119 @@
+#include "hunt/quest/quest.h"
+
+#include <string>
+
+#include "hunts.h"
+#include "lab/timeline/timeline.h"
+
+namespace raftarium::hunt {
+namespace {
+
+constexpr QuestLimits kBrief{.storms = 4, .states = 500, .shortening_steps = 300'000};
+constexpr QuestLimits kUntilFound{.shortening_steps = 300'000};
+
+lab::Timeline session_at(sim::TimeUs time_us, const std::string& cluster, const std::string& actions = "") {
+  lab::Scenario scenario = scenario_with(cluster, actions);
+  scenario.duration_us = 2'000'000;
+  lab::Timeline timeline(std::move(scenario));
+  timeline.run_until(time_us);
+  return timeline;
+}
+
+std::string answer_to(const std::string& wish, const lab::Timeline& timeline, const QuestLimits& limits) {
+  const std::string request = wish + "\n" + lab::to_json(timeline.recording(false), false);
+  return quest(
+      request, [](const std::string&) { return true; }, limits);
+}
+
+// Plays the find on a new branch, as the screen does.
+lab::Scenario follow_find(const std::string& wish, lab::Timeline& timeline, const QuestLimits& limits) {
+  const std::string answer = answer_to(wish, timeline, limits);
+  const auto find = lab::parse_scenario("find", answer);
+  REQUIRE_MESSAGE(find.ok(), answer);
+  if (!find->actions.empty()) timeline.branch_off(lab::journal_of(*find));
+  timeline.run_until(find->duration_us);
+  return *find;
+}
+
+bool has_text(const std::string& text, const std::string& part) {
+  return text.find(part) != std::string::npos;
+}
+
+}  // namespace
+
+TEST_CASE(
+    "a quest's find repeats on a branch, after the user's acts and beside the scenario's later actions") {
+  lab::Timeline timeline =
+      session_at(600'000, R"("members": 3)", R"({"at_ms": 900, "do": "put", "key": "y", "value": "1"})");
+  REQUIRE(timeline.act({.kind = sim::Command::Kind::Put, .key = "x", .value = "5"}).ok());
+  timeline.run_until(700'001);
+  const lab::Scenario find = follow_find("Two leaders?", timeline, kUntilFound);
+  EXPECT(goal("leaders == 2").holds(timeline.world()));
+  EXPECT(timeline.branch() == 1);
+  EXPECT(find.moments.size() == find.actions.size());
+  EXPECT(find.actions.size() <= 3);
+
+  lab::Timeline again(timeline.scenario());
+  again.restore(timeline.kept());
+  EXPECT(again.digest() == timeline.digest());
+}
+
+TEST_CASE("a quest loses a write that only the leader has, and no committed one") {
+  const std::string put = R"({"at_ms": 600, "do": "put", "key": "x", "value": "5", "through": "leader"})";
+  lab::Timeline timeline = session_at(600'001, R"("members": 3)", put);
+  EXPECT(has_text(answer_to("x=5 is lost", timeline, kBrief), "No log holds x=5"));
+  const raft::NodeId leader = timeline.world().leader();
+  const raft::Index before = timeline.world().member(leader).status().last_index;
+  while (timeline.world().member(leader).status().last_index == before) timeline.step_event();
+  const sim::TimeUs fresh_us = timeline.now_us() + 1;
+
+  timeline.run_until(1'000'000);
+  const std::string safe = answer_to("x = 5 is lost", timeline, kBrief);
+  EXPECT(has_text(
+      safe, "Found no schedule in which entry " + std::to_string(before.value() + 1) + " (x=5) is lost"));
+  EXPECT(has_text(safe, "\n4 random storms"));
+
+  timeline.seek_time(fresh_us);
+  follow_find("the newest write is lost", timeline, kUntilFound);
+  const std::string index = std::to_string(before.value() + 1);
+  EXPECT(goal("any(commit >= " + index + " and term_at(" + index + ") > 1)").holds(timeline.world()));
+}
+
+TEST_CASE("a quest breaks a rule if a bug is switched on") {
+  lab::Timeline timeline = session_at(500'000, R"("members": 3, "bugs": ["log_not_compared"])");
+  follow_find("any rule of Raft breaks", timeline, kUntilFound);
+  EXPECT(!timeline.world().violations().empty());
+  EXPECT(has_text(answer_to("anything", timeline, kBrief), "before the first violation"));
+}
+
+TEST_CASE("a quest explores what no storm has found") {
+  lab::Timeline timeline = session_at(500'000, R"("members": 3, "check_quorum": false)");
+  const std::string other = timeline.world().leader() == raft::NodeId(1) ? "S2" : "S1";
+  const lab::Scenario find = follow_find(other + " wins", timeline, {.storms = 0});
+  EXPECT(goal(other + ".role == leader").holds(timeline.world()));
+  EXPECT(has_text(find.description, "Clocks stand still"));
+  EXPECT(find.moments.size() == 1);
+}
+
+TEST_CASE("a quest says what happens by itself, and what it cannot search for") {
+  lab::Timeline timeline =
+      session_at(500'000, R"("members": 3)", R"({"at_ms": 800, "do": "crash", "node": "leader"})");
+  EXPECT(has_text(answer_to("S9 leads", timeline, kBrief), "S9"));
+  EXPECT(has_text(answer_to("make it explode", timeline, kBrief), "Expected a goal like"));
+  EXPECT(has_text(answer_to("leaders == 1", timeline, kBrief), "Already now"));
+  EXPECT(has_text(quest("two leaders", [](const std::string&) { return true; }), "cannot be searched"));
+  const lab::Scenario find = follow_find("no leader", timeline, kBrief);
+  EXPECT(find.actions.empty());
+  EXPECT(find.duration_us == 800'000);
+}
+
+TEST_CASE("a quest that is stopped claims only the storms that it has played") {
+  const lab::Timeline timeline = session_at(500'000, R"("members": 3)");
+  int asked = 0;
+  const std::string answer = quest("a stale read\n" + lab::to_json(timeline.recording(false), false),
+                                   [&](const std::string&) { return ++asked <= 2; });
+  EXPECT(has_text(answer, "\n2 random storms"));
+  EXPECT(!has_text(answer, "All schedules"));
+}
+
+}  // namespace raftarium::hunt

@@ -1,0 +1,39 @@
+// The search of "Break this": a program without a picture, which page/hunter.js runs in a worker.
+
+#include <emscripten/emscripten.h>
+
+#include <string>
+
+#include "hunt/quest/quest.h"
+
+// clang-format off
+EM_JS(void, worker_report, (const char* text, bool done), { Module["report"](UTF8ToString(text), !!done); })
+// clang-format on
+
+namespace {
+
+std::string& request() {
+  static std::string text;
+  return text;
+}
+
+}  // namespace
+
+extern "C" {
+
+// Returns a buffer for the request.
+EMSCRIPTEN_KEEPALIVE char* text_in(int bytes) {
+  request().resize(static_cast<std::size_t>(bytes));
+  return request().data();
+}
+
+// The page cancels a search by ending its worker.
+EMSCRIPTEN_KEEPALIVE void search() {
+  const auto go_on = [](const std::string& progress) {
+    worker_report(progress.c_str(), false);
+    return true;
+  };
+  worker_report(raftarium::hunt::quest(request(), go_on).c_str(), true);
+}
+
+}  // extern "C"
