@@ -112,6 +112,12 @@ void SearchActivity::next() {
   show_find();
 }
 
+void SearchActivity::hint() {
+  bench().playback().pause();
+  timeline().switch_branch(branch_);
+  bench().seek(find_.duration_us);
+}
+
 // Stops at the find. The scenario's own cards stay away, because they would replace this one.
 void SearchActivity::play(std::int64_t to_us) {
   const std::int64_t end_us = find_.duration_us;

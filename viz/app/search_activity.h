@@ -17,7 +17,7 @@ class SearchActivity : public FreePlay {
   void next() override;
   void back() override { offer(""); }
   void leave() override { bench().leave_activity(false); }
-  void hint() override { bench().seek(find_.duration_us); }
+  void hint() override;
   void choose(std::size_t answer) override;
   void write(const std::string& goal) override;
   void searched(const std::string& report, bool done) override;

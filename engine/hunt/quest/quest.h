@@ -14,7 +14,7 @@ namespace raftarium::hunt {
 struct QuestLimits {
   std::uint64_t storms = 600;
   std::uint64_t states = 300'000;  // distinct ones, of each exploration
-  std::uint64_t shortening_steps = 3'000'000;
+  std::uint64_t shortening_steps = 6'000'000;
 };
 
 // `request`: a goal (goals.h) in its first line, then the recording as JSON. The scenario's later actions still happen.

@@ -31,10 +31,10 @@ class Shortener {
   Shortened run() {
     attempt(best_.scenario);
     for (const std::uint64_t seeds : {1U, 4U, 16U, 64U}) {
-      seeds_ = is_fixed() ? 1 : seeds;
+      if (is_fixed() && seeds > kMostShifts) break;
+      seeds_ = seeds;
       while (round()) {
       }
-      if (is_fixed()) break;
     }
     return std::move(best_);
   }
@@ -68,7 +68,7 @@ class Shortener {
     if (!is_liveness) end_us = std::max(candidate.duration_us, last_us) + 2 * timeout_us_;
     end_us = std::min(end_us, lab::kMaxDurationUs);
     for (std::uint64_t i = 0; i < seeds_ && has_time(); ++i) {
-      if (i > 0) give_seed(candidate, ++last_seed_);
+      if (i > 0 && !vary(candidate, end_us)) break;
       const Tried tried = options_.play ? options_.play(candidate) : play(candidate, end_us);
       ++best_.tries;
       steps_ += tried.steps;
@@ -85,9 +85,19 @@ class Shortener {
     return {trial.failure(), trial.effective(), kStepsOfAStart + trial.world().steps()};
   }
 
-  static void give_seed(lab::Scenario& scenario, std::uint64_t seed) {
-    scenario.cluster.seed = seed;
-    for (sim::WorldConfig& own : scenario.cluster.own) own.seed = seed;
+  // Gives the candidate other luck: another seed or, if that must stay, slightly later actions.
+  bool vary(lab::Scenario& candidate, sim::TimeUs& end_us) {
+    if (!is_fixed()) {
+      candidate.cluster.seed = ++last_seed_;
+      for (sim::WorldConfig& own : candidate.cluster.own) own.seed = last_seed_;
+      return true;
+    }
+    const sim::TimeUs by_us = timeout_us_ / (4 * static_cast<sim::TimeUs>(kMostShifts)) / kMsUs * kMsUs;
+    if (candidate.actions.size() <= first() || by_us == 0 || end_us + by_us > lab::kMaxDurationUs)
+      return false;
+    move_earlier(candidate, first(), -by_us);
+    end_us += by_us;
+    return true;
   }
 
   // Leaves out actions that had no effect, and the time after the failure.
@@ -203,6 +213,7 @@ class Shortener {
     }
   }
 
+  static constexpr std::uint64_t kMostShifts = 16;
   static constexpr std::uint64_t kStepsOfAStart = 1000;  // making a world costs about as much
 
   ShortenOptions options_;

@@ -57,10 +57,14 @@ TEST_CASE("Break this opens its find as a new branch, and stops there") {
     one.screen.click("card.next");
     EXPECT(one.screen.frame().branches.size() == 2);
     one.screen.play_on();
+    const std::int64_t found_us = one.screen.frame().time_us;
     const auto& members = one.screen.frame().members;
     EXPECT(std::count_if(members.begin(), members.end(), is_leader) == 2);
     one.screen.click("card.next");  // once more, on the same branch
     EXPECT(one.screen.frame().branches.size() == 2);
+    one.screen.click("card.hint");
+    EXPECT(one.screen.view("playing") == "false");
+    EXPECT(one.screen.frame().time_us == found_us);
   }
 }
 
@@ -93,8 +97,9 @@ TEST_CASE("a search ends when it is cancelled or left, and when the cluster chan
     one.screen.draw(3);
     REQUIRE(one.requests.size() == 2);
     EXPECT(one.requests.back().empty());
-    one.screen.app().searched("late", true);
-    EXPECT(one.screen.view("card").find("late") == std::string::npos);
+    one.screen.app().searched("belated", true);
+    one.screen.draw(2);
+    EXPECT(!(one.screen.has("card.text") && one.says("belated")));
   }
 }
 
