@@ -212,13 +212,16 @@ suite_bugs() {
   count "every bug is hunted" as_test build/release/bin/raftarium-cli bugs --check
 }
 
-# The searches and the real cluster. A data race ends its program.
+# The searches, the real cluster and the window. A data race ends its program.
 suite_tsan() {
-  built "tsan" tsan raftarium-test-hunt raftarium-cli raftarium-cluster raftarium-history raftarium-slow-syncs ||
-    return 0
+  built "tsan" tsan raftarium-test-hunt raftarium-cli raftarium-cluster raftarium-history raftarium-slow-syncs \
+    raftarium-desktop || return 0
   local -x TSAN_OPTIONS=halt_on_error=1
   count "tsan hunt" build/tsan/bin/raftarium-test-hunt
   count "tsan cluster" python3 tests/cluster/cluster.py --seconds 30 build/tsan/bin
+  finish
+  # Mesa is not built for the sanitizer, so it gets no threads.
+  count "tsan desktop" env LP_NUM_THREADS=0 python3 tests/desktop/desktop.py build/tsan/bin/raftarium-desktop
 }
 
 # RAFTARIUM_CLUSTER_SECONDS sets the length of each run.
