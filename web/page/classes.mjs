@@ -1,5 +1,7 @@
 // What only teachers and returning students need is loaded on demand: the grader, and former exercises.
 
+import { keepLate } from './load.mjs';
+
 // Signs in a file's name and first bytes: the header of a roster, and names in the archives of school systems.
 const ofRoster = /^.*\.(csv|tsv|xls)\n.*(student|(first|last|vor|full).?name|e-?mail|definedid)/i;
 const ofArchive = /_assignsubmission_|_attempt_\d|submission_\d+\/|exercises(_of_|\.json)/;
@@ -23,6 +25,7 @@ export async function gradeClass(files, page) {
   try {
     const binary = await window.raftariumFetch(new URL('grader.wasm', import.meta.url).href).module;
     (await import('./grader.js')).default(files, { ...page, binary });
+    keepLate('grader');
     return '';
   } catch {
     return 'The grader could not be loaded. Check your network.';
@@ -36,6 +39,7 @@ export function formerExercises() {
     const request = new XMLHttpRequest();
     request.open('GET', new URL('former.txt', import.meta.url), false);
     request.send();
+    keepLate('former');
     return request.responseText;
   } catch {
     return '';
