@@ -84,6 +84,9 @@ void Trial::note_act(const sim::Event& event) {
   const bool is_wiped = command.kind == sim::Command::Kind::Wipe;
   if (is_wiped && (!command.joins || !may_be_replaced(world(), command.node)))
     blank_.push_back(command.node);
+  if (is_wiped) wiped_.push_back(command.node);
+  if (command.kind == sim::Command::Kind::Restart && std::erase(wiped_, command.node) > 0)
+    replaced_in_ = world().steps();
 }
 
 void Trial::note_violations() {
@@ -92,6 +95,10 @@ void Trial::note_violations() {
       all.begin() + static_cast<std::ptrdiff_t>(std::exchange(violations_seen_, all.size()));
   if (!blank_.empty() && excuses_ == Excuses::LostDisks) return;
   for (const sim::Violation& violation : sim::gravest_first({first_new, all.end()})) {
+    // The checkers warn of terms that went with disks. No member counted on those of a machine that was removed.
+    if (violation.property == sim::Property::MonotonicTerm && replaced_in_ == world().steps() &&
+        excuses_ == Excuses::LostDisks)
+      continue;
     fail({{Reason::Kind::Violation, violation.property}, violation.time_us, violation.why});
   }
 }
@@ -133,8 +140,10 @@ void Trial::judge_progress(sim::TimeUs end_us) {
   const ProgressJudge judge(world(), blank_);
   const std::uint64_t elections_before = elections_;
   run_before(end_us);
-  judged_ = !is_over() && !target_.goal && last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ &&
-            judge.applies(world());
+  // After an excused violation the logs may differ for good.
+  const bool is_split = !blank_.empty() && !world().violations().empty();
+  judged_ = !is_over() && !is_split && !target_.goal &&
+            last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ && judge.applies(world());
   if (!judged_) return;
   if (auto failure = judge.judge(world(), elections_ - elections_before)) fail(std::move(*failure));
 }

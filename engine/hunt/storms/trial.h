@@ -67,6 +67,8 @@ class Trial {
   bool searched_ = false;        // the clients' histories, to the end
   // Members that lost their disks while others counted on them.
   std::vector<raft::NodeId> blank_;
+  std::vector<raft::NodeId> wiped_;           // and not started since
+  std::optional<std::uint64_t> replaced_in_;  // the last step in which one of those started
 };
 
 }  // namespace raftarium::hunt

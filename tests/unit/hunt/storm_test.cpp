@@ -74,6 +74,13 @@ TEST_CASE("progress is owed only by a healthy majority that nobody disturbs") {
   EXPECT(outcome_of(scenario_with(R"("members": 3)", deaf)) == "nothing");
 }
 
+TEST_CASE("lost disks excuse logs that differ for good, and terms that nobody counted on") {
+  for (const std::uint64_t seed : {3897U, 4497U}) {
+    const Storm storm = play_storm({.profile = profile_named("members"), .version = 3}, seed);
+    EXPECT_MESSAGE(!storm.failure, storm.failure.value_or(Failure{}).why);
+  }
+}
+
 TEST_CASE("a member that loses its disk while it counts may stay behind") {
   const std::string lost =
       R"({"at_ms": 10, "do": "timeout", "node": "S1"}, {"at_ms": 1000, "do": "crash", "node": "S3"},
