@@ -133,7 +133,8 @@ struct Options {
   // For simulations only: behaves as the first release did, so that recordings of it play as before. It had faults that
   // raft::Config::answer_older_leaders, number_stays and patient_probes mend.
   bool as_first_released = false;
-  bool number_setbacks = true;  // see raft::Config; only simulations of older recordings turn it off
+  // The same for the faults that number_setbacks, join_caught_up and merge_held_reads mend.
+  bool as_second_released = false;
 };
 
 template <StateMachine M>
@@ -145,8 +146,7 @@ class BasicMember {
   using Output = BasicOutput<M>;
 
   // Starts a member from the contents of `disk`, or from options.first if the disk is empty. Always sets
-  // async_storage_writes, see_successors_through, answer_older_leaders, number_stays, patient_probes and
-  // number_setbacks in the configuration.
+  // async_storage_writes and see_successors_through in the configuration, and the mends that Options names.
   static base::Result<BasicMember> start(const raft::Config& config, storage::Disk& disk,
                                          const Options& options);
 

@@ -74,7 +74,10 @@ BasicMember<M>::BasicMember(const raft::Config& config, storage::Disk& disk,
   config_.answer_older_leaders = !options.as_first_released;
   config_.number_stays = !options.as_first_released;
   config_.patient_probes = !options.as_first_released;
-  config_.number_setbacks = !options.as_first_released && options.number_setbacks;
+  const bool is_newest = !options.as_first_released && !options.as_second_released;
+  config_.number_setbacks = is_newest;
+  config_.join_caught_up = is_newest;
+  config_.merge_held_reads = is_newest;
 }
 
 template <StateMachine M>

@@ -198,7 +198,7 @@ class Core {
   bool is_before_setback(const Message& answer, const Progress& peer) const {
     return config_.number_setbacks && answer.context > kNeedsNoAnswer && answer.context != peer.stamp();
   }
-  void start_read(const PendingRead& read);
+  void start_read(const PendingRead& read, bool asks_now = true);
   void answer_read(const PendingRead& read, Index read_index);
   std::uint64_t heard_by_quorum() const;
   void answer_confirmed_reads();
@@ -219,6 +219,8 @@ class Core {
   [[gnu::cold]] Refusal reject_append(const Message& message);
   void tell_appended(NodeId leader, const RaftLog::Appended& done, Index commit_before) const;
   Refusal handle_heartbeat(const Message& message);
+  bool is_joining() const { return config_.join_caught_up && tracker_.find(id()) == nullptr; }
+  [[gnu::cold]] Index commit_while_joining(Index leader_commit, Index matched);
   Refusal handle_snapshot(const Message& message);
 
   // membership.cpp
@@ -249,6 +251,7 @@ class Core {
   Index pending_conf_index_;
   // On a leader that lost its vote: the entry that a majority must hold before it steps down. Otherwise 0.
   Index farewell_;
+  Index join_at_;  // while is_joining(): the commit index to reach first; 0 if no leader has named one
   std::uint64_t uncommitted_size_ = 0;  // bytes of payload; 0 if there is no limit
   bool append_due_ = false;
   bool round_due_ = false;  // a round of heartbeats, for waiting reads

@@ -39,6 +39,7 @@ void Core::add_to(base::Hasher& hasher) const {
   hasher.add(term_.value(), vote_.value());
   hasher.add(leader_.value(), forgetful_ticks_ > 0 ? 1 : 0);
   hasher.add(describe(tracker_.config));
+  hasher.add(join_at_.value());
   read_only_.add_to(hasher);
 
   hasher.add(log_.first_index().value(), log_.tail().offset().value());

@@ -111,6 +111,17 @@ Refusal Core::step_candidate(const Message& message) {
   return Refusal::None;
 }
 
+// A leader sends only to members of its configuration, so its commit index is beyond the entry that added this one.
+// Going there in one step skips all earlier configurations in which a former member had this id. The first index that
+// it hears stays the aim, because a busy leader may always be ahead.
+Index Core::commit_while_joining(Index leader_commit, Index matched) {
+  if (join_at_.is_zero()) join_at_ = leader_commit;
+  const Index commit = std::min(leader_commit, matched);
+  if (commit < join_at_) return Index();
+  join_at_ = Index();
+  return commit;
+}
+
 Refusal Core::handle_append(const Message& message) {
   const EntryId prev{message.log_term, message.index};
   // An append from before the commit index is out of date: everything up to there matches already.
@@ -118,8 +129,11 @@ Refusal Core::handle_append(const Message& message) {
   if (prev.index >= match) {
     const Index commit_before = match;
     if (makes(Bug::StaleAppendTruncates)) cut_after(message);
+    Index commit = message.commit;
+    if (is_joining() && log_.matches(prev))
+      commit = commit_while_joining(commit, prev.index + message.entries.size());
     const auto done = makes(Bug::ConflictKept) ? append_beyond(message)
-                                               : log_.maybe_append(prev, message.commit, message.entries);
+                                               : log_.maybe_append(prev, commit, message.entries);
     if (!done) return reject_append(message);
     if (makes(Bug::CommitNotClamped)) log_.commit_to(std::min(message.commit, log_.last_index()));
     if (observer_ != nullptr) tell_appended(message.from, *done, commit_before);
@@ -177,8 +191,10 @@ Refusal Core::handle_heartbeat(const Message& message) {
     ignore(message, Refusal::CommitBeyondLog);
     return Refusal::None;
   }
-  const bool news = message.commit > log_.committed();
-  log_.commit_to(message.commit);
+  Index commit = message.commit;
+  if (is_joining()) commit = commit_while_joining(std::max(commit, message.reject_hint), commit);
+  const bool news = commit > log_.committed();
+  log_.commit_to(commit);
   if (news) {
     observe([&] {
       return Event{.kind = Event::Kind::CommitAdvanced,

@@ -299,6 +299,7 @@ void Core::broadcast_heartbeat(std::uint64_t context) {
         makes(Bug::CommitNotClamped) ? log_.committed() : std::min(peer.match, log_.committed());
     Message& heartbeat = compose(MessageType::MsgHeartbeat, peer.id);
     heartbeat.commit = commit;
+    if (config_.join_caught_up && commit < log_.committed()) heartbeat.reject_hint = log_.committed();
     heartbeat.context = context;
     peer.sent_commit = commit;
   }
@@ -457,7 +458,7 @@ void Core::on_read_index(const Message& message) {
       return Event{
           .kind = Event::Kind::ReadHeld, .peer = read.from, .refusal = Refusal::NotCommittedInTerm};
     });
-    read_only_.hold(read);
+    read_only_.hold(read, config_.merge_held_reads);
     return;
   }
   start_read(read);
@@ -485,7 +486,7 @@ std::uint64_t Core::heard_by_quorum() const {
   return tracker_.config.voters.committed(heard).value();
 }
 
-void Core::start_read(const PendingRead& read) {
+void Core::start_read(const PendingRead& read, bool asks_now) {
   const bool lease = config_.read_only == ReadOnlyMode::LeaseBased && has_lease();
   // A sole voter confirms its own reads. The sole voter may be another member, if this leader has lost its vote.
   const bool alone = tracker_.is_singleton() && tracker_.config.voters.contains(id());
@@ -494,7 +495,7 @@ void Core::start_read(const PendingRead& read) {
     return;
   }
   const std::uint64_t round = read_only_.open(read, log_.committed());
-  if (config_.batch_appends) {
+  if (config_.batch_appends || !asks_now) {
     round_due_ = true;
   } else {
     broadcast_heartbeat(round);
@@ -520,7 +521,9 @@ void Core::answer_confirmed_reads() {
 
 void Core::release_held_reads() {
   if (!read_only_.holds() || !committed_in_term()) return;
-  for (const ReadOnly::Round& held : read_only_.take_held()) start_read(held.read);
+  for (const ReadOnly::Round& held : read_only_.take_held())
+    start_read(held.read, !config_.merge_held_reads);
+  if (round_due_ && !config_.batch_appends) broadcast_heartbeat(read_only_.last());
 }
 
 }  // namespace raftarium::raft

@@ -91,6 +91,12 @@ struct Config {
   // False: as in etcd, late answers do both, and each time the whole window is sent again. On links that reorder, that
   // floods the network.
   bool number_setbacks = false;
+  // A member outside its own configuration commits nothing until it has caught up with its leader. False: as in etcd, a
+  // new machine with an old id applies the old configurations one by one, and can elect itself in one of them.
+  bool join_caught_up = false;
+  // Reads that wait for the leader's first commit are kept once, however often they are asked, and share one round of
+  // heartbeats. False: as in etcd, each copy is kept and gets a round, so a long wait ends in a burst.
+  bool merge_held_reads = false;
   std::uint64_t seed = 0;  // for the randomised election timeout
   Bugs bugs{};             // deliberate mistakes for lessons and tests
 };

@@ -38,15 +38,16 @@ class ReadOnly {
   // Returns the number of the round. Numbers keep growing across terms. A repeated read replaces the first one, and
   // late answers to the first confirm nothing.
   std::uint64_t open(const PendingRead& read, Index read_index) {
-    std::erase_if(rounds_, [&](const Round& round) {
-      return round.read.context == read.context && round.read.from == read.from;
-    });
+    forget(rounds_, read);
     add(rounds_, {++last_, read, read_index});
     return last_;
   }
   // Holds a read until the leader has committed in its term. Before that, it does not know what is committed (etcd
-  // 7331).
-  void hold(const PendingRead& read) { add(held_, {last_, read, {}}); }
+  // 7331). With `once`, a repeated read replaces the first one.
+  void hold(const PendingRead& read, bool once = false) {
+    if (once) forget(held_, read);
+    add(held_, {last_, read, {}});
+  }
   bool holds() const { return !held_.empty(); }
   std::vector<Round> take_held() { return std::exchange(held_, {}); }
   bool empty() const { return rounds_.empty(); }
@@ -74,6 +75,11 @@ class ReadOnly {
   void add_to(base::Hasher& hasher) const;
 
  private:
+  static void forget(std::vector<Round>& rounds, const PendingRead& read) {
+    std::erase_if(rounds, [&](const Round& round) {
+      return round.read.context == read.context && round.read.from == read.from;
+    });
+  }
   static constexpr unsigned kRoundBits = 24;  // 16 million reads in one tick
   static constexpr std::size_t kMany = 1U << 14U;
 

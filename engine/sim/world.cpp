@@ -82,7 +82,7 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   options.request_timeout_ticks = 0;  // the world's clients have their own timeout
   options.life = run << 16U;
   options.as_first_released = config.behaviour().as_first_released;
-  options.number_setbacks = config.behaviour().number_setbacks;
+  options.as_second_released = config.behaviour().as_second_released;
   return options;
 }
 

@@ -99,12 +99,12 @@ const Behaviour& behaviour_of(int version) {
   static constexpr std::array<Behaviour, kNewestVersion> kByVersion{{
       {.as_first_released = true},
       {.ordered_links = true, .as_first_released = true},
-      {.ordered_links = true, .streams_end = true, .delays_end = true, .disk_faults_must_happen = true},
       {.ordered_links = true,
        .streams_end = true,
        .delays_end = true,
        .disk_faults_must_happen = true,
-       .number_setbacks = true},
+       .as_second_released = true},
+      {.ordered_links = true, .streams_end = true, .delays_end = true, .disk_faults_must_happen = true},
   }};
   return kByVersion.at(static_cast<std::size_t>(version) - 1);
 }

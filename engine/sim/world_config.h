@@ -43,7 +43,7 @@ struct Behaviour {
   bool delays_end = false;
   // A scenario fails if a disk fault that it plans never happens.
   bool disk_faults_must_happen = false;
-  bool number_setbacks = false;  // see raft::Config
+  bool as_second_released = false;  // see member::Options
 };
 // REQUIRES: 1 <= version <= kNewestVersion.
 const Behaviour& behaviour_of(int version);

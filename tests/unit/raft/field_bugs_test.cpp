@@ -463,6 +463,35 @@ TEST_CASE("answers from before a rejection do not make the leader send its windo
   }
 }
 
+TEST_CASE("reads that waited for the first commit share one round of heartbeats") {
+  constexpr int kReads = 10;
+  for (const bool shares : {false, true}) {
+    Options options;
+    options.configure = [shares](Config& c) { c.merge_held_reads = shares; };
+    Cluster cluster(options);
+    cluster.elect(2);
+    cluster.filter = [](const Message& m) { return m.type != MessageType::MsgApp; };
+    cluster.elect(1);
+    // Each is asked twice.
+    for (int i = 0; i < 2 * kReads; ++i) {
+      cluster[1].step({.type = MessageType::MsgReadIndex,
+                       .to = id(1),
+                       .from = id(2),
+                       .context = static_cast<std::uint64_t>(1 + i % kReads)});
+    }
+    int heartbeats = 0;
+    int answers = 0;
+    cluster.filter = [&](const Message& m) {
+      heartbeats += m.type == MessageType::MsgHeartbeat && m.to == id(2) ? 1 : 0;
+      answers += m.type == MessageType::MsgReadIndexResp ? 1 : 0;
+      return true;
+    };
+    cluster.tick_all();
+    EXPECT(answers == kReads);
+    EXPECT(heartbeats == 1 + (shares ? 1 : 2 * kReads));
+  }
+}
+
 TEST_CASE("etcd-io/raft 349: a follower that has lost its log is not asked for it again and again") {
   Options options;
   options.configure = [](Config& c) { c.patient_probes = true; };
