@@ -11,8 +11,10 @@
 #include "cli/commands.h"
 #include "cli/hunts.h"
 #include "cli/printable_stream.h"
-#include "cli/programs.h"
 #include "cli/usage.h"
+#ifndef __EMSCRIPTEN__
+#include "cli/programs.h"
+#endif
 
 namespace {
 
