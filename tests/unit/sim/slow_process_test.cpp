@@ -51,7 +51,9 @@ std::vector<std::uint64_t> arrivals(const std::vector<Event>& events, NodeId nod
 
 // A slow leader with many answers in flight, and a backlog of at least `backlog`.
 World busy_leader(std::size_t backlog = 4) {
-  World world = elected(std::size_t{5});
+  WorldConfig config;
+  config.election_ticks = 100;  // its heartbeats are late, and must not cost it the lead
+  World world = elected(config);
   apply(world, slow(world.leader()));
   for (int i = 0; i < 8; ++i) apply(world, put("x", std::to_string(i)));
   REQUIRE(run_until(world, [&] { return world.backlog(world.leader()) >= backlog; }));
