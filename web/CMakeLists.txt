@@ -11,11 +11,6 @@ set_target_properties(raftarium-web PROPERTIES OUTPUT_NAME raftarium)
 add_executable(raftarium-web-logs logs.cpp)
 set_target_properties(raftarium-web-logs PROPERTIES OUTPUT_NAME logs)
 target_link_libraries(raftarium-web-logs PRIVATE raftarium::incident raftarium::watch)
-# The grader has no canvas, and is loaded on demand too. Its link is quick, because few visits need it.
-add_executable(raftarium-web-grader grader.cpp)
-set_target_properties(raftarium-web-grader PROPERTIES OUTPUT_NAME grader)
-target_compile_options(raftarium-web-grader PRIVATE -fno-exceptions)
-target_link_libraries(raftarium-web-grader PRIVATE raftarium_options raftarium::classroom)
 foreach(part raftarium_surface raftarium-web raftarium-web-logs)
   target_include_directories(${part} PRIVATE ${PROJECT_SOURCE_DIR})
   target_compile_options(${part} PRIVATE -fno-exceptions)
@@ -39,9 +34,6 @@ endif()
 if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)  # newer versions export HEAPU8 only on request
   set(memory ,HEAPU8)
 endif()
-target_link_options(raftarium-web-grader PRIVATE
-  -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createGrader -sENVIRONMENT=web -sFILESYSTEM=0 -sDYNAMIC_EXECUTION=0
-  -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0 -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
 foreach(program raftarium-web raftarium-web-logs)
   target_link_libraries(${program} PRIVATE raftarium_surface)
   target_link_options(${program} PRIVATE
@@ -52,14 +44,20 @@ foreach(program raftarium-web raftarium-web-logs)
     -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
 endforeach()
 
-# The search of "Break this" runs in a worker, and is loaded on demand too.
-add_executable(raftarium-web-hunt hunt.cpp)
-set_target_properties(raftarium-web-hunt PROPERTIES OUTPUT_NAME hunt)
-target_compile_options(raftarium-web-hunt PRIVATE -fno-exceptions)
-target_link_libraries(raftarium-web-hunt PRIVATE raftarium_options raftarium::hunt)
-target_link_options(raftarium-web-hunt PRIVATE
-  -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createHunt -sENVIRONMENT=worker -sFILESYSTEM=0 -sDYNAMIC_EXECUTION=0
-  -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0 -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
+# A program without a canvas that is loaded on demand. Its link is quick, because few visits need it.
+function(late_program name factory environment library)
+  set(target raftarium-web-${name})
+  add_executable(${target} ${name}.cpp)
+  set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name})
+  target_compile_options(${target} PRIVATE -fno-exceptions)
+  target_link_libraries(${target} PRIVATE raftarium_options ${library})
+  target_link_options(${target} PRIVATE
+    -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=${factory} -sENVIRONMENT=${environment} -sFILESYSTEM=0
+    -sDYNAMIC_EXECUTION=0 -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0
+    -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
+endfunction()
+late_program(grader createGrader web raftarium::classroom)
+late_program(hunt createHunt worker raftarium::hunt)
 
 # wasm-split is part of Binaryen, which em++ needs anyway. Without it the program is loaded in one piece.
 set(parts)
