@@ -1,4 +1,4 @@
-// What only teachers and returning students need is loaded on demand: the grader, and former exercises.
+// Loads the grader and former exercises on demand, because only teachers and returning students need them.
 
 import { keepLate } from './load.mjs';
 

@@ -101,7 +101,7 @@ HandIn week_of(const std::string& id) {
   return all;
 }
 
-// What a student hands in, and what the table has to say.
+// A student's files, and the row that the table must have for them.
 struct Conduct {
   std::vector<std::pair<std::string, std::string>> files;
   int solved = 3;
