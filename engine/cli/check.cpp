@@ -31,7 +31,7 @@ class Checking {
     if (const base::Status status = prepare(); !status) return refuse(status.error().message);
     if (!request_.file.empty()) return play_file();
     check::Played greeted = check::greet(setup_);
-    if (!greeted.error.empty() || greeted.recording.finding) return conclude(std::move(greeted));
+    if (!greeted.error.empty() || greeted.recording.finding) return conclude(greeted);
     plan_.real_time = greeted.recording.real_time;
     if (stage_ && plan_.real_time)
       return refuse("--stage needs a program in virtual time, which says \"tick\": true in its init_ok");
@@ -39,7 +39,7 @@ class Checking {
     if (plan_.profile.name == nullptr)
       plan_.profile = *check::profile_named(plan_.real_time ? "network" : "storm");
     if (stage_ && !seeds_) {
-      if (auto failed = play_stage()) return conclude(std::move(*failed));
+      if (auto failed = play_stage()) return conclude(*failed);
     }
     return play_storms();
   }
@@ -137,12 +137,12 @@ class Checking {
     check::Played played = search(seeds.second - seeds.first + 1, [&](std::uint64_t number) {
       return check::play_storm(setup_, plan_, seeds.first + number);
     });
-    if (!played.error.empty() || !played.recording.finding) return conclude(std::move(played));
+    if (!played.error.empty() || !played.recording.finding) return conclude(played);
     failed_seed_ = played.recording.scenario.cluster.seed;
     name_ = base::text(plan_.profile.name, "_", *failed_seed_);
     say(base::text("Seed ", *failed_seed_, " fails.\n"));
     if (!request_.seed) played = shortened(std::move(played));
-    return conclude(std::move(played));
+    return conclude(played);
   }
 
   check::Played search(std::uint64_t count, base::FunctionRef<check::Played(std::uint64_t)> play) {
@@ -246,7 +246,7 @@ class Checking {
     out_ << base::printable_json(json.take()) << "}\n";
   }
 
-  int conclude(check::Played played) {
+  int conclude(const check::Played& played) {
     if (!played.error.empty() && Interruption::has_come()) {
       err_ << "interrupted after " << searched_.passed << " runs that passed\n";
       return 3;

@@ -65,7 +65,7 @@ std::string text_of(const Record& record, const Saying& saying) {
 bool Keeper::keep(Event event, const Record& record, const Reading& reading) {
   ++found_.events_read;
   const Saying& saying = reading.saying;
-  static_cast<Happening&>(event) = saying;
+  static_cast<Happening&>(event) = static_cast<const Happening&>(saying);
   event.content = number_of_content(saying.content);
 
   event.peer = found_.names.id(saying.peer);
