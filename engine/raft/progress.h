@@ -63,8 +63,8 @@ struct Progress {
   // newest heartbeat before it. Members of older releases do not repeat the number of their stay.
   std::uint64_t stay = 0;
   std::uint64_t heartbeat_before = 0;
-  std::uint16_t setbacks =
-      0;  // with Config::number_setbacks: how often a rejection has ended Replicate; wraps
+  // With Config::number_setbacks: how often a rejection has ended Replicate. It wraps.
+  std::uint16_t setbacks = 0;
   bool recent_active = false;  // heard from since the last quorum check
   bool flow_paused = false;    // send no appends until it answers, only heartbeats
   bool is_learner = false;

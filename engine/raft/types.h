@@ -398,8 +398,8 @@ struct Message {
   Index commit{};
   NodeId vote{};
   Entries entries{};
-  Index
-      reject_hint{};  // in a heartbeat with Config::join_caught_up: the leader's commit index, if above `commit`
+  // In a heartbeat with Config::join_caught_up: the leader's commit index, if it is above `commit`.
+  Index reject_hint{};
   // Reads: the caller's number. Vote requests: a CampaignType. MsgApp, MsgSnap: 0, kNeedsNoAnswer or the
   // receiver's Progress::stay, which MsgAppResp repeats. Heartbeats: their number (read_only.h). MsgStorageApplyResp:
   // the size of the entries.

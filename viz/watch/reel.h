@@ -74,7 +74,7 @@ class Reel {
   State state_;
   std::int64_t now_us_ = 0;
 
-  // Of the whole recording.
+  // These describe the whole recording, whatever the present moment.
   std::size_t indexed_ = 0;  // lines
   std::vector<lab::StoryLine> story_;
   bool tells_roles_ = false;
