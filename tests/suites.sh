@@ -138,7 +138,7 @@ suite_unit() {
   # The longest sizes of storms, for this build only.
   if [ -n "$longest" ]; then
     local -x RAFTARIUM_STORMS=${RAFTARIUM_STORMS:-1-10000} RAFTARIUM_SUCCESSIONS=${RAFTARIUM_SUCCESSIONS:-1-10000}
-    local -x RAFTARIUM_HUNTS=${RAFTARIUM_HUNTS:-1-2000}
+    local -x RAFTARIUM_HUNTS=${RAFTARIUM_HUNTS:-1-2000} RAFTARIUM_LONG=1
   fi
   RAFTARIUM_MORE_SCENARIOS=${RAFTARIUM_MORE_SCENARIOS:-$root/tests/scenarios/reported} programs release
 }

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "classroom/exercise.h"
-#include "support/seeds.h"
+#include "sizes.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {
@@ -52,13 +52,13 @@ lab::Action timeout_of(std::uint64_t node) {
 }  // namespace
 
 TEST_CASE("Every exercise can be solved by every student, and mistakes get helpful feedback") {
-  constexpr std::size_t kStudents = 12 / test::kOneIn;
+  const std::size_t students = testing::sized(1, 3, 12);
   REQUIRE(exercises().size() >= 24);
   std::set<std::string> misconceptions;
   std::set<ExerciseKind> kinds;
   for (const Exercise& exercise : exercises()) {
     CAPTURE(exercise.name);
-    for (const std::string& what : check(exercise, kStudents)) FAIL(what);
+    for (const std::string& what : check(exercise, students)) FAIL(what);
     EXPECT(exercise.samples.size() >= 3 - (exercise.answers.size() == 2 ? 1 : 0));
     EXPECT(exercise.hints.size() == 3);
     misconceptions.insert(exercise.misconception);

@@ -4,7 +4,7 @@
 #include <iterator>
 
 #include "base/text.h"
-#include "support/seeds.h"
+#include "sizes.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {
@@ -60,7 +60,17 @@ TEST_CASE("A right answer with a wrong reason does not solve an exercise") {
 TEST_CASE("The README of the exercises has the measured figures") {
   std::ifstream file(RAFTARIUM_EXERCISES_README);
   const std::string page{std::istreambuf_iterator<char>(file), {}};
-  for (const Exercise& exercise : test::some_of(exercises())) {
+  const std::size_t warning = page.find("**Do not mark");
+  REQUIRE(warning != std::string::npos);
+  const std::string unfit = page.substr(warning, page.find("\n\n", warning) - warning);
+  for (const Exercise& exercise : exercises()) {
+    const std::string row = base::text("| `", exercise.name, "` | ", exercise.cases, " | ");
+    EXPECT_MESSAGE(page.find(row) != std::string::npos, row);
+    const bool is_always_copied = page.find(row + "100 %") != std::string::npos;
+    EXPECT_MESSAGE(is_always_copied == (unfit.find("`" + exercise.name + "`") != std::string::npos), row);
+  }
+  for (std::size_t i = 0; i < exercises().size(); i += testing::sized(14, 5, 1)) {
+    const Exercise& exercise = exercises()[i];
     const Fairness fairness = fairness_of(exercise);
     const std::string row =
         base::text("| `", exercise.name, "` | ", exercise.cases, " | ", fairness.neighbour_percent, " % | ",

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "exhaustive.h"
-#include "support/seeds.h"
+#include "sizes.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {
@@ -17,7 +17,7 @@ using testing::can_win;
 using Kind = sim::Command::Kind;
 using raft::NodeId;
 
-constexpr std::size_t kQuestions = 2000;
+constexpr std::size_t kMostQuestions = 2000;
 constexpr std::size_t kAlwaysThere = 8;
 
 const std::string& right(const Question& question) { return question.choices[question.right]; }
@@ -179,7 +179,14 @@ bool says(const std::string& choice, const std::string& part) {
 TEST_CASE("The answers equal those of trying everything") {
   std::size_t asked = 0;
   std::map<QuestionKind, std::set<std::string>> answers;
-  for (std::uint64_t seed = 1; asked < kQuestions / test::kOneIn; ++seed) {
+  const auto is_varied = [&] {
+    // Refused appends are rare. With some compilers the random worlds contain none.
+    const auto both = std::count_if(answers.begin(), answers.end(),
+                                    [](const auto& kind) { return kind.second.size() >= 2; });
+    return answers.size() == kQuestionKinds && both >= static_cast<std::ptrdiff_t>(kQuestionKinds) - 1;
+  };
+  const std::size_t fewest = testing::sized(150, 600, kMostQuestions);
+  for (std::uint64_t seed = 1; asked < (is_varied() ? fewest : kMostQuestions); ++seed) {
     testing::RandomWorld random(seed);
     for (int moment = 0; moment < 4; ++moment, random.go_on()) {
       const sim::World& world = random.world();
@@ -215,11 +222,7 @@ TEST_CASE("The answers equal those of trying everything") {
     }
   }
   // Always picking the same choice must not work.
-  EXPECT(answers.size() == kQuestionKinds);
-  // Refused appends are rare. With some compilers the random worlds contain none.
-  const auto both = std::count_if(answers.begin(), answers.end(),
-                                  [](const auto& kind) { return kind.second.size() >= 2; });
-  EXPECT(both >= static_cast<std::ptrdiff_t>(kQuestionKinds) - 1);
+  EXPECT(is_varied());
 }
 
 TEST_CASE("Only the server in the right choice can replace the entry") {
