@@ -29,7 +29,12 @@ std::vector<std::string> lesson_names() {
 std::string query_in(const std::string& text) {
   for (std::string word : base::words_in(text)) {
     word.erase(0, word.find('?') + 1);
-    word = "?" + word.substr(0, word.find_first_of("#\"<>)"));
+    word = "?" + word.substr(0, word.find_first_of("#\"<>"));
+    // A bracket ends the link, unless the title has opened it.
+    std::size_t end = 0;
+    for (int open = 0; end < word.size() && (word[end] != ')' || open-- > 0); ++end)
+      open += word[end] == '(' ? 1 : 0;
+    word.resize(end);
     for (std::size_t at = word.find("&amp;"); at != word.npos; at = word.find("&amp;", at + 1))
       word.erase(at + 1, 4);
     if (base::query_value(word, "set") && word.find("set=") != word.npos) return word;

@@ -119,7 +119,15 @@ void Collector::add(const std::string& name, std::string bytes, int layer) {
   const bool was_empty = bytes.empty();
   std::string text = unwrapped(std::move(bytes));
   if (text.empty() && !was_empty) return complain(name, name + kIsDocument);
-  found_.files.push_back({name, std::move(text)});
+  if (!name.ends_with("index.html") || !text.starts_with("#h=")) {
+    found_.files.push_back({name, std::move(text)});
+    return;
+  }
+  // Brightspace's list has the comments of all students. unwrapped() gives each link a line.
+  std::istringstream lines(text);
+  for (std::string line; std::getline(lines, line);) {
+    if (line.starts_with("#h=")) found_.files.push_back({name, line});
+  }
 }
 
 // A document of Word or LibreOffice.

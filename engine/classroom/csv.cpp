@@ -51,12 +51,12 @@ bool is_number(const std::string& cell) {
   return cell.size() > first && cell.find_first_not_of("0123456789.,", first) == std::string::npos;
 }
 
-std::string cell_text(std::string cell) {
+std::string cell_text(std::string cell, bool is_quoted) {
   const bool formula =
       !cell.empty() && std::string_view("=+-@\t\r").find(cell[0]) != std::string_view::npos;
   // A lone "-" is Moodle's "no grade".
   if (formula && !is_number(cell) && cell != "-") cell.insert(0, 1, '\'');
-  if (cell.find_first_of(",;\"\n\r\t") == std::string::npos) return cell;
+  if (!is_quoted && cell.find_first_of(",;\"\n\r\t") == std::string::npos) return cell;
   std::string quoted = "\"";
   for (const char c : cell) quoted += c == '"' ? "\"\"" : std::string(1, c);
   return quoted + '"';
@@ -152,7 +152,7 @@ std::string to_csv(const Table& table) {
   const auto add = [&](const Row& row) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       if (i > 0) text += table.separator;
-      text += cell_text(row[i]);
+      text += cell_text(row[i], table.quotes_all);
     }
     text += "\r\n";
   };

@@ -19,6 +19,7 @@ struct Table {
   char separator = ',';
   bool has_mark = false;          // byte order mark, which tells Excel that the file is Unicode
   bool was_windows_1252 = false;  // the input was no Unicode
+  bool quotes_all = false;        // to_csv() puts every cell in quotes
 };
 
 // Accepts Unicode and Windows-1252, and commas, semicolons or tabs, whichever divides most of the first lines. Skips

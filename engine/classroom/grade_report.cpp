@@ -1,6 +1,8 @@
 // Tells the grades to people and to programs.
 
 #include <algorithm>
+#include <map>
+#include <utility>
 
 #include "base/encoding.h"
 #include "base/text.h"
@@ -135,7 +137,15 @@ std::string to_json(const GradeBook& book) {
 
 std::string to_gradescope(const GradeBook& book) {
   Json root = {{"tests", Json::array()}};
+  // A group, or a student with two ids, has several grades in one exercise. Gradescope would add them up.
+  std::map<std::string, const Grade*> best;
+  const auto rank = [](const Grade& grade) { return std::pair(grade.solved, grade.refused.empty()); };
   for (const Grade& grade : book.grades) {
+    const Grade*& kept = best[grade.exercise];
+    if (kept == nullptr || rank(grade) > rank(*kept)) kept = &grade;
+  }
+  for (const auto& entry : best) {
+    const Grade& grade = *entry.second;
     std::string output = verdict(grade);
     if (grade.par > 0 && grade.refused.empty())
       output += "\n" + acts_told(grade) + ", " + seconds_of(grade.time_us) + " s of virtual time.";
@@ -153,8 +163,7 @@ std::string to_gradescope(const GradeBook& book) {
         "Nothing was handed in that can be graded. Save a hand-in from the exercises' page, and submit that file.\n";
   }
   for (const std::string& name : book.exercises) {
-    if (std::none_of(book.grades.begin(), book.grades.end(),
-                     [&](const Grade& grade) { return grade.exercise == name; }))
+    if (best.count(name) == 0)
       root["tests"].push_back({{"name", name},
                                {"score", 0},
                                {"max_score", 1},

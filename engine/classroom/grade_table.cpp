@@ -11,20 +11,36 @@ namespace raftarium::classroom {
 
 namespace {
 
+// The columns that an import can be given without asking a question.
+enum class Takes : std::uint8_t { Any, ItsOwn, IdsAndMarks };
+enum class Spelling : std::uint8_t { AsRead, DecimalPoint, AllQuoted };
+
 // The expectations of a school system's import. A system is recognized by a part of one of its headings.
 struct SchoolSystem {
   const char* sign;
   const char* before_title;  // in the heading of a column for marks: the text that ends before its title
   const char* after_title;   // and the text that begins after it
   const char* before_maximum;
-  bool ignores_columns;    // its import asks nothing about further columns
   const char* new_column;  // the ending of a heading that it makes a column for marks; empty: any heading
+  std::string_view separators;  // that it reads in a .csv file; empty: any
+  Takes takes = Takes::Any;
+  Spelling spelling = Spelling::AsRead;
 };
-constexpr std::array<SchoolSystem, 3> kSchoolSystems{{
-    {"End-of-Line Indicator", "", " Points Grade", "MaxPoints:", false, " Points Grade"},  // Brightspace
-    {"[Total Pts:", "", " [Total Pts:", "[Total Pts:", false, ""},                         // Blackboard
-    {"", ": ", " (", "", true, ""},  // Canvas, Moodle, and all others
+constexpr std::array<SchoolSystem, 7> kSchoolSystems{{
+    {"SIS Login ID", ": ", " (", "", "", ",;"},  // Canvas
+    // Brightspace
+    {"End-of-Line Indicator", "", " Points Grade", "MaxPoints:", " Points Grade", ",;", Takes::IdsAndMarks},
+    // Blackboard, in any language: "Week 3 [Total Pts: 6 Score] |4711". And in English, without the column's number.
+    {"] |", "", " [", " [", "", ",", Takes::ItsOwn, Spelling::AllQuoted},
+    {"[Total Pts:", "", " [", " [", "", ",", Takes::ItsOwn, Spelling::AllQuoted},
+    // Moodle, in English and German. An item may also have the columns "(Percentage)", "(Letter)" and "(Feedback)".
+    {" (Real)", ": ", " (Real)", "", "", "", Takes::Any, Spelling::DecimalPoint},
+    {" (Punkte)", ": ", " (Punkte)", "", "", ""},
+    {"", ": ", " (", "", "", ""},  // all others
 }};
+constexpr std::array kBrightspaceIds{"orgdefinedid", "username"};
+// Canvas's cells for a student who is excused, or was not given the assignment.
+constexpr std::array kExcused{"ex", "n/a"};
 // Moodle's grading worksheet has one column for the mark, and its maximum in each row.
 struct Worksheet {
   const char* mark;
@@ -132,17 +148,31 @@ std::uint64_t maximum_of(const Roster& roster, std::size_t column) {
     if (roster.students[row].is_maximum) return hundredths_in(table.rows[row][column]);
   }
   const auto sheet = worksheet_columns(table);
-  if (sheet && !table.rows.empty()) return hundredths_in(table.rows.front()[sheet->second]);
+  for (std::size_t row = 0; sheet && row < table.rows.size(); ++row) {
+    if (const std::uint64_t maximum = hundredths_in(table.rows[row][sheet->second])) return maximum;
+  }
   const std::string_view sign = system_of(table).before_maximum;
   const std::size_t at = sign.empty() ? sign.npos : table.header[column].rfind(sign);
   return at == sign.npos ? 0 : hundredths_in(std::string_view(table.header[column]).substr(at));
 }
 
-// Tables with semicolons come from languages with a decimal comma.
-std::string decimal(std::uint64_t hundredths, const Table& table) {
+// Tables with semicolons come from languages with a decimal comma, unless their own numbers show a point.
+char decimal_sign(const Table& table, const SchoolSystem& system) {
+  const auto has_point = [](const Row& row) {
+    return std::any_of(row.begin(), row.end(), [](const std::string& cell) {
+      return cell.find_first_not_of("0123456789.") == cell.npos && cell.size() > 3 &&
+             cell.find('.') == cell.size() - 3;
+    });
+  };
+  const bool is_comma = table.separator == ';' && system.spelling != Spelling::DecimalPoint &&
+                        std::none_of(table.rows.begin(), table.rows.end(), has_point);
+  return is_comma ? ',' : '.';
+}
+
+std::string decimal(std::uint64_t hundredths, char sign) {
   std::string whole = std::to_string(hundredths / 100);
   if (hundredths % 100 == 0) return whole;
-  return whole + (table.separator == ';' ? "," : ".") + std::to_string(100 + hundredths % 100).substr(1);
+  return whole + sign + std::to_string(100 + hundredths % 100).substr(1);
 }
 
 // The cells of one student: each exercise, and kSums without the remarks.
@@ -184,25 +214,51 @@ Table table_without_roster(const GradeBook& book) {
 std::vector<std::string> fill_marks(const GradeBook& book, const Roster& roster, const Table& whole,
                                     std::size_t column, std::uint64_t maximum, Table& table) {
   const std::uint64_t count = std::max<std::uint64_t>(book.exercises.size(), 1);
+  const char sign = decimal_sign(table, system_of(roster.table));
   if (maximum == 0) maximum = 100 * count;
   std::size_t replaced = 0;
+  std::vector<std::string> excused;
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
     if (!roster.students[row].is_person()) continue;
+    std::string& cell = table.rows[row][column];
+    if (std::count(kExcused.begin(), kExcused.end(), plain_id(cell)) > 0) {
+      excused.push_back(roster.students[row].called());
+      continue;
+    }
     const std::uint64_t solved = hundredths_in(whole.rows[row][whole.header.size() - kSums.size()]) / 100;
     const std::uint64_t mark = (solved * maximum + count / 2) / count;
-    std::string& cell = table.rows[row][column];
     replaced += cell.find_first_of("0123456789") != cell.npos && hundredths_in(cell) != mark ? 1 : 0;
-    cell = decimal(mark, table);
+    cell = decimal(mark, sign);
   }
   std::vector<std::string> notes{base::text("The column \"", table.header[column],
-                                            "\" has the marks: ", decimal(maximum, table), " for solving ",
+                                            "\" has the marks: ", decimal(maximum, sign), " for solving ",
                                             count, count == 1 ? " exercise." : " exercises.")};
   if (!book.has_set)
     notes.emplace_back("No set was given, so every exercise that any student handed in counts.");
   if (replaced > 0)
     notes.push_back(base::text(
         replaced, replaced == 1 ? " earlier mark in it was" : " earlier marks in it were", " replaced."));
+  if (!excused.empty())
+    notes.push_back("Excused students get no mark: " + base::listed(excused, "and") + ".");
   return notes;
+}
+
+// Brightspace imports neither names nor calculated grades. Leaves a table without its ids as it is.
+void keep_ids_and_marks(Table& table, std::size_t marks, const SchoolSystem& system) {
+  std::vector<std::size_t> kept;
+  for (const char* heading : kBrightspaceIds) {
+    if (const auto column = column_headed(table, heading)) kept.push_back(*column);
+  }
+  if (kept.empty()) return;
+  kept.push_back(marks);
+  if (const auto last = column_headed(table, system.sign)) kept.push_back(*last);
+  const auto narrow = [&](Row& row) {
+    Row cells;
+    for (const std::size_t column : kept) cells.push_back(row[column]);
+    row = std::move(cells);
+  };
+  narrow(table.header);
+  for (Row& row : table.rows) narrow(row);
 }
 
 }  // namespace
@@ -249,27 +305,34 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   std::size_t column = found->value_or(solved);
   std::uint64_t maximum = std::uint64_t{100} * marking.points;
   if (*found && maximum == 0) maximum = maximum_of(*roster, column);
-  if (!system.ignores_columns) {
+  const bool takes_any = system.takes == Takes::Any;
+  if (!takes_any) {
     tables.details = whole;
     table = roster->table;
   }
-  if (!*found && (!system.ignores_columns || maximum > 0)) {
+  if (!system.separators.empty() && system.separators.find(table.separator) == std::string_view::npos)
+    table.separator = system.separators.front();
+  table.quotes_all = system.spelling == Spelling::AllQuoted;
+  if (!*found) {
+    if (takes_any && maximum == 0 && marking.title.empty()) return tables;  // "solved" is the mark
     // The last column of Brightspace has to stay the last.
-    column =
-        system.ignores_columns ? solved : column_headed(table, system.sign).value_or(table.header.size());
+    column = takes_any ? solved : column_headed(table, system.sign).value_or(table.header.size());
     const auto at = static_cast<std::ptrdiff_t>(column);
     table.header.insert(table.header.begin() + at,
                         (marking.title.empty() ? "Raftarium" : marking.title) + system.new_column);
+    const std::string most = std::to_string(marking.points > 0 ? marking.points : book.exercises.size());
     for (std::size_t row = 0; row < table.rows.size(); ++row)
-      table.rows[row].insert(table.rows[row].begin() + at,
-                             roster->students[row].is_maximum ? decimal(maximum, table) : "");
-  } else if (!*found) {
-    return tables;
+      table.rows[row].insert(table.rows[row].begin() + at, roster->students[row].is_maximum ? most : "");
   }
   tables.notes = fill_marks(book, *roster, whole, column, maximum, table);
-  for (std::size_t row = 0; system.ignores_columns && row < table.rows.size(); ++row) {
+  if (!*found && !marking.title.empty())
+    tables.notes.insert(tables.notes.begin() + 1,
+                        "That column is new. To fill one that is there, choose it: " +
+                            json::list(mark_columns(*roster)) + ".");
+  for (std::size_t row = 0; takes_any && row < table.rows.size(); ++row) {
     if (roster->students[row].is_maximum) table.rows[row][table.header.size() - kSums.size()] = kReadOnly;
   }
+  if (system.takes == Takes::IdsAndMarks) keep_ids_and_marks(table, column, system);
   return tables;
 }
 

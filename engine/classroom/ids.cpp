@@ -123,7 +123,7 @@ std::string name_key(std::string_view name) {
 bool spells_name(std::string_view text, std::string_view name) {
   const std::string wanted = run_together(words_of_name(text));
   std::vector<std::string> words = words_of_name(name);
-  if (wanted.size() != run_together(words).size()) return false;
+  if (wanted.empty() || wanted.size() != run_together(words).size()) return false;
   // The family name may come first or last.
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (run_together(words) == wanted) return true;

@@ -36,7 +36,11 @@ constexpr std::array kIds{"email",
                           "id-nummer",
                           "e-mail-adresse",
                           "anmeldename",
-                          "matrikelnummer"};
+                          "matrikelnummer",
+                          "identifiant",
+                          "identificador",
+                          "nombre de usuario",
+                          "id de estudiante"};
 constexpr std::array kNames{"name",    "full name",          "student name", "display name",
                             "student", "vollstandiger name", "nom complet",  "nombre completo"};
 constexpr std::array kFirstNames{"first name", "firstname", "given name", "vorname",
@@ -61,8 +65,17 @@ bool is_one(const std::array<const char*, size>& names, const std::string& cell)
                      [&](const char* name) { return heading == heading_of(name); });
 }
 
+// With one blank between all words.
 std::string joined(const std::string& a, const std::string& b) {
-  return a + (a.empty() || b.empty() ? "" : " ") + b;
+  std::string all;
+  for (const std::string& word : base::words_in(a + " " + b)) all += (all.empty() ? "" : " ") + word;
+  return all;
+}
+
+// Brightspace puts "#" before each id, which students never see.
+std::string id_in(const std::string& cell) {
+  const std::string id = normal_id(cell);
+  return id.starts_with('#') ? id.substr(1) : id;
 }
 
 std::size_t filled_cells(const Row& row) {
@@ -177,14 +190,15 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
     Roster::Student student;
     // Beside a first name, "Name" is the family name.
     student.name = last < row.size() && !cell(whole).empty()
-                       ? cell(whole)
+                       ? joined(cell(whole), "")
                        : joined(cell(first), joined(cell(last), cell(whole)));
     for (std::size_t i = 0; i < row.size(); ++i) {
-      if (is_id[i] && !plain_id(row[i]).empty() && row[i] != "-") student.ids.push_back(normal_id(row[i]));
+      if (is_id[i] && !plain_id(row[i]).empty() && row[i] != "-") student.ids.push_back(id_in(row[i]));
     }
-    if (std::count(student.ids.begin(), student.ids.end(), normal_id(cell(inner))) == 1)
-      student.inner_id = normal_id(cell(inner));
-    student.is_maximum = normal_id(row.front()) == "points possible";
+    if (std::count(student.ids.begin(), student.ids.end(), id_in(cell(inner))) == 1)
+      student.inner_id = id_in(cell(inner));
+    student.is_maximum = std::any_of(
+        row.begin(), row.end(), [](const std::string& one) { return normal_id(one) == "points possible"; });
     student.is_other =
         (student.ids.empty() && normal_id(student.name).empty()) || is_one(kOtherRows, student.name);
     if (!student.is_person()) student.ids.clear();

@@ -1,8 +1,10 @@
 #include "classroom/roster_search.h"
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
+#include "base/text.h"
 #include "classroom/exercise.h"
 #include "classroom/ids.h"
 
@@ -44,6 +46,19 @@ bool has_only(const std::string& text, const char* characters) {
   return !text.empty() && text.find_first_not_of(characters) == std::string::npos;
 }
 
+constexpr const char* kDigits = "0123456789";
+
+// The number in a cell of Moodle's grading worksheet: "Participant 4471124" or "Teilnehmer/in4471124". Returns an empty
+// text for other cells.
+std::string participant_in(const std::string& heading, const std::string& cell) {
+  constexpr std::array kHeadings{"identifier", "id", "identifiant", "identificador"};
+  constexpr std::size_t kShortestWord = 5;  // "s123" is a student number
+  const std::size_t digits = cell.find_first_of(kDigits);
+  if (digits == std::string::npos || digits < kShortestWord) return {};
+  if (std::count(kHeadings.begin(), kHeadings.end(), plain_id(heading)) == 0) return {};
+  return plain_id(cell.substr(digits));
+}
+
 }  // namespace
 
 RosterSearch::RosterSearch(const Roster& roster) : roster_(roster) {
@@ -52,6 +67,8 @@ RosterSearch::RosterSearch(const Roster& roster) : roster_(roster) {
     if (!student.is_person() || roster.first_row(row) != row) continue;
     people_.push_back(row);
     index_row(names_, name_key(student.name), row);
+    for (std::size_t i = 0; i < roster.table.header.size(); ++i)
+      index_row(participants_, participant_in(roster.table.header[i], roster.table.rows[row][i]), row);
     for (const std::string& id : student.ids) {
       if (id == student.inner_id) {
         index_row(inner_, plain_id(id), row);
@@ -106,14 +123,35 @@ Rows RosterSearch::named(const std::string& text) const {
   return rows;
 }
 
-// "Ada Lovelace_4471124_assignsubmission_file". The number is in the grading worksheet, not in the gradebook.
+// A name, or an id before a part of its owner's name: "0012002 Lovelace".
+Rows RosterSearch::described(const std::string& text) const {
+  Rows rows = named(text);
+  const std::vector<std::string> words = base::words_in(text);
+  if (!rows.empty() || words.size() < 2) return rows;
+  rows = rows_at(plain_, plain_id(words.front()));
+  // A first name may be another student's login.
+  std::erase_if(rows, [&](std::size_t row) {
+    const std::string name = plain_id(roster_.students[row].name);
+    if (name.empty()) return words.front().find_first_of(kDigits) == std::string::npos;
+    return std::any_of(words.begin() + 1, words.end(),
+                       [&](const std::string& word) { return name.find(plain_id(word)) == name.npos; });
+  });
+  return rows;
+}
+
+// "Ada Lovelace_4471124_assignsubmission_file". The number is in the grading worksheet, not in the gradebook. Some
+// schools leave it out, or put the login first.
 Rows RosterSearch::in_moodle(const std::string& part) const {
   const std::size_t end = part.find("_assignsubmission_");
-  const std::size_t number =
-      end == std::string::npos || end == 0 ? std::string::npos : part.rfind('_', end - 1);
-  if (number == std::string::npos) return {};
-  const Rows rows = rows_at(plain_, "participant" + part.substr(number + 1, end - number - 1));
-  return rows.empty() ? named(part.substr(0, number)) : rows;
+  if (end == std::string::npos) return {};
+  std::vector<std::string> fields = split_at(part.substr(0, end), "_");
+  if (has_only(fields.back(), kDigits)) {
+    if (Rows rows = rows_at(participants_, plain_id(fields.back())); !rows.empty()) return rows;
+    fields.pop_back();
+  }
+  std::string text;
+  for (const std::string& field : fields) text += field + " ";
+  return described(text);
 }
 
 // "Week 3_ada_attempt_2026-12-20-14-05-10_exercises.json". The title and the login may contain underscores too.
@@ -134,7 +172,7 @@ Rows RosterSearch::in_brightspace(const std::string& part) const {
   Rows rows;
   for (std::size_t i = 1; i + 1 < fields.size(); ++i) {
     Rows fit = rows_at(plain_, plain_id(fields[i]));
-    if (fit.empty()) fit = named(fields[i]);
+    if (fit.empty()) fit = described(fields[i]);
     rows = rows.empty() ? fit : narrowed(rows, fit);
   }
   return rows;
@@ -144,14 +182,24 @@ Rows RosterSearch::in_brightspace(const std::string& part) const {
 Rows RosterSearch::in_canvas(const std::string& part) const {
   std::vector<std::string> fields = split_at(part, "_");
   std::erase_if(fields, [](const std::string& field) { return normal_id(field) == "late"; });
-  if (fields.size() < 3 || !has_only(fields[1], "0123456789")) return {};
+  if (fields.size() < 3 || !has_only(fields[1], kDigits)) return {};
   return narrowed(named(fields[0]), rows_at(inner_, plain_id(fields[1])));
+}
+
+// Classroom 50 clones "cs440-week3-ada" into "cs440-week3_submissions_2026_12_20_T_14_05_10".
+Rows RosterSearch::in_github(const std::string& folder, const std::string& part) const {
+  const std::size_t end = folder.find("_submissions_");
+  if (end == std::string::npos || !part.starts_with(folder.substr(0, end) + "-")) return {};
+  return rows_at(plain_, plain_id(part.substr(end + 1)));
 }
 
 Rows RosterSearch::senders(const std::string& path, const std::string& told) const {
   if (!told.empty()) return by_id(told).rows;
   // Outer names come first, because students choose the inner ones.
+  std::string folder;
   for (const std::string& part : split_at(path, "/")) {
+    if (Rows rows = in_github(folder, part); !rows.empty()) return rows;
+    folder = part;
     for (const auto system : {&RosterSearch::in_moodle, &RosterSearch::in_blackboard,
                               &RosterSearch::in_brightspace, &RosterSearch::in_canvas}) {
       Rows rows = (this->*system)(part);

@@ -26,17 +26,19 @@ class RosterSearch {
   explicit RosterSearch(const Roster& roster);
 
   Found by_id(const std::string& id) const;
-  // Finds the sender of the file at `path`, by the names that Canvas, Moodle, Blackboard and Brightspace give to files
-  // and folders. `told`: an id from another source, or empty. Returns no rows if unknown, and several for namesakes.
+  // Finds the sender of the file at `path`, by the names that school systems give to files and folders.
+  // `told`: an id from another source, or empty. Returns no rows if unknown, and several for namesakes.
   Rows senders(const std::string& path, const std::string& told) const;
 
  private:
   using Index = std::map<std::string, Rows>;
   Rows named(const std::string& text) const;
+  Rows described(const std::string& text) const;
   Rows in_moodle(const std::string& part) const;
   Rows in_blackboard(const std::string& part) const;
   Rows in_brightspace(const std::string& part) const;
   Rows in_canvas(const std::string& part) const;
+  Rows in_github(const std::string& folder, const std::string& part) const;
 
   const Roster& roster_;
   Rows people_;
@@ -45,6 +47,7 @@ class RosterSearch {
   Index inner_;  // plain
   Index logins_;
   Index names_;
+  Index participants_;  // by Moodle's number
 };
 
 }  // namespace raftarium::classroom

@@ -56,48 +56,55 @@ def row_of(rows, part):
 
 
 def imported_by_canvas(rows):
-    """After lib/gradebook_importer.rb of Canvas."""
+    """After lib/gradebook_importer.rb of instructure/canvas-lms."""
     header = rows[0]
-    assert header[:2] == ["Student", "ID"], header
+    assert header[:2] == ["Student", "ID"] or header[:3] == ["LastName", "FirstName", "ID"], header
+    key = header.index("ID")
     points = next(row for row in rows if "Points Possible" in row[0])
     students = [row for row in rows[1:] if row is not points and
                 not all(re.fullmatch(r"\s*(Muted|Manual Posting.*)?\s*", cell) for cell in row)]
-    assert all(row[1] for row in students), "asks which student a row is"
+    assert all(row[key] for row in students), "asks which student a row is"
     marks = {}
     for i in range(header.index("Section") + 1, len(header)):
-        if re.search("(Current|Final) Score", header[i]) or re.search(r"read\s+only", points[i]):
+        if re.search("(Current|Final) (Score|Points|Grade)", header[i]) or re.search(r"read\s+only", points[i]):
             continue
         assert re.search(r"\(\d+\)$", header[i]), f"asks about the new assignment {header[i]}"
-        marks[header[i]] = {row[1]: row[i] for row in students}
+        marks[header[i]] = {row[key]: row[i] for row in students}
     return marks
 
 
 def imported_by_moodle(rows, column):
-    """After grade/import/csv of Moodle, with this column mapped to its grade item."""
+    """After grade/import/csv/classes/load_data.php of moodle/moodle, in English, with this column mapped."""
     at = rows[0].index(column)
-    assert all(re.fullmatch(r"-|[\d.,]*", row[at]) for row in rows[1:]), "refuses a grade that is no number"
+    assert all(re.fullmatch(r"-|[\d.]*", row[at]) for row in rows[1:]), "refuses a grade that is no number"
     return {row[2]: row[at] for row in rows[1:]}
 
 
 def imported_by_worksheet(rows):
-    """After mod/assign/feedback/offline/importgradeslib.php of Moodle, which ignores other columns."""
+    """After importgradeslib.php and locallib.php in mod/assign/feedback/offline, which ignore other columns."""
     identifier, mark, changed = (rows[0].index(name) for name in ("Identifier", "Grade", "Last modified (grade)"))
     assert all(row[changed] == "-" for row in rows[1:])
+    maximum = rows[0].index("Maximum Grade")
+    assert all(0 <= float(row[mark]) <= float(row[maximum]) for row in rows[1:]), "skips a grade out of range"
     return {row[identifier].removeprefix("Participant "): row[mark] for row in rows[1:]}
 
 
-def imported_by_blackboard(rows):
-    """After "Work Offline With Grade Data": a column without its number becomes a new one."""
-    own = ("Last Name", "First Name", "Username", "Student ID", "Last Access", "Availability")
-    assert all(name in own or re.search(r"\|\d+$", name) for name in rows[0]), rows[0]
-    return {row[rows[0].index("Username")]: row[-1] for row in rows[1:]}
+def imported_by_blackboard(text):
+    """After Blackboard's "Uploading or Downloading Grade Center Items for Working Offline".
+
+    A .csv file has commas, and every cell in quotes. A column without its number becomes a new one.
+    """
+    assert re.fullmatch(r'("([^"]|"")*"(,|\r?\n))+', text), text
+    rows = rows_in(text)
+    assert all(re.search(r"\|\d+$", name) for name in rows[0][4:]), rows[0]  # after the names and ids
+    return {row[2]: row[-1] for row in rows[1:]}
 
 
 def imported_by_brightspace(rows):
-    """After "Importing grades" of D2L."""
-    own = ("OrgDefinedId", "Username", "Last Name", "First Name", "Email")
+    """After D2L's "Importing grades", which says not to import names, addresses or weighted grades."""
     assert rows[0][-1] == "End-of-Line Indicator" and all(row[-1] == "#" for row in rows[1:]), rows
-    assert all(name in own or " Points Grade" in name for name in rows[0][:-1]), rows[0]
+    assert rows[0][:-2] in (["OrgDefinedId"], ["Username"], ["OrgDefinedId", "Username"]), rows[0]
+    assert " Points Grade" in rows[0][-2], rows[0]
     return {row[0]: row[-2] for row in rows[1:]}
 
 
@@ -120,6 +127,15 @@ def test_gradescope_says_which_id_it_knows():
     assert grade(*asked, "--roster", "moodle_gradebook.csv", "--set", "?set=longest_log+lying_disks")[0] == 0
     scores = {test["name"]: test["score"] for test in json.loads(results.read_text())["tests"]}
     assert scores == {"longest_log": 1, "lying_disks": 0}, scores
+
+
+def test_gradescope_counts_an_exercise_of_a_group_once():
+    """The fields are those of "Submission Metadata" in Gradescope's documentation of autograders."""
+    users = [{"email": ADA, "id": 1, "name": "Ada"}, {"email": "soneill@example.org", "id": 2, "name": "Siobhán"}]
+    metadata, results = written("metadata.json", json.dumps({"users": users})), FOLDER / "results.json"
+    grade("ada.json", "siobhan_types_her_email.json", "--set", WEEK, "--metadata", metadata, "--results", results)
+    scores = [(test["name"], test["score"]) for test in json.loads(results.read_text())["tests"]]
+    assert scores == [("four_servers", 1), ("longest_log", 1), ("split_vote", 1)], scores
 
 
 def test_only_the_set_counts():
@@ -147,6 +163,24 @@ def test_canvas_takes_the_table():
     assert [cell for cell in rows[1] if cell] == ["Manual Posting"]
 
 
+def test_canvas_keeps_excused_students():
+    """lib/gradebook_exporter.rb writes EX and N/A, and can give each name a column. The import reads no tabs."""
+    roster = written("canvas.txt", "LastName\tFirstName\tID\tSIS Login ID\tSection\tWeek 3 (7)\n"
+                     f"    Points Possible\t\t\t\t\t6.00\nLovelace\tAda\t1\t{ADA}\tA\t\n"
+                     "Okri\tBen\t2\tbokri\tA\tEX\nAbe\tKim\t3\tkabe\tA\tN/A\n")
+    _, out, err = grade("ada.json", "--roster", roster, "--set", WEEK, "--out", "csv")
+    assert "\t" not in out, out
+    assert imported_by_canvas(rows_in(out)) == {"Week 3 (7)": {"1": "6", "2": "EX", "3": "N/A"}}, out
+    assert "Excused students get no mark: Ben Okri and Kim Abe." in err, err
+
+
+def test_a_title_without_a_column_is_told():
+    _, out, err = grade("ada.json", "--roster", "canvas.csv", "--set", f"(see {WEEK}+(Raft))", "--out", "csv")
+    rows = rows_in(out)
+    assert row_of(rows, "Lovelace")["Week 3 (Raft)"] == row_of(rows, "Points Possible")["Week 3 (Raft)"] == "3", out
+    assert "That column is new. To fill one that is there, choose it: Homework 1, Week 3 Raft." in err, err
+
+
 def test_marks_are_scaled_to_the_column():
     asked = ["ada.json", "--roster", "canvas.csv", "--set", WEEK.replace("elections", "stale_read"), "--column"]
     assert row_of(table(*asked, "week 3 raft"), "Lovelace")["Week 3 Raft (90344)"] == "2.25"
@@ -162,7 +196,21 @@ def test_moodle_takes_the_gradebook():
     assert set(imported_by_moodle(rows, "Course total (Real)").values()) == {"-"}
 
 
+def test_moodle_with_feedback_and_semicolons():
+    roster = written("moodle.csv", "First name;Last name;ID number;Assignment: Week 3 (Real);"
+                     "Assignment: Week 3 (Percentage);Assignment: Week 3 (Feedback)\nBen;Okri;0012345;-;-;\n")
+    rows = table("ben_0012345.json", "--roster", roster, "--set", WEEK, "--points", 10)
+    assert imported_by_moodle(rows, "Assignment: Week 3 (Real)") == {"0012345": "6.67"}, rows
+    german = written("de.csv", "Vorname;Nachname;ID-Nummer;Aufgabe: Week 3 (Punkte);Aufgabe: Week 3 (Feedback)\n"
+                     "Ben;Okri;0012345;-;\n")
+    assert table("ben_0012345.json", "--roster", german, "--set", WEEK, "--points", 10)[1][3] == "6,67"
+
+
 def test_moodle_takes_the_worksheet():
+    saved = written("excel.csv", "Identifier;Email address;Grade;Maximum Grade;Last modified (grade)\n"
+                    f"Participant 7;{ADA};;3.00;-\n")
+    assert imported_by_worksheet(table("ada.json", "--roster", saved, "--set", "?set=longest_log+stale_read")) == \
+        {"7": "1.50"}
     marks = imported_by_worksheet(table("ada.json", "--roster", "moodle_worksheet.csv"))
     assert (marks["4471124"], marks["4471125"]) == ("3", "0"), marks
 
@@ -173,11 +221,18 @@ def test_blackboard_takes_the_table():
     roster = written("gc.xls", "".join("\t".join(f'"{c}"' for c in line) + "\r\n" for line in lines).encode("utf-16"))
     status, _, err = grade("blackboard.zip", "--roster", roster, "--set", WEEK, "--out", FOLDER / "marks.csv")
     assert status == 0, err
-    marks = imported_by_blackboard(rows_in((FOLDER / "marks.csv").read_text(encoding="utf-8-sig")))
+    marks = imported_by_blackboard((FOLDER / "marks.csv").read_text(encoding="utf-8-sig"))
     assert marks["ada"] == "6" and marks["bokri"] != "0", marks
     details = rows_in((FOLDER / "marks.details.csv").read_text(encoding="utf-8-sig"))
     assert row_of(details, "Lovelace")["remarks"] == f"handed in as {ADA}, which is not on the roster; counted " \
         "because the school system names this student"
+
+
+def test_blackboard_in_another_language():
+    roster = written("gc.csv", "Apellidos,Nombre,Nombre de usuario,ID de estudiante,"
+                     "Week 3 [Puntos totales: 9 Puntuación] |4711\nOkri,Ben,bokri,0012345,\n")
+    out = grade("ben_0012345.json", "--roster", roster, "--set", WEEK, "--out", "csv")[1]
+    assert imported_by_blackboard(out) == {"bokri": "6"}, out
 
 
 def test_brightspace_takes_the_table():
@@ -185,6 +240,15 @@ def test_brightspace_takes_the_table():
     assert imported_by_brightspace(table(*asked, "--column", "Week 3 Raft"))["#0012345"] == "3"
     marks = imported_by_brightspace(table(*asked))
     assert (marks["#0012345"], marks["#0012002"]) == ("1", "0"), marks
+    assert "handed in as" not in grade(*asked, "--out", "csv")[2], "Ben typed the id as he knows it"
+
+
+def test_links_in_the_comments_of_brightspace():
+    texts = (text_of("word.rtf"), (ALL_27.parent / "links.json").read_text(encoding="utf-8"))
+    links = ["https://raft.example/" + re.search(r"#h=[\w-]+", text)[0] for text in texts]
+    page = written("index.html", "<html>" + "".join(f"<p>{link}</p>" for link in links) + "</html>")
+    alone = [table(written("link.txt", link))[1][0] for link in links]
+    assert [row[0] for row in table(page)[1:]] == sorted(set(alone)) and alone[0] != alone[1], alone
 
 
 def test_a_changed_file_tells_no_number():
@@ -219,6 +283,7 @@ def test_work_is_found_in_documents_and_mails():
     mail = b"Content-Transfer-Encoding: quoted-printable\n\n" + quopri.encodestring(f"Grüße\n{link}\n".encode())
     for file in ("week_3_ben.docx", "word.rtf", FOLDER / "writer.odt", written("mail.eml", mail),
                  written("text.html", f'<style>p {{}}</style><p><a href="{link}">{link[:60]}…</a></p>'),
+                 written("okriben_8814_link.html", f'<head><meta http-equiv="Refresh" content="0; url={link}"></head>'),
                  written("ansi.txt", f"Grüße {link}".encode("cp1252")),
                  written("safe.txt", "https://safe.example/?url=" + link.replace("#h=", "%23h%3D") + "&data=1")):
         assert table(file) == wanted, file
@@ -248,6 +313,8 @@ def test_columns_are_found_by_their_ids():
     for roster in rosters:
         status, out, err = grade("ben_0012345.json", "--roster", roster, "--out", "json")
         assert status == 0 and json.loads(out)["grades"][0]["solved"], (roster, out, err)
+    moved = written("moved.csv", "ID,Student,SIS User ID,Week 3 (7)\n,Points Possible,,6\n1, Ben  Okri,0012345,\n")
+    assert table("ben_0012345.json", "--roster", moved, "--set", WEEK)[2][3] == "4"
     assert row_of(table("ada.json", "--roster", "classroom50.csv"), "ada-gh")["solved"] == "0"
     assert "save the table as CSV" in grade("ada.json", "--roster", "blackboard.zip")[2]
 

@@ -55,6 +55,42 @@ TEST_CASE("An id finds its row only if no other row fits") {
   EXPECT(search.senders("week_12001_exercises.json", "").empty());
 }
 
+// The forms are from lib/content_zipper.rb of Canvas, mod/assign/classes/downloader.php of Moodle, and Classroom 50's
+// page "gh teacher". Those of Blackboard and Brightspace are from teachers' public scripts.
+TEST_CASE("The names of files and folders tell the sender") {
+  const Roster roster = read_roster("course.csv",
+                                    "Name,ID,Username,SID\n"
+                                    "\"Lovelace, Ada\",8813,ada,0012001\n"
+                                    "\"Núñez, José\",8814,j-nunez,0012002\n")
+                            .value();
+  const RosterSearch search(roster);
+  for (const char* path :
+       {"núñezjosé_8814_551_a.json", "núñezjosé_LATE_8814_text.html",
+        "José Núñez_7_assignsubmission_file/a.json", "José Núñez_7_assignsubmission_file_a.json",
+        "José Núñez_assignsubmission_file_a.json",
+        "j-nunez José Núñez_7_assignsubmission_onlinetext/onlinetext.html",
+        "0012002_José Núñez_assignsubmission_file_/a.json",
+        "Week_3_j-nunez_attempt_2026-12-20-14-05-10_a.json",
+        "27236-46025 - José Núñez - Dec 20, 2026 203 PM - a.json",
+        "27236-46025 - 0012002 Núñez - 20 December 2026 203 PM/a.json",
+        "cs-week3_submissions_2026_12_20_T_14_05_10/cs-week3-j-nunez/a.json"})
+    EXPECT_MESSAGE(search.senders(path, "") == RowNumbers{1}, std::string(path));
+  for (const char* path : {"Ada Smith_7_assignsubmission_file/a.json", "_assignsubmission_file/a.json",
+                           "27236-46025 - Ada Smith - Dec 20, 2026 203 PM/a.json", "cs-week3-ada/a.json"})
+    EXPECT_MESSAGE(search.senders(path, "").empty(), std::string(path));
+}
+
+// The words are "recordid" and "hiddenuser" of Moodle's language packs.
+TEST_CASE("An anonymous worksheet of Moodle tells the sender in any language") {
+  for (const char* sheet : {"Identifier,Grade\nParticipant 6,\nParticipant 7,\n",
+                            "ID,Bewertung\nTeilnehmer/in6,\nTeilnehmer/in7,\n",
+                            "Identifiant,Note\nParticipant 6,\nParticipant 7,\n"}) {
+    const Roster roster = read_roster("sheet.csv", sheet).value();
+    EXPECT(RosterSearch(roster).senders("Teilnehmerin_7_assignsubmission_file/a.json", "") ==
+           RowNumbers{1});
+  }
+}
+
 TEST_CASE("Without a sender, a doubtful id gets no mark, and its likely owners get a remark") {
   const Roster roster = read_roster("course.csv", kCourse).value();
   const Table table = to_table(

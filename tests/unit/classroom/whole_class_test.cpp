@@ -15,7 +15,7 @@ namespace raftarium::classroom {
 
 namespace {
 
-constexpr std::size_t kClassSize = 180;
+constexpr std::size_t kClassSize = test::kSanitized ? 72 : 180;  // 72 have each habit twice
 constexpr std::array kWeek{"longest_log", "four_servers", "stale_read"};
 constexpr const char* kWeekLink =
     "https://raft.example/?set=elections+longest_log+four_servers+stale_read&title=Week+3";
@@ -83,7 +83,7 @@ const std::array<School, 5> kSchools{{
      [](const Person& p) {
        return base::text(70'000 + p.at, "-123 - ", p.name(), " - Dec 20, 2026 203 PM/");
      },
-     4},
+     2},
     {"Gradescope", "First Name,Last Name,SID,Email,Week 3\n",
      [](const Person& p) { return base::text(p.first, ',', p.last, ',', p.number, ',', p.email(), ','); },
      [](const Person& p) { return base::text("export/submission_", 1000 + p.at, '/'); }, 4, 6},
@@ -131,18 +131,19 @@ const std::array<Habit, 18> kHabits{
       const std::string text =
           "<w:p><w:t>My work: https://raft.example/" + to_link(week_of(me.number)).value() + "</w:t></w:p>";
       return Conduct{
-          {{"week 3.docx", test::zip({{"[Content_Types].xml", ""}, {"word/document.xml", text}})}}, 3, "?"};
+          {{"week 3.docx", test::zip({{"[Content_Types].xml", ""}, {"word/document.xml", text}})}}, 3};
     },
     [](const Person&, const Person&) {
       return Conduct{
           {{"link.txt", "https://raft.example/?exercise=stale_read"}}, 0, "this link has no work"};
     },
     [](const Person& me, const Person&) {  // two devices, two ids
+      const std::string address = me.login + "@students.example.org";
       return Conduct{
           {{"a.json", to_json(HandIn{me.number, {done_by(kWeek[0], me.number)}})},
-           {"b.zip", test::zip({{"b.json", to_json(HandIn{me.login, {done_by(kWeek[2], me.login)}})}})}},
+           {"b.zip", test::zip({{"b.json", to_json(HandIn{address, {done_by(kWeek[2], address)}})}})}},
           2,
-          "?"};
+          "handed in as " + address};
     },
     [](const Person& me, const Person&) {
       return Conduct{{{"last week.json", to_json(HandIn{me.number, {done_by("fresh_read", me.number)}})}},
@@ -156,7 +157,7 @@ const std::array<Habit, 18> kHabits{
     [](const Person& me, const Person&) {
       HandIn work = week_of(me.number);
       work.submissions[0] = done_by(kWeek[0], me.number, 1);
-      return Conduct{{{"exercises.json", to_json(work)}}, 2, "?"};
+      return Conduct{{{"exercises.json", to_json(work)}}, 2};
     },
     [](const Person&, const Person&) {
       return Conduct{{}, 0};
@@ -198,7 +199,7 @@ std::vector<Conduct> conduct_of_class() {
     const bool is_copied = all.back().remark == "is the work of ";
     HandIn work = week_of(other.number);
     if (n % 20 == 0) work.submissions.push_back(done_by("fresh_read", other.number));  // eager
-    all.push_back({{{"exercises.json", to_json(work)}}, 3, is_copied ? "is the work of " : "?"});
+    all.push_back({{{"exercises.json", to_json(work)}}, 3, is_copied ? "is the work of " : ""});
   }
   return all;
 }
@@ -235,13 +236,8 @@ TEST_CASE("A class of 180 gets the right marks in five school systems, with ever
       const std::string& remarks = remarked.rows[above + n].back();
       INFO("student ", n, ": ", remarks);
       EXPECT(tables->to_import.rows[above + n][school.mark] == std::to_string(2 * conduct[n].solved));
-      // "?": only that the roster spells the id differently, as Brightspace does.
-      const bool is_plain =
-          remarks.empty() || (remarks.rfind("handed in as ", 0) == 0 && remarks.find(',') == remarks.npos);
       const std::string& wanted = conduct[n].remark;
-      EXPECT((wanted == "?"    ? is_plain
-              : wanted.empty() ? remarks.empty()
-                               : remarks.find(wanted) != remarks.npos));
+      EXPECT((wanted.empty() ? remarks.empty() : remarks.find(wanted) != remarks.npos));
     }
   }
 }
