@@ -44,7 +44,14 @@ export const tests = {
     await page.setInputFiles('#grading-files', given('week_3_ben.docx'));
     await page.waitForSelector('#grading-told >> text=Add the roster');
     await page.setInputFiles('#grading-files', given('brightspace_orgid.csv'));
-    assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,.*handed in as 0012345/);
+    assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,,#,1,1,1,3,/);
+
+    // Two students' files may have one name.
+    for (const name of ['ada.json', 'siobhan_types_her_email.json']) {
+      const file = { name: 'exercises.json', mimeType: 'application/json', buffer: readFileSync(given(name)) };
+      await page.setInputFiles('#grading-files', file);
+    }
+    await page.waitForSelector('#grading >> text=Files with hand-ins: 3.');
   },
 
   'a hand-in of an earlier release is shown with its exercise of that time': async ({ open }) => {

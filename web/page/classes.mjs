@@ -3,7 +3,7 @@
 import { keepLate } from './load.mjs';
 
 // Signs in a file's name and first bytes: the header of a roster, and names in the archives of school systems.
-const ofRoster = /^.*\.(csv|tsv|xls)\n.*(student|(first|last|vor|full).?name|e-?mail|definedid)/i;
+const ofRoster = /^.*\.(csv|tsv|xls)\n.*(student|(first|last|vor|full).?name|e-?mail|definedid|end-of-l)/i;
 const ofArchive = /_assignsubmission_|_attempt_\d|submission_\d+\/|exercises(_of_|\.json)/;
 
 /**

@@ -80,7 +80,8 @@ class Grading {
   constructor(page) {
     this.#page = page;
     const label = (text, field, width) => element('label', { css: `flex: 1 1 ${width}px` }, text, field);
-    const add = element('button', { className: 'second', onclick: () => this.#chooser.click() }, 'Add files …');
+    const add = element('button', { className: 'second', autofocus: true, onclick: () => this.#chooser.click() },
+      'Add files …');
     const close = element('button', { id: 'grading-close', className: 'second' }, 'Close');
     const dialog = element('dialog', { id: 'grading', ariaLabel: 'Grade a class',
       css: 'width: min(860px, 100vw - 32px)' }, element('h2', {}, 'Grade a class'), this.#given,
@@ -109,11 +110,12 @@ class Grading {
     dialog.showModal();
   }
 
-  // A file replaces one of the same name, and a roster replaces the one before.
+  // A roster replaces the one before. Other files are added, because two archives may have one name.
   add(files) {
     const roster = files.filter(isRoster).at(-1);
-    const names = new Set(files.map(({ name }) => name));
-    const stays = (one) => !names.has(one.name) && !(roster && isRoster(one));
+    const identity = ({ name, file }) => `${name} ${file.size} ${file.lastModified}`;
+    const again = new Set(files.map(identity));
+    const stays = (one) => !again.has(identity(one)) && !(roster && isRoster(one));
     this.#files = [...this.#files.filter(stays), ...files.filter((one) => one === roster || !isRoster(one))];
     if (roster) this.#column.value = '';
     const count = this.#files.filter((one) => !isRoster(one)).length;
@@ -144,7 +146,7 @@ class Grading {
     this.#details.hidden = !result.details;
     if (columns || this.#column.length === 0) {
       const chosen = this.#column.value;
-      this.#column.replaceChildren(new Option("The set's title, or a new one", ''),
+      this.#column.replaceChildren(new Option("As the set's title", ''),
         ...(columns ?? []).map((title) => new Option(title, title, false, title === chosen)));
     }
     const lines = (texts, css) => texts.map((text) => element('p', { css: `margin: 4px 0; ${css}` }, text));
