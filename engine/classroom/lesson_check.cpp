@@ -26,6 +26,19 @@ class Follower {
     return std::move(wrong_);
   }
 
+  base::Result<PlayedStep> play_through(std::size_t last) {
+    sim::TimeUs from_us = 0;
+    for (std::size_t i = 0; i <= last; ++i) {
+      step_ = &lesson_.steps[i];
+      if (!open()) return base::Error{wrong_.back()};
+      if (timeline_) from_us = timeline_->now_us();
+      if (!act() || !reach()) return base::Error{wrong_.back()};
+    }
+    if (timeline_) return PlayedStep{timeline_->recording(false), from_us};
+    fail("no scenario is open yet");
+    return base::Error{wrong_.back()};
+  }
+
  private:
   bool fail(const std::string& what) {
     wrong_.push_back(lesson_.name + ": \"" + step_->title + "\": " + what);
@@ -80,5 +93,9 @@ class Follower {
 }  // namespace
 
 std::vector<std::string> check(const lab::Lesson& lesson) { return Follower(lesson).follow(); }
+
+base::Result<PlayedStep> play_step(const lab::Lesson& lesson, std::size_t step) {
+  return Follower(lesson).play_through(step);
+}
 
 }  // namespace raftarium::classroom

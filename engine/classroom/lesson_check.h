@@ -12,4 +12,12 @@ namespace raftarium::classroom {
 // question without exactly one right answer, or an unknown scenario.
 std::vector<std::string> check(const lab::Lesson& lesson);
 
+// One step of a lesson, played after all those before it.
+struct PlayedStep {
+  lab::Scenario session;  // a recording that ends with the step
+  sim::TimeUs from_us = 0;
+};
+// The error is the first problem on the way. REQUIRES: the lesson has this step, counted from 0.
+base::Result<PlayedStep> play_step(const lab::Lesson& lesson, std::size_t step);
+
 }  // namespace raftarium::classroom

@@ -14,9 +14,10 @@ raftarium_module(
     timeline/causes.cpp timeline/compare.cpp timeline/deeds.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
+    scenario/action.cpp
   HEADERS
     scenario/lesson.h scenario/link.h scenario/predicate.h scenario/scenario.h scenario/scenario_json.h
-    scenario/trigger.h
+    scenario/action.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/narration_waits.h telling/rules.h
     timeline/causes.h timeline/deeds.h timeline/kept_session.h timeline/moments.h timeline/play.h timeline/run.h

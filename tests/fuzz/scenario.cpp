@@ -5,6 +5,7 @@
 #include "classroom/own_tasks.h"
 #include "fuzz/targets.h"
 #include "json/json_text.h"
+#include "lab/scenario/action.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/scenario.h"
 
@@ -43,6 +44,8 @@ void check_json(std::string_view bytes) {
 void scenario(Input input) {
   const std::string_view json(reinterpret_cast<const char*>(input.data()), input.size());
   check_json(json);
+  const auto action = lab::parse_action(json, 5);
+  CHECK(action.ok() || !action.error().message.empty(), "an error without a message");
   const auto task = classroom::read_own_task("fuzz.json", json);  // exercises and lessons contain scenarios
   if (task.ok() && classroom::to_link({*task}).ok()) {
     const auto again = classroom::tasks_in(*classroom::to_link({*task}));

@@ -19,21 +19,8 @@ bool has_scenario(std::string_view block) { return block.find("\"raftarium\"") !
 
 void read_act_of_step(json::FieldReader& reader, const json::Json& action, const std::string& path,
                       LessonStep& step) {
-  if (!action.is_object()) return reader.complain(path, "expected an object, got " + json::kind_of(action));
-  const std::string wanted = reader.text(action, path, "do", 40, true);
-  json::Words all;
-  for (std::size_t i = 0; i < sim::kCommandKinds; ++i) {
-    const auto kind = static_cast<sim::Command::Kind>(i);
-    all.emplace_back(sim::describe(kind));
-    if (wanted != all.back()) continue;
-    json::Words known{"do"};
-    for (const sim::ActionField& has : sim::fields_of(kind)) known.emplace_back(has.field->name);
-    if (reader.is_object(action, path, known))
-      step.acts.push_back(read_command(reader, action, path, kind, sim::kMaxMembers));
-    return;
-  }
-  if (!wanted.empty())
-    reader.complain(path + ".do", "unknown action \"" + wanted + "\"; known: " + json::list(all));
+  if (const auto command = read_untimed(reader, action, path, sim::kMaxMembers))
+    step.acts.push_back(*command);
 }
 
 std::optional<Predicate> read_predicate(json::FieldReader& reader, const json::Json& object,

@@ -28,6 +28,10 @@ raft::NodeId read_member(json::FieldReader& reader, const json::Json& value, con
 sim::Command read_command(json::FieldReader& reader, const json::Json& action, const std::string& path,
                           sim::Command::Kind kind, std::size_t members);
 
+// Reads an action without a time, as in a lesson. Returns nullopt after a mistake that leaves its kind unclear.
+std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::Json& action,
+                                         const std::string& path, std::size_t members);
+
 // Reads the field "cluster" of `root`, if there is one.
 void read_cluster(json::FieldReader& reader, const json::Json& root, sim::WorldConfig& cluster);
 

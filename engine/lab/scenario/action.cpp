@@ -1,0 +1,40 @@
+#include "lab/scenario/action.h"
+
+#include "lab/scenario/scenario_parts.h"
+
+namespace raftarium::lab {
+
+std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::Json& action,
+                                         const std::string& path, std::size_t members) {
+  if (!action.is_object()) {
+    reader.complain(path, "expected an object, got " + json::kind_of(action));
+    return std::nullopt;
+  }
+  const std::string wanted = reader.text(action, path, "do", 40, true);
+  json::Words all;
+  for (std::size_t i = 0; i < sim::kCommandKinds; ++i) {
+    const auto kind = static_cast<sim::Command::Kind>(i);
+    all.emplace_back(sim::describe(kind));
+    if (wanted != all.back()) continue;
+    json::Words known{"do"};
+    for (const sim::ActionField& has : sim::fields_of(kind)) known.emplace_back(has.field->name);
+    if (!reader.is_object(action, path, known)) return std::nullopt;
+    return read_command(reader, action, path, kind, members);
+  }
+  if (!wanted.empty()) {
+    reader.complain(json::FieldReader::join(path, "do"),
+                    "unknown action \"" + wanted + "\"; known: " + json::list(all));
+  }
+  return std::nullopt;
+}
+
+base::Result<sim::Command> parse_action(std::string_view json, std::size_t members) {
+  const auto text = json::JsonText::parse("action", json);
+  if (!text) return text.error();
+  json::FieldReader reader(*text);
+  const std::optional<sim::Command> command = read_untimed(reader, text->root(), "", members);
+  if (!command || reader.complaints() > 0) return reader.error();
+  return *command;
+}
+
+}  // namespace raftarium::lab
