@@ -28,6 +28,7 @@ include(RaftariumDependencies)
 if(RAFTARIUM_LAB AND RAFTARIUM_VIZ)
   include(RaftariumImgui)
   include(RaftariumFonts)
+  include(RaftariumGif)
 endif()
 
 # Modules. A folder without a CMakeLists.txt is skipped.

@@ -255,6 +255,7 @@ suite_consumer() {
 suite_desktop() {
   built "desktop" release raftarium-desktop raftarium-cluster || return 0
   count "desktop" python3 tests/desktop/desktop.py build/release/bin/raftarium-desktop
+  count "pictures and films" python3 tests/desktop/film.py build/release/bin/raftarium-desktop ${longest:+--long}
 }
 
 # `python3 tests/desktop/golden.py build/release/bin/raftarium-desktop --make` replaces the pictures.
@@ -295,7 +296,7 @@ suite_wasm() {
 suite_web() {
   built "page" wasm raftarium-page || return 0
   built "grader" release raftarium-cli || return 0
-  count "page" bash tests/web/run.sh build/wasm/page
+  count "page" env RAFTARIUM_LONG="$longest" bash tests/web/run.sh build/wasm/page
 }
 
 # RAFTARIUM_FUZZ_SECONDS sets the seconds for each parser.

@@ -50,7 +50,9 @@ raftarium_module(
     panels/stage_clients.cpp panels/stage_keys.cpp panels/stage_legend.cpp panels/stage_links.cpp
     panels/stage_members.cpp panels/stage_messages.cpp panels/stage_places.cpp panels/stage_shapes.cpp panels/stores.cpp
     panels/story.cpp panels/timeline.cpp panels/timeline_branches.cpp panels/topbar.cpp
+    figure/figure.cpp figure/parts.cpp
+    film/camera.cpp film/colour_table.cpp film/gif.cpp film/scene.cpp film/take.cpp film/vectors.cpp
   HEADERS ${headers}
-  DEPENDS classroom lab imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
+  DEPENDS cgif classroom lab imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
   PRECOMPILE <imgui.h> [["viz/frame/frame.h"]] [["lab/timeline/timeline.h"]])
 target_compile_options(raftarium_viz PRIVATE ${RAFTARIUM_SMALL_FLAGS})

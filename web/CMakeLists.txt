@@ -59,25 +59,51 @@ endfunction()
 late_program(grader createGrader web raftarium::classroom)
 late_program(hunt createHunt worker raftarium::hunt)
 
+# A program that draws on a canvas of its own, which its script names in specialHTMLTargets. Its link is quick too. It
+# also starts in node, where it does not draw.
+function(canvas_program name factory)
+  set(target raftarium-web-${name})
+  add_executable(${target} ${ARGN})
+  set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name} UNITY_BUILD ${RAFTARIUM_UNITY})
+  target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
+  target_compile_options(${target} PRIVATE -fno-exceptions ${RAFTARIUM_SMALL_FLAGS})
+  target_link_libraries(${target} PRIVATE raftarium_options raftarium_surface raftarium::viz)
+  target_link_options(${target} PRIVATE
+    -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=${factory} -sENVIRONMENT=web,worker -sFILESYSTEM=0
+    -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sDYNAMIC_EXECUTION=0 -sSUPPORT_LONGJMP=0 -sTEXTDECODER=2
+    -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=8388608 -sTOTAL_STACK=1048576 -sMALLOC=emmalloc
+    -sEXPORTED_RUNTIME_METHODS=UTF8ToString,specialHTMLTargets${memory}
+    -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
+endfunction()
+canvas_program(figure createFigure figure.cpp figure_fonts.cpp world.cpp)
+# The figure's fonts are files beside it. This lists them: all characters, and in a second line the plain ones.
+file(CONFIGURE OUTPUT ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/figure_fonts.txt
+  CONTENT "${RAFTARIUM_FONTS}\n${RAFTARIUM_PLAIN_FONTS}")
+if(TARGET raftarium-plain-fonts)
+  add_dependencies(raftarium-web-figure raftarium-plain-fonts)
+endif()
+canvas_program(take createTake take.cpp)
+
 # wasm-split is part of Binaryen, which em++ needs anyway. Without it the program is loaded in one piece.
 set(parts)
 if(NOT RAFTARIUM_QUICK)
   find_program(RAFTARIUM_WASM_SPLIT wasm-split HINTS ${EMSCRIPTEN_ROOT_PATH}/../bin NO_CMAKE_FIND_ROOT_PATH)
   mark_as_advanced(RAFTARIUM_WASM_SPLIT)
   if(RAFTARIUM_WASM_SPLIT)
-    set(parts --split ${RAFTARIUM_WASM_SPLIT} --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios)
+    set(parts --split ${RAFTARIUM_WASM_SPLIT})
   endif()
 endif()
 
 find_program(RAFTARIUM_NODE NAMES node nodejs REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 mark_as_advanced(RAFTARIUM_NODE)
-file(GLOB_RECURSE page_files CONFIGURE_DEPENDS page/*)
+file(GLOB_RECURSE page_files CONFIGURE_DEPENDS page/* figure/* take/* ../assets/article/*)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page/index.html
   COMMAND ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
           --program $<TARGET_FILE_DIR:raftarium-web> --out ${CMAKE_BINARY_DIR}/page ${parts} ${compress}
-          --former ${PROJECT_SOURCE_DIR}/assets/exercises/former
-  DEPENDS raftarium-web-grader raftarium-web-hunt
+          --former ${PROJECT_SOURCE_DIR}/assets/exercises/former --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
+          --article ${PROJECT_SOURCE_DIR}/assets/article
+  DEPENDS raftarium-web-figure raftarium-web-grader raftarium-web-hunt raftarium-web-take figure_files.mjs
   DEPENDS raftarium-web raftarium-web-logs assemble.mjs bundle.mjs split.mjs ${page_files}
   COMMENT "Putting the page together"
   VERBATIM)

@@ -1,5 +1,5 @@
 // Puts the site together: node assemble.mjs --page FOLDER --program FOLDER --out FOLDER --former FOLDER
-//     [--split WASM-SPLIT --scenarios FOLDER] [--uncompressed]
+//     --scenarios FOLDER --article FOLDER [--split WASM-SPLIT] [--uncompressed]
 //
 // Files that belong to one version are in a folder named after its content, so browsers can cache them forever. Files
 // with a fixed name (index.html, the service worker, the manifest, the icons) are beside it. Compressible files are
@@ -11,29 +11,33 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { bare, bundle } from './bundle.mjs';
+import { builtInScenarios, bundleOf, fontsOf, scriptOf } from './figure_files.mjs';
 import { split } from './split.mjs';
 
 const { values: options } = parseArgs({
   options: { page: { type: 'string' }, program: { type: 'string' }, out: { type: 'string' },
-    former: { type: 'string' }, split: { type: 'string' }, scenarios: { type: 'string' },
+    former: { type: 'string' }, article: { type: 'string' },
+    split: { type: 'string' }, scenarios: { type: 'string' },
     uncompressed: { type: 'boolean' } },
 });
-for (const name of ['page', 'program', 'out', 'former']) {
+for (const name of ['page', 'program', 'out', 'former', 'scenarios', 'article']) {
   if (!options[name]) {
     console.error(`assemble.mjs: --${name} FOLDER is missing`);
     process.exit(2);
   }
 }
 
+const scenarios = builtInScenarios(options.scenarios);
+
 // A failed split is no error: the page also works with one part, and programs of other em++ versions may not be
 // splittable.
-async function parts() {
+async function parts(name) {
   try {
-    if (options.split) return await split(options.split, options.program, options.scenarios);
+    if (options.split) return await split(options.split, options.program, name, scenarios);
   } catch (error) {
-    console.error(`The program was not split, so the first picture takes longer: ${error.message}`);
+    console.error(`${name}.wasm was not split, so its first picture takes longer: ${error.message}`);
   }
-  return [readFileSync(join(options.program, 'raftarium.wasm'))];
+  return [readFileSync(join(options.program, `${name}.wasm`))];
 }
 
 const page = (name) => readFileSync(join(options.page, name), 'utf8');
@@ -43,7 +47,7 @@ const sha256 = (data, encoding) => createHash('sha256').update(data).digest(enco
 const versioned = new Map();
 const fixed = new Map();
 
-const [wasm, rest] = await parts();
+const [wasm, rest] = await parts('raftarium');
 versioned.set('raftarium.wasm', wasm);
 if (rest) versioned.set('raftarium.rest.wasm', rest);
 versioned.set('raftarium.js', readFileSync(join(options.program, 'raftarium.js')));
@@ -64,11 +68,28 @@ versioned.set('grader.wasm', readFileSync(join(options.program, 'grader.wasm')))
 versioned.set('former.txt', readdirSync(options.former).sort().map((name) =>
   `${name} ${JSON.stringify(JSON.parse(readFileSync(join(options.former, name), 'utf8')))}\n`).join(''));
 
+// Loaded only to make a picture or a film, and after a link was shared.
+late.push('take.js', 'take.wasm');
+versioned.set('take.js', `${scriptOf(options.program, 'take')}\n${bundleOf('take/take.mjs')}\nexport default take;`);
+versioned.set('take.wasm', readFileSync(join(options.program, 'take.wasm')));
+
+// The figure is a page of its own, which the laboratory neither loads nor keeps.
+const [figureWasm, figureRest] = await parts('figure');
+const fonts = fontsOf(options.program);
+const figureScript = bundleOf('figure/embed.mjs', { hasRest: !!figureRest, hasPlainFonts: !!fonts.plain });
+const ofFigure = new Map();
+ofFigure.set('figure.js', `${scriptOf(options.program, 'figure')}\n${figureScript}`);
+ofFigure.set('figure.wasm', figureWasm);
+if (figureRest) ofFigure.set('figure.rest.wasm', figureRest);
+ofFigure.set('all.fonts', fonts.all);
+if (fonts.plain) ofFigure.set('plain.fonts', fonts.plain);
+for (const [name, text] of scenarios) ofFigure.set(`scenarios/${name}.json`, text);
+
 // The fixed files contain the version, and index.html the hashes of its scripts, so the version has to cover their
 // text too.
-const templates = ['index.html', 'early.js', 'trouble.js', 'fetch.js', 'sw.js'];
+const templates = ['index.html', 'early.js', 'trouble.js', 'fetch.js', 'sw.js', '../figure/figure.html'];
 const content = createHash('sha256');
-for (const [name, data] of versioned) content.update(name).update(data);
+for (const [name, data] of [...versioned, ...ofFigure]) content.update(name).update(data);
 for (const name of templates) content.update(page(name));
 const version = content.digest('hex').slice(0, 16);
 
@@ -113,10 +134,20 @@ fixed.set('sw.js', fill(bare(page('sw.js')), {
   LATE: JSON.stringify(files.filter(isLate)),
 }));
 
+const figureStyle = 'html, body, raft-lab { height: 100%; margin: 0 }';
+fixed.set('figure.html', fill(page('../figure/figure.html'), {
+  VERSION: version,
+  STYLE: figureStyle,
+  CSP: `default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self'; connect-src 'self'; ` +
+    `style-src 'sha256-${sha256(figureStyle, 'base64')}'; base-uri 'none'; form-action 'none'`,
+}));
+
+for (const name of readdirSync(options.article)) fixed.set(name, readFileSync(join(options.article, name)));
+
 // Write to another folder and rename it, so that a running server never sees half of the site.
 const aside = `${options.out}.new`;
 rmSync(aside, { recursive: true, force: true });
-mkdirSync(join(aside, version), { recursive: true });
+mkdirSync(join(aside, version, 'scenarios'), { recursive: true });
 const sizes = {};
 function write(name, data) {
   const bytes = Buffer.from(data);
@@ -133,7 +164,7 @@ function write(name, data) {
   if (brotli.length < bytes.length) writeFileSync(join(aside, `${name}.br`), brotli);
   sizes[name] = { raw: bytes.length, gzip: gzip.length, brotli: brotli.length };
 }
-for (const [name, data] of versioned) write(`${version}/${name}`, data);
+for (const [name, data] of [...versioned, ...ofFigure]) write(`${version}/${name}`, data);
 for (const [name, data] of fixed) write(name, data);
 rmSync(options.out, { recursive: true, force: true });
 renameSync(aside, options.out);
@@ -147,5 +178,7 @@ const row = (name, ...columns) => {
   console.log(name.padEnd(20) + columns.map((column) => String(column).padStart(10)).join(''));
 };
 row('bytes', ...Object.keys(total));
-for (const name of versioned.keys()) row(name, ...Object.values(sizes[`${version}/${name}`]));
+for (const name of [...versioned.keys(), ...ofFigure.keys()]) {
+  if (!name.includes('/')) row(name, ...Object.values(sizes[`${version}/${name}`]));
+}
 row('all files', ...Object.values(total));

@@ -1,14 +1,16 @@
 // Joins modules into one script, which loads faster: bundle(read, 'page.mjs')
 //
-// Supports only what our modules use: named imports from './NAME.mjs', on one line or several, and exported
+// Supports only what our modules use: named imports from './NAME.mjs' or '../FOLDER/NAME.mjs', and exported
 // declarations. Each module keeps its own scope.
 
-const imports = /^import (\{[^}]*\}) from '\.\/([\w-]+\.mjs)';\n/gm;
+import { posix } from 'node:path';
+
+const imports = /^import (\{[^}]*\}) from '(\.[\w./-]+\.mjs)';\n/gm;
 const exports = /^export (?=(?:async )?(?:class|const|function) (\w+))/gm;
 
 // Drops comment lines and indentation from a script or a style sheet. No text in it may span lines.
 export function bare(text) {
-  return text.replace(/^ *\/\*[^]*?\*\/$|^ *\/\/.*$|(?<=[;,{]) \/\/ [^'`\n]*$/gm, '').replace(/^\s+/gm, '');
+  return text.replace(/^ *\/\*(?:(?!\*\/)[^])*\*\/$|^ *\/\/.*$|(?<=[;,{]) \/\/ [^'`\n]*$/gm, '').replace(/^\s+/gm, '');
 }
 
 // `read` returns a module's text by its name. Imports from other places stay imports.
@@ -23,7 +25,10 @@ export function bundle(read, main) {
     const exported = [];
     const needed = [];
     let text = read(name);
-    text = text.replace(imports, (_, names, from) => (needed.push(from), `const ${names} = ${variable(from)};\n`));
+    text = text.replace(imports, (_, names, from) => {
+      needed.push(posix.join(posix.dirname(name), from));
+      return `const ${names} = ${variable(needed.at(-1))};\n`;
+    });
     text = text.replace(exports, (_, declared) => (exported.push(declared), ''));
     text = text.replace(/^import .*\n/gm, (line) => (elsewhere.push(line), ''));
     if (/^(import|export) /m.test(text)) throw new Error(`${name}: bundle.mjs does not support this import or export`);

@@ -81,6 +81,9 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
     page_save(name.c_str(), text.c_str());
     return raftarium::base::Result<std::string>(name + " to the downloads");
   };
+  host.film = [](const std::string& name, const std::string& session, const std::string& moment) {
+    page_film(name.c_str(), session.c_str(), moment.c_str());
+  };
   host.choose_files = page_choose_files;
   host.theme_changed = [](bool is_dark) { page_theme(is_dark); };
   host.opened = [](const viz::Opened& now) {

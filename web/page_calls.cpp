@@ -8,6 +8,9 @@ EM_JS(void, page_share, (const char* query), { Module["page"]["share"](UTF8ToStr
 EM_JS(void, page_save, (const char* name, const char* text), {
   Module["page"]["save"](UTF8ToString(name), UTF8ToString(text));
 })
+EM_JS(void, page_film, (const char* name, const char* text, const char* moment), {
+  Module["page"]["film"](UTF8ToString(name), UTF8ToString(text), UTF8ToString(moment));
+})
 EM_JS(void, page_choose_files, (void), { Module["page"]["chooseFiles"](); })
 EM_JS(void, page_former, (void), { Module["page"]["former"](); })
 EM_JS(void, page_theme, (bool dark), { Module["page"]["theme"](!!dark); })

@@ -22,7 +22,8 @@ if (!version) {
   process.exit(2);
 }
 const read = (name) => readFileSync(join(options.page, version, name), 'utf8');
-const parts = ['raftarium.wasm', 'raftarium.rest.wasm', 'logs.wasm', 'hunt.wasm', 'grader.wasm', 'former.txt'];
+const parts = ['raftarium.wasm', 'raftarium.rest.wasm', 'logs.wasm', 'hunt.wasm', 'grader.wasm', 'take.wasm',
+  'former.txt'];
 const there = readdirSync(join(options.page, version));
 
 // Replaces fetch.js: gives load.mjs the same object, with the program from the file itself.
@@ -47,6 +48,7 @@ const valueOf = (name) => {
 };
 const page = read('page.js').replace(/^import createProgram from [^\n]*\n/, '')
   .replace("import('./grader.js')", () => `{ default: ${valueOf('grader.js')} }`)
+  .replace("import('./take.js')", () => `{ default: ${valueOf('take.js')} }`)
   .replace("new URL('former.txt', import.meta.url)",
     "`data:;base64,${document.getElementById('former.txt').textContent}`")
   .replace("= import('./logs.js')", '= Promise.resolve({ default: programOfLogs })')

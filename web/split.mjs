@@ -1,14 +1,16 @@
-// Splits the program in two, so that the first picture does not wait for all of it.
+// Splits a program in two, so that the first picture does not wait for all of it.
 //
 // The first part has every function that a first picture calls; the second joins its function table later
 // (page/load.mjs). To find these functions, the program runs here with a WebGL that does nothing, and opens every
-// scenario in windows of several sizes.
+// scenario in windows of several sizes. The figure also plays each to its end.
 
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { demand, give, giveFonts, startProgram } from './figure/start.mjs';
+import { fontsOf, scriptOf } from './figure_files.mjs';
 import { firstLesson } from './page/link.mjs';
 import { Program } from './page/program.mjs';
 
@@ -16,6 +18,22 @@ const sizes = [[320, 568], [390, 844], [844, 390], [768, 1024], [960, 600], [128
   [2560, 1440]];
 // The WebAssembly features that em++ may use (engine/cmake/RaftariumOptions.cmake).
 const features = ['mutable-globals', 'sign-ext', 'nontrapping-float-to-int', 'bulk-memory'];
+
+// A link to a session in which the leader was crashed by hand.
+const sharedSession = '#s=AUOxwAhhQUhGUWoq3BZDNFtMcVpjjGkNKC6MTMyNzM1gMWJhQjDcULI51BALUxNDQyMdRK5PTjMys7BITE5Oskh' +
+  'LMjE2RyoFTAxqawG7ELgD';
+
+// For each program: its script as a module, and a function that calls all that its first part needs.
+const programs = {
+  raftarium: { script: (folder) => readFileSync(join(folder, 'raftarium.js')), use: drawFirstPictures },
+  figure: {
+    script: (folder) => `${scriptOf(folder, 'figure')}\nexport default createFigure;`,
+    use: playFigures,
+    // Its link does not optimise. These take seconds, and the whole of -Os gives no fewer bytes after compression.
+    passes: ['duplicate-function-elimination', 'simplify-locals', 'coalesce-locals', 'reorder-locals', 'vacuum',
+      'optimize-instructions'],
+  },
+};
 
 // A WebGL 2 context in which every call succeeds and draws nothing.
 const drawsNothing = new Proxy({}, {
@@ -29,24 +47,25 @@ const drawsNothing = new Proxy({}, {
   },
 });
 
-// `tool`: Binaryen's wasm-split, with the other Binaryen tools in the same folder. `program`: the folder of
-// raftarium.wasm and raftarium.js. Returns both parts.
-export async function split(tool, program, scenarios) {
+// `tool`: Binaryen's wasm-split, with the other Binaryen tools in the same folder. `program`: the folder of NAME.wasm
+// and NAME.js. `scenarios`: name -> JSON. Returns both parts.
+export async function split(tool, program, name, scenarios) {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-split-'));
   try {
-    const file = (name) => join(folder, name);
-    const run = (name, ...args) =>
-      execFileSync(join(dirname(tool), name), [...features.map((one) => `--enable-${one}`), ...args]);
-    const whole = join(program, 'raftarium.wasm');
+    const file = (part) => join(folder, part);
+    const run = (other, ...args) =>
+      execFileSync(join(dirname(tool), other), [...features.map((one) => `--enable-${one}`), ...args]);
+    const whole = join(program, `${name}.wasm`);
     run('wasm-split', '--instrument', whole, '-o', file('watched.wasm'));
-    copyFileSync(join(program, 'raftarium.js'), file('raftarium.mjs')); // so that node loads it as a module
-    const { default: createProgram } = await import(pathToFileURL(file('raftarium.mjs')).href);
-    const names = readdirSync(scenarios).filter((name) => name.endsWith('.json') && name !== 'schema.json');
-    const called = await functionsOfFirstPictures(createProgram, readFileSync(file('watched.wasm')),
-      names.map((name) => name.replace('.json', '')));
+    const { script, use, passes } = programs[name];
+    writeFileSync(file('script.mjs'), script(program)); // so that node loads it as a module
+    const { default: create } = await import(pathToFileURL(file('script.mjs')).href);
+    const called = await functionsCalled(create, readFileSync(file('watched.wasm')),
+      (module) => use(module, scenarios, program));
     writeFileSync(file('called'), called);
     run('wasm-split', whole, `--profile=${file('called')}`, '--placeholder-namespace=later',
       '-o1', file('first'), '-o2', file('rest'));
+    if (passes) run('wasm-opt', ...passes.map((pass) => `--${pass}`), file('first'), '-o', file('first'));
     const rewritten = (part, change) => {
       run('wasm-dis', file(part), '-o', file('text'));
       writeFileSync(file('text'), change(readFileSync(file('text'), 'latin1')), 'latin1');
@@ -91,22 +110,23 @@ function withOnePlaceholder(text) {
     .replace(/\)\s*$/, ' (func $later (unreachable))\n)\n');
 }
 
-// Returns wasm-split's profile: a hash of the program, then four bytes per function, 0 if it was not called.
-async function functionsOfFirstPictures(createProgram, binary, scenarios) {
+// Returns wasm-split's profile: a hash of the program, then four bytes per function, 0 if `use` did not call it.
+async function functionsCalled(create, binary, use) {
   const canvas = { getContext: () => drawsNothing, addEventListener() {} };
   const document = { querySelector: () => canvas };
   Object.assign(globalThis, { window: globalThis, document, WebGLRenderingContext: class {} });
-  let /** @type {any} */ exports;
-  const module = await createProgram({
-    page: new Proxy({}, { get: () => () => {} }),
-    instantiateWasm(imports, receive) {
-      WebAssembly.instantiate(binary, imports).then(({ instance, module }) => {
-        exports = instance.exports;
-        receive(instance, module);
-      });
-      return {};
-    },
-  });
+  const page = new Proxy({}, { get: () => () => {} });
+  const { module, instance } = await startProgram(create, await WebAssembly.compile(binary), { page });
+  use(module);
+  const writeProfile = /** @type {Function} */ (instance.exports.__write_profile);
+  const bytes = writeProfile(0, 0);
+  const at = module._text_in(bytes);
+  writeProfile(at, bytes);
+  return module.HEAPU8.slice(at, at + bytes);
+}
+
+function drawFirstPictures(module, texts) {
+  const scenarios = [...texts.keys()];
   const program = new Program(module);
   if (!program.start(true, false, false)) throw new Error('split.mjs: the program does not start');
   const drawFirst = (open) => {
@@ -129,8 +149,46 @@ async function functionsOfFirstPictures(createProgram, binary, scenarios) {
   program.setNonstop();
   program.present();
   drawFirst(() => program.open(scenarios[0]));
-  const bytes = exports.__write_profile(0, 0);
-  const at = module._text_in(bytes);
-  exports.__write_profile(at, bytes);
-  return module.HEAPU8.slice(at, at + bytes);
+}
+
+// Everything that a reader can do to a figure of a built-in scenario without touching its stage.
+function playFigures(module, scenarios, folder) {
+  const samples = 12;
+  const { plain, all } = fontsOf(folder);
+  giveFonts(module, plain ?? all);
+  if (!module._start()) throw new Error('split.mjs: the figure does not start');
+  const open = (text, query) => {
+    give(module, `scenario\n${query}\n${text}`);
+    demand(module, module._figure_open());
+  };
+  const draw = (number) => {
+    const width = number % 2 ? 358 : 720;
+    module._resize(width, 400, width * 2, 800);
+    module._prefer(true, false);
+    module._figure_colours(number % 3, number % 4 ? -1 : 0xffffff, number % 4 ? -1 : 0x1560b3);
+    module._wake();
+    module._draw(1 / 60);
+    return JSON.parse(module.UTF8ToString(module._figure_state()));
+  };
+  for (const text of scenarios.values()) {
+    open(text, 'logs&t=0');
+    module._figure_speed(0.2);
+    module._figure_play(true);
+    const { until_us: endUs } = draw(0);
+    for (let sample = 1; sample <= samples; sample += 1) {
+      module._figure_seek(endUs * sample / samples);
+      draw(sample);
+    }
+    module._figure_step(false);
+    module._figure_step(true);
+    draw(1);
+  }
+  open(scenarios.values().next().value, 'from=0&until=1000000&server=S1&entry=2');
+  draw(0);
+  for (const text of [...scenarios.values()].filter((one) => one.includes('"moments"')).slice(0, 8)) {
+    open(text, 'moment=1');
+    draw(0);
+  }
+  open(sharedSession, '');
+  draw(0);
 }

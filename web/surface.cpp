@@ -12,8 +12,6 @@
 
 namespace raftarium::web {
 
-namespace {
-
 // The page script has requested a context with the same attributes before (page/screen.mjs), so this does not wait.
 bool create_context() {
   EmscriptenWebGLContextAttributes wanted;
@@ -26,8 +24,6 @@ bool create_context() {
   const EMSCRIPTEN_WEBGL_CONTEXT_HANDLE context = emscripten_webgl_create_context("#stage", &wanted);
   return context > 0 && emscripten_webgl_make_context_current(context) == EMSCRIPTEN_RESULT_SUCCESS;
 }
-
-}  // namespace
 
 Surface& surface() {
   static Surface the_surface;

@@ -1,6 +1,6 @@
 #pragma once
-// Surface: the page's canvas with WebGL 2 and Dear ImGui, and the picture on it. Each program of the page has one:
-// the laboratory (main.cpp) and the log reader (logs.cpp). surface.cpp has the functions by which the page script
+// Surface: the page's canvas with WebGL 2 and Dear ImGui, and the picture on it. Each program that draws has one,
+// such as the laboratory (main.cpp) and the figure (figure.cpp). surface.cpp has the functions by which the page script
 // passes text, sizes and input; each program adds its own.
 
 #include <memory>
@@ -51,6 +51,9 @@ struct Surface {
   float scale = 1;      // factor by which everything is enlarged
   double drawn_ms = 0;  // time of the last picture; 0 before the first
 };
+
+// Makes the WebGL context of the canvas "#stage" current. Returns false without WebGL 2.
+bool create_context();
 
 // The only instance.
 Surface& surface();

@@ -16,10 +16,10 @@ jobs:
     container: debian:12
     steps:
       - uses: actions/checkout@v4
-      - run: ./raftarium web --release --build-only
+      - run: ./raftarium web --release site
       - uses: actions/upload-pages-artifact@v3
         with:
-          path: build/wasm/page
+          path: site
   deploy:
     needs: build
     runs-on: ubuntu-latest

@@ -2,8 +2,7 @@
 pages:
   image: debian:12
   script:
-    - ./raftarium web --release --build-only
-    - cp -r build/wasm/page public
+    - ./raftarium web --release public
   artifacts:
     paths: [public]
   rules:

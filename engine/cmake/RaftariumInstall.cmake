@@ -40,7 +40,7 @@ function(raftarium_read_commands)
   string(REGEX MATCHALL "\n  raftarium [a-z]+" names "\n${list}")
   list(TRANSFORM names REPLACE "\n  raftarium " "")
   list(REMOVE_DUPLICATES names)
-  list(REMOVE_ITEM names web desktop cluster)
+  list(REMOVE_ITEM names web desktop film cluster)
   list(JOIN names " | " names)
   string(REPLACE "-" "\\-" manual "${list}")
   string(REGEX REPLACE "  (raftarium( [^ \n]+)+)  +([^\n]+)" ".TP\n.B \\1\n\\3" manual "${manual}")
@@ -104,7 +104,8 @@ function(raftarium_packages)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_SECTION education)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_SHLIBDEPS ON)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_DEPENDS nodejs)  # serves the page
-  set(CPACK_DEBIAN_PROGRAM_PACKAGE_RECOMMENDS libgl1-mesa-dri)
+  set(CPACK_DEBIAN_PROGRAM_PACKAGE_RECOMMENDS "libgl1-mesa-dri, libegl-mesa0")
+  set(CPACK_DEBIAN_PROGRAM_PACKAGE_SUGGESTS ffmpeg)  # films as WebM
   set(CPACK_COMPONENT_PROGRAM_DESCRIPTION "A Raft laboratory\n\
  A complete Raft engine runs inside a simulated world of networks, disks, clocks and clients, and a screen shows that\n\
  world while you break it: crash the leader, cut links, go back, try the other way.")

@@ -148,6 +148,20 @@ def files_are_saved(desktop, memory):
     memory["session"] = saved("session", "leader_crash.json")
 
 
+def a_film_is_saved(desktop, memory):
+    desktop.click("export")
+    desktop.click("exports.film")
+    for choice in ("stage_and_logs", "gif", "2×", "save"):
+        desktop.click(f"film.{choice}")
+    desktop.until("the film is saved", lambda s: "film.saved" in s["regions"])
+    desktop.picture(memory["pictures"], "desktop_film")
+    (film,) = desktop.folder.glob("*.gif")
+    if not film.read_bytes().startswith(b"GIF89a\x20\x03\xc2\x01"):  # 800 by 450
+        raise Failed(f"{film} is no GIF of the usual size")
+    desktop.click("film.back")
+    desktop.until("the cluster", lambda s: "export" in s["regions"])
+
+
 def files_are_dropped_in(desktop, memory):
     path, digest = memory["session"], desktop.state()["frame"]["digest"]
     desktop.key("Home")
@@ -238,8 +252,8 @@ SESSIONS = [
      [elects_a_leader, crashes_the_leader_with_the_right_button, elects_another_leader_in_a_higher_term, undoes_it,
       partitions_with_a_stroke, understands_every_kind_of_key, finds_an_action_by_its_words]),
     ("the window", ["--gallery", "--still"],
-     [begins_with_the_gallery, the_wheel_enlarges_and_shift_with_a_drag_moves, files_are_saved, files_are_dropped_in,
-      the_link_goes_to_the_clipboard]),
+     [begins_with_the_gallery, the_wheel_enlarges_and_shift_with_a_drag_moves, files_are_saved, a_film_is_saved,
+      files_are_dropped_in, the_link_goes_to_the_clipboard]),
     ("a search", [scenario("first_election"), "--at", "0.6", "--paused"], [searches_for_two_leaders]),
     ("at rest", [scenario("fifty_clients"), "--at", "2", "--paused"], [idles_when_nothing_moves]),
     ("left and come back", [scenario("first_election"), "--at", "1"], [comes_back_with_all_branches]),

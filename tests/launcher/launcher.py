@@ -82,6 +82,15 @@ def only_results_go_to_the_standard_output(place):
         assert said == f"The page is in build/{preset}/page; any static web server will do.\n", said
 
 
+def publishing_calls_the_scripts_with_the_callers_paths(place):
+    place.tool("node", 'echo "$*"')
+    site = place.elsewhere / "site"
+    for words, called in ((["web", "--release", "site"], f"release.mjs --page build/wasm/page --out {site}"),
+                          (["package", "--npm"], "npm/pack.mjs --program build/wasm/bin --version")):
+        done = place.call(*words)
+        assert done.returncode == 0 and called in done.stdout and done.stdout.count("\n") == 1, done
+
+
 def the_version_is_printed_without_a_build(place):
     stated = re.search(r"project\(Raftarium VERSION ([\d.]+)", (ROOT / "CMakeLists.txt").read_text())[1]
     for words in (["--version"], ["-V"], ["run", "--version"], ["web", "--version"]):
@@ -164,7 +173,7 @@ def the_installed_program_has_the_same_commands(place):
     help_text = place.call("help").stdout
     listed = re.search(r"(?:  \./raftarium .+\n)+", help_text)[0].replace("./raftarium", "raftarium")
     names = set(re.findall("^  raftarium ([a-z]+)", listed, re.M))
-    assert {"web", "run", "logs", "grade", "lesson", "exercise", "cluster"} <= names, names
+    assert {"web", "run", "logs", "grade", "lesson", "exercise", "cluster", "film"} <= names, names
     assert not names & {"test", "build", "format", "package", "bench"}, names
     manual = (made / "raftarium.1").read_text().replace("\\-", "-")
     for line in listed.splitlines():
@@ -186,6 +195,7 @@ def main():
     for check in (files_are_written_to_the_callers_folder, only_results_go_to_the_standard_output,
                   the_version_is_printed_without_a_build, a_lock_of_another_package_manager_is_waited_for,
                   available_packages_replace_missing_ones,
+                  publishing_calls_the_scripts_with_the_callers_paths,
                   an_optional_package_that_does_not_exist_is_skipped, newly_installed_tools_are_found,
                   newly_installed_tools_are_found, other_failures_of_apt_are_reported_at_once,
                   the_installed_program_has_the_same_commands):

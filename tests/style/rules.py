@@ -42,7 +42,7 @@ ARROWS = {
     "watch": {"viz", "check", "lab", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
                                              "hunt", "fonts"},
-    "web": {"classroom", "json", "viz", "incident", "watch", "check", "hunt", "logs", "base", "fonts"},
+    "web": {"classroom", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs", "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
 WITHIN_VIZ = ("incident", "watch", "desktop")
@@ -52,14 +52,14 @@ WINGS = {
     "engine/hunt": ("common", "storms", "explore", "bugs", "quest"),
     "engine/logs": ("lines", "files", "merge", "why", "tell"),
     "engine/check": ("record", "judge", "run", "search"),
-    "viz": ("drawing", "frame", "actions", "panels", "app", "incident", "watch", "desktop"),
+    "viz": ("drawing", "frame", "actions", "panels", "app", "figure", "film", "incident", "watch", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
 EMBEDDING = {"check", "hunt", "lab", "classroom", "logs", "cli", "viz", "desktop", "web", "fonts"}
 
 # External libraries: prefix of their includes -> folders that may use them. The first match decides.
-MAINS = ("engine/cli/main.cpp", "engine/cluster/main.cpp", "viz/desktop/main.cpp", "tests/bench/",
-         "tests/datadriven/main.cpp")
+MAINS = ("engine/cli/main.cpp", "engine/cluster/main.cpp", "viz/desktop/main.cpp", "viz/desktop/film_command.cpp",
+         "tests/bench/", "tests/datadriven/main.cpp")
 PROCESS = "engine/check/run/process.cpp"  # starts foreign programs
 LIBRARIES = {
     "nlohmann/": ("engine/json/", "engine/lab/", "engine/hunt/", "engine/logs/", "engine/classroom/", "engine/cli/",
@@ -71,6 +71,9 @@ LIBRARIES = {
     "GL/": ("viz/desktop/", "web/"),
     "GLES2/": ("viz/desktop/", "web/"),
     "GLES3/": ("viz/desktop/", "web/"),
+    "EGL/": ("viz/desktop/",),
+    "cgif.h": ("viz/film/",),
+    "png.h": ("viz/desktop/",),
     "emscripten": ("web/", "tests/bench/"),
     "doctest/": ("tests/support/",),
     "pcg_random.hpp": ("engine/base/",),
@@ -82,7 +85,8 @@ LIBRARIES = {
     "raft.h": ("tests/bench/",),       # canonical raft, for comparison
     "raft/fixture.h": ("tests/bench/",),
     # POSIX, for the real disk and for programs.
-    "fcntl.h": ("engine/storage/", PROCESS, "tests/"),
+    "spawn.h": ("viz/desktop/",),
+    "fcntl.h": ("engine/storage/", PROCESS, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/storage/", PROCESS, "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
     "grp.h": (PROCESS,),
     "poll.h": (PROCESS,),
@@ -173,7 +177,7 @@ def modules_said(tree, path):
 @rule("modules are linked along the design's arrows")
 def arrows_of_targets(tree):
     found = []
-    outside = {"zlib", "md4c", "imgui", "imgui_glfw", "fonts"}
+    outside = {"cgif", "zlib", "md4c", "imgui", "imgui_glfw", "fonts"}
     for path in tree.paths("engine", "viz", "web"):
         if os.path.basename(path) != "CMakeLists.txt":
             continue

@@ -19,7 +19,7 @@ sim→member,raft,storage,kv,base · json→base · archive→base ·
 lab→json,sim,member,raft,storage,kv,base · cli→archive,lab,json,sim,member,raft,storage,kv,base ·
 viz→archive,lab,json,sim,member,raft,storage,kv,base ·
 desktop→archive,viz,cluster,lab,json,sim,member,raft,storage,kv,base ·
-cluster→member,raft,storage,kv,base · web→viz,logs,json,base"""
+cluster→member,raft,storage,kv,base · web→viz,lab,logs,json,base"""
 FOLDERS = {"viz": "viz", "desktop": "viz/desktop", "web": "web"}
 
 

@@ -4,6 +4,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { firefox } from 'playwright-core';
+import { pictureArticle, steerArticle } from './figure_test.mjs';
 import { visit } from './visit_test.mjs';
 
 export const name = 'firefox';
@@ -44,3 +45,13 @@ export const tests = missing.length > 0 ? {} : {
   'a first visit, a crash, typed text and a reload': ({ origin }) =>
     withFirefox((browser) => visit(browser, origin)),
 };
+
+if (missing.length === 0 && process.env.RAFTARIUM_LONG) {
+  tests['the example article, as pictures'] = ({ origin }) =>
+    withFirefox((browser) => pictureArticle(browser, origin, 'firefox'));
+  tests['the buttons of the example article'] = ({ origin }) => withFirefox(async (browser) => {
+    const page = await browser.newPage();
+    await page.goto(`${origin}article.html`);
+    await steerArticle(page);
+  });
+}

@@ -14,9 +14,10 @@ const program = '/usr/sbin/nginx';
 /**
  * Serves the folder with Debian's nginx and the types of that package.
  * @param {string} folder
+ * @param {string} [lines] for the server block
  * @returns {Promise<{url: string, stop: () => Promise<void>}>}
  */
-export async function nginx(folder) {
+export async function nginx(folder, lines = '') {
   if (!existsSync(program)) throw new Error(`there is no ${program}: install nginx-light`);
   const own = await mkdtemp(join(tmpdir(), 'raftarium-nginx-'));
   const port = await freePort();
@@ -32,7 +33,7 @@ export async function nginx(folder) {
       default_type application/octet-stream;
       access_log off;
       ${temporary.join(' ')}
-      server { listen 127.0.0.1:${port}; root "${folder}"; }
+      server { listen 127.0.0.1:${port}; root "${folder}"; ${lines} }
     }`);
   const child = spawn(program, ['-e', 'stderr', '-c', join(own, 'nginx.conf')],
     { stdio: ['ignore', 'ignore', 'pipe'] });

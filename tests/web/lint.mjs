@@ -12,7 +12,8 @@ import globals from 'globals';
 import ts from 'typescript';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const folders = ['web', 'web/page', 'tests/web', 'tests/web/fixtures'];
+const folders = ['web', 'web/page', 'web/figure', 'web/take', 'web/npm', 'assets/article', 'tests/web',
+  'tests/web/fixtures'];
 // Scripts with too few type annotations: checked by ESLint only. sw.js is a template.
 const untyped = new Set([
   'tests/web/fixtures/older_sw.js', 'tests/web/lab.mjs', 'tests/web/offline_test.mjs', 'tests/web/page_test.mjs',

@@ -11,6 +11,7 @@ import { launch, watchedContext } from './browser.mjs';
 import { Lab } from './lab.mjs';
 import * as cluster from './cluster_test.mjs';
 import * as exercise from './exercise_test.mjs';
+import * as figure from './figure_test.mjs';
 import * as firefox from './firefox_test.mjs';
 import * as grading from './grading_test.mjs';
 import * as history from './history_test.mjs';
@@ -18,20 +19,23 @@ import * as hosts from './hosts_test.mjs';
 import * as input from './input_test.mjs';
 import * as logs from './logs_test.mjs';
 import * as lesson from './lesson_test.mjs';
+import * as npm from './package_test.mjs';
 import * as page from './page_test.mjs';
 import * as offline from './offline_test.mjs';
 import * as queue from './queue_test.mjs';
+import * as release from './release_test.mjs';
 import * as search from './search_test.mjs';
 import * as session from './session_test.mjs';
 import * as server from './server_test.mjs';
 import * as share from './share_test.mjs';
 import * as single from './single_test.mjs';
+import * as take from './take_test.mjs';
 import * as touch from './touch_test.mjs';
 import * as visit from './visit_test.mjs';
 
 const suites = [
   visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
-  search, single, offline, firefox,
+  search, single, offline, figure, take, npm, release, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test

@@ -25,6 +25,29 @@ declare module '*/build.mjs' {
   export const firstBytes: number;
   export const logsBytes: number;
   export const restBytes: number;
+  export const hasPlainFonts: boolean;
+  export const hasRest: boolean;
+  export const styles: string;
+}
+declare module '*/take.js' {
+  const take: typeof import('../../web/take/take.mjs').take;
+  export default take;
+}
+declare function createFigure(module: object): Promise<any>; // before figure/embed.mjs
+declare function createTake(module: object): Promise<any>; // before take/take.mjs
+
+// Generated for the npm package (web/npm/pack.mjs).
+declare module '*/program.js' {
+  export default function createFigure(module: object): Promise<any>;
+  export const binary: string;
+}
+declare module '*/fonts.js' {
+  const fonts: string;
+  export default fonts;
+}
+declare module '*/scenarios.js' {
+  const scenarios: Map<string, string>;
+  export default scenarios;
 }
 declare module '*/grader.js' {
   export default function showGrading(files: object[], page: object): Promise<void>;

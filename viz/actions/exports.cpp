@@ -29,6 +29,14 @@ std::string export_text(const lab::Timeline& timeline, const std::string& word,
   return text;
 }
 
+std::string whole_branch(lab::Timeline& timeline) {
+  const lab::Instant here = timeline.instant();
+  timeline.seek_last_act();
+  std::string session = lab::to_json(timeline.recording(false), false);
+  if (timeline.event_count() != here.event) timeline.seek_time(here.time_us);
+  return session;
+}
+
 std::string export_name(const std::string& scenario, const std::string& word) {
   for (const ExportChoice& choice : kExports) {
     if (word == choice.word) return scenario + choice.ending;

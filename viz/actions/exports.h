@@ -16,15 +16,18 @@ struct ExportChoice {
   const char* ending;  // the file's extension
 };
 
-inline constexpr std::array<ExportChoice, 3> kExports = {{
+inline constexpr std::array<ExportChoice, 4> kExports = {{
     {"svg", "Space-time diagram (SVG)", "Diagram (SVG)", ".svg"},
     {"markdown", "Story (Markdown)", "Story (Markdown)", ".md"},
     {"session", "Session, to open again (JSON)", "Session (JSON)", ".json"},
+    {"film", "Picture or film …", "Picture or film …", ""},  // Host::film
 }};
 
 // Exports the current branch up to the position; for a diagram, the visible stretch of time. Returns an empty text if
 // `word` is not in kExports.
 std::string export_text(const lab::Timeline& timeline, const std::string& word, const SpaceTimeView& shown);
+// The current branch as a scenario file, with the acts after the position too. The position stays.
+std::string whole_branch(lab::Timeline& timeline);
 // "split_brain.svg"
 std::string export_name(const std::string& scenario, const std::string& word);
 

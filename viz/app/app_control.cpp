@@ -332,6 +332,10 @@ void App::undo() {
 }
 
 void App::export_file(const std::string& word) {
+  if (word == "film" && host_.film) {
+    playback_.pause();
+    return host_.film(chrome_.scenario, whole_branch(*timeline_), moment_in_link());
+  }
   if (!host_.save) return;
   const std::string text = export_text(*timeline_, word, selection_.space_time);
   if (text.empty()) return say("export: unknown kind \"" + word + "\"", true);

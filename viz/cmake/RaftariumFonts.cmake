@@ -48,6 +48,9 @@ set(_font_signs "U+0020-007E,U+00D7,U+2026")
 set(_font_folder ${PROJECT_SOURCE_DIR}/build/_deps/fonts)
 set(_font_subset ${CMAKE_CURRENT_LIST_DIR}/fonts/subset.py)
 set(_font_files)
+# A figure begins with these characters alone (web/figure_fonts.cpp).
+set(_font_plain "U+0020-007E,U+00B5,U+00B7,U+00D7,U+2013,U+2014,U+2026,U+2190,U+2192,U+2194,U+2212,U+25A1")
+set(RAFTARIUM_PLAIN_FONTS)
 foreach(source
     ${RAFTARIUM_INTER_DIR}/Inter-Regular.otf
     ${RAFTARIUM_INTER_DIR}/Inter-Medium.otf
@@ -77,7 +80,21 @@ foreach(source
     COMMENT "Subsetting ${name}"
     VERBATIM)
   list(APPEND _font_files ${file})
+  if(EMSCRIPTEN)
+    set(plain ${CMAKE_BINARY_DIR}/plain-${name})
+    add_custom_command(
+      OUTPUT ${plain}
+      COMMAND ${RAFTARIUM_FONT_PYTHON} ${_font_subset} ${file} ${plain} ${_font_plain}
+      DEPENDS raftarium_font_files_files ${file}
+      COMMENT "Subsetting ${name} for figures"
+      VERBATIM)
+    list(APPEND RAFTARIUM_PLAIN_FONTS ${plain})
+  endif()
 endforeach()
+set(RAFTARIUM_FONTS ${_font_files})
+if(RAFTARIUM_PLAIN_FONTS)
+  add_custom_target(raftarium-plain-fonts DEPENDS ${RAFTARIUM_PLAIN_FONTS})
+endif()
 
 raftarium_embed(NAME font_files FILES ${_font_files})
 add_library(raftarium_fonts STATIC ${CMAKE_CURRENT_LIST_DIR}/fonts/fonts.cpp)

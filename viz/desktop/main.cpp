@@ -22,6 +22,8 @@
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
 #include "viz/app/app.h"
+#include "viz/desktop/film_command.h"
+#include "viz/desktop/film_dialog.h"
 #include "viz/desktop/follower.h"
 #include "viz/desktop/live_program.h"
 #include "viz/desktop/searcher.h"
@@ -140,8 +142,8 @@ raftarium::base::Status attach(Window& window, const std::string& directory) {
   return {};
 }
 
-// Saves to the working folder, with a new name if the file exists.
-raftarium::base::Result<std::string> save_here(const std::string& name, const std::string& text) {
+// A path in the working folder, with a new name if the file exists.
+std::string free_path(const std::string& name) {
   namespace fs = std::filesystem;
   std::error_code error;
   const fs::path folder = fs::current_path(error);
@@ -150,11 +152,16 @@ raftarium::base::Result<std::string> save_here(const std::string& name, const st
   for (int i = 2; fs::exists(path, error); ++i) {
     path = folder / (wanted.stem().string() + "_" + std::to_string(i) + wanted.extension().string());
   }
+  return path.string();
+}
+
+raftarium::base::Result<std::string> save_here(const std::string& name, const std::string& text) {
+  const std::string path = free_path(name);
   std::ofstream file(path, std::ios::binary);
   file << text;
   file.close();
-  if (!file) return raftarium::base::Error{path.string() + ": cannot be written"};
-  return path.string();
+  if (!file) return raftarium::base::Error{path + ": cannot be written"};
+  return path;
 }
 
 raftarium::base::Status watch_program(App& app, const Options& options) {
@@ -420,6 +427,11 @@ int start(const Options& options) {
     host.opened = [&](const raftarium::viz::Opened& now) {
       glfwSetWindowTitle(window.handle, ("Raftarium: " + now.name).c_str());
     };
+    host.film = [&](const std::string& name, const std::string& session, const std::string& moment) {
+      auto dialog = raftarium::viz::make_film_dialog({name, session, moment, free_path});
+      if (!dialog) return window.app->say(dialog.error().message, true);
+      window.app->receive(std::move(dialog).value());
+    };
     host.lesson_left = [] { keep("met", ""); };
     host.keep = keep;
     host.kept = kept;
@@ -463,6 +475,8 @@ int start(const Options& options) {
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (argc > 1 && std::string_view(argv[1]) == "film")
+    return raftarium::viz::film_command(argc - 1, argv + 1);
   Options options;
   CLI::App line{"A Raft laboratory in a window."};
   line.set_version_flag("-V,--version", "raftarium " RAFTARIUM_VERSION);

@@ -212,7 +212,7 @@ Legend measure_legend(const Frame& frame, bool signs, const Ui& ui, const Rect& 
                 rows,
                 static_cast<float>(usual) * kLegendRow + 2 * kLegendMargin,
                 {}};
-  if (now == rows) return legend;
+  if (now == rows || !has_pointer()) return legend;
   // The other signs are behind a button.
   const float button = ui.button_width(kAllSigns);
   legend.all = {area.right() - button - 8, legend.area.bottom() - kLegendRow - 2, button, kLegendRow + 4};

@@ -225,7 +225,8 @@ void draw_cut_label(const Stage& stage) {
   }
   const Pen pen = stage.ui.medium(type::kSmall, theme.bad);
   const Pen small = stage.ui.regular(type::kTiny, theme.muted);
-  const bool narrow = has_little_room(stage);  // otherwise the hint would cover members
+  // The hint would cover members, and a film has no pointer.
+  const bool narrow = has_little_room(stage) || !has_pointer();
   const float room = stage.area.w * (narrow ? 0.4F : 0.3F);
   const float hint_height = narrow ? 0 : wrapped_height(small, room, text::kCutHint) + 3;
   const float width = std::max(std::min(room, text_width(pen, what)),

@@ -93,6 +93,9 @@ struct Under {  // the pointer; at most one is set
   const Border* cut = nullptr;
 };
 
+// False while a picture or a film is drawn.
+inline bool has_pointer() { return (ImGui::GetIO().ConfigFlags & ImGuiConfigFlags_NoMouse) == 0; }
+
 Stage make_stage(const Frame&, Selection&, Ui&, const Rect& area);
 // Distance from its middle at which a thing of `radius` px can be hit. Fingers need more than a mouse.
 float reach_of(const Stage& stage, float radius);

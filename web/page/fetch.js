@@ -1,6 +1,11 @@
 // Fetches and compiles the program. The first part starts here, because the page's modules, which continue with it
 // (load.mjs), arrive much later.
 (function () {
+  // A figure is a page of its own, so nothing more of this one is loaded.
+  if (/[?&]embed=1\b/.test(location.search)) {
+    window.stop();
+    return location.replace('figure.html' + location.search + location.hash);
+  }
   if (!window.WebAssembly || !window.fetch) return;
 
   /** @param {string} address */

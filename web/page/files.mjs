@@ -133,7 +133,7 @@ async function filesIn(transfer) {
 const types = { svg: 'image/svg+xml', md: 'text/markdown', json: 'application/json', csv: 'text/csv' };
 
 export function download(name, text) {
-  const type = types[name.split('.').at(-1)] ?? 'text/plain';
+  const type = types[name.split('.').at(-1)] ?? 'application/octet-stream';
   const anchor = document.createElement('a');
   anchor.href = URL.createObjectURL(new Blob([text], { type }));
   anchor.download = name;

@@ -14,7 +14,7 @@ import { Program } from './program.mjs';
 import { InputQueue } from './queue.mjs';
 import { askForGraphics, Screen } from './screen.mjs';
 import { search } from './search.mjs';
-import { Sharing } from './share.mjs';
+import { Sharing, take } from './share.mjs';
 import { Splash, takeTroubleBack, tellTrouble, Trouble } from './splash.mjs';
 import { Teller } from './teller.mjs';
 import { Typing } from './typing.mjs';
@@ -68,6 +68,8 @@ async function run() {
       ...calls,
       share: (query) => sharing.share(query),
       save: (name, text) => download(name, text),
+      film: (...given) => take().then(({ film }) => film(...given, { dark: preferences.dark, download }))
+        .catch(() => program.say('The dialog could not be loaded. Check your network.', true)),
       former: () => program.hand(formerExercises()),
       theme: (dark) => preferences.choose(dark),
       opened: (...now) => link.opened(...now),

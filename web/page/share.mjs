@@ -3,6 +3,9 @@
 
 const mostInChats = 2000; // characters in a Discord message; others allow more
 
+// Loads web/take/take.mjs, because few visits need it.
+export const take = async () => (await import('./take.js')).default;
+
 export class Sharing {
   #link;
   #saveFile;
@@ -44,6 +47,7 @@ export class Sharing {
     const isOfMoment = /^\?scenario=|#s=/.test(query); // the session's file has no tasks or hand-ins
     // Students cannot reach a page on their teacher's computer.
     const isLocal = query.startsWith('?set=') && /^(localhost|127\.[\d.]+|\[::1]|)$/.test(location.hostname);
+    if (isOfMoment) take().then(({ lines }) => lines(address), () => {}); // the link alone will do
     if (copied && !long && !isLocal) return;
     const tells = [copied ? 'The link is copied.' : 'The browser did not allow copying. Here is the link.'];
     if (isLocal) tells.push('It works only on this computer. For a class, put the page on a server.');

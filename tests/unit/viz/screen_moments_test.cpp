@@ -197,6 +197,9 @@ TEST_SUITE("moments") {
       saved = {name, text};
       return base::Result<std::string>(name);
     };
+    host.film = [&](const std::string& name, const std::string& session, const std::string&) {
+      saved = {name, session};
+    };
     Moments moments(host);
     for (const ExportChoice& choice : kExports) {
       CAPTURE(std::string(choice.word));

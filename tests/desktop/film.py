@@ -1,0 +1,166 @@
+#!/usr/bin/env python3
+"""Makes pictures and films without a screen, and reads them with ImageMagick.
+
+    film.py path/to/raftarium-desktop [--long]
+
+--long also films the turning point of every lesson, into build/pictures. The last line is "N passed, N failed".
+"""
+
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import xml.etree.ElementTree as xml
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+SPLIT_BRAIN = ROOT / "assets/scenarios/split_brain.json"
+GROUND = "0E1217"  # of the dark theme
+
+
+class Skipped(Exception):
+    pass
+
+
+class Studio:
+    """Runs the command in a folder of its own, without a display."""
+
+    def __init__(self, program, folder):
+        self.program = program
+        self.folder = folder
+        self.environment = {name: value for name, value in os.environ.items() if "DISPLAY" not in name}
+
+    def call(self, *words):
+        return subprocess.run([self.program, "film", *map(str, words)], cwd=self.folder, env=self.environment,
+                              capture_output=True, text=True, timeout=600)
+
+    def make(self, out, *words):
+        done = self.call(*words, "--out", out)
+        assert done.returncode == 0, done
+        return self.folder / out
+
+    def texts(self, *words):
+        return [node.text for node in xml.parse(self.make("a.svg", *words)).iter("{http://www.w3.org/2000/svg}text")]
+
+
+def magick(*words):
+    return subprocess.run(["convert", *map(str, words)], capture_output=True, text=True, check=True).stdout
+
+
+def difference(a, b):
+    """Mean of all pixels, 0..1."""
+    return float(magick(a, b, "-compose", "difference", "-composite", "-format", "%[fx:mean]", "info:"))
+
+
+def a_picture_has_twice_the_pixels(studio):
+    picture = studio.make("a.png", SPLIT_BRAIN, "--at", "2,8", "--size", "480x320")
+    width, height, corner, colours = magick(picture, "-format", "%w %h %[hex:p{1,1}] %k", "info:").split()
+    assert (width, height, corner) == ("960", "640", GROUND) and int(colours) > 200, (width, height, corner, colours)
+
+
+def a_film_ends_with_the_picture_of_its_last_moment(studio):
+    usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1"]
+    done = studio.call(*usual, "--from", "2.6", "--to", "2.7", "--out", "a.gif")
+    assert done.stdout == "a.gif: 480x320, 11 pictures from 2.600 s to 2.700 s\n", done
+    assert done.stderr.endswith("film: 100 %\n") and done.stderr.count("\n") > 5, done.stderr
+    film = studio.folder / "a.gif"
+    assert magick(film, "-format", "%T ", "info:").split() == ["5"] * 10 + ["150"]
+    magick(film, "-coalesce", studio.folder / "%d.png")
+    last = studio.make("last.png", *usual, "--at", "2.7")
+    near, far = (difference(studio.folder / name, last) for name in ("10.png", "0.png"))
+    assert near < far / 3, (near, far)
+    assert magick(studio.folder / "10.png", "-format", "%[hex:p{1,1}]", "info:").startswith(GROUND)
+
+
+def each_panel_is_drawn_with_its_texts(studio):
+    expected = {"stage": "partition {1,2} | {3,4,5}", "stage_and_logs": "x=5", "logs": "x=5", "space_time": "S5",
+                "story": "S4 wins term 2 with votes from S3, S4, S5.", "server": "leader", "disk": "00000001.wal",
+                "clients": "put y=1", "metrics": "ms"}
+    listed = re.search(r"one of (.*); got", studio.call(SPLIT_BRAIN, "--panel", "?", "-o", "a.svg").stderr)[1]
+    assert listed.split(", ") == list(expected), listed
+    for panel, text in expected.items():
+        texts = studio.texts("?scenario=split_brain&t=2800000", "--panel", panel)
+        assert any(text in one for one in texts), (panel, texts)
+        assert not any("drag a server" in one for one in texts), texts
+
+
+def what_people_write_stays_text(studio):
+    (studio.folder / "s.json").write_text("""{"raftarium": 2, "title": "T", "duration_ms": 2000,
+        "cluster": {"members": 3}, "actions": [{"at_ms": 1500, "do": "put", "key": "<b>&", "value": "é"}]}""")
+    texts = studio.texts("s.json", "--captions", "--light")
+    assert "put <b>&=é is acknowledged." in texts and "2.000 s" in texts, texts
+
+
+def mistakes_are_named_and_leave_the_old_file(studio):
+    (studio.folder / "a.gif").write_text("old")
+    for words, said in ((["--from", "3", "--to", "1"], "to: expected 3 to 3600, got 1"),
+                        (["--from", "soon"], '--from: expected seconds from 0 to 3600, such as 1.5, got "soon"'),
+                        (["--to", "3000"], "choose a shorter stretch or a higher speed"),
+                        (["--speed", "nan"], "speed: expected 0.001 to 10"),
+                        (["--size", "9000x400"], "width: expected 320 to 4096, got 9000"),
+                        (["--at", "1"], "--at is for pictures"),
+                        (["--step", "1"], "only lessons have steps"),
+                        (["--select", "server=S9"], "server: expected a server of this cluster")):
+        done = studio.call(SPLIT_BRAIN, *words, "--out", "a.gif")
+        assert done.returncode == 2 and said in done.stderr, done
+    for out, said in (("a.mov", "one of .png, .svg, .gif, .webm"), ("no/a.png", "no/a.png: cannot be written")):
+        assert said in studio.call(SPLIT_BRAIN, "--out", out).stderr
+    studio.environment["PATH"] = str(studio.folder)
+    assert "WebM needs ffmpeg" in studio.call(SPLIT_BRAIN, "--out", "a.webm").stderr
+    assert [(file.name, file.read_text()) for file in studio.folder.iterdir()] == [("a.gif", "old")]
+
+
+def ffmpeg_makes_webm(studio):
+    if shutil.which("ffmpeg") is None:
+        raise Skipped("there is no ffmpeg")
+    usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1"]
+    film = studio.make("a.webm", *usual, "--from", "2.6", "--to", "2.7")
+    subprocess.run(["ffmpeg", "-loglevel", "error", "-i", film, studio.folder / "%d.png"], check=True)
+    assert len(list(studio.folder.glob("*.png"))) == 11
+    assert difference(studio.folder / "11.png", studio.make("last.png", *usual, "--at", "2.7")) < 0.015
+
+
+def a_step_of_a_lesson_is_pictured(studio):
+    texts = studio.texts(ROOT / "assets/lessons/elections.md", "--captions")
+    assert "LEADER" in texts, texts
+
+
+def every_lesson_has_a_turning_point(studio):
+    pictures = ROOT / "build/pictures"
+    pictures.mkdir(parents=True, exist_ok=True)
+    for lesson in sorted((ROOT / "assets/lessons").glob("[a-z]*.md")):
+        film = studio.make(pictures / f"lesson-{lesson.stem}.gif", lesson, "--captions", "--panel", "stage_and_logs",
+                           "--size", "800x600")
+        assert len(magick(film, "-format", "%T ", "info:").split()) > 20, lesson
+
+
+def main():
+    checks = [a_picture_has_twice_the_pixels, a_film_ends_with_the_picture_of_its_last_moment,
+              each_panel_is_drawn_with_its_texts, what_people_write_stays_text,
+              mistakes_are_named_and_leave_the_old_file, ffmpeg_makes_webm, a_step_of_a_lesson_is_pictured]
+    if sys.argv[2:] == ["--long"]:
+        checks.append(every_lesson_has_a_turning_point)
+    elif len(sys.argv) != 2:
+        sys.exit("usage: film.py PROGRAM [--long]")
+    passed = failed = skipped = 0
+    for check in checks:
+        title = check.__name__.replace("_", " ")
+        with tempfile.TemporaryDirectory() as folder:
+            try:
+                check(Studio(Path(sys.argv[1]).resolve(), Path(folder)))
+                passed += 1
+                print(f"ok   {title}")
+            except Skipped as why:
+                skipped += 1
+                print(f"skipped {title}: {why}")
+            except (AssertionError, subprocess.SubprocessError) as error:
+                failed += 1
+                print(f"FAIL {title}: {error}")
+    print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

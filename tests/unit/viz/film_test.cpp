@@ -1,0 +1,87 @@
+// Takes, the colours of a GIF, captions, and the session that a film is made of.
+
+#include <algorithm>
+
+#include "lab/scenario/action.h"
+#include "screen.h"
+#include "support/test.h"
+#include "viz/figure/parts.h"
+#include "viz/film/colour_table.h"
+#include "viz/film/take.h"
+
+namespace raftarium::viz {
+namespace {
+
+TEST_SUITE("film") {
+  TEST_CASE("a film begins and ends exactly at its times") {
+    Take take;
+    take.from_us = take.to_us = 1'000'000;
+    EXPECT(take.pictures() == 1);
+    take.to_us = 3'500'000;
+    REQUIRE(check(take).ok());
+    EXPECT(take.pictures() == 251);
+    EXPECT(take.time_of(1) == 1'010'000);
+    take.to_us += 1;
+    EXPECT(take.pictures() == 252);
+    EXPECT(take.time_of(251) == take.to_us);
+  }
+
+  TEST_CASE("seconds are read as people type them") {
+    for (const char* text : {"1.5", "1,5", "1.5s", " 1.500 s"})
+      EXPECT(*parse_seconds("at", text) == 1'500'000);
+    for (const char* text : {"", "-1", "nan", "1e99", "1.5 ms", "3601"})
+      EXPECT_FALSE(parse_seconds("at", text).ok());
+  }
+
+  TEST_CASE("a large area keeps its colour, and a rare one gets a near one") {
+    ColourTable table;
+    for (Rgb grey = 0; grey < 256; ++grey) {
+      for (Rgb blue = 0; blue < 256; blue += 16) table.count(grey * 0x010100U + blue, 1);
+    }
+    table.count(0x0E1216, 5);
+    table.count(0x0E1217, 100'000);
+    table.count(0xFF0000, 2);
+    table.choose();
+    EXPECT(table.colours().size() == ColourTable::kMost);
+    EXPECT(table.colours()[table.index_of(0x0E1217)] == 0x0E1217U);
+    EXPECT(table.colours()[table.index_of(0xF00808)] == 0xFF0000U);
+  }
+
+  TEST_CASE("a turning point stays as the caption until it can have been read") {
+    Frame frame;
+    EXPECT(caption_of(frame, 0.2) == nullptr);
+    frame.story.resize(2);
+    frame.story[0].turns = true;
+    frame.story[1].time_us = 1000;
+    frame.time_us = 290'000;
+    EXPECT(caption_of(frame, 0.2) == &frame.story.front());
+    frame.time_us = 310'000;
+    EXPECT(caption_of(frame, 0.2) == &frame.story.back());
+  }
+
+  TEST_CASE("a film has the acts after the position too, and the position stays") {
+    std::string session;
+    std::string moment;
+    Host host;
+    host.film = [&](const std::string&, const std::string& text, const std::string& view) {
+      session = text;
+      moment = view;
+    };
+    Screen screen({1280, 800}, host);
+    REQUIRE(screen.app().open_link("?scenario=first_election&t=900000&paused").ok());
+    screen.app().act(*lab::parse_action(R"({"do": "crash", "node": "S2"})", 3));
+    screen.draw();
+    screen.app().seek(500'000);
+    const std::uint64_t digest = screen.frame().digest;
+    screen.app().steer({Steering::Kind::Export, 0, "film"});
+    screen.draw(2);
+    EXPECT(moment.starts_with("t=500000&paused"));
+    EXPECT(screen.frame().digest == digest);
+    lab::Timeline filmed(*lab::parse_scenario("film", session));
+    filmed.seek_time(1'000'000);
+    EXPECT(build_frame(filmed).members[1].process == Process::Crashed);
+  }
+}
+
+}  // namespace
+}  // namespace raftarium::viz

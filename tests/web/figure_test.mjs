@@ -1,0 +1,184 @@
+// Figures in an article: ?embed=1, its messages, and the example article.
+
+import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { host } from './hosts.mjs';
+
+export const name = 'figure';
+
+const mostBytes = 787_000 / 2;
+const patienceMs = 60_000;
+const narrow = { viewport: { width: 390, height: 640 }, hasTouch: true, isMobile: true };
+
+// Asks from outside, because the figure's policy forbids waitForFunction().
+export async function until(frame, what, holds, wanted) {
+  for (const end = Date.now() + patienceMs; Date.now() < end; await new Promise((later) => setTimeout(later, 40))) {
+    const found = await frame.evaluate(`((figure, wanted) => figure?.state && (${holds})(figure, wanted))(
+      document.querySelector('raft-lab'), ${JSON.stringify(wanted ?? null)})`).catch(() => false); // it may navigate
+    if (found) return found;
+  }
+  const said = await frame.locator('.story').first().textContent();
+  throw new Error(`waited in vain until ${what}; the figure says: ${said}`);
+}
+const drawn = (frame) => until(frame, 'it is drawn', (figure) => figure.pictures > 0 && figure.state);
+const inspect = (frame) => frame.evaluate("document.querySelector('raft-lab').inspect()");
+
+// Scrolls to a figure of the article, and returns its frame once it is drawn.
+export async function figureOf(page, id) {
+  const frame = page.locator(`#${id} iframe`);
+  await frame.scrollIntoViewIfNeeded();
+  const content = await (await frame.elementHandle()).contentFrame();
+  await drawn(content);
+  return content;
+}
+
+// The second figure's buttons give different leaders and different entries.
+export async function steerArticle(page) {
+  const frame = await figureOf(page, 'two');
+  for (const [button, leader, text] of [['Let S3 ask', 3, '–'], ['Let S2 ask', 2, 'y=2']]) {
+    await page.getByRole('button', { name: button }).click();
+    await frame.locator('canvas').scrollIntoViewIfNeeded();
+    await until(frame, `S${leader} commits`, async (figure, id) =>
+      (await figure.inspect()).frame.members.some((one) => one.id === id && one.role === 'leader' && one.commit >= 4),
+    leader);
+    const { log } = (await inspect(frame)).frame.members[Number(leader) - 1];
+    assert.equal(log.find((entry) => entry.index === 4).text, text);
+  }
+}
+
+// A page of another's with frames. `send` posts a message to the first one and returns its answer.
+async function article({ context, folder }, queries, settings) {
+  const frames = queries.map((query) => `<iframe src="./?embed=1&${query}" width="340" height="400"></iframe>`);
+  const sent = []; // [path, bytes]
+  const site = await host(folder, (path, response) => {
+    response.on('finish', () => sent.push([path.split('/').pop(), Number(response.getHeader('Content-Length') ?? 0)]));
+    if (path !== '/mine') return false;
+    response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="icon.svg">
+      <meta name="viewport" content="width=device-width">
+      <script>told = []; onmessage = ({ data }) => told.push(data)</script>
+      ${frames.join('<p style="height: 200vh"></p>')}`);
+    return true;
+  });
+  const page = await (await context(settings, site.url)).context.newPage();
+  page.on('close', site.stop);
+  await page.goto(`${site.url}mine`);
+  const told = (test) => page.waitForFunction(`told.find((said) => ${test})`).then((found) => found.jsonValue());
+  await told("said.raftarium === 'listening'");
+  let messages = 0;
+  const send = async (message) => {
+    messages += 1;
+    await page.evaluate((one) => window[0].postMessage(one, '*'), { ...message, id: messages });
+    return told(`said.id === ${messages}`);
+  };
+  return { page, frames: page.mainFrame().childFrames(), sent, send, told };
+}
+
+export const tests = {
+  'is calm, small, shares its files, and costs nothing out of sight': async (tools) => {
+    const { page, frames, sent, send, told } = await article(tools,
+      ['scenario=split_brain&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&t=2000000']);
+    const { time_us: timeUs, playing } = await drawn(frames[0]);
+    assert.deepEqual([timeUs, playing], [2_700_000, false]);
+    await send({ raftarium: 'play' });
+    assert.equal((await told("said.raftarium === 'end'")).time_us, 2_800_000);
+    const names = () => sent.map(([file]) => file);
+    assert.ok(!names().includes('snapshot_catch_up.json'), 'the second figure is out of sight');
+    // Only the published page is split and compressed.
+    const version = readdirSync(tools.folder).find((entry) => /^[0-9a-f]{16}$/.test(entry));
+    if (readdirSync(join(tools.folder, version)).includes('figure.rest.wasm')) {
+      const bytes = sent.reduce((sum, [, length]) => sum + length, 0);
+      console.log(`       a figure has moved after ${bytes} bytes`);
+      assert.ok(bytes < mostBytes, JSON.stringify(sent));
+    }
+
+    await send({ raftarium: 'load', scenario: 'split_brain', speed: 0.001 });
+    await send({ raftarium: 'play' });
+    await page.locator('iframe').last().scrollIntoViewIfNeeded();
+    await drawn(frames[1]);
+    const pictures = () => frames[0].evaluate("document.querySelector('raft-lab').pictures");
+    const before = await pictures();
+    await frames[1].getByRole('button', { name: 'Play' }).click();
+    await until(frames[1], 'it has played', (figure) => figure.state.time_us > 2_100_000);
+    assert.ok(await pictures() <= before + 1);
+    assert.deepEqual(names().filter((file) => /wasm|fonts/.test(file)).map((file) => file.split('.').pop()).sort(),
+      ['fonts', 'wasm']);
+  },
+
+  'obeys messages, and says what is wrong with them': async (tools) => {
+    const { frames: [frame], sent, send, told } = await article(tools, ['scenario=first_election&ground=fffdf8']);
+    const ground = () => frame.locator('.figure').evaluate((figure) => getComputedStyle(figure).backgroundColor);
+    assert.equal((await send({ raftarium: 'seek', t: 900_000 })).time_us, 900_000);
+    assert.equal(await ground(), 'rgb(255, 253, 248)');
+    /** @type {[object, RegExp][]} */
+    const refusals = [
+      [{ raftarium: 'seek', t: 'late' }, /^t: expected a time in microseconds/],
+      [{ raftarium: 'rewind' }, /^unknown command "rewind"; known: load, play/],
+      [{ raftarium: 'colours', accent: 'red' }, /^accent: expected a colour/],
+      [{ raftarium: 'load', scenario: 'split_brain', moment: 9 }, /^moment: expected the number of one of/],
+      [{ raftarium: 'do', action: { do: 'crash', node: 'S9' } }, /node: expected S1 to S\d/],
+      [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: unknown field/],
+    ];
+    for (const [message, expected] of refusals) assert.match((await send(message)).message, expected);
+    const { title, time_us: timeUs } = await send({ raftarium: 'colours', theme: 'dark' });
+    assert.deepEqual([title, timeUs, await ground()], ['First election', 900_000, 'rgb(14, 18, 23)']);
+
+    assert.equal((await send({ raftarium: 'do', action: { do: 'crash', node: 'leader' } })).touched, true);
+    await told("said.raftarium === 'story' && /^S\\d crashes/.test(said.what)");
+    const { moment } = await send({ raftarium: 'load', scenario: 'survives_on_some', moment: 2, logs: true });
+    assert.equal(moment, 'S2 wins');
+    assert.ok((await send({ raftarium: 'step' })).time_us > (await send({ raftarium: 'step', back: true })).time_us);
+    // Letters of other languages are loaded when they are shown.
+    await send({ raftarium: 'do', action: { do: 'put', key: 'ключ', value: 'é' } });
+    await send({ raftarium: 'play' });
+    await until(frame, 'time has passed', (figure) => figure.state.time_us > 1_950_000);
+    assert.ok(sent.some(([file]) => file === 'all.fonts'));
+  },
+
+  'is broken with a finger, survives the loss of its graphics, and goes on in the laboratory': async (tools) => {
+    const { page, frames: [frame] } = await article(tools, ['scenario=first_election&t=900000'], narrow);
+    await drawn(frame);
+    await frame.locator('canvas').evaluate((canvas) => canvas.dispatchEvent(new Event('webglcontextlost')));
+    const { pictures } = await until(frame, 'it draws', (figure) => ({ pictures: figure.pictures }));
+    await until(frame, 'it draws again', (figure, before) => figure.pictures > before, pictures);
+    const [x, y, width, height] = (await inspect(frame)).regions['member.2'];
+    await frame.locator('canvas').tap({ position: { x: x + width / 2, y: y + height / 2 } });
+    await frame.getByRole('button', { name: 'Crash' }).tap();
+    await until(frame, 'it plays on', (figure) => figure.state.touched && figure.state.time_us > 900_000);
+    await frame.getByRole('button', { name: 'Pause' }).tap();
+    await until(frame, 'it is paused', (figure) => !figure.state.playing);
+    const here = (await inspect(frame)).frame;
+    assert.equal(here.members[1].process, 'crashed');
+    const [opened] = await Promise.all([page.context().waitForEvent('page'),
+      frame.getByRole('link', { name: 'Open in Raftarium' }).tap()]);
+    const lab = await tools.lab({ page: opened }, tools.origin);
+    await opened.waitForLoadState();
+    await lab.ready();
+    const there = await lab.frame();
+    assert.deepEqual([there.time_us, there.digest], [here.time_us, here.digest]);
+  },
+
+  'the buttons of the example article steer its figures': async ({ context, origin }) => {
+    const page = await (await context()).context.newPage();
+    await page.goto(`${origin}article.html`);
+    await steerArticle(page);
+  },
+};
+
+// Pictures of each figure, wide and narrow, for people to look at.
+export async function pictureArticle(browser, origin, title) {
+  for (const width of [1280, 390]) {
+    const page = await browser.newPage({ viewport: { width, height: 844 }, colorScheme: width > 600 ? 'light' : 'dark' });
+    await page.goto(`${origin}article.html`);
+    for (const id of ['one', 'two', 'three', 'four']) {
+      const frame = await figureOf(page, id);
+      assert.notEqual((await drawn(frame)).moment, '');
+      await page.screenshot({ path: new URL(`../../build/pictures/article-${title}-${width}-${id}.png`, import.meta.url).pathname });
+    }
+    await page.close();
+  }
+}
+
+if (process.env.RAFTARIUM_LONG) {
+  tests['the example article, as pictures'] = ({ browser, origin }) => pictureArticle(browser, origin, 'chromium');
+}

@@ -1,0 +1,52 @@
+// The folder that `./raftarium web --release DIR` writes, with nginx set up as it says.
+
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { small } from './browser.mjs';
+import { until } from './figure_test.mjs';
+import { nginx } from './hosts.mjs';
+
+export const name = 'release';
+
+const writer = fileURLToPath(new URL('../../web/release.mjs', import.meta.url));
+
+const inFolder = (test) => async (tools) => {
+  const out = mkdtempSync(join(tmpdir(), 'raftarium-release-'));
+  const release = () => spawnSync(process.execPath, [writer, '--page', tools.folder, '--out', out], { encoding: 'utf8' });
+  await test(tools, out, release).finally(() => rmSync(out, { recursive: true }));
+};
+
+export const tests = {
+  'the page and a figure run under its policy': inFolder(async ({ context, lab }, out, release) => {
+    assert.equal(release().status, 0);
+    const { stdout } = release(); // over itself
+    const site = await nginx(out, /location \/raft\/.*/.exec(stdout)[0]);
+    try {
+      const url = `${site.url}raft/`;
+      const { headers } = await fetch(url, { headers: { 'Accept-Encoding': 'gzip' } });
+      assert.match(headers.get('Content-Security-Policy'), /^default-src 'none'; script-src 'self' 'wasm-unsafe-eval'/);
+      assert.doesNotMatch(headers.get('Content-Security-Policy'), /'unsafe-(inline|eval)'/);
+      assert.equal(headers.get('Content-Encoding'), existsSync(join(out, 'index.html.gz')) ? 'gzip' : null);
+      assert.equal(headers.get('Cache-Control'), 'no-cache');
+      const [program] = /\w{16}\/raftarium.wasm/.exec(readFileSync(join(out, 'index.html'), 'utf8'));
+      assert.match((await fetch(url + program, { method: 'HEAD' })).headers.get('Cache-Control'), /max-age=\d{8}/);
+      const { page } = await lab(await context(small, site.url), url, '?scenario=first_election&paused');
+      await page.goto(`${url}?embed=1&scenario=first_election&t=900000`);
+      await until(page, 'it is drawn', (figure) => figure.pictures > 0);
+      await page.close();
+    } finally {
+      await site.stop();
+    }
+  }),
+
+  'another site is not replaced': inFolder(async (_, out, release) => {
+    writeFileSync(join(out, 'index.html'), 'mine');
+    const { status, stderr } = release();
+    assert.deepEqual([status, readFileSync(join(out, 'index.html'), 'utf8')], [2, 'mine']);
+    assert.match(stderr, /index.html belongs to another site/);
+  }),
+};

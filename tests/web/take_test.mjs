@@ -1,0 +1,93 @@
+// Pictures and films from the page, and the lines for an article.
+
+import assert from 'node:assert/strict';
+import { readFile, writeFile } from 'node:fs/promises';
+import { until } from './figure_test.mjs';
+
+export const name = 'take';
+
+// What the browser reads in a file: its size, the colours in it, and its duration or number of pictures.
+async function decoded({ bytes, type }) {
+  const file = new Blob([Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0))], { type });
+  let /** @type {any} */ image;
+  let length = 1;
+  if (type === 'video/webm') {
+    image = Object.assign(document.createElement('video'), { src: URL.createObjectURL(file), currentTime: 0.3 });
+    await new Promise((seeked, failed) => Object.assign(image, { onseeked: seeked, onerror: failed }));
+    length = image.duration;
+  } else {
+    const decoder = new ImageDecoder({ data: await file.arrayBuffer(), type });
+    await Promise.all([decoder.completed, decoder.tracks.ready]);
+    length = decoder.tracks.selectedTrack.frameCount;
+    ({ image } = await decoder.decode({ frameIndex: length - 1 }));
+  }
+  const { width, height } = await createImageBitmap(image);
+  const context = new OffscreenCanvas(width, height).getContext('2d');
+  context.drawImage(image, 0, 0);
+  const colours = new Set(new Uint32Array(context.getImageData(0, 0, width, height).data.buffer)).size;
+  return { width, height, length, isDrawn: colours > 50 };
+}
+
+// Opens a page with this HTML at the same host.
+async function blank(page, origin, html = '') {
+  const body = `<link rel="icon" href="icon.svg">${html}`;
+  await page.route('**/blank', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(`${origin}blank`);
+}
+
+export const tests = {
+  'a picture, a drawing and two films are saved': async ({ open, picture }) => {
+    const lab = await open('?scenario=split_brain&t=2800000&paused');
+    const { page } = lab;
+    await lab.click('export');
+    await lab.click('exports.film');
+    const dialog = page.getByRole('dialog', { name: 'Picture or film' });
+    const field = (named) => dialog.locator(`[name=${named}]`);
+    const save = async (ending) => {
+      await field('format').selectOption(ending);
+      const [file] = await Promise.all([page.waitForEvent('download', { timeout: 90_000 }),
+        dialog.getByRole('button', { name: 'Save' }).click()]);
+      assert.equal(file.suggestedFilename(), `split_brain.${ending}`);
+      const bytes = await readFile(await file.path());
+      await writeFile(new URL(`../../build/pictures/page-film.${ending}`, import.meta.url), bytes);
+      return bytes;
+    };
+    const reader = await page.context().newPage(); // without the page's policy
+    await blank(reader, lab.origin);
+    await page.bringToFront();
+    const read = async (ending, type) =>
+      reader.evaluate(decoded, { bytes: (await save(ending)).toString('base64'), type });
+    await field('size').selectOption('640x360');
+    assert.deepEqual(await read('png', 'image/png'), { width: 1280, height: 720, length: 1, isDrawn: true });
+    assert.match(String(await save('svg')), />partition \{1,2\} \| \{3,4,5\}<\/text>/);
+
+    await field('format').selectOption('gif');
+    await field('from').fill('3');
+    await field('from').blur();
+    await dialog.getByText('to: expected 3 to 3600, got 2.8').waitFor();
+    await field('from').fill('2.7');
+    assert.deepEqual(await read('gif', 'image/gif'), { width: 640, height: 360, length: 11, isDrawn: true });
+    assert.deepEqual(await read('webm', 'video/webm'), { width: 640, height: 360, length: 0.55, isDrawn: true });
+    await picture(lab, 'film-dialog');
+    await dialog.getByRole('button', { name: 'Close' }).click();
+    assert.equal((await lab.frame()).time_us, 2_800_000);
+  },
+
+  'sharing offers the lines for an article, which show the same moment': async ({ open, picture }) => {
+    const lab = await open('?scenario=first_election&t=900000&paused', { permissions: ['clipboard-write'] });
+    const { page } = lab;
+    await lab.click('member.2', { button: 'right' });
+    await lab.click('menu.crash');
+    const { digest } = await lab.until('a crash', ({ frame }) => frame.members[1].process === 'crashed' && frame);
+    await lab.click('share');
+    const offer = page.getByRole('button', { name: 'Put it into an article' });
+    await offer.hover();
+    await picture(lab, 'lines-offer');
+    await offer.click();
+    const lines = await page.getByRole('textbox', { name: 'Lines to paste' }).inputValue();
+    await picture(lab, 'lines');
+    await blank(page, lab.origin, lines);
+    const [frame] = page.mainFrame().childFrames();
+    assert.equal(await until(frame, 'it is open', async (figure) => (await figure.inspect()).frame.digest), digest);
+  },
+};

@@ -1,0 +1,160 @@
+#include "viz/desktop/film_command.h"
+
+#include <unistd.h>
+#include <CLI/CLI.hpp>
+
+#include <algorithm>
+#include <csignal>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+#include <optional>
+
+#include "base/encoding.h"
+#include "viz/desktop/film_files.h"
+#include "viz/desktop/film_source.h"
+#include "viz/desktop/offscreen.h"
+
+namespace raftarium::viz {
+namespace {
+
+struct FilmOptions {
+  std::string file;
+  std::string out;
+  std::string at;
+  std::string from;
+  std::string to;
+  std::string size = "800x450";
+  std::optional<std::string> view;
+  std::optional<double> speed;
+  std::optional<int> scale;
+  std::size_t step = 0;
+  bool light = false;
+  bool quiet = false;
+  Take take;
+};
+
+volatile std::sig_atomic_t film_interrupted = 0;
+
+base::Result<const FilmFormat*> film_format_of(const std::string& path) {
+  const std::string ending = CLI::detail::to_lower(std::filesystem::path(path).extension().string());
+  std::string known;
+  for (const FilmFormat& format : kFilmFormats) {
+    if (ending == format.ending) return &format;
+    known += (known.empty() ? "" : ", ") + std::string(format.ending);
+  }
+  return base::Error{"--out: expected a name that ends in one of " + known + "; got \"" + path + "\""};
+}
+
+base::Result<Take> take_of(const FilmOptions& options, const FilmFormat& format, const FilmSource& source) {
+  Take take = options.take;
+  char more = 0;
+  if (std::sscanf(options.size.c_str(), "%5dx%5d%c", &take.width, &take.height, &more) != 2)
+    return base::Error{"--size: expected WIDTHxHEIGHT, such as 800x450, got \"" + options.size + "\""};
+  if (format.moves && !options.at.empty())
+    return base::Error{"--at is for pictures; a film has --from and --to"};
+  if (!format.moves && !(options.from + options.to).empty())
+    return base::Error{"--from and --to are for films; a picture has --at"};
+  const auto time_of = [](const char* name, const std::string& text, std::int64_t usual_us) {
+    return text.empty() ? base::Result<std::int64_t>(usual_us) : parse_seconds(name, text);
+  };
+  const auto from_us = format.moves ? time_of("--from", options.from, source.from_us)
+                                    : time_of("--at", options.at, source.still_us);
+  const auto to_us = format.moves ? time_of("--to", options.to, source.to_us) : from_us;
+  if (!from_us || !to_us) return (from_us ? to_us : from_us).error();
+  take.from_us = *from_us;
+  take.to_us = *to_us;
+  take.view = options.view.value_or(source.view);
+  take.speed = options.speed.value_or(source.speed > 0 ? source.speed : take.speed);
+  take.scale = options.scale.value_or(format.scale);
+  take.dark = !options.light;
+  if (const base::Status checked = check(take); !checked) return checked.error();
+  return take;
+}
+
+// The dialog of the window reads these lines (film_dialog.cpp).
+FilmProgress film_progress(bool quiet) {
+  const bool is_terminal = isatty(STDERR_FILENO) != 0;
+  return [=, told = 0](int done, int all) mutable {
+    const int percent = done * 100 / all;
+    if (!quiet && (percent >= told + (is_terminal ? 1 : 5) || done == all)) {
+      told = percent;
+      std::cerr << "film: " + std::to_string(percent) + (is_terminal && done < all ? " %\r" : " %\n");
+    }
+    return film_interrupted == 0;
+  };
+}
+
+// Writes beside the file and renames, so that a failure leaves an older file as it is.
+base::Status write_film(const FilmOptions& options, const FilmFormat& format, Camera& camera) {
+  const std::string aside = options.out + "." + std::to_string(getpid()) + ".part";
+  for (const int number : {SIGINT, SIGTERM}) std::signal(number, [](int) { film_interrupted = 1; });
+  const base::Error unwritable{options.out + ": cannot be written"};
+  if (!std::ofstream(aside)) return unwritable;
+  base::Status written = format.write(camera, aside, film_progress(options.quiet));
+  if (written && std::rename(aside.c_str(), options.out.c_str()) != 0) written = unwritable;
+  std::remove(aside.c_str());
+  return written;
+}
+
+int make_film(const FilmOptions& options) {
+  const auto refuse = [](const base::Error& error) {
+    std::cerr << "raftarium film: " << error.message << '\n';
+    return 2;
+  };
+  const auto format = film_format_of(options.out);
+  if (!format) return refuse(format.error());
+  auto source = read_film_source(options.file, options.step);
+  if (!source) return refuse(source.error());
+  const auto take = take_of(options, **format, *source);
+  if (!take) return refuse(take.error());
+  Offscreen screen;
+  if (const auto opened = screen.open(take->width * take->scale, take->height * take->scale); !opened)
+    return refuse(opened.error());
+  Camera camera(load_fonts(), std::move(source->scenario), *take,
+                [&](ImDrawData& data, Rgb ground, Pixels* pixels) { screen.render(data, ground, pixels); });
+  if (const auto looked = camera.check_view(); !looked) return refuse(looked.error());
+  if (const auto written = write_film(options, **format, camera); !written) return refuse(written.error());
+  std::cout << options.out << ": " << camera.pixel_width() << "x" << camera.pixel_height() << ", ";
+  if ((*format)->moves)
+    std::cout << take->pictures() << " pictures from " << base::seconds(take->from_us) << " to ";
+  std::cout << base::seconds(take->to_us) << '\n';
+  return 0;
+}
+
+}  // namespace
+
+int film_command(int count, char** words) {
+  FilmOptions options;
+  std::string motifs;
+  for (const Motif& motif : kMotifs) motifs += (motifs.empty() ? "" : ", ") + std::string(motif.name);
+  CLI::App line{"Writes a picture or a film of a scenario, without a screen.", "raftarium film"};
+  line.add_option("file", options.file, "Scenario or session (JSON), lesson (Markdown), a link, or -")
+      ->required();
+  line.add_option("-o,--out", options.out, "File to write: .png, .svg, .gif or .webm (needs ffmpeg)")
+      ->required();
+  line.add_option("--at", options.at, "Virtual second of a picture (default: the end)");
+  line.add_option("--from", options.from, "Virtual second at which a film begins (default: 0)");
+  line.add_option("--to", options.to, "Virtual second at which it ends (default: the end)");
+  line.add_option("--step", options.step, "Step of a lesson, from 1 (default: its turning point)");
+  line.add_option("--panel", options.take.motif, "One of: " + motifs)->capture_default_str();
+  line.add_option("--select", options.view, "The selection, as in a link: server=S3");
+  line.add_flag("--captions", options.take.captions, "Show the time and the story's lines below");
+  line.add_flag("--light", options.light, "Light colours");
+  line.add_option("--size", options.size, "WIDTHxHEIGHT")->capture_default_str();
+  line.add_option("--scale", options.scale,
+                  "Pixels for each of these, 1 to 4 (default: 2 for PNG, else 1)");
+  line.add_option("--speed", options.speed,
+                  "Virtual seconds per second of film, 0.001 to 10 (default: 0.2)");
+  line.add_option("--rate", options.take.rate, "Pictures per second, 1 to 50")->capture_default_str();
+  line.add_flag("-q,--quiet", options.quiet, "Show no progress");
+  try {
+    line.parse(count, words);
+  } catch (const CLI::ParseError& error) {
+    return line.exit(error) == 0 ? 0 : 2;
+  }
+  return make_film(options);
+}
+
+}  // namespace raftarium::viz

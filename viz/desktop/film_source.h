@@ -1,0 +1,27 @@
+#pragma once
+// What `raftarium film` is given: a scenario, a link, or a step of a lesson.
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+
+#include "base/result.h"
+#include "lab/scenario/scenario.h"
+
+namespace raftarium::viz {
+
+struct FilmSource {
+  lab::Scenario scenario;
+  // What is shown unless the user says otherwise.
+  std::int64_t from_us = 0;
+  std::int64_t to_us = 0;
+  std::int64_t still_us = 0;
+  double speed = 0;  // 0: the usual one
+  std::string view{};
+};
+
+// `given`: a file, "-" or a link. `step`: of a lesson, from 1; 0 means its turning point, the last step that asks a
+// question and then lets time run.
+base::Result<FilmSource> read_film_source(const std::string& given, std::size_t step);
+
+}  // namespace raftarium::viz

@@ -1,0 +1,295 @@
+#include "viz/figure/figure.h"
+
+#include <imgui_internal.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "lab/scenario/action.h"
+#include "lab/scenario/link.h"
+#include "viz/actions/acts.h"
+#include "viz/actions/link_view.h"
+#include "viz/app/activity.h"
+#include "viz/app/guest.h"
+#include "viz/drawing/json_writer.h"
+#include "viz/figure/parts.h"
+#include "viz/frame/find.h"
+#include "viz/panels/panels.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr float kFigureNarrowBelow = 600;         // px; the stage has the whole width here
+constexpr std::int64_t kAftermathUs = 2'000'000;  // stays to be played after an act
+constexpr double kFigureNoticeS = 4;
+// In the order of Act. The table of controls has them too, but would add all its tooltips to each figure's download.
+constexpr std::array kActLabels{"Crash",    "Restart",  "Pause",   "Resume", "Isolate",
+                                "Time out", "Transfer", "Propose", "Write",  "Heal all"};
+static_assert(kActLabels.size() == static_cast<std::size_t>(Act::HealAll) + 1);
+
+base::Result<std::int64_t> time_in_query(const LinkParts& parts, const char* name, std::int64_t usual_us) {
+  if (!parts.has(name)) return usual_us;
+  const std::string text = parts.value(name);
+  const std::uint64_t time_us = number_in(text).value_or(text == "0" ? 0 : UINT64_MAX);
+  if (time_us <= Figure::kLatestUs) return static_cast<std::int64_t>(time_us);
+  return base::Error{std::string(name) + ": expected a time in microseconds up to " +
+                     std::to_string(Figure::kLatestUs) + ", got \"" + text.substr(0, 40) + "\""};
+}
+
+base::Status seek_named_moment(lab::Timeline& timeline, const std::string& number) {
+  constexpr std::int64_t kPartUs = 100'000;
+  const std::uint64_t wanted = number_in(number).value_or(0);
+  const std::size_t count = timeline.scenario().moments.size();
+  const std::int64_t end_us = std::min(timeline.scenario().duration_us, Figure::kLatestUs);
+  while (wanted >= 1 && wanted <= count) {
+    for (const lab::MomentPlace place : timeline.moments()) {
+      if (place.number + 1 != wanted || !place.has_come(timeline.instant())) continue;
+      timeline.seek_moment(place);
+      return {};
+    }
+    if (timeline.now_us() >= end_us) return base::Error{"moment: number " + number + " does not come"};
+    timeline.run_until(std::min(end_us, timeline.now_us() + kPartUs));
+  }
+  return base::Error{"moment: expected the number of one of the scenario's " + std::to_string(count) +
+                     " moments, got \"" + number.substr(0, 40) + "\""};
+}
+
+bool has_letters(ImFont& font, const std::string& text) {
+  for (const char* at = text.c_str(); *at != '\0';) {
+    unsigned letter = 0;
+    at += ImTextCharFromUtf8(&letter, at, nullptr);
+    if (letter > '~' && !font.IsGlyphInFont(static_cast<ImWchar>(letter))) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+base::Status Figure::open(const std::string& name, std::string_view text, const std::string& query) {
+  auto scenario = lab::open_given(name, text);
+  if (!scenario) return scenario.error();
+  const LinkParts parts{query, {}};
+  const std::int64_t shared_us = std::min(scenario->recording ? scenario->end_us() : 0, kLatestUs);
+  const auto at_us = time_in_query(parts, "t", shared_us);
+  const auto from_us = time_in_query(parts, "from", 0);
+  const auto until_us = time_in_query(parts, "until", std::min(scenario->duration_us, kLatestUs));
+  for (const auto* time_us : {&at_us, &from_us, &until_us}) {
+    if (!time_us->ok()) return time_us->error();
+  }
+  lab::Timeline timeline(std::move(scenario).value());
+  if (!parts.has("moment")) {
+    timeline.seek_time(parts.has("t") ? *at_us : std::max(*at_us, *from_us));
+  } else if (base::Status found = seek_named_moment(timeline, parts.value("moment")); !found) {
+    return found;
+  }
+  Selection selection;
+  selection.chosen = true;  // or the stage would give hints that are meant for the laboratory
+  if (base::Status looked = look_as_linked(query, build_frame(timeline), selection); !looked) return looked;
+
+  timeline_ = std::move(timeline);
+  selection_ = std::move(selection);
+  opened_us_ = timeline_->now_us();
+  from_us_ = std::min(*from_us, opened_us_);
+  const bool goes_on = *until_us > opened_us_ || parts.has("until");
+  until_us_ = std::max(opened_us_, goes_on ? *until_us : std::min(opened_us_ + kAftermathUs, kLatestUs));
+  logs_ = parts.has("logs");
+  touched_ = offers_network_ = false;
+  notice_s_ = 0;
+  playback_.pause();
+  frame_ = {};
+  refresh();
+  return {};
+}
+
+void Figure::set_playing(bool playing) {
+  wake();
+  if (!playing) return playback_.pause();
+  if (timeline_->now_us() >= until_us_) seek(opened_us_ < until_us_ ? opened_us_ : from_us_);
+  playback_.play();
+}
+
+void Figure::set_speed(double factor) {
+  const auto faster = std::find_if(kSpeeds.begin(), kSpeeds.end(),
+                                   [&](const Speed& speed) { return speed.factor > factor * 1.0001; });
+  playback_.set_speed(static_cast<int>(faster - kSpeeds.begin()) - 1);
+}
+
+void Figure::seek(std::int64_t time_us) {
+  timeline_->seek_time(std::clamp<std::int64_t>(time_us, 0, kLatestUs));
+  refresh();
+}
+
+void Figure::step(bool forward) {
+  playback_.pause();
+  const std::int64_t now_us = timeline_->now_us();
+  if (!forward) {
+    std::int64_t before_us = from_us_;
+    for (const lab::StoryLine& line : frame_.story) {
+      if (line.time_us < now_us) before_us = std::max(before_us, line.time_us);
+    }
+    return seek(before_us);
+  }
+  const auto has_news = [&] {
+    const auto newest = timeline_->story(1);
+    return !newest.empty() && newest.back().time_us > now_us;
+  };
+  for (std::uint64_t i = 0; i < kStepsForEachPicture && timeline_->now_us() < until_us_ && !has_news(); ++i)
+    timeline_->step_event();
+  seek(std::min(timeline_->now_us(), until_us_));
+}
+
+base::Status Figure::perform(std::string_view action) {
+  const auto command = lab::parse_action(action, frame_.members.size());
+  return command ? carry_out(*command) : command.error();
+}
+
+base::Status Figure::carry_out(const sim::Command& command) {
+  if (base::Status done = timeline_->act(command); !done) return done;
+  touched_ = true;
+  until_us_ = std::max(until_us_, std::min(timeline_->now_us() + kAftermathUs, kLatestUs));
+  refresh();
+  return {};
+}
+
+std::vector<Figure::Offered> Figure::offers() const {
+  std::vector<Offered> all;
+  const auto offer = [&](Act what, raft::NodeId id) {
+    all.push_back({kActLabels.at(static_cast<std::size_t>(what)), command_for(frame_, what, id)});
+  };
+  if (const LinkView* link = find_link(frame_, selection_.link.from, selection_.link.to)) {
+    sim::Command command =
+        about(link->cut ? sim::Command::Kind::Heal : sim::Command::Kind::Cut, link->from);
+    command.peer = link->to;
+    all.push_back({link->cut ? "Heal" : "Cut", std::move(command)});
+  } else if (offers_network_) {
+    for (const Act what : {Act::Put, Act::HealAll}) offer(what, raft::kNone);
+  } else if (const MemberView* member = find_member(frame_, selection_.member)) {
+    for (const Act what : acts_for(*member)) offer(what, member->id);
+  }
+  return all;
+}
+
+void Figure::choose(std::size_t offer) {
+  std::vector<Offered> all = offers();
+  if (offer < all.size()) act(std::move(all[offer].command));
+  selection_.clear();
+  offers_network_ = false;
+  wake();
+}
+
+void Figure::steer(Steering steering) {
+  if (steering.kind == Steering::Kind::Say) say(steering.text);
+}
+
+base::Result<std::string> Figure::link() const { return lab::to_link(timeline_->recording(false)); }
+
+void Figure::set_colours(bool dark, Rgb ground, Rgb accent) {
+  constexpr Rgb kWhite = 0xFFFFFF;
+  theme_ = dark ? dark_theme() : light_theme();
+  if (ground <= kWhite) theme_.ground = theme_.panel = ground;
+  if (accent <= kWhite) {
+    theme_.accent = accent;
+    theme_.on_accent = ink_on(accent);
+  }
+  apply_style(theme_);
+  wake();
+}
+
+void Figure::say(const std::string& notice) {
+  notice_ = notice;
+  notice_s_ = kFigureNoticeS;
+}
+
+void Figure::renew_fonts() {
+  ui_ = Ui(load_fonts());
+  wake();
+}
+
+void Figure::refresh() {
+  from_us_ = std::min(from_us_, timeline_->now_us());
+  until_us_ = std::max(until_us_, timeline_->now_us());
+  frame_ = build_frame(*timeline_, {raft::kNone, selection_.log_from, false, false}, std::move(frame_));
+  frame_.version = ++frames_;
+  wake();
+}
+
+void Figure::play_on(double real_s) {
+  const std::int64_t forward_us = playback_.advance(real_s);
+  if (forward_us == 0) return;
+  timeline_->run_until(std::min(timeline_->now_us() + forward_us, until_us_), kStepsForEachPicture);
+  if (timeline_->now_us() >= until_us_) playback_.pause();
+  refresh();
+}
+
+void Figure::draw_panels(const Rect& window) {
+  Rect stage = window;
+  const Rect logs = stage.cut_bottom(logs_ ? logs_height(frame_, window.h) : 0);
+  draw_stage(frame_, selection_, *this, ui_, stage);
+  const raft::Index first = selection_.log_from;
+  if (logs_) draw_logs(frame_, selection_, *this, ui_, logs);
+  draw_all_signs(selection_, ui_);
+  if (selection_.log_from != first) refresh();
+  // The offers take the place of the laboratory's menu.
+  if (selection_.open_popup == "menu") {
+    offers_network_ = selection_.menu_member == raft::kNone;
+  } else if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
+    offers_network_ = false;
+  }
+  selection_.open_popup.clear();
+}
+
+void Figure::draw(double real_s) {
+  picture_memory::begin();
+  settle_s_ = std::max(0.0, settle_s_ - real_s);
+  notice_s_ = std::max(0.0, notice_s_ - real_s);
+  if (!is_open()) return;
+  play_on(real_s);
+  const Rect window{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
+  ui_.begin(theme_, window.w < kFigureNarrowBelow, reduced_motion_, real_s);
+  ui_.set_live(playback_.playing());
+  begin_whole_window();
+  std::vector<NotedText> texts;
+  note_writing(&texts);
+  draw_panels(window);
+  note_writing(nullptr);
+  for (const NotedText& noted : texts)
+    lacks_letters_ = lacks_letters_ || !has_letters(*ui_.regular(1, 0).font, noted.text);
+  ImGui::End();
+  ui_.end();
+  for (const sim::Command& command : std::exchange(acts_, {})) {
+    const std::string why = refusal_of(frame_, command);
+    const base::Status done = why.empty() ? carry_out(command) : base::Error{why};
+    if (done) {
+      playback_.play();
+    } else {
+      say(done.error().message);
+    }
+  }
+}
+
+std::string Figure::state_json() const {
+  JsonWriter json;
+  json.open('{').field("title", std::string_view(frame_.scenario_title)).field("time_us", frame_.time_us);
+  json.field("from_us", from_us_).field("until_us", until_us_).field("playing", playback_.playing());
+  json.field("touched", touched_).field("lacks_letters", lacks_letters_);
+  const lab::NamedMoment* last = nullptr;
+  bool stands_at_it = false;
+  for (const lab::MomentPlace& place : timeline_->moments()) {
+    if (!place.has_come(timeline_->instant())) continue;
+    last = &timeline_->scenario().moments[place.number];
+    stands_at_it = !playback_.playing() && !touched_ && place.time_us == frame_.time_us;
+  }
+  const lab::StoryLine* line = caption_of(frame_, playback_.playing() ? speed() : 0);
+  json.field("what", std::string_view(stands_at_it ? last->name + "." : line != nullptr ? line->what : ""));
+  json.field("why", std::string_view(stands_at_it ? last->say : line != nullptr ? line->why : ""));
+  json.field("moment", last != nullptr ? last->name.c_str() : "");
+  json.field("notice", notice_s_ > 0 ? notice_.c_str() : "").key("offers").open('[');
+  for (const Offered& offer : offers()) json.value(offer.label);
+  json.close(']').key("colours").open('{').field("ground", theme_.ground).field("raised", theme_.raised);
+  json.field("line", theme_.line).field("text", theme_.text).field("muted", theme_.muted);
+  json.field("bad", theme_.bad).field("accent", theme_.accent).field("on-accent", theme_.on_accent);
+  return json.close('}').close('}').text();
+}
+
+}  // namespace raftarium::viz

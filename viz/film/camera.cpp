@@ -1,0 +1,66 @@
+#include "viz/film/camera.h"
+
+#include <imgui_internal.h>
+
+#include <utility>
+
+#include "viz/app/guest.h"
+#include "viz/film/vectors.h"
+
+namespace raftarium::viz {
+
+Camera::Camera(const Fonts& fonts, lab::Scenario scenario, Take take, Render render)
+    : ui_(fonts), scene_(std::move(scenario)), take_(std::move(take)), render_(std::move(render)) {
+  ImGui::GetIO().IniFilename = nullptr;
+  ImGui::GetIO().ConfigFlags |= ImGuiConfigFlags_NoMouse;
+  apply_style(theme());
+}
+
+const Pixels& Camera::shoot(int picture) {
+  pixels_.resize(static_cast<std::size_t>(pixel_width()) * static_cast<std::size_t>(pixel_height()) * 4);
+  render_(draw(picture, false), theme().ground, &pixels_);
+  return pixels_;
+}
+
+std::string Camera::svg(int picture) {
+  ImDrawData& data = draw(picture, true);
+  std::string text = svg_of(data, ui_);
+  render_(data, theme().ground, nullptr);
+  return text;
+}
+
+ImDrawData& Camera::draw(int picture, bool exact) {
+  constexpr int kToSettle = 2;  // pictures that lists need to find their size and their end
+  constexpr double kLongAgoS = 60;
+  static_cast<void>(scene_.set(take_, take_.time_of(picture)));  // check_view() reports it
+  if (picture != next_ || exact) {
+    for (int i = 0; i < kToSettle; ++i) render_(draw_once(kLongAgoS, exact), theme().ground, nullptr);
+  }
+  next_ = picture + 1;
+  return draw_once(1.0 / take_.rate, exact);
+}
+
+// `exact`: without the soft edges that only pixels need.
+ImDrawData& Camera::draw_once(double real_s, bool exact) {
+  constexpr int kNarrowTake = 600;
+  const Rect whole{0, 0, static_cast<float>(take_.width), static_cast<float>(take_.height)};
+  const auto scale = static_cast<float>(take_.scale);
+  ImGuiIO& io = ImGui::GetIO();
+  io.DisplaySize = im(whole.max());
+  io.DisplayFramebufferScale = {scale, scale};
+  io.DeltaTime = 1 / static_cast<float>(take_.rate);
+  ImGui::GetStyle().CircleTessellationMaxError = exact ? 0.04F : 0.3F / scale;
+  ImGui::NewFrame();
+  ImGui::GetDrawListSharedData()->InitialFringeScale = exact ? kExactFringe : 1 / scale;
+  picture_memory::begin();
+  ui_.begin(theme(), take_.width < kNarrowTake, false, real_s);
+  ui_.set_live(true);
+  begin_whole_window();
+  scene_.draw(ui_, whole);
+  ImGui::End();
+  ui_.end();
+  ImGui::Render();
+  return *ImGui::GetDrawData();
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,54 @@
+#pragma once
+// Camera: draws the pictures of one take, in any order, without a window. Its host turns triangles into pixels.
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "viz/drawing/ui.h"
+#include "viz/film/scene.h"
+#include "viz/film/take.h"
+
+namespace raftarium::viz {
+
+// Red, green, blue and one unused byte for each pixel. The lowest row comes first, as OpenGL reads them.
+using Pixels = std::vector<std::uint8_t>;
+
+class Camera {
+ public:
+  // Draws the output of ImGui::Render() on this colour. Then fills `pixels`, which has its size already, unless it is
+  // null.
+  using Render = std::function<void(ImDrawData& data, Rgb ground, Pixels* pixels)>;
+
+  // REQUIRES: a current ImGui context that nothing else draws in, with these fonts; check(take) has succeeded.
+  Camera(const Fonts& fonts, lab::Scenario scenario, Take take, Render render);
+
+  const Take& take() const { return take_; }
+  const Theme& theme() const { return take_.dark ? dark_theme() : light_theme(); }
+  int pixel_width() const { return take_.width * take_.scale; }
+  int pixel_height() const { return take_.height * take_.scale; }
+  // Returns what is wrong with the take's view.
+  base::Status check_view() { return scene_.set(take_, take_.from_us); }
+
+  // Renders a picture, counted from 0, and leaves it with the renderer.
+  void show(int picture) { render_(draw(picture, false), theme().ground, nullptr); }
+  // The same, and returns its pixels. They are valid until the next call.
+  const Pixels& shoot(int picture);
+  // The picture as shapes and texts.
+  std::string svg(int picture);
+
+ private:
+  ImDrawData& draw(int picture, bool exact);
+  ImDrawData& draw_once(double real_s, bool exact);
+
+  Ui ui_;
+  Scene scene_;
+  Take take_;
+  Render render_;
+  Pixels pixels_;
+  int next_ = -1;  // the picture that continues the animations of the last one
+};
+
+}  // namespace raftarium::viz

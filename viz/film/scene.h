@@ -1,0 +1,41 @@
+#pragma once
+// Scene: a scenario that can be drawn at any time, as a take asks. Nothing in it can be changed by the pointer.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "base/result.h"
+#include "lab/timeline/timeline.h"
+#include "viz/actions/commands.h"
+#include "viz/actions/selection.h"
+#include "viz/drawing/ui.h"
+#include "viz/film/take.h"
+#include "viz/frame/frame.h"
+
+namespace raftarium::viz {
+
+class Scene : private CommandSink {
+ public:
+  explicit Scene(lab::Scenario scenario) : timeline_(std::move(scenario)) {}
+
+  // Goes to this time. Returns what is wrong with the take's view; the rest of it applies.
+  // REQUIRES: check(take) has succeeded.
+  base::Status set(const Take& take, std::int64_t time_us);
+  // REQUIRES: set() was called. Call it between Ui::begin() and Ui::end().
+  void draw(Ui& ui, Rect area);
+
+ private:
+  void act(sim::Command) override {}
+  void steer(Steering) override {}
+  void draw_caption(Ui& ui, const Rect& area) const;
+
+  lab::Timeline timeline_;
+  Take take_;
+  Selection selection_;
+  Frame frame_;
+  // Begins far from App's own numbers, because a preview shares the panels' caches with it.
+  std::uint64_t frames_ = std::uint64_t{1} << 62U;
+};
+
+}  // namespace raftarium::viz

@@ -1,0 +1,66 @@
+#pragma once
+// Take: what a picture or a film shows, and how. Pure.
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+#include "viz/actions/tabs.h"
+
+namespace raftarium::viz {
+
+// What can be pictured: the stage, a panel, or the stage above a panel.
+struct Motif {
+  const char* name;  // on the command line
+  const char* label;
+  bool stage;
+  bool panel;
+  Tab tab = Tab::Logs;
+};
+
+inline constexpr std::array<Motif, 9> kMotifs = {{
+    {"stage", "Stage", true, false},
+    {"stage_and_logs", "Stage and logs", true, true},
+    {"logs", "Logs", false, true},
+    {"space_time", "Space-time", false, true, Tab::SpaceTime},
+    {"story", "Story", false, true, Tab::Story},
+    {"server", "Server", false, true, Tab::Member},
+    {"disk", "Disk", false, true, Tab::Disk},
+    {"clients", "Clients", false, true, Tab::Clients},
+    {"metrics", "Metrics", false, true, Tab::Metrics},
+}};
+// Returns null if there is none of this name.
+const Motif* motif_named(std::string_view name);
+
+// A film has at most this many pictures, and a picture at most this many pixels on each side.
+inline constexpr int kMostPictures = 6000;
+inline constexpr int kMostPixels = 4096;
+
+struct Take {
+  std::string motif = "stage";
+  std::string view;  // the selection, as in a link (link_view.h)
+  int width = 800;   // px of the interface
+  int height = 450;
+  int scale = 1;  // pixels of the file for each of them
+  // Equal for a still picture.
+  std::int64_t from_us = 0;
+  std::int64_t to_us = 0;
+  double speed = 0.2;  // virtual seconds per real second
+  int rate = 20;       // pictures per real second
+  bool captions = false;
+  bool dark = true;
+
+  // REQUIRES for the following: check() has succeeded.
+  int pictures() const;
+  std::int64_t time_of(int picture) const;  // the last one is at to_us
+};
+
+// The error names the field, and what was expected and found.
+base::Status check(const Take& take);
+
+// Reads seconds as people type them: "1.5" or "1,5". `name` is for the error.
+base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text);
+
+}  // namespace raftarium::viz

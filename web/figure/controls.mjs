@@ -1,0 +1,122 @@
+// What a figure shows around its stage, as real elements: the line of the story, the transport, and the offers.
+
+import { styles } from './build.mjs';
+
+const icons = {
+  again: 'M12 5V2L7 6l5 4V7a5.5 5.5 0 1 1-5.5 5.5h-2A7.5 7.5 0 1 0 12 5Z',
+  back: 'M6 6h2v12H6ZM18 6v12l-9-6Z',
+  play: 'M8 5v14l11-7Z',
+  pause: 'M7 5h4v14H7ZM13 5h4v14h-4Z',
+  step: 'M16 6h2v12h-2ZM6 6v12l9-6Z',
+};
+
+// Children that are strings stay text.
+function element(tag, attributes = {}, ...children) {
+  const made = /^(svg|path)$/.test(tag)
+    ? document.createElementNS('http://www.w3.org/2000/svg', tag)
+    : document.createElement(tag);
+  for (const [name, value] of Object.entries(attributes)) made.setAttribute(name, value);
+  made.append(...children);
+  return made;
+}
+
+function button(name, label) {
+  const icon = element('svg', { viewBox: '0 0 24 24', 'aria-hidden': 'true' }, element('path', { d: icons[name] }));
+  return element('button', { type: 'button', class: name, 'aria-label': label, title: label }, icon);
+}
+
+// Leaves a text alone if it is the same, because screen readers read it again otherwise.
+function write(into, text) {
+  if (into.textContent !== text) into.textContent = text;
+}
+
+export class Controls {
+  stage = element('div', { class: 'stage', role: 'img' });
+  link = element('a', { target: '_blank', rel: 'noopener', 'aria-label': 'Open in Raftarium', hidden: '' },
+    'Open', element('span', {}, ' in Raftarium'));
+  #what = element('b', {}, 'Loading');
+  #why = element('span');
+  #story = element('p', { class: 'story', 'aria-live': 'polite' }, this.#what, ' ', this.#why);
+  #offers = element('div', { class: 'offers', role: 'group', 'aria-label': 'Act on what is selected' });
+  #play = button('play', 'Play');
+  #slider = element('input', { type: 'range', step: '1', 'aria-label': 'Time', value: '0' });
+  #time = element('span', { class: 'time' });
+  #whole;
+  #does;
+  #shown = { offers: '', colours: '', time: '' };
+  #failure = '';
+
+  /**
+   * @param {ShadowRoot} root
+   * @param {Record<'again' | 'toggle' | 'step' | 'seek' | 'choose', (value?: any) => void>} does
+   */
+  constructor(root, does) {
+    this.#does = does;
+    const again = button('again', 'Begin again');
+    const back = button('back', 'Previous line of the story');
+    const step = button('step', 'Next line of the story');
+    again.onclick = () => does.again();
+    back.onclick = () => does.step(false);
+    step.onclick = () => does.step(true);
+    this.#play.onclick = () => does.toggle();
+    this.#slider.oninput = () => does.seek(Number(this.#slider.value) * 1000);
+    const transport = element('div', { class: 'transport' }, again, back, this.#play, step, this.#slider, this.#time,
+      this.link);
+    this.#whole = element('div', { class: 'figure' }, element('div', { class: 'room' }, this.stage, this.#offers),
+      this.#story, transport);
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(styles);
+    root.adoptedStyleSheets = [sheet];
+    root.append(this.#whole);
+  }
+
+  // `state`: Figure::state_json().
+  show(state) {
+    const { playing, colours, offers } = state;
+    const wasShown = this.#shown.time !== '';
+    if (this.#isNew('time', state.time_us) && wasShown) this.#failure = '';
+    const notice = this.#failure || state.notice;
+    this.stage.setAttribute('aria-label', `A Raft cluster: ${state.title}`);
+    this.#story.setAttribute('aria-live', playing ? 'off' : 'polite');
+    this.#story.classList.toggle('bad', notice !== '');
+    write(this.#what, notice || state.what || state.title);
+    write(this.#why, notice ? '' : state.what ? state.why : 'Press play, or touch a server.');
+    this.#play.setAttribute('aria-label', (this.#play.title = playing ? 'Pause' : 'Play'));
+    this.#play.querySelector('path').setAttribute('d', playing ? icons.pause : icons.play);
+    const [min, max, value] = [state.from_us, state.until_us, state.time_us].map((us) => Math.ceil(us / 1000));
+    Object.assign(this.#slider, { min, max, value });
+    write(this.#time, `${(state.time_us / 1e6).toFixed(3)} s`);
+    this.#slider.setAttribute('aria-valuetext', this.#time.textContent);
+    if (this.#isNew('offers', offers)) this.#offer(offers);
+    if (!this.#isNew('colours', colours)) return;
+    for (const [name, rgb] of Object.entries(colours)) {
+      this.#whole.style.setProperty(`--${name}`, `#${rgb.toString(16).padStart(6, '0')}`);
+    }
+  }
+
+  setDark(dark) {
+    this.#whole.style.colorScheme = dark ? 'dark' : 'light';
+  }
+
+  // The message stays until time moves.
+  fail(message) {
+    this.#failure = message;
+    this.#story.classList.add('bad');
+    write(this.#what, message);
+    write(this.#why, '');
+  }
+
+  #isNew(name, value) {
+    const before = this.#shown[name];
+    this.#shown[name] = JSON.stringify(value);
+    return before !== this.#shown[name];
+  }
+
+  #offer(labels) {
+    this.#offers.replaceChildren(...(labels.length > 0 ? [...labels, 'Close'] : []).map((label, number) => {
+      const offer = element('button', { type: 'button' }, label);
+      offer.onclick = () => this.#does.choose(number);
+      return offer;
+    }));
+  }
+}

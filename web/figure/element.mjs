@@ -1,0 +1,236 @@
+// <raft-lab>: a figure as an element. npm/element.d.ts describes its attributes, methods and events. A frame of the
+// page has one too (embed.mjs).
+
+import { Controls } from './controls.mjs';
+import { Stage } from './stage.mjs';
+import { demand, give } from './start.mjs';
+
+// What to show: those that the program reads from a query, and all.
+const ofQuery = ['t', 'moment', 'from', 'until', 'logs', 'server', 'entry'];
+export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
+export const ofColours = ['theme', 'ground', 'accent'];
+export const eventNames = ['ready', 'state', 'story', 'moment', 'end', 'failed'];
+const latestUs = 600e6; // Figure::kLatestUs
+const mostLetters = 1 << 20; // of a scenario, as the program allows
+
+const refusal = (name, expected, got) => new Error(`${name}: expected ${expected}, got "${String(got).slice(0, 40)}"`);
+
+// Returns 0xRRGGBB, or -1 if there is none.
+function colourOf(name, text) {
+  if (text === undefined || text === null) return -1;
+  if (!/^#?[0-9a-f]{6}$/i.test(text)) throw refusal(name, 'a colour such as fffdf8', text);
+  return parseInt(text.slice(-6), 16);
+}
+
+async function fetched(address) {
+  const response = await fetch(address);
+  if (!response.ok) throw new Error(`${address}: the server answered ${response.status}`);
+  return response.text();
+}
+
+/** @param {import('./stage.mjs').Source} source */
+export function elementClass(source) {
+  return class RaftLab extends HTMLElement {
+    static observedAttributes = [...ofScene, ...ofColours];
+    #controls;
+    #stage;
+    #watcher = new IntersectionObserver((entries) => this.#seen(entries.at(-1).isIntersecting));
+    #scheme = matchMedia('(prefers-color-scheme: dark)');
+    #followScheme = () => this.#quietly(this.colours(this.#colours));
+    #visible = false;
+    #turn = Promise.resolve(); // commands take turns
+    #stale = true; // the attributes have not been read since they changed
+    #scene; // what load() has opened
+    #link; // a link to it: [query, fragment]; undefined if only the program can make one
+    #colours = {};
+    #told = {};
+
+    constructor() {
+      super();
+      const quietly = (command) => (value) => this.#quietly(command(value));
+      this.#controls = new Controls(this.attachShadow({ mode: 'open' }), {
+        again: quietly(() => this.load(this.#scene ?? this.#attributes(ofScene))),
+        toggle: quietly(() => (this.state?.playing ? this.pause() : this.play())),
+        step: quietly((forward) => this.step(forward)),
+        seek: quietly((timeUs) => Promise.all([this.pause(), this.seek(Math.min(timeUs, this.state?.until_us))])),
+        choose: quietly((number) => this.#command((module) => module._figure_choose(number), true)),
+      });
+      this.#stage = new Stage(this.#controls.stage, source, {
+        changed: () => this.#changed(),
+        failed: (error) => this.#failed(error),
+      });
+      for (const name of ['pointerdown', 'focus']) this.#controls.link.addEventListener(name, () => this.#aim());
+      this.#controls.link.addEventListener('click', (event) => {
+        if (!this.#aim()) event.preventDefault();
+        this.#quietly(this.pause());
+      });
+    }
+
+    connectedCallback() {
+      this.#watcher.observe(this);
+      this.#scheme.addEventListener('change', this.#followScheme);
+    }
+
+    disconnectedCallback() {
+      this.#watcher.disconnect();
+      this.#scheme.removeEventListener('change', this.#followScheme);
+      this.#seen(false);
+    }
+
+    attributeChangedCallback(name, before, now) {
+      if (before === now) return;
+      if (ofColours.includes(name)) return this.#quietly(this.colours(this.#attributes(ofColours)));
+      this.#stale = true;
+      this.#seen(this.#visible);
+    }
+
+    get state() {
+      if (!this.#stage.state) return undefined;
+      const { title, time_us, from_us, until_us, playing, touched, what, why, moment } = this.#stage.state;
+      return { title, time_us, from_us, until_us, playing, touched, what, why, moment };
+    }
+
+    // For tests and automation.
+    get pictures() {
+      return this.#stage.pictures;
+    }
+
+    load(scene) {
+      this.#stale = false;
+      return this.#inTurn(() => this.#open(scene));
+    }
+
+    play() {
+      return this.#command((module) => module._figure_play(true));
+    }
+
+    pause() {
+      return this.#command((module) => module._figure_play(false));
+    }
+
+    seek(timeUs) {
+      return this.#command((module) => {
+        const isTime = typeof timeUs === 'number' && timeUs >= 0 && timeUs <= latestUs;
+        if (!isTime) throw refusal('t', `a time in microseconds up to ${latestUs}`, timeUs);
+        module._figure_seek(timeUs);
+      });
+    }
+
+    step(forward = true) {
+      return this.#command((module) => module._figure_step(forward));
+    }
+
+    do(action) {
+      return this.#command((module) => {
+        give(module, JSON.stringify(action ?? null));
+        demand(module, module._figure_do());
+      }, true);
+    }
+
+    async colours(colours = {}) {
+      const { theme } = colours;
+      if (theme && theme !== 'light' && theme !== 'dark') throw refusal('theme', 'light or dark', theme);
+      const ground = colourOf('ground', colours.ground);
+      const accent = colourOf('accent', colours.accent);
+      const brightness = 0.3 * (ground >> 16) + 0.6 * ((ground >> 8) & 255) + 0.1 * (ground & 255);
+      const dark = theme ? theme === 'dark' : ground >= 0 ? brightness < 128 : this.#scheme.matches;
+      this.#colours = colours;
+      this.#controls.setDark(dark);
+      await this.#stage.setColours(dark, ground, accent);
+    }
+
+    async inspect() {
+      await this.#command(() => {});
+      return this.#stage.inspect();
+    }
+
+    #attributes(names) {
+      return Object.fromEntries(names.filter((name) => this.hasAttribute(name))
+        .map((name) => [name, this.getAttribute(name)]));
+    }
+
+    #seen(visible) {
+      this.#visible = this.#stage.visible = visible;
+      // Later, so that attributes that are set together load once.
+      if (visible) queueMicrotask(() => this.#stale && this.#quietly(this.#command(() => {})));
+    }
+
+    #inTurn(work) {
+      const done = this.#turn.then(work);
+      this.#turn = done.catch(() => {});
+      return done;
+    }
+
+    // Opens what the attributes ask for first, even out of sight.
+    #command(use, needsAll = false) {
+      const opening = this.#stale && this.load(this.#attributes(ofScene));
+      return this.#inTurn(async () => {
+        await opening;
+        if (!this.#scene) throw new Error('No scenario is open.');
+        await this.#stage.call(use, needsAll);
+      });
+    }
+
+    async #open(scene) {
+      const { scenario = 'first_election', src, speed = 0.2 } = scene;
+      if (!(Number(speed) >= 0.001 && Number(speed) <= 10)) throw refusal('speed', '0.001 to 10', speed);
+      const given = typeof scenario === 'string' ? scenario.trim() : JSON.stringify(scenario);
+      const name = !src && /^[\w-]*$/.test(given) ? given : undefined;
+      const loading = src ? fetched(src) : name === undefined ? given : source.scenario(name);
+      const [text] = await Promise.all([loading, this.colours(this.#colours), this.#stage.call(() => {})]);
+      if (text.length > mostLetters) throw new Error(`scenario: expected at most ${mostLetters} characters`);
+      const fragment = /^[^{]*(#s=[\w-]+)$/.exec(text)?.[1];
+      const link = name ? [`scenario=${name}&`, ''] : fragment && ['', fragment];
+      const query = ofQuery.filter((key) => ![undefined, null, false].includes(scene[key]))
+        .map((key) => `${key}=${encodeURIComponent(scene[key])}`).join('&');
+      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link);
+      this.#scene = scene;
+      this.#link = link;
+      this.#controls.link.hidden = !this.#laboratory;
+      this.#controls.link.href = this.#laboratory ?? '';
+      this.#send('ready', this.state);
+    }
+
+    get #laboratory() {
+      return this.getAttribute('laboratory') ?? source.laboratory;
+    }
+
+    // Points the link at this moment. Returns false if the session does not fit into a link.
+    #aim() {
+      const { touched, time_us: timeUs } = this.state;
+      const [query, fragment] = (!touched && this.#link) || ['', this.#stage.read('_figure_link')];
+      if (query === '' && !fragment.startsWith('#')) {
+        this.#failed(new Error(fragment));
+        return false;
+      }
+      this.#controls.link.href = `${this.#laboratory}?${query}t=${timeUs}&paused${fragment}`;
+      return true;
+    }
+
+    #changed() {
+      const { state } = this;
+      if (!state) return;
+      const before = this.#told;
+      const differs = (...names) => names.some((name) => state[name] !== before[name]);
+      this.#told = state;
+      this.#controls.show(this.#stage.state);
+      if (differs('playing', 'time_us', 'touched')) this.#send('state', state);
+      if (differs('what', 'why') && state.what) this.#send('story', state);
+      if (differs('moment') && state.moment) this.#send('moment', state);
+      if (before.playing && !state.playing && state.time_us >= state.until_us) this.#send('end', state);
+    }
+
+    #quietly(done) {
+      done.catch((error) => this.#failed(error));
+    }
+
+    #failed(error) {
+      this.#controls.fail(error.message);
+      this.#send('failed', { message: error.message });
+    }
+
+    #send(name, detail) {
+      this.dispatchEvent(new CustomEvent(name, { detail }));
+    }
+  };
+}

@@ -1,0 +1,70 @@
+// A figure in a frame (figure.html, to which ?embed=1 leads): reads the address, carries out the article's messages,
+// and reports events to it. assets/docs/figures.md describes both.
+/* global createFigure */
+
+import { hasPlainFonts, hasRest } from './build.mjs';
+import { elementClass, eventNames, ofColours, ofScene } from './element.mjs';
+import { once } from './start.mjs';
+
+async function fetched(name, missing) {
+  const response = await fetch(new URL(name, import.meta.url)).catch(() => {
+    throw new Error('The figure could not be loaded. Check your network.');
+  });
+  const isPage = response.headers.get('Content-Type')?.startsWith('text/html'); // some hosts send one for any path
+  if (response.ok && !isPage) return response;
+  throw new Error(missing ?? `The figure could not be loaded. The server answered ${response.status} for ${name}.`);
+}
+
+// Sets the type, because some servers send a wrong one.
+const program = (name) => once(async () => WebAssembly.compileStreaming(
+  new Response((await fetched(name)).body, { headers: { 'Content-Type': 'application/wasm' } })));
+const fonts = (name) => once(async () => new Uint8Array(await (await fetched(name)).arrayBuffer()));
+
+customElements.define('raft-lab', elementClass({
+  script: async () => createFigure,
+  first: program('figure.wasm'),
+  rest: hasRest ? program('figure.rest.wasm') : undefined,
+  fonts: fonts(hasPlainFonts ? 'plain.fonts' : 'all.fonts'),
+  allFonts: hasPlainFonts ? fonts('all.fonts') : undefined,
+  scenario: async (name) => (await fetched(`scenarios/${name}.json`, `unknown scenario "${name}"`)).text(),
+  laboratory: new URL('./', location.href).href,
+}));
+
+// A frame reads no other files, so that a link cannot make it fetch them.
+const ofFrame = ofScene.filter((name) => name !== 'src');
+const figure = /** @type {any} */ (document.createElement('raft-lab'));
+function follow() {
+  const query = new URLSearchParams(location.search);
+  if (location.hash.startsWith('#s=')) query.set('scenario', location.hash);
+  for (const name of [...ofFrame, ...ofColours]) {
+    if (query.has(name)) figure.setAttribute(name, query.get(name));
+  }
+}
+
+const post = (message) => parent !== window && parent.postMessage(message, '*');
+/** @type {Map<string, (message: any) => Promise<void>>} */
+const commands = new Map(Object.entries({
+  load: (message) => figure.load({ ...message, src: undefined }),
+  play: () => figure.play(),
+  pause: () => figure.pause(),
+  seek: ({ t }) => figure.seek(t),
+  step: ({ back }) => figure.step(!back),
+  do: ({ action }) => figure.do(action),
+  colours: (message) => figure.colours(message),
+}));
+addEventListener('message', async ({ source, data }) => {
+  if (source !== parent || parent === window || typeof data?.raftarium !== 'string') return;
+  const { raftarium: name, id } = data;
+  try {
+    if (!commands.has(name)) throw new Error(`unknown command "${name}"; known: ${[...commands.keys()].join(', ')}`);
+    await commands.get(name)(data);
+    post({ raftarium: 'done', id, ...figure.state });
+  } catch (error) {
+    post({ raftarium: 'failed', id, message: error.message });
+  }
+});
+for (const name of eventNames) figure.addEventListener(name, ({ detail }) => post({ raftarium: name, ...detail }));
+addEventListener('hashchange', follow);
+follow();
+document.body.append(figure);
+post({ raftarium: 'listening' });

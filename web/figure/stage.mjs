@@ -1,0 +1,246 @@
+// The canvas of a figure and the program that draws on it (web/figure.cpp). It draws only while it is in sight and
+// something moves.
+//
+// The program has two parts (web/split.mjs). The first one shows and plays scenarios. The second one is loaded when
+// the reader acts, or when a call needs it: the program then traps, and starts again with both.
+
+import { Pointers } from '../page/pointers.mjs';
+import { InputQueue } from '../page/queue.mjs';
+import { demand, give, giveFonts, startProgram } from './start.mjs';
+
+/**
+ * Where a figure gets its program and its scenarios. Figures of one page share it.
+ * @typedef {object} Source
+ * @property {() => Promise<(settings: object) => Promise<any>>} script em++'s function
+ * @property {() => Promise<WebAssembly.Module>} first
+ * @property {() => Promise<WebAssembly.Module>} [rest] missing if the program has one part
+ * @property {() => Promise<Uint8Array>} fonts
+ * @property {() => Promise<Uint8Array>} [allFonts] missing if `fonts` has all characters
+ * @property {(name: string) => Promise<string>} scenario a built-in one
+ * @property {string} [laboratory] the address of the page
+ */
+
+const usualGapS = 1 / 60;
+const longestGapS = 0.25;
+const moveAgainMs = 2000; // figures that take the last context from each other must not keep the processor busy
+
+export class Stage {
+  #holder;
+  #source;
+  #tell;
+  #canvas;
+  #module; // undefined while the program starts
+  #instance;
+  #whole = false;
+  #hasAllFonts = false; // or they are being loaded
+  #turn = Promise.resolve(); // calls take turns
+  #opened; // what open() got last
+  #colours = [true, -1, -1];
+  #queue = new InputQueue();
+  #size = '';
+  #visible = false;
+  #lost = false;
+  #movedAt = -Infinity;
+  #requested = 0;
+  #last = 0; // time of the last picture, or 0 after a pause
+  state; // Figure::state_json(); undefined before open()
+  pictures = 0;
+
+  /**
+   * @param {HTMLElement} holder gets the canvas
+   * @param {Source} source
+   * @param {{ changed: () => void, failed: (error: Error) => void }} tell
+   */
+  constructor(holder, source, tell) {
+    this.#holder = holder;
+    this.#source = source;
+    this.#tell = tell;
+    // The wheel scrolls the article.
+    holder.addEventListener('wheel', (event) => event.stopPropagation(), { capture: true, passive: true });
+    holder.addEventListener('pointerdown', () => this.#whole || this.call(() => {}, true).catch(tell.failed));
+    new ResizeObserver(() => this.#draw(performance.now())).observe(holder);
+  }
+
+  set visible(visible) {
+    this.#visible = visible;
+    this.#last = 0;
+    this.wake();
+  }
+
+  // Calls `use` with em++'s module after all earlier calls. `needsAll` saves a second start if it needs both parts.
+  call(use, needsAll = false) {
+    const done = this.#turn.then(async () => {
+      if (!this.#module) await this.#start(needsAll);
+      if (needsAll) await this.#complete();
+      try {
+        this.#use(use);
+      } catch (error) {
+        if (!this.#lacksRest(error)) throw error;
+        await this.#start(true);
+        this.#use(use);
+      }
+      this.#tell.changed();
+      this.wake();
+    });
+    this.#turn = done.catch(() => {});
+    return done;
+  }
+
+  /** @param {{ name: string, text: string, query: string, speed: number }} given */
+  open(given, needsAll) {
+    return this.call((module) => {
+      open(module, given);
+      this.#opened = given;
+    }, needsAll);
+  }
+
+  // Numbers are 0xRRGGBB, or -1 for the theme's own.
+  setColours(dark, ground, accent) {
+    this.#colours = [dark, ground, accent];
+    return this.#module ? this.call((module) => module._figure_colours(...this.#colours)) : Promise.resolve();
+  }
+
+  // Calls a function that returns a text, at once. REQUIRES: open() has succeeded, with both parts if it needs them.
+  read(name) {
+    return this.#module.UTF8ToString(this.#module[name]());
+  }
+
+  // For tests and automation.
+  async inspect() {
+    let seen;
+    await this.call(() => {
+      seen = { frame: JSON.parse(this.read('_frame_json')), regions: JSON.parse(this.read('_regions_json')) };
+    }, true);
+    return seen;
+  }
+
+  wake() {
+    if (this.#requested || !this.#visible || !this.#opened) return;
+    this.#requested = requestAnimationFrame((now) => {
+      this.#requested = 0;
+      this.#draw(now);
+    });
+  }
+
+  #use(use) {
+    use(this.#module);
+    if (this.#opened) this.state = JSON.parse(this.read('_figure_state'));
+  }
+
+  #lacksRest(error) {
+    if (this.#whole || !(error instanceof WebAssembly.RuntimeError)) return false;
+    this.#module = undefined;
+    this.#whole = true;
+    return true;
+  }
+
+  async #complete() {
+    if (this.#whole) return;
+    await WebAssembly.instantiate(await this.#source.rest(), { primary: this.#instance.exports });
+    this.#whole = true;
+  }
+
+  // Nothing can be done with the first part alone, so a new start has to restore only the time.
+  async #start(needsAll) {
+    const { script, first, rest, fonts, allFonts } = this.#source;
+    const loads = await Promise.all([script(), first(), (needsAll || this.#whole) && rest?.(), fonts()]);
+    const page = { cursor: (shape) => (this.#canvas.style.cursor = shape === 7 ? 'pointer' : '') };
+    const { module, instance } = await startProgram(loads[0], loads[1], { page });
+    if (loads[2]) await WebAssembly.instantiate(loads[2], { primary: instance.exports });
+    this.#instance = instance;
+    this.#whole = !rest || Boolean(loads[2]);
+    this.#hasAllFonts = !allFonts;
+    giveFonts(module, loads[3]);
+    this.#newCanvas(module);
+    if (!module._start()) throw new Error('This figure needs a browser with WebGL 2.');
+    module._prefer(true, matchMedia('(prefers-reduced-motion: reduce)').matches);
+    module._figure_colours(...this.#colours);
+    if (this.#opened) {
+      open(module, this.#opened);
+      module._figure_seek(this.state.time_us);
+      module._figure_play(this.state.playing);
+    }
+    this.#module = module;
+  }
+
+  #newCanvas(module) {
+    const canvas = document.createElement('canvas');
+    canvas.addEventListener('webglcontextlost', () => {
+      if (canvas !== this.#canvas) return;
+      this.#lost = true;
+      this.wake();
+    });
+    const program = {
+      pointerMove: (...place) => this.#module._pointer_move(...place),
+      pointerButton: (...button) => this.#module._pointer_button(...button),
+      fingerDrags: () => true, // unless the browser scrolls the article, see touch-action
+    };
+    const wake = () => {
+      if (!this.#whole) return;
+      this.#module?._wake();
+      this.wake();
+    };
+    const screen = { addSource() {}, wake, answer() {} };
+    new Pointers({ program, screen, canvas, queue: this.#queue, tapped() {} });
+    this.#holder.replaceChildren(canvas);
+    this.#canvas = module.specialHTMLTargets['#stage'] = canvas;
+    this.#size = '';
+    this.#lost = false;
+  }
+
+  // Browsers keep about 16 contexts, and take the oldest away for a new one. Returns false if it must wait.
+  #moveOn(now) {
+    if (now - this.#movedAt < moveAgainMs) return false;
+    this.#movedAt = now;
+    this.#newCanvas(this.#module);
+    this.#lost = !this.#module._figure_move();
+    return !this.#lost;
+  }
+
+  #draw(now) {
+    const { clientWidth: width, clientHeight: height } = this.#holder;
+    if (!this.#module || !this.#opened || !this.#visible || width < 1 || height < 1) return;
+    let due = true;
+    try {
+      this.#use((module) => {
+        if (this.#lost && !this.#moveOn(now)) return;
+        this.#fit(width, height);
+        const waits = this.#whole && this.#queue.feed();
+        const gapS = this.#last ? Math.min(Math.max(0.001, (now - this.#last) / 1000), longestGapS) : usualGapS;
+        due = module._draw(gapS) || waits;
+        this.pictures += 1;
+      });
+    } catch (error) {
+      if (this.#lacksRest(error)) this.call(() => {}).catch(this.#tell.failed);
+      else this.#tell.failed(error);
+      return;
+    }
+    this.#last = due ? now : 0;
+    if (due) this.wake();
+    if (this.state.lacks_letters && !this.#hasAllFonts) this.#loadAllFonts().catch(this.#tell.failed);
+    this.#tell.changed();
+  }
+
+  async #loadAllFonts() {
+    this.#hasAllFonts = true;
+    const fonts = await this.#source.allFonts();
+    await this.call((module) => {
+      giveFonts(module, fonts);
+      module._figure_renew_fonts();
+    }, true);
+  }
+
+  #fit(width, height) {
+    const size = [width, height, Math.round(width * devicePixelRatio), Math.round(height * devicePixelRatio)];
+    if (this.#size === size.join()) return;
+    this.#size = size.join();
+    [, , this.#canvas.width, this.#canvas.height] = size;
+    this.#module._resize(...size);
+  }
+}
+
+function open(module, { name, text, query, speed }) {
+  give(module, `${name}\n${query}\n${text}`);
+  demand(module, module._figure_open());
+  module._figure_speed(speed);
+}

@@ -1,0 +1,47 @@
+// Starts an instance of a program that em++ has made.
+
+/**
+ * @param {(settings: object) => Promise<any>} create em++'s function
+ * @param {WebAssembly.Module} binary
+ * @param {object} [settings] for em++'s module
+ * @returns {Promise<{ module: any, instance: WebAssembly.Instance }>}
+ */
+export function startProgram(create, binary, settings = {}) {
+  let /** @type {WebAssembly.Instance} */ instance;
+  return new Promise((resolve, reject) => {
+    create({
+      ...settings,
+      instantiateWasm(imports, receive) {
+        WebAssembly.instantiate(binary, imports).then((made) => receive((instance = made), binary)).catch(reject);
+        return {};
+      },
+    }).then((module) => resolve({ module, instance }), reject);
+  });
+}
+
+// Puts a text or bytes where the program's next call reads it.
+export function give(module, given) {
+  const bytes = typeof given === 'string' ? new TextEncoder().encode(given) : given;
+  const at = module._text_in(bytes.length); // may replace HEAPU8
+  module.HEAPU8.set(bytes, at);
+}
+
+// Throws if the program has answered with an error message.
+export function demand(module, answer) {
+  const refusal = module.UTF8ToString(answer);
+  if (refusal) throw new Error(refusal);
+}
+
+export function giveFonts(module, fonts) {
+  give(module, fonts);
+  if (!module._figure_fonts()) throw new Error('The fonts of the figure are damaged. Reload the page.');
+}
+
+// Returns a function that calls `load` once and shares its result. After a failure it tries again.
+export function once(load) {
+  let loading;
+  return () => (loading ??= load().catch((error) => {
+    loading = undefined;
+    throw error;
+  }));
+}

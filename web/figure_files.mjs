@@ -1,0 +1,46 @@
+// The figure's files, for the site (assemble.mjs) and for the npm package (npm/pack.mjs).
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { bare, bundle } from './bundle.mjs';
+
+const web = fileURLToPath(new URL('.', import.meta.url));
+const read = (path) => readFileSync(join(web, path), 'utf8');
+
+// Joins a module of web/ with all that it imports. `build`: what the module figure/build.mjs exports.
+export function bundleOf(main, build = {}) {
+  const made = Object.entries({ styles: bare(read('figure/figure.css')), ...build })
+    .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`).join('');
+  return bundle((path) => (path === 'figure/build.mjs' ? made : read(path)), main);
+}
+
+// The script that em++ has written for a program, up to the end of the function that starts it.
+export function scriptOf(folder, name) {
+  const text = readFileSync(join(folder, `${name}.js`), 'utf8');
+  return withoutUnused(text.replace(/\nif \(typeof exports === 'object'[^]*$/, '\n'));
+}
+
+// A quick link leaves all of em++'s helpers in the script. Drops the outermost functions that nothing names.
+function withoutUnused(script) {
+  const code = bare(script);
+  const uses = new Map();
+  for (const [word] of code.matchAll(/[\w$]+/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
+  const outermost = /^function (\w+)\([^)\n]*\) \{\n(?:[ \t].*\n|\n)*\}\n/gm;
+  const shorter = script.replace(outermost, (whole, name) => (uses.get(name) === 1 ? '' : whole));
+  return shorter === script ? code : withoutUnused(shorter);
+}
+
+// The fonts as web/figure_fonts.cpp reads them. `plain` is missing if the build does not cut fonts down.
+export function fontsOf(folder) {
+  const [all, plain] = readFileSync(join(folder, 'figure_fonts.txt'), 'utf8').trim().split('\n').map((line) =>
+    Buffer.concat(line.split(';').map((path) => readFileSync(path)).flatMap((face) =>
+      [new Uint8Array(Uint32Array.of(face.length).buffer), face])));
+  return { all, plain };
+}
+
+// Returns name -> JSON.
+export function builtInScenarios(folder) {
+  const names = readdirSync(folder).sort().filter((name) => name.endsWith('.json') && name !== 'schema.json');
+  return new Map(names.map((name) => [name.replace('.json', ''), readFileSync(join(folder, name), 'utf8')]));
+}

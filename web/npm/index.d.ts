@@ -1,0 +1,83 @@
+// Types of "raftarium". Times are virtual microseconds.
+
+import type { Action } from './action.js';
+
+export type { Action };
+
+/** The name of a built-in scenario, a link with "#s=", a scenario file as text, or the same as an object. */
+export type Scenario = string | object;
+
+/** As in `raftarium export --format events`. Further fields depend on `kind`. */
+export interface WorldEvent {
+  event: number;
+  time_us: number;
+  kind: string;
+  node?: number;
+  peer?: number;
+  term?: number;
+  [field: string]: unknown;
+}
+
+export interface Member {
+  /** 1 for "S1". */
+  id: number;
+  process: 'running' | 'paused' | 'crashed';
+  role: string;
+  term: number;
+  /** 0 if it knows none. */
+  leader: number;
+  vote: number;
+  commit: number;
+  applied: number;
+  last: number;
+  /** At most the last 160 entries. */
+  log: { term: number; index: number; text: string; committed: boolean }[];
+  /** "x=1", at most 200. */
+  store: string[];
+  [field: string]: unknown;
+}
+
+export interface State {
+  title: string;
+  time_us: number;
+  event: number;
+  digest: string;
+  members: Member[];
+  /** Groups of members that reach each other. */
+  islands: number[][];
+  messages: { id: number; type: string; from: number; to: number; term: number }[];
+  requests: { id: number; text: string; state: string; open: boolean }[];
+  properties: { name: string; holds: boolean }[];
+  /** Violations of Raft's promises. */
+  broken: { property: string; why: string; time_us: number }[];
+  /** At most the last 80 lines. */
+  story: { time_us: number; what: string; why: string }[];
+  [field: string]: unknown;
+}
+
+/** A simulated cluster. The same scenario and the same acts give the same events, here and in the native programs. */
+export class World {
+  private constructor();
+  /** Rejects with the line and the field of each mistake. */
+  static create(scenario: Scenario): Promise<World>;
+  readonly nowUs: number;
+  /** The end of the scenario. Time can go on after it, up to one hour. */
+  readonly endUs: number;
+  /** Goes on to the next event. */
+  step(): void;
+  /** Runs to this time, or to the scenario's end. A time in the past changes nothing. */
+  runUntil(timeUs?: number): boolean;
+  /** Runs until a predicate holds, such as "leaders == 1". Returns false after `withinUs` (60 s) without it. */
+  runUntil(predicate: string, withinUs?: number): boolean;
+  /** Acts now. Throws if the action has a mistake or makes no sense. */
+  act(action: Action): void;
+  /** Everything that happened from this time on. Each call plays the world again from its start. */
+  events(fromUs?: number): WorldEvent[];
+  state(): State;
+  /** A number over everything that happened, in hexadecimal, as `raftarium run` prints it. */
+  digest(): string;
+  /** A scenario file that repeats this world. Drop it on the page to watch it. */
+  session(): string;
+  /** Frees its memory now, and not when it is collected. */
+  dispose(): void;
+}

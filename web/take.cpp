@@ -1,0 +1,106 @@
+// The program that draws pictures and films for the page's dialog (take/), on a canvas of its own. Texts arrive in
+// text_in(). Functions that return a text return an error message, or an empty text, unless they say otherwise.
+
+#include <emscripten/emscripten.h>
+
+#include <optional>
+#include <string>
+
+#include "viz/actions/playback.h"
+#include "viz/drawing/json_writer.h"
+#include "viz/film/gif.h"
+#include "web/surface.h"
+
+namespace {
+
+using raftarium::web::surface;
+using raftarium::web::text_out;
+namespace viz = raftarium::viz;
+
+struct Studio {
+  viz::Fonts fonts;
+  raftarium::lab::Scenario scenario;
+  std::optional<viz::Camera> camera;
+  std::optional<viz::GifFilm> gif;
+};
+
+Studio& studio() {
+  static Studio the_studio;
+  return the_studio;
+}
+
+void render(ImDrawData& data, viz::Rgb ground, viz::Pixels* pixels) {
+  surface().renderer.draw(data, ground);
+  if (pixels == nullptr) return;
+  const viz::Camera& camera = *studio().camera;
+  glReadPixels(0, 0, camera.pixel_width(), camera.pixel_height(), GL_RGBA, GL_UNSIGNED_BYTE,
+               pixels->data());
+}
+
+}  // namespace
+
+extern "C" {
+
+// Returns false without WebGL 2.
+EMSCRIPTEN_KEEPALIVE bool start() {
+  if (!surface().create(false)) return false;
+  studio().fonts = viz::load_fonts();
+  return true;
+}
+
+// Returns {"motif": [[VALUE, LABEL], ...], "speed": the same}.
+EMSCRIPTEN_KEEPALIVE const char* take_choices() {
+  viz::JsonWriter json;
+  json.open('{').key("motif").open('[');
+  for (const viz::Motif& motif : viz::kMotifs)
+    json.open('[').value(motif.name).value(motif.label).close(']');
+  json.close(']').key("speed").open('[');
+  for (const viz::Speed& speed : viz::kSpeeds)
+    json.open('[').value(speed.factor).value(speed.name).close(']');
+  return text_out(json.close(']').close('}').text());
+}
+
+EMSCRIPTEN_KEEPALIVE const char* take_open() {
+  auto scenario = raftarium::lab::parse_scenario("session", surface().in);
+  if (scenario) studio().scenario = std::move(scenario).value();
+  return text_out(scenario ? "" : scenario.error().message);
+}
+
+// Sets the fields of viz::Take. text_in() has a line with the motif, and the view.
+// REQUIRES: take_open() has succeeded.
+EMSCRIPTEN_KEEPALIVE const char* take_set(int width, int height, int scale, double from_us, double to_us,
+                                          double speed, int rate, bool captions, bool dark) {
+  const std::size_t line = surface().in.find('\n');
+  const viz::Take take{surface().in.substr(0, line),
+                       surface().in.substr(line + 1),
+                       width,
+                       height,
+                       scale,
+                       static_cast<std::int64_t>(from_us),
+                       static_cast<std::int64_t>(to_us),
+                       speed,
+                       rate,
+                       captions,
+                       dark};
+  if (const raftarium::base::Status valid = check(take); !valid) return text_out(valid.error().message);
+  studio().gif.reset();
+  studio().camera.emplace(studio().fonts, studio().scenario, take, render);
+  return "";
+}
+
+// REQUIRES for the following: take_set() has succeeded.
+EMSCRIPTEN_KEEPALIVE int take_pictures() { return studio().camera->take().pictures(); }
+EMSCRIPTEN_KEEPALIVE void take_show(int picture) { studio().camera->show(picture); }
+// Returns the file.
+EMSCRIPTEN_KEEPALIVE const char* take_svg() { return text_out(studio().camera->svg(0)); }
+
+// Returns how often to call gif_advance().
+EMSCRIPTEN_KEEPALIVE int gif_begin() { return studio().gif.emplace(*studio().camera).steps(); }
+EMSCRIPTEN_KEEPALIVE const char* gif_advance() {
+  const raftarium::base::Status done = studio().gif->advance();
+  return text_out(done ? "" : done.error().message);
+}
+EMSCRIPTEN_KEEPALIVE const char* gif_bytes() { return studio().gif->bytes().data(); }
+EMSCRIPTEN_KEEPALIVE std::size_t gif_size() { return studio().gif->bytes().size(); }
+
+}  // extern "C"

@@ -1,0 +1,134 @@
+// The dialog "Picture or film". web/take.cpp draws, on a canvas that is also the preview.
+/* global createTake */
+
+import { demand, give, startProgram } from '../figure/start.mjs';
+import { button, element, showDialog, status } from './parts.mjs';
+import { encodeWebm } from './webm.mjs';
+
+const rate = 20; // pictures per second
+const usualUs = 1e6;
+const sizes = ['640x360', '800x450', '800x600', '1280x720', '1920x1080'];
+
+// `make` returns the file.
+const formats = {
+  png: {
+    label: 'Picture (PNG)',
+    scale: 2,
+    make: ({ module, canvas }) => new Promise((made) => (module._take_show(0), canvas.toBlob(made))),
+  },
+  svg: { label: 'Drawing (SVG)', make: ({ module }) => module.UTF8ToString(module._take_svg()) },
+  gif: {
+    label: 'Film (GIF)',
+    moves: true,
+    async make({ module, progress }) {
+      for (let step = 0, steps = module._gif_begin(); step < steps; step += 1) {
+        demand(module, module._gif_advance());
+        await progress(step / steps);
+      }
+      return module.HEAPU8.slice(module._gif_bytes(), module._gif_bytes() + module._gif_size());
+    },
+  },
+  webm: {
+    label: 'Film (WebM)',
+    moves: true,
+    make: ({ module, canvas, progress }) =>
+      encodeWebm(canvas, { pictures: module._take_pictures(), rate, show: module._take_show, progress }),
+  },
+};
+
+function fieldsFor(choices, nowUs) {
+  const select = (options, value) => Object.assign(element('select', {},
+    ...options.map(([one, label]) => element('option', { value: one }, label))), { value });
+  const seconds = (us) => element('input', { type: 'number', min: 0, step: 'any', value: us / 1e6 });
+  return {
+    motif: ['Show', select(choices.motif, 'stage')],
+    format: ['As', select(Object.entries(formats).map(([name, { label }]) => [name, label]), 'png')],
+    size: ['Size', select(sizes.map((size) => [size, size.replace('x', ' × ')]), '800x450')],
+    captions: ['Captions', select([['story', 'The story'], ['', 'None']], 'story')],
+    at: ['At second', seconds(nowUs)],
+    from: ['From second', seconds(Math.max(0, nowUs - usualUs))],
+    to: ['To second', seconds(Math.max(nowUs, usualUs))],
+    speed: ['Speed', select(choices.speed, 0.2)],
+  };
+}
+
+/**
+ * @param {string} name as viz::Host::film gets them
+ * @param {string} session
+ * @param {string} moment
+ * @param {{ dark: boolean, download: (name: string, content: any) => void }} page
+ */
+export async function showFilm(name, session, moment, { dark, download }) {
+  const binary = await window.raftariumFetch(new URL('take.wasm', import.meta.url).href).module;
+  const { module } = await startProgram(createTake, binary);
+  const canvas = (module.specialHTMLTargets['#stage'] = element('canvas', { ariaLabel: 'Preview' }));
+  if (!module._start()) throw new Error('The browser has no graphics left for a picture.');
+  give(module, session);
+  demand(module, module._take_open());
+  const choices = JSON.parse(module.UTF8ToString(module._take_choices()));
+  const fields = fieldsFor(choices, Number(new URLSearchParams(moment).get('t')));
+  const value = (field) => fields[field][1].value;
+  const labels = Object.entries(fields).map(([field, [label, input]]) =>
+    element('label', {}, label, Object.assign(input, { name: field })));
+  const told = status();
+  const bar = element('progress', { hidden: true, ariaLabel: 'Progress' });
+  let making = false;
+
+  // Gives the fields to the program. Returns the format, or undefined if a field is wrong.
+  function preview() {
+    const format = formats[value('format')];
+    for (const field of ['at', 'from', 'to', 'speed']) {
+      fields[field][1].parentElement.hidden = (field === 'at') === Boolean(format.moves);
+    }
+    const [width, height] = value('size').split('x').map(Number);
+    const scale = format.scale ?? 1;
+    const times = (format.moves ? ['from', 'to'] : ['at', 'at']).map((field) => Math.round(value(field) * 1e6));
+    give(module, `${value('motif')}\n${moment}`);
+    told.textContent = module.UTF8ToString(
+      module._take_set(width, height, scale, ...times, Number(value('speed')), rate, value('captions') !== '', dark));
+    if (told.textContent) return undefined;
+    Object.assign(canvas, { width: width * scale, height: height * scale });
+    module._take_show(0);
+    const length = format.moves ? `, ${(module._take_pictures() / rate).toFixed(1)} seconds` : '';
+    told.textContent = `${canvas.width} × ${canvas.height} pixels${length}`;
+    return format;
+  }
+
+  let restedAt = 0;
+  async function progress(share) {
+    if (performance.now() - restedAt < 100) return;
+    bar.value = share;
+    await new Promise((later) => setTimeout(later));
+    restedAt = performance.now();
+    if (!making || !dialog.open) throw new Error('Cancelled.');
+  }
+
+  function setMaking(now) {
+    making = now;
+    cancel.hidden = bar.hidden = !now;
+    for (const control of [save, ...Object.values(fields).map(([, input]) => input)]) control.disabled = now;
+    (now ? cancel : save).focus();
+  }
+
+  async function make() {
+    const format = preview();
+    if (!format) return;
+    setMaking(true);
+    try {
+      const file = `${name}.${value('format')}`;
+      const content = await format.make({ module, canvas, progress });
+      if (canvas.getContext('webgl2').isContextLost()) throw new Error('The browser has stopped the graphics.');
+      download(file, content);
+      told.textContent = `Saved ${file} to the downloads.`;
+    } catch (error) {
+      told.textContent = error.message;
+    }
+    setMaking(false);
+  }
+
+  const save = button('Save', make);
+  const cancel = Object.assign(button('Cancel', () => (making = false)), { hidden: true });
+  const dialog = showDialog('Picture or film', [save, cancel], canvas,
+    element('div', { className: 'fields', onchange: preview }, ...labels), told, bar);
+  preview();
+}
