@@ -156,7 +156,7 @@ def a_film_is_saved(desktop, memory):
     desktop.until("the film is saved", lambda s: "film.saved" in s["regions"])
     desktop.picture(memory["pictures"], "desktop_film")
     (film,) = desktop.folder.glob("*.gif")
-    if not film.read_bytes().startswith(b"GIF89a\x20\x03\xc2\x01"):  # 800 by 450
+    if not film.read_bytes().startswith(b"GIF89a\x20\x03\x6c\x02"):  # 800 by 620
         raise Failed(f"{film} is no GIF of the usual size")
     desktop.click("film.back")
     desktop.until("the cluster", lambda s: "export" in s["regions"])

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { host } from './hosts.mjs';
 
 export const name = 'figure';
@@ -87,7 +88,8 @@ export const tests = {
     // Only the published page is split and compressed.
     const version = readdirSync(tools.folder).find((entry) => /^[0-9a-f]{16}$/.test(entry));
     if (readdirSync(join(tools.folder, version)).includes('figure.rest.wasm')) {
-      const bytes = sent.reduce((sum, [, length]) => sum + length, 0);
+      const once = new Map([...sent].reverse()); // the second frame has loaded its page too
+      const bytes = [...once.values()].reduce((sum, length) => sum + length, 0);
       console.log(`       a figure has moved after ${bytes} bytes`);
       assert.ok(bytes < mostBytes, JSON.stringify(sent));
     }
@@ -168,12 +170,14 @@ export const tests = {
 // Pictures of each figure, wide and narrow, for people to look at.
 export async function pictureArticle(browser, origin, title) {
   for (const width of [1280, 390]) {
-    const page = await browser.newPage({ viewport: { width, height: 844 }, colorScheme: width > 600 ? 'light' : 'dark' });
+    const colorScheme = width > 600 ? 'light' : 'dark';
+    const page = await browser.newPage({ viewport: { width, height: 844 }, colorScheme });
     await page.goto(`${origin}article.html`);
     for (const id of ['one', 'two', 'three', 'four']) {
       const frame = await figureOf(page, id);
       assert.notEqual((await drawn(frame)).moment, '');
-      await page.screenshot({ path: new URL(`../../build/pictures/article-${title}-${width}-${id}.png`, import.meta.url).pathname });
+      const file = new URL(`../../build/pictures/article-${title}-${width}-${id}.png`, import.meta.url);
+      await page.screenshot({ path: fileURLToPath(file) });
     }
     await page.close();
   }

@@ -16,7 +16,8 @@ const writer = fileURLToPath(new URL('../../web/release.mjs', import.meta.url));
 
 const inFolder = (test) => async (tools) => {
   const out = mkdtempSync(join(tmpdir(), 'raftarium-release-'));
-  const release = () => spawnSync(process.execPath, [writer, '--page', tools.folder, '--out', out], { encoding: 'utf8' });
+  const release = () =>
+    spawnSync(process.execPath, [writer, '--page', tools.folder, '--out', out], { encoding: 'utf8' });
   await test(tools, out, release).finally(() => rmSync(out, { recursive: true }));
 };
 

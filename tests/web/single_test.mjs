@@ -32,6 +32,9 @@ export const tests = {
     await lab.click('more.search');
     await lab.click('card.choice.1');
     await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
+    await lab.click('more');
+    await lab.click('more.export.film');
+    await page.getByText('1600 × 900 pixels').waitFor();
     await page.goto(`${pathToFileURL(file)}?exercise=split_vote`);
     await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
     await drop({ page }, logs);

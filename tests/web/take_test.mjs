@@ -71,6 +71,9 @@ export const tests = {
     await picture(lab, 'film-dialog');
     await dialog.getByRole('button', { name: 'Close' }).click();
     assert.equal((await lab.frame()).time_us, 2_800_000);
+    await lab.click('export');
+    await lab.click('exports.film');
+    await dialog.getByText('1600 × 900 pixels').waitFor();
   },
 
   'sharing offers the lines for an article, which show the same moment': async ({ open, picture }) => {

@@ -40,6 +40,8 @@ class FilmDialog : public Guest {
               "Picture or film");
     draw_choices(ui, rest);
     take_.dark = ui.theme().dark;
+    const Motif& motif = *motif_named(take_.motif);
+    take_.height = motif.stage && motif.panel ? 620 : Take().height;
     const base::Status valid = read_times();
     draw_progress(ui, next_row(ui, rest, ""), valid);
     if (valid) draw_preview(ui, rest.inset(0, 8));
@@ -153,6 +155,7 @@ class FilmDialog : public Guest {
     words.insert(words.end(), {"--select", take_.view, "--speed", std::to_string(take_.speed)});
     words.insert(words.end(), {format_->moves ? "--from" : "--at", seconds(take_.from_us)});
     if (format_->moves) words.insert(words.end(), {"--to", seconds(take_.to_us)});
+    words.insert(words.end(), {"--size", std::to_string(take_.width) + "x" + std::to_string(take_.height)});
     if (take_.captions) words.emplace_back("--captions");
     if (!take_.dark) words.emplace_back("--light");
     auto started = HelperProcess::start(std::move(words), true);

@@ -52,6 +52,17 @@ function fieldsFor(choices, nowUs) {
   };
 }
 
+// Kept for the next dialog, because a browser with too many contexts takes the laboratory's away.
+let studio;
+
+async function startStudio() {
+  const binary = await window.raftariumFetch(new URL('take.wasm', import.meta.url).href).module;
+  const { module } = await startProgram(createTake, binary);
+  const canvas = (module.specialHTMLTargets['#stage'] = element('canvas', { ariaLabel: 'Preview' }));
+  if (!module._start()) throw new Error('The browser has no graphics left for a picture.');
+  return { module, canvas };
+}
+
 /**
  * @param {string} name as viz::Host::film gets them
  * @param {string} session
@@ -59,10 +70,8 @@ function fieldsFor(choices, nowUs) {
  * @param {{ dark: boolean, download: (name: string, content: any) => void }} page
  */
 export async function showFilm(name, session, moment, { dark, download }) {
-  const binary = await window.raftariumFetch(new URL('take.wasm', import.meta.url).href).module;
-  const { module } = await startProgram(createTake, binary);
-  const canvas = (module.specialHTMLTargets['#stage'] = element('canvas', { ariaLabel: 'Preview' }));
-  if (!module._start()) throw new Error('The browser has no graphics left for a picture.');
+  if (!studio || studio.canvas.getContext('webgl2').isContextLost()) studio = await startStudio();
+  const { module, canvas } = studio;
   give(module, session);
   demand(module, module._take_open());
   const choices = JSON.parse(module.UTF8ToString(module._take_choices()));
