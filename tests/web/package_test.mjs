@@ -77,11 +77,14 @@ if (process.env.RAFTARIUM_LONG) {
   tests['the element works with Vite, built and while developing'] = async (tools) => {
     const cwd = installed(tools.folder);
     run(cwd, 'npm', 'install', '--no-audit', '--no-fund', '--ignore-scripts', 'vite@6');
+    // As in a project of its own: in the checkout, Vite would take the launcher for the package.
+    const before = process.cwd();
+    process.chdir(cwd);
     const { build, createServer } = await import(pathToFileURL(join(cwd, 'node_modules/vite/dist/node/index.js')).href);
     const settings = { root: join(cwd, 'bundled'), logLevel: 'error' };
     await build(settings);
     await playsFrom(tools, join(cwd, 'bundled/dist'));
     const server = await (await createServer({ ...settings, server: { host: '127.0.0.1' } })).listen();
-    await plays(tools, server.resolvedUrls.local[0]).finally(() => server.close());
+    await plays(tools, server.resolvedUrls.local[0]).finally(() => (process.chdir(before), server.close()));
   };
 }
