@@ -71,7 +71,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Swap: {
       const sim::Request& request = world.requests().back();
       return {text("A client asks ", name(request.at), " to ", request_text(request), "."),
-              command.node == raft::kNone ? "It believes that this is the leader." : ""};
+              command.node == raft::kNone ? "The client believes that this server leads." : ""};
     }
     case Kind::Load:
       return {command.load.open

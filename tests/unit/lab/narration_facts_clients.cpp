@@ -77,7 +77,7 @@ constexpr Sentence kClients[] = {
        return s.after.requests().size() == s.before.requests().size() + 1 && request.at == s.who() &&
               request.attempts == 1;
      }},
-    {"It believes that this is the leader.",
+    {"The client believes that this server leads.",
      [](const Said& s) { return s.after.requests().back().target == raft::kNone; }},
     {"The client tries {*} again at {S}.",
      [](const Said& s) {
