@@ -66,6 +66,7 @@ class LogsPicture : public raftarium::web::Picture {
     if (wish_.moves) wake();
     ++pictures_;
   }
+  viz::Ui* ui() override { return &ui_; }
   void has_drawn() override {
     if (!told_.empty()) page_tell(std::exchange(told_, {}).c_str());
     if (wish_.scenario) {

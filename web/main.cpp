@@ -51,6 +51,7 @@ class Laboratory : public raftarium::web::Picture {
   const viz::Regions& regions() const override { return app.regions(); }
   const viz::Regions& text_fields() const override { return app.text_fields(); }
   std::string frame_json() const override { return app.frame_json(); }
+  viz::Ui* ui() override { return &app.ui(); }
 
   App app;
 
@@ -140,6 +141,8 @@ EMSCRIPTEN_KEEPALIVE void seek(double time_us) { app().seek(static_cast<std::int
 EMSCRIPTEN_KEEPALIVE void play(bool playing) { app().set_playing(playing); }
 EMSCRIPTEN_KEEPALIVE void set_nonstop() { app().set_nonstop(); }
 EMSCRIPTEN_KEEPALIVE void present() { app().present(); }
+EMSCRIPTEN_KEEPALIVE void greet() { app().greet(); }
+EMSCRIPTEN_KEEPALIVE void save_work() { app().save_work(); }
 
 // The search that page_search() has begun reports text_in().
 EMSCRIPTEN_KEEPALIVE void searched(bool done) { app().searched(surface().in, done); }

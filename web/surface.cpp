@@ -157,6 +157,26 @@ EMSCRIPTEN_KEEPALIVE void renew_graphics() {
   wake();
 }
 
+// The listing of the last picture (viz/drawing/listing.h). It has texts from the picture after the first call on.
+EMSCRIPTEN_KEEPALIVE const char* listing() {
+  raftarium::viz::Ui* ui = web::surface().picture->ui();
+  if (ui == nullptr) return "[]";
+  ui->set_reads(true);
+  return web::text_out(ui->listing().json(ui->focus()));
+}
+
+// Uses the element whose id is the first `id_bytes` of text_in(). `how`: 0 focuses it, 1 presses it, 2 writes the rest
+// of text_in() into it.
+EMSCRIPTEN_KEEPALIVE void use(int id_bytes, int how) {
+  raftarium::viz::Ui* ui = web::surface().picture->ui();
+  if (ui == nullptr) return;
+  const std::string_view in = web::surface().in;
+  const std::string_view id = in.substr(0, static_cast<std::size_t>(id_bytes));
+  if (how == 0) ui->focus_on(id);
+  if (how == 1) ui->press(id);
+  if (how == 2) ui->write(id, in.substr(id.size()));
+}
+
 EMSCRIPTEN_KEEPALIVE const char* frame_json() {
   return web::text_out(web::surface().picture->frame_json());
 }

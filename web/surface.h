@@ -33,6 +33,7 @@ class Picture {
   virtual const viz::Regions& regions() const = 0;
   virtual const viz::Regions& text_fields() const = 0;
   virtual std::string frame_json() const = 0;
+  virtual viz::Ui* ui() { return nullptr; }  // null: the page has no elements beside this picture
 };
 
 struct Surface {

@@ -5,13 +5,10 @@
 #include <utility>
 
 #include "classroom/library.h"
-#include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
 
 namespace {
-
-constexpr sim::TimeUs kPatienceUs = 60'000'000;  // virtual time limit for one step
 
 // Follows a lesson step by step in a world of its own.
 class Follower {
@@ -69,12 +66,10 @@ class Follower {
 
   bool reach() {
     if (step_->goal) {
-      const sim::TimeUs from_us = timeline_->now_us();
-      while (!step_->goal->holds(timeline_->world())) {
-        if (timeline_->now_us() > from_us + kPatienceUs)
-          return fail("its goal is never reached: " + step_->goal->text());
-        timeline_->run_until(std::max(timeline_->now_us(), timeline_->world().next_due_us()));
-      }
+      const StepRun run = run_step(*timeline_, *step_);
+      if (!run.reached) return fail("its goal is never reached: " + step_->goal->text());
+      if (run.stops.size() < step_->stops.size())
+        fail("its stop does not come before the goal: " + step_->stops[run.stops.size()].when.text());
     }
     if (step_->answers.empty()) return true;
     const auto right = std::count_if(step_->answers.begin(), step_->answers.end(), [&](const auto& answer) {
@@ -91,6 +86,24 @@ class Follower {
 };
 
 }  // namespace
+
+StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, sim::TimeUs patience_us) {
+  StepRun run;
+  const sim::TimeUs until_us = timeline.now_us() + patience_us;
+  while (true) {
+    run.end = timeline.instant();
+    const std::size_t stop = run.stops.size();
+    if (stop < step.stops.size() && step.stops[stop].when.holds(timeline.world()))
+      run.stops.push_back(run.end);
+    run.reached = !step.goal || step.goal->holds(timeline.world());
+    if (run.reached || run.end.time_us >= until_us) return run;
+    const std::uint64_t steps = timeline.world().steps();
+    timeline.run_until(std::clamp(timeline.world().next_due_us(), run.end.time_us, until_us));
+    // A recording holds back the events that are due at its very end.
+    if (timeline.world().steps() == steps && timeline.now_us() == run.end.time_us)
+      timeline.run_until(run.end.time_us + 1);
+  }
+}
 
 std::vector<std::string> check(const lab::Lesson& lesson) { return Follower(lesson).follow(); }
 

@@ -5,11 +5,23 @@
 #include <vector>
 
 #include "lab/scenario/lesson.h"
+#include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
 
-// Returns one line per problem: an action that is refused, a goal that is never reached or was reached before, a
-// question without exactly one right answer, or an unknown scenario.
+inline constexpr sim::TimeUs kStepPatienceUs = 60'000'000;  // virtual time limit for one step
+
+struct StepRun {
+  std::vector<lab::Instant> stops;  // those that came
+  lab::Instant end;
+  bool reached = false;
+};
+// Lets time run until the step's goal is reached, or for `patience_us`. REQUIRES: the step's acts are done.
+StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step,
+                 sim::TimeUs patience_us = kStepPatienceUs);
+
+// Returns one line per problem: an action that is refused, a goal that is never reached or was reached before, a stop
+// that does not come, a question without exactly one right answer, or an unknown scenario.
 std::vector<std::string> check(const lab::Lesson& lesson);
 
 // One step of a lesson, played after all those before it.

@@ -14,7 +14,6 @@ import rules
 from source import CPP, Finding, is_code, line_at, read_tree
 
 MORE = {
-    ("texts", "assets/lessons"): 12,
     ("texts", "assets/scenarios"): 1,  # the title of another scenario
     ("texts", "viz"): 1,  # the button "Somebody else is here"
 }

@@ -41,7 +41,7 @@ def grade(texts, terms):
 def prose(markdown):
     """Returns a lesson's text, including the texts in its blocks."""
     blocks = re.findall(r"```\w*\n(.*?)```", markdown, re.S)
-    said = [text for block in blocks for text in re.findall(r'"(?:ask|says|why)": "((?:[^"\\]|\\.)*)"', block)]
+    said = [text for block in blocks for text in re.findall(r'"(?:ask|says?|why)": "((?:[^"\\]|\\.)*)"', block)]
     return re.sub(r"```.*?```|^#.*?$|[*`]", "", markdown, flags=re.S | re.M).split("\n\n") + said
 
 

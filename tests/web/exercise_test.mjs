@@ -119,6 +119,18 @@ export const tests = {
     await student.until('the way back leads to it', ({ view }) => view.card?.title === 'Who can count to four?');
   },
 
+  'a browser that forgets its storage says so with the first work, and offers the file': async ({ context, origin,
+    lab }) => {
+    const watched = await context();
+    await watched.context.addInitScript(() => Object.defineProperty(navigator, 'vendor', { value: 'Apple Computer' }));
+    const page = await lab(watched, origin, '?exercise=longest_log');
+    await page.click('hand_in.nobody');
+    await page.click('card.choice.0');
+    await page.page.getByRole('alert').getByText('after seven days').waitFor();
+    await page.page.getByRole('button', { name: 'Keep a file' }).click();
+    await page.until('the hand-in', ({ regions }) => regions.hand_in);
+  },
+
   'several tasks are opened at once, and a link inside a text': async ({ open }) => {
     const lab = await open('?scenario=first_election&t=600000&paused');
     await drop(lab, [

@@ -21,4 +21,13 @@ export const tests = {
     await lab.open();
     assert.notEqual((await lab.view()).card?.title, card.title);
   },
+
+  'a link to a moment says where that is, and leads to the first lesson': async ({ context, origin, lab }) => {
+    const page = await lab(await context(small), origin);
+    await page.open('?scenario=first_election&t=900000', { stops: true });
+    await page.until('the card', ({ view }) => view.card?.button === 'Play' && !view.playing);
+    await page.told('leads. What happens next?');
+    await page.click('card.hint');
+    await page.until('the lesson', ({ view }) => view.scenario === 'first_steps');
+  },
 };

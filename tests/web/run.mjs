@@ -9,6 +9,7 @@ import { fileURLToPath } from 'node:url';
 import { serve } from '../../web/serve.mjs';
 import { launch, watchedContext } from './browser.mjs';
 import { Lab } from './lab.mjs';
+import * as beside from './beside_test.mjs';
 import * as cluster from './cluster_test.mjs';
 import * as exercise from './exercise_test.mjs';
 import * as figure from './figure_test.mjs';
@@ -35,7 +36,7 @@ import * as visit from './visit_test.mjs';
 
 const suites = [
   visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
-  search, single, offline, figure, take, npm, release, firefox,
+  search, beside, single, offline, figure, take, npm, release, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test

@@ -70,6 +70,9 @@ export const tests = {
     await page.page.evaluate(fill);
     await crash(1);
     await page.until('it says so', isTold);
+    const coming = page.page.waitForEvent('download');
+    await page.page.getByRole('button', { name: 'Keep a file' }).click();
+    assert.match((await coming).suggestedFilename(), /^first_election.*json$/);
     await page.page.evaluate(() => localStorage.clear());
     await crash(2);
     await page.until('it is kept', () => localStorage.getItem('raftarium.session 1') !== null);

@@ -29,7 +29,7 @@ export async function offersNoFile(lab, link) {
   await sheet(lab).waitFor();
   assert.match(await lab.page.getByRole('textbox', { name: 'Link' }).inputValue(), link);
   assert.equal(await lab.page.getByRole('button', { name: 'Save a file' }).isVisible(), false);
-  await lab.page.getByRole('button', { name: 'Close' }).click();
+  await sheet(lab).getByRole('button', { name: 'Close' }).click();
 }
 
 const copied = (lab) => lab.page.waitForFunction(() => window.copied).then((text) => text.jsonValue());
@@ -131,7 +131,7 @@ export const tests = {
     const link = await copied(page);
     assert.ok(link.length > 2000);
     await sheet(page).getByText(`The link is copied. It has ${link.length.toLocaleString('en')} characters`).waitFor();
-    await page.page.getByRole('button', { name: 'Close' }).click();
+    await sheet(page).getByRole('button', { name: 'Close' }).click();
     assert.equal(await sheet(page).isVisible(), false);
     await page.press('Home');
     await page.until('it stands at the beginning', ({ frame }) => frame.event === 0);

@@ -59,7 +59,7 @@ export const tests = {
       reader.evaluate(decoded, { bytes: (await save(ending)).toString('base64'), type });
     await field('size').selectOption('640x360');
     assert.deepEqual(await read('png', 'image/png'), { width: 1280, height: 720, length: 1, isDrawn: true });
-    assert.match(String(await save('svg')), />partition \{1,2\} \| \{3,4,5\}<\/text>/);
+    assert.match(String(await save('svg')), />S1 S2 \| S3 S4 S5<\/text>/);
 
     await field('format').selectOption('gif');
     await field('from').fill('3');

@@ -52,6 +52,11 @@ struct Card {
   std::string back{};      // label of the back button; empty: no button
   std::string whose{};     // the id of the student whose work this is; may be empty
   std::string leave{};     // label of the button to leave; empty: no button
+  bool busy = false;       // the main button waits for time, and cannot be pressed
+  std::string line{};      // one line about this moment, shown on the stage; may be empty
+  // How the buttons of successive cards stay in place in a wide window. Slide: all cards have the same height. Task:
+  // the buttons are above the text.
+  enum class Shape : std::uint8_t { Free, Slide, Task } shape = Shape::Free;
 };
 
 struct Chrome {
@@ -61,6 +66,7 @@ struct Chrome {
   bool can_export = false;
   bool can_choose_files = false;
   bool can_search = false;  // "Break this"
+  bool can_ask = false;     // about the present moment
   bool slow_motion = true;  // at elections, crashes and violations
   std::uint32_t breakpoints = kStopAtMoment;
   std::string scenario;

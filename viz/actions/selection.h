@@ -167,13 +167,17 @@ struct Selection {
   std::map<std::uint64_t, Vec2> placed;  // members moved by hand, as shares of the stage
   StageView stage;
   bool presenting =
-      false;           // for a lecture hall: enlarged, and a presenter's remote goes from moment to moment
-  bool blank = false;  // the window is black until the next key
-  bool signs = true;   // the stage shows its legend and each member's numbers
-  bool led = false;    // a lesson leads the user
-  bool plain = false;  // the lesson has not explained the signs yet: words replace some of them
-  bool docked = true;  // the dock is visible
-  bool asked = false;  // a card asks what happens next, so nothing may show it
+      false;            // for a lecture hall: enlarged, and a presenter's remote goes from moment to moment
+  bool blank = false;   // the window is black until the next key
+  bool signs = true;    // the stage shows its legend and each member's numbers
+  bool led = false;     // a lesson leads the user
+  bool plain = false;   // the lesson has not explained the signs yet: words replace some of them
+  bool votes = false;   // the stage shows who has voted for whom
+  bool values = false;  // the stage shows each member's store
+  std::uint64_t asked_acts = 0;  // a bit for each kind of command that a lesson asks the user for
+  std::string line;              // Card::line
+  bool docked = true;            // the dock is visible
+  bool asked = false;            // a card asks what happens next, so nothing may show it
   Gesture gesture;
   Vec2 menu_at;  // position of the stage's menu
   MenuPage menu_page = MenuPage::Acts;

@@ -50,7 +50,8 @@ class Workbench {
   virtual void begin_exercise(const classroom::Exercise& exercise, bool stays) = 0;
   // The same exercise from its beginning, in the same session.
   virtual void repeat_exercise(const classroom::Exercise& exercise) = 0;
-  // Opens the lesson after this one in the gallery. Returns false if this is the last one.
+  // Opens the lesson after this one in the gallery, or the first one if `after` is empty. Returns false if this is the
+  // last one.
   virtual bool open_next_lesson(const std::string& after) = 0;
   // Opens the next unsolved task of the teacher's set. If there is none, opens the form to hand in, or the gallery, and
   // returns false. REQUIRES: chrome().set.
@@ -93,6 +94,8 @@ class Activity {
   virtual void searched(const std::string& /*report*/, bool /*done*/) {}
   // The user wants to be asked about the present moment.
   virtual void ask() {}
+  // The user has come by a shared link. `summary` says what the cluster is like.
+  virtual void greet(const std::string& /*summary*/) {}
 
   // Lets the cluster run up to `to_us`, or up to an earlier moment at which there is something to say.
   virtual void play(std::int64_t to_us) = 0;

@@ -19,6 +19,7 @@
 #include "viz/drawing/json_writer.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/frame/summary.h"
 
 namespace raftarium::viz {
 namespace {
@@ -135,7 +136,7 @@ void App::clear() {
   chrome_.card.reset();
   timeline_.reset();
   seeking_us_.reset();
-  built_in_ = false;
+  built_in_ = greets_ = false;
   is_lesson_done_ = false;
   is_kept_ = true;
   open_ = false;
@@ -294,14 +295,23 @@ void App::draw(double real_s) {
   chrome_.playing = playback_.playing();
   chrome_.speed = playback_.speed();
   chrome_.can_search = host_.search && !is_led() && !chrome_.set;  // it would solve the tasks
+  chrome_.can_ask = !is_led();
 
+  if (!seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
+      (chrome_.breakpoints & kStopAtMoment) != 0)
+    activity_->greet(kept(summary_of(frame_)));
   activity_->follow();
+  selection_.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   const float card =
       chrome_.card ? card_height(*chrome_.card, ui_, window.x < kNarrowBelow, side_width(window)) : 0;
   Sight sight = sight_;
   // In a lecture hall the stage gets all the room until a server is selected.
-  if (selection_.presenting && !selection_.chosen) sight.inspector = false;
+  sight.hall = selection_.presenting;
+  if (sight.hall && (!selection_.chosen || selection_.subject() == Subject{})) sight.inspector = false;
+  if (sight.hall && !is_led() && frame_.broken.empty()) sight.story = sight.properties = false;
+  sight.steady = chrome_.card && chrome_.card->shape != Card::Shape::Free;
+  sight.slide = sight.steady && chrome_.card->shape == Card::Shape::Slide;
   // If the card asks for an action, keep the buttons in view. If it asks a question, keep the whole card in view.
   sight.acts = sight.inspector && selection_.chosen && chrome_.card && chrome_.card->choices.empty();
   sight.still = chrome_.card && chrome_.card->still;
@@ -323,7 +333,7 @@ void App::draw(double real_s) {
   if (selection_.blank) {
     fill(ui_.list(), {0, 0, window.x, window.y}, ink(0));
   } else {
-    draw_panels(layout);
+    draw_panels(layout, sight);
   }
   drawn_ = true;
   ImGui::End();
@@ -373,8 +383,8 @@ void App::draw_guest(double real_s) {
   if (!wish.notice.empty()) say(wish.notice, true);
 }
 
-void App::draw_panels(const Layout& layout) {
-  const PanelRoom room{frame_, chrome_, selection_, *this, ui_, layout, sight_};
+void App::draw_panels(const Layout& layout, const Sight& sight) {
+  const PanelRoom room{frame_, chrome_, selection_, *this, ui_, layout, sight};
   draw_areas(room);
   for (const char* name : {"gallery", "make_set", "palette", "hand_in"}) {
     if (selection_.open_popup == name) offer_scenarios();
@@ -451,6 +461,7 @@ std::string App::view_json() const {
   if (chrome_.card) {
     json.key("card").open('{').field("title", std::string_view(chrome_.card->title));
     json.field("button", std::string_view(chrome_.card->button));
+    json.field("line", std::string_view(chrome_.card->line));
     json.field("verdict", std::string_view(chrome_.card->verdict));
     json.field("progress", std::string_view(chrome_.card->progress)).close('}');
   }

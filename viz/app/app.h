@@ -65,6 +65,10 @@ class App : public CommandSink, private Workbench {
 
   // Applies the part of a link's query that describes the view (link_view.h). The user is told what is wrong with it.
   void look_as(const std::string& query);
+  // Pauses at the moment that a shared link leads to, with a card that says what the cluster is like.
+  void greet() { greets_ = true; }
+  // Offers what the user has solved as a file, or else saves the session as one.
+  void save_work();
   void say(const std::string& notice, bool bad) override;
   // A report of the search that Host::search has begun: its progress, or its answer.
   void searched(const std::string& report, bool done) { activity_->searched(report, done); }
@@ -90,6 +94,9 @@ class App : public CommandSink, private Workbench {
   bool wants_frame() const;
   bool input_waits() const;  // input that no picture has processed yet
   Rgb ground() const { return ui_.narrow() ? theme().panel : theme().ground; }
+
+  // Its listing serves screen readers.
+  Ui& ui() { return ui_; }
 
   // For tests and automation.
   //
@@ -148,7 +155,7 @@ class App : public CommandSink, private Workbench {
   void refresh();
   void offer_scenarios();
   void draw_next_miniature();
-  void draw_panels(const Layout& layout);
+  void draw_panels(const Layout& layout, const Sight& sight);
   void draw_empty(double real_s);
   void draw_guest(double real_s);
   // app_control.cpp: what the user asks for.
@@ -199,6 +206,7 @@ class App : public CommandSink, private Workbench {
   std::optional<lab::Timeline> timeline_;
   bool open_ = false;
   bool built_in_ = false;  // a link needs only the scenario's name
+  bool greets_ = false;    // as soon as the moment is reached
   std::optional<std::int64_t> seeking_us_;
   Playback playback_;
   Selection selection_;

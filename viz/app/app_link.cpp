@@ -84,7 +84,11 @@ base::Status App::open_link(const std::string& link) {
     if (timeline_) selection_.wanted_popup = "gallery";
     return {};
   }
-  if (!parts.fragment.empty() && !brings) return open_text("shared", link);
+  if (!parts.fragment.empty() && !brings) {
+    base::Status opened = open_text("shared", link);
+    if (opened && timeline_ && timeline_->scenario().recording) greet();
+    return opened;
+  }
   if (parts.has("lesson")) return open_lesson(parts.value("lesson"));
   if (parts.has("exercise")) return open_linked_exercise(parts.value("exercise"));
   base::Status opened = open(parts.value("scenario"));
@@ -93,6 +97,7 @@ base::Status App::open_link(const std::string& link) {
   if (time_us) seek(*time_us);
   set_playing(!parts.has("paused"));
   look_as(parts.query);
+  if (parts.has("t") && !parts.has("nonstop")) greet();
   if (!time_us) say(time_us.error().message, true);
   return {};
 }

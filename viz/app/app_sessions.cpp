@@ -37,6 +37,12 @@ lab::KeptSession App::session() const {
   return session;
 }
 
+void App::save_work() {
+  work_.catch_up();
+  if (work_.to_hand_in().submissions.empty()) return steer({Steering::Kind::Export, 0, "session"});
+  selection_.wanted_popup = "hand_in";
+}
+
 void App::keep_session() { put_session(activity_->is_over(false)); }
 
 // `is_over`: the gallery no longer offers the session. Only the way back leads there.

@@ -88,6 +88,10 @@ void App::lesson_left(bool finished) {
 }
 
 bool App::open_next_lesson(const std::string& after) {
+  if (after.empty()) {
+    steer({Steering::Kind::OpenLesson, 0, "first_steps"});
+    return true;
+  }
   offer_scenarios();
   const auto is_lesson = [](const ScenarioInfo& info) { return info.kind == ScenarioInfo::Kind::Lesson; };
   const auto& all = chrome_.scenarios;

@@ -21,6 +21,7 @@ Exercising::Exercising(const classroom::Exercise& exercise, const std::string& s
 
 Card Exercising::card() const {
   Card card;
+  card.shape = Card::Shape::Task;
   card.title = own_.title;
   card.text.push_back(lab::paragraph(own_.task + enough(own_.par)));
   for (std::size_t i = 0; i < std::min(hints_, own_.hints.size()); ++i) {

@@ -71,13 +71,27 @@ void FreePlay::stop_at(const lab::MomentPlace& moment) {
   const lab::NamedMoment& named = timeline().scenario().moments[moment.number];
   const std::size_t count = timeline().scenario().moments.size();
   Card card;
-  card.title = named.name;
+  card.title = card.line = named.name;
   card.text.push_back(lab::paragraph(named.say));
   card.button = text::kGoOn;
   if (count > 1) card.progress = std::to_string(moment.number + 1) + " of " + std::to_string(count);
   bench().show(std::move(card));
   stop_ = Stop{timeline().instant(), bench().chrome().card->id};
 }
+
+void FreePlay::greet(const std::string& summary) {
+  bench().playback().pause();
+  Card card;
+  card.title = text::kWhereThisIs;
+  card.text.push_back(lab::paragraph(summary + " What happens next?"));
+  card.button = "Play";
+  card.hint = text::kNewToRaft;
+  bench().show(std::move(card));
+  stop_ = Stop{timeline().instant(), bench().chrome().card->id};
+}
+
+// Only the card of greet() has this button.
+void FreePlay::hint() { bench().open_next_lesson(""); }
 
 void FreePlay::next_moment() {
   constexpr std::int64_t kPartUs = 100'000;

@@ -11,6 +11,8 @@ class FreePlay : public Activity {
 
   void next() override { bench().playback().play(); }
   void ask() override { bench().ask_question(); }
+  void greet(const std::string& summary) override;
+  void hint() override;
   void play(std::int64_t to_us) override;
   void next_moment() override;
   void previous_moment() override;

@@ -1,12 +1,9 @@
 #include "viz/app/lesson_activity.h"
 
 #include <algorithm>
-#include <array>
-#include <memory>
 #include <utility>
 
 #include "classroom/library.h"
-#include "lab/timeline/run.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -14,40 +11,35 @@ namespace {
 
 constexpr int kLessonSpeed = 6;  // index in kSpeeds: a message takes half a second
 
-std::optional<Tab> tab_named(std::string_view name) {
-  static constexpr std::array<std::pair<std::string_view, Tab>, 5> kTabs{{{"logs", Tab::Logs},
-                                                                          {"space_time", Tab::SpaceTime},
-                                                                          {"disk", Tab::Disk},
-                                                                          {"clients", Tab::Clients},
-                                                                          {"metrics", Tab::Metrics}}};
-  for (const auto& [known, tab] : kTabs) {
-    if (known == name) return tab;
+// 1 if the last of the first `count` steps that names this part of the screen shows it, -1 if it hides it, else 0.
+// `when` gets the number of that step.
+int state_of(std::string_view part, const std::vector<lab::LessonStep>& steps, std::size_t count,
+             std::size_t* when = nullptr) {
+  while (count-- > 0) {
+    if (when != nullptr) *when = count;
+    for (const auto* names : {&steps[count].shows, &steps[count].hides}) {
+      if (std::find(names->begin(), names->end(), part) != names->end())
+        return names == &steps[count].shows ? 1 : -1;
+    }
   }
-  return std::nullopt;
+  return 0;
 }
 
-// Shows a part of the screen by its name in lessons.
-void bring_into_sight(const std::string& part, Sight& sight, Selection& selection) {
-  if (part == "story") {
-    sight.story = true;
-  } else if (part == "server") {
-    sight.inspector = true;
-  } else if (part == "properties") {
-    sight.properties = true;
-  } else if (part == "timeline") {
-    sight.timeline = true;
-  } else if (const auto tab = tab_named(part)) {
-    sight.dock = true;
-    selection.tab = *tab;
-  }
+bool only_tells(const lab::LessonStep& step) {
+  return !step.by_hand && step.answers.empty() && step.acts.empty() && !step.goal;
 }
 
-// Whether one of the first `count` steps introduces the signs of the stage.
-bool shows_signs(const std::vector<lab::LessonStep>& steps, std::size_t count) {
-  return std::any_of(steps.begin(), steps.begin() + static_cast<std::ptrdiff_t>(count),
-                     [](const lab::LessonStep& step) {
-                       return std::find(step.shows.begin(), step.shows.end(), "signs") != step.shows.end();
-                     });
+bool cuts_links(sim::Command::Kind kind) {
+  using Kind = sim::Command::Kind;
+  return kind == Kind::Partition || kind == Kind::Cut || kind == Kind::Isolate;
+}
+
+// Whether the user's command may be a part of the act that a step asks for.
+bool serves(const sim::Command& command, const sim::Command& asked) {
+  if (asked.kind == sim::Command::Kind::Partition) return cuts_links(command.kind);
+  if (asked.kind == sim::Command::Kind::HealAll && command.kind == sim::Command::Kind::Heal) return true;
+  const bool is_named = asked.node != raft::kNone && asked.node.value() <= sim::kMaxMembers;
+  return command.kind == asked.kind && (!is_named || command.node == asked.node);
 }
 
 }  // namespace
@@ -55,8 +47,13 @@ bool shows_signs(const std::vector<lab::LessonStep>& steps, std::size_t count) {
 bool opens_cluster(const lab::LessonStep& step) { return step.scenario || !step.opens.empty(); }
 
 void LessonActivity::begin() {
-  bench().sight() = Sight::nothing();
-  bench().playback().set_speed(kLessonSpeed);
+  bench().playback().set_speed(speed_ = kLessonSpeed);
+  if (opens_cluster(now())) {
+    open_cluster();
+  } else if (bench().has_cluster()) {
+    own_ = timeline().recording(false);
+    own_event_ = timeline().event_count();
+  }
   begin_step();
 }
 
@@ -64,62 +61,144 @@ void LessonActivity::end() {
   bench().sight() = {};
   Selection& selection = bench().selection();
   selection.signs = true;
-  selection.led = false;
-  selection.plain = false;
+  selection.led = selection.plain = selection.votes = selection.values = false;
+  selection.asked_acts = 0;
   bench().playback().set_speed(kDefaultSpeed);
   bench().lesson_left(is_at_last_step());
 }
 
-void LessonActivity::begin_step() {
+void LessonActivity::open_cluster() {
   if (now().scenario) {
     bench().load(lesson_.name, *now().scenario);
   } else if (!now().opens.empty()) {
     auto scenario = classroom::built_in_scenario(now().opens);
-    if (scenario.ok()) {
-      bench().load(now().opens, std::move(scenario).value());
-    } else {
-      bench().say(scenario.error().message, true);
-    }
+    if (!scenario.ok()) return bench().say(scenario.error().message, true);
+    bench().load(now().opens, std::move(scenario).value());
   }
+}
+
+// Plays the lesson up to this step, from the last step that opens a cluster. Going back in the present cluster would
+// not do: everything done since would happen again by itself.
+void LessonActivity::skip_to(std::size_t step) {
+  if (!bench().has_cluster()) return;
+  step = std::min(step, lesson_.steps.size() - 1);
+  at_ = step;
+  while (at_ > 0 && !opens_cluster(now())) --at_;
+  if (own_ && !opens_cluster(now())) {
+    bench().load(std::string(bench().chrome().scenario), *own_);
+    bench().seek(0);  // ends the slow way to the end of the recording
+    timeline().run_until(own_->recording->at_us);
+  }
+  for (open_cluster(); at_ < step; ++at_) {
+    do_acts();
+    classroom::run_step(timeline(), now());
+  }
+  begin_step();
+  bench().keep_session();
+}
+
+// REQUIRES: the cluster is where the step begins.
+void LessonActivity::begin_step() {
   bench().playback().pause();
   if (!bench().has_cluster()) return;
-  begins_.resize(at_);
-  begins_.push_back({timeline().branch(), timeline().event_count()});
+  stops_ = hints_ = 0;
+  chosen_.reset();
+  right_.reset();
+  arrange_screen();
+  if (is_at_last_step()) work_.note_followed(lesson_.name);
+  enter(is_at_last_step() && only_tells(now()) ? Phase::Over : Phase::Ready);
+}
+
+// Shows the parts of the screen that the lesson has introduced and not hidden again.
+void LessonActivity::arrange_screen() {
+  const std::vector<lab::LessonStep>& steps = lesson_.steps;
+  const auto shows = [&](std::string_view part) { return state_of(part, steps, at_ + 1) > 0; };
+  Sight& sight = bench().sight();
+  Selection& selection = bench().selection();
+  sight = {shows("story"), shows_server_ = shows("server"), shows("properties"), shows("timeline"), false};
+  std::size_t newest = 0;
+  for (const DockTab& tab : kDockTabs) {
+    std::size_t when = 0;
+    if (*tab.shows == 0 || state_of(tab.name, steps, at_ + 1, &when) <= 0 || when < newest) continue;
+    newest = when;
+    sight.dock = true;
+    selection.tab = tab.tab;
+  }
+  selection.signs = sight.dock || sight.side();
+  selection.led = true;
+  const int signs = state_of("signs", steps, at_ + 1);
+  selection.plain = signs < 0 || (signs == 0 && state_of("signs", steps, steps.size()) != 0);
+  selection.votes = shows("votes");
+  selection.values = shows("values");
+  if (selection.plain) selection.clear();
+  selection.asked_acts = 0;
+  static_assert(sim::kCommandKinds <= 64);
+  for (const sim::Command& act : now().acts) {
+    if (now().by_hand) selection.asked_acts |= std::uint64_t{1} << static_cast<unsigned>(act.kind);
+  }
+}
+
+void LessonActivity::enter(Phase phase) {
+  phase_ = phase;
+  branch_ = timeline().branch();
+  since_ = timeline().instant();
+  has_acted_ = has_strayed_ = false;
+  Playback& playback = bench().playback();
+  if (playback.speed() == speed_) playback.set_speed(speed_ = kLessonSpeed);
+  if (phase == Phase::Running) {
+    playback.play();
+  } else if (phase != Phase::Detour) {
+    playback.pause();
+  }
   show_step();
 }
 
 void LessonActivity::show_step() {
   const lab::LessonStep& step = now();
-  const std::size_t count = lesson_.steps.size();
-  Sight& sight = bench().sight();
-  Selection& selection = bench().selection();
-  for (std::size_t i = 0; i <= at_; ++i) {
-    for (const std::string& part : lesson_.steps[i].shows) bring_into_sight(part, sight, selection);
-  }
-  selection.signs = sight.dock || sight.side();
-  selection.led = true;
-  selection.plain = !shows_signs(lesson_.steps, at_ + 1) && shows_signs(lesson_.steps, count);
   Card card;
+  card.shape = Card::Shape::Slide;
   card.part_of = lesson_.title;
   card.title = step.title;
-  card.text = step.text;
-  card.progress = std::to_string(at_ + 1) + " of " + std::to_string(count);
-  for (std::size_t i = 0; i < hints_; ++i) {
-    card.text.push_back(lab::paragraph(step.hints[i]));
-    card.text.back().item = true;
-  }
-  if (!step.question.empty()) card.text.push_back(lab::paragraph(step.question, lab::Phrase::Face::Strong));
-  show_answers(card);
-  const bool waits = step.by_hand || (!step.answers.empty() && !right_);
-  if (!waits) card.button = step.button.empty() ? text::kNext : step.button;
-  if (leads_to_next_task()) card.button = text::kNextTask;
-  if (step.by_hand) card.hint = hints_ < step.hints.size() ? text::kHint : text::kDoIt;
-  if (is_at_last_step()) {
-    if (!leads_to_next_task()) card.hint = bench().chrome().set ? text::kNextTask : text::kNextLesson;
-    work_.note_followed(lesson_.name);
-  }
+  card.progress = std::to_string(at_ + 1) + " of " + std::to_string(lesson_.steps.size());
   if (at_ > 0) card.back = text::kCardBack;
-  if (!is_at_last_step()) card.leave = text::kLeaveLesson;
+  card.leave = text::kLeaveLesson;
+  if (phase_ == Phase::Detour) {
+    card.text.push_back(lab::paragraph(text::kDetour));
+  } else if (stops_ > 0 && (phase_ == Phase::Stopped || phase_ == Phase::Running)) {
+    card.text.push_back(lab::paragraph(step.stops[stops_ - 1].says, lab::Phrase::Face::Strong));
+    if (phase_ == Phase::Stopped) card.line = step.stops[stops_ - 1].says;
+  } else {
+    card.text = step.text;
+    for (std::size_t i = 0; i < hints_; ++i) {
+      card.text.push_back(lab::paragraph(step.hints[i]));
+      card.text.back().item = true;
+    }
+    show_answers(card);
+  }
+  switch (phase_) {
+    case Phase::Ready:
+      if (step.by_hand) {
+        card.hint = hints_ < step.hints.size() ? text::kHint : text::kDoIt;
+      } else if (step.answers.empty()) {
+        card.button = step.button.empty() ? text::kNext : step.button;
+      }
+      break;
+    case Phase::Running:
+    case Phase::Stopped:
+      card.busy = bench().playback().playing();
+      card.button = card.busy ? text::kTimeRuns : text::kGoOn;
+      break;
+    case Phase::Judged:
+      card.button = step.button.empty() ? text::kNext : step.button;
+      break;
+    case Phase::Detour:
+      card.button = text::kBackToLesson;
+      break;
+    case Phase::Over:
+      card.button = bench().chrome().set ? text::kNextTask : text::kNextLesson;
+      card.leave = only_tells(step) && step.button != text::kNext ? step.button : text::kDone;
+      break;
+  }
   bench().show(std::move(card));
 }
 
@@ -127,6 +206,8 @@ void LessonActivity::show_step() {
 void LessonActivity::show_answers(Card& card) const {
   using Mark = Card::Choice::Mark;
   const std::vector<lab::LessonStep::Answer>& answers = now().answers;
+  if (!now().question.empty())
+    card.text.push_back(lab::paragraph(now().question, lab::Phrase::Face::Strong));
   for (std::size_t i = 0; i < answers.size(); ++i) {
     const bool chosen = chosen_ == i;
     Mark mark = chosen ? Mark::Chosen : Mark::None;
@@ -141,35 +222,69 @@ void LessonActivity::show_answers(Card& card) const {
   card.verdict = right_ ? answers[*chosen_].why : text::kWaitAndSee;
 }
 
-// Does the step's acts for the user. An act that the user has done already is refused, and the lesson goes on.
 void LessonActivity::do_acts() {
-  for (const sim::Command& command : now().acts) bench().carry_out(command);
+  for (const sim::Command& command : now().acts) {
+    if (const base::Status done = timeline().act(command); !done) bench().say(done.error().message, true);
+  }
+}
+
+// Finds the times of the stops and of the goal in a copy of the cluster. Returns false if the goal does not come.
+bool LessonActivity::foresee(std::int64_t patience_us) {
+  lab::Scenario so_far = timeline().recording(false);
+  so_far.recording->events.reset();  // so that it does not end between two events of the same time
+  lab::Timeline copy(std::move(so_far));
+  copy.seek_event(timeline().event_count());
+  if (copy.now_us() < timeline().now_us()) copy.run_until(timeline().now_us());
+  run_ = classroom::run_step(copy, now(), patience_us);
+  return run_.reached;
+}
+
+void LessonActivity::run_step() {
+  do_acts();
+  foresee(classroom::kStepPatienceUs);
+  enter(Phase::Running);
+  if (target().time_us <= timeline().now_us()) play(timeline().now_us());
 }
 
 // The user predicts what will happen. Now it happens.
 void LessonActivity::choose(std::size_t answer) {
-  if (chosen_ || answer >= now().answers.size()) return;
+  watch_user();
+  if (phase_ != Phase::Ready || answer >= now().answers.size()) return;
   chosen_ = answer;
-  do_acts();
-  if (!now().goal || goal_is_reached()) {
-    end_step();
-  } else {
-    play_step();
-    show_step();
-  }
+  run_step();
 }
 
-// The step's goal is reached.
+void LessonActivity::play(std::int64_t to_us) {
+  if (phase_ != Phase::Running) return void(timeline().run_until(to_us, kStepsForEachPicture));
+  const auto has_arrived = [&] {
+    return timeline().now_us() >= target().time_us && timeline().event_count() >= target().event;
+  };
+  if (!has_arrived() && !timeline().run_until(std::min(to_us, target().time_us), kStepsForEachPicture))
+    return;
+  if (timeline().now_us() < target().time_us) return;
+  if (stops_ == run_.stops.size()) return end_step();
+  ++stops_;
+  enter(Phase::Stopped);
+}
+
+// The step's goal is reached, or its question is done with.
 void LessonActivity::end_step() {
   const lab::LessonStep& step = now();
-  if (step.answers.empty()) return next_step();
-  if (right_) return;
-  right_ = step.answers.size();
-  for (std::size_t i = step.answers.size(); i-- > 0;) {
-    if (step.answers[i].holds.holds(timeline().world())) right_ = i;
+  const bool judges = !step.answers.empty() && !right_;
+  if (judges) {
+    right_ = step.answers.size();
+    for (std::size_t i = step.answers.size(); i-- > 0;) {
+      if (step.answers[i].holds.holds(timeline().world())) right_ = i;
+    }
   }
-  bench().playback().pause();
-  show_step();
+  if (is_at_last_step()) return enter(Phase::Over);
+  if (judges) return enter(Phase::Judged);
+  if (step.by_hand)
+    return skip_to(at_ + 1);  // the user may have found another way than the next card tells of
+  ++at_;
+  open_cluster();
+  begin_step();
+  bench().keep_session();
 }
 
 void LessonActivity::open_next_lesson() {
@@ -183,156 +298,92 @@ void LessonActivity::open_next_lesson() {
 
 // Shows the next hint. After the last one, does the acts for the user.
 void LessonActivity::hint() {
-  if (is_at_last_step()) return open_next_lesson();
+  watch_user();
+  if (phase_ != Phase::Ready || !now().by_hand) return;
   if (hints_ < now().hints.size()) {
     ++hints_;
     return show_step();
   }
-  do_acts();
-  play_step();
-}
-
-// Whether the last step of a lesson in a teacher's set leaves nothing to do but to open the next task.
-bool LessonActivity::leads_to_next_task() const {
-  const lab::LessonStep& step = now();
-  const bool only_tells = !step.by_hand && step.answers.empty() && step.acts.empty() && !step.goal;
-  return bench().chrome().set && is_at_last_step() && (right_ || only_tells);
+  skip_to(at_);  // takes back what the user has done so far
+  run_step();
 }
 
 void LessonActivity::next() {
-  if (leads_to_next_task()) return open_next_lesson();
-  if (right_) return next_step();
-  if (now().by_hand || !now().answers.empty()) return;  // the user has to act or to answer first
-  do_acts();
-  if (!now().goal) return next_step();
-  play_step();
-}
-
-// Returns when the goal is reached if the user does nothing more, or nullopt if that takes long.
-std::optional<std::int64_t> LessonActivity::goal_comes_us() const {
-  constexpr std::int64_t kFarUs = 15'000'000;
-  constexpr std::uint64_t kMostSteps = 20'000;
-  const auto& goal = now().goal;
-  if (!goal) return std::nullopt;
-  lab::Scenario so_far = timeline().recording(false);
-  const lab::Journal journal = lab::journal_of(so_far);
-  so_far.recording.reset();
-  lab::Run run(std::make_shared<const lab::Scenario>(std::move(so_far)));
-  const std::int64_t until_us = timeline().now_us() + kFarUs;
-  for (std::uint64_t steps = 0; steps < kMostSteps && run.has_due(until_us, journal); ++steps) {
-    run.step(journal);
-    const bool is_new = run.world().moments() >= timeline().event_count();
-    if (is_new && goal->holds(run.world())) return run.world().now_us();
+  watch_user();
+  switch (phase_) {
+    case Phase::Ready:
+      if (!now().by_hand && now().answers.empty()) return run_step();
+      bench().playback().pause();
+      return bench().say(now().by_hand ? text::kActFirst : text::kPredictFirst, false);
+    case Phase::Running:
+      return bench().playback().play();
+    case Phase::Stopped:
+      return enter(Phase::Running);
+    case Phase::Judged:
+      return end_step();
+    case Phase::Detour:
+      return skip_to(at_);
+    case Phase::Over:
+      return open_next_lesson();
   }
-  return std::nullopt;
 }
 
-void LessonActivity::play_step() {
-  pace_.reset();
-  if (const auto goal_us = goal_comes_us()) pace_ = Pace{timeline().now_us(), *goal_us, kLessonSpeed};
-  bench().playback().play();
+void LessonActivity::back() {
+  if (at_ > 0) skip_to(at_ - 1);
+}
+
+void LessonActivity::acted(const sim::Command& command, bool /*on_new_branch*/) {
+  const auto is_served = [&](const sim::Command& asked) { return serves(command, asked); };
+  has_acted_ = true;
+  if (!now().by_hand || std::none_of(now().acts.begin(), now().acts.end(), is_served)) has_strayed_ = true;
+}
+
+// Notices what the user has done to the cluster or to time.
+void LessonActivity::watch_user() {
+  constexpr std::int64_t kSoonUs = 15'000'000;
+  if (phase_ == Phase::Detour || phase_ == Phase::Over) return;
+  const lab::Instant here = timeline().instant();
+  const bool may_act = phase_ == Phase::Ready || (phase_ == Phase::Running && stops_ == 0);
+  if (has_acted_) {
+    if (has_strayed_ || !may_act || (phase_ == Phase::Ready && here.time_us != since_.time_us))
+      return enter(Phase::Detour);
+    return enter(foresee(kSoonUs) ? Phase::Running : phase_ == Phase::Ready ? phase_ : Phase::Detour);
+  }
+  const bool on_course = phase_ == Phase::Running
+                             ? here.event >= since_.event && here.time_us <= target().time_us
+                             : here.event == since_.event && here.time_us == since_.time_us;
+  if (!on_course || timeline().branch() != branch_) enter(Phase::Detour);
 }
 
 void LessonActivity::begin_picture(double /*real_s*/) {
-  if (bench().playback().playing()) pace_step();
+  watch_user();
+  if (!bench().playback().playing() || phase_ == Phase::Detour || phase_ == Phase::Over) return;
+  if (phase_ != Phase::Running) next();  // Play does the same as the card's button
+  if (phase_ == Phase::Running) pace_step();
 }
 
-// Runs slowly at the beginning and before the goal, where there is something to see. The time between takes 3 s.
+// Runs slowly at the beginning and before a stop, where there is something to see. The time between takes 3 s.
 void LessonActivity::pace_step() {
   Playback& playback = bench().playback();
-  if (!pace_ || playback.speed() != pace_->speed) return;
+  if (playback.speed() != speed_) return;
   constexpr std::int64_t kSeenUs = 400'000;
   constexpr double kBetweenS = 3;
-  const std::int64_t from_us = pace_->begin_us + kSeenUs;
-  const std::int64_t to_us = pace_->goal_us - kSeenUs;
+  const std::int64_t from_us = since_.time_us + kSeenUs;
+  const std::int64_t to_us = target().time_us - kSeenUs;
   const std::int64_t now_us = timeline().now_us();
   playback.set_speed(kLessonSpeed);
   if (from_us < now_us && now_us < to_us) playback.hurry(to_us - from_us, kBetweenS);
-  pace_->speed = playback.speed();
-}
-
-// Forgets the hints and the answer of a step. Call it before a step begins.
-void LessonActivity::forget_step() {
-  if (pace_ && bench().playback().speed() == pace_->speed) bench().playback().set_speed(kLessonSpeed);
-  pace_.reset();
-  hints_ = 0;
-  chosen_.reset();
-  right_.reset();
-}
-
-void LessonActivity::next_step() {
-  if (is_at_last_step()) return leave();
-  ++at_;
-  forget_step();
-  begin_step();
-  bench().keep_session();
-}
-
-// Does the step without showing it.
-void LessonActivity::skip_step() {
-  constexpr std::int64_t kPatienceUs = 60'000'000;
-  do_acts();
-  const auto& goal = now().goal;
-  const std::int64_t until_us = goal ? timeline().now_us() + kPatienceUs : 0;
-  while (goal && !goal->holds(timeline().world()) && timeline().now_us() < until_us)
-    timeline().run_until(std::max(timeline().now_us(), timeline().world().next_due_us()));
-  next_step();
-}
-
-void LessonActivity::skip_to(std::size_t step) {
-  while (at_ < std::min(step, lesson_.steps.size() - 1)) skip_step();
-}
-
-// Plays the cluster of the step before from its beginning. Going back in the present one would not do: everything done
-// since would happen again by itself.
-void LessonActivity::back() {
-  if (at_ == 0) return;
-  const std::size_t wanted = at_ - 1;
-  at_ = wanted;
-  while (at_ > 0 && !opens_cluster(now())) --at_;
-  if (!opens_cluster(now())) {  // the lesson began with the user's own cluster
-    at_ = wanted;
-    forget_step();
-    return return_to_begin();
-  }
-  forget_step();
-  begin_step();
-  while (at_ < wanted) skip_step();
-  bench().keep_session();
-}
-
-// Goes back to the beginning of the step.
-void LessonActivity::return_to_begin() {
-  begins_.resize(at_ + 1);
-  const auto [branch, event] = begins_.back();
-  timeline().switch_branch(branch);
-  timeline().seek_event(event);
-  bench().playback().pause();
-  show_step();
-}
-
-void LessonActivity::acted(const sim::Command& /*command*/, bool /*on_new_branch*/) {
-  if (now().by_hand) play_step();  // the user sees the effect at once
-}
-
-// A question has to be answered before its goal counts.
-bool LessonActivity::waits_for_goal() const { return !right_ && (now().answers.empty() || chosen_); }
-
-bool LessonActivity::goal_is_reached() const {
-  return bench().has_cluster() && now().goal && now().goal->holds(timeline().world());
+  speed_ = playback.speed();
 }
 
 void LessonActivity::follow() {
   Selection& selection = bench().selection();
-  // A panel that the lesson has not introduced yet appears when the user needs it.
-  if (selection.chosen && selection.subject() != Subject{}) bench().sight().inspector = true;
-  const std::vector<raft::NodeId>& points = now().points;
-  if (!points.empty() && !bench().playback().playing()) selection.pointed = points.front();
-  if (waits_for_goal() && goal_is_reached()) end_step();
-}
-
-void LessonActivity::play(std::int64_t to_us) {
-  if (play_until(to_us, [&] { return waits_for_goal() && goal_is_reached(); })) end_step();
+  const bool playing = bench().playback().playing();
+  // The inspector appears when the user needs it.
+  bench().sight().inspector = shows_server_ || (selection.chosen && selection.subject() != Subject{});
+  if (!now().points.empty() && phase_ == Phase::Ready) selection.pointed = now().points.front();
+  const std::optional<Card>& card = bench().chrome().card;
+  if (phase_ == Phase::Running && card && card->busy != playing) show_step();
 }
 
 // The card describes the cluster.
@@ -341,22 +392,22 @@ void LessonActivity::trim(Frame& frame) const { frame.scenario_description.clear
 void LessonActivity::keep(lab::KeptSession& session) const {
   session.lesson.name = lesson_.name;
   session.lesson.at = at_;
-  const auto& all = session.branches.all;
-  for (const Begin& begin : begins_) {
-    const auto found =
-        std::find_if(all.begin(), all.end(), [&](const auto& branch) { return branch.id == begin.branch; });
-    const auto place = found == all.end() ? 0 : static_cast<std::size_t>(found - all.begin());
-    session.lesson.begins.push_back({place, begin.event});
-  }
+  session.lesson.begins.assign(at_ + 1, {0, own_event_});
 }
 
-// Begins the step again: its hints and the chosen answer are not stored.
+// Begins the step again: its hints and the chosen answer are not stored. The user's own branches stay, as a detour.
 void LessonActivity::restore(const lab::KeptSession& session) {
+  if (!opens_cluster(lesson_.steps.front())) {
+    const std::uint64_t here = timeline().event_count();
+    timeline().seek_event(own_event_ = session.lesson.begins.front().event);
+    own_ = timeline().recording(false);
+    timeline().seek_event(here);
+  }
   at_ = std::min(session.lesson.at, lesson_.steps.size() - 1);
-  begins_.clear();
-  for (const lab::KeptLesson::Begin& begin : session.lesson.begins)
-    begins_.push_back({static_cast<lab::BranchId>(begin.branch), begin.event});
-  return_to_begin();
+  begin_step();
+  if (phase_ == Phase::Over) return;
+  if (session.branches.all.size() > 1) return enter(Phase::Detour);
+  skip_to(at_);
 }
 
 }  // namespace raftarium::viz

@@ -1,11 +1,15 @@
 #pragma once
 // LessonActivity: the user follows a lesson. Its card explains a step, and time runs until the step's goal is reached.
+//
+// The card always describes the picture, because a lesson has a single course of events. Every step begins where the
+// lesson's own acts lead. If the user acts otherwise or goes to another moment, the card says so and leads back.
 
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "classroom/lesson_check.h"
 #include "lab/scenario/lesson.h"
 #include "viz/app/activity.h"
 #include "viz/app/student_work.h"
@@ -46,48 +50,56 @@ class LessonActivity : public Activity {
   void skip_to(std::size_t step) override;
 
  private:
+  enum class Phase : std::uint8_t {
+    Ready,    // time stands still until the user presses the button, answers or acts
+    Running,  // towards the next stop or the goal
+    Stopped,  // at one of the step's stops
+    Judged,   // at the goal of a question
+    Detour,   // the user has left the lesson's course
+    Over      // after the last step; the cluster is the user's
+  };
+
   const lab::LessonStep& now() const { return lesson_.steps[at_]; }
   bool is_at_last_step() const { return at_ + 1 == lesson_.steps.size(); }
-  bool leads_to_next_task() const;
-  bool waits_for_goal() const;
-  bool goal_is_reached() const;
-  std::optional<std::int64_t> goal_comes_us() const;
+  // The next stop, or the goal.
+  lab::Instant target() const { return stops_ < run_.stops.size() ? run_.stops[stops_] : run_.end; }
 
+  void open_cluster();
   void begin_step();
+  void arrange_screen();
+  void enter(Phase phase);
   void show_step();
   void show_answers(Card& card) const;
   void do_acts();
-  void play_step();
+  bool foresee(std::int64_t patience_us);
+  void run_step();
   void pace_step();
   void end_step();
-  void next_step();
-  void skip_step();
-  void forget_step();
-  void return_to_begin();
+  void watch_user();
   void open_next_lesson();
 
   StudentWork& work_;
   lab::Lesson lesson_;
+  // The user's cluster when the lesson began, if the first step brings none.
+  std::optional<lab::Scenario> own_;
+  std::uint64_t own_event_ = 0;
   std::size_t at_ = 0;
-  // The beginning of each step up to the present one.
-  struct Begin {
-    lab::BranchId branch = 0;
-    std::uint64_t event = 0;
-  };
-  std::vector<Begin> begins_;
 
   // The rest is about the present step.
+  Phase phase_ = Phase::Ready;
+  lab::BranchId branch_ = 0;  // where the phase began
+  lab::Instant since_;
+  // Acts of the user since the last picture: any, and any that the step does not ask for.
+  bool has_acted_ = false;
+  bool has_strayed_ = false;
+  classroom::StepRun run_;
+  std::size_t stops_ = 0;  // passed
   std::size_t hints_ = 0;
   std::optional<std::size_t> chosen_;  // answer
   // The right answer, as soon as the goal is reached. A number beyond the answers if none is right.
   std::optional<std::size_t> right_;
-  // While time runs: its beginning, and the time at which the goal is reached unless the user acts.
-  struct Pace {
-    std::int64_t begin_us = 0;
-    std::int64_t goal_us = 0;
-    int speed = 0;  // as set by pace_step(); any other speed was chosen by the user
-  };
-  std::optional<Pace> pace_;
+  bool shows_server_ = false;
+  int speed_ = 0;  // as set by pace_step(); any other speed was chosen by the user
 };
 
 }  // namespace raftarium::viz

@@ -1,7 +1,18 @@
 #include "viz/app/screen.h"
 
+#include "viz/actions/controls.h"
+
 namespace raftarium::viz {
 namespace {
+
+// At the right end of the tabs.
+void draw_ask(const PanelRoom& room) {
+  const Control& ask = control_named("ask");
+  Rect row = room.layout.tabs.inset(42, 4);
+  const Rect at = row.cut_right(room.ui.button_width(ask.words()));
+  if (room.ui.button(at, {"ask", ask.words(), ask.tooltip, ask.key, Icon::None, Button::Style::Ghost}))
+    perform(ask, room.frame, room.selection, room.commands);
+}
 
 // The column beside the stage of a wide window.
 void draw_side(const PanelRoom& room) {
@@ -52,6 +63,7 @@ void draw_areas(const PanelRoom& room) {
   if (layout.dock.h > 0) {
     ui.begin_area(Area::Dock);
     draw_tabs(selection, ui, layout.tabs);
+    if (chrome.can_ask && !layout.narrow) draw_ask(room);
     draw_dock({frame, chrome, selection, commands, ui, layout.dock});
   }
   if (!layout.narrow) draw_side(room);

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <numbers>
 #include <string>
+#include <utility>
 
 namespace raftarium::viz {
 namespace {
@@ -13,6 +14,7 @@ namespace {
 constexpr float kPi = std::numbers::pi_v<float>;
 
 std::vector<NotedText>* writing = nullptr;  // see note_writing()
+std::function<void(std::string_view, Vec2)> reading;
 
 const char* end_of(std::string_view text) { return text.data() + text.size(); }
 
@@ -122,9 +124,12 @@ float text_width(const Pen& pen, std::string_view text) {
 
 void note_writing(std::vector<NotedText>* into) { writing = into; }
 
+void read_writing(std::function<void(std::string_view, Vec2)> reader) { reading = std::move(reader); }
+
 void draw_text(ImDrawList* list, const Pen& pen, Vec2 at, std::string_view text, Align align) {
   if (text.empty()) return;
   if (writing != nullptr) writing->push_back({at, std::string(text)});
+  if (reading) reading(text, at);
   const ImVec2 size = pen.font->CalcTextSizeA(pen.size, 1e9F, 0, text.data(), end_of(text));
   float x = at.x;
   if (align == Align::Center) x -= size.x / 2;
@@ -178,6 +183,7 @@ Rect place_in_wrapped(const Pen& pen, Vec2 top_left, float width, std::string_vi
 
 float draw_wrapped(ImDrawList* list, const Pen& pen, Vec2 top_left, float width, std::string_view text) {
   if (writing != nullptr && !text.empty()) writing->push_back({top_left, std::string(text)});
+  if (reading && !text.empty()) reading(text, top_left + Vec2{0, pen.size / 2});
   float height = 0;
   for (; !text.empty(); height += pen.size) {
     const LineBreak line = first_line(pen, text, width);

@@ -5,6 +5,7 @@
 
 #include <array>
 #include <cmath>
+#include <functional>
 #include <initializer_list>
 #include <span>
 #include <string>
@@ -36,6 +37,8 @@ struct NotedText {
   std::string text;
 };
 void note_writing(std::vector<NotedText>* into);
+// Calls `reader` with every text that is drawn, and its position. An empty function ends that.
+void read_writing(std::function<void(std::string_view, Vec2)> reader);
 
 enum class Align : unsigned char { Left, Center, Right };
 

@@ -17,6 +17,10 @@ float height_of_broken(const Rect& side) { return side.h < 600 ? 66 : 94; }
 constexpr float kLeastStory = 150;  // px of height, under a card
 constexpr float kActs = 130;        // px of height of a server's name and its buttons
 
+constexpr float kHallDock = 176;  // px of height that the logs of five servers need
+constexpr float kSlide = 480;     // px of height of a lesson's card
+constexpr float kSlideActs = 96;  // below it: a server's name and one row of buttons
+
 // Heights in px of a narrow window with a card. From kUsualHeight on (without the top bar), the stage and the logs
 // get their usual heights; at kLowHeight they get the least.
 constexpr float kTransport = 56;
@@ -38,22 +42,27 @@ Layout wide(Vec2 window, bool dock_high, bool broken, float card, const Sight& s
   window.y = std::max(window.y, 400.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
-  if (sight.timeline) out.timeline = rest.cut_bottom(64);
+  const float timeline = sight.timeline ? 64 : 0;
+  if (sight.timeline && !sight.slide) out.timeline = rest.cut_bottom(timeline);
   Rect side;
   if (sight.side() || card > 0) side = rest.cut_right(side_width(window));
+  if (sight.timeline && sight.slide) out.timeline = rest.cut_bottom(timeline);
   if (sight.dock) {
-    const float dock = std::clamp(rest.h * 0.35F, std::min(150.0F, rest.h * 0.42F), 330.0F);
+    const float usual = std::clamp(rest.h * 0.35F, std::min(150.0F, rest.h * 0.42F), 330.0F);
+    const float dock = sight.hall ? std::min(usual, kHallDock) : usual;
     out.dock = rest.cut_bottom(dock_high ? std::max(dock, rest.h - kLeastStage) : dock);
     out.tabs = out.dock.cut_top(36);
   }
   out.stage = rest;
   const float beside = sight.side() ? kLeastStory + (sight.acts ? kActs : 0) : 0;
-  if (card > 0) out.card = side.cut_top(std::min(card, side.h - beside));
+  if (card > 0)
+    out.card =
+        side.cut_top(sight.slide ? std::min(kSlide, side.h - kSlideActs) : std::min(card, side.h - beside));
   if (sight.properties) out.properties = side.cut_bottom(broken ? height_of_broken(side) : kAllHold);
   if (sight.inspector) {
     // High enough for a leader of five servers.
     const float wanted = std::min({std::max(374.0F, side.h * 0.5F), side.h * 0.64F, side.h - 100});
-    out.inspector = side.cut_top(sight.story ? wanted : side.h);
+    out.inspector = side.cut_top(sight.story ? std::max(wanted, std::min(side.h, kSlideActs)) : side.h);
   }
   out.story = side;
   return out;
@@ -69,7 +78,7 @@ Layout lying(Vec2 window, float card, const Sight& sight) {
   out.top_bar = rest.cut_top(kRow);
   const float transport = sight.still ? 0 : kRow;
   const float timeline = sight.timeline ? transport : 0;
-  if (card > rest.h - kRow - (sight.timeline ? kRow : 0)) {
+  if (sight.steady || card > rest.h - kRow - (sight.timeline ? kRow : 0)) {
     // A long card gets the whole column, and everything else moves below the stage.
     out.card = rest.cut_right(side_width(window));
     out.timeline = rest.cut_bottom(timeline);

@@ -15,6 +15,14 @@ inline constexpr const char* kCardBack = "Back";
 inline constexpr const char* kCheck = "Check";
 inline constexpr const char* kNext = "Next";
 inline constexpr const char* kNextLesson = "Next lesson";
+inline constexpr const char* kDone = "Done";
+inline constexpr const char* kTimeRuns = "Time runs …";
+inline constexpr const char* kBackToLesson = "Resume the lesson";
+inline constexpr const char* kDetour =
+    "You have left the lesson's path. Try whatever you like. When you resume, this step begins again.";
+inline constexpr const char* kActFirst = "First do what the card asks for.";
+inline constexpr const char* kWhereThisIs = "A shared moment";
+inline constexpr const char* kNewToRaft = "New to Raft? Five minutes";
 inline constexpr const char* kDoIt = "Do it for me";
 inline constexpr const char* kHint = "Hint";
 inline constexpr const char* kStartAgain = "Start again";

@@ -42,6 +42,18 @@ void Ui::begin(const Theme& theme, bool narrow, bool reduced_motion, double real
   awaited_seen_ = false;
   popup_was_open_ = std::exchange(popup_open_, false);
   area_ = Area::Stage;
+  is_drawing_ = is_listed_ = false;
+  first_stop_.clear();
+  listen();
+  ImGuiIO& io = ImGui::GetIO();
+  // Dear ImGui tells only the current font how sharp the screen is. The others would be blurred.
+  for (ImFont* font : io.Fonts->Fonts) font->CurrentRasterizerDensity = io.DisplayFramebufferScale.x;
+  if (hushed_at_ && length(vec(io.MousePos) - *hushed_at_) > 2) hushed_at_.reset();
+  if (clicked_alone_ && ImGui::IsMouseClicked(ImGuiMouseButton_Left) && is_second_click()) {
+    ImGui::SetKeyOwner(ImGuiKey_MouseLeft, ImGuiKeyOwner_Any, ImGuiInputFlags_LockUntilRelease);
+    io.MouseClicked[0] = false;  // or it would close a pop-up that the first click has opened
+    clicked_s_ = ImGui::GetTime();
+  }
   // The ring belongs to the keyboard, so a click removes it.
   if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) || ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
     clear_focus();
@@ -49,71 +61,58 @@ void Ui::begin(const Theme& theme, bool narrow, bool reduced_motion, double real
   }
 }
 
-void TabStops::sort() {
-  std::sort(stops_.begin(), stops_.end(), [](const Stop& a, const Stop& b) {
-    if (a.area != b.area) return a.area < b.area;
-    return a.x != b.x ? a.x < b.x : a.drawn < b.drawn;
+void Ui::listen() {
+  if (!reads_) return;
+  read_writing([this](std::string_view text, Vec2 at) {
+    const std::size_t before = order_.size();
+    order_.add_text(text, at, is_drawing_ ? nullptr : &area_);
+    if (order_.size() != before) is_listed_ = false;
   });
 }
 
-std::ptrdiff_t TabStops::find(std::string_view name) const {
-  const std::size_t drawn = names_.find(name);
-  const auto found =
-      std::find_if(stops_.begin(), stops_.end(), [&](const Stop& stop) { return stop.drawn == drawn; });
-  return found - stops_.begin();
+void Ui::begin_area(Area area) {
+  area_ = area;
+  is_drawing_ = area <= Area::Transport || area == Area::Timeline;
 }
 
-std::string_view TabStops::last_before(std::string_view name, const TabStops& others) const {
-  const auto count = static_cast<std::ptrdiff_t>(stops_.size());
-  std::ptrdiff_t at = find(name);
-  if (at == count) return {};
-  while (at-- > 0) {
-    const std::string_view before = names_[stops_[static_cast<std::size_t>(at)].drawn];
-    if (others.has(before)) return before;
-  }
-  return {};
+Listed& Ui::add_listed(Listed::Role role, std::string_view id, const Rect& area) {
+  is_listed_ = true;
+  return order_.add(role, area_, id, area);
 }
 
-std::string_view TabStops::towards(std::string_view name, Vec2 way) const {
-  const std::ptrdiff_t at = find(name);
-  if (at == static_cast<std::ptrdiff_t>(stops_.size())) return {};
-  const Vec2 from = stops_[static_cast<std::size_t>(at)].at;
-  std::string_view nearest;
-  float least = 0;
-  for (const Stop& stop : stops_) {
-    const Vec2 there = stop.at - from;
-    const float ahead = there.x * way.x + there.y * way.y;
-    const float aside = std::fabs(there.x * way.y) + std::fabs(there.y * way.x);
-    if (ahead < 1 || (way.x != 0 && aside >= ahead)) continue;
-    const float far = ahead + 3 * aside;
-    if (!nearest.empty() && far >= least) continue;
-    least = far;
-    nearest = names_[stop.drawn];
-  }
-  return nearest;
+void Ui::call(std::string_view name, bool on) {
+  Listed& one = listed();
+  one.name = name;
+  one.named = true;
+  one.on = on;
 }
 
-std::string_view TabStops::beside(std::string_view name, int direction) const {
-  const auto count = static_cast<std::ptrdiff_t>(stops_.size());
-  if (count == 0) return {};
-  std::ptrdiff_t at = find(name);
-  if (at == count) {
-    at = direction > 0 ? 0 : count - 1;
-  } else {
-    at = (at + direction + count) % count;
-  }
-  return names_[stops_[static_cast<std::size_t>(at)].drawn];
+void Ui::read(std::string_view text, Listed::Role role) {
+  if (!reads_ || text.empty()) return;
+  add_listed(role, {}, {});
+  call(text);
+}
+
+Item Ui::unseen_item(std::string_view id, std::string_view name) {
+  add_listed(Listed::Role::Button, id, {});
+  call(name);
+  return {false, false, pressed_ == id, focus_ == id};
 }
 
 void Ui::end() {
   if (popup_was_open_ && !popup_open_) focus_ = std::exchange(focus_before_, {});
   order_.sort();
-  if (!focus_.empty() && !order_.has(focus_)) {
-    left_at_ = last_order_.last_before(focus_, order_);
+  if (!focus_.empty() && order_.stop(focus_) == nullptr) {
+    const Listed* was = last_order_.stop(focus_);
+    // After an item of a card, Tab goes to the first stop.
+    left_at_ = was != nullptr && was->area == Area::Card ? "" : last_order_.last_before(focus_, order_);
     focus_.clear();
   }
   if (!awaited_seen_) awaited_.clear();
   std::swap(last_order_, order_);
+  read_writing({});
+  pressed_.clear();
+  written_in_.clear();
   activate_ = false;
   list_moved_ = 0;
   close_popups_ = false;
@@ -184,33 +183,40 @@ void Ui::region(std::string_view name, const Rect& area, Vec2 touch) {
   if (!seen.empty()) regions_.add(name, seen, touch);
 }
 
-bool Ui::counts(std::string_view what) {
+bool Ui::is_second_click() const {
   constexpr double kDoubleS = 0.45;
   const float near = narrow_ ? 20.0F : 6.0F;
-  const Vec2 at = vec(ImGui::GetIO().MousePos);
-  const double now_s = ImGui::GetTime();
-  const bool second = now_s - clicked_s_ < kDoubleS && length(at - clicked_at_) < near;
-  if (second && (each_alone_ || clicked_ != what)) return false;
+  return ImGui::GetTime() - clicked_s_ < kDoubleS &&
+         length(vec(ImGui::GetIO().MousePos) - clicked_at_) < near;
+}
+
+bool Ui::counts(std::string_view what) {
+  const bool is_ignored = is_second_click() && clicked_ != what;
+  clicked_s_ = ImGui::GetTime();  // so that a third click is ignored too
+  if (is_ignored) return false;
   clicked_ = what;
-  clicked_s_ = now_s;
-  clicked_at_ = at;
+  clicked_alone_ = each_alone_;
+  clicked_at_ = vec(ImGui::GetIO().MousePos);
   return true;
 }
 
 Item Ui::item(std::string_view name, const Rect& area, bool focusable) {
   Item result;
   focused_area_.reset();
+  is_listed_ = false;
   if (area.empty()) return result;
   const Words id(name);
   ImGui::SetCursorScreenPos(im(area.min()));
   result.clicked = ImGui::InvisibleButton(id.c_str(), {area.w, area.h});
   // The stage is not focusable, and finds what is under the pointer itself.
   if (result.clicked && focusable) result.clicked = counts(name);
+  if (result.clicked && focusable) hush();
   result.hovered = ImGui::IsItemHovered();
   result.held = ImGui::IsItemActive();
   region(name, area, {area.w, area.h});
+  if (pressed_ == name) result.clicked = true;
+  if (focusable || (reads_ && !is_drawing_)) add_listed(Listed::Role::Button, name, area).stop = focusable;
   if (!focusable) return result;
-  order_.add(id, area_, area);
   result.focused = focus_ == name;
   if (result.focused && activate_) {
     result.clicked = true;
@@ -246,10 +252,16 @@ Written Ui::text_field(const Rect& area, const TextField& field, std::string& te
   ImGui::SetNextItemWidth(area.w);
   ImGui::PushID(name.c_str());
   if (field.take) ImGui::SetKeyboardFocusHere();
+  const bool replaced = written_in_ == field.name;
+  if (replaced) ImGui::ClearActiveID();  // an active field has a copy of its text
   Written written;
   written.entered =
       ImGui::InputTextWithHint("##text", field.hint, &text,
                                ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+  if (replaced) text = written_;
+  if (pressed_ == field.name) written.entered = true;
+  add_listed(Listed::Role::Field, field.name, area).more = text;
+  call(field.label.empty() ? field.hint : field.label);
   written.active = ImGui::IsItemActive();
   written.begun = ImGui::IsItemActivated();
   written.left = ImGui::IsItemDeactivated();
@@ -265,7 +277,7 @@ Written Ui::text_field(const Rect& area, const TextField& field, std::string& te
 
 List Ui::list(std::string_view name) {
   List result;
-  order_.add(name, area_, Rect{});
+  add_listed(Listed::Role::None, name, {}).stop = true;
   result.focused = focus_ == name;
   if (!result.focused) return result;
   result.arrived = std::exchange(focus_moved_, false);
@@ -299,7 +311,9 @@ float Ui::button_width(std::string_view label) const {
 
 bool Ui::button(const Rect& area, const Button& b) {
   const Theme& t = *theme_;
-  const Item it = item(b.name, area, b.enabled);
+  const Item it = item(b.name, area, b.enabled || b.busy);
+  call(b.label);
+  listed().disabled = !b.enabled;
   ImDrawList* draw = list();
   const bool primary = b.style == Button::Style::Primary;
   const bool flat = b.style == Button::Style::Ghost || b.style == Button::Style::Row;
@@ -310,7 +324,7 @@ bool Ui::button(const Rect& area, const Button& b) {
   if (!flat && !primary) outline(draw, area, ink(t.line), kCorner);
   Rgb color = primary ? t.on_accent : t.text;
   if (b.style == Button::Style::Danger) color = t.bad;
-  const float alpha = b.enabled ? 1.0F : 0.4F;
+  const float alpha = b.enabled ? 1.0F : b.busy ? 0.75F : 0.4F;
   const Pen pen = medium(narrow_ ? type::kLarge - 1 : type::kBody, color, alpha);
   if (b.icon != Icon::None && b.label.empty()) {
     draw_icon(draw, b.icon, area.center(), 7, ink(color, alpha));
@@ -329,6 +343,7 @@ bool Ui::button(const Rect& area, const Button& b) {
 
 void Ui::tooltip(std::string_view text, std::string_view key) {
   if (text.empty()) return;
+  listed().more = text;
   if (focused_area_) return tooltip_at(*focused_area_, text, key);
   if (!ImGui::IsItemHovered(ImGuiHoveredFlags_ForTooltip)) return;
   if (ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen) return;
@@ -359,6 +374,8 @@ void Ui::tooltip_at(const Rect& area, std::string_view text, std::string_view se
 }
 
 void Ui::tooltip_now(std::string_view text, std::string_view second) {
+  if (hushed_at_ && focus_.empty()) return ImGui::GetCurrentContext()->NextWindowData.ClearFlags();
+  read_writing({});
   const Theme& t = *theme_;
   const Pen body = regular(type::kSmall, t.text);
   const Pen extra = mono(type::kTiny, t.accent);
@@ -376,6 +393,7 @@ void Ui::tooltip_now(std::string_view text, std::string_view second) {
     ImGui::EndTooltip();
   }
   ImGui::PopStyleVar();
+  listen();
 }
 
 bool Ui::open_popup(const char* name, bool asked_for, Vec2 at, Vec2 size, bool centered) {
@@ -394,12 +412,17 @@ bool Ui::open_popup(const char* name, bool asked_for, Vec2 at, Vec2 size, bool c
   ImGui::SetNextWindowSize(im(size));
   if (!ImGui::BeginPopup(name, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) return false;
   popup_open_ = true;
-  if (close_popups_) ImGui::CloseCurrentPopup();
-  order_.clear();  // only the pop-up's items can be reached with Tab
+  order_.clear();  // only the pop-up's items can be reached
+  is_listed_ = false;
+  begin_area(Area::Popup);
   return true;
 }
 
-void Ui::close_popup() { ImGui::EndPopup(); }
+void Ui::close_popup() {
+  if (unseen_item("popup.back", "Back to the cluster").clicked || close_popups_) ImGui::CloseCurrentPopup();
+  ImGui::EndPopup();
+  begin_drawing();
+}
 
 void Ui::focus_on(std::string_view name) {
   focus_ = name;
@@ -414,7 +437,9 @@ void Ui::move_focus(Vec2 way) {
 
 void Ui::move_focus(int direction) {
   // If the focused item has disappeared, continue from its place.
-  const bool gone = focus_.empty() && last_order_.has(left_at_);
+  const bool gone = focus_.empty() && last_order_.stop(left_at_) != nullptr;
+  if (focus_.empty() && !gone && direction > 0 && last_order_.stop(first_stop_) != nullptr)
+    return focus_on(first_stop_);
   const std::string_view to = !gone           ? last_order_.beside(focus_, direction)
                               : direction > 0 ? last_order_.beside(left_at_, 1)
                                               : std::string_view(left_at_);

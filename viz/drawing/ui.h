@@ -1,6 +1,6 @@
 #pragma once
 // Ui: the drawing kit of every panel. Wraps the current ImGui window: text in the theme's fonts, buttons with a name,
-// a tooltip and a place in the Tab order, and the list of regions that tests click on.
+// a tooltip and a place in the listing (listing.h), and the list of regions that tests click on.
 
 #include <imgui.h>
 
@@ -14,6 +14,7 @@
 
 #include "viz/drawing/draw.h"
 #include "viz/drawing/geometry.h"
+#include "viz/drawing/listing.h"
 #include "viz/drawing/theme.h"
 
 namespace raftarium::viz {
@@ -116,6 +117,7 @@ struct Button {
   Icon icon = Icon::None;
   enum class Style : unsigned char { Plain, Primary, Danger, Ghost, Row } style = Style::Plain;
   bool enabled = true;
+  bool busy = false;  // cannot be pressed now, but keeps the focus
 };
 
 struct Item {
@@ -131,7 +133,8 @@ struct TextField {
   Pen pen;
   Rgb ground;
   const char* hint = "";
-  bool take = false;  // takes the keyboard from now on
+  bool take = false;         // takes the keyboard from now on
+  std::string_view label{};  // in the listing; empty: the hint
 };
 
 struct Written {
@@ -149,54 +152,6 @@ struct List {
   bool entered = false;  // Enter or Space was pressed
 
   bool shows() const { return arrived || moved != 0; }  // the current item has to be scrolled into sight
-};
-
-// The panels in Tab order.
-enum class Area : unsigned char {
-  TopBar,
-  Card,
-  Stage,
-  Transport,
-  Inspector,
-  Story,
-  Properties,
-  Dock,
-  Timeline
-};
-
-// The Tab stops of a picture, in the order in which they were drawn.
-class TabStops {
- public:
-  void clear() {
-    names_.clear();
-    stops_.clear();
-  }
-  // The top bar is drawn from both ends, so its stops are sorted by their left edge.
-  void add(std::string_view name, Area area, const Rect& place) {
-    stops_.push_back({area, area == Area::TopBar ? place.x : 0, stops_.size(), place.center()});
-    names_.add(name);
-  }
-  bool has(std::string_view name) const { return names_.find(name) != names_.size(); }
-  void sort();
-  // REQUIRES: sorted. Wraps around. Returns the first stop, or the last if `direction` is negative, if `name` is not
-  // there; empty if there are no stops.
-  std::string_view beside(std::string_view name, int direction) const;
-  // The nearest stop in that direction, or empty if there is none.
-  std::string_view towards(std::string_view name, Vec2 way) const;
-  // The last stop before `name` that is in `others` too, or empty if there is none.
-  std::string_view last_before(std::string_view name, const TabStops& others) const;
-
- private:
-  struct Stop {
-    Area area;
-    float x;
-    std::size_t drawn;  // position in names_
-    Vec2 at;
-  };
-  std::ptrdiff_t find(
-      std::string_view name) const;  // its position in stops_, or stops_.size() if it is not there
-  Names names_;
-  std::vector<Stop> stops_;
 };
 
 class Ui {
@@ -234,11 +189,36 @@ class Ui {
   // Returns false for the second half of a double click, so that it does not press whatever has moved under the
   // pointer meanwhile. Clicking the same thing twice, as when stepping, counts. `what`: name of the thing clicked.
   bool counts(std::string_view what);
-  // Makes counts() ignore quick second clicks on the same name as well. Successive cards have their buttons in the
-  // same place.
+  // After a click on an item that is drawn while this is set, further quick clicks at that place hit nothing at all.
+  // A card changes under the pointer, and so does everything around it.
   void set_each_alone(bool alone) { each_alone_ = alone; }
   // Sets the panel to which everything drawn from now on belongs.
-  void begin_area(Area area) { area_ = area; }
+  void begin_area(Area area);
+  // Leaves the texts that the panel draws from now on out of the listing, because they are labels of a drawing.
+  void begin_drawing() { is_drawing_ = true; }
+  // Shows no tooltip for the pointer until it moves, because something else has come under it.
+  void hush() { hushed_at_ = vec(ImGui::GetIO().MousePos); }
+
+  // The listing of the last picture. Unless reads() is set, it has little more than the Tab stops.
+  const Listing& listing() const { return last_order_; }
+  bool reads() const { return reads_; }
+  void set_reads(bool reads) { reads_ = reads; }
+  // The last item in the listing, to set its state.
+  Listed& listed() { return is_listed_ ? order_.last() : unlisted_; }
+  // Names the last item, if the texts on it do not.
+  void call(std::string_view name, bool on = false);
+  // Lists a text that is not drawn, or not as a whole.
+  void read(std::string_view text, Listed::Role role = Listed::Role::Text);
+  // Lists a button that is not drawn as one. It has the focus for one picture only.
+  Item unseen_item(std::string_view id, std::string_view name);
+  // Presses a button of the listing, or Enter in a field, with the next picture.
+  void press(std::string_view id) { pressed_ = id; }
+  // Replaces the text of a field of the listing with the next picture.
+  void write(std::string_view id, std::string_view text) {
+    written_in_ = id;
+    written_ = text;
+  }
+
   // Makes a list a single Tab stop. Its panel marks the current item.
   List list(std::string_view name);
   // Draws the focus ring around an item of a list, and scrolls to it if the list asks for that.
@@ -280,6 +260,8 @@ class Ui {
   // Moves the focus in this direction. If nothing is there, up and down go to the previous and next item, and wrap
   // around.
   void move_focus(Vec2 way);
+  // Tab goes to this item first, if no other has the focus. Call it in each picture.
+  void set_first_stop(std::string_view name) { first_stop_ = name; }
   // The item may be drawn with this picture or the next.
   void focus_on(std::string_view name);
   void move_in_list(int steps) { list_moved_ = steps; }
@@ -323,6 +305,9 @@ class Ui {
   void region(std::string_view name, const Rect& area, Vec2 touch);
   // Beside the panel or list that contains `area`, or below `area` if that is the whole window.
   void tooltip_beside(const Rect& area, std::string_view text, std::string_view second);
+  bool is_second_click() const;
+  Listed& add_listed(Listed::Role role, std::string_view id, const Rect& area);
+  void listen();
   void await(std::string_view field, const Written& written, bool take);
   static Pen pen(ImFont* font, float size, Rgb color, float alpha) {
     return {font, size, ink(color, alpha)};
@@ -337,6 +322,16 @@ class Ui {
   double clicked_s_ = -1;
   Vec2 clicked_at_;
   bool each_alone_ = false;
+  bool clicked_alone_ = false;     // each_alone_ at the last click
+  std::optional<Vec2> hushed_at_;  // the pointer's position
+  bool reads_ = false;
+  bool is_drawing_ = false;
+  bool is_listed_ = false;  // the last item is the last one in order_
+  Listed unlisted_;
+  std::string pressed_;
+  std::string written_in_;
+  std::string written_;
+  std::string first_stop_;
   bool focus_moved_ = false;
   bool popup_open_ = false;
   bool close_popups_ = false;
@@ -351,8 +346,8 @@ class Ui {
   int list_moved_ = 0;
   Area area_ = Area::TopBar;
   std::optional<Rect> focused_area_;  // of the last item if it has the focus
-  TabStops order_;                    // of this frame
-  TabStops last_order_;               // of the frame before, which Tab uses
+  Listing order_;                     // of this frame
+  Listing last_order_;                // of the frame before, which Tab uses
   Regions regions_;
   Regions text_fields_;
   std::string awaited_;       // the text field that waits for the keyboard

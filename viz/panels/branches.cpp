@@ -25,7 +25,8 @@ void name_field(Selection& selection, CommandSink& commands, Ui& ui, const Rect&
   const Rect field = area.inset(4, 0);
   const Words name = "branch.name." + digits(state.branch);
   const Written written = ui.text_field(
-      field, {name, ui.medium(type::kBody, theme.text), theme.ground, "", !state.begun}, state.name);
+      field, {name, ui.medium(type::kBody, theme.text), theme.ground, "", !state.begun, "Name"},
+      state.name);
   state.begun = true;
   outline(ui.list(), field, ink(theme.accent), kCorner, 1.5F);
   if (written.entered) {

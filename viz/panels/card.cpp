@@ -1,5 +1,7 @@
 // The card: text with buttons, for a step of a lesson, a named moment of a scenario, an exercise or a question.
 
+#include <algorithm>
+#include <array>
 #include <utility>
 
 #include "viz/drawing/prose.h"
@@ -11,6 +13,7 @@ namespace {
 
 struct CardProse : Prose {
   std::uint64_t scrolled = 0;  // id of the last card that was scrolled to its start position
+  std::uint64_t drawn = 0;     // id of the last card
   std::string written;         // in the card's field
 };
 
@@ -121,7 +124,9 @@ void draw_sign(Card::Choice::Mark mark, Ui& ui, Vec2 at) {
 
 bool draw_choice(const Card::Choice& choice, const std::string& name, Ui& ui, const Rect& row) {
   const Theme& theme = ui.theme();
+  static constexpr std::array kMarks = {"", " (chosen)", " (right)", " (wrong)"};
   const Item it = ui.item(name, row);
+  ui.call(Words(choice.says) + kMarks.at(static_cast<std::size_t>(choice.mark)));
   fill(ui.list(), row, ink(it.hovered ? theme.hover : theme.raised), kCorner);
   const bool marked = choice.mark != Card::Choice::Mark::None;
   outline(ui.list(), row, ink(tone_of(choice.mark, theme)), kCorner, marked ? 1.5F : 1.0F);
@@ -140,6 +145,7 @@ void draw_verdict(const Card& card, Ui& ui, const Rect& area) {
   draw_wrapped(ui.list(), pen, {area.x + 14, area.y}, area.w - 14, card.verdict);
   explain_terms(ui, pen, {area.x + 14, area.y}, area.w - 14, card.verdict);
   ui.region("card.verdict", area);
+  ui.read(card.verdict);
 }
 
 void draw_card_field(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
@@ -169,6 +175,10 @@ void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
     const Rect row = rest.cut_top(height_of_choice(card.choices[i], ui, ui.narrow(), rest.w));
     if (draw_choice(card.choices[i], "card.choice." + std::to_string(i), ui, row))
       commands.steer({Steering::Kind::CardChoose, static_cast<std::int64_t>(i), {}});
+    // Tab passes over answers that can no longer be changed.
+    if (!card.verdict.empty() && (card.shape == Card::Shape::Slide ||
+                                  (card.shape == Card::Shape::Task && card.is_good && !card.waits)))
+      ui.listed().stop = false;
     rest.cut_top(6);
   }
   if (card.field != nullptr)
@@ -178,41 +188,104 @@ void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
   draw_verdict(card, ui, rest.cut_top(wrapped_height(pen_of_card(ui, 0), rest.w - 14, card.verdict)));
 }
 
+bool has_buttons_above(const Card& card, const Ui& ui) {
+  return card.shape == Card::Shape::Task && !ui.narrow();
+}
+
 // If the row of buttons is too narrow, the button to leave moves to the card's corner.
 bool leaves_by_corner(const Card& card, const Ui& ui, float width) {
+  constexpr float kRoomy = 350;  // px in which the buttons of every built-in lesson fit
+  if (card.shape == Card::Shape::Task || (card.shape == Card::Shape::Slide && width < kRoomy)) return true;
   float wanted = card.leave.empty() ? 0 : 12;
+  if (card.shape == Card::Shape::Slide && card.back.empty()) wanted += ui.button_width(text::kCardBack) + 8;
   for (const std::string* label : {&card.button, &card.back, &card.hint, &card.leave})
     wanted += label->empty() ? 0 : ui.button_width(*label) + 8;
   return wanted > width + 8;
 }
 
+// Labels of a fixed width come first, so that no button moves when another one changes.
 void draw_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect row, const Rect& corner) {
   using Style = Button::Style;
-  ui.set_each_alone(true);
-  const auto press = [&](const Rect& at, const Button& button, Steering::Kind kind) {
+  using Kind = Steering::Kind;
+  const auto press = [&](const Rect& at, const Button& button, Kind kind) {
     if (ui.button(at, button)) commands.steer({kind, 0, {}});
   };
+  const auto place = [&](std::string_view label, float more = 0) {
+    const Rect at = row.cut_left(std::min(row.w, ui.button_width(label) + more));
+    row.cut_left(std::min(row.w, 6.0F));
+    return at;
+  };
+  const bool is_task = card.shape == Card::Shape::Task;
+  const bool is_slide = card.shape == Card::Shape::Slide;
+  const bool has_back = !card.back.empty();
+  const Rect back = has_back || is_slide ? place(has_back ? card.back.c_str() : text::kCardBack) : Rect{};
+  Rect hint = is_task ? place(text::kHandIn) : Rect{};
   if (!card.button.empty()) {
-    press(row.cut_left(ui.button_width(card.button) + 12),
-          {"card.next", card.button, "", "Enter", Icon::None, Style::Primary, true},
-          Steering::Kind::CardNext);
-    row.cut_left(8);
+    press(place(card.button, 12),
+          {"card.next", card.button, "", "Enter", Icon::None, card.busy ? Style::Plain : Style::Primary,
+           !card.busy, card.busy},
+          Kind::CardNext);
   }
-  if (!card.back.empty()) {
-    press(row.cut_left(ui.button_width(card.back)),
-          {"card.back", card.back, "", "", Icon::None, Style::Plain, true}, Steering::Kind::CardBack);
-    row.cut_left(8);
+  if (!is_task) hint = place(card.hint, card.button.empty() ? 12 : 0);
+  if (!card.hint.empty()) press(hint, {"card.hint", card.hint, "", ""}, Kind::CardHint);
+  if (has_back) {
+    press(back, {"card.back", card.back, "", ""}, Kind::CardBack);
+  } else if (is_slide) {
+    ui.button(back, {"card.first", text::kCardBack, "", "", Icon::None, Style::Plain, false});
   }
-  if (!card.hint.empty()) {
-    press(row.cut_left(ui.button_width(card.hint)),
-          {"card.hint", card.hint, "", "", Icon::None, Style::Plain, true}, Steering::Kind::CardHint);
-  }
+  ui.set_first_stop(card.still ? "card.choice.0" : card.button.empty() ? "card.hint" : "card.next");
   if (card.leave.empty()) return;
   if (corner.w > 0)
-    return press(corner, {"card.leave", "", card.leave, "", Icon::Close, Style::Ghost, true},
-                 Steering::Kind::CardLeave);
+    return press(corner, {"card.leave", "", card.leave, "", Icon::Close, Style::Ghost}, Kind::CardLeave);
   press(row.cut_right(ui.button_width(card.leave)),
-        {"card.leave", card.leave, "", "", Icon::None, Style::Ghost, true}, Steering::Kind::CardLeave);
+        {"card.leave", card.leave, "", "", Icon::None, Style::Ghost}, Kind::CardLeave);
+}
+
+// Lists the texts whole, also those that a phone has no room for.
+void read_card(const Card& card, Ui& ui) {
+  if (!ui.reads()) return;
+  ui.read(Words(card.part_of) + (card.part_of.empty() ? "" : ": ") + card.title +
+              (card.progress.empty() ? "" : ", ") + card.progress,
+          Listed::Role::Heading);
+  ui.read(card.whose);
+  for (const lab::Paragraph& paragraph : card.text) {
+    Words words;
+    for (const lab::Phrase& phrase : paragraph.phrases) words += phrase.text;
+    ui.read(words);
+  }
+  for (const Card::Goal& goal : card.goals)
+    ui.read(Words(goal.reached ? "Reached: " : "Goal: ") + goal.says);
+}
+
+// Longer text is scrolled, with a scroll bar in the margin.
+void draw_scrolled_body(const Card& card, CommandSink& commands, Ui& ui, const Rect& rest, float wanted,
+                        Rgb ground) {
+  const Rect child{rest.x - 6, rest.y, rest.w + 20, rest.h};
+  ImGui::SetCursorScreenPos(im(child.min()));
+  ImGui::BeginChild("card", im({child.w, child.h}), ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
+  const Vec2 origin = vec(ImGui::GetCursorScreenPos());
+  // Show the result of an answer and a new hint, which are at the end.
+  if (std::exchange(ui.kept<CardProse>().scrolled, card.id) != card.id)
+    ImGui::SetScrollY(card.verdict.empty() && (card.text.empty() || !card.text.back().item) ? 0 : wanted);
+  const bool goes_on = ImGui::GetScrollY() < ImGui::GetScrollMaxY() - 1;
+  const Rect more{child.center().x - kTouchTarget / 2, child.bottom() - kMore, kTouchTarget, kMore};
+  // Made before the text below it, so that it gets the pointer. It scrolls by nearly the visible height.
+  ui.set_each_alone(false);
+  if (goes_on) {
+    if (ui.item("card.more", more).clicked)
+      ImGui::SetScrollY(ImGui::GetScrollY() + (child.h - kMore) * 0.9F);
+    ui.listed().role = Listed::Role::None;  // the listing has the whole text anyway
+  }
+  ui.set_each_alone(true);
+  draw_body(card, commands, ui, {origin.x + 6, origin.y, rest.w, wanted});
+  ImGui::SetCursorScreenPos(im(origin));
+  ImGui::Dummy({1, wanted});
+  fade_scrolled(child, ground);
+  if (goes_on) {
+    fill(ui.list(), more, ink(ui.theme().accent), kMore / 2);
+    draw_icon(ui.list(), Icon::Chevron, more.center(), 9, ink(ground));
+  }
+  ImGui::EndChild();
 }
 
 }  // namespace
@@ -230,12 +303,15 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   const Rgb ground = blend(theme.panel, theme.accent, 0.06F);
   fill(list, area, ink(ground));
   fill(list, {area.x, area.y, 3, area.h}, ink(theme.accent));
+  read_card(card, ui);
+  const bool is_new = std::exchange(ui.kept<CardProse>().drawn, card.id) != card.id;
+  if (is_new && area.contains(vec(ImGui::GetIO().MousePos))) ui.hush();
+  ui.set_each_alone(true);
   Rect rest = area.inset(kMargin, 0);
   const bool by_corner = leaves_by_corner(card, ui, rest.w);
   Rect whose = rest.cut_top(std::max(14.0F, height_of_whose(card, ui.narrow()) + 4));
   whose.cut_bottom(4);
   if (by_corner) whose.cut_right(height_of_card_button(ui.narrow()) - kMargin);
-  if (!card.whose.empty()) draw_whose(card, commands, ui, whose);
   const float wanted = height_of_body(card, ui, ui.kept<CardProse>(), ui.narrow(), rest.w);
   // If the text has to be scrolled on a phone, leave out the line above the title.
   const bool brief = ui.narrow() && height_around(card, true) + wanted > area.h + kSpare;
@@ -257,34 +333,24 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   draw_text(list, title, {head.x, head.y + 10}, fitted(title, card.title, room));
   draw_text(list, small, {head.right(), head.y + 10}, card.progress, Align::Right);
   rest.cut_bottom(16);
-  draw_buttons(card, commands, ui, rest.cut_bottom(height_of_card_button(ui.narrow())), corner);
-  ui.set_each_alone(false);
-  rest.cut_bottom(14);
-  // Text that is only slightly too long extends into the gap above the buttons.
-  if (wanted <= rest.h + kSpare) return draw_body(card, commands, ui, rest);
-  if (brief) rest.h += kSpare;
-  // Longer text is scrolled, with a scroll bar in the margin.
-  const Rect child{rest.x - 6, rest.y, rest.w + 20, rest.h};
-  ImGui::SetCursorScreenPos(im(child.min()));
-  ImGui::BeginChild("card", im({child.w, child.h}), ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
-  const Vec2 origin = vec(ImGui::GetCursorScreenPos());
-  // Show the result of an answer, which is at the end.
-  if (std::exchange(ui.kept<CardProse>().scrolled, card.id) != card.id)
-    ImGui::SetScrollY(card.verdict.empty() ? 0 : wanted);
-  const bool goes_on = ImGui::GetScrollY() < ImGui::GetScrollMaxY() - 1;
-  const Rect more{child.center().x - kTouchTarget / 2, child.bottom() - kMore, kTouchTarget, kMore};
-  // Made before the text below it, so that it gets the pointer. It scrolls by nearly the visible height.
-  if (goes_on && ui.item("card.more", more).clicked)
-    ImGui::SetScrollY(ImGui::GetScrollY() + (child.h - kMore) * 0.9F);
-  draw_body(card, commands, ui, {origin.x + 6, origin.y, rest.w, wanted});
-  ImGui::SetCursorScreenPos(im(origin));
-  ImGui::Dummy({1, wanted});
-  fade_scrolled(child, ground);
-  if (goes_on) {
-    fill(ui.list(), more, ink(theme.accent), kMore / 2);
-    draw_icon(ui.list(), Icon::Chevron, more.center(), 9, ink(ground));
+  const float high = height_of_card_button(ui.narrow());
+  const bool above = has_buttons_above(card, ui);
+  const Rect buttons = above ? rest.cut_top(high) : rest.cut_bottom(high);
+  if (above) {
+    rest.cut_top(14);
+  } else {
+    rest.cut_bottom(14);
   }
-  ImGui::EndChild();
+  // Text that is only slightly too long extends into the gap below it.
+  if (wanted <= rest.h + kSpare) {
+    draw_body(card, commands, ui, rest);
+  } else {
+    if (brief) rest.h += kSpare;
+    draw_scrolled_body(card, commands, ui, rest, wanted, ground);
+  }
+  draw_buttons(card, commands, ui, buttons, corner);
+  if (!card.whose.empty()) draw_whose(card, commands, ui, whose);
+  ui.set_each_alone(false);
 }
 
 }  // namespace raftarium::viz

@@ -59,6 +59,7 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
     const float width = ui.narrow() ? share : text_width(pen, label) + 26;
     const Rect tab{x, area.y, width, area.h};
     const Item it = ui.item(Words("tab.") + entry.name, tab);
+    ui.call(entry.label, now);
     if (it.hovered && !now) fill(ui.list(), tab.inset(3, 4), ink(theme.hover), kCorner);
     draw_text(ui.list(), pen, tab.center(), label, Align::Center);
     if (now) fill(ui.list(), {tab.x + 8, tab.bottom() - 2, tab.w - 16, 2}, ink(theme.accent));

@@ -39,7 +39,8 @@ void write_field(FormField& field, std::string_view name, Ui& ui, const Rect& ar
   const Theme& theme = ui.theme();
   const List keys = ui.list(name);
   const Written written = ui.text_field(
-      area, {name, ui.mono(type::kBody, theme.text), theme.ground, "", keys.arrived}, field.text);
+      area, {name, ui.mono(type::kBody, theme.text), theme.ground, "", keys.arrived, field.label},
+      field.text);
   outline(ui.list(), area, ink(written.active ? theme.accent : theme.line), kCorner,
           written.active ? 2.0F : 1.0F);
   if (written.begun && !keys.focused) ui.focus_on(name);  // after a click, the focus follows the keyboard
@@ -49,6 +50,7 @@ void write_field(FormField& field, std::string_view name, Ui& ui, const Rect& ar
 void choose_field(FormField& field, std::string_view name, Ui& ui, const Rect& area) {
   const Theme& theme = ui.theme();
   const Item it = ui.item(name, area);
+  ui.call(Words(field.label) + ": " + field.text);
   fill(ui.list(), area, ink(it.hovered ? theme.hover : theme.raised), kCorner);
   outline(ui.list(), area, ink(theme.line), kCorner);
   if (it.focused) {

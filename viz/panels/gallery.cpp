@@ -4,6 +4,7 @@
 #include <imgui_internal.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <numbers>
 
@@ -14,8 +15,8 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kGap = 8;
-constexpr float kInside = 12;   // px from a card's edge to its content
-constexpr float kPicture = 56;  // px of width and height
+constexpr float kCardInside = 12;  // px from a card's edge to its content
+constexpr float kPicture = 56;     // px of width and height
 constexpr float kGalleryHead = 44;
 constexpr float kGroup = 38;    // height of a group's name
 constexpr float kGroups = 190;  // width of the list of groups
@@ -37,14 +38,40 @@ bool has(std::string_view text, std::string_view part) {
   return std::search(text.begin(), text.end(), part.begin(), part.end(), same) != text.end();
 }
 
+// Words that people search for, and the lessons, scenarios and exercises about them.
+struct Topic {
+  std::string_view words;
+  std::string_view names;  // each between two spaces
+};
+constexpr std::array<Topic, 5> kTopics = {{
+    {"two leaders", " elections split_brain leader_without_quorum partial_partition leaders_of_one_term "},
+    {"lost writes lose data loss",
+     " safe_writes disks lost_before_replication figure_8_overwritten lying_sync blank_return "},
+    {"slow disks fsync latency",
+     " disks slow_disk slow_disk_blocks slow_disk_beside slow_disk_handed_over "},
+    {"leader changes flapping", " prevote disruptive_returner no_stable_leader slow_disk_blocks "},
+    {"duplicate retry twice timeout", " failures retry_without_session retry_with_session retried_write "},
+}};
+// Words of a question that say nothing about its topic.
+constexpr std::string_view kFillers = " etcd raft why how what is are a the my does can ";
+
+bool is_listed_in(std::string_view list, std::string_view word) {
+  return has(list, " " + Words(word) + " ");
+}
+
 // Whether every word of the filter occurs in the scenario's texts.
 bool matches(const ScenarioInfo& info, std::string_view filter) {
   while (!filter.empty()) {
     const std::size_t end = std::min(filter.find(' '), filter.size());
     const std::string_view word = filter.substr(0, end);
     filter.remove_prefix(std::min(end + 1, filter.size()));
-    const bool found = has(info.title, word) || has(info.line, word) || has(info.description, word) ||
-                       has(info.group, word) || has(info.name, word);
+    const auto is_on_it = [&](const Topic& topic) {
+      return has(topic.words, word) && is_listed_in(topic.names, info.name);
+    };
+    if (is_listed_in(kFillers, word) && !filter.empty()) continue;
+    const bool found = std::any_of(kTopics.begin(), kTopics.end(), is_on_it) || has(info.title, word) ||
+                       has(info.line, word) || has(info.description, word) || has(info.group, word) ||
+                       has(info.name, word);
     if (!found) return false;
   }
   return true;
@@ -61,13 +88,13 @@ Shown matching(const std::vector<ScenarioInfo>& all, std::string_view filter) {
 Pen pen_of_title(const Ui& ui) { return ui.semibold(type::kBody, ui.theme().text); }
 Pen pen_of_line(const Ui& ui) { return ui.regular(type::kSmall, ui.theme().muted); }
 
-float room_for_words(float width) { return width - kPicture - 3 * kInside; }
+float room_for_words(float width) { return width - kPicture - 3 * kCardInside; }
 
 float card_height(const ScenarioInfo& info, const Ui& ui, float width) {
   const float room = room_for_words(width);
   const float words = wrapped_height(pen_of_title(ui), room, info.title) + 3 +
                       wrapped_height(pen_of_line(ui), room, info.line);
-  return std::max(kPicture, words) + 2 * kInside - 4;
+  return std::max(kPicture, words) + 2 * kCardInside - 4;
 }
 
 // The tasks of a teacher's set, in its order.
@@ -136,12 +163,13 @@ void draw_card(const ScenarioInfo& info, const Chrome& chrome, const Showcase& s
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
   const Item it = ui.item(name_of(info), card);
+  ui.call(Words(info.title) + (done ? " (done): " : ": ") + info.line, showcase.making && now);
   if (it.focused || (it.hovered && outcome.looked_at == nullptr)) outcome.looked_at = &info;
   if (it.clicked) outcome.chosen = &info;
   const Rgb ground = it.hovered ? theme.hover : theme.raised;
   fill(list, card, ink(now ? blend(ground, theme.accent, 0.14F) : ground), kCorner);
   outline(list, card, ink(now ? theme.accent : theme.line), kCorner);
-  const Rect picture{card.x + kInside, card.center().y - kPicture / 2, kPicture, kPicture};
+  const Rect picture{card.x + kCardInside, card.center().y - kPicture / 2, kPicture, kPicture};
   if (info.kind == Kind::Scenario) {
     draw_miniature(info.picture, ui, picture);
   } else {
@@ -151,7 +179,7 @@ void draw_card(const ScenarioInfo& info, const Chrome& chrome, const Showcase& s
     const std::size_t number = place > 0 ? place : showcase.set == nullptr ? info.number : 0;
     draw_badge({icon, number, place > 0, done, &info == showcase.next}, ui, picture);
   }
-  const float x = card.x + kPicture + 2 * kInside;
+  const float x = card.x + kPicture + 2 * kCardInside;
   const float room = room_for_words(card.w);
   const float title = wrapped_height(pen_of_title(ui), room, info.title);
   const float line = wrapped_height(pen_of_line(ui), room, info.line);

@@ -46,7 +46,7 @@ float column_width(const Frame& frame, bool narrow) {
   return kColumns[step];
 }
 
-Matrix measure(const Frame& frame, const Rect& area, bool narrow) {
+Matrix measure(const Frame& frame, const Rect& area, bool narrow, bool plain) {
   Matrix matrix;
   raft::Index lowest{~std::uint64_t{0}};
   raft::Index highest;
@@ -57,7 +57,14 @@ Matrix measure(const Frame& frame, const Rect& area, bool narrow) {
   if (frame.members.empty()) lowest = raft::Index{};
   // A prefix that every member has compacted takes two columns, whatever its length.
   matrix.first = lowest.value() <= 2 ? raft::Index{1} : lowest - 1;
-  matrix.last = highest;
+  // Lessons leave out the first snapshot and the first leader's empty entry.
+  const auto has_early_write = [](const MemberView& member) {
+    const EntryView* second = entry_at(member, raft::Index(2));
+    return member.snapshot_index.value() != 1 || (second != nullptr && second->text != "–");
+  };
+  if (plain && std::none_of(frame.members.begin(), frame.members.end(), has_early_write))
+    matrix.first = raft::Index(3);
+  matrix.last = std::max(highest, matrix.first - 1);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, frame.members.size()));
   matrix.column = column_width(frame, narrow);
   // Showing all rows matters more than rows as high as a finger. A tap selects the nearest row.
@@ -203,7 +210,7 @@ void draw_row(const Frame& frame, std::size_t at, const Matrix& matrix, Selectio
   ImDrawList* list = ui.list();
   const Theme& theme = ui.theme();
   const Rect cells = area.inset(0, area.h > 40 ? 5 : 2);
-  if (!member.snapshot_index.is_zero()) {
+  if (member.snapshot_index >= matrix.first) {
     const float x = column_x(matrix, left, matrix.first);
     const float to = column_x(matrix, left, member.snapshot_index) + matrix.column - 4;
     const Rect box{x, cells.y, std::max(40.0F, to - x), cells.h};
@@ -229,7 +236,7 @@ void draw_row(const Frame& frame, std::size_t at, const Matrix& matrix, Selectio
   }
   for (const EntryView& entry : member.entries) {
     const float x = column_x(matrix, left, entry.index);
-    if (x + matrix.column < clip.x || x > clip.right()) continue;
+    if (entry.index < matrix.first || x + matrix.column < clip.x || x > clip.right()) continue;
     const Rect cell{x, cells.y, matrix.column - 4, cells.h};
     const bool in_message = entry.index >= sent.first && entry.index <= sent.second;
     const bool lit = selection.entry == entry.index || in_message;
@@ -279,7 +286,8 @@ void scroll_to_entry(const Matrix& matrix, raft::Index entry, float width) {
 void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, const Rect& area) {
   const Theme& theme = ui.theme();
   fill(ui.list(), area, ink(theme.panel));
-  const Matrix matrix = measure(frame, area, ui.narrow());
+  const Matrix matrix = measure(frame, area, ui.narrow(), selection.plain);
+  ui.begin_drawing();  // the stage lists each member with its log
   const float columns =
       static_cast<float>(matrix.last.value()) - static_cast<float>(matrix.first.value()) + 2;
   const float rows_height = matrix.row * static_cast<float>(frame.members.size());

@@ -16,8 +16,6 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kRoomy = 320;  // px of height from which the facts come first and the acts below them
-
 Words number(raft::Index i) { return digits(i.value()); }
 Words number(raft::Term t) { return digits(t.value()); }
 Words name(raft::NodeId id) { return id == raft::kNone ? "none" : text::node(id.value()); }
@@ -171,26 +169,34 @@ void draw_progress(const Frame& frame, Sheet& sheet, const MemberView& member) {
 void draw_acts(const Frame& frame, const MemberView& member, Selection& selection, CommandSink& commands,
                Ui& ui, Sheet& sheet) {
   const float height = ui.narrow() ? kTouchTarget : 28;
-  sheet.y += 12;
+  sheet.y += 4;
   float x = sheet.area.x;
   const auto place = [&](const char* label) {
-    const float width = std::max(ui.narrow() ? 72.0F : 60.0F, ui.button_width(label) - 4);
+    const float width = std::max(ui.narrow() ? 72.0F : 54.0F, ui.button_width(label) - 8);
     if (x + width > sheet.area.right() + 4) {
       x = sheet.area.x;
       sheet.y += height + 6;
     }
     const Rect button{x, sheet.y, width, height};
-    x += width + 6;
+    x += width + 5;
     return button;
   };
-  for (const Act act : acts_for(member)) {
-    if (act == Act::HealAll) continue;
+  // Every act has a place of its own, except for the pairs that undo each other.
+  const Passing<Act> possible = acts_for(member);
+  for (const Act act : {member.process == Process::Crashed ? Act::Restart : Act::Crash,
+                        member.process == Process::Paused ? Act::Resume : Act::Pause, Act::Isolate,
+                        Act::Timeout, Act::Transfer, Act::Propose}) {
+    const sim::Command command = command_for(frame, act, member.id);
+    const bool is_asked = ((selection.asked_acts >> static_cast<unsigned>(command.kind)) & 1U) != 0;
+    if (selection.plain && selection.asked_acts != 0 && !is_asked) continue;
     const Control& control = control_of(act);
     const auto style = act == Act::Crash ? Button::Style::Danger : Button::Style::Plain;
     const Words id = Words("act.") + control.name;
     const char* label = control.words();
-    if (ui.button(place(label), {id, label, control.tooltip, control.key, Icon::None, style, true}))
-      commands.act(command_for(frame, act, member.id));
+    const bool enabled = std::find(possible.begin(), possible.end(), act) != possible.end();
+    const Rect at = place(act == Act::Crash ? "Restart" : act == Act::Pause ? "Resume" : label);
+    if (ui.button(at, {id, label, control.tooltip, control.key, Icon::None, style, enabled}))
+      commands.act(command);
   }
   struct Page {
     const char* name;
@@ -204,13 +210,15 @@ void draw_acts(const Frame& frame, const MemberView& member, Selection& selectio
        {"act.clock", "Clock, process …", text::kClockMenu, MenuPage::Clock},
        {"act.members", "Server …", text::kMembersMenu, MenuPage::Members}}};
   for (const Page& page : kPages) {
-    if (page.page == MenuPage::Ask && member.process == Process::Crashed) continue;
+    if (selection.plain) break;
+    const bool enabled = page.page != MenuPage::Ask || member.process != Process::Crashed;
     const Rect button = place(page.label);
-    if (!ui.button(button, {page.name, page.label, page.tip, "", Icon::None, Button::Style::Plain, true}))
+    if (!ui.button(button,
+                   {page.name, page.label, page.tip, "", Icon::None, Button::Style::Plain, enabled}))
       continue;
     selection.ask_for_menu(page.page, member.id, {button.x, button.bottom() + 4});
   }
-  sheet.y += height + 12;
+  sheet.y += height + 8;
 }
 
 }  // namespace
@@ -221,9 +229,8 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
   const raft::Status& status = member.status;
   const RoleWords words = words_for(member, theme);
   sheet.head(text::node(member.id.value()), words.role, words.remark, words.color);
-  // If there is little room, the acts come first, so that they stay in sight.
-  const bool acts_first = ui.narrow() || sheet.area.h < kRoomy;
-  if (acts_first) draw_acts(frame, member, selection, commands, ui, sheet);
+  // The acts come first, because the number of facts changes.
+  draw_acts(frame, member, selection, commands, ui, sheet);
   if (!member.stopped_by.empty()) sheet.pair("because", member.stopped_by, theme.bad);
   sheet.pair("term", number(status.hard_state.term), term_color(theme, status.hard_state.term));
   sheet.pair("vote", name(status.hard_state.vote));
@@ -256,9 +263,7 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
     store += Words(store.empty() ? "" : "  ") + pair.key + "=" + pair.value;
   if (store.empty()) store = member.process == Process::Crashed ? "comes back when it restarts" : "empty";
   sheet.pair("store", store);
-  if (!acts_first) draw_acts(frame, member, selection, commands, ui, sheet);
-  sheet.y -= 8;
-  if (is_leader(member)) draw_progress(frame, sheet, member);
+  if (is_leader(member) && !selection.plain) draw_progress(frame, sheet, member);
 }
 
 }  // namespace raftarium::viz

@@ -76,6 +76,7 @@ struct MoreList {
     const Rect area = grid.next();
     const Theme& theme = ui.theme();
     const Item it = ui.item(Words("more.") + name, area);
+    ui.call(label, on);
     fill(ui.list(), area, ink(it.hovered ? theme.hover : theme.raised), kCorner);
     outline(ui.list(), area, ink(on ? theme.accent : theme.line), kCorner);
     const Rect box{area.x + 12, area.center().y - 7, 14, 14};
@@ -100,6 +101,7 @@ void fill_list(MoreList& more) {
   const Chrome& chrome = more.chrome;
   for (const char* name : {"palette", "undo", "branches", "gallery"}) more.put(name);
   if (chrome.can_choose_files) more.put("open");
+  if (chrome.can_ask) more.put("ask");
   if (chrome.can_search) more.put("search");
 
   more.grid.heading("Go to");

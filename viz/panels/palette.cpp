@@ -13,14 +13,17 @@ namespace {
 
 constexpr float kFieldHeight = 44;
 
-void field(PaletteState& state, Ui& ui, const Rect& area) {
+// Returns true if it was entered through the listing, without a key.
+bool field(PaletteState& state, Ui& ui, const Rect& area) {
   const Theme& theme = ui.theme();
   const std::string before = state.filter;
-  ui.text_field(area.inset(6, 0),
-                {"palette.field", ui.regular(type::kLarge, theme.text), theme.raised,
-                 "What do you want to do?", ImGui::IsWindowAppearing()},
-                state.filter);
+  const Written written =
+      ui.text_field(area.inset(6, 0),
+                    {"palette.field", ui.regular(type::kLarge, theme.text), theme.raised,
+                     "What do you want to do?", ImGui::IsWindowAppearing()},
+                    state.filter);
   if (state.filter != before) state.at = 0;
+  return written.entered && !ImGui::IsKeyDown(ImGuiKey_Enter) && !ImGui::IsKeyDown(ImGuiKey_KeypadEnter);
 }
 
 }  // namespace
@@ -38,7 +41,7 @@ void draw_palette(const Frame& frame, const Chrome& chrome, Selection& selection
   const Theme& theme = ui.theme();
   Rect rest{ImGui::GetWindowPos().x, ImGui::GetWindowPos().y, ImGui::GetWindowWidth(),
             ImGui::GetWindowHeight()};
-  field(state, ui, rest.cut_top(kFieldHeight));
+  const bool entered = field(state, ui, rest.cut_top(kFieldHeight));
   line(ui.list(), rest.min(), {rest.right(), rest.y}, ink(theme.line));
   const std::vector<PaletteLine> found = matching(palette_lines(frame, chrome, selection), state.filter);
   const int last = static_cast<int>(found.size()) - 1;
@@ -46,7 +49,7 @@ void draw_palette(const Frame& frame, const Chrome& chrome, Selection& selection
   if (ImGui::IsKeyPressed(ImGuiKey_DownArrow)) ++state.at;
   if (ImGui::IsKeyPressed(ImGuiKey_UpArrow)) --state.at;
   state.at = std::clamp(state.at, 0, std::max(0, last));
-  int chosen = -1;
+  int chosen = entered ? state.at : -1;
   // Ignores a key that is still held down: the Enter that opened the palette must not choose a line.
   for (const ImGuiKey key : {ImGuiKey_Enter, ImGuiKey_KeypadEnter}) {
     if (ImGui::IsKeyPressed(key, false)) chosen = state.at;
@@ -59,6 +62,7 @@ void draw_palette(const Frame& frame, const Chrome& chrome, Selection& selection
     const PaletteLine& line = found[static_cast<std::size_t>(i)];
     const Rect row{origin.x + 4, origin.y + row_height * static_cast<float>(i), rest.w - 16, row_height};
     const Item it = ui.item("palette." + line.name, row, false);
+    ui.call(line.label, i == state.at);
     if (i == state.at) {
       fill(ui.list(), row, ink(blend(theme.raised, theme.accent, 0.14F)), kCorner);
       if (before != state.at) ImGui::SetScrollHereY(0.5F);

@@ -60,6 +60,7 @@ void draw_properties(const Frame& frame, Selection& selection, CommandSink& comm
   const Rect corner{box.right() - wide - 2, box.y + (ui.narrow() ? 2.0F : 4.0F), wide,
                     ui.narrow() ? kTouchTarget : 24};
   const Item explain = ui.item("properties.explain", corner);
+  ui.call("Explain the rules");
   ui.tooltip(text::kProperties);
   if (explain.clicked) selection.open_popup = "properties";
   const Item it = ui.item("properties", box);
@@ -99,7 +100,7 @@ void draw_properties(const Frame& frame, Selection& selection, CommandSink& comm
 
 namespace {
 
-constexpr float kBetween = 9;  // px between rows
+constexpr float kPropertyGap = 9;  // px between rows
 
 // The rows of the list from the top. If `draws` is false, only measures them.
 struct PropertyList {
@@ -133,7 +134,7 @@ struct PropertyList {
     }
     const float below = y + words(why, y, violation.why) + 2;
     words(small, below, seen);
-    y += high + kBetween;
+    y += high + kPropertyGap;
   }
 
   // If it is broken, a click goes to its first violation.
@@ -150,7 +151,7 @@ struct PropertyList {
       draw_text(ui.list(), ui.semibold(type::kSmall, theme.text), {x + 24, y + 8}, property.name);
     }
     words(says, y + 17, property.says);
-    y += high + kBetween;
+    y += high + kPropertyGap;
   }
 
   void lead_to(std::uint64_t event, const Words& name, const Rect& row) {

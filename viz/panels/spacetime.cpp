@@ -74,6 +74,7 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
   const Rect corner{plot.right() - 52, plot.y + 2, 52, 24};
   const Item save = offered ? ui.item("space_time.export", corner) : Item{};
   if (offered) ui.tooltip(text::kExportSvg);
+  ui.begin_drawing();
   if (save.clicked) commands.steer({Steering::Kind::Export, 0, "svg"});
   const Item it = ui.item("space_time", plot, false);
   const Vec2 mouse = vec(ImGui::GetIO().MousePos);

@@ -114,7 +114,8 @@ void click(const Stage& stage, const Under& under, CommandSink& commands) {
   if (under.member != SIZE_MAX) {
     selection.select(stage.frame.members[under.member].id);
     // If a card leaves no room for the tab, open the menu instead, which has the acts.
-    if (stage.ui.narrow() && !selection.docked) return ask_for_menu(stage, under, stage.at[under.member]);
+    if (stage.ui.narrow() && (!selection.docked || selection.plain))
+      return ask_for_menu(stage, under, stage.at[under.member]);
     if (stage.ui.narrow()) selection.tab = Tab::Member;
   } else if (under.message != nullptr) {
     selection.select_message(next_under(stage, *under.message));
@@ -402,6 +403,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   stage.shown_us = shown_us;
   place_messages(stage);
   place_requests(stage);
+  list_stage(stage);
   const StageLists lists = walk_stage(stage);
   const Item client = client_item(stage, commands);
   const Item legend = legend_item(stage);

@@ -21,21 +21,35 @@ const RequestView* open_request(const Frame& frame) {
   return nullptr;
 }
 
-// The request shown in the clients' box: an open one, or else the last.
+// The request shown in the clients' box: an open one, or else the one that ended last.
 const RequestView* shown_request(const Frame& frame) {
   const RequestView* open = open_request(frame);
   if (open != nullptr || frame.requests.empty()) return open;
-  return &frame.requests.back();
+  const RequestView* last = &frame.requests.back();
+  for (const RequestView& request : frame.requests) {
+    if (request.done_us > last->done_us) last = &request;
+  }
+  return last;
 }
 
 bool waits_for(const RequestView& request, raft::NodeId member) {
   return request.open && request.node == member;
 }
 
-// "x=1" of "put x=1"
+// "x=1" of "put x=1", and "read x" of "read x (serializable)".
 Words in_short(const RequestView& request) {
-  const std::size_t space = request.text.find(' ');
-  return Words(std::string_view(request.text).substr(space == std::string::npos ? 0 : space + 1));
+  const std::string_view text = std::string_view(request.text).substr(0, request.text.find(" ("));
+  return Words(text.substr(text.substr(0, 4) == "put " ? 4 : 0));
+}
+
+// What the client knows of its request: "saved".
+Words heard_of(const RequestView& request) {
+  if (request.open) return "waits …";
+  if (request.status != sim::RequestState::Committed)
+    return request.status == sim::RequestState::Refused ? "refused" : "no answer";
+  return request.read
+             ? "hears " + Words(std::string_view(request.state).substr(0, request.state.rfind(", as of")))
+             : "saved";
 }
 
 // Start of the line to a member. The lines begin side by side under the box, from left to right like the members, so
@@ -137,6 +151,7 @@ void draw_requests(const Stage& stage, const Under& under) {
 
 Item client_item(const Stage& stage, CommandSink& commands) {
   const Item it = stage.ui.item("client", stage.client);
+  stage.ui.call("Write a value");
   const RequestView* shown = shown_request(stage.frame);
   stage.ui.tooltip(shown == nullptr ? Words(text::kClient)
                                     : Words(shown->text) + ": " + shown->state + ". " + text::kClient,
@@ -155,10 +170,16 @@ void draw_client(const Stage& stage, const Item& item) {
   fill(list, box, ink(item.hovered ? theme.hover : theme.raised), kCorner);
   outline(list, box, ink(open ? theme.accent : theme.line), kCorner);
   const Vec2 middle = box.center();
-  draw_text(list, ui.semibold(type::kSmall, theme.text), middle + Vec2{0, -9},
-            words_of_clients(stage.frame), Align::Center);
+  const bool plain = stage.selection.plain && shown != nullptr;
+  const Pen head = ui.semibold(type::kSmall, theme.text);
+  draw_text(list, head, middle + Vec2{0, -9},
+            plain ? fitted(head, in_short(*shown), box.w - 12) : words_of_clients(stage.frame),
+            Align::Center);
   const Pen pen = ui.mono(type::kTiny, shown == nullptr || open ? theme.accent : theme.muted);
-  const Words words = shown == nullptr ? Words("write") : Words(shown->text) + (open ? " …" : "");
+  const Words words =
+      shown == nullptr ? Words("write")
+      : plain          ? heard_of(*shown)
+              : Words(std::string_view(shown->text).substr(0, shown->text.find(" ("))) + (open ? " …" : "");
   draw_text(list, pen, middle + Vec2{0, 9}, fitted(pen, words, box.w - 12), Align::Center);
   if (item.focused) ui.ring(box);
 }

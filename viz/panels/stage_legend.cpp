@@ -14,9 +14,9 @@ namespace {
 
 using raft::MessageType;
 
-constexpr float kSign = 14;     // px from the middle of a sign to its name
-constexpr float kBetween = 24;  // px from the end of a name to the middle of the next sign
-constexpr float kLeast = 340;   // px of height that remain for the stage if the legend takes another row
+constexpr float kToName = 14;      // px from the middle of a sign to its name
+constexpr float kToNextSign = 24;  // px from the end of a name to the middle of the next sign
+constexpr float kLeast = 340;      // px of height that remain for the stage if the legend takes another row
 
 constexpr int kMostRows = 3;  // on the stage
 constexpr const char* kAllSigns = "All signs …";
@@ -167,10 +167,10 @@ bool is_named(const Sign& sign, const Frame& frame) { return sign.there == nullp
 template <class Wanted, class Place>
 int flow(const Ui& ui, Vec2 top_left, float width, int most, const Wanted& wanted, const Place& place) {
   const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
-  const auto room_of = [&](const Sign& sign) { return 8 + kSign + text_width(pen, sign.name); };
+  const auto room_of = [&](const Sign& sign) { return 8 + kToName + text_width(pen, sign.name); };
   float total = 0;
-  for (const Sign& sign : kSigns) total += wanted(sign) ? room_of(sign) + kBetween - 8 : 0;
-  const bool one_row = total - kBetween + 8 <= width;
+  for (const Sign& sign : kSigns) total += wanted(sign) ? room_of(sign) + kToNextSign - 8 : 0;
+  const bool one_row = total - kToNextSign + 8 <= width;
   int row = 0;
   float x = 0;
   SignGroup group = kSigns.front().group;
@@ -183,7 +183,7 @@ int flow(const Ui& ui, Vec2 top_left, float width, int most, const Wanted& wante
       ++row;
     }
     place(sign, row, top_left + Vec2{x + 8, kLegendRow * (static_cast<float>(row) + 0.5F)});
-    x += room_of(sign) + kBetween - 8;
+    x += room_of(sign) + kToNextSign - 8;
   }
   return row + 1;
 }
@@ -191,8 +191,9 @@ int flow(const Ui& ui, Vec2 top_left, float width, int most, const Wanted& wante
 void draw_sign(Ui& ui, const Sign& sign, Vec2 at) {
   const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
   sign.draw(ui, at);
-  draw_text(ui.list(), pen, at + Vec2{kSign, 0}, sign.name);
-  ui.region(Words("legend.") + sign.name, {at.x - 8, at.y - 9, 8 + kSign + text_width(pen, sign.name), 18});
+  draw_text(ui.list(), pen, at + Vec2{kToName, 0}, sign.name);
+  ui.region(Words("legend.") + sign.name,
+            {at.x - 8, at.y - 9, 8 + kToName + text_width(pen, sign.name), 18});
 }
 
 }  // namespace
@@ -244,6 +245,7 @@ void draw_legend(const Stage& stage, const Item& all) {
 
 Item legend_item(const Stage& stage) {
   const Item all = stage.ui.item("legend.all", stage.legend.all);
+  stage.ui.call(kAllSigns);
   if (!stage.legend.all.empty()) stage.ui.tooltip(text::kAllSigns);
   if (all.clicked) stage.selection.open_popup = "signs";
   return all;

@@ -172,6 +172,26 @@ Rect draw_joint_label(const Stage& stage) {
   return box;
 }
 
+// The card's line about this moment, where the user is looking. On a phone the card is near enough. Returns its area,
+// which may be empty.
+Rect draw_turning_point(const Stage& stage) {
+  const std::string& line = stage.selection.line;
+  if (line.empty() || has_little_room(stage)) return {};
+  Ui& ui = stage.ui;
+  const Pen pen = ui.semibold(type::kLarge, ui.theme().text);
+  const float room = std::min(text_width(pen, line) + 1, stage.area.w * 0.27F);
+  const Rect words{stage.area.x + 24, stage.area.y + 20, room, wrapped_height(pen, room, line)};
+  const Rect box = words.inset(-12, -8);
+  const Rect reach = box.inset(-stage.radius, -stage.radius);
+  if (std::any_of(stage.at.begin(), stage.at.end(), [&](Vec2 member) { return reach.contains(member); }))
+    return {};
+  fill(ui.list(), box, ink(ui.theme().raised), kCorner);
+  outline(ui.list(), box, ink(ui.theme().accent), kCorner);
+  draw_wrapped(ui.list(), pen, words.min(), room, line);
+  ui.region("stage.line", box);
+  return box;
+}
+
 // A hint for new users. Disappears after the first action, and is not shown with lessons and questions.
 void draw_first_hint(const Stage& stage, const Rect& avoided) {
   const bool touched = stage.selection.chosen || stage.selection.led || stage.selection.asked ||
@@ -216,13 +236,16 @@ void draw_first_hint(const Stage& stage, const Rect& avoided) {
 void draw_cut_label(const Stage& stage) {
   const Theme& theme = stage.ui.theme();
   ImDrawList* list = stage.ui.list();
-  const Rect joint = draw_joint_label(stage);
+  const Rect line = draw_turning_point(stage);
+  const Rect label = draw_joint_label(stage);
+  const Rect joint = line.empty() ? label : line;
   if (stage.frame.islands.size() < 2) return draw_first_hint(stage, joint);
-  Words what = "partition ";
+  Words what;
   for (const auto& island : stage.frame.islands) {
-    if (&island != &stage.frame.islands.front()) what += " | ";
-    what += names(island);
+    if (&island != &stage.frame.islands.front()) what += "| ";
+    for (const raft::NodeId id : island) what += text::node(id.value()) + " ";
   }
+  what.pop_back();
   const Pen pen = stage.ui.medium(type::kSmall, theme.bad);
   const Pen small = stage.ui.regular(type::kTiny, theme.muted);
   // The hint would cover members, and a film has no pointer.

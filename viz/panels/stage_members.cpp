@@ -1,13 +1,14 @@
 // Members: the shape shows the role, colour and number the term, and an arc the timer.
 
 #include <algorithm>
+#include <numbers>
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/frame/summary.h"
 #include "viz/panels/stage_parts.h"
 
 namespace raftarium::viz {
-namespace {
 
 const char* role_word(const MemberView& member, Standing standing) {
   if (!member.stopped_by.empty()) return "disk failed";
@@ -28,6 +29,8 @@ const char* role_word(const MemberView& member, Standing standing) {
   }
   return "follower";
 }
+
+namespace {
 
 ServerShape shape_of(const MemberView& member, Standing standing) {
   return {member.status.soft_state.role, member.process, standing == Standing::Learner,
@@ -129,7 +132,7 @@ void draw_caption(const Stage& stage, std::size_t which) {
   // side of the member.
   const float side = stage.side_of_caption(which);
   Vec2 place = middle + Vec2{0, 14 * side};
-  if (place.y - 7 < stage.area.y || place.y + 7 > stage.legend.area.y)
+  if (place.y - 7 < stage.area.y || place.y + 11 > stage.legend.area.y)
     place = at - Vec2{0, side * (stage.radius + 21)};
   const float wide = text_width(warning, troubles) + 6;
   const Rect box{place.x - wide / 2, place.y - 7, wide, 14};
@@ -163,6 +166,40 @@ void draw_half(Ui& ui, Standing standing, Vec2 at, float r, float side) {
   draw_text(ui.list(), pen, box.center(), words, Align::Center);
 }
 
+// A ring with a part for each voter, which fills as the votes arrive.
+void draw_ballots(Ui& ui, const Share& share, Vec2 at, float r, Rgb color) {
+  constexpr float kTurn = 2 * std::numbers::pi_v<float>;
+  constexpr float kGap = 0.09F;
+  for (std::size_t i = 0; i < share.of; ++i) {
+    const float part = kTurn / static_cast<float>(share.of);
+    const float from = part * static_cast<float>(i) - kTurn / 4;
+    ui.list()->PathArcTo(im(at), r, from + kGap, from + part - kGap, 20);
+    ui.list()->PathStroke(i < share.have ? ink(color) : ink(ui.theme().dim, 0.45F), 0, 5);
+  }
+}
+
+// The member's votes or values, in place of its caption.
+void draw_note(const Stage& stage, std::size_t which) {
+  Ui& ui = stage.ui;
+  const MemberView& member = stage.frame.members[which];
+  Words words = stage.selection.values ? values_in_words(member) : Words();
+  if (words.empty() && stage.selection.votes) words = votes_in_words(stage.frame, member);
+  if (words.empty()) return;
+  const Pen pen = ui.semibold(ui.narrow() ? type::kSmall : type::kLarge, ui.theme().text);
+  words = fitted(pen, words, stage.area.w / 2);
+  const float wide = text_width(pen, words) + 12;
+  const float high = pen.size + 2;
+  const float away = stage.radius + high / 2 +
+                     (ballots_of(stage.frame, member).of > 0 && stage.selection.votes ? 20.0F : 8.0F);
+  const Vec2 middle = stage.at[which] + Vec2{0, away * stage.side_of_caption(which)};
+  const Rect box{std::max(stage.area.x, std::min(middle.x - wide / 2, stage.area.right() - wide)),
+                 std::max(stage.area.y, std::min(middle.y - high / 2, stage.legend.area.y - high)), wide,
+                 high};
+  fill(ui.list(), box, ink(ui.theme().raised), kCorner);
+  draw_text(ui.list(), pen, box.center(), words, Align::Center);
+  ui.region("note." + digits(member.id.value()), box);
+}
+
 }  // namespace
 
 void draw_captions(const Stage& stage) {
@@ -184,9 +221,12 @@ void draw_members(const Stage& stage, const Under& under) {
     if (stage.selection.member == member.id) dashed_circle(ui.list(), at, r + 13, ink(theme.accent), 1.75F);
     draw_spreading_term(ui, member, at, r, color);
     const Standing standing = standing_of(stage.frame.configuration, member.id);
-    draw_timer(ui, member, standing, at, r);
+    const Share ballots = stage.selection.votes ? ballots_of(stage.frame, member) : Share{};
+    if (ballots.of == 0) draw_timer(ui, member, standing, at, r);
+    draw_ballots(ui, ballots, at, r + (is_leader(member) ? 10 : kDiamond + 6), color);
     draw_body(ui, member, standing, at, r, color);
     draw_label(stage, member, at, color);
+    draw_note(stage, i);
     if (!stage.frame.configuration.voters_outgoing.empty())
       draw_half(ui, standing, at, r, stage.side_of_caption(i));
     ui.reachable("member." + digits(member.id.value()),

@@ -3,9 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "kv/command.h"
 #include "viz/drawing/text.h"
-#include "viz/frame/conflicts.h"
-#include "viz/frame/find.h"
 #include "viz/panels/stage_parts.h"
 
 namespace raftarium::viz {
@@ -52,17 +51,23 @@ Passing<Bundle> bundles(const Stage& stage) {
   return all;
 }
 
-// Before a lesson has introduced the signs, shows log messages as text: "x=1". Returns false for other messages.
+// Before a lesson has introduced the signs, shows log messages and ballots as text: "x=1", "vote". Returns false for
+// other messages.
 bool draw_in_words(const Stage& stage, const raft::Message& m, Vec2 at, Rgb color, bool lost) {
-  if (!stage.selection.plain || m.type != MessageType::MsgApp) return false;
-  const MemberView* from = find_member(stage.frame, m.from);
-  const EntryView* entry =
-      from == nullptr || m.entries.empty() ? nullptr : entry_at(*from, m.entries.back().index);
-  const bool has_words = entry != nullptr && entry->text.find('=') != std::string::npos;
+  const bool is_ballot =
+      stage.selection.votes && (m.type == MessageType::MsgVote || m.type == MessageType::MsgVoteResp);
+  const bool is_log = m.type == MessageType::MsgApp || m.type == MessageType::MsgProp;
+  if (!is_ballot && !(stage.selection.plain && is_log)) return false;
+  if (m.type == MessageType::MsgProp) color = stage.ui.theme().accent;
   const Pen pen = stage.ui.mono_bold(type::kTiny, ink_on(color));
-  const Words words = has_words ? fitted(pen, entry->text, 60) : Words();
-  const float half = has_words ? text_width(pen, words) / 2 + 5 : 6;
-  const float high = has_words ? 8 : 6;
+  Words words = !is_ballot ? "" : m.type == MessageType::MsgVote ? "vote?" : m.reject ? "no" : "my vote";
+  if (!m.entries.empty()) {
+    const auto command = kv::decode(m.entries.back().data);
+    if (m.entries.back().type == raft::EntryType::Normal && command.ok())
+      words = fitted(pen, kv::describe(*command), 60);
+  }
+  const float half = words.empty() ? 6 : text_width(pen, words) / 2 + 5;
+  const float high = words.empty() ? 6 : 8;
   fill(stage.ui.list(), {at.x - half, at.y - high, 2 * half, 2 * high}, ink(color), 3);
   draw_text(stage.ui.list(), pen, at, words, Align::Center);
   if (!lost) return true;

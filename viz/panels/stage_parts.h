@@ -115,6 +115,9 @@ struct StageLists {
 // REQUIRES: messages are placed.
 StageLists walk_stage(const Stage& stage);
 void mark_stage_lists(const Stage& stage, const StageLists& lists);
+// Adds the stage to the listing. Call it before walk_stage(), which opens the menus that it asks for.
+void list_stage(const Stage& stage);
+const char* role_word(const MemberView& member, Standing standing);
 Under pick(const Stage& stage, Vec2 pointer);
 
 Vec2 link_end(const Stage& stage, const LinkView& link);

@@ -149,7 +149,10 @@ void place_messages(Stage& stage) {
       continue;
     }
     const Lane lane = stage.lane(from, to, kMessageLane);
-    stage.message_at[i] = mix(lane.from, lane.to, travelled(stage, messages[i]));
+    // In lessons messages carry words, which the members at both ends must not cover.
+    const float margin = stage.selection.plain && !messages[i].doomed ? 0.16F : 0;
+    stage.message_at[i] =
+        mix(lane.from, lane.to, margin + (1 - 2 * margin) * travelled(stage, messages[i]));
   }
   for (std::size_t way = 0; way < on_lane.size(); ++way) {
     if (!on_lane[way].empty())

@@ -88,7 +88,7 @@ void draw_server_words(Ui& ui, const ServerShape& shape, const ServerWords& word
   };
   if (r < 28) {
     write_name(type::kLarge, at + Vec2{0, -6});
-    const bool in_full = words.in_full && r > 20;
+    const bool in_full = words.in_full && r >= 24 && !has_corners(shape);
     draw_text(list, ui.mono(in_full ? type::kTiny - 2 : type::kTiny, words.term_color), at + Vec2{0, 9},
               (in_full ? "term " : "t ") + Words(words.term), Align::Center);
     return;

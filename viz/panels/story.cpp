@@ -115,6 +115,7 @@ void draw_line(const Frame& frame, std::size_t at, const List& keys, Selection& 
     ui.region("story.chosen", row);
   }
   const bool here = keys.focused && selection.story == at;
+  ui.listed().current = here;
   if (it.hovered || here) {
     fill(list, row.inset(-6, 0), ink(theme.hover), kCorner);
     if (line.node != raft::kNone) selection.pointed = line.node;

@@ -15,7 +15,7 @@ namespace {
 
 using Kind = Steering::Kind;
 
-constexpr float kTransport = 520;  // px of width, if there is room
+constexpr float kTransportWidth = 520;  // px of width, if there is room
 
 void draw_mark(Ui& ui, Vec2 at, float r) {
   polygon(ui.list(), hexagon(at, r), ink(blend(ui.theme().panel, ui.theme().accent, 0.15F)),
@@ -28,6 +28,7 @@ bool picker(Ui& ui, const Rect& area, std::string_view name, std::string_view ti
             std::string_view detail, std::string_view tip, Icon icon = Icon::None) {
   const Theme& t = ui.theme();
   const Item it = ui.item(name, area);
+  ui.call(title);
   fill(ui.list(), area, ink(it.hovered ? t.hover : t.raised), kCorner);
   outline(ui.list(), area, ink(t.line), kCorner);
   const float y = area.center().y;
@@ -84,6 +85,8 @@ void draw_speed(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect area) 
             kSpeeds[static_cast<std::size_t>(chrome.speed)].name, Align::Right);
   const Rect track{area.x + 62, area.y, area.w - 66, area.h};
   const Item it = ui.item("speed", track);
+  ui.call(Words("Faster than ") + kSpeeds[static_cast<std::size_t>(chrome.speed)].name);
+  if (it.clicked && !it.hovered) commands.steer({Kind::Faster, 0, {}});
   const auto steps = static_cast<float>(kSpeeds.size() - 1);
   if (it.held) {
     const float share = std::clamp((ImGui::GetIO().MousePos.x - track.x - 6) / (track.w - 12), 0.0F, 1.0F);
@@ -95,6 +98,7 @@ void draw_speed(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect area) 
   fill(ui.list(), {track.x, y - 2, x - track.x, 4}, ink(t.accent, 0.6F), 2);
   ui.list()->AddCircleFilled({x, y}, it.hovered || it.held ? 8.0F : 7.0F, ink(t.text), 24);
   ui.tooltip(text::kSpeed, "[ slower   ] faster");
+  if (ui.unseen_item("slower", "Slower").clicked) commands.steer({Kind::Slower, 0, {}});
 }
 
 }  // namespace
@@ -119,6 +123,7 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
     if (ui.button(place(),
                   {region, "", tip.empty() ? control.tooltip : tip, control.key, icon, style, true}))
       perform(control, frame, selection, commands);
+    ui.call(name != "play" ? control.label : chrome.playing ? "Pause time" : "Play time");
   };
   // Small windows leave out the buttons to the start and the end; the timeline and "More" have them too.
   const bool to_start = !ui.narrow() || area.w >= 370;
@@ -179,9 +184,11 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
     const std::string_view told = tip.empty() ? control.tooltip : tip;
     if (ui.button(r, {name, label, told, control.key, icon, Button::Style::Plain, true}))
       perform(control, frame, selection, commands);
+    if (label.empty()) ui.call(control.label);
   };
   if (ui.button(place(button, 6), {"more", "", text::kMore, "", Icon::More, Button::Style::Plain, true}))
     selection.open_popup = "more";
+  ui.call("More");
   if ((chrome.breakpoints & ~kStopAtMoment) != 0) {  // time will stop at a breakpoint
     const Rect* more = ui.regions().find("more");
     if (more != nullptr)
@@ -202,7 +209,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   }
   const Words count = digits(frame.members.size()) + (frame.members.size() == 1 ? " server" : " servers");
   const Words detail = selection.plain ? count : count + ", seed " + digits(frame.seed);
-  const float transport_width = layout.narrow ? 0.0F : std::min(kTransport, row.w * 0.58F);
+  const float transport_width = layout.narrow ? 0.0F : std::min(kTransportWidth, row.w * 0.58F);
   const float pickers = row.w - transport_width - (layout.narrow ? 0.0F : 16.0F);
   const Words branch_words = branch_label(frame, layout.narrow);
   const float branch_wanted = ui.button_width(branch_words) + (layout.narrow ? 42.0F : 24.0F);
@@ -219,7 +226,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
     selection.open_popup = "branches";
   }
   if (!layout.narrow) {
-    const float wanted = std::min(row.w, kTransport);
+    const float wanted = std::min(row.w, kTransportWidth);
     const float centered = std::max(row.x + 12, std::min(bar.w * 0.405F, row.right() - wanted));
     draw_transport(frame, chrome, selection, commands, ui,
                    {centered, bar.y, row.right() - centered, bar.h});

@@ -34,7 +34,7 @@ export class Keys {
   }
 
   #press(event) {
-    if (event.isComposing || event.target.closest?.('button') || document.querySelector('dialog[open]')) return;
+    if (event.isComposing || belongsToElement(event) || document.querySelector('dialog[open]')) return;
     const leaves = this.#mayLeave && event.key === 'Tab';
     if (!event.key.startsWith('Shift')) this.#mayLeave = event.key === 'Escape';
     if (leaves) return;
@@ -81,6 +81,12 @@ export class Keys {
     });
     this.#screen.wake();
   }
+}
+
+// Elements beside the canvas (beside.mjs) keep the keys that they need. The other keys work there as on the canvas.
+function belongsToElement({ target, key }) {
+  if (!target.closest?.('#beside')) return Boolean(target.closest?.('button'));
+  return target.matches('input') ? !/^(Escape|ArrowUp|ArrowDown)$/.test(key) : ['Tab', 'Enter', ' '].includes(key);
 }
 
 // Returns Dear ImGui's name for the key, or an empty text if it has none.

@@ -116,6 +116,7 @@ export class Link {
       this.#follows = false;
       if (notice) program.say(notice, true); // nothing has changed
       else this.#here = entryOfAddress();
+      if (!notice && location.hash.startsWith('#s=')) this.#greet(program);
       this.#note();
     }
   }
@@ -126,6 +127,7 @@ export class Link {
     if (notices[0]) program.open(firstScenario);
     notices.push(this.#goToTime(program));
     if (this.#query.has('paused')) program.play(false);
+    if (!notices[0] && this.#here.at.includes('#s=')) this.#greet(program);
     return notices.filter(Boolean).join('; ');
   }
 
@@ -155,7 +157,13 @@ export class Link {
     notices.push(this.#goToTime(program));
     program.play(!query.has('paused'));
     if (view.some((name) => query.has(name))) program.lookAs(query.toString());
+    if (query.has('t')) this.#greet(program);
     return notices.filter(Boolean).join('; ');
+  }
+
+  // A visitor who comes by a link to a moment is told where that is.
+  #greet(program) {
+    if (this.#here.came && !this.#query.has('nonstop') && !recall(`visit ${this.#here.id}`)) program.greet();
   }
 
   #goToTime(program) {

@@ -28,6 +28,17 @@ export function keepsSessions() {
   }
 }
 
+// Returns why stored texts may soon be lost, as a sentence's beginning, or an empty text.
+export function threat() {
+  const nearlyFull = 4_500_000; // characters; browsers allow about five million
+  try {
+    if (JSON.stringify(localStorage).length > nearlyFull) return "The browser's storage is nearly full";
+  } catch {
+    return ''; // remember() reports it
+  }
+  return navigator.vendor.startsWith('Apple') ? 'This browser forgets a page after seven days without a visit' : '';
+}
+
 // An undefined value deletes the text. Returns what prevented it, as a sentence's beginning, or an empty text.
 export function remember(name, value) {
   try {

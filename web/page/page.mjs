@@ -1,13 +1,14 @@
 // The page: loads the program, gives it a canvas and input, opens what the link asks for, and removes the loading
 // screen.
 
+import { Beside } from './beside.mjs';
 import { connectFiles, download } from './files.mjs';
 import { formerExercises } from './classes.mjs';
 import { Keys } from './keys.mjs';
 import { Link } from './link.mjs';
 import { Parts } from './load.mjs';
 import { Logs } from './logs.mjs';
-import { recall, remember } from './memory.mjs';
+import { recall, remember, threat } from './memory.mjs';
 import { Pointers } from './pointers.mjs';
 import { Preferences } from './preferences.mjs';
 import { Program } from './program.mjs';
@@ -46,6 +47,22 @@ async function run() {
   /** @type {Screen} */
   let screen;
   let toldUnkept = false;
+  // Offers a file while the work can still be saved. Each reason is given once in a visit.
+  const warning = document.getElementById('keeping');
+  const warn = (reason) => {
+    if (!reason || recall('visit warned') === reason) return;
+    remember('visit warned', reason);
+    warning.hidden = false;
+    warning.firstElementChild.textContent = `${reason}. A file keeps your work.`;
+  };
+  warning.addEventListener('click', (/** @type {any} */ { target }) => {
+    if (!target.matches('button')) return;
+    warning.hidden = true;
+    if (target.id === 'keeping-save') program.saveWork();
+    canvas.focus();
+    screen.wake();
+    screen.answer();
+  });
   const keep = (name, text) => {
     const obstacle = remember(name, text);
     if (!obstacle) link.kept(name);
@@ -57,6 +74,7 @@ async function run() {
       });
     }
     toldUnkept = obstacle !== '';
+    if (obstacle.endsWith('full') || name.startsWith('work of ')) warn(obstacle || threat());
   };
   const calls = {
     cursor: (shape) => (canvas.style.cursor = cursorNames[shape] ?? 'default'),
@@ -125,6 +143,7 @@ async function run() {
   const typing = new Typing(input);
   new Pointers({ ...input, tapped: (place) => typing.tapped(place) });
   new Keys(input);
+  new Beside({ ...input, teller, root: document.getElementById('beside') });
   const reproduce = (name, scenario) => {
     link.bring(program, name, scenario);
     logs.leave();

@@ -20,6 +20,8 @@ export class Program {
     this.close = module._close_all;
     this.setNonstop = module._set_nonstop;
     this.present = module._present;
+    this.greet = module._greet;
+    this.saveWork = module._save_work;
     this.prefer = module._prefer;
     this.wheel = module._wheel;
     this.key = module._key;
@@ -115,6 +117,17 @@ export class Program {
 
   frame() {
     return JSON.parse(this.#module.UTF8ToString(this.#module._frame_json()));
+  }
+
+  // Everything that the last picture has to read or to do (viz/drawing/listing.h).
+  listing() {
+    return JSON.parse(this.#module.UTF8ToString(this.#module._listing()));
+  }
+
+  // Focuses or presses an element of the listing, or writes into it.
+  use(id, how, text) {
+    this.#give(id, text);
+    this.#module._use(encoder.encode(id).length, how);
   }
 
   regions() {

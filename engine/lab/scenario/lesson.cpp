@@ -13,6 +13,8 @@ constexpr std::size_t kMaxButton = 60;
 constexpr std::size_t kMaxActs = 20;
 constexpr std::size_t kMaxHints = 3;
 constexpr std::size_t kMaxAnswers = 5;
+constexpr std::size_t kMaxStops = 5;
+constexpr std::size_t kMaxLine = 160;
 constexpr std::size_t kMaxWords = 400;
 
 bool has_scenario(std::string_view block) { return block.find("\"raftarium\"") != std::string_view::npos; }
@@ -83,9 +85,34 @@ void read_points(json::FieldReader& reader, const json::Json& root, LessonStep& 
   }
 }
 
+void read_stops(json::FieldReader& reader, const json::Json& root, LessonStep& step) {
+  const json::Json* stops = reader.array(root, "", "stops", kMaxStops);
+  if (stops != nullptr && !root.contains("until")) reader.complain("stops", "expected \"until\" too");
+  for (std::size_t i = 0; stops != nullptr && i < stops->size(); ++i) {
+    const std::string path = json::FieldReader::item("stops", i);
+    const json::Json& one = (*stops)[i];
+    if (!reader.is_object(one, path, {"when", "say"})) continue;
+    const std::string says = reader.text(one, path, "say", kMaxLine, true);
+    auto when = read_predicate(reader, one, path, "when", true);
+    if (when) step.stops.push_back({std::move(*when), says});
+  }
+}
+
+std::vector<std::string> read_screen_parts(json::FieldReader& reader, const json::Json& root,
+                                           const char* field) {
+  std::vector<std::string> all;
+  const json::Json* parts = reader.array(root, "", field, lesson_parts().size());
+  for (std::size_t i = 0; parts != nullptr && i < parts->size(); ++i) {
+    const auto which = reader.choice((*parts)[i], json::FieldReader::item(field, i), lesson_parts());
+    if (which) all.push_back(lesson_parts()[*which]);
+  }
+  return all;
+}
+
 void read_step(json::FieldReader& reader, const json::Json& root, LessonStep& step) {
-  if (!reader.is_object(
-          root, "", {"open", "button", "do", "try", "until", "show", "hints", "ask", "answers", "point"}))
+  if (!reader.is_object(root, "",
+                        {"open", "button", "do", "try", "until", "show", "hints", "ask", "answers", "point",
+                         "hide", "stops"}))
     return;
   step.opens = reader.text(root, "", "open", 100, false);
   step.by_hand = root.contains("try");
@@ -101,12 +128,9 @@ void read_step(json::FieldReader& reader, const json::Json& root, LessonStep& st
   read_points(reader, root, step);
   // Steps that people perform by hand, and those that begin with a question, need no button.
   step.button = reader.text(root, "", "button", kMaxButton, !step.by_hand && step.answers.empty());
-  if (const json::Json* parts = reader.array(root, "", "show", lesson_parts().size())) {
-    for (std::size_t i = 0; i < parts->size(); ++i) {
-      const auto which = reader.choice((*parts)[i], json::FieldReader::item("show", i), lesson_parts());
-      if (which) step.shows.push_back(lesson_parts()[*which]);
-    }
-  }
+  read_stops(reader, root, step);
+  step.shows = read_screen_parts(reader, root, "show");
+  step.hides = read_screen_parts(reader, root, "hide");
 }
 
 // Reads one block of a step. Returns what is wrong with it, or an empty text.
@@ -141,7 +165,7 @@ Paragraph paragraph(std::string text, Phrase::Face face) {
 const std::vector<std::string>& lesson_parts() {
   static const std::vector<std::string> kParts = {"story",   "server",  "properties", "timeline",
                                                   "logs",    "clients", "space_time", "disk",
-                                                  "metrics", "signs"};
+                                                  "metrics", "signs",   "votes",      "values"};
   return kParts;
 }
 

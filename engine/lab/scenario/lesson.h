@@ -64,8 +64,15 @@ struct LessonStep {
   std::vector<raft::NodeId> points;  // servers that the text mentions; the screen marks them
   // Time runs until this holds. Then the next step begins.
   std::optional<Predicate> goal;
-  // Parts of the screen that appear with this step: words of lesson_parts().
+  // Turning points on the way to the goal, in order. Time stops at each until the person goes on.
+  struct Stop {
+    Predicate when;
+    std::string says;
+  };
+  std::vector<Stop> stops;
+  // Parts of the screen that appear or disappear with this step: words of lesson_parts().
   std::vector<std::string> shows;
+  std::vector<std::string> hides;
 };
 
 struct Lesson {

@@ -1,37 +1,22 @@
 // The built-in lessons: each can be completed, also on the screen.
 
+#include <algorithm>
 #include <map>
 #include <optional>
 #include <set>
 #include <utility>
 
 #include "classroom/lesson_check.h"
-#include "classroom/library.h"
+#include "course.h"
 #include "embedded/viz_lessons.h"
 #include "lab/telling/glossary.h"
 #include "lab/timeline/timeline.h"
 #include "screen.h"
 #include "support/seeds.h"
 #include "support/test.h"
-#include "viz/actions/library.h"
 
 namespace raftarium::viz {
 namespace {
-
-std::vector<lab::Lesson> course() {
-  std::vector<lab::Lesson> all;
-  for (const ScenarioInfo& info : library()) {
-    if (info.kind != ScenarioInfo::Kind::Lesson) continue;
-    for (const embedded::File& file : embedded::viz_lessons::files()) {
-      if (file.name != info.name + ".md") continue;
-      auto lesson = lab::parse_lesson(std::string(file.name), file.text());
-      REQUIRE_MESSAGE(lesson.ok(), (lesson.ok() ? "" : lesson.error().message));
-      EXPECT(lesson->title == info.title);
-      all.push_back(std::move(*lesson));
-    }
-  }
-  return all;
-}
 
 // "2 of 6", or empty if no lesson is open.
 std::string progress(Screen& student) {
@@ -46,10 +31,12 @@ std::string progress(Screen& student) {
 // Does what the step asks for, until the next step begins.
 void do_step(Screen& student) {
   const std::string step = progress(student);
-  for (int i = 0; i < 8000 && progress(student) == step; ++i) {
+  for (int i = 0; i < 1000 && progress(student) == step; ++i) {
     if (student.view("playing") == "false") {
       const bool answered = student.has("card.verdict");
-      if (student.has("card.next")) {
+      if (student.view("card").find("Next lesson") != std::string::npos) {
+        student.click("card.leave");
+      } else if (student.has("card.next")) {
         student.click("card.next");
       } else if (student.has("card.choice.0") && !answered) {
         student.click("card.choice.0");
@@ -77,7 +64,7 @@ void expect_apart(Screen& student) {
 
 TEST_SUITE("lessons") {
   TEST_CASE("all are in the list, and every step can be done") {
-    const std::vector<lab::Lesson> lessons = course();
+    const std::vector<lab::Lesson> lessons = built_in_lessons();
     EXPECT(lessons.size() == embedded::viz_lessons::files().size());
     EXPECT(lessons.size() >= 13);
     for (const lab::Lesson& lesson : lessons) {
@@ -86,14 +73,12 @@ TEST_SUITE("lessons") {
   }
 
   TEST_CASE("right and wrong answers are judged correctly") {
-    for (const lab::Lesson& lesson : course()) {
+    for (const lab::Lesson& lesson : built_in_lessons()) {
       std::optional<lab::Timeline> timeline;
       for (const lab::LessonStep& step : lesson.steps) {
-        if (step.scenario) timeline.emplace(*step.scenario);
-        if (!step.opens.empty()) timeline.emplace(classroom::built_in_scenario(step.opens).value());
+        open_step(step, timeline);
         for (const sim::Command& command : step.acts) REQUIRE(timeline->act(command).ok());
-        while (step.goal && !step.goal->holds(timeline->world()))
-          timeline->run_until(timeline->world().next_due_us());
+        REQUIRE(classroom::run_step(*timeline, step).reached);
         for (const auto& answer : step.answers) {
           const bool praised = answer.why.rfind("Right.", 0) == 0;
           EXPECT_MESSAGE(praised == answer.holds.holds(timeline->world()), lesson.name, ": ", answer.says);
@@ -102,9 +87,134 @@ TEST_SUITE("lessons") {
     }
   }
 
+  TEST_CASE("the cluster is as the cards say") {
+    struct Claim {
+      const char* lesson;
+      std::size_t step;  // from 1
+      std::size_t stop;  // from 1; 0: the step's beginning
+      const char* holds;
+    };
+    static constexpr Claim kClaims[] = {
+        {"first_steps", 2, 0, "S2.role == leader"},
+        {"first_steps", 2, 1, "count(last == 3) == 1 and all(commit == 2)"},
+        {"first_steps", 3, 1, "S3.role == candidate and S3.term == 2"},
+        {"first_steps", 4, 0, "S3.role == leader and S3.term_at(3) == 1 and S1.role == follower"},
+        {"first_steps", 5, 0, "leaders == 0 and S3.process == running and S3.term_at(5) == 2"},
+        {"first_steps", 5, 1, "leader.term_at(5) != 2 and S3.term_at(5) == 2"},
+        {"first_steps", 5, 2, "count(term_at(5) == 2) == 0 and all(last <= 5) and requests(waiting) == 1"},
+        {"first_steps", 6, 0, "all(term_at(3) == 1) and all(term_at(5) == 3)"},
+        {"agreement", 4, 1, "S1.role == leader and S2.last == 2 and S3.last == 2"},
+        {"elections", 2, 1, "count(role == candidate) == 1 and leaders == 0"},
+        {"elections", 5, 0, "S2.role == follower and all(term == 2)"},
+        {"split_votes", 1, 1, "S4.vote == S1 and S3.vote == S2"},
+        {"replication", 1, 1, "S1.last == 3 and S1.value(\"x\") == \"\""},
+        {"safe_writes", 4, 0, "S5.term_at(3) == 2 and S1.term_at(3) == 1"},
+        {"safe_writes", 5, 0, "S3.vote == S5 and S4.vote == S5 and S1.term == 2"},
+        {"safe_writes", 6, 0, "S1.role == leader and S1.term == 3"},
+        {"safe_writes", 6, 1, "count(term_at(3) == 1) >= 3 and all(commit <= 2)"},
+        {"safe_writes", 7, 1, "count(term_at(3) == 1) == 2 and S5.term_at(3) == 2"},
+        {"safe_writes", 7, 2, "count(term_at(3) == 1) == 3 and all(commit <= 2)"},
+        {"safe_writes", 7, 3, "count(term_at(3) == 1) == 3"},
+        {"safe_writes", 8, 0, "count(term_at(3) == 1 and process == running) == 0"},
+        {"failures", 6, 0, "count(last == 3) == 1 and requests(waiting) == 1"},
+        {"failures", 7, 0, "leader.term_at(3) == 1"},
+        {"split_brain", 4, 0, "leaders == 2"},
+        {"split_brain", 5, 0, "requests(waiting) == 1 and S1.value(\"x\") == \"1\""},
+        {"split_brain", 5, 1,
+         "S1.role == follower and S1.term_at(4) > 1 and not any(value(\"x\") == \"red\")"},
+        {"split_brain", 6, 0, "all(value(\"x\") == \"red\") and all(last == 6)"},
+        {"prevote", 3, 1, "S3.term == 1 and S3.minority"},
+        {"reads", 3, 0, "S1.role == leader and S1.value(\"x\") == \"1\""},
+    };
+    const std::vector<lab::Lesson> lessons = built_in_lessons();
+    for (const Claim& claim : kClaims) {
+      const auto lesson = std::find_if(lessons.begin(), lessons.end(),
+                                       [&](const lab::Lesson& one) { return one.name == claim.lesson; });
+      std::optional<lab::Timeline> timeline;
+      for (std::size_t i = 0; i < claim.step; ++i) {
+        const lab::LessonStep& step = lesson->steps.at(i);
+        const bool is_it = i + 1 == claim.step;
+        open_step(step, timeline);
+        if (is_it && claim.stop == 0) break;
+        for (const sim::Command& command : step.acts) REQUIRE(timeline->act(command).ok());
+        lab::LessonStep until = step;
+        if (is_it) until.goal = step.stops.at(claim.stop - 1).when;
+        REQUIRE(classroom::run_step(*timeline, until).reached);
+      }
+      EXPECT_MESSAGE(lab::Predicate::parse(claim.holds).value().holds(timeline->world()),
+                     std::string(claim.lesson), " ", claim.step, ".", claim.stop, ": ",
+                     std::string(claim.holds));
+    }
+  }
+
+  TEST_CASE("votes and values are on the stage, with one line at a turning point and nothing else") {
+    Screen student;
+    REQUIRE(student.app().open_lesson("split_votes").ok());
+    student.draw(3);
+    student.click("card.choice.0");
+    student.play_on();
+    student.draw();
+    EXPECT(student.words_in("stage.line").find("Can either candidate get three?") != std::string::npos);
+    EXPECT(student.words_in("note.1") == "1 of 4 votes\n");
+    EXPECT(student.words_in("note.4") == "voted for S1\n");
+    EXPECT(student.words_in("stage").find("my vote\n") != std::string::npos);
+    student.click("card.next");
+    student.play_on();
+    EXPECT(student.words_in("note.1") == "2 of 4 votes\n");
+
+    REQUIRE(student.app().open_lesson("replication").ok());
+    student.draw(3);
+    do_step(student);
+    EXPECT(student.words_in("note.1") == "x = 1\n");
+    EXPECT(student.has("log.1.3"));
+    for (const char* name :
+         {"log.1.2", "snapshot.1", "tab.disk", "legend", "panel.story", "panel.inspector"})
+      EXPECT_MESSAGE(!student.has(name), std::string(name));
+    do_step(student);
+    student.click("member.3");
+    EXPECT(student.has("act.restart"));
+    EXPECT_FALSE(student.has("act.isolate"));
+    student.click("act.restart");
+    student.play_on();
+    EXPECT(student.words_in("card.next") == "Next lesson\n");
+  }
+
+  TEST_CASE("a lesson without a cluster of its own leads back to the user's") {
+    Screen student;
+    REQUIRE(student.app().open("first_election").ok());
+    student.play_until(900'000);
+    const Frame before = student.frame();
+    const std::string text =
+        "# Mine\n\n## One\n\n```raftarium\n{ \"button\": \"Go\" }\n```\n\n## Two\n\nThe end.\n";
+    REQUIRE(student.app().open_text("mine.md", text).ok());
+    student.draw(3);
+    student.key(ImGuiKey_P);
+    EXPECT(student.words_in("card.next") == "Resume the lesson\n");
+    student.click("card.next");
+    EXPECT(student.frame().digest == before.digest);
+    EXPECT(student.frame().time_us == before.time_us);
+    EXPECT(student.words_in("card.next") == "Go\n");
+  }
+
+  TEST_CASE("stops that are wrong or never come are reported") {
+    const auto lesson = [](const std::string& fields) {
+      return lab::parse_lesson("l.md",
+                               "# L\n\n## S\n\n```raftarium\n{ \"open\": \"first_steps\", "
+                               "\"button\": \"Go\", " +
+                                   fields + " }\n```\n");
+    };
+    const std::string stops = R"("stops": [{ "when": "leaders == 2", "say": "Two." }])";
+    EXPECT(lesson(stops).error().message.find("expected \"until\" too") != std::string::npos);
+    EXPECT_FALSE(lesson(R"("hide": ["all"])").ok());
+    const std::vector<std::string> wrong =
+        classroom::check(lesson(stops + R"(, "until": "leaders == 1")").value());
+    REQUIRE(wrong.size() == 1);
+    EXPECT(wrong.front() == "l: \"S\": its stop does not come before the goal: leaders == 2");
+  }
+
   TEST_CASE("terms are introduced at their first use") {
     std::set<const lab::Term*> known;
-    for (const lab::Lesson& lesson : course()) {
+    for (const lab::Lesson& lesson : built_in_lessons()) {
       const auto read = [&](const std::string& text, bool introduces) {
         for (const lab::TermPlace& place : lab::terms_in(text)) {
           const bool is_new = known.insert(place.term).second;
@@ -122,6 +232,7 @@ TEST_SUITE("lessons") {
       for (const lab::LessonStep& step : lesson.steps) {
         read_all(step.text);
         read(step.question, false);
+        for (const auto& stop : step.stops) read(stop.says, false);
         for (const auto& answer : step.answers) read(answer.says + " " + answer.why, false);
       }
     }
@@ -156,6 +267,7 @@ TEST_SUITE("lessons") {
     const auto second_is_right = [](Screen& student) {
       student.click("card.choice.1");
       student.play_on();
+      student.draw();
       return student.app().view_json().find("\"verdict\":\"Right. ") != std::string::npos;
     };
     struct Case {
@@ -189,7 +301,7 @@ TEST_SUITE("lessons") {
   TEST_CASE("on a phone a question keeps its subject and all answers in sight") {
     std::size_t at = 0;
     std::size_t asked = 0;
-    for (const lab::Lesson& lesson : course()) {
+    for (const lab::Lesson& lesson : built_in_lessons()) {
       if (at++ % test::kOneIn != 0) continue;
       CAPTURE(lesson.name);
       Screen student({390, 844});
@@ -198,7 +310,7 @@ TEST_SUITE("lessons") {
       bool docked = false;
       for (const lab::LessonStep& step : lesson.steps) {
         CAPTURE(step.title);
-        for (const std::string& part : step.shows) docked = docked || part == "logs" || part == "clients";
+        for (const std::string& part : step.shows) docked = docked || part == "logs";
         EXPECT(student.has("panel.dock") == docked);
         const std::vector<NotedText> all = student.written();
         expect_apart(student);
@@ -234,7 +346,8 @@ TEST_SUITE("lessons") {
         Screen student(size);
         REQUIRE(student.app().open_lesson(name).ok());
         student.draw(3);
-        while (!progress(student).empty()) {
+        for (int steps = 0; !progress(student).empty(); ++steps) {
+          REQUIRE(steps < 10);
           CAPTURE(progress(student));
           expect_apart(student);
           const bool docked = student.has("panel.dock");
@@ -257,7 +370,7 @@ TEST_SUITE("lessons") {
 
   TEST_CASE("each lesson can be completed on the screen, always with the first answer") {
     std::size_t at = 0;
-    for (const lab::Lesson& lesson : course()) {
+    for (const lab::Lesson& lesson : built_in_lessons()) {
       if (at++ % test::kOneIn != 0) continue;
       CAPTURE(lesson.name);
       Screen student;

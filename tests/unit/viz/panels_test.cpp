@@ -261,14 +261,11 @@ TEST_SUITE("panels") {
   }
 
   TEST_CASE("long values wrap in the inspector") {
-    float above = 0;
-    {
-      const Lab brief("first_election", 700'000);
-      above = brief.region("act.crash").y;
-    }
     Lab lab("fifty_clients", 2'500'000);  // a store with many keys
     lab.click("member.4");
-    EXPECT(lab.region("act.crash").y > above + 14);
+    const std::string sheet = lab.words_in("panel.inspector");
+    const std::string store = sheet.substr(sheet.find("store\n") + 6);
+    EXPECT(std::count(store.begin(), store.end(), '\n') > 1);
 
     const Pen pen{ImGui::GetIO().Fonts->Fonts[0], 14, 0};
     const std::string text = "one two three four five six seven eight nine ten";

@@ -78,6 +78,37 @@ std::string Screen::words_in(const std::string& name, const std::vector<NotedTex
   return words;
 }
 
+const Listed* Screen::element(Listed::Role role, const std::string& name) {
+  const Listing& all = app_->ui().listing();
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all[i].role == role && !all[i].disabled && all[i].name.rfind(name, 0) == 0) return &all[i];
+  }
+  return nullptr;
+}
+
+void Screen::use(const std::string& button) {
+  const Listed* found = element(Listed::Role::Button, button);
+  REQUIRE_MESSAGE(found != nullptr, "no button ", button, " in ", app_->ui().listing().json(""));
+  app_->ui().press(found->id);
+  settle();
+}
+
+void Screen::fill_in(const std::string& field, const std::string& text) {
+  const Listed* found = element(Listed::Role::Field, field);
+  REQUIRE_MESSAGE(found != nullptr, "no field ", field, " in ", app_->ui().listing().json(""));
+  app_->ui().write(found->id, text);
+  settle();
+}
+
+std::string Screen::read(Area area) {
+  const Listing& all = app_->ui().listing();
+  std::string names;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    if (all[i].area == area) names += all[i].name + "\n";
+  }
+  return names;
+}
+
 std::optional<Rect> Screen::tooltip() const {
   const ImGuiContext& context = *ImGui::GetCurrentContext();
   for (const ImGuiWindow* window : context.Windows) {

@@ -58,6 +58,12 @@ class Screen {
   std::string words_in(const std::string& name, const std::vector<NotedText>& all) const;
   std::string words_in(const std::string& name) { return words_in(name, written()); }
 
+  // As a screen reader does: by role and name, without a position. A name may be the beginning of the element's.
+  const Listed* element(Listed::Role role, const std::string& name);  // null if there is none
+  void use(const std::string& button);
+  void fill_in(const std::string& field, const std::string& text);
+  std::string read(Area area);  // the names of its elements, one on each line
+
   // Size of the last picture.
   int vertices() const { return vertices_; }
   // Area of the tooltip for the pointer or the keyboard's focus, or nullopt if none is shown.

@@ -1,5 +1,7 @@
 // Cards of lessons and exercises: by keys, and on a phone in landscape, which has little room for them.
 
+#include <array>
+
 #include "screen.h"
 #include "support/test.h"
 
@@ -29,6 +31,51 @@ TEST_SUITE("cards") {
     screen.click("card.leave");
     EXPECT_FALSE(screen.app().is_led());
     EXPECT(screen.has("panel.story"));
+  }
+
+  TEST_CASE("the question about the present moment has a button") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      Screen screen(size);
+      REQUIRE(screen.app().open("first_election").ok());
+      screen.play_until(900'000);
+      if (!screen.has("ask")) screen.click("more");
+      screen.click(size.x < kNarrowBelow ? "more.ask" : "ask");
+      EXPECT(screen.has("card.choice.0"));
+    }
+  }
+
+  TEST_CASE("the gallery finds what people ask for") {
+    for (const auto& found : {std::array{"two leaders", "lesson.split_brain", "scenario.partial_partition"},
+                              std::array{"lost write", "lesson.safe_writes", "scenario.lying_sync"},
+                              std::array{"etcd slow disk", "lesson.disks", "scenario.slow_disk_blocks"}}) {
+      Screen screen;
+      screen.draw(3);
+      screen.click("gallery.field");
+      screen.type(found[0]);
+      EXPECT_MESSAGE((screen.has(found[1]) && screen.has(found[2])), std::string(found[0]));
+      EXPECT_FALSE(screen.has("scenario.first_election"));
+    }
+  }
+
+  TEST_CASE("on a sharp screen every font is drawn for its pixels") {
+    Screen screen;
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.app().seek(900'000);
+    screen.app().fit({1280, 800}, {2560, 1600});
+    screen.draw(3);
+    for (const ImFont* font : ImGui::GetIO().Fonts->Fonts) EXPECT(font->LastBaked->RasterizerDensity == 2);
+  }
+
+  TEST_CASE("in a lecture hall the stage gets most of the screen") {
+    Screen screen;
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.play_until(900'000);
+    screen.key(ImGuiKey_Q);
+    const float scale = screen.app().fit({1280, 800}, {1280, 800});
+    screen.draw(3);
+    const Rect stage = screen.region("stage");
+    EXPECT(stage.w * stage.h * scale * scale > 0.5F * 1280 * 800);
+    EXPECT(screen.has("row.5"));
   }
 
   TEST_CASE("a phone in landscape shows an answer, and that there are more") {

@@ -308,8 +308,8 @@ TEST_SUITE("keys") {
 
   TEST_CASE("the focused item is scrolled into sight") {
     Screen low({960, 340});
-    REQUIRE(low.app().open("first_election").ok());
-    low.play_until(700'000);
+    REQUIRE(low.app().open("lying_sync").ok());
+    low.play_until(6'000'000);  // a broken rule takes room from the inspector
     low.click("member.1");
     constexpr float kWhole = 28;  // height of a button
     const auto in_sight = [&] { return low.has("act.members") ? low.region("act.members").h : 0; };

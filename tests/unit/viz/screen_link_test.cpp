@@ -83,6 +83,35 @@ TEST_SUITE("links") {
     opens_alike("?server=none#s=");
   }
 
+  TEST_CASE("a shared moment opens with one card: where this is, Play, and the first lesson") {
+    std::string link;
+    Sharing screen(link);
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.play_until(900'000);
+    const std::string leader = "S" + screen.view("selected");
+    const bool last_leads = leader == "S5";
+    screen.key(last_leads ? ImGuiKey_4 : ImGuiKey_5);
+    screen.key(ImGuiKey_C);
+    screen.key(ImGuiKey_P);
+    screen.share();
+    for (const char* button : {"card.next", "card.hint"}) {
+      Screen friends;
+      friends.app().ui().set_reads(true);
+      REQUIRE(friends.app().open_link(link).ok());
+      friends.draw(3);
+      const std::string card = friends.read(Area::Card);
+      CAPTURE(card);
+      for (const std::string& words : {leader + " leads.", std::string(" has crashed."),
+                                       std::string("A client is waiting. What happens next?")})
+        EXPECT(card.find(words) != std::string::npos);
+      friends.click(button);
+      const bool plays = button == std::string("card.next");
+      EXPECT(friends.view("playing") == (plays ? "true" : "false"));
+      EXPECT(friends.view("scenario") == (plays ? "shared" : "first_steps"));
+      EXPECT(friends.has("panel.card") == !plays);
+    }
+  }
+
   TEST_CASE("a link to an exercise or a lesson contains no acts") {
     std::string link;
     Sharing teacher(link);

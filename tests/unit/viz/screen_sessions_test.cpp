@@ -90,7 +90,7 @@ TEST_SUITE("sessions") {
       Visit visit(kept);
       REQUIRE(visit.app().open_lesson("first_steps").ok());
       visit.draw(2);
-      for (int i = 0; i < 2; ++i) {
+      for (int i = 0; i < 3; ++i) {  // the second step has a stop
         visit.click("card.next");
         visit.play_on();
       }
@@ -111,7 +111,7 @@ TEST_SUITE("sessions") {
     REQUIRE(visit.app().open_lesson("first_steps").ok());
     visit.draw(2);
     while (visit.view("card").find("7 of 7") == std::string::npos) {
-      if (visit.has("card.choice.0")) visit.click("card.choice.0");
+      if (!visit.has("card.next")) visit.click("card.choice.0");
       visit.play_on();
       if (visit.view("card").find("7 of 7") == std::string::npos) visit.click("card.next");
       visit.play_on();

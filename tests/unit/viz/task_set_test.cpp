@@ -228,7 +228,7 @@ TEST_SUITE("sets of tasks") {
         "{ \"open\": \"first_steps\", \"button\": \"Go on\" }\n```\n");
     REQUIRE_MESSAGE(opened.ok(), opened.error().message);
     student.draw(3);
-    EXPECT(student.words_in("card.next") == "Go on\n");
+    EXPECT(student.words_in("card.leave") == "Go on\n");
   }
 
   TEST_CASE("the end of a lesson leads to the next task of its set") {

@@ -1,0 +1,182 @@
+// The listing: lessons and exercises by roles and names alone, and by the keyboard alone.
+
+#include "course.h"
+#include "support/seeds.h"
+#include "support/test.h"
+
+namespace raftarium::viz {
+namespace {
+
+using ListedRole = Listed::Role;
+
+struct Listener : Screen {
+  explicit Listener(Vec2 size = {1280, 800}, Host host = {}) : Screen(size, std::move(host)) {
+    app().ui().set_reads(true);
+  }
+  bool hears(Area area, const std::string& words) { return read(area).find(words) != std::string::npos; }
+  void act(const std::string& server, const std::string& what) {
+    use(server + ":");
+    use(what);
+  }
+  void expect_all_named() {
+    const Listing& all = app().ui().listing();
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      const bool is_used =
+          all[i].role == ListedRole::Field || (all[i].role == ListedRole::Button && all[i].stop);
+      if (is_used) EXPECT_MESSAGE(!(all[i].name + all[i].more).empty(), all[i].id, " has no name");
+    }
+  }
+};
+
+}  // namespace
+
+TEST_SUITE("listing") {
+  TEST_CASE("every lesson can be taken by roles and names") {
+    std::size_t at = 0;
+    for (const lab::Lesson& lesson : built_in_lessons()) {
+      if (at++ % test::kOneIn != 0) continue;
+      Listener student(at % 2 == 0 ? Vec2{390, 844} : Vec2{1280, 800});
+      REQUIRE(student.app().open_lesson(lesson.name).ok());
+      student.draw(3);
+      for (const lab::LessonStep& step : lesson.steps) {
+        REQUIRE(student.element(ListedRole::Heading, lesson.title + ": " + step.title) != nullptr);
+        EXPECT(student.hears(Area::Card, step.question));
+        student.expect_all_named();
+        if (&step != &lesson.steps.back()) take_step(student);
+      }
+      EXPECT(student.element(ListedRole::Button, "Next lesson") != nullptr);
+    }
+  }
+
+  TEST_CASE(
+      "servers, requests, messages and links are in words, and a step by hand can be done with them") {
+    Listener student;
+    REQUIRE(student.app().open_lesson("split_brain").ok());
+    student.draw(3);
+    take_step(student);
+    EXPECT(student.hears(Area::Stage, "S1: LEADER, term 1, 5 of 5 votes, x = 1. Log: "));
+    EXPECT(student.hears(Area::Stage, "; 3: x=1, term 1."));
+    EXPECT(student.hears(Area::Stage, "Request put x=1: committed at 3"));
+    student.use("The network");
+    student.use("Partition …");
+    student.use("Do it");
+    EXPECT(student.hears(Area::Card, "Two leaders, 3 of 6"));
+    EXPECT(student.hears(Area::Stage, "Link S1 to S3, cut"));
+    take_step(student);
+    EXPECT(student.hears(Area::Stage, "Message S"));
+  }
+
+  TEST_CASE("three exercises are solved and handed in by roles and names") {
+    std::string saved;
+    Host host;
+    host.save = [&](const std::string& name, const std::string& text) {
+      saved = text;
+      return base::Result<std::string>(name);
+    };
+    Listener student({1280, 800}, host);
+    REQUIRE(student.app().open_link("?set=longest_log+split_vote+returning_server").ok());
+    student.draw(3);
+    student.use("The longest log");
+    EXPECT(student.hears(Area::Popup, "Who are you?"));
+    student.fill_in("Your id", "ada");
+    student.use("Use this id");
+    for (const char* answer : {"Both others", "Only S", "Neither"}) {
+      if (student.element(ListedRole::Button, "Next task") != nullptr) break;
+      student.use(answer);
+      student.play_on();
+      student.draw();
+    }
+    EXPECT(student.hears(Area::Card, " (right)\n"));
+    EXPECT(student.hears(Area::Card, "Right. A server refuses its vote"));
+    student.use("Hand in");
+    student.use("Save the file");
+    const auto hand_in = classroom::read_hand_in("saved", saved);
+    REQUIRE(hand_in.ok());
+    EXPECT(hand_in->student == "ada");
+
+    Listener anybody;
+    REQUIRE(anybody.app().open_exercise("split_vote").ok());
+    anybody.draw(3);
+    EXPECT(anybody.hears(Area::Card, "Goal: "));
+    anybody.act("S1", "Time out");
+    anybody.act("S2", "Time out");
+    for (const char* link : {"Link S1 to S4", "Link S2 to S3"}) {
+      anybody.use(link);
+      anybody.use("Cut");
+    }
+    anybody.use("Play time");
+    anybody.play_on();
+    anybody.draw();
+    EXPECT(anybody.hears(Area::Card, "Next exercise"));
+
+    REQUIRE(anybody.app().open_exercise("returning_server").ok());
+    anybody.play_until(800'000);
+    anybody.act("S3", "Isolate");
+    while (!anybody.hears(Area::Card, "Reached: ")) anybody.play_until(anybody.frame().time_us + 100'000);
+    anybody.use("The network");
+    anybody.use("Heal all links");
+    anybody.use("Play time");
+    anybody.play_on();
+    anybody.draw();
+    EXPECT(anybody.hears(Area::Card, "Next exercise"));
+  }
+
+  TEST_CASE("every Tab stop and every field has a name, in every tab and pop-up") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      Listener screen(size);
+      REQUIRE(screen.app().open("split_brain").ok());
+      screen.play_until(1'200'000);
+      for (const char* tab : {"Space-time", "Disk\n", "Clients", "Metrics"}) {
+        EXPECT(screen.hears(Area::Dock, tab));
+      }
+      for (const DockTab& tab : kDockTabs) {
+        if (!screen.has(std::string("tab.") + tab.name)) continue;
+        screen.click(std::string("tab.") + tab.name);
+        screen.expect_all_named();
+      }
+      for (const char* button : {"Scenarios", "Branches", "Keys and gestures", "Find an action"}) {
+        CAPTURE(button);
+        screen.use("More");
+        screen.expect_all_named();
+        screen.use(button);
+        screen.draw(3);
+        screen.expect_all_named();
+        EXPECT(screen.read(Area::Stage).empty());
+        screen.use("Back to the cluster");
+        EXPECT(screen.view("popup") == "false");
+      }
+    }
+  }
+
+  TEST_CASE("the focus on a server is the focus in the stage's list, and the other way round") {
+    Listener screen;
+    REQUIRE(screen.app().open("first_election").ok());
+    screen.play_until(900'000);
+    screen.app().ui().focus_on(screen.element(ListedRole::Button, "S4:")->id);
+    screen.draw(2);
+    EXPECT(screen.view("focus") == "stage.members");
+    EXPECT(screen.view("selected") == "4");
+    screen.key(ImGuiKey_DownArrow);
+    EXPECT(screen.element(ListedRole::Button, "S5:")->current);
+    EXPECT_FALSE(screen.element(ListedRole::Button, "S4:")->current);
+  }
+
+  TEST_CASE("with the keyboard alone, the way on is at most one Tab away in every step") {
+    Screen student;
+    REQUIRE(student.app().open_lesson("elections").ok());
+    student.draw(3);
+    for (int i = 0; student.view("card").find("6 of 6") == std::string::npos; ++i) {
+      REQUIRE(i < 20);
+      const std::string wanted = student.has("card.next")   ? "card.next"
+                                 : student.has("card.hint") ? "card.hint"
+                                                            : "card.choice.0";
+      if (student.view("focus") != wanted) student.key(ImGuiKey_Tab);
+      REQUIRE(student.view("focus") == wanted);
+      student.key(ImGuiKey_Enter);
+      student.play_on();
+      student.draw(2);
+    }
+  }
+}
+
+}  // namespace raftarium::viz

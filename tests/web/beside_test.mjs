@@ -1,0 +1,138 @@
+// The elements beside the canvas: lessons and exercises as a screen reader takes them, by roles and names alone.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+
+import { small } from './browser.mjs';
+
+export const name = 'beside';
+
+const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+// Uses roles, names and the keyboard, and no position.
+function listener(page) {
+  const button = (words, within = page) => within.getByRole('button', { name: words, disabled: false }).first();
+  const card = page.getByRole('region', { name: 'Card' });
+  const press = async (words) => {
+    await button(words).focus();
+    await page.keyboard.press('Enter');
+  };
+  return {
+    button,
+    card,
+    press,
+    hears: (words) => page.getByRole('main').getByText(words).first().waitFor({ state: 'attached' }),
+    async act(thing, what) {
+      await press(thing);
+      await button(what, page.getByRole('dialog')).focus();
+      await page.keyboard.press('Enter');
+      await card.waitFor({ state: 'attached' });
+    },
+    async hurry() {
+      for (let i = 0; i < 4; i += 1) await press(/^Faster than/);
+    },
+    async passesAxe() {
+      await page.evaluate(axe);
+      const { violations } = await page.evaluate('axe.run()');
+      assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html)}`), []);
+    },
+  };
+}
+
+export const tests = {
+  'three lessons are taken by roles and names': async ({ open }) => {
+    const { page } = await open('?lesson=agreement', small);
+    const { act, button, card, hears, hurry, passesAxe, press } = listener(page);
+    const step = async (title, ...buttons) => {
+      await card.getByRole('heading', { name: title }).waitFor({ state: 'attached' });
+      for (const words of buttons) await press(words);
+    };
+    await hurry();
+    await step('One server', 'Write x = 1');
+    await step('It fails', 'x = 1');
+    await hears('The only server that knows it is down.');
+    await page.getByRole('log').getByText('The only server that knows it is down.').waitFor({ state: 'attached' });
+    await button('Nothing (right)').waitFor({ state: 'attached' });
+    await passesAxe();
+    await press(/^Next$/);
+    await step('Three copies', 'Choose a leader');
+    await step('Two writes at once', 'All have the same', 'Go on', /^Next$/);
+    await step('One order for all', 'Next lesson');
+
+    await step('No leader yet');
+    await hurry();
+    await press('Let time run');
+    await step('An election', 'Count the votes');
+    await button(/^S\d: candidate, term 1, 1 of 3 votes/).waitFor({ state: 'attached' });
+    await button(/^Message S\d to S\d: You have my vote/).waitFor({ state: 'attached' });
+    await press('Go on');
+    await step('A majority', 'Until a timer runs out', /^Next$/);
+    await step('Start it again');
+    await act(/^S\d: crashed/, 'Restart');
+    await step('The higher term wins');
+    await act(/^S2: follower/, 'Time out');
+    await step('The rules', 'Next lesson');
+
+    await step('Four servers');
+    await hurry();
+    await step('Four servers', 'Neither', 'Go on', /^Next$/);
+    await step('No winner', 'A timer runs out', /^Next$/);
+    await step('Why it does not go on for ever');
+  },
+
+  'three exercises are solved and handed in by roles and names': async ({ open }) => {
+    const { page } = await open('?set=longest_log+refused_requests+split_vote', small);
+    const { act, button, card, hears, hurry, passesAxe, press } = listener(page);
+    await button('The longest log').waitFor({ state: 'attached' });
+    await passesAxe();
+    await press('The longest log');
+    await page.getByRole('textbox', { name: 'Your id' }).focus();
+    await passesAxe();
+    await page.keyboard.type('ada');
+    await page.keyboard.press('Enter');
+    await hears('Who votes for');
+    // Each student has another variant, so try the answers in their order.
+    const answer = async () => {
+      const judged = button(/\((right|wrong)\)$/);
+      for (let at = 0; await button('Next task').count() === 0; at += 1) {
+        await hurry();
+        await card.getByRole('button').nth(at).focus();
+        await page.keyboard.press('Enter');
+        await card.getByRole('button').nth(at).and(judged).waitFor({ state: 'attached' });
+      }
+    };
+    await answer();
+    await press('Next task');
+    await card.getByRole('heading').filter({ hasNotText: 'The longest log' }).waitFor({ state: 'attached' });
+    await answer();
+    await press('Next task');
+    await hears('Three servers, and no leader.');
+    for (const server of [/^S1:/, /^S2:/, /^S3:/]) await act(server, 'Time out');
+    await press('Play time');
+    await hears('Reached: ');
+    await press('Hand in');
+    await hears(/Solved: .*, .*, /);
+    const coming = page.waitForEvent('download');
+    await press('Save the file');
+    const handIn = JSON.parse(readFileSync(await (await coming).path(), 'utf8'));
+    assert.equal(handIn.exercises.length, 3);
+  },
+
+  'the elements come before the canvas, and both have the same focus': async ({ open }) => {
+    const lab = await open('?lesson=elections', { ...small, forcedColors: 'active' });
+    const { page } = lab;
+    const { button, passesAxe } = listener(page);
+    await button('Let time run').waitFor({ state: 'attached' });
+    await passesAxe();
+    await lab.press('Tab');
+    await page.locator('#stage[aria-activedescendant="the-card.next"]').waitFor({ state: 'attached' });
+    await lab.press('Escape');
+    await lab.press('Shift+Tab');
+    await page.locator('#beside button:focus').waitFor({ state: 'attached' });
+    await button(/^S3:/).focus();
+    await lab.until('S3 is selected', ({ view }) => view.selected === 3 && view.focus === 'stage.members');
+    await lab.press('c');
+    await button(/^S3: crashed/).waitFor({ state: 'attached' });
+  },
+};

@@ -1,0 +1,65 @@
+#include "viz/frame/summary.h"
+
+#include <algorithm>
+
+#include "viz/drawing/text.h"
+#include "viz/frame/find.h"
+
+namespace raftarium::viz {
+
+Words summary_of(const Frame& frame) {
+  Words words;
+  bool is_led = false;
+  for (const MemberView& member : frame.members) {
+    const bool crashed = member.process == Process::Crashed;
+    const bool paused = member.process == Process::Paused;
+    if (!crashed && !paused && !is_leader(member)) continue;
+    is_led = is_led || (!crashed && !paused);
+    words += text::node(member.id.value());
+    words += crashed ? " has crashed. " : paused ? " is paused. " : " leads. ";
+  }
+  if (!is_led) words += "No server leads. ";
+  if (std::any_of(frame.links.begin(), frame.links.end(), [](const LinkView& link) { return link.cut; }))
+    words += "The network is cut. ";
+  const auto waiting = std::count_if(frame.requests.begin(), frame.requests.end(),
+                                     [](const RequestView& request) { return request.open; });
+  if (waiting > 0) words += waiting == 1 ? "A client is waiting. " : "Clients are waiting. ";
+  words.pop_back();
+  return words;
+}
+
+Share ballots_of(const Frame& frame, const MemberView& member) {
+  if (member.process == Process::Crashed) return {};
+  if (member.status.soft_state.role == raft::Role::Candidate) return votes_for(member);
+  // A member forgets its votes when the election is decided, so count those that were given and have arrived.
+  const raft::Term term = member.status.hard_state.term;
+  Share share{0, member.status.conf_state.voters.size()};
+  for (const MemberView& voter : frame.members) {
+    const auto on_its_way = [&](const MessageView& view) {
+      const raft::Message& m = view.message;
+      return m.type == raft::MessageType::MsgVoteResp && m.from == voter.id && m.to == member.id;
+    };
+    if (voter.status.hard_state.term == term && voter.status.hard_state.vote == member.id &&
+        std::none_of(frame.messages.begin(), frame.messages.end(), on_its_way))
+      ++share.have;
+  }
+  // Its voters may have gone on to a later term.
+  return (is_leader(member) ? share.decides() : share.have > 1) ? share : Share{};
+}
+
+Words votes_in_words(const Frame& frame, const MemberView& member) {
+  if (const Share share = ballots_of(frame, member); share.of > 0) return in_words(share) + " votes";
+  const raft::NodeId vote = member.status.hard_state.vote;
+  if (vote == raft::kNone || member.process == Process::Crashed) return {};
+  return "voted for " + text::node(vote.value());
+}
+
+Words values_in_words(const MemberView& member) {
+  constexpr std::size_t kMost = 3;
+  Words words;
+  for (std::size_t i = 0; i < std::min(member.store.size(), kMost); ++i)
+    words += Words(i == 0 ? "" : ", ") + member.store[i].key + " = " + member.store[i].value;
+  return member.store.size() > kMost ? words + " …" : words;
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,20 @@
+#pragma once
+// Summary: a cluster or a member in a few words. Pure.
+
+#include "viz/drawing/words.h"
+#include "viz/frame/frame.h"
+#include "viz/frame/quorum.h"
+
+namespace raftarium::viz {
+
+// "S5 has crashed. S2 leads. A client is waiting."
+Words summary_of(const Frame& frame);
+
+// Votes that have reached a member that stood for election in its term. Counts none of none for other members.
+Share ballots_of(const Frame& frame, const MemberView& member);
+// "2 of 3 votes", "voted for S2", or empty.
+Words votes_in_words(const Frame& frame, const MemberView& member);
+// The first pairs of the store: "x = 1, y = 2". Empty if the store is.
+Words values_in_words(const MemberView& member);
+
+}  // namespace raftarium::viz

@@ -1,0 +1,83 @@
+// The stage in words, for users who cannot see it: servers, clients, messages and links, each with its menu.
+
+#include <algorithm>
+
+#include "viz/drawing/text.h"
+#include "viz/frame/find.h"
+#include "viz/frame/message_words.h"
+#include "viz/frame/summary.h"
+#include "viz/panels/stage_parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr std::size_t kMostSpoken = 20;  // messages, requests, and entries of each log
+
+Words from_to(raft::NodeId from, raft::NodeId to) {
+  return text::node(from.value()) + " to " + text::node(to.value());
+}
+
+Words whole_member(const Frame& frame, const MemberView& member) {
+  const raft::HardState& hard = member.status.hard_state;
+  Words words = text::node(member.id.value()) + ": ";
+  words += role_word(member, standing_of(frame.configuration, member.id));
+  words += ", term " + digits(hard.term.value());
+  for (const Words& more : {votes_in_words(frame, member), values_in_words(member)}) {
+    if (!more.empty()) words += ", " + more;
+  }
+  words += ". Log: snapshot to " + digits(member.snapshot_index.value());
+  const std::size_t count = member.entries.size();
+  for (std::size_t i = count - std::min(count, kMostSpoken); i < count; ++i) {
+    const EntryView& entry = member.entries[i];
+    words += "; " + digits(entry.index.value()) + ": ";
+    words += entry.text == "–" ? "empty" : entry.text.c_str();
+    words += ", term " + digits(entry.term.value());
+    if (!entry.is_committed()) words += ", not committed";
+  }
+  return words + ". It knows entries up to " + digits(hard.commit.value()) + " as committed.";
+}
+
+}  // namespace
+
+void list_stage(const Stage& stage) {
+  Ui& ui = stage.ui;
+  if (!ui.reads()) return;
+  const Frame& frame = stage.frame;
+  Selection& selection = stage.selection;
+  const Subject selected = selection.subject();
+  // The focus on a thing selects it, as the arrow keys do in its `list`. Pressing it opens its menu.
+  const auto is_wanted = [&](const Words& id, const Words& name, const char* list, bool is_selected) {
+    const Item it = ui.unseen_item(id, name);
+    ui.listed().current = is_selected && ui.focus() == list;
+    if (it.focused) ui.focus_on(list);
+    if (it.clicked) selection.menu_wanted = true;
+    return it.focused || it.clicked;
+  };
+  ui.read("At " + text::seconds(frame.time_us) + " s. " + summary_of(frame));
+  for (const MemberView& member : frame.members) {
+    if (is_wanted("member." + digits(member.id.value()), whole_member(frame, member), "stage.members",
+                  selected.member == member.id))
+      selection.select(member.id);
+  }
+  const std::size_t asked = frame.requests.size();
+  for (std::size_t i = asked - std::min(asked, kMostSpoken); i < asked; ++i)
+    ui.read(Words("Request ") + frame.requests[i].text + ": " + frame.requests[i].state);
+  if (ui.unseen_item("network", "The network").clicked)
+    selection.ask_for_menu(MenuPage::Acts, raft::kNone, stage.area.center());
+  for (std::size_t i = 0; i < std::min(frame.messages.size(), kMostSpoken); ++i) {
+    const MessageView& view = frame.messages[i];
+    const raft::Message& m = view.message;
+    const Words name = "Message " + from_to(m.from, m.to) + (view.doomed ? ", will be lost: " : ": ") +
+                       words_of_message(m.type, m.reject, !m.entries.empty());
+    if (is_wanted("message." + digits(view.id), name, "stage.messages", selected.message == view.id))
+      selection.select_message(view.id);
+  }
+  for (const LinkView& link : frame.links) {
+    const LinkId which{link.from, link.to};
+    const Words name = "Link " + from_to(link.from, link.to);
+    if (is_wanted(name, name + (link.cut ? ", cut" : ""), "stage.links", selected.link == which))
+      selection.select_link(which);
+  }
+}
+
+}  // namespace raftarium::viz
