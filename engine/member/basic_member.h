@@ -135,6 +135,13 @@ struct Options {
   bool as_first_released = false;
   // The same for the faults that number_setbacks, join_caught_up and merge_held_reads mend.
   bool as_second_released = false;
+  // The same for reads that were repeated one by one, and for a joiner that lacked `former_self`.
+  bool as_third_released = false;
+  // For simulations only: the change that puts this member's id back into `first`. A new machine with a founder's name
+  // starts outside the configuration. It must apply the log's changes to the configuration that all others had.
+  std::optional<raft::ConfChangeSingle> former_self{};
+
+  bool is_newest() const { return !as_first_released && !as_second_released && !as_third_released; }
 };
 
 template <StateMachine M>
@@ -330,6 +337,7 @@ class BasicMember {
   void fail(const base::Error& why);
   void apply(const raft::Entry& entry, Output& output);
   void apply_change(const raft::Entry& entry, Output& output);
+  void recall_former_self(Output& output);
   void skip_to(raft::Index index);
   void skip(const raft::Entry& entry, const base::Error& why, Output& output);
   void take_addresses(const std::vector<raft::Address>& news, const raft::ConfState& configuration);

@@ -68,16 +68,16 @@ BasicMember<M>::BasicMember(const raft::Config& config, storage::Disk& disk,
       options_(options),
       disk_(&disk),
       storage_(std::move(storage)),
-      requests_(options.life, options.request_timeout_ticks) {
+      requests_(options.life, options.request_timeout_ticks, options.is_newest()) {
   config_.async_storage_writes = true;
   config_.see_successors_through = true;
   config_.answer_older_leaders = !options.as_first_released;
   config_.number_stays = !options.as_first_released;
   config_.patient_probes = !options.as_first_released;
-  const bool is_newest = !options.as_first_released && !options.as_second_released;
-  config_.number_setbacks = is_newest;
-  config_.join_caught_up = is_newest;
-  config_.merge_held_reads = is_newest;
+  const bool is_after_second = !options.as_first_released && !options.as_second_released;
+  config_.number_setbacks = is_after_second;
+  config_.join_caught_up = is_after_second;
+  config_.merge_held_reads = is_after_second;
 }
 
 template <StateMachine M>
@@ -492,6 +492,15 @@ void BasicMember<M>::apply_change(const raft::Entry& entry, Output& output) {
   skip_to(entry.index);
 }
 
+// The member cannot stand for election in this configuration, because the change that added it is still to be applied
+// (raft::Config::join_caught_up).
+template <StateMachine M>
+void BasicMember<M>::recall_former_self(Output& output) {
+  raft::ConfState configuration = node_->apply_conf_change({.changes = {*options_.former_self}});
+  configuration.addresses = addresses_;
+  output.configurations.push_back({options_.first->index, std::move(configuration)});
+}
+
 template <StateMachine M>
 void BasicMember<M>::want_sync() {
   if (storage_.wal().last_save() == storage_.wal().durable_save()) return;
@@ -500,6 +509,7 @@ void BasicMember<M>::want_sync() {
 
 template <StateMachine M>
 void BasicMember<M>::apply(const raft::Entry& entry, Output& output) {
+  if (options_.former_self && entry.index == options_.first->index + 1) recall_former_self(output);
   if (options_.tell_entries) output.committed.push_back(entry);
   applied_bytes_ += entry.size();
   requests_.committed(entry.id());

@@ -21,6 +21,14 @@ std::shared_ptr<const raft::Snapshot> without(const raft::Snapshot& first, raft:
   return std::make_shared<const raft::Snapshot>(std::move(snapshot));
 }
 
+// The change that undoes without().
+std::optional<raft::ConfChangeSingle> place_in(const raft::ConfState& first, raft::NodeId node) {
+  if (!first.has(node)) return std::nullopt;
+  const bool votes = std::find(first.voters.begin(), first.voters.end(), node) != first.voters.end();
+  return raft::ConfChangeSingle{
+      votes ? raft::ConfChangeType::AddNode : raft::ConfChangeType::AddLearnerNode, node};
+}
+
 }  // namespace
 
 base::Result<Machine> Machine::start(const raft::Config& config, const Options& options,
@@ -117,6 +125,8 @@ base::Status Machine::wipe(bool joins) {
   }
   Options options = options_;
   options.must_exist = false;
+  if (joins && options.is_newest())
+    options.former_self = place_in(options.first->conf_state, member_->id());
   if (joins) options.first = without(*options.first, member_->id());
   auto blank = Member::start(member_->config(), disk(), options);
   if (!blank) return blank.error();

@@ -76,13 +76,15 @@ class BasicRequests {
   using Finished = BasicFinished<Outcome>;
   using Answer = BasicAnswer<typename M::Reply>;
 
-  // `timeout_ticks`: ticks until a request times out; 0: never.
-  explicit BasicRequests(std::uint32_t life = 0, std::uint64_t timeout_ticks = 0)
-      : life_(life), timeout_ticks_(timeout_ticks) {}
+  // `timeout_ticks`: ticks until a request times out; 0: never. `shares_answers`: a read index serves every read that
+  // was waiting when it was asked for. Then one question repeats them all, and a slow answer still counts.
+  explicit BasicRequests(std::uint32_t life = 0, std::uint64_t timeout_ticks = 0,
+                         bool shares_answers = false)
+      : life_(life), timeout_ticks_(timeout_ticks), shares_answers_(shares_answers) {}
 
   // Drops all requests. Later reads get new contexts, so answers to earlier reads are ignored.
   void begin_life() { begin_life(life_ + 1); }
-  void begin_life(std::uint32_t life) { *this = BasicRequests(life, timeout_ticks_); }
+  void begin_life(std::uint32_t life) { *this = BasicRequests(life, timeout_ticks_, shares_answers_); }
   std::uint32_t life() const { return life_; }
 
   Ticket refuse_write(raft::Refusal refusal, std::string why = {});
@@ -110,6 +112,8 @@ class BasicRequests {
   // returns 0, call answered() with the context later.
   template <class Ask>
   void ask_reads(Ask ask) {
+    if (std::exchange(repeats_, false) && !by_context_.empty())
+      ask(ReadMode::Linearizable, context(next_context_++));
     for (auto at = reads_.lower_bound(first_unasked_); unasked_ > 0 && at != reads_.end(); ++at) {
       Read& read = at->second;
       if (read.asked) continue;
@@ -139,10 +143,10 @@ class BasicRequests {
   void read_from(const M& machine, raft::Index applied);
 
   bool waiting() const { return !writes_.empty() || !reads_.empty(); }
-  bool has_unasked() const { return unasked_ > 0; }
+  bool has_unasked() const { return unasked_ > 0 || (repeats_ && !by_context_.empty()); }
   // Whether there is nothing to ask, answer or report.
   bool is_quiet() const {
-    return unasked_ == 0 && answerable_ == 0 && finished_.empty() && answers_.empty();
+    return !has_unasked() && answerable_ == 0 && finished_.empty() && answers_.empty();
   }
   // Moves out the results of finished requests.
   void take(std::vector<Finished>& finished, std::vector<Answer>& answers);
@@ -151,6 +155,7 @@ class BasicRequests {
   void add_to(base::Hasher& hasher) const {
     hasher.add(life_, next_context_);
     hasher.add(last_, writes_.size());
+    hasher.add(has_unasked() ? 1 : 0);
     for (const auto& [ticket, write] : writes_) hasher.add(ticket, write.entry.index.value());
     for (const auto& [ticket, read] : reads_) {
       hasher.add(ticket, read.asked ? read.context : 0);
@@ -194,6 +199,8 @@ class BasicRequests {
 
   std::uint32_t life_;
   std::uint64_t timeout_ticks_;
+  bool shares_answers_;
+  bool repeats_ = false;   // one more question is due, for all reads in by_context_
   std::uint64_t now_ = 0;  // in ticks
   Ticket last_ = 0;
   std::uint64_t next_context_ = 1;
@@ -327,6 +334,8 @@ void BasicRequests<M>::end_late() {
 
 template <StateMachine M>
 void BasicRequests<M>::ask_again() {
+  repeats_ = shares_answers_;
+  if (repeats_) return;
   by_context_.clear();
   first_unasked_ = 0;
   for (auto& [ticket, read] : reads_) {
@@ -338,11 +347,14 @@ void BasicRequests<M>::ask_again() {
 
 template <StateMachine M>
 void BasicRequests<M>::answered(std::uint64_t context, raft::Index read_index) {
-  const auto asked = by_context_.find(context);
-  if (asked == by_context_.end() || read_index.is_zero()) return;
-  reads_.find(asked->second)->second.index = read_index;
-  by_context_.erase(asked);
-  ++answerable_;
+  const bool is_of_this_life = context > this->context(0) && context < this->context(next_context_);
+  if (!is_of_this_life || read_index.is_zero()) return;
+  const auto end = by_context_.upper_bound(context);
+  auto asked = shares_answers_ ? by_context_.begin() : by_context_.lower_bound(context);
+  for (; asked != end; asked = by_context_.erase(asked)) {
+    reads_.find(asked->second)->second.index = read_index;
+    ++answerable_;
+  }
 }
 
 template <StateMachine M>

@@ -24,7 +24,8 @@ std::uint64_t link(std::uint64_t before, const raft::Entry& entry) {
 
 }  // namespace
 
-Checkers::Checkers(std::size_t members, raft::EntryId first) : first_(first), seen_(members + 1) {}
+Checkers::Checkers(std::size_t members, raft::EntryId first, bool compares_configurations)
+    : first_(first), seen_(members + 1), compares_configurations_(compares_configurations) {}
 
 void Checkers::violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about,
                        std::string why, Fact earlier, Fact later) {
@@ -52,6 +53,7 @@ void Checkers::restarted(const member::Member& member, TimeUs now_us, std::uint6
   if (seen.applied > configuration_index_) {
     configuration_ = seen.configuration;
     configuration_index_ = seen.applied;
+    configured_by_ = {member.id(), event};
   }
   if (seen.replaced && durable) check_replaced(node, durable);
   seen.replaced = false;

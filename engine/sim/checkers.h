@@ -25,8 +25,9 @@ namespace raftarium::sim {
 
 class Checkers {
  public:
-  // `first` is the entry that every log starts from.
-  Checkers(std::size_t members, raft::EntryId first);
+  // `first` is the entry that every log starts from. `compares_configurations`: the same entry must lead all members to
+  // the same configuration.
+  Checkers(std::size_t members, raft::EntryId first, bool compares_configurations = true);
 
   // The durable log of a member. Returns null if it is not known.
   using DurableLog = base::FunctionRef<const storage::DurableStorage*(raft::NodeId)>;
@@ -138,6 +139,7 @@ class Checkers {
   void check_replaced(raft::NodeId node, DurableLog durable);
   void check_last_copy(raft::NodeId node, DurableLog durable);
   void check_matches(const member::Member& member, const member::Output& output);
+  void compare_configurations(raft::NodeId node, const raft::ConfState& configuration);
   void follow_configurations(const member::Member& member, const member::Output& output);
 
   // REQUIRES: at < size(), at <= size().
@@ -153,6 +155,8 @@ class Checkers {
   // The newest configuration that any member has reached.
   std::shared_ptr<const raft::ConfState> configuration_;
   raft::Index configuration_index_;
+  First configured_by_;
+  bool compares_configurations_;
   std::map<raft::Term, First> leaders_;
   // By voter and term: the candidate that it voted for, as others have seen.
   std::map<std::pair<raft::NodeId, raft::Term>, First> votes_;

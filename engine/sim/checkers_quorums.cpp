@@ -247,6 +247,20 @@ void Checkers::matched(raft::NodeId leader, raft::Term term, raft::NodeId peer, 
   known = {match, event_};
 }
 
+// `configuration` is what `node` made of the newest change. After another violation, the entries themselves may differ.
+void Checkers::compare_configurations(raft::NodeId node, const raft::ConfState& configuration) {
+  if (!compares_configurations_ || configuration_index_ == first_.index || !violations().empty()) return;
+  const std::string theirs = raft::describe(*configuration_);
+  const std::string own = raft::describe(configuration);
+  if (own == theirs) return;
+  const raft::NodeId other = configured_by_.node;
+  violate(Property::StateMachineSafety, {other, node}, configuration_index_.value(),
+          text("entry ", configuration_index_, " leads ", name(other), " to ", theirs, ", but ", name(node),
+               " to ", own),
+          {other, configured_by_.event, text(name(other), " goes to ", theirs)},
+          {node, event_, text(name(node), " goes to ", own)});
+}
+
 // Compares each new configuration of a member with the one before.
 void Checkers::follow_configurations(const member::Member& member, const member::Output& output) {
   const raft::NodeId node = member.id();
@@ -266,6 +280,9 @@ void Checkers::follow_configurations(const member::Member& member, const member:
     if (next.index > configuration_index_) {
       configuration_ = seen.configuration;
       configuration_index_ = next.index;
+      configured_by_ = {node, event_};
+    } else if (next.index == configuration_index_) {
+      compare_configurations(node, next.configuration);
     }
   }
   const bool restored = std::any_of(output.events.begin(), output.events.end(), [](const raft::Event& e) {

@@ -55,7 +55,7 @@ class Scene {
       : config_(config),
         prng_(config.seed),
         replicas_(std::move(replicas)),
-        checkers_(config.members, first) {}
+        checkers_(config.members, first, config.behaviour().compares_configurations) {}
 
   WorldConfig config_;
   base::Prng prng_;

@@ -104,7 +104,16 @@ const Behaviour& behaviour_of(int version) {
        .delays_end = true,
        .disk_faults_must_happen = true,
        .as_second_released = true},
-      {.ordered_links = true, .streams_end = true, .delays_end = true, .disk_faults_must_happen = true},
+      {.ordered_links = true,
+       .streams_end = true,
+       .delays_end = true,
+       .disk_faults_must_happen = true,
+       .as_third_released = true},
+      {.ordered_links = true,
+       .streams_end = true,
+       .delays_end = true,
+       .disk_faults_must_happen = true,
+       .compares_configurations = true},
   }};
   return kByVersion.at(static_cast<std::size_t>(version) - 1);
 }

@@ -331,6 +331,36 @@ TEST_CASE("a lost request for a read index is repeated") {
   EXPECT(value(got[0]) == "1");
 }
 
+TEST_CASE("one question repeats all waiting reads, and a slow answer still counts") {
+  Requests requests(1, 0, true);
+  std::vector<std::uint64_t> asked;
+  const auto ask = [&] {
+    requests.ask_reads([&](ReadMode, std::uint64_t context) {
+      asked.push_back(context);
+      return raft::Index();
+    });
+  };
+  const auto answered_by = [&](std::uint64_t context) {
+    requests.answered(context, raft::Index(1));
+    requests.read_from(StoreMachine(), raft::Index(1));
+    std::vector<Finished> writes;
+    std::vector<Answer> reads;
+    requests.take(writes, reads);
+    return reads.size();
+  };
+  for (int i = 0; i < 10; ++i) requests.wait_for_read(kLinearizable, {.from = "x"});
+  ask();
+  requests.ask_again();
+  ask();
+  requests.wait_for_read(kLinearizable, {.from = "x"});
+  ask();
+  REQUIRE(asked.size() == 12);
+  EXPECT(answered_by(asked[11] + 1) == 0);  // never asked
+  EXPECT(answered_by(asked[1]) == 2);
+  EXPECT(answered_by(asked[10]) == 8);  // the last read began after this question
+  EXPECT(answered_by(asked[11]) == 1);
+}
+
 TEST_CASE("without a leader a linearizable read is refused, a serializable one is not") {
   Trio trio;
   for (const ReadMode mode : {kLinearizable, ReadMode::Lease}) {

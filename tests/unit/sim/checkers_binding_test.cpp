@@ -54,6 +54,13 @@ TEST_CASE("overlapping quorums holds: one at a time, or through a joint configur
   }
 }
 
+TEST_CASE("state machine safety: one entry leads two members to different configurations") {
+  History history;
+  EXPECT(history.configures(1, {1, 2, 3, 4}).configures(2, {1, 2, 3, 4}).violations().empty());
+  EXPECT(history.configures(3, {1, 2, 3, 5}).violations().find("entry 5 leads S1 to voters=") !=
+         std::string::npos);
+}
+
 TEST_CASE("applied once: a request takes effect twice, or never") {
   const std::vector<Entry> twice{session(2, 7, 1), session(3, 7, 1)};
   SUBCASE("twice") {

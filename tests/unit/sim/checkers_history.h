@@ -111,7 +111,7 @@ class History {
   History& configures(std::uint64_t node, const std::vector<std::uint64_t>& voters,
                       const std::vector<std::uint64_t>& outgoing = {}) {
     member::Output output;
-    member::Configured configured{Index(5), {}};
+    member::Configured configured{Index(5 + changes_[node]++), {}};
     for (const std::uint64_t voter : voters) configured.configuration.voters.emplace_back(voter);
     for (const std::uint64_t voter : outgoing) configured.configuration.voters_outgoing.emplace_back(voter);
     output.configurations.push_back(std::move(configured));
@@ -254,6 +254,7 @@ class History {
   Checkers checkers_{kMembers, kFirst};
   std::vector<State> states_ = std::vector<State>(kMembers + 1);
   std::vector<std::vector<Entry>> logs_ = std::vector<std::vector<Entry>>(kMembers + 1);
+  std::vector<std::uint64_t> changes_ = std::vector<std::uint64_t>(kMembers + 1);  // that each has applied
   std::uint64_t steps_ = 0;
 };
 
