@@ -198,7 +198,8 @@ class Checks:
         self.scenario("unfit", {"at_ms": 1, "do": "damage", "node": "S1", "file": "a.wal", "offset": 0, "bit": 1},
                       {"when": "leaders == 1", "do": "heal_all"}, cluster={"bugs": ["second_vote"]})
         self.call("check unfit.json", PAPER, 2, "actions[0]: damage: the bytes", "actions[1].when", "cluster.bugs")
-        self.call(f"check {KIT}/../scenarios/leader_crash.json --story", PAPER, 0, "restart n", "leads term 2")
+        self.call(f"check {KIT}/../scenarios/leader_crash.json --story", PAPER, 0, "restart n", "leads term 2",
+                  "expect is not judged")
 
     def test_skeletons(self):
         programs = {"python/raft.py": [sys.executable, str(KIT / "python/raft.py")]}
