@@ -97,6 +97,20 @@ class Consumer:
             results = (place / "results.json").read_text(encoding="utf-8")
             self.check("Nothing was handed in that can be graded" in results, "and writes results", results)
 
+    def grades_programs(self):
+        """Runs the autograder for programs as Gradescope does, on a hand-in that does not build."""
+        place = self.folder / "programs"
+        self.call("the autograder for programs is written", ROOT / "raftarium", "grade", "--programs", "--gradescope",
+                  place)
+        shutil.unpack_archive(place / "autograder.zip", place / "source")
+        for name, text in (("source/stages", "reads\r\n"), ("submission/run.sh", ""), ("results/.keep", ""),
+                           ("submission/build.sh", "echo raft.c:1: expected a semicolon; exit 1")):
+            (place / name).parent.mkdir(exist_ok=True)
+            (place / name).write_text(text, encoding="utf-8")
+        self.call("it runs", "env", f"AUTOGRADER={place}", "sh", place / "source/run_autograder")
+        results = (place / "results/results.json").read_text(encoding="utf-8")
+        self.check("expected a semicolon" in results and "election" not in results, "and says why", results)
+
     def headers(self):
         include = self.prefix / "include/raftarium"
         return ";".join(sorted(str(path.relative_to(include)) for path in include.rglob("*.h")))
@@ -140,6 +154,7 @@ def main():
         consumer.installs()
         consumer.runs_a_cluster()
         consumer.grades_elsewhere()
+        consumer.grades_programs()
         consumer.used_today()
         consumer.builds_alone()
         consumer.used_as_first()
