@@ -36,5 +36,5 @@ add_library(raftarium_zlib STATIC
   ${_zlib}/inftrees.c ${_zlib}/trees.c ${_zlib}/zutil.c)
 add_library(raftarium::zlib ALIAS raftarium_zlib)
 target_include_directories(raftarium_zlib SYSTEM PUBLIC ${_zlib})
-target_compile_options(raftarium_zlib PRIVATE -w)
+target_compile_options(raftarium_zlib PRIVATE -w ${RAFTARIUM_SMALL_FLAGS})
 target_compile_definitions(raftarium_zlib PRIVATE NO_GZIP)  # links have no header, and the checksum's tables are large
