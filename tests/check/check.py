@@ -165,7 +165,8 @@ class Checks:
                 ("wrong_answer", "", "n1 answers c1 with done; expected write_ok or error"),
                 ("definite", "", "Broken: linearizability", "error (code 14)")):
             self.call(f"check quiet.json {options}", [*ODD, how], 1, *said)
-        self.call("check quiet.json", [*ODD, "indefinite"], 0, "ok: 1 run")
+        for how in ("indefinite", "no_code"):
+            self.call("check quiet.json", [*ODD, how], 0, "ok: 1 run")
         self.call("check --seed 1", [*ODD, "service"], 0, "only the results of clients")
         self.call("check", ["./missing"], 2, "./missing cannot be started: No such file")
         self.call("check", ["true"], 1, "n1 ended with exit status 0")

@@ -33,6 +33,8 @@ def answer_to(body):
             json.dump(store, file)
     if HOW in ("definite", "indefinite") and store[key] == 7:
         return {"type": "error", "code": 14 if HOW == "definite" else 13}
+    if HOW == "no_code" and store[key] == 7:
+        return {"type": "error", "text": "timeout"}
     return {"type": "done" if HOW == "wrong_answer" else body["type"] + "_ok"}
 
 

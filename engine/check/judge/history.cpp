@@ -36,6 +36,8 @@ base::Result<Outcome> outcome_of(std::string_view asked, const JsonView& answer)
   }
   if (type != "error")
     return base::Error{base::text(body_in_words(answer.raw()), "; expected ", asked, "_ok or error")};
+  // Maelstrom's library for Go leaves out the code 0, which means a timeout.
+  if (answer["code"].is_missing()) return Outcome::Open;
   const auto code = answer["code"].number();
   if (!code) return base::Error{"an error; expected a number in its field \"code\""};
   if ((*code == kNoSuchKey && asked != "write") || (*code == kPreconditionFailed && asked == "cas"))
