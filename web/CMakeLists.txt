@@ -18,6 +18,7 @@ foreach(part raftarium_surface raftarium-web raftarium-web-logs)
 endforeach()
 # The page's Content-Security-Policy forbids generating code at run time, hence DYNAMIC_EXECUTION=0. In browsers
 # without WebGL 2 the page script shows an error, so em++ need not support them.
+# JS_MATH takes sines and powers from the browser, which saves their tables. Only drawing uses them.
 if(RAFTARIUM_QUICK)
   set(optimised -O1)
   set(compress --uncompressed)
@@ -40,7 +41,7 @@ foreach(program raftarium-web raftarium-web-logs)
     ${optimised} --no-entry -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2
     -sMODULARIZE=1 -sEXPORT_ES6=1 -sENVIRONMENT=web -sFILESYSTEM=0 -sDYNAMIC_EXECUTION=0
     -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=33554432 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0
-    -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory} -sTEXTDECODER=2
+    -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory} -sTEXTDECODER=2 -sJS_MATH=1
     -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
 endforeach()
 
@@ -71,7 +72,7 @@ function(canvas_program name factory)
   target_link_options(${target} PRIVATE
     -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=${factory} -sENVIRONMENT=web,worker -sFILESYSTEM=0
     -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sDYNAMIC_EXECUTION=0 -sSUPPORT_LONGJMP=0 -sTEXTDECODER=2
-    -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=8388608 -sTOTAL_STACK=1048576 -sMALLOC=emmalloc
+    -sALLOW_MEMORY_GROWTH=1 -sINITIAL_MEMORY=8388608 -sTOTAL_STACK=1048576 -sMALLOC=emmalloc -sJS_MATH=1
     -sEXPORTED_RUNTIME_METHODS=UTF8ToString,specialHTMLTargets${memory}
     -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
 endfunction()
