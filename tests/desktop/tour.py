@@ -20,7 +20,6 @@ WIDE, TELEPHONE = (1280, 800), (390, 844)
 
 # Name, scenario, virtual second, window size, steps, regions to keep (empty: the whole window).
 PICTURES = [
-    ("../split_brain", "split_brain", 2.8, WIDE, [], []),
     ("stage", "split_brain", 2.8, WIDE, [], ["stage"]),
     ("inspector", "split_brain", 3.2, WIDE, [], ["panel.inspector"]),
     ("story", "leader_crash", 2.0, WIDE, [], ["panel.story", "properties"]),

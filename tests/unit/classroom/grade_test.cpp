@@ -184,6 +184,7 @@ TEST_CASE("Work done with an earlier release counts, even if the exercise has ch
       {"new_voter", 0x87efdb264c6abe9e},
       {"refused_requests", 0xf383cdd7dc6a48a9},
       {"retried_write", 0x00bf25d45bc2384a},
+      {"retried_write", 0xea6f211ac7d10b20},
       {"returning_server", 0x488f05c814b6d127},
       {"returning_server", 0x8fee85b6da37035d},
       {"returning_with_prevote", 0x7a0d189d7c52aefa},
