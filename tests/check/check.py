@@ -200,7 +200,7 @@ class Checks:
                       {"when": "leaders == 1", "do": "heal_all"}, cluster={"bugs": ["second_vote"]})
         self.call("check unfit.json", PAPER, 2, "actions[0]: damage: the bytes", "actions[1].when", "cluster.bugs")
         self.call(f"check {KIT}/../scenarios/leader_crash.json --story", PAPER, 0, "restart n", "leads term 2",
-                  "expect is not judged")
+                  "so it is not judged")
 
     def test_skeletons(self):
         programs = {"python/raft.py": [sys.executable, str(KIT / "python/raft.py")]}

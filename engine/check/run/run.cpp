@@ -199,8 +199,6 @@ void Run::judge() {
 }
 
 Played Run::finish() {
-  if (!recording_.scenario.expectations.empty())
-    remark("expect is not judged: it asks about the inside of Raftarium's engine");
   if (!is_over()) {
     for (const auto& [time_us, planned] : plan_) {
       if (planned.action != 0) remark(base::text("actions[", planned.action - 1, "] did not take place"));
