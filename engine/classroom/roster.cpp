@@ -68,7 +68,8 @@ bool is_one(const std::array<const char*, size>& names, const std::string& cell)
 // With one blank between all words.
 std::string joined(const std::string& a, const std::string& b) {
   std::string all;
-  for (const std::string& word : base::words_in(a + " " + b)) all += (all.empty() ? "" : " ") + word;
+  for (const std::string& word : base::words_in(base::text(a, " ", b)))
+    all += (all.empty() ? "" : " ") + word;
   return all;
 }
 

@@ -74,7 +74,7 @@ struct Stage {
     const raft::Role role = view.status.soft_state.role;
     const bool corners = view.process != Process::Crashed &&
                          (role == raft::Role::Candidate || role == raft::Role::PreCandidate);
-    const Vec2 out{0, caption_side(at, member) * (radius + (corners ? 29 : 21))};
+    const Vec2 out{0, caption_side(at, member) * (radius + (corners ? 29.0F : 21.0F))};
     const bool hidden = client.inset(-38, -8).contains(at[member] + out);  // behind the clients' box
     return hidden ? at[member] - out : at[member] + out;
   }
