@@ -6,7 +6,7 @@ import { until } from './figure_test.mjs';
 
 export const name = 'take';
 
-// What the browser reads in a file: its size, the colours in it, and its duration or number of pictures.
+// Decodes a file in the browser. Returns its size, its colours, and its duration or number of pictures.
 async function decoded({ bytes, type }) {
   const file = new Blob([Uint8Array.from(atob(bytes), (letter) => letter.charCodeAt(0))], { type });
   let /** @type {any} */ image;

@@ -1,5 +1,5 @@
 #pragma once
-// What `raftarium film` is given: a scenario, a link, or a step of a lesson.
+// The input of `raftarium film`: a scenario, a link, or a step of a lesson.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,7 +12,7 @@ namespace raftarium::viz {
 
 struct FilmSource {
   lab::Scenario scenario;
-  // What is shown unless the user says otherwise.
+  // Defaults, which the options of the command replace.
   std::int64_t from_us = 0;
   std::int64_t to_us = 0;
   std::int64_t still_us = 0;

@@ -26,7 +26,7 @@ class HelperProcess {
   // Writes to its standard input. Returns false if it no longer reads.
   bool give(std::string_view bytes) const;
   void end_input() const;
-  // What it has written since the last call. Never waits.
+  // Returns its output since the last call. Never waits.
   std::string said() const;
   // Whether it has ended with 0, or nullopt if it still runs.
   std::optional<bool> succeeded(bool wait);

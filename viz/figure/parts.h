@@ -1,5 +1,5 @@
 #pragma once
-// What figures and films show below the stage: one line of the story, and the logs.
+// The parts below the stage of a figure or film: one line of the story, and the logs.
 
 #include <cstdint>
 

@@ -11,7 +11,7 @@
 
 namespace raftarium::viz {
 
-// What can be pictured: the stage, a panel, or the stage above a panel.
+// The subject of a picture: the stage, a panel, or the stage above a panel.
 struct Motif {
   const char* name;  // on the command line
   const char* label;

@@ -42,7 +42,7 @@ Words in_short(const RequestView& request) {
   return Words(text.substr(text.substr(0, 4) == "put " ? 4 : 0));
 }
 
-// What the client knows of its request: "saved".
+// The state of a request as its client knows it: "saved".
 Words heard_of(const RequestView& request) {
   if (request.open) return "waits …";
   if (request.status != sim::RequestState::Committed)

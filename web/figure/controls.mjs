@@ -1,4 +1,4 @@
-// What a figure shows around its stage, as real elements: the line of the story, the transport, and the offers.
+// The real elements around a figure's stage: the line of the story, the transport, and the offers.
 
 import { styles } from './build.mjs';
 

@@ -5,7 +5,7 @@ import { Controls } from './controls.mjs';
 import { Stage } from './stage.mjs';
 import { demand, give } from './start.mjs';
 
-// What to show: those that the program reads from a query, and all.
+// Attributes that choose the scene. The program reads those of `ofQuery` from a query.
 const ofQuery = ['t', 'moment', 'from', 'until', 'logs', 'server', 'entry'];
 export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
