@@ -22,7 +22,7 @@ endfunction()
 #                  [DEPENDS base ...] [INCLUDE_ROOT folder] [EXCEPTIONS])
 #
 # Makes the static library raftarium_raft, alias raftarium::raft, of the folder it is called in. The folder
-# that holds the module's folder becomes an include root unless another is named, so that engine/raft/raft.h is
+# that holds the module's folder becomes an include root unless another is named, so that engine/core/raft/raft.h is
 # "raft/raft.h" and viz/app/app.h is "viz/app/app.h". Without SOURCES it is a header-only module.
 #
 # HEADERS are the public headers; default: every header in the folder. Each must compile by itself, which the target

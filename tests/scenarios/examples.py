@@ -51,9 +51,9 @@ def main():
             (folder / called).write_text(text, encoding="utf-8")
             return called
 
-        tries("a scenario", ["run", "--quiet", file("scenario.json", json_in("engine/lab/README.md"))])
+        tries("a scenario", ["run", "--quiet", file("scenario.json", json_in("engine/world/lab/README.md"))])
         for called in NAMES:
-            exercise = file(f"{called}.json", json_in("engine/classroom/README.md"))
+            exercise = file(f"{called}.json", json_in("engine/world/classroom/README.md"))
             tries(f"an exercise, called {called}", ["exercise", "check", exercise])
         tries("a lesson", ["lesson", "check", file("lesson.md", shown_in("assets/lessons/README.md", "# My lesson"))])
         log = shown_in("assets/docs/log_format.md", '{"time_ms":410')

@@ -87,7 +87,8 @@ def room(path):
     parts = path.split("/")
     if len(parts) == 1:
         return "top"
-    return "/".join(parts[:2]) if parts[0] in ("engine", "assets") and len(parts) > 2 else parts[0]
+    depth = {"engine": 3, "assets": 2}.get(parts[0], 1)
+    return "/".join(parts[:min(depth, len(parts) - 1)])
 
 
 def survey(tree, paths=("",)):

@@ -16,7 +16,14 @@ def rule(title):
     return register
 
 
-# Module -> modules that it may include, as in the design.
+# The folders of engine/ and their modules. Each folder may include only those before it.
+LAYERS = {
+    "core": ("base", "raft", "storage", "kv", "member"),
+    "world": ("json", "sim", "lab", "hunt", "classroom"),
+    "tools": ("archive", "logs", "check", "cluster", "cli"),
+}
+FOLDERS = {module: f"engine/{layer}/{module}" for layer, modules in LAYERS.items() for module in modules}
+# Module -> modules that it may include.
 ENGINE_ARROWS = {
     "base": set(),
     "raft": {"base"},
@@ -48,25 +55,25 @@ ARROWS = {
 WITHIN_VIZ = ("incident", "watch", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
-    "engine/lab": ("scenario", "telling", "timeline", "exports"),
-    "engine/hunt": ("common", "storms", "explore", "bugs", "quest"),
-    "engine/logs": ("lines", "files", "merge", "why", "tell"),
-    "engine/check": ("record", "judge", "run", "search"),
+    "engine/world/lab": ("scenario", "telling", "timeline", "exports"),
+    "engine/world/hunt": ("common", "storms", "explore", "bugs", "quest"),
+    "engine/tools/logs": ("lines", "files", "merge", "why", "tell"),
+    "engine/tools/check": ("record", "judge", "run", "search"),
     "viz": ("drawing", "frame", "actions", "panels", "app", "figure", "film", "incident", "watch", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
 EMBEDDING = {"check", "hunt", "lab", "classroom", "logs", "cli", "viz", "desktop", "web", "fonts"}
 
 # External libraries: prefix of their includes -> folders that may use them. The first match decides.
-MAINS = ("engine/cli/main.cpp", "engine/cluster/main.cpp", "viz/desktop/main.cpp", "viz/desktop/film_command.cpp",
-         "tests/bench/", "tests/datadriven/main.cpp")
-PROCESS = "engine/check/run/process.cpp"  # starts foreign programs
+MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desktop/main.cpp",
+         "viz/desktop/film_command.cpp", "tests/bench/", "tests/datadriven/main.cpp")
+PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
 LIBRARIES = {
-    "nlohmann/": ("engine/json/", "engine/lab/", "engine/hunt/", "engine/logs/", "engine/classroom/", "engine/cli/",
-                  "tests/", "assets/kit/"),
-    "CLI/": ("engine/cli/",) + MAINS,
+    "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
+                  "engine/tools/logs/", "engine/tools/cli/", "tests/", "assets/kit/"),
+    "CLI/": ("engine/tools/cli/",) + MAINS,
     "imgui": ("viz/", "web/", "tests/unit/viz/", "tests/bench/viz.cpp"),
-    "asio/": ("engine/cluster/", "tests/unit/cluster/"),
+    "asio/": ("engine/tools/cluster/", "tests/unit/cluster/"),
     "GLFW/": ("viz/desktop/", "web/"),
     "GL/": ("viz/desktop/", "web/"),
     "GLES2/": ("viz/desktop/", "web/"),
@@ -76,25 +83,26 @@ LIBRARIES = {
     "png.h": ("viz/desktop/",),
     "emscripten": ("web/", "tests/bench/"),
     "doctest/": ("tests/support/",),
-    "pcg_random.hpp": ("engine/base/",),
-    "zlib.h": ("engine/archive/", "engine/lab/", "tests/unit/"),
-    "md4c.h": ("engine/lab/", "engine/cli/autograder/"),  # the autograder replaces it
-    "sys/single_threaded.h": ("engine/base/",),
-    "nmmintrin.h": ("engine/base/",),  # the instruction for CRC-32C
+    "pcg_random.hpp": ("engine/core/base/",),
+    "zlib.h": ("engine/tools/archive/", "engine/world/lab/", "tests/unit/"),
+    "md4c.h": ("engine/world/lab/", "engine/tools/cli/autograder/"),  # the autograder replaces it
+    "sys/single_threaded.h": ("engine/core/base/",),
+    "nmmintrin.h": ("engine/core/base/",),  # the instruction for CRC-32C
     "malloc.h": ("tests/bench/",),     # to read the real size of a block
     "raft.h": ("tests/bench/",),       # canonical raft, for comparison
     "raft/fixture.h": ("tests/bench/",),
     # POSIX, for the real disk and for programs.
     "spawn.h": ("viz/desktop/",),
-    "fcntl.h": ("engine/storage/", PROCESS, "viz/desktop/", "tests/"),
-    "unistd.h": ("engine/storage/", PROCESS, "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
+    "fcntl.h": ("engine/core/storage/", PROCESS, "viz/desktop/", "tests/"),
+    "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
+                 "tests/"),
     "grp.h": (PROCESS,),
     "poll.h": (PROCESS,),
     "sched.h": (PROCESS,),
-    "dirent.h": ("engine/storage/", "tests/"),
+    "dirent.h": ("engine/core/storage/", "tests/"),
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
-    "sys/": ("engine/storage/", PROCESS, "engine/cli/", "engine/cluster/", "viz/desktop/", "tests/"),
-    "netinet/": ("engine/cluster/", "tests/bench/"),
+    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", "tests/"),
+    "netinet/": ("engine/tools/cluster/", "tests/bench/"),
 }
 _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")
 
@@ -102,8 +110,9 @@ _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")
 def module_of(path):
     """Returns the module of a file of engine/, viz/ or web/, else None."""
     parts = path.split("/")
-    if parts[0] == "engine" and len(parts) > 2:
-        return parts[1]
+    if parts[0] == "engine" and len(parts) > 3:
+        folder = "/".join(parts[:3])
+        return parts[2] if FOLDERS.get(parts[2]) == folder else folder
     if parts[0] == "viz" and parts[1] in WITHIN_VIZ:
         return parts[1]
     return parts[0] if parts[0] in ("viz", "web") else None
@@ -150,7 +159,7 @@ def arrows_of_wings(tree):
             for include in includes(tree[path]):
                 home, _, rest = include.name.partition("/")
                 target = rest.partition("/")[0]
-                is_own = home == module.removeprefix("engine/") and target in wings
+                is_own = home == os.path.basename(module) and target in wings
                 if is_own and wings.index(target) > wings.index(wing):
                     found.append(Finding(path, include.line, f"{wing} must not include {target}, which comes after it"))
     return found
@@ -195,7 +204,7 @@ def headers_said(tree, keywords):
     """Returns engine module -> headers that its CMakeLists.txt lists under these keywords."""
     said = {}
     for module in ENGINE_ARROWS:
-        path = f"engine/{module}/CMakeLists.txt"
+        path = f"{FOLDERS[module]}/CMakeLists.txt"
         for _, values in modules_said(tree, path) if path in tree else ():
             said[module] = [header for keyword in keywords for header in values.get(keyword, [])]
     return said
@@ -207,7 +216,7 @@ def declared_headers(tree):
     public = headers_said(tree, ("HEADERS",))
     found = []
     for path in tree.paths("engine", "viz", "web", endings=CPP):
-        known = public if path.startswith("engine/cluster/") else declared  # because it is the library's example
+        known = public if path.startswith("engine/tools/cluster/") else declared  # because it is the library's example
         for include in includes(tree[path]):
             module, _, header = include.name.partition("/")
             if not include.quoted or module == module_of(path) or module not in known:
@@ -219,7 +228,7 @@ def declared_headers(tree):
 
 
 # The modules that are installed as the library.
-LIBRARY = ("base", "raft", "storage", "kv", "member")
+LIBRARY = LAYERS["core"]
 
 
 @rule("public headers of the library include no others, and their macros begin with RAFTARIUM_")
@@ -227,7 +236,7 @@ def public_headers(tree):
     public = {f"{module}/{header}" for module, headers in headers_said(tree, ("HEADERS",)).items()
               if module in LIBRARY for header in headers}
     found = []
-    for path in (f"engine/{header}" for header in sorted(public)):
+    for path in (f"engine/core/{header}" for header in sorted(public)):
         if path not in tree:
             continue
         for include in includes(tree[path]):
@@ -303,10 +312,10 @@ _OUTPUT = [
      "output: the engine returns its results instead of printing"),
 ]
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
-_MAY_PRINT = ("engine/cli/", "engine/base/check.cpp")
+_MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp")
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
-_REAL = ("engine/cluster/", "engine/cli/stopwatch.cpp", PROCESS)
-_MAY_CATCH = ("engine/json/", "engine/lab/", "engine/classroom/", "engine/cli/")
+_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS)
+_MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/cli/")
 
 
 @rule("the engine is deterministic and silent")

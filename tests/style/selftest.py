@@ -32,7 +32,7 @@ def test(title):
 
 
 def folder(module):
-    return FOLDERS.get(module, "engine/" + module)
+    return FOLDERS.get(module) or rules.FOLDERS[module]
 
 
 def expect(name, files, *expected):
@@ -53,7 +53,7 @@ def arrows():
     wrong = []
     for source in modules:
         for target in modules:
-            name = folder(target).replace("engine/", "") + "/x.h"
+            name = re.sub(r"^engine/\w+/", "", folder(target)) + "/x.h"
             files = {f"{folder(source)}/y.cpp": f'// The first line.\n#include "{name}"\n'}
             fine = source == target or target in allowed.get(source, set())
             wanted = () if fine else (f'y.cpp:2: {source} must not include "{name}"',)
@@ -68,9 +68,9 @@ def arrows():
 def wings():
     rule = "wings of a module include only those before them"
     return (
-        expect(rule, {"engine/logs/why/a.cpp": '#include "logs/lines/b.h"\n#include "logs/why/c.h"\n'})
-        + expect(rule, {"engine/logs/lines/a.cpp": '#include "logs/why/b.h"\n'}, "a.cpp:1: lines must not include why")
-        + expect(rule, {"engine/lab/a.h": "#pragma once\n"}, "expected it in a wing")
+        expect(rule, {"engine/tools/logs/why/a.cpp": '#include "logs/lines/b.h"\n#include "logs/why/c.h"\n'})
+        + expect(rule, {"engine/tools/logs/lines/a.cpp": '#include "logs/why/b.h"\n'}, "a.cpp:1: lines must not include why")
+        + expect(rule, {"engine/world/lab/a.h": "#pragma once\n"}, "expected it in a wing")
     )
 
 
@@ -106,12 +106,12 @@ def blanked():
 def names():
     rule = "includes follow the design's arrows"
     return (
-        expect(rule, {"engine/kv/a.cpp": '#include "b.h"\n'}, 'a.cpp:1: "b.h" must be included by its full name')
-        + expect(rule, {"engine/kv/a.cpp": '#include "../raft/b.h"\n'}, "must be included by its full name")
-        + expect(rule, {"engine/magic/a.cpp": ""}, "the module magic is not in the design")
-        + expect(rule, {"engine/raft/a.cpp": '#include "magic/b.h"\n'}, "raft must not include")
-        + expect(rule, {"engine/raft/a.cpp": '#include "embedded/b.h"\n'}, "raft must not include")
-        + expect(rule, {"engine/sim/a.h": '#include "fonts/fonts.h"\n'}, "sim must not include")
+        expect(rule, {"engine/core/kv/a.cpp": '#include "b.h"\n'}, 'a.cpp:1: "b.h" must be included by its full name')
+        + expect(rule, {"engine/core/kv/a.cpp": '#include "../raft/b.h"\n'}, "must be included by its full name")
+        + expect(rule, {"engine/core/sim/a.cpp": ""}, "the module engine/core/sim is not in the design")
+        + expect(rule, {"engine/core/raft/a.cpp": '#include "magic/b.h"\n'}, "raft must not include")
+        + expect(rule, {"engine/core/raft/a.cpp": '#include "embedded/b.h"\n'}, "raft must not include")
+        + expect(rule, {"engine/world/sim/a.h": '#include "fonts/fonts.h"\n'}, "sim must not include")
         + expect(rule, {"viz/a.h": '#include "fonts/fonts.h"\n#include "embedded/b.h"\n'})
         + expect(rule, {"tests/unit/kv/a.cpp": '#include "b.h"\n#include "sim/world.h"\n'})
     )
@@ -121,10 +121,10 @@ def names():
 def inner():
     rule = "modules include only headers that other modules declare as public"
     module = "set(more)\nif(NATIVE)\n  set(more c.h)\nendif()\nraftarium_module(NAME raft HEADERS a.h ${more})\n"
-    tree = {"engine/raft/CMakeLists.txt": module, "engine/raft/x.cpp": '#include "raft/b.h"\n'}
+    tree = {"engine/core/raft/CMakeLists.txt": module, "engine/core/raft/x.cpp": '#include "raft/b.h"\n'}
     return (
-        expect(rule, {**tree, "engine/sim/x.cpp": '#include "raft/a.h"\n#include "raft/c.h"\n'})
-        + expect(rule, {**tree, "engine/sim/x.cpp": '#include "raft/a.h"\n#include "raft/b.h"\n'}, "x.cpp:2: ")
+        expect(rule, {**tree, "engine/world/sim/x.cpp": '#include "raft/a.h"\n#include "raft/c.h"\n'})
+        + expect(rule, {**tree, "engine/world/sim/x.cpp": '#include "raft/a.h"\n#include "raft/b.h"\n'}, "x.cpp:2: ")
         + expect(rule, {**tree, "viz/x.h": '#include "raft/b.h"\n', "tests/unit/raft/x.cpp": '#include "raft/b.h"\n'},
                  'viz/x.h:1: "raft/b.h" is inside raft')
     )
@@ -133,12 +133,12 @@ def inner():
 @test("a public header that needs an inner one, or defines a macro without prefix, is reported")
 def public():
     rule = "public headers of the library include no others, and their macros begin with RAFTARIUM_"
-    tree = {"engine/kv/CMakeLists.txt": "raftarium_module(NAME kv HEADERS a.h INNER_HEADERS b.h)\n"}
+    tree = {"engine/core/kv/CMakeLists.txt": "raftarium_module(NAME kv HEADERS a.h INNER_HEADERS b.h)\n"}
     return (
-        expect(rule, {**tree, "engine/kv/a.h": "#define RAFTARIUM_X 1\n", "engine/kv/b.h": "#define Y 1\n"})
-        + expect(rule, {**tree, "engine/kv/a.h": '#include "kv/b.h"\n# define CHECK 1\n'}, "a.h:1", "a.h:2: CHECK")
+        expect(rule, {**tree, "engine/core/kv/a.h": "#define RAFTARIUM_X 1\n", "engine/core/kv/b.h": "#define Y 1\n"})
+        + expect(rule, {**tree, "engine/core/kv/a.h": '#include "kv/b.h"\n# define CHECK 1\n'}, "a.h:1", "a.h:2: CHECK")
         + expect("modules include only headers that other modules declare as public",
-                 {**tree, "engine/cluster/x.cpp": '#include "kv/a.h"\n#include "kv/b.h"\n'}, "x.cpp:2")
+                 {**tree, "engine/tools/cluster/x.cpp": '#include "kv/a.h"\n#include "kv/b.h"\n'}, "x.cpp:2")
     )
 
 
@@ -146,15 +146,15 @@ def public():
 def outside():
     rule = "external libraries are used only where the design allows them"
     cases = {
-        "nlohmann/json.hpp": ("engine/lab/a.cpp", ["engine/sim/a.cpp", "viz/a.cpp", "web/a.cpp"]),
-        "imgui.h": ("viz/panels/a.cpp", ["engine/lab/a.cpp", "engine/cli/a.cpp"]),
-        "imgui_impl_glfw.h": ("viz/desktop/main.cpp", ["engine/lab/a.cpp"]),
-        "CLI/CLI.hpp": ("engine/cli/run.cpp", ["engine/lab/a.cpp", "viz/app.cpp"]),
-        "GLFW/glfw3.h": ("viz/desktop/main.cpp", ["viz/app.cpp", "engine/base/a.cpp"]),
-        "emscripten/html5.h": ("web/main.cpp", ["viz/app.cpp", "engine/base/a.cpp"]),
-        "doctest/doctest.h": ("tests/support/test.h", ["tests/unit/kv/a.cpp", "engine/kv/a.cpp"]),
-        "pcg_random.hpp": ("engine/base/prng.h", ["engine/sim/network.h"]),
-        "sys/single_threaded.h": ("engine/base/refcount.h", ["engine/storage/a.cpp"]),
+        "nlohmann/json.hpp": ("engine/world/lab/a.cpp", ["engine/world/sim/a.cpp", "viz/a.cpp", "web/a.cpp"]),
+        "imgui.h": ("viz/panels/a.cpp", ["engine/world/lab/a.cpp", "engine/tools/cli/a.cpp"]),
+        "imgui_impl_glfw.h": ("viz/desktop/main.cpp", ["engine/world/lab/a.cpp"]),
+        "CLI/CLI.hpp": ("engine/tools/cli/run.cpp", ["engine/world/lab/a.cpp", "viz/app.cpp"]),
+        "GLFW/glfw3.h": ("viz/desktop/main.cpp", ["viz/app.cpp", "engine/core/base/a.cpp"]),
+        "emscripten/html5.h": ("web/main.cpp", ["viz/app.cpp", "engine/core/base/a.cpp"]),
+        "doctest/doctest.h": ("tests/support/test.h", ["tests/unit/kv/a.cpp", "engine/core/kv/a.cpp"]),
+        "pcg_random.hpp": ("engine/core/base/prng.h", ["engine/world/sim/network.h"]),
+        "sys/single_threaded.h": ("engine/core/base/refcount.h", ["engine/core/storage/a.cpp"]),
     }
     wrong = []
     for name, (right, wrongs) in cases.items():
@@ -162,23 +162,23 @@ def outside():
         for place in wrongs:
             wrong += expect(rule, {place: f"#include <{name}>\n"}, f"a.cpp:1: {name} belongs only in"
                             if place.endswith("a.cpp") else f"{name} belongs only in")
-    wrong += expect(rule, {"engine/kv/a.cpp": "#include <boost/any.hpp>\n"}, "an unknown library")
-    wrong += expect(rule, {"engine/kv/a.cpp": "#include <string.h>\n"}, "an unknown library")
-    wrong += expect(rule, {"engine/kv/a.cpp": '#include <string>\n#include "imgui.h"\n'}, "imgui.h belongs only")
+    wrong += expect(rule, {"engine/core/kv/a.cpp": "#include <boost/any.hpp>\n"}, "an unknown library")
+    wrong += expect(rule, {"engine/core/kv/a.cpp": "#include <string.h>\n"}, "an unknown library")
+    wrong += expect(rule, {"engine/core/kv/a.cpp": '#include <string>\n#include "imgui.h"\n'}, "imgui.h belongs only")
     return wrong
 
 
 @test("a source that includes its own header late, and a header without a guard, are reported")
 def own_header():
     rule = "a source includes its own header first, a header guards itself"
-    header = {"engine/kv/a.h": "#pragma once\n"}
+    header = {"engine/core/kv/a.h": "#pragma once\n"}
     return (
-        expect(rule, {**header, "engine/kv/a.cpp": '#include <string>\n#include "kv/a.h"\n'}, "a.cpp:1")
-        + expect(rule, {**header, "engine/kv/a.cpp": ""}, "a.cpp")
-        + expect(rule, {**header, "engine/kv/a.cpp": '#include "kv/a.h"\n#include <string>\n'})
+        expect(rule, {**header, "engine/core/kv/a.cpp": '#include <string>\n#include "kv/a.h"\n'}, "a.cpp:1")
+        + expect(rule, {**header, "engine/core/kv/a.cpp": ""}, "a.cpp")
+        + expect(rule, {**header, "engine/core/kv/a.cpp": '#include "kv/a.h"\n#include <string>\n'})
         + expect(rule, {"viz/a.h": "#pragma once\n", "viz/a.cpp": '#include "viz/a.h"\n'})
         + expect(rule, {"viz/a.h": "#pragma once\n", "viz/a.cpp": '#include "viz/a.h"\n'})
-        + expect(rule, {"engine/kv/b.h": "int x;\n"}, "expected #pragma once")
+        + expect(rule, {"engine/core/kv/b.h": "int x;\n"}, "expected #pragma once")
     )
 
 
@@ -200,15 +200,15 @@ def indeterminate():
     ]
     wrong = []
     for line in caught:
-        for place in ("engine/raft/a.cpp", "engine/sim/a.h"):
+        for place in ("engine/core/raft/a.cpp", "engine/world/sim/a.h"):
             found = [str(f) for f in rules.RULES[rule](Tree({place: "\n" + line + "\n"}))]
             if not found or not all(text.startswith(place + ":2: ") for text in found):
                 wrong.append(f"{line}: found {found}")
         wrong += expect(rule, {"viz/a.cpp": line + "\n", "tests/unit/kv/a.cpp": line + "\n"})
     for line in fine:
-        wrong += expect(rule, {"engine/raft/a.cpp": line + "\n"})
-    wrong += expect(rule, {"engine/cli/main.cpp": "std::cout << 1;\n"})
-    wrong += expect(rule, {"engine/cli/main.cpp": "double x;\n"}, "double")
+        wrong += expect(rule, {"engine/core/raft/a.cpp": line + "\n"})
+    wrong += expect(rule, {"engine/tools/cli/main.cpp": "std::cout << 1;\n"})
+    wrong += expect(rule, {"engine/tools/cli/main.cpp": "double x;\n"}, "double")
     return wrong
 
 
@@ -230,8 +230,8 @@ def plain():
         + expect("files of code have at most 700 lines",
                  {"a.cpp": "\n" * 700, "b.cpp": "\n" * 701, "c.txt": "\n" * 9000}, "b.cpp: 701 lines")
         + expect("names of files are in snake_case",
-                 {"viz/MyPanel.cpp": "", "viz/my_panel.cpp": "", "engine/kv/my-store.h": ""},
-                 "engine/kv/my-store.h", "viz/MyPanel.cpp")
+                 {"viz/MyPanel.cpp": "", "viz/my_panel.cpp": "", "engine/core/kv/my-store.h": ""},
+                 "engine/core/kv/my-store.h", "viz/MyPanel.cpp")
     )
 
 
@@ -244,7 +244,7 @@ def _small_build(folder, sources):
         with open(full, "w", encoding="utf-8") as file:
             file.write(text)
         if path.endswith(".cpp"):
-            arguments = ["c++", "-std=c++20", "-I", os.path.join(folder, "engine"), "-o", "x.o", "-c", full]
+            arguments = ["c++", "-std=c++20", "-I", os.path.join(folder, "engine/core"), "-o", "x.o", "-c", full]
             commands.append({"directory": folder, "file": full, "arguments": arguments})
     with open(os.path.join(folder, "compile_commands.json"), "w", encoding="utf-8") as file:
         json.dump(commands, file)
@@ -276,16 +276,16 @@ def headers_find():
     fine = "#pragma once\n#include <string>\ninline std::string text() { return {}; }\n"
     bad = "#pragma once\ninline std::string text() { return {}; }\n"
     source = '#include <string>\n#include "kv/bad.h"\n'
-    sources = {"engine/kv/fine.h": fine, "engine/kv/bad.h": bad, "engine/kv/a.cpp": source}
-    return tool_finds(tools.headers, sources, {"engine/kv/bad.h": fine})
+    sources = {"engine/core/kv/fine.h": fine, "engine/core/kv/bad.h": bad, "engine/core/kv/a.cpp": source}
+    return tool_finds(tools.headers, sources, {"engine/core/kv/bad.h": fine})
 
 
 def sources_find():
     fine = "#include <string>\nstd::string text(int n) { return std::string(n, 'a'); }\n"
     lives_on_others = "std::string text();\n"
     hides = "int f(int n) {\n  if (n > 0) {\n    int n = 3;\n    return n;\n  }\n  return n;\n}\n"
-    sources = {"engine/kv/fine.cpp": fine, "engine/kv/a.cpp": lives_on_others, "engine/kv/b.cpp": hides}
-    return tool_finds(tools.sources, sources, {"engine/kv/a.cpp": fine, "engine/kv/b.cpp": fine})
+    sources = {"engine/core/kv/fine.cpp": fine, "engine/core/kv/a.cpp": lives_on_others, "engine/core/kv/b.cpp": hides}
+    return tool_finds(tools.sources, sources, {"engine/core/kv/a.cpp": fine, "engine/core/kv/b.cpp": fine})
 
 
 def tidy_finds():
@@ -293,16 +293,16 @@ def tidy_finds():
     bad = "void g(int n) {\n  if (n > 0) n = n;\n  if (n == n) g(0);\n}\n"
     # Causes more output than is shown for one file, before the next file is checked.
     worse = "void h(int n) {\n" + "  if (n == n) n = n;\n" * 30 + "}\n"
-    sources = {"engine/kv/fine.cpp": fine, "engine/kv/a_worse.cpp": worse, "engine/kv/bad.cpp": bad}
+    sources = {"engine/core/kv/fine.cpp": fine, "engine/core/kv/a_worse.cpp": worse, "engine/core/kv/bad.cpp": bad}
     for name in ("one", "other"):  # both define the same local name
         own = "namespace {\nint count() { return 1; }\n}\n"
-        sources[f"engine/raft/{name}.cpp"] = f"{own}int {name}() {{ return count(); }}\n"
+        sources[f"engine/core/raft/{name}.cpp"] = f"{own}int {name}() {{ return count(); }}\n"
     with open(os.path.join(os.path.dirname(__file__), "../../.clang-tidy"), encoding="utf-8") as file:
         sources[".clang-tidy"] = file.read()
     return tool_finds(
         tools.tidy,
         sources,
-        {"engine/kv/bad.cpp": fine.replace("f(", "g("), "engine/kv/a_worse.cpp": fine.replace("f(", "h(")},
+        {"engine/core/kv/bad.cpp": fine.replace("f(", "g("), "engine/core/kv/a_worse.cpp": fine.replace("f(", "h(")},
     )
 
 
@@ -344,13 +344,13 @@ def hard_texts():
 def odd_openings():
     rule = "sentences can be understood in one reading: few begin with Who, What, Of and the like"
     fine = {
-        "engine/kv/a.cpp": '// What now? Returns the key. Whatsoever.\nconst char* a = "Who can win now?";\n',
+        "engine/core/kv/a.cpp": '// What now? Returns the key. Whatsoever.\nconst char* a = "Who can win now?";\n',
         "README.md": "```\nOf this, nothing counts.\n```\n",
     }
     return (
         expect(rule, fine)
-        + expect(rule, {"engine/kv/a.h": "// Who asks\n// gets it.\n"}, "engine/kv: 1 in comments", "Who asks gets it.")
-        + expect(rule, {"engine/kv/a.cpp": 'f("Whoever asks "\n  "gets it.");\n'},
+        + expect(rule, {"engine/core/kv/a.h": "// Who asks\n// gets it.\n"}, "engine/core/kv: 1 in comments", "Who asks gets it.")
+        + expect(rule, {"engine/core/kv/a.cpp": 'f("Whoever asks "\n  "gets it.");\n'},
                  "1 in texts", "Whoever asks gets it.")
         + expect(rule, {"README.md": "- **Of two**, the first.\n"}, "top: 1 in texts", "Of two")
     )

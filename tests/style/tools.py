@@ -253,7 +253,8 @@ def _tidy_said(result):
 def added_since(root, commit):
     """Returns the paths that were added after a commit, or None if the history lacks the commit."""
     done = subprocess.run(
-        ["git", "diff", "--diff-filter=A", "--name-only", "-z", commit], cwd=root, capture_output=True, text=True
+        ["git", "diff", "--find-renames=30%", "-l0", "--diff-filter=A", "--name-only", "-z", commit],
+        cwd=root, capture_output=True, text=True
     )
     return done.stdout.split("\0") if done.returncode == 0 else None
 
@@ -370,7 +371,7 @@ def sources(tree, build, jobs, only, lately=None):
 
 def _module(path):
     parts = path.split("/")
-    return "/".join(parts[:2]) if parts[0] in ("engine", "tests") else parts[0]
+    return "/".join(parts[:{"engine": 3, "tests": 2}.get(parts[0], 1)])
 
 
 def headers(tree, build, jobs, only):

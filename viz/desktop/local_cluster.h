@@ -1,6 +1,6 @@
 #pragma once
 // LocalCluster: access to a cluster that `raftarium cluster` runs on this machine: the processes and states of its
-// servers, and actions on them. engine/cluster/plan.h lists the files.
+// servers, and actions on them. engine/tools/cluster/plan.h lists the files.
 //
 // Signals go only to a process that the cluster's files name, and only if it is `raftarium-cluster` with this folder
 // and this server's number. Requests go only to this machine.

@@ -24,4 +24,4 @@ raftarium_test(
   DEPENDS storage raft base
   SWEEPS)
 target_compile_definitions(raftarium-test-storage PRIVATE
-  RAFTARIUM_FORMAT_FILE="${PROJECT_SOURCE_DIR}/engine/storage/FORMAT.md")
+  RAFTARIUM_FORMAT_FILE="${PROJECT_SOURCE_DIR}/engine/core/storage/FORMAT.md")
