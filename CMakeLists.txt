@@ -47,7 +47,7 @@ endif()
 foreach(module json sim lab hunt classroom)
   raftarium_add_folder(engine/world/${module})
 endforeach()
-foreach(module archive logs check cli cluster)
+foreach(module archive logs check gradebook cli cluster)
   raftarium_add_folder(engine/tools/${module})
 endforeach()
 

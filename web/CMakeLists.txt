@@ -57,7 +57,7 @@ function(late_program name factory environment library)
     -sDYNAMIC_EXECUTION=0 -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sSUPPORT_LONGJMP=0
     -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
 endfunction()
-late_program(grader createGrader web raftarium::classroom)
+late_program(grader createGrader web raftarium::gradebook)
 late_program(hunt createHunt worker raftarium::hunt)
 
 # A program that draws on a canvas of its own, which its script names in specialHTMLTargets. Its link is quick too. It

@@ -4,7 +4,7 @@ raftarium_module(NAME bench_heap SOURCES heap.cpp HEADERS heap.h)
 
 raftarium_executable(NAME raftarium-bench-core SOURCES core.cpp trio.cpp ideal.cpp DEPENDS bench bench_heap raft)
 raftarium_executable(NAME raftarium-bench-world SOURCES world.cpp DEPENDS bench bench_heap lab sim base)
-raftarium_executable(NAME raftarium-bench-classroom SOURCES classroom.cpp DEPENDS bench classroom)
+raftarium_executable(NAME raftarium-bench-classroom SOURCES classroom.cpp DEPENDS bench gradebook)
 if(NOT EMSCRIPTEN)
   raftarium_executable(NAME raftarium-bench-hunt SOURCES hunt.cpp DEPENDS bench hunt)
   raftarium_executable(NAME raftarium-bench-check SOURCES check.cpp DEPENDS bench check)

@@ -5,8 +5,8 @@
 
 #include "base/check.h"
 #include "bench/bench.h"
-#include "classroom/grade.h"
 #include "classroom/questions.h"
+#include "gradebook/grade.h"
 
 namespace raftarium::bench {
 namespace {

@@ -6,7 +6,7 @@ raftarium_module(
     checksums.cpp grading.cpp kv_command.cpp logs.cpp message.cpp record.cpp recording.cpp scenario.cpp seeds.cpp
     snapshot.cpp targets.cpp vote.cpp wal.cpp
   HEADERS checksums.h targets.h
-  DEPENDS check classroom logs lab member storage kv raft base
+  DEPENDS check classroom gradebook logs lab member storage kv raft base
   EXCEPTIONS)
 
 raftarium_test(NAME fuzz_corpus SOURCES corpus_test.cpp DEPENDS fuzz)

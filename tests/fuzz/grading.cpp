@@ -1,8 +1,8 @@
 #include <string>
 
 #include "base/check.h"
-#include "classroom/grade_table.h"
 #include "fuzz/targets.h"
+#include "gradebook/grade_table.h"
 
 namespace raftarium::fuzz {
 

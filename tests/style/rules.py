@@ -20,7 +20,7 @@ def rule(title):
 LAYERS = {
     "core": ("base", "raft", "storage", "kv", "member"),
     "world": ("json", "sim", "lab", "hunt", "classroom"),
-    "tools": ("archive", "logs", "check", "cluster", "cli"),
+    "tools": ("archive", "logs", "check", "gradebook", "cluster", "cli"),
 }
 FOLDERS = {module: f"engine/{layer}/{module}" for layer, modules in LAYERS.items() for module in modules}
 # Module -> modules that it may include.
@@ -37,10 +37,11 @@ ENGINE_ARROWS = {
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "logs": {"archive", "lab", "json", "sim", "raft", "base"},
     "check": {"hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
-    "classroom": {"archive", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
+    "classroom": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
+    "gradebook": {"archive", "classroom", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
-    "cli": {"archive", "check", "classroom", "hunt", "logs", "lab", "json", "sim", "member", "raft", "storage", "kv",
-            "base"},
+    "cli": {"archive", "check", "classroom", "gradebook", "hunt", "logs", "lab", "json", "sim", "member", "raft",
+            "storage", "kv", "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
@@ -49,7 +50,7 @@ ARROWS = {
     "watch": {"viz", "check", "lab", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
                                              "hunt", "fonts"},
-    "web": {"classroom", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs", "base", "fonts"},
+    "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs", "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
 WITHIN_VIZ = ("incident", "watch", "desktop")
@@ -62,7 +63,7 @@ WINGS = {
     "viz": ("drawing", "frame", "actions", "panels", "app", "figure", "film", "incident", "watch", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
-EMBEDDING = {"check", "hunt", "lab", "classroom", "logs", "cli", "viz", "desktop", "web", "fonts"}
+EMBEDDING = {"check", "hunt", "lab", "classroom", "gradebook", "logs", "cli", "viz", "desktop", "web", "fonts"}
 
 # External libraries: prefix of their includes -> folders that may use them. The first match decides.
 MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desktop/main.cpp",
@@ -70,7 +71,7 @@ MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desk
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
 LIBRARIES = {
     "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
-                  "engine/tools/logs/", "engine/tools/cli/", "tests/", "assets/kit/"),
+                  "engine/tools/logs/", "engine/tools/gradebook/", "engine/tools/cli/", "tests/", "assets/kit/"),
     "CLI/": ("engine/tools/cli/",) + MAINS,
     "imgui": ("viz/", "web/", "tests/unit/viz/", "tests/bench/viz.cpp"),
     "asio/": ("engine/tools/cluster/", "tests/unit/cluster/"),
@@ -315,7 +316,8 @@ _OUTPUT = [
 _MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp")
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
 _REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS)
-_MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/cli/")
+_MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/gradebook/",
+              "engine/tools/cli/")
 
 
 @rule("the engine is deterministic and silent")

@@ -17,8 +17,8 @@ TESTS = {}
 DESIGN = """raft→base · storage→raft,base · kv→base · member→raft,storage,kv,base ·
 sim→member,raft,storage,kv,base · json→base · archive→base ·
 lab→json,sim,member,raft,storage,kv,base · cli→archive,lab,json,sim,member,raft,storage,kv,base ·
-viz→archive,lab,json,sim,member,raft,storage,kv,base ·
-desktop→archive,viz,cluster,lab,json,sim,member,raft,storage,kv,base ·
+viz→lab,json,sim,member,raft,storage,kv,base ·
+desktop→viz,cluster,lab,json,sim,member,raft,storage,kv,base ·
 cluster→member,raft,storage,kv,base · web→viz,lab,logs,json,base"""
 FOLDERS = {"viz": "viz", "desktop": "viz/desktop", "web": "web"}
 
@@ -69,7 +69,8 @@ def wings():
     rule = "wings of a module include only those before them"
     return (
         expect(rule, {"engine/tools/logs/why/a.cpp": '#include "logs/lines/b.h"\n#include "logs/why/c.h"\n'})
-        + expect(rule, {"engine/tools/logs/lines/a.cpp": '#include "logs/why/b.h"\n'}, "a.cpp:1: lines must not include why")
+        + expect(rule, {"engine/tools/logs/lines/a.cpp": '#include "logs/why/b.h"\n'},
+                 "a.cpp:1: lines must not include why")
         + expect(rule, {"engine/world/lab/a.h": "#pragma once\n"}, "expected it in a wing")
     )
 
@@ -349,7 +350,8 @@ def odd_openings():
     }
     return (
         expect(rule, fine)
-        + expect(rule, {"engine/core/kv/a.h": "// Who asks\n// gets it.\n"}, "engine/core/kv: 1 in comments", "Who asks gets it.")
+        + expect(rule, {"engine/core/kv/a.h": "// Who asks\n// gets it.\n"},
+                 "engine/core/kv: 1 in comments", "Who asks gets it.")
         + expect(rule, {"engine/core/kv/a.cpp": 'f("Whoever asks "\n  "gets it.");\n'},
                  "1 in texts", "Whoever asks gets it.")
         + expect(rule, {"README.md": "- **Of two**, the first.\n"}, "top: 1 in texts", "Of two")

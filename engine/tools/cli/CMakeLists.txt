@@ -10,7 +10,7 @@ raftarium_module(
     bugs.cpp exercise.cpp explore.cpp export.cpp fuzz.cpp hunting.cpp printable_stream.cpp run.cpp share.cpp
     stopwatch.cpp usage.cpp ${native}
   HEADERS commands.h hunts.h printable_stream.h programs.h usage.h
-  DEPENDS archive check classroom hunt logs lab sim storage
+  DEPENDS archive check classroom gradebook hunt logs lab sim storage
   EXCEPTIONS)
 
 raftarium_executable(NAME raftarium-cli SOURCES main.cpp DEPENDS cli EXCEPTIONS)

@@ -1,6 +1,6 @@
 // Grades hand-ins.
 
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -8,9 +8,9 @@
 #include <ostream>
 
 #include "base/encoding.h"
-#include "classroom/grade_table.h"
 #include "cli/commands.h"
 #include "cli/hand_in_files.h"
+#include "gradebook/grade_table.h"
 #include "json/given_file.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/play.h"

@@ -9,10 +9,10 @@
 #include "check/record/verdict.h"
 #include "check/search/search.h"
 #include "check/search/stages.h"
-#include "classroom/csv.h"
 #include "cli/hunting.h"
 #include "cli/program_files.h"
 #include "cli/programs.h"
+#include "gradebook/csv.h"
 
 namespace raftarium::cli {
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 
 namespace raftarium::cli {
 

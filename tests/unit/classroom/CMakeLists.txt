@@ -1,9 +1,9 @@
 raftarium_test(
   NAME classroom
   SOURCES
-    exercises_test.cpp exhaustive.cpp fairness_test.cpp grade_test.cpp lesson_check_test.cpp own_tasks_test.cpp
-    questions_test.cpp roster_test.cpp trial_test.cpp whole_class_test.cpp
-  DEPENDS classroom zlib
+    exercises_test.cpp exhaustive.cpp fairness_test.cpp lesson_check_test.cpp own_tasks_test.cpp
+    questions_test.cpp trial_test.cpp
+  DEPENDS classroom
   SWEEPS)
 target_compile_definitions(raftarium-test-classroom PRIVATE
   RAFTARIUM_CLASSROOM_README="${PROJECT_SOURCE_DIR}/engine/world/classroom/README.md"

@@ -1,4 +1,4 @@
 raftarium_test(
   NAME cli
   SOURCES files_test.cpp hand_in_files_test.cpp usage_test.cpp
-  DEPENDS archive cli classroom lab base zlib)
+  DEPENDS archive cli classroom gradebook lab base zlib)

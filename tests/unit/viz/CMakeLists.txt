@@ -15,6 +15,6 @@ raftarium_test(
     allocations_test.cpp incident_test.cpp screen_cards_test.cpp screen_menus_test.cpp screen_moments_test.cpp
     screen_released_test.cpp screen_search_test.cpp course.cpp impatient_test.cpp listing_test.cpp
     film_test.cpp
-  DEPENDS hunt incident viz logs bench_heap)
+  DEPENDS gradebook hunt incident viz logs bench_heap)
 set_source_files_properties(screen_released_test.cpp PROPERTIES
   COMPILE_DEFINITIONS RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released")

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 #include "screen.h"
 #include "support/seeds.h"
 #include "support/test.h"

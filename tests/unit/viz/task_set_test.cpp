@@ -5,7 +5,7 @@
 #include <map>
 #include <set>
 
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/actions/library.h"

@@ -1,4 +1,4 @@
-#include "classroom/csv.h"
+#include "gradebook/csv.h"
 
 #include <algorithm>
 #include <utility>

@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "classroom/collector.h"
 #include "classroom/hand_in.h"
-#include "classroom/roster.h"
+#include "gradebook/collector.h"
+#include "gradebook/roster.h"
 
 namespace raftarium::classroom {
 

@@ -6,7 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 #include "json/field_reader.h"
 
 namespace raftarium::classroom {

@@ -1,4 +1,4 @@
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 
 #include <functional>
 
@@ -6,7 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/hash.h"
-#include "classroom/grade_table.h"
+#include "gradebook/grade_table.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {

@@ -1,4 +1,4 @@
-#include "classroom/roster_search.h"
+#include "gradebook/roster_search.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "classroom/exercise.h"
-#include "classroom/ids.h"
+#include "gradebook/ids.h"
 
 namespace raftarium::classroom {
 

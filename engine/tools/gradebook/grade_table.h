@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 
 namespace raftarium::classroom {
 

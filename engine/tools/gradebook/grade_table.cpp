@@ -1,10 +1,10 @@
-#include "classroom/grade_table.h"
+#include "gradebook/grade_table.h"
 
 #include <algorithm>
 #include <array>
 
 #include "base/text.h"
-#include "classroom/ids.h"
+#include "gradebook/ids.h"
 #include "json/field_reader.h"
 
 namespace raftarium::classroom {

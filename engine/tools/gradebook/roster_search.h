@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "classroom/roster.h"
+#include "gradebook/roster.h"
 
 namespace raftarium::classroom {
 

@@ -1,4 +1,4 @@
-#include "classroom/collector.h"
+#include "gradebook/collector.h"
 
 #include <algorithm>
 #include <array>
@@ -8,7 +8,7 @@
 
 #include "archive/zip_archive.h"
 #include "base/text.h"
-#include "classroom/documents.h"
+#include "gradebook/documents.h"
 #include "json/json_reader.h"
 
 namespace raftarium::classroom {

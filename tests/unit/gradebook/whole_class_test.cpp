@@ -6,7 +6,7 @@
 #include <map>
 
 #include "base/text.h"
-#include "classroom/grade_table.h"
+#include "gradebook/grade_table.h"
 #include "support/seeds.h"
 #include "support/test.h"
 #include "unit/archives.h"

@@ -1,4 +1,4 @@
-#include "classroom/ids.h"
+#include "gradebook/ids.h"
 
 #include <algorithm>
 #include <array>

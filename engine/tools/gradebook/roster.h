@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/csv.h"
+#include "gradebook/csv.h"
 
 namespace raftarium::classroom {
 

@@ -1,4 +1,4 @@
-#include "classroom/grade.h"
+#include "gradebook/grade.h"
 
 #include <algorithm>
 #include <set>
@@ -8,7 +8,7 @@
 #include "base/hash.h"
 #include "base/text.h"
 #include "classroom/own_tasks.h"
-#include "classroom/seating.h"
+#include "gradebook/seating.h"
 
 namespace raftarium::classroom {
 

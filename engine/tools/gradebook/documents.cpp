@@ -1,4 +1,4 @@
-#include "classroom/documents.h"
+#include "gradebook/documents.h"
 
 #include <algorithm>
 #include <array>
@@ -7,9 +7,9 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "classroom/csv.h"
 #include "classroom/exercise.h"
 #include "classroom/hand_in.h"
+#include "gradebook/csv.h"
 #include "json/json_reader.h"
 #include "lab/scenario/link.h"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "classroom/collector.h"
-#include "classroom/roster_search.h"
+#include "gradebook/collector.h"
+#include "gradebook/roster_search.h"
 
 namespace raftarium::classroom {
 

@@ -1,8 +1,8 @@
-#include "classroom/roster.h"
+#include "gradebook/roster.h"
 
-#include "classroom/grade_table.h"
-#include "classroom/ids.h"
-#include "classroom/roster_search.h"
+#include "gradebook/grade_table.h"
+#include "gradebook/ids.h"
+#include "gradebook/roster_search.h"
 #include "support/test.h"
 
 namespace raftarium::classroom {

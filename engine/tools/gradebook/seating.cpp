@@ -1,4 +1,4 @@
-#include "classroom/seating.h"
+#include "gradebook/seating.h"
 
 #include <algorithm>
 #include <iterator>

@@ -4,10 +4,10 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "classroom/grade.h"
 #include "classroom/own_tasks.h"
 #include "classroom/task_set.h"
 #include "embedded/lesson_list.h"
+#include "gradebook/grade.h"
 #include "json/given_text.h"
 #include "json/json_reader.h"
 

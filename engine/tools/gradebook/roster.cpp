@@ -1,4 +1,4 @@
-#include "classroom/roster.h"
+#include "gradebook/roster.h"
 
 #include <algorithm>
 #include <array>
@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "classroom/exercise.h"
-#include "classroom/ids.h"
+#include "gradebook/ids.h"
 #include "json/field_reader.h"
 
 namespace raftarium::classroom {

@@ -4,8 +4,8 @@
 #include <map>
 
 #include "base/encoding.h"
-#include "classroom/grade.h"
 #include "classroom/own_tasks.h"
+#include "gradebook/grade.h"
 
 namespace raftarium::classroom {
 

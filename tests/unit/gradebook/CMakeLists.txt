@@ -1,0 +1,4 @@
+raftarium_test(
+  NAME gradebook
+  SOURCES grade_test.cpp roster_test.cpp whole_class_test.cpp
+  DEPENDS gradebook zlib)
