@@ -23,7 +23,7 @@ ODD = [sys.executable, "-S", str(HERE / "odd_node.py")]
 VOTES = {"one vote a term", "election safety"}
 LOGS = {"leader completeness", "state machine safety", "linearizability"}
 STUCK = {"a leader is elected", "requests are answered", "followers catch up", "exchanges end"}
-# The rules that each bug switch breaks first. assets/docs/checking.md says why the other switches are missing.
+# The rules that each bug switch breaks first. assets/docs/students/checking.md says why the other switches are missing.
 BUGS = {
     "old_term_commits": LOGS, "vote_not_persisted": VOTES, "vote_forgotten": VOTES, "second_vote": VOTES,
     "log_not_compared": {"leader completeness"}, "late_votes_count": VOTES | {"election by a majority"},

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Takes new pictures for assets/docs/screen.md, one for each panel, and saves them to assets/docs/tour.
+"""Takes new pictures for assets/docs/students/screen.md, one for each panel, and saves them beside it in tour/.
 
     tour.py path/to/raftarium-desktop [--only NAME]
 
@@ -14,7 +14,7 @@ from pathlib import Path
 
 from driver import ROOT, Desktop
 
-FOLDER = ROOT / "assets" / "docs" / "tour"
+FOLDER = ROOT / "assets" / "docs" / "students" / "tour"
 COLOURS = 64
 WIDE, TELEPHONE = (1280, 800), (390, 844)
 

@@ -40,7 +40,7 @@ class Commands:
         return done.stdout
 
     def shards(self):
-        """The lines of assets/docs/hunting.md."""
+        """The lines of assets/docs/engineers/hunting.md."""
         if not shutil.which("parallel"):
             print("skipped four shards: GNU parallel is not installed")
             self.skipped += 1

@@ -51,12 +51,13 @@ def main():
             (folder / called).write_text(text, encoding="utf-8")
             return called
 
-        tries("a scenario", ["run", "--quiet", file("scenario.json", json_in("engine/world/lab/README.md"))])
+        scenario = json_in("assets/docs/authors/scenario_format.md")
+        tries("a scenario", ["run", "--quiet", file("scenario.json", scenario)])
         for called in NAMES:
-            exercise = file(f"{called}.json", json_in("engine/world/classroom/README.md"))
+            exercise = file(f"{called}.json", json_in("assets/docs/teachers/exercise_format.md"))
             tries(f"an exercise, called {called}", ["exercise", "check", exercise])
         tries("a lesson", ["lesson", "check", file("lesson.md", shown_in("assets/lessons/README.md", "# My lesson"))])
-        log = shown_in("assets/docs/log_format.md", '{"time_ms":410')
+        log = shown_in("assets/docs/operators/log_format.md", '{"time_ms":410')
         lines, told = log.split("$ raftarium logs trace.ndjson\n")
         expected = [line.strip() for line in told.splitlines() if line.strip() != "..."]
         tries("a log of one's own", ["logs", file("trace.ndjson", lines)], expected)

@@ -7,7 +7,7 @@ import re
 import rules
 from source import Finding, line_at
 
-MAP = "assets/docs/architecture.md"
+MAP = "assets/docs/contributors/architecture.md"
 _LINK = re.compile(r"!?\[[^\]\n]*\]\(([^)\s]+)\)")
 _CODE = re.compile(r"^```.*?^```|^ {4}[^\n]*|`[^`\n]*`", re.MULTILINE | re.DOTALL)
 

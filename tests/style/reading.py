@@ -6,6 +6,7 @@ import json
 import re
 from pathlib import Path
 
+GLOSSARY = "assets/docs/students/glossary.md"
 HIGHEST = 9.0
 VOWELS = re.compile(r"[aeiouy]+")
 
@@ -59,11 +60,11 @@ def groups(root):
         exercises += [answer["why"] for answer in exercise.get("answers", [])]
     lessons = [text for path in (root / "assets/lessons").glob("*.md") if path.name != "README.md"
                for text in prose(path.read_text())]
-    glossary = re.sub(r"^[#*].*$", "", (root / "assets/docs/glossary.md").read_text(), flags=re.M).split("\n\n")
+    glossary = re.sub(r"^[#*].*$", "", (root / GLOSSARY).read_text(), flags=re.M).split("\n\n")
     return {"screen": [text for text in strings if " " in text], "lessons": lessons, "scenarios": scenarios,
             "exercises": exercises, "glossary": glossary}
 
 
 def grades(root):
-    terms = terms_of((Path(root) / "assets/docs/glossary.md").read_text())
+    terms = terms_of((Path(root) / GLOSSARY).read_text())
     return {name: grade(texts, terms) for name, texts in groups(root).items()}

@@ -50,7 +50,8 @@ ARROWS = {
     "watch": {"viz", "check", "lab", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
                                              "hunt", "fonts"},
-    "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs", "base", "fonts"},
+    "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs",
+            "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
 WITHIN_VIZ = ("incident", "watch", "desktop")

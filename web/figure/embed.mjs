@@ -1,5 +1,5 @@
 // A figure in a frame (figure.html, to which ?embed=1 leads): reads the address, carries out the article's messages,
-// and reports events to it. assets/docs/figures.md describes both.
+// and reports events to it. assets/docs/authors/figures.md describes both.
 /* global createFigure */
 
 import { hasPlainFonts, hasRest } from './build.mjs';

@@ -83,7 +83,7 @@ void tell_nothing(const logs::Collection& found, const std::string& format, std:
     if (product.is_read && !product.is_library && !product.title.empty()) titles.push_back(product.title);
   }
   err << (found.foreign == 0 ? "; " : "") << "supported are logs of " << base::listed(titles)
-      << ", and the format described in assets/docs/log_format.md\n";
+      << ", and the format described in assets/docs/operators/log_format.md\n";
 }
 
 // If the logs contain several clusters and the busiest has no trouble, reports on another one that has.

@@ -1,6 +1,6 @@
 #pragma once
 // Diary: the history of a member in DIR/logs/S1.log, one JSON object per line. `raftarium logs DIR/logs` combines the
-// diaries and tells who led, what failed, and why. assets/docs/log_format.md describes the format.
+// diaries and tells who led, what failed, and why. assets/docs/operators/log_format.md describes the format.
 //
 // This is not the replicated log. Nothing depends on it, so lines that cannot be written are just missing.
 

@@ -1,5 +1,5 @@
 # The glossary is written for people and built in.
-raftarium_embed(NAME glossary FILES ${PROJECT_SOURCE_DIR}/assets/docs/glossary.md)
+raftarium_embed(NAME glossary FILES ${PROJECT_SOURCE_DIR}/assets/docs/students/glossary.md)
 
 raftarium_module(
   NAME lab

@@ -6,5 +6,5 @@ raftarium_test(
   DEPENDS classroom
   SWEEPS)
 target_compile_definitions(raftarium-test-classroom PRIVATE
-  RAFTARIUM_CLASSROOM_README="${PROJECT_SOURCE_DIR}/engine/world/classroom/README.md"
+  RAFTARIUM_CLASSROOM_README="${PROJECT_SOURCE_DIR}/assets/docs/teachers/exercise_format.md"
   RAFTARIUM_EXERCISES_README="${PROJECT_SOURCE_DIR}/assets/exercises/README.md")

@@ -21,9 +21,9 @@ raftarium_test(
   DEPENDS raft
   SWEEPS)
 
-# The example of engine/README.md cannot rot: it is built, run, and compared with the page.
+# The example of assets/docs/engineers/library.md cannot rot: it is built, run, and compared with the page.
 raftarium_executable(NAME raftarium-example-three-nodes SOURCES three_nodes.cpp DEPENDS raft)
 add_dependencies(raftarium-test-raft raftarium-example-three-nodes)
 target_compile_definitions(raftarium-test-raft
-  PRIVATE RAFTARIUM_ENGINE="${PROJECT_SOURCE_DIR}/engine"
+  PRIVATE RAFTARIUM_ROOT="${PROJECT_SOURCE_DIR}"
           RAFTARIUM_EXAMPLE="$<TARGET_FILE:raftarium-example-three-nodes>")

@@ -1,4 +1,4 @@
-// The example in engine/README.md matches the program, and the program prints what the page says.
+// The example in assets/docs/engineers/library.md matches the program, and the program prints what the page says.
 
 #include <array>
 #include <cstdio>
@@ -39,8 +39,8 @@ std::string flush_left(const std::string& text) {
 }  // namespace
 
 TEST_CASE("the README shows the loop of the example") {
-  const std::string page = read(RAFTARIUM_ENGINE "/README.md");
-  const std::string program = flush_left(read(RAFTARIUM_ENGINE "/../tests/unit/raft/three_nodes.cpp"));
+  const std::string page = read(RAFTARIUM_ROOT "/assets/docs/engineers/library.md");
+  const std::string program = flush_left(read(RAFTARIUM_ROOT "/tests/unit/raft/three_nodes.cpp"));
   const std::string loop = flush_left(block(page, "cpp"));
   REQUIRE(loop.size() > 200);
   EXPECT(program.find(loop) != std::string::npos);
@@ -54,6 +54,6 @@ TEST_CASE("the example prints what the README says") {
   std::array<char, 256> part{};
   while (std::fgets(part.data(), part.size(), output) != nullptr) printed += part.data();
   EXPECT(pclose(output) == 0);
-  EXPECT(printed == block(read(RAFTARIUM_ENGINE "/README.md"), ""));
+  EXPECT(printed == block(read(RAFTARIUM_ROOT "/assets/docs/engineers/library.md"), ""));
 }
 #endif

@@ -11,7 +11,7 @@
 
 namespace raftarium::check {
 
-// Whether assets/docs/log_format.md has this event.
+// Whether assets/docs/operators/log_format.md has this event.
 bool is_known_event(const std::string& event);
 
 class ToldJudge {

@@ -42,7 +42,7 @@ std::string markdown_text(const Recording& recording, const lab::ExportOptions& 
   return page;
 }
 
-// The format of assets/docs/log_format.md, which `logs` reads.
+// The format of assets/docs/operators/log_format.md, which `logs` reads.
 std::string event_lines(const Recording& recording, const lab::ExportOptions& options) {
   base::TextBuilder out;
   for (const Line& line : recording.lines) {

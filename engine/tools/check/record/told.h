@@ -1,6 +1,6 @@
 #pragma once
 // Told: an event that a server tells about itself. Portrait: what its events have revealed so far. The names are those
-// of assets/docs/log_format.md.
+// of assets/docs/operators/log_format.md.
 
 #include <cstdint>
 #include <map>

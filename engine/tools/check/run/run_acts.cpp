@@ -217,7 +217,7 @@ void Run::pull_triggers(const Line& line) {
   }
 }
 
-// The faults of engine/world/lab/README.md, "Nemesis".
+// The faults of assets/docs/authors/scenario_format.md, "Nemesis".
 void Run::strike(std::size_t number) {
   using Fault = sim::NemesisFault;
   sim::Nemesis& nemesis = nemeses_[number];

@@ -18,7 +18,7 @@ enum class Dialect : std::uint8_t {
   Etcd,       // zap's JSON, capnslog's text, and Go's own log
   Hashicorp,  // Consul, Nomad, Vault: hclog's text and JSON, and earlier formats
   Tikv,       // TiKV, PD: [time] [LEVEL] [place] ["message"] [key=value]
-  Own,        // any program: {"time":…,"member":…,"event":…}; assets/docs/log_format.md
+  Own,        // any program: {"time":…,"member":…,"event":…}; assets/docs/operators/log_format.md
   Trace,      // of etcd's TLA+ specification
 };
 inline constexpr std::size_t kDialects = 6;

@@ -1,6 +1,6 @@
 #pragma once
 // Writes events of any logs in the format for all programs: one JSON object per line, in order and by one clock.
-// assets/docs/log_format.md describes the format.
+// assets/docs/operators/log_format.md describes the format.
 
 #include <string>
 

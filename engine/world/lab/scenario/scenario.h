@@ -1,6 +1,7 @@
 #pragma once
 // Scenario: a world and what happens in it, as a file: a seed, a cluster, timed actions, and expectations that tell
-// whether the scenario shows what it is about. The format is versioned JSON; engine/world/lab/README.md describes it.
+// whether the scenario shows what it is about. The format is versioned JSON;
+// assets/docs/authors/scenario_format.md describes it.
 
 #include <cstdint>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
 // Glossary: the words of Raft, each explained in a sentence or two with a place to read more. The program includes
-// assets/docs/glossary.md, so that the page and the tooltips say the same.
+// assets/docs/students/glossary.md, so that the page and the tooltips say the same.
 
 #include <cstddef>
 #include <string>
