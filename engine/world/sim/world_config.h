@@ -9,6 +9,7 @@
 #include "raft/bugs.h"
 #include "raft/types.h"
 #include "sim/command.h"
+#include "sim/names.h"
 
 namespace raftarium::sim {
 
@@ -105,6 +106,7 @@ struct WorldConfig {
   // its own are used: pre_vote, check_quorum, lease_reads, ticks, limits, disk and snapshots.
   std::vector<WorldConfig> own{};
   int version = kNewestVersion;  // of the scenario format, see Behaviour
+  Names names{};                 // empty, or one name for each member; unused in `own`
 
   // The settings of `node`.
   const WorldConfig& of(raft::NodeId node) const { return own.empty() ? *this : own.at(node.value() - 1); }

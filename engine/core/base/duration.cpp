@@ -1,0 +1,110 @@
+#include "base/duration.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <optional>
+
+#include "base/encoding.h"
+
+namespace raftarium::base {
+
+namespace {
+
+struct Unit {
+  std::string_view name;
+  std::int64_t us;
+};
+// Keyboards produce both the micro sign and the Greek letter mu.
+constexpr std::array kUnits{Unit{"us", 1},           Unit{"\xc2\xb5s", 1},    Unit{"\xce\xbcs", 1},
+                            Unit{"ms", 1000},        Unit{"s", 1'000'000},    Unit{"m", 60'000'000},
+                            Unit{"min", 60'000'000}, Unit{"h", 3'600'000'000}};
+// The largest integer that every JSON reader keeps exactly.
+constexpr std::int64_t kMaxUs = std::int64_t{1} << 53;
+constexpr std::string_view kDigits = "0123456789";
+
+// Removes the first `count` bytes from `text`, or all if it has fewer, and returns them.
+std::string_view take(std::string_view& text, std::size_t count) {
+  const std::string_view taken = text.substr(0, count);
+  text.remove_prefix(taken.size());
+  return taken;
+}
+
+// Removes `c` from the start of `text`. Returns false if it is not there.
+bool skip(std::string_view& text, char c) {
+  if (text.empty() || text.front() != c) return false;
+  text.remove_prefix(1);
+  return true;
+}
+
+// nullopt if the result is above kMaxUs.
+std::optional<std::int64_t> whole_us(std::string_view digits, std::int64_t unit_us) {
+  std::int64_t count = 0;
+  for (const char digit : digits) {
+    count = count * 10 + (digit - '0');
+    if (count > kMaxUs / unit_us) return std::nullopt;
+  }
+  return count * unit_us;
+}
+
+// `digits` follow the decimal point. nullopt if the result is not a whole number of microseconds.
+std::optional<std::int64_t> fraction_us(std::string_view digits, std::int64_t unit_us) {
+  std::int64_t us = 0;
+  for (std::size_t i = digits.size(); i-- > 0;) {
+    us += (digits[i] - '0') * unit_us;
+    if (us % 10 != 0) return std::nullopt;
+    us /= 10;
+  }
+  return us;
+}
+
+}  // namespace
+
+Result<std::int64_t> parse_duration(std::string_view text) {
+  const auto expected = [text](const char* what) {
+    return Error{std::string("expected ") + what + ", got \"" + printable(beginning(text, 40)) + "\""};
+  };
+  constexpr const char* kForm = R"(a time with a unit, such as "1.5s" or "150ms")";
+  std::string_view rest = text;
+  if (skip(rest, '-')) return expected("a time that is not negative");
+  std::int64_t total_us = 0;
+  std::int64_t previous_unit_us = kMaxUs;
+  do {
+    const std::string_view whole = take(rest, rest.find_first_not_of(kDigits));
+    const std::string_view fraction = skip(rest, '.') ? take(rest, rest.find_first_not_of(kDigits)) : "";
+    skip(rest, ' ');
+    const std::string_view name = take(rest, rest.find_first_of("0123456789., "));
+    if ((whole.empty() && fraction.empty()) || name.empty()) return expected(kForm);
+    const auto unit = std::find_if(kUnits.begin(), kUnits.end(),
+                                   [name](const Unit& known) { return known.name == name; });
+    if (unit == kUnits.end()) return expected("one of the units us, ms, s, m and h");
+    if (unit->us >= previous_unit_us) return expected(kForm);
+    previous_unit_us = unit->us;
+    const std::optional<std::int64_t> small = fraction_us(fraction, unit->us);
+    if (!small) return expected("a whole number of microseconds");
+    const std::optional<std::int64_t> large = whole_us(whole, unit->us);
+    if (!large || total_us + *large + *small > kMaxUs) return expected("a time of at most 285 years");
+    total_us += *large + *small;
+  } while (!rest.empty());
+  return total_us;
+}
+
+std::string format_duration(std::int64_t duration_us) {
+  const auto bits = static_cast<std::uint64_t>(duration_us);
+  const std::uint64_t us = duration_us < 0 ? 0 - bits : bits;
+  const std::uint64_t unit = us == 0 || us >= 1'000'000 ? 1'000'000 : us >= 1000 ? 1000 : 1;
+  std::string fraction = std::to_string(unit + us % unit).substr(1);
+  fraction.erase(fraction.find_last_not_of('0') + 1);
+  std::string text = duration_us < 0 ? "-" : "";
+  text += std::to_string(us / unit);
+  if (!fraction.empty()) text += '.' + fraction;
+  return text + (unit == 1 ? "us" : unit == 1000 ? "ms" : "s");
+}
+
+bool has_unit(std::string_view text) {
+  if (text.empty()) return false;
+  const char last = text.back();
+  return (last >= 'a' && last <= 'z') || (last >= 'A' && last <= 'Z');
+}
+
+}  // namespace raftarium::base

@@ -1,0 +1,26 @@
+#pragma once
+// Durations with units, as files, flags and links write them: "1.5s", "150ms". Integer arithmetic only, so a text
+// means the same number of microseconds on every platform.
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/result.h"
+
+namespace raftarium::base {
+
+// Returns microseconds. Accepts a decimal number and one of the units us (or µs), ms, s, m (or min) and h, with an
+// optional space between them, or several such parts with decreasing units: "1m30s". Fails if the unit is missing or
+// unknown, or if the duration is negative, finer than a microsecond or above 2^53 microseconds. The error says what was
+// expected and quotes the text; the caller adds where it was found.
+Result<std::int64_t> parse_duration(std::string_view text);
+
+// The exact duration in us, ms or s, whichever is the largest unit that it reaches: "250us", "1.5ms", "2.8s", "0s".
+// parse_duration() reads it back, unless it is negative.
+std::string format_duration(std::int64_t duration_us);
+
+// Whether `text` ends in a letter. Flags and links that also take a bare number use this to choose the parser.
+bool has_unit(std::string_view text);
+
+}  // namespace raftarium::base
