@@ -39,7 +39,7 @@ class Cluster:
     def __init__(self, program, data, *options):
         self.data = data
         self.log = open(data.with_suffix(".log"), "a+", encoding="utf-8")  # noqa: SIM115
-        self.keeper = subprocess.Popen([program, "--data", data, "--port", self.port, *options],
+        self.supervisor = subprocess.Popen([program, "--data", data, "--port", self.port, *options],
                                        stdout=self.log, stderr=subprocess.STDOUT, env=self.environment)
 
     def said(self):
@@ -82,8 +82,8 @@ class Cluster:
         raise TimeoutError("no leader:\n" + self.said())
 
     def stop(self):
-        self.keeper.send_signal(signal.SIGTERM)
-        return self.keeper.wait(20)
+        self.supervisor.send_signal(signal.SIGTERM)
+        return self.supervisor.wait(20)
 
 
 class Client(threading.Thread):

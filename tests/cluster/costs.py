@@ -74,11 +74,11 @@ def kills_pauses_and_slow_syncs(programs, folder, checks, seconds):
 
 
 def a_released_cluster(programs, folder, checks):
-    """Its members were killed. It has a plan, diaries, logs and snapshots."""
+    """Its members were killed. It has a plan, event logs, logs and snapshots."""
     with tarfile.open(RELEASED / "cluster.tar.gz") as archive:
         archive.extractall(folder)
     data = folder / "cluster"
-    checks.check("leads in term" in story(programs, data), "the diaries of an earlier release are read")
+    checks.check("leads in term" in story(programs, data), "the event logs of an earlier release are read")
     cluster = Measured(programs / "raftarium-cluster", data)
     try:
         started(cluster)

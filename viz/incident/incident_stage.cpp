@@ -14,7 +14,7 @@ namespace raftarium::viz {
 
 namespace {
 
-using logs::Being;
+using logs::MemberState;
 
 constexpr std::size_t kLongName = 9;  // characters that fit into a server
 constexpr float kAbove = 22;          // px for texts above the highest server
@@ -45,7 +45,7 @@ class IncidentStage {
   const logs::Event* draw(Rect area) {
     ui_.region("incident.stage", area);
     ui_.list()->PushClipRect(im(area.min()), im(area.max()), true);
-    if (!moment_.partings.empty()) draw_partings(area.cut_bottom(kWordsRow));
+    if (!moment_.partitions.empty()) draw_partitions(area.cut_bottom(kWordsRow));
     place(area);
     draw_links();
     draw_cuts();
@@ -103,11 +103,11 @@ class IncidentStage {
   }
 
   static bool is_there(const logs::MemberThen& then) {
-    return then.being != Being::NotYet && then.being != Being::NotAdded && then.being != Being::Removed &&
-           then.being != Being::Replaced;
+    return then.state != MemberState::NotYet && then.state != MemberState::NotAdded &&
+           then.state != MemberState::Removed && then.state != MemberState::Replaced;
   }
   static bool leads(const logs::MemberThen& then) {
-    return then.being == Being::Runs && then.role.value == raft::Role::Leader;
+    return then.state == MemberState::Runs && then.role.value == raft::Role::Leader;
   }
   Lane lane(std::size_t from, std::size_t to, float offset) const {
     return lane_between(picture_.at[from], picture_.at[to], radius_, offset);
@@ -127,19 +127,19 @@ class IncidentStage {
                               : LinkLook::Idle);
       }
     }
-    for (const logs::Parting& parting : moment_.partings) {
-      if (parting.outage->kind == logs::Outage::Kind::Link) {
-        const std::vector<std::uint32_t>& pair = parting.outage->members;
+    for (const logs::Partition& partition : moment_.partitions) {
+      if (partition.outage->kind == logs::Outage::Kind::Link) {
+        const std::vector<std::uint32_t>& pair = partition.outage->members;
         draw_stopped_arrow(ui_, lane(pair[0], pair[1], kLaneOffset));
         draw_stopped_arrow(ui_, lane(pair[1], pair[0], kLaneOffset));
       }
-      for (const logs::Event* complaint : parting.complaints) draw_complaint(*complaint);
+      for (const logs::Event* complaint : partition.complaints) draw_complaint(*complaint);
     }
   }
 
   bool is_lost(const logs::Ballot& vote) const {
     const bool parted = moment_.sides[vote.from] != moment_.sides[vote.to];
-    return !vote.arrives && (parted || moment_.members[vote.to].being == Being::Down);
+    return !vote.arrives && (parted || moment_.members[vote.to].state == MemberState::Down);
   }
 
   // Marks the end of the link whose server complains. If a vote is lost there, that mark is enough.
@@ -172,12 +172,12 @@ class IncidentStage {
   }
 
   // Explains the lines across the stage in a row below it.
-  void draw_partings(const Rect& row) {
+  void draw_partitions(const Rect& row) {
     std::vector<std::string> all;
     const logs::Event* says = nullptr;
-    for (const logs::Parting& parting : moment_.partings) {
-      all.push_back(words_of(*parting.outage));
-      if (says == nullptr && !parting.outage->signs.empty()) says = parting.outage->signs.front();
+    for (const logs::Partition& partition : moment_.partitions) {
+      all.push_back(words_of(*partition.outage));
+      if (says == nullptr && !partition.outage->signs.empty()) says = partition.outage->signs.front();
     }
     const std::string words = base::listed(all);
     const Item it = ui_.item("incident.cut", row);
@@ -237,22 +237,22 @@ class IncidentStage {
   Condition said_of(std::size_t member) const {
     const logs::MemberThen& then = moment_.members[member];
     const std::string& who = name(member);
-    switch (then.being) {
-      case Being::NotYet:
-        return {who + " has not started yet.", "not started", then.being_says};
-      case Being::Down:
-        return {who + " is down.", "down", then.being_says};
-      case Being::Unseen:
-        return {who + " may be down: nobody saw when it ended.", "unknown", then.being_says};
-      case Being::StandsStill:
-        return {"The process of " + who + " stands still.", "paused", then.being_says};
-      case Being::NotAdded:
-        return {who + " does not belong to the cluster yet.", "not added", then.being_says};
-      case Being::Removed:
-        return {who + " was removed from the cluster.", "removed", then.being_says};
-      case Being::Replaced:
-        return {who + " was replaced by another server at its address.", "replaced", then.being_says};
-      case Being::Runs:
+    switch (then.state) {
+      case MemberState::NotYet:
+        return {who + " has not started yet.", "not started", then.state_says};
+      case MemberState::Down:
+        return {who + " is down.", "down", then.state_says};
+      case MemberState::Unseen:
+        return {who + " may be down: nobody saw when it ended.", "unknown", then.state_says};
+      case MemberState::StandsStill:
+        return {"The process of " + who + " stands still.", "paused", then.state_says};
+      case MemberState::NotAdded:
+        return {who + " does not belong to the cluster yet.", "not added", then.state_says};
+      case MemberState::Removed:
+        return {who + " was removed from the cluster.", "removed", then.state_says};
+      case MemberState::Replaced:
+        return {who + " was replaced by another server at its address.", "replaced", then.state_says};
+      case MemberState::Runs:
         break;
     }
     if (!then.role.value)
@@ -282,13 +282,13 @@ class IncidentStage {
       ui_.list()->AddCircleFilled(im(at), radius_ + 18, ink(theme().accent, 0.10F), 64);
     const Rect inside{at.x - radius_, at.y - radius_, 2 * radius_, 2 * radius_};
     if (leads(then)) ui_.region(region + ".leads", inside);
-    const bool down = then.being == Being::Down;
+    const bool down = then.state == MemberState::Down;
     const bool there = is_there(then);
     ServerShape shape;
-    shape.role = then.being == Being::Unseen ? std::nullopt : then.role.value;
+    shape.role = then.state == MemberState::Unseen ? std::nullopt : then.role.value;
     shape.learner = then.learner;
     if (down) shape.process = sim::ProcessState::Crashed;
-    if (then.being == Being::StandsStill) shape.process = sim::ProcessState::Paused;
+    if (then.state == MemberState::StandsStill) shape.process = sim::ProcessState::Paused;
     if (!there) {
       shape.role = raft::Role::Follower;
       shape.outside = true;
@@ -321,8 +321,8 @@ class IncidentStage {
       if (!(other == picture_.at[member])) nearest = std::min(nearest, length(other - picture_.at[member]));
     }
     const std::string& shown = text_width(pen, words) > std::max(nearest, 2 * radius_) - 6 ? brief : words;
-    const bool corners = then.being == Being::Runs && (then.role.value == raft::Role::Candidate ||
-                                                       then.role.value == raft::Role::PreCandidate);
+    const bool corners = then.state == MemberState::Runs && (then.role.value == raft::Role::Candidate ||
+                                                             then.role.value == raft::Role::PreCandidate);
     const float half = text_width(pen, shown) / 2 + 3;
     Vec2 middle = picture_.at[member] +
                   Vec2{0, caption_side(picture_.at, member) * (radius_ + (corners ? 23.0F : 15.0F))};

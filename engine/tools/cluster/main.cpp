@@ -21,10 +21,10 @@
 
 #include "cluster/api.h"
 #include "cluster/http.h"
-#include "cluster/keeper.h"
 #include "cluster/plan.h"
 #include "cluster/server.h"
 #include "cluster/sockets.h"
+#include "cluster/supervisor.h"
 #include "storage/posix_disk.h"
 
 namespace {
@@ -99,7 +99,7 @@ int run_member(const std::string& directory, std::uint64_t id, const std::string
   if (auto status = http.listen(place); !status) return fail(status.error().message);
   context.run();
   const std::string& why = (*server)->failure();
-  if (why.empty()) (*server)->diary().stopping();
+  if (why.empty()) (*server)->event_log().stopping();
   // Exit without cleaning up, as in a crash: all promises are on the disk, and unfinished work need not be awaited.
   std::_Exit(why.empty() ? 0 : fail("member " + std::to_string(id) + ": " + why));
 }
@@ -139,10 +139,10 @@ int run_all(const Plan& plan) {
             << "Ctrl+C stops all members; the same command continues with the data in " << plan.directory
             << "\n"
             << std::endl;
-  return Keeper(plan, self).run();
+  return Supervisor(plan, self).run();
 }
 
-// Adds members to the plan of a running cluster, whose keeper then starts them. `busy`: the error that names the
+// Adds members to the plan of a running cluster, whose supervisor then starts them. `busy`: the error that names the
 // process which runs it.
 int add_to_running(const std::string& directory, std::size_t members, const std::string& address,
                    const std::string& busy) {

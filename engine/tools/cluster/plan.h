@@ -5,8 +5,8 @@
 //   DIR/S1 ...        a member's log and snapshots
 //   DIR/S1.starts     how often its process has started
 //   DIR/S1.process    the id of its current or last process
-//   DIR/S1.down       while this file exists, the member is not restarted (keeper.h)
-//   DIR/logs/S1.log   the member's diary (diary.h)
+//   DIR/S1.down       while this file exists, the member is not restarted (supervisor.h)
+//   DIR/logs/S1.log   the member's event log (event_log.h)
 
 #include <cstddef>
 #include <cstdint>

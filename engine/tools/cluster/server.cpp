@@ -103,7 +103,7 @@ Server::Server(asio::io_context& context, const Plan& plan, std::uint64_t id)
     : context_(context),
       plan_(plan),
       id_(id),
-      diary_(plan, id),
+      event_log_(plan, id),
       links_(context, plan, id,
              {.receive =
                   [this](const raft::Message& message) {
@@ -113,14 +113,14 @@ Server::Server(asio::io_context& context, const Plan& plan, std::uint64_t id)
               .reached =
                   [this](raft::NodeId peer) {
                     unreached_.erase(peer);
-                    diary_.peer_up(peer);
+                    event_log_.peer_up(peer);
                     member_->report_reconnected(peer);
                     wake();
                   },
               .unreachable =
                   [this](raft::NodeId peer, const std::string& why) {
                     unreached_[peer] = why;
-                    diary_.peer_down(peer, why);
+                    event_log_.peer_down(peer, why);
                     member_->report_unreachable(peer);
                     wake();
                   },
@@ -149,8 +149,8 @@ base::Result<std::unique_ptr<Server>> Server::start(asio::io_context& context, c
   report(server->id_, life == 0, *server->disk_, member->storage());
   if (auto status = count_start(plan, id); !status) return status.error();
   server->member_ = std::make_unique<member::Member>(std::move(*member));
-  server->diary_.started(server->member_->config(), kTick,
-                         life > 0 ? server->member_->node().term() : raft::Term());
+  server->event_log_.started(server->member_->config(), kTick,
+                             life > 0 ? server->member_->node().term() : raft::Term());
   if (auto status = server->links_.listen(); !status) return status.error();
   server->know_addresses();
   asio::co_spawn(context, server->keep_time(), asio::detached);
@@ -167,7 +167,7 @@ asio::awaitable<void> Server::keep_time() {
     co_await timer.async_wait(asio::use_awaitable);
     const auto late = std::chrono::steady_clock::now() - timer.expiry();
     if (late > (led ? 2 : kElectionTicks) * kTick) {
-      diary_.late_heartbeat(std::chrono::duration_cast<std::chrono::microseconds>(late));
+      event_log_.late_heartbeat(std::chrono::duration_cast<std::chrono::microseconds>(late));
     }
     if (member_->tick()) wake();
     look_for_problems();
@@ -243,7 +243,7 @@ void Server::work() {
   know_addresses();
   if (member_->failure()) {
     failure_ = member_->failure()->message;
-    diary_.failed(failure_);
+    event_log_.failed(failure_);
     context_.stop();
     return;
   }
@@ -273,7 +273,8 @@ void Server::sync() {
     base::Status result = ticket.run(*disk_);
     const auto took = std::chrono::steady_clock::now() - begun;
     asio::post(context_, [this, ticket, took, result = std::move(result)] {
-      if (took > kSlowSync) diary_.slow_sync(std::chrono::duration_cast<std::chrono::microseconds>(took));
+      if (took > kSlowSync)
+        event_log_.slow_sync(std::chrono::duration_cast<std::chrono::microseconds>(took));
       member_->finish_sync(ticket, result);
       remove_unneeded();
       wake();
@@ -312,7 +313,7 @@ void Server::remove_unneeded() {
 }
 
 void Server::tell(const raft::Event& event) {
-  diary_.note(event, member_->node());
+  event_log_.note(event, member_->node());
   using Kind = raft::Event::Kind;
   if (event.kind == Kind::BecameLeader)
     std::cerr << "member " << id_ << ": leads term " << event.term << "\n";

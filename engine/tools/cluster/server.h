@@ -15,7 +15,7 @@
 #include <asio/io_context.hpp>
 #include <asio/thread_pool.hpp>
 
-#include "cluster/diary.h"
+#include "cluster/event_log.h"
 #include "cluster/links.h"
 #include "cluster/plan.h"
 #include "member/member.h"
@@ -56,7 +56,7 @@ class Server {
   asio::awaitable<void> leave();
   // Why the member stopped by itself. Empty if it did not.
   const std::string& failure() const { return failure_; }
-  Diary& diary() { return diary_; }
+  EventLog& event_log() { return event_log_; }
 
  private:
   Server(asio::io_context& context, const Plan& plan, std::uint64_t id);
@@ -101,7 +101,7 @@ class Server {
   std::unique_ptr<raftarium::storage::PosixDisk> disk_;
   std::unique_ptr<member::Member> member_;
   member::Output output_;
-  Diary diary_;
+  EventLog event_log_;
   Waiting<member::Finished> writes_;
   Waiting<member::Answer> reads_;
   bool awake_ = false;

@@ -11,19 +11,19 @@ raftarium_module(
     files/archives.cpp files/documents.cpp files/joiner.cpp files/mail.cpp files/pages.cpp files/prose.cpp
     files/table.cpp files/unpack.cpp
     merge/agreement.cpp merge/anonymise.cpp merge/clocks.cpp merge/collection.cpp merge/files.cpp merge/groups.cpp
-    merge/history.cpp merge/jumps.cpp merge/keeper.cpp merge/members.cpp merge/messages.cpp merge/ndjson.cpp
+    merge/history.cpp merge/jumps.cpp merge/event_buffer.cpp merge/members.cpp merge/messages.cpp merge/ndjson.cpp
     merge/reader.cpp merge/source.cpp merge/survey.cpp merge/times.cpp merge/votes.cpp
     tell/groups.cpp
-    why/cases.cpp why/chronicle.cpp why/diagnosis.cpp why/facts.cpp why/fall_facts.cpp why/hearsay.cpp
-    why/judge.cpp why/knowledge.cpp why/memories.cpp why/outage_facts.cpp why/outages.cpp why/reigns.cpp
+    why/cases.cpp why/chronicle.cpp why/diagnosis.cpp why/facts.cpp why/fall_facts.cpp why/liveness_evidence.cpp
+    why/judge.cpp why/knowledge.cpp why/disk_epochs.cpp why/outage_facts.cpp why/outages.cpp why/reigns.cpp
     why/sides.cpp why/stalls.cpp why/wording.cpp
     tell/account.cpp tell/at_moment.cpp tell/axis.cpp tell/news.cpp tell/report.cpp tell/report_svg.cpp
-    tell/reproduce.cpp tell/scene.cpp
+    tell/reproduce.cpp tell/fault_schedule.cpp
   HEADERS
     lines/as_written.h lines/event.h lines/fields.h lines/habits.h lines/lists.h lines/pattern.h lines/record.h
     lines/rows.h lines/scan.h lines/stamp.h lines/tables.h lines/understand.h
     files/joiner.h files/prose.h files/unpack.h
-    merge/collection.h merge/files.h merge/groups.h merge/history.h merge/keeper.h
+    merge/collection.h merge/files.h merge/groups.h merge/history.h merge/event_buffer.h
     merge/members.h merge/ndjson.h
     merge/reader.h merge/source.h merge/votes.h
     tell/groups.h

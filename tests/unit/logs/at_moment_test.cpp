@@ -8,7 +8,7 @@
 using namespace raftarium;  // NOLINT(google-build-using-namespace)
 using logs::account_of;
 using logs::at;
-using logs::Being;
+using logs::MemberState;
 using logs::MemberThen;
 using logs::Moment;
 using raft::Role;
@@ -18,12 +18,12 @@ namespace {
 logs::TimeUs after(double s) { return static_cast<logs::TimeUs>(s * 1e6) + 1'772'359'200'000'000; }
 
 std::string words(const MemberThen& then) {
-  static constexpr const char* kBeings[] = {"runs",         "not yet",   "down",    "unseen",
+  static constexpr const char* kStates[] = {"runs",         "not yet",   "down",    "unseen",
                                             "stands still", "not added", "removed", "replaced"};
   static constexpr const char* kRoles[] = {"follower", "candidate", "leader", "pre-candidate"};
   const auto number = [](const auto& fact) { return fact.value ? std::to_string(*fact.value) : "?"; };
   std::string all =
-      then.being == Being::Runs ? "" : std::string(kBeings[static_cast<int>(then.being)]) + ' ';
+      then.state == MemberState::Runs ? "" : std::string(kStates[static_cast<int>(then.state)]) + ' ';
   all += then.role.value ? kRoles[static_cast<int>(*then.role.value)] : "?";
   return all + " term " + number(then.term) + " commit " + number(then.commit) + " last " +
          number(then.last);
@@ -64,8 +64,8 @@ TEST_CASE("a stopped server is down, and has no known state when it starts") {
   const logs::Moments moments(account);
   EXPECT(words(moments.at(after(8)).members[0]) == "leader term 1 commit ? last ?");
   const MemberThen down = moments.at(after(10)).members[0];
-  EXPECT(down.being == Being::Down);
-  EXPECT(down.being_says->kind == logs::Kind::PeerDown);
+  EXPECT(down.state == MemberState::Down);
+  EXPECT(down.state_says->kind == logs::Kind::PeerDown);
   EXPECT(words(moments.at(after(20))) ==
          "? term ? commit ? last ?\n"
          "leader term 2 commit ? last ?\n"
@@ -78,9 +78,9 @@ TEST_CASE("a server's state is unknown after its last line if no log shows its e
   lines.push_back(at(40, "c", R"("event":"peer_up","peer":"b")"));
   const logs::Account account = account_of(lines);
   const logs::Moments moments(account);
-  EXPECT(moments.at(after(1.03)).members[1].being == Being::Unseen);
-  EXPECT(moments.at(after(29)).members[1].being == Being::Unseen);
-  EXPECT(moments.at(after(30)).members[1].being == Being::Runs);
+  EXPECT(moments.at(after(1.03)).members[1].state == MemberState::Unseen);
+  EXPECT(moments.at(after(29)).members[1].state == MemberState::Unseen);
+  EXPECT(moments.at(after(30)).members[1].state == MemberState::Runs);
 }
 
 TEST_CASE("a vote is in flight until it arrives") {

@@ -117,9 +117,9 @@ TEST_CASE("names of members are complete in joined lines") {
   for (std::size_t broken = 60; broken < line.size(); ++broken) {
     const auto found = read_lines({line.substr(0, broken), line.substr(broken), at(2, "x: y")});
     CAPTURE(line.substr(broken));
-    REQUIRE(found.acquaintances.size() == 1);
-    EXPECT(found.names.text(found.acquaintances[0].id) == "bb22");
-    EXPECT(found.names.text(found.acquaintances[0].address) == "10.0.0.2:2380");
+    REQUIRE(found.aliases.size() == 1);
+    EXPECT(found.names.text(found.aliases[0].id) == "bb22");
+    EXPECT(found.names.text(found.aliases[0].address) == "10.0.0.2:2380");
   }
 }
 

@@ -235,10 +235,10 @@ void expect_stage(const fs::path& folder) {
       EXPECT(moment.members[index(names.at(0))].role.value == raft::Role::Leader);
     } else if (is("kill -9 ")) {
       const logs::Moment moment = until_next("start " + names.at(0));
-      EXPECT(moment.members[index(names.at(0))].being == logs::Being::Down);
+      EXPECT(moment.members[index(names.at(0))].state == logs::MemberState::Down);
     } else if (is("stop ")) {
       const logs::Moment moment = until_next(names.at(0) + " goes on");
-      EXPECT(moment.members[index(names.at(0))].being == logs::Being::StandsStill);
+      EXPECT(moment.members[index(names.at(0))].state == logs::MemberState::StandsStill);
     } else if (is("cut ")) {
       const logs::Moment moment = until_next("heal");
       for (std::size_t member = 0; member < moment.members.size(); ++member) {
@@ -248,10 +248,10 @@ void expect_stage(const fs::path& folder) {
       }
     } else if (is("remove ")) {
       const logs::Moment moment = moments.at(facts[i].time_us + 2 * kChangeUs);
-      EXPECT(moment.members[index(names.at(0))].being == logs::Being::Removed);
+      EXPECT(moment.members[index(names.at(0))].state == logs::MemberState::Removed);
     } else if (is("as a learner")) {
-      EXPECT(moments.at(facts[i].time_us - kChangeUs).members[index(names.at(0))].being ==
-             logs::Being::NotAdded);
+      EXPECT(moments.at(facts[i].time_us - kChangeUs).members[index(names.at(0))].state ==
+             logs::MemberState::NotAdded);
       EXPECT(until_next("promote").members[index(names.at(0))].learner);
     }
   }

@@ -131,11 +131,11 @@ struct Process {
 };
 
 // Names of one member that occurred together in a line. 0 if unknown.
-struct Acquaintance {
+struct AliasRecord {
   Names::Id id = 0;
   Names::Id name = 0;
   Names::Id address = 0;
-  friend bool operator<(const Acquaintance& a, const Acquaintance& b) {
+  friend bool operator<(const AliasRecord& a, const AliasRecord& b) {
     return std::tie(a.id, a.name, a.address) < std::tie(b.id, b.name, b.address);
   }
 };
@@ -163,7 +163,7 @@ struct Collection {
   std::vector<Process> processes;
   std::vector<Event> events;  // in the order in which they were read
   std::vector<Configuration> configurations = std::vector<Configuration>(1);  // the first one is empty
-  std::vector<Acquaintance> acquaintances;
+  std::vector<AliasRecord> aliases;
   std::vector<ClockJump> jumps;    // corrections that were applied to the events' times
   bool clocks_contradict = false;  // messages still contradict each other, so times may be wrong
 

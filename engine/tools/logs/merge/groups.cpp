@@ -64,7 +64,7 @@ Sets circles_of(const Collection& found, Names::Id first) {
   const auto lives_at = [&](Names::Id who, Names::Id address) {
     if (address != 0 && !is_anywhere(found.names.text(address))) circles.join(who, address);
   };
-  for (const Acquaintance& one : found.acquaintances) {
+  for (const AliasRecord& one : found.aliases) {
     circles.join(one.id, one.name);
     lives_at(one.id != 0 ? one.id : one.name, one.address);
   }

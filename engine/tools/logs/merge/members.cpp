@@ -127,14 +127,14 @@ class Census {
 
   void join_names() {
     for (const Process& process : found_.processes) is_id_[process.id] = process.id != 0;
-    for (const Acquaintance& one : found_.acquaintances) is_id_[one.id] = one.id != 0;
+    for (const AliasRecord& one : found_.aliases) is_id_[one.id] = one.id != 0;
     for (const auto& [index, peers] : peers_) {
       const Process& process = found_.processes[index];
       own_[index] = told_by(process);
       join(own_[index], process.name);
       join(own_[index], real(process.address));
     }
-    for (const Acquaintance& one : found_.acquaintances) {
+    for (const AliasRecord& one : found_.aliases) {
       if (real(one.address) != one.address) continue;
       join(one.id != 0 ? one.id : one.name, one.address);
       join(one.id, one.name);
@@ -277,7 +277,7 @@ class Census {
   }
 
   void describe(std::map<Names::Id, Member>& members) {
-    for (const Acquaintance& one : found_.acquaintances) {
+    for (const AliasRecord& one : found_.aliases) {
       for (const Names::Id name : {one.id, one.name, one.address}) {
         const auto member = members.find(sets_.of(name));
         if (member == members.end()) continue;

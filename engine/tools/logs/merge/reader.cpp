@@ -65,7 +65,7 @@ void Reader::read(const WholeLine& line) {
   }
   event.is_loose = is_loose;
   introduce(found_.processes[event.process]);
-  if (reading_.is_event && refine_by_role(event.process) && keeper_.keep(event, record_, reading_))
+  if (reading_.is_event && refine_by_role(event.process) && buffer_.keep(event, record_, reading_))
     source.note_event();
 }
 
@@ -83,7 +83,7 @@ void Reader::keep_unread(const WholeLine& line) {
   Unread& unread = of_raft ? found_.unread_raft : found_.unread;
   if (unread.lines++ > 0) return;
   unread.example = {file_, line.number};
-  unread.text = base::beginning(line.text, Keeper::kMostQuoted);
+  unread.text = base::beginning(line.text, EventBuffer::kMostQuoted);
 }
 
 // The logs have one zone if nine of ten lines agree, because a collector may date a few lines in its own zone.
@@ -127,16 +127,15 @@ void Reader::introduce(Process& process) {
   if (reading_.settings.pre_vote) process.pre_vote = reading_.settings.pre_vote;
   const bool is_early = process.name == 0 && process.restored && process.lines <= kFirstLines;
   for (const Introduction& introduction : reading_.introductions) {
-    const Acquaintance one{found_.names.id(introduction.id), found_.names.id(introduction.name),
-                           found_.names.id(introduction.address)};
+    const AliasRecord one{found_.names.id(introduction.id), found_.names.id(introduction.name),
+                          found_.names.id(introduction.address)};
     if (introduction.of_self || (introduction.of_self_if_first && is_early)) {
       fill(process.id, one.id);
       fill(process.name, one.name);
       fill(process.address, one.address);
       if (one.id == 0 || (one.name == 0 && one.address == 0)) continue;
     }
-    if (acquainted_.size() < Names::kMost && acquainted_.insert(one).second)
-      found_.acquaintances.push_back(one);
+    if (aliases_.size() < Names::kMost && aliases_.insert(one).second) found_.aliases.push_back(one);
   }
 }
 

@@ -1,7 +1,7 @@
 #pragma once
 // Reader: takes log lines from files in any order, and collects what they say about Raft. A Joiner restores each line,
-// its Source finds its time and process, and the Keeper stores its event. Memory is bounded, however many lines there
-// are.
+// its Source finds its time and process, and the EventBuffer stores its event. Memory is bounded, however many lines
+// there are.
 
 #include <cstdint>
 #include <deque>
@@ -14,7 +14,7 @@
 
 #include "logs/files/joiner.h"
 #include "logs/files/unpack.h"
-#include "logs/merge/keeper.h"
+#include "logs/merge/event_buffer.h"
 #include "logs/merge/source.h"
 
 namespace raftarium::logs {
@@ -60,13 +60,13 @@ class Reader : public LineSink {
 
   std::optional<Dialect> only_;
   Collection found_;
-  Keeper keeper_{found_};
+  EventBuffer buffer_{found_};
   std::deque<Text> texts_;
   std::uint32_t file_ = 0;
   Unread unread_before_;                   // without the current text
   std::vector<Role> roles_;                // by process
   std::map<TimeUs, std::uint64_t> zones_;  // the number of lines in each
-  std::set<Acquaintance> acquainted_;
+  std::set<AliasRecord> aliases_;
   Record record_;
   Reading reading_;
 };

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "logs/tell/groups.h"
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {

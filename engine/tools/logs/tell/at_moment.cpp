@@ -21,8 +21,8 @@ bool parts(const Outage& outage) {
   return outage.kind != Outage::Kind::Down && outage.kind != Outage::Kind::StoodStill;
 }
 
-Parting parting_of(const History& history, const Outage& outage) {
-  Parting parting{&outage};
+Partition partition_of(const History& history, const Outage& outage) {
+  Partition partition{&outage};
   for (const Event& event :
        history.between(outage.from_us, outage.came_back ? outage.until_us - 1 : history.end_us())) {
     const bool one = outage.has(event.self);
@@ -32,10 +32,10 @@ Parting parting_of(const History& history, const Outage& outage) {
     const auto is_same = [&](const Event* known) {
       return known->self == event.self && known->peer == event.peer;
     };
-    if (event.is(Kind::PeerDown) && is_across && !any_of(parting.complaints, is_same))
-      parting.complaints.push_back(&event);
+    if (event.is(Kind::PeerDown) && is_across && !any_of(partition.complaints, is_same))
+      partition.complaints.push_back(&event);
   }
-  return parting;
+  return partition;
 }
 
 bool is_replaced(const History& history, MemberId member, TimeUs time_us) {
@@ -61,7 +61,7 @@ Moments::Moments(const Account& account)
     if (has_peer(event) && !history_.tells_of(event.peer, event.time_us)) hear_of_peer(event);
   }
   for (const Outage& outage : account.chronicle.outages) {
-    if (parts(outage)) partings_.push_back(parting_of(history_, outage));
+    if (parts(outage)) partitions_.push_back(partition_of(history_, outage));
   }
   find_turns();
 }
@@ -71,9 +71,9 @@ void Moments::hear(const Event& event, bool tells_entries) {
   std::vector<Step>& steps = steps_[event.self];
   MemberThen then = steps.empty() || is_start(event) ? MemberThen() : steps.back().then;
   const bool ends = event.is(Kind::Stopping) || is_fatal(event);
-  if (ends && then.being == Being::Runs) {
-    then.being = Being::Down;
-    then.being_says = at;
+  if (ends && then.state == MemberState::Runs) {
+    then.state = MemberState::Down;
+    then.state_says = at;
   }
   const bool follows =
       event.is(Kind::Follows) && event.peer != event.self && then.role.value != raft::Role::Follower;
@@ -169,15 +169,15 @@ Moment Moments::at(TimeUs time_us) const {
   moment.time_us = time_us;
   moment.members = mapped(history_.everyone(), [&](MemberId member) { return member_at(member, time_us); });
   moment.sides.assign(steps_.size(), 0);
-  for (const Parting& parting : partings_) {
-    if (!lasts(*parting.outage, time_us)) continue;
+  for (const Partition& partition : partitions_) {
+    if (!lasts(*partition.outage, time_us)) continue;
     const auto is_past = [&](const Event* complaint) { return complaint->time_us <= time_us; };
-    moment.partings.push_back({parting.outage, filtered(parting.complaints, is_past)});
-    if (parting.outage->kind == Outage::Kind::Link) continue;
+    moment.partitions.push_back({partition.outage, filtered(partition.complaints, is_past)});
+    if (partition.outage->kind == Outage::Kind::Link) continue;
     // Separate the members of this outage from the others on their previous side.
     const std::vector<int> before = moment.sides;
     const int next = 1 + *std::max_element(before.begin(), before.end());
-    for (const MemberId member : parting.outage->members) moment.sides[member] = next + before[member];
+    for (const MemberId member : partition.outage->members) moment.sides[member] = next + before[member];
   }
   const auto first =
       after_all(ballots_, [&](const Ballot& one) { return one.sent_us < time_us - kLongestUs; });
@@ -211,35 +211,36 @@ MemberThen Moments::member_at(MemberId member, TimeUs time_us) const {
     then.term = {};
     then.last = {};
   }
-  set_being(member, time_us, step, then);
+  set_state(member, time_us, step, then);
   return then;
 }
 
-void Moments::set_being(MemberId member, TimeUs time_us, const Step* step, MemberThen& then) const {
-  const auto is = [&](Being being, const Event* says) {
-    then.being = being;
-    then.being_says = says;
+void Moments::set_state(MemberId member, TimeUs time_us, const Step* step, MemberThen& then) const {
+  const auto is = [&](MemberState state, const Event* says) {
+    then.state = state;
+    then.state_says = says;
   };
   const Member& its = history_.member(member);
   if (its.has_log() && history_.first_run(member).begins && time_us < history_.first_run(member).first_us)
-    is(Being::NotYet, nullptr);
+    is(MemberState::NotYet, nullptr);
   for (const Outage& outage : account_.chronicle.outages) {
     if (parts(outage) || !outage.has(member) || !lasts(outage, time_us)) continue;
     // Only the member's own line may show that it came back.
     const bool by_itself = !outage.came_back && step != nullptr && step->says->self == member;
-    if (by_itself && step->says->time_us > outage.from_us && step->then.being == Being::Runs) continue;
-    is(!outage.is_beginning_seen()         ? Being::Unseen
-       : outage.kind == Outage::Kind::Down ? Being::Down
-                                           : Being::StandsStill,
+    if (by_itself && step->says->time_us > outage.from_us && step->then.state == MemberState::Runs)
+      continue;
+    is(!outage.is_beginning_seen()         ? MemberState::Unseen
+       : outage.kind == Outage::Kind::Down ? MemberState::Down
+                                           : MemberState::StandsStill,
        outage.first_sign());
   }
   const Membership belongs = membership_before(account_.chronicle, member, time_us + 1);
   then.learner = belongs.as == Membership::As::Learner;
   const bool removed = belongs.since != nullptr && belongs.as == Membership::As::Nothing;
   if (belongs.as == Membership::As::Nothing)
-    is(removed ? Being::Removed : Being::NotAdded, removed ? belongs.since->event : nullptr);
+    is(removed ? MemberState::Removed : MemberState::NotAdded, removed ? belongs.since->event : nullptr);
   if ((removed || its.has_log()) && is_replaced(history_, member, time_us))
-    is(Being::Replaced, then.being_says);
+    is(MemberState::Replaced, then.state_says);
 }
 
 }  // namespace raftarium::logs

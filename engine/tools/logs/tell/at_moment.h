@@ -21,7 +21,7 @@ struct Known {
   const Event* says = nullptr;
 };
 
-enum class Being : std::uint8_t {
+enum class MemberState : std::uint8_t {
   Runs,
   NotYet,  // its process has not started
   Down,
@@ -33,8 +33,8 @@ enum class Being : std::uint8_t {
 };
 
 struct MemberThen {
-  Being being = Being::Runs;
-  const Event* being_says = nullptr;
+  MemberState state = MemberState::Runs;
+  const Event* state_says = nullptr;
   Known<raft::Role> role;
   Known<std::uint64_t> term;
   Known<std::uint64_t> commit;
@@ -59,7 +59,7 @@ struct Ballot {
 };
 
 // A network outage. Its members cannot reach the others, or each other for a Link. Only the complaints are certain.
-struct Parting {
+struct Partition {
   const Outage* outage = nullptr;
   Lines
       complaints{};  // the first of each member about each peer, in order; within a Moment, only those until then
@@ -69,7 +69,7 @@ struct Moment {
   TimeUs time_us = 0;
   std::vector<MemberThen> members;
   std::vector<int> sides;  // by member: those with the same number reach each other; most have 0
-  std::vector<Parting> partings;
+  std::vector<Partition> partitions;
   std::vector<Ballot> ballots;
 };
 
@@ -102,13 +102,13 @@ class Moments {
   void hear_vote(const Event& event, Ways& open);
   void find_turns();
   MemberThen member_at(MemberId member, TimeUs time_us) const;
-  void set_being(MemberId member, TimeUs time_us, const Step* step, MemberThen& then) const;
+  void set_state(MemberId member, TimeUs time_us, const Step* step, MemberThen& then) const;
 
   const Account& account_;
   const History& history_;
   std::vector<std::vector<Step>> steps_;  // by member
   std::vector<Ballot> ballots_;           // sorted by sent_us
-  std::vector<Parting> partings_;
+  std::vector<Partition> partitions_;
   std::vector<Turn> turns_;
 };
 

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/run.h"
-#include "logs/tell/scene.h"
+#include "logs/tell/fault_schedule.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -73,12 +73,12 @@ struct Trial {
 // before another member would be one. This does not change anything earlier.
 class Search {
  public:
-  explicit Search(const Scene& scene) : scene_(scene) {}
+  explicit Search(const FaultSchedule& schedule) : schedule_(schedule) {}
 
   // Returns the trial that comes closest to the leaders, and then to the causes.
   Trial find() {
     const std::size_t causes =
-        count_of(scene_.leads, [](const Lead& lead) { return lead.cause.has_value(); });
+        count_of(schedule_.leads, [](const Lead& lead) { return lead.cause.has_value(); });
     Trial best;
     for (std::uint64_t seed = 1; seed <= kSeeds && trials_left_ > 0; ++seed) {
       Trial trial = try_seed(seed);
@@ -93,22 +93,23 @@ class Search {
  private:
   void play(Trial& trial) {
     --trials_left_;
-    trial.leads = leads_of(trial.scenario, &scene_.leads);
+    trial.leads = leads_of(trial.scenario, &schedule_.leads);
     trial.same = 0;
-    while (trial.same < std::min(trial.leads.size(), scene_.leads.size()) &&
-           trial.leads[trial.same].member == scene_.leads[trial.same].member)
+    while (trial.same < std::min(trial.leads.size(), schedule_.leads.size()) &&
+           trial.leads[trial.same].member == schedule_.leads[trial.same].member)
       ++trial.same;
-    trial.fell = trial.leads.size() > trial.same && !(scene_.open_end && trial.same == scene_.leads.size());
-    trial.whole = trial.same == scene_.leads.size() && !trial.fell;
+    trial.fell =
+        trial.leads.size() > trial.same && !(schedule_.open_end && trial.same == schedule_.leads.size());
+    trial.whole = trial.same == schedule_.leads.size() && !trial.fell;
   }
 
   Trial try_seed(std::uint64_t seed) {
     Trial now;
-    now.scenario = scene_.scenario;
+    now.scenario = schedule_.scenario;
     now.scenario.cluster.seed = seed;
-    add_action(now.scenario, scene_.leads[0].from_us / 2, Act::Timeout, scene_.leads[0].member);
+    add_action(now.scenario, schedule_.leads[0].from_us / 2, Act::Timeout, schedule_.leads[0].member);
     play(now);
-    for (int attempt = 0; now.same < scene_.leads.size() && attempt < kAttempts && trials_left_ > 0;
+    for (int attempt = 0; now.same < schedule_.leads.size() && attempt < kAttempts && trials_left_ > 0;
          ++attempt) {
       Trial next = now;
       if (!push(next, attempt)) break;
@@ -122,7 +123,7 @@ class Search {
 
   // Adds an action to get the next leader. `attempt` selects the way. Returns false if there is none left.
   bool push(Trial& trial, int attempt) const {
-    const Lead& wanted = scene_.leads[trial.same];
+    const Lead& wanted = schedule_.leads[trial.same];
     lab::Scenario& scenario = trial.scenario;
     const sim::WorldConfig& cluster = scenario.cluster;
     const bool hands_over = wanted.handed && attempt == 0;
@@ -133,7 +134,7 @@ class Search {
       return true;
     }
     if (trial.same == 0 || attempt > 1) return false;
-    const Lead& before = scene_.leads[trial.same - 1];
+    const Lead& before = schedule_.leads[trial.same - 1];
     const TimeUs earliest_us = trial.leads[trial.same - 1].from_us + kMomentUs;
     if (hands_over) {
       add_action(scenario, std::max(wanted.from_us, earliest_us), Act::Transfer, before.member).peer =
@@ -157,8 +158,8 @@ class Search {
   void check_causes(Trial& trial) const {
     std::vector<lab::Expectation>& shown = trial.scenario.expectations;
     std::vector<std::size_t> asked;
-    for (std::size_t i = 0; i < scene_.leads.size(); ++i) {
-      const std::optional<lab::Expectation>& cause = scene_.leads[i].cause;
+    for (std::size_t i = 0; i < schedule_.leads.size(); ++i) {
+      const std::optional<lab::Expectation>& cause = schedule_.leads[i].cause;
       if (!cause || is_in(trial.unexplained, i)) continue;
       shown.push_back(*cause);
       shown.back().until_us = std::min(cause->until_us, trial.scenario.end_us());
@@ -173,7 +174,7 @@ class Search {
     }
   }
 
-  const Scene& scene_;
+  const FaultSchedule& schedule_;
   int trials_left_ = kMostTrials;
 };
 
@@ -236,22 +237,22 @@ MemberList course_of(const Account& account) { return mapped(reigns_that_count(a
 MemberList course_of(const lab::Scenario& scenario) { return course_in(leads_of(scenario)); }
 
 base::Result<Reproduction> reproduce(const Account& account) {
-  const auto scene = make_scene(account);
-  if (!scene) return scene.error();
-  if (const base::Status status = sim::check(scene->scenario.cluster); !status) return status.error();
-  Trial best = Search(*scene).find();
+  const auto schedule = make_fault_schedule(account);
+  if (!schedule) return schedule.error();
+  if (const base::Status status = sim::check(schedule->scenario.cluster); !status) return status.error();
+  Trial best = Search(*schedule).find();
   Reproduction made;
   made.scenario = std::move(best.scenario);
   made.course = finish(made.scenario);
-  made.wanted = course_in(scene->leads);
-  made.open_end = scene->open_end;
+  made.wanted = course_in(schedule->leads);
+  made.open_end = schedule->open_end;
   made.same_course = made.course.size() >= made.wanted.size() &&
                      std::equal(made.wanted.begin(), made.wanted.end(), made.course.begin()) &&
                      (made.open_end || made.course.size() == made.wanted.size());
   if (best.whole && made.open_end && best.leads.back().until_us == made.scenario.end_us() &&
-      best.leads.size() == made.wanted.size() && !scene->leads.back().cause)
+      best.leads.size() == made.wanted.size() && !schedule->leads.back().cause)
     best.unexplained.push_back(made.wanted.size() - 1);
-  made.faults = scene->faults;
+  made.faults = schedule->faults;
   for (const std::size_t lead : best.unexplained) {
     if (!is_in(made.unexplained, made.wanted[lead])) made.unexplained.push_back(made.wanted[lead]);
   }

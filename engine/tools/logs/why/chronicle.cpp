@@ -3,7 +3,7 @@
 #include <deque>
 #include <map>
 
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 namespace raftarium::logs {
 

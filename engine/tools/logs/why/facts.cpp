@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "json/did_you_mean.h"
 #include "logs/lines/tables.h"
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 namespace raftarium::logs {
 

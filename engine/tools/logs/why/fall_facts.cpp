@@ -4,7 +4,7 @@
 
 #include "logs/merge/votes.h"
 #include "logs/why/facts.h"
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 namespace raftarium::logs {
 

@@ -1,10 +1,10 @@
 // Finds rules of Raft that a cluster has broken, as proved by two contradicting lines. The rules and their names are
-// those of sim/checkers.h. memories.h explains when lines are not compared.
+// those of sim/checkers.h. disk_epochs.h explains when lines are not compared.
 
 #include <map>
 
 #include "base/text.h"
-#include "logs/why/memories.h"
+#include "logs/why/disk_epochs.h"
 #include "logs/why/wording.h"
 #include "sim/checkers.h"
 
@@ -20,11 +20,11 @@ constexpr std::size_t kMostCandidates = 4;  // how many candidates of a server i
 class Judge {
  public:
   explicit Judge(const History& history)
-      : history_(history), memories_(history), members_(history.members().size()) {}
+      : history_(history), epochs_(history), members_(history.members().size()) {}
 
   std::vector<Fact> judge() {
     for (const Event& event : history_.events()) {
-      if (memories_.is_sure(event)) look_at(event, members_[event.self]);
+      if (epochs_.is_sure(event)) look_at(event, members_[event.self]);
     }
     for (const auto& [term, leaders] : leaders_) {
       for (const Event* leader : leaders) check_complete(*leader);
@@ -90,8 +90,7 @@ class Judge {
         (event.is(Kind::CastVote, Kind::GotVote) && event.peer == kNobody))
       return;
     if (event.is(Kind::Leader)) check_leader(event);
-    if (event.is(Kind::Leader) ? !memories_.is_alone(event.self)
-                               : event.is(Kind::GotVote) && has_peer(event))
+    if (event.is(Kind::Leader) ? !epochs_.is_alone(event.self) : event.is(Kind::GotVote) && has_peer(event))
       promise(event, said);
     if (event.is(Kind::AskedVote))
       vote(event.self, {event.self, &event});  // a candidate also votes for itself
@@ -121,12 +120,12 @@ class Judge {
 
   // After a restart, the disk must contain the term and vote that were promised before.
   void check_found(const Event& event, Said& said) {
-    const std::uint64_t found = memories_.term_found(event.process);
+    const std::uint64_t found = epochs_.term_found(event.process);
     if (found == 0) said.promise = said.vote = nullptr;
     if (said.vote != nullptr && any_of(votes_[{event.self, said.vote->term}], &Vote::received))
       promise(*said.vote, said);
     if (said.promise == nullptr || said.promise->term <= found ||
-        !memories_.can_compare(*said.promise, event))
+        !epochs_.can_compare(*said.promise, event))
       return;
     const Event& before = *std::exchange(said.promise, nullptr);
     violate(
@@ -139,7 +138,7 @@ class Judge {
     for (const Event*& leader : leaders) {
       if (leader->self == event.self) {
         leader = &event;
-      } else if (memories_.can_compare(*leader, event)) {
+      } else if (epochs_.can_compare(*leader, event)) {
         violate(Property::ElectionSafety, {leader->self, event.self}, event.term, *leader, event,
                 text(name(leader->self), " and ", name(event.self), " both lead term ", event.term));
       }
@@ -162,9 +161,9 @@ class Judge {
     };
     for (Vote& before : votes) {
       if (is_same(before) && given.received && !before.received) before = given;
-      if (!are_different(before, given) || !memories_.can_compare(*before.event, event)) continue;
+      if (!are_different(before, given) || !epochs_.can_compare(*before.event, event)) continue;
       // If the candidate did not receive a vote, the process may have crashed before it was sent.
-      if (!(before.received && given.received) && memories_.was_started(voter, *before.event, event))
+      if (!(before.received && given.received) && epochs_.was_started(voter, *before.event, event))
         continue;
       violate(Property::OneVote, {voter}, event.term, *before.event, event,
               text(name(voter), " votes in term ", event.term, " for ", whom(before), " and for ",
@@ -183,10 +182,10 @@ class Judge {
           Property::MonotonicCommit, {event.self}, before.log.index, before, event,
           text(name(event.self), " had committed ", before.log.index, " and now has ", event.log.index));
     }
-    if (event.term != 0) advance(furthest_[{memories_.cluster(event.self), event.term}]);
+    if (event.term != 0) advance(furthest_[{epochs_.cluster(event.self), event.term}]);
     if (event.log.term == 0 && event.content == 0) return;
-    const Event*& known = entries_[{memories_.cluster(event.self), event.log.index}];
-    if (known == nullptr || !memories_.can_compare(*known, event)) known = &event;
+    const Event*& known = entries_[{epochs_.cluster(event.self), event.log.index}];
+    if (known == nullptr || !epochs_.can_compare(*known, event)) known = &event;
     const auto differ = [](std::uint64_t a, std::uint64_t b) { return a != b && a != 0 && b != 0; };
     const bool other_term = differ(event.log.term, known->log.term);
     if (!other_term && !differ(event.content, known->content)) return;
@@ -202,13 +201,12 @@ class Judge {
   void check_complete(const Event& event) {
     // Only with a term is the index certainly the end of the log. Programs may use the word for other things.
     if (event.log.index == 0 || (event.log.term == 0 && event.dialect != Dialect::Trace)) return;
-    const std::uint32_t cluster = memories_.cluster(event.self);
+    const std::uint32_t cluster = epochs_.cluster(event.self);
     const auto from = furthest_.lower_bound({cluster, 0});
     for (auto at = furthest_.lower_bound({cluster, event.term}); at != from;) {
       const Event& commit = *(--at)->second;
       const bool older = event.log.term != 0 && event.log.term < commit.log.term;
-      if ((!older && event.log.index >= commit.log.index) || !memories_.can_compare(commit, event))
-        continue;
+      if ((!older && event.log.index >= commit.log.index) || !epochs_.can_compare(commit, event)) continue;
       return violate(Property::LeaderCompleteness, {event.self, commit.self}, event.term, commit, event,
                      text(name(event.self), " leads term ", event.term, " without entry ", commit.log.index,
                           ", which ", name(commit.self), " had committed in term ", commit.term));
@@ -216,7 +214,7 @@ class Judge {
   }
 
   const History& history_;
-  Memories memories_;
+  DiskEpochs epochs_;
   std::vector<Said> members_;
   std::map<std::uint64_t, Lines> leaders_;  // by term; the last line of each leader
   std::map<Ballot, std::vector<Vote>> votes_;

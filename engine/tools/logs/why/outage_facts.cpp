@@ -1,7 +1,7 @@
 // The facts about an outage. For a fall, they refer to the leader's own outage.
 
 #include "logs/why/facts.h"
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 namespace raftarium::logs {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <set>
 
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 #include "logs/why/sides.h"
 
 namespace raftarium::logs {
@@ -119,7 +119,8 @@ class Outages {
     for (const std::uint32_t index : runs(member)) {
       if (process(index).first_us <= time_us) end_us = std::max(end_us, process(index).last_us);
     }
-    return end_us > 0 && end_us < time_us && heard_.last_us(member, end_us, time_us) > end_us + kSecondUs;
+    return end_us > 0 && end_us < time_us &&
+           liveness_.last_us(member, end_us, time_us) > end_us + kSecondUs;
   }
   // Whether the log is missing, or ended while the member was still running.
   bool is_unseen(MemberId member, TimeUs time_us) const {
@@ -136,7 +137,7 @@ class Outages {
       const Process& before = process(all[i - 1]);
       const Process& after = process(all[i]);
       if (!shows_start(after) || after.first_us < before.last_us) continue;  // the same run, in two files
-      const TimeUs from_us = heard_.last_us(member, before.last_us, after.first_us - kSecondUs);
+      const TimeUs from_us = liveness_.last_us(member, before.last_us, after.first_us - kSecondUs);
       const bool back = i + 1 < all.size() || !stays_sealed(history_, all[i]);
       found_.push_back(
           {Is::Down, {member}, from_us, back ? joins_us(all[i]) : history_.end_us(), {}, back});
@@ -216,7 +217,7 @@ class Outages {
         known_us_[complaint.peer] + kAwakeUs < *first_us)
       return false;
     // A connection that was closed must have been open before.
-    return !is_closed(&complaint) || heard_.last_us(complaint.peer, 0, complaint.time_us) <= 0;
+    return !is_closed(&complaint) || liveness_.last_us(complaint.peer, 0, complaint.time_us) <= 0;
   }
 
   void note_removal(const Event& event) {
@@ -327,8 +328,8 @@ class Outages {
 
   // Whether a third member that does not complain heard from it during the silence.
   bool is_reached(const Silence& silence) const {
-    return heard_.by_others(silence.peer, complaining_of(silence.peer), silence.from_us + kAwakeUs,
-                            silence.until_us - kStartUs);
+    return liveness_.by_others(silence.peer, complaining_of(silence.peer), silence.from_us + kAwakeUs,
+                               silence.until_us - kStartUs);
   }
 
   // Returns the members that refused connections, and whose logs do not show that they were running.
@@ -339,7 +340,7 @@ class Outages {
       if (silence.refused_us == 0) continue;
       add_member(refused, silence.peer);
       if (speaks(silence.peer, silence.refused_us, silence.refused_until_us + 1) || is_reached(silence) ||
-          heard_.is_kept(silence.peer, complaining_of(silence.peer), silence.from_us, silence.until_us))
+          liveness_.is_kept(silence.peer, complaining_of(silence.peer), silence.from_us, silence.until_us))
         add_member(running, silence.peer);
     }
     return filtered(refused, [&](MemberId member) { return !is_in(running, member); });
@@ -507,7 +508,7 @@ class Outages {
     if (outage.kind == Is::Down && is_closed(outage.first_sign())) return;
     // The event says, or its kind implies, since when there was silence. For a new leader, this may be too late.
     if (!outage.signs.empty() && waited_us(*outage.signs.front()) > 0 && !has_led(outage, first_us)) return;
-    const TimeUs met_us = heard_.last_across(outage.members, first_us);
+    const TimeUs met_us = liveness_.last_across(outage.members, first_us);
     for (const Event& event :
          history_.between(std::max(first_us - kNoticeUs, met_us), first_us + timeout_us - 1)) {
       const bool inside = outage.has(event.self);
@@ -544,7 +545,7 @@ class Outages {
   }
 
   const History& history_;
-  Hearsay heard_{history_};
+  LivenessEvidence liveness_{history_};
   Callers callers_{history_};
   std::vector<TimeUs> had_leader_us_ = by_member(history_.end_us());  // since when
   std::vector<TimeUs> gone_us_ = by_member(history_.end_us() + 1);    // when it was removed

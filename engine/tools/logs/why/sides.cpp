@@ -1,6 +1,6 @@
 #include "logs/why/sides.h"
 
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 namespace raftarium::logs {
 

@@ -1,6 +1,6 @@
 // Finds leaders whose process was paused and then continued, as their own logs show.
 
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 namespace raftarium::logs {
 

@@ -1,5 +1,5 @@
 #pragma once
-// Hearsay: when members heard from each other, which proves that they were running. Private to logs/.
+// LivenessEvidence: when members heard from each other, which proves that they were running. Private to logs/.
 
 #include <vector>
 
@@ -29,9 +29,9 @@ inline constexpr TimeUs kBeatUs = kGivenUpUs / 3;          // between messages o
 // The outages that paused leaders report themselves.
 std::vector<Outage> find_stalls(const History& history);
 
-class Hearsay {
+class LivenessEvidence {
  public:
-  explicit Hearsay(const History& history);
+  explicit LivenessEvidence(const History& history);
 
   // When others last heard from a member between two times. If they did not, the first time.
   TimeUs last_us(MemberId member, TimeUs from_us, TimeUs until_us) const;

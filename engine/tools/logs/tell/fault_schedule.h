@@ -1,6 +1,6 @@
 #pragma once
-// Scene: translates the logs of a cluster into settings and timed faults of the laboratory, with shorter silences. It
-// does not control who is elected: see reproduce.cpp. Private to logs/.
+// FaultSchedule: translates the logs of a cluster into settings and timed faults of the laboratory, with shorter
+// silences. It does not control who is elected: see reproduce.cpp. Private to logs/.
 
 #include <optional>
 #include <string>
@@ -25,14 +25,14 @@ struct Lead {
   std::optional<lab::Expectation> cause{};
 };
 
-struct Scene {
+struct FaultSchedule {
   lab::Scenario scenario;   // its description lists the faults
   std::vector<Lead> leads;  // the expected result
   bool open_end = false;    // the last leader falls, and the logs do not show the next
   std::string faults;  // with the members' real names: "n1 is cut off for 3 s". Empty if there are none
 };
 
-base::Result<Scene> make_scene(const Account& account);
+base::Result<FaultSchedule> make_fault_schedule(const Account& account);
 
 std::vector<const Reign*> reigns_that_count(const Account& account);
 inline raft::NodeId node_of(MemberId member) { return raft::NodeId(member + 1); }

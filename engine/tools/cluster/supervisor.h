@@ -1,5 +1,5 @@
 #pragma once
-// Keeper: runs the members of a cluster as processes on this machine. It restarts a member that was killed or
+// Supervisor: runs the members of a cluster as processes on this machine. It restarts a member that was killed or
 // crashed, with growing pauses if it keeps failing. While DIR/S1.down exists, S1 stays down. A member that gives up
 // reports the reason and is not restarted. Members added to the plan are started, too.
 
@@ -15,10 +15,10 @@
 
 namespace cluster {
 
-class Keeper {
+class Supervisor {
  public:
   // `program`: the path of this program, which runs a single member with --member.
-  Keeper(Plan plan, std::string program) : plan_(std::move(plan)), program_(std::move(program)) {}
+  Supervisor(Plan plan, std::string program) : plan_(std::move(plan)), program_(std::move(program)) {}
 
   // Runs until it is interrupted or no member is left. Returns the exit status: 1 if a member gave up.
   int run();

@@ -1,5 +1,5 @@
 #pragma once
-// Memories: decides which lines may be compared. A member forgets nothing unless it loses its disk. So two lines
+// DiskEpochs: decides which lines may be compared. A member forgets nothing unless it loses its disk. So two lines
 // contradict each other only if no member lost its data in between, and if it is certain who wrote them.
 //
 // In doubt, lines are not compared. A replaced disk, two clusters in one folder, two runs of a program in one file, or
@@ -11,9 +11,9 @@
 
 namespace raftarium::logs {
 
-class Memories {
+class DiskEpochs {
  public:
-  explicit Memories(const History& history);
+  explicit DiskEpochs(const History& history);
 
   // Whether the event's member is certain, and its log would show a restart.
   bool is_sure(const Event& event) const;

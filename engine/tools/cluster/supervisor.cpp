@@ -1,4 +1,4 @@
-#include "cluster/keeper.h"
+#include "cluster/supervisor.h"
 
 #include <sys/prctl.h>
 #include <sys/wait.h>
@@ -12,7 +12,7 @@
 #include <system_error>
 #include <vector>
 
-#include "cluster/diary.h"
+#include "cluster/event_log.h"
 
 namespace cluster {
 
@@ -39,20 +39,20 @@ bool asks_to_end(int signal) {
 
 }  // namespace
 
-void Keeper::start(std::uint64_t id) {
+void Supervisor::start(std::uint64_t id) {
   std::vector<std::string> words{program_, "--member", std::to_string(id), "--data", plan_.directory};
   std::vector<char*> arguments;
   arguments.reserve(words.size() + 1);
   for (std::string& word : words) arguments.push_back(word.data());
   arguments.push_back(nullptr);
-  const pid_t keeper = ::getpid();
+  const pid_t supervisor = ::getpid();
   const pid_t process = ::fork();
   if (process == 0) {
     const sigset_t signals = awaited();
     ::sigprocmask(SIG_UNBLOCK, &signals, nullptr);
-    // If the keeper dies, its members are stopped, too.
+    // If the supervisor dies, its members are stopped, too.
     ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-    if (::getppid() != keeper) ::_exit(0);
+    if (::getppid() != supervisor) ::_exit(0);
     ::execv(program_.c_str(), arguments.data());
     ::_exit(127);
   }
@@ -67,12 +67,12 @@ void Keeper::start(std::uint64_t id) {
             << std::endl;
 }
 
-void Keeper::ended(pid_t process, int status) {
+void Supervisor::ended(pid_t process, int status) {
   const auto at = running_.find(process);
   if (at == running_.end()) return;
   const std::uint64_t id = at->second;
   running_.erase(at);
-  if (WIFSIGNALED(status)) Diary(plan_, id).killed(WTERMSIG(status));
+  if (WIFSIGNALED(status)) EventLog(plan_, id).killed(WTERMSIG(status));
   const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
   if (signal != 0 && !asks_to_end(signal)) {
     Life& life = lives_[id];
@@ -98,12 +98,12 @@ void Keeper::ended(pid_t process, int status) {
   if (!told_to) gave_up_ = true;
 }
 
-bool Keeper::stays_down(std::uint64_t id) const {
+bool Supervisor::stays_down(std::uint64_t id) const {
   std::error_code error;
   return std::filesystem::exists(plan_.down_file(id), error);
 }
 
-void Keeper::start_those_wanted() {
+void Supervisor::start_those_wanted() {
   for (auto id = down_.begin(); id != down_.end();) {
     if (Clock::now() < id->second || stays_down(id->first)) {
       ++id;
@@ -114,7 +114,7 @@ void Keeper::start_those_wanted() {
   }
 }
 
-void Keeper::start_those_added() {
+void Supervisor::start_those_added() {
   auto plan = read_plan(plan_.directory);
   const std::size_t before = plan_.members.size();
   if (!plan || plan->members.size() <= before) return;
@@ -122,7 +122,7 @@ void Keeper::start_those_added() {
   for (std::size_t i = before; i < plan_.members.size(); ++i) start(plan_.members[i].id);
 }
 
-int Keeper::run() {
+int Supervisor::run() {
   const sigset_t signals = awaited();
   ::sigprocmask(SIG_BLOCK, &signals, nullptr);
   for (const Place& place : plan_.members) {

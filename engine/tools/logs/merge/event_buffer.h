@@ -1,6 +1,6 @@
 #pragma once
-// Keeper: stores events and their texts in bounded memory. Similar events in a row are counted as one. Beyond a limit,
-// the least important ones are dropped.
+// EventBuffer: stores events and their texts in bounded memory. Similar events in a row are counted as one. Beyond a
+// limit, the least important ones are dropped.
 
 #include <cstddef>
 #include <cstdint>
@@ -11,13 +11,13 @@
 
 namespace raftarium::logs {
 
-class Keeper {
+class EventBuffer {
  public:
   static constexpr std::size_t kMostEvents = std::size_t{1} << 20U;
   static constexpr std::size_t kMostTextBytes = std::size_t{32} << 20U;
   static constexpr std::size_t kMostQuoted = 300;  // bytes of one line
 
-  explicit Keeper(Collection& found) : found_(found) {}
+  explicit EventBuffer(Collection& found) : found_(found) {}
 
   // Completes the event from its line. Returns whether it has become the last of Collection::events.
   bool keep(Event event, const Record& record, const Reading& reading);

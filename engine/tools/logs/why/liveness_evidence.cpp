@@ -1,4 +1,4 @@
-#include "logs/why/hearsay.h"
+#include "logs/why/liveness_evidence.h"
 
 #include <map>
 
@@ -15,7 +15,8 @@ bool is_only_witness(const History& history, const Outage& outage) {
          history.witnesses(outage.from_us, outage.until_us) == outage.members;
 }
 
-Hearsay::Hearsay(const History& history) : of_(history.members().size()), to_(history.members().size()) {
+LivenessEvidence::LivenessEvidence(const History& history)
+    : of_(history.members().size()), to_(history.members().size()) {
   std::map<std::pair<std::uint32_t, MemberId>, std::size_t> open;  // from a process to a member
   for (const Event& event : history.events()) {
     if (has_peer(event) && is_heard(event)) of_[event.peer].push_back(&event);
@@ -29,17 +30,17 @@ Hearsay::Hearsay(const History& history) : of_(history.members().size()), to_(hi
   }
 }
 
-std::span<const Event* const> Hearsay::before(MemberId member, TimeUs until_us) const {
+std::span<const Event* const> LivenessEvidence::before(MemberId member, TimeUs until_us) const {
   const auto end = after_all(of_[member], [&](const Event* heard) { return heard->time_us < until_us; });
   return {of_[member].data(), std::to_address(end)};
 }
 
-TimeUs Hearsay::last_us(MemberId member, TimeUs from_us, TimeUs until_us) const {
+TimeUs LivenessEvidence::last_us(MemberId member, TimeUs from_us, TimeUs until_us) const {
   const auto heard = before(member, until_us);
   return heard.empty() ? from_us : std::max(from_us, heard.back()->time_us);
 }
 
-TimeUs Hearsay::last_across(const MemberList& some, TimeUs until_us) const {
+TimeUs LivenessEvidence::last_across(const MemberList& some, TimeUs until_us) const {
   const auto is_across = [&](const Event* heard) {
     return is_in(some, heard->self) != is_in(some, heard->peer);
   };
@@ -51,12 +52,14 @@ TimeUs Hearsay::last_across(const MemberList& some, TimeUs until_us) const {
   return last_us;
 }
 
-bool Hearsay::by_others(MemberId member, const MemberList& but, TimeUs from_us, TimeUs until_us) const {
+bool LivenessEvidence::by_others(MemberId member, const MemberList& but, TimeUs from_us,
+                                 TimeUs until_us) const {
   const auto heard = before(member, until_us).subspan(before(member, std::min(from_us, until_us)).size());
   return any_of(heard, [&](const Event* one) { return !is_in(but, one->self); });
 }
 
-bool Hearsay::is_kept(MemberId member, const MemberList& but, TimeUs from_us, TimeUs until_us) const {
+bool LivenessEvidence::is_kept(MemberId member, const MemberList& but, TimeUs from_us,
+                               TimeUs until_us) const {
   return any_of(to_[member], [&](const Connection& connection) {
     return connection.from_us < from_us && connection.until_us > until_us && !is_in(but, connection.by);
   });

@@ -1,6 +1,6 @@
 #pragma once
-// Diary: the history of a member in DIR/logs/S1.log, one JSON object per line. `raftarium logs DIR/logs` combines the
-// diaries and tells who led, what failed, and why. assets/docs/operators/log_format.md describes the format.
+// EventLog: the history of a member in DIR/logs/S1.log, one JSON object per line. `raftarium logs DIR/logs` combines
+// the event logs and tells who led, what failed, and why. assets/docs/operators/log_format.md describes the format.
 //
 // This is not the replicated log. Nothing depends on it, so lines that cannot be written are just missing.
 
@@ -14,15 +14,15 @@
 
 namespace cluster {
 
-class Diary {
+class EventLog {
  public:
-  Diary(const Plan& plan, std::uint64_t id);
+  EventLog(const Plan& plan, std::uint64_t id);
 
   // `found`: the term on its disk; 0: the disk was empty.
   void started(const raft::Config& config, std::chrono::milliseconds tick, raft::Term found);
   void stopping() { begin("stopping").end(); }
   void failed(const std::string& why) { begin("failed").text("error", why).end(); }
-  // Written by the keeper, because a killed process cannot log its own end.
+  // Written by the supervisor, because a killed process cannot log its own end.
   void killed(int signal);
   // Logs an event of `node`.
   void note(const raft::Event& event, const raft::RawNode& node);
@@ -35,10 +35,10 @@ class Diary {
 
  private:
   // A line is built field by field: begin(), then fields, then end().
-  Diary& begin(const char* event);
-  Diary& number(const char* name, std::uint64_t value);  // 0 is left out
-  Diary& text(const char* name, const std::string& value);
-  Diary& members(const char* name, const std::vector<raft::NodeId>& members);
+  EventLog& begin(const char* event);
+  EventLog& number(const char* name, std::uint64_t value);  // 0 is left out
+  EventLog& text(const char* name, const std::string& value);
+  EventLog& members(const char* name, const std::vector<raft::NodeId>& members);
   void end();
   void lasted(const char* event, std::chrono::microseconds duration);
 

@@ -1,4 +1,4 @@
-#include "cluster/diary.h"
+#include "cluster/event_log.h"
 
 #include <array>
 #include <chrono>
@@ -84,30 +84,30 @@ const char* reason_for(raft::Refusal refusal) {
 
 }  // namespace
 
-Diary::Diary(const Plan& plan, std::uint64_t id) : id_(id) {
+EventLog::EventLog(const Plan& plan, std::uint64_t id) : id_(id) {
   const std::filesystem::path folder = plan.directory + "/logs";
   std::error_code ignored;
   std::filesystem::create_directory(folder, ignored);
   out_.open(folder / ("S" + std::to_string(id) + ".log"), std::ios::app);
 }
 
-Diary& Diary::begin(const char* event) {
+EventLog& EventLog::begin(const char* event) {
   line_ = "{\"time\":\"" + time_now() + "\",\"member\":\"S" + std::to_string(id_.value()) +
           "\",\"event\":\"" + event + '"';
   return *this;
 }
 
-Diary& Diary::number(const char* name, std::uint64_t value) {
+EventLog& EventLog::number(const char* name, std::uint64_t value) {
   if (value != 0) line_ += std::string(",\"") + name + "\":" + std::to_string(value);
   return *this;
 }
 
-Diary& Diary::text(const char* name, const std::string& value) {
+EventLog& EventLog::text(const char* name, const std::string& value) {
   if (!value.empty()) line_ += std::string(",\"") + name + "\":" + quoted(value);
   return *this;
 }
 
-Diary& Diary::members(const char* name, const std::vector<raft::NodeId>& members) {
+EventLog& EventLog::members(const char* name, const std::vector<raft::NodeId>& members) {
   if (members.empty()) return *this;
   line_ += std::string(",\"") + name + "\":[";
   for (const raft::NodeId member : members) {
@@ -118,9 +118,9 @@ Diary& Diary::members(const char* name, const std::vector<raft::NodeId>& members
   return *this;
 }
 
-void Diary::end() { out_ << line_ << '}' << std::endl; }
+void EventLog::end() { out_ << line_ << '}' << std::endl; }
 
-void Diary::started(const raft::Config& config, std::chrono::milliseconds tick, raft::Term found) {
+void EventLog::started(const raft::Config& config, std::chrono::milliseconds tick, raft::Term found) {
   begin("started")
       .number("term", found.value())
       .text("heartbeat", std::to_string((config.heartbeat_ticks * tick).count()) + "ms");
@@ -129,12 +129,12 @@ void Diary::started(const raft::Config& config, std::chrono::milliseconds tick, 
   end();
 }
 
-void Diary::killed(int signal) {
+void EventLog::killed(int signal) {
   begin("failed").text("reason", "panic");
   text("text", "its process was killed by signal " + std::to_string(signal)).end();
 }
 
-void Diary::note(const raft::Event& event, const raft::RawNode& node) {
+void EventLog::note(const raft::Event& event, const raft::RawNode& node) {
   const char* word = word_for(event);
   if (word == nullptr) return;
   begin(word).number("term", event.term.value()).number("other_term", event.seen_term.value());
@@ -153,19 +153,19 @@ void Diary::note(const raft::Event& event, const raft::RawNode& node) {
   end();
 }
 
-void Diary::peer_up(raft::NodeId peer) {
+void EventLog::peer_up(raft::NodeId peer) {
   failures_[peer] = 0;
   begin("peer_up").text("peer", "S" + std::to_string(peer.value())).end();
 }
 
-void Diary::peer_down(raft::NodeId peer, const std::string& why) {
+void EventLog::peer_down(raft::NodeId peer, const std::string& why) {
   // When a cluster starts, the first members cannot reach the others yet.
   const auto at = failures_.try_emplace(peer, -kPatience).first;
   if (++at->second != 1) return;
   begin("peer_down").text("peer", "S" + std::to_string(peer.value())).text("error", why).end();
 }
 
-void Diary::lasted(const char* event, std::chrono::microseconds duration) {
+void EventLog::lasted(const char* event, std::chrono::microseconds duration) {
   begin(event).number("duration_us", static_cast<std::uint64_t>(duration.count())).end();
 }
 

@@ -1,4 +1,4 @@
-#include "logs/why/memories.h"
+#include "logs/why/disk_epochs.h"
 
 #include <set>
 
@@ -57,7 +57,7 @@ MemberList find_clusters(const History& history) {
 
 }  // namespace
 
-Memories::Memories(const History& history)
+DiskEpochs::DiskEpochs(const History& history)
     : history_(history),
       clusters_(find_clusters(history)),
       terms_found_(history.processes().size(), 0),
@@ -84,13 +84,13 @@ Memories::Memories(const History& history)
   }
 }
 
-bool Memories::is_sure(const Event& event) const {
+bool DiskEpochs::is_sure(const Event& event) const {
   const bool is_core =
       is_one_of(event.dialect, Dialect::Etcd, Dialect::Tikv) && shows_start(history_.process(event));
   return !event.guessed && !is_in(doubtful_, event.self) && (is_core || is_generic(event.dialect));
 }
 
-bool Memories::any_between(const std::vector<TimeUs>& times, const Event& a, const Event& b) {
+bool DiskEpochs::any_between(const std::vector<TimeUs>& times, const Event& a, const Event& b) {
   const auto after = std::upper_bound(times.begin(), times.end(), std::min(a.time_us, b.time_us));
   return after != times.end() && *after <= std::max(a.time_us, b.time_us);
 }

@@ -1,4 +1,4 @@
-#include "logs/merge/keeper.h"
+#include "logs/merge/event_buffer.h"
 
 #include <algorithm>
 
@@ -62,7 +62,7 @@ std::string text_of(const Record& record, const Saying& saying) {
 
 }  // namespace
 
-bool Keeper::keep(Event event, const Record& record, const Reading& reading) {
+bool EventBuffer::keep(Event event, const Record& record, const Reading& reading) {
   ++found_.events_read;
   const Saying& saying = reading.saying;
   static_cast<Happening&>(event) = static_cast<const Happening&>(saying);
@@ -93,7 +93,7 @@ bool Keeper::keep(Event event, const Record& record, const Reading& reading) {
   return true;
 }
 
-bool Keeper::count_in(Event& before, const Event& event) const {
+bool EventBuffer::count_in(Event& before, const Event& event) const {
   const TimeUs most_us = found_.events.size() > kMostEvents / 2 ? 60 * kMostSpanUs : kMostSpanUs;
   if (event.time_us < before.until_us || event.time_us - before.until_us > kMostApartUs ||
       event.time_us - before.time_us > most_us)
@@ -105,7 +105,7 @@ bool Keeper::count_in(Event& before, const Event& event) const {
   return true;
 }
 
-std::uint32_t Keeper::keep_configuration(const Reading& reading) {
+std::uint32_t EventBuffer::keep_configuration(const Reading& reading) {
   if (reading.voters.empty() && reading.learners.empty()) return 0;
   const auto ids = [&](const std::vector<std::string_view>& names) {
     std::vector<Names::Id> all =

@@ -1,4 +1,4 @@
-#include "logs/tell/scene.h"
+#include "logs/tell/fault_schedule.h"
 
 #include <algorithm>
 #include <array>
@@ -84,15 +84,15 @@ class Clock {
   std::vector<std::pair<TimeUs, TimeUs>> knots_;
 };
 
-class SceneMaker {
+class ScheduleBuilder {
  public:
-  explicit SceneMaker(const Account& account)
+  explicit ScheduleBuilder(const Account& account)
       : account_(account),
         history_(account.history),
         timeout_us_(std::clamp<TimeUs>(account.history.timeout_us(), 10'000, 50 * kSecondUs)),
         clock_(account, std::max(4 * kSecondUs, 4 * timeout_us_)) {}
 
-  base::Result<Scene> make() {
+  base::Result<FaultSchedule> make() {
     const std::vector<const Reign*> reigns = reigns_that_count(account_);
     if (reigns.empty()) return refuse("they show no leader");
     if (history_.members().size() > sim::kMaxMembers) {
@@ -114,13 +114,13 @@ class SceneMaker {
       const Reign& reign = *reigns[i];
       const bool handed =
           i > first && reigns[i - 1]->ending == Ending::HandedOver && reigns[i - 1]->other == reign.member;
-      scene_.leads.push_back({reign.member, clock_(reign.from_us), clock_(reign.until_us), handed});
+      schedule_.leads.push_back({reign.member, clock_(reign.from_us), clock_(reign.until_us), handed});
       const TimeUs next_us = i + 1 < reigns.size() ? reigns[i + 1]->from_us : reign.until_us;
       add_cause(reign, std::min(reign.until_us, next_us));
-      scene_.open_end = i + 1 == reigns.size() && reign.ending != Ending::GoesOn;
+      schedule_.open_end = i + 1 == reigns.size() && reign.ending != Ending::GoesOn;
     }
     finish();
-    return std::move(scene_);
+    return std::move(schedule_);
   }
 
  private:
@@ -139,7 +139,7 @@ class SceneMaker {
   }
 
   void set_cluster() {
-    sim::WorldConfig& cluster = scene_.scenario.cluster;
+    sim::WorldConfig& cluster = schedule_.scenario.cluster;
     cluster.ordered_links = true;
     cluster.members = history_.members().size();
     // A fragment that names two members most likely misses the third, without which no election could be won.
@@ -188,7 +188,7 @@ class SceneMaker {
     if (change.time_us < begin_us_ || at_us > kMostPlayedUs) return;
     using Its = sim::Change::Kind;
     static constexpr Its kKinds[] = {Its::Add, Its::AddLearner, Its::Promote, Its::AddLearner, Its::Remove};
-    add_action(scene_.scenario, at_us, Act::Reconfigure).changes = {
+    add_action(schedule_.scenario, at_us, Act::Reconfigure).changes = {
         {kKinds[static_cast<std::size_t>(change.kind)], node_of(change.member)}};
     if (change.kind == Change::Kind::Removed)
       faults_.push_back({Harm::Removal, {change.member}, at_us, at_us, false});
@@ -233,7 +233,7 @@ class SceneMaker {
 
   // Logs show only part of a fault, and timeouts are random. So the fault is extended until it outlasts any timeout.
   void stage(const Staging& staging, const Finding& finding, TimeUs fell_us) {
-    Lead& lead = scene_.leads.back();
+    Lead& lead = schedule_.leads.back();
     const auto is_it = [&](const Fault& fault) {
       return fault.kind == staging.kind && fault.from_us <= lead.until_us + timeout_us_ &&
              (!fault.ends ||
@@ -246,7 +246,7 @@ class SceneMaker {
                                      std::min(finding.measured_us, sim::kMaxSyncUs)});
       fault->members.resize(staging.kind == Harm::Link ? 2 : 1);
     }
-    const TimeUs long_us = 2 * (timeout_us_ + scene_.scenario.cluster.tick_us);
+    const TimeUs long_us = 2 * (timeout_us_ + schedule_.scenario.cluster.tick_us);
     const TimeUs latest_us = staging.hits_leader ? fell_us - timeout_us_ : fault->until_us - long_us;
     if (staging.kind != Harm::Crash) {
       fault->from_us = std::min(fault->from_us, std::max(latest_us, lead.from_us + 2 * kMomentUs));
@@ -260,7 +260,7 @@ class SceneMaker {
   void play(const Fault& fault) {
     const bool ends = fault.ends && fault.until_us <= kMostPlayedUs;
     const auto act = [&](TimeUs at_us, Act kind) -> sim::Command& {
-      return add_action(scene_.scenario, at_us, kind, fault.members[0]);
+      return add_action(schedule_.scenario, at_us, kind, fault.members[0]);
     };
     if (fault.kind == Harm::Cut || fault.kind == Harm::Link) cut(fault, ends);
     if (fault.kind == Harm::Crash) act(fault.from_us, Act::Crash).unsynced = member::Unsynced::Kept;
@@ -271,12 +271,12 @@ class SceneMaker {
     if (fault.kind != Harm::SlowDisk) return;
     act(fault.from_us, Act::SetDisk).disk.sync_min_us = fault.sync_us;
     act(std::min(fault.until_us, fault.from_us + 2 * timeout_us_), Act::SetDisk);
-    scene_.scenario.cluster.blocking_storage = true;
+    schedule_.scenario.cluster.blocking_storage = true;
   }
 
   // Uses one partition if no other links are cut at the same time, and otherwise cuts each link.
   void cut(const Fault& fault, bool ends) {
-    lab::Scenario& scenario = scene_.scenario;
+    lab::Scenario& scenario = schedule_.scenario;
     const bool is_link = fault.kind == Harm::Link;
     const bool alone = !any_of(faults_, [&](const Fault& other) {
       return &other != &fault && (other.kind == Harm::Cut || other.kind == Harm::Link) &&
@@ -321,12 +321,12 @@ class SceneMaker {
   }
 
   void finish() {
-    lab::Scenario& scenario = scene_.scenario;
+    lab::Scenario& scenario = schedule_.scenario;
     std::erase_if(faults_, [](const Fault& fault) { return fault.from_us > kMostPlayedUs; });
     sort_by(faults_, &Fault::from_us);
     for (const Fault& fault : faults_) play(fault);
     TimeUs last_us =
-        std::max(std::min(clock_(history_.end_us()), kMostPlayedUs), scene_.leads.back().from_us);
+        std::max(std::min(clock_(history_.end_us()), kMostPlayedUs), schedule_.leads.back().from_us);
     for (const lab::Action& action : scenario.actions) last_us = std::max(last_us, action.at_us);
     scenario.duration_us = (last_us + 4 * timeout_us_ + kSecondUs) / 1000 * 1000;
     if (scenario.cluster.blocking_storage) {  // a leader without writes never waits for its disk
@@ -336,7 +336,7 @@ class SceneMaker {
       writes.load.keys = 3;
       writes.load.count = static_cast<std::uint32_t>(last_us / kLoadEveryUs + 1);
     }
-    scene_.faults = faults_in_words(true);
+    schedule_.faults = faults_in_words(true);
     scenario.name = "incident";
     scenario.title = "An incident, played again";
     scenario.description =
@@ -351,12 +351,14 @@ class SceneMaker {
   Clock clock_;
   TimeUs begin_us_ = 0;
   std::vector<Fault> faults_;
-  Scene scene_;
+  FaultSchedule schedule_;
 };
 
 }  // namespace
 
-base::Result<Scene> make_scene(const Account& account) { return SceneMaker(account).make(); }
+base::Result<FaultSchedule> make_fault_schedule(const Account& account) {
+  return ScheduleBuilder(account).make();
+}
 
 sim::Command& add_action(lab::Scenario& scenario, TimeUs at_us, Act kind, MemberId member) {
   lab::Action& action = scenario.actions.emplace_back();
