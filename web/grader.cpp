@@ -15,15 +15,16 @@ namespace {
 
 namespace base = raftarium::base;
 namespace classroom = raftarium::classroom;
+namespace gradebook = raftarium::gradebook;
 using raftarium::json::Json;
 
 struct Given {
   std::string in;    // text from the script
   std::string out;   // text for the script
   std::string name;  // of the next file
-  classroom::Collector collector;
+  gradebook::Collector collector;
   std::vector<classroom::Exercise> exercises;
-  std::optional<classroom::HandedIn> roster;
+  std::optional<gradebook::HandedIn> roster;
   std::string set;
 };
 
@@ -33,13 +34,13 @@ Given& given() {
 }
 
 // Name, solved exercises and remarks of each student.
-Json overview(const classroom::GradeBook& book, const classroom::Roster* roster) {
+Json overview(const gradebook::GradeBook& book, const gradebook::Roster* roster) {
   constexpr std::size_t kSolvedFromEnd = 5;
-  const classroom::Table table = to_table(book, roster);
+  const gradebook::Table table = to_table(book, roster);
   Json rows = Json::array();
   for (std::size_t i = 0; i < table.rows.size(); ++i) {
     if (roster != nullptr && !roster->students[i].is_person()) continue;
-    const classroom::Row& row = table.rows[i];
+    const gradebook::Row& row = table.rows[i];
     rows.push_back(Json::array({roster == nullptr ? row.front() : roster->students[i].called(),
                                 base::text(row[row.size() - kSolvedFromEnd], " of ", book.exercises.size()),
                                 row.back()}));
@@ -47,19 +48,19 @@ Json overview(const classroom::GradeBook& book, const classroom::Roster* roster)
   return rows;
 }
 
-base::Status grade_into(Json& result, classroom::Marking marking) {
+base::Status grade_into(Json& result, gradebook::Marking marking) {
   Given& all = given();
-  const classroom::HandInFiles found = all.collector.take();
-  std::optional<classroom::Roster> listed;
+  const gradebook::HandInFiles found = all.collector.take();
+  std::optional<gradebook::Roster> listed;
   if (all.roster) {
-    auto read = classroom::read_roster(all.roster->file, all.roster->bytes, classroom::ids_in(found.files));
+    auto read = gradebook::read_roster(all.roster->file, all.roster->bytes, gradebook::ids_in(found.files));
     if (!read) return read.error();
     listed = std::move(*read);
     result["columns"] = mark_columns(*listed);
   }
-  std::optional<classroom::Assignment> set;
+  std::optional<gradebook::Assignment> set;
   if (!all.set.empty()) {
-    auto read = classroom::read_assignment("The set", all.set, all.exercises);
+    auto read = gradebook::read_assignment("The set", all.set, all.exercises);
     if (!read) return read.error();
     set = std::move(*read);
     all.exercises.insert(all.exercises.end(), set->brought.begin(), set->brought.end());
@@ -68,8 +69,8 @@ base::Status grade_into(Json& result, classroom::Marking marking) {
   result["unread"] = found.unread;
   if (found.files.empty())
     return base::Error{"Add the hand-ins: the archive of your school system, or the files."};
-  const classroom::Roster* roster = listed ? &*listed : nullptr;
-  const classroom::GradeBook book = classroom::grade(found, all.exercises, roster, set ? &*set : nullptr);
+  const gradebook::Roster* roster = listed ? &*listed : nullptr;
+  const gradebook::GradeBook book = gradebook::grade(found, all.exercises, roster, set ? &*set : nullptr);
   auto tables = to_tables(book, roster, marking);
   if (!tables) return tables.error();
   if (roster == nullptr)
@@ -83,7 +84,7 @@ base::Status grade_into(Json& result, classroom::Marking marking) {
   if (tables->details) result["details"] = to_csv(*tables->details);
   result["summary"] = class_told(book, all.exercises, nullptr);
   // Students who are not on the roster have no row.
-  for (const classroom::Grade& grade : book.grades) {
+  for (const gradebook::Grade& grade : book.grades) {
     const std::string why = grade.file + ", " + grade.student + ": " + grade.refused;
     if (roster != nullptr && !grade.row && (result["unread"].empty() || result["unread"].back() != why))
       result["unread"].push_back(why);
@@ -107,7 +108,7 @@ EMSCRIPTEN_KEEPALIVE void add_set() { given().set = given().in; }
 // Adds hand-ins, or a teacher's own exercise.
 EMSCRIPTEN_KEEPALIVE void add_file() {
   Given& all = given();
-  if (classroom::is_hidden_file(all.name.substr(all.name.rfind('/') + 1))) return;
+  if (gradebook::is_hidden_file(all.name.substr(all.name.rfind('/') + 1))) return;
   if (!classroom::is_exercise(all.in)) return all.collector.add(all.name, std::move(all.in));
   auto exercise = classroom::read_exercise(all.name, all.in);
   if (!exercise) return all.collector.complain(all.name, exercise.error().message);

@@ -15,13 +15,13 @@ constexpr std::size_t kStudents = 200;
 constexpr std::size_t kExercises = 10;
 
 // The first ten exercises that are solved by actions, handed in by every student.
-std::vector<classroom::HandedIn> a_class() {
+std::vector<gradebook::HandedIn> a_class() {
   std::vector<const classroom::Exercise*> chosen;
   for (const classroom::Exercise& exercise : classroom::exercises()) {
     if (exercise.par > 0 && chosen.size() < kExercises) chosen.push_back(&exercise);
   }
   CHECK(chosen.size() == kExercises, chosen.size());
-  std::vector<classroom::HandedIn> files;
+  std::vector<gradebook::HandedIn> files;
   for (std::size_t i = 0; i < kStudents; ++i) {
     classroom::HandIn hand_in{"student" + std::to_string(i) + "@example.org", {}};
     for (const classroom::Exercise* exercise : chosen) {
@@ -38,13 +38,13 @@ std::vector<classroom::HandedIn> a_class() {
 void measure_grading(Report& report) {
   const std::string metric = "grading 200 students with 10 exercises each";
   if (!report.wants(metric)) return;
-  const std::vector<classroom::HandedIn> files = a_class();
+  const std::vector<gradebook::HandedIn> files = a_class();
   const auto grade = [&] {
     const double began = cpu_seconds();
-    const classroom::GradeBook book = classroom::grade(files, {}, nullptr);
+    const gradebook::GradeBook book = gradebook::grade(files, {}, nullptr);
     const double took = cpu_seconds() - began;
     CHECK(book.unread.empty() && book.grades.size() == kStudents * kExercises, book.grades.size());
-    for (const classroom::Grade& one : book.grades)
+    for (const gradebook::Grade& one : book.grades)
       CHECK(one.solved, one.student, " ", one.exercise, " ", one.refused);
     return took;
   };

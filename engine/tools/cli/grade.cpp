@@ -42,29 +42,29 @@ base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& f
 }
 
 // `given`: a link, or a file that contains one.
-base::Result<classroom::Assignment> assignment_in(const std::string& given,
+base::Result<gradebook::Assignment> assignment_in(const std::string& given,
                                                   const std::vector<classroom::Exercise>& more) {
   std::error_code error;
   if (given.find('=') != std::string::npos && !fs::exists(given, error))
-    return classroom::read_assignment("--set", given, more);
+    return gradebook::read_assignment("--set", given, more);
   const auto text = json::read_given_file(given);
-  return text ? classroom::read_assignment(given, *text, more) : text.error();
+  return text ? gradebook::read_assignment(given, *text, more) : text.error();
 }
 
 // Returns nullopt if the request has no roster. Gradescope's submitters narrow the roster of the course.
-base::Result<std::optional<classroom::Roster>> roster_of(const GradeRequest& request,
+base::Result<std::optional<gradebook::Roster>> roster_of(const GradeRequest& request,
                                                          const HandInFiles& found) {
-  std::optional<classroom::Roster> roster;
+  std::optional<gradebook::Roster> roster;
   if (!request.roster.empty()) {
     const auto text = json::read_given_file(request.roster);
     auto read =
-        text ? classroom::read_roster(request.roster, *text, classroom::ids_in(found.files)) : text.error();
+        text ? gradebook::read_roster(request.roster, *text, gradebook::ids_in(found.files)) : text.error();
     if (!read) return read.error();
     roster = std::move(*read);
   }
   if (!request.metadata.empty()) {
     const auto text = json::read_given_file(request.metadata);
-    auto read = text ? classroom::read_submitters(request.metadata, *text, roster ? &*roster : nullptr)
+    auto read = text ? gradebook::read_submitters(request.metadata, *text, roster ? &*roster : nullptr)
                      : text.error();
     if (!read) return read.error();
     roster = std::move(*read);
@@ -109,8 +109,8 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
 }
 
 // Prints what happens in each recording, like the command `run`.
-void explain(const std::vector<classroom::HandedIn>& files, std::ostream& out) {
-  for (const classroom::HandedIn& file : files) {
+void explain(const std::vector<gradebook::HandedIn>& files, std::ostream& out) {
+  for (const gradebook::HandedIn& file : files) {
     const auto hand_in = classroom::read_hand_in(file.file, file.bytes);
     if (!hand_in) continue;
     for (const classroom::Submission& submission : hand_in->submissions) {
@@ -139,13 +139,13 @@ void explain(const std::vector<classroom::HandedIn>& files, std::ostream& out) {
 }
 
 // Writes the grades as `request.out` says. Notes about the table go to `err`.
-base::Status write_grades(const GradeRequest& request, const classroom::GradeBook& book,
-                          const classroom::Roster* roster, const classroom::Marking& marking,
+base::Status write_grades(const GradeRequest& request, const gradebook::GradeBook& book,
+                          const gradebook::Roster* roster, const gradebook::Marking& marking,
                           std::ostream& out, std::ostream& err) {
   if (request.out == "json") out << to_json(book);
   if (ends_with(request.out, ".json")) return write(request.out, to_json(book));
   if (request.out == "json" || (request.out.empty() && request.column.empty())) return {};
-  const auto tables = classroom::to_tables(book, roster, marking);
+  const auto tables = gradebook::to_tables(book, roster, marking);
   if (!tables) return base::Error{"grade: " + tables.error().message};
   for (const std::string& note : tables->notes) err << base::printable(note) << '\n';
   if (request.out.empty()) return {};
@@ -191,7 +191,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
   auto more = exercises_in(request.exercises);
   if (!more) return fail(more.error());
 
-  std::optional<classroom::Assignment> set;
+  std::optional<gradebook::Assignment> set;
   if (!request.set.empty()) {
     auto given = assignment_in(request.set, *more);
     if (!given) return fail(given.error());
@@ -202,20 +202,20 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
   const HandInFiles read = read_hand_in_files(*paths);
   const auto listed = roster_of(request, read);
   if (!listed) return fail(listed.error());
-  const classroom::Roster* roster = *listed ? &**listed : nullptr;
-  const classroom::GradeBook book = classroom::grade(read, *more, roster, set ? &*set : nullptr);
+  const gradebook::Roster* roster = *listed ? &**listed : nullptr;
+  const gradebook::GradeBook book = gradebook::grade(read, *more, roster, set ? &*set : nullptr);
   if (roster != nullptr && roster->table.was_windows_1252)
     err << request.roster << ": is not UTF-8, so it was read as Windows-1252\n";
 
   if (!request.results.empty()) {
-    if (const auto done = write(request.results, classroom::to_gradescope(book)); !done)
+    if (const auto done = write(request.results, gradebook::to_gradescope(book)); !done)
       return fail(done.error());
   }
   if (read.files.empty()) {  // keep an existing table, as for an empty folder
     for (const std::string& why : read.unread) err << why << '\n';
     return 2;
   }
-  const classroom::Marking marking{request.column, set ? set->title : "", request.points};
+  const gradebook::Marking marking{request.column, set ? set->title : "", request.points};
   if (const auto done = write_grades(request, book, roster, marking, out, err); !done)
     return fail(done.error());
   if (request.out != "json" && request.out != "csv") {
@@ -224,7 +224,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
   }
   for (const std::string& why : book.unread) err << why << '\n';
   const bool refused = std::any_of(book.grades.begin(), book.grades.end(),
-                                   [](const classroom::Grade& grade) { return !grade.refused.empty(); });
+                                   [](const gradebook::Grade& grade) { return !grade.refused.empty(); });
   return refused || !book.unread.empty() ? 1 : 0;
 }
 

@@ -83,17 +83,17 @@ ProgramGrade grade_program(const ProgramFiles& files, const std::vector<check::S
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
 
 std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades) {
-  classroom::Table table;
+  gradebook::Table table;
   table.header = {"hand-in"};
   for (const StageGrade& stage : grades.front().stages) table.header.push_back(stage.stage);
   table.header.insert(table.header.end(), {"points", "of", "problem"});
   for (const ProgramGrade& grade : grades) {
-    classroom::Row& row = table.rows.emplace_back(classroom::Row{grade.name});
+    gradebook::Row& row = table.rows.emplace_back(gradebook::Row{grade.name});
     for (const StageGrade& stage : grade.stages) row.push_back(base::text(stage.points));
     row.insert(row.end(), {base::text(grade.sum(&StageGrade::points)),
                            base::text(grade.sum(&StageGrade::most)), first_line_of(grade.problem)});
   }
-  return classroom::to_csv(table);
+  return gradebook::to_csv(table);
 }
 
 // Gradescope's results.json, with the name of the hand-in.

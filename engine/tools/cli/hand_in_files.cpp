@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMostFiles = 20'000;
 
-void collect(const std::string& path, classroom::Collector& collector) {
+void collect(const std::string& path, gradebook::Collector& collector) {
   const std::string name = json::given_name(path);
   // Only regular files can be read twice; a pipe cannot.
   std::error_code error;
@@ -42,7 +42,7 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
     }
     std::vector<std::string> found;
     for (fs::recursive_directory_iterator at(path, error), end; !error && at != end; at.increment(error)) {
-      if (classroom::is_hidden_file(at->path().filename().string())) {
+      if (gradebook::is_hidden_file(at->path().filename().string())) {
         if (at->is_directory()) at.disable_recursion_pending();
       } else if (at->is_regular_file()) {
         found.push_back(at->path().string());
@@ -58,7 +58,7 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
 }
 
 HandInFiles read_hand_in_files(const std::vector<std::string>& paths) {
-  classroom::Collector collector;
+  gradebook::Collector collector;
   for (const std::string& path : paths) collect(path, collector);
   return collector.take();
 }

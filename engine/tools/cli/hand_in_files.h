@@ -13,7 +13,7 @@ namespace raftarium::cli {
 // The files, and all files in the folders, sorted by name. Leaves out hidden system files.
 base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& paths);
 
-using classroom::HandInFiles;
+using gradebook::HandInFiles;
 // Reads all files. Archives are replaced by their contents, even if a student has submitted one.
 HandInFiles read_hand_in_files(const std::vector<std::string>& paths);
 

@@ -11,7 +11,7 @@
 #include "json/given_text.h"
 #include "json/json_reader.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -47,41 +47,41 @@ std::string query_in(const std::string& text) {
 }  // namespace
 
 base::Result<Assignment> read_assignment(const std::string& file, std::string_view text,
-                                         const std::vector<Exercise>& more) {
+                                         const std::vector<classroom::Exercise>& more) {
   const auto converted = from_windows_1252(text);
   const auto given = json::GivenText::whole(file, converted ? *converted : text, json::kMaxJsonBytes);
   if (!given) return given.error();
   const std::string query = query_in(given->text());
-  if (query.empty() || !is_task_set(query))
+  if (query.empty() || !classroom::is_task_set(query))
     return base::Error{file + ": expected the link of a set, such as \"?set=longest_log+split_vote\""};
   Assignment assignment;
   std::vector<std::string> lessons = lesson_names();
   std::vector<std::string> known;
   if (given->text().find("#t=") != std::string::npos) {
-    const auto tasks = tasks_in(given->text());
+    const auto tasks = classroom::tasks_in(given->text());
     if (!tasks) return base::Error{file + ": " + tasks.error().message};
-    for (const OwnTask& task : *tasks) {
+    for (const classroom::OwnTask& task : *tasks) {
       (task.is_lesson ? lessons : known).push_back(task.name);
       if (task.is_lesson) continue;
-      assignment.brought.push_back(read_exercise(task.name + ".json", task.text).value());
+      assignment.brought.push_back(classroom::read_exercise(task.name + ".json", task.text).value());
       assignment.brought.back().name = task.name;
     }
   }
-  for (const Exercise& exercise : more) known.push_back(own_name(exercise.name));
+  for (const classroom::Exercise& exercise : more) known.push_back(classroom::own_name(exercise.name));
   // A lesson gives way to a teacher's exercise of the same name.
   std::erase_if(lessons,
                 [&](const std::string& name) { return std::count(known.begin(), known.end(), name) > 0; });
   known.insert(known.end(), lessons.begin(), lessons.end());
-  for (const Exercise& exercise : exercises()) {
+  for (const classroom::Exercise& exercise : classroom::exercises()) {
     known.push_back(exercise.name);
     if (!exercise.formerly.empty()) known.push_back(exercise.formerly);
   }
-  const LinkedTasks linked = read_task_set(query, known);
+  const classroom::LinkedTasks linked = classroom::read_task_set(query, known);
   if (!linked.wrong.empty()) return base::Error{file + ": " + linked.wrong};
   assignment.title = linked.set.title;
   for (const std::string& name : linked.set.names) {
     const auto is_same = [&](const std::string& other) {
-      return present_name(other) == present_name(name);
+      return classroom::present_name(other) == classroom::present_name(name);
     };
     if (std::count(lessons.begin(), lessons.end(), name) == 0 &&
         std::none_of(assignment.names.begin(), assignment.names.end(), is_same))
@@ -92,4 +92,4 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   return assignment;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -7,15 +7,16 @@
 #include "classroom/own_tasks.h"
 #include "gradebook/grade.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
-const Exercise* exercise_named(const std::vector<Exercise>& more, const std::string& name) {
-  const auto own = std::find_if(more.begin(), more.end(), [&](const Exercise& one) {
-    return one.name == name || own_name(one.name) == name;
+const classroom::Exercise* exercise_named(const std::vector<classroom::Exercise>& more,
+                                          const std::string& name) {
+  const auto own = std::find_if(more.begin(), more.end(), [&](const classroom::Exercise& one) {
+    return one.name == name || classroom::own_name(one.name) == name;
   });
-  return own != more.end() ? &*own : find_exercise(name);
+  return own != more.end() ? &*own : classroom::find_exercise(name);
 }
 
 // Compares a / b with c / d without fractions.
@@ -28,10 +29,11 @@ bool is_harder(const ClassResult& a, const ClassResult& b) {
 
 }  // namespace
 
-std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<Exercise>& more) {
+std::vector<ClassResult> class_results(const GradeBook& book,
+                                       const std::vector<classroom::Exercise>& more) {
   std::map<std::string, ClassResult> by_name;
   for (const Grade& grade : book.grades) {
-    const Exercise* exercise = exercise_named(more, grade.exercise);
+    const classroom::Exercise* exercise = exercise_named(more, grade.exercise);
     if (!grade.refused.empty() || exercise == nullptr) continue;
     ClassResult& result = by_name[grade.exercise];
     result.title = exercise->title;
@@ -47,7 +49,8 @@ std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<
   return results;
 }
 
-std::vector<CommonMistake> common_mistakes(const GradeBook& book, const std::vector<Exercise>& more) {
+std::vector<CommonMistake> common_mistakes(const GradeBook& book,
+                                           const std::vector<classroom::Exercise>& more) {
   constexpr std::size_t kMost = 3;
   std::map<std::pair<std::string, std::string>, std::uint32_t> counts;  // by exercise and answer
   for (const Grade& grade : book.grades) {
@@ -55,7 +58,7 @@ std::vector<CommonMistake> common_mistakes(const GradeBook& book, const std::vec
   }
   std::vector<CommonMistake> all;
   for (const auto& [key, students] : counts) {
-    const Exercise* exercise = exercise_named(more, key.first);
+    const classroom::Exercise* exercise = exercise_named(more, key.first);
     if (exercise == nullptr) continue;
     all.push_back({exercise->title, key.second, students,
                    exercise->refuted_by.empty()
@@ -80,4 +83,4 @@ std::vector<std::string> without_work(const GradeBook& book, const Roster& roste
   return names;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -11,7 +11,7 @@
 #include "gradebook/documents.h"
 #include "json/json_reader.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -176,4 +176,4 @@ void Collector::add_archive(std::istream& in, const std::string& name, int layer
   if (!has_file) complain(name, name + ": this archive contains no hand-in");
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -13,7 +13,7 @@ namespace raftarium::archive {
 class ZipArchive;
 }
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 struct HandedIn {
   std::string file;  // its path, which includes the archives around it
@@ -53,4 +53,4 @@ class Collector {
 // True for files and folders that macOS and Windows add.
 bool is_hidden_file(const std::string& name);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -6,7 +6,7 @@
 #include "base/encoding.h"
 #include "json/given_text.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -161,4 +161,4 @@ std::string to_csv(const Table& table) {
   return text;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 using Row = std::vector<std::string>;
 
@@ -34,4 +34,4 @@ std::optional<std::string> from_windows_1252(std::string_view bytes);
 // formula.
 std::string to_csv(const Table& table);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

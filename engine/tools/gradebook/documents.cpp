@@ -13,7 +13,7 @@
 #include "json/json_reader.h"
 #include "lab/scenario/link.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -30,7 +30,7 @@ std::string replaced(std::string_view text, std::string_view what, std::string_v
 
 // The byte that two hexadecimal digits at `at` stand for. Returns an empty text if there are none.
 std::string byte_at(std::string_view text, std::size_t at) {
-  const std::string digits = normal_id(text.substr(std::min(at, text.size()), 2));
+  const std::string digits = classroom::normal_id(text.substr(std::min(at, text.size()), 2));
   const auto value = base::parse_hex(std::string(14, '0') + digits);
   return value ? std::string(1, static_cast<char>(*value)) : std::string();
 }
@@ -116,7 +116,7 @@ std::string hand_in_within(const std::string& text) {
   std::set<std::string> seen;
   std::string links;
   std::size_t tried = 0;
-  for (std::size_t at = plain.find("#h="); at != kNowhere && tried++ < 4 * kMostSubmissions;
+  for (std::size_t at = plain.find("#h="); at != kNowhere && tried++ < 4 * classroom::kMostSubmissions;
        at = plain.find("#h=", at + 1)) {
     const auto json = lab::unfold_first(std::string_view(plain).substr(at + 3));
     if (!json || !seen.insert(*json).second) continue;
@@ -128,7 +128,7 @@ std::string hand_in_within(const std::string& text) {
   const std::size_t close = text.rfind('}');
   if (text.find("hand_in") != kNowhere && open < close && close != kNowhere)
     return text.substr(open, close + 1 - open);
-  const std::size_t link = link_without_work(text);
+  const std::size_t link = classroom::link_without_work(text);
   return link == kNowhere ? std::string() : text.substr(link, text.find_first_of(" \n", link) - link);
 }
 
@@ -145,4 +145,4 @@ std::string unwrapped(std::string bytes) {
   return text.find("%23h") != kNowhere && !json::has_field(text, "hand_in") ? hand_in_within(text) : bytes;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

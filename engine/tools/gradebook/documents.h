@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 // The text of XML or HTML, followed by the addresses of its links.
 std::string text_of_markup(std::string_view markup);
@@ -17,4 +17,4 @@ std::string hand_in_within(const std::string& text);
 // as they are. Returns an empty text for a document without a hand-in.
 std::string unwrapped(std::string bytes);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -10,50 +10,53 @@
 #include "classroom/own_tasks.h"
 #include "gradebook/seating.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
 // Wrong first answers, in the words of the student's case before its servers were renamed.
-std::vector<std::string> first_mistakes(const Exercise& exercise, const Exercise& own,
-                                        const std::string& student, const Submission& submission) {
+std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, const classroom::Exercise& own,
+                                        const std::string& student,
+                                        const classroom::Submission& submission) {
   std::vector<std::string> mistakes;
-  const auto note = [&](std::vector<Answer> Exercise::*answers, const std::string& first) {
-    for (const Answer& answer : own.*answers) {
-      if (answer.says != first || is_right(own, answer)) continue;
-      const Exercise plain = case_of(exercise, case_for(exercise, student)).value();
+  const auto note = [&](std::vector<classroom::Answer> classroom::Exercise::*answers,
+                        const std::string& first) {
+    for (const classroom::Answer& answer : own.*answers) {
+      if (answer.says != first || classroom::is_right(own, answer)) continue;
+      const classroom::Exercise plain =
+          classroom::case_of(exercise, classroom::case_for(exercise, student)).value();
       mistakes.push_back((plain.*answers)[answer.place].says);
     }
   };
   // Earlier releases kept only the last answer.
   const bool is_first = submission.first_answer.empty() && submission.attempts == 1;
-  note(&Exercise::answers, is_first ? submission.work.answer : submission.first_answer);
-  note(&Exercise::reasons, submission.first_reason);
+  note(&classroom::Exercise::answers, is_first ? submission.work.answer : submission.first_answer);
+  note(&classroom::Exercise::reasons, submission.first_reason);
   return mistakes;
 }
 
 class Grader {
  public:
-  Grader(const std::vector<Exercise>& more, const Roster* roster, const Assignment* set)
+  Grader(const std::vector<classroom::Exercise>& more, const Roster* roster, const Assignment* set)
       : roster_(roster), set_(set) {
-    for (const Exercise& exercise : more) own_[own_name(exercise.name)] = &exercise;
+    for (const classroom::Exercise& exercise : more) own_[classroom::own_name(exercise.name)] = &exercise;
     if (set == nullptr) return;
-    for (const Exercise& exercise : set->brought) own_[exercise.name] = &exercise;
+    for (const classroom::Exercise& exercise : set->brought) own_[exercise.name] = &exercise;
   }
 
   // Notes a student whose work others could have copied.
-  void note(const std::string& student) { students_.insert(normal_id(student)); }
+  void note(const std::string& student) { students_.insert(classroom::normal_id(student)); }
 
   // Returns false if none of its exercises counts.
-  bool add(const std::string& file, const HandIn& hand_in, const Seat& seat) {
+  bool add(const std::string& file, const classroom::HandIn& hand_in, const Seat& seat) {
     bool counts_any = false;
-    for (const Submission& submission : hand_in.submissions) {
-      const Exercise* known = exercise_of(submission);
+    for (const classroom::Submission& submission : hand_in.submissions) {
+      const classroom::Exercise* known = exercise_of(submission);
       const std::string column = column_of(submission, known);
       if (column.empty()) continue;
       counts_any = true;
       Grade grade;
-      grade.student = normal_id(hand_in.student);
+      grade.student = classroom::normal_id(hand_in.student);
       grade.exercise = column;
       grade.attempts = submission.attempts;
       grade.seconds = submission.seconds;
@@ -72,8 +75,8 @@ class Grader {
     for (const auto& [key, result] : results_) {
       Grade& grade = all.emplace_back(result.best);
       // An exercise that was handed in under both of its names has one column.
-      if (columns_.count(present_name(grade.exercise)) > 0 && own_.count(grade.exercise) == 0)
-        grade.exercise = present_name(grade.exercise);
+      if (columns_.count(classroom::present_name(grade.exercise)) > 0 && own_.count(grade.exercise) == 0)
+        grade.exercise = classroom::present_name(grade.exercise);
       grade.attempts = grade.seconds = 0;
       for (const Count& count : result.counts) {
         grade.attempts += count.attempts;
@@ -105,7 +108,7 @@ class Grader {
     counts.erase(std::remove_if(counts.begin(), counts.end(), is_old), counts.end());
     counts.push_back(fresh);
   }
-  static std::uint64_t digest_of(const Work& work) {
+  static std::uint64_t digest_of(const classroom::Work& work) {
     base::Hasher hasher;
     hasher.add(work.answer + work.reason);
     hasher.add(work.recording ? lab::to_json(*work.recording, false) : std::string());
@@ -113,11 +116,12 @@ class Grader {
   }
 
   // Keeps the best grade of each student and exercise.
-  void keep(Grade grade, const Submission& submission) {
+  void keep(Grade grade, const classroom::Submission& submission) {
     columns_.insert(grade.exercise);
     const bool has_id = grade.row && !roster_->students[*grade.row].ids.empty();
-    const Key key{has_id ? roster_->students[*grade.row].ids.front() : grade.student, grade.row,
-                  own_.count(grade.exercise) > 0 ? grade.exercise : present_name(grade.exercise)};
+    const Key key{
+        has_id ? roster_->students[*grade.row].ids.front() : grade.student, grade.row,
+        own_.count(grade.exercise) > 0 ? grade.exercise : classroom::present_name(grade.exercise)};
     Result& result = results_.try_emplace(key, Result{grade, {}}).first->second;
     if (grade.refused.empty() || result.counts.empty())
       count(result.counts, {submission.attempts, submission.seconds, digest_of(submission.work)});
@@ -127,33 +131,35 @@ class Grader {
   }
 
   // The name under which a submission counts. Returns an empty text if it is not in the set.
-  std::string column_of(const Submission& submission, const Exercise* known) const {
+  std::string column_of(const classroom::Submission& submission, const classroom::Exercise* known) const {
     std::string name = known == nullptr ? submission.exercise : known->name;
     if (set_ == nullptr) return name;
     const bool is_own =
-        known != nullptr && known != find_exercise(submission.exercise, submission.revision);
+        known != nullptr && known != classroom::find_exercise(submission.exercise, submission.revision);
     for (const std::string& wanted : set_->names) {
       const auto own = own_.find(wanted);
-      const bool is_it = own == own_.end() ? !is_own && present_name(wanted) == present_name(name)
-                                           : (is_own ? own->second->revision == known->revision
-                                                     : known == nullptr && name == wanted);
+      const bool is_it =
+          own == own_.end()
+              ? !is_own && classroom::present_name(wanted) == classroom::present_name(name)
+              : (is_own ? own->second->revision == known->revision : known == nullptr && name == wanted);
       if (is_it) return wanted;
     }
     return {};
   }
 
-  void replay(const Submission& submission, const Exercise* known, Grade& grade) const {
+  void replay(const classroom::Submission& submission, const classroom::Exercise* known,
+              Grade& grade) const {
     if (known == nullptr) {
       const bool is_named =
-          own_.count(submission.exercise) > 0 || find_exercise(submission.exercise) != nullptr;
+          own_.count(submission.exercise) > 0 || classroom::find_exercise(submission.exercise) != nullptr;
       grade.refused = is_named ? "it was made with another version of the exercise"
                                : "there is no exercise of this name";
       return;
     }
-    Exercise done = *known;
+    classroom::Exercise done = *known;
     done.name = submission.exercise;  // the variant depends on this name
-    const Exercise own = exercise_for(done, grade.student);
-    const Judgement judgement = judge(own, submission.work);
+    const classroom::Exercise own = classroom::exercise_for(done, grade.student);
+    const classroom::Judgement judgement = classroom::judge(own, submission.work);
     grade.par = own.par;
     grade.solved = judgement.solved;
     grade.says = judgement.says;
@@ -171,19 +177,22 @@ class Grader {
   // The exercise as it was when the student did it. A class may have started a built-in exercise in an earlier
   // version. A teacher's own exercise has one revision, which identifies it even if the file was renamed. Returns
   // null if there is none.
-  const Exercise* exercise_of(const Submission& submission) const {
+  const classroom::Exercise* exercise_of(const classroom::Submission& submission) const {
     const auto is_it = [&](const auto& one) { return one.second->revision == submission.revision; };
     const auto named = own_.find(submission.exercise);
     if (named != own_.end() && is_it(*named)) return named->second;
-    if (const Exercise* ours = find_exercise(submission.exercise, submission.revision)) return ours;
+    if (const classroom::Exercise* ours =
+            classroom::find_exercise(submission.exercise, submission.revision))
+      return ours;
     const auto found = std::find_if(own_.begin(), own_.end(), is_it);
     return found == own_.end() ? nullptr : found->second;
   }
 
   // The other student whose variant has this seed.
-  std::string author(const Exercise& exercise, std::uint64_t seed, const std::string& not_this) const {
+  std::string author(const classroom::Exercise& exercise, std::uint64_t seed,
+                     const std::string& not_this) const {
     for (const std::string& student : students_) {
-      if (student != not_this && seed_for(exercise, student) == seed) return student;
+      if (student != not_this && classroom::seed_for(exercise, student) == seed) return student;
     }
     return {};
   }
@@ -196,7 +205,7 @@ class Grader {
 
   const Roster* roster_;
   const Assignment* set_;
-  std::map<std::string, const Exercise*, std::less<>> own_;  // by name
+  std::map<std::string, const classroom::Exercise*, std::less<>> own_;  // by name
   std::set<std::string> students_;
   std::set<std::string> columns_;
   std::map<Key, Result> results_;
@@ -204,8 +213,8 @@ class Grader {
 
 }  // namespace
 
-GradeBook grade(const HandInFiles& found, const std::vector<Exercise>& more, const Roster* roster,
-                const Assignment* set) {
+GradeBook grade(const HandInFiles& found, const std::vector<classroom::Exercise>& more,
+                const Roster* roster, const Assignment* set) {
   GradeBook book;
   Grader grader(more, roster, set);
   Seating seating(roster, book.remarks);
@@ -216,9 +225,9 @@ GradeBook grade(const HandInFiles& found, const std::vector<Exercise>& more, con
     book.unread.push_back(why);
     if (!seating.place_unread(file, why)) book.unread_files.push_back(file.file);
   };
-  std::vector<std::pair<const HandedIn*, HandIn>> read;
+  std::vector<std::pair<const HandedIn*, classroom::HandIn>> read;
   for (const HandedIn& file : found.files) {
-    auto hand_in = read_hand_in(file.file, file.bytes);
+    auto hand_in = classroom::read_hand_in(file.file, file.bytes);
     if (!hand_in) {
       complain(file, hand_in.error().message);
       continue;
@@ -242,7 +251,7 @@ GradeBook grade(const HandInFiles& found, const std::vector<Exercise>& more, con
   return book;
 }
 
-GradeBook grade(const std::vector<HandedIn>& files, const std::vector<Exercise>& more,
+GradeBook grade(const std::vector<HandedIn>& files, const std::vector<classroom::Exercise>& more,
                 const Roster* roster) {
   return grade(HandInFiles{files}, more, roster, nullptr);
 }
@@ -250,9 +259,10 @@ GradeBook grade(const std::vector<HandedIn>& files, const std::vector<Exercise>&
 std::vector<std::string> ids_in(const std::vector<HandedIn>& files) {
   std::vector<std::string> ids;
   for (const HandedIn& file : files) {
-    if (const auto hand_in = read_hand_in(file.file, file.bytes)) ids.push_back(hand_in->student);
+    if (const auto hand_in = classroom::read_hand_in(file.file, file.bytes))
+      ids.push_back(hand_in->student);
   }
   return ids;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -15,17 +15,17 @@
 #include "gradebook/collector.h"
 #include "gradebook/roster.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 // The exercises that count, from a teacher's set.
 struct Assignment {
   std::string title;
   std::vector<std::string> names;  // of its exercises, as the link spells them; lessons do not count
-  std::vector<Exercise> brought;   // the teacher's own exercises, which the link contains
+  std::vector<classroom::Exercise> brought;  // the teacher's own exercises, which the link contains
 };
 // `text` contains the link to a set or to one exercise. `more`: as for grade(). Refuses unknown names.
 base::Result<Assignment> read_assignment(const std::string& file, std::string_view text,
-                                         const std::vector<Exercise>& more);
+                                         const std::vector<classroom::Exercise>& more);
 
 // The result of one student in one exercise: the best of all submissions.
 struct Grade {
@@ -59,9 +59,9 @@ struct GradeBook {
 
 // `more`: exercises besides the built-in ones; they win if the names are equal. With a roster, hand-ins of students
 // who are not on it are refused. With a set, other exercises are left out.
-GradeBook grade(const HandInFiles& found, const std::vector<Exercise>& more, const Roster* roster,
-                const Assignment* set);
-GradeBook grade(const std::vector<HandedIn>& files, const std::vector<Exercise>& more,
+GradeBook grade(const HandInFiles& found, const std::vector<classroom::Exercise>& more,
+                const Roster* roster, const Assignment* set);
+GradeBook grade(const std::vector<HandedIn>& files, const std::vector<classroom::Exercise>& more,
                 const Roster* roster);
 // The ids in the readable files, for read_roster().
 std::vector<std::string> ids_in(const std::vector<HandedIn>& files);
@@ -76,7 +76,7 @@ struct ClassResult {
 };
 // Hardest exercise first: by the share of students who solved it, then by the number of attempts. `more`: as for
 // grade().
-std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<Exercise>& more);
+std::vector<ClassResult> class_results(const GradeBook& book, const std::vector<classroom::Exercise>& more);
 
 struct CommonMistake {
   std::string title;  // of the exercise
@@ -85,7 +85,8 @@ struct CommonMistake {
   std::string refuted_by;      // the end of a link: "?scenario=figure_7", or the exercise itself
 };
 // The three wrong first answers that most students chose, the most common first.
-std::vector<CommonMistake> common_mistakes(const GradeBook& book, const std::vector<Exercise>& more);
+std::vector<CommonMistake> common_mistakes(const GradeBook& book,
+                                           const std::vector<classroom::Exercise>& more);
 
 // Names of the students on the roster who have neither grades nor remarks.
 std::vector<std::string> without_work(const GradeBook& book, const Roster& roster);
@@ -94,11 +95,12 @@ std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t 
 
 // For people: each student's results, and a summary for the next lecture.
 std::string students_told(const GradeBook& book);
-std::string class_told(const GradeBook& book, const std::vector<Exercise>& more, const Roster* roster);
+std::string class_told(const GradeBook& book, const std::vector<classroom::Exercise>& more,
+                       const Roster* roster);
 
 // For programs. grade_table.h has the tables for school systems.
 std::string to_json(const GradeBook& book);
 // The results.json that Gradescope expects from an autograder.
 std::string to_gradescope(const GradeBook& book);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -9,7 +9,7 @@
 #include "gradebook/grade.h"
 #include "json/field_reader.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -79,7 +79,8 @@ std::string students_told(const GradeBook& book) {
   return out.take();
 }
 
-std::string class_told(const GradeBook& book, const std::vector<Exercise>& more, const Roster* roster) {
+std::string class_told(const GradeBook& book, const std::vector<classroom::Exercise>& more,
+                       const Roster* roster) {
   base::TextBuilder out;
   const std::vector<ClassResult> results = class_results(book, more);
   if (std::any_of(results.begin(), results.end(),
@@ -174,4 +175,4 @@ std::string to_gradescope(const GradeBook& book) {
   return json::dumped(root, 1) + "\n";
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

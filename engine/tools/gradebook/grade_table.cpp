@@ -7,7 +7,7 @@
 #include "gradebook/ids.h"
 #include "json/field_reader.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -336,4 +336,4 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   return tables;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

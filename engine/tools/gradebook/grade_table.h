@@ -8,7 +8,7 @@
 
 #include "gradebook/grade.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 struct Marking {
   std::string column;   // the roster's column for the marks, by its title; empty: see `title`
@@ -33,4 +33,4 @@ std::vector<std::string> mark_columns(const Roster& roster);
 // columns come first.
 Table to_table(const GradeBook& book, const Roster* roster);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

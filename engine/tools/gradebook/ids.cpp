@@ -9,7 +9,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -144,4 +144,4 @@ bool differs_by_typo(std::string_view a, std::string_view b) {
   return a.substr(1) == b.substr(1) || (a[0] == b[1] && a[1] == b[0] && a.substr(2) == b.substr(2));
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 // The id without capitals, accents, blanks, leading zeros, and the signs that programs put around it:
 // "#0012345" and "12345.0" are "12345", "<mailto:José@Example.org>" is "jose@example.org".
@@ -23,4 +23,4 @@ bool spells_name(std::string_view text, std::string_view name);
 // True if one typing error turns one id into the other: a character that is wrong, missing, or swapped with the next.
 bool differs_by_typo(std::string_view a, std::string_view b);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

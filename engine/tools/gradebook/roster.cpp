@@ -9,7 +9,7 @@
 #include "gradebook/ids.h"
 #include "json/field_reader.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -75,13 +75,13 @@ std::string joined(const std::string& a, const std::string& b) {
 
 // Brightspace puts "#" before each id, which students never see.
 std::string id_in(const std::string& cell) {
-  const std::string id = normal_id(cell);
+  const std::string id = classroom::normal_id(cell);
   return id.starts_with('#') ? id.substr(1) : id;
 }
 
 std::size_t filled_cells(const Row& row) {
   return static_cast<std::size_t>(std::count_if(
-      row.begin(), row.end(), [](const std::string& cell) { return !normal_id(cell).empty(); }));
+      row.begin(), row.end(), [](const std::string& cell) { return !classroom::normal_id(cell).empty(); }));
 }
 
 // Removes titles and notes above the header. A list without a header gets an empty one.
@@ -198,10 +198,11 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
     }
     if (std::count(student.ids.begin(), student.ids.end(), id_in(cell(inner))) == 1)
       student.inner_id = id_in(cell(inner));
-    student.is_maximum = std::any_of(
-        row.begin(), row.end(), [](const std::string& one) { return normal_id(one) == "points possible"; });
-    student.is_other =
-        (student.ids.empty() && normal_id(student.name).empty()) || is_one(kOtherRows, student.name);
+    student.is_maximum = std::any_of(row.begin(), row.end(), [](const std::string& one) {
+      return classroom::normal_id(one) == "points possible";
+    });
+    student.is_other = (student.ids.empty() && classroom::normal_id(student.name).empty()) ||
+                       is_one(kOtherRows, student.name);
     if (!student.is_person()) student.ids.clear();
     roster.students.push_back(std::move(student));
   }
@@ -222,10 +223,10 @@ base::Result<Roster> read_submitters(const std::string& file, std::string_view b
                  ? user[field].get<std::string>()
                  : std::string();
     };
-    const std::string email = normal_id(text("email"));
+    const std::string email = classroom::normal_id(text("email"));
     if (email.empty()) continue;
     Roster::Student student{text("name"), {email}};
-    if (!text("sid").empty()) student.ids.push_back(normal_id(text("sid")));
+    if (!text("sid").empty()) student.ids.push_back(classroom::normal_id(text("sid")));
     for (std::size_t i = 0; course != nullptr && i < course->students.size(); ++i) {
       const std::vector<std::string>& ids = course->students[i].ids;
       if (std::count(ids.begin(), ids.end(), email) > 0)
@@ -240,4 +241,4 @@ base::Result<Roster> read_submitters(const std::string& file, std::string_view b
   return roster;
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "gradebook/csv.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 struct Roster {
   struct Student {
@@ -42,4 +42,4 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
 // adds their other ids.
 base::Result<Roster> read_submitters(const std::string& file, std::string_view bytes, const Roster* course);
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

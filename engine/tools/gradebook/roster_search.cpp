@@ -8,7 +8,7 @@
 #include "classroom/exercise.h"
 #include "gradebook/ids.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -82,7 +82,7 @@ RosterSearch::RosterSearch(const Roster& roster) : roster_(roster) {
 }
 
 RosterSearch::Found RosterSearch::by_id(const std::string& id) const {
-  const std::string typed = normal_id(id);
+  const std::string typed = classroom::normal_id(id);
   const std::string plain = plain_id(id);
   const std::string login = login_in(plain);
   const auto has_id = [&](std::size_t row, const auto& fits) {
@@ -181,7 +181,7 @@ Rows RosterSearch::in_brightspace(const std::string& part) const {
 // "lovelaceada_8813_1234567_exercises.json", or "lovelaceada_LATE_8813_…". The number is Canvas's own.
 Rows RosterSearch::in_canvas(const std::string& part) const {
   std::vector<std::string> fields = split_at(part, "_");
-  std::erase_if(fields, [](const std::string& field) { return normal_id(field) == "late"; });
+  std::erase_if(fields, [](const std::string& field) { return classroom::normal_id(field) == "late"; });
   if (fields.size() < 3 || !has_only(fields[1], kDigits)) return {};
   return narrowed(named(fields[0]), rows_at(inner_, plain_id(fields[1])));
 }
@@ -209,4 +209,4 @@ Rows RosterSearch::senders(const std::string& path, const std::string& told) con
   return {};
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

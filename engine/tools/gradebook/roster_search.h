@@ -9,7 +9,7 @@
 
 #include "gradebook/roster.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 class RosterSearch {
  public:
@@ -50,4 +50,4 @@ class RosterSearch {
   Index participants_;  // by Moodle's number
 };
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

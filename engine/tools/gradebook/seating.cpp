@@ -8,7 +8,7 @@
 #include "classroom/exercise.h"
 #include "json/json_text.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
 
@@ -52,15 +52,15 @@ std::string Seating::called(const Rows& rows) const {
 void Seating::note(const HandedIn& file, const std::string& id) {
   if (!search_) return;
   const Rows& senders = senders_[file.file] = search_->senders(file.file, file.sender);
-  if (!senders.empty()) senders_of_id_[normal_id(id)].insert(senders);
+  if (!senders.empty()) senders_of_id_[classroom::normal_id(id)].insert(senders);
 }
 
 Seat Seating::place(const HandedIn& file, const std::string& id) {
   if (!search_) return {};
   const RosterSearch::Found found = search_->by_id(id);
   const Rows& senders = senders_[file.file];
-  return found.rows.empty() ? place_unknown(file, normal_id(id), found.likely, senders)
-                            : place_known(normal_id(id), found, senders);
+  return found.rows.empty() ? place_unknown(file, classroom::normal_id(id), found.likely, senders)
+                            : place_known(classroom::normal_id(id), found, senders);
 }
 
 Seat Seating::place_known(const std::string& id, const RosterSearch::Found& found, const Rows& senders) {
@@ -132,4 +132,4 @@ bool Seating::place_unread(const HandedIn& file, const std::string& why) {
   return !rows.empty();
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -12,7 +12,7 @@
 #include "gradebook/collector.h"
 #include "gradebook/roster_search.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 struct Seat {
   std::optional<std::size_t> row;  // nullopt without a roster, or if the student is unknown
@@ -47,4 +47,4 @@ class Seating {
   std::map<std::string, std::set<Rows>> senders_of_id_;
 };
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

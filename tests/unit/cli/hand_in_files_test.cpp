@@ -35,7 +35,7 @@ Read read(const std::string& name, const std::string& bytes) {
   const HandInFiles found = read_hand_in_files(*paths);
   const std::size_t from = folder.at("").size();
   Read all;
-  for (const classroom::HandedIn& file : found.files)
+  for (const gradebook::HandedIn& file : found.files)
     all.texts += "[" + file.file.substr(from) + "]" + file.bytes;
   for (const std::string& why : found.unread) all.unread += why.substr(from) + "\n";
   return all;

@@ -9,9 +9,11 @@
 #include "gradebook/grade_table.h"
 #include "support/test.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
+
+using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make hand-ins throughout
 
 using Json = nlohmann::json;
 
@@ -388,4 +390,4 @@ TEST_CASE("Gradescope gets a test for each exercise, or a message if there is no
   EXPECT(nothing["output"].get<std::string>().find("essay.txt") != std::string::npos);
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -5,9 +5,11 @@
 #include "gradebook/roster_search.h"
 #include "support/test.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
+
+using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make hand-ins throughout
 
 using RowNumbers = RosterSearch::Rows;
 
@@ -131,4 +133,4 @@ TEST_CASE("The summary counts a wrong first answer under one name, whatever the 
          std::string::npos);
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

@@ -11,9 +11,11 @@
 #include "support/test.h"
 #include "unit/archives.h"
 
-namespace raftarium::classroom {
+namespace raftarium::gradebook {
 
 namespace {
+
+using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make hand-ins throughout
 
 constexpr std::size_t kClassSize = test::kSanitized ? 72 : 180;  // 72 have each habit twice
 constexpr std::array kWeek{"longest_log", "four_servers", "stale_read"};
@@ -242,4 +244,4 @@ TEST_CASE("A class of 180 gets the right marks in five school systems, with ever
   }
 }
 
-}  // namespace raftarium::classroom
+}  // namespace raftarium::gradebook

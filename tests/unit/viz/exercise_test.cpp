@@ -210,7 +210,7 @@ TEST_SUITE("exercises on the screen") {
     ada.click("card.hint");  // "Hand in"
     REQUIRE(ada.has("hand_in.file"));
     ada.click("hand_in.file");
-    const classroom::GradeBook book = classroom::grade({{"ada.json", handed_in}}, {}, nullptr);
+    const gradebook::GradeBook book = gradebook::grade({{"ada.json", handed_in}}, {}, nullptr);
     for (const std::string& why : book.unread) FAIL(why);
     REQUIRE(book.grades.size() == 1);
     CAPTURE(book.grades.front().refused);
@@ -390,7 +390,7 @@ TEST_SUITE("exercises on the screen") {
     ada.click("card.hint");
     ada.draw(3);
     ada.click("hand_in.file");
-    const classroom::GradeBook book = classroom::grade({{"ada.json", handed_in}}, {*own}, nullptr);
+    const gradebook::GradeBook book = gradebook::grade({{"ada.json", handed_in}}, {*own}, nullptr);
     REQUIRE(book.grades.size() == 1);
     EXPECT(book.grades[0].exercise == "of_my_own");
     EXPECT_MESSAGE(book.grades[0].solved, book.grades[0].refused, book.grades[0].says);
@@ -398,7 +398,7 @@ TEST_SUITE("exercises on the screen") {
     // Ada's file was a second download, and the teacher's file has another name.
     for (const char* file : {"of my own (1).json", "longest_log.json"}) {
       const auto same = classroom::read_exercise(file, like->text);
-      const classroom::GradeBook renamed = classroom::grade({{"ada.json", handed_in}}, {*same}, nullptr);
+      const gradebook::GradeBook renamed = gradebook::grade({{"ada.json", handed_in}}, {*same}, nullptr);
       REQUIRE(renamed.grades.size() == 1);
       EXPECT(renamed.grades[0].exercise == same->name);
       EXPECT_MESSAGE(renamed.grades[0].solved, renamed.grades[0].refused, renamed.grades[0].says);
@@ -574,7 +574,7 @@ TEST_SUITE("exercises on the screen") {
     ada.click("card.next");                              // "Check"
     for (int i = 0; i < 4; ++i) ada.click("card.hint");  // three hints, then "Hand in"
     ada.click("hand_in.file");
-    const classroom::GradeBook book = classroom::grade({{"ada.json", handed_in}}, {}, nullptr);
+    const gradebook::GradeBook book = gradebook::grade({{"ada.json", handed_in}}, {}, nullptr);
     REQUIRE(book.grades.size() == 1);
     EXPECT((!book.grades[0].solved && book.grades[0].refused.empty()));
   }
@@ -596,7 +596,7 @@ TEST_SUITE("exercises on the screen") {
     ada.answer("Half of the votes are enough");
     ada.app().steer({Steering::Kind::HandIn, 0, {}});
     ada.draw(3);
-    EXPECT(classroom::grade({{"ada.json", handed_in}}, {}, nullptr).grades.at(0).solved);
+    EXPECT(gradebook::grade({{"ada.json", handed_in}}, {}, nullptr).grades.at(0).solved);
     REQUIRE(ada.app().open_text("ada.json", handed_in).ok());
     ada.draw(3);
     EXPECT(ada.words_in("card.choice.0") == then.title + "\n");

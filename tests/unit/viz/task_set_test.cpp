@@ -163,7 +163,7 @@ TEST_SUITE("sets of tasks") {
     EXPECT(cards(student).size() == 3);
     student.click("gallery.hand_in");
     student.click("hand_in.file");
-    const classroom::GradeBook book = classroom::grade({{"ada.json", device.file}}, {}, nullptr);
+    const gradebook::GradeBook book = gradebook::grade({{"ada.json", device.file}}, {}, nullptr);
     REQUIRE(book.grades.size() == 1);
     EXPECT(book.grades.front().exercise == "votes_in_figure_7");
     EXPECT(book.grades.front().solved);
@@ -207,7 +207,7 @@ TEST_SUITE("sets of tasks") {
     student.click("card.hint");  // "Hand in"
     student.click("hand_in.file");
     const auto own = classroom::read_exercise("quiz 1.json", text);
-    const classroom::GradeBook book = classroom::grade({{"ada.json", device.file}}, {*own}, nullptr);
+    const gradebook::GradeBook book = gradebook::grade({{"ada.json", device.file}}, {*own}, nullptr);
     REQUIRE(book.grades.size() == 1);
     EXPECT(book.grades.front().exercise == "quiz 1");
     EXPECT_MESSAGE(book.grades.front().solved, book.grades.front().refused, book.grades.front().says);
@@ -318,7 +318,7 @@ TEST_SUITE("sets of tasks") {
     one->click("gallery.hand_in");
     one->click("hand_in.file");
     EXPECT(device.file_name == "exercises_of_möller.json");
-    EXPECT(classroom::grade({{device.file_name, device.file}}, {}, nullptr).grades.size() == 2);
+    EXPECT(gradebook::grade({{device.file_name, device.file}}, {}, nullptr).grades.size() == 2);
   }
 
   TEST_CASE("a visitor without an id is asked once for a set, and told what that means") {
