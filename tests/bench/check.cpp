@@ -45,7 +45,7 @@ Cost cost_of(const std::vector<std::string>& words) {
     const bool is_input = line.kind == Kind::Tick ||
                           (line.kind == Kind::Arrived &&
                            check::server_named(played.recording.message(line.number).to) != raft::kNone);
-    const bool is_output = line.kind == Kind::Told ||
+    const bool is_output = line.kind == Kind::Reported ||
                            (line.kind == Kind::Sent && check::server_named(line.from) != raft::kNone);
     cost.inputs += is_input ? 1 : 0;
     cost.lines += is_output ? 1 : !is_input ? 0 : line.kind == Kind::Tick ? 2 : 3;

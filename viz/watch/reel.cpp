@@ -107,7 +107,8 @@ void Reel::seek_time(std::int64_t time_us) {
 bool Reel::begins_step(std::size_t at) const {
   const std::vector<Line>& lines = recording_.lines;
   const Line::Kind kind = lines[at].kind;
-  const bool is_output = kind == Line::Kind::Sent || kind == Line::Kind::Told || kind == Line::Kind::Said;
+  const bool is_output =
+      kind == Line::Kind::Sent || kind == Line::Kind::Reported || kind == Line::Kind::Said;
   return at == 0 || !is_output || lines[at].time_us != lines[at - 1].time_us;
 }
 
@@ -135,9 +136,10 @@ void Reel::take(const Line& line) {
   if (line.kind == Line::Kind::Act) take_act(recording_.command(line));
   if (line.kind == Line::Kind::Sent) take_sent(line);
   if (line.kind == Line::Kind::Arrived || line.kind == Line::Kind::Lost) take_end(line);
-  if (line.kind != Line::Kind::Told) return;
+  if (line.kind != Line::Kind::Reported) return;
   const raft::NodeId node = check::server_named(line.from);
-  state_.servers[node.value() - 1].portrait.take(node, check::read_told(line, recording_.servers()));
+  state_.servers[node.value() - 1].portrait.take(node,
+                                                 check::read_reported_event(line, recording_.servers()));
 }
 
 void Reel::take_act(const sim::Command& command) {
@@ -235,8 +237,8 @@ void Reel::index_new_lines() {
     if (line.kind == Line::Kind::Act) {
       mark.kind = mark_kind_of(recording_.command(line).kind);
       mark.node = recording_.command(line).node;
-    } else if (line.kind == Line::Kind::Told) {
-      const check::Told told = check::read_told(line, recording_.servers());
+    } else if (line.kind == Line::Kind::Reported) {
+      const check::ReportedEvent told = check::read_reported_event(line, recording_.servers());
       mark.term = raft::Term(told.term);
       if (told.event == "committed") mark.kind = lab::Mark::Kind::Commit;
       is_marked = told.event == "leader" || told.event == "committed";
@@ -263,7 +265,7 @@ void Reel::index_new_lines() {
 
 MemberView Reel::member_view(raft::NodeId node, std::uint64_t first_entry) const {
   const Server& one = server(node);
-  const check::Portrait& portrait = one.portrait;
+  const check::ObservedState& portrait = one.portrait;
   MemberView view;
   view.id = view.status.id = node;
   view.process = one.process;
@@ -286,7 +288,8 @@ MemberView Reel::member_view(raft::NodeId node, std::uint64_t first_entry) const
   for (std::uint64_t index = std::max(first_entry, portrait.log.begin()->first);
        index <= last && index < first_entry + kEntriesShown; ++index) {
     const auto told = portrait.log.find(index);
-    const check::ToldEntry entry = told == portrait.log.end() ? check::ToldEntry{0, "?"} : told->second;
+    const check::ReportedEntry entry =
+        told == portrait.log.end() ? check::ReportedEntry{0, "?"} : told->second;
     view.entries.push_back({raft::Term(entry.term), raft::Index(index),
                             entry.text.empty() ? "–" : base::printable(base::beginning(entry.text, 100)),
                             index <= portrait.commit, raft::EntryType::Normal, base::Bytes(entry.text)});
@@ -381,7 +384,7 @@ void Reel::add_rules() {
     const bool of_logs =
         row.rule >= check::Rule::MonotonicCommit && row.rule <= check::Rule::StateMachineSafety;
     const bool is_judged = row.kind == Kind::Clients || row.rule == check::Rule::Protocol ||
-                           (row.kind == Kind::Told && (of_logs ? tells_logs_ : tells_roles_));
+                           (row.kind == Kind::Reported && (of_logs ? tells_logs_ : tells_roles_));
     if (!is_judged && !is_broken) continue;
     const std::string why = is_broken ? with_screen_names(base::printable(finding->why)) : "";
     frame_.properties.push_back({row.name, !is_broken, why, is_broken ? finding->line : 0, row.says});

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "check/record/recording.h"
-#include "check/record/told.h"
+#include "check/record/reported_event.h"
 #include "sim/network.h"
 #include "viz/frame/frame.h"
 
@@ -37,7 +37,7 @@ class Reel {
 
   struct Server {
     Process process = Process::Running;
-    check::Portrait portrait{};
+    check::ObservedState portrait{};
     sim::DiskSettings disk{};
     std::int64_t drift_ppm = 0;
     std::uint64_t last_save = 0;  // the message; 0: none

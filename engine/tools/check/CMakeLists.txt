@@ -6,7 +6,7 @@ if(NOT EMSCRIPTEN)
   file(GLOB stage_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/stages/*.json)
   raftarium_embed(NAME stage_scenarios FILES ${stage_scenarios})
   set(native
-    judge/told_judge.cpp
+    judge/event_judge.cpp
     run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
     run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp
     search/search.cpp search/stages.cpp search/storm.cpp)
@@ -18,10 +18,10 @@ endif()
 raftarium_module(
   NAME check
   SOURCES
-    record/exports.cpp record/json_view.cpp record/recording.cpp record/rules.cpp record/told.cpp record/verdict.cpp
+    record/exports.cpp record/json_view.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp record/verdict.cpp
     record/words.cpp judge/history.cpp ${native}
   HEADERS
-    record/exports.h record/json_view.h record/recording.h record/rules.h record/told.h record/verdict.h
+    record/exports.h record/json_view.h record/recording.h record/rules.h record/reported_event.h record/verdict.h
     record/words.h judge/history.h ${native_headers}
   DEPENDS lab json sim raft base ${native_modules}
   PRECOMPILE [["lab/scenario/scenario.h"]])

@@ -220,7 +220,7 @@ class Checking {
     say(base::text("ok: ", grouped(searched_.passed), searched_.passed == 1 ? " run, " : " runs, ",
                    base::seconds(searched_.played_us), ", ", grouped(all.messages), " messages, ",
                    grouped(all.answered), " of ", grouped(all.requests), " requests completed.\n"));
-    if (all.told == 0)
+    if (all.reported == 0)
       say("The program tells lab no events, so only the results of clients were judged.\n");
   }
 

@@ -6,7 +6,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "check/record/json_view.h"
-#include "check/record/told.h"
+#include "check/record/reported_event.h"
 #include "check/record/verdict.h"
 #include "check/record/words.h"
 #include "lab/exports/export_svg.h"
@@ -46,14 +46,14 @@ std::string markdown_text(const Recording& recording, const lab::ExportOptions& 
 std::string event_lines(const Recording& recording, const lab::ExportOptions& options) {
   base::TextBuilder out;
   for (const Line& line : recording.lines) {
-    const auto event = line.kind == Line::Kind::Told ? std::nullopt : event_of(recording, line);
+    const auto event = line.kind == Line::Kind::Reported ? std::nullopt : event_of(recording, line);
     const auto begin = [&](NodeId node, const std::string& name) {
       out << "{\"time_us\":" << line.time_us << ",\"member\":\"" << server_name(node)
           << "\",\"event\":" << json_string(name);
     };
     if (!is_in(options, line)) continue;
-    if (line.kind == Line::Kind::Told) {
-      begin(server_named(line.from), read_told(line, recording.servers()).event);
+    if (line.kind == Line::Kind::Reported) {
+      begin(server_named(line.from), read_reported_event(line, recording.servers()).event);
       for (const auto& [name, value] : view_of(line.text).fields()) {
         if (name != "type" && name != "event") out << ",\"" << name << "\":" << value.raw();
       }
@@ -106,10 +106,10 @@ std::string svg_diagram(const Recording& recording, const lab::ExportOptions& op
        ++i) {
     const Line& line = recording.lines[i];
     if (const auto event = event_of(recording, line); event && is_in(options, line)) diagram.note(*event);
-    if (line.kind == Line::Kind::Told) {
+    if (line.kind == Line::Kind::Reported) {
       const NodeId node = server_named(line.from);
-      const Told told = read_told(line, recording.servers());
-      if (told.has_term && !told.pre_vote) terms[node.value()] = told.term;
+      const ReportedEvent reported = read_reported_event(line, recording.servers());
+      if (reported.has_term && !reported.pre_vote) terms[node.value()] = reported.term;
       diagram.note_span(node, line.time_us, raft::Term(terms[node.value()]), "running");
     } else if (line.kind == Line::Kind::Act) {
       const sim::Command& command = recording.command(line);

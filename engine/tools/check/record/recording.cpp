@@ -24,7 +24,7 @@ std::uint64_t number_after(char letter, std::string_view name) {
   return std::from_chars(name.data() + 1, end, number).ptr == end ? number : 0;
 }
 
-bool has_body(Line::Kind kind) { return kind == Line::Kind::Sent || kind == Line::Kind::Told; }
+bool has_body(Line::Kind kind) { return kind == Line::Kind::Sent || kind == Line::Kind::Reported; }
 
 void write_line(const Line& line, base::TextBuilder& out) {
   out << "{\"time_us\":" << line.time_us << ",\"is\":\"" << kLineKinds[static_cast<std::size_t>(line.kind)]
@@ -119,7 +119,7 @@ const char* mistake_in(const Line& line, const Recording& recording) {
       return line.number >= 1 && line.number <= recording.sent.size() ? nullptr : "a message that was sent";
     case Line::Kind::Tick:
       return is_server(line.to) ? nullptr : "a server in \"to\"";
-    case Line::Kind::Told:
+    case Line::Kind::Reported:
     case Line::Kind::Said:
       return is_server(line.from) ? nullptr : "a server in \"from\"";
     case Line::Kind::Note:

@@ -30,14 +30,14 @@ std::uint64_t client_named(std::string_view name);
 
 struct Line {
   enum class Kind : std::uint8_t {
-    Act,      // the scenario's action at index `number` took effect
-    Note,     // `text` is a remark of the laboratory; `number` is 1 if it begins a part of the ending
-    Sent,     // message `number`, from 1, left `from` for `to`; `text` is its body
-    Arrived,  // message `number` was given to its receiver
-    Lost,     // message `number` will not arrive; `text` says why
-    Tick,     // time has passed for the server `to`; `number` is its now_ms
-    Told,     // `from` told the event with the body `text`
-    Said,     // `from` wrote `text` to standard error
+    Act,       // the scenario's action at index `number` took effect
+    Note,      // `text` is a remark of the laboratory; `number` is 1 if it begins a part of the ending
+    Sent,      // message `number`, from 1, left `from` for `to`; `text` is its body
+    Arrived,   // message `number` was given to its receiver
+    Lost,      // message `number` will not arrive; `text` says why
+    Tick,      // time has passed for the server `to`; `number` is its now_ms
+    Reported,  // `from` told the event with the body `text`
+    Said,      // `from` wrote `text` to standard error
   };
   Kind kind = Kind::Note;
   TimeUs time_us = 0;

@@ -9,7 +9,7 @@ std::span<const RuleRow> rules() {
   using sim::Property;
   const auto raft = [](Rule rule, Property property, const char* usually) {
     return RuleRow{rule,
-                   rule == Rule::Linearizability ? Kind::Clients : Kind::Told,
+                   rule == Rule::Linearizability ? Kind::Clients : Kind::Reported,
                    sim::describe(property),
                    lab::rule_of(property),
                    usually,
@@ -23,7 +23,7 @@ std::span<const RuleRow> rules() {
           Rule::OneVote, Property::OneVote,
           "the vote is not saved before it is sent; it is cleared although the term stays; a vote of an older "
           "term counts"),
-      {Rule::MajorityElects, Kind::Told, "election by a majority",
+      {Rule::MajorityElects, Kind::Reported, "election by a majority",
        "A candidate needs the votes of a majority (Raft paper §5.2).",
        "a repeated vote counts twice; half of the servers suffice; the votes of the last election are kept"},
       raft(Rule::MonotonicTerm, Property::MonotonicTerm,

@@ -32,10 +32,10 @@ enum class Rule : std::uint8_t {
 
 struct RuleRow {
   enum class Kind : std::uint8_t {
-    Told,     // judged from the events that the program tells
-    Clients,  // judged from the clients' results
-    Ending,   // concerns progress
-    Program,  // concerns the program, not Raft
+    Reported,  // judged from the events that the program tells
+    Clients,   // judged from the clients' results
+    Ending,    // concerns progress
+    Program,   // concerns the program, not Raft
   };
   Rule rule;
   Kind kind;

@@ -5,7 +5,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/record/told.h"
+#include "check/record/reported_event.h"
 #include "check/record/words.h"
 
 namespace raftarium::check {
@@ -25,7 +25,7 @@ class Evidence {
 
   std::set<std::size_t> gather() {
     const RuleRow::Kind kind = row_of(finding_.rule).kind;
-    const int hops = kind == RuleRow::Kind::Told || kind == RuleRow::Kind::Clients ? kMostHops : 0;
+    const int hops = kind == RuleRow::Kind::Reported || kind == RuleRow::Kind::Clients ? kMostHops : 0;
     for (const std::size_t fact : finding_.facts) follow_back(fact, hops);
     add_last(kMostActs, [&](const Line& line) {
       return line.kind == Line::Kind::Act && !sim::is_of_clients(recording_.command(line).kind);
@@ -85,9 +85,9 @@ class Evidence {
   }
 
   template <class Wanted>
-  void add_last_told(std::size_t most, const Wanted& wanted) {
+  void add_last_reported(std::size_t most, const Wanted& wanted) {
     add_last(most, [&](const Line& line) {
-      return line.kind == Line::Kind::Told && wanted(read_told(line, recording_.servers()));
+      return line.kind == Line::Kind::Reported && wanted(read_reported_event(line, recording_.servers()));
     });
   }
 
@@ -95,23 +95,25 @@ class Evidence {
     const bool of_votes = finding_.rule == Rule::ElectionSafety || finding_.rule == Rule::OneVote ||
                           finding_.rule == Rule::MajorityElects;
     if (of_votes && !finding_.facts.empty()) {
-      const std::uint64_t term = read_told(lines_[finding_.facts.back()], recording_.servers()).term;
-      return add_last_told(kMostRelated, [&](const Told& told) {
-        return told.term == term &&
-               (told.event == "candidate" || told.event == "cast_vote" || told.is_start());
+      const std::uint64_t term =
+          read_reported_event(lines_[finding_.facts.back()], recording_.servers()).term;
+      return add_last_reported(kMostRelated, [&](const ReportedEvent& reported) {
+        return reported.term == term &&
+               (reported.event == "candidate" || reported.event == "cast_vote" || reported.is_start());
       });
     }
-    add_last_told(kMostRelated / 2, [](const Told& told) { return told.event == "leader"; });
-    add_last_told(kMostRelated, [&](const Told& told) {
-      const std::uint64_t count = std::max<std::size_t>(told.entries.size(), 1);
-      return told.event == "appended" && finding_.about > 0 && told.index >= finding_.about &&
-             told.index - finding_.about < count;
+    add_last_reported(kMostRelated / 2,
+                      [](const ReportedEvent& reported) { return reported.event == "leader"; });
+    add_last_reported(kMostRelated, [&](const ReportedEvent& reported) {
+      const std::uint64_t count = std::max<std::size_t>(reported.entries.size(), 1);
+      return reported.event == "appended" && finding_.about > 0 && reported.index >= finding_.about &&
+             reported.index - finding_.about < count;
     });
   }
 
   // Adds what the server wrote to standard error in the step of this line.
   void add_said(std::size_t at) {
-    if (lines_[at].kind == Line::Kind::Told || lines_[at].kind == Line::Kind::Sent) at = input_of(at);
+    if (lines_[at].kind == Line::Kind::Reported || lines_[at].kind == Line::Kind::Sent) at = input_of(at);
     const std::string_view server = receiver(lines_[at]);
     std::size_t said = 0;
     for (std::size_t i = at + 1; !server.empty() && i < lines_.size() && said < kMostSaid; ++i) {

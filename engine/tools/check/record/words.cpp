@@ -7,7 +7,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "check/record/json_view.h"
-#include "check/record/told.h"
+#include "check/record/reported_event.h"
 
 namespace raftarium::check {
 
@@ -28,20 +28,20 @@ constexpr TypeWord kTypeWords[] = {{"prevote", Type::MsgPreVote, Type::MsgPreVot
                                    {"app", Type::MsgApp, Type::MsgAppResp},
                                    {"replicat", Type::MsgApp, Type::MsgAppResp}};
 
-struct ToldSentence {
+struct EventSentence {
   std::string_view event;
   std::string_view says;  // T: the term, P: the peer, I: the index
 };
-constexpr ToldSentence kToldSentences[] = {{"started", "starts in term T"},
-                                           {"follower", "is a follower in term T"},
-                                           {"follows", "follows P in term T"},
-                                           {"candidate", "is a candidate in term T"},
-                                           {"leader", "leads term T"},
-                                           {"cast_vote", "votes for P in term T"},
-                                           {"refused_vote", "refuses P its vote in term T"},
-                                           {"got_vote", "counts the vote of P in term T"},
-                                           {"appended", "ends its log at entry I"},
-                                           {"committed", "commits entry I"}};
+constexpr EventSentence kEventSentences[] = {{"started", "starts in term T"},
+                                             {"follower", "is a follower in term T"},
+                                             {"follows", "follows P in term T"},
+                                             {"candidate", "is a candidate in term T"},
+                                             {"leader", "leads term T"},
+                                             {"cast_vote", "votes for P in term T"},
+                                             {"refused_vote", "refuses P its vote in term T"},
+                                             {"got_vote", "counts the vote of P in term T"},
+                                             {"appended", "ends its log at entry I"},
+                                             {"committed", "commits entry I"}};
 
 std::string letters_of(std::string_view text) {
   std::string letters;
@@ -61,26 +61,27 @@ std::string cut_to(std::string_view text, std::size_t most) {
   return text.size() <= most ? std::string(text) : std::string(base::beginning(text, most)) + "…";
 }
 
-std::string told_in_words(const Line& line, std::size_t servers) {
-  const Told told = read_told(line, servers);
-  const auto* const known = std::find_if(std::begin(kToldSentences), std::end(kToldSentences),
-                                         [&](const ToldSentence& row) { return row.event == told.event; });
-  const auto lacks = [&](char letter, bool is_told) {
-    return !is_told && known->says.find(letter) != std::string_view::npos;
+std::string reported_in_words(const Line& line, std::size_t servers) {
+  const ReportedEvent reported = read_reported_event(line, servers);
+  const auto* const known =
+      std::find_if(std::begin(kEventSentences), std::end(kEventSentences),
+                   [&](const EventSentence& row) { return row.event == reported.event; });
+  const auto lacks = [&](char letter, bool is_reported) {
+    return !is_reported && known->says.find(letter) != std::string_view::npos;
   };
-  if (known == std::end(kToldSentences) || told.pre_vote || told.refused || lacks('T', told.has_term) ||
-      lacks('P', told.peer != raft::kNone))
+  if (known == std::end(kEventSentences) || reported.pre_vote || reported.refused ||
+      lacks('T', reported.has_term) || lacks('P', reported.peer != raft::kNone))
     return line.from + " tells " + body_in_words(line.text);
   std::string words = line.from + " ";
   for (const char c : known->says) {
-    words += c == 'T'   ? base::text(told.term)
-             : c == 'P' ? server_name(told.peer)
-             : c == 'I' ? base::text(told.index)
+    words += c == 'T'   ? base::text(reported.term)
+             : c == 'P' ? server_name(reported.peer)
+             : c == 'I' ? base::text(reported.index)
                         : std::string(1, c);
   }
-  const ToldEntry& last = told.entries.empty() ? told.entry : told.entries.back();
-  if (told.index == 0) return words;
-  if (!known->says.ends_with('I')) words += base::text(", with a log up to entry ", told.index);
+  const ReportedEntry& last = reported.entries.empty() ? reported.entry : reported.entries.back();
+  if (reported.index == 0) return words;
+  if (!known->says.ends_with('I')) words += base::text(", with a log up to entry ", reported.index);
   if (last.term > 0) words += base::text(" of term ", last.term);
   return last.text.empty() ? words : words + ": " + cut_to(last.text, 60);
 }
@@ -102,8 +103,8 @@ std::string sentence_of(const Recording& recording, const Line& line) {
     }
     case Line::Kind::Tick:
       return base::text(line.to, " gets a tick (now_ms ", line.number, ")");
-    case Line::Kind::Told:
-      return told_in_words(line, recording.servers());
+    case Line::Kind::Reported:
+      return reported_in_words(line, recording.servers());
     case Line::Kind::Said:
       return line.from + " | " + line.text;
     case Line::Kind::Note:
@@ -112,7 +113,7 @@ std::string sentence_of(const Recording& recording, const Line& line) {
   return line.text;
 }
 
-std::optional<sim::Event> told_event_of(const Line& line, std::size_t servers) {
+std::optional<sim::Event> raft_event_of(const Line& line, std::size_t servers) {
   using Kind = raft::Event::Kind;
   static constexpr std::pair<std::string_view, Kind> kEvents[] = {
       {"leader", Kind::BecameLeader},
@@ -120,13 +121,13 @@ std::optional<sim::Event> told_event_of(const Line& line, std::size_t servers) {
       {"committed", Kind::CommitAdvanced},
       {"snapshot_sent", Kind::SnapshotSent},
       {"snapshot_restored", Kind::SnapshotRestored}};
-  const Told told = read_told(line, servers);
+  const ReportedEvent reported = read_reported_event(line, servers);
   for (const auto& [name, kind] : kEvents) {
-    if (told.event != name) continue;
-    sim::Event event(sim::Event::Kind::Raft, server_named(line.from), told.peer);
+    if (reported.event != name) continue;
+    sim::Event event(sim::Event::Kind::Raft, server_named(line.from), reported.peer);
     event.raft.kind = kind;
-    event.raft.term = event.term = raft::Term(told.term);
-    event.raft.entry.index = raft::Index(told.index);
+    event.raft.term = event.term = raft::Term(reported.term);
+    event.raft.entry.index = raft::Index(reported.index);
     return event;
   }
   return std::nullopt;
@@ -225,7 +226,7 @@ std::string in_words(const Recording& recording, const Line& line) {
 
 std::optional<sim::Event> event_of(const Recording& recording, const Line& line) {
   std::optional<sim::Event> event;
-  if (line.kind == Line::Kind::Told) event = told_event_of(line, recording.servers());
+  if (line.kind == Line::Kind::Reported) event = raft_event_of(line, recording.servers());
   if (line.kind == Line::Kind::Sent || line.kind == Line::Kind::Arrived || line.kind == Line::Kind::Lost)
     event = message_event_of(recording, line);
   if (line.kind == Line::Kind::Act) {

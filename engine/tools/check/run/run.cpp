@@ -82,7 +82,7 @@ NodeId Run::leader() const {
   }
   const Server* best = nullptr;
   for (const Server& one : servers_) {
-    if (one.runs() && one.portrait.leads() && (best == nullptr || one.portrait.term > best->portrait.term))
+    if (one.runs() && one.observed.leads() && (best == nullptr || one.observed.term > best->observed.term))
       best = &one;
   }
   return best == nullptr ? raft::kNone : best->id;
@@ -140,7 +140,7 @@ void Run::run_before(TimeUs time_us, Stop stop) {
     } else {
       take(agenda_.take());
     }
-    if (now_us_ >= judged_us_ + 5 * timeout_us() && judge_.size() > judged_ + judged_ / 2) judge_told();
+    if (now_us_ >= judged_us_ + 5 * timeout_us() && judge_.size() > judged_ + judged_ / 2) judge_events();
   }
   recording_.scenario.duration_us = std::max<TimeUs>(now_us_, 1);
 }
@@ -180,7 +180,7 @@ void Run::take(const sim::Due& due) {
 }
 
 // A broken rule of Raft comes before what follows from it, such as a failed assertion.
-void Run::judge_told() {
+void Run::judge_events() {
   judged_us_ = now_us_;
   if (std::exchange(judged_, judge_.size()) == judge_.size()) return;
   auto found = judge_.judge();
@@ -190,7 +190,7 @@ void Run::judge_told() {
 
 void Run::judge() {
   if (!played_.error.empty()) return;
-  judge_told();
+  judge_events();
   std::string undecided;
   auto found = history_.judge(undecided);
   if (!undecided.empty()) remark(undecided);

@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "base/function_ref.h"
+#include "check/judge/event_judge.h"
 #include "check/judge/history.h"
-#include "check/judge/told_judge.h"
 #include "check/run/server.h"
 #include "sim/agenda.h"
 #include "sim/network.h"
@@ -32,7 +32,7 @@ struct Outcomes {
   std::uint64_t requests = 0;
   std::uint64_t answered = 0;
   std::uint64_t messages = 0;  // between servers
-  std::uint64_t told = 0;
+  std::uint64_t reported = 0;
 };
 
 // A finished run.
@@ -126,7 +126,7 @@ class Run {
   void fail(Rule rule, std::string why, std::vector<std::size_t> facts = {});
   bool goes_on();
   void take(const sim::Due& due);
-  void judge_told();
+  void judge_events();
   // run_servers.cpp: the protocol.
   std::string folder_of(const Server& server) const;
   void start(Server& server);
@@ -140,7 +140,7 @@ class Run {
   void tick(Server& server, std::string lines);
   bool listen_until(TimeUs time_us);
   void route(Server& server, Printed printed);
-  void take_told(Server& server, std::string body);
+  void take_reported(Server& server, std::string body);
   void stop(Server& server, member::Unsynced unsynced);
   // run_traffic.cpp: messages on their way, the disks and Maelstrom's services.
   std::uint64_t post(Line line, TimeUs due_us, sim::LossReason fate = sim::LossReason::None);
@@ -207,7 +207,7 @@ class Run {
   NodeId last_answered_;
   NodeId last_appender_;
 
-  ToldJudge judge_;
+  EventJudge judge_;
   std::size_t judged_ = 0;  // sayings
   TimeUs judged_us_ = 0;
   bool tells_roles_ = false;

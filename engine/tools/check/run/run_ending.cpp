@@ -141,11 +141,11 @@ void Run::demand_leader(const std::vector<NodeId>& group) {
   const TimeUs until_us = now_us_ + patience_us();
   const auto led_term = [&]() -> std::uint64_t {
     std::uint64_t highest = 0;
-    for (const NodeId node : group) highest = std::max(highest, server(node).portrait.term);
-    const auto leads = [&](NodeId node) { return server(node).portrait.leads(); };
+    for (const NodeId node : group) highest = std::max(highest, server(node).observed.term);
+    const auto leads = [&](NodeId node) { return server(node).observed.leads(); };
     const auto one = std::find_if(group.begin(), group.end(), leads);
     const bool is_alone = std::count_if(group.begin(), group.end(), leads) == 1;
-    return is_alone && server(*one).portrait.term == highest ? highest : 0;
+    return is_alone && server(*one).observed.term == highest ? highest : 0;
   };
   bool was_led = false;
   while (now_us_ < until_us && wait_for(until_us, [&] { return led_term() != 0; })) {
@@ -193,13 +193,13 @@ void Run::demand_answer(const std::vector<NodeId>& group, sim::Command command) 
 
 void Run::demand_catching_up() {
   const auto by_commit = [](const Server& a, const Server& b) {
-    return a.portrait.commit < b.portrait.commit;
+    return a.observed.commit < b.observed.commit;
   };
   const auto slowest = [&] { return std::min_element(servers_.begin(), servers_.end(), by_commit); };
-  const std::uint64_t goal = std::max_element(servers_.begin(), servers_.end(), by_commit)->portrait.commit;
-  if (wait_for(now_us_ + patience_us(), [&] { return slowest()->portrait.commit >= goal; })) return;
+  const std::uint64_t goal = std::max_element(servers_.begin(), servers_.end(), by_commit)->observed.commit;
+  if (wait_for(now_us_ + patience_us(), [&] { return slowest()->observed.commit >= goal; })) return;
   fail(Rule::StaysBehind,
-       base::text(slowest()->name, " has committed only ", slowest()->portrait.commit, " of ", goal,
+       base::text(slowest()->name, " has committed only ", slowest()->observed.commit, " of ", goal,
                   " entries after ", base::seconds(patience_us())),
        last_arrivals(slowest()->name));
 }

@@ -255,7 +255,7 @@ void Run::route(Server& server, Printed printed) {
   if (printed.type == "init_ok" && server.state == Server::State::Starting) return started(server, printed);
   if (printed.type == "init_ok" || printed.type == "tick_ok")
     return fail(Rule::Protocol, server.name + " prints " + printed.type + " unasked", {server.last_input});
-  if (printed.dest == "lab") return take_told(server, std::move(printed.body));
+  if (printed.dest == "lab") return take_reported(server, std::move(printed.body));
   Line line{Line::Kind::Sent, 0, 0, server.name, std::move(printed.dest), std::move(printed.body)};
   if (printed.src != server.name) line.src = std::move(printed.src);
   if (line.to == "disk") return begin_save(server, std::move(line));
@@ -263,22 +263,22 @@ void Run::route(Server& server, Printed printed) {
   post(std::move(line), now_us_ + kClientLatencyUs);
 }
 
-void Run::take_told(Server& server, std::string body) {
-  const std::size_t line = add({Line::Kind::Told, 0, 0, server.name, {}, std::move(body)});
-  const Told told = read_told(recording_.lines[line], servers_.size());
-  ++played_.outcomes.told;
-  if (!is_known_event(told.event))
-    return remark("\"" + excerpt(told.event) + "\" is told to lab, but is no event of log_format.md");
-  judge_.take(line, server.id, told, server.portrait);
-  const bool led = server.portrait.leads() && server.portrait.term >= told.term;
-  server.portrait.take(server.id, told);
-  tells_roles_ = tells_roles_ || told.event == "leader" || told.event == "candidate";
-  if (told.event == "committed" && server.portrait.role == raft::Role::Follower)
+void Run::take_reported(Server& server, std::string body) {
+  const std::size_t line = add({Line::Kind::Reported, 0, 0, server.name, {}, std::move(body)});
+  const ReportedEvent reported = read_reported_event(recording_.lines[line], servers_.size());
+  ++played_.outcomes.reported;
+  if (!is_known_event(reported.event))
+    return remark("\"" + excerpt(reported.event) + "\" is told to lab, but is no event of log_format.md");
+  judge_.take(line, server.id, reported, server.observed);
+  const bool led = server.observed.leads() && server.observed.term >= reported.term;
+  server.observed.take(server.id, reported);
+  tells_roles_ = tells_roles_ || reported.event == "leader" || reported.event == "candidate";
+  if (reported.event == "committed" && server.observed.role == raft::Role::Follower)
     followers_tell_commits_ = true;
-  if (told.event == "candidate" && !told.pre_vote && !recording_.real_time) server.heard.clear();
-  if (told.event != "leader" || led || 2 * (server.heard.size() + 1) > servers_.size()) return;
+  if (reported.event == "candidate" && !reported.pre_vote && !recording_.real_time) server.heard.clear();
+  if (reported.event != "leader" || led || 2 * (server.heard.size() + 1) > servers_.size()) return;
   fail(Rule::MajorityElects,
-       base::text(server.name, " leads term ", told.term, " after hearing from ", server.heard.size(),
+       base::text(server.name, " leads term ", reported.term, " after hearing from ", server.heard.size(),
                   " of the ", servers_.size() - 1, " other servers"),
        {line});
 }
@@ -288,7 +288,7 @@ void Run::stop(Server& server, member::Unsynced unsynced) {
   server.process.reset();
   server.state = Server::State::Crashed;
   server.wake_us.reset();
-  server.portrait = {};
+  server.observed = {};
   server.heard.clear();
   server.disk_free_us = 0;
   for (const std::uint64_t message : std::exchange(server.held, {}))

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/prng.h"
-#include "check/record/told.h"
+#include "check/record/reported_event.h"
 #include "check/run/process.h"
 
 namespace raftarium::check {
@@ -62,7 +62,7 @@ struct Server {
   std::map<std::string, std::string> saved{};  // the values are JSON
   std::size_t saved_bytes = 0;
 
-  Portrait portrait{};
+  ObservedState observed{};
   std::set<NodeId> heard{};  // since it last became a candidate
 
   bool runs() const { return state == State::Running; }

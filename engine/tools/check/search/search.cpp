@@ -56,7 +56,7 @@ void add_up(const Played& played, Searched& searched) {
   searched.outcomes.requests += played.outcomes.requests;
   searched.outcomes.answered += played.outcomes.answered;
   searched.outcomes.messages += played.outcomes.messages;
-  searched.outcomes.told += played.outcomes.told;
+  searched.outcomes.reported += played.outcomes.reported;
   searched.played_us += played.recording.scenario.duration_us;
   ++searched.passed;
 }

@@ -192,7 +192,8 @@ class Storm {
       const bool at_once = round < 2 ? !one_in(5) : one_in(4);
       if (!at_once) {
         wait(timeout_us_ / 2 + about(timeout_us_ / 2), [&](const Line& line) {
-          return line.kind == Line::Kind::Told && read_told(line, servers()).event == "committed";
+          return line.kind == Line::Kind::Reported &&
+                 read_reported_event(line, servers()).event == "committed";
         });
       }
       set_apart(leader);

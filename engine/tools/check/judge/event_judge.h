@@ -1,25 +1,25 @@
 #pragma once
-// ToldJudge: gives the events that servers tell to the judge of logs (logs/why/facts.h). It adds what a log file cannot
-// show: every restart, whether the disk survived it, and the entries behind a commit index.
+// EventJudge: gives the events that servers report to the judge of logs (logs/why/facts.h). It adds what a log file
+// cannot show: every restart, whether the disk survived it, and the entries behind a commit index.
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "check/record/told.h"
+#include "check/record/reported_event.h"
 
 namespace raftarium::check {
 
 // Whether assets/docs/operators/log_format.md has this event.
 bool is_known_event(const std::string& event);
 
-class ToldJudge {
+class EventJudge {
  public:
-  explicit ToldJudge(std::size_t servers) : servers_(servers) {}
+  explicit EventJudge(std::size_t servers) : servers_(servers) {}
 
-  // `line` is the index in the recording. `before` is the server's portrait before this event.
-  void take(std::size_t line, NodeId node, const Told& told, const Portrait& before);
+  // `line` is the index in the recording. `before` is the server's observed state before this event.
+  void take(std::size_t line, NodeId node, const ReportedEvent& reported, const ObservedState& before);
   void restarted(std::size_t line, NodeId node);
   void wiped(NodeId node);
 
@@ -42,10 +42,10 @@ class ToldJudge {
   struct Known {
     std::uint64_t highest_term = 0;
     bool wiped = false;
-    std::optional<std::size_t> start;  // the saying of a restart whose term is not told yet
+    std::optional<std::size_t> start;  // the saying of a restart whose term is not reported yet
   };
 
-  void take_commit(Saying saying, const Told& told, const Portrait& before);
+  void take_commit(Saying saying, const ReportedEvent& reported, const ObservedState& before);
   static std::string log_line(const Saying& saying, std::size_t number);
 
   std::vector<Known> servers_;

@@ -1,4 +1,4 @@
-#include "check/judge/told_judge.h"
+#include "check/judge/event_judge.h"
 
 #include <algorithm>
 #include <utility>
@@ -25,21 +25,24 @@ std::uint64_t content_of(const std::string& text) {
 
 bool is_known_event(const std::string& event) { return logs::kind_named(event).has_value(); }
 
-void ToldJudge::take(std::size_t line, NodeId node, const Told& told, const Portrait& before) {
-  if (told.pre_vote || told.refused) return;
+void EventJudge::take(std::size_t line, NodeId node, const ReportedEvent& reported,
+                      const ObservedState& before) {
+  if (reported.pre_vote || reported.refused) return;
   Known& known = servers_[node.value() - 1];
-  known.highest_term = std::max(known.highest_term, told.term);
-  if (told.is_start() && told.has_term && known.start) {
+  known.highest_term = std::max(known.highest_term, reported.term);
+  if (reported.is_start() && reported.has_term && known.start) {
     Saying& start = sayings_[*std::exchange(known.start, std::nullopt)];
     start.line = line;
-    start.term = std::max<std::uint64_t>(told.term, 1);
-    start.found_nothing = told.term == 0;
+    start.term = std::max<std::uint64_t>(reported.term, 1);
+    start.found_nothing = reported.term == 0;
   }
-  Saying saying{line, node, told.event, told.term, told.peer, told.index, told.entry.term};
-  if (told.event == "committed") return take_commit(std::move(saying), told, before);
-  if (std::find(std::begin(kJudgedEvents), std::end(kJudgedEvents), told.event) == std::end(kJudgedEvents))
+  Saying saying{line,          node,           reported.event,     reported.term,
+                reported.peer, reported.index, reported.entry.term};
+  if (reported.event == "committed") return take_commit(std::move(saying), reported, before);
+  if (std::find(std::begin(kJudgedEvents), std::end(kJudgedEvents), reported.event) ==
+      std::end(kJudgedEvents))
     return;
-  if (told.event == "leader" && told.entry.term == 0 && !before.log.empty()) {
+  if (reported.event == "leader" && reported.entry.term == 0 && !before.log.empty()) {
     saying.index = before.log.rbegin()->first;
     saying.log_term = before.log.rbegin()->second.term;
   }
@@ -47,13 +50,13 @@ void ToldJudge::take(std::size_t line, NodeId node, const Told& told, const Port
 }
 
 // A commit index commits all entries before it too.
-void ToldJudge::take_commit(Saying saying, const Told& told, const Portrait& before) {
-  saying.term = std::max(told.term, before.term);
-  saying.content = content_of(told.entry.text);
+void EventJudge::take_commit(Saying saying, const ReportedEvent& reported, const ObservedState& before) {
+  saying.term = std::max(reported.term, before.term);
+  saying.content = content_of(reported.entry.text);
   for (auto at = before.log.upper_bound(before.commit);
-       at != before.log.end() && at->first <= told.index && size() < kMaxLines; ++at) {
-    Saying& one = at->first == told.index ? saying : sayings_.emplace_back(saying);
-    if (at->first != told.index || one.log_term == 0) one.log_term = at->second.term;
+       at != before.log.end() && at->first <= reported.index && size() < kMaxLines; ++at) {
+    Saying& one = at->first == reported.index ? saying : sayings_.emplace_back(saying);
+    if (at->first != reported.index || one.log_term == 0) one.log_term = at->second.term;
     one.index = at->first;
     one.content = content_of(at->second.text);
   }
@@ -61,17 +64,17 @@ void ToldJudge::take_commit(Saying saying, const Told& told, const Portrait& bef
 }
 
 // Until the process tells what it has found, it is taken to remember its term.
-void ToldJudge::restarted(std::size_t line, NodeId node) {
+void EventJudge::restarted(std::size_t line, NodeId node) {
   Known& known = servers_[node.value() - 1];
   const bool is_new = std::exchange(known.wiped, false);
   known.start = is_new ? std::nullopt : std::optional(sayings_.size());
   sayings_.push_back({line, node, "started", is_new ? 0 : std::max<std::uint64_t>(known.highest_term, 1)});
 }
 
-void ToldJudge::wiped(NodeId node) { servers_[node.value() - 1] = {0, true, std::nullopt}; }
+void EventJudge::wiped(NodeId node) { servers_[node.value() - 1] = {0, true, std::nullopt}; }
 
 // The judge orders events by time, and many have the same. So their numbers stand for the time.
-std::string ToldJudge::log_line(const Saying& saying, std::size_t number) {
+std::string EventJudge::log_line(const Saying& saying, std::size_t number) {
   base::TextBuilder out;
   out << "{\"time_us\":" << number << ",\"member\":\"" << server_name(saying.node) << "\",\"event\":\""
       << saying.event << "\",\"term\":" << saying.term << ",\"index\":" << saying.index
@@ -82,7 +85,7 @@ std::string ToldJudge::log_line(const Saying& saying, std::size_t number) {
   return out.take();
 }
 
-std::optional<Finding> ToldJudge::judge() const {
+std::optional<Finding> EventJudge::judge() const {
   if (sayings_.empty()) return std::nullopt;
   logs::Reader reader;
   reader.begin_text("told.ndjson");

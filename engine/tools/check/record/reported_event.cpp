@@ -1,0 +1,81 @@
+#include "check/record/reported_event.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "check/record/json_view.h"
+
+namespace raftarium::check {
+
+namespace {
+
+constexpr std::pair<std::string_view, raft::Role> kRoleEvents[] = {
+    {"started", raft::Role::Follower},
+    {"follower", raft::Role::Follower},
+    {"follows", raft::Role::Follower},
+    {"no_quorum", raft::Role::Follower},
+    {"pre_candidate", raft::Role::PreCandidate},
+    {"candidate", raft::Role::Candidate},
+    {"leader", raft::Role::Leader}};
+constexpr std::string_view kPeerFields[] = {"peer", "to", "from", "for", "leader"};
+
+void take_entries(const ReportedEvent& reported, std::map<std::uint64_t, ReportedEntry>& log) {
+  log.erase(log.upper_bound(reported.index), log.end());
+  if (reported.entries.empty() && reported.index > 0 && reported.entry.term > 0)
+    log[reported.index] = reported.entry;
+  std::uint64_t index = reported.index;
+  for (auto entry = reported.entries.rbegin(); entry != reported.entries.rend() && index > 0; ++entry)
+    log[index--] = *entry;
+}
+
+}  // namespace
+
+ReportedEvent read_reported_event(const Line& line, std::size_t servers) {
+  ReportedEvent reported;
+  for (const auto& [name, value] : view_of(line.text).fields()) {
+    if (name == "event" || (name == "type" && reported.event.empty())) reported.event = value.text();
+    if (name == "term") {
+      reported.term = value.count();
+      reported.has_term = value.number().has_value();
+    }
+    if (name == "pre_vote") reported.pre_vote = value.is_true();
+    if (name == "granted") reported.refused = !value.is_true();
+    if (name == "index") reported.index = value.count();
+    if (name == "log_term") reported.entry.term = value.count();
+    if (name == "entry") reported.entry.text = value.text();
+    if (std::find(std::begin(kPeerFields), std::end(kPeerFields), name) != std::end(kPeerFields))
+      reported.peer = server_named(value.text(), servers);
+    if (name != "entries") continue;
+    for (const JsonView::Field& item : value.fields())
+      reported.entries.push_back({item.value["term"].count(), item.value["entry"].text()});
+  }
+  return reported;
+}
+
+void ObservedState::take(NodeId self, const ReportedEvent& reported) {
+  if (reported.term > term && !reported.pre_vote) {
+    term = reported.term;
+    vote = leader = raft::kNone;
+    if (role) role = raft::Role::Follower;
+  }
+  for (const auto& [event, new_role] : kRoleEvents) {
+    if (reported.event == event) role = new_role;
+  }
+  const bool counts = !reported.pre_vote && !reported.refused && reported.peer != raft::kNone;
+  if (reported.event == "candidate") {
+    vote = self;
+    voters = {self};
+  }
+  if (reported.event == "got_vote" && counts && !contains(voters, reported.peer))
+    voters.push_back(reported.peer);
+  if (reported.event == "cast_vote" && counts) vote = reported.peer;
+  if (reported.event == "leader") leader = self;
+  if (reported.event == "follows" || reported.event == "follower") leader = reported.peer;
+  if (reported.event == "lost_leader") leader = raft::kNone;
+  if (reported.event == "snapshot_restored") log.clear();
+  if (reported.event == "appended" || reported.is_start()) take_entries(reported, log);
+  if (reported.event == "committed" || reported.event == "snapshot_restored")
+    commit = std::max(commit, reported.index);
+}
+
+}  // namespace raftarium::check
