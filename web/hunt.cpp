@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "hunt/quest/quest.h"
+#include "hunt/goals/goal_search.h"
 
 // clang-format off
 EM_JS(void, worker_report, (const char* text, bool done), { Module["report"](UTF8ToString(text), !!done); })
@@ -33,7 +33,7 @@ EMSCRIPTEN_KEEPALIVE void search() {
     worker_report(progress.c_str(), false);
     return true;
   };
-  worker_report(raftarium::hunt::quest(request(), go_on).c_str(), true);
+  worker_report(raftarium::hunt::search_goal(request(), go_on).c_str(), true);
 }
 
 }  // extern "C"

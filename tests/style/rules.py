@@ -58,7 +58,7 @@ WITHIN_VIZ = ("incident", "watch", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
     "engine/world/lab": ("scenario", "telling", "timeline", "exports"),
-    "engine/world/hunt": ("common", "storms", "explore", "bugs", "quest"),
+    "engine/world/hunt": ("common", "storms", "explore", "bugs", "goals"),
     "engine/tools/logs": ("lines", "files", "merge", "why", "tell"),
     "engine/tools/check": ("record", "judge", "run", "search"),
     "viz": ("drawing", "frame", "actions", "panels", "app", "figure", "film", "incident", "watch", "desktop"),

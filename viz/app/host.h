@@ -39,7 +39,7 @@ struct Host {
   std::function<std::string(const std::string& name)> kept;
   // Returns classroom::former_exercises(). Called only for work that was done with an earlier release.
   std::function<std::string()> former_exercises;
-  // Ends the search that runs, and begins this one in the background unless it is empty (hunt/quest/quest.h). The host
+  // Ends the search that runs, and begins this one in the background unless it is empty (hunt::search_goal). The host
   // passes its reports to App::searched().
   std::function<void(const std::string& request)> search;
   bool reduced_motion = false;

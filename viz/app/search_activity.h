@@ -38,7 +38,7 @@ class SearchActivity : public FreePlay {
   std::string goal_;
   lab::BranchId branch_ = 0;  // where the search began; later that of the find
   std::int64_t from_us_ = 0;
-  lab::Scenario find_;     // see hunt/quest/quest.h
+  lab::Scenario find_;     // see hunt/goals/goal_search.h
   std::size_t shown_ = 0;  // passed() when the card was made
 };
 

@@ -5,18 +5,18 @@ raftarium_module(
   NAME hunt
   SOURCES
     common/failure.cpp common/workers.cpp
-    storms/blows.cpp storms/coverage.cpp storms/fuzz.cpp storms/health.cpp storms/profile.cpp storms/shorten.cpp
-    storms/simpler.cpp storms/storm.cpp storms/striker.cpp storms/trial.cpp storms/tally.cpp
+    storms/generators.cpp storms/coverage.cpp storms/fuzz.cpp storms/health.cpp storms/profile.cpp storms/shorten.cpp
+    storms/simpler.cpp storms/storm.cpp storms/injector.cpp storms/trial.cpp storms/tally.cpp
     explore/cluster_space.cpp explore/explore.cpp explore/members.cpp explore/replay.cpp explore/rules.cpp
     explore/search.cpp
     bugs/bug_hunt.cpp bugs/bug_searches.cpp
-    quest/goals.cpp quest/quest.cpp
+    goals/goals.cpp goals/goal_search.cpp
   HEADERS
     common/failure.h common/workers.h
     storms/coverage.h storms/fuzz.h storms/profile.h storms/shorten.h storms/storm.h storms/tally.h
     explore/explore.h explore/search.h
     bugs/bug_hunt.h
-    quest/quest.h
+    goals/goal_search.h
   DEPENDS lab json sim member storage raft kv base bug_scenarios)
 set_target_properties(raftarium_hunt PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
 if(NOT EMSCRIPTEN)

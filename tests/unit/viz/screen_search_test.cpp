@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "hunt/quest/quest.h"
+#include "hunt/goals/goal_search.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/frame/find.h"
@@ -26,8 +26,8 @@ struct Searching {
     return made;
   }
   void answer() {
-    const hunt::QuestLimits limits{.states = 500, .shortening_steps = 200'000};
-    screen.app().searched(hunt::quest(
+    const hunt::GoalSearchLimits limits{.states = 500, .shortening_steps = 200'000};
+    screen.app().searched(hunt::search_goal(
                               requests.back(), [](const std::string&) { return true; }, limits),
                           true);
     screen.draw(3);

@@ -35,31 +35,31 @@ class Storm {
         requests_per_timeout_(plan.real_time ? 10 : (areas_ == kClients ? 4 : 1)),
         keys_(1 + below(3)) {}
 
-  void rage(TimeUs end_us) {
-    struct Blow {
+  void run(TimeUs end_us) {
+    struct Generator {
       void (Storm::*strike)();
       unsigned needs;
     };
-    static constexpr Blow kBlows[] = {{&Storm::cut_off_leader, kNetwork},
-                                      {&Storm::split, kNetwork},
-                                      {&Storm::cut_links, kNetwork},
-                                      {&Storm::spoil_links, kNetwork},
-                                      {&Storm::pause, kNetwork},
-                                      {&Storm::depose_leaders, kNetwork},
-                                      {&Storm::depose_leaders, kNetwork | kWrites},
-                                      {&Storm::read_after_change, kNetwork | kClients},
-                                      {&Storm::hold_messages, kNetwork},
-                                      {&Storm::repeat_appends, kNetwork | kClocks | kWrites},
-                                      {&Storm::answer_terms_later, kNetwork | kClocks | kWrites},
-                                      {&Storm::rival_candidates, kNetwork | kClocks},
-                                      {&Storm::hurry_laggard, kNetwork | kClocks},
-                                      {&Storm::move_clock, kClocks},
-                                      {&Storm::crash, kCrashes},
-                                      {&Storm::crash_voters, kCrashes | kClocks},
-                                      {&Storm::fail_power, kCrashes | kDisks}};
-    std::vector<const Blow*> chosen;
-    for (const Blow& blow : kBlows) {
-      if (has(blow.needs) && servers() > 1) chosen.insert(chosen.end(), 1U << below(3), &blow);
+    static constexpr Generator kGenerators[] = {{&Storm::cut_off_leader, kNetwork},
+                                                {&Storm::split, kNetwork},
+                                                {&Storm::cut_links, kNetwork},
+                                                {&Storm::spoil_links, kNetwork},
+                                                {&Storm::pause, kNetwork},
+                                                {&Storm::depose_leaders, kNetwork},
+                                                {&Storm::depose_leaders, kNetwork | kWrites},
+                                                {&Storm::read_after_change, kNetwork | kClients},
+                                                {&Storm::hold_messages, kNetwork},
+                                                {&Storm::repeat_appends, kNetwork | kClocks | kWrites},
+                                                {&Storm::answer_terms_later, kNetwork | kClocks | kWrites},
+                                                {&Storm::rival_candidates, kNetwork | kClocks},
+                                                {&Storm::hurry_laggard, kNetwork | kClocks},
+                                                {&Storm::move_clock, kClocks},
+                                                {&Storm::crash, kCrashes},
+                                                {&Storm::crash_voters, kCrashes | kClocks},
+                                                {&Storm::fail_power, kCrashes | kDisks}};
+    std::vector<const Generator*> chosen;
+    for (const Generator& generator : kGenerators) {
+      if (has(generator.needs) && servers() > 1) chosen.insert(chosen.end(), 1U << below(3), &generator);
     }
     await_leader();
     pass(timeout_us_);
@@ -415,7 +415,7 @@ lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed) {
 Played play_storm(const Setup& setup, const StormPlan& plan, std::uint64_t seed) {
   Run run(setup, cluster_of(plan, seed));
   Storm(run, plan, seed)
-      .rage(run.timeout_us() * (plan.real_time ? kStormTimeoutsInRealTime : kStormTimeouts));
+      .run(run.timeout_us() * (plan.real_time ? kStormTimeoutsInRealTime : kStormTimeouts));
   return run.finish();
 }
 

@@ -26,7 +26,7 @@ std::uint32_t left_of(State state, Budget budget) {
 }
 
 // A move is its kind, the kind of its input, and the position of its member or message.
-Move move_of(Deed::Kind kind, Input::Kind input, std::size_t position) {
+Move move_of(Transition::Kind kind, Input::Kind input, std::size_t position) {
   return static_cast<Move>(position << 8U) | static_cast<Move>(input) << 2U | static_cast<Move>(kind);
 }
 
@@ -91,7 +91,7 @@ class ClusterSpace::Expansion {
     next_[kBudgetsAt] -= unit_of(budget);
     return true;
   }
-  void end(Deed::Kind kind, In input, std::size_t at) {
+  void end(Transition::Kind kind, In input, std::size_t at) {
     out_.add(move_of(kind, input, at), next_, hash_of(next_));
   }
 
@@ -137,22 +137,22 @@ class ClusterSpace::Expansion {
     if (may_pass && listens(position(message.to)) && begin(Budget::None)) {
       take();
       if (feed(position(message.to), {In::Message, number}) && report(message, true))
-        end(Deed::Kind::Deliver, In::Message, at);
+        end(Transition::Kind::Deliver, In::Message, at);
     }
     // On other links, losing a message is like never delivering it, unless its sender is told.
     const bool loss_matters = space_.ordered_ || message.type == raft::MessageType::MsgSnap;
     if (may_pass && loss_matters && begin(Budget::Drops)) {
       take();
-      if (report(message, false)) end(Deed::Kind::Drop, In::Message, at);
+      if (report(message, false)) end(Transition::Kind::Drop, In::Message, at);
     }
     if (message.type != raft::MessageType::MsgSnap && begin(Budget::Duplicates)) {
       space_.add_message(next_, number);
-      end(Deed::Kind::Duplicate, In::Message, at);
+      end(Transition::Kind::Duplicate, In::Message, at);
     }
   }
 
   void give(std::size_t i, Budget budget, Input input) {
-    if (begin(budget) && feed(i, input)) end(Deed::Kind::Input, input.kind, i);
+    if (begin(budget) && feed(i, input)) end(Transition::Kind::Input, input.kind, i);
   }
 
   void move_member(std::size_t i) {
@@ -160,7 +160,7 @@ class ClusterSpace::Expansion {
     if (!state.running) return give(i, Budget::None, {In::Restart});
     if (state.sync) give(i, Budget::None, {In::Sync});
     if (begin(Budget::Crashes) && feed(i, {In::Crash}) && end_streams(raft::NodeId(i + 1)))
-      end(Deed::Kind::Input, In::Crash, i);
+      end(Transition::Kind::Input, In::Crash, i);
     if (!listens(i)) return;
     if (state.may_stand) give(i, Budget::Timeouts, {In::Timeout});
     if (!state.leads) return;
@@ -277,21 +277,21 @@ std::optional<std::uint32_t> ClusterSpace::past_after(std::uint32_t past, Member
   return number;
 }
 
-std::vector<Deed> ClusterSpace::deeds_of(const std::vector<Move>& moves) {
-  std::vector<Deed> deeds;
+std::vector<Transition> ClusterSpace::transitions_of(const std::vector<Move>& moves) {
+  std::vector<Transition> transitions;
   Successors all;
   begin(all);
   std::vector<std::uint32_t> state(all.state(all[0]).begin(), all.state(all[0]).end());
   for (const Move move : moves) {
-    Deed& deed = deeds.emplace_back();
-    deed.kind = static_cast<Deed::Kind>(move & 3U);
-    deed.input = {static_cast<Input::Kind>((move & 0xffU) >> 2U), next_request(state)};
+    Transition& transition = transitions.emplace_back();
+    transition.kind = static_cast<Transition::Kind>(move & 3U);
+    transition.input = {static_cast<Input::Kind>((move & 0xffU) >> 2U), next_request(state)};
     const std::size_t at = move >> 8U;
-    if (deed.kind == Deed::Kind::Input) {
-      deed.node = raft::NodeId(at + 1);
+    if (transition.kind == Transition::Kind::Input) {
+      transition.node = raft::NodeId(at + 1);
     } else {
-      deed.message = fingerprint_of(members_.message(state[at]));
-      for (std::size_t i = kMembersAt + size_; i < at; ++i) deed.nth += state[i] == state[at] ? 1 : 0;
+      transition.message = fingerprint_of(members_.message(state[at]));
+      for (std::size_t i = kMembersAt + size_; i < at; ++i) transition.nth += state[i] == state[at] ? 1 : 0;
     }
     all.truncate(0);
     expand(state, all);
@@ -299,7 +299,7 @@ std::vector<Deed> ClusterSpace::deeds_of(const std::vector<Move>& moves) {
     while (all[chosen].move != move) ++chosen;
     state.assign(all.state(all[chosen]).begin(), all.state(all[chosen]).end());
   }
-  return deeds;
+  return transitions;
 }
 
 }  // namespace raftarium::hunt

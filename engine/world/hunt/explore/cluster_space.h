@@ -17,7 +17,7 @@
 namespace raftarium::hunt {
 
 // A move, in terms that a world understands.
-struct Deed {
+struct Transition {
   enum class Kind : std::uint8_t { Input, Deliver, Drop, Duplicate };
   Kind kind = Kind::Input;
   raft::NodeId node{};  // Input: the receiver
@@ -40,7 +40,7 @@ class ClusterSpace : public Space {
   const Members& members() const { return members_; }
   // The rule that the wanted state breaks. Nullopt if it meets the goal.
   std::optional<sim::Property> broken() const { return broken_; }
-  std::vector<Deed> deeds_of(const std::vector<Move>& moves);
+  std::vector<Transition> transitions_of(const std::vector<Move>& moves);
 
  private:
   template <class Self>

@@ -23,15 +23,15 @@ lab::Scenario with_patient_clients(lab::Scenario opening) {
 
 // Long pauses are easy to watch, but the scenario's own clients may act in them.
 void play_again(const lab::Scenario& opening, const Exploration& exploration,
-                const std::vector<Deed>& deeds, Explored& result) {
+                const std::vector<Transition>& transitions, Explored& result) {
   for (const sim::TimeUs pause_us : {50'000, 1000, 1}) {
     Director director(opening, exploration.target);
-    result.failure = director.perform(deeds, pause_us);
+    result.failure = director.perform(transitions, pause_us);
     if (!result.failure) continue;
     result.scenario = director.scenario();
     explain(*result.scenario, *result.failure,
-            base::text("A search through all schedules found this after ", deeds.size(), " moves, with ",
-                       describe(exploration.budgets),
+            base::text("A search through all schedules found this after ", transitions.size(),
+                       " moves, with ", describe(exploration.budgets),
                        ". Clocks stand still, and each message is delivered by hand."));
     return;
   }
@@ -76,7 +76,7 @@ base::Result<Explored> explore(const lab::Scenario& scenario, const Exploration&
   result.member_steps = space.members().steps();
   result.failed_steps = space.members().failed_steps();
   if (result.searched.end != Searched::End::Found) return result;
-  play_again(opening, exploration, space.deeds_of(result.searched.moves), result);
+  play_again(opening, exploration, space.transitions_of(result.searched.moves), result);
   if (!result.scenario) result.unplayed = space.broken() ? sim::describe(*space.broken()) : "the goal";
   return result;
 }

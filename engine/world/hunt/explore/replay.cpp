@@ -12,9 +12,9 @@ constexpr std::int64_t kStandsStill = -1'000'000;
 // A message or a sync that takes this long never ends within a schedule.
 constexpr sim::TimeUs kForeverUs = sim::kMaxLatencyUs;
 
-bool is_request(const Deed& deed) {
-  return deed.kind == Deed::Kind::Input &&
-         (deed.input.kind == Input::Kind::Write || deed.input.kind == Input::Kind::Read);
+bool is_request(const Transition& transition) {
+  return transition.kind == Transition::Kind::Input &&
+         (transition.input.kind == Input::Kind::Write || transition.input.kind == Input::Kind::Read);
 }
 
 }  // namespace
@@ -67,62 +67,63 @@ void Director::freeze_members() {
   trial_.run_before(quiet_us);
 }
 
-std::optional<Failure> Director::perform(const std::vector<Deed>& deeds, sim::TimeUs pause_us) {
+std::optional<Failure> Director::perform(const std::vector<Transition>& transitions, sim::TimeUs pause_us) {
   // A request needs this long to its member, and so does an answer to its client. Earlier answers arrive before a
   // request leaves.
   const sim::TimeUs way_us = world().config().latency_min_us;
   std::vector<sim::TimeUs> times_us;
   sim::TimeUs time_us = world().now_us() / pause_us * pause_us + pause_us;
-  for (const Deed& deed : deeds) {
-    time_us += pause_us + (is_request(deed) ? 2 * way_us : 0);
+  for (const Transition& transition : transitions) {
+    time_us += pause_us + (is_request(transition) ? 2 * way_us : 0);
     times_us.push_back(time_us);
   }
-  for (std::size_t i = 0; i < deeds.size() && !trial_.is_over(); ++i) {
-    trial_.run_before(times_us[i] - (is_request(deeds[i]) ? way_us : 0));
-    if (had_slow_disks_) plan_syncs(deeds, times_us, i);
-    if (!trial_.is_over() && !perform(deeds[i])) return std::nullopt;
+  for (std::size_t i = 0; i < transitions.size() && !trial_.is_over(); ++i) {
+    trial_.run_before(times_us[i] - (is_request(transitions[i]) ? way_us : 0));
+    if (had_slow_disks_) plan_syncs(transitions, times_us, i);
+    if (!trial_.is_over() && !perform(transitions[i])) return std::nullopt;
   }
   if (!trial_.is_over()) trial_.run_before(time_us + way_us + 1);
   if (trial_.failure()) scenario_.duration_us = std::max<sim::TimeUs>(trial_.failure()->time_us, 1000);
   return trial_.failure();
 }
 
-// No command ends a sync. So a disk is told beforehand how long its next sync takes, if the deed may begin one.
-void Director::plan_syncs(const std::vector<Deed>& deeds, const std::vector<sim::TimeUs>& times_us,
-                          std::size_t at) {
-  raft::NodeId node = deeds[at].node;
+// No command ends a sync. So a disk is told beforehand how long its next sync takes, if the transition may begin one.
+void Director::plan_syncs(const std::vector<Transition>& transitions,
+                          const std::vector<sim::TimeUs>& times_us, std::size_t at) {
+  raft::NodeId node = transitions[at].node;
   for (const auto& [id, flight] : world().flights()) {
-    if (deeds[at].kind == Deed::Kind::Deliver && fingerprint_of(flight.message) == deeds[at].message)
+    if (transitions[at].kind == Transition::Kind::Deliver &&
+        fingerprint_of(flight.message) == transitions[at].message)
       node = flight.message.to;
   }
   if (node == raft::kNone) return;
-  const bool may_begin = !world().sync_ends_us(node) || deeds[at].input.kind == Input::Kind::Sync ||
-                         deeds[at].input.kind == Input::Kind::Crash;
+  const bool may_begin = !world().sync_ends_us(node) || transitions[at].input.kind == Input::Kind::Sync ||
+                         transitions[at].input.kind == Input::Kind::Crash;
   if (!may_begin) return;
   sim::TimeUs takes_us = kForeverUs;
-  for (std::size_t next = deeds.size(); next-- > at + 1;) {
-    if (deeds[next].node != node) continue;
-    if (deeds[next].input.kind == Input::Kind::Sync) takes_us = times_us[next] - times_us[at];
-    if (deeds[next].input.kind == Input::Kind::Crash) takes_us = kForeverUs;
+  for (std::size_t next = transitions.size(); next-- > at + 1;) {
+    if (transitions[next].node != node) continue;
+    if (transitions[next].input.kind == Input::Kind::Sync) takes_us = times_us[next] - times_us[at];
+    if (transitions[next].input.kind == Input::Kind::Crash) takes_us = kForeverUs;
   }
   if (takes_us != world().disk_settings(node).sync_min_us)
     act({.kind = Order::SetDisk, .node = node, .disk = {.sync_min_us = takes_us}});
 }
 
-bool Director::perform(const Deed& deed) {
-  return deed.kind == Deed::Kind::Input ? give_input(deed) : move_message(deed);
+bool Director::perform(const Transition& transition) {
+  return transition.kind == Transition::Kind::Input ? give_input(transition) : move_message(transition);
 }
 
-bool Director::move_message(const Deed& deed) {
+bool Director::move_message(const Transition& transition) {
   const sim::Flight* flight = nullptr;
   std::size_t equal = 0;
   for (const auto& [id, one] : world().flights()) {
-    if (fingerprint_of(one.message) == deed.message && equal++ == deed.nth) flight = &one;
+    if (fingerprint_of(one.message) == transition.message && equal++ == transition.nth) flight = &one;
   }
   if (flight == nullptr) return false;
-  if (deed.kind != Deed::Kind::Deliver)
-    return act(
-        {.kind = deed.kind == Deed::Kind::Drop ? Order::Drop : Order::Duplicate, .message = flight->id});
+  if (transition.kind != Transition::Kind::Deliver)
+    return act({.kind = transition.kind == Transition::Kind::Drop ? Order::Drop : Order::Duplicate,
+                .message = flight->id});
   // Each part of a snapshot sends the next one off.
   const std::uint64_t parts_left = flight->parts - flight->part;
   bool delivered = act({.kind = Order::Deliver, .message = flight->id});
@@ -134,9 +135,9 @@ bool Director::move_message(const Deed& deed) {
   return delivered;
 }
 
-bool Director::give_input(const Deed& deed) {
-  const raft::NodeId node = deed.node;
-  switch (deed.input.kind) {
+bool Director::give_input(const Transition& transition) {
+  const raft::NodeId node = transition.node;
+  switch (transition.input.kind) {
     case Input::Kind::Timeout:
       return act({.kind = Order::Timeout, .node = node});
     case Input::Kind::Heartbeat: {
@@ -151,7 +152,7 @@ bool Director::give_input(const Deed& deed) {
     }
     case Input::Kind::Write:
     case Input::Kind::Read:
-      return act(request_of(deed.input, node));
+      return act(request_of(transition.input, node));
     case Input::Kind::Crash:
       return act({.kind = Order::Crash, .node = node}) && act({.kind = Order::Restart, .node = node});
     case Input::Kind::Restart:

@@ -20,9 +20,9 @@ class Director {
   // Whether a sync of the scenario took time.
   bool had_slow_disks() const { return had_slow_disks_; }
 
-  // Carries the deeds out, `pause_us` apart, and returns what the world's own checks find. Returns nullopt if
+  // Carries the transitions out, `pause_us` apart, and returns what the world's own checks find. Returns nullopt if
   // something else got in between.
-  std::optional<Failure> perform(const std::vector<Deed>& deeds, sim::TimeUs pause_us);
+  std::optional<Failure> perform(const std::vector<Transition>& transitions, sim::TimeUs pause_us);
   const lab::Scenario& scenario() const { return scenario_; }
 
  private:
@@ -30,11 +30,12 @@ class Director {
   void wait(sim::TimeUs time_us) { trial_.run_before(world().now_us() + time_us); }
   void freeze_network();
   void freeze_members();
-  bool perform(const Deed& deed);
-  bool move_message(const Deed& deed);
-  bool give_input(const Deed& deed);
-  // `times_us`: when each deed takes effect.
-  void plan_syncs(const std::vector<Deed>& deeds, const std::vector<sim::TimeUs>& times_us, std::size_t at);
+  bool perform(const Transition& transition);
+  bool move_message(const Transition& transition);
+  bool give_input(const Transition& transition);
+  // `times_us`: when each transition takes effect.
+  void plan_syncs(const std::vector<Transition>& transitions, const std::vector<sim::TimeUs>& times_us,
+                  std::size_t at);
 
   lab::Scenario scenario_;
   Trial trial_;

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "hunt/storms/health.h"
-#include "hunt/storms/striker.h"
+#include "hunt/storms/injector.h"
 #include "sim/quorum.h"
 
 namespace raftarium::hunt {
@@ -30,52 +30,55 @@ lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
 
 // Each storm uses only some kinds of blows, a few of them often. That finds more than using all of them alike (Groce
 // and others, "Swarm Testing", 2012).
-std::vector<const Blow*> choose_blows(const StormPlan& plan, Striker& striker) {
-  const bool has_leases = reads_by_lease(striker.world().config());
+std::vector<const FaultGenerator*> choose_generators(const StormPlan& plan, FaultInjector& injector) {
+  const bool has_leases = reads_by_lease(injector.world().config());
   const bool wants_stale_read =
       plan.target.only == Reason{Reason::Kind::Violation, sim::Property::Linearizability};
-  std::vector<const Blow*> chosen;
-  for (const Blow& blow : blows()) {
-    if ((blow.area & plan.profile->areas) == 0 || (blow.breaks_leases && has_leases && !wants_stale_read))
+  std::vector<const FaultGenerator*> chosen;
+  for (const FaultGenerator& generator : fault_generators()) {
+    if ((generator.area & plan.profile->areas) == 0 ||
+        (generator.breaks_leases && has_leases && !wants_stale_read))
       continue;
-    const bool always = blow.area == kClients || (blow.area == kMembers && plan.profile->areas < kAllAreas);
-    const std::uint32_t weight = striker.one_in(2) ? 0 : 1U << striker.below(4);
-    chosen.insert(chosen.end(), weight + (always ? 1 : 0), &blow);
+    const bool always =
+        generator.area == kClients || (generator.area == kMembers && plan.profile->areas < kAllAreas);
+    const std::uint32_t weight = injector.one_in(2) ? 0 : 1U << injector.below(4);
+    chosen.insert(chosen.end(), weight + (always ? 1 : 0), &generator);
   }
   return chosen;
 }
 
 // Requests come at random, whatever happens to the cluster, and end well before the faults do.
-void begin_load(const Profile& profile, Striker& striker, sim::TimeUs length_us) {
+void begin_load(const Profile& profile, FaultInjector& injector, sim::TimeUs length_us) {
   sim::Command command{.kind = Do::Load, .key = "k"};
   command.load = {
-      .open = true, .count = profile.least_requests + striker.below(100), .keys = 1 + striker.below(8)};
+      .open = true, .count = profile.least_requests + injector.below(100), .keys = 1 + injector.below(8)};
   command.load.every_us =
       std::clamp<sim::TimeUs>(length_us * 4 / 5 / command.load.count, 1, sim::kMaxJumpUs);
-  command.load.reads_per_million = 100'000 * striker.below(6);
-  striker.act(command);
+  command.load.reads_per_million = 100'000 * injector.below(6);
+  injector.act(command);
 }
 
 // Returns the number of faults that struck.
-std::uint32_t rage(const StormPlan& plan, Striker& striker, const Trial& trial, sim::TimeUs end_us) {
+std::uint32_t run_faults(const StormPlan& plan, FaultInjector& injector, const Trial& trial,
+                         sim::TimeUs end_us) {
   constexpr std::uint32_t kMostIdle = 8;  // blows in a row that find nothing to strike
-  const std::vector<const Blow*> chosen = choose_blows(plan, striker);
-  const sim::TimeUs pause_us = striker.timeout_us() / 3 << striker.below(4);
+  const std::vector<const FaultGenerator*> chosen = choose_generators(plan, injector);
+  const sim::TimeUs pause_us = injector.timeout_us() / 3 << injector.below(4);
   std::uint32_t struck = 0;
   std::uint32_t idle = 0;
-  while (!trial.is_over() && striker.world().now_us() < end_us) {
+  while (!trial.is_over() && injector.world().now_us() < end_us) {
     // Leaves enough time for the faults that are still owed.
     const std::uint32_t owed = plan.profile->least_faults - std::min(struck, plan.profile->least_faults);
-    const sim::TimeUs now_us = striker.world().now_us();
-    striker.set_limit(
+    const sim::TimeUs now_us = injector.world().now_us();
+    injector.set_limit(
         std::min(end_us, now_us + std::max<sim::TimeUs>((end_us - now_us) / (owed + 1), 1000)) / 1000 *
         1000);
-    striker.wait(striker.about(pause_us));
-    const Blow& blow = *chosen[striker.below(chosen.size())];
-    bool has_struck = blow.strike(striker) && blow.area != kClients;
+    injector.wait(injector.about(pause_us));
+    const FaultGenerator& generator = *chosen[injector.below(chosen.size())];
+    bool has_struck = generator.strike(injector) && generator.area != kClients;
     if (!has_struck && owed > 0 && ++idle >= kMostIdle) {
-      const raft::NodeId node = striker.any();
-      has_struck = striker.act({.kind = Do::Isolate, .node = node}, {.kind = Do::HealAll});
+      const raft::NodeId node = injector.any();
+      has_struck = injector.act({.kind = Do::Isolate, .node = node}, {.kind = Do::HealAll});
     }
     if (!has_struck) continue;
     ++struck;
@@ -85,49 +88,49 @@ std::uint32_t rage(const StormPlan& plan, Striker& striker, const Trial& trial, 
 }
 
 // Leaves each member outside a random majority down, cut off, or connected in one direction only.
-void leave_broken(Striker& striker) {
-  const raft::ConfState configuration = newest_configuration(striker.world());
+void leave_broken(FaultInjector& injector) {
+  const raft::ConfState configuration = newest_configuration(injector.world());
   std::vector<raft::NodeId> broken;
-  for (std::size_t tries = 0; tries < striker.world().config().members; ++tries) {
-    const raft::NodeId node = striker.any();
+  for (std::size_t tries = 0; tries < injector.world().config().members; ++tries) {
+    const raft::NodeId node = injector.any();
     const auto stays = [&](raft::NodeId one) { return one != node && !contains(broken, one); };
     if (!contains(broken, node) && sim::is_quorum(configuration, stays)) broken.push_back(node);
   }
   for (const raft::NodeId node : broken) {
-    const std::uint32_t how = striker.below(4);
+    const std::uint32_t how = injector.below(4);
     if (how < 2) {
-      striker.act({.kind = how == 0 ? Do::Crash : Do::Isolate, .node = node});
+      injector.act({.kind = how == 0 ? Do::Crash : Do::Isolate, .node = node});
       continue;
     }
-    for (const raft::NodeId peer : striker.world().members()) {
-      striker.act({.kind = Do::Cut, .node = how == 2 ? node : peer, .peer = how == 2 ? peer : node});
+    for (const raft::NodeId peer : injector.world().members()) {
+      injector.act({.kind = Do::Cut, .node = how == 2 ? node : peer, .peer = how == 2 ? peer : node});
     }
   }
 }
 
 // A disk is lost while its member is in the cluster. Raft promises little then, but no member may flood the network.
-void lose_a_disk(Striker& striker) {
-  const raft::NodeId node = striker.any_but(striker.world().leader());
-  for (const Do kind : {Do::Crash, Do::Wipe, Do::Restart}) striker.act({.kind = kind, .node = node});
+void lose_a_disk(FaultInjector& injector) {
+  const raft::NodeId node = injector.any_but(injector.world().leader());
+  for (const Do kind : {Do::Crash, Do::Wipe, Do::Restart}) injector.act({.kind = kind, .node = node});
 }
 
-void calm_down(const Profile& profile, Striker& striker) {
-  const sim::World& world = striker.world();
-  striker.undo_all();
-  striker.act({.kind = Do::HealAll});
+void calm_down(const Profile& profile, FaultInjector& injector) {
+  const sim::World& world = injector.world();
+  injector.undo_all();
+  injector.act({.kind = Do::HealAll});
   sim::LinkSettings link = usual_link(world.config());
   if (link.loss_per_million + link.replay_per_million > 0) {
     link.loss_per_million = link.replay_per_million = 0;
-    striker.act({.kind = Do::SetLink, .link = link});
+    injector.act({.kind = Do::SetLink, .link = link});
   }
   // Operators switch most removed members off.
   const raft::ConfState configuration = newest_configuration(world);
   for (const raft::NodeId node : world.members()) {
-    const bool is_wanted = configuration.voters.empty() || configuration.has(node) || striker.one_in(3);
-    striker.act({.kind = is_wanted ? Do::Restart : Do::Crash, .node = node});
+    const bool is_wanted = configuration.voters.empty() || configuration.has(node) || injector.one_in(3);
+    injector.act({.kind = is_wanted ? Do::Restart : Do::Crash, .node = node});
   }
-  if (profile.leaves_broken) leave_broken(striker);
-  if ((profile.areas & kMembers) != 0 && striker.one_in(10)) lose_a_disk(striker);
+  if (profile.leaves_broken) leave_broken(injector);
+  if ((profile.areas & kMembers) != 0 && injector.one_in(10)) lose_a_disk(injector);
 }
 
 }  // namespace
@@ -141,19 +144,19 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   const sim::TimeUs begin_us = scenario.duration_us == 0 ? 0 : scenario.duration_us + 1;
   trial.run_before(begin_us);
 
-  Striker striker(trial, scenario.actions, seed);
-  const sim::TimeUs timeouts = striker.prng().between(profile.least_timeouts, profile.most_timeouts);
-  const sim::TimeUs end_us = std::min(begin_us + timeouts * striker.timeout_us(), lab::kMaxDurationUs);
+  FaultInjector injector(trial, scenario.actions, seed);
+  const sim::TimeUs timeouts = injector.prng().between(profile.least_timeouts, profile.most_timeouts);
+  const sim::TimeUs end_us = std::min(begin_us + timeouts * injector.timeout_us(), lab::kMaxDurationUs);
   const sim::TimeUs calm_us =
-      std::max(end_us - kCalmTimeouts * striker.timeout_us(), begin_us + (end_us - begin_us) / 5) / 1000 *
+      std::max(end_us - kCalmTimeouts * injector.timeout_us(), begin_us + (end_us - begin_us) / 5) / 1000 *
       1000;
-  begin_load(profile, striker, calm_us - begin_us);
-  const std::uint32_t struck = rage(plan, striker, trial, calm_us);
-  calm_down(profile, striker);
+  begin_load(profile, injector, calm_us - begin_us);
+  const std::uint32_t struck = run_faults(plan, injector, trial, calm_us);
+  calm_down(profile, injector);
   // A write shows that the cluster works again. It also commits older entries, so some storms do without it.
-  striker.set_limit(end_us);
-  striker.wait(kCalmTimeouts / 2 * striker.timeout_us());
-  if (seed % 4 != 0) striker.act({.kind = Do::Put, .key = "last", .value = "1"});
+  injector.set_limit(end_us);
+  injector.wait(kCalmTimeouts / 2 * injector.timeout_us());
+  if (seed % 4 != 0) injector.act({.kind = Do::Put, .key = "last", .value = "1"});
   trial.finish(end_us);
 
   storm.failure = trial.failure();

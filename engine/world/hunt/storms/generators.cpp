@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "hunt/storms/health.h"
+#include "hunt/storms/injector.h"
 #include "hunt/storms/profile.h"
-#include "hunt/storms/striker.h"
 
 namespace raftarium::hunt {
 
@@ -20,24 +20,24 @@ using Happened = raft::Event::Kind;
 using raft::NodeId;
 
 // The leader in half of all cases, because its faults matter most.
-NodeId victim(Striker& s) {
+NodeId victim(FaultInjector& s) {
   const NodeId leader = s.world().leader();
   return leader != raft::kNone && s.one_in(2) ? leader : s.any();
 }
 
-NodeId non_leader(Striker& s) { return s.any_but(s.world().leader()); }
+NodeId non_leader(FaultInjector& s) { return s.any_but(s.world().leader()); }
 
 // Clients.
 
 // Values differ, so that a read tells which write it saw.
-sim::Command request(Striker& s, Act kind, NodeId through) {
+sim::Command request(FaultInjector& s, Act kind, NodeId through) {
   sim::Command command{.kind = kind, .node = through, .key = "k0"};
   if (kind == Act::Put || kind == Act::Swap)
     command.value = std::to_string(s.world().requests().size() + 1);
   return command;
 }
 
-bool write_once(Striker& s) {
+bool write_once(FaultInjector& s) {
   constexpr std::array kWrites{Act::Put, Act::Put, Act::Swap, Act::Delete};
   const NodeId through = victim(s);
   sim::Command command = request(s, kWrites.at(s.below(kWrites.size())), through);
@@ -46,7 +46,7 @@ bool write_once(Striker& s) {
   return s.act(command);
 }
 
-bool read_everywhere(Striker& s) {
+bool read_everywhere(FaultInjector& s) {
   bool any = false;
   for (const NodeId node : s.world().members()) {
     const member::Member& member = s.world().member(node);
@@ -56,50 +56,50 @@ bool read_everywhere(Striker& s) {
   return any;
 }
 
-bool burst_through(Striker& s, NodeId through) {
+bool burst_through(FaultInjector& s, NodeId through) {
   sim::Command command{.kind = Act::Load, .node = through, .key = "k"};
   command.load = {.clients = 2 + s.below(5), .count = 3 + s.below(12), .every_us = 5000, .keys = 3};
   return s.act(command);
 }
 
-bool burst(Striker& s) { return burst_through(s, victim(s)); }
+bool burst(FaultInjector& s) { return burst_through(s, victim(s)); }
 
 // Processes.
 
-bool crash_member(Striker& s, NodeId node) {
+bool crash_member(FaultInjector& s, NodeId node) {
   return s.act({.kind = Act::Crash, .node = node, .unsynced = static_cast<member::Unsynced>(s.below(3))},
                {.kind = Act::Restart, .node = node});
 }
 
-bool crash(Striker& s) { return crash_member(s, victim(s)); }
+bool crash(FaultInjector& s) { return crash_member(s, victim(s)); }
 
-bool power_failure(Striker& s) {
+bool power_failure(FaultInjector& s) {
   bool any = false;
   for (const NodeId node : s.world().members()) any = crash_member(s, node) || any;
   return any;
 }
 
-bool time_out(Striker& s) { return s.act({.kind = Act::Timeout, .node = non_leader(s)}); }
+bool time_out(FaultInjector& s) { return s.act({.kind = Act::Timeout, .node = non_leader(s)}); }
 
-bool two_candidates(Striker& s) {
+bool two_candidates(FaultInjector& s) {
   const bool first = time_out(s);
   return time_out(s) || first;
 }
 
-bool transfer(Striker& s) {
+bool transfer(FaultInjector& s) {
   return s.act({.kind = Act::Transfer, .node = sim::kTheLeader, .peer = non_leader(s)});
 }
 
 // The network.
 
-bool isolate_member(Striker& s, NodeId node) {
+bool isolate_member(FaultInjector& s, NodeId node) {
   return s.act({.kind = Act::Isolate, .node = node}, {.kind = Act::HealAll});
 }
 
-bool isolate(Striker& s) { return isolate_member(s, victim(s)); }
+bool isolate(FaultInjector& s) { return isolate_member(s, victim(s)); }
 
 // Cuts off `node` with some others.
-bool partition_around(Striker& s, NodeId node) {
+bool partition_around(FaultInjector& s, NodeId node) {
   std::vector<NodeId> group;
   for (const NodeId other : s.world().members()) {
     if (other == node || s.one_in(3)) group.push_back(other);
@@ -108,33 +108,33 @@ bool partition_around(Striker& s, NodeId node) {
   return s.act({.kind = Act::Partition, .groups = {group, {sim::kTheOthers}}}, {.kind = Act::HealAll});
 }
 
-bool partition(Striker& s) { return partition_around(s, victim(s)); }
+bool partition(FaultInjector& s) { return partition_around(s, victim(s)); }
 
-std::pair<NodeId, NodeId> any_link(Striker& s) {
+std::pair<NodeId, NodeId> any_link(FaultInjector& s) {
   const NodeId one = victim(s);
   const NodeId other = s.any_but(one);
   return s.one_in(2) ? std::pair(one, other) : std::pair(other, one);
 }
 
-bool cut(Striker& s) {
+bool cut(FaultInjector& s) {
   const auto [from, to] = any_link(s);
   return s.act({.kind = Act::Cut, .node = from, .peer = to}, {.kind = Act::Heal, .node = from, .peer = to});
 }
 
-sim::Command clogged(const Striker& s, NodeId from, NodeId to) {
+sim::Command clogged(const FaultInjector& s, NodeId from, NodeId to) {
   sim::Command command{
       .kind = Act::SetLink, .node = from, .peer = to, .link = usual_link(s.world().config())};
   command.link.clogged = true;
   return command;
 }
 
-bool clog(Striker& s) {
+bool clog(FaultInjector& s) {
   const auto [from, to] = any_link(s);
   return s.act(clogged(s, from, to), {.kind = Act::Heal, .node = from, .peer = to});
 }
 
 // One link, or all of them.
-bool bad_links(Striker& s) {
+bool bad_links(FaultInjector& s) {
   sim::Command undo{.kind = Act::SetLink, .link = usual_link(s.world().config())};
   if (s.one_in(2)) std::tie(undo.node, undo.peer) = any_link(s);
   sim::Command command = undo;
@@ -145,7 +145,7 @@ bool bad_links(Striker& s) {
   return s.act(command, undo);
 }
 
-bool delay(Striker& s) {
+bool delay(FaultInjector& s) {
   if (s.world().flights().empty()) return false;
   return s.act({.kind = Act::Delay,
                 .message = s.world().flights().rbegin()->first,
@@ -153,7 +153,7 @@ bool delay(Striker& s) {
 }
 
 // Waits for a decisive moment of some member, and strikes that member at once.
-bool ambush(Striker& s) {
+bool ambush(FaultInjector& s) {
   constexpr std::array kMoments{Happened::BecameLeader,    Happened::BecameLeader,
                                 Happened::VoteCast,        Happened::CommitAdvanced,
                                 Happened::EntriesAppended, Happened::BecameCandidate};
@@ -171,25 +171,25 @@ bool ambush(Striker& s) {
 }
 
 // The leader takes writes that only a minority gets, so that logs come to differ.
-bool strand_writes(Striker& s) {
+bool strand_writes(FaultInjector& s) {
   const NodeId leader = s.world().leader();
   return leader != raft::kNone && partition_around(s, leader) && burst_through(s, leader);
 }
 
 // Disks.
 
-bool change_disk(Striker& s, const sim::DiskSettings& disk) {
+bool change_disk(FaultInjector& s, const sim::DiskSettings& disk) {
   const NodeId node = victim(s);
   return s.act({.kind = Act::SetDisk, .node = node, .disk = disk},
                {.kind = Act::SetDisk, .node = node, .disk = usual_disk(s.world().config().of(node))});
 }
 
-bool slow_disk(Striker& s) {
+bool slow_disk(FaultInjector& s) {
   return change_disk(s, {.sync_min_us = std::min(s.about(s.timeout_us() / 3), sim::kMaxSyncUs)});
 }
 
 // A member stops after an error of its disk. The storm restarts it later.
-bool failing_disk(Striker& s) {
+bool failing_disk(FaultInjector& s) {
   constexpr std::array kErrors{
       &sim::DiskSettings::write_error_per_million, &sim::DiskSettings::sync_error_per_million,
       &sim::DiskSettings::read_error_per_million, &sim::DiskSettings::no_space_per_million,
@@ -202,29 +202,29 @@ bool failing_disk(Striker& s) {
   return true;
 }
 
-bool snapshot(Striker& s) { return s.act({.kind = Act::Snapshot, .node = victim(s)}); }
+bool snapshot(FaultInjector& s) { return s.act({.kind = Act::Snapshot, .node = victim(s)}); }
 
 // Clocks.
 
-bool pause(Striker& s) {
+bool pause(FaultInjector& s) {
   const NodeId node = victim(s);
   return s.act({.kind = Act::Pause, .node = node}, {.kind = Act::Resume, .node = node});
 }
 
-bool drift(Striker& s) {
+bool drift(FaultInjector& s) {
   const NodeId node = victim(s);
   const std::int64_t percent = s.one_in(2) ? s.prng().between(-100, -1) : s.prng().between(1, 300);
   return s.act({.kind = Act::Drift, .node = node, .drift_ppm = 10'000 * percent},
                {.kind = Act::Drift, .node = node});
 }
 
-bool jump(Striker& s) {
+bool jump(FaultInjector& s) {
   return s.act({.kind = Act::Jump,
                 .node = victim(s),
                 .delay_us = std::min(s.about(s.timeout_us()), sim::kMaxJumpUs)});
 }
 
-bool slow_process(Striker& s) {
+bool slow_process(FaultInjector& s) {
   const sim::Command undo{.kind = Act::SetProcess, .node = victim(s)};
   sim::Command command = undo;
   command.process = {s.about(2000), 10'000, std::min(s.about(s.timeout_us()), sim::kMaxStepUs)};
@@ -236,25 +236,25 @@ bool slow_process(Striker& s) {
 using Step = sim::Change::Kind;
 
 // Gives `node` another place than it has.
-sim::Change change_of(Striker& s, NodeId node) {
+sim::Change change_of(FaultInjector& s, NodeId node) {
   const raft::ConfState now = newest_configuration(s.world());
   if (!now.has(node)) return {s.one_in(3) ? Step::AddLearner : Step::Add, node};
   if (!now.has_voter(node)) return {s.one_in(3) ? Step::Remove : Step::Add, node};
   return {s.one_in(3) ? Step::AddLearner : Step::Remove, node};
 }
 
-bool propose_change(Striker& s, Step step, NodeId node) {
+bool propose_change(FaultInjector& s, Step step, NodeId node) {
   return s.act({.kind = Act::Reconfigure, .changes = {{step, node}}});
 }
 
 // One change, or two right after each other.
-bool change_member(Striker& s) {
+bool change_member(FaultInjector& s) {
   const bool first = s.act({.kind = Act::Reconfigure, .changes = {change_of(s, s.any())}});
   if (s.one_in(3)) s.act({.kind = Act::Reconfigure, .changes = {change_of(s, s.any())}});
   return first;
 }
 
-bool change_jointly(Striker& s) {
+bool change_jointly(FaultInjector& s) {
   sim::Command command{.kind = Act::Reconfigure};
   for (const NodeId node : s.world().members()) {
     if (s.one_in(2)) command.changes.push_back(change_of(s, node));
@@ -267,14 +267,14 @@ bool change_jointly(Striker& s) {
   return s.act(command, {.kind = Act::LeaveJoint});
 }
 
-bool wipe_and_restart(Striker& s, NodeId node) {
+bool wipe_and_restart(FaultInjector& s, NodeId node) {
   s.act({.kind = Act::Crash, .node = node});
   return s.act({.kind = Act::Wipe, .node = node, .joins = true}) &&
          s.act({.kind = Act::Restart, .node = node});
 }
 
 // A new machine takes the name of a member. The last messages of the old one may come late.
-bool replace(Striker& s) {
+bool replace(FaultInjector& s) {
   const NodeId leader = s.world().leader();
   const NodeId node = non_leader(s);
   const bool is_late = leader != raft::kNone && s.one_in(2) && s.act(clogged(s, node, leader));
@@ -289,7 +289,7 @@ bool replace(Striker& s) {
 }
 
 // Removes a member that does not hear of it. One other member hears its vote requests before it is switched off.
-bool retire(Striker& s) {
+bool retire(FaultInjector& s) {
   const NodeId node = non_leader(s);
   if (!s.act({.kind = Act::Isolate, .node = node})) return false;
   if (s.one_in(2)) propose_change(s, Step::AddLearner, non_leader(s));
@@ -303,7 +303,7 @@ bool retire(Striker& s) {
   return true;
 }
 
-constexpr Blow kBlows[] = {
+constexpr FaultGenerator kGenerators[] = {
     {kClients, false, write_once},
     {kClients, false, read_everywhere},
     {kClients, false, burst},
@@ -335,6 +335,6 @@ constexpr Blow kBlows[] = {
 
 }  // namespace
 
-std::span<const Blow> blows() { return kBlows; }
+std::span<const FaultGenerator> fault_generators() { return kGenerators; }
 
 }  // namespace raftarium::hunt

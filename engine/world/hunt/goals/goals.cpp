@@ -1,4 +1,4 @@
-#include "hunt/quest/goals.h"
+#include "hunt/goals/goals.h"
 
 #include <algorithm>
 #include <array>

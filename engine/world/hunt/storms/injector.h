@@ -1,6 +1,6 @@
 #pragma once
-// Striker: injects faults into a running world. It watches the world, so it can strike the leader, or strike right
-// after an election. It writes down what it does as actions, which play the same way without it.
+// FaultInjector: injects faults into a running world. It watches the world, so it can strike the leader, or strike
+// right after an election. It writes down what it does as actions, which play the same way without it.
 
 #include <cstdint>
 #include <map>
@@ -12,10 +12,10 @@
 
 namespace raftarium::hunt {
 
-class Striker {
+class FaultInjector {
  public:
   // REQUIRES: `trial` and `actions` outlive this.
-  Striker(Trial& trial, std::vector<lab::Action>& actions, std::uint64_t seed);
+  FaultInjector(Trial& trial, std::vector<lab::Action>& actions, std::uint64_t seed);
 
   const sim::World& world() const { return trial_.world(); }
   // A longest election timeout.
@@ -53,12 +53,12 @@ class Striker {
 };
 
 // A fault, or a short series of them.
-struct Blow {
-  unsigned area;             // see profile.h
-  bool breaks_leases;        // it stops or hastens a clock, so that lease reads may be stale by design
-  bool (*strike)(Striker&);  // returns whether it struck
+struct FaultGenerator {
+  unsigned area;       // see profile.h
+  bool breaks_leases;  // it stops or hastens a clock, so that lease reads may be stale by design
+  bool (*strike)(FaultInjector&);  // returns whether it struck
 };
-std::span<const Blow> blows();
+std::span<const FaultGenerator> fault_generators();
 
 // The cluster's own settings of links and disks.
 sim::LinkSettings usual_link(const sim::WorldConfig& cluster);

@@ -1,4 +1,4 @@
-#include "hunt/quest/quest.h"
+#include "hunt/goals/goal_search.h"
 
 #include <string>
 
@@ -9,8 +9,8 @@
 namespace raftarium::hunt {
 namespace {
 
-constexpr QuestLimits kBrief{.storms = 4, .states = 500, .shortening_steps = 300'000};
-constexpr QuestLimits kUntilFound{.shortening_steps = 300'000};
+constexpr GoalSearchLimits kBrief{.storms = 4, .states = 500, .shortening_steps = 300'000};
+constexpr GoalSearchLimits kUntilFound{.shortening_steps = 300'000};
 
 lab::Timeline session_at(sim::TimeUs time_us, const std::string& cluster, const std::string& actions = "") {
   lab::Scenario scenario = scenario_with(cluster, actions);
@@ -20,14 +20,16 @@ lab::Timeline session_at(sim::TimeUs time_us, const std::string& cluster, const 
   return timeline;
 }
 
-std::string answer_to(const std::string& wish, const lab::Timeline& timeline, const QuestLimits& limits) {
+std::string answer_to(const std::string& wish, const lab::Timeline& timeline,
+                      const GoalSearchLimits& limits) {
   const std::string request = wish + "\n" + lab::to_json(timeline.recording(false), false);
-  return quest(
+  return search_goal(
       request, [](const std::string&) { return true; }, limits);
 }
 
 // Plays the find on a new branch, as the screen does.
-lab::Scenario follow_find(const std::string& wish, lab::Timeline& timeline, const QuestLimits& limits) {
+lab::Scenario follow_find(const std::string& wish, lab::Timeline& timeline,
+                          const GoalSearchLimits& limits) {
   const std::string answer = answer_to(wish, timeline, limits);
   const auto find = lab::parse_scenario("find", answer);
   REQUIRE_MESSAGE(find.ok(), answer);
@@ -43,7 +45,7 @@ bool has_text(const std::string& text, const std::string& part) {
 }  // namespace
 
 TEST_CASE(
-    "a quest's find repeats on a branch, after the user's acts and beside the scenario's later actions") {
+    "a goal search's find repeats on a branch, after the user's acts and beside the scenario's later actions") {
   lab::Timeline timeline =
       session_at(600'000, R"("members": 3)", R"({"at_ms": 900, "do": "put", "key": "y", "value": "1"})");
   REQUIRE(timeline.act({.kind = sim::Command::Kind::Put, .key = "x", .value = "5"}).ok());
@@ -59,7 +61,7 @@ TEST_CASE(
   EXPECT(again.digest() == timeline.digest());
 }
 
-TEST_CASE("a quest for two leaders ends with few actions, from any moment") {
+TEST_CASE("a goal search for two leaders ends with few actions, from any moment") {
   constexpr auto kStepUs = static_cast<sim::TimeUs>(200'000 * test::kOneIn);
   for (sim::TimeUs time_us = 500'000; time_us < 1'500'000; time_us += kStepUs) {
     for (const char* cluster : {R"("members": 3)", R"("members": 5)"}) {
@@ -70,7 +72,7 @@ TEST_CASE("a quest for two leaders ends with few actions, from any moment") {
   }
 }
 
-TEST_CASE("a quest loses a write that only the leader has, and no committed one") {
+TEST_CASE("a goal search loses a write that only the leader has, and no committed one") {
   const std::string put = R"({"at_ms": 600, "do": "put", "key": "x", "value": "5", "through": "leader"})";
   lab::Timeline timeline = session_at(600'001, R"("members": 3)", put);
   EXPECT(has_text(answer_to("x=5 is lost", timeline, kBrief), "No log holds x=5"));
@@ -91,14 +93,14 @@ TEST_CASE("a quest loses a write that only the leader has, and no committed one"
   EXPECT(goal("any(commit >= " + index + " and term_at(" + index + ") > 1)").holds(timeline.world()));
 }
 
-TEST_CASE("a quest breaks a rule if a bug is switched on") {
+TEST_CASE("a goal search breaks a rule if a bug is switched on") {
   lab::Timeline timeline = session_at(500'000, R"("members": 3, "bugs": ["log_not_compared"])");
   follow_find("any rule of Raft breaks", timeline, kUntilFound);
   EXPECT(!timeline.world().violations().empty());
   EXPECT(has_text(answer_to("anything", timeline, kBrief), "before the first violation"));
 }
 
-TEST_CASE("a quest explores what no storm has found") {
+TEST_CASE("a goal search explores what no storm has found") {
   lab::Timeline timeline = session_at(500'000, R"("members": 3, "check_quorum": false)");
   const std::string other = timeline.world().leader() == raft::NodeId(1) ? "S2" : "S1";
   const lab::Scenario find = follow_find(other + " wins", timeline, {.storms = 0});
@@ -107,23 +109,24 @@ TEST_CASE("a quest explores what no storm has found") {
   EXPECT(find.moments.size() == 1);
 }
 
-TEST_CASE("a quest says what happens by itself, and what it cannot search for") {
+TEST_CASE("a goal search says what happens by itself, and what it cannot search for") {
   lab::Timeline timeline =
       session_at(500'000, R"("members": 3)", R"({"at_ms": 800, "do": "crash", "node": "leader"})");
   EXPECT(has_text(answer_to("S9 leads", timeline, kBrief), "S9"));
   EXPECT(has_text(answer_to("make it explode", timeline, kBrief), "Expected a goal like"));
   EXPECT(has_text(answer_to("leaders == 1", timeline, kBrief), "Already now"));
-  EXPECT(has_text(quest("two leaders", [](const std::string&) { return true; }), "cannot be searched"));
+  EXPECT(
+      has_text(search_goal("two leaders", [](const std::string&) { return true; }), "cannot be searched"));
   const lab::Scenario find = follow_find("no leader", timeline, kBrief);
   EXPECT(find.actions.empty());
   EXPECT(find.duration_us == 800'000);
 }
 
-TEST_CASE("a quest that is stopped claims only the storms that it has played") {
+TEST_CASE("a goal search that is stopped claims only the storms that it has played") {
   const lab::Timeline timeline = session_at(500'000, R"("members": 3)");
   int asked = 0;
-  const std::string answer = quest("a stale read\n" + lab::to_json(timeline.recording(false), false),
-                                   [&](const std::string&) { return ++asked <= 2; });
+  const std::string answer = search_goal("a stale read\n" + lab::to_json(timeline.recording(false), false),
+                                         [&](const std::string&) { return ++asked <= 2; });
   EXPECT(has_text(answer, "\n2 random storms"));
   EXPECT(!has_text(answer, "All schedules"));
 }

@@ -1,4 +1,4 @@
-#include "hunt/storms/striker.h"
+#include "hunt/storms/injector.h"
 
 #include <algorithm>
 
@@ -13,31 +13,31 @@ constexpr sim::TimeUs kMillisecond = 1000;
 
 }  // namespace
 
-Striker::Striker(Trial& trial, std::vector<lab::Action>& actions, std::uint64_t seed)
+FaultInjector::FaultInjector(Trial& trial, std::vector<lab::Action>& actions, std::uint64_t seed)
     : trial_(trial),
       actions_(actions),
       prng_(seed, 102),
       timeout_us_(longest_timeout_us(trial.world().config())),
       lasts_us_(timeout_us_ / 4 << below(5)) {}
 
-bool Striker::act(const sim::Command& command) {
+bool FaultInjector::act(const sim::Command& command) {
   if (trial_.is_over() || actions_.size() >= lab::kMaxActions) return false;
   if (!world().check(command) || !world().in_vain(command).empty() || !trial_.act(command)) return false;
   actions_.push_back({command, world().now_us(), std::nullopt, std::nullopt});
   return true;
 }
 
-bool Striker::act(const sim::Command& command, const sim::Command& undo) {
+bool FaultInjector::act(const sim::Command& command, const sim::Command& undo) {
   const bool done = act(command);
   if (done) act_later(undo);
   return done;
 }
 
-void Striker::act_later(const sim::Command& command) {
+void FaultInjector::act_later(const sim::Command& command) {
   later_.emplace(world().now_us() / kMillisecond * kMillisecond + about(lasts_us_), command);
 }
 
-bool Striker::wait(sim::TimeUs time_us, Trial::Stop stop) {
+bool FaultInjector::wait(sim::TimeUs time_us, Trial::Stop stop) {
   const sim::TimeUs until_us =
       std::min(limit_us_, (world().now_us() + time_us) / kMillisecond * kMillisecond);
   while (!trial_.is_over() && world().now_us() < until_us) {
@@ -50,16 +50,16 @@ bool Striker::wait(sim::TimeUs time_us, Trial::Stop stop) {
   return false;
 }
 
-void Striker::undo_all() {
+void FaultInjector::undo_all() {
   for (const auto& [time_us, command] : later_) act(command);
   later_.clear();
 }
 
-sim::TimeUs Striker::about(sim::TimeUs mean_us) {
+sim::TimeUs FaultInjector::about(sim::TimeUs mean_us) {
   return (sim::exponential(prng_, mean_us) / kMillisecond + 1) * kMillisecond;
 }
 
-raft::NodeId Striker::any_but(raft::NodeId node) {
+raft::NodeId FaultInjector::any_but(raft::NodeId node) {
   raft::NodeId other = any();
   while (other == node && world().config().members > 1) other = any();
   return other;

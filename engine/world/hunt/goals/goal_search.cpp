@@ -1,4 +1,4 @@
-#include "hunt/quest/quest.h"
+#include "hunt/goals/goal_search.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "hunt/explore/explore.h"
-#include "hunt/quest/goals.h"
+#include "hunt/goals/goals.h"
 #include "hunt/storms/health.h"
 #include "hunt/storms/shorten.h"
 #include "hunt/storms/storm.h"
@@ -33,9 +33,9 @@ bool matters_in_exploration(sim::Command::Kind kind) {
   return kind == Kind::Timeout || kind == Kind::Crash || sim::is_of_clients(kind);
 }
 
-class Quest {
+class GoalSearch {
  public:
-  Quest(lab::Scenario opening, Goal goal, GoOn go_on, const QuestLimits& limits)
+  GoalSearch(lab::Scenario opening, Goal goal, GoOn go_on, const GoalSearchLimits& limits)
       : opening_(std::move(opening)), goal_(std::move(goal)), go_on_(go_on), limits_(limits) {}
 
   std::string run(sim::TimeUs scenario_end_us) {
@@ -195,14 +195,14 @@ class Quest {
   lab::Scenario opening_;
   Goal goal_;
   GoOn go_on_;
-  QuestLimits limits_;
+  GoalSearchLimits limits_;
   std::string searched_;  // a line for each search that found nothing
   bool stopped_ = false;
 };
 
 }  // namespace
 
-std::string quest(std::string_view request, GoOn go_on, const QuestLimits& limits) {
+std::string search_goal(std::string_view request, GoOn go_on, const GoalSearchLimits& limits) {
   const std::size_t line_end = std::min(request.find('\n'), request.size());
   auto session = lab::parse_scenario("session", request.substr(line_end));
   if (!session) return "The session cannot be searched: " + session.error().message;
@@ -221,7 +221,7 @@ std::string quest(std::string_view request, GoOn go_on, const QuestLimits& limit
     return "Already now, " + goal->what + ". Go to another moment, or choose another goal.";
   if (const auto status = check_opening(opening, goal->target); !status)
     return "The search cannot begin here: " + status.error().message + ".";
-  return Quest(std::move(opening), std::move(*goal), go_on, limits).run(scenario_end_us);
+  return GoalSearch(std::move(opening), std::move(*goal), go_on, limits).run(scenario_end_us);
 }
 
 }  // namespace raftarium::hunt

@@ -1,6 +1,7 @@
 #pragma once
-// Quest: the search behind "Break this". It goes on from the end of a recorded session: first without any action, then
-// with storms, then through all short schedules. Only texts go in and out, so that it can run in a worker of the page.
+// Goal search: the search behind "Break this". It continues from the end of a recorded session: first without any
+// action, then with storms, then through all short schedules. Only texts go in and out, so that it can run in a worker
+// of the page.
 
 #include <cstdint>
 #include <string>
@@ -10,21 +11,21 @@
 
 namespace raftarium::hunt {
 
-// The work after which a quest gives up. Its answer depends on these, but not on the machine.
-struct QuestLimits {
+// The work after which a goal search gives up. Its answer depends on these, but not on the machine.
+struct GoalSearchLimits {
   std::uint64_t storms = 600;
   std::uint64_t states = 300'000;  // distinct ones, of each exploration
   std::uint64_t shortening_steps = 6'000'000;
 };
 
 // `request`: a goal (goals.h) in its first line, then the recording as JSON. The scenario's later actions still happen.
-// `go_on` gets a sentence on the progress now and then. If it returns false, the quest ends soon.
+// `go_on` gets a sentence on the progress now and then. If it returns false, the goal search ends soon.
 //
 // The answer is one of these:
 // - A find, as a scenario in JSON. Its actions are those to add to the session, with their steps. It ends at the
 //   find, and has a named moment for each action that matters.
 // - Sentences that say what was searched in vain, or what is wrong with the request.
-std::string quest(std::string_view request, base::FunctionRef<bool(const std::string&)> go_on,
-                  const QuestLimits& limits = {});
+std::string search_goal(std::string_view request, base::FunctionRef<bool(const std::string&)> go_on,
+                        const GoalSearchLimits& limits = {});
 
 }  // namespace raftarium::hunt
