@@ -147,6 +147,28 @@ def arrows_of_includes(tree):
     return found
 
 
+# The front ends that show or start a tool. All other code of viz/ and web/ is the laboratory's own screen.
+WITH_TOOLS = tuple(f"viz/{module}/" for module in WITHIN_VIZ) + ("web/logs.cpp", "web/grader.cpp")
+
+
+@rule("core, world and tools depend one way, and the laboratory's screen includes no tool")
+def layers(tree):
+    """Does not read ARROWS, so that a new arrow there cannot lift this rule."""
+    order = list(LAYERS)
+    layer_of = {module: layer for layer, modules in LAYERS.items() for module in modules}
+    found = []
+    for path in tree.paths("engine", "viz", "web", endings=CPP):
+        if path.startswith(WITH_TOOLS):
+            continue
+        own = layer_of.get(module_of(path))
+        for include in includes(tree[path]):
+            layer = "tools" if include.name.startswith(WITH_TOOLS) else layer_of.get(include.name.partition("/")[0])
+            if include.quoted and layer and order.index(layer) > order.index(own or "world"):
+                who = f"engine/{own}" if own else "the laboratory's screen"
+                found.append(Finding(path, include.line, f'{who} must not include "{include.name}" from {layer}'))
+    return found
+
+
 @rule("wings of a module include only those before them")
 def arrows_of_wings(tree):
     found = []

@@ -64,6 +64,21 @@ def arrows():
     return wrong
 
 
+@test("an include from core into world, from world into tools, or from the screen into tools is reported")
+def layers():
+    rule = "core, world and tools depend one way, and the laboratory's screen includes no tool"
+    text = '#include "raft/a.h"\n#include "sim/b.h"\n#include "logs/c.h"\n'
+    fine = ("engine/tools/cli/x.cpp", "viz/incident/x.cpp", "viz/desktop/x.cpp", "web/logs.cpp", "tests/unit/kv/x.cpp")
+    return (
+        expect(rule, dict.fromkeys(fine, text))
+        + expect(rule, {"engine/core/kv/x.cpp": text}, 'x.cpp:2: engine/core must not include "sim/b.h" from world',
+                 'x.cpp:3: engine/core must not include "logs/c.h" from tools')
+        + expect(rule, {"engine/world/lab/x.h": text}, "x.h:3: engine/world must not")
+        + expect(rule, {"viz/app/x.cpp": text, "web/main.cpp": '#include "viz/watch/d.h"\n'},
+                 "viz/app/x.cpp:3: the laboratory's screen must not", "web/main.cpp:1: the laboratory's screen")
+    )
+
+
 @test("a wing that includes a later one, and a file outside the wings, are caught")
 def wings():
     rule = "wings of a module include only those before them"
