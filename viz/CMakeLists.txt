@@ -54,6 +54,6 @@ raftarium_module(
     figure/figure.cpp figure/parts.cpp
     film/camera.cpp film/colour_table.cpp film/gif.cpp film/scene.cpp film/take.cpp film/vectors.cpp
   HEADERS ${headers}
-  DEPENDS cgif classroom lab imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
+  DEPENDS cgif classroom lab json imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
   PRECOMPILE <imgui.h> [["viz/frame/frame.h"]] [["lab/timeline/timeline.h"]])
 target_compile_options(raftarium_viz PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -11,11 +11,11 @@
 #include <utility>
 
 #include "check/record/verdict.h"
+#include "json/json_writer.h"
 #include "logs/files/unpack.h"
 #include "logs/merge/reader.h"
 #include "logs/why/wording.h"
 #include "viz/app/guest.h"
-#include "viz/drawing/json_writer.h"
 #include "viz/incident/incident.h"
 #include "viz/panels/panels.h"
 #include "viz/watch/watch.h"
@@ -33,6 +33,7 @@ EM_JS(void, page_reproduce, (const char* name, const char* json), {
 namespace {
 
 namespace check = raftarium::check;
+namespace json = raftarium::json;
 namespace logs = raftarium::logs;
 namespace viz = raftarium::viz;
 using raftarium::web::surface;
@@ -93,7 +94,7 @@ class LogsPicture : public raftarium::web::Picture {
   const viz::Regions& regions() const override { return ui_.regions(); }
   const viz::Regions& text_fields() const override { return ui_.text_fields(); }
   std::string frame_json() const override {
-    viz::JsonWriter json;
+    json::JsonWriter json;
     json.open('{').key("frame").raw("null").key("view").open('{').field("logs", true);
     json.field("drawn", pictures_ > 0).field("dark", dark_).field("settled", !wants_frame());
     json.field("story", std::string_view(story_));

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
+#include "json/json_writer.h"
 #include "viz/actions/playback.h"
-#include "viz/drawing/json_writer.h"
 #include "viz/film/gif.h"
 #include "web/surface.h"
 
@@ -15,6 +15,7 @@ namespace {
 
 using raftarium::web::surface;
 using raftarium::web::text_out;
+namespace json = raftarium::json;
 namespace viz = raftarium::viz;
 
 struct Studio {
@@ -50,7 +51,7 @@ EMSCRIPTEN_KEEPALIVE bool start() {
 
 // Returns {"motif": [[VALUE, LABEL], ...], "speed": the same}.
 EMSCRIPTEN_KEEPALIVE const char* take_choices() {
-  viz::JsonWriter json;
+  json::JsonWriter json;
   json.open('{').key("motif").open('[');
   for (const viz::Motif& motif : viz::kMotifs)
     json.open('[').value(motif.name).value(motif.label).close(']');

@@ -12,8 +12,9 @@
 #include "base/check.h"
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/record/json_view.h"
 #include "check/record/recording.h"
+#include "json/json_view.h"
+#include "json/json_writer.h"
 #include "raft/message.h"
 #include "raft/raft.h"
 
@@ -21,9 +22,10 @@ namespace {
 
 namespace base = raftarium::base;
 namespace check = raftarium::check;
+namespace json = raftarium::json;
 namespace raft = raftarium::raft;
 using base::text;
-using check::JsonView;
+using json::JsonView;
 
 constexpr std::int64_t kTickMs = 10;
 
@@ -65,7 +67,7 @@ class EngineNode : public raft::Observer {
     std::string list;
     for (const raft::Entry& entry : entries) {
       list += text(list.empty() ? "" : ",", "{\"term\":", entry.term, ",\"index\":", entry.index,
-                   ",\"entry\":", check::json_string(entry.data.view()), "}");
+                   ",\"entry\":", json::quoted(entry.data.view()), "}");
     }
     return ",\"entries\":[" + list + "]";
   }
@@ -90,7 +92,7 @@ class EngineNode : public raft::Observer {
       first->conf_state.voters.push_back(check::server_named(id.text()));
     storage_.apply_snapshot(first);
     std::map<std::uint64_t, JsonView> records;
-    for (const auto& [key, record] : init["saved"].fields()) records[check::view_of(key).count()] = record;
+    for (const auto& [key, record] : init["saved"].fields()) records[json::view_of(key).count()] = record;
     for (const auto& [number, record] : records) read_record(record);
     records_ = records.size();
     raft::Config config;
@@ -145,8 +147,7 @@ class EngineNode : public raft::Observer {
   void take_request(const JsonView& message, const std::string& type) {
     const std::string request =
         text("{\"src\":", message["src"].raw(), ",\"body\":", message["body"].raw(), "}");
-    if (node_->role() != raft::Role::Leader)
-      return answer(check::view_of(request), "error", ",\"code\":11");
+    if (node_->role() != raft::Role::Leader) return answer(json::view_of(request), "error", ",\"code\":11");
     if (type == "read") {
       reads_[++reads_made_] = request;
       node_->read_index(reads_made_);
@@ -191,7 +192,7 @@ class EngineNode : public raft::Observer {
     for (const raft::ReadState& read : ready_->read_states) confirmed_.push_back(read);
     std::erase_if(confirmed_, [&](const raft::ReadState& read) {
       if (read.index > applied_) return false;
-      if (const auto request = reads_.extract(read.context)) apply(check::view_of(request.mapped()));
+      if (const auto request = reads_.extract(read.context)) apply(json::view_of(request.mapped()));
       return true;
     });
     ready_.reset();
@@ -204,7 +205,7 @@ class EngineNode : public raft::Observer {
       applied_ = entry.index;
       tell("committed",
            text(",\"term\":", node_->term(), ",\"index\":", entry.index, ",\"log_term\":", entry.term));
-      if (entry.data.size() > 0) apply(check::view_of(entry.data.view()));
+      if (entry.data.size() > 0) apply(json::view_of(entry.data.view()));
     }
   }
 
@@ -248,5 +249,5 @@ int main(int argc, char** argv) {
   }
   CHECK(argc == 1 || bugs.any(), "unknown bug ", argv[1]);
   EngineNode node(bugs);
-  for (std::string line; std::getline(std::cin, line);) node.take(check::view_of(line));
+  for (std::string line; std::getline(std::cin, line);) node.take(json::view_of(line));
 }

@@ -5,8 +5,8 @@
 
 #include "base/check.h"
 #include "check/record/exports.h"
-#include "check/record/json_view.h"
 #include "fuzz/targets.h"
+#include "json/json_view.h"
 
 namespace raftarium::fuzz {
 
@@ -14,7 +14,7 @@ namespace {
 
 // The library is stricter about Unicode and large numbers, but we must accept what it does, with the same strings.
 void compare_with_library(std::string_view line) {
-  const auto ours = check::JsonView::parse(line);
+  const auto ours = json::JsonView::parse(line);
   const auto theirs = nlohmann::json::parse(line, nullptr, false);
   if (theirs.is_discarded() || line.starts_with('\xef') || line.find('\0') != std::string_view::npos)
     return;

@@ -47,7 +47,7 @@ ARROWS = {
     **ENGINE_ARROWS,
     "viz": ENGINE_ARROWS["classroom"] | {"classroom", "fonts"},
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
-    "watch": {"viz", "check", "lab", "sim", "raft", "base"},
+    "watch": {"viz", "check", "lab", "json", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
                                              "hunt", "fonts"},
     "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs",

@@ -8,6 +8,7 @@
 
 #include "base/check.h"
 #include "classroom/library.h"
+#include "json/json_writer.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/scenario.h"
 #include "lab/telling/leases.h"
@@ -16,7 +17,6 @@
 #include "viz/actions/link_view.h"
 #include "viz/app/free_play.h"
 #include "viz/app/screen.h"
-#include "viz/drawing/json_writer.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 #include "viz/frame/summary.h"
@@ -414,14 +414,14 @@ void App::refresh() {
 }
 
 std::string App::frame_json() const {
-  JsonWriter json;
+  json::JsonWriter json;
   json.open('{').key("frame").raw(open_ ? to_json(frame_) : "null");
   json.key("view").raw(view_json()).close('}');
   return json.text();
 }
 
 std::string App::view_json() const {
-  JsonWriter json;
+  json::JsonWriter json;
   json.open('{').field("playing", playback_.playing());
   json.field("speed", kSpeeds[static_cast<std::size_t>(playback_.speed())].name);
   json.field("scenario", std::string_view(chrome_.scenario)).field("dark", dark_);

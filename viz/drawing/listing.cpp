@@ -3,7 +3,7 @@
 #include <cmath>
 #include <utility>
 
-#include "viz/drawing/json_writer.h"
+#include "json/json_writer.h"
 
 namespace raftarium::viz {
 
@@ -36,7 +36,7 @@ void Listing::add_text(std::string_view text, Vec2 at, const Area* area) {
 }
 
 std::string Listing::json(std::string_view focus) const {
-  JsonWriter json;
+  json::JsonWriter json;
   json.open('[');
   for (std::size_t i = 0; i < size_; ++i) {
     const Listed& one = all_[i];

@@ -8,7 +8,7 @@
 #include <iterator>
 #include <utility>
 
-#include "viz/drawing/json_writer.h"
+#include "json/json_writer.h"
 
 namespace raftarium::viz {
 namespace {
@@ -28,7 +28,7 @@ float farthest_from_press() {
 }  // namespace
 
 std::string Regions::json(float scale) const {
-  JsonWriter json;
+  json::JsonWriter json;
   json.open('{');
   for (const auto& [name, r] : sorted()) {
     json.key(name).open('[');

@@ -6,13 +6,13 @@
 #include <array>
 #include <utility>
 
+#include "json/json_writer.h"
 #include "lab/scenario/action.h"
 #include "lab/scenario/link.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
 #include "viz/app/guest.h"
-#include "viz/drawing/json_writer.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
@@ -269,7 +269,7 @@ void Figure::draw(double real_s) {
 }
 
 std::string Figure::state_json() const {
-  JsonWriter json;
+  json::JsonWriter json;
   json.open('{').field("title", std::string_view(frame_.scenario_title)).field("time_us", frame_.time_us);
   json.field("from_us", from_us_).field("until_us", until_us_).field("playing", playback_.playing());
   json.field("touched", touched_).field("lacks_letters", lacks_letters_);

@@ -1,14 +1,14 @@
 // Writes the frame as JSON, for tests and automation.
 
+#include "json/json_writer.h"
 #include "lab/scenario/predicate.h"
-#include "viz/drawing/json_writer.h"
 #include "viz/drawing/words.h"
 #include "viz/frame/frame.h"
 
 namespace raftarium::viz {
 namespace {
 
-void write(JsonWriter& json, const MemberView& member) {
+void write(json::JsonWriter& json, const MemberView& member) {
   const raft::Status& status = member.status;
   json.open('{').field("id", member.id.value()).field("process", lab::word_of(member.process));
   json.field("role", lab::word_of(status.soft_state.role))
@@ -48,7 +48,7 @@ void write(JsonWriter& json, const MemberView& member) {
   json.close(']').close('}');
 }
 
-void write(JsonWriter& json, const MessageView& view) {
+void write(json::JsonWriter& json, const MessageView& view) {
   const raft::Message& m = view.message;
   json.open('{').field("id", view.id).field("type", raft::describe(m.type));
   json.field("from", m.from.value()).field("to", m.to.value()).field("term", m.term.value());
@@ -57,7 +57,7 @@ void write(JsonWriter& json, const MessageView& view) {
   json.field("travelled", view.travelled).field("doomed", view.doomed).close('}');
 }
 
-void write_time(JsonWriter& json, const Frame& frame) {
+void write_time(json::JsonWriter& json, const Frame& frame) {
   json.key("branches").open('[');
   for (const lab::BranchView& branch : frame.branches) {
     json.open('{').field("id", branch.id).field("parent", branch.parent);
@@ -91,7 +91,7 @@ void write_time(JsonWriter& json, const Frame& frame) {
   json.close(']');
 }
 
-void write(JsonWriter& json, const DiskView& disk) {
+void write(json::JsonWriter& json, const DiskView& disk) {
   json.open('{').field("member", disk.member.value()).field("unsynced", disk.unsynced);
   json.field("damage", std::string_view(disk.damage)).key("files").open('[');
   for (const FileView& file : disk.files) {
@@ -111,7 +111,7 @@ void write(JsonWriter& json, const DiskView& disk) {
 }  // namespace
 
 std::string to_json(const Frame& frame) {
-  JsonWriter json;
+  json::JsonWriter json;
   json.open('{').field("title", std::string_view(frame.scenario_title)).field("seed", frame.seed);
   json.field("time_us", frame.time_us).field("event", frame.event);
   // A string, because JavaScript's numbers cannot hold 64 bits.

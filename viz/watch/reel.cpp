@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "check/judge/history.h"
 #include "check/record/words.h"
+#include "json/json_view.h"
 #include "viz/frame/find.h"
 #include "viz/frame/quorum.h"
 
@@ -32,7 +33,7 @@ lab::Mark::Kind mark_kind_of(Deed kind) {
   return sim::is_of_clients(kind) ? lab::Mark::Kind::Client : lab::Mark::Kind::Network;
 }
 
-std::string request_text(const check::JsonView& body) {
+std::string request_text(const json::JsonView& body) {
   const std::string type = body["type"].text();
   const std::string key = body["key"].text();
   if (type == "write") return base::printable("put " + key + "=" + body["value"].text());
@@ -165,7 +166,7 @@ void Reel::take_sent(const Line& line) {
     RequestView& request = state_.requests[client];
     if (request.attempts++ == 0) request.sent_us = line.time_us;
     request.id = client;
-    request.text = request_text(check::view_of(line.text));
+    request.text = request_text(json::view_of(line.text));
     request.read = request.text.starts_with("read");
     request.node = to;
     request.open = true;
@@ -218,7 +219,7 @@ void Reel::take_end(const Line& line) {
   const auto outcome = check::outcome_of(request.read                      ? "read"
                                          : request.text.starts_with("put") ? "write"
                                                                            : "cas",
-                                         check::view_of(sent.text));
+                                         json::view_of(sent.text));
   request.status = !outcome || *outcome == check::Outcome::Open ? sim::RequestState::Unknown
                    : *outcome == check::Outcome::Done           ? sim::RequestState::Committed
                                                                 : sim::RequestState::Refused;

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "base/encoding.h"
-#include "check/record/json_view.h"
 #include "check/record/words.h"
+#include "json/json_view.h"
 #include "lab/scenario/predicate.h"
 #include "viz/actions/controls.h"
 #include "viz/drawing/text.h"
@@ -45,7 +45,7 @@ std::string field_text(std::string_view raw) {
 }
 
 void draw_body_sheet(const WatchRoom& room, const check::Line& sent, Sheet& sheet) {
-  const check::JsonView body = check::view_of(sent.text);
+  const json::JsonView body = json::view_of(sent.text);
   sheet.head(with_screen_names(field_text(sent.from + " → " + sent.to)),
              field_text(base::beginning(body["type"].text(), 24)), "", room.ui.theme().muted);
   sheet.pair("sent", text::seconds(sent.time_us) + " s");
@@ -153,8 +153,8 @@ void draw_saves(const WatchRoom& room, const Rect& area) {
     sheet.heading("The last save that is durable. A program's own files are unknown.");
     for (const MemberView& member : room.asked.frame.members) {
       const std::uint64_t save = room.reel.server(member.id).last_save;
-      const check::JsonView body =
-          check::view_of(save == 0 ? std::string_view() : room.reel.recording().message(save).text);
+      const json::JsonView body =
+          json::view_of(save == 0 ? std::string_view() : room.reel.recording().message(save).text);
       sheet.pair(
           text::node(member.id.value()),
           save == 0 ? "none" : field_text(body["key"].text()) + " = " + field_text(body["value"].raw()));

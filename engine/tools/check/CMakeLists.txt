@@ -18,10 +18,10 @@ endif()
 raftarium_module(
   NAME check
   SOURCES
-    record/exports.cpp record/json_view.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp
+    record/exports.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp
     record/verdict.cpp record/words.cpp judge/history.cpp ${native}
   HEADERS
-    record/exports.h record/json_view.h record/recording.h record/rules.h record/reported_event.h record/verdict.h
+    record/exports.h record/recording.h record/rules.h record/reported_event.h record/verdict.h
     record/words.h judge/history.h ${native_headers}
   DEPENDS lab json sim raft base ${native_modules}
   PRECOMPILE [["lab/scenario/scenario.h"]])

@@ -7,7 +7,6 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "check/record/exports.h"
-#include "check/record/json_view.h"
 #include "check/record/verdict.h"
 #include "check/run/recording_file.h"
 #include "check/search/search.h"
@@ -15,6 +14,7 @@
 #include "cli/hunting.h"
 #include "cli/programs.h"
 #include "cli/stopwatch.h"
+#include "json/json_writer.h"
 
 namespace raftarium::cli {
 
@@ -235,14 +235,14 @@ class Checking {
          << ",\"completed\":" << searched_.outcomes.answered;
     if (failed_seed_) json << ",\"seed\":" << *failed_seed_;
     if (recording.finding) {
-      json << ",\"rule\":" << check::json_string(check::row_of(recording.finding->rule).name)
-           << ",\"why\":" << check::json_string(recording.finding->why)
+      json << ",\"rule\":" << json::quoted(check::row_of(recording.finding->rule).name)
+           << ",\"why\":" << json::quoted(recording.finding->why)
            << ",\"time_us\":" << recording.time_after(recording.finding->line)
            << ",\"actions\":" << check::scenario_of(played).actions.size()
-           << ",\"verdict\":" << check::json_string(check::verdict_of(recording));
+           << ",\"verdict\":" << json::quoted(check::verdict_of(recording));
     }
-    if (!scenario_file_.empty()) json << ",\"scenario\":" << check::json_string(scenario_file_);
-    if (!recording_file_.empty()) json << ",\"recording\":" << check::json_string(recording_file_);
+    if (!scenario_file_.empty()) json << ",\"scenario\":" << json::quoted(scenario_file_);
+    if (!recording_file_.empty()) json << ",\"recording\":" << json::quoted(recording_file_);
     out_ << base::printable_json(json.take()) << "}\n";
   }
 

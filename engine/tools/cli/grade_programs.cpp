@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "check/record/json_view.h"
 #include "check/record/verdict.h"
 #include "check/search/search.h"
 #include "check/search/stages.h"
@@ -13,6 +12,7 @@
 #include "cli/program_files.h"
 #include "cli/programs.h"
 #include "gradebook/csv.h"
+#include "json/json_writer.h"
 
 namespace raftarium::cli {
 
@@ -99,12 +99,12 @@ std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades) {
 // Gradescope's results.json, with the name of the hand-in.
 std::string program_grade_as_json(const ProgramGrade& grade) {
   base::TextBuilder json;
-  json << "{\"name\":" << check::json_string(grade.name) << ",\"score\":" << grade.sum(&StageGrade::points)
+  json << "{\"name\":" << json::quoted(grade.name) << ",\"score\":" << grade.sum(&StageGrade::points)
        << ",\"tests\":[";
   for (const StageGrade& stage : grade.stages) {
     json << (&stage == &grade.stages.front() ? "" : ",") << "{\"name\":\"" << stage.stage
          << "\",\"score\":" << stage.points << ",\"max_score\":" << stage.most
-         << R"(,"output_format":"text","output":)" << check::json_string(stage.feedback) << '}';
+         << R"(,"output_format":"text","output":)" << json::quoted(stage.feedback) << '}';
   }
   return json.take() + "]}";
 }

@@ -2,9 +2,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "json/json_writer.h"
 #include "sample_frame.h"
 #include "support/test.h"
-#include "viz/drawing/json_writer.h"
 
 namespace raftarium::viz {
 
@@ -82,7 +82,7 @@ TEST_SUITE("frame json") {
   }
 
   TEST_CASE("the writer sets commas where they belong") {
-    JsonWriter writer;
+    json::JsonWriter writer;
     writer.open('{')
         .field("a", 1)
         .key("b")

@@ -5,6 +5,8 @@
 
 #include "base/text.h"
 #include "check/record/words.h"
+#include "json/json_view.h"
+#include "json/json_writer.h"
 
 namespace raftarium::check {
 
@@ -24,11 +26,11 @@ std::string_view type_of(Operation::Kind kind) {
 }  // namespace
 
 std::string json_value(const std::string& text) {
-  const auto number = view_of(text).number();
-  return number && std::to_string(*number) == text ? text : json_string(text);
+  const auto number = json::view_of(text).number();
+  return number && std::to_string(*number) == text ? text : json::quoted(text);
 }
 
-base::Result<Outcome> outcome_of(std::string_view asked, const JsonView& answer) {
+base::Result<Outcome> outcome_of(std::string_view asked, const json::JsonView& answer) {
   const std::string type = answer["type"].text();
   if (type == base::text(asked, "_ok")) {
     if (asked != "read" || !answer["value"].raw().empty()) return Outcome::Done;
@@ -59,7 +61,7 @@ std::string History::call(Operation operation, std::size_t line) {
   return body + "}";
 }
 
-base::Result<std::optional<Outcome>> History::take(std::uint64_t client, const JsonView& answer,
+base::Result<std::optional<Outcome>> History::take(std::uint64_t client, const json::JsonView& answer,
                                                    std::size_t line) {
   const std::uint64_t id = answer["in_reply_to"].count();
   if (id == 0 || id > calls_.size() || calls_[id - 1].operation.number != client)

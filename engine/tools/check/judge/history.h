@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "check/record/json_view.h"
 #include "check/record/recording.h"
+#include "json/json_view.h"
 #include "sim/linearizability.h"
 
 namespace raftarium::check {
@@ -23,14 +23,15 @@ enum class Outcome : std::uint8_t {
   Open,     // an indefinite error
 };
 // `asked` is the type of the request. The error completes "n1 answers c5 with ...".
-base::Result<Outcome> outcome_of(std::string_view asked, const JsonView& answer);
+base::Result<Outcome> outcome_of(std::string_view asked, const json::JsonView& answer);
 
 class History {
  public:
   // Returns the body of the request that line number `line` sends. operation.number is the client.
   std::string call(sim::Operation operation, std::size_t line);
   // Takes the answer that arrives at `client` in line number `line`. Returns nullopt for a second answer.
-  base::Result<std::optional<Outcome>> take(std::uint64_t client, const JsonView& answer, std::size_t line);
+  base::Result<std::optional<Outcome>> take(std::uint64_t client, const json::JsonView& answer,
+                                            std::size_t line);
 
   // `remark` is set if the search has given up.
   std::optional<Finding> judge(std::string& remark) const;

@@ -5,10 +5,11 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/record/json_view.h"
 #include "check/record/reported_event.h"
 #include "check/record/verdict.h"
 #include "check/record/words.h"
+#include "json/json_view.h"
+#include "json/json_writer.h"
 #include "lab/exports/export_svg.h"
 
 namespace raftarium::check {
@@ -49,18 +50,18 @@ std::string event_lines(const Recording& recording, const lab::ExportOptions& op
     const auto event = line.kind == Line::Kind::Reported ? std::nullopt : event_of(recording, line);
     const auto begin = [&](NodeId node, const std::string& name) {
       out << "{\"time_us\":" << line.time_us << ",\"member\":\"" << server_name(node)
-          << "\",\"event\":" << json_string(name);
+          << "\",\"event\":" << json::quoted(name);
     };
     if (!is_in(options, line)) continue;
     if (line.kind == Line::Kind::Reported) {
       begin(server_named(line.from), read_reported_event(line, recording.servers()).event);
-      for (const auto& [name, value] : view_of(line.text).fields()) {
+      for (const auto& [name, value] : json::view_of(line.text).fields()) {
         if (name != "type" && name != "event") out << ",\"" << name << "\":" << value.raw();
       }
     } else if (event &&
                (event->kind == sim::Event::Kind::Sent || event->kind == sim::Event::Kind::Delivered)) {
       begin(event->node, line.kind == Line::Kind::Sent ? "sent" : "received");
-      out << ",\"peer\":\"" << server_name(event->peer) << "\",\"text\":" << json_string(event->text);
+      out << ",\"peer\":\"" << server_name(event->peer) << "\",\"text\":" << json::quoted(event->text);
     } else if (line.kind == Line::Kind::Act && recording.command(line).kind == sim::Command::Kind::Crash) {
       begin(recording.command(line).node, "failed");
     } else {

@@ -7,7 +7,8 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/record/json_view.h"
+#include "json/json_view.h"
+#include "json/json_writer.h"
 
 namespace raftarium::check {
 
@@ -30,35 +31,35 @@ void write_line(const Line& line, base::TextBuilder& out) {
   out << "{\"time_us\":" << line.time_us << ",\"is\":\"" << kLineKinds[static_cast<std::size_t>(line.kind)]
       << '"';
   if (line.number != 0) out << ",\"number\":" << line.number;
-  if (!line.from.empty()) out << ",\"from\":" << json_string(line.from);
-  if (!line.to.empty()) out << ",\"to\":" << json_string(line.to);
-  if (!line.src.empty()) out << ",\"src\":" << json_string(line.src);
+  if (!line.from.empty()) out << ",\"from\":" << json::quoted(line.from);
+  if (!line.to.empty()) out << ",\"to\":" << json::quoted(line.to);
+  if (!line.src.empty()) out << ",\"src\":" << json::quoted(line.src);
   if (line.due_us != 0) out << ",\"due_us\":" << line.due_us;
   if (has_body(line.kind)) {
     out << ",\"body\":" << line.text;
   } else if (!line.text.empty()) {
-    out << ",\"text\":" << json_string(line.text);
+    out << ",\"text\":" << json::quoted(line.text);
   }
   out << "}\n";
 }
 
 // The scenario is a string, so that programs that look for scenarios do not take the file for one.
 void write_head(const Recording& recording, base::TextBuilder& out) {
-  out << kRecordingSign << "1,\"program\":" << json_string(recording.program)
+  out << kRecordingSign << "1,\"program\":" << json::quoted(recording.program)
       << ",\"real_time\":" << (recording.real_time ? "true" : "false")
       << ",\"lines\":" << recording.lines.size();
   if (recording.ending_us) out << ",\"ending_us\":" << *recording.ending_us;
   if (const auto& finding = recording.finding) {
-    out << ",\"finding\":{\"rule\":" << json_string(row_of(finding->rule).name)
-        << ",\"why\":" << json_string(finding->why) << ",\"line\":" << finding->line
+    out << ",\"finding\":{\"rule\":" << json::quoted(row_of(finding->rule).name)
+        << ",\"why\":" << json::quoted(finding->why) << ",\"line\":" << finding->line
         << ",\"about\":" << finding->about << ",\"facts\":[";
     for (std::size_t i = 0; i < finding->facts.size(); ++i) out << (i > 0 ? "," : "") << finding->facts[i];
     out << "]}";
   }
-  out << ",\"scenario\":" << json_string(lab::to_json(recording.scenario, false)) << "}\n";
+  out << ",\"scenario\":" << json::quoted(lab::to_json(recording.scenario, false)) << "}\n";
 }
 
-base::Status read_head(const JsonView& head, Recording& recording) {
+base::Status read_head(const json::JsonView& head, Recording& recording) {
   if (head["raftarium_check"].number() != 1)
     return base::Error{"expected a recording of version 1, got version " +
                        base::printable(base::beginning(head["raftarium_check"].raw(), 20))};
@@ -71,14 +72,14 @@ base::Status read_head(const JsonView& head, Recording& recording) {
   const std::uint64_t lines = head["lines"].count();
   if (lines > 2 * kMaxLines)
     return base::Error{base::text("expected at most ", 2 * kMaxLines, " lines, got ", lines)};
-  const JsonView found = head["finding"];
+  const json::JsonView found = head["finding"];
   if (found.is_missing()) return {};
   const auto rule = rule_named(found["rule"].text());
   if (!rule || found["line"].count() > lines)
     return base::Error{"finding: expected a known rule and a line"};
   Finding finding{*rule, found["why"].text(), static_cast<std::size_t>(found["line"].count())};
   finding.about = found["about"].count();
-  for (const JsonView::Field& fact : found["facts"].fields()) {
+  for (const json::JsonView::Field& fact : found["facts"].fields()) {
     if (fact.value.count() >= lines) return base::Error{"finding: expected facts among the lines"};
     finding.facts.push_back(static_cast<std::size_t>(fact.value.count()));
   }
@@ -128,7 +129,7 @@ const char* mistake_in(const Line& line, const Recording& recording) {
   return nullptr;
 }
 
-base::Status read_line(const JsonView& json, Recording& recording) {
+base::Status read_line(const json::JsonView& json, Recording& recording) {
   const auto* const kind = std::find(kLineKinds.begin(), kLineKinds.end(), json["is"].text());
   if (kind == kLineKinds.end()) return base::Error{"expected a known kind of line in \"is\""};
   Line line{static_cast<Line::Kind>(kind - kLineKinds.begin()), json["time_us"].number().value_or(-1),
@@ -181,7 +182,7 @@ base::Result<Recording> parse_recording(const std::string& file, std::string_vie
   std::uint64_t announced = 0;
   for (std::size_t number = 1; !text.empty() && recording.lines.size() <= announced; ++number) {
     const std::size_t end = std::min(text.find('\n'), text.size());
-    const auto json = JsonView::parse(text.substr(0, end));
+    const auto json = json::JsonView::parse(text.substr(0, end));
     text.remove_prefix(std::min(end + 1, text.size()));
     if (json && number == 1) announced = (*json)["lines"].count();
     const base::Status read = !json         ? base::Status(json.error())

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "check/record/json_view.h"
+#include "json/json_view.h"
 
 namespace raftarium::check {
 
@@ -32,7 +32,7 @@ void take_entries(const ReportedEvent& reported, std::map<std::uint64_t, Reporte
 
 ReportedEvent read_reported_event(const Line& line, std::size_t servers) {
   ReportedEvent reported;
-  for (const auto& [name, value] : view_of(line.text).fields()) {
+  for (const auto& [name, value] : json::view_of(line.text).fields()) {
     if (name == "event" || (name == "type" && reported.event.empty())) reported.event = value.text();
     if (name == "term") {
       reported.term = value.count();
@@ -46,7 +46,7 @@ ReportedEvent read_reported_event(const Line& line, std::size_t servers) {
     if (std::find(std::begin(kPeerFields), std::end(kPeerFields), name) != std::end(kPeerFields))
       reported.peer = server_named(value.text(), servers);
     if (name != "entries") continue;
-    for (const JsonView::Field& item : value.fields())
+    for (const json::JsonView::Field& item : value.fields())
       reported.entries.push_back({item.value["term"].count(), item.value["entry"].text()});
   }
   return reported;

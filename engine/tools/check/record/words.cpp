@@ -6,8 +6,8 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/record/json_view.h"
 #include "check/record/reported_event.h"
+#include "json/json_view.h"
 
 namespace raftarium::check {
 
@@ -141,7 +141,7 @@ std::optional<sim::Event> message_event_of(const Recording& recording, const Lin
   if (line.kind == Line::Kind::Arrived && client_named(sent.to) != 0) {
     sim::Event done(Kind::RequestDone, from);
     done.request = client_named(sent.to);
-    return view_of(sent.text)["type"].text() == "error" ? std::nullopt : std::optional(done);
+    return json::view_of(sent.text)["type"].text() == "error" ? std::nullopt : std::optional(done);
   }
   if (from == raft::kNone || to == raft::kNone || from == to) return std::nullopt;
   sim::Event event = line.kind == Line::Kind::Arrived
@@ -168,7 +168,7 @@ Likeness likeness_of(const Line& sent) {
   std::string type;
   bool answers = false;
   bool has_entries = false;
-  for (const auto& [written, value] : view_of(sent.text).fields()) {
+  for (const auto& [written, value] : json::view_of(sent.text).fields()) {
     const std::string name = letters_of(written);
     if (name == "type") type = letters_of(value.text());
     if (name == "term") likeness.term = value.count();
@@ -197,7 +197,7 @@ std::string body_in_words(std::string_view body) {
   constexpr std::size_t kMostOfAll = 120;
   std::string type;
   std::string fields;
-  for (const auto& [name, value] : view_of(body).fields()) {
+  for (const auto& [name, value] : json::view_of(body).fields()) {
     if (name == "type" || name == "event") {
       type = cut_to(value.text(), kMostOfAValue);
     } else if (name != "msg_id" && name != "in_reply_to" && fields.size() <= kMostOfAll) {

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "check/run/run.h"
+#include "json/json_view.h"
 
 namespace raftarium::check {
 
@@ -45,7 +46,7 @@ void Run::ask(std::size_t number) {
 void Run::take_answer(const Line& answer) {
   const std::size_t line = recording_.lines.size() - 1;
   const std::uint64_t client = client_named(answer.to);
-  const auto outcome = history_.take(client, view_of(answer.text), line);
+  const auto outcome = history_.take(client, json::view_of(answer.text), line);
   if (!outcome) {
     return fail(Rule::Protocol, answer.from + " answers " + answer.to + " with " + outcome.error().message,
                 {recording_.sent[answer.number - 1]});

@@ -9,6 +9,8 @@
 #include "base/text.h"
 #include "check/record/words.h"
 #include "check/run/run.h"
+#include "json/json_view.h"
+#include "json/json_writer.h"
 
 namespace raftarium::check {
 
@@ -51,7 +53,7 @@ void Run::start(Server& server) {
        << ",\"heartbeat_ms\":" << own.heartbeat_ticks * own.tick_us / 1000 << ",\"saved\":{";
   const char* comma = "";
   for (const auto& [key, value] : server.saved)
-    body << std::exchange(comma, ",") << json_string(key) << ':' << value;
+    body << std::exchange(comma, ",") << json::quoted(key) << ':' << value;
   body << "}}";
   const std::uint64_t number = recording_.sent.size() + 1;
   add({Line::Kind::Sent, 0, number, "c0", server.name, body.take(), now_us_});
@@ -64,7 +66,7 @@ void Run::await_start(Server& server) {
 }
 
 void Run::started(Server& server, const Printed& init_ok) {
-  const bool real_time = !view_of(init_ok.body)["tick"].is_true();
+  const bool real_time = !json::view_of(init_ok.body)["tick"].is_true();
   if (!std::exchange(is_mode_known_, true)) recording_.real_time = real_time;
   const std::uint64_t number = recording_.sent.size() + 1;
   add({Line::Kind::Sent, 0, number, server.name, "c0", init_ok.body, now_us_});
@@ -130,7 +132,7 @@ std::optional<Run::Printed> Run::read_printed(Server& server, std::string_view l
          {server.last_input});
     return std::nullopt;
   };
-  const auto json = JsonView::parse(line);
+  const auto json = json::JsonView::parse(line);
   if (!json) return refuse("is not JSON (" + json.error().message + ")");
   Printed printed;
   for (const auto& [name, value] : json->fields()) {
@@ -193,7 +195,7 @@ void Run::give(Server& server, std::uint64_t message) {
   const Line& sent = recording_.message(message);
   const bool ticks = server.runs() && !recording_.real_time;
   std::string line = base::text(
-      "{\"id\":", message, ",\"src\":", sent.src.empty() ? '"' + sent.from + '"' : json_string(sent.src),
+      "{\"id\":", message, ",\"src\":", sent.src.empty() ? '"' + sent.from + '"' : json::quoted(sent.src),
       ",\"dest\":\"", server.name, "\",\"body\":", sent.text);
   if (ticks) line += base::text(",\"now_ms\":", server.clock.at(now_us_) / 1000);
   line += "}\n";
@@ -213,7 +215,7 @@ void Run::tick(Server& server, std::string lines) {
   server.process->send(lines);
   const auto tick_ok = await(server, "tick_ok");
   if (!tick_ok) return;
-  const JsonView body = view_of(tick_ok->body);
+  const json::JsonView body = json::view_of(tick_ok->body);
   if (const auto answered = body["in_reply_to"].count(); answered != 0 && answered != server.ticks) {
     return fail(Rule::Protocol,
                 base::text(server.name, " answers tick ", server.ticks, " with the tick_ok for ", answered,

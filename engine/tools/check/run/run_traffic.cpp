@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "check/record/words.h"
 #include "check/run/run.h"
+#include "json/json_view.h"
 
 namespace raftarium::check {
 
@@ -13,7 +14,7 @@ namespace {
 
 // A network that repeats a request which a server passes on would make it take effect twice. Maelstrom's does not.
 bool is_passed_on(const Line& line) {
-  const std::string type = view_of(line.text)["type"].text();
+  const std::string type = json::view_of(line.text)["type"].text();
   return !line.src.empty() || type == "read" || type == "write" || type == "cas";
 }
 
@@ -137,7 +138,7 @@ void Run::change_network(const sim::Command& command) {
 
 // A save is on its way to the disk for as long as the sync takes.
 void Run::begin_save(Server& server, Line line) {
-  const JsonView body = view_of(line.text);
+  const json::JsonView body = json::view_of(line.text);
   if (body["type"].text() != "save" || body["key"].is_missing()) {
     return fail(Rule::Protocol,
                 server.name + " sends the disk " + body_in_words(line.text) +
@@ -155,10 +156,10 @@ void Run::end_save(std::uint64_t message) {
   add({Line::Kind::Arrived, 0, message});
   const Line request = recording_.message(message);
   Server& owner = at(server_named(request.from));
-  const JsonView body = view_of(request.text);
+  const json::JsonView body = json::view_of(request.text);
   const std::string key = body["key"].text();
   if (const auto old = owner.saved.extract(key)) owner.saved_bytes -= key.size() + old.mapped().size();
-  if (const JsonView value = body["value"]; !value.is_missing()) {
+  if (const json::JsonView value = body["value"]; !value.is_missing()) {
     owner.saved[key] = value.raw();
     owner.saved_bytes += key.size() + value.raw().size();
   }
@@ -172,7 +173,7 @@ void Run::end_save(std::uint64_t message) {
 
 // All three services are linearizable, which their weaker promises allow.
 void Run::serve(const Line& request) {
-  const JsonView body = view_of(request.text);
+  const json::JsonView body = json::view_of(request.text);
   const std::string type = body["type"].text();
   const std::string key = base::text(request.to, " ", body["key"].raw());
   const auto stored = services_.find(key);
@@ -183,13 +184,13 @@ void Run::serve(const Line& request) {
   if (type == "read")
     return exists ? reply(request, R"("type":"read_ok","value":)" + stored->second) : refuse(20);
   if (type == "cas" && exists && stored->second != body["from"].raw()) return refuse(22);
-  const JsonView value = body[type == "cas" ? "to" : "value"];
+  const json::JsonView value = body[type == "cas" ? "to" : "value"];
   services_[key] = value.is_missing() ? "null" : value.raw();
   reply(request, R"("type":")" + type + "_ok\"");
 }
 
 void Run::reply(const Line& request, const std::string& fields) {
-  const std::string_view id = view_of(request.text)["msg_id"].raw();
+  const std::string_view id = json::view_of(request.text)["msg_id"].raw();
   post({Line::Kind::Sent, 0, 0, request.to, request.from,
         base::text("{", fields, id.empty() ? "" : ",\"in_reply_to\":", id, "}")},
        now_us_);

@@ -10,7 +10,7 @@
 
 #include "base/result.h"
 
-namespace raftarium::check {
+namespace raftarium::json {
 
 inline constexpr int kMaxJsonLevels = 64;
 
@@ -54,7 +54,5 @@ struct JsonView::Field {
 
 // A missing value if `text` is not JSON.
 JsonView view_of(std::string_view text);
-// `text` as a JSON string. Invalid UTF-8 becomes U+FFFD.
-std::string json_string(std::string_view text);
 
-}  // namespace raftarium::check
+}  // namespace raftarium::json

@@ -1,4 +1,4 @@
-#include "check/record/json_view.h"
+#include "json/json_view.h"
 
 #include <algorithm>
 #include <charconv>
@@ -6,7 +6,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 
-namespace raftarium::check {
+namespace raftarium::json {
 
 namespace {
 
@@ -211,22 +211,4 @@ JsonView view_of(std::string_view text) {
   return view ? *view : JsonView();
 }
 
-std::string json_string(std::string_view text) {
-  std::string json = "\"";
-  for (std::size_t at = 0; at < text.size();) {
-    const base::Character character = base::character_at(text, at);
-    at += std::max<std::size_t>(character.bytes, 1);
-    if (character.bytes == 0) {
-      base::append_utf8(json, kReplacement);
-    } else if (character.code == '"' || character.code == '\\') {
-      json += {'\\', static_cast<char>(character.code)};
-    } else if (character.code < 0x20) {
-      json += "\\u" + base::hex(character.code).substr(12);
-    } else {
-      base::append_utf8(json, character.code);
-    }
-  }
-  return json + '"';
-}
-
-}  // namespace raftarium::check
+}  // namespace raftarium::json
