@@ -142,8 +142,9 @@ struct Frame {
   std::size_t violations = 0;         // total number
   std::vector<ViolationView> broken;  // gravest first: lost acknowledged writes
   std::vector<lab::StoryLine> story;  // newest last
-  std::vector<lab::Deed> undone;  // actions of the scenario that could not be done; filled once it is over
-  std::string next;               // what the timers will trigger next, in words; may be empty
+  // Actions of the scenario that could not be done; filled once it is over.
+  std::vector<lab::ActionOutcome> undone;
+  std::string next;                    // what the timers will trigger next, in words; may be empty
   std::optional<lab::Upcoming> ahead;  // the next event, if requested
   std::vector<lab::Mark> marks;
   std::vector<lab::BranchView> branches;

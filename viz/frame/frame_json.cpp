@@ -79,9 +79,9 @@ void write_time(json::JsonWriter& json, const Frame& frame) {
         .close('}');
   }
   json.close(']').key("undone").open('[');
-  for (const lab::Deed& deed : frame.undone) {
-    json.open('{').field("action", deed.action).field("what", std::string_view(deed.what));
-    json.field("why", std::string_view(deed.why)).close('}');
+  for (const lab::ActionOutcome& outcome : frame.undone) {
+    json.open('{').field("action", outcome.action).field("what", std::string_view(outcome.what));
+    json.field("why", std::string_view(outcome.why)).close('}');
   }
   json.close(']').key("marks").open('[');
   for (const lab::Mark& mark : frame.marks) {

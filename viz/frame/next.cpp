@@ -62,9 +62,9 @@ std::string next_in_words(const sim::World& world, const Frame& frame) {
               when_in_words(*soonest, soonest->timer_left_us) + ".");
 }
 
-Words undone_in_words(const lab::Deed& deed) {
-  return "Action " + digits(deed.action) + " of the scenario was not carried out (" + deed.what +
-         "): " + deed.why + ".";
+Words undone_in_words(const lab::ActionOutcome& outcome) {
+  return "Action " + digits(outcome.action) + " of the scenario was not carried out (" + outcome.what +
+         "): " + outcome.why + ".";
 }
 
 Words ahead_in_words(const Frame& frame) {

@@ -13,7 +13,7 @@ namespace raftarium::viz {
 std::string next_in_words(const sim::World& world, const Frame& frame);
 
 // "Action 6 of the scenario was not carried out (restart S1): S1 is not crashed."
-Words undone_in_words(const lab::Deed& deed);
+Words undone_in_words(const lab::ActionOutcome& outcome);
 
 // "In 3 ms: MsgApp from S1 to S2 arrives."; empty if the frame does not contain the next event.
 Words ahead_in_words(const Frame& frame);

@@ -233,7 +233,7 @@ void draw_story(const Frame& frame, Selection& selection, CommandSink& commands,
     ui.region(Words("story.") + name, {x, y, width, high});
     y += high;
   };
-  for (const lab::Deed& deed : frame.undone) coming("undone", undone_in_words(deed));
+  for (const lab::ActionOutcome& outcome : frame.undone) coming("undone", undone_in_words(outcome));
   if (!selection.asked) {
     coming("next", ahead_in_words(frame));
     coming("timers", frame.next);

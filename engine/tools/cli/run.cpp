@@ -26,10 +26,10 @@ void tell(std::ostream& out, const lab::StoryLine& line) {
   out << '\n';
 }
 
-nlohmann::json as_json(const std::vector<lab::Deed>& deeds) {
+nlohmann::json as_json(const std::vector<lab::ActionOutcome>& outcomes) {
   nlohmann::json all = nlohmann::json::array();
-  for (const lab::Deed& deed : deeds) {
-    all.push_back({{"action", deed.action}, {"what", deed.what}, {"why", deed.why}});
+  for (const lab::ActionOutcome& outcome : outcomes) {
+    all.push_back({{"action", outcome.action}, {"what", outcome.what}, {"why", outcome.why}});
   }
   return all;
 }
@@ -104,8 +104,8 @@ void report(std::ostream& out, const lab::Played& played) {
   for (const lab::Unjudged& u : played.unjudged) {
     out << "  not judged  " << u.what << "  (" << u.why << ")\n";
   }
-  for (const lab::Deed& deed : played.refused) {
-    out << "  refused  action " << deed.action << ", " << deed.what << ": " << deed.why << '\n';
+  for (const lab::ActionOutcome& outcome : played.refused) {
+    out << "  refused  action " << outcome.action << ", " << outcome.what << ": " << outcome.why << '\n';
   }
   std::string fired;
   for (std::size_t i = 0; i < sim::kFaultCount; ++i) {

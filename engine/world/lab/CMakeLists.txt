@@ -11,7 +11,7 @@ raftarium_module(
     telling/glossary.cpp telling/leases.cpp telling/memory.cpp telling/narration.cpp telling/narration_acts.cpp
     telling/narration_damage.cpp telling/narration_fold.cpp telling/narration_raft.cpp telling/narration_restart.cpp
     telling/narration_waits.cpp telling/rules.cpp
-    timeline/causes.cpp timeline/compare.cpp timeline/deeds.cpp timeline/kept_session.cpp timeline/moments.cpp
+    timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
     scenario/action.cpp
@@ -20,8 +20,8 @@ raftarium_module(
     scenario/action.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/narration_waits.h telling/rules.h
-    timeline/causes.h timeline/deeds.h timeline/kept_session.h timeline/moments.h timeline/play.h timeline/run.h
-    timeline/timeline.h timeline/trace.h
+    timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h
+    timeline/run.h timeline/timeline.h timeline/trace.h
     exports/export.h exports/export_svg.h exports/export_text.h
   DEPENDS json sim member raft kv base glossary md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

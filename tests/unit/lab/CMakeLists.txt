@@ -1,7 +1,7 @@
 raftarium_test(
   NAME lab
   SOURCES
-    causes_test.cpp deeds_test.cpp did_you_mean_test.cpp export_test.cpp fields_test.cpp
+    action_tracker_test.cpp causes_test.cpp did_you_mean_test.cpp export_test.cpp fields_test.cpp
     given_text_test.cpp glossary_test.cpp json_text_test.cpp kept_session_test.cpp lesson_test.cpp link_test.cpp
     membership_test.cpp moments_test.cpp narration_test.cpp play_test.cpp predicate_test.cpp run_test.cpp
     scenario_test.cpp timeline_test.cpp

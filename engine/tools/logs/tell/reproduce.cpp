@@ -182,10 +182,10 @@ class Search {
 MemberList finish(lab::Scenario& scenario) {
   sort_by(scenario.actions, &lab::Action::at_us);
   for (std::size_t i = 0; i < kMostCleanings; ++i) {
-    const std::vector<lab::Deed> undone = lab::play(scenario, nullptr).undone;
+    const std::vector<lab::ActionOutcome> undone = lab::play(scenario, nullptr).undone;
     if (undone.empty()) break;
-    for (auto deed = undone.rbegin(); deed != undone.rend(); ++deed)
-      scenario.actions.erase(scenario.actions.begin() + static_cast<std::ptrdiff_t>(deed->action) - 1);
+    for (auto outcome = undone.rbegin(); outcome != undone.rend(); ++outcome)
+      scenario.actions.erase(scenario.actions.begin() + static_cast<std::ptrdiff_t>(outcome->action) - 1);
   }
   const std::vector<Lead> leads = leads_of(scenario);
   for (const Lead& lead : leads) {

@@ -157,7 +157,7 @@ class DiskWatch {
   std::string why_;
 };
 
-std::optional<Verdict> verdict_on(const std::vector<Deed>& undone, std::size_t actions) {
+std::optional<Verdict> verdict_on(const std::vector<ActionOutcome>& undone, std::size_t actions) {
   if (undone.empty()) return std::nullopt;
   std::string why = std::to_string(undone.size()) + (undone.size() == 1 ? " does not: " : " do not: ");
   for (std::size_t i = 0; i < undone.size() && i < kMostTold; ++i) {

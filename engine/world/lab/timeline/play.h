@@ -9,8 +9,8 @@
 
 #include "lab/scenario/scenario.h"
 #include "lab/telling/narration.h"
+#include "lab/timeline/action_tracker.h"
 #include "lab/timeline/causes.h"
-#include "lab/timeline/deeds.h"
 #include "lab/timeline/moments.h"
 
 namespace raftarium::lab {
@@ -49,9 +49,9 @@ struct Played {
   // Whether every expectation was met, every action took place, every named moment came, no disk stopped a member
   // unless the scenario asked for it, and no property was violated unless an expectation is about violations.
   bool ok = false;
-  std::vector<Deed> undone{};  // actions that did not take place; a verdict reports them
-  std::vector<Deed>
-      refused{};  // actions that took place but were refused by Raft's rules, which is a valid outcome
+  std::vector<ActionOutcome> undone{};  // actions that did not take place; a verdict reports them
+  // Actions that took place but were refused by Raft's rules, which is a valid outcome.
+  std::vector<ActionOutcome> refused{};
   std::vector<Unjudged> unjudged{};
   std::vector<MomentOutcome> moments{};   // in the order of the scenario
   std::uint64_t unlisted_violations = 0;  // see sim::Violations::unlisted()

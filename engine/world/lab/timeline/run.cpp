@@ -40,7 +40,7 @@ base::Result<Run> Run::on_disks(std::shared_ptr<const Scenario> scenario, const 
 Run::Run(std::shared_ptr<const Scenario> scenario, sim::World world)
     : scenario_(std::move(scenario)),
       world_(std::move(world)),
-      deeds_(*scenario_),
+      tracker_(*scenario_),
       moments_(scenario_->moments) {
   std::uint32_t number = 0;
   for (const Action& action : scenario_->actions) {
@@ -102,7 +102,7 @@ void Run::look() {
   memory_.note(world_);
   waited_ = waits_.look(world_, memory_);
   pull_triggers();
-  deeds_.look(world_, waiting_);
+  tracker_.look(world_, waiting_);
   moments_.look(scenario_->moments, world_);
 }
 

@@ -8,7 +8,7 @@
 
 #include "lab/scenario/scenario.h"
 #include "lab/telling/narration_waits.h"
-#include "lab/timeline/deeds.h"
+#include "lab/timeline/action_tracker.h"
 #include "lab/timeline/moments.h"
 #include "sim/world.h"
 
@@ -59,9 +59,9 @@ class Run {
   // See World::set_tracer().
   void set_tracer(raft::Observer* tracer) { world_.set_tracer(tracer); }
   // Actions so far that Raft's rules refused.
-  const std::vector<Deed>& refused() const { return deeds_.refused(); }
+  const std::vector<ActionOutcome>& refused() const { return tracker_.refused(); }
   // Actions that would not have taken place if the run ended now.
-  std::vector<Deed> undone() const { return deeds_.undone(world_, waiting_); }
+  std::vector<ActionOutcome> undone() const { return tracker_.undone(world_, waiting_); }
   // When the run reaches the scenario's named moments.
   const Moments& moments() const { return moments_; }
   Instant instant() const { return {world_.now_us(), world_.moments()}; }
@@ -78,7 +78,7 @@ class Run {
   std::shared_ptr<const Scenario> scenario_;
   sim::World world_;
   std::vector<WaitingAction> waiting_;  // in the scenario's order
-  Deeds deeds_;
+  ActionTracker tracker_;
   Moments moments_;
   Memory memory_;
   Waits waits_;

@@ -475,10 +475,10 @@ std::size_t Timeline::bytes_in_flight() const {
   return bytes;
 }
 
-std::vector<Deed> Timeline::undone() const {
+std::vector<ActionOutcome> Timeline::undone() const {
   // Actions that did not take place while recording do not take place again.
   const bool is_over = !scenario().recording && now_us() >= scenario().end_us();
-  return is_over ? impl_->run.undone() : std::vector<Deed>();
+  return is_over ? impl_->run.undone() : std::vector<ActionOutcome>();
 }
 
 const std::vector<Mark>& Timeline::marks() const { return impl_->here().marks; }

@@ -14,8 +14,8 @@
 #include "base/result.h"
 #include "lab/scenario/scenario.h"
 #include "lab/telling/narration.h"
+#include "lab/timeline/action_tracker.h"
 #include "lab/timeline/causes.h"
-#include "lab/timeline/deeds.h"
 #include "lab/timeline/kept_session.h"
 #include "lab/timeline/moments.h"
 #include "lab/timeline/trace.h"
@@ -80,7 +80,7 @@ class Timeline {
   std::uint64_t digest() const;
 
   // From the scenario's end on, returns its actions that did not take place.
-  std::vector<Deed> undone() const;
+  std::vector<ActionOutcome> undone() const;
 
   // The positions of the scenario's named moments on the current branch, in order, as far as it has been simulated.
   // moments.h shows how a player stops at them.

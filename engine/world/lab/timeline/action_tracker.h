@@ -1,6 +1,6 @@
 #pragma once
-// Deeds: tracks whether each action of a scenario takes place. If one does not, the scenario proves nothing, so whoever
-// plays it is told.
+// ActionTracker: tracks whether each action of a scenario takes place. If one does not, the scenario proves nothing, so
+// whoever plays it is told.
 
 #include <cstddef>
 #include <cstdint>
@@ -12,7 +12,7 @@
 
 namespace raftarium::lab {
 
-struct Deed {
+struct ActionOutcome {
   std::size_t action = 0;  // its number in the file, from 1
   std::string what;        // "crash the leader"
   std::string why;         // the reason why it did not take place, or was refused
@@ -24,18 +24,19 @@ struct WaitingAction {
   std::uint32_t left = 0;  // how often the event must still happen
 };
 
-class Deeds {
+class ActionTracker {
  public:
   // Follows the run of a scenario, which must outlive this object.
-  explicit Deeds(const Scenario& scenario);
+  explicit ActionTracker(const Scenario& scenario);
 
   // Call this after each step of the run.
   void look(const sim::World& world, const std::vector<WaitingAction>& waiting);
   // Returns the actions that did not take place by the end: their trigger never fired, they were due later, or they
   // made no sense at their time, such as the restart of a running member.
-  std::vector<Deed> undone(const sim::World& world, const std::vector<WaitingAction>& waiting) const;
+  std::vector<ActionOutcome> undone(const sim::World& world,
+                                    const std::vector<WaitingAction>& waiting) const;
   // Actions that took place, but that the member refused by the rules of Raft. This is a valid outcome.
-  const std::vector<Deed>& refused() const { return refused_; }
+  const std::vector<ActionOutcome>& refused() const { return refused_; }
 
  private:
   enum class State : std::uint8_t { Open, Triggered, Done, Senseless };
@@ -45,7 +46,7 @@ class Deeds {
     raft::NodeId node;
     storage::DiskOp call{};
   };
-  Deed deed(std::size_t action, std::string why) const;
+  ActionOutcome outcome(std::size_t action, std::string why) const;
   void plan(std::size_t action, const sim::Command& command);
   // Returns an empty text if it has happened.
   std::string why_unused(const sim::World& world, std::size_t action) const;
@@ -53,8 +54,8 @@ class Deeds {
   const Scenario* scenario_;
   std::vector<State> actions_;
   std::size_t waiting_ = 0;  // actions that wait for their triggers
-  std::vector<Deed> refused_;
-  std::vector<Deed> senseless_;
+  std::vector<ActionOutcome> refused_;
+  std::vector<ActionOutcome> senseless_;
   std::vector<DiskFault> disk_faults_;  // the last for each disk and call
 };
 

@@ -1,4 +1,4 @@
-#include "lab/timeline/deeds.h"
+#include "lab/timeline/action_tracker.h"
 
 #include <algorithm>
 #include <utility>
@@ -32,15 +32,16 @@ std::string reason_of(const sim::Event& event) {
 
 }  // namespace
 
-Deeds::Deeds(const Scenario& scenario) : scenario_(&scenario), actions_(scenario.actions.size()) {
+ActionTracker::ActionTracker(const Scenario& scenario)
+    : scenario_(&scenario), actions_(scenario.actions.size()) {
   for (const lab::Action& action : scenario.actions) waiting_ += action.when ? 1 : 0;
 }
 
-Deed Deeds::deed(std::size_t action, std::string why) const {
+ActionOutcome ActionTracker::outcome(std::size_t action, std::string why) const {
   return {action, sim::describe(scenario_->actions[action - 1].command), std::move(why)};
 }
 
-void Deeds::look(const sim::World& world, const std::vector<WaitingAction>& waiting) {
+void ActionTracker::look(const sim::World& world, const std::vector<WaitingAction>& waiting) {
   std::size_t doing = 0;
   std::string what;  // with the members' names instead of "leader" and the like
   for (const sim::Event& event : world.events()) {
@@ -65,7 +66,7 @@ void Deeds::look(const sim::World& world, const std::vector<WaitingAction>& wait
     if (was_asked) {
       refused_.push_back({event.action, sim::describe(*event.command), event.text});
     } else {
-      senseless_.push_back(deed(event.action, event.text));
+      senseless_.push_back(outcome(event.action, event.text));
     }
   }
   if (waiting.size() == waiting_) return;
@@ -81,14 +82,14 @@ void Deeds::look(const sim::World& world, const std::vector<WaitingAction>& wait
 }
 
 // A disk keeps one planned fault for each call, so a new one replaces it.
-void Deeds::plan(std::size_t action, const sim::Command& command) {
+void ActionTracker::plan(std::size_t action, const sim::Command& command) {
   std::erase_if(disk_faults_, [&](const DiskFault& earlier) {
     return earlier.node == command.node && earlier.call == command.disk_op;
   });
   disk_faults_.push_back({action, command.node, command.disk_op});
 }
 
-std::string Deeds::why_unused(const sim::World& world, std::size_t action) const {
+std::string ActionTracker::why_unused(const sim::World& world, std::size_t action) const {
   if (!world.config().behaviour().disk_faults_must_happen) return {};
   const auto fault = std::find_if(disk_faults_.begin(), disk_faults_.end(),
                                   [&](const DiskFault& planned) { return planned.action == action; });
@@ -100,19 +101,20 @@ std::string Deeds::why_unused(const sim::World& world, std::size_t action) const
          (fault->call == storage::DiskOp::Read ? ": a disk is read only when its server starts" : "");
 }
 
-std::vector<Deed> Deeds::undone(const sim::World& world, const std::vector<WaitingAction>& waiting) const {
-  std::vector<Deed> undone;
+std::vector<ActionOutcome> ActionTracker::undone(const sim::World& world,
+                                                 const std::vector<WaitingAction>& waiting) const {
+  std::vector<ActionOutcome> undone;
   for (std::size_t i = 0; i < actions_.size(); ++i) {
     const lab::Action& asked = scenario_->actions[i];
     std::string why;
     if (actions_[i] == State::Done) {
       why = why_unused(world, i + 1);
-      if (!why.empty()) undone.push_back(deed(i + 1, std::move(why)));
+      if (!why.empty()) undone.push_back(outcome(i + 1, std::move(why)));
       continue;
     }
     if (actions_[i] == State::Senseless) {
       const auto told = std::find_if(senseless_.begin(), senseless_.end(),
-                                     [&](const Deed& deed) { return deed.action == i + 1; });
+                                     [&](const ActionOutcome& outcome) { return outcome.action == i + 1; });
       undone.push_back(*told);
       continue;
     }
@@ -127,7 +129,7 @@ std::vector<Deed> Deeds::undone(const sim::World& world, const std::vector<Waiti
     } else {
       why = "it is due after the end at " + base::seconds(world.now_us());
     }
-    undone.push_back(deed(i + 1, std::move(why)));
+    undone.push_back(outcome(i + 1, std::move(why)));
   }
   return undone;
 }

@@ -1,6 +1,6 @@
 // The outcome of a scenario's actions, and how results report it.
 
-#include "lab/timeline/deeds.h"
+#include "lab/timeline/action_tracker.h"
 
 #include <string>
 
