@@ -89,6 +89,19 @@ Result<std::int64_t> parse_duration(std::string_view text) {
   return total_us;
 }
 
+Result<std::int64_t> parse_link_time(std::string_view text, std::int64_t latest_us) {
+  const bool is_number = !text.empty() && text.find_first_not_of(kDigits) == std::string_view::npos;
+  if (is_number) {
+    if (const auto time_us = whole_us(text, 1); time_us && *time_us <= latest_us) return *time_us;
+  } else if (auto time_us = parse_duration(text)) {
+    if (*time_us <= latest_us) return time_us;
+  } else if (has_unit(text) && text.find_first_of(kDigits) != std::string_view::npos) {
+    return time_us;  // its message is more precise
+  }
+  return Error{R"(expected a time in microseconds or with a unit, such as "1.5s", up to )" +
+               format_duration(latest_us) + ", got \"" + printable(beginning(text, 40)) + "\""};
+}
+
 std::string format_duration(std::int64_t duration_us) {
   const auto bits = static_cast<std::uint64_t>(duration_us);
   const std::uint64_t us = duration_us < 0 ? 0 - bits : bits;

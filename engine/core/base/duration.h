@@ -16,6 +16,10 @@ namespace raftarium::base {
 // expected and quotes the text; the caller adds where it was found.
 Result<std::int64_t> parse_duration(std::string_view text);
 
+// A time in a link or from a script: a text for parse_duration(), or a whole number of microseconds. Fails above
+// `latest_us`.
+Result<std::int64_t> parse_link_time(std::string_view text, std::int64_t latest_us);
+
 // The exact duration in us, ms or s, whichever is the largest unit that it reaches: "250us", "1.5ms", "2.8s", "0s".
 // parse_duration() reads it back, unless it is negative.
 std::string format_duration(std::int64_t duration_us);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/duration.h"
 #include "base/encoding.h"
 
 namespace raftarium::json {
@@ -137,16 +138,57 @@ const Json* FieldReader::array(const Json& object, const std::string& path, cons
   return &*found;
 }
 
+Words FieldReader::time_fields(const std::string& name) { return {name, name + "_ms", name + "_us"}; }
+
+std::string FieldReader::time_field_in(const Json& object, const std::string& name) {
+  for (const std::string& field : time_fields(name)) {
+    if (object.contains(field)) return field;
+  }
+  return {};
+}
+
 std::optional<std::int64_t> FieldReader::time(const Json& object, const std::string& path,
-                                              const std::string& name, std::int64_t most_us) {
-  const std::string ms = name + "_ms";
-  const std::string us = name + "_us";
-  if (object.contains(ms) && object.contains(us)) {
-    complain(path, "expected one of \"" + ms + "\" and \"" + us + "\", got both");
+                                              const std::string& name, std::int64_t most_us,
+                                              std::int64_t least_us) {
+  Words given = time_fields(name);
+  std::erase_if(given, [&](const std::string& field) { return !object.contains(field); });
+  if (given.empty()) return std::nullopt;
+  if (given.size() > 1) {
+    complain(path, "expected one of \"" + given[0] + "\" and \"" + given[1] + "\", got both");
     return std::nullopt;
   }
-  if (const auto value = integer(object, path, ms.c_str(), 0, most_us / 1000)) return *value * 1000;
-  return integer(object, path, us.c_str(), 0, most_us);
+  const std::string& field = given.front();
+  const Json& value = object[field];
+  if (field == name) return duration(value, join(path, name), least_us, most_us);
+  if (value.is_string() && base::parse_duration(value.get_ref<const std::string&>()).ok()) {
+    complain(join(path, field), "expected an integer, got " + kind_of(value) +
+                                    "; a time with a unit goes in \"" + name + "\"");
+    return std::nullopt;
+  }
+  const std::int64_t unit_us = field == name + "_ms" ? 1000 : 1;
+  const auto count =
+      integer(object, path, field.c_str(), (least_us + unit_us - 1) / unit_us, most_us / unit_us);
+  if (!count) return std::nullopt;
+  return *count * unit_us;
+}
+
+std::optional<std::int64_t> FieldReader::duration(const Json& value, const std::string& path,
+                                                  std::int64_t least_us, std::int64_t most_us) {
+  if (!value.is_string()) {
+    complain(path, R"(expected a time with a unit, such as "1.5s" or "150ms", got )" + kind_of(value));
+    return std::nullopt;
+  }
+  const auto time_us = base::parse_duration(value.get_ref<const std::string&>());
+  if (!time_us) {
+    complain(path, time_us.error().message);
+    return std::nullopt;
+  }
+  if (*time_us < least_us || *time_us > most_us) {
+    complain(path, "expected a time from " + base::format_duration(least_us) + " to " +
+                       base::format_duration(most_us) + ", got " + kind_of(value));
+    return std::nullopt;
+  }
+  return *time_us;
 }
 
 }  // namespace raftarium::json

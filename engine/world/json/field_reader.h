@@ -53,9 +53,16 @@ class FieldReader {
                    bool required);
   // Null if the field is missing or invalid.
   const Json* array(const Json& object, const std::string& path, const char* field, std::size_t most);
-  // Reads a time or a duration from the field NAME_ms or NAME_us.
+  // The spellings of a time field: NAME, which takes a text with a unit, and the integers NAME_ms and NAME_us.
+  static Words time_fields(const std::string& name);
+  // The first of these spellings that `object` has. Empty if it has none.
+  static std::string time_field_in(const Json& object, const std::string& name);
+  // Reads a time or a duration in any one of its spellings. Returns microseconds, or nullopt if it is missing or invalid.
   std::optional<std::int64_t> time(const Json& object, const std::string& path, const std::string& name,
-                                   std::int64_t most_us);
+                                   std::int64_t most_us, std::int64_t least_us = 0);
+  // Reads `value`, a text with a unit such as "1.5s". Returns microseconds, or nullopt after a mistake.
+  std::optional<std::int64_t> duration(const Json& value, const std::string& path, std::int64_t least_us,
+                                       std::int64_t most_us);
 
  private:
   const JsonText& text_;
