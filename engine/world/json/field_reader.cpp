@@ -150,7 +150,14 @@ std::string FieldReader::time_field_in(const Json& object, const std::string& na
 std::optional<std::int64_t> FieldReader::time(const Json& object, const std::string& path,
                                               const std::string& name, std::int64_t most_us,
                                               std::int64_t least_us) {
-  Words given = time_fields(name);
+  return time_among(object, path, time_fields(name), most_us, least_us);
+}
+
+std::optional<std::int64_t> FieldReader::time_among(const Json& object, const std::string& path,
+                                                    const Words& spellings, std::int64_t most_us,
+                                                    std::int64_t least_us) {
+  const std::string& name = spellings.front();
+  Words given = spellings;
   std::erase_if(given, [&](const std::string& field) { return !object.contains(field); });
   if (given.empty()) return std::nullopt;
   if (given.size() > 1) {
@@ -165,7 +172,7 @@ std::optional<std::int64_t> FieldReader::time(const Json& object, const std::str
                                     "; a time with a unit goes in \"" + name + "\"");
     return std::nullopt;
   }
-  const std::int64_t unit_us = field == name + "_ms" ? 1000 : 1;
+  const std::int64_t unit_us = field.ends_with("_ms") ? 1000 : 1;
   const auto count =
       integer(object, path, field.c_str(), (least_us + unit_us - 1) / unit_us, most_us / unit_us);
   if (!count) return std::nullopt;

@@ -60,6 +60,10 @@ class FieldReader {
   // Reads a time or a duration in any one of its spellings. Returns microseconds, or nullopt if it is missing or invalid.
   std::optional<std::int64_t> time(const Json& object, const std::string& path, const std::string& name,
                                    std::int64_t most_us, std::int64_t least_us = 0);
+  // The same for other spellings. The first one takes a unit, and the others end in _ms or _us.
+  std::optional<std::int64_t> time_among(const Json& object, const std::string& path,
+                                         const Words& spellings, std::int64_t most_us,
+                                         std::int64_t least_us);
   // Reads `value`, a text with a unit such as "1.5s". Returns microseconds, or nullopt after a mistake.
   std::optional<std::int64_t> duration(const Json& value, const std::string& path, std::int64_t least_us,
                                        std::int64_t most_us);
