@@ -21,7 +21,7 @@ constexpr std::array kUnits{Unit{"us", 1},           Unit{"\xc2\xb5s", 1},    Un
                             Unit{"min", 60'000'000}, Unit{"h", 3'600'000'000}};
 // The largest integer that every JSON reader keeps exactly.
 constexpr std::int64_t kMaxUs = std::int64_t{1} << 53;
-constexpr std::string_view kDigits = "0123456789";
+constexpr std::string_view kDecimalDigits = "0123456789";
 
 // Removes the first `count` bytes from `text`, or all if it has fewer, and returns them.
 std::string_view take(std::string_view& text, std::size_t count) {
@@ -70,8 +70,9 @@ Result<std::int64_t> parse_duration(std::string_view text) {
   std::int64_t total_us = 0;
   std::int64_t previous_unit_us = kMaxUs;
   do {
-    const std::string_view whole = take(rest, rest.find_first_not_of(kDigits));
-    const std::string_view fraction = skip(rest, '.') ? take(rest, rest.find_first_not_of(kDigits)) : "";
+    const std::string_view whole = take(rest, rest.find_first_not_of(kDecimalDigits));
+    const std::string_view fraction =
+        skip(rest, '.') ? take(rest, rest.find_first_not_of(kDecimalDigits)) : "";
     skip(rest, ' ');
     const std::string_view name = take(rest, rest.find_first_of("0123456789., "));
     if ((whole.empty() && fraction.empty()) || name.empty()) return expected(kForm);
@@ -90,12 +91,12 @@ Result<std::int64_t> parse_duration(std::string_view text) {
 }
 
 Result<std::int64_t> parse_link_time(std::string_view text, std::int64_t latest_us) {
-  const bool is_number = !text.empty() && text.find_first_not_of(kDigits) == std::string_view::npos;
+  const bool is_number = !text.empty() && text.find_first_not_of(kDecimalDigits) == std::string_view::npos;
   if (is_number) {
     if (const auto time_us = whole_us(text, 1); time_us && *time_us <= latest_us) return *time_us;
   } else if (auto time_us = parse_duration(text)) {
     if (*time_us <= latest_us) return time_us;
-  } else if (has_unit(text) && text.find_first_of(kDigits) != std::string_view::npos) {
+  } else if (has_unit(text) && text.find_first_of(kDecimalDigits) != std::string_view::npos) {
     return time_us;  // its message is more precise
   }
   return Error{R"(expected a time in microseconds or with a unit, such as "1.5s", up to )" +
