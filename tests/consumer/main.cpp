@@ -30,8 +30,7 @@ int main(int argc, char** argv) {
   first.index = raft::Index(1);
   first.term = raft::Term(1);
   first.conf_state.voters = {raft::NodeId(1)};
-  raft::Config config;
-  config.id = raft::NodeId(1);
+  const raft::Config config = raft::Config::recommended(raft::NodeId(1));
   member::Options options;
   options.first = std::make_shared<const raft::Snapshot>(first);
   auto started = member::Member::start(config, **disk, options);

@@ -107,8 +107,8 @@ struct SnapshotPolicy {
 };
 
 struct Options {
-  // The start of a member with an empty disk: the configuration, and optionally a state machine. REQUIRES: not null,
-  // and its index is not 0.
+  // The start of a member with an empty disk: the configuration, and optionally a state machine. With index 0 and term
+  // 0, the log starts empty. REQUIRES: not null.
   std::shared_ptr<const raft::Snapshot> first{};
   // Further entries of the initial log, in order and not committed, and the member's initial term. If the term is 0,
   // there are none.
@@ -130,19 +130,24 @@ struct Options {
   // The least number for this run of the member. Late answers to reads of earlier runs are told apart by it. The member
   // counts its runs on the disk, so this can stay 0.
   std::uint32_t life = 0;
-  // For simulations only: behaves as the first release did, so that recordings of it play as before. It had faults that
-  // raft::Config::answer_older_leaders, number_stays and patient_probes mend.
+  // Deprecated: use `fixes`. These mean raft::Fixes::of_version(2), (3) and (4).
   bool as_first_released = false;
-  // The same for the faults that number_setbacks, join_caught_up and merge_held_reads mend.
   bool as_second_released = false;
-  // The same for reads that were repeated one by one, and for a joiner that lacked `former_self`.
   bool as_third_released = false;
   // For simulations only: the change that puts this member's id back into `first`. A new machine with a founder's name
   // starts outside the configuration. It must apply the log's changes to the configuration that all others had.
   std::optional<raft::ConfChangeSingle> former_self{};
-  // For simulations only: a joiner may get a snapshot from the time of a former member with its id.
-  bool as_fourth_released = false;
+  bool as_fourth_released = false;  // deprecated: raft::Fixes::of_version(5)
+  // Only simulations of earlier versions, and tests, want fewer.
+  raft::Fixes fixes = raft::Fixes::all();
 
+  // `fixes`, without those that a deprecated option turns off.
+  raft::Fixes effective_fixes() const {
+    if (is_newest()) return fixes;
+    const int version = as_first_released ? 2 : as_second_released ? 3 : as_third_released ? 4 : 5;
+    return fixes & raft::Fixes::of_version(version);
+  }
+  // Deprecated, like the options that they read.
   bool is_after_third() const { return !as_first_released && !as_second_released && !as_third_released; }
   bool is_newest() const { return is_after_third() && !as_fourth_released; }
 };
@@ -156,7 +161,7 @@ class BasicMember {
   using Output = BasicOutput<M>;
 
   // Starts a member from the contents of `disk`, or from options.first if the disk is empty. Always sets
-  // async_storage_writes and see_successors_through in the configuration, and the mends that Options names.
+  // async_storage_writes in the configuration, and replaces its fixes by those of `options`.
   static base::Result<BasicMember> start(const raft::Config& config, storage::Disk& disk,
                                          const Options& options);
 

@@ -68,16 +68,10 @@ BasicMember<M>::BasicMember(const raft::Config& config, storage::Disk& disk,
       options_(options),
       disk_(&disk),
       storage_(std::move(storage)),
-      requests_(options.life, options.request_timeout_ticks, options.is_after_third()) {
+      requests_(options.life, options.request_timeout_ticks,
+                options.effective_fixes().has("repeat_reads_together")) {
   config_.async_storage_writes = true;
-  config_.see_successors_through = true;
-  config_.answer_older_leaders = !options.as_first_released;
-  config_.number_stays = !options.as_first_released;
-  config_.patient_probes = !options.as_first_released;
-  const bool is_after_second = !options.as_first_released && !options.as_second_released;
-  config_.number_setbacks = is_after_second;
-  config_.join_caught_up = is_after_second;
-  config_.merge_held_reads = is_after_second;
+  config_.use_fixes(options.effective_fixes());
 }
 
 template <StateMachine M>
@@ -482,8 +476,8 @@ template <StateMachine M>
 void BasicMember<M>::apply_change(const raft::Entry& entry, Output& output) {
   const auto change = raft::decode_conf_change(entry.data, entry.type);
   if (!change) return skip(entry, change.error(), output);
-  raft::ConfState configuration =
-      node_->apply_conf_change(*change, options_.is_newest() ? entry.index : raft::Index());
+  raft::ConfState configuration = node_->apply_conf_change(
+      *change, config_.fixes.has("snapshot_after_joining") ? entry.index : raft::Index());
   take_addresses(raft::addresses_in(change->context), configuration);
   configuration.addresses = addresses_;
   output.configurations.push_back({entry.index, std::move(configuration)});

@@ -125,7 +125,7 @@ base::Status Machine::wipe(bool joins) {
   }
   Options options = options_;
   options.must_exist = false;
-  if (joins && options.is_after_third())
+  if (joins && options.effective_fixes().has("recall_former_self"))
     options.former_self = place_in(options.first->conf_state, member_->id());
   if (joins) options.first = without(*options.first, member_->id());
   auto blank = Member::start(member_->config(), disk(), options);

@@ -26,6 +26,11 @@ base::Status check_config(const Config& config) {
                   std::to_string(config.heartbeat_ticks) + "), got " +
                   std::to_string(config.election_ticks));
   }
+  if (config.election_max_ticks != 0 && config.election_max_ticks < config.election_ticks) {
+    return refuse("election_max_ticks: expected 0, or at least election_ticks (" +
+                  std::to_string(config.election_ticks) + "), got " +
+                  std::to_string(config.election_max_ticks));
+  }
   if (config.max_inflight_msgs <= 0) {
     return refuse("max_inflight_msgs: expected more than 0, got " +
                   std::to_string(config.max_inflight_msgs));
@@ -134,10 +139,12 @@ void Core::reset(Term term) {
   leader_ = kNone;
   election_elapsed_ = 0;
   heartbeat_elapsed_ = 0;
-  // In [election_ticks, 2 * election_ticks). Random timeouts resolve split votes (§5.2).
+  // Random timeouts resolve split votes (§5.2).
+  const int choices = config_.election_max_ticks > 0
+                          ? config_.election_max_ticks - config_.election_ticks + 1
+                          : config_.election_ticks;
   randomized_election_timeout_ =
-      config_.election_ticks +
-      static_cast<int>(prng_.below(static_cast<std::uint32_t>(config_.election_ticks)));
+      config_.election_ticks + static_cast<int>(prng_.below(static_cast<std::uint32_t>(choices)));
   lead_transferee_ = kNone;
   has_given_way_ = false;
   tracker_.reset_votes();

@@ -138,7 +138,8 @@ void MemoryStorage::append(Term term, const base::Bytes& block, std::span<const 
 }
 
 StorageError MemoryStorage::apply_snapshot(std::shared_ptr<const Snapshot> snapshot) {
-  if (snapshot_->index >= snapshot->index) return StorageError::Compacted;
+  // A snapshot at index 0 gives an empty log its first configuration.
+  if (snapshot_->index >= snapshot->index && !last_.is_zero()) return StorageError::Compacted;
   snapshot_ = std::move(snapshot);
   base_ = {snapshot_->term, snapshot_->index};
   last_ = base_.index;

@@ -28,6 +28,7 @@
 
 #include "base/result.h"
 #include "raft/bugs.h"
+#include "raft/fixes.h"
 #include "raft/storage.h"
 #include "raft/types.h"
 
@@ -45,7 +46,7 @@ enum class ReadOnlyMode : std::uint8_t {
 
 struct Config {
   NodeId id;                // not zero, not a storage thread
-  int election_ticks = 10;  // > heartbeat_ticks; an election starts after [1, 2) times this
+  int election_ticks = 10;  // > heartbeat_ticks; the shortest election timeout
   int heartbeat_ticks = 1;  // > 0
   // After a restart: the last entry that the state machine has, such as its snapshot's index. Later ones are handed
   // out again. 0: all entries of the log are.
@@ -99,6 +100,14 @@ struct Config {
   bool merge_held_reads = false;
   std::uint64_t seed = 0;  // for the randomised election timeout
   Bugs bugs{};             // deliberate mistakes for lessons and tests
+  // The longest election timeout, inclusive; >= election_ticks. 0: 2 * election_ticks - 1, as in etcd.
+  int election_max_ticks = 0;
+  Fixes fixes{};  // set by use_fixes()
+
+  // Every fix, and the settings that most programs want. The defaults above are etcd's behaviour instead.
+  static Config recommended(NodeId id = {});
+  // Turns exactly these fixes on, including those that have a flag above.
+  void use_fixes(Fixes chosen);
 };
 
 enum class Refusal : std::uint8_t {

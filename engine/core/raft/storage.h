@@ -85,7 +85,8 @@ class MemoryStorage : public Storage {
   // Removes the entries from `first` on, which must not be committed (§5.3). REQUIRES: first >= first_index().
   void truncate(Index first);
 
-  // Replaces everything with the snapshot. Returns Compacted if the present snapshot is at least as new.
+  // Replaces everything with the snapshot. Returns Compacted if the present snapshot is at least as new. An
+  // empty storage also takes a snapshot at index 0, for its configuration.
   StorageError apply_snapshot(std::shared_ptr<const Snapshot> snapshot);
 
   // Makes a snapshot at `index` from the state machine's bytes. The log keeps its entries until compact(). Returns

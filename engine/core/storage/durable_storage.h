@@ -63,7 +63,8 @@ class DurableStorage : public raft::Storage {
  public:
   // Whether the disk has a member's log: then use open(), otherwise create().
   static base::Result<bool> exists(Disk& disk);
-  // Creates a member with only its first snapshot, which contains the configuration. REQUIRES: first->index is not 0.
+  // Creates a member with only its first snapshot, which contains the configuration. With index 0 and term 0, the
+  // log starts empty.
   static base::Result<DurableStorage> create(Disk& disk, const Identity& identity,
                                              const WalOptions& options,
                                              std::shared_ptr<const raft::Snapshot> first);

@@ -149,7 +149,8 @@ base::Result<bool> DurableStorage::exists(Disk& disk) {
 base::Result<DurableStorage> DurableStorage::create(Disk& disk, const Identity& identity,
                                                     const WalOptions& options,
                                                     std::shared_ptr<const raft::Snapshot> first) {
-  CHECK(first != nullptr && !first->is_empty(), "a member starts from a snapshot with its configuration");
+  CHECK(first != nullptr && (!first->is_empty() || first->term.is_zero()),
+        "a member starts from a snapshot with its configuration");
   if (auto status = disk.lock(); !status) return status.error();
   const auto names = disk.list();
   if (!names) return names.error();

@@ -128,8 +128,11 @@ base::Status WalReplay::apply_hard_state(const WalRecord& record) {
 base::Status WalReplay::apply_mark(const WalRecord& record) {
   bool ok = false;
   const Mark mark = decode_mark(record.payload.span(), ok);
-  if (!ok || mark.index.is_zero()) return nonsense(record, "expected 16 bytes, of an index that is not 0");
   const bool install = record.header.type == RecordType::Install;
+  // Only the first snapshot of a log that starts empty has index 0. Later segments repeat its mark.
+  const bool may_be_first = mark.term.is_zero() && (!install || last_.is_zero());
+  if (!ok || (mark.index.is_zero() && !may_be_first))
+    return nonsense(record, "expected 16 bytes, of an index that is not 0");
   if (!install && mark.index > last_) {
     return nonsense(record, "expected an index of at most " + text(last_) + ", got " + text(mark.index));
   }

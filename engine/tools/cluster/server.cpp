@@ -23,17 +23,10 @@ constexpr std::chrono::milliseconds kSlowSync{100};  // syncs that take longer a
 constexpr int kLongTicks = 10 * kElectionTicks;      // after which a missing leader is a problem
 
 raft::Config config_of(std::uint64_t id, std::uint32_t life) {
-  raft::Config config;
-  config.id = raft::NodeId(id);
+  raft::Config config = raft::Config::recommended(raft::NodeId(id));
   config.seed = id << 32U | life;
   config.election_ticks = kElectionTicks;
   config.heartbeat_ticks = 1;
-  config.pre_vote = true;
-  config.check_quorum = true;
-  config.wait_after_restart = true;
-  config.batch_appends = true;
-  config.max_inflight_bytes = 32U << 20U;
-  config.max_uncommitted_size = 64U << 20U;
   return config;
 }
 

@@ -30,6 +30,11 @@ TEST_CASE("each impossible configuration is refused by name") {
   EXPECT(refusal_of(config).find("election_ticks: expected more than heartbeat_ticks (10), got 10") !=
          std::string::npos);
   config.heartbeat_ticks = 1;
+  config.election_max_ticks = 9;
+  EXPECT(
+      refusal_of(config).find("election_max_ticks: expected 0, or at least election_ticks (10), got 9") !=
+      std::string::npos);
+  config.election_max_ticks = 0;
   config.read_only = ReadOnlyMode::LeaseBased;
   EXPECT(refusal_of(config).find("need check_quorum") != std::string::npos);
   config.read_only = ReadOnlyMode::Safe;

@@ -27,11 +27,9 @@ struct Node {
 
 class Cluster {
  public:
-  // All members start from the same first snapshot, which contains the configuration.
+  // All members start from the same first snapshot, which contains the configuration and no entries.
   static base::Result<Cluster> start(std::uint64_t size) {
     raft::Snapshot first;
-    first.index = raft::Index(1);
-    first.term = raft::Term(1);
     for (std::uint64_t id = 1; id <= size; ++id) first.conf_state.voters.emplace_back(id);
     const auto snapshot = std::make_shared<const raft::Snapshot>(first);
 
@@ -39,11 +37,8 @@ class Cluster {
     for (std::uint64_t id = 1; id <= size; ++id) {
       auto storage = std::make_unique<raft::MemoryStorage>();
       storage->apply_snapshot(snapshot);
-      raft::Config config;
-      config.id = NodeId(id);
+      raft::Config config = raft::Config::recommended(NodeId(id));
       config.seed = id;  // for the random election timeout
-      config.pre_vote = true;
-      config.check_quorum = true;
       auto node = raft::RawNode::create(config, *storage);
       if (!node) return node.error();
       cluster.nodes_.push_back(std::make_unique<Node>(std::move(*node), std::move(storage)));

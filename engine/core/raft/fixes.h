@@ -1,0 +1,90 @@
+#pragma once
+// Fixes: every change of behaviour since the first release, in one table. Programs want all of them
+// (Config::recommended(), and the default of member::Options). A simulation has those of its scenario's version, so
+// that a recorded run replays with the same digest for ever.
+//
+// To add a fix, add its row, and guard its code with `fixes.has("its_name")`. The name is checked at compile time.
+
+#include <cstddef>
+#include <cstdint>
+#include <iterator>
+#include <string_view>
+
+namespace raftarium::raft {
+
+struct FixRow {
+  std::string_view name;
+  int since;  // the first version of the scenario format that has the fix
+};
+
+inline constexpr FixRow kFixes[] = {
+    // NOLINT(modernize-avoid-c-arrays): a new row must need no new size
+    // The core. Config has a flag with the same name for each of these, and explains it.
+    {"see_successors_through", 1},
+    {"answer_older_leaders", 3},
+    {"number_stays", 3},
+    {"patient_probes", 3},
+    {"number_setbacks", 4},
+    {"join_caught_up", 4},
+    {"merge_held_reads", 4},
+
+    // The member.
+    {"vote_file", 3},  // a simulated disk keeps term and vote in a second file, as a real one does
+    {"repeat_reads_together", 5},  // one request repeats all waiting reads
+    {"recall_former_self",
+     5},  // a new machine with a founder's id applies changes to the founders' configuration
+    {"snapshot_after_joining",
+     6},  // a joiner gets no snapshot from the time of a former member with its id
+
+    // The simulator.
+    {"ordered_links", 2},  // links deliver in order by default
+    {"streams_end", 3},    // a snapshot transfer ends if either end crashes, or if the receiver is removed
+    {"delays_end", 3},     // a delayed message holds up others only until it arrives or its link is healed
+    {"disk_faults_must_happen", 3},  // a scenario fails if a disk fault that it plans never happens
+    {"compare_configurations", 5},  // a safety check: one entry leads all members to the same configuration
+    {"separate_streams",
+     7},  // each link, timer, disk, client and fault generator has its own random stream
+    {"digest_without_text", 7},  // the digest covers what happened, and not the sentences about it
+    {"log_starts_empty", 7},     // the first entry of a new cluster has index 1, as in the paper
+};
+
+// One row of kFixes.
+class Fix {
+ public:
+  // Implicit, so that a name can stand for its fix. An unknown name does not compile.
+  consteval Fix(const char* name) {  // NOLINT(google-explicit-constructor,hicpp-explicit-conversions)
+    while (kFixes[row_].name != name) ++row_;
+  }
+  constexpr std::size_t row() const { return row_; }
+
+ private:
+  std::size_t row_ = 0;
+};
+
+// A set of fixes; empty by default, which is etcd's behaviour.
+class Fixes {
+ public:
+  static constexpr Fixes of_version(int version) {
+    Fixes fixes;
+    for (std::size_t row = 0; row < std::size(kFixes); ++row) {
+      if (kFixes[row].since <= version) fixes.bits_ |= bit(row);
+    }
+    return fixes;
+  }
+  static constexpr Fixes all() { return Fixes(~std::uint64_t{0} >> (64 - std::size(kFixes))); }
+
+  constexpr Fixes() = default;
+  constexpr bool has(Fix fix) const { return (bits_ & bit(fix.row())) != 0; }
+  // For tests that show what a fix prevents.
+  constexpr Fixes without(Fix fix) const { return Fixes(bits_ & ~bit(fix.row())); }
+  friend constexpr Fixes operator&(Fixes a, Fixes b) { return Fixes(a.bits_ & b.bits_); }
+  friend constexpr bool operator==(Fixes, Fixes) = default;
+
+ private:
+  static_assert(std::size(kFixes) <= 64);
+  constexpr explicit Fixes(std::uint64_t bits) : bits_(bits) {}
+  static constexpr std::uint64_t bit(std::size_t row) { return std::uint64_t{1} << row; }
+  std::uint64_t bits_ = 0;
+};
+
+}  // namespace raftarium::raft
