@@ -123,7 +123,7 @@ base::Result<SnapshotHead> decode_head(std::string_view begins, std::uint64_t fi
   const Mark of{raft::Term(get<std::uint64_t>(at + 40)), raft::Index(get<std::uint64_t>(at + 32))};
   if (of != mark) {
     return refuse(mark, 32,
-                  "the snapshot is not what its name says: expected index " +
+                  "the snapshot does not match its file name: expected index " +
                       std::to_string(mark.index.value()) + " term " + std::to_string(mark.term.value()) +
                       ", got index " + std::to_string(of.index.value()) + " term " +
                       std::to_string(of.term.value()));

@@ -2,12 +2,13 @@ raftarium_module(
   NAME sim
   SOURCES
     acts.cpp arrivals.cpp checkers.cpp checkers_quorums.cpp checkers_requests.cpp clients.cpp event_digest.cpp
-    linearizability.cpp linearizability_search.cpp network.cpp requests.cpp traffic.cpp turns.cpp world.cpp
+    linearizability.cpp linearizability_search.cpp network.cpp requests.cpp streams.cpp traffic.cpp turns.cpp
+    world.cpp
   SELDOM
     act_checks.cpp acts_in_vain.cpp command.cpp event.cpp faults.cpp fields.cpp names.cpp nemesis.cpp violations.cpp
-    world_config.cpp
+    frozen_texts.cpp wording.cpp world_config.cpp
   HEADERS
     agenda.h checkers.h command.h event.h faults.h fields.h linearizability.h names.h network.h quorum.h violations.h
-    world.h world_config.h
+    world.h streams.h wording.h world_config.h
   DEPENDS member storage raft kv base)
 target_compile_options(raftarium_sim PRIVATE ${RAFTARIUM_STEP_FLAGS})

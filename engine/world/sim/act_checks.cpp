@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/fields.h"
+#include "sim/frozen_texts.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {
@@ -20,23 +21,26 @@ base::Status World::check(const Command& command) const {
 base::Status World::check_resolved(const Command& command) const {
   using Kind = Command::Kind;
   const std::string what = std::string(describe(command.kind)) + ": ";
-  if (auto status = check_fields(command); !status) return base::Error{what + status.error().message};
+  if (auto status = check_fields(command, wording_); !status)
+    return base::Error{what + status.error().message};
   const auto member_needed = [&](NodeId node) -> base::Status {
     if (is_member(node)) return {};
-    return base::Error{what + "expected a member from S1 to S" + std::to_string(replicas_.size()) +
-                       ", got " + name(node)};
+    return base::Error{what + wording_.say(frozen::kNotAMember,
+                                           "expected a member from S1 to S{0}, got {1}", size(), node)};
   };
   const auto running_needed = [&](NodeId node) -> base::Status {
     if (auto status = member_needed(node); !status) return status;
     if (process(node) == ProcessState::Running) return {};
-    return base::Error{what + name(node) + " is " +
-                       (process(node) == ProcessState::Crashed ? "crashed" : "paused")};
+    return base::Error{what + (process(node) == ProcessState::Crashed
+                                   ? wording_.say(frozen::kIsCrashed, "{0} is crashed", node)
+                                   : wording_.say(frozen::kIsPaused, "{0} is paused", node))};
   };
   const auto link_needed = [&]() -> base::Status {
     if (auto status = member_needed(command.node); !status) return status;
     if (auto status = member_needed(command.peer); !status) return status;
     if (command.node == command.peer)
-      return base::Error{what + "a link has two ends, got one member twice"};
+      return base::Error{what +
+                         wording_.say(frozen::kLinkToItself, "a link has two ends, got one member twice")};
     return {};
   };
   switch (command.kind) {
@@ -47,17 +51,18 @@ base::Status World::check_resolved(const Command& command) const {
       }
       if (!command.fence.empty()) {
         if (auto status = kv::check({.key = command.fence}); !status) {
-          return base::Error{what + "fence: " + status.error().message};
+          return base::Error{what + wording_.say(frozen::kBadFence, "fence: {0}", status.error().message)};
         }
       }
-      if (auto status = clients_.check_requests_left(1); !status)
+      if (auto status = clients_.check_requests_left(1, wording_); !status)
         return base::Error{what + status.error().message};
       if (command.node != raft::kNone) return member_needed(command.node);
       return {};
     case Kind::Read:
     case Kind::Swap:
     case Kind::Load:
-      if (auto status = clients_.check(command); !status) return base::Error{what + status.error().message};
+      if (auto status = clients_.check(command, wording_); !status)
+        return base::Error{what + status.error().message};
       if (command.node != raft::kNone) return member_needed(command.node);
       return {};
     case Kind::Nemesis:
@@ -67,24 +72,27 @@ base::Status World::check_resolved(const Command& command) const {
     case Kind::Crash:
       if (auto status = member_needed(command.node); !status) return status;
       if (process(command.node) == ProcessState::Crashed) {
-        return base::Error{what + name(command.node) + " is crashed already"};
+        return base::Error{what +
+                           wording_.say(frozen::kCrashedAlready, "{0} is crashed already", command.node)};
       }
       return {};
     case Kind::Restart:
     case Kind::Wipe:
       if (auto status = member_needed(command.node); !status) return status;
       if (process(command.node) != ProcessState::Crashed) {
-        return base::Error{what + name(command.node) + " is not crashed"};
+        return base::Error{what + wording_.say(frozen::kNotCrashed, "{0} is not crashed", command.node)};
       }
       if (command.joins && is_only_voter_at_first(command.node)) {
-        return base::Error{what + "there is no cluster that " + name(command.node) +
-                           " could join: it was the only voter at first"};
+        return base::Error{
+            what + wording_.say(frozen::kNothingToJoin,
+                                "there is no cluster that {0} could join: it was the only voter at first",
+                                command.node)};
       }
       return {};
     case Kind::Resume:
       if (auto status = member_needed(command.node); !status) return status;
       if (process(command.node) != ProcessState::Paused) {
-        return base::Error{what + name(command.node) + " is not paused"};
+        return base::Error{what + wording_.say(frozen::kNotPaused, "{0} is not paused", command.node)};
       }
       return {};
     case Kind::Pause:
@@ -94,7 +102,9 @@ base::Status World::check_resolved(const Command& command) const {
     case Kind::Timeout:
       if (auto status = running_needed(command.node); !status) return status;
       if (member(command.node).node().role() == raft::Role::Leader) {
-        return base::Error{what + name(command.node) + " leads and waits for no election timeout"};
+        return base::Error{what + wording_.say(frozen::kLeaderHasNoTimeout,
+                                               "{0} leads and waits for no election timeout",
+                                               command.node)};
       }
       return {};
     case Kind::Cut:
@@ -102,14 +112,16 @@ base::Status World::check_resolved(const Command& command) const {
       return link_needed();
     case Kind::Partition: {
       if (command.size > 0 && (!command.groups.empty() || command.size >= replicas_.size())) {
-        return base::Error{what + "expected groups, or a size of 1 to " +
-                           std::to_string(replicas_.size() - 1) + ", got " + std::to_string(command.size)};
+        return base::Error{what + wording_.say(frozen::kBadPartitionSize,
+                                               "expected groups, or a size of 1 to {0}, got {1}",
+                                               size() - 1, command.size)};
       }
       std::vector<bool> named(replicas_.size() + 1, false);
       for (const auto& group : command.groups) {
         for (const NodeId node : group) {
           if (auto status = member_needed(node); !status) return status;
-          if (named[node.value()]) return base::Error{what + name(node) + " is named twice"};
+          if (named[node.value()])
+            return base::Error{what + wording_.say(frozen::kNamedTwice, "{0} is named twice", node)};
           named[node.value()] = true;
         }
       }
@@ -118,10 +130,11 @@ base::Status World::check_resolved(const Command& command) const {
     case Kind::Transfer:
       if (auto status = running_needed(command.node); !status) return status;
       if (member(command.node).node().role() != raft::Role::Leader) {
-        return base::Error{what + name(command.node) + " is not a leader"};
+        return base::Error{what + wording_.say(frozen::kNotALeader, "{0} is not a leader", command.node)};
       }
       if (auto status = member_needed(command.peer); !status) return status;
-      if (command.peer == command.node) return base::Error{what + name(command.node) + " leads already"};
+      if (command.peer == command.node)
+        return base::Error{what + wording_.say(frozen::kLeadsAlready, "{0} leads already", command.node)};
       return {};
     case Kind::SetLink:
       if (command.node == raft::kNone && command.peer == raft::kNone) return {};
@@ -139,7 +152,9 @@ base::Status World::check_resolved(const Command& command) const {
       if (auto status = running_needed(command.node); !status) return status;
       if (member(command.node).node().applied() <=
           member(command.node).storage().snapshot().snapshot->index) {
-        return base::Error{what + name(command.node) + " has applied nothing since its last snapshot"};
+        return base::Error{what + wording_.say(frozen::kNothingToSnapshot,
+                                               "{0} has applied nothing since its last snapshot",
+                                               command.node)};
       }
       return {};
     case Kind::Reconfigure:
@@ -168,14 +183,17 @@ bool World::is_only_voter_at_first(NodeId node) const {
 // Checks whether the changes make sense. The core decides whether they are allowed.
 base::Status World::check_changes(const Command& command) const {
   const std::string what = std::string(describe(command.kind)) + ": ";
-  if (command.changes.empty()) return base::Error{what + "expected at least one change, got none"};
+  if (command.changes.empty())
+    return base::Error{what + wording_.say(frozen::kNoChange, "expected at least one change, got none")};
   const raft::ConfState configuration = member(command.node).status().conf_state;
   std::vector<bool> named(replicas_.size() + 1, false);
   for (const Change& change : command.changes) {
-    if (named[change.node.value()]) return base::Error{what + name(change.node) + " is named twice"};
+    if (named[change.node.value()])
+      return base::Error{what + wording_.say(frozen::kNamedTwice, "{0} is named twice", change.node)};
     named[change.node.value()] = true;
     if (change.kind == Change::Kind::Promote && !contains(configuration.learners, change.node)) {
-      return base::Error{what + name(change.node) + " is no learner where " + name(command.node) + " is"};
+      return base::Error{what + wording_.say(frozen::kNotALearner, "{0} is no learner where {1} is",
+                                             change.node, command.node)};
     }
   }
   return {};
@@ -185,11 +203,12 @@ base::Status World::check_disk(const Command& command) const {
   const std::string what = std::string(describe(command.kind)) + ": ";
   const bool all = command.kind == Command::Kind::SetDisk && command.node == raft::kNone;
   if (!all && !is_member(command.node)) {
-    return base::Error{what + "expected a member from S1 to S" + std::to_string(replicas_.size()) +
-                       ", got " + name(command.node)};
+    return base::Error{what + wording_.say(frozen::kNotAMember,
+                                           "expected a member from S1 to S{0}, got {1}", size(),
+                                           command.node)};
   }
   const storage::MemoryDisk* disk = this->disk(all ? raft::NodeId(1) : command.node);
-  if (disk == nullptr) return base::Error{what + "the disk is a real one"};
+  if (disk == nullptr) return base::Error{what + wording_.say(frozen::kRealDisk, "the disk is a real one")};
   if (command.kind == Command::Kind::FailDisk) {
     using storage::DiskFault;
     using storage::DiskOp;
@@ -201,22 +220,25 @@ base::Status World::check_disk(const Command& command) const {
                           (command.disk_fault == DiskFault::LyingSync && command.disk_op == DiskOp::Sync) ||
                           (command.disk_fault == DiskFault::Misdirected && command.disk_op != DiskOp::Sync);
     if (known && possible) return {};
-    return base::Error{what + "a " + storage::describe(command.disk_op) + " does not fail with \"" +
-                       storage::describe(command.disk_fault) + "\""};
+    return base::Error{what + wording_.say(frozen::kImpossibleDiskFault, "a {0} does not fail with \"{1}\"",
+                                           storage::describe(command.disk_op),
+                                           storage::describe(command.disk_fault))};
   }
   if (command.kind != Command::Kind::Damage) return {};
   if (!disk->exists(command.file)) {
     std::string names;
     for (const std::string& known : disk->names()) names += (names.empty() ? "" : ", ") + known;
-    return base::Error{what + name(command.node) + " has no file \"" + command.file + "\"; it has " +
-                       (names.empty() ? "none" : names)};
+    if (names.empty()) names = wording_.say(frozen::kNoFiles, "none");
+    return base::Error{what + wording_.say(frozen::kNoSuchFile, "{0} has no file \"{1}\"; it has {2}",
+                                           command.node, command.file, names)};
   }
   const std::uint64_t size = disk->size_of(command.file);
-  if (size == 0) return base::Error{what + command.file + " is empty"};
+  if (size == 0) return base::Error{what + wording_.say(frozen::kEmptyFile, "{0} is empty", command.file)};
   if (command.offset >= size || command.bit > 7) {
-    return base::Error{what + "expected byte 0 to " + std::to_string(size - 1) + " of " + command.file +
-                       " and bit 0 to 7, got byte " + std::to_string(command.offset) + " bit " +
-                       std::to_string(command.bit)};
+    return base::Error{what +
+                       wording_.say(frozen::kOutsideFile,
+                                    "expected byte 0 to {0} of {1} and bit 0 to 7, got byte {2} bit {3}",
+                                    size - 1, command.file, command.offset, command.bit)};
   }
   return {};
 }

@@ -4,6 +4,8 @@
 #include <string>
 #include <utility>
 
+#include "sim/event_digest.h"
+#include "sim/frozen_texts.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {
@@ -60,17 +62,18 @@ base::Result<Command> World::resolve(const Command& command) const {
   std::string missing;
   const auto stand_for = [&](NodeId& node) {
     if (node == kTheLeader) {
-      if (the_leader == raft::kNone) missing = "there is no leader";
+      if (the_leader == raft::kNone) missing = wording_.say(frozen::kNoLeader, "there is no leader");
       node = the_leader;
     } else if (node == kAFollower) {
       // A follower is a member other than the leader, so there must be a leader.
       if (the_leader == raft::kNone)
-        missing = "there is no leader";
+        missing = wording_.say(frozen::kNoLeader, "there is no leader");
       else if (a_follower == raft::kNone)
-        missing = "there is no running follower";
+        missing = wording_.say(frozen::kNoFollower, "there is no running follower");
       node = a_follower;
     } else if (node == kTheCrashed) {
-      if (the_crashed == raft::kNone) missing = "no member is crashed";
+      if (the_crashed == raft::kNone)
+        missing = wording_.say(frozen::kNobodyCrashed, "no member is crashed");
       node = the_crashed;
     }
   };
@@ -217,8 +220,10 @@ Command World::with_random_group(const Command& command) {
   Command chosen = command;
   std::vector<NodeId> left = members();
   chosen.groups.assign(1, {});
+  Stream stream(StreamKind::Partition, static_cast<std::uint64_t>(now_us_));
+  Dice dice = random(stream);
   for (std::uint32_t i = 0; i < command.size; ++i) {
-    const auto at = prng_.below(static_cast<std::uint32_t>(left.size()));
+    const auto at = dice.below(static_cast<std::uint32_t>(left.size()));
     chosen.groups.front().push_back(left[at]);
     left.erase(left.begin() + static_cast<std::ptrdiff_t>(at));
   }
@@ -269,7 +274,8 @@ void World::reconfigure(Replica& r, const Command& command) {
                     refusal == raft::Refusal::NoVoterLeft;
   if (told) return;
   const NodeId by = r.member().id();
-  refuse(command, name(by) + " refuses it: " + raft::describe(refusal), 0, by);
+  refuse(command, wording_.say(frozen::kCoreRefuses, "{0} refuses it: {1}", by, raft::describe(refusal)), 0,
+         by);
 }
 
 // All ticks in the skipped time happen at once.
@@ -283,7 +289,7 @@ void World::jump(Replica& r, TimeUs by_us) {
 }
 
 void World::stop(Replica& r, member::Unsynced unsynced) {
-  r.machine.crash(unsynced, prng_);
+  r.machine.crash(unsynced, random(r.streams.crash).generator());
   r.process = ProcessState::Crashed;
   r.stopped_by.clear();
   r.sync.reset();
@@ -293,7 +299,7 @@ void World::stop(Replica& r, member::Unsynced unsynced) {
   const std::vector<std::uint64_t> held = std::move(r.held);
   r.held.clear();
   for (const std::uint64_t id : held) hand_over(id);
-  if (!config_.behaviour().streams_end) return;
+  if (!config_.has("streams_end")) return;
   traffic_.end_streams(*this, r.member().id(), raft::kNone);
   traffic_.end_streams(*this, raft::kNone, r.member().id());
 }
@@ -328,7 +334,7 @@ void World::restart(Replica& r, bool alone) {
   ++r.life;
   tell_recovery(r);
   // A restarted clock has a new phase.
-  if (!r.stands_still()) schedule_tick(r, prng_.between(1, r.tick_period_us));
+  if (!r.stands_still()) schedule_tick(r, random(r.streams.clock).between(1, r.tick_period_us));
   pump(r);
 }
 
@@ -338,7 +344,10 @@ void World::tell_recovery(const Replica& r) {
   std::string text;
   if (report.torn) text = storage::describe(*report.torn);
   for (const std::string& warning : report.warnings) text += (text.empty() ? "" : "; ") + warning;
-  if (!text.empty()) tell(Event::Kind::Recovered, r.member().id()).text = std::move(text);
+  if (text.empty()) return;
+  Event& event = tell(Event::Kind::Recovered, r.member().id());
+  event.text = std::move(text);
+  event.detail = digest_of_recovery(report);
 }
 
 void World::resume(Replica& r) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/frozen_texts.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {
@@ -11,18 +12,22 @@ namespace {
 
 using raft::NodeId;
 
-std::string link_name(const Command& command) { return name(command.node) + "->" + name(command.peer); }
-
 // Returns an empty text if the change would change something.
-std::string why_same(const raft::ConfState& now, const Change& change) {
-  const std::string who = name(change.node);
+std::string why_same(const raft::ConfState& now, const Change& change, const Wording& wording) {
+  const NodeId who = change.node;
   switch (change.kind) {
     case Change::Kind::Add:
-      return contains(now.voters, change.node) ? who + " votes already" : "";
+      return contains(now.voters, change.node)
+                 ? wording.say(frozen::kVotesAlready, "{0} votes already", who)
+                 : "";
     case Change::Kind::AddLearner:
-      return contains(now.learners, change.node) ? who + " is a learner already" : "";
+      return contains(now.learners, change.node)
+                 ? wording.say(frozen::kLearnerAlready, "{0} is a learner already", who)
+                 : "";
     case Change::Kind::Remove:
-      return now.has(change.node) ? "" : who + " is not in the configuration";
+      return now.has(change.node)
+                 ? ""
+                 : wording.say(frozen::kNotInConfiguration, "{0} is not in the configuration", who);
     case Change::Kind::Promote:
       break;
   }
@@ -47,26 +52,34 @@ std::string World::why_in_vain(const Command& resolved) const {
     case Kind::Load:
       if (resolved.node != raft::kNone && process(resolved.node) != ProcessState::Running) {
         const bool crashed = process(resolved.node) == ProcessState::Crashed;
-        why = name(resolved.node) + (crashed ? " is crashed" : " is paused") + " and takes no request";
+        why = crashed ? wording_.say(frozen::kCrashedTakesNoRequest, "{0} is crashed and takes no request",
+                                     resolved.node)
+                      : wording_.say(frozen::kPausedTakesNoRequest, "{0} is paused and takes no request",
+                                     resolved.node);
       }
       break;
     case Kind::Timeout: {
       const raft::ConfState now = member(resolved.node).status().conf_state;
       if (!now.has(resolved.node)) {
-        why = name(resolved.node) + " is not in the configuration and does not stand for election";
+        why =
+            wording_.say(frozen::kOutsiderCannotCampaign,
+                         "{0} is not in the configuration and does not stand for election", resolved.node);
       } else if (!now.has_voter(resolved.node)) {
-        why = name(resolved.node) + " is a learner and does not stand for election";
+        why = wording_.say(frozen::kLearnerCannotCampaign,
+                           "{0} is a learner and does not stand for election", resolved.node);
       }
       break;
     }
     case Kind::Transfer: {
       const raft::Status leader = member(resolved.node).status();
       if (!leader.conf_state.has(resolved.peer)) {
-        why = name(resolved.peer) + " is not in the configuration and cannot lead";
+        why = wording_.say(frozen::kOutsiderCannotLead, "{0} is not in the configuration and cannot lead",
+                           resolved.peer);
       } else if (!leader.conf_state.has_voter(resolved.peer)) {
-        why = name(resolved.peer) + " is a learner and cannot lead";
+        why = wording_.say(frozen::kLearnerCannotLead, "{0} is a learner and cannot lead", resolved.peer);
       } else if (leader.lead_transferee == resolved.peer) {
-        why = name(resolved.node) + " hands over to " + name(resolved.peer) + " already";
+        why = wording_.say(frozen::kTransfersAlready, "{0} hands over to {1} already", resolved.node,
+                           resolved.peer);
       }
       break;
     }
@@ -92,7 +105,7 @@ std::string World::why_no_change(const Command& resolved) const {
   const raft::ConfState now = member(resolved.node).status().conf_state;
   std::string all;
   for (const Change& change : resolved.changes) {
-    const std::string why = why_same(now, change);
+    const std::string why = why_same(now, change, wording_);
     if (why.empty()) return "";
     all += (all.empty() ? "" : ", ") + why;
   }
@@ -107,15 +120,15 @@ std::string World::why_same_network(const Command& resolved) const {
     return "";
   switch (resolved.kind) {
     case Kind::Isolate:
-      return name(resolved.node) + " is isolated already";
+      return wording_.say(frozen::kIsolatedAlready, "{0} is isolated already", resolved.node);
     case Kind::Cut:
-      return link_name(resolved) + " is cut already";
+      return wording_.say(frozen::kCutAlready, "{0}->{1} is cut already", resolved.node, resolved.peer);
     case Kind::Heal:
-      return link_name(resolved) + " is whole";
+      return wording_.say(frozen::kLinkIsUp, "{0}->{1} is whole", resolved.node, resolved.peer);
     case Kind::Partition:
-      return "the network is parted like this already";
+      return wording_.say(frozen::kPartitionedAlready, "the network is parted like this already");
     default:
-      return "every link is whole";
+      return wording_.say(frozen::kAllLinksAreUp, "every link is whole");
   }
 }
 

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "sim/frozen_texts.h"
 #include "sim/world.h"
 #include "storage/snapshot_file.h"
 
@@ -92,19 +93,22 @@ base::Status World::check_message(const Command& command) const {
   const std::string what = std::string(describe(command.kind)) + ": ";
   const auto at = flights().find(command.message);
   if (at == flights().end()) {
-    return base::Error{what + "message " + std::to_string(command.message) + " is not on its way"};
+    return base::Error{
+        what + wording_.say(frozen::kNotInFlight, "message {0} is not on its way", command.message)};
   }
   const ProcessState receiver = process(at->second.message.to);
   const bool held = receiver == ProcessState::Paused && at->second.deliver_us <= now_us_;
   if ((held || waits_for_turn(at->second)) && command.kind != Command::Kind::Duplicate) {
-    return base::Error{what + "message " + std::to_string(command.message) + " has arrived and waits for " +
-                       name(at->second.message.to)};
+    return base::Error{what + wording_.say(frozen::kWaitsAtReceiver,
+                                           "message {0} has arrived and waits for {1}", command.message,
+                                           at->second.message.to)};
   }
   const bool clogged = network().link(at->second.message.from, at->second.message.to).clogged;
   const bool waits = clogged && at->second.deliver_us <= now_us_;
   if (waits && (command.kind == Command::Kind::Delay || command.kind == Command::Kind::Deliver)) {
-    return base::Error{what + "message " + std::to_string(command.message) +
-                       " has arrived, and its link is clogged"};
+    return base::Error{what + wording_.say(frozen::kWaitsInLink,
+                                           "message {0} has arrived, and its link is clogged",
+                                           command.message)};
   }
   return {};
 }

@@ -6,6 +6,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "sim/frozen_texts.h"
 
 namespace raftarium::sim {
 
@@ -24,8 +25,11 @@ std::uint64_t link(std::uint64_t before, const raft::Entry& entry) {
 
 }  // namespace
 
-Checkers::Checkers(std::size_t members, raft::EntryId first, bool compares_configurations)
-    : first_(first), seen_(members + 1), compares_configurations_(compares_configurations) {}
+Checkers::Checkers(std::size_t members, raft::EntryId first, bool compares_configurations, Wording wording)
+    : first_(first),
+      seen_(members + 1),
+      compares_configurations_(compares_configurations),
+      wording_(std::move(wording)) {}
 
 void Checkers::violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about,
                        std::string why, Fact earlier, Fact later) {
@@ -50,7 +54,7 @@ void Checkers::restarted(const member::Member& member, TimeUs now_us, std::uint6
   seen.configuration_event = event;
   seen.configuration =
       std::make_shared<const raft::ConfState>(member.storage().snapshot().snapshot->conf_state);
-  if (seen.applied > configuration_index_) {
+  if (configuration_ == nullptr || seen.applied > configuration_index_) {
     configuration_ = seen.configuration;
     configuration_index_ = seen.applied;
     configured_by_ = {member.id(), event};
@@ -60,7 +64,8 @@ void Checkers::restarted(const member::Member& member, TimeUs now_us, std::uint6
   if (seen.term < seen.promised) {
     violate(
         Property::MonotonicTerm, {node}, seen.promised.value(),
-        text(name(node), " has answered in term ", seen.promised, " and starts again in term ", seen.term),
+        wording_.say(frozen::kTermForgotten, "{0} has answered in term {1} and starts again in term {2}",
+                     node, seen.promised, seen.term),
         {node, seen.promised_event, text(name(node), " answers in term ", seen.promised)},
         {node, event_, text(name(node), " starts again in term ", seen.term)});
   }
@@ -111,8 +116,8 @@ void Checkers::observe(const member::Member& member, const member::Output& outpu
     check_matches(member, output);
     return;
   }
-  if (seen.applied.is_zero()) seen.applied = member.storage().snapshot().snapshot->index;
-  if (seen.configuration == nullptr) {
+  if (seen.configuration == nullptr) {  // seen for the first time
+    seen.applied = member.storage().snapshot().snapshot->index;
     seen.configuration =
         std::make_shared<const raft::ConfState>(member.storage().snapshot().snapshot->conf_state);
   }
@@ -145,15 +150,16 @@ void Checkers::observe(const member::Member& member, const member::Output& outpu
   const raft::Index commit = member.node().commit();
   if (term < seen.term) {
     violate(Property::MonotonicTerm, {id}, seen.term.value(),
-            text(name(id), " was in term ", seen.term, " and is in term ", term),
+            wording_.say(frozen::kTermFell, "{0} was in term {1} and is in term {2}", id, seen.term, term),
             {id, seen.term_event, text(name(id), " is in term ", seen.term)},
             {id, event_, text(name(id), " is in term ", term)});
   }
   if (commit < seen.commit) {
-    violate(Property::MonotonicCommit, {id}, seen.commit.value(),
-            text(name(id), " had committed ", seen.commit, " and now has ", commit),
-            {id, seen.commit_event, text(name(id), " has committed ", seen.commit)},
-            {id, event_, text(name(id), " has committed ", commit)});
+    violate(
+        Property::MonotonicCommit, {id}, seen.commit.value(),
+        wording_.say(frozen::kCommitFell, "{0} had committed {1} and now has {2}", id, seen.commit, commit),
+        {id, seen.commit_event, text(name(id), " has committed ", seen.commit)},
+        {id, event_, text(name(id), " has committed ", commit)});
   }
   if (durable && commit > seen.commit && member.node().role() == raft::Role::Leader) {
     check_durable(member, commit, durable);
@@ -200,7 +206,8 @@ void Checkers::check_truncated(raft::NodeId node, const member::Output& output) 
   }
   if (overwritten.is_zero()) return;
   violate(Property::LeaderAppendOnly, {node}, term.value(),
-          text(name(node), " leads term ", term, " and overwrites its entry ", overwritten),
+          wording_.say(frozen::kLeaderOverwrites, "{0} leads term {1} and overwrites its entry {2}", node,
+                       term, overwritten),
           {node, seen.log_event, text(name(node), " has an entry ", overwritten)},
           {node, event_, text(name(node), " leads term ", term, " and overwrites it")});
 }
@@ -222,8 +229,9 @@ void Checkers::follow_snapshot(raft::NodeId node, raft::EntryId last) {
                       nearest == at ? "" : ", the last that anybody has")};
     }
     violate(Property::StateMachineSafety, {node}, last.index.value(),
-            text(name(node), " restores a snapshot of entry ", last.index, " of term ", last.term,
-                 ", which nobody has applied"),
+            wording_.say(frozen::kUnknownSnapshot,
+                         "{0} restores a snapshot of entry {1} of term {2}, which nobody has applied", node,
+                         last.index, last.term),
             std::move(applied),
             {node, event_,
              text(name(node), " restores a snapshot of entry ", last.index, " of term ", last.term)});
@@ -240,8 +248,8 @@ void Checkers::check_appended(raft::NodeId node, const std::vector<raft::Entry>&
     seen.behind = false;
     if (entry.index <= first_.index || entry.index > first_.index + 1 + seen.size()) {
       violate(Property::LogMatching, {node}, entry.term.value(),
-              text(name(node), " appends entry ", entry.index, " to a log that ends at ",
-                   first_.index + seen.size()),
+              wording_.say(frozen::kGapInLog, "{0} appends entry {1} to a log that ends at {2}", node,
+                           entry.index, first_.index + seen.size()),
               {node, seen.log_event, text(name(node), " has a log up to ", first_.index + seen.size())},
               {node, event_, text(name(node), " appends entry ", entry.index)});
       continue;
@@ -259,12 +267,14 @@ void Checkers::check_appended(raft::NodeId node, const std::vector<raft::Entry>&
       chains_.insert({{entry.index, entry.term}, {chain, {node, event_}}});
     } else if (before->chain != chain) {
       const raft::NodeId other = before->first.node;
-      violate(Property::LogMatching, {node}, entry.term.value(),
-              text(name(node), " has another log up to entry ", entry.index, " of term ", entry.term,
-                   " than a member that had it before"),
-              {other, before->first.event,
-               text(name(other), " has entry ", entry.index, " of term ", entry.term)},
-              {node, event_, text(name(node), " has it too, but another log up to there")});
+      violate(
+          Property::LogMatching, {node}, entry.term.value(),
+          wording_.say(frozen::kLogsDiffer,
+                       "{0} has another log up to entry {1} of term {2} than a member that had it before",
+                       node, entry.index, entry.term),
+          {other, before->first.event,
+           text(name(other), " has entry ", entry.index, " of term ", entry.term)},
+          {node, event_, text(name(node), " has it too, but another log up to there")});
     }
   }
   if (!entries.empty()) seen.log_event = event_;
@@ -278,7 +288,7 @@ void Checkers::check_leader(raft::NodeId node, raft::Term term) {
     return;
   }
   violate(Property::ElectionSafety, {first.node, node}, term.value(),
-          text(name(first.node), " and ", name(node), " both lead term ", term),
+          wording_.say(frozen::kTwoLeaders, "{0} and {1} both lead term {2}", first.node, node, term),
           {first.node, first.event, text(name(first.node), " leads term ", term)},
           {node, event_, text(name(node), " leads term ", term)});
 }
@@ -292,8 +302,9 @@ void Checkers::check_complete(raft::NodeId node, raft::Term term) {
     if (committed.in_term > term) continue;
     if (at >= seen.size() || link_at(seen, at) != committed.chain) {
       violate(Property::LeaderCompleteness, {node, committed.by}, term.value(),
-              text(name(node), " leads term ", term, " without entry ", index_at(at), ", which ",
-                   name(committed.by), " had committed in term ", committed.in_term),
+              wording_.say(frozen::kLeaderLacksEntry,
+                           "{0} leads term {1} without entry {2}, which {3} had committed in term {4}",
+                           node, term, index_at(at), committed.by, committed.in_term),
               {committed.by, committed.event,
                text(name(committed.by), " commits entry ", index_at(at), " in term ", committed.in_term)},
               {node, event_, text(name(node), " leads term ", term, " without it")});
@@ -310,7 +321,8 @@ void Checkers::check_applied(const member::Member& member, const std::vector<raf
   for (const raft::Entry& entry : entries) {
     if (entry.index != seen.applied + 1) {
       violate(Property::StateMachineSafety, {node}, entry.index.value(),
-              text(name(node), " applies entry ", entry.index, " after entry ", seen.applied),
+              wording_.say(frozen::kAppliedOutOfOrder, "{0} applies entry {1} after entry {2}", node,
+                           entry.index, seen.applied),
               {node, seen.applied_event, text(name(node), " has applied entry ", seen.applied)},
               {node, event_, text(name(node), " applies entry ", entry.index)});
     }
@@ -320,8 +332,8 @@ void Checkers::check_applied(const member::Member& member, const std::vector<raf
     const std::size_t at = position(entry.index);
     if (at >= seen.size()) {
       violate(Property::StateMachineSafety, {node}, entry.term.value(),
-              text(name(node), " applies entry ", entry.index, ", but its log ends at ",
-                   first_.index + seen.size()),
+              wording_.say(frozen::kAppliedBeyondLog, "{0} applies entry {1}, but its log ends at {2}",
+                           node, entry.index, first_.index + seen.size()),
               {node, seen.log_event, text(name(node), " has a log up to ", first_.index + seen.size())},
               {node, event_, text(name(node), " applies entry ", entry.index)});
       continue;
@@ -329,7 +341,8 @@ void Checkers::check_applied(const member::Member& member, const std::vector<raf
     const Chain chain = link(link_before(seen, at), entry);
     if (chain != link_at(seen, at)) {
       violate(Property::StateMachineSafety, {node}, entry.term.value(),
-              text(name(node), " applies another entry ", entry.index, " than its log holds"),
+              wording_.say(frozen::kAppliedOtherThanLog, "{0} applies another entry {1} than its log holds",
+                           node, entry.index),
               {node, seen.log_event, text(name(node), " has an entry ", entry.index)},
               {node, event_, text(name(node), " applies another one")});
       continue;
@@ -337,12 +350,13 @@ void Checkers::check_applied(const member::Member& member, const std::vector<raf
     if (at == committed_.size()) commit(member, entry, chain);
     if (at >= committed_.size()) continue;  // out of order; reported above
     if (const Committed& before = committed_[at]; before.chain != chain) {
-      violate(Property::StateMachineSafety, {node, before.by}, entry.term.value(),
-              text(name(node), " applies another entry ", entry.index, " than ", name(before.by),
-                   " has applied"),
-              {before.by, before.event,
-               text(name(before.by), " applies an entry ", entry.index, " of term ", before.term)},
-              {node, event_, text(name(node), " applies another one, of term ", entry.term)});
+      violate(
+          Property::StateMachineSafety, {node, before.by}, entry.term.value(),
+          wording_.say(frozen::kAppliedDifferently, "{0} applies another entry {1} than {2} has applied",
+                       node, entry.index, before.by),
+          {before.by, before.event,
+           text(name(before.by), " applies an entry ", entry.index, " of term ", before.term)},
+          {node, event_, text(name(node), " applies another one, of term ", entry.term)});
     } else if (at == settled) {
       ++settled;
     }
@@ -364,12 +378,14 @@ void Checkers::check_store(const member::Member& member, const std::vector<raft:
   if (revision == committed_[at].revision) return;
   seen.strayed = true;
   const Committed& committed = committed_[at];
-  violate(Property::StateMachineSafety, {member.id()}, last.value(),
-          text(name(member.id()), " has a store of revision ", revision, " after entry ", last,
-               "; the entries up to there make it ", committed.revision),
-          {committed.by, committed.event,
-           text("the entries up to ", last, " make a store of revision ", committed.revision)},
-          {member.id(), event_, text(name(member.id()), " has one of revision ", revision)});
+  violate(
+      Property::StateMachineSafety, {member.id()}, last.value(),
+      wording_.say(frozen::kStoreDiffers,
+                   "{0} has a store of revision {1} after entry {2}; the entries up to there make it {3}",
+                   member.id(), revision, last, committed.revision),
+      {committed.by, committed.event,
+       text("the entries up to ", last, " make a store of revision ", committed.revision)},
+      {member.id(), event_, text(name(member.id()), " has one of revision ", revision)});
 }
 
 // Called when the first member applies the entry.
@@ -388,8 +404,9 @@ void Checkers::commit(const member::Member& member, const raft::Entry& entry, Ch
     const Seen& leader = seen_[led.node.value()];
     if (at < leader.size() && link_at(leader, at) == chain) continue;
     violate(Property::LeaderCompleteness, {led.node, member.id()}, later->first.value(),
-            text(name(led.node), " leads term ", later->first, " without entry ", entry.index, ", which ",
-                 name(member.id()), " commits in term ", in_term),
+            wording_.say(frozen::kLaterLeaderLacksEntry,
+                         "{0} leads term {1} without entry {2}, which {3} commits in term {4}", led.node,
+                         later->first, entry.index, member.id(), in_term),
             {led.node, led.event,
              text(name(led.node), " leads term ", later->first, " without entry ", entry.index)},
             {member.id(), event_, text(name(member.id()), " commits it in term ", in_term)});

@@ -20,6 +20,7 @@
 #include "sim/command.h"
 #include "sim/requests.h"
 #include "sim/violations.h"
+#include "sim/wording.h"
 
 namespace raftarium::sim {
 
@@ -27,7 +28,8 @@ class Checkers {
  public:
   // `first` is the entry that every log starts from. `compares_configurations`: the same entry must lead all members to
   // the same configuration.
-  Checkers(std::size_t members, raft::EntryId first, bool compares_configurations = true);
+  Checkers(std::size_t members, raft::EntryId first, bool compares_configurations = true,
+           Wording wording = {});
 
   // The durable log of a member. Returns null if it is not known.
   using DurableLog = base::FunctionRef<const storage::DurableStorage*(raft::NodeId)>;
@@ -86,7 +88,7 @@ class Checkers {
     raft::Term term;
     raft::Term promised;  // the highest term in which it has answered
     raft::Index commit;
-    raft::Index applied;    // 0: everything in the storage's snapshot
+    raft::Index applied;
     raft::Term leads;       // 0: none
     raft::Term unrivalled;  // the term that it leads as the first known leader
     bool behind = false;    // its log ends before the first entry that is checked
@@ -157,6 +159,7 @@ class Checkers {
   raft::Index configuration_index_;
   First configured_by_;
   bool compares_configurations_;
+  Wording wording_;
   std::map<raft::Term, First> leaders_;
   // By voter and term: the candidate that it voted for, as others have seen.
   std::map<std::pair<raft::NodeId, raft::Term>, First> votes_;

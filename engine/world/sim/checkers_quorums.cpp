@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "base/text.h"
 #include "sim/checkers.h"
+#include "sim/frozen_texts.h"
 #include "sim/quorum.h"
 
 namespace raftarium::sim {
@@ -75,8 +76,9 @@ void Checkers::check_promises(const member::Member& member, const std::vector<ra
     const raft::HardState& durable = storage.hard_state();
     if (durable.term < message.term) {
       violate(vote ? Property::OneVote : Property::Durability, {node, message.to}, message.term.value(),
-              text(name(node), " answers ", name(message.to), " in term ", message.term,
-                   ", but a crash would take it back to term ", durable.term),
+              wording_.say(frozen::kTermNotDurable,
+                           "{0} answers {1} in term {2}, but a crash would take it back to term {3}", node,
+                           message.to, message.term, durable.term),
               {node, event_, text("the disk of ", name(node), " is in term ", durable.term)},
               {node, event_, text(name(node), " answers ", name(message.to), " in term ", message.term)});
     }
@@ -90,8 +92,9 @@ void Checkers::check_promises(const member::Member& member, const std::vector<ra
       // taken it (§5.4.3).
       if (durable.term > message.term) continue;
       violate(Property::Durability, {node, message.to}, message.term.value(),
-              text(name(node), " acknowledges entry ", message.index, " to ", name(message.to),
-                   ", but a crash would leave it with ", storage.last_index()),
+              wording_.say(frozen::kEntryNotDurable,
+                           "{0} acknowledges entry {1} to {2}, but a crash would leave it with {3}", node,
+                           message.index, message.to, storage.last_index()),
               {node, event_, text("the disk of ", name(node), " holds a log up to ", storage.last_index())},
               {node, event_,
                text(name(node), " acknowledges entry ", message.index, " to ", name(message.to))});
@@ -104,12 +107,15 @@ void Checkers::check_promises(const member::Member& member, const std::vector<ra
     if (!fresh && first.node != message.to) {
       violate(
           Property::OneVote, {node, first.node, message.to}, message.term.value(),
-          text(vote_for_it, " after ", name(first.node)),
+          wording_.say(frozen::kSecondVote, "{0} votes in term {1} for {2} after {3}", node, message.term,
+                       message.to, first.node),
           {node, first.event, text(name(node), " votes in term ", message.term, " for ", name(first.node))},
           {node, event_, vote_for_it});
     } else if (durable.term == message.term && durable.vote != message.to) {
       violate(Property::OneVote, {node, message.to}, message.term.value(),
-              text(vote_for_it, ", but a crash would make it forget that"),
+              wording_.say(frozen::kVoteNotDurable,
+                           "{0} votes in term {1} for {2}, but a crash would make it forget that", node,
+                           message.term, message.to),
               {node, event_, text("the disk of ", name(node), " does not have that vote")},
               {node, event_, vote_for_it});
     }
@@ -133,8 +139,9 @@ void Checkers::check_durable(const member::Member& member, raft::Index commit, D
   if (seen.configuration != nullptr && is_quorum(*seen.configuration, has)) return;
   if (is_quorum(*configuration_of(member), has) || !all_known) return;
   violate(Property::Durability, {member.id()}, term.value(),
-          text(name(member.id()), " commits entry ", commit, " of term ", term,
-               ", which is not on the disks of a quorum"),
+          wording_.say(frozen::kCommitNotDurable,
+                       "{0} commits entry {1} of term {2}, which is not on the disks of a quorum",
+                       member.id(), commit, term),
           {member.id(), event_, text("entry ", commit, " is not on the disks of a quorum")},
           {member.id(), event_, text(name(member.id()), " commits entry ", commit, " of term ", term)});
 }
@@ -160,13 +167,16 @@ void Checkers::check_last_copy(raft::NodeId node, DurableLog durable) {
     const storage::DurableStorage* storage = durable(raft::NodeId(i));
     if (storage == nullptr || holds(*storage, last)) return;
   }
-  violate(Property::AcknowledgedWrite, {acknowledged_by_.node}, last.index.value(),
-          text(name(acknowledged_by_.node), " answered request ", acknowledged_to_, " as of entry ",
-               last.index, ", and with the disk of ", name(node), " the last copy of it is gone"),
-          {acknowledged_by_.node, acknowledged_by_.event,
-           text(name(acknowledged_by_.node), " answers request ", acknowledged_to_, " as of entry ",
-                last.index)},
-          {node, event_, text(name(node), " loses its disk, the last that held it")});
+  violate(
+      Property::AcknowledgedWrite, {acknowledged_by_.node}, last.index.value(),
+      wording_.say(
+          frozen::kLastCopyGone,
+          "{0} answered request {1} as of entry {2}, and with the disk of {3} the last copy of it is gone",
+          acknowledged_by_.node, acknowledged_to_, last.index, node),
+      {acknowledged_by_.node, acknowledged_by_.event,
+       text(name(acknowledged_by_.node), " answers request ", acknowledged_to_, " as of entry ",
+            last.index)},
+      {node, event_, text(name(node), " loses its disk, the last that held it")});
 }
 
 // A member restarts on an empty disk. If a majority has lost acknowledged entries with their disks and not received
@@ -191,11 +201,12 @@ void Checkers::check_replaced(raft::NodeId node, DurableLog durable) {
     raft::Index entry = raft::kMaxIndex;  // all members in `without_entry` had it
     for (const raft::NodeId voter : without_entry) entry = std::min(entry, seen_[voter.value()].lost);
     const Committed& committed = committed_[position(entry)];
-    violate(
-        Property::Durability, without_entry, entry.value(),
-        text("entry ", entry, " of term ", committed.term, " was committed, and went with the disks of ",
-             names(without_entry), ": they are a majority, and can elect a leader without it"),
-        {committed.by, committed.event, text(name(committed.by), " commits entry ", entry)}, starts);
+    violate(Property::Durability, without_entry, entry.value(),
+            wording_.say(frozen::kMajorityLostEntry,
+                         "entry {0} of term {1} was committed, and went with the disks of {2}: they are a "
+                         "majority, and can elect a leader without it",
+                         entry, committed.term, names(without_entry)),
+            {committed.by, committed.event, text(name(committed.by), " commits entry ", entry)}, starts);
   }
   const auto without_term = majority_that(
       [](const Seen& seen, const auto& storage) { return storage.hard_state().term < seen.lost_term; });
@@ -205,8 +216,10 @@ void Checkers::check_replaced(raft::NodeId node, DurableLog durable) {
   const auto led = leaders_.find(term);
   violate(
       Property::MonotonicTerm, without_term, term.value(),
-      text(names(without_term), " were in term ", term,
-           ", which went with their disks: they are a majority, and can go through the same terms again"),
+      wording_.say(frozen::kMajorityLostTerm,
+                   "{0} were in term {1}, which went with their disks: they are a majority, "
+                   "and can go through the same terms again",
+                   names(without_term), term),
       led == leaders_.end()
           ? Fact{without_term.front(), 0, text(name(without_term.front()), " is in term ", term)}
           : Fact{led->second.node, led->second.event, text(name(led->second.node), " leads term ", term)},
@@ -237,12 +250,14 @@ void Checkers::matched(raft::NodeId leader, raft::Term term, raft::NodeId peer, 
   Seen::Match& known = seen.matches[peer.value()];
   if (match == known.index) return;
   if (match < known.index) {
-    violate(Property::MonotonicMatch, {leader, peer}, term.value(),
-            text(name(leader), ", who leads term ", term, ", knew that ", name(peer), " has its log up to ",
-                 known.index, ", and now only up to ", match),
-            {leader, known.event,
-             text(name(leader), " knows that ", name(peer), " has its log up to ", known.index)},
-            {leader, event_, text(name(leader), " takes it to be up to ", match)});
+    violate(
+        Property::MonotonicMatch, {leader, peer}, term.value(),
+        wording_.say(frozen::kMatchFell,
+                     "{0}, who leads term {1}, knew that {2} has its log up to {3}, and now only up to {4}",
+                     leader, term, peer, known.index, match),
+        {leader, known.event,
+         text(name(leader), " knows that ", name(peer), " has its log up to ", known.index)},
+        {leader, event_, text(name(leader), " takes it to be up to ", match)});
   }
   known = {match, event_};
 }
@@ -255,8 +270,8 @@ void Checkers::compare_configurations(raft::NodeId node, const raft::ConfState& 
   if (own == theirs) return;
   const raft::NodeId other = configured_by_.node;
   violate(Property::StateMachineSafety, {other, node}, configuration_index_.value(),
-          text("entry ", configuration_index_, " leads ", name(other), " to ", theirs, ", but ", name(node),
-               " to ", own),
+          wording_.say(frozen::kConfigurationsDiffer, "entry {0} leads {1} to {2}, but {3} to {4}",
+                       configuration_index_, other, theirs, node, own),
           {other, configured_by_.event, text(name(other), " goes to ", theirs)},
           {node, event_, text(name(node), " goes to ", own)});
 }
@@ -269,9 +284,11 @@ void Checkers::follow_configurations(const member::Member& member, const member:
     const raft::ConfState& old = *seen.configuration;
     if (const auto apart = disjoint_quorums(old, next.configuration); !apart.empty()) {
       violate(Property::QuorumOverlap, {node}, next.index.value(),
-              text(name(node), " goes from ", raft::describe(old), " to ",
-                   raft::describe(next.configuration), " in entry ", next.index, ": ", names(apart),
-                   " could still decide by the old one without anybody of a quorum of the new one"),
+              wording_.say(frozen::kDisjointQuorums,
+                           "{0} goes from {1} to {2} in entry {3}: {4} could still decide by the old one "
+                           "without anybody of a quorum of the new one",
+                           node, raft::describe(old), raft::describe(next.configuration), next.index,
+                           names(apart)),
               {node, seen.configuration_event, text(name(node), " is in ", raft::describe(old))},
               {node, event_, text(name(node), " goes to ", raft::describe(next.configuration))});
     }

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "sim/checkers.h"
+#include "sim/frozen_texts.h"
 
 namespace raftarium::sim {
 
@@ -11,7 +12,7 @@ using base::text;
 
 // The checkers' own store follows the log. If members started from old disks, the store's contents are unknown.
 void Checkers::apply(const raft::Entry& entry, Committed& committed) {
-  const bool begins = first_.index == raft::Index(1) && entry.index == first_.index + 1;
+  const bool begins = first_.index <= raft::Index(1) && entry.index == first_.index + 1;
   store_known_ = store_known_ && (begins || store_.applied() + 1 == entry.index.value());
   const bool normal = entry.type == raft::EntryType::Normal && !entry.data.empty();
   const auto command = normal ? kv::decode(entry.data) : base::Result<kv::Command>(base::Error{});
@@ -61,20 +62,26 @@ void Checkers::check_effects(const member::Member& member, const std::vector<mem
     const raft::Index before(effect == nullptr ? 0 : effect->value.index);
     const std::string what = text("request ", done.command.sequence, " of session ", done.command.client);
     if (done.outcome.repeated) {
-      violate(Property::AppliedOnce, {node, committed.by}, done.command.client,
-              text(name(node), " passes over entry ", done.id.index, " as if ", what,
-                   " had taken effect before, which it had not"),
-              {committed.by, committed.event, text(what, " is committed first as entry ", done.id.index)},
-              {node, event_, text(name(node), " takes it for a repetition")});
+      violate(
+          Property::AppliedOnce, {node, committed.by}, done.command.client,
+          wording_.say(
+              frozen::kRequestSkipped,
+              "{0} passes over entry {1} as if request {2} of session {3} had taken effect before, which it had not",
+              node, done.id.index, done.command.sequence, done.command.client),
+          {committed.by, committed.event, text(what, " is committed first as entry ", done.id.index)},
+          {node, event_, text(name(node), " takes it for a repetition")});
     } else {
       const bool told = before > first_.index && position(before) < committed_.size();
       const Fact first = told ? Fact{committed_[position(before)].by, committed_[position(before)].event,
                                      text(what, " takes effect in entry ", before)}
                               : Fact{node, 0, text(what, " has taken effect")};
-      violate(Property::AppliedOnce, {node}, done.command.client,
-              text(name(node), " applies ", what, " once more in entry ", done.id.index,
-                   "; it took effect in entry ", before),
-              first, {node, event_, text(name(node), " applies it once more in entry ", done.id.index)});
+      violate(
+          Property::AppliedOnce, {node}, done.command.client,
+          wording_.say(
+              frozen::kAppliedTwice,
+              "{0} applies request {1} of session {2} once more in entry {3}; it took effect in entry {4}",
+              node, done.command.sequence, done.command.client, done.id.index, before),
+          first, {node, event_, text(name(node), " applies it once more in entry ", done.id.index)});
     }
   }
 }
@@ -100,10 +107,12 @@ void Checkers::answered(const Request& request, TimeUs now_us, std::uint64_t eve
   if (!late) {
     violate(Property::Linearizability, {request.answered_by},
             seen_[request.answered_by.value()].term.value(),
-            text(name(request.answered_by), " answers request ", request.id, " (", describe(request),
-                 ") as of entry ", request.index, request.is_read() ? ": " + told(request) : std::string(),
-                 "; but request ", request.floor_by, " was answered as of entry ", request.floor,
-                 " before it was asked"),
+            wording_.say(frozen::kStaleReply,
+                         "{0} answers request {1} ({2}) as of entry {3}{4}; but request {5} was "
+                         "answered as of entry {6} before it was asked",
+                         request.answered_by, request.id, request, request.index,
+                         request.is_read() ? ": " + wording_.result_of(request) : std::string(),
+                         request.floor_by, request.floor),
             {request.floor_at, request.floor_event,
              text("request ", request.floor_by, " is answered as of entry ", request.floor)},
             {request.answered_by, event_,
@@ -127,8 +136,9 @@ void Checkers::check_written(const Request& request) {
   }
   violate(
       Property::AcknowledgedWrite, {request.answered_by}, seen_[request.answered_by.value()].term.value(),
-      text(name(request.answered_by), " answers request ", request.id, " (", describe(request),
-           ") as of entry ", request.index, ", which is not its write"),
+      wording_.say(frozen::kNotItsWrite,
+                   "{0} answers request {1} ({2}) as of entry {3}, which is not its write",
+                   request.answered_by, request.id, request, request.index),
       std::move(held),
       {request.answered_by, event_,
        text(name(request.answered_by), " acknowledges request ", request.id, " as entry ", request.index)});
@@ -143,8 +153,9 @@ void Checkers::check_acknowledged(raft::NodeId node, raft::Term term) {
   const Seen& seen = seen_[node.value()];
   if (at < seen.size() && link_at(seen, at) == committed_[at].chain) return;
   violate(Property::AcknowledgedWrite, {node, acknowledged_by_.node}, term.value(),
-          text(name(node), " leads term ", term, " without entry ", acknowledged_, ", as of which ",
-               name(acknowledged_by_.node), " had answered request ", acknowledged_to_),
+          wording_.say(frozen::kLeaderLacksWrite,
+                       "{0} leads term {1} without entry {2}, as of which {3} had answered request {4}",
+                       node, term, acknowledged_, acknowledged_by_.node, acknowledged_to_),
           {acknowledged_by_.node, acknowledged_by_.event,
            text(name(acknowledged_by_.node), " answers request ", acknowledged_to_, " as of entry ",
                 acknowledged_)},
@@ -167,9 +178,11 @@ void Checkers::check_told(const Request& request) {
   if (same) return;
   violate(Property::StateMachineSafety, {request.answered_by},
           seen_[request.answered_by.value()].term.value(),
-          text(name(request.answered_by), " answers request ", request.id, " (", describe(request),
-               ") as of entry ", request.index, ": ", told(request),
-               "; but the entries up to there make it ", found ? held.found.front().value : "nothing"),
+          wording_.say(
+              frozen::kWrongValue,
+              "{0} answers request {1} ({2}) as of entry {3}: {4}; but the entries up to there make it {5}",
+              request.answered_by, request.id, request, request.index, wording_.result_of(request),
+              found ? held.found.front().value : wording_.say(frozen::kNoValue, "nothing")),
           {committed_[at].by, committed_[at].event,
            text("the entries up to ", request.index, " make ", key, " ",
                 found ? held.found.front().value : "nothing")},

@@ -4,7 +4,8 @@
 #include <numeric>
 #include <string>
 
-#include "sim/network.h"
+#include "sim/event_digest.h"
+#include "sim/frozen_texts.h"
 
 namespace raftarium::sim {
 
@@ -46,32 +47,35 @@ bool rests_on_lease(const Scene& scene, raft::NodeId node, member::ReadMode mode
 
 }  // namespace
 
-base::Status Clients::check(const Command& command) const {
+base::Status Clients::check(const Command& command, const Wording& wording) const {
   const bool load = command.kind == Command::Kind::Load;
   kv::Command wanted{.key = command.key, .value = command.value};
   if (load) wanted.key += std::to_string(command.load.keys);
   if (auto status = kv::check(wanted); !status) return status;
-  if (command.expected.size() > kv::kMaxValueBytes) return base::Error{"the expected value is too long"};
-  if (!load) return check_requests_left(1);
+  if (command.expected.size() > kv::kMaxValueBytes)
+    return base::Error{wording.say(frozen::kExpectedTooLong, "the expected value is too long")};
+  if (!load) return check_requests_left(1, wording);
   const Load& asked = command.load;
   if (asked.open && asked.every_us == 0)
-    return base::Error{"every_us: expected 1 to " + std::to_string(kMaxJumpUs) +
-                       " where it is open, got 0"};
-  return check_requests_left(asked.count);
+    return base::Error{wording.say(frozen::kOpenLoadWithoutPause,
+                                   "every_us: expected 1 to {0} where it is open, got 0", kMaxJumpUs)};
+  return check_requests_left(asked.count, wording);
 }
 
-base::Status Clients::check_requests_left(std::size_t wanted) const {
+base::Status Clients::check_requests_left(std::size_t wanted, const Wording& wording) const {
   std::size_t made = requests_.size();
   for (const LoadState& load : loads_) made += load.command.load.count - load.asked;
   if (made + wanted <= kMaxRequests) return {};
-  return base::Error{"expected at most " + std::to_string(kMaxRequests) + " requests in a world, got " +
-                     std::to_string(wanted) + " after " + std::to_string(made)};
+  return base::Error{wording.say(frozen::kTooManyRequests,
+                                 "expected at most {0} requests in a world, got {1} after {2}",
+                                 kMaxRequests, wanted, made)};
 }
 
-void Clients::open(Scene& scene, const Command& command, std::uint32_t load) {
+void Clients::open(Scene& scene, const Command& command, std::uint32_t load, std::uint32_t client) {
   Request request;
   request.id = requests_.size() + 1;
   request.load = load;
+  request.client = client;
   request.mode = command.mode;
   request.no_session = command.no_session;
   kv::Command& wanted = request.command;
@@ -114,36 +118,47 @@ void Clients::open(Scene& scene, const Command& command, std::uint32_t load) {
 }
 
 void Clients::begin_load(Scene& scene, const Command& command) {
-  loads_.push_back({command, 0});
+  // The streams do not depend on loads with other keys, so removing one of those changes nothing here.
+  base::Hasher identity;
+  identity.add(command.key);
+  identity.add(
+      static_cast<std::uint64_t>(std::count_if(loads_.begin(), loads_.end(), [&](const LoadState& other) {
+        return other.command.key == command.key;
+      })));
+  std::vector<Stream>& streams = loads_.emplace_back(LoadState{command}).streams;
   const std::uint64_t load = loads_.size();
   // Clients start at different times.
   const std::uint32_t beginners =
       command.load.open ? 1 : std::min(command.load.clients, command.load.count);
   for (std::uint32_t i = 0; i < beginners; ++i) {
-    scene.push(scene.now_us() + scene.prng().between(0, command.load.every_us), Due::Kind::Load, load);
+    Dice dice = scene.random(streams.emplace_back(StreamKind::Client, identity.digest(), i));
+    scene.push(scene.now_us() + dice.between(0, command.load.every_us), Due::Kind::Load, load, i);
   }
 }
 
-void Clients::on_load(Scene& scene, std::uint64_t load) {
+void Clients::on_load(Scene& scene, const Due& due) {
+  const auto load = static_cast<std::uint32_t>(due.subject);
+  const auto client = static_cast<std::uint32_t>(due.number);
   LoadState& state = loads_[load - 1];
   const Load& wanted = state.command.load;
   if (state.asked == wanted.count) return;
   ++state.asked;
+  Dice dice = scene.random(state.streams[client]);
   Command command = state.command;
-  command.kind = scene.prng().chance(wanted.reads_per_million) ? Command::Kind::Read : Command::Kind::Put;
-  command.key += std::to_string(scene.prng().below(wanted.keys));
+  command.kind = dice.chance(wanted.reads_per_million) ? Command::Kind::Read : Command::Kind::Put;
+  command.key += std::to_string(dice.below(wanted.keys));
   command.value = std::to_string(requests_.size() + 1);
   if (wanted.open) {
-    scene.push(scene.now_us() + 1 + exponential(scene.prng(), wanted.every_us), Due::Kind::Load, load);
+    scene.push(scene.now_us() + 1 + dice.exponential(wanted.every_us), Due::Kind::Load, load, client);
   }
-  open(scene, command, static_cast<std::uint32_t>(load));
+  open(scene, command, load, client);
 }
 
 // A closed-loop client pauses, then sends its next request.
 void Clients::go_on_with_load(Scene& scene, const Request& request) const {
   if (request.load == 0) return;
   const Load& load = loads_[request.load - 1].command.load;
-  if (!load.open) scene.push(scene.now_us() + load.every_us, Due::Kind::Load, request.load);
+  if (!load.open) scene.push(scene.now_us() + load.every_us, Due::Kind::Load, request.load, request.client);
 }
 
 void Clients::ask(Scene& scene, Request& request, raft::NodeId node, TimeUs pause_us) {
@@ -186,7 +201,7 @@ void Clients::take(Scene& scene, const Due& due, Replica& replica) {
 void Clients::on_answer(Scene& scene, const Due& due) {
   if (requests_[due.subject].state != RequestState::Waiting) return;
   Request& request = requests_.edit(due.subject);
-  if (!request.index.is_zero()) {
+  if (request.has_answer()) {
     leader_guess_ = request.answered_by;
     finish(scene, request, RequestState::Committed);
     return;
@@ -251,9 +266,14 @@ void Clients::finish(Scene& scene, Request& request, RequestState state) {
   Event& event = scene.tell(Event::Kind::RequestDone, answered ? request.answered_by : request.at);
   event.request = request.id;
   event.request_state = state;
-  if (answered && request.is_read()) event.text = told(request);
-  if (answered && request.is_conditional() && !request.succeeded)
-    event.text = request.kind == Request::Kind::Swap ? "not what was expected" : "its token is too old";
+  const Wording& wording = scene.wording();
+  if (answered && request.is_read()) event.text = wording.result_of(request);
+  if (answered && request.is_conditional() && !request.succeeded) {
+    event.text = request.kind == Request::Kind::Swap
+                     ? wording.say(frozen::kSwapFailed, "not what was expected")
+                     : wording.say(frozen::kTokenTooOld, "its token is too old");
+  }
+  if (answered) event.detail = digest_of_reply(request);
   if (answered && scene.checkers() != nullptr) {
     scene.checkers()->answered(request, scene.now_us(), scene.moment());
   }
@@ -267,7 +287,7 @@ void Clients::note_applied(Scene& scene, raft::NodeId node, const std::vector<me
     const std::uint64_t position = (done.command.client - client_of(1)) & kRequest;
     if (position >= requests_.size()) continue;
     const Request& waiting = requests_[position];
-    if (waiting.state != RequestState::Waiting || !waiting.index.is_zero()) continue;
+    if (waiting.state != RequestState::Waiting || waiting.has_answer()) continue;
     Request& request = requests_.edit(position);
     // The member that received the request answers once it has applied it, unless it restarted before reading it.
     if (request.at != node || request.read_in_start != scene.replica(node).start) continue;
@@ -287,7 +307,7 @@ void Clients::note_answers(Scene& scene, raft::NodeId node, const std::vector<me
     Request& request = requests_.edit(static_cast<std::size_t>(found->second));
     reading_.erase(found);
     const bool current = request.at == node && request.ticket == answer.ticket;
-    if (request.state != RequestState::Waiting || !current || !request.index.is_zero()) continue;
+    if (request.state != RequestState::Waiting || !current || request.has_answer()) continue;
     if (answer.end == member::RequestEnd::Committed) {
       request.index = answer.applied;
       request.revision = answer.result.revision;

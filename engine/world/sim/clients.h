@@ -26,16 +26,16 @@ class Clients {
   std::size_t requests_in(RequestState state) const;
 
   // Refuses a read, a swap or a load that cannot be sent.
-  base::Status check(const Command& command) const;
+  base::Status check(const Command& command, const Wording& wording) const;
   // Refuses more requests than a world may have. All requests of running loads count, sent or not.
-  base::Status check_requests_left(std::size_t wanted) const;
+  base::Status check_requests_left(std::size_t wanted, const Wording& wording) const;
 
   // Sends a single request, or starts a load.
-  void open(Scene& scene, const Command& command, std::uint32_t load = 0);
+  void open(Scene& scene, const Command& command, std::uint32_t load = 0, std::uint32_t client = 0);
   void begin_load(Scene& scene, const Command& command);
 
   // Handles what was due: the next request of a load, an answer, or a timeout.
-  void on_load(Scene& scene, std::uint64_t load);
+  void on_load(Scene& scene, const Due& due);
   void on_answer(Scene& scene, const Due& due);
   void on_timeout(Scene& scene, const Due& due);
 
@@ -67,6 +67,7 @@ class Clients {
   struct LoadState {
     Command command;
     std::uint32_t asked = 0;
+    std::vector<Stream> streams{};  // by client
   };
   std::vector<LoadState> loads_;
   // Reads that a member still has to answer, by member and ticket.

@@ -66,6 +66,8 @@ struct Event {
   RequestState request_state = RequestState::Waiting;
   raft::Refusal refusal = raft::Refusal::None;
   std::string text{};
+  // RequestDone, Violated, Recovered: a hash of the facts that `text` describes, for the digest.
+  std::uint64_t detail = 0;
 };
 
 std::string describe(const Event& event);

@@ -1,5 +1,10 @@
 #include "sim/event_digest.h"
 
+#include <string>
+
+#include "sim/fields.h"
+#include "sim/frozen_texts.h"
+
 namespace raftarium::sim {
 
 namespace {
@@ -28,13 +33,32 @@ void add_raft(base::Hasher& digest, const raft::Event& raft) {
   for (const raft::NodeId voter : raft.voters) digest.add(voter.value());
 }
 
-}  // namespace
+// Covers only the fields that are set, by their keys in a file. So a new field changes no digest until it is used.
+void add_command(base::Hasher& digest, const Command& command) {
+  digest.add(describe(command.kind));
+  for (const ActionField& has : fields_of(command.kind)) {
+    const Field& field = *has.field;
+    const bool is_list = field.get == nullptr && field.text == nullptr && field.member == nullptr;
+    if (is_list || !field.is_said(command)) continue;
+    digest.add(field.name);
+    if (field.get != nullptr) digest.add(static_cast<std::uint64_t>(field.get(command)));
+    if (field.text != nullptr) digest.add(command.*field.text);
+    if (field.member != nullptr) digest.add((command.*field.member).value());
+  }
+  for (const auto& group : command.groups) {
+    digest.add(group.size());
+    for (const raft::NodeId node : group) digest.add(node.value());
+  }
+  for (const NemesisFault fault : command.nemesis.faults) digest.add(at(0, fault));
+  for (const Change& change : command.changes) digest.add(at(0, change.kind), change.node.value());
+}
 
-void add_event(base::Hasher& out, const Event& event) {
+// Everything that both digests cover.
+[[gnu::always_inline]] inline void add_numbers(base::Hasher& out, const Event& event, bool lacks_text) {
   base::Hasher digest = out;  // a local copy, to keep it in registers
-  digest.add(at(0, event.kind) | at(8, event.node.value()) | at(16, event.peer.value()) |
-                 at(24, event.text.empty()),
-             static_cast<std::uint64_t>(event.time_us));
+  digest.add(
+      at(0, event.kind) | at(8, event.node.value()) | at(16, event.peer.value()) | at(24, lacks_text),
+      static_cast<std::uint64_t>(event.time_us));
   digest.add(event.term.value());
   switch (event.kind) {
     case Event::Kind::Sent:
@@ -61,10 +85,47 @@ void add_event(base::Hasher& out, const Event& event) {
     case Event::Kind::Recovered:
     case Event::Kind::StorageFailed:
     case Event::Kind::SnapshotRefused:
-      break;  // the text is everything
+      break;
   }
-  if (!event.text.empty()) digest.add(event.text);
   out = digest;
+}
+
+}  // namespace
+
+void add_event(base::Hasher& out, const Event& event) {
+  add_numbers(out, event, true);
+  if (event.detail != 0) out.add(event.detail);
+  if (event.command != nullptr) add_command(out, *event.command);
+}
+
+void add_event_with_text(base::Hasher& out, const Event& event) {
+  add_numbers(out, event, event.text.empty());
+  if (event.text.empty()) return;
+  if (event.kind == Event::Kind::Acted) return out.add(frozen::describe(*event.command));
+  const bool may_quote_library =
+      event.kind != Event::Kind::RequestDone && event.kind != Event::Kind::Violated;
+  out.add(may_quote_library ? frozen::library_text(event.text) : event.text);
+}
+
+std::uint64_t digest_of_reply(const Request& request) {
+  base::Hasher hasher;
+  hasher.add(request.index.value(), at(0, request.found) | at(8, request.succeeded));
+  hasher.add(request.value);
+  return hasher.digest();
+}
+
+std::uint64_t digest_of_violation(const Violation& violation) {
+  base::Hasher hasher;
+  hasher.add(at(0, violation.property), violation.about);
+  for (const raft::NodeId node : violation.nodes) hasher.add(node.value());
+  return hasher.digest();
+}
+
+std::uint64_t digest_of_recovery(const storage::OpenReport& report) {
+  base::Hasher hasher;
+  hasher.add(report.snapshot.index.value(), report.saves);
+  hasher.add(report.lost_saves, report.torn ? report.torn->from : 0);
+  return hasher.digest();
 }
 
 }  // namespace raftarium::sim

@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "kv/command.h"
+#include "sim/frozen_texts.h"
 #include "sim/network.h"
 
 namespace raftarium::sim {
@@ -479,15 +480,15 @@ std::string with_fields(std::string sentence, const Command& command, ValueText 
   return sentence + more + ".";
 }
 
-base::Status check_fields(const Command& command) {
+base::Status check_fields(const Command& command, const Wording& wording) {
   for (const ActionField& has : fields_of(command.kind)) {
     const Field& field = *has.field;
     if (field.get == nullptr || field.type == Type::Word || !(has.required || field.is_said(command)))
       continue;
     const std::int64_t value = field.get(command);
     if (value >= field.least && value <= field.most) continue;
-    return base::Error{std::string(field.name) + ": expected " + std::to_string(field.least) + " to " +
-                       std::to_string(field.most) + ", got " + std::to_string(value)};
+    return base::Error{wording.say(frozen::kOutOfRange, "{0}: expected {1} to {2}, got {3}", field.name,
+                                   field.least, field.most, value)};
   }
   return {};
 }
@@ -527,6 +528,7 @@ constexpr std::array kSettings{
     setting<&Config::lease_reads>("lease_reads", 0, 1, kOwn),
     setting<&Config::tick_us>("tick_us", kMinTickUs, kMillion, kOwn),
     setting<&Config::election_ticks>("election_ticks", 2, 10'000, kOwn),
+    setting<&Config::election_max_ticks>("election_max_ticks", 0, 20'000, kOwn),
     setting<&Config::heartbeat_ticks>("heartbeat_ticks", 1, 9'999, kOwn),
     setting<&Config::latency_min_us>("latency_min_us", 0, kMaxLatencyUs),
     setting<&Config::latency_mean_us>("latency_mean_us", 0, kMaxLatencyUs),

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/command.h"
+#include "sim/wording.h"
 #include "sim/world_config.h"
 
 namespace raftarium::sim {
@@ -87,7 +88,7 @@ std::string in_words(std::string_view words, const Command& command, ValueText v
 std::string with_fields(std::string sentence, const Command& command, ValueText value);
 // Checks the ranges of all fields. The error is about the first that is out of range: "sync_min_us: expected 0 to
 // 60000000, got -1".
-base::Status check_fields(const Command& command);
+base::Status check_fields(const Command& command, const Wording& wording = {});
 
 // A setting of a cluster.
 struct Setting {

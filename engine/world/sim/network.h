@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/prng.h"
 #include "raft/types.h"
 #include "sim/command.h"
+#include "sim/streams.h"
 
 namespace raftarium::sim {
 
@@ -17,10 +17,6 @@ struct Link : LinkSettings {
   bool cut = false;  // loses every message
   friend bool operator==(const Link&, const Link&) = default;
 };
-
-// Exponentially distributed with the given mean, from 64 quantiles. Uses integers only, so every machine gets the
-// same.
-TimeUs exponential(base::Prng& prng, TimeUs mean_us);
 
 class Network {
  public:

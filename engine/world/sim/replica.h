@@ -9,6 +9,7 @@
 #include "member/machine.h"
 #include "sim/agenda.h"
 #include "sim/command.h"
+#include "sim/streams.h"
 
 namespace raftarium::sim {
 
@@ -37,6 +38,13 @@ struct Replica {
   ProcessSettings pace{};
   std::vector<Due> waiting{};  // queued work, in order of arrival; the process is working on the first
   std::uint64_t turn = 0;      // number of turns begun, so that an interrupted one is ignored
+  struct Streams {
+    Stream clock;
+    Stream sync;
+    Stream crash;
+    Stream process;
+  };
+  Streams streams{};
   member::Member& member() { return machine.member(); }
   const member::Member& member() const { return machine.member(); }
   bool stands_still() const { return drift_ppm <= -1'000'000; }

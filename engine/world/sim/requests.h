@@ -32,7 +32,8 @@ struct Request {
   std::uint32_t attempts = 0;
   // Members still to be asked in turn before the client follows a hint to the leader again.
   std::uint32_t turns_left = 0;
-  std::uint32_t load = 0;  // the load that it belongs to, from 1; 0: none
+  std::uint32_t load = 0;    // the load that it belongs to, from 1; 0: none
+  std::uint32_t client = 0;  // of that load, from 0
   // Set once the member has an answer: the index of the write's entry, or the index as of which a read was answered.
   raft::Index index;
   kv::Revision revision = 0;  // of the store, when it took effect
@@ -61,6 +62,8 @@ struct Request {
   }
   // True for a swap, or a put with a fence: the store may refuse it.
   bool is_conditional() const { return !command.compares.empty(); }
+  // True once a member has an answer, which may still be on its way. `index` can be 0 for a read of an empty log.
+  bool has_answer() const { return answered_by != raft::kNone; }
   bool is_read() const { return kind == Kind::Read; }
   // True if it promises to see everything that was acknowledged before it was sent.
   bool is_linearizable() const { return !is_read() || mode != member::ReadMode::Serializable; }

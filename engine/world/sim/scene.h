@@ -10,12 +10,13 @@
 #include <utility>
 #include <vector>
 
-#include "base/prng.h"
 #include "sim/agenda.h"
 #include "sim/checkers.h"
 #include "sim/event.h"
 #include "sim/faults.h"
 #include "sim/replica.h"
+#include "sim/streams.h"
+#include "sim/wording.h"
 #include "sim/world_config.h"
 
 namespace raftarium::sim {
@@ -26,7 +27,9 @@ class Scene {
   TimeUs now_us() const { return now_us_; }
   // Number of the current moment; 0: before the first.
   std::uint64_t moment() const { return steps_ == 0 ? 0 : moments_ + 1; }
-  base::Prng& prng() { return prng_; }
+  // The draws for the next occasion of `stream`.
+  Dice random(Stream& stream) { return randomness_.next(stream); }
+  const Wording& wording() const { return wording_; }
 
   std::size_t size() const { return replicas_.size(); }  // number of members
   bool is_member(raft::NodeId node) const { return !node.is_zero() && node.value() <= replicas_.size(); }
@@ -53,12 +56,14 @@ class Scene {
   // `first`: the entry that every log starts from.
   Scene(const WorldConfig& config, std::vector<Replica> replicas, raft::EntryId first)
       : config_(config),
-        prng_(config.seed),
+        wording_(config),
+        randomness_(config.seed, config.has("separate_streams")),
         replicas_(std::move(replicas)),
-        checkers_(config.members, first, config.behaviour().compares_configurations) {}
+        checkers_(config.members, first, config.has("compare_configurations"), wording_) {}
 
   WorldConfig config_;
-  base::Prng prng_;
+  Wording wording_;
+  Randomness randomness_;
   std::vector<Replica> replicas_;  // by member
   Checkers checkers_;
   bool checking_ = true;

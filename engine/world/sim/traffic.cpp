@@ -81,7 +81,11 @@ std::uint64_t parts_of(const Scene& scene, const raft::Message& message) {
 Traffic::Traffic(const WorldConfig& config)
     : network_(config.members, Link{{config.latency_min_us, config.latency_mean_us, config.loss_per_million,
                                      config.duplicate_per_million, config.replay_per_million}}),
-      newest_arrived_(network_.size()) {}
+      newest_arrived_(network_.size()) {
+  for (std::size_t from = 1; from <= config.members; ++from) {
+    for (std::size_t to = 1; to <= config.members; ++to) streams_.emplace_back(StreamKind::Link, from, to);
+  }
+}
 
 void Traffic::send(Scene& scene, raft::Message&& message) {
   if (!scene.is_member(message.to)) return;
@@ -118,8 +122,9 @@ void Traffic::launch(Scene& scene, raft::Message&& message, std::uint64_t part, 
   ++sent_lately_;
   Flight& flight = take_off(id, std::move(message));
   flight.sent_us = scene.now_us();
-  const TimeUs latency_us = link.latency_min_us + exponential(scene.prng(), link.latency_mean_us);
-  auto& planned = scene.config().behaviour().delays_end ? last_planned_us_ : last_due_us_;
+  Dice dice = scene.random(streams_[network_.position(flight.message.from, flight.message.to)]);
+  const TimeUs latency_us = link.latency_min_us + dice.exponential(link.latency_mean_us);
+  auto& planned = scene.config().has("delays_end") ? last_planned_us_ : last_due_us_;
   flight.planned_us = in_order(scene, flight.message, scene.now_us() + latency_us, planned);
   if (link.bytes_per_second > 0) {
     constexpr TimeUs kSecondUs = 1'000'000;
@@ -133,17 +138,14 @@ void Traffic::launch(Scene& scene, raft::Message&& message, std::uint64_t part, 
   flight.schedule = 0;
   flight.part = part;
   flight.parts = parts;
-  if (link.cut) {
-    flight.fate = LossReason::LinkCut;
-  } else if (scene.prng().chance(link.loss_per_million)) {
-    flight.fate = LossReason::Dropped;
-  }
+  if (link.cut) flight.fate = LossReason::LinkCut;
+  if (dice.chance(link.cut ? 0 : link.loss_per_million)) flight.fate = LossReason::Dropped;
   // Parts of a snapshot are a stream, which delivers everything once.
-  const bool doubled = may_double && scene.prng().chance(link.duplicate_per_million) &&
+  const bool doubled = may_double && dice.chance(link.duplicate_per_million) &&
                        flight.message.type != raft::MessageType::MsgSnap;
   scene.push(flight.deliver_us, Due::Kind::Delivery, id, flight.schedule);
   tell_of(scene, Event::Kind::Sent, flight);
-  if (may_double && link.replay_per_million > 0) replay(scene, raft::Message(flight.message), link);
+  if (may_double && link.replay_per_million > 0) replay(scene, raft::Message(flight.message), link, dice);
   if (!doubled) return;
   scene.count(Fault::Duplicated);
   launch(scene, raft::Message(flight.message), 1, 1, false);
@@ -266,13 +268,13 @@ void Traffic::replan(Scene& scene) {
   }
 }
 
-void Traffic::replay(Scene& scene, const raft::Message& message, const Link& link) {
+void Traffic::replay(Scene& scene, const raft::Message& message, const Link& link, Dice& dice) {
   if (message.type == raft::MessageType::MsgSnap) return;  // a stream, which delivers everything once
   std::vector<raft::Message>& carried = carried_[{message.from, message.to}];
-  if (!carried.empty() && scene.prng().chance(link.replay_per_million)) {
+  if (!carried.empty() && dice.chance(link.replay_per_million)) {
     scene.count(Fault::Replayed);
     const auto count = static_cast<std::uint32_t>(carried.size());
-    launch(scene, raft::Message(carried[scene.prng().below(count)]), 1, 1, false);
+    launch(scene, raft::Message(carried[dice.below(count)]), 1, 1, false);
   }
   if (carried.size() == kCarried) carried.erase(carried.begin());
   carried.push_back(message);
@@ -290,7 +292,7 @@ void Traffic::change_network(Scene& scene, const Command& command) {
 }
 
 bool Traffic::ends_delay(const Scene& scene, const Command& command) const {
-  if (!scene.config().behaviour().delays_end) return false;
+  if (!scene.config().has("delays_end")) return false;
   return std::any_of(flights_.begin(), flights_.end(), [&](const auto& item) {
     const Flight& flight = item.second;
     const bool delayed = flight.own_us > flight.planned_us && flight.deliver_us > scene.now_us();
@@ -328,7 +330,7 @@ void Traffic::unclog(Scene& scene) {
 }
 
 void Traffic::act(Scene& scene, const Command& command) {
-  const bool delays_end = scene.config().behaviour().delays_end;
+  const bool delays_end = scene.config().has("delays_end");
   const auto at = flights_.find(command.message);
   Flight& flight = at->second;
   switch (command.kind) {

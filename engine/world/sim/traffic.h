@@ -77,7 +77,7 @@ class Traffic {
   Flight& take_off(std::uint64_t id, raft::Message&& message);
   Flights::node_type land(Flights::const_iterator at);
   // Randomly resends one of the link's earlier messages, and remembers this one.
-  void replay(Scene& scene, const raft::Message& message, const Link& link);
+  void replay(Scene& scene, const raft::Message& message, const Link& link, Dice& dice);
   // Returns `deliver_us`, or a later time if links keep order and an earlier message arrives later. `last_due_us`:
   // when the last one arrives, by link.
   TimeUs in_order(const Scene& scene, const raft::Message& message, TimeUs deliver_us,
@@ -101,6 +101,7 @@ class Traffic {
   // Recent messages of links with replays, newest last.
   std::map<std::pair<raft::NodeId, raft::NodeId>, std::vector<raft::Message>> carried_;
   std::vector<std::uint64_t> newest_arrived_;  // id of the newest message that has arrived, by link
+  std::vector<Stream> streams_;                // by link
   std::vector<TimeUs> last_due_us_;            // by link, if links keep order
   std::vector<TimeUs> last_planned_us_;        // same, without delays by hand
   Spare<std::vector<Flights::node_type>> landed_;

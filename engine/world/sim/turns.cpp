@@ -24,7 +24,7 @@ void World::run(Replica& r, member::Output& output) {
   while (r.member().wants_sync()) {
     const storage::Wal::SyncTicket ticket = r.member().begin_sync();
     TimeUs wait_us = r.disk.sync_min_us;
-    if (r.disk.sync_mean_us > 0) wait_us += exponential(prng_, r.disk.sync_mean_us);
+    if (r.disk.sync_mean_us > 0) wait_us += random(r.streams.sync).exponential(r.disk.sync_mean_us);
     r.sync = {ticket, now_us_ + wait_us};
     if (wait_us > 0) {
       faults_.add(Fault::SlowSync);
@@ -77,7 +77,7 @@ void World::wait_turn(Replica& r, const Due& due) {
 void World::begin_turn(Replica& r) {
   if (r.waits_for_disk()) return;  // on_sync() continues
   TimeUs takes_us = r.pace.step_us;
-  if (prng_.chance(r.pace.stall_per_million)) takes_us += r.pace.stall_us;
+  if (random(r.streams.process).chance(r.pace.stall_per_million)) takes_us += r.pace.stall_us;
   if (takes_us > 0) faults_.add(Fault::Slowed);
   push(now_us_ + takes_us, Due::Kind::Turn, r.member().id().value(), ++r.turn);
 }

@@ -5,7 +5,9 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/text.h"
 #include "sim/event_digest.h"
+#include "sim/frozen_texts.h"
 #include "sim/quorum.h"
 
 namespace raftarium::sim {
@@ -14,14 +16,10 @@ namespace {
 
 using raft::NodeId;
 
-// The entry that every log starts from: a snapshot with the first configuration.
-constexpr raft::EntryId kFirst{raft::Term(0), raft::Index(1)};
-
-// Every member's disk starts with this snapshot.
+// Every member's disk starts with this snapshot, which holds the first configuration.
 std::shared_ptr<const raft::Snapshot> first_snapshot(const WorldConfig& config) {
   raft::Snapshot snapshot;
-  snapshot.index = kFirst.index;
-  snapshot.term = kFirst.term;
+  snapshot.index = config.first_index() - 1;
   for (std::size_t i = 1; i <= config.members; ++i) {
     const NodeId id(i);
     if (contains(config.spares, id)) continue;
@@ -35,6 +33,7 @@ raft::Config core_config(const WorldConfig& config, NodeId id) {
   raft::Config core;
   core.id = id;
   core.election_ticks = config.election_ticks;
+  core.election_max_ticks = config.election_max_ticks;
   core.heartbeat_ticks = config.heartbeat_ticks;
   core.pre_vote = config.pre_vote;
   core.check_quorum = config.check_quorum;
@@ -49,18 +48,19 @@ raft::Config core_config(const WorldConfig& config, NodeId id) {
     core.max_uncommitted_size = static_cast<std::uint64_t>(config.max_uncommitted_size);
   }
   core.step_down_on_removal = true;
-  core.seed = config.seed;
+  core.seed = Randomness(config.seed, config.has("separate_streams"))
+                  .seed_for({StreamKind::ElectionTimer, id.value()});
   core.bugs = config.bugs;
   return core;
 }
 
-std::vector<raft::Entry> first_entries(const std::vector<raft::Term>& log) {
+std::vector<raft::Entry> first_entries(raft::Index first, const std::vector<raft::Term>& log) {
   std::vector<raft::Entry> entries;
   for (const raft::Term term : log) {
     const std::size_t position = entries.size() + 1;
     const std::string value = std::to_string(term.value()) + "." + std::to_string(position);
     entries.push_back(
-        {term, kFirst.index + position, raft::EntryType::Normal, kv::encode({.key = "x", .value = value})});
+        {term, first + entries.size(), raft::EntryType::Normal, kv::encode({.key = "x", .value = value})});
   }
   return entries;
 }
@@ -71,7 +71,8 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   for (const auto& log : config.logs) {
     if (!log.empty()) options.first_term = std::max(options.first_term, log.back());
   }
-  if (id.value() <= config.logs.size()) options.first_entries = first_entries(config.logs[id.value() - 1]);
+  if (id.value() <= config.logs.size())
+    options.first_entries = first_entries(config.first_index(), config.logs[id.value() - 1]);
   options.cluster = config.seed;
   options.wal.segment_bytes = static_cast<std::uint64_t>(config.wal_segment_bytes);
   options.snapshot.entries = static_cast<std::uint64_t>(config.snapshot_entries);
@@ -81,10 +82,7 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   options.snapshot.in_proportion = false;
   options.request_timeout_ticks = 0;  // the world's clients have their own timeout
   options.life = run << 16U;
-  options.as_first_released = config.behaviour().as_first_released;
-  options.as_second_released = config.behaviour().as_second_released;
-  options.as_third_released = config.behaviour().as_third_released;
-  options.as_fourth_released = config.behaviour().as_fourth_released;
+  options.fixes = raft::Fixes::of_version(config.version);
   return options;
 }
 
@@ -110,7 +108,7 @@ base::Result<World> World::create(const WorldConfig& config, const RealDisks& di
     if (disks.open) open = [open_of = disks.open, id] { return open_of(id); };
     member::Options options = member_options(config.of(id), id, disks.run);
     // On real disks its writes take no virtual time, so recorded worlds play as before there, too.
-    options.wal.vote_file = disks.open != nullptr || !options.as_first_released;
+    options.wal.vote_file = disks.open != nullptr || config.has("vote_file");
     auto machine = member::Machine::start(core_config(config.of(id), id), options, open);
     if (!machine) return base::Error{name(id) + ": " + machine.error().message};
     replicas.push_back({std::move(*machine)});
@@ -133,11 +131,16 @@ World::World(const WorldConfig& config, std::vector<Replica> replicas, raft::Ent
   for (Replica& replica : replicas_) {
     set_drift(replica, 0);
     checkers_.restarted(replica.member(), now_us_, moment());
+    const std::uint64_t id = replica.member().id().value();
+    replica.streams = {{StreamKind::Clock, id},
+                       {StreamKind::Sync, id},
+                       {StreamKind::Crash, id},
+                       {StreamKind::Process, id}};
     const WorldConfig& own = config_.of(replica.member().id());
     use_disk(replica, {.sync_min_us = own.sync_min_us, .sync_mean_us = own.sync_mean_us});
     use_process(replica, {own.step_us, own.stall_per_million, own.stall_us});
     // Each clock has its own phase, so members do not tick in step.
-    schedule_tick(replica, prng_.between(1, own.tick_us));
+    schedule_tick(replica, random(replica.streams.clock).between(1, own.tick_us));
     pump(replica);
   }
   digest_events();
@@ -186,13 +189,23 @@ void World::tell_violations() {
   const auto& violations = checkers_.violations();
   for (; violations_told_ < violations.size(); ++violations_told_) {
     const Violation& violation = violations[violations_told_];
-    tell(Event::Kind::Violated, violation.nodes.empty() ? raft::kNone : violation.nodes.front()).text =
-        std::string(describe(violation.property)) + ": " + violation.why;
+    Event& event =
+        tell(Event::Kind::Violated, violation.nodes.empty() ? raft::kNone : violation.nodes.front());
+    const Property property = violation.property;
+    event.text = base::text(wording_.is_frozen() ? frozen::describe(property) : describe(property), ": ",
+                            violation.why);
+    event.detail = digest_of_violation(violation);
   }
 }
 
 void World::digest_events() {
-  for (const Event& event : events_) add_event(digest_, event);
+  for (const Event& event : events_) {
+    if (wording_.is_frozen()) {
+      add_event_with_text(digest_, event);
+    } else {
+      add_event(digest_, event);
+    }
+  }
 }
 
 inline bool World::on_tick(const Due& due) {
@@ -255,7 +268,7 @@ void World::step() {
       on_report(due);
       break;
     case Due::Kind::Load:
-      clients_.on_load(*this, due.subject);
+      clients_.on_load(*this, due);
       break;
     case Due::Kind::Strike:
       on_strike(due.subject);
@@ -311,8 +324,8 @@ void World::use_disk(Replica& r, const DiskSettings& settings) {
   disk->set_syncs_lie(settings.syncs_lie);
   storage::DiskFaultRates rates;
   for (const DiskChance& chance : kDiskChances) rates.*chance.rate = settings.*chance.per_million;
-  // Each disk has its own random stream, so that a fault on one does not change the others.
-  disk->set_rates(rates, base::Prng(config_.seed, 1000 + r.member().id().value()));
+  const std::uint64_t id = r.member().id().value();
+  disk->set_rates(rates, base::Prng(randomness_.seed_for({StreamKind::DiskFault, id}), 1000 + id));
 }
 
 // The member's disk failed, so it stops like a process that exits by itself.
@@ -361,7 +374,7 @@ void World::publish(NodeId node, member::Output& output) {
   }
   for (const std::string& why : output.refused_snapshots)
     tell(Event::Kind::SnapshotRefused, node).text = why;
-  if (!output.configurations.empty() && config_.behaviour().streams_end) {
+  if (!output.configurations.empty() && config_.has("streams_end")) {
     for (const NodeId other : members()) {
       if (!output.configurations.back().configuration.has(other)) traffic_.end_streams(*this, node, other);
     }

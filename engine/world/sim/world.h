@@ -14,7 +14,6 @@
 #include <vector>
 
 #include "base/hash.h"
-#include "base/prng.h"
 #include "base/result.h"
 #include "sim/agenda.h"
 #include "sim/checkers.h"
@@ -194,9 +193,8 @@ class World : private Scene {
   base::Status check_nemesis(const Nemesis& nemesis) const;
   void begin_nemesis(const Nemesis& nemesis);
   void on_strike(std::uint64_t number);
-  void strike(NemesisFault fault, TimeUs until_us);
-  std::optional<raft::NodeId> any_of(const std::vector<raft::NodeId>& nodes);
-  std::optional<raft::NodeId> any_running(std::size_t more);
+  void strike(NemesisFault fault, TimeUs until_us, Dice& dice);
+  std::optional<raft::NodeId> any_running(std::size_t more, Dice& dice);
 
   // acts.cpp: carries out commands; act_checks.cpp: checks whether they make sense
   void on_scheduled(std::uint64_t number);
@@ -234,6 +232,7 @@ class World : private Scene {
   struct NemesisState {
     Nemesis nemesis;
     std::uint32_t struck = 0;
+    Stream stream{};
   };
   std::vector<NemesisState> nemeses_;
   std::uint64_t next_scheduled_ = 0;

@@ -1,7 +1,6 @@
 #include "sim/world_config.h"
 
 #include <algorithm>
-#include <array>
 #include <string>
 
 #include "sim/fields.h"
@@ -61,8 +60,8 @@ base::Status check_logs(const WorldConfig& config) {
       while (same < common && log[same] == earlier[same]) ++same;
       for (std::size_t at = same; at < common; ++at) {
         if (log[at] != earlier[at]) continue;
-        return refuse_log(i, "its entry " + std::to_string(at + 2) + " is of term " +
-                                 std::to_string(log[at].value()) + " as that of " +
+        return refuse_log(i, "its entry " + std::to_string(config.first_index().value() + at) +
+                                 " is of term " + std::to_string(log[at].value()) + " as that of " +
                                  name(NodeId(other + 1)) +
                                  ", but the entries before differ: no Raft can get there");
       }
@@ -83,6 +82,8 @@ base::Status check_numbers(const WorldConfig& config, const std::string& where) 
   }
   if (config.election_ticks <= config.heartbeat_ticks)
     return field("election_ticks", "more than heartbeat_ticks", config.election_ticks);
+  if (config.election_max_ticks != 0 && config.election_max_ticks < config.election_ticks)
+    return field("election_max_ticks", "0, or at least election_ticks", config.election_max_ticks);
   if (config.lease_reads && !config.check_quorum)
     return base::Error{where + "lease_reads: expected false where check_quorum is, got true"};
   if (config.request_deadline_us < config.request_timeout_us)
@@ -94,35 +95,6 @@ base::Status check_numbers(const WorldConfig& config, const std::string& where) 
 }
 
 }  // namespace
-
-const Behaviour& behaviour_of(int version) {
-  static constexpr std::array<Behaviour, kNewestVersion> kByVersion{{
-      {.as_first_released = true},
-      {.ordered_links = true, .as_first_released = true},
-      {.ordered_links = true,
-       .streams_end = true,
-       .delays_end = true,
-       .disk_faults_must_happen = true,
-       .as_second_released = true},
-      {.ordered_links = true,
-       .streams_end = true,
-       .delays_end = true,
-       .disk_faults_must_happen = true,
-       .as_third_released = true},
-      {.ordered_links = true,
-       .streams_end = true,
-       .delays_end = true,
-       .disk_faults_must_happen = true,
-       .compares_configurations = true,
-       .as_fourth_released = true},
-      {.ordered_links = true,
-       .streams_end = true,
-       .delays_end = true,
-       .disk_faults_must_happen = true,
-       .compares_configurations = true},
-  }};
-  return kByVersion.at(static_cast<std::size_t>(version) - 1);
-}
 
 base::Status check(const WorldConfig& config) {
   if (config.version < 1 || config.version > kNewestVersion) {

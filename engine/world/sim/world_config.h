@@ -7,6 +7,7 @@
 
 #include "base/result.h"
 #include "raft/bugs.h"
+#include "raft/fixes.h"
 #include "raft/types.h"
 #include "sim/command.h"
 #include "sim/names.h"
@@ -29,28 +30,9 @@ inline constexpr std::int64_t kMaxMessagesInFlight = 20'000;
 inline constexpr std::size_t kEntriesForEachMessage = 100;
 inline constexpr std::int64_t kMaxDriftPpm = 9'000'000;  // ten times as fast
 
-// The newest version of the scenario format.
-inline constexpr int kNewestVersion = 6;
-
-// Behaviour that differs between versions of the scenario format. A world keeps the behaviour of its version, so that
-// older scenarios, links and recordings play as before, to the last digest.
-struct Behaviour {
-  bool ordered_links = false;      // the default of WorldConfig::ordered_links
-  bool as_first_released = false;  // see member::Options
-  // The stream of a snapshot ends when either end crashes, or when its sender learns that the receiver was removed.
-  bool streams_end = false;
-  // A message that is delayed by hand holds up others only until it arrives or the link is healed. Earlier, such delays
-  // added up on links that keep order.
-  bool delays_end = false;
-  // A scenario fails if a disk fault that it plans never happens.
-  bool disk_faults_must_happen = false;
-  bool as_second_released = false;  // see member::Options
-  bool as_third_released = false;
-  bool compares_configurations = false;  // see Checkers
-  bool as_fourth_released = false;       // see member::Options
-};
-// REQUIRES: 1 <= version <= kNewestVersion.
-const Behaviour& behaviour_of(int version);
+// The newest version of the scenario format. A world has the fixes of its version (raft/fixes.h), so that older
+// scenarios, links and recordings play as before, to the last digest.
+inline constexpr int kNewestVersion = 7;
 
 struct WorldConfig {
   std::uint64_t seed = 1;
@@ -59,7 +41,8 @@ struct WorldConfig {
   bool check_quorum = true;
   bool lease_reads = false;            // linearizable reads trust the leader's lease; needs check_quorum
   TimeUs tick_us = 10'000;             // kMinTickUs to 1'000'000
-  int election_ticks = 15;             // > heartbeat_ticks
+  int election_ticks = 15;             // > heartbeat_ticks; the shortest election timeout
+  int election_max_ticks = 0;          // the longest, inclusive; 0: 2 * election_ticks - 1
   int heartbeat_ticks = 5;             // > 0
   TimeUs latency_min_us = 15'000;      // of every link, >= 0
   TimeUs latency_mean_us = 8'000;      // of the random part on top, >= 0
@@ -97,7 +80,7 @@ struct WorldConfig {
   // least one of them. A spare runs and waits to be added.
   std::vector<raft::NodeId> learners{};
   std::vector<raft::NodeId> spares{};
-  // Initial logs by member: the terms of the entries from index 2 on. None of the entries is known to be committed.
+  // Initial logs by member: the terms of the entries from first_index() on. None is known to be committed.
   // Members that are not listed have an empty log. All members start in the highest term of all logs. Each entry
   // writes "TERM.POSITION" to the key x.
   std::vector<std::vector<raft::Term>> logs{};
@@ -105,12 +88,19 @@ struct WorldConfig {
   // Settings of single members: empty, or one item for each member, S1 first. Only settings that a member can have of
   // its own are used: pre_vote, check_quorum, lease_reads, ticks, limits, disk and snapshots.
   std::vector<WorldConfig> own{};
-  int version = kNewestVersion;  // of the scenario format, see Behaviour
+  int version = kNewestVersion;  // of the scenario format
   Names names{};                 // empty, or one name for each member; unused in `own`
 
   // The settings of `node`.
   const WorldConfig& of(raft::NodeId node) const { return own.empty() ? *this : own.at(node.value() - 1); }
-  const Behaviour& behaviour() const { return behaviour_of(version); }
+  bool has(raft::Fix fix) const { return version >= raft::kFixes[fix.row()].since; }
+  // An election starts between these two times after a member last heard from a leader, give or take a tick.
+  TimeUs shortest_election_us() const { return election_ticks * tick_us; }
+  TimeUs longest_election_us() const {
+    return (election_max_ticks > 0 ? election_max_ticks + 1 : 2 * election_ticks) * tick_us;
+  }
+  // The index of a new cluster's first entry.
+  raft::Index first_index() const { return raft::Index(has("log_starts_empty") ? 1 : 2); }
 };
 
 // Checks whether a world on simulated disks can be made from `config`. The error names the field, what was expected

@@ -22,6 +22,8 @@ raftarium_test(
     reads_test.cpp
     replacement_test.cpp
     slow_process_test.cpp
+    streams_test.cpp
+    versions_test.cpp
     violations_test.cpp
     world_test.cpp
     storm_test.cpp

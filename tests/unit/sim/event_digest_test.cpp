@@ -4,9 +4,12 @@
 
 #include <algorithm>
 #include <functional>
+#include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "sim/fields.h"
 #include "support/test.h"
 
 namespace raftarium::sim {
@@ -21,24 +24,24 @@ std::uint64_t digest_of(const Event& event) {
   return hasher.digest();
 }
 
-struct Field {
+struct EventField {
   const char* name;
   std::function<void(Event&)> change;
 };
 
-const std::vector<Field>& common() {
-  static const std::vector<Field> kFields{
+const std::vector<EventField>& common() {
+  static const std::vector<EventField> kFields{
       {"time", [](Event& e) { e.time_us = 7; }},
       {"node", [](Event& e) { e.node = NodeId(3); }},
       {"peer", [](Event& e) { e.peer = NodeId(3); }},
       {"term", [](Event& e) { e.term = raft::Term(1) + (std::uint64_t{1} << 40U); }},
-      {"text", [](Event& e) { e.text = "x"; }},
+      {"detail", [](Event& e) { e.detail = 5; }},
   };
   return kFields;
 }
 
-const std::vector<Field>& of_messages() {
-  static const std::vector<Field> kFields{
+const std::vector<EventField>& of_messages() {
+  static const std::vector<EventField> kFields{
       {"message id", [](Event& e) { e.message_id = std::uint64_t{1} << 63U; }},
       {"message type", [](Event& e) { e.message_type = raft::MessageType::MsgApp; }},
       {"message index", [](Event& e) { e.message_index = raft::Index(9); }},
@@ -49,16 +52,16 @@ const std::vector<Field>& of_messages() {
   return kFields;
 }
 
-const std::vector<Field>& of_parts() {
-  static const std::vector<Field> kFields{
+const std::vector<EventField>& of_parts() {
+  static const std::vector<EventField> kFields{
       {"part", [](Event& e) { e.part = 2; }},
       {"parts", [](Event& e) { e.parts = 2; }},
   };
   return kFields;
 }
 
-const std::vector<Field>& of_the_core() {
-  static const std::vector<Field> kFields{
+const std::vector<EventField>& of_the_core() {
+  static const std::vector<EventField> kFields{
       {"raft kind", [](Event& e) { e.raft.kind = raft::Event::Kind::VoteCast; }},
       {"raft term", [](Event& e) { e.raft.term = raft::Term(2); }},
       {"raft message type", [](Event& e) { e.raft.message_type = raft::MessageType::MsgVote; }},
@@ -78,8 +81,8 @@ const std::vector<Field>& of_the_core() {
   return kFields;
 }
 
-const std::vector<Field>& of_requests() {
-  static const std::vector<Field> kFields{
+const std::vector<EventField>& of_requests() {
+  static const std::vector<EventField> kFields{
       {"request", [](Event& e) { e.request = 2; }},
       {"request state", [](Event& e) { e.request_state = RequestState::Refused; }},
       {"refusal", [](Event& e) { e.refusal = raft::Refusal::NoLeader; }},
@@ -91,7 +94,7 @@ const std::vector<Field>& of_requests() {
 
 TEST_CASE("every field of every kind of event changes the digest") {
   using Kind = Event::Kind;
-  using Fields = std::vector<const std::vector<Field>*>;
+  using Fields = std::vector<const std::vector<EventField>*>;
   const std::vector<std::pair<Kind, Fields>> kinds{
       {Kind::Acted, {}},
       {Kind::ActRefused, {}},
@@ -118,7 +121,7 @@ TEST_CASE("every field of every kind of event changes the digest") {
     Fields all{&common()};
     all.insert(all.end(), groups.begin(), groups.end());
     for (const auto* group : all) {
-      for (const Field& field : *group) {
+      for (const EventField& field : *group) {
         CAPTURE(field.name);
         Event event(this_kind);
         field.change(event);
@@ -131,6 +134,63 @@ TEST_CASE("every field of every kind of event changes the digest") {
   Event made(Kind::SnapshotMade);
   made.message_index = raft::Index(4);
   EXPECT(digest_of(made) != digest_of(Event(Kind::SnapshotMade)));
+}
+
+TEST_CASE("only the digest of older versions covers the text of an event") {
+  for (const auto kind :
+       {Event::Kind::ActRefused, Event::Kind::RequestDone, Event::Kind::Violated, Event::Kind::Recovered,
+        Event::Kind::StorageFailed, Event::Kind::SnapshotRefused}) {
+    Event english(kind);
+    english.text = "S1 is not crashed";
+    Event german(kind);
+    german.text = "S1 ist nicht abgestürzt";
+    EXPECT(digest_of(english) == digest_of(german));
+    EXPECT(digest_of(english) == digest_of(Event(kind)));
+    base::Hasher one;
+    base::Hasher other;
+    add_event_with_text(one, english);
+    add_event_with_text(other, german);
+    EXPECT(one.digest() != other.digest());
+  }
+}
+
+TEST_CASE("older digests cover the frozen words of an action and of the library, not today's") {
+  const auto old_digest = [](Event::Kind kind, const char* text) {
+    Event event(kind);
+    event.command =
+        std::make_shared<const Command>(Command{.kind = Command::Kind::Pause, .node = NodeId(2)});
+    event.text = text;
+    base::Hasher hasher;
+    add_event_with_text(hasher, event);
+    return hasher.digest();
+  };
+  EXPECT(old_digest(Event::Kind::Acted, "pause S2") == old_digest(Event::Kind::Acted, "suspend S2"));
+  EXPECT(old_digest(Event::Kind::Recovered, "a.snap+32: the snapshot does not match its file name: 3") ==
+         old_digest(Event::Kind::Recovered, "a.snap+32: the snapshot is not what its name says: 3"));
+}
+
+TEST_CASE("every field of every action changes the digest") {
+  std::set<std::uint64_t> seen;
+  const auto is_new = [&](const Command& command) {
+    Event event(Event::Kind::Acted);
+    event.command = std::make_shared<const Command>(command);
+    return seen.insert(digest_of(event)).second;
+  };
+  for (std::size_t number = 0; number < kCommandKinds; ++number) {
+    Command command{.kind = static_cast<Command::Kind>(number)};
+    EXPECT(is_new(command));
+    for (const ActionField& has : fields_of(command.kind)) {
+      const Field& field = *has.field;
+      CAPTURE(field.name);
+      if (field.set != nullptr) field.set(command, field.get(command) == 0 ? 1 : 0);
+      if (field.text != nullptr) command.*field.text = "x";
+      if (field.member != nullptr) command.*field.member = NodeId(2);
+      if (field.type == FieldType::Groups) command.groups = {{NodeId(1)}};
+      if (field.type == FieldType::Faults) command.nemesis.faults = {NemesisFault::Cut};
+      if (field.type == FieldType::Changes) command.changes.push_back({Change::Kind::Add, NodeId(1)});
+      EXPECT(is_new(command));
+    }
+  }
 }
 
 TEST_CASE("the order of events changes the digest") {

@@ -169,10 +169,9 @@ class ClusterSpace::Expansion {
     give(i, Budget::Reads, {In::Read});
   }
 
-  // Snapshots from and to a member that crashes are lost, see sim::Behaviour.
+  // Snapshots from and to a member that crashes are lost, see raft/fixes.h.
   bool end_streams(raft::NodeId node) {
-    for (std::size_t at = next_.size();
-         space_.world_.config().behaviour().streams_end && at-- > flights_at_;) {
+    for (std::size_t at = next_.size(); space_.world_.config().has("streams_end") && at-- > flights_at_;) {
       const raft::Message& message = space_.members_.message(next_[at]);
       if (message.type != raft::MessageType::MsgSnap || (message.from != node && message.to != node))
         continue;

@@ -123,7 +123,7 @@ Failure no_progress(const sim::World& world, Reason::Kind kind, std::string why,
 sim::TimeUs longest_timeout_us(const sim::WorldConfig& cluster) {
   sim::TimeUs longest = 0;
   for (NodeId node(1); node.value() <= cluster.members; ++node) {
-    longest = std::max(longest, 2 * cluster.of(node).election_ticks * cluster.of(node).tick_us);
+    longest = std::max(longest, cluster.of(node).longest_election_us());
   }
   return longest;
 }

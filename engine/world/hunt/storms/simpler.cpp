@@ -88,7 +88,7 @@ bool make_voter(lab::Scenario& scenario, raft::NodeId node) {
 bool reset_setting(lab::Scenario& scenario, std::size_t which) {
   sim::WorldConfig& cluster = scenario.cluster;
   const sim::Setting& setting = sim::settings()[which];
-  const std::int64_t usual = setting.get({.ordered_links = cluster.behaviour().ordered_links});
+  const std::int64_t usual = setting.get({.ordered_links = cluster.has("ordered_links")});
   if (setting.get(cluster) == usual || !cluster.own.empty()) return false;
   const std::size_t members = cluster.members;
   setting.set(cluster, usual);

@@ -16,7 +16,7 @@ struct StormPlan {
   // its own seed. Without an opening, each storm has a random cluster.
   std::optional<lab::Scenario> opening{};
   raft::Bugs bugs{};                  // of random clusters
-  int version = sim::kNewestVersion;  // of random clusters, see sim::Behaviour
+  int version = sim::kNewestVersion;  // of random clusters, see raft/fixes.h
   Target target{};
 };
 

@@ -24,16 +24,19 @@ OrderedJson ids(const std::vector<raft::NodeId>& nodes) {
 
 OrderedJson conf_json(const raft::ConfState& conf) { return {ids(conf.voters), ids(conf.voters_outgoing)}; }
 
-// Converts the world's terms and indexes to those of the trace.
+// Converts the world's terms and indexes to those of the trace, whose logs begin with one entry for each voter.
 struct Scale {
-  std::uint64_t first;  // the trace's index of the entry that every log begins with
-  std::uint64_t index(raft::Index index) const { return index.is_zero() ? 0 : index.value() - 1 + first; }
+  std::uint64_t voters;
+  raft::Index start;  // the last index of a new member's log: 0, or 1 in older versions
+  std::uint64_t index(raft::Index index) const { return index < start ? 0 : voters + (index - start); }
   static std::uint64_t term(raft::Term term) { return term.value() + 1; }
-  // The term of the entry at `index`.
-  static std::uint64_t entry_term(raft::Term term, raft::Index index) {
-    return index.is_zero() ? 0 : Scale::term(term);
-  }
 };
+
+// Whether the index of a message is a place in the log. In other messages it is unused, and stays 0.
+bool has_index(const raft::Message& message) {
+  return message.type == MessageType::MsgApp || message.type == MessageType::MsgVote ||
+         !message.index.is_zero();
+}
 
 const char* role_word(raft::Role role) {
   return describe(role == raft::Role::PreCandidate ? raft::Role::Follower : role);
@@ -87,17 +90,21 @@ const char* event_word(Kind kind) {
 }
 
 OrderedJson message_json(const raft::Message& message, const Scale& scale) {
-  OrderedJson json = {{"type", raft::describe(message.type)},
-                      {"term", Scale::term(message.term)},
-                      {"from", id_text(message.from)},
-                      {"to", id_text(message.to)},
-                      {"entries", message.entries.size()},
-                      {"logTerm", Scale::entry_term(message.log_term, message.index)},
-                      {"index", scale.index(message.index)},
-                      {"commit", scale.index(message.commit)},
-                      {"vote", id_text(message.vote)},
-                      {"reject", message.reject},
-                      {"rejectHint", scale.index(message.reject_hint)}};
+  const bool indexed = has_index(message);
+  const bool commits = message.type == MessageType::MsgHeartbeat || !message.commit.is_zero();
+  const bool hints = message.reject && indexed;
+  OrderedJson json = {
+      {"type", raft::describe(message.type)},
+      {"term", Scale::term(message.term)},
+      {"from", id_text(message.from)},
+      {"to", id_text(message.to)},
+      {"entries", message.entries.size()},
+      {"logTerm", indexed ? Scale::term(message.log_term) : 0},
+      {"index", indexed ? scale.index(message.index) : 0},
+      {"commit", commits ? scale.index(message.commit) : 0},
+      {"vote", id_text(message.vote)},
+      {"reject", message.reject},
+      {"rejectHint", hints || !message.reject_hint.is_zero() ? scale.index(message.reject_hint) : 0}};
   if (message.type == MessageType::MsgSnap) {
     json["entries"] = scale.index(message.snapshot->index);
     json["index"] = 0;
@@ -234,8 +241,25 @@ void TlaTrace::begin(raft::NodeId node) {
   }
 }
 
+// A heartbeat carries min(commit, match). If logs start empty, 0 stands for two things that the trace tells apart: the
+// leader knows nothing of that follower yet, or only the first configuration is committed.
+bool TlaTrace::is_before_first_match(const raft::TracePoint& point) {
+  const raft::Message& message = *point.message;
+  if (message.type != MessageType::MsgHeartbeat || !message.commit.is_zero()) return false;
+  std::size_t& in_flight = early_heartbeats_[{message.from, message.to, message.term}];
+  if (point.kind == Kind::MessageReceived) {
+    if (in_flight == 0) return false;
+    --in_flight;
+    return true;
+  }
+  const auto match = world_.member(message.from).node().match(message.to);
+  if (match && !match->is_zero()) return false;
+  ++in_flight;
+  return true;
+}
+
 void TlaTrace::trace(const raft::TracePoint& point) {
-  const Scale scale{voters_.size()};
+  const Scale scale{voters_.size(), world_.config().first_index() - 1};
   Line line{.name = event_word(point.kind),
             .node = point.node,
             .term = Scale::term(point.state.term),
@@ -251,6 +275,7 @@ void TlaTrace::trace(const raft::TracePoint& point) {
     if (word == nullptr) return;
     line.name += word;
     msg = message_json(*point.message, scale);
+    if (is_before_first_match(point)) msg["commit"] = 0;
   }
   if (point.change != nullptr) {
     OrderedJson changes = changes_json(*point.change);

@@ -6,8 +6,8 @@
 // width. It is the world's time, or one nanosecond more than that of the line before.
 //
 // The specification starts with a cluster that etcd has bootstrapped: in term 1, with one configuration entry for each
-// voter. Ours starts in term 0, after one entry for the whole configuration. In a trace, all terms are therefore one
-// higher than in the world, and all indexes are higher by the number of voters after the first. Members that are no
+// voter. Ours starts in term 0, with an empty log. In a trace, all terms are therefore one higher than in the world,
+// and all indexes are higher by the number of voters (one less in older versions). Members that are no
 // voters yet start with the same entries.
 //
 // The specification has no PreVote: pre-candidates are followers, and messages about pre-votes are left out. It also
@@ -21,6 +21,8 @@
 // the specification, the commit index is durable.
 
 #include <cstdint>
+#include <map>
+#include <tuple>
 #include <vector>
 
 #include <nlohmann/json.hpp>
@@ -46,6 +48,7 @@ class TlaTrace : public raft::Observer {
 
  private:
   void begin(raft::NodeId node);
+  bool is_before_first_match(const raft::TracePoint& point);
   struct Line;
   void write(const Line& line, const nlohmann::ordered_json& msg, const nlohmann::ordered_json& prop);
 
@@ -53,6 +56,8 @@ class TlaTrace : public raft::Observer {
   std::vector<raft::NodeId> voters_;  // of the first configuration
   std::int64_t last_ns_ = -1;         // time of the last line
   ExportText& out_;
+  // By sender, receiver and term: heartbeats in flight that were sent before the receiver had acknowledged anything.
+  std::map<std::tuple<raft::NodeId, raft::NodeId, raft::Term>, std::size_t> early_heartbeats_;
 };
 
 }  // namespace raftarium::lab

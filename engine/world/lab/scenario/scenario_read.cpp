@@ -298,7 +298,7 @@ bool read_version(json::FieldReader& reader, const json::Json& root, sim::WorldC
   }
   if (found->is_number_integer() && *found >= 1 && *found <= kScenarioVersion) {
     cluster.version = found->get<int>();
-    cluster.ordered_links = cluster.behaviour().ordered_links;
+    cluster.ordered_links = cluster.has("ordered_links");
     return true;
   }
   const bool newer = found->is_number() && *found > kScenarioVersion;

@@ -167,7 +167,8 @@ int version_of(const sim::WorldConfig& cluster) {
 OrderedJson cluster_json(const sim::WorldConfig& cluster) {
   OrderedJson json = OrderedJson::object();
   json["members"] = cluster.members;
-  put_fields(json, cluster, {.ordered_links = sim::behaviour_of(version_of(cluster)).ordered_links}, false);
+  put_fields(json, cluster,
+             {.ordered_links = raft::Fixes::of_version(version_of(cluster)).has("ordered_links")}, false);
   for (const raft::NodeId node : cluster.learners) json["learners"].push_back(sim::name(node));
   for (const raft::NodeId node : cluster.spares) json["spares"].push_back(sim::name(node));
   for (std::size_t i = 0; i < cluster.logs.size(); ++i) {

@@ -25,8 +25,7 @@ void add_group(std::string& out, const Nodes& nodes, const char* one, const char
 sim::TimeUs patience_us(const sim::World& world) {
   sim::TimeUs longest = 0;
   for (const NodeId node : world.members()) {
-    const auto& own = world.config().of(node);
-    longest = std::max(longest, 4 * own.election_ticks * own.tick_us);
+    longest = std::max(longest, 2 * world.config().of(node).longest_election_us());
   }
   return longest;
 }

@@ -90,7 +90,7 @@ void ActionTracker::plan(std::size_t action, const sim::Command& command) {
 }
 
 std::string ActionTracker::why_unused(const sim::World& world, std::size_t action) const {
-  if (!world.config().behaviour().disk_faults_must_happen) return {};
+  if (!world.config().has("disk_faults_must_happen")) return {};
   const auto fault = std::find_if(disk_faults_.begin(), disk_faults_.end(),
                                   [&](const DiskFault& planned) { return planned.action == action; });
   if (fault == disk_faults_.end()) return {};
