@@ -108,7 +108,7 @@ add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page/index.html
   COMMAND ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
           --program $<TARGET_FILE_DIR:raftarium-web> --out ${CMAKE_BINARY_DIR}/page ${parts} ${compress}
-          --former ${PROJECT_SOURCE_DIR}/assets/exercises/former --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
+          --former ${PROJECT_SOURCE_DIR}/assets/former/exercises --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
           --article ${PROJECT_SOURCE_DIR}/assets/article
   DEPENDS raftarium-web-figure raftarium-web-grader raftarium-web-hunt raftarium-web-take figure_files.mjs
   DEPENDS raftarium-web raftarium-web-logs assemble.mjs bundle.mjs licences.mjs split.mjs ${page_files}

@@ -5,7 +5,7 @@ raftarium_embed(NAME scenarios FILES ${scenarios})
 file(GLOB exercises CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/exercises/*.json)
 raftarium_embed(NAME exercises FILES ${exercises})
 # Exercises of earlier releases (NAME.NUMBER.json), needed to grade work that was done with them.
-file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/exercises/former/*.json)
+file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/former/exercises/*.json)
 raftarium_embed(NAME former_exercises FILES ${former})
 
 raftarium_module(

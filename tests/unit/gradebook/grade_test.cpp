@@ -181,7 +181,7 @@ TEST_CASE("Work done with an earlier release counts, even if the exercise has ch
   for (const Released& released : kReleased) {
     const Exercise* then = find_exercise(released.exercise, released.revision);
     REQUIRE_MESSAGE(then != nullptr, released.exercise,
-                    ": keep the file as it was in assets/exercises/former, as NAME.NUMBER.json");
+                    ": keep the file as it was in assets/former/exercises, as NAME.NUMBER.json");
     EXPECT(then->name == released.exercise);
     const Exercise own = exercise_for(*then, kAda);
     auto work = perform(own, own.samples.at(0));
