@@ -38,7 +38,7 @@ std::optional<Mark> parse_snapshot_name(std::string_view name) {
     return std::nullopt;
   const auto index = parse_padded(name.substr(0, kDigits));
   const auto term = parse_padded(name.substr(kDigits + 1, kDigits));
-  if (!index || !term || *index == 0) return std::nullopt;
+  if (!index || !term || (*index == 0 && *term != 0)) return std::nullopt;
   const Mark mark{raft::Term(*term), raft::Index(*index)};
   if (snapshot_name(mark) != name) return std::nullopt;
   return mark;
