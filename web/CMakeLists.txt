@@ -93,25 +93,27 @@ if(NOT RAFTARIUM_QUICK)
   if(RAFTARIUM_WASM_SPLIT)
     set(parts --split ${RAFTARIUM_WASM_SPLIT})
   endif()
-  # Without esbuild, a first visit loads a few kilobytes more.
-  find_program(RAFTARIUM_ESBUILD esbuild NO_CMAKE_FIND_ROOT_PATH)
-  mark_as_advanced(RAFTARIUM_ESBUILD)
-  if(RAFTARIUM_ESBUILD)
-    list(APPEND parts --minify ${RAFTARIUM_ESBUILD})
-  endif()
 endif()
 
 find_program(RAFTARIUM_NODE NAMES node nodejs REQUIRED NO_CMAKE_FIND_ROOT_PATH)
 mark_as_advanced(RAFTARIUM_NODE)
 file(GLOB_RECURSE page_files CONFIGURE_DEPENDS page/* figure/* take/* ../assets/article/*)
+set(assemble ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
+  --program $<TARGET_FILE_DIR:raftarium-web> ${parts} ${compress}
+  --former ${PROJECT_SOURCE_DIR}/assets/former/exercises --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
+  --article ${PROJECT_SOURCE_DIR}/assets/article)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page/index.html
-  COMMAND ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
-          --program $<TARGET_FILE_DIR:raftarium-web> --out ${CMAKE_BINARY_DIR}/page ${parts} ${compress}
-          --former ${PROJECT_SOURCE_DIR}/assets/former/exercises --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
-          --article ${PROJECT_SOURCE_DIR}/assets/article
+  COMMAND ${assemble} --out ${CMAKE_BINARY_DIR}/page
   DEPENDS raftarium-web-figure raftarium-web-grader raftarium-web-hunt raftarium-web-take figure_files.mjs
-  DEPENDS raftarium-web raftarium-web-logs assemble.mjs bundle.mjs licences.mjs split.mjs ${page_files}
+  DEPENDS raftarium-web raftarium-web-logs assemble.mjs esbuild.mjs licences.mjs split.mjs ${page_files}
   COMMENT "Putting the page together"
   VERBATIM)
 add_custom_target(raftarium-page ALL DEPENDS ${CMAKE_BINARY_DIR}/page/index.html)
+
+# Only what a first visit loads (serve_first.mjs). It is assembled every time, because it needs a new version.
+add_custom_target(raftarium-first-visit
+  COMMAND ${assemble} --partial --out ${CMAKE_BINARY_DIR}/first-visit
+  DEPENDS raftarium-web
+  COMMENT "Putting the first visit together"
+  VERBATIM)

@@ -1,17 +1,17 @@
 // Puts the site together: node assemble.mjs --page FOLDER --program FOLDER --out FOLDER --former FOLDER
-//     --scenarios FOLDER --article FOLDER [--split WASM-SPLIT] [--minify ESBUILD] [--uncompressed]
+//     --scenarios FOLDER --article FOLDER [--split WASM-SPLIT] [--uncompressed] [--partial]
 //
 // Files that belong to one version are in a folder named after its content, so browsers can cache them forever. Files
 // with a fixed name (index.html, the service worker, the manifest, the icons) are beside it. Compressible files are
 // also written as .gz and .br, for servers that send these; --uncompressed skips that and is quicker.
+// --partial writes only what a first visit loads, for serve_first.mjs.
 
-import { execFileSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
-import { bare, bundle } from './bundle.mjs';
+import { compact, minify } from './esbuild.mjs';
 import { builtInScenarios, bundleOf, fontsOf, scriptOf } from './figure_files.mjs';
 import { licences } from './licences.mjs';
 import { split } from './split.mjs';
@@ -19,8 +19,8 @@ import { split } from './split.mjs';
 const { values: options } = parseArgs({
   options: { page: { type: 'string' }, program: { type: 'string' }, out: { type: 'string' },
     former: { type: 'string' }, article: { type: 'string' },
-    split: { type: 'string' }, minify: { type: 'string' }, scenarios: { type: 'string' },
-    uncompressed: { type: 'boolean' } },
+    split: { type: 'string' }, scenarios: { type: 'string' },
+    uncompressed: { type: 'boolean' }, partial: { type: 'boolean' } },
 });
 for (const name of ['page', 'program', 'out', 'former', 'scenarios', 'article']) {
   if (!options[name]) {
@@ -44,55 +44,55 @@ async function parts(name) {
 
 const page = (name) => readFileSync(join(options.page, name), 'utf8');
 const sha256 = (data, encoding) => createHash('sha256').update(data).digest(encoding);
+const program = (name) => readFileSync(join(options.program, name));
 
-// Name -> content: files in the version's folder, and files with a fixed name.
+// Name -> content: files in the version's folder, and files with a fixed name. The figure is a page of its own, which
+// the laboratory neither loads nor keeps.
 const versioned = new Map();
+const ofFigure = new Map();
 const fixed = new Map();
+
+// The files that the laboratory loads on demand: name -> function that returns the content.
+const onDemand = {
+  'logs.js': () => program('logs.js'),
+  'logs.wasm': () => program('logs.wasm'),
+  'hunt.js': () => `${program('hunt.js')}\n${page('hunter.js')}`,
+  'hunt.wasm': () => program('hunt.wasm'),
+  'grader.js': () => `${program('grader.js')}\n${page('grading.js')}`,
+  'grader.wasm': () => program('grader.wasm'),
+  'take.js': () => `${scriptOf(options.program, 'take')}\n${bundleOf('take/take.mjs')}`,
+  'take.wasm': () => program('take.wasm'),
+};
+// Needed to show work that was done with exercises of earlier releases.
+const late = ['former.txt', ...Object.keys(onDemand)];
+versioned.set('former.txt', readdirSync(options.former).sort().map((name) =>
+  `${name} ${JSON.stringify(JSON.parse(readFileSync(join(options.former, name), 'utf8')))}\n`).join(''));
+
+if (!options.partial) {
+  for (const [name, make] of Object.entries(onDemand)) versioned.set(name, make());
+  const [figureWasm, figureRest] = await parts('figure');
+  const fonts = fontsOf(options.program);
+  const script = bundleOf('figure/embed.mjs', { hasRest: !!figureRest, hasPlainFonts: !!fonts.plain });
+  ofFigure.set('figure.js', minify(`${scriptOf(options.program, 'figure')}\n${script}`, ['--format=esm']));
+  ofFigure.set('figure.wasm', figureWasm);
+  if (figureRest) ofFigure.set('figure.rest.wasm', figureRest);
+  ofFigure.set('all.fonts', fonts.all);
+  if (fonts.plain) ofFigure.set('plain.fonts', fonts.plain);
+  for (const [name, text] of scenarios) ofFigure.set(`scenarios/${name}.json`, text);
+}
 
 const [wasm, rest] = await parts('raftarium');
 versioned.set('raftarium.wasm', wasm);
 if (rest) versioned.set('raftarium.rest.wasm', rest);
-versioned.set('raftarium.js', readFileSync(join(options.program, 'raftarium.js')));
-// Loaded only when the visitor opens logs, or searches.
-const late = ['logs.js', 'logs.wasm', 'hunt.js', 'hunt.wasm'];
-for (const name of late) versioned.set(name, readFileSync(join(options.program, name)));
-versioned.set('hunt.js', `${versioned.get('hunt.js')}\n${bare(page('hunter.js'))}`);
+versioned.set('raftarium.js', minify(program('raftarium.js').toString()));
 // Named .js because many servers send .mjs with a type that browsers do not run.
-const lengths = { firstBytes: wasm, restBytes: rest, logsBytes: versioned.get('logs.wasm') };
-const build = Object.entries(lengths).map(([name, part]) => `export const ${name} = ${part?.length ?? 0};\n`).join('');
-versioned.set('page.js', bundle((name) => (name === 'build.mjs' ? build : page(name)), 'page.mjs'));
-versioned.set('style.css', bare(page('style.css')));
-
-// Loaded only to grade a class, and to show work that was done with exercises of earlier releases.
-late.push('grader.js', 'grader.wasm', 'former.txt');
-versioned.set('grader.js', `${readFileSync(join(options.program, 'grader.js'))}\n${page('grading.js')}`);
-versioned.set('grader.wasm', readFileSync(join(options.program, 'grader.wasm')));
-versioned.set('former.txt', readdirSync(options.former).sort().map((name) =>
-  `${name} ${JSON.stringify(JSON.parse(readFileSync(join(options.former, name), 'utf8')))}\n`).join(''));
-
-// Loaded only to make a picture or a film, and after a link was shared.
-late.push('take.js', 'take.wasm');
-versioned.set('take.js', `${scriptOf(options.program, 'take')}\n${bundleOf('take/take.mjs')}\nexport default take;`);
-versioned.set('take.wasm', readFileSync(join(options.program, 'take.wasm')));
-
-// The figure is a page of its own, which the laboratory neither loads nor keeps.
-const [figureWasm, figureRest] = await parts('figure');
-const fonts = fontsOf(options.program);
-const figureScript = bundleOf('figure/embed.mjs', { hasRest: !!figureRest, hasPlainFonts: !!fonts.plain });
-const ofFigure = new Map();
-ofFigure.set('figure.js', `${scriptOf(options.program, 'figure')}\n${figureScript}`);
-ofFigure.set('figure.wasm', figureWasm);
-if (figureRest) ofFigure.set('figure.rest.wasm', figureRest);
-ofFigure.set('all.fonts', fonts.all);
-if (fonts.plain) ofFigure.set('plain.fonts', fonts.plain);
-for (const [name, text] of scenarios) ofFigure.set(`scenarios/${name}.json`, text);
-
-// The scripts that a first picture waits for. Their syntax stays, so that old browsers still run them.
-for (const name of ['page.js', 'raftarium.js', 'figure.js']) {
-  const among = versioned.has(name) ? versioned : ofFigure;
-  const flags = ['--minify-whitespace', '--minify-identifiers', '--charset=utf8', '--log-level=error'];
-  if (options.minify) among.set(name, execFileSync(options.minify, flags, { input: among.get(name) }));
-}
+versioned.set('page.js', minify(bundleOf('page/page.mjs', {
+  firstBytes: wasm.length,
+  restBytes: rest?.length ?? 0,
+  logsBytes: versioned.get('logs.wasm')?.length ?? 0,
+  isPartial: Boolean(options.partial),
+})));
+versioned.set('style.css', compact(page('style.css'), 'css'));
 
 // The fixed files contain the version, and index.html the hashes of its scripts, so the version has to cover their
 // text too.
@@ -100,6 +100,9 @@ const templates = ['index.html', 'early.js', 'trouble.js', 'fetch.js', 'sw.js', 
 const content = createHash('sha256');
 for (const [name, data] of [...versioned, ...ofFigure]) content.update(name).update(data);
 for (const name of templates) content.update(page(name));
+// The folder of a partial page also gets the missing programs, whose content is unknown yet. Browsers cache those
+// forever too, so its name must never be used again.
+if (options.partial) content.update(randomUUID());
 const version = content.digest('hex').slice(0, 16);
 
 function fill(template, values) {
@@ -109,9 +112,9 @@ function fill(template, values) {
   });
 }
 
-const early = bare(page('early.js')).trim();
-const trouble = bare(page('trouble.js')).trim();
-const fetching = bare(page('fetch.js')).trim();
+// These scripts run in any browser, because they tell users of old ones what is missing.
+const [early, trouble, fetching] = ['early.js', 'trouble.js', 'fetch.js']
+  .map((name) => minify(page(name), ['--target=es5']).trim());
 const inline = [early, trouble, fetching].map((text) => `'sha256-${sha256(text, 'base64')}'`);
 const modules = [...versioned.keys()].filter((name) => name.endsWith('.js') && !late.includes(name));
 fixed.set('index.html', fill(page('index.html'), {
@@ -135,21 +138,21 @@ fixed.set('index.html', fill(page('index.html'), {
 for (const name of readdirSync(options.page).sort()) {
   if (name.endsWith('.svg') || name.endsWith('.webmanifest')) fixed.set(name, page(name));
 }
-const files = [...fixed.keys(), ...[...versioned.keys()].map((name) => `${version}/${name}`)];
-const isLate = (file) => late.some((name) => file === `${version}/${name}`);
-fixed.set('sw.js', fill(bare(page('sw.js')), {
+const inVersion = (names) => names.map((name) => `${version}/${name}`);
+fixed.set('sw.js', minify(fill(page('sw.js'), {
   VERSION: version,
-  FILES: JSON.stringify(files.filter((file) => !isLate(file)), null, 2),
-  LATE: JSON.stringify(files.filter(isLate)),
-}));
+  FILES: JSON.stringify([...fixed.keys(), ...inVersion([...versioned.keys()].filter((name) => !late.includes(name)))]),
+  LATE: JSON.stringify(inVersion(late)),
+})));
 
 const figureStyle = 'html, body, raft-lab { height: 100%; margin: 0 }';
-fixed.set('figure.html', fill(page('../figure/figure.html'), {
+const figurePage = fill(page('../figure/figure.html'), {
   VERSION: version,
   STYLE: figureStyle,
   CSP: `default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; img-src 'self'; connect-src 'self'; ` +
     `style-src 'sha256-${sha256(figureStyle, 'base64')}'; base-uri 'none'; form-action 'none'`,
-}));
+});
+if (!options.partial) fixed.set('figure.html', figurePage);
 
 for (const name of readdirSync(options.article)) fixed.set(name, readFileSync(join(options.article, name)));
 

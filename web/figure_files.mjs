@@ -3,16 +3,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { bare, bundle } from './bundle.mjs';
+import { bundle, compact } from './esbuild.mjs';
 
 const web = fileURLToPath(new URL('.', import.meta.url));
 const read = (path) => readFileSync(join(web, path), 'utf8');
 
-// Joins a module of web/ with all that it imports. `build`: what the module figure/build.mjs exports.
+// Joins a module of web/ with all that it imports. Files named .js stay imports, because the build writes them.
+// `build`: what page/build.mjs or figure/build.mjs exports.
 export function bundleOf(main, build = {}) {
-  const made = Object.entries({ styles: bare(read('figure/figure.css')), ...build })
-    .map(([name, value]) => `export const ${name} = ${JSON.stringify(value)};\n`).join('');
-  return bundle((path) => (path === 'figure/build.mjs' ? made : read(path)), main);
+  const styles = main.startsWith('page/') ? undefined : compact(read('figure/figure.css'), 'css');
+  return bundle(web, main, ['--external:*.js', `--define:BUILD=${JSON.stringify({ styles, ...build })}`]);
 }
 
 // The script that em++ has written for a program, up to the end of the function that starts it.
@@ -23,7 +23,7 @@ export function scriptOf(folder, name) {
 
 // A quick link leaves all of em++'s helpers in the script. Drops the outermost functions that nothing names.
 function withoutUnused(script) {
-  const code = bare(script);
+  const code = compact(script, 'js');
   const uses = new Map();
   for (const [word] of code.matchAll(/[\w$]+/g)) uses.set(word, (uses.get(word) ?? 0) + 1);
   const outermost = /^function (\w+)\([^)\n]*\) \{\n(?:[ \t].*\n|\n)*\}\n/gm;

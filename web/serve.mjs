@@ -28,14 +28,27 @@ const forGood = /^\/[0-9a-f]{16}\//;
 
 // Returns a listening server; `url` is its address. Port 0 means any free port.
 export async function serve(folder, port) {
+  return listen(port, await filesOf(folder));
+}
+
+// Returns a function that answers requests with the files of a folder.
+export async function filesOf(folder) {
   const root = await realpath(folder);
   const files = new Map(); // path -> {stamp, bytes, tag}
-  const server = createServer((request, response) => {
+  return (request, response) => {
     answer(root, files, request, response).catch((error) => {
       console.error(`${request.url}: ${error.message}`);
       finish(response, 500, 'The server could not read this file.\n');
     });
-  });
+  };
+}
+
+/**
+ * @param {number} port
+ * @param {import('node:http').RequestListener} respond
+ */
+export async function listen(port, respond) {
+  const server = createServer(respond);
   await new Promise((listening, failed) => {
     server.once('error', failed);
     server.listen(port, '127.0.0.1', listening);
@@ -132,27 +145,34 @@ function matches(header, tag) {
   return header !== undefined && header.split(',').some((one) => one.trim().replace(/^W\//, '') === tag);
 }
 
-async function main(args) {
-  const usage = 'usage: node serve.mjs [--port N] FOLDER';
-  let port = 8080;
-  const at = args.findIndex((word) => word === '--port' || word.startsWith('--port='));
-  if (at >= 0) {
-    const joined = args[at].includes('=');
-    const text = joined ? args[at].slice('--port='.length) : args[at + 1];
-    args.splice(at, joined ? 1 : 2);
-    port = /^\d+$/.test(text ?? '') ? Number(text) : NaN;
-    if (!(port <= 65535)) return fail(`--port takes a number from 0 to 65535, not "${text ?? ''}"\n${usage}`);
-  }
-  if (args.length !== 1) return fail(usage);
+const usage = 'usage: node serve.mjs [--port N] FOLDER';
+
+// Starts a server with `start(port)`, and prints its address. Returns undefined after printing why it cannot start.
+export async function announce(portText, folder, start) {
+  const port = /^\d+$/.test(portText) ? Number(portText) : NaN;
+  if (!(port <= 65535)) return fail(`--port takes a number from 0 to 65535, not "${portText}"\n${usage}`);
   try {
-    const server = await serve(args[0], port);
+    const server = await start(port);
     console.log(`Raftarium is at ${server.url} (Ctrl+C ends it)`);
+    return server;
   } catch (error) {
     if (error.code === 'EADDRINUSE') return fail(`port ${port} is taken by another program; choose one with --port N`);
     if (error.code === 'EACCES') return fail(`port ${port} is not allowed; choose one from 1024 on with --port N`);
-    if (error.code === 'ENOENT') return fail(`there is no folder ${args[0]}`);
+    if (error.code === 'ENOENT') return fail(`there is no folder ${folder}`);
     throw error;
   }
+}
+
+async function main(args) {
+  let port = '8080';
+  const at = args.findIndex((word) => word === '--port' || word.startsWith('--port='));
+  if (at >= 0) {
+    const joined = args[at].includes('=');
+    port = (joined ? args[at].slice('--port='.length) : args[at + 1]) ?? '';
+    args.splice(at, joined ? 1 : 2);
+  }
+  if (args.length !== 1) return fail(usage);
+  await announce(port, args[0], (number) => serve(args[0], number));
 }
 
 function fail(message) {
@@ -160,6 +180,9 @@ function fail(message) {
   process.exitCode = 1;
 }
 
-if (process.argv[1] && import.meta.url === pathToFileURL(await realpath(process.argv[1])).href) {
-  await main(process.argv.slice(2));
+// True if node was started with the module at this address.
+export async function isMain(url) {
+  return Boolean(process.argv[1]) && url === pathToFileURL(await realpath(process.argv[1])).href;
 }
+
+if (await isMain(import.meta.url)) await main(process.argv.slice(2));

@@ -6,6 +6,7 @@
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { bundle } from './esbuild.mjs';
 
 const { values: options } = parseArgs({ options: { page: { type: 'string' }, out: { type: 'string' } } });
 for (const name of ['page', 'out']) {
@@ -39,27 +40,12 @@ window.raftariumFetch = function (address) {
 };
 window.raftariumFirst = window.raftariumFetch('raftarium.wasm');`;
 
-// Turns a module written by em++ into an expression.
-const valueOf = (name) => {
-  const text = read(name);
-  const returned = text.replace(/export default ([\w$]+);\s*$/, 'return $1;');
-  if (returned === text) throw new Error(`single.mjs: ${name}: expected a module of em++`);
-  return `(() => {\n${returned}\n})()`;
-};
-// page.js may be minified, so names, quotes and spaces vary.
-const page = read('page.js').replace(/^import ([\w$]+) from[^;]*;/, 'const $1 = programOfPage;')
-  .replace(/import\(.\.\/grader\.js.\)/, () => `{ default: ${valueOf('grader.js')} }`)
-  .replace(/import\(.\.\/take\.js.\)/, () => `{ default: ${valueOf('take.js')} }`)
-  .replace(/new URL\(.former\.txt., ?import\.meta\.url\)/,
-    "`data:;base64,${document.getElementById('former.txt').textContent}`")
-  .replace(/import\(.\.\/logs\.js.\)/, 'Promise.resolve({ default: programOfLogs })')
-  .replace(/new URL\(.hunt\.js., ?import\.meta\.url\)/, 'URL.createObjectURL(new Blob([scriptOfHunt]))');
-if (/^(import|export) |\bimport\(["']\./m.test(page)) {
-  throw new Error('single.mjs: page.js has an import that is not known');
-}
-const programs = { programOfPage: 'raftarium.js', programOfLogs: 'logs.js' };
-const script = Object.entries(programs).map(([name, file]) => `const ${name} = ${valueOf(file)};\n`).join('') +
-  `const scriptOfHunt = ${JSON.stringify(read('hunt.js'))};\n${page}`;
+// One module with all scripts. The two files that the page loads by their address come from this file too.
+const script = `const scriptOfHunt = ${JSON.stringify(read('hunt.js'))};\n` +
+  bundle(join(options.page, version), 'page.js', ['--minify-whitespace'])
+    .replace('new URL("former.txt",import.meta.url)',
+      "`data:;base64,${document.getElementById('former.txt').textContent}`")
+    .replace('new URL("hunt.js",import.meta.url)', 'URL.createObjectURL(new Blob([scriptOfHunt]))');
 
 const embedded = (name) => `<script type="text/plain" id="${name}">${
   readFileSync(join(options.page, version, name)).toString('base64')}</script>`;

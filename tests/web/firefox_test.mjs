@@ -12,7 +12,7 @@ export const name = 'firefox';
 const executablePath = process.env.RAFTARIUM_FIREFOX ?? '/usr/bin/firefox-esr';
 const screen = '/usr/bin/Xvfb';
 const missing = [executablePath, screen].filter((program) => !existsSync(program));
-if (missing.length > 0) console.log(`skipped firefox: there is no ${missing.join(', no ')}`);
+export const skipped = missing.length > 0 && `there is no ${missing.join(', no ')}`;
 
 const firefoxUserPrefs = {
   'webgl.force-enabled': true, // drawn by the processor
@@ -41,12 +41,12 @@ async function withFirefox(use) {
   }
 }
 
-export const tests = missing.length > 0 ? {} : {
+export const tests = {
   'a first visit, a crash, typed text and a reload': ({ origin }) =>
     withFirefox((browser) => visit(browser, origin)),
 };
 
-if (missing.length === 0 && process.env.RAFTARIUM_LONG) {
+if (process.env.RAFTARIUM_LONG) {
   tests['the example article, as pictures'] = ({ origin }) =>
     withFirefox((browser) => pictureArticle(browser, origin, 'firefox'));
   tests['the buttons of the example article'] = ({ origin }) => withFirefox(async (browser) => {

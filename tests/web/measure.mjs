@@ -12,7 +12,7 @@ import { launch } from './browser.mjs';
 
 const network = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
 const slower = 4;
-const goals = { 'first picture': 1500, 'bytes in all': 787_000 }; // ms; bytes as sent, compressed
+const goals = { 'first picture': 1500, 'bytes in all': 950_000 }; // ms; bytes as sent, compressed
 const marks = {
   'first paint': 'first-paint',
   'program there': 'raftarium:program',

@@ -1,7 +1,7 @@
 // Tests the page in a browser: node run.mjs [--only TEXT] PAGE
 //
 // PAGE is the folder of the site (build/wasm/page), which is served on a free port. Screenshots go to build/pictures.
-// The last line is "N passed, N failed".
+// The last line is "N passed, N failed", with ", N skipped" if a suite exports `skipped`, the reason why it cannot run.
 
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
@@ -10,6 +10,7 @@ import { serve } from '../../web/serve.mjs';
 import { launch, watchedContext } from './browser.mjs';
 import { Lab } from './lab.mjs';
 import * as beside from './beside_test.mjs';
+import * as building from './building_test.mjs';
 import * as cluster from './cluster_test.mjs';
 import * as exercise from './exercise_test.mjs';
 import * as figure from './figure_test.mjs';
@@ -36,7 +37,7 @@ import * as visit from './visit_test.mjs';
 
 const suites = [
   visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
-  search, beside, single, offline, figure, take, npm, release, firefox,
+  search, beside, single, offline, building, figure, take, npm, release, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test
@@ -55,17 +56,24 @@ browser.on('disconnected', giveUp);
 const site = await serve(folder, 0);
 let passed = 0;
 let failed = 0;
+let skipped = 0;
 for (const suite of suites) {
   for (const [title, test] of Object.entries(suite.tests)) {
-    if (`${suite.name}: ${title}`.includes(only)) await run(suite.name, title, test);
+    if (!`${suite.name}: ${title}`.includes(only)) continue;
+    if (suite.skipped) {
+      skipped += 1;
+      console.log(`skipped ${suite.name}: ${title}: ${suite.skipped}`);
+    } else {
+      await run(suite.name, title, test);
+    }
   }
 }
 browser.off('disconnected', giveUp);
 await browser.close();
 site.closeAllConnections();
 site.close();
-console.log(`${passed} passed, ${failed} failed`);
-process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
+console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
+process.exitCode = failed > 0 || passed + skipped === 0 ? 1 : 0;
 
 // Ends the run, because tests would wait forever for a browser that has exited.
 function giveUp() {

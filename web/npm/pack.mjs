@@ -62,7 +62,7 @@ const manifest = {
 };
 const files = {
   'package.json': `${JSON.stringify(manifest, null, 2)}\n`,
-  'index.js': `${bundleOf('npm/world.mjs')}export { World };\n`,
+  'index.js': bundleOf('npm/world.mjs'),
   'element.js': bundleOf('npm/define.mjs'),
   'program.js': `${scriptOf(options.program, 'figure')}export default createFigure;\n` +
     `export const binary = '${binary}';\n`,

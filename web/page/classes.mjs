@@ -1,5 +1,6 @@
 // Loads the grader and former exercises on demand, because only teachers and returning students need them.
 
+import { untilBuilt } from './building.mjs';
 import { keepLate } from './load.mjs';
 
 // Signs in a file's name and first bytes: the header of a roster, and names in the archives of school systems.
@@ -22,6 +23,7 @@ export async function areOfClass(files) {
 
 // Shows the dialog of grading.js. Returns an error message, or an empty text.
 export async function gradeClass(files, page) {
+  await untilBuilt('The grader');
   try {
     const binary = await window.raftariumFetch(new URL('grader.wasm', import.meta.url).href).module;
     (await import('./grader.js')).default(files, { ...page, binary });

@@ -1,6 +1,7 @@
 // Logs of real clusters. A separate program (web/logs.cpp) reads them on this device and shows the result in place of
 // the laboratory. It reads in pieces, so that the page stays responsive.
 
+import { untilBuilt } from './building.mjs';
 import { keepLate, startLogs } from './load.mjs';
 import { Program } from './program.mjs';
 import { Trouble } from './splash.mjs';
@@ -58,6 +59,8 @@ export class Logs {
     this.#files = files;
     const reading = (this.#reading = { stopped: false, remarks: [] });
     this.#tell('Loading the log reader');
+    await untilBuilt('The log reader');
+    if (reading.stopped) return '';
     const patience = setTimeout(() => this.#sheet.showModal(), patienceMs);
     try {
       const module = await startLogs({ page: this.#calls });

@@ -1,9 +1,11 @@
 // Runs the search of "Break this" in a worker (hunter.js). Its program is loaded by the first search.
 
+import { untilBuilt } from './building.mjs';
 import { keepLate } from './load.mjs';
 
 let worker;
 let binary;
+let searches = 0; // counts cancellations too
 
 /**
  * Ends the search that runs, and begins this one unless `request` is empty.
@@ -13,7 +15,10 @@ let binary;
 export async function search(request, report) {
   worker?.terminate();
   worker = undefined;
+  const number = (searches += 1);
   if (!request) return;
+  await untilBuilt('The search');
+  if (number !== searches) return;
   const mine = (worker = new Worker(new URL('hunt.js', import.meta.url)));
   const tell = (text, done) => {
     if (mine !== worker) return;

@@ -1,10 +1,15 @@
 // Copies the link to a moment. If the clipboard is refused, or the link is too long for chats, a dialog offers the
 // link to copy by hand, and a file.
 
+import { untilBuilt } from './building.mjs';
+
 const mostInChats = 2000; // characters in a Discord message; others allow more
 
 // Loads web/take/take.mjs, because few visits need it.
-export const take = async () => (await import('./take.js')).default;
+export async function take() {
+  await untilBuilt('The export of images, videos and figures');
+  return (await import('./take.js')).default;
+}
 
 export class Sharing {
   #link;

@@ -5,8 +5,9 @@
 // one the cached version. A newer worker replaces this one once no page of its version is open.
 
 const version = '@VERSION@';
-const files = @FILES@;
-const late = @LATE@; // programs that are loaded on demand: each is kept once it was used, then with each version
+const files = JSON.parse('@FILES@');
+// Programs that are loaded on demand: each is kept once it was used, then with each version.
+const late = JSON.parse('@LATE@');
 // All copies of the page on a host share its caches, so the name says which copy owns a cache.
 const ofThisCopy = ` of ${self.registration.scope}`;
 const cacheName = `Raftarium ${version}${ofThisCopy}`;

@@ -1,0 +1,5 @@
+// Facts about this build, which assemble.mjs defines: the sizes of programs in bytes, and whether the programs that are
+// loaded on demand were still missing.
+/* global BUILD */
+
+export const { firstBytes, restBytes, logsBytes, isPartial } = BUILD;
