@@ -3,15 +3,19 @@
 import json
 import os
 import re
+import subprocess
 import tempfile
+from unittest import mock
 
 import documents
+import history
 import reading
 import rules
 import tools
-from source import Tree, includes, without_comments_and_texts
+from source import Tree, includes, read_tree, without_comments_and_texts
 
 TESTS = {}
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
 # A second copy of the design's arrows, in its own notation, so that a mistake in either table is found.
 DESIGN = """raft→base · storage→raft,base · kv→base · member→raft,storage,kv,base ·
@@ -40,7 +44,7 @@ def expect(name, files, *expected):
     found = [str(finding) for finding in rules.RULES[name](Tree(files))]
     if len(found) == len(expected) and all(part in text for part, text in zip(expected, found)):
         return []
-    return [f"in {files}: expected {list(expected)}, found {found}"]
+    return [f"in {str(files)[:300]}: expected {list(expected)}, found {found}"]
 
 
 @test("every arrow of the design is allowed, and every other one is reported")
@@ -251,6 +255,11 @@ def plain():
     )
 
 
+def _ours(path):
+    with open(os.path.join(ROOT, path), encoding="utf-8") as file:
+        return file.read()
+
+
 def _small_build(folder, sources):
     """Writes a tree to disk, with a compile database that uses the system's compiler."""
     commands = []
@@ -270,7 +279,8 @@ def _small_build(folder, sources):
 def tool_finds(check, sources, mended):
     """Runs `check` twice: it must report exactly the files of `mended`, and nothing once they are mended."""
     wrong = []
-    with tempfile.TemporaryDirectory() as folder:
+    # With an empty cache of its own, so that the tool really runs.
+    with tempfile.TemporaryDirectory() as folder, mock.patch.dict(os.environ, RAFTARIUM_LINT_CACHE=""):
         for expected in (sorted(mended), []):
             found = check(_small_build(folder, sources), folder, 2, "")
             names = sorted(path for path, why in found.items() if why)
@@ -280,12 +290,67 @@ def tool_finds(check, sources, mended):
     return wrong
 
 
-def python_finds():
-    sources = {"tests/fine.py": "import os\n\nprint(os.sep)\n", "tests/bad.py": "import os\nprint(oss.sep)\n"}
+def linter_finds(check, settings, sources, *expected):
+    """Runs `check` with our settings. Each finding must match its pattern in `expected`."""
     with tempfile.TemporaryDirectory() as folder:
-        found = [str(finding) for finding in tools.python(_small_build(folder, sources))]
-    expected = ["tests/bad.py:1: F401 'os' imported but unused", "tests/bad.py:2: F821 undefined name 'oss'"]
+        found = [str(finding) for finding in check(_small_build(folder, {**sources, settings: _ours(settings)}))]
+    if len(found) == len(expected) and all(re.match(pattern, text) for pattern, text in zip(expected, found)):
+        return []
+    return [f"expected {expected}, got {found}"]
+
+
+def flake8_finds():
+    sources = {"tests/fine.py": f"import os\n\nprint(os.sep, '{'x' * 90}')\n",
+               "tests/bad.py": "import os\nprint(oss.sep)\n"}
+    return linter_finds(tools.flake8, ".flake8", sources, "tests/bad.py:1: F401 'os' imported but unused",
+                        "tests/bad.py:2: F821 undefined name 'oss'")
+
+
+def shellcheck_finds():
+    bad = "#!/bin/sh\nrm $1\n"
+    new = {"bad.sh": bad, "fine.sh": '#!/bin/sh\nrm "$1"\n', "tool": bad, "notes.md": "rm $1\n"}
+    return linter_finds(lambda tree: tools.shellcheck(tree, new), ".shellcheckrc", {**new, "old.sh": bad},
+                        "bad.sh:2: .*SC2086", "tool:2: .*SC2086")
+
+
+def mypy_finds():
+    bad = "def half(n: int) -> int:\n    return n / 2\n\n\ndef untyped(n):\n    return n\n"
+    new = {"web/bad.py": "import old\n" + bad, "tests/test.py": bad}
+    return linter_finds(lambda tree: tools.mypy(tree, new), "mypy.ini", {**new, "web/old.py": bad},
+                        "web/bad.py:3: .*Incompatible return value", "web/bad.py:6: .*missing a type annotation")
+
+
+@test("a file stays old when it is rewritten and then moved, and only changed code counts as changed")
+def old_and_new():
+    def lines(word):
+        return "".join(f"int {word * 8}{n};\n" for n in range(20))
+
+    with tempfile.TemporaryDirectory() as folder:
+        def commit(sources, *move):
+            _small_build(folder, sources)
+            for words in (["init"], ["mv", *move] if move else ["add", "--", *sources], ["commit", "-m", "step"]):
+                subprocess.run(["git", "-c", "user.name=a", "-c", "user.email=a@b", "-c", "commit.gpgsign=false",
+                                *words], cwd=folder, capture_output=True, check=True)
+
+        commit({"a.h": lines("a"), "same.h": lines("s")})
+        commit({"a.h": lines("b"), "new.h": lines("n"), "same.h": "// A comment.\n" + lines("s")})
+        commit({}, "a.h", "moved.h")
+        tree = read_tree(folder)
+        found = (history.added_since(folder, "HEAD~2"), history.changed_since(tree, "HEAD~2"),
+                 history.added_since(folder, "0123abc"))
+    expected = (["new.h"], {"moved.h", "new.h"}, None)
     return [] if found == expected else [f"expected {expected}, got {found}"]
+
+
+@test("a clean file is known in another checkout, until a header that it includes changes")
+def remembered():
+    sources = {"engine/core/kv/a.cpp": '#include "kv/a.h"\n', "engine/core/kv/a.h": "int a();\n"}
+    keys = []
+    for changes in ({}, {}, {"engine/core/kv/a.h": "int b();\n"}):
+        with tempfile.TemporaryDirectory() as folder:
+            database = tools.Database(_small_build(folder, {**sources, **changes}), folder)
+            keys.append(database.key("engine/core/kv/a.cpp", database.flags("engine/core/kv/a.cpp")[0], ""))
+    return [] if keys[0] == keys[1] != keys[2] else [f"got {keys}"]
 
 
 def headers_find():
@@ -313,8 +378,7 @@ def tidy_finds():
     for name in ("one", "other"):  # both define the same local name
         own = "namespace {\nint count() { return 1; }\n}\n"
         sources[f"engine/core/raft/{name}.cpp"] = f"{own}int {name}() {{ return count(); }}\n"
-    with open(os.path.join(os.path.dirname(__file__), "../../.clang-tidy"), encoding="utf-8") as file:
-        sources[".clang-tidy"] = file.read()
+    sources[".clang-tidy"] = _ours(".clang-tidy")
     return tool_finds(
         tools.tidy,
         sources,
@@ -335,9 +399,7 @@ def links():
 
 @test("a map of the modules that names other includes is reported")
 def wrong_map():
-    root = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-    with open(os.path.join(root, documents.MAP), encoding="utf-8") as file:
-        text = file.read()
+    text = _ours(documents.MAP)
     folders = {f"{folder}/x": "" for folder in re.findall(r"^\| `([\w/]+)` \|", text, re.MULTILINE)}
     rule = "the map of the modules names the same includes as these rules"
     wrong = text.replace("| `storage` | `raft`, `base` |", "| `storage` | `base` |")

@@ -1,15 +1,16 @@
 #!/usr/bin/env python3
 """The style suite: checks the sources against the design.
 
-    tests/style/style.py                    rules, their self-tests and formatting; takes seconds
+    tests/style/style.py                    rules, formatting, the linters of scripts, and their self-tests
     tests/style/style.py --sources BUILD    sources compile by themselves, without shadowed names
     tests/style/style.py --headers BUILD    headers compile by themselves, with that build's commands
     tests/style/style.py --tidy BUILD       clang-tidy over that build's compile database
-    tests/style/style.py --tidy BUILD --since COMMIT      only files added after that commit
+    tests/style/style.py --tidy BUILD --new               only files that the first release did not have
+    tests/style/style.py ... --changed-since COMMIT       only files whose code has changed since that commit
 
 The last line is `N passed, N failed`, with `, N skipped` if a tool is missing. The exit status is 0 if nothing failed.
-The slow checks run N at a time with --jobs N (default: 2). They remember clean files in BUILD/style, so that a second
-run is quick.
+The slow checks run N at a time with --jobs N (default: 2). They remember clean files in RAFTARIUM_LINT_CACHE, or else
+in BUILD/style, so that a second run is quick.
 """
 
 import argparse
@@ -20,6 +21,7 @@ import sys
 sys.dont_write_bytecode = True
 
 import documents  # noqa: E402, F401 (adds rules)
+import history  # noqa: E402
 import openings  # noqa: E402, F401 (adds a rule)
 import reading  # noqa: E402
 import rules  # noqa: E402
@@ -46,10 +48,33 @@ class Totals:
             self.passed += 1
             print(f"ok   {title}")
 
+    def skip(self, title, why):
+        self.skipped += 1
+        print(f"skipped {title}: {why}")
+
     def end(self):
         skipped = f", {self.skipped} skipped" if self.skipped else ""
         print(f"{self.passed} passed, {self.failed} failed{skipped}")
-        return 0 if self.failed == 0 and self.passed > 0 else 1
+        return 0 if self.failed == 0 and self.passed + self.skipped > 0 else 1
+
+
+def check_scripts(tree, totals):
+    added = history.added_since(tree.root, history.SCRIPTS_SINCE)
+    linters = {
+        "flake8": ("the Python sources", lambda: tools.flake8(tree), selftest.flake8_finds),
+        "shellcheck": ("new shell scripts", lambda: tools.shellcheck(tree, added or ()), selftest.shellcheck_finds),
+        "mypy": ("new Python outside the tests", lambda: tools.mypy(tree, added or ()), selftest.mypy_finds),
+    }
+    for name, (what, check, finds) in linters.items():
+        found = check()
+        if found is None:
+            totals.skip(name, "it is not installed")
+            continue
+        if added is None and name != "flake8":
+            totals.skip(name, f"this checkout has no commit {history.SCRIPTS_SINCE} to compare with")
+        else:
+            totals.count(f"{name} finds nothing in {what}", found)
+        totals.count(f"self-test: mistakes that {name} finds are reported", finds())
 
 
 def check_rules(tree, totals):
@@ -57,17 +82,10 @@ def check_rules(tree, totals):
         totals.count(title, check(tree))
     formatting = tools.formatting(tree)
     if formatting is None:
-        print(f"skipped: formatting, because clang-format {tools.FORMAT_VERSION} is not installed")
-        totals.skipped += 1
+        totals.skip("formatting", f"clang-format {tools.FORMAT_VERSION} is not installed")
     else:
         totals.count(f"formatted as clang-format {tools.FORMAT_VERSION} would", formatting)
-    mistakes = tools.python(tree)
-    if mistakes is None:
-        print("skipped: mistakes in Python, because flake8 is not installed")
-        totals.skipped += 1
-    else:
-        totals.count("flake8 finds nothing in the Python sources", mistakes)
-        totals.count("self-test: mistakes that flake8 finds are reported", selftest.python_finds())
+    check_scripts(tree, totals)
     for name, grade in reading.grades(tree.root).items():
         hard = [f"grade {grade:.1f}"] if grade > reading.HIGHEST else []
         totals.count(f"texts are readable at school grade {reading.HIGHEST:.0f} or below: {name} ({grade:.1f})", hard)
@@ -75,23 +93,17 @@ def check_rules(tree, totals):
         totals.count(title, check())
 
 
-def check_added(tree, options, totals):
-    added = tools.added_since(tree.root, options.since)
-    why = None
+def check_added(tree, changed, options, totals):
+    added = history.added_since(tree.root, history.TIDY_SINCE)
     if added is None:
-        why = f"this checkout has no commit {options.since} to compare with"
+        totals.skip("clang-tidy", f"this checkout has no commit {history.TIDY_SINCE} to compare with")
     elif not tools.tidy_is_of_configuration():
-        why = "clang-tidy 14 is not installed"
-    if why is not None:
-        print(f"skipped: clang-tidy on the files that were added after {options.since}, because {why}")
-        print("0 passed, 0 failed, 1 skipped")
-        return 0
-    lately = options.lately and tools.changed_lately(tree, options.lately)
-    if lately:
-        added = [path for path in added if path in lately]
-    for path, found in tools.tidy(tree, options.tidy, options.jobs, options.only, added).items():
-        totals.count(path, [found] if found else [])
-    totals.count("self-test: mistakes that clang-tidy finds are reported", selftest.tidy_finds())
+        totals.skip("clang-tidy", "version 14 is not installed")
+    else:
+        added = [path for path in added if changed is None or path in changed]
+        for path, found in tools.tidy(tree, options.tidy, options.jobs, options.only, added).items():
+            totals.count(path, [found] if found else [])
+        totals.count("self-test: mistakes that clang-tidy finds are reported", selftest.tidy_finds())
     return totals.end()
 
 
@@ -100,9 +112,9 @@ def main():
     parser.add_argument("--sources", metavar="BUILD", help="compile each source by itself")
     parser.add_argument("--headers", metavar="BUILD", help="compile each header by itself")
     parser.add_argument("--tidy", metavar="BUILD", help="run clang-tidy on each source")
-    parser.add_argument("--since", metavar="COMMIT", help="with --tidy: only files added after this commit")
-    parser.add_argument("--lately", type=int, metavar="N",
-                        help="with --since or --sources: only files that the newest N commits changed")
+    parser.add_argument("--new", action="store_true", help=f"with --tidy: only files added after {history.TIDY_SINCE}")
+    parser.add_argument("--changed-since", metavar="COMMIT",
+                        help="with --new or --sources: only files whose code has changed since this commit")
     parser.add_argument("--jobs", type=int, default=2, help="checks at a time (default: 2)")
     parser.add_argument("--only", metavar="TEXT", default="", help="only paths that contain TEXT")
     parser.add_argument("--root", default=ROOT, help="tree to check (default: this one)")
@@ -110,10 +122,10 @@ def main():
 
     tree = read_tree(os.path.abspath(options.root))
     totals = Totals()
-    if options.since is not None:
-        return check_added(tree, options, totals)
-    lately = options.lately and tools.changed_lately(tree, options.lately)
-    sources = functools.partial(tools.sources, lately=lately or None)
+    changed = history.changed_since(tree, options.changed_since) if options.changed_since else None
+    if options.new:
+        return check_added(tree, changed, options, totals)
+    sources = functools.partial(tools.sources, changed=changed)
     slow = [
         (sources, options.sources, "a source that needs its neighbours' includes is reported", selftest.sources_find),
         (tools.headers, options.headers, "a header that needs another one is reported", selftest.headers_find),

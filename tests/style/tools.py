@@ -1,20 +1,24 @@
-"""Checks that need external tools: formatting, sources and headers that compile by themselves, clang-tidy, flake8.
+"""Checks that need external tools: formatting, sources and headers that compile by themselves, and the linters.
 
-The slow checks remember clean files by content. They check a file again if it, a file of ours that it includes, its
-compile command or the tool's configuration has changed.
+The slow checks remember clean files by content, wherever the checkout is. They check a file again if it, a file of ours
+that it includes, its compile command, the tool or its configuration has changed.
 """
 
+import contextlib
+import functools
 import hashlib
 import json
 import os
+import pathlib
 import re
 import shlex
 import shutil
 import subprocess
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor
 
-from source import CPP, Finding, includes, without_comments
+from source import CPP, Finding, includes
 
 
 def _version(tool):
@@ -70,23 +74,40 @@ def formatting(tree):
     return findings
 
 
-# The rules on layout are ignored, because they are a matter of taste.
-_FLAKE8 = ["flake8", "--isolated", "--max-line-length=120", "--extend-ignore=E1,E2,E3,E731"]
-
-
-def python(tree):
-    """Returns findings of flake8 in the Python sources, or None if it is not installed."""
-    if shutil.which(_FLAKE8[0]) is None:
+def _linted(tree, command, paths):
+    """Returns the findings of a linter that prints `path:line: text`, or None if it is not installed. It runs in the
+    root of the tree, where it finds its settings."""
+    if shutil.which(command[0]) is None:
         return None
-    paths = tree.paths(endings=(".py",))
     if not paths:
         return []
-    done = subprocess.run([*_FLAKE8, *paths], cwd=tree.root, capture_output=True, text=True)
-    found = re.findall(r"^([^\n:]+):(\d+):\d+: (.*)$", done.stdout, re.MULTILINE)
+    done = subprocess.run([*command, *paths], cwd=tree.root, capture_output=True, text=True)
+    found = re.findall(r"^([^\n:]+):(\d+):(?:\d+:)? (.*)$", done.stdout, re.MULTILINE)
     findings = [Finding(path, int(line), what) for path, line, what in found]
     if done.returncode != 0 and not findings:
-        findings.append(Finding(_FLAKE8[0], 0, _lines(done.stderr)))
+        findings.append(Finding(command[0], 0, _lines(done.stdout + done.stderr)))
     return findings
+
+
+def flake8(tree):
+    return _linted(tree, ["flake8"], tree.paths(endings=(".py",)))
+
+
+def shellcheck(tree, added):
+    """Checks the shell scripts among the paths `added`."""
+    scripts = [path for path in tree.paths() if path in added
+               and (path.endswith(".sh") or re.match(r"#![^\n]*\b(ba|da)?sh\b", tree[path]))]
+    return _linted(tree, ["shellcheck", "--format=gcc"], scripts)
+
+
+def mypy(tree, added):
+    """Checks the Python sources among the paths `added`, except for tests. Each is a run of its own, because scripts in
+    different folders may have the same name."""
+    command = ["mypy", "--follow-imports=silent"]
+    if _linted(tree, command, []) is None:
+        return None
+    paths = [path for path in tree.paths(endings=(".py",)) if path in added and not path.startswith("tests/")]
+    return [finding for path in paths for finding in _linted(tree, command, [path])]
 
 
 class Database:
@@ -98,6 +119,9 @@ class Database:
         self.tree = tree
         self.build = os.path.abspath(build)
         self.commands = {}
+        self._by_name = {}
+        for path in tree.paths(endings=CPP):
+            self._by_name.setdefault(os.path.basename(path), []).append(path)
         for entry in entries:
             command = entry.get("arguments") or shlex.split(entry["command"])
             for source in self._sources(os.path.join(entry["directory"], entry["file"])):
@@ -109,7 +133,7 @@ class Database:
     @staticmethod
     def _sources(path):
         """Returns the file itself, or for a unity build the sources that CMake has put into it."""
-        if not re.fullmatch(r"unity_\d+_cxx\.cxx", os.path.basename(path)):
+        if not re.fullmatch(r"unity_\w+_cxx\.cxx", os.path.basename(path)):
             return [path]
         with open(path, encoding="utf-8") as file:
             return re.findall(r'^#include "([^"]+)"', file.read(), re.MULTILINE)
@@ -138,12 +162,6 @@ class Database:
                 del kept[kept.index(word) : kept.index(word) + 2]
         return [word for word in kept if word not in ("-c", "-MD") and "ccache" not in word], directory
 
-    def target(self, path):
-        """Returns the folder of the object file. Each library and program has its own."""
-        command, directory = self.commands[path]
-        output = command[command.index("-o") + 1] if "-o" in command else ""
-        return os.path.join(directory, re.sub(r"(\.dir)/.*", r"\1", output))
-
     def home(self, path):
         """Returns the source whose command compiles a file: itself, or the one that most likely includes it."""
         if path in self.commands:
@@ -157,78 +175,80 @@ class Database:
         candidates = [p for p in same_folder if p in includers] or same_folder or includers
         return candidates[0] if candidates else None
 
+    @functools.cache
+    def _included(self, path):
+        return [known for include in includes(self.tree[path])
+                for known in self._by_name.get(os.path.basename(include.name), [])
+                if ("/" + known).endswith("/" + include.name)]
+
     def closure(self, paths):
         """Returns the files and all files of ours that they include, sorted."""
-        by_tail = {}
-        for known in self.tree.paths(endings=CPP):
-            by_tail.setdefault(os.path.basename(known), []).append(known)
         seen = set(paths)
         todo = list(paths)
         while todo:
-            for include in includes(self.tree[todo.pop()]):
-                for known in by_tail.get(os.path.basename(include.name), []):
-                    if known not in seen and ("/" + known).endswith("/" + include.name):
-                        seen.add(known)
-                        todo.append(known)
+            fresh = set(self._included(todo.pop())) - seen
+            seen |= fresh
+            todo += fresh
         return sorted(seen)
+
+    def key(self, path, command, salt):
+        """Returns a hash of everything that the result of a check of this file depends on."""
+        parts = [salt, shlex.join(command).replace(self.tree.root, "")]
+        parts += [part for included in self.closure([path]) for part in (included, self.tree[included])]
+        return hashlib.sha256("\0".join([path, *parts]).encode()).hexdigest()
 
 
 class Clean:
-    """Keys of clean files, stored in the build tree between runs."""
+    """The keys of clean files, as empty files in RAFTARIUM_LINT_CACHE or else in the build tree."""
+
+    KEPT_S = 30 * 24 * 3600
 
     def __init__(self, build, name):
-        self.path = os.path.join(build, "style", name + ".json")
-        try:
-            with open(self.path, encoding="utf-8") as file:
-                self.keys = json.load(file)
-        except (OSError, ValueError):
-            self.keys = {}
+        self.folder = os.path.join(os.environ.get("RAFTARIUM_LINT_CACHE") or os.path.join(build, "style"), name)
+        os.makedirs(self.folder, exist_ok=True)
+        for entry in os.scandir(self.folder):
+            with contextlib.suppress(FileNotFoundError):  # another run was quicker
+                if entry.stat().st_mtime < time.time() - self.KEPT_S:
+                    os.remove(entry)
 
-    def save(self):
-        os.makedirs(os.path.dirname(self.path), exist_ok=True)
-        temporary = self.path + ".new"
-        with open(temporary, "w", encoding="utf-8") as file:
-            json.dump(self.keys, file, indent=0, sort_keys=True)
-        os.replace(temporary, self.path)
+    def add(self, key):
+        pathlib.Path(self.folder, key).touch()
+
+    def due(self, keys):
+        """Returns the paths of `keys`, path -> key, that are not known to be clean."""
+        due = [path for path, key in keys.items() if not os.path.exists(os.path.join(self.folder, key))]
+        for path in keys.keys() - set(due):
+            self.add(keys[path])
+        print(f"{len(due)} of {len(keys)} files have changed since they were last clean", file=sys.stderr)
+        return due
 
 
-def _key(database, command, paths, salt):
-    digest = hashlib.sha256()
-    compiled = json.dumps([database.commands.get(path) for path in paths])
-    contents = [p + "\0" + database.tree[p] for p in database.closure(paths)]
-    for part in [salt, json.dumps(command), compiled] + contents:
-        digest.update(part.encode())
-        digest.update(b"\0")
-    return digest.hexdigest()
+def _why(result):
+    return result.stdout.strip() or result.stderr or f"{result.args[0]} ended with {result.returncode}"
 
 
 def _said(result):
-    return "" if result.returncode == 0 and "warning:" not in result.stdout else result.stdout.strip() or result.stderr
+    return "" if result.returncode == 0 and "warning:" not in result.stdout else _why(result)
 
 
-def _each(database, name, work, salt, jobs, findings=_said):
-    """Runs `work`, title -> (command, directory, paths), except for clean ones. Returns title -> findings as text."""
-    clean = Clean(database.build, name)
-    keys = {title: _key(database, command, paths, salt) for title, (command, _, paths) in work.items()}
-    due = [title for title in work if clean.keys.get(title) != keys[title]]
-    print(f"{name}: {len(due)} of {len(work)} have changed since they were last clean", file=sys.stderr)
-
-    def run(title):
-        command, directory, _ = work[title]
-        return title, subprocess.run(command, cwd=directory, capture_output=True, text=True)
-
-    found = {}
+def _run_all(commands, jobs):
+    """Runs `commands`, pairs of words and directory, and yields their results in order."""
     with ThreadPoolExecutor(jobs) as pool:
-        for done, (title, result) in enumerate(pool.map(run, due), 1):
-            text = findings(result)
-            print(f"  {done}/{len(due)} {title}: {'FOUND' if text else 'ok'}", file=sys.stderr)
-            if text:
-                clean.keys.pop(title, None)
-                found[title] = text
-            else:
-                clean.keys[title] = keys[title]
-            clean.save()
-    return {title: found.get(title) for title in work}
+        yield from pool.map(lambda one: subprocess.run(one[0], cwd=one[1], capture_output=True, text=True), commands)
+
+
+def _compile_each(database, name, work, jobs):
+    """Runs `work`, path -> (command, directory), except for clean files. Returns path -> errors, or None."""
+    clean = Clean(database.build, name)
+    compilers = "".join(map(_version, sorted({database.flags(path)[0][0] for path in database.commands})))
+    keys = {path: database.key(path, command, compilers) for path, (command, _) in work.items()}
+    due = clean.due(keys)
+    found = dict.fromkeys(work)
+    for path, result in zip(due, _run_all([work[path] for path in due], jobs)):
+        found[path] = _lines(_said(result)) or None
+        if not found[path]:
+            clean.add(keys[path])
+    return found
 
 
 # Sources checked at a time. Most of the time goes into headers, which they share.
@@ -246,43 +266,8 @@ def _tidy_said(result):
     gathered = r"[^:]+\.cxx:.*\[bugprone-suspicious-include\b|[^:]+\.cpp:.*\[google-global-names-in-headers\b"
     rest = [block for block in blocks if block.strip() and not re.match(gathered, block)]
     if not rest and len(blocks) == 1 and result.returncode != 0:
-        return result.stderr
+        return _why(result)
     return "".join(rest).strip()
-
-
-def added_since(root, commit):
-    """Returns the paths that were added after a commit, or None if the history lacks the commit."""
-    done = subprocess.run(
-        ["git", "diff", "--find-renames=30%", "-l0", "--diff-filter=A", "--name-only", "-z", commit],
-        cwd=root, capture_output=True, text=True
-    )
-    return done.stdout.split("\0") if done.returncode == 0 else None
-
-
-def _code(text):
-    """A C++ source without comments, includes and layout: what a linter would judge anew if it changed."""
-    return re.sub(r"\s+", "", re.sub(r"(?m)^\s*#\s*include.*$", "", without_comments(text)))
-
-
-def changed_lately(tree, commits):
-    """Returns the paths whose code the newest `commits` commits have changed, or None if the history is shorter. Moves,
-    comments and includes do not count."""
-    def git(*words):
-        return subprocess.run(["git", *words], cwd=tree.root, capture_output=True, text=True)
-
-    done = git("diff", "--find-renames=30%", "-l0", "--name-status", "-z", f"HEAD~{commits}")
-    if done.returncode != 0:
-        return None
-    changed = set()
-    fields = iter(done.stdout.split("\0")[:-1])
-    for status in fields:
-        before = next(fields)
-        path = next(fields) if status[0] in "RC" else before
-        if path in tree:  # which has no binary files
-            old = "" if status == "A" else git("show", f"HEAD~{commits}:{before}").stdout
-            if _code(old) != _code(tree[path]):
-                changed.add(path)
-    return changed
 
 
 def tidy(tree, build, jobs, only, added=None):
@@ -295,33 +280,33 @@ def tidy(tree, build, jobs, only, added=None):
         seen = database.closure(chosen)
         headers = [path for path in added if path in tree and path.endswith(".h") and path not in seen]
         chosen += [path for path in headers if database.home(path)]
-    chosen = sorted(path for path in chosen if only in path)
+    said = dict.fromkeys(sorted(path for path in chosen if only in path))
     salt = _version(CLANG_TIDY) + tree.files.get(".clang-tidy", "")
+    keys = {path: database.key(path, database.flags(database.home(path))[0], salt) for path in said}
+    clean = Clean(database.build, "tidy")
+    due = clean.due(keys)
+    program = [CLANG_TIDY, "--quiet", f"--config-file={os.path.join(tree.root, '.clang-tidy')}"]
     at_a_time = AT_A_TIME
-    said = {}
-    while chosen:
-        work = {}
-        for paths in (chosen[at : at + at_a_time] for at in range(0, len(chosen), at_a_time)):
-            title = paths[0] if len(paths) == 1 else f"{paths[0]} to {os.path.basename(paths[-1])} ({len(paths)})"
-            command, directory = _gathered(database, paths)
-            command = [CLANG_TIDY, "--quiet", f"--config-file={os.path.join(tree.root, '.clang-tidy')}", *command]
-            work[title] = (command, directory, paths)
+    while due:
+        groups = [due[at : at + at_a_time] for at in range(0, len(due), at_a_time)]
+        commands = [(program + words, directory) for words, directory in (_gathered(database, g) for g in groups)]
         again = []
-        for title, text in _each(database, "tidy", work, salt, jobs, _tidy_said).items():
-            paths = work[title][2]
-            clash, text = _clashes(tree, paths, text or "")
+        for paths, result in zip(groups, _run_all(commands, jobs)):
+            clash, text = _clashes(tree, paths, _tidy_said(result))
             again += clash
-            for path in paths:
+            for path in (path for path in paths if path not in clash):
                 about = [b for b in _blocks(text) if path in b or not any(other in b for other in paths)]
                 said[path] = _lines("".join(about)) or None
-        at_a_time = AT_A_TIME if len(again) < len(chosen) else 1
-        chosen = again
+                if not said[path]:
+                    clean.add(keys[path])
+        at_a_time = AT_A_TIME if len(again) < len(due) else 1
+        due = again
     return said
 
 
 def _gathered(database, paths):
     """Writes a file that includes all of them. Returns its command, with the flags of them all, and its directory."""
-    folder = os.path.join(database.build, "style", "tidy")
+    folder = os.path.join(database.build, "style", "gathered")
     os.makedirs(folder, exist_ok=True)
     gathered = os.path.join(folder, re.sub(r"\W", "_", f"{paths[0]} {len(paths)}") + ".cxx")
     with open(gathered, "w", encoding="utf-8") as file:
@@ -357,16 +342,16 @@ def _clashes(tree, paths, text):
 READ_ALONE = ("engine/", "viz/desktop/", "tests/bench/", "tests/cluster/")
 
 
-def sources(tree, build, jobs, only, lately=None):
-    """Returns path -> errors of a source compiled by itself, such as shadowed names, or None. `lately`: check only
+def sources(tree, build, jobs, only, changed=None):
+    """Returns path -> errors of a source compiled by itself, such as shadowed names, or None. `changed`: check only
     these paths."""
     database = Database(tree, build)
     work = {}
     for path in sorted(database.commands):
-        if path.startswith(READ_ALONE) and only in path and (lately is None or path in lately):
+        if path.startswith(READ_ALONE) and only in path and (changed is None or path in changed):
             command, directory = database.alone(path)
-            work[path] = ([*command, "-fsyntax-only", "-Werror=shadow"], directory, [path])
-    return {path: text and _lines(text) for path, text in _each(database, "sources", work, "", jobs).items()}
+            work[path] = ([*command, "-fsyntax-only", "-Werror=shadow"], directory)
+    return _compile_each(database, "sources", work, jobs)
 
 
 def _module(path):
@@ -394,6 +379,5 @@ def headers(tree, build, jobs, only):
         # Included, because #pragma once causes a warning in a main file.
         one_line = f'printf \'#include "%s"\\n\' {shlex.quote(os.path.join(tree.root, path))} | '
         one_line += shlex.join(command + ["-fsyntax-only", "-x", "c++", "-"])
-        work[path] = (["sh", "-c", one_line], directory, [path])
-    found = _each(database, "headers", work, "", jobs)
-    return {**{path: text and _lines(text) for path, text in found.items()}, **orphans}
+        work[path] = (["sh", "-c", one_line], directory)
+    return {**_compile_each(database, "headers", work, jobs), **orphans}
