@@ -168,7 +168,11 @@ def disturb(cluster, until, chance):
 
 class Checks:
     def __init__(self):
-        self.passed = self.failed = 0
+        self.passed = self.failed = self.skipped = 0
+
+    def skip(self, what):
+        self.skipped += 1
+        print("skipped", what, flush=True)
 
     def check(self, ok, what, shown=""):
         self.passed += bool(ok)

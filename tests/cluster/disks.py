@@ -98,7 +98,7 @@ def a_full_disk(programs, folder, checks):
         place.mkdir(parents=True)
         mounted = subprocess.run(["mount", "-t", "tmpfs", "-o", "size=400m", "disk", place], check=False)
         if mounted.returncode != 0:
-            print("     no right to mount a disk for the test")
+            checks.skip("a full disk: no right to mount one")
             return
     cluster = Other(programs / "raftarium-cluster", data, "--members", "3")
     try:
@@ -211,7 +211,8 @@ def main():
         a_slow_disk(programs, folder, checks, options.seconds)
         a_full_disk(programs, folder, checks)
         a_majority_is_lost(programs, *a_move(programs, folder, checks), checks)
-    print(f"{checks.passed} passed, {checks.failed} failed")
+    skipped = f", {checks.skipped} skipped" if checks.skipped else ""
+    print(f"{checks.passed} passed, {checks.failed} failed{skipped}")
     sys.exit(checks.failed > 0)
 
 

@@ -103,7 +103,7 @@ def main():
     options = parser.parse_args()
     if not options.inside:
         if subprocess.run(["unshare", "--net", "ip", "link"], capture_output=True, check=False).returncode != 0:
-            print("no right to make network namespaces\n0 passed, 0 failed, 1 skipped")
+            print("skipped: no right to make network namespaces\n0 passed, 0 failed, 1 skipped")
             return
         os.execvp("unshare", ["unshare", "--net", sys.executable, __file__, "--inside", *sys.argv[1:]])
     programs = options.programs.resolve()

@@ -28,7 +28,7 @@ class Consumer:
         self.build = build
         self.folder = folder
         self.prefix = folder / "installed"
-        self.passed = self.failed = 0
+        self.passed = self.failed = self.skipped = 0
 
     def check(self, ok, what, shown=""):
         self.passed += bool(ok)
@@ -96,6 +96,9 @@ class Consumer:
                       "--results", "/results.json", expected=1)
             results = (place / "results.json").read_text(encoding="utf-8")
             self.check("Nothing was handed in that can be graded" in results, "and writes results", results)
+        else:
+            print("skipped the autograder without any library: chroot needs root")
+            self.skipped += 1
 
     def grades_programs(self):
         """Runs the autograder for programs as Gradescope does, on a hand-in that does not build."""
@@ -159,7 +162,8 @@ def main():
         consumer.builds_alone()
         consumer.used_as_first()
         consumer.used_as_second()
-    print(f"{consumer.passed} passed, {consumer.failed} failed")
+    skipped = f", {consumer.skipped} skipped" if consumer.skipped else ""
+    print(f"{consumer.passed} passed, {consumer.failed} failed{skipped}")
     sys.exit(consumer.failed > 0)
 
 

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "datadriven/isolated.h"
+#include "support/skip.h"
 #include "support/test.h"
 
 using raftarium::datadriven::find_transcripts;
@@ -112,7 +113,7 @@ TEST_SUITE("transcripts") {
   TEST_CASE("etcd's transcripts") {
     const char* folder = std::getenv("RAFTARIUM_ETCD_TESTDATA");
     if (folder == nullptr || *folder == '\0') {
-      MESSAGE("skipped: RAFTARIUM_ETCD_TESTDATA is not set; point it at a checkout of etcd-io/raft");
+      raftarium::test::skip("RAFTARIUM_ETCD_TESTDATA is not set; point it at a checkout of etcd-io/raft");
       return;
     }
     expect_all_pass(folder);

@@ -1,4 +1,5 @@
-add_library(raftarium_test_support STATIC main.cpp)
+add_library(raftarium_test_support STATIC checkout.cpp main.cpp)
+set_source_files_properties(checkout.cpp PROPERTIES COMPILE_DEFINITIONS RAFTARIUM_CHECKOUT="${PROJECT_SOURCE_DIR}")
 add_library(raftarium::test_support ALIAS raftarium_test_support)
 target_include_directories(raftarium_test_support PUBLIC ${PROJECT_SOURCE_DIR}/tests)
 target_link_libraries(raftarium_test_support PRIVATE raftarium_options)

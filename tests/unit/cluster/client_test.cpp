@@ -14,6 +14,7 @@
 #include <asio/write.hpp>
 
 #include "cluster/http_text.h"
+#include "support/skip.h"
 #include "support/test.h"
 
 namespace cluster {
@@ -71,7 +72,10 @@ TEST_CASE("A member can be asked by its IPv6 address") {
   tcp::socket probe(context);
   probe.open(tcp::v6(), none);
   if (!none) probe.bind(tcp::endpoint(asio::ip::address_v6::loopback(), 0), none);
-  if (none) return;  // this machine has no IPv6
+  if (none) {
+    raftarium::test::skip("this machine has no IPv6");
+    return;
+  }
   Member member({"HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nok"}, "::1");
   EXPECT(ask({"[::1]:" + member.port(), "GET /status"}, milliseconds(5000)).body == "ok");
 }

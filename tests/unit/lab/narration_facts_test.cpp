@@ -12,6 +12,7 @@
 #include "embedded/scenarios.h"
 #include "narration_facts.h"
 #include "support/seeds.h"
+#include "support/skip.h"
 #include "support/test.h"
 
 namespace raftarium::lab::facts {
@@ -232,7 +233,7 @@ TEST_CASE("the story of every built-in scenario is true") {
 TEST_CASE("the story of external scenarios is true") {
   const char* folder = std::getenv("RAFTARIUM_MORE_SCENARIOS");
   if (folder == nullptr) {
-    MESSAGE("skipped: RAFTARIUM_MORE_SCENARIOS is not set; point it at a folder of scenarios");
+    test::skip("RAFTARIUM_MORE_SCENARIOS is not set; point it at a folder of scenarios");
     return;
   }
   std::map<std::string, std::size_t> seen;

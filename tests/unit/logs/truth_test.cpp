@@ -15,6 +15,7 @@
 #include "logs/tell/at_moment.h"
 #include "logs/tell/reproduce.h"
 #include "logs/why/facts.h"
+#include "support/skip.h"
 #include "support/test.h"
 
 using namespace raftarium;  // NOLINT(google-build-using-namespace)
@@ -304,8 +305,8 @@ template <class Check>
 void for_each_cluster(const Check& check) {
   const char* folder = std::getenv("RAFTARIUM_CLUSTER_LOGS");
   if (folder == nullptr || *folder == '\0') {
-    MESSAGE(
-        "skipped: RAFTARIUM_CLUSTER_LOGS is not set; point it at a folder of clusters' logs, each with truth.txt");
+    test::skip(
+        "RAFTARIUM_CLUSTER_LOGS is not set; point it at a folder of clusters' logs, each with truth.txt");
     return;
   }
   std::size_t clusters = 0;
