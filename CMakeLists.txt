@@ -21,7 +21,9 @@ set(RAFTARIUM_IMGUI_DIR "" CACHE PATH "A Dear ImGui source tree, 1.92 or newer; 
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/engine/cmake ${PROJECT_SOURCE_DIR}/viz/cmake)
 include(RaftariumOptions)
+include(RaftariumCache)
 include(RaftariumPrecompiled)
+include(RaftariumUnits)
 include(RaftariumEmbed)
 include(RaftariumModule)
 include(RaftariumDependencies)

@@ -5,10 +5,10 @@ failed=0
 skipped=0
 failures=()
 
-# `./raftarium test` runs the verdict: whether this build can be trusted. --full runs the rest.
+# `./raftarium test` runs the verdict: whether this build can be trusted. --full runs the rest, and --all both.
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
-full_suites="tidy-new hunt check asan fuzz desktop cluster incidents golden consumer wasm web"
+full_suites="tidy-new tools hunt check asan fuzz desktop cluster incidents golden consumer wasm web"
 long_suites="bugs o3 tsan"
 named_suites="debug tidy"  # run only by their names
 # These mostly wait, so the next suite starts beside them. Programs that draw use a core even while they wait, so no
@@ -76,7 +76,9 @@ add_up() {
     failed=$((failed + bad))
     skipped=$((skipped + ${BASH_REMATCH[4]:-0}))
     if ((bad == 0)) && [ "$status" = 0 ]; then
-      say "ok   $name: $ok passed ($seconds s)"
+      local verdict="ok  " left_out=${BASH_REMATCH[3]}
+      if ((ok == 0)) && [ -n "$left_out" ]; then verdict=skip; fi
+      say "$verdict $name: $ok passed$left_out ($seconds s)"
       grep -i '^skipped' "$log" | sed 's/^/     /'
       return 0
     fi
@@ -92,6 +94,12 @@ add_up() {
   return 0
 }
 
+# skip NAME WHY
+skip() {
+  say "skip $1: $2"
+  skipped=$((skipped + 1))
+}
+
 # built NAME PRESET TARGET...: builds. A failed build counts as a failed test, and the caller skips its suite.
 built() {
   local name=$1
@@ -102,16 +110,14 @@ built() {
   return 1
 }
 
-# programs PRESET [RUNNER...]: runs every test program of a preset, except the one in `left_out`. The longest are at the
-# end of tests.txt and start first, so that none of them runs alone at the end.
-left_out=
+# programs PRESET GROUPS [RUNNER...]: runs a preset's test programs of these groups: engine, screen or tools. The
+# longest are at the end of tests.txt and start first, so that none of them runs alone at the end.
 programs() {
-  local preset=$1 suite program name
-  shift
-  while read -r suite program; do
+  local preset=$1 groups=$2 group program name
+  shift 2
+  while read -r group program; do
     name=$(basename "$program" .js)
-    if [ "$name" = "$left_out" ]; then continue; fi
-    count "$preset ${name#raftarium-test-}" "$@" "$program"
+    if [[ " $groups " == *" $group "* ]]; then count "$preset ${name#raftarium-test-}" "$@" "$program"; fi
   done < <(tac "build/$preset/tests.txt")
 }
 
@@ -134,13 +140,22 @@ suite_launcher() {
 }
 
 suite_unit() {
-  built "release tests" release raftarium-tests raftarium-cli || return 0
+  built "release tests" release raftarium-engine-tests raftarium-screen-tests || return 0
   # The longest sizes of storms, for this build only.
   if [ -n "$longest" ]; then
     local -x RAFTARIUM_STORMS=${RAFTARIUM_STORMS:-1-10000} RAFTARIUM_SUCCESSIONS=${RAFTARIUM_SUCCESSIONS:-1-10000}
     local -x RAFTARIUM_HUNTS=${RAFTARIUM_HUNTS:-1-2000} RAFTARIUM_LONG=1
   fi
-  RAFTARIUM_MORE_SCENARIOS=${RAFTARIUM_MORE_SCENARIOS:-$root/tests/scenarios/reported} programs release
+  RAFTARIUM_MORE_SCENARIOS=${RAFTARIUM_MORE_SCENARIOS:-$root/tests/scenarios/reported} programs release "engine screen"
+}
+
+# The unit tests of engine/tools, the fuzzers' corpus, and the commands `logs` and `grade`.
+suite_tools() {
+  built "tests of the tools" release raftarium-tools-tests raftarium-cli || return 0
+  if [ -n "$longest" ]; then local -x RAFTARIUM_LONG=1; fi
+  programs release tools
+  count "logs" python3 tests/logs/logs.py build/release/bin/raftarium-cli
+  count "grading" python3 tests/grading/grading.py build/release/bin/raftarium-cli
 }
 
 suite_transcripts() {
@@ -149,8 +164,7 @@ suite_transcripts() {
   if [ -n "${RAFTARIUM_ETCD_TESTDATA:-}" ]; then
     count "etcd's transcripts" build/release/bin/raftarium-transcripts "$RAFTARIUM_ETCD_TESTDATA"
   else
-    say "skip etcd's transcripts: RAFTARIUM_ETCD_TESTDATA is not set (a checkout of etcd-io/raft will do)"
-    skipped=$((skipped + 1))
+    skip "etcd's transcripts" "RAFTARIUM_ETCD_TESTDATA is not set (a checkout of etcd-io/raft will do)"
   fi
 }
 
@@ -162,8 +176,6 @@ suite_scenarios() {
   count "twins" python3 tests/scenarios/twins.py build/release/bin/raftarium-cli
   count "needed" python3 tests/scenarios/needed.py build/release/bin/raftarium-cli
   count "results" python3 tests/scenarios/results.py build/release/bin/raftarium-cli
-  count "logs" python3 tests/logs/logs.py build/release/bin/raftarium-cli
-  count "grading" python3 tests/grading/grading.py build/release/bin/raftarium-cli
   count "what earlier builds wrote" python3 tests/released/released.py build/release/bin/raftarium-cli
   count "schema" python3 tests/scenarios/schema.py build/release/bin/raftarium-cli
   count "traces for etcd's specification" python3 tests/scenarios/traces.py build/release/bin/raftarium-cli
@@ -177,10 +189,10 @@ suite_kill() {
   count "damage on disk" python3 tests/kill/damage.py build/release/bin/raftarium-cli
 }
 
-# One visit to the page in Chromium.
+# One visit to the page in Chromium, as `./raftarium web` serves it first.
 suite_visit() {
-  built "page for a visit" page raftarium-page || return 0
-  count "a visit to the page" bash tests/web/run.sh --only "visit: " build/page/page
+  built "page for a visit" page raftarium-first-visit || return 0
+  count "a visit to the page" bash tests/web/run.sh --only "visit: " build/page/first-visit
 }
 
 # storms PRESET COMMAND...: plays RAFTARIUM_DIGEST_SEEDS storms. Their digests must equal those of the release build.
@@ -278,24 +290,29 @@ suite_debug() {
 }
 
 # With the second compiler, both sanitizers and the libraries' assertions. Repetitive tests run fewer cases than in
-# the release build, because they are slow here. The tests of the screen take as long as all others, so only --long
-# has them.
+# the release build, because they are slow here. Only --long has the tests of the screen and of the tools; the suite
+# fuzz still runs the tools' parsers with sanitizers.
 suite_asan() {
-  local tests=raftarium-tests left_out=
-  if [ -z "$longest" ]; then tests=raftarium-engine-tests left_out=raftarium-test-viz; fi
+  local tests=raftarium-engine-tests groups=engine
+  if [ -n "$longest" ]; then tests=raftarium-tests groups="engine screen tools"; fi
   built "asan" asan "$tests" raftarium-cli raftarium-transcripts raftarium-fuzzers || return 0
-  RAFTARIUM_STORMS=${RAFTARIUM_STORMS:-1-50} programs asan
+  RAFTARIUM_STORMS=${RAFTARIUM_STORMS:-1-50} programs asan "$groups"
   digests asan build/asan/bin/raftarium-cli
   storms asan build/asan/bin/raftarium-cli
   if [ -n "${RAFTARIUM_ETCD_TESTDATA:-}" ]; then
     count "asan etcd's transcripts" build/asan/bin/raftarium-transcripts "$RAFTARIUM_ETCD_TESTDATA"
+  else
+    skip "asan etcd's transcripts" "RAFTARIUM_ETCD_TESTDATA is not set"
   fi
 }
 
-# Also builds the page, which only the suite web needs, because its long link can run beside other compilers.
+# Equal digests cover the engine, so only --long has its unit tests. No digest covers the log reader. Also builds the
+# page, which only the suite web needs, because its long link can run beside other compilers.
 suite_wasm() {
-  built "wasm" wasm raftarium-tests raftarium-cli raftarium-page || return 0
-  programs wasm node
+  local tests=raftarium-tools-tests groups=tools
+  if [ -n "$longest" ]; then tests=raftarium-tests groups="engine tools"; fi
+  built "wasm" wasm raftarium-page "$tests" raftarium-cli || return 0
+  programs wasm "$groups" node
   digests wasm node build/wasm/bin/raftarium-cli.js
   storms wasm node build/wasm/bin/raftarium-cli.js
 }
@@ -312,15 +329,14 @@ suite_fuzz() {
   count "fuzzing" python3 tests/fuzz/fuzz.py --seconds "${RAFTARIUM_FUZZ_SECONDS:-8}" build/asan/bin
 }
 
-# clang-tidy on C++ files that were added after this commit, and each source compiled by itself. Both take only files
-# whose code the newest commits changed. The suite tidy takes all.
-tidy_since=77d798a
-lately=60  # commits
+# clang-tidy on the C++ files that the first release did not have, and each source compiled by itself. Both take only
+# files whose code has changed since the commit below, so move it to each release. The suite tidy takes all files.
+linted_up_to=e25f666d
 
 suite_tidy-new() {
-  built "clang-tidy" asan raftarium-generated || return 0
-  aside "clang-tidy" python3 tests/style/style.py --tidy build/asan --since "$tidy_since" --lately "$lately"
-  aside "sources by themselves" python3 tests/style/style.py --sources build/asan --lately "$lately" --jobs 1
+  built "clang-tidy" clang raftarium-generated || return 0
+  aside "clang-tidy" python3 tests/style/style.py --tidy build/clang --new --changed-since "$linted_up_to" --jobs 1
+  aside "sources by themselves" python3 tests/style/style.py --sources build/clang --changed-since "$linted_up_to"
 }
 
 suite_tidy() {
@@ -345,12 +361,13 @@ run_suites() {
     case $1 in
       --quick) read -ra suites <<<"$quick_suites" ;;
       --full) read -ra suites <<<"$full_suites" ;;
+      --all) read -ra suites <<<"$verdict_suites $full_suites" ;;
       --long)
         long
         everything="$verdict_suites $full_suites $long_suites"
         ;;
       *)
-        [[ " $all " == *" $1 "* ]] || fail "test: unknown suite \"$1\"; known: $all, --quick, --full and --long"
+        [[ " $all " == *" $1 "* ]] || fail "test: unknown suite \"$1\"; known: $all, --quick, --full, --all and --long"
         suites+=("$1")
         ;;
     esac
@@ -362,6 +379,9 @@ run_suites() {
   fi
   # shellcheck disable=SC2086
   need $packages_native $packages_page $packages
+  if [ -z "${CCACHE_DISABLE:-}" ] && command -v ccache >/dev/null; then
+    export RAFTARIUM_LINT_CACHE=${RAFTARIUM_LINT_CACHE:-$(ccache --get-config cache_dir)/raftarium-lint}
+  fi
   # A test that fails must not end the run.
   set +e
   local began=$SECONDS job
@@ -375,10 +395,7 @@ run_suites() {
   finish
   ((${#failures[@]} == 0)) || say "Failed: ${failures[*]}"
   say "Suites: ${suites[*]} ($((SECONDS - began)) s)"
-  if ((skipped > 0)); then
-    say "$passed passed, $failed failed, $skipped skipped"
-  else
-    say "$passed passed, $failed failed"
-  fi
+  ((skipped == 0)) || say "$skipped skipped"
+  say "$passed passed, $failed failed"
   ((failed == 0))
 }

@@ -57,12 +57,13 @@ function(raftarium_module)
     endif()
     target_link_libraries(${target} PRIVATE $<BUILD_INTERFACE:${_raftarium_options}>)
     set_target_properties(${target} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
+    set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TARGETS ${target})
     _raftarium_exceptions(${target} PRIVATE)
     if(arg_PRECOMPILE OR arg_NAME STREQUAL "base")
       raftarium_precompile(${target} HEADERS ${arg_PRECOMPILE})
     elseif(NOT arg_EXCEPTIONS)
       raftarium_precompile(${target} AS raftarium_base)
-      if(RAFTARIUM_FUZZ AND NOT in_engine)
+      if(RAFTARIUM_FUZZ AND NOT in_engine AND NOT RAFTARIUM_UNITY)
         target_compile_options(${target} PRIVATE -fsanitize=fuzzer-no-link)  # as base is
       endif()
     endif()
@@ -88,6 +89,7 @@ function(raftarium_executable)
   add_executable(${arg_NAME} ${arg_SOURCES})
   target_link_libraries(${arg_NAME} PRIVATE ${_raftarium_options})
   set_target_properties(${arg_NAME} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
+  set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TARGETS ${arg_NAME})
   _raftarium_exceptions(${arg_NAME} PRIVATE)
   list(TRANSFORM arg_DEPENDS PREPEND raftarium::)
   target_link_libraries(${arg_NAME} PRIVATE ${arg_DEPENDS})
@@ -98,27 +100,37 @@ function(raftarium_executable)
   endif()
 endfunction()
 
-# raftarium_test(NAME raft SOURCES log_test.cpp ... [DEPENDS raft ...] [SUITE unit] [SWEEPS])
+# raftarium_test(NAME raft SOURCES log_test.cpp ... [DEPENDS raft ...] [GROUP engine] [SWEEPS])
 #
 # Makes the doctest executable raftarium-test-raft, registers it with CTest, and lists it for `./raftarium test` under
-# SUITE. All tests share the main function of tests/support. Their last line is "N passed, N failed", in test cases.
+# GROUP: engine, screen or tools. By default that follows from the module whose name the test's folder has. All tests
+# share the main function of tests/support. Their last line is "N passed, N failed", in test cases.
 #
 # Sources include "support/test.h", not <doctest/doctest.h>. The engine has a macro CHECK of its own, so tests assert
 # with EXPECT, which continues after a failure, and REQUIRE, which ends the test case.
 #
-# SWEEPS is for tests that try very many cases. They are always optimised like their module.
+# SWEEPS is for tests that try very many cases. They are optimised more than other tests.
 #
 # PRECOMPILE as for a module. Default: the headers of tests/support.
 function(raftarium_test)
-  cmake_parse_arguments(PARSE_ARGV 0 arg "SWEEPS" "NAME;SUITE" "SOURCES;DEPENDS;PRECOMPILE")
+  cmake_parse_arguments(PARSE_ARGV 0 arg "SWEEPS" "NAME;GROUP" "SOURCES;DEPENDS;PRECOMPILE")
   _raftarium_check_arguments(raftarium_test)
-  if(NOT arg_SUITE)
-    set(arg_SUITE unit)
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME module)
+  if(arg_GROUP)
+    set(group ${arg_GROUP})
+  elseif(IS_DIRECTORY ${PROJECT_SOURCE_DIR}/engine/tools/${module})
+    set(group tools)
+  elseif(module STREQUAL "viz")
+    set(group screen)
+  else()
+    set(group engine)
   endif()
   set(target raftarium-test-${arg_NAME})
   raftarium_executable(NAME ${target} SOURCES ${arg_SOURCES} DEPENDS test_support ${arg_DEPENDS} EXCEPTIONS)
   if(NOT arg_SWEEPS)
     target_compile_options(${target} PRIVATE ${RAFTARIUM_ONCE_FLAGS})
+  elseif(CMAKE_BUILD_TYPE STREQUAL "Release")
+    target_compile_options(${target} PRIVATE -O1)
   endif()
   if(arg_PRECOMPILE OR arg_SWEEPS)  # other flags, other precompiled headers
     raftarium_precompile(${target} HEADERS "${PROJECT_SOURCE_DIR}/tests/support/test.h" ${arg_PRECOMPILE})
@@ -131,28 +143,34 @@ function(raftarium_test)
   else()
     add_test(NAME ${arg_NAME} COMMAND ${target})
   endif()
-  set_tests_properties(${arg_NAME} PROPERTIES LABELS ${arg_SUITE})
-  set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TEST_TARGETS ${target})
-  set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TEST_LINES "${arg_SUITE} $<TARGET_FILE:${target}>\n")
+  set_tests_properties(${arg_NAME} PROPERTIES LABELS "unit;${group}")
+  set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TESTS_${group} ${target})
+  set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TEST_LINES "${group} $<TARGET_FILE:${target}>\n")
 endfunction()
 
-# Called once, after all folders. Adds the target `raftarium-tests`, which builds all tests, and writes their list to
-# tests.txt in the build tree, one line each: suite, path. The target `raftarium-generated` makes generated and
+# Called once, after all folders. Adds the targets `raftarium-tests` and `raftarium-GROUP-tests`, and writes the list of
+# tests to tests.txt in the build tree, one line each: group, path. The target `raftarium-generated` makes generated and
 # precompiled headers, for tools that read sources without building them.
 function(raftarium_finish)
+  get_property(targets GLOBAL PROPERTY RAFTARIUM_TARGETS)
+  foreach(target IN LISTS targets)
+    raftarium_form_units(${target})
+  endforeach()
   get_property(embedded GLOBAL PROPERTY RAFTARIUM_EMBEDDED)
   get_property(precompiled GLOBAL PROPERTY RAFTARIUM_PRECOMPILED)
   add_custom_target(raftarium-generated DEPENDS ${embedded} ${precompiled})
-  get_property(targets GLOBAL PROPERTY RAFTARIUM_TEST_TARGETS)
   get_property(lines GLOBAL PROPERTY RAFTARIUM_TEST_LINES)
   list(JOIN lines "" lines)
   add_custom_target(raftarium-tests)
-  add_custom_target(raftarium-engine-tests)  # all but those of the screen
-  if(targets)
-    add_dependencies(raftarium-tests ${targets})
-    list(REMOVE_ITEM targets raftarium-test-viz)
-    add_dependencies(raftarium-engine-tests ${targets})
-  endif()
+  foreach(group engine screen tools)
+    get_property(tests GLOBAL PROPERTY RAFTARIUM_TESTS_${group})
+    raftarium_drop_root(${tests})
+    add_custom_target(raftarium-${group}-tests)
+    add_dependencies(raftarium-tests raftarium-${group}-tests)
+    if(tests)
+      add_dependencies(raftarium-${group}-tests ${tests})
+    endif()
+  endforeach()
   file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/tests.txt CONTENT "${lines}")
 endfunction()
 

@@ -99,6 +99,9 @@ endif()
 if(EMSCRIPTEN)
   # Shorter and faster instructions that all supported browsers know. em++ uses them by default from 4.0 on.
   add_compile_options(-msign-ext -mnontrapping-fptoint -mbulk-memory)
+  # emar writes the index of an archive itself, and each start of emranlib costs a start of Python.
+  set(CMAKE_C_ARCHIVE_FINISH "")
+  set(CMAKE_CXX_ARCHIVE_FINISH "")
   # Newer versions default to 64 KiB, which is too little for deep scenarios and for the log reader.
   add_link_options(-sTOTAL_STACK=5242880)
   # em++ minifies JavaScript with acorn. Debian installs it in a folder that only Debian's node searches.

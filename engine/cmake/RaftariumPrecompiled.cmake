@@ -2,19 +2,16 @@
 # raftarium_precompile(TARGET HEADERS header...) precompiles headers for a target. raftarium_precompile(TARGET AS other)
 # shares those of another target that has the same flags.
 #
-# They are off for the library alone, which builds faster without, and with ccache, which cannot cache them. With em++
-# only tests use them, so that a source which lacks an include fails there. RAFTARIUM_PRECOMPILE is ON, OFF or TESTS
-# (only the sources of tests).
+# Only builds that compile each source by itself use them. Large units (RaftariumUnits.cmake) read their headers about
+# as seldom, and unlike precompiled headers, they can be cached for checkouts in other folders.
 
 include_guard(GLOBAL)
 
 set(_precompile ON)
 if(CMAKE_CXX_COMPILER_LAUNCHER MATCHES "ccache" OR NOT RAFTARIUM_LAB)
   set(_precompile OFF)
-elseif(EMSCRIPTEN AND NOT RAFTARIUM_QUICK)
-  set(_precompile TESTS)
 endif()
-set(RAFTARIUM_PRECOMPILE ${_precompile} CACHE STRING "Precompile headers: ON, OFF or TESTS")
+option(RAFTARIUM_PRECOMPILE "Precompile headers, unless this is a unity build" ${_precompile})
 mark_as_advanced(RAFTARIUM_PRECOMPILE)
 
 set(_raftarium_standard_headers
@@ -23,9 +20,7 @@ set(_raftarium_standard_headers
 
 function(raftarium_precompile target)
   cmake_parse_arguments(PARSE_ARGV 1 arg "" "AS" "HEADERS")
-  set(tests ${PROJECT_SOURCE_DIR}/tests)
-  cmake_path(IS_PREFIX tests ${CMAKE_CURRENT_SOURCE_DIR} in_tests)
-  if(NOT RAFTARIUM_PRECOMPILE OR (RAFTARIUM_PRECOMPILE STREQUAL "TESTS" AND NOT in_tests))
+  if(NOT RAFTARIUM_PRECOMPILE OR RAFTARIUM_UNITY)
     return()
   endif()
   if(arg_AS)

@@ -9,7 +9,7 @@ raftarium_module(
   DEPENDS check classroom gradebook logs lab member storage kv raft base
   EXCEPTIONS)
 
-raftarium_test(NAME fuzz_corpus SOURCES corpus_test.cpp DEPENDS fuzz)
+raftarium_test(NAME fuzz_corpus GROUP tools SOURCES corpus_test.cpp DEPENDS fuzz)
 target_compile_definitions(raftarium-test-fuzz_corpus PRIVATE
   RAFTARIUM_FUZZ_CORPUS="${CMAKE_CURRENT_SOURCE_DIR}/corpus")
 raftarium_executable(NAME raftarium-fuzz-make-seeds SOURCES make_seeds.cpp DEPENDS fuzz EXCEPTIONS)

@@ -82,6 +82,30 @@ def only_results_go_to_the_standard_output(place):
         assert said == f"The page is in build/{preset}/page; any static web server will do.\n", said
 
 
+def the_page_is_served_before_its_other_programs_are_built(place):
+    place.tool("cmake", 'echo "$*" >>$0.log')
+    place.tool("node", 'echo "$*" >>$0.log; shift 4; "$@"')  # runs the rest of the build, as the server does
+    done = place.call("web", "--port", "8123")
+    assert done.returncode == 0, done
+    assert place.called("node")[0].startswith("web/serve_first.mjs 8123 build/page/first-visit build/page/page "), done
+    targets = [line.split()[-1] for line in place.called("cmake") if "--build" in line]
+    assert targets == ["raftarium-first-visit", "raftarium-page"], targets
+
+
+def a_whole_run_ends_with_one_total_and_skips_are_no_passes(place):
+    """The suites are stand-ins, but the code that runs them and adds them up is the real one."""
+    (place.repository / "tests").mkdir()
+    (place.repository / "tests/suites.sh").write_text((ROOT / "tests/suites.sh").read_text() + """
+verdict_suites=first full_suites=second
+suite_first() { count a echo "2 passed, 0 failed, 1 skipped"; count b echo "0 passed, 0 failed, 3 skipped"; }
+suite_second() { aside c echo "5 passed, 1 failed"; skip d "no reason"; }
+""")
+    done = place.call("test", "--all")
+    lines = done.stdout.splitlines()
+    assert done.returncode == 1 and lines[-2:] == ["5 skipped", "7 passed, 1 failed"], done
+    assert lines[0].startswith("ok   a: 2 passed, 1 skipped") and lines[1].startswith("skip b: "), lines
+
+
 def publishing_calls_the_scripts_with_the_callers_paths(place):
     place.tool("node", 'echo "$*"')
     site = place.elsewhere / "site"
@@ -197,7 +221,8 @@ def main():
                   available_packages_replace_missing_ones,
                   publishing_calls_the_scripts_with_the_callers_paths,
                   an_optional_package_that_does_not_exist_is_skipped, newly_installed_tools_are_found,
-                  newly_installed_tools_are_found, other_failures_of_apt_are_reported_at_once,
+                  the_page_is_served_before_its_other_programs_are_built,
+                  a_whole_run_ends_with_one_total_and_skips_are_no_passes, other_failures_of_apt_are_reported_at_once,
                   the_installed_program_has_the_same_commands):
         title = check.__name__.replace("_", " ")
         with tempfile.TemporaryDirectory() as folder:

@@ -1,0 +1,72 @@
+# Divides the sources of a unity build into translation units, and chooses how much each is optimised.
+#
+# Most of a compiler's time goes into headers and the templates that they instantiate, once per unit. So units are
+# large: a target with up to RAFTARIUM_UNIT_SOURCES sources is one unit. Sources with options of their own, which CMake
+# would compile one by one, form units with those that have the same options.
+
+include_guard(GLOBAL)
+
+set(RAFTARIUM_UNIT_SOURCES "" CACHE STRING "Unity builds: the most sources in one unit; CMake's own batches when empty")
+
+# Cold code runs once per command, file or click, and no benchmark waits for it. The native release compiles it like
+# tests (RAFTARIUM_ONCE_FLAGS). Each pattern matches the start of a path.
+set(_raftarium_cold
+  engine/world/lab/exports/
+  "engine/world/lab/scenario/(lesson|link|predicate_|scenario_)"
+  engine/world/lab/telling/glossary
+  engine/world/lab/timeline/kept_session
+  engine/world/classroom/
+  engine/tools/gradebook/
+  "engine/tools/logs/(why|tell)/"
+  "viz/(incident|watch)/"
+  "tests/(datadriven|fuzz)/")
+list(JOIN _raftarium_cold "|" _raftarium_cold)
+
+# raftarium_form_units(TARGET): call it once the target has all its sources and properties.
+function(raftarium_form_units target)
+  get_target_property(is_unity ${target} UNITY_BUILD)
+  if(NOT is_unity OR NOT RAFTARIUM_UNIT_SOURCES)
+    return()
+  endif()
+  get_target_property(sources ${target} SOURCES)
+  get_target_property(source_dir ${target} SOURCE_DIR)
+  get_target_property(binary_dir ${target} BINARY_DIR)
+  get_target_property(most ${target} UNITY_BUILD_BATCH_SIZE)
+  if(NOT most EQUAL 0)  # 0 asks for a single unit
+    set(most ${RAFTARIUM_UNIT_SOURCES})
+  endif()
+  list(FILTER sources INCLUDE REGEX "\\.cpp$")
+
+  set(kinds)
+  foreach(source IN LISTS sources)
+    cmake_path(ABSOLUTE_PATH source BASE_DIRECTORY ${source_dir} NORMALIZE)
+    cmake_path(RELATIVE_PATH source BASE_DIRECTORY ${PROJECT_SOURCE_DIR} OUTPUT_VARIABLE path)
+    get_property(options SOURCE ${source} TARGET_DIRECTORY ${target} PROPERTY COMPILE_OPTIONS)
+    set_property(SOURCE ${source} TARGET_DIRECTORY ${target} PROPERTY COMPILE_OPTIONS)
+    if(CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT EMSCRIPTEN AND path MATCHES "^(${_raftarium_cold})")
+      list(APPEND options ${RAFTARIUM_ONCE_FLAGS})
+    endif()
+    string(MAKE_C_IDENTIFIER "part${options}" kind)
+    list(APPEND kinds ${kind})
+    list(APPEND sources_${kind} ${source})
+    set(options_${kind} ${options})
+  endforeach()
+
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_MODE GROUP)
+  list(REMOVE_DUPLICATES kinds)
+  foreach(kind IN LISTS kinds)
+    list(LENGTH sources_${kind} count)
+    set(units 1)
+    if(most GREATER 0)
+      math(EXPR units "(${count} + ${most} - 1) / ${most}")
+    endif()
+    set(at 0)
+    foreach(source IN LISTS sources_${kind})
+      math(EXPR unit "${at} * ${units} / ${count}")  # of equal size, so that no core waits for one long unit
+      math(EXPR at "${at} + 1")
+      set_property(SOURCE ${source} TARGET_DIRECTORY ${target} PROPERTY UNITY_GROUP ${kind}_${unit})
+      set_property(SOURCE ${binary_dir}/CMakeFiles/${target}.dir/Unity/unity_${kind}_${unit}_cxx.cxx
+        TARGET_DIRECTORY ${target} PROPERTY COMPILE_OPTIONS ${options_${kind}})
+    endforeach()
+  endforeach()
+endfunction()
