@@ -37,9 +37,9 @@ void write_all(int file, const std::string& text) {
   }
 }
 
-class Reader {
+class PipeReader {
  public:
-  explicit Reader(const std::string& text) : text_(text) {}
+  explicit PipeReader(const std::string& text) : text_(text) {}
   bool at_end() const { return at_ >= text_.size(); }
   std::string line() {
     const std::size_t end = std::min(text_.find('\n', at_), text_.size());
@@ -93,7 +93,7 @@ Report run_isolated(const std::function<Report(const Progress&)>& body) {
   waitpid(child, &status, 0);
 
   Report report;
-  Reader reader(told);
+  PipeReader reader(told);
   while (!reader.at_end()) {
     const std::string line = reader.line();
     if (line.starts_with("line ")) {

@@ -22,14 +22,14 @@ constexpr float kGroup = 38;    // height of a group's name
 constexpr float kGroups = 190;  // width of the list of groups
 constexpr std::size_t kMostColumns = 3;
 
-using Kind = ScenarioInfo::Kind;
+using InfoKind = ScenarioInfo::Kind;
 using Shown = std::vector<const ScenarioInfo*>;
 
 std::string name_of(const ScenarioInfo& info) {
-  const char* kind = info.kind == Kind::Lesson     ? "lesson."
-                     : info.kind == Kind::Exercise ? "exercise."
-                     : info.kind == Kind::Kept     ? "kept."
-                                                   : "scenario.";
+  const char* kind = info.kind == InfoKind::Lesson     ? "lesson."
+                     : info.kind == InfoKind::Exercise ? "exercise."
+                     : info.kind == InfoKind::Kept     ? "kept."
+                                                       : "scenario.";
   return kind + info.name;
 }
 
@@ -170,12 +170,12 @@ void draw_card(const ScenarioInfo& info, const Chrome& chrome, const Showcase& s
   fill(list, card, ink(now ? blend(ground, theme.accent, 0.14F) : ground), kCorner);
   outline(list, card, ink(now ? theme.accent : theme.line), kCorner);
   const Rect picture{card.x + kCardInside, card.center().y - kPicture / 2, kPicture, kPicture};
-  if (info.kind == Kind::Scenario) {
+  if (info.kind == InfoKind::Scenario) {
     draw_miniature(info.picture, ui, picture);
   } else {
-    const Icon icon = info.kind == Kind::Lesson ? Icon::Play
-                      : info.kind == Kind::Kept ? Icon::Branch
-                                                : Icon::Pencil;
+    const Icon icon = info.kind == InfoKind::Lesson ? Icon::Play
+                      : info.kind == InfoKind::Kept ? Icon::Branch
+                                                    : Icon::Pencil;
     const std::size_t number = place > 0 ? place : showcase.set == nullptr ? info.number : 0;
     draw_badge({icon, number, place > 0, done, &info == showcase.next}, ui, picture);
   }
@@ -346,7 +346,7 @@ void draw_gallery_buttons(const Showcase& showcase, const Chrome& chrome, Select
     std::size_t exercises = 0;
     std::size_t solved = 0;
     for (const ScenarioInfo* info : showcase.shown) {
-      if (info->kind != Kind::Exercise) continue;
+      if (info->kind != InfoKind::Exercise) continue;
       ++exercises;
       solved += chrome.is_done(info->name) ? 1 : 0;
     }

@@ -5,7 +5,7 @@
 namespace raftarium::lab {
 namespace {
 
-std::shared_ptr<const Scenario> scenario(const std::string& actions) {
+std::shared_ptr<const Scenario> shared_scenario(const std::string& actions) {
   auto parsed = parse_scenario("s.json", R"({"raftarium": 1, "title": "T", "seed": 9, "duration_ms": 60000,
     "cluster": {"members": 3}, "actions": [)" +
                                              actions + "]}");
@@ -15,7 +15,7 @@ std::shared_ptr<const Scenario> scenario(const std::string& actions) {
 
 // Returns the time of the first action of this kind, or -1.
 sim::TimeUs first(const std::string& actions, sim::Command::Kind act) {
-  Run run(scenario(actions));
+  Run run(shared_scenario(actions));
   while (run.world().now_us() < 5'000'000) {
     run.step({});
     for (const sim::Event& event : run.world().events()) {
@@ -26,7 +26,7 @@ sim::TimeUs first(const std::string& actions, sim::Command::Kind act) {
 }
 
 sim::TimeUs election() {
-  Run run(scenario(""));
+  Run run(shared_scenario(""));
   while (run.world().leader() == raft::kNone) run.step({});
   return run.world().now_us();
 }
@@ -68,7 +68,8 @@ TEST_CASE("each kind of trigger is fired by its event") {
 }
 
 TEST_CASE("nth waits for the nth event, and a trigger fires once") {
-  Run run(scenario(R"({"when": {"message_sent": {"type": "MsgHeartbeat", "nth": 3}}, "do": "heal_all"})"));
+  Run run(shared_scenario(
+      R"({"when": {"message_sent": {"type": "MsgHeartbeat", "nth": 3}}, "do": "heal_all"})"));
   std::size_t heartbeats = 0;
   std::size_t acts = 0;
   std::size_t heartbeats_at_act = 0;
@@ -90,7 +91,7 @@ TEST_CASE("nth waits for the nth event, and a trigger fires once") {
 }
 
 TEST_CASE("a copy of a run has its own triggers") {
-  Run run(scenario(R"({"when": {"leader_elected": {}}, "do": "crash", "node": "leader"})"));
+  Run run(shared_scenario(R"({"when": {"leader_elected": {}}, "do": "crash", "node": "leader"})"));
   const Run copy = run;
   run.run_until(3'000'000, {});
   Run again = copy;
@@ -100,7 +101,7 @@ TEST_CASE("a copy of a run has its own triggers") {
 }
 
 TEST_CASE("a journal's action is replayed between the same steps") {
-  const auto s = scenario("");
+  const auto s = shared_scenario("");
   Run live(s);
   Journal journal;
   while (live.world().steps() < 1000) live.step({});
@@ -126,7 +127,7 @@ TEST_CASE("a journal of another world plays without a crash or an endless loop")
                        static_cast<sim::TimeUs>((step * 7919) % 5'000'000),
                        {.kind = sim::Command::Kind::Restart, .node = raft::NodeId(step % 5)}});
   }
-  Run run(scenario(""));
+  Run run(shared_scenario(""));
   run.run_until(10'000'000, journal);
   EXPECT(run.world().now_us() == 10'000'000);
 }

@@ -23,9 +23,9 @@ Options batching(std::vector<std::uint64_t> voters, bool async_storage_writes = 
   return options;
 }
 
-class Tracer : public Observer {
+class WriteTracer : public Observer {
  public:
-  Tracer() { want_traces(true); }
+  WriteTracer() { want_traces(true); }
   void observe(const Event&) override {}
 };
 
@@ -97,7 +97,7 @@ TEST_CASE("a leader that is traced from now on counts what it was writing") {
   Cluster cluster(batching({1}));
   cluster.elect(1);
   cluster.propose(1, "a");
-  Tracer tracer;
+  WriteTracer tracer;
   cluster[1].rebind(*cluster.member(1).storage, &tracer);
   cluster.settle();
   EXPECT(cluster[1].commit() == cluster[1].last_index());

@@ -16,8 +16,8 @@ constexpr TimeUs kTimeoutUs = 2 * 15 * 10'000;
 constexpr LinkSettings kGoodLink{1'000, 1'000};
 
 // A world with any faults that leave a majority of disks intact, and its random numbers.
-struct Storm {
-  explicit Storm(std::uint64_t seed) : world(make(config_of(seed))), prng(seed, 5) {}
+struct LivenessStorm {
+  explicit LivenessStorm(std::uint64_t seed) : world(make(config_of(seed))), prng(seed, 5) {}
 
   static WorldConfig config_of(std::uint64_t seed) {
     WorldConfig config;
@@ -154,7 +154,7 @@ struct Storm {
 TEST_CASE("after a storm, a healed core elects a leader within three election timeouts, and agrees") {
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {
     CAPTURE(seed);
-    Storm storm(seed);
+    LivenessStorm storm(seed);
     World& world = storm.world;
     for (int i = 0; i < 100; ++i) {
       refusal(world, storm.blow());

@@ -37,14 +37,14 @@ Command load(std::uint32_t clients, std::uint32_t count, TimeUs every_us) {
   return command;
 }
 
-const Request& newest(const World& world) { return world.requests().back(); }
-bool done(const World& world) { return newest(world).state != RequestState::Waiting; }
+const Request& last_request(const World& world) { return world.requests().back(); }
+bool is_finished(const World& world) { return last_request(world).state != RequestState::Waiting; }
 
 bool answered(World& world, const Command& command) {
   apply(world, command);
   return run_until(
-             world, [&] { return done(world); }, 3 * kSecond) &&
-         newest(world).state == RequestState::Committed;
+             world, [&] { return is_finished(world); }, 3 * kSecond) &&
+         last_request(world).state == RequestState::Committed;
 }
 
 // A request as a client sees it after the answer.
@@ -72,16 +72,16 @@ TEST_CASE("each kind of read returns acknowledged writes, at the leader and else
       CAPTURE(describe(mode));
       REQUIRE(answered(world, read("x", mode, at)));
       if (mode == ReadMode::Serializable && at == follower(world)) continue;  // a follower may be behind
-      EXPECT(newest(world).found);
-      EXPECT(newest(world).value == "5");
-      EXPECT(newest(world).version == 1);
-      EXPECT(newest(world).by_lease ==
-             (mode == ReadMode::Lease && newest(world).answered_by == world.leader()));
+      EXPECT(last_request(world).found);
+      EXPECT(last_request(world).value == "5");
+      EXPECT(last_request(world).version == 1);
+      EXPECT(last_request(world).by_lease ==
+             (mode == ReadMode::Lease && last_request(world).answered_by == world.leader()));
     }
   }
   REQUIRE(answered(world, read("nobody wrote this", ReadMode::Linearizable)));
-  EXPECT_FALSE(newest(world).found);
-  EXPECT(told(newest(world)) == "nothing");
+  EXPECT_FALSE(last_request(world).found);
+  EXPECT(told(last_request(world)) == "nothing");
   EXPECT(violations(world).empty());
 }
 
@@ -93,7 +93,7 @@ TEST_CASE("a read writes nothing to the log, and with a lease it sends no messag
   REQUIRE(answered(world, read("x", ReadMode::Lease, world.leader())));
   const TimeUs lease_us = world.now_us() - asked_us;
   REQUIRE(answered(world, read("x", ReadMode::Linearizable, world.leader())));
-  EXPECT(newest(world).done_us - newest(world).sent_us > lease_us);
+  EXPECT(last_request(world).done_us - last_request(world).sent_us > lease_us);
   EXPECT(lease_us == 2 * world.config().latency_min_us);
   EXPECT(world.member(world.leader()).node().last_index() == last);
 }
@@ -110,8 +110,8 @@ TEST_CASE("with lease reads enabled, a linearizable read sends no messages") {
         world, [&] { return world.leader() == leader; }, kSecond));
     run_for(world, kSecond);
     REQUIRE(answered(world, read("x", ReadMode::Linearizable, leader)));
-    EXPECT(newest(world).by_lease == (leader == NodeId(1)));
-    return newest(world).done_us - newest(world).sent_us;
+    EXPECT(last_request(world).by_lease == (leader == NodeId(1)));
+    return last_request(world).done_us - last_request(world).sent_us;
   };
   const TimeUs to_it_and_back_us = 2 * config.latency_min_us;
   if (world.leader() == NodeId(1)) took_us(NodeId(3));
@@ -127,13 +127,13 @@ TEST_CASE("a leader that is cut off answers only serializable reads, and so does
   apply(world, read("x", ReadMode::Linearizable, old));
   const std::size_t asked = world.requests().size() - 1;
   REQUIRE(answered(world, read("x", ReadMode::Serializable, old)));
-  EXPECT(newest(world).value == "1");
+  EXPECT(last_request(world).value == "1");
   run_for(world, 5 * kSecond);
   EXPECT(world.requests()[asked].state != RequestState::Committed);
   apply(world, act(Kind::HealAll));
   run_for(world, kSecond);
   REQUIRE(answered(world, read("x", ReadMode::Linearizable, old)));
-  EXPECT(newest(world).value == "1");
+  EXPECT(last_request(world).value == "1");
   EXPECT(violations(world).empty());
 }
 
@@ -142,13 +142,13 @@ TEST_CASE("a read that is lost in a crash is retried elsewhere") {
   REQUIRE(answered(world, put("x", "1")));
   apply(world, read("x", ReadMode::Linearizable, raft::kNone));
   run_until(
-      world, [&] { return newest(world).ticket != 0; }, kSecond);
-  apply(world, act(Kind::Crash, newest(world).at));
+      world, [&] { return last_request(world).ticket != 0; }, kSecond);
+  apply(world, act(Kind::Crash, last_request(world).at));
   REQUIRE(run_until(
-      world, [&] { return done(world); }, 4 * kSecond));
-  EXPECT(newest(world).state == RequestState::Committed);
-  EXPECT(newest(world).attempts > 1);
-  EXPECT(newest(world).value == "1");
+      world, [&] { return is_finished(world); }, 4 * kSecond));
+  EXPECT(last_request(world).state == RequestState::Committed);
+  EXPECT(last_request(world).attempts > 1);
+  EXPECT(last_request(world).value == "1");
 }
 
 TEST_CASE("only one of two swaps of the same value succeeds") {
@@ -162,7 +162,7 @@ TEST_CASE("only one of two swaps of the same value succeeds") {
   EXPECT(all[2].state == RequestState::Committed);
   EXPECT(all[1].succeeded != all[2].succeeded);
   REQUIRE(answered(world, read("x", ReadMode::Linearizable)));
-  EXPECT(newest(world).value == (all[1].succeeded ? "2" : "3"));
+  EXPECT(last_request(world).value == (all[1].succeeded ? "2" : "3"));
   EXPECT(check_linearizability(history_of(all)).kind == LinearizabilityVerdict::Kind::Holds);
 }
 

@@ -29,7 +29,9 @@ MemoryDisk long_log() {
   return disk;
 }
 
-std::string snapshot_at(std::uint64_t index) { return snapshot_name({raft::Term(1), raft::Index(index)}); }
+std::string snapshot_name_at(std::uint64_t index) {
+  return snapshot_name({raft::Term(1), raft::Index(index)});
+}
 
 // Checks and opens the disk, which must give the same result. Returns the error or the first warning.
 std::string opinion(const MemoryDisk& disk) {
@@ -71,12 +73,12 @@ TEST_CASE("checking and opening agree about missing files") {
   EXPECT(opinion(disk) == "sound");
 
   MemoryDisk newest = disk;
-  REQUIRE(newest.remove(snapshot_at(80)).ok());
+  REQUIRE(newest.remove(snapshot_name_at(80)).ok());
   EXPECT(
       opinion(newest) ==
       "the snapshot at index 80 term 1 cannot be read; recovered from the one at index 60 term 1 and the log");
   MemoryDisk all = newest;
-  REQUIRE(all.remove(snapshot_at(60)).ok());
+  REQUIRE(all.remove(snapshot_name_at(60)).ok());
   EXPECT(opinion(all) ==
          "no snapshot can be read, the log expects one at index 80 term 1; put back a copy of this "
          "member's files, or replace the member");
@@ -99,12 +101,12 @@ TEST_CASE("an error says what was expected and what was found") {
                   "54 57 41 4c 0a"));
   EXPECT(says(after_flip(disk, segment, kSegmentHeaderBytes),
               segment + "+64: expected a record's header, \"RW\" to \"RAFT\", got 53 57 03 00 10 00"));
-  EXPECT(says(after_flip(disk, snapshot_at(80), 0),
+  EXPECT(says(after_flip(disk, snapshot_name_at(80), 0),
               "+0: not a snapshot: expected 52 41 46 54 53 4e 41 50 "
               "(\"RAFTSNAP\"), got 53 41 46 54 53 4e 41 50"));
   MemoryDisk other = disk;
   const std::string bytes = encode_snapshot(*snapshot(80, 1), {7, raft::NodeId(3)});
-  other.set_contents(snapshot_at(80),
+  other.set_contents(snapshot_name_at(80),
                      std::span(reinterpret_cast<const std::uint8_t*>(bytes.data()), bytes.size()));
   EXPECT(says(opinion(other),
               "+16: the snapshot of another member: expected cluster 7 member 2, got cluster 7 member 3"));

@@ -45,7 +45,7 @@ Torn torn_log() {
   return torn;
 }
 
-bool says_why(const base::Error& error) {
+bool explains_failure(const base::Error& error) {
   return error.message.find("Input/output error") != std::string::npos ||
          error.message.find("No space left on device") != std::string::npos;
 }
@@ -138,7 +138,7 @@ TEST_CASE(
       if (disk.calls() <= failing) break;
       if (fault.fault != DiskFault::ShortWrite) REQUIRE_FALSE(repaired.ok());
       if (!repaired.ok()) {
-        REQUIRE_MESSAGE(says_why(repaired.error()), repaired.error().message);
+        REQUIRE_MESSAGE(explains_failure(repaired.error()), repaired.error().message);
         ++failures;
       }
       for (const bool power_lost : {false, true}) {

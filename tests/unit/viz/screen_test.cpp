@@ -16,7 +16,7 @@ namespace {
 
 using raft::NodeId;
 
-constexpr std::array<Vec2, 8> kSizes = {
+constexpr std::array<Vec2, 8> kWindowSizes = {
     {{320, 568}, {844, 390}, {390, 844}, {768, 1024}, {900, 600}, {1280, 800}, {1920, 1080}, {3840, 2160}}};
 
 // Whether a region is a button or similar, not part of a drawing.
@@ -56,7 +56,7 @@ TEST_SUITE("screen") {
   }
 
   TEST_CASE("every size shows the controls inside the window, none over another") {
-    for (const Vec2 size : test::some_of(kSizes)) {
+    for (const Vec2 size : test::some_of(kWindowSizes)) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("split_brain").ok());
@@ -144,7 +144,7 @@ TEST_SUITE("screen") {
   }
 
   TEST_CASE("members, the client and the label of a cut keep clear of each other") {
-    for (const Vec2 size : test::some_of(kSizes)) {
+    for (const Vec2 size : test::some_of(kWindowSizes)) {
       CAPTURE(size.x);
       Screen screen(size);
       REQUIRE(screen.app().open("split_brain").ok());

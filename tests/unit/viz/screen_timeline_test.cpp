@@ -9,14 +9,14 @@
 namespace raftarium::viz {
 namespace {
 
-using Kind = lab::Mark::Kind;
+using MarkKind = lab::Mark::Kind;
 
 // Whether a mark is drawn in full and not as a tick.
 bool shown(const Screen& screen, std::size_t mark) {
   return screen.has("timeline.mark." + std::to_string(mark));
 }
 
-std::size_t first_of(const Frame& frame, Kind kind) {
+std::size_t first_of(const Frame& frame, MarkKind kind) {
   const auto found = std::find_if(frame.marks.begin(), frame.marks.end(),
                                   [&](const lab::Mark& mark) { return mark.kind == kind; });
   REQUIRE(found != frame.marks.end());
@@ -53,7 +53,7 @@ TEST_SUITE("timeline") {
       {
         Screen screen;
         open_at(screen, scenario, 5'000'000);
-        EXPECT(shown(screen, first_of(screen.frame(), Kind::Violation)));
+        EXPECT(shown(screen, first_of(screen.frame(), MarkKind::Violation)));
       }
       // The same if the marks appear one by one, as they do while time runs.
       Screen running;
@@ -62,7 +62,7 @@ TEST_SUITE("timeline") {
         running.app().seek(at);
         running.draw(1);
       }
-      EXPECT(shown(running, first_of(running.frame(), Kind::Violation)));
+      EXPECT(shown(running, first_of(running.frame(), MarkKind::Violation)));
     }
   }
 
@@ -80,7 +80,7 @@ TEST_SUITE("timeline") {
       const Rect after = screen.region("timeline.mark." + std::to_string(full[i]));
       EXPECT(after.x >= before.right());
     }
-    EXPECT(shown(screen, first_of(frame, Kind::Leader)));
+    EXPECT(shown(screen, first_of(frame, MarkKind::Leader)));
   }
 
   TEST_CASE("six other branches have a line, the rest a number that leads to the list") {

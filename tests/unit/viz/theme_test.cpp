@@ -12,16 +12,16 @@
 namespace raftarium::viz {
 namespace {
 
-using Named = std::vector<std::pair<std::string, Rgb>>;
+using NamedColours = std::vector<std::pair<std::string, Rgb>>;
 
 constexpr double kEnough = 4.5;  // WCAG 2, level AA, text of any size
 constexpr std::uint64_t kTerms = 9;
 
-Named grounds(const Theme& t) {
+NamedColours grounds(const Theme& t) {
   return {{"ground", t.ground}, {"panel", t.panel}, {"raised", t.raised}, {"hover", t.hover}};
 }
 
-Named inks(const Theme& t) {
+NamedColours inks(const Theme& t) {
   return {{"text", t.text},       {"muted", t.muted}, {"good", t.good},
           {"warning", t.warning}, {"bad", t.bad},     {"accent", t.accent}};
 }
