@@ -35,8 +35,6 @@ SPARED = {
     # S4 does not hear S1 in term 2. It would have refused anyway, because it has voted for S5.
     ("figure_8_committed", "at 1000 cut S1 S4"),
     ("figure_8_overwritten", "at 1000 cut S1 S4"),
-    # S1 is cut off from all others before S4 could accept the entry.
-    ("figure_8_overwritten", 'when {"leader_elected": {"node": "S1", "term": 3}} cut S1 S4'),
     # A refused change has no effect. The twin, in which it is accepted, needs it.
     ("second_change_waits", "at 511 reconfigure"),
     # The request goes to the leader, whose data equals that of the majority.

@@ -29,7 +29,7 @@ TWINS = [
     ("narrow_link", "narrow_link_small_messages", ["max_size_per_msg"]),
     ("new_cluster_forced", "new_cluster_by_the_longest", ["actions"]),
     ("no_stable_leader", "stable_with_prevote", ["pre_vote"]),
-    ("partial_partition", "partial_partition_mended", ["pre_vote", "check_quorum", "actions"]),
+    ("partial_partition", "partial_partition_mended", ["pre_vote", "check_quorum"]),
     ("retry_without_session", "retry_with_session", ["actions"]),
     ("slow_disk", "slow_disk_handed_over", ["actions"]),
     ("slow_disk_blocks", "slow_disk_beside", ["storage"]),
