@@ -270,6 +270,8 @@ bool Core::maybe_send_snapshot(Progress& peer) {
   if (!peer.recent_active) return false;  // the peer seems to be down
   const auto found = log_.snapshot();
   if (found.error != StorageError::None) return false;
+  // Nothing is compacted, so the peer has acknowledged entries beyond this log. No snapshot can help with that.
+  if (found.snapshot->is_empty() && log_.first_index() == Index(1)) return false;
   CHECK(!found.snapshot->is_empty(), "the log is compacted but there is no snapshot");
   // The peer would reject a snapshot whose configuration does not include it. A newer snapshot will.
   if (!found.snapshot->conf_state.has(peer.id)) return false;
