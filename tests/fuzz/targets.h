@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "storage/memory_disk.h"
 #include "storage/wal_format.h"
 
 namespace raftarium::fuzz {
@@ -28,6 +29,9 @@ void log_files(Input input);   // logs of a cluster are read, explained and writ
 void grading(Input input);     // a file is read as a roster, as a set, and as hand-ins
 void recording(Input input);   // a recording of a foreign program is read and written in every form
 void link(Input input);  // a link is opened; if the first byte is odd, the rest is its decoded content
+
+// The disk that `wal` opens for this input. REQUIRES: input.size() >= 3.
+storage::MemoryDisk wal_disk(Input input);
 
 struct Target {
   const char* name;

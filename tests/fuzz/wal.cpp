@@ -29,8 +29,7 @@ void put_snapshot(storage::MemoryDisk& disk, std::uint64_t index, std::uint64_t 
 
 }  // namespace
 
-void wal(Input input) {
-  if (input.size() < 3) return;
+storage::MemoryDisk wal_disk(Input input) {
   const bool fix = (input[0] & 1U) != 0;
   const std::size_t split =
       std::min<std::size_t>(input[1] | static_cast<std::size_t>(input[2]) << 8U, input.size() - 3);
@@ -44,7 +43,12 @@ void wal(Input input) {
   }
   put_snapshot(disk, 1, 1);
   put_snapshot(disk, 9, 2);
+  return disk;
+}
 
+void wal(Input input) {
+  if (input.size() < 3) return;
+  storage::MemoryDisk disk = wal_disk(input);
   storage::MemoryDisk repaired = disk;
   const auto repair = storage::repair_wal(repaired);
   auto member = storage::DurableStorage::open(disk, kIdentity, kOptions);
