@@ -117,41 +117,41 @@ TEST_SUITE("lessons") {
     };
     static constexpr Claim kClaims[] = {
         {"first_steps", 2, 0, "S2.role == leader"},
-        {"first_steps", 2, 1, "count(last == 3) == 1 and all(commit == 2)"},
+        {"first_steps", 2, 1, "count(last == 2) == 1 and all(commit == 1)"},
         {"first_steps", 3, 1, "S3.role == candidate and S3.term == 2"},
-        {"first_steps", 3, 2, "S3.role == leader and count(last == 4) == 1"},
-        {"first_steps", 4, 0, "S3.role == leader and S3.term_at(3) == 1 and S1.role == follower"},
+        {"first_steps", 3, 2, "S3.role == leader and count(last == 3) == 1"},
+        {"first_steps", 4, 0, "S3.role == leader and S3.term_at(2) == 1 and S1.role == follower"},
         {"first_steps", 5, 0,
-         "leaders == 0 and S3.process == running and S3.term_at(5) == 2 and S3.last == 5"},
-        {"first_steps", 5, 1, "leader.term_at(5) != 2 and S3.term_at(5) == 2"},
-        {"first_steps", 5, 2, "count(term_at(5) == 2) == 0 and all(last <= 5) and requests(waiting) == 1"},
-        {"first_steps", 6, 0, "all(term_at(3) == 1) and all(term_at(5) == 3)"},
-        {"agreement", 4, 1, "S1.role == leader and S2.last == 2 and S3.last == 2"},
+         "leaders == 0 and S3.process == running and S3.term_at(4) == 2 and S3.last == 4"},
+        {"first_steps", 5, 1, "leader.term_at(4) != 2 and S3.term_at(4) == 2"},
+        {"first_steps", 5, 2, "count(term_at(4) == 2) == 0 and all(last <= 4) and requests(waiting) == 1"},
+        {"first_steps", 6, 0, "all(term_at(2) == 1) and all(term_at(4) == 3)"},
+        {"agreement", 4, 1, "S1.role == leader and S2.last == 1 and S3.last == 1"},
         {"elections", 2, 1, "count(role == candidate) == 1 and leaders == 0"},
         {"elections", 5, 0, "S2.role == follower and all(term == 2)"},
         {"split_votes", 1, 1, "S4.vote == S1 and S3.vote == S2"},
-        {"replication", 1, 1, "S1.last == 3 and S1.value(\"x\") == \"\""},
-        {"safe_writes", 4, 0, "S5.term_at(3) == 2 and S1.term_at(3) == 1"},
+        {"replication", 1, 1, "S1.last == 2 and S1.value(\"x\") == \"\""},
+        {"safe_writes", 4, 0, "S5.term_at(2) == 2 and S1.term_at(2) == 1"},
         {"safe_writes", 5, 0, "S3.vote == S5 and S4.vote == S5 and S1.term == 2"},
         {"safe_writes", 6, 0, "S1.role == leader and S1.term == 3"},
-        {"safe_writes", 6, 1, "count(term_at(3) == 1) >= 3 and all(commit <= 2)"},
-        {"safe_writes", 7, 1, "count(term_at(3) == 1) == 2 and S5.term_at(3) == 2"},
-        {"safe_writes", 7, 2, "count(term_at(3) == 1) == 3 and all(commit <= 2)"},
-        {"safe_writes", 7, 3, "count(term_at(3) == 1) == 3"},
-        {"safe_writes", 8, 0, "count(term_at(3) == 1 and process == running) == 0"},
-        {"failures", 6, 0, "count(last == 3) == 1 and requests(waiting) == 1"},
+        {"safe_writes", 6, 1, "count(term_at(2) == 1) >= 3 and all(commit <= 1)"},
+        {"safe_writes", 7, 1, "count(term_at(2) == 1) == 2 and S5.term_at(2) == 2"},
+        {"safe_writes", 7, 2, "count(term_at(2) == 1) == 3 and all(commit <= 1)"},
+        {"safe_writes", 7, 3, "count(term_at(2) == 1) == 3"},
+        {"safe_writes", 8, 0, "count(term_at(2) == 1 and process == running) == 0"},
+        {"failures", 6, 0, "count(last == 2) == 1 and requests(waiting) == 1"},
         {"failures", 6, 1, "S1.process == crashed and requests(waiting) == 1"},
-        {"failures", 7, 0, "leader.term_at(3) == 1"},
+        {"failures", 7, 0, "leader.term_at(2) == 1"},
         {"split_brain", 4, 0, "leaders == 2"},
         {"split_brain", 5, 0, "requests(waiting) == 1 and S1.value(\"x\") == \"1\""},
         {"split_brain", 5, 1,
-         "S1.role == follower and S1.term_at(4) > 1 and not any(value(\"x\") == \"red\")"},
-        {"split_brain", 6, 0, "all(value(\"x\") == \"red\") and all(last == 6)"},
+         "S1.role == follower and S1.term_at(3) > 1 and not any(value(\"x\") == \"red\")"},
+        {"split_brain", 6, 0, "all(value(\"x\") == \"red\") and all(last == 5)"},
         {"prevote", 3, 1, "S3.term == 1 and S3.minority"},
         {"reads", 2, 1, "S1.role == leader and S1.term == 1 and max_term == 2"},
         {"reads", 3, 0, "S1.role == leader and S1.value(\"x\") == \"1\""},
-        {"disks", 4, 1, "all(process == running) and all(last <= 4)"},
-        {"membership", 2, 1, "S1.commit == S1.last and S4.last <= 1"},
+        {"disks", 4, 1, "all(process == running) and all(last <= 3)"},
+        {"membership", 2, 1, "S1.commit == S1.last and S4.last <= 0"},
     };
     const std::vector<lab::Lesson> lessons = built_in_lessons();
     for (const Claim& claim : kClaims) {
@@ -220,7 +220,7 @@ TEST_SUITE("lessons") {
     student.click("menu.restart");
     student.play_on();
     student.draw(3);
-    EXPECT(student.words_in("snapshot.3") == "→ 11\n");
+    EXPECT(student.words_in("snapshot.3") == "→ 10\n");
   }
 
   TEST_CASE("two writes at once are both to be seen") {
