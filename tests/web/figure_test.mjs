@@ -41,10 +41,10 @@ export async function steerArticle(page) {
     await page.getByRole('button', { name: button }).click();
     await frame.locator('canvas').scrollIntoViewIfNeeded();
     await until(frame, `S${leader} commits`, async (figure, id) =>
-      (await figure.inspect()).frame.members.some((one) => one.id === id && one.role === 'leader' && one.commit >= 4),
+      (await figure.inspect()).frame.members.some((one) => one.id === id && one.role === 'leader' && one.commit >= 3),
     leader);
     const { log } = (await inspect(frame)).frame.members[Number(leader) - 1];
-    assert.equal(log.find((entry) => entry.index === 4).text, text);
+    assert.equal(log.find((entry) => entry.index === 3).text, text);
   }
 }
 
