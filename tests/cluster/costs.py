@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """costs.py BIN [--overwrites N] [--seconds N]: tests that a real cluster's cost follows its data, not its history.
 
-It also starts the cluster that an earlier release has left in tests/released. Prints "N passed, N failed" last.
+It also starts the clusters that earlier releases have left in tests/released. Prints "N passed, N failed" last.
 """
 import argparse
 import concurrent.futures
@@ -17,7 +17,7 @@ import tempfile
 from cluster import Checks, Cluster, agree, under_fire
 from disks import MIB, started, story, until
 
-RELEASED = pathlib.Path(__file__).resolve().parents[1] / "released" / "second"
+RELEASED = pathlib.Path(__file__).resolve().parents[1] / "released"
 MOST_MB = 300
 
 
@@ -73,9 +73,9 @@ def kills_pauses_and_slow_syncs(programs, folder, checks, seconds):
         cluster.stop()
 
 
-def a_released_cluster(programs, folder, checks):
+def a_released_cluster(programs, release, folder, checks):
     """Its members were killed. It has a plan, event logs, logs and snapshots."""
-    with tarfile.open(RELEASED / "cluster.tar.gz") as archive:
+    with tarfile.open(release / "cluster.tar.gz") as archive:
         archive.extractall(folder)
     data = folder / "cluster"
     checks.check("leads in term" in story(programs, data), "the event logs of an earlier release are read")
@@ -83,7 +83,7 @@ def a_released_cluster(programs, folder, checks):
     try:
         started(cluster)
         cluster.leader()
-        for path, value in json.loads((RELEASED / "cluster.json").read_text(encoding="utf-8")).items():
+        for path, value in json.loads((release / "cluster.json").read_text(encoding="utf-8")).items():
             answers = [cluster.ask(member, "GET", path) for member in (1, 2, 3)]
             checks.check(answers == [(200, value)] * 3, f"its cluster answers {path}", answers)
         repeated = cluster.ask(2, "PUT", "/kv/once?client=7&sequence=1", "twice")
@@ -105,7 +105,8 @@ def main():
         if options.seconds > 0:
             kills_pauses_and_slow_syncs(programs, folder, checks, options.seconds)
         one_large_value(programs, folder, checks, options.overwrites)
-        a_released_cluster(programs, folder, checks)
+        for release in ("second", "third"):
+            a_released_cluster(programs, RELEASED / release, folder / release, checks)
     print(f"{checks.passed} passed, {checks.failed} failed")
     sys.exit(checks.failed > 0)
 

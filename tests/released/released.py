@@ -11,7 +11,7 @@ a reason, and only if they do differ. Prints "N passed, N failed" last.
 second/ has what the second release wrote: links of every kind, hand-ins, and recordings of scenarios.
 The recordings have many faults of disks, because the words of their errors are part of the digest.
 Other tests open the rest of it: a device's store (unit/viz), a cluster (cluster/costs.py) and a library user's files
-(consumer). --make leaves that folder alone.
+(consumer). --make leaves that folder alone, and third/ too, which third_release.py opens.
 
     released.py PROGRAM --make    writes all these files again with PROGRAM, for a release
 """
@@ -24,6 +24,9 @@ import subprocess
 import sys
 import tempfile
 import time
+
+sys.dont_write_bytecode = True
+from third_release import check_third_release  # noqa: E402
 
 HERE = pathlib.Path(__file__).resolve().parent
 SCENARIOS = HERE / "scenarios"
@@ -205,6 +208,7 @@ def main():
         released.fields_are_there(copy)
         released.clusters_go_on(copy)
         released.second_release(pathlib.Path(folder))
+    check_third_release(program, released.check)
     print(f"{released.passed} passed, {released.failed} failed")
     return 1 if released.failed else 0
 

@@ -97,6 +97,8 @@ def survey(tree, paths=("",)):
     for path in tree.paths():
         if not path.startswith(tuple(paths)) or path.startswith("tests/") and not is_code(path):
             continue
+        if path.startswith("assets/former/"):  # frozen copies
+            continue
         kinds = []
         if is_code(path) or path == "raftarium":
             kinds.append(("comments", comments(path, tree[path])))
