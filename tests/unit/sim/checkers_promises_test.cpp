@@ -57,15 +57,15 @@ TEST_CASE("durability: a commit needs the entry on the disks of a quorum, the le
       const bool holds = std::find(holders.begin(), holders.end(), node) != holders.end();
       return &(holds ? after : others_hold_another ? another : before).member(node).storage();
     };
-    Checkers checkers(3, {raft::Term(0), raft::Index(1)});
+    Checkers checkers(3, raft::EntryId{});
     checkers.observe(after.member(leader), {}, after.now_us(), 1, disk);
     return checkers.violations().empty() ? std::string() : checkers.violations().front().why;
   };
   EXPECT(commits_with({leader}) ==
-         name(leader) + " commits entry 3 of term 1, which is not on the disks of a quorum");
-  REQUIRE(another.member(leader).storage().term(raft::Index(3)).term > raft::Term(1));
+         name(leader) + " commits entry 2 of term 1, which is not on the disks of a quorum");
+  REQUIRE(another.member(leader).storage().term(raft::Index(2)).term > raft::Term(1));
   EXPECT(commits_with({leader}, true) ==
-         name(leader) + " commits entry 3 of term 1, which is not on the disks of a quorum");
+         name(leader) + " commits entry 2 of term 1, which is not on the disks of a quorum");
   EXPECT(commits_with({leader, follower(after)}).empty());
   EXPECT(commits_with({follower(after), follower(after, 1)}).empty());
 }
@@ -112,7 +112,7 @@ TEST_CASE("election safety: a leader without a known election") {
   apply(other, act(Kind::Timeout, rival));
   REQUIRE(run_until(other, [&] { return other.leader() == rival; }));
   REQUIRE(term(one, one.leader()) == term(other, rival));
-  Checkers checkers(3, {raft::Term(0), raft::Index(1)});
+  Checkers checkers(3, raft::EntryId{});
   checkers.observe(one.member(one.leader()), {}, 1, 1);
   EXPECT(checkers.violations().empty());
   checkers.observe(one.member(one.leader()), {}, 2, 2);
@@ -127,21 +127,21 @@ TEST_CASE("state machine safety: a store that differs from the applied entries")
   apply(world, put("x", "5"));
   run_for(world, kSecond);
   const member::Member& member = world.member(kS1);
-  REQUIRE(member.store().applied() == 3);
+  REQUIRE(member.store().applied() == 2);
   const auto judged = [&](const std::vector<Entry>& entries) {
-    Checkers checkers(1, {raft::Term(0), raft::Index(1)});
+    Checkers checkers(1, raft::EntryId{});
     member::Output output;
     output.appended = output.committed = entries;
     checkers.observe(member, output, 1, 1);
     return checkers.violations().empty() ? std::string() : checkers.violations().front().why;
   };
   std::vector<Entry> entries;
-  for (const Entry& e : member.node().entries(raft::Index(2), raft::Index(4), raft::kNoLimit).entries)
+  for (const Entry& e : member.node().entries(raft::Index(1), raft::Index(3), raft::kNoLimit).entries)
     entries.push_back(e);
   EXPECT(judged(entries).empty());
   entries.back().data = {};
   EXPECT(judged(entries) ==
-         "S1 has a store of revision 1 after entry 3; the entries up to there make it 0");
+         "S1 has a store of revision 1 after entry 2; the entries up to there make it 0");
 }
 
 TEST_CASE(

@@ -247,7 +247,7 @@ TEST_CASE("a flipped bit in durable data prevents a start, and the error says wh
   EXPECT(
       refusal(world, {.kind = Kind::Damage, .node = node, .file = "7.wal"}) ==
       "damage: S" + std::to_string(node.value()) +
-          " has no file \"7.wal\"; it has 00000000000000000001-00000000000000000000.snap, 00000001.wal, member.vote");
+          " has no file \"7.wal\"; it has 00000000000000000000-00000000000000000000.snap, 00000001.wal, member.vote");
   EXPECT(violations(world).empty());
 }
 

@@ -57,8 +57,10 @@ std::size_t ticks_in_a_second(World world, NodeId node) {
 
 TEST_CASE("a message held by a clogged link can be delayed, and time does not go back") {
   World world = elected(3, 7);
-  apply(world, {.kind = Command::Kind::SetLink, .node = kS1, .peer = kS2, .link = {.clogged = true}});
-  apply(world, {.kind = Command::Kind::SetLink, .node = kS2, .peer = kS1, .link = {.clogged = true}});
+  apply(world, {.kind = Command::Kind::SetLink,
+                .node = world.leader(),
+                .peer = follower(world),
+                .link = {.clogged = true}});
   run_for(world, kSecond);
   std::uint64_t message = 0;
   for (const auto& [id, flight] : world.flights()) {
@@ -237,8 +239,8 @@ TEST_CASE("a wiped member comes back blank, and only another leader brings it up
   EXPECT_FALSE(world.check({.kind = Command::Kind::Wipe, .node = node}).ok());
   apply(world, {.kind = Command::Kind::Crash, .node = node});
   apply(world, {.kind = Command::Kind::Wipe, .node = node});
-  EXPECT(world.member(node).storage().last_index() == raft::Index(1));
-  EXPECT(world.member(node).storage().hard_state() == raft::HardState{.commit = raft::Index(1)});
+  EXPECT(world.member(node).storage().last_index() == raft::Index(0));
+  EXPECT(world.member(node).storage().hard_state() == raft::HardState{});
   apply(world, {.kind = Command::Kind::Restart, .node = node});
   run_for(world, 2 * kSecond);
   // The leader knows that this member had acknowledged more than it has now, and takes its rejections for old ones.

@@ -264,7 +264,7 @@ TEST_CASE("the end of a sync waits for its turn, and ends only that sync") {
   const NodeId node = follower(world);
   apply(world, {.kind = Kind::SetDisk, .node = node, .disk = {.sync_min_us = 30'000}});
   apply(world, slow(node));
-  for (int i = 0; i < 5; ++i) apply(world, put("x", std::to_string(i)));
+  for (int i = 0; i < 5; ++i) apply(world, put("x", std::to_string(i), world.leader()));
   REQUIRE(run_until(world, [&] { return world.sync_ends_us(node).has_value(); }));
   const TimeUs ends_us = *world.sync_ends_us(node);
   run_for(world, ends_us + kStep - 1 - world.now_us());

@@ -86,7 +86,7 @@ TEST_CASE("a local read of an empty log is answered") {
 
 TEST_CASE("members time out within the range of the election timeout") {
   std::set<TimeUs> seen_ms;
-  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
     World world = make(
         {.seed = seed, .members = 1, .tick_us = 1000, .election_ticks = 150, .election_max_ticks = 155});
     REQUIRE(run_until(world, [&] { return world.leader() == kS1; }));

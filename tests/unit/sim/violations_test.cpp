@@ -84,9 +84,11 @@ TEST_CASE("two leaders in one term do not hide a write that is lost later") {
   apply(world, put("x", "old"));
   run_for(world, kSecond / 2);
   lose(world, {kS2, kS3});
+  run_for(world, kSecond / 5);  // until no heartbeat in flight can tell them of term 1
   std::size_t told = 0;
   apply(world, act(Kind::Restart, kS2));
   apply(world, act(Kind::Restart, kS3));
+  apply(world, act(Kind::Timeout, kS2));
   for (const Event& event : watch(world, 2 * kSecond)) told += event.kind == Event::Kind::Violated ? 1 : 0;
   apply(world, put("x", "new", kS2));
   for (const Event& event : watch(world, 2 * kSecond)) told += event.kind == Event::Kind::Violated ? 1 : 0;
@@ -128,7 +130,7 @@ TEST_CASE("replaced disks of a majority: it has lost committed entries and its t
   EXPECT(durability->nodes == std::vector<raft::NodeId>{kS1, kS2});
   EXPECT(
       durability->why ==
-      "entry 3 of term 1 was committed, and went with the disks of S1, S2: they are a majority, and can elect a "
+      "entry 2 of term 1 was committed, and went with the disks of S1, S2: they are a majority, and can elect a "
       "leader without it");
   const Violation* term = find(world, Property::MonotonicTerm);
   REQUIRE_MESSAGE(term != nullptr, violations(world));
@@ -147,7 +149,7 @@ TEST_CASE("replaced disks of all members: the last copy of an acknowledged write
   EXPECT(lost.property == Property::AcknowledgedWrite);
   EXPECT_MESSAGE(
       lost.why.find(
-          " answered request 1 as of entry 3, and with the disk of S3 the last copy of it is gone") !=
+          " answered request 1 as of entry 2, and with the disk of S3 the last copy of it is gone") !=
           std::string::npos,
       lost.why);
 }

@@ -48,7 +48,7 @@ World elected(const WorldConfig& config) {
   const auto ready = [&] {
     const auto all = world.members();
     return world.leader() != raft::kNone && std::all_of(all.begin(), all.end(), [&](NodeId node) {
-             return world.member(node).node().applied() >= raft::Index(2);
+             return world.member(node).node().applied() >= config.first_index();
            });
   };
   REQUIRE(run_until(world, ready));
