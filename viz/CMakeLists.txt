@@ -30,9 +30,10 @@ raftarium_module(
   NAME viz
   SOURCES
     app/activity.cpp app/app.cpp app/app_control.cpp app/app_link.cpp app/app_sessions.cpp app/app_tasks.cpp
-    app/brought.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp app/guest.cpp
+    app/imported_tasks.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp
+    screen/full_screen_view.cpp
     app/hand_in_activity.cpp app/lesson_activity.cpp app/question_activity.cpp app/screen.cpp
-    app/search_activity.cpp app/shelf.cpp app/student_work.cpp
+    app/search_activity.cpp app/session_store.cpp app/student_work.cpp
     frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/find.cpp frame/frame.cpp frame/frame_json.cpp
     frame/health.cpp frame/linearization.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/progress.cpp
     frame/quorum.cpp frame/summary.cpp
@@ -52,7 +53,8 @@ raftarium_module(
     panels/stage_words.cpp panels/stores.cpp panels/story.cpp panels/timeline.cpp panels/timeline_branches.cpp
     panels/topbar.cpp
     figure/figure.cpp figure/parts.cpp
-    film/camera.cpp film/colour_table.cpp film/gif.cpp film/scene.cpp film/take.cpp film/vectors.cpp
+    film/camera.cpp film/colour_table.cpp film/gif.cpp film/capture_renderer.cpp
+    film/capture_options.cpp film/vectors.cpp
   HEADERS ${headers}
   DEPENDS cgif classroom lab json imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
   PRECOMPILE <imgui.h> [["viz/frame/frame.h"]] [["lab/timeline/timeline.h"]])

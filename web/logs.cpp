@@ -15,9 +15,9 @@
 #include "logs/files/unpack.h"
 #include "logs/merge/reader.h"
 #include "logs/why/wording.h"
-#include "viz/app/guest.h"
 #include "viz/incident/incident.h"
 #include "viz/panels/panels.h"
+#include "viz/screen/full_screen_view.h"
 #include "viz/watch/watch.h"
 #include "web/page_calls.h"
 #include "web/surface.h"
@@ -45,8 +45,8 @@ constexpr std::size_t kMostRecordingBytes = 100'000'000;
 
 class LogsPicture : public raftarium::web::Picture {
  public:
-  LogsPicture(std::unique_ptr<viz::Guest> guest, std::string story, bool dark, bool reduced_motion)
-      : guest_(std::move(guest)), story_(std::move(story)), told_(story_), ui_(viz::load_fonts()) {
+  LogsPicture(std::unique_ptr<viz::FullScreenView> view, std::string story, bool dark, bool reduced_motion)
+      : view_(std::move(view)), story_(std::move(story)), told_(story_), ui_(viz::load_fonts()) {
     ImGui::GetIO().IniFilename = nullptr;
     prefer(dark, reduced_motion);
   }
@@ -62,18 +62,18 @@ class LogsPicture : public raftarium::web::Picture {
     settle_s_ = std::max(0.0, settle_s_ - std::min(real_s, 0.1));
     notice_s_ = std::max(0.0, notice_s_ - real_s);
     if (notice_s_ <= 0) chrome_.notice.clear();
-    wish_ = draw_whole(*guest_, ui_, chrome_, {theme(), reduced_motion_, real_s});
-    if (!wish_.notice.empty()) say(wish_.notice, true);
-    if (wish_.moves) wake();
+    result_ = draw_whole(*view_, ui_, chrome_, {theme(), reduced_motion_, real_s});
+    if (!result_.notice.empty()) say(result_.notice, true);
+    if (result_.moves) wake();
     ++pictures_;
   }
   viz::Ui* ui() override { return &ui_; }
   void has_drawn() override {
     if (!told_.empty()) page_tell(std::exchange(told_, {}).c_str());
-    if (wish_.scenario) {
-      const raftarium::lab::Scenario& scenario = *wish_.scenario;
+    if (result_.scenario) {
+      const raftarium::lab::Scenario& scenario = *result_.scenario;
       page_reproduce(scenario.name.c_str(), to_json(scenario, false).c_str());
-    } else if (wish_.leaves) {
+    } else if (result_.leaves) {
       page_logs_left();
     }
   }
@@ -106,12 +106,12 @@ class LogsPicture : public raftarium::web::Picture {
  private:
   const viz::Theme& theme() const { return dark_ ? viz::dark_theme() : viz::light_theme(); }
 
-  std::unique_ptr<viz::Guest> guest_;
+  std::unique_ptr<viz::FullScreenView> view_;
   std::string story_;  // one sentence per line
   std::string told_;   // for the screen reader, sent after the next picture
   viz::Ui ui_;
   viz::Chrome chrome_;
-  viz::Guest::Wish wish_;
+  viz::DrawResult result_;
   bool dark_ = true;
   bool reduced_motion_ = false;
   double settle_s_ = kSettleS;
@@ -126,7 +126,7 @@ struct Reading {
   std::string name;  // of the file
   bool is_at_start = false;
   std::optional<std::string> recording;  // the file's bytes, if it is a recording
-  std::unique_ptr<viz::Guest> guest;
+  std::unique_ptr<viz::FullScreenView> view;
   std::string story;
 };
 
@@ -163,7 +163,7 @@ raftarium::base::Status finish_file() {
   auto recording = check::parse_recording(now.name, *std::exchange(now.recording, std::nullopt));
   if (!recording) return recording.error();
   now.story = recording->finding ? check::verdict_of(*recording) : "A run of a program. No rule is broken.";
-  now.guest = viz::make_watch(std::move(*recording));
+  now.view = viz::make_watch(std::move(*recording));
   return {};
 }
 
@@ -193,18 +193,18 @@ EMSCRIPTEN_KEEPALIVE double bytes_read() {
 // Analyses all files. Returns false if none of them mentions Raft.
 EMSCRIPTEN_KEEPALIVE bool understand() {
   reading().file.reset();
-  if (reading().guest) return true;  // a recording
+  if (reading().view) return true;  // a recording
   if (reading().reader.collection().events.empty()) return false;
   logs::Account account(reading().reader.take());
   reading().story = in_words(account);
-  reading().guest = viz::make_incident(std::move(account));
+  reading().view = viz::make_incident(std::move(account));
   return true;
 }
 
 // Takes the canvas. Returns false without WebGL 2. REQUIRES: understand() has returned true.
 EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
   if (!surface().create(mac)) return false;
-  surface().picture = std::make_unique<LogsPicture>(std::move(reading().guest), std::move(reading().story),
+  surface().picture = std::make_unique<LogsPicture>(std::move(reading().view), std::move(reading().story),
                                                     dark, reduced_motion);
   return true;
 }

@@ -130,7 +130,7 @@ EMSCRIPTEN_KEEPALIVE const char* open_exercise(bool linked) {
 // Closes whatever is open.
 EMSCRIPTEN_KEEPALIVE void close_all() { app().close(); }
 
-// Resumes the session in this place of the shelf; 0 means the newest one. Returns false if there is none.
+// Resumes the session in this place of the store; 0 means the newest one. Returns false if there is none.
 EMSCRIPTEN_KEEPALIVE bool resume(int place) { return app().resume(static_cast<std::size_t>(place)); }
 EMSCRIPTEN_KEEPALIVE void keep_session() { app().keep_session(); }
 

@@ -53,8 +53,8 @@ EMSCRIPTEN_KEEPALIVE bool start() {
 EMSCRIPTEN_KEEPALIVE const char* take_choices() {
   json::JsonWriter json;
   json.open('{').key("motif").open('[');
-  for (const viz::Motif& motif : viz::kMotifs)
-    json.open('[').value(motif.name).value(motif.label).close(']');
+  for (const viz::CaptureTarget& target : viz::kCaptureTargets)
+    json.open('[').value(target.name).value(target.label).close(']');
   json.close(']').key("speed").open('[');
   for (const viz::Speed& speed : viz::kSpeeds)
     json.open('[').value(speed.factor).value(speed.name).close(']');
@@ -67,30 +67,30 @@ EMSCRIPTEN_KEEPALIVE const char* take_open() {
   return text_out(scenario ? "" : scenario.error().message);
 }
 
-// Sets the fields of viz::Take. text_in() has a line with the motif, and the view.
+// Sets the fields of viz::CaptureOptions. text_in() has a line with the target, and the view.
 // REQUIRES: take_open() has succeeded.
 EMSCRIPTEN_KEEPALIVE const char* take_set(int width, int height, int scale, double from_us, double to_us,
                                           double speed, int rate, bool captions, bool dark) {
   const std::size_t line = surface().in.find('\n');
-  const viz::Take take{surface().in.substr(0, line),
-                       surface().in.substr(line + 1),
-                       width,
-                       height,
-                       scale,
-                       static_cast<std::int64_t>(from_us),
-                       static_cast<std::int64_t>(to_us),
-                       speed,
-                       rate,
-                       captions,
-                       dark};
-  if (const raftarium::base::Status valid = check(take); !valid) return text_out(valid.error().message);
+  const viz::CaptureOptions capture{surface().in.substr(0, line),
+                                    surface().in.substr(line + 1),
+                                    width,
+                                    height,
+                                    scale,
+                                    static_cast<std::int64_t>(from_us),
+                                    static_cast<std::int64_t>(to_us),
+                                    speed,
+                                    rate,
+                                    captions,
+                                    dark};
+  if (const raftarium::base::Status valid = check(capture); !valid) return text_out(valid.error().message);
   studio().gif.reset();
-  studio().camera.emplace(studio().fonts, studio().scenario, take, render);
+  studio().camera.emplace(studio().fonts, studio().scenario, capture, render);
   return "";
 }
 
 // REQUIRES for the following: take_set() has succeeded.
-EMSCRIPTEN_KEEPALIVE int take_pictures() { return studio().camera->take().pictures(); }
+EMSCRIPTEN_KEEPALIVE int take_pictures() { return studio().camera->capture().pictures(); }
 EMSCRIPTEN_KEEPALIVE void take_show(int picture) { studio().camera->show(picture); }
 // Returns the file.
 EMSCRIPTEN_KEEPALIVE const char* take_svg() { return text_out(studio().camera->svg(0)); }

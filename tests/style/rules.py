@@ -61,7 +61,8 @@ WINGS = {
     "engine/world/hunt": ("common", "storms", "explore", "bugs", "goals"),
     "engine/tools/logs": ("lines", "files", "merge", "why", "tell"),
     "engine/tools/check": ("record", "judge", "run", "search"),
-    "viz": ("drawing", "frame", "actions", "panels", "app", "figure", "film", "incident", "watch", "desktop"),
+    "viz": ("drawing", "frame", "actions", "panels", "screen", "app", "figure", "film", "incident", "watch",
+            "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
 EMBEDDING = {"check", "hunt", "lab", "classroom", "gradebook", "logs", "cli", "viz", "desktop", "web", "fonts"}

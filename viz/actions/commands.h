@@ -32,7 +32,7 @@ struct Steering {
     Compare,       // number: the branch that the current one is compared with
     Undo,
     OpenScenario,  // text: its name
-    OpenKept,      // text: the number of the session on the shelf (shelf.h)
+    OpenKept,      // text: the number of the session in the store (session_store.h)
     ChooseFiles,   // opens the file dialog
     Share,
     Export,  // text: a word of export_words() (exports.h)

@@ -30,7 +30,7 @@ struct Miniature {
 struct ScenarioInfo {
   enum class Kind : std::uint8_t { Scenario, Lesson, Exercise, Kept } kind = Kind::Scenario;
   bool is_task() const { return kind == Kind::Lesson || kind == Kind::Exercise; }
-  std::string name;  // the file's name without its ending; Kind::Kept: the number of its place on the shelf
+  std::string name;  // the file's name without its ending; Kind::Kept: the number of its place in the store
   std::string title;
   std::string description;
   std::string group{};

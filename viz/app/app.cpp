@@ -35,8 +35,8 @@ App::App(Host host)
       ui_(load_fonts()),
       dark_(host_.dark),
       activity_(std::make_unique<FreePlay>(bench())),
-      work_(host_, brought_, chrome_),
-      shelf_(host_.keep, host_.kept) {
+      work_(host_, imported_, chrome_),
+      store_(host_.keep, host_.kept) {
   ImGuiIO& io = ImGui::GetIO();
   io.IniFilename = nullptr;
   io.ConfigInputTextCursorBlink = false;  // nothing blinks, and nothing wakes an idle program
@@ -52,15 +52,15 @@ void App::offer_scenarios() {
   if (all.empty()) all = library();
   // Stored sessions and tasks from files or links may have changed.
   std::erase_if(all, [&](const ScenarioInfo& info) {
-    return info.group == text::kYours || (info.is_task() && brought_.find(info.name) != nullptr);
+    return info.group == text::kYours || (info.is_task() && imported_.find(info.name) != nullptr);
   });
   std::vector<ScenarioInfo> mine;
-  for (const Shelf::Entry& entry : shelf_.entries()) {
+  for (const SessionStore::Entry& entry : store_.entries()) {
     if (entry.place.number == place_.number || entry.is_over()) continue;
     mine.push_back({ScenarioInfo::Kind::Kept, std::to_string(entry.place.number), entry.title, text::kKept,
                     text::kYours, entry.line});
   }
-  for (ScenarioInfo& own : brought_.offers()) {
+  for (ScenarioInfo& own : imported_.offers()) {
     own.group = text::kYours;
     mine.push_back(std::move(own));
   }
@@ -132,7 +132,7 @@ void App::close() {
 
 // Forgets the open cluster and everything about it, but not the activity.
 void App::clear() {
-  guest_.reset();
+  view_.reset();
   chrome_.card.reset();
   timeline_.reset();
   seeking_us_.reset();
@@ -273,7 +273,7 @@ float App::fit(Vec2 size, Vec2 pixels) {
 bool App::input_waits() const { return !ImGui::GetCurrentContext()->InputEventsQueue.empty(); }
 
 bool App::wants_frame() const {
-  return (open_ && !guest_ && playback_.playing()) || seeking() || settle_s_ > 0 || input_waits();
+  return (open_ && !view_ && playback_.playing()) || seeking() || settle_s_ > 0 || input_waits();
 }
 
 void App::draw(double real_s) {
@@ -283,7 +283,7 @@ void App::draw(double real_s) {
   settle_s_ = std::max(0.0, settle_s_ - std::min(real_s, kSlowestS));
   notice_s_ = std::max(0.0, notice_s_ - real_s);
   if (notice_s_ <= 0) chrome_.notice.clear();
-  if (guest_) return draw_guest(real_s);
+  if (view_) return draw_view(real_s);
   if (!timeline_) return draw_empty(real_s);
   activity_->begin_picture(real_s);
   if (seeking()) {
@@ -364,23 +364,23 @@ void App::draw_empty(double real_s) {
   carry_out();
 }
 
-void App::receive(std::unique_ptr<Guest> guest) {
-  guest_ = std::move(guest);
+void App::receive(std::unique_ptr<FullScreenView> view) {
+  view_ = std::move(view);
   notice_s_ = 0;
   ui_.clear_focus();
   wake();
 }
 
-void App::draw_guest(double real_s) {
-  Guest::Wish wish = draw_whole(*guest_, ui_, chrome_, {theme(), host_.reduced_motion, real_s});
+void App::draw_view(double real_s) {
+  DrawResult result = draw_whole(*view_, ui_, chrome_, {theme(), host_.reduced_motion, real_s});
   drawn_ = true;
-  if (wish.leaves) guest_.reset();
-  if (wish.leaves || wish.moves) wake();
-  if (wish.scenario) {
-    const std::string name = wish.scenario->name;
-    open_scenario(name, std::move(*wish.scenario));
+  if (result.leaves) view_.reset();
+  if (result.leaves || result.moves) wake();
+  if (result.scenario) {
+    const std::string name = result.scenario->name;
+    open_scenario(name, std::move(*result.scenario));
   }
-  if (!wish.notice.empty()) say(wish.notice, true);
+  if (!result.notice.empty()) say(result.notice, true);
 }
 
 void App::draw_panels(const Layout& layout, const Sight& sight) {

@@ -18,14 +18,14 @@
 #include "viz/actions/commands.h"
 #include "viz/actions/held_keys.h"
 #include "viz/app/activity.h"
-#include "viz/app/brought.h"
-#include "viz/app/guest.h"
 #include "viz/app/host.h"
-#include "viz/app/shelf.h"
+#include "viz/app/imported_tasks.h"
+#include "viz/app/session_store.h"
 #include "viz/app/student_work.h"
 #include "viz/drawing/ui.h"
 #include "viz/frame/frame.h"
 #include "viz/panels/panels.h"
+#include "viz/screen/full_screen_view.h"
 
 namespace raftarium::viz {
 
@@ -61,7 +61,7 @@ class App : public CommandSink, private Workbench {
   // Stores the session and returns to the gallery.
   void close();
   // Fills the window with another view until the user leaves it or opens a scenario.
-  void receive(std::unique_ptr<Guest> guest);
+  void receive(std::unique_ptr<FullScreenView> view);
 
   // Applies the part of a link's query that describes the view (link_view.h). The user is told what is wrong with it.
   void look_as(const std::string& query);
@@ -157,7 +157,7 @@ class App : public CommandSink, private Workbench {
   void draw_next_miniature();
   void draw_panels(const Layout& layout, const Sight& sight);
   void draw_empty(double real_s);
-  void draw_guest(double real_s);
+  void draw_view(double real_s);
   // app_control.cpp: what the user asks for.
   void carry_out();
   void carry_out(const Steering& steering);
@@ -174,7 +174,7 @@ class App : public CommandSink, private Workbench {
   bool leave_session();
   void return_to_session();
   void show_session(lab::Timeline timeline, const std::string& name, bool built_in);
-  base::Status open_kept(const Shelf::Place& place);
+  base::Status open_kept(const SessionStore::Place& place);
   // app_link.cpp
   std::string moment_in_link() const;
   base::Result<std::string> brought_in_link(const std::string& task) const;
@@ -212,18 +212,18 @@ class App : public CommandSink, private Workbench {
   Selection selection_;
   Sight sight_;
   Chrome chrome_;
-  std::unique_ptr<Guest> guest_;
+  std::unique_ptr<FullScreenView> view_;
 
   std::unique_ptr<Activity> activity_;            // never null
   std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
   std::uint64_t cards_ = 0;
   std::uint64_t questions_ = 0;
-  Brought brought_;
+  ImportedTasks imported_;
   StudentWork work_;
 
-  Shelf shelf_;
-  Shelf::Place place_;   // of the open session
-  bool is_kept_ = true;  // false: the session is too large to be stored
+  SessionStore store_;
+  SessionStore::Place place_;  // of the open session
+  bool is_kept_ = true;        // false: the session is too large to be stored
   bool is_lesson_done_ =
       false;  // the cluster of a finished lesson, in which nothing was done since, is not stored
   std::string set_aside_;  // a message about the shelf, for the time when something else is open
@@ -232,7 +232,7 @@ class App : public CommandSink, private Workbench {
     lab::Timeline timeline;
     std::string scenario;
     bool built_in = false;
-    Shelf::Place place;
+    SessionStore::Place place;
   };
   std::optional<Left> left_;
 

@@ -21,7 +21,7 @@ std::string App::moment_in_link() const {
 base::Result<std::string> App::brought_in_link(const std::string& task) const {
   std::vector<std::string> names = chrome_.set ? chrome_.set->names : std::vector<std::string>();
   names.push_back(task);
-  return brought_.link_to(names);
+  return imported_.link_to(names);
 }
 
 // Links to a lesson or exercise lead to its beginning. They include the set in which it was opened.
@@ -37,7 +37,7 @@ void App::share_task() {
 void App::share_task_set() {
   const TaskSet& set = selection_.making.set;
   if (!host_.share || set.names.empty()) return;
-  const auto brings = brought_.link_to(set.names);
+  const auto brings = imported_.link_to(set.names);
   if (!brings) return say(brings.error().message, true);
   host_.share(to_link(set) + *brings);
 }

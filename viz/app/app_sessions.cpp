@@ -30,7 +30,7 @@ lab::KeptSession App::session() const {
   session.scenario = timeline_->scenario();
   session.branches = timeline_->kept();
   if (!is_led()) return session;
-  auto brings = brought_.link_to({activity_->task().name});
+  auto brings = imported_.link_to({activity_->task().name});
   if (!brings) return session;  // a lesson or exercise from a file that is too long to be stored
   session.brings = std::move(*brings);
   activity_->keep(session);
@@ -56,7 +56,7 @@ void App::put_session(bool is_over) {
   }
   const std::string title = now.lesson.name.empty() ? now.scenario.title : activity_->task().title;
   const bool was_kept =
-      std::exchange(is_kept_, shelf_.put(place_, title, is_over ? "" : how_far(now), now));
+      std::exchange(is_kept_, store_.put(place_, title, is_over ? "" : how_far(now), now));
   if (was_kept && !is_kept_)
     say("This session has become too large to be kept on this device. Save it as a file.", true);
 }
@@ -98,7 +98,7 @@ void App::show_session(lab::Timeline timeline, const std::string& name, bool bui
 }
 
 bool App::resume(std::size_t number) {
-  for (const Shelf::Entry& entry : shelf_.entries()) {
+  for (const SessionStore::Entry& entry : store_.entries()) {
     if (number == 0 ? entry.is_over() : entry.place.number != number) continue;
     const base::Status opened = open_kept(entry.place);
     if (opened.ok()) return true;
@@ -109,8 +109,8 @@ bool App::resume(std::size_t number) {
   return false;
 }
 
-base::Status App::open_kept(const Shelf::Place& place) {
-  auto kept = shelf_.take(place);
+base::Status App::open_kept(const SessionStore::Place& place) {
+  auto kept = store_.take(place);
   if (!kept) return kept.error();
   leave_session();
   if (!kept->brings.empty()) {

@@ -32,7 +32,7 @@ base::Result<std::string> App::bring(const std::string& file, std::string_view t
   auto task = classroom::read_own_task(file, text);
   if (!task) return task.error();
   std::string name = task->name;
-  brought_.add(std::move(*task));
+  imported_.add(std::move(*task));
   if (!chrome_.scenarios.empty()) offer_scenarios();
   work_.catch_up();
   return name;
@@ -41,14 +41,14 @@ base::Result<std::string> App::bring(const std::string& file, std::string_view t
 base::Status App::bring_linked(std::string_view link) {
   auto tasks = classroom::tasks_in(link);
   if (!tasks) return tasks.error();
-  for (classroom::OwnTask& task : *tasks) brought_.add(std::move(task));
+  for (classroom::OwnTask& task : *tasks) imported_.add(std::move(task));
   offer_scenarios();
   work_.catch_up();
   return {};
 }
 
 base::Status App::open_lesson(const std::string& name) {
-  if (const classroom::OwnTask* own = brought_.find(name); own != nullptr && own->is_lesson) {
+  if (const classroom::OwnTask* own = imported_.find(name); own != nullptr && own->is_lesson) {
     begin_lesson(lab::parse_lesson(name + ".md", own->text).value());
     return {};
   }
@@ -104,7 +104,7 @@ bool App::open_next_lesson(const std::string& after) {
 }
 
 base::Status App::open_exercise(const std::string& name, bool anew) {
-  const auto exercise = find_exercise(brought_, name);
+  const auto exercise = find_exercise(imported_, name);
   if (!exercise) {
     std::string known;
     for (const classroom::Exercise& one : classroom::exercises())
@@ -136,7 +136,7 @@ ExerciseActivity& App::start_exercise(const classroom::Exercise& exercise, bool 
   Exercising progress(exercise, work_.student());
   leave_session();
   load(progress.exercise().name, progress.exercise().scenario);
-  auto begun = std::make_unique<ExerciseActivity>(bench(), work_, brought_, std::move(progress));
+  auto begun = std::make_unique<ExerciseActivity>(bench(), work_, imported_, std::move(progress));
   ExerciseActivity& activity = *begun;
   begin(std::move(begun));
   tell_opened(stays);
@@ -148,7 +148,7 @@ void App::begin_exercise(const classroom::Exercise& exercise, bool stays) {
 }
 
 void App::repeat_exercise(const classroom::Exercise& exercise) {
-  const Shelf::Place same = place_;
+  const SessionStore::Place same = place_;
   start_exercise(exercise, true);
   place_ = same;
 }
@@ -156,7 +156,7 @@ void App::repeat_exercise(const classroom::Exercise& exercise) {
 // Returns false if the exercise no longer exists, or if the scenario is another student's variant.
 bool App::open_own_exercise(const std::string& name, const lab::Scenario& scenario) {
   work_.recall();
-  const auto known = find_exercise(brought_, name);
+  const auto known = find_exercise(imported_, name);
   if (!known) return false;
   const auto starts = [&](const classroom::Exercise& exercise) {
     const bool is_it = lab::to_json(classroom::exercise_for(exercise, work_.student()).scenario, false) ==
@@ -256,7 +256,7 @@ base::Status App::open_hand_in(classroom::HandIn hand_in) {
   place_ = {};
   HandInActivity::Exercises exercises;
   for (const classroom::Submission& one : hand_in.submissions) {
-    auto known = find_exercise(brought_, one.exercise);
+    auto known = find_exercise(imported_, one.exercise);
     if (known && known->revision != one.revision) {
       for (classroom::Exercise& former : former_versions(one.exercise)) {
         if (former.revision == one.revision) known = std::move(former);
@@ -279,7 +279,7 @@ void App::ask_question() {
 void App::leave_activity(bool own_session) {
   begin(std::make_unique<FreePlay>(bench()));
   if (!own_session) return;
-  shelf_.clear(std::exchange(place_, {}));  // the gallery does not lead back into the activity
+  store_.clear(std::exchange(place_, {}));  // the gallery does not lead back into the activity
   keep_session();
   tell_opened(true);
 }

@@ -53,7 +53,7 @@ void ExerciseActivity::restore(const lab::KeptSession& /*session*/) {
 
 // The exercise begins again as the new student's variant.
 void ExerciseActivity::student_changed() {
-  const auto known = find_exercise(brought_, own().name);
+  const auto known = find_exercise(imported_, own().name);
   bench().begin_exercise(known ? *known : own(), true);
 }
 

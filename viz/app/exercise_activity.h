@@ -10,8 +10,8 @@ namespace raftarium::viz {
 
 class ExerciseActivity : public FreePlay {
  public:
-  ExerciseActivity(Workbench& bench, StudentWork& work, const Brought& brought, Exercising progress)
-      : FreePlay(bench), work_(work), brought_(brought), progress_(std::move(progress)) {}
+  ExerciseActivity(Workbench& bench, StudentWork& work, const ImportedTasks& imported, Exercising progress)
+      : FreePlay(bench), work_(work), imported_(imported), progress_(std::move(progress)) {}
 
   Task task() const override { return {"exercise", own().name, own().title}; }
   void begin() override;
@@ -48,7 +48,7 @@ class ExerciseActivity : public FreePlay {
   void recall_answer();
 
   StudentWork& work_;
-  const Brought& brought_;
+  const ImportedTasks& imported_;
   Exercising progress_;
 };
 

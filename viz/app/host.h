@@ -13,7 +13,7 @@ namespace raftarium::viz {
 struct Opened {
   const char* kind;  // "scenario", "lesson" or "exercise"
   std::string name;
-  std::size_t place = 0;  // number of its session on the shelf (shelf.h); 0: it has none yet
+  std::size_t place = 0;  // number of its session in the store (session_store.h); 0: it has none yet
   std::string brings{};   // end of a link to it: lessons and exercises that are not built in
   bool stays = false;     // the user stays with the same cluster, or it begins again
 };

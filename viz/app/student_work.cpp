@@ -33,7 +33,7 @@ void StudentWork::keep_names(const std::string& place, const std::vector<std::st
 }
 
 std::string StudentWork::listed_as(const std::string& exercise) const {
-  return brought_.find(exercise) != nullptr ? exercise : classroom::present_name(exercise);
+  return imported_.find(exercise) != nullptr ? exercise : classroom::present_name(exercise);
 }
 
 void StudentWork::note_tried() {
@@ -66,9 +66,9 @@ void StudentWork::catch_up() {
   note_tried();
   // If a teacher has changed an exercise since, the student has to solve it again.
   for (const classroom::Submission& one : work_.submissions) {
-    const classroom::OwnTask* own = brought_.find(one.exercise);
+    const classroom::OwnTask* own = imported_.find(one.exercise);
     if (own != nullptr && !own->is_lesson &&
-        find_exercise(brought_, one.exercise)->revision != one.revision)
+        find_exercise(imported_, one.exercise)->revision != one.revision)
       std::erase(chrome_.done, one.exercise);
   }
 }

@@ -7,8 +7,8 @@
 
 #include "classroom/hand_in.h"
 #include "viz/actions/chrome.h"
-#include "viz/app/brought.h"
 #include "viz/app/host.h"
+#include "viz/app/imported_tasks.h"
 
 namespace raftarium::viz {
 
@@ -16,8 +16,8 @@ class StudentWork {
  public:
   // `chrome` shows the student's id and the finished tasks; the functions below keep it up to date.
   // REQUIRES: all three outlive this.
-  StudentWork(const Host& host, const Brought& brought, Chrome& chrome)
-      : host_(host), brought_(brought), chrome_(chrome) {}
+  StudentWork(const Host& host, const ImportedTasks& imported, Chrome& chrome)
+      : host_(host), imported_(imported), chrome_(chrome) {}
 
   // Reads what is stored, the first time only.
   void recall();
@@ -45,7 +45,7 @@ class StudentWork {
   void keep_names(const std::string& place, const std::vector<std::string>& names) const;
 
   const Host& host_;
-  const Brought& brought_;
+  const ImportedTasks& imported_;
   Chrome& chrome_;
   classroom::HandIn work_;
   bool recalled_ = false;

@@ -32,7 +32,7 @@ struct FilmOptions {
   std::size_t step = 0;
   bool light = false;
   bool quiet = false;
-  Take take;
+  CaptureOptions capture;
 };
 
 volatile std::sig_atomic_t film_interrupted = 0;
@@ -60,10 +60,11 @@ base::Status check_selection(const std::string& view) {
   return {};
 }
 
-base::Result<Take> take_of(const FilmOptions& options, const FilmFormat& format, const FilmSource& source) {
-  Take take = options.take;
+base::Result<CaptureOptions> capture_of(const FilmOptions& options, const FilmFormat& format,
+                                        const FilmSource& source) {
+  CaptureOptions capture = options.capture;
   char more = 0;
-  if (std::sscanf(options.size.c_str(), "%5dx%5d%c", &take.width, &take.height, &more) != 2)
+  if (std::sscanf(options.size.c_str(), "%5dx%5d%c", &capture.width, &capture.height, &more) != 2)
     return base::Error{"--size: expected WIDTHxHEIGHT, such as 800x450, got \"" + options.size + "\""};
   if (format.moves && !options.at.empty())
     return base::Error{"--at is for pictures; a film has --from and --to"};
@@ -76,15 +77,15 @@ base::Result<Take> take_of(const FilmOptions& options, const FilmFormat& format,
                                     : time_of("--at", options.at, source.still_us);
   const auto to_us = format.moves ? time_of("--to", options.to, source.to_us) : from_us;
   if (!from_us || !to_us) return (from_us ? to_us : from_us).error();
-  take.from_us = *from_us;
-  take.to_us = *to_us;
+  capture.from_us = *from_us;
+  capture.to_us = *to_us;
   if (const base::Status known = check_selection(options.view.value_or("")); !known) return known.error();
-  take.view = options.view.value_or(source.view);
-  take.speed = options.speed.value_or(source.speed > 0 ? source.speed : take.speed);
-  take.scale = options.scale.value_or(format.scale);
-  take.dark = !options.light;
-  if (const base::Status checked = check(take); !checked) return checked.error();
-  return take;
+  capture.view = options.view.value_or(source.view);
+  capture.speed = options.speed.value_or(source.speed > 0 ? source.speed : capture.speed);
+  capture.scale = options.scale.value_or(format.scale);
+  capture.dark = !options.light;
+  if (const base::Status checked = check(capture); !checked) return checked.error();
+  return capture;
 }
 
 // The dialog of the window reads these lines (film_dialog.cpp).
@@ -125,19 +126,20 @@ int make_film(const FilmOptions& options) {
   if (!format) return refuse(format.error());
   auto source = read_film_source(options.file, options.step);
   if (!source) return refuse(source.error());
-  const auto take = take_of(options, **format, *source);
-  if (!take) return refuse(take.error());
+  const auto capture = capture_of(options, **format, *source);
+  if (!capture) return refuse(capture.error());
   Offscreen screen;
-  if (const auto opened = screen.open(take->width * take->scale, take->height * take->scale); !opened)
+  if (const auto opened = screen.open(capture->width * capture->scale, capture->height * capture->scale);
+      !opened)
     return refuse(opened.error());
-  Camera camera(load_fonts(), std::move(source->scenario), *take,
+  Camera camera(load_fonts(), std::move(source->scenario), *capture,
                 [&](ImDrawData& data, Rgb ground, Pixels* pixels) { screen.render(data, ground, pixels); });
   if (const auto looked = camera.check_view(); !looked) return refuse(looked.error());
   if (const auto written = write_film(options, **format, camera); !written) return refuse(written.error());
   std::cout << options.out << ": " << camera.pixel_width() << "x" << camera.pixel_height() << ", ";
   if ((*format)->moves)
-    std::cout << take->pictures() << " pictures from " << base::seconds(take->from_us) << " to ";
-  std::cout << base::seconds(take->to_us) << '\n';
+    std::cout << capture->pictures() << " pictures from " << base::seconds(capture->from_us) << " to ";
+  std::cout << base::seconds(capture->to_us) << '\n';
   return 0;
 }
 
@@ -145,8 +147,9 @@ int make_film(const FilmOptions& options) {
 
 int film_command(int count, char** words) {
   FilmOptions options;
-  std::string motifs;
-  for (const Motif& motif : kMotifs) motifs += (motifs.empty() ? "" : ", ") + std::string(motif.name);
+  std::string targets;
+  for (const CaptureTarget& target : kCaptureTargets)
+    targets += (targets.empty() ? "" : ", ") + std::string(target.name);
   CLI::App line{"Writes a picture or a film of a scenario, without a screen.", "raftarium film"};
   line.add_option("file", options.file, "Scenario or session (JSON), lesson (Markdown), a link, or -")
       ->required();
@@ -156,16 +159,16 @@ int film_command(int count, char** words) {
   line.add_option("--from", options.from, "Virtual second at which a film begins (default: 0)");
   line.add_option("--to", options.to, "Virtual second at which it ends (default: the end)");
   line.add_option("--step", options.step, "Step of a lesson, from 1 (default: its turning point)");
-  line.add_option("--panel", options.take.motif, "One of: " + motifs)->capture_default_str();
+  line.add_option("--panel", options.capture.target, "One of: " + targets)->capture_default_str();
   line.add_option("--select", options.view, "The selection, as in a link: server=S3");
-  line.add_flag("--captions", options.take.captions, "Show the time and the story's lines below");
+  line.add_flag("--captions", options.capture.captions, "Show the time and the story's lines below");
   line.add_flag("--light", options.light, "Light colours");
   line.add_option("--size", options.size, "WIDTHxHEIGHT")->capture_default_str();
   line.add_option("--scale", options.scale,
                   "Pixels for each of these, 1 to 4 (default: 2 for PNG, else 1)");
   line.add_option("--speed", options.speed,
                   "Virtual seconds per second of film, 0.001 to 10 (default: 0.2)");
-  line.add_option("--rate", options.take.rate, "Pictures per second, 1 to 50")->capture_default_str();
+  line.add_option("--rate", options.capture.rate, "Pictures per second, 1 to 50")->capture_default_str();
   line.add_flag("-q,--quiet", options.quiet, "Show no progress");
   try {
     line.parse(count, words);

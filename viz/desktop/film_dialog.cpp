@@ -9,20 +9,20 @@
 #include "viz/desktop/film_files.h"
 #include "viz/desktop/helper_process.h"
 #include "viz/drawing/text.h"
-#include "viz/film/scene.h"
+#include "viz/film/capture_renderer.h"
 
 namespace raftarium::viz {
 namespace {
 
-class FilmDialog : public Guest {
+class FilmDialog : public FullScreenView {
  public:
   FilmDialog(FilmOrder order, lab::Scenario scenario)
-      : order_(std::move(order)), scene_(std::move(scenario)) {
+      : order_(std::move(order)), renderer_(std::move(scenario)) {
     constexpr std::int64_t kUsualUs = 1'000'000;
     const LinkParts parts{order_.moment, {}};
     const auto now_us = static_cast<std::int64_t>(number_in(parts.value("t")).value_or(0));
-    take_.view = order_.moment;
-    take_.captions = true;
+    capture_.view = order_.moment;
+    capture_.captions = true;
     at_ = kept(text::seconds(now_us, 6));
     from_ = kept(text::seconds(std::max<std::int64_t>(0, now_us - kUsualUs)));
     to_ = kept(text::seconds(std::max(now_us, kUsualUs)));
@@ -30,23 +30,24 @@ class FilmDialog : public Guest {
 
   bool take_keys(Ui&) override { return ImGui::GetIO().WantTextInput; }
 
-  Wish draw(Ui& ui, const Rect& window) override {
+  DrawResult draw(Ui& ui, const Rect& window) override {
     listen();
-    Wish wish;
+    DrawResult result;
     Rect rest = window.inset(16, 12);
     Rect head = rest.cut_top(44);
-    wish.leaves = ui.button(head.cut_left(80).inset(0, 6), {"film.back", "Back", "To the cluster", "Esc"});
+    result.leaves =
+        ui.button(head.cut_left(80).inset(0, 6), {"film.back", "Back", "To the cluster", "Esc"});
     draw_text(ui.list(), ui.semibold(type::kTitle, ui.theme().text), {head.x + 16, head.center().y},
               "Picture or film");
     draw_choices(ui, rest);
-    take_.dark = ui.theme().dark;
-    const Motif& motif = *motif_named(take_.motif);
-    take_.height = motif.stage && motif.panel ? 620 : Take().height;
+    capture_.dark = ui.theme().dark;
+    const CaptureTarget& target = *capture_target_named(capture_.target);
+    capture_.height = target.stage && target.panel ? 620 : CaptureOptions().height;
     const base::Status valid = read_times();
     draw_progress(ui, next_row(ui, rest, ""), valid);
     if (valid) draw_preview(ui, rest.inset(0, 8));
-    wish.moves = maker_ != nullptr;
-    return wish;
+    result.moves = maker_ != nullptr;
+    return result;
   }
 
  private:
@@ -81,23 +82,23 @@ class FilmDialog : public Guest {
 
   void draw_choices(Ui& ui, Rect& rest) {
     Rect row = next_row(ui, rest, "Show");
-    for (const Motif& motif : kMotifs) {
-      if (option(ui, rest, row, motif.name, motif.label, take_.motif == motif.name))
-        take_.motif = motif.name;
+    for (const CaptureTarget& target : kCaptureTargets) {
+      if (option(ui, rest, row, target.name, target.label, capture_.target == target.name))
+        capture_.target = target.name;
     }
     row = next_row(ui, rest, "As");
     for (const FilmFormat& format : kFilmFormats) {
       if (option(ui, rest, row, format.ending + 1, format.label, format_ == &format)) format_ = &format;
     }
-    const char* captions = take_.captions ? "Captions: on" : "Captions: off";
-    if (option(ui, rest, row, "captions", captions, false)) take_.captions = !take_.captions;
+    const char* captions = capture_.captions ? "Captions: on" : "Captions: off";
+    if (option(ui, rest, row, "captions", captions, false)) capture_.captions = !capture_.captions;
     if (!format_->moves) return seconds_field(ui, next_row(ui, rest, "At"), "film.at", at_);
     seconds_field(ui, next_row(ui, rest, "From"), "film.from", from_);
     seconds_field(ui, next_row(ui, rest, "To"), "film.to", to_);
     row = next_row(ui, rest, "Speed");
     for (const Speed& speed : kSpeeds) {
-      if (option(ui, rest, row, speed.name, speed.name, take_.speed == speed.factor))
-        take_.speed = speed.factor;
+      if (option(ui, rest, row, speed.name, speed.name, capture_.speed == speed.factor))
+        capture_.speed = speed.factor;
     }
   }
 
@@ -105,9 +106,9 @@ class FilmDialog : public Guest {
     const auto from_us = format_->moves ? parse_seconds("From", from_) : parse_seconds("At", at_);
     const auto to_us = format_->moves ? parse_seconds("To", to_) : from_us;
     if (!from_us || !to_us) return (from_us ? to_us : from_us).error();
-    take_.from_us = *from_us;
-    take_.to_us = *to_us;
-    return check(take_);
+    capture_.from_us = *from_us;
+    capture_.to_us = *to_us;
+    return check(capture_);
   }
 
   void draw_progress(Ui& ui, Rect row, const base::Status& valid) {
@@ -134,16 +135,17 @@ class FilmDialog : public Guest {
 
   // A far time takes long to reach, so the preview waits until it has been typed.
   void draw_preview(Ui& ui, Rect area) {
-    area.w = std::min(area.w, static_cast<float>(take_.width));
-    area.h = std::min(area.h, static_cast<float>(take_.height));
-    const std::string wanted = take_.motif + (take_.captions ? "+" : "-") + std::to_string(take_.from_us);
+    area.w = std::min(area.w, static_cast<float>(capture_.width));
+    area.h = std::min(area.h, static_cast<float>(capture_.height));
+    const std::string wanted =
+        capture_.target + (capture_.captions ? "+" : "-") + std::to_string(capture_.from_us);
     if (wanted != previewed_ && !ImGui::GetIO().WantTextInput) {
       previewed_ = wanted;
-      static_cast<void>(scene_.set(take_, take_.from_us));  // the selection is the user's own
+      static_cast<void>(renderer_.set(capture_, capture_.from_us));  // the selection is the user's own
     }
     if (area.h < 200 || previewed_.empty()) return;
     ImGui::BeginDisabled();
-    scene_.draw(ui, area);
+    renderer_.draw(ui, area);
     ImGui::EndDisabled();
     outline(ui.list(), area, ink(ui.theme().line));
   }
@@ -151,13 +153,15 @@ class FilmDialog : public Guest {
   void begin() {
     const auto seconds = [](std::int64_t time_us) { return kept(text::seconds(time_us, 6)); };
     path_ = order_.path_for(order_.name + format_->ending);
-    std::vector<std::string> words{"/proc/self/exe", "film", "-", "--out", path_, "--panel", take_.motif};
-    words.insert(words.end(), {"--select", take_.view, "--speed", std::to_string(take_.speed)});
-    words.insert(words.end(), {format_->moves ? "--from" : "--at", seconds(take_.from_us)});
-    if (format_->moves) words.insert(words.end(), {"--to", seconds(take_.to_us)});
-    words.insert(words.end(), {"--size", std::to_string(take_.width) + "x" + std::to_string(take_.height)});
-    if (take_.captions) words.emplace_back("--captions");
-    if (!take_.dark) words.emplace_back("--light");
+    std::vector<std::string> words{"/proc/self/exe", "film",         "-", "--out", path_,
+                                   "--panel",        capture_.target};
+    words.insert(words.end(), {"--select", capture_.view, "--speed", std::to_string(capture_.speed)});
+    words.insert(words.end(), {format_->moves ? "--from" : "--at", seconds(capture_.from_us)});
+    if (format_->moves) words.insert(words.end(), {"--to", seconds(capture_.to_us)});
+    words.insert(words.end(),
+                 {"--size", std::to_string(capture_.width) + "x" + std::to_string(capture_.height)});
+    if (capture_.captions) words.emplace_back("--captions");
+    if (!capture_.dark) words.emplace_back("--light");
     auto started = HelperProcess::start(std::move(words), true);
     failed_ = !started;
     told_ = started ? "" : started.error().message;
@@ -184,8 +188,8 @@ class FilmDialog : public Guest {
   }
 
   FilmOrder order_;
-  Scene scene_;
-  Take take_;
+  CaptureRenderer renderer_;
+  CaptureOptions capture_;
   const FilmFormat* format_ = &kFilmFormats.front();
   std::string at_;  // as typed
   std::string from_;
@@ -202,10 +206,10 @@ class FilmDialog : public Guest {
 
 }  // namespace
 
-base::Result<std::unique_ptr<Guest>> make_film_dialog(FilmOrder order) {
+base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(FilmOrder order) {
   auto scenario = lab::parse_scenario(order.name, order.session);
   if (!scenario) return scenario.error();
-  return std::unique_ptr<Guest>(
+  return std::unique_ptr<FullScreenView>(
       std::make_unique<FilmDialog>(std::move(order), std::move(scenario).value()));
 }
 

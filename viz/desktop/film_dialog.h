@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "viz/app/guest.h"
+#include "viz/screen/full_screen_view.h"
 
 namespace raftarium::viz {
 
@@ -19,6 +19,6 @@ struct FilmOrder {
   std::function<std::string(const std::string& file)> path_for;
 };
 
-base::Result<std::unique_ptr<Guest>> make_film_dialog(FilmOrder order);
+base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(FilmOrder order);
 
 }  // namespace raftarium::viz

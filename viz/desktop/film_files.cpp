@@ -49,12 +49,12 @@ base::Status write_gif(Camera& camera, const std::string& path, const FilmProgre
 }
 
 base::Status write_webm(Camera& camera, const std::string& path, const FilmProgress& progress) {
-  const Take& take = camera.take();
+  const CaptureOptions& capture = camera.capture();
   const std::string size =
       std::to_string(camera.pixel_width()) + "x" + std::to_string(camera.pixel_height());
   std::vector<std::string> words{"ffmpeg", "-loglevel", "error",    "-y",
                                  "-f",     "rawvideo",  "-pix_fmt", "rgb0"};
-  words.insert(words.end(), {"-s", size, "-r", std::to_string(take.rate), "-i", "-", "-vf", "vflip"});
+  words.insert(words.end(), {"-s", size, "-r", std::to_string(capture.rate), "-i", "-", "-vf", "vflip"});
   words.insert(words.end(), {"-c:v", "libvpx", "-pix_fmt", "yuv420p", "-crf", "6", "-b:v", "4M"});
   words.insert(words.end(), {"-deadline", "realtime", "-cpu-used", "-6", "-f", "webm", "file:" + path});
   const auto started = HelperProcess::start(std::move(words), false);
@@ -62,10 +62,10 @@ base::Status write_webm(Camera& camera, const std::string& path, const FilmProgr
     return base::Error{"WebM needs ffmpeg: install it, or write a GIF (" + started.error().message + ")"};
   HelperProcess& ffmpeg = **started;
   bool reads = true;
-  for (int picture = 0; reads && picture < take.pictures(); ++picture) {
+  for (int picture = 0; reads && picture < capture.pictures(); ++picture) {
     const Pixels& pixels = camera.shoot(picture);
     reads = ffmpeg.give({reinterpret_cast<const char*>(pixels.data()), pixels.size()});
-    if (!progress(picture + 1, take.pictures())) return film_given_up();
+    if (!progress(picture + 1, capture.pictures())) return film_given_up();
   }
   ffmpeg.end_input();
   if (ffmpeg.succeeded(true) == true && reads) return {};

@@ -17,14 +17,14 @@ constexpr milliseconds kSoonest{200};
 constexpr milliseconds kLatest{10'000};
 constexpr milliseconds kMoment{2'000};  // after this time a live diagram is drawn again
 
-class Followed : public Guest {
+class Followed : public FullScreenView {
  public:
-  Followed(std::unique_ptr<Follower> follower, std::string title, std::unique_ptr<Beside> beside)
+  Followed(std::unique_ptr<Follower> follower, std::string title, std::unique_ptr<StatusPanel> status)
       : follower_(std::move(follower)),
-        incident_(make_growing_incident(follower_->take(), std::move(title), std::move(beside))) {}
+        incident_(make_growing_incident(follower_->take(), std::move(title), std::move(status))) {}
 
-  Wish draw(Ui& ui, const Rect& window) override {
-    if (auto told = follower_->take()) incident_->update(std::move(told));
+  DrawResult draw(Ui& ui, const Rect& window) override {
+    if (auto model = follower_->take()) incident_->update(std::move(model));
     return incident_->draw(ui, window);
   }
 
@@ -41,7 +41,7 @@ Follower::Follower(std::vector<std::string> paths, std::function<void()> news, b
   files_.read_more();  // takes a last line without a line break, too
   complaints_ = files_.take_complaints();
   empty_ = reader_.collection().events.empty();
-  told_ = understand();
+  model_ = understand();
   thread_ = std::thread([this] { follow(); });
 }
 
@@ -54,7 +54,7 @@ Follower::~Follower() {
   thread_.join();
 }
 
-std::shared_ptr<const Told> Follower::understand() {
+std::shared_ptr<const IncidentModel> Follower::understand() {
   events_ = reader_.collection().events_read;
   understood_ = steady_clock::now();
   logs::Collection found = reader_.collection();
@@ -65,9 +65,9 @@ std::shared_ptr<const Told> Follower::understand() {
   return prepare(logs::Account(std::move(found)));
 }
 
-std::shared_ptr<const Told> Follower::take() {
+std::shared_ptr<const IncidentModel> Follower::take() {
   const std::lock_guard lock(mutex_);
-  return std::exchange(told_, nullptr);
+  return std::exchange(model_, nullptr);
 }
 
 void Follower::follow() {
@@ -78,21 +78,21 @@ void Follower::follow() {
     const auto begun = steady_clock::now();
     files_.read_more();
     static_cast<void>(files_.take_complaints());  // ignore files that have disappeared
-    std::shared_ptr<const Told> told;
+    std::shared_ptr<const IncidentModel> model;
     const bool moves_on = live_ && begun - understood_ > kMoment;
-    if (reader_.collection().events_read != events_ || moves_on) told = understand();
+    if (reader_.collection().events_read != events_ || moves_on) model = understand();
     const auto took = std::chrono::duration_cast<milliseconds>(steady_clock::now() - begun);
     pause = std::clamp(took * kRest, kSoonest, kLatest);
     lock.lock();
-    if (told == nullptr) continue;
-    told_ = std::move(told);
+    if (model == nullptr) continue;
+    model_ = std::move(model);
     news_();
   }
 }
 
-std::unique_ptr<Guest> make_followed(std::unique_ptr<Follower> follower, std::string title,
-                                     std::unique_ptr<Beside> beside) {
-  return std::make_unique<Followed>(std::move(follower), std::move(title), std::move(beside));
+std::unique_ptr<FullScreenView> make_followed(std::unique_ptr<Follower> follower, std::string title,
+                                              std::unique_ptr<StatusPanel> status) {
+  return std::make_unique<Followed>(std::move(follower), std::move(title), std::move(status));
 }
 
 }  // namespace raftarium::viz

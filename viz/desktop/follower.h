@@ -28,11 +28,11 @@ class Follower {
   // Problems with files in the first reading.
   const std::vector<std::string>& complaints() const { return complaints_; }
   // The logs as read so far, or null if nothing is new.
-  std::shared_ptr<const Told> take();
+  std::shared_ptr<const IncidentModel> take();
 
  private:
   void follow();
-  std::shared_ptr<const Told> understand();
+  std::shared_ptr<const IncidentModel> understand();
 
   std::function<void()> news_;
   bool live_;
@@ -45,12 +45,12 @@ class Follower {
   std::mutex mutex_;  // guards the members below
   std::condition_variable ended_;
   bool ends_ = false;
-  std::shared_ptr<const Told> told_;
+  std::shared_ptr<const IncidentModel> model_;
   std::thread thread_;
 };
 
-// A guest that shows growing logs. `news` wakes its window.
-std::unique_ptr<Guest> make_followed(std::unique_ptr<Follower> follower, std::string title = {},
-                                     std::unique_ptr<Beside> beside = nullptr);
+// A view that shows growing logs. `news` wakes its window.
+std::unique_ptr<FullScreenView> make_followed(std::unique_ptr<Follower> follower, std::string title = {},
+                                              std::unique_ptr<StatusPanel> status = nullptr);
 
 }  // namespace raftarium::viz

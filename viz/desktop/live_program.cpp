@@ -27,7 +27,7 @@ bool agree_before(const check::Recording& a, const check::Recording& b, std::int
                     [](const check::Line* one, const check::Line* other) { return *one == *other; });
 }
 
-class LiveProgram : public Performance {
+class LiveProgram : public RunSource {
  public:
   LiveProgram(const std::vector<std::string>& words, lab::Scenario scenario)
       : setup_{{.words = words, .run_seconds = 0}},
@@ -127,13 +127,13 @@ base::Result<lab::Scenario> scenario_to_watch(const std::string& file) {
 
 }  // namespace
 
-base::Result<std::unique_ptr<Performance>> start_live_program(const std::vector<std::string>& words,
-                                                              const std::string& file) {
+base::Result<std::unique_ptr<RunSource>> start_live_program(const std::vector<std::string>& words,
+                                                            const std::string& file) {
   auto scenario = scenario_to_watch(file);
   if (!scenario) return scenario.error();
   auto live = std::make_unique<LiveProgram>(words, std::move(*scenario));
   if (!live->error().empty()) return base::Error{live->error()};
-  return std::unique_ptr<Performance>(std::move(live));
+  return std::unique_ptr<RunSource>(std::move(live));
 }
 
 }  // namespace raftarium::viz

@@ -12,7 +12,7 @@
 namespace raftarium::viz {
 
 // `file` is a scenario or a recording to play; empty: five servers and no actions. REQUIRES: `words` is not empty.
-base::Result<std::unique_ptr<Performance>> start_live_program(const std::vector<std::string>& words,
-                                                              const std::string& file);
+base::Result<std::unique_ptr<RunSource>> start_live_program(const std::vector<std::string>& words,
+                                                            const std::string& file);
 
 }  // namespace raftarium::viz

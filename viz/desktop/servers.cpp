@@ -115,7 +115,7 @@ class Watch {
   std::thread doing_;
 };
 
-class Servers : public Beside {
+class Servers : public StatusPanel {
  public:
   Servers(LocalCluster cluster, std::function<void()> news) : watch_(std::move(cluster), std::move(news)) {}
 
@@ -241,7 +241,7 @@ class Servers : public Beside {
 
 }  // namespace
 
-std::unique_ptr<Beside> make_servers(LocalCluster cluster, std::function<void()> news) {
+std::unique_ptr<StatusPanel> make_servers(LocalCluster cluster, std::function<void()> news) {
   return std::make_unique<Servers>(std::move(cluster), std::move(news));
 }
 

@@ -11,6 +11,6 @@
 namespace raftarium::viz {
 
 // `news` is called from another thread when something has changed.
-std::unique_ptr<Beside> make_servers(LocalCluster cluster, std::function<void()> news);
+std::unique_ptr<StatusPanel> make_servers(LocalCluster cluster, std::function<void()> news);
 
 }  // namespace raftarium::viz

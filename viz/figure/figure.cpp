@@ -12,10 +12,10 @@
 #include "viz/actions/acts.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
-#include "viz/app/guest.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/screen/full_screen_view.h"
 
 namespace raftarium::viz {
 namespace {

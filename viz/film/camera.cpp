@@ -4,13 +4,13 @@
 
 #include <utility>
 
-#include "viz/app/guest.h"
 #include "viz/film/vectors.h"
+#include "viz/screen/full_screen_view.h"
 
 namespace raftarium::viz {
 
-Camera::Camera(const Fonts& fonts, lab::Scenario scenario, Take take, Render render)
-    : ui_(fonts), scene_(std::move(scenario)), take_(std::move(take)), render_(std::move(render)) {
+Camera::Camera(const Fonts& fonts, lab::Scenario scenario, CaptureOptions capture, Render render)
+    : ui_(fonts), renderer_(std::move(scenario)), capture_(std::move(capture)), render_(std::move(render)) {
   ImGui::GetIO().IniFilename = nullptr;
   ImGui::GetIO().ConfigFlags |= ImGuiConfigFlags_NoMouse;
   apply_style(theme());
@@ -32,31 +32,31 @@ std::string Camera::svg(int picture) {
 ImDrawData& Camera::draw(int picture, bool exact) {
   constexpr int kToSettle = 2;  // pictures that lists need to find their size and their end
   constexpr double kLongAgoS = 60;
-  static_cast<void>(scene_.set(take_, take_.time_of(picture)));  // check_view() reports it
+  static_cast<void>(renderer_.set(capture_, capture_.time_of(picture)));  // check_view() reports it
   if (picture != next_ || exact) {
     for (int i = 0; i < kToSettle; ++i) render_(draw_once(kLongAgoS, exact), theme().ground, nullptr);
   }
   next_ = picture + 1;
-  return draw_once(1.0 / take_.rate, exact);
+  return draw_once(1.0 / capture_.rate, exact);
 }
 
 // `exact`: without the soft edges that only pixels need.
 ImDrawData& Camera::draw_once(double real_s, bool exact) {
-  constexpr int kNarrowTake = 600;
-  const Rect whole{0, 0, static_cast<float>(take_.width), static_cast<float>(take_.height)};
-  const auto scale = static_cast<float>(take_.scale);
+  constexpr int kNarrowCapture = 600;
+  const Rect whole{0, 0, static_cast<float>(capture_.width), static_cast<float>(capture_.height)};
+  const auto scale = static_cast<float>(capture_.scale);
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = im(whole.max());
   io.DisplayFramebufferScale = {scale, scale};
-  io.DeltaTime = 1 / static_cast<float>(take_.rate);
+  io.DeltaTime = 1 / static_cast<float>(capture_.rate);
   ImGui::GetStyle().CircleTessellationMaxError = exact ? 0.04F : 0.3F / scale;
   ImGui::NewFrame();
   ImGui::GetDrawListSharedData()->InitialFringeScale = exact ? kExactFringe : 1 / scale;
   picture_memory::begin();
-  ui_.begin(theme(), take_.width < kNarrowTake, false, real_s);
+  ui_.begin(theme(), capture_.width < kNarrowCapture, false, real_s);
   ui_.set_live(true);
   begin_whole_window();
-  scene_.draw(ui_, whole);
+  renderer_.draw(ui_, whole);
   ImGui::End();
   ui_.end();
   ImGui::Render();

@@ -1,5 +1,5 @@
 #pragma once
-// Camera: draws the pictures of one take, in any order, without a window. Its host turns triangles into pixels.
+// Camera: draws the pictures of one capture, in any order, without a window. Its host turns triangles into pixels.
 
 #include <cstdint>
 #include <functional>
@@ -8,8 +8,8 @@
 
 #include "base/result.h"
 #include "viz/drawing/ui.h"
-#include "viz/film/scene.h"
-#include "viz/film/take.h"
+#include "viz/film/capture_options.h"
+#include "viz/film/capture_renderer.h"
 
 namespace raftarium::viz {
 
@@ -22,15 +22,15 @@ class Camera {
   // null.
   using Render = std::function<void(ImDrawData& data, Rgb ground, Pixels* pixels)>;
 
-  // REQUIRES: a current ImGui context that nothing else draws in, with these fonts; check(take) has succeeded.
-  Camera(const Fonts& fonts, lab::Scenario scenario, Take take, Render render);
+  // REQUIRES: a current ImGui context that nothing else draws in, with these fonts; check(capture) has succeeded.
+  Camera(const Fonts& fonts, lab::Scenario scenario, CaptureOptions capture, Render render);
 
-  const Take& take() const { return take_; }
-  const Theme& theme() const { return take_.dark ? dark_theme() : light_theme(); }
-  int pixel_width() const { return take_.width * take_.scale; }
-  int pixel_height() const { return take_.height * take_.scale; }
-  // Returns what is wrong with the take's view.
-  base::Status check_view() { return scene_.set(take_, take_.from_us); }
+  const CaptureOptions& capture() const { return capture_; }
+  const Theme& theme() const { return capture_.dark ? dark_theme() : light_theme(); }
+  int pixel_width() const { return capture_.width * capture_.scale; }
+  int pixel_height() const { return capture_.height * capture_.scale; }
+  // Returns what is wrong with the capture's view.
+  base::Status check_view() { return renderer_.set(capture_, capture_.from_us); }
 
   // Renders a picture, counted from 0, and leaves it with the renderer.
   void show(int picture) { render_(draw(picture, false), theme().ground, nullptr); }
@@ -44,8 +44,8 @@ class Camera {
   ImDrawData& draw_once(double real_s, bool exact);
 
   Ui ui_;
-  Scene scene_;
-  Take take_;
+  CaptureRenderer renderer_;
+  CaptureOptions capture_;
   Render render_;
   Pixels pixels_;
   int next_ = -1;  // the picture that continues the animations of the last one

@@ -24,7 +24,7 @@ void each_run(const std::uint8_t* row, std::size_t width, const Take& take) {
 }  // namespace
 
 GifFilm::GifFilm(Camera& camera)
-    : camera_(camera), samples_(std::min(kGifSamples, camera.take().pictures())) {
+    : camera_(camera), samples_(std::min(kGifSamples, camera.capture().pictures())) {
   // Colours that may show only between the samples, with their soft edges.
   const Theme& theme = camera.theme();
   std::vector<Rgb> signs{theme.text, theme.good, theme.warning, theme.bad, theme.accent};
@@ -41,7 +41,7 @@ GifFilm::~GifFilm() {
 base::Status GifFilm::advance() {
   const int step = step_++;
   if (step < samples_) {
-    sample(step * (camera_.take().pictures() - 1) / std::max(1, samples_ - 1));
+    sample(step * (camera_.capture().pictures() - 1) / std::max(1, samples_ - 1));
     return {};
   }
   bool ok = (step > samples_ ? gif_ != nullptr : begin()) && add(step - samples_);
@@ -95,12 +95,12 @@ bool GifFilm::add(int picture) {
   }
   // GIF counts hundredths of a second. The last picture stays, so that the end can be seen before it repeats.
   constexpr int kLastStays = 150;
-  const Take& take = camera_.take();
-  const int delay = (picture + 1) * 100 / take.rate - picture * 100 / take.rate;
+  const CaptureOptions& capture = camera_.capture();
+  const int delay = (picture + 1) * 100 / capture.rate - picture * 100 / capture.rate;
   CGIF_FrameConfig config{};
   config.pImageData = indices_.data();
   config.genFlags = CGIF_FRAME_GEN_USE_TRANSPARENCY | CGIF_FRAME_GEN_USE_DIFF_WINDOW;
-  config.delay = static_cast<std::uint16_t>(picture + 1 == take.pictures() ? kLastStays : delay);
+  config.delay = static_cast<std::uint16_t>(picture + 1 == capture.pictures() ? kLastStays : delay);
   return cgif_addframe(gif_, &config) == CGIF_OK;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// GifFilm: makes a camera's take into a GIF that repeats, one picture at a time. The library cgif encodes it.
+// GifFilm: makes a camera's capture into a GIF that repeats, one picture at a time. The library cgif encodes it.
 
 #include <cstddef>
 #include <cstdint>
@@ -25,7 +25,7 @@ class GifFilm {
   ~GifFilm();
 
   // Call advance() this many times. The first calls only look at the colours.
-  int steps() const { return samples_ + camera_.take().pictures(); }
+  int steps() const { return samples_ + camera_.capture().pictures(); }
   base::Status advance();
   // The file, after the last step.
   const std::string& bytes() const { return bytes_; }

@@ -27,32 +27,33 @@ constexpr float kThreeColumns = 1100;  // px; in narrower windows, the stage and
 
 class Incident : public GrowingIncident {
  public:
-  Incident(std::shared_ptr<const Told> told, std::string title, bool grows, std::unique_ptr<Beside> beside)
-      : told_(std::move(told)),
+  Incident(std::shared_ptr<const IncidentModel> model, std::string title, bool grows,
+           std::unique_ptr<StatusPanel> status)
+      : model_(std::move(model)),
         title_(std::move(title)),
         grows_(grows),
-        beside_(std::move(beside)),
-        lanes_(told_, grows, beside_ != nullptr) {
+        status_(std::move(status)),
+        lanes_(model_, grows, status_ != nullptr) {
     if (!account().history.events().empty()) again_ = reproduce(account());
   }
 
-  void update(std::shared_ptr<const Told> told) override {
-    told_ = std::move(told);
-    lanes_.update(told_);
+  void update(std::shared_ptr<const IncidentModel> model) override {
+    model_ = std::move(model);
+    lanes_.update(model_);
     again_.reset();
     heights_.clear();
   }
 
-  Wish draw(Ui& ui, const Rect& window) override {
+  DrawResult draw(Ui& ui, const Rect& window) override {
     ui_ = &ui;
-    wish_ = {};
+    result_ = {};
     lanes_.handle_keys();
     Rect rest = window.inset(ui.narrow() ? 8 : kMargin, ui.narrow() ? 8 : kMargin);
     lies_ = lies({window.w, window.h});
     draw_head(rest.cut_top(ui.narrow() && !lies_ ? 92 : 52));
-    if (beside_ != nullptr) {
-      const std::string notice = beside_->draw(ui, rest.cut_top(beside_->height(ui)));
-      if (!notice.empty()) wish_.notice = notice;
+    if (status_ != nullptr) {
+      const std::string notice = status_->draw(ui, rest.cut_top(status_->height(ui)));
+      if (!notice.empty()) result_.notice = notice;
       rest.cut_top(8);
     }
     Rect columns;
@@ -67,11 +68,11 @@ class Incident : public GrowingIncident {
     lanes_.draw(ui, rest.cut_top(high), lane);
     draw_line(rest.cut_bottom(58));
     draw_columns(lies_ ? columns : rest);
-    return std::exchange(wish_, {});
+    return std::exchange(result_, {});
   }
 
  private:
-  const logs::Account& account() const { return told_->account; }
+  const logs::Account& account() const { return model_->account; }
   const logs::History& history() const { return account().history; }
   std::size_t members() const { return history().members().size(); }
   const Theme& theme() const { return ui_->theme(); }
@@ -144,7 +145,7 @@ class Incident : public GrowingIncident {
     Rect buttons = below ? area.cut_bottom(high) : Rect{area.x, area.y, area.w, high};
     if (ui_->button(buttons.cut_right(high), {"incident.close", "", "Back to the laboratory.", "Esc",
                                               Icon::Close, Button::Style::Ghost, true}))
-      wish_.leaves = true;
+      result_.leaves = true;
     const bool again = again_ && *again_;
     if (again && (*again_)->mended) {
       const std::string& remedy = (*again_)->remedy;
@@ -153,7 +154,7 @@ class Incident : public GrowingIncident {
       if (ui_->button(buttons.cut_right(ui_->button_width(label)),
                       {"incident.mended", label, "The same faults, with the remedy: fewer leaders fall.",
                        "", Icon::None, Button::Style::Plain, true}))
-        wish_.scenario = *(*again_)->mended;
+        result_.scenario = *(*again_)->mended;
     }
     buttons.cut_right(8);
     if (ui_->button(
@@ -163,9 +164,9 @@ class Incident : public GrowingIncident {
              "", Icon::None, Button::Style::Primary, true})) {
       if (!again_) again_ = reproduce(account());
       if (*again_) {
-        wish_.scenario = (*again_)->scenario;
+        result_.scenario = (*again_)->scenario;
       } else {
-        wish_.notice = again_->error().message;
+        result_.notice = again_->error().message;
       }
     }
     if (!lanes_.is_newest()) {
@@ -323,10 +324,10 @@ class Incident : public GrowingIncident {
     });
   }
 
-  std::shared_ptr<const Told> told_;
+  std::shared_ptr<const IncidentModel> model_;
   std::string title_;
   bool grows_;
-  std::unique_ptr<Beside> beside_;
+  std::unique_ptr<StatusPanel> status_;
   std::optional<base::Result<logs::Reproduction>>
       again_;  // nullopt if it was not tried since the logs grew
   IncidentLanes lanes_;
@@ -336,23 +337,24 @@ class Incident : public GrowingIncident {
   float heights_of_ = 0;
   Ui* ui_ = nullptr;  // of this picture
   bool lies_ = false;
-  Wish wish_;
+  DrawResult result_;
 };
 
 }  // namespace
 
-std::shared_ptr<const Told> prepare(logs::Account account) {
-  return std::make_shared<const Told>(std::move(account));
+std::shared_ptr<const IncidentModel> prepare(logs::Account account) {
+  return std::make_shared<const IncidentModel>(std::move(account));
 }
 
-std::unique_ptr<Guest> make_incident(logs::Account account) {
+std::unique_ptr<FullScreenView> make_incident(logs::Account account) {
   return std::make_unique<Incident>(prepare(std::move(account)), kTitle, false, nullptr);
 }
 
-std::unique_ptr<GrowingIncident> make_growing_incident(std::shared_ptr<const Told> told, std::string title,
-                                                       std::unique_ptr<Beside> beside) {
-  return std::make_unique<Incident>(std::move(told), title.empty() ? kTitle : std::move(title), true,
-                                    std::move(beside));
+std::unique_ptr<GrowingIncident> make_growing_incident(std::shared_ptr<const IncidentModel> model,
+                                                       std::string title,
+                                                       std::unique_ptr<StatusPanel> status) {
+  return std::make_unique<Incident>(std::move(model), title.empty() ? kTitle : std::move(title), true,
+                                    std::move(status));
 }
 
 }  // namespace raftarium::viz

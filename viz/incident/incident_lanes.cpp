@@ -41,7 +41,7 @@ bool is_silent_and_runs(const logs::Account& account, std::uint32_t member) {
 
 }  // namespace
 
-Told::Told(logs::Account its_account)
+IncidentModel::IncidentModel(logs::Account its_account)
     : account(std::move(its_account)),
       axis(account),
       votes(logs::find_votes(account.history)),
@@ -71,8 +71,8 @@ Told::Told(logs::Account its_account)
   }
 }
 
-IncidentLanes::IncidentLanes(std::shared_ptr<const Told> told, bool grows, bool briefly)
-    : told_(std::move(told)),
+IncidentLanes::IncidentLanes(std::shared_ptr<const IncidentModel> model, bool grows, bool briefly)
+    : model_(std::move(model)),
       grows_(grows),
       no_line_(kNoLineYet),
       wanted_us_(briefly ? kNewestUs : kAllUs) {
@@ -83,9 +83,9 @@ IncidentLanes::IncidentLanes(std::shared_ptr<const Told> told, bool grows, bool 
   if (!grows_ && !findings.empty()) set_moment(findings.front().from_us);
 }
 
-void IncidentLanes::update(std::shared_ptr<const Told> told) {
+void IncidentLanes::update(std::shared_ptr<const IncidentModel> model) {
   const logs::Place chosen = chosen_ == nullptr ? logs::Place() : chosen_->place;
-  told_ = std::move(told);
+  model_ = std::move(model);
   chosen_ =
       logs::last_of(history().events(), [&](const logs::Event& event) { return event.place == chosen; });
   marked_ = nullptr;
@@ -94,7 +94,7 @@ void IncidentLanes::update(std::shared_ptr<const Told> told) {
 }
 
 void IncidentLanes::set_moment(logs::TimeUs time_us) {
-  moment_ = told_->moments.at(time_us);
+  moment_ = model_->moments.at(time_us);
   const auto& story = account().story;
   const auto later = std::upper_bound(
       story.begin(), story.end(), time_us,
@@ -105,14 +105,14 @@ void IncidentLanes::set_moment(logs::TimeUs time_us) {
 void IncidentLanes::show_newest() {
   newest_ = true;
   if (grows_) set_moment(history().end_us());
-  const logs::TimeUs length_us = told_->axis.length_us();
+  const logs::TimeUs length_us = model_->axis.length_us();
   if (!grows_) wanted_us_ = length_us;
   span_us_ = std::min(length_us, wanted_us_);
   from_us_ = length_us - span_us_;
 }
 
 void IncidentLanes::look_at(logs::TimeUs from_us, logs::TimeUs span_us) {
-  const logs::TimeUs length_us = told_->axis.length_us();
+  const logs::TimeUs length_us = model_->axis.length_us();
   span_us_ = std::clamp(span_us, std::min(kClosestUs, length_us), length_us);
   from_us_ = std::clamp<logs::TimeUs>(from_us, 0, length_us - span_us_);
   wanted_us_ = span_us_ == length_us ? kAllUs : span_us_;
@@ -130,7 +130,7 @@ void IncidentLanes::go_to(logs::TimeUs time_us, const logs::Event* says, const c
   chosen_ = says;
   no_line_ = no_line;
   if (!in_sight(moment_.time_us, moment_.time_us))
-    look_at(told_->axis.folded(moment_.time_us) - span_us_ / 2, span_us_);
+    look_at(model_->axis.folded(moment_.time_us) - span_us_ / 2, span_us_);
   newest_ = newest_ && !grows_;
 }
 
@@ -144,7 +144,7 @@ void IncidentLanes::go_to_sentence(std::size_t index) {
 
 void IncidentLanes::step(int way) {
   using Turn = logs::Moments::Turn;
-  const std::vector<Turn>& turns = told_->moments.turns();
+  const std::vector<Turn>& turns = model_->moments.turns();
   const auto before = [](const Turn& turn, logs::TimeUs time) { return turn.time_us < time; };
   auto to = std::lower_bound(turns.begin(), turns.end(), moment_.time_us + (way > 0 ? 1 : 0), before);
   if (way < 0 && to == turns.begin()) return;
@@ -167,8 +167,8 @@ void IncidentLanes::go_to_place(float place, const Rect& area) {
   place = std::clamp(place, area.x, area.right());
   const auto share = static_cast<double>((place - area.x) / area.w);
   const logs::TimeUs time_us =
-      told_->axis.unfolded(from_us_ + static_cast<logs::TimeUs>(share * static_cast<double>(span_us_)));
-  const std::vector<Turn>& turns = told_->moments.turns();
+      model_->axis.unfolded(from_us_ + static_cast<logs::TimeUs>(share * static_cast<double>(span_us_)));
+  const std::vector<Turn>& turns = model_->moments.turns();
   const auto next =
       std::lower_bound(turns.begin(), turns.end(), time_us,
                        [](const Turn& turn, logs::TimeUs time) { return turn.time_us < time; });
@@ -209,7 +209,7 @@ void IncidentLanes::handle_keys() {
 }
 
 float IncidentLanes::x(const Rect& area, logs::TimeUs time_us) const {
-  const auto from_us = static_cast<double>(told_->axis.folded(time_us) - from_us_);
+  const auto from_us = static_cast<double>(model_->axis.folded(time_us) - from_us_);
   return area.x +
          static_cast<float>(from_us / static_cast<double>(std::max<logs::TimeUs>(span_us_, 1))) * area.w;
 }
@@ -217,7 +217,7 @@ float IncidentLanes::x(const Rect& area, logs::TimeUs time_us) const {
 Rgb IncidentLanes::colour(std::uint64_t term) const { return term_color(theme(), raft::Term(term)); }
 
 bool IncidentLanes::in_sight(logs::TimeUs from_us, logs::TimeUs until_us) const {
-  return told_->axis.folded(until_us) >= from_us_ && told_->axis.folded(from_us) <= from_us_ + span_us_;
+  return model_->axis.folded(until_us) >= from_us_ && model_->axis.folded(from_us) <= from_us_ + span_us_;
 }
 
 void IncidentLanes::draw(Ui& ui, Rect area, float lane) {
@@ -287,7 +287,7 @@ bool IncidentLanes::move(const Rect& area) {
   marked_ = nullptr;
   if (item_.hovered && io.MouseWheel != 0)
     zoom(io.MouseWheel > 0 ? 0.8F : 1.25F, std::clamp((pointer.x - area.x) / area.w, 0.0F, 1.0F));
-  const bool whole = span_us_ >= told_->axis.length_us();
+  const bool whole = span_us_ >= model_->axis.length_us();
   if (item_.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     const bool at_it =
         std::abs(pointer.x - x(area, moment_.time_us)) < (ui_->narrow() ? kTouchTarget / 2 : kGrip);
@@ -326,7 +326,7 @@ void IncidentLanes::draw_votes(const Rect& area, float lane) {
   const auto middle = [&](std::uint32_t member) {
     return area.y + (static_cast<float>(member) + 0.5F) * lane;
   };
-  for (const auto& [asked, answered] : told_->votes) {
+  for (const auto& [asked, answered] : model_->votes) {
     if (!in_sight(asked->time_us, answered->time_us)) continue;
     const Vec2 from{x(area, asked->time_us), middle(asked->self)};
     const Vec2 to{x(area, answered->time_us), middle(answered->self)};
@@ -353,7 +353,7 @@ void IncidentLanes::draw_lane(std::uint32_t member, const Rect& area, float y) {
               "its log is not here");
     return;
   }
-  for (const Told::Stretch& stretch : told_->lanes[member]) {
+  for (const IncidentModel::Stretch& stretch : model_->lanes[member]) {
     if (!in_sight(stretch.from_us, stretch.until_us)) continue;
     line(ui_->list(), {x(area, stretch.from_us), y}, {x(area, stretch.until_us), y},
          ink(colour(stretch.term), stretch.term == 0 ? 0.3F : 0.6F), 3);

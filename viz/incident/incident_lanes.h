@@ -16,7 +16,7 @@
 namespace raftarium::viz {
 
 // An account, prepared for drawing.
-struct Told {
+struct IncidentModel {
   // A process in one term.
   struct Stretch {
     logs::TimeUs from_us = 0;
@@ -24,9 +24,9 @@ struct Told {
     std::uint64_t term = 0;
   };
 
-  explicit Told(logs::Account its_account);
-  Told(const Told&) = delete;
-  Told& operator=(const Told&) = delete;
+  explicit IncidentModel(logs::Account its_account);
+  IncidentModel(const IncidentModel&) = delete;
+  IncidentModel& operator=(const IncidentModel&) = delete;
 
   logs::Account account;
   logs::Axis axis;
@@ -39,8 +39,8 @@ class IncidentLanes {
  public:
   // `grows`: the newest moment stays in sight until the user looks elsewhere. `briefly`: at first, only the last
   // minute.
-  IncidentLanes(std::shared_ptr<const Told> told, bool grows, bool briefly);
-  void update(std::shared_ptr<const Told> told);
+  IncidentLanes(std::shared_ptr<const IncidentModel> model, bool grows, bool briefly);
+  void update(std::shared_ptr<const IncidentModel> model);
 
   static constexpr float kHours = 26;  // px above the lanes
   void draw(Ui& ui, Rect area, float lane);
@@ -65,7 +65,7 @@ class IncidentLanes {
   void leave_newest() { newest_ = false; }
 
  private:
-  const logs::Account& account() const { return told_->account; }
+  const logs::Account& account() const { return model_->account; }
   const logs::History& history() const { return account().history; }
   const Theme& theme() const { return ui_->theme(); }
   Rgb colour(std::uint64_t term) const;
@@ -88,7 +88,7 @@ class IncidentLanes {
   void draw_reign(const logs::Reign& reign, const Rect& area, float y);
   void draw_playhead(const Rect& area, const Rect& hours);
 
-  std::shared_ptr<const Told> told_;
+  std::shared_ptr<const IncidentModel> model_;
   bool grows_;
   logs::Moment moment_;
   const logs::Event* chosen_ = nullptr;

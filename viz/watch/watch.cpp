@@ -9,7 +9,7 @@
 #include "viz/actions/playback.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
-#include "viz/watch/reel.h"
+#include "viz/watch/replay_cursor.h"
 #include "viz/watch/watch_sheets.h"
 
 namespace raftarium::viz {
@@ -24,7 +24,7 @@ constexpr std::string_view kWatchPopups[] = {"menu", "form", "help", "signs", "p
 constexpr std::int64_t kSearchedUs =
     3'000'000;  // a live program is played this far in search of a step or a mark
 
-class Recorded : public Performance {
+class Recorded : public RunSource {
  public:
   explicit Recorded(check::Recording recording) : recording_(std::move(recording)) {}
   const check::Recording& recording() const override { return recording_; }
@@ -33,11 +33,11 @@ class Recorded : public Performance {
   check::Recording recording_;
 };
 
-class Watch : public Guest, private CommandSink {
+class Watch : public FullScreenView, private CommandSink {
  public:
-  Watch(std::unique_ptr<Performance> performance, SaveFile save)
-      : performance_(std::move(performance)), save_(std::move(save)), reel_(std::in_place, recording()) {
-    reel_->seek_time(0);
+  Watch(std::unique_ptr<RunSource> run, SaveFile save)
+      : run_(std::move(run)), save_(std::move(save)), cursor_(std::in_place, recording()) {
+    cursor_->seek_time(0);
     selection_.chosen = true;  // so that the inspector begins with the verdict
     stop_at_finding();
   }
@@ -49,7 +49,7 @@ class Watch : public Guest, private CommandSink {
     return true;
   }
 
-  Wish draw(Ui& ui, const Rect& window) override {
+  DrawResult draw(Ui& ui, const Rect& window) override {
     play(ui.real_s());
     ui.set_live(playback_.playing());
     chrome_.playing = playback_.playing();
@@ -62,30 +62,30 @@ class Watch : public Guest, private CommandSink {
         compute_layout({window.w, window.h}, selection_.dock_high, !shown.broken.empty(), 0, sight));
     const std::string popup = std::exchange(selection_.open_popup, {});
     if (!popup.empty() && std::count(std::begin(kWatchPopups), std::end(kWatchPopups), popup) == 0)
-      wish_.notice = kOnlyInTheLaboratory;
-    wish_.moves = !steered_.empty() || !acts_.empty();
+      result_.notice = kOnlyInTheLaboratory;
+    result_.moves = !steered_.empty() || !acts_.empty();
     for (const Steering& steering : std::exchange(steered_, {})) carry_out(steering);
     for (const sim::Command& command : std::exchange(acts_, {})) carry_out(command);
-    wish_.moves = wish_.moves || saved_s_ > 0 || playback_.playing() || runs_in_real_time();
-    return std::exchange(wish_, {});
+    result_.moves = result_.moves || saved_s_ > 0 || playback_.playing() || runs_in_real_time();
+    return std::exchange(result_, {});
   }
 
  private:
   void act(sim::Command command) override { acts_.push_back(std::move(command)); }
   void steer(Steering steering) override { steered_.push_back(std::move(steering)); }
-  const check::Recording& recording() const { return performance_->recording(); }
-  const Frame& frame() { return reel_->frame(selection_.log_from); }
-  bool runs_in_real_time() const { return performance_->is_live() && recording().real_time; }
+  const check::Recording& recording() const { return run_->recording(); }
+  const Frame& frame() { return cursor_->frame(selection_.log_from); }
+  bool runs_in_real_time() const { return run_->is_live() && recording().real_time; }
 
   void seek_time(std::int64_t time_us) {
-    performance_->advance(std::min(time_us, reel_->end_us() + kSearchedUs));
-    reel_->seek_time(time_us);
+    run_->advance(std::min(time_us, cursor_->end_us() + kSearchedUs));
+    cursor_->seek_time(time_us);
   }
 
   void stop_at_finding() {
     if (!recording().finding || std::exchange(has_stopped_, true)) return;
     evidence_ = check::evidence_of(recording());
-    reel_->seek_line(recording().finding->line);
+    cursor_->seek_line(recording().finding->line);
     playback_.pause();
     selection_.clear();
   }
@@ -93,41 +93,41 @@ class Watch : public Guest, private CommandSink {
   // A program in real time does not wait for the screen, so playing shows its present.
   void play(double real_s) {
     const std::int64_t forward_us = playback_.advance(real_s);
-    if (runs_in_real_time()) performance_->advance(0);
-    if (forward_us > 0) seek_time(runs_in_real_time() ? reel_->end_us() : reel_->now_us() + forward_us);
-    if (!performance_->is_live() && reel_->now_us() >= reel_->end_us()) playback_.pause();
+    if (runs_in_real_time()) run_->advance(0);
+    if (forward_us > 0) seek_time(runs_in_real_time() ? cursor_->end_us() : cursor_->now_us() + forward_us);
+    if (!run_->is_live() && cursor_->now_us() >= cursor_->end_us()) playback_.pause();
     stop_at_finding();
   }
 
   // The recording may be another one afterwards, even if `change` has failed.
   template <class Change>
   void change_run(const Change& change) {
-    const std::int64_t before_us = reel_->now_us();
+    const std::int64_t before_us = cursor_->now_us();
     const base::Status done = change();
-    reel_.emplace(recording());
-    reel_->seek_time(done ? reel_->end_us() : before_us);
-    if (!done) wish_.notice = done.error().message;
+    cursor_.emplace(recording());
+    cursor_->seek_time(done ? cursor_->end_us() : before_us);
+    if (!done) result_.notice = done.error().message;
     if (recording().finding) evidence_ = check::evidence_of(recording());
     has_stopped_ = !done && recording().finding;
   }
 
   void carry_out(const sim::Command& command) {
-    change_run([&] { return performance_->act(command, reel_->now_us()); });
+    change_run([&] { return run_->act(command, cursor_->now_us()); });
   }
 
   template <class Find>
   void go_forward(const Find& find) {
     constexpr std::int64_t kSliceUs = 10'000;
-    const std::int64_t until_us = reel_->end_us() + kSearchedUs;
-    while (!find() && performance_->is_live() && !recording().real_time && reel_->end_us() < until_us)
-      performance_->advance(reel_->end_us() + kSliceUs);
-    if (const std::optional<std::size_t> line = find()) reel_->seek_line(*line);
+    const std::int64_t until_us = cursor_->end_us() + kSearchedUs;
+    while (!find() && run_->is_live() && !recording().real_time && cursor_->end_us() < until_us)
+      run_->advance(cursor_->end_us() + kSliceUs);
+    if (const std::optional<std::size_t> line = find()) cursor_->seek_line(*line);
   }
 
   std::optional<std::size_t> mark_beside(std::uint32_t kinds, bool next) {
     std::optional<std::size_t> found;
     for (const lab::Mark& mark : frame().marks) {
-      const bool suits = next ? mark.event > reel_->line() && !found : mark.event < reel_->line();
+      const bool suits = next ? mark.event > cursor_->line() && !found : mark.event < cursor_->line();
       if (suits && stops_at(kinds == 0 ? kNotable : kinds, mark.kind))
         found = static_cast<std::size_t>(mark.event);
     }
@@ -139,29 +139,29 @@ class Watch : public Guest, private CommandSink {
     switch (steering.kind) {
       case Steered::StepForward:
       case Steered::NextMessage:
-        go_forward([&] { return reel_->next_step(); });
+        go_forward([&] { return cursor_->next_step(); });
         return true;
       case Steered::NextMark:
         go_forward([&] { return mark_beside(static_cast<std::uint32_t>(steering.number), true); });
         return true;
       case Steered::PreviousMark:
-        reel_->seek_line(mark_beside(0, false).value_or(0));
+        cursor_->seek_line(mark_beside(0, false).value_or(0));
         return true;
       case Steered::StepBack:
-        reel_->seek_line(reel_->previous_step());
+        cursor_->seek_line(cursor_->previous_step());
         return true;
       case Steered::SeekEvent:
-        reel_->seek_line(static_cast<std::size_t>(steering.number));
+        cursor_->seek_line(static_cast<std::size_t>(steering.number));
         return true;
       case Steered::ToStart:
       case Steered::SeekTime:
         seek_time(steering.number);
         return true;
       case Steered::ToEnd:
-        seek_time(reel_->end_us());
+        seek_time(cursor_->end_us());
         return true;
       case Steered::Undo:
-        change_run([&] { return performance_->undo(); });
+        change_run([&] { return run_->undo(); });
         return true;
       default:
         return false;
@@ -178,7 +178,7 @@ class Watch : public Guest, private CommandSink {
     } else if (steering.kind == Steered::Faster || steering.kind == Steered::Slower) {
       playback_.set_speed(playback_.speed() + (steering.kind == Steered::Faster ? 1 : -1));
     } else {
-      wish_.notice = steering.kind == Steered::Say ? steering.text : kOnlyInTheLaboratory;
+      result_.notice = steering.kind == Steered::Say ? steering.text : kOnlyInTheLaboratory;
     }
   }
 
@@ -194,13 +194,13 @@ class Watch : public Guest, private CommandSink {
       row.cut_right(6);
       return ui.button(place, {name, label, tip, "", icon, Button::Style::Plain, true});
     };
-    wish_.leaves = press("watch.close", "", "Back to the laboratory.", Icon::Close);
+    result_.leaves = press("watch.close", "", "Back to the laboratory.", Icon::Close);
     if (!layout.narrow && press("help", "", "Keys and gestures.", Icon::Help))
       selection_.open_popup = "help";
     if (save_ && press("watch.save", "Save", "Save this run as a recording.", Icon::None)) {
       const auto saved = save_("check_live.ndjson", to_ndjson(recording()));
       chrome_.notice = saved ? "Saved " + *saved : "";
-      if (!saved) wish_.notice = saved.error().message;
+      if (!saved) result_.notice = saved.error().message;
       saved_s_ = kSavedS;
     }
     if (!layout.narrow)
@@ -215,15 +215,15 @@ class Watch : public Guest, private CommandSink {
     const Tab tab = selection_.tab;
     if (tab == Tab::Member) return draw_watch_inspector(room, area);
     if (tab == Tab::Disk) return draw_saves(room, area);
-    if (tab == Tab::Logs && !reel_->tells_logs())
+    if (tab == Tab::Logs && !cursor_->tells_logs())
       return draw_unknown(room.ui, area,
                           "The logs are unknown: the program has not told lab the event \"appended\".");
-    if (std::exchange(selection_.stores, false)) wish_.notice = "The stores of a program are unknown.";
+    if (std::exchange(selection_.stores, false)) result_.notice = "The stores of a program are unknown.";
     draw_dock({room.asked.frame, chrome_, selection_, *this, room.ui, area});
   }
 
   void draw_panels(const Frame& shown, Ui& ui, const Layout& layout) {
-    const WatchRoom room{*reel_, evidence_, performance_->takes_acts(), {shown, selection_, *this}, ui};
+    const WatchRoom room{*cursor_, evidence_, run_->takes_acts(), {shown, selection_, *this}, ui};
     const auto begins = [&](Area area, const char* name, const Rect& place) {
       if (place.h > 0) ui.begin_area(area);
       if (place.h > 0) ui.region(name, place);
@@ -264,32 +264,32 @@ class Watch : public Guest, private CommandSink {
 
   static constexpr double kSavedS = 4;
 
-  std::unique_ptr<Performance> performance_;
+  std::unique_ptr<RunSource> run_;
   SaveFile save_;
-  std::optional<Reel> reel_;  // never empty
+  std::optional<ReplayCursor> cursor_;  // never empty
   std::vector<std::size_t> evidence_;
   bool has_stopped_ = false;  // at the finding
   Playback playback_;
   Selection selection_;
   Chrome chrome_;
   double saved_s_ = 0;  // how long its notice is still shown
-  Wish wish_;
+  DrawResult result_;
   std::vector<sim::Command> acts_;
   std::vector<Steering> steered_;
 };
 
 }  // namespace
 
-base::Status Performance::act(const sim::Command&, std::int64_t) { return base::Error{kOnlyARecording}; }
+base::Status RunSource::act(const sim::Command&, std::int64_t) { return base::Error{kOnlyARecording}; }
 
-base::Status Performance::undo() { return base::Error{kOnlyARecording}; }
+base::Status RunSource::undo() { return base::Error{kOnlyARecording}; }
 
-std::unique_ptr<Guest> make_watch(check::Recording recording) {
+std::unique_ptr<FullScreenView> make_watch(check::Recording recording) {
   return make_watch(std::make_unique<Recorded>(std::move(recording)), {});
 }
 
-std::unique_ptr<Guest> make_watch(std::unique_ptr<Performance> performance, SaveFile save) {
-  return std::make_unique<Watch>(std::move(performance), std::move(save));
+std::unique_ptr<FullScreenView> make_watch(std::unique_ptr<RunSource> run, SaveFile save) {
+  return std::make_unique<Watch>(std::move(run), std::move(save));
 }
 
 }  // namespace raftarium::viz

@@ -1,5 +1,5 @@
 #pragma once
-// Watch: shows a run of a foreign program with the panels of the laboratory, as a guest of the window. The run is a
+// Watch: shows a run of a foreign program with the panels of the laboratory, in a full-screen view. The run is a
 // recording, or a program that runs now.
 
 #include <cstdint>
@@ -9,17 +9,17 @@
 
 #include "base/result.h"
 #include "check/record/recording.h"
-#include "viz/app/guest.h"
+#include "viz/screen/full_screen_view.h"
 
 namespace raftarium::viz {
 
 // The source of the lines. The defaults are those of a finished recording.
-class Performance {
+class RunSource {
  public:
-  Performance() = default;
-  Performance(const Performance&) = delete;
-  Performance& operator=(const Performance&) = delete;
-  virtual ~Performance() = default;
+  RunSource() = default;
+  RunSource(const RunSource&) = delete;
+  RunSource& operator=(const RunSource&) = delete;
+  virtual ~RunSource() = default;
 
   // The reference is valid until act() or undo() is called.
   virtual const check::Recording& recording() const = 0;
@@ -38,7 +38,7 @@ class Performance {
 using SaveFile = std::function<base::Result<std::string>(const std::string& name, const std::string& text)>;
 
 // Opens at the finding, if there is one.
-std::unique_ptr<Guest> make_watch(check::Recording recording);
-std::unique_ptr<Guest> make_watch(std::unique_ptr<Performance> performance, SaveFile save);
+std::unique_ptr<FullScreenView> make_watch(check::Recording recording);
+std::unique_ptr<FullScreenView> make_watch(std::unique_ptr<RunSource> run, SaveFile save);
 
 }  // namespace raftarium::viz

@@ -84,14 +84,14 @@ void draw_server_sheet(const WatchRoom& room, const MemberView& member, Sheet& s
   told("commit", member.log_known || !status.hard_state.commit.is_zero(),
        digits(status.hard_state.commit.value()));
   told("last entry", member.log_known, digits(status.last_index.value()));
-  sheet.pair("saves under way", digits(room.reel.server(member.id).unsaved));
+  sheet.pair("saves under way", digits(room.cursor.server(member.id).unsaved));
 }
 
 // Each line of the verdict is a way to its moment.
 void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
   Ui& ui = room.ui;
   const Theme& theme = ui.theme();
-  const check::Recording& recording = room.reel.recording();
+  const check::Recording& recording = room.cursor.recording();
   if (!recording.finding) {
     sheet.heading("No rule is broken");
     return draw_paragraph(sheet, ui.regular(type::kSmall, theme.muted),
@@ -103,15 +103,15 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
   for (const std::size_t at : room.evidence) {
     const check::Line& line = recording.lines[at];
     const bool is_fact = std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end();
-    const Pen pen = ui.regular(type::kSmall, is_fact                 ? theme.bad
-                                             : at < room.reel.line() ? theme.text
-                                                                     : theme.muted);
+    const Pen pen = ui.regular(type::kSmall, is_fact                   ? theme.bad
+                                             : at < room.cursor.line() ? theme.text
+                                                                       : theme.muted);
     const std::string words = words_on_screen(recording, line);
     constexpr float kTime = 48;
     const Rect row{sheet.area.x, sheet.y, sheet.area.w,
                    wrapped_height(pen, sheet.area.w - kTime, words) + 6};
     const Item it = ui.item("evidence." + digits(at), row);
-    if (it.hovered || at + 1 == room.reel.line())
+    if (it.hovered || at + 1 == room.cursor.line())
       fill(ui.list(), row.inset(-6, 0), ink(theme.hover), kCorner);
     draw_text(ui.list(), ui.mono(type::kTiny, theme.muted), {row.x, row.y + 10},
               text::seconds(line.time_us));
@@ -129,7 +129,7 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
 void draw_watch_inspector(const WatchRoom& room, const Rect& area) {
   const Frame& frame = room.asked.frame;
   Selection& selection = room.asked.selection;
-  const check::Recording& recording = room.reel.recording();
+  const check::Recording& recording = room.cursor.recording();
   const auto request = std::find_if(
       frame.requests.begin(), frame.requests.end(),
       [&](const RequestView& view) { return selection.request_shown && view.id == selection.request; });
@@ -152,9 +152,9 @@ void draw_saves(const WatchRoom& room, const Rect& area) {
   draw_scrolled_sheet(room.ui, "saves", area, [&](Sheet& sheet) {
     sheet.heading("The last save that is durable. A program's own files are unknown.");
     for (const MemberView& member : room.asked.frame.members) {
-      const std::uint64_t save = room.reel.server(member.id).last_save;
+      const std::uint64_t save = room.cursor.server(member.id).last_save;
       const json::JsonView body =
-          json::view_of(save == 0 ? std::string_view() : room.reel.recording().message(save).text);
+          json::view_of(save == 0 ? std::string_view() : room.cursor.recording().message(save).text);
       sheet.pair(
           text::node(member.id.value()),
           save == 0 ? "none" : field_text(body["key"].text()) + " = " + field_text(body["value"].raw()));

@@ -4,12 +4,12 @@
 #include <vector>
 
 #include "viz/panels/offer_row.h"
-#include "viz/watch/reel.h"
+#include "viz/watch/replay_cursor.h"
 
 namespace raftarium::viz {
 
 struct WatchRoom {
-  const Reel& reel;
+  const ReplayCursor& cursor;
   const std::vector<std::size_t>& evidence;  // of the finding
   bool can_act;
   Asked asked;

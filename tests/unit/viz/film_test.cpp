@@ -6,24 +6,24 @@
 #include "screen.h"
 #include "support/test.h"
 #include "viz/figure/parts.h"
+#include "viz/film/capture_options.h"
 #include "viz/film/colour_table.h"
-#include "viz/film/take.h"
 
 namespace raftarium::viz {
 namespace {
 
 TEST_SUITE("film") {
   TEST_CASE("a film begins and ends exactly at its times") {
-    Take take;
-    take.from_us = take.to_us = 1'000'000;
-    EXPECT(take.pictures() == 1);
-    take.to_us = 3'500'000;
-    REQUIRE(check(take).ok());
-    EXPECT(take.pictures() == 251);
-    EXPECT(take.time_of(1) == 1'010'000);
-    take.to_us += 1;
-    EXPECT(take.pictures() == 252);
-    EXPECT(take.time_of(251) == take.to_us);
+    CaptureOptions capture;
+    capture.from_us = capture.to_us = 1'000'000;
+    EXPECT(capture.pictures() == 1);
+    capture.to_us = 3'500'000;
+    REQUIRE(check(capture).ok());
+    EXPECT(capture.pictures() == 251);
+    EXPECT(capture.time_of(1) == 1'010'000);
+    capture.to_us += 1;
+    EXPECT(capture.pictures() == 252);
+    EXPECT(capture.time_of(251) == capture.to_us);
   }
 
   TEST_CASE("seconds are read as people type them") {

@@ -38,7 +38,7 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
   std::string saved;
   Screen screen({1280, 800}, device_with(kept, saved));
   const auto resume = [&](const std::string& name) {
-    for (std::size_t place = 1; place <= Shelf::kPlaces; ++place) {
+    for (std::size_t place = 1; place <= SessionStore::kPlaces; ++place) {
       if (kept["session " + std::to_string(place)].find('"' + name + '"') == std::string::npos) continue;
       REQUIRE(screen.app().resume(place));
       screen.draw(3);

@@ -1,4 +1,4 @@
-#include "viz/app/guest.h"
+#include "viz/screen/full_screen_view.h"
 
 #include "viz/drawing/layout.h"
 #include "viz/panels/panels.h"
@@ -14,23 +14,23 @@ void begin_whole_window() {
                    ImGuiWindowFlags_NoScrollWithMouse);
 }
 
-Guest::Wish draw_whole(Guest& guest, Ui& ui, const Chrome& chrome, const Manner& manner) {
-  const bool has_keys = guest.take_keys(ui);
+DrawResult draw_whole(FullScreenView& view, Ui& ui, const Chrome& chrome, const DrawStyle& style) {
+  const bool has_keys = view.take_keys(ui);
   const auto pressed = [&](ImGuiKey key) { return !has_keys && ImGui::IsKeyPressed(key); };
   if (pressed(ImGuiKey_Tab)) ui.move_focus(ImGui::GetIO().KeyShift ? -1 : 1);
   if (pressed(ImGuiKey_UpArrow)) ui.move_focus({0, -1});
   if (pressed(ImGuiKey_DownArrow)) ui.move_focus({0, 1});
   if (pressed(ImGuiKey_Enter) || pressed(ImGuiKey_Space)) ui.activate_focus();
   const Rect window{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
-  ui.begin(manner.theme, window.w < kNarrowBelow, manner.reduced_motion, manner.real_s);
+  ui.begin(style.theme, window.w < kNarrowBelow, style.reduced_motion, style.real_s);
   begin_whole_window();
-  fill(ui.list(), window, ink(manner.theme.ground));
-  Guest::Wish wish = guest.draw(ui, window);
+  fill(ui.list(), window, ink(style.theme.ground));
+  DrawResult result = view.draw(ui, window);
   draw_notice(chrome, ui, window);
   ImGui::End();
   ui.end();
-  wish.leaves = wish.leaves || pressed(ImGuiKey_Escape);
-  return wish;
+  result.leaves = result.leaves || pressed(ImGuiKey_Escape);
+  return result;
 }
 
 }  // namespace raftarium::viz

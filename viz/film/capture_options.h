@@ -1,5 +1,5 @@
 #pragma once
-// Take: what a picture or a film shows, and how. Pure.
+// CaptureOptions: what a picture or a film shows, and how. Pure.
 
 #include <array>
 #include <cstdint>
@@ -12,7 +12,7 @@
 namespace raftarium::viz {
 
 // The subject of a picture: the stage, a panel, or the stage above a panel.
-struct Motif {
+struct CaptureTarget {
   const char* name;  // on the command line
   const char* label;
   bool stage;
@@ -20,7 +20,7 @@ struct Motif {
   Tab tab = Tab::Logs;
 };
 
-inline constexpr std::array<Motif, 9> kMotifs = {{
+inline constexpr std::array<CaptureTarget, 9> kCaptureTargets = {{
     {"stage", "Stage", true, false},
     {"stage_and_logs", "Stage and logs", true, true},
     {"logs", "Logs", false, true},
@@ -32,14 +32,14 @@ inline constexpr std::array<Motif, 9> kMotifs = {{
     {"metrics", "Metrics", false, true, Tab::Metrics},
 }};
 // Returns null if there is none of this name.
-const Motif* motif_named(std::string_view name);
+const CaptureTarget* capture_target_named(std::string_view name);
 
 // A film has at most this many pictures, and a picture at most this many pixels on each side.
 inline constexpr int kMostPictures = 6000;
 inline constexpr int kMostPixels = 4096;
 
-struct Take {
-  std::string motif = "stage";
+struct CaptureOptions {
+  std::string target = "stage";
   std::string view;  // the selection, as in a link (link_view.h)
   int width = 800;   // px of the interface
   int height = 450;
@@ -58,7 +58,7 @@ struct Take {
 };
 
 // The error names the field, and what was expected and found.
-base::Status check(const Take& take);
+base::Status check(const CaptureOptions& capture);
 
 // Reads seconds as people type them: "1.5" or "1,5". `name` is for the error.
 base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text);

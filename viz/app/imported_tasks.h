@@ -1,6 +1,6 @@
 #pragma once
-// Holds the lessons and exercises that the user brought in files and links. Until the program ends, they are offered
-// and found like the built-in ones.
+// ImportedTasks: the lessons and exercises that the user opened from files and links. Until the program ends, they are
+// offered and found like the built-in ones.
 
 #include <optional>
 #include <string>
@@ -14,7 +14,7 @@
 
 namespace raftarium::viz {
 
-class Brought {
+class ImportedTasks {
  public:
   static constexpr std::size_t kMost = 60;
 
@@ -31,7 +31,7 @@ class Brought {
   std::vector<classroom::OwnTask> all_;
 };
 
-// Finds a brought or built-in exercise. Returns nullopt if there is none.
-std::optional<classroom::Exercise> find_exercise(const Brought& brought, std::string_view name);
+// Finds an imported or built-in exercise. Returns nullopt if there is none.
+std::optional<classroom::Exercise> find_exercise(const ImportedTasks& imported, std::string_view name);
 
 }  // namespace raftarium::viz

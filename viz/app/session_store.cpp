@@ -1,4 +1,4 @@
-#include "viz/app/shelf.h"
+#include "viz/app/session_store.h"
 
 #include <algorithm>
 #include <array>
@@ -17,7 +17,7 @@ std::string name_of_place(std::size_t number) { return "session " + std::to_stri
 
 // A place contains a line and then the session. The line has the stamp, the title, how far the user got, the first
 // stamp and the number of acts, separated by tabs. Earlier versions wrote only the first three.
-std::optional<Shelf::Entry> entry_in(std::size_t number, std::string_view text) {
+std::optional<SessionStore::Entry> entry_in(std::size_t number, std::string_view text) {
   std::string_view head = text.substr(0, text.find('\n'));
   std::array<std::string_view, 5> fields;
   std::size_t count = 0;
@@ -28,10 +28,10 @@ std::optional<Shelf::Entry> entry_in(std::size_t number, std::string_view text) 
   }
   const auto stamp = number_in(fields[0]);
   if (!stamp || count < 3) return std::nullopt;
-  return Shelf::Entry{{number, *stamp, number_in(fields[3]).value_or(0)},
-                      std::string(fields[1]),
-                      std::string(fields[2]),
-                      number_in(fields[4]).value_or(0)};
+  return SessionStore::Entry{{number, *stamp, number_in(fields[3]).value_or(0)},
+                             std::string(fields[1]),
+                             std::string(fields[2]),
+                             number_in(fields[4]).value_or(0)};
 }
 
 std::string in_one_line(std::string text) {
@@ -46,10 +46,10 @@ std::uint64_t now_ms() {
 }
 
 // Returns the session to replace. REQUIRES: the newest are first, and all places are taken.
-const Shelf::Entry& least_missed(const std::vector<Shelf::Entry>& all) {
+const SessionStore::Entry& least_missed(const std::vector<SessionStore::Entry>& all) {
   const auto over = std::find_if(all.rbegin(), all.rend(), [](const auto& one) { return one.is_over(); });
   if (over != all.rend()) return *over;
-  return *std::min_element(all.rbegin(), all.rbegin() + Shelf::kPlaces / 2,
+  return *std::min_element(all.rbegin(), all.rbegin() + SessionStore::kPlaces / 2,
                            [](const auto& a, const auto& b) { return a.acts < b.acts; });
 }
 
@@ -61,7 +61,7 @@ std::uint64_t acts_in(const lab::KeptBranches& branches) {
 
 }  // namespace
 
-std::vector<Shelf::Entry> Shelf::entries() const {
+std::vector<SessionStore::Entry> SessionStore::entries() const {
   std::vector<Entry> all;
   for (std::size_t number = 1; kept_ && number <= kPlaces; ++number) {
     const std::string text = kept_(name_of_place(number));
@@ -73,8 +73,8 @@ std::vector<Shelf::Entry> Shelf::entries() const {
   return all;
 }
 
-bool Shelf::put(Place& place, const std::string& title, const std::string& line,
-                const lab::KeptSession& session) {
+bool SessionStore::put(Place& place, const std::string& title, const std::string& line,
+                       const lab::KeptSession& session) {
   if (!keep_ || !kept_) return false;
   const std::string json = to_json(session);
   if (json.size() > kMostBytes) return false;
@@ -93,7 +93,7 @@ bool Shelf::put(Place& place, const std::string& title, const std::string& line,
   return true;
 }
 
-base::Result<lab::KeptSession> Shelf::take(const Place& place) {
+base::Result<lab::KeptSession> SessionStore::take(const Place& place) {
   const std::string name = name_of_place(place.number);
   const std::string text = kept_ ? kept_(name) : "";
   if (text.empty()) return base::Error{"That session is no longer stored on this device."};
@@ -108,13 +108,13 @@ base::Result<lab::KeptSession> Shelf::take(const Place& place) {
                      " aside\": " + session.error().message};
 }
 
-bool Shelf::holds(const Place& place) const {
+bool SessionStore::holds(const Place& place) const {
   if (place.number == 0 || !kept_) return false;
   const auto entry = entry_in(place.number, kept_(name_of_place(place.number)));
   return entry && entry->place.stamp == place.stamp;
 }
 
-void Shelf::clear(const Place& place) {
+void SessionStore::clear(const Place& place) {
   if (keep_ && holds(place)) keep_(name_of_place(place.number), "");
 }
 

@@ -1,4 +1,4 @@
-#include "viz/app/brought.h"
+#include "viz/app/imported_tasks.h"
 
 #include <algorithm>
 #include <utility>
@@ -26,19 +26,19 @@ std::string first_sentence(const std::string& text) {
 
 }  // namespace
 
-void Brought::add(classroom::OwnTask task) {
+void ImportedTasks::add(classroom::OwnTask task) {
   std::erase_if(all_, [&](const classroom::OwnTask& one) { return one.name == task.name; });
   if (all_.size() == kMost) all_.erase(all_.begin());
   all_.push_back(std::move(task));
 }
 
-const classroom::OwnTask* Brought::find(std::string_view name) const {
+const classroom::OwnTask* ImportedTasks::find(std::string_view name) const {
   const auto found = std::find_if(all_.begin(), all_.end(),
                                   [&](const classroom::OwnTask& task) { return task.name == name; });
   return found == all_.end() ? nullptr : &*found;
 }
 
-base::Result<std::string> Brought::link_to(const std::vector<std::string>& names) const {
+base::Result<std::string> ImportedTasks::link_to(const std::vector<std::string>& names) const {
   std::vector<classroom::OwnTask> wanted;
   for (const classroom::OwnTask& task : all_) {
     if (std::find(names.begin(), names.end(), task.name) != names.end()) wanted.push_back(task);
@@ -46,7 +46,7 @@ base::Result<std::string> Brought::link_to(const std::vector<std::string>& names
   return wanted.empty() ? std::string() : classroom::to_link(wanted);
 }
 
-std::vector<ScenarioInfo> Brought::offers() const {
+std::vector<ScenarioInfo> ImportedTasks::offers() const {
   std::vector<ScenarioInfo> offers;
   for (const classroom::OwnTask& task : all_) {
     ScenarioInfo& info = offers.emplace_back();
@@ -68,8 +68,8 @@ std::vector<ScenarioInfo> Brought::offers() const {
   return offers;
 }
 
-std::optional<classroom::Exercise> find_exercise(const Brought& brought, std::string_view name) {
-  if (const classroom::OwnTask* own = brought.find(name); own != nullptr && !own->is_lesson)
+std::optional<classroom::Exercise> find_exercise(const ImportedTasks& imported, std::string_view name) {
+  if (const classroom::OwnTask* own = imported.find(name); own != nullptr && !own->is_lesson)
     return exercise_in(*own);
   const classroom::Exercise* known = classroom::find_exercise(name);
   return known == nullptr ? std::nullopt : std::optional(*known);

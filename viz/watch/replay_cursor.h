@@ -1,6 +1,6 @@
 #pragma once
-// Reel: a position in the recording of a foreign program, and the Frame that shows it. It needs no process. The frame
-// has only what the lines reveal; the rest is marked as unknown.
+// ReplayCursor: a position in the recording of a foreign program, and the Frame that shows it. It needs no process. The
+// frame has only what the lines reveal; the rest is marked as unknown.
 
 #include <cstdint>
 #include <map>
@@ -14,10 +14,10 @@
 
 namespace raftarium::viz {
 
-class Reel {
+class ReplayCursor {
  public:
-  // `recording` must outlive the reel. It may grow.
-  explicit Reel(const check::Recording& recording);
+  // `recording` must outlive the cursor. It may grow.
+  explicit ReplayCursor(const check::Recording& recording);
 
   const check::Recording& recording() const { return recording_; }
   std::size_t line() const { return state_.lines; }  // how many have happened

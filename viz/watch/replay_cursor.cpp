@@ -1,4 +1,4 @@
-#include "viz/watch/reel.h"
+#include "viz/watch/replay_cursor.h"
 
 #include <algorithm>
 #include <utility>
@@ -16,20 +16,20 @@ namespace raftarium::viz {
 namespace {
 
 using check::Line;
-using Deed = sim::Command::Kind;
+using CommandKind = sim::Command::Kind;
 
-constexpr std::size_t kReelRequests = 60;
-constexpr std::size_t kReelTraced = 3000;
+constexpr std::size_t kReplayRequests = 60;
+constexpr std::size_t kReplayTraced = 3000;
 
-// Caches of the panels compare versions, so no two reels may use the same.
+// Caches of the panels compare versions, so no two cursors may use the same.
 std::uint64_t next_version() {
   static std::uint64_t last = std::uint64_t{1} << 48U;
   return ++last;
 }
 
-lab::Mark::Kind mark_kind_of(Deed kind) {
-  if (kind == Deed::Crash || kind == Deed::Pause) return lab::Mark::Kind::Crash;
-  if (kind == Deed::Restart || kind == Deed::Resume) return lab::Mark::Kind::Restart;
+lab::Mark::Kind mark_kind_of(CommandKind kind) {
+  if (kind == CommandKind::Crash || kind == CommandKind::Pause) return lab::Mark::Kind::Crash;
+  if (kind == CommandKind::Restart || kind == CommandKind::Resume) return lab::Mark::Kind::Restart;
   return sim::is_of_clients(kind) ? lab::Mark::Kind::Client : lab::Mark::Kind::Network;
 }
 
@@ -71,7 +71,8 @@ std::string words_on_screen(const check::Recording& recording, const Line& line)
   return with_screen_names(check::in_words(recording, line));
 }
 
-Reel::Reel(const check::Recording& recording) : recording_(recording), state_(first_state()) {
+ReplayCursor::ReplayCursor(const check::Recording& recording)
+    : recording_(recording), state_(first_state()) {
   frame_.scenario_title = base::printable(recording.scenario.title);
   frame_.scenario_description = base::printable(recording.program);
   frame_.seed = recording.scenario.cluster.seed;
@@ -79,7 +80,7 @@ Reel::Reel(const check::Recording& recording) : recording_(recording), state_(fi
     frame_.configuration.voters.push_back(node);
 }
 
-Reel::State Reel::first_state() const {
+ReplayCursor::State ReplayCursor::first_state() const {
   const sim::WorldConfig& cluster = recording_.scenario.cluster;
   const sim::Link link{{cluster.latency_min_us, cluster.latency_mean_us, cluster.loss_per_million,
                         cluster.duplicate_per_million, cluster.replay_per_million}};
@@ -88,7 +89,7 @@ Reel::State Reel::first_state() const {
           std::vector<Server>(cluster.members, {.disk = {cluster.sync_min_us, cluster.sync_mean_us}})};
 }
 
-void Reel::seek_line(std::size_t line) {
+void ReplayCursor::seek_line(std::size_t line) {
   line = std::min(line, recording_.lines.size());
   if (line < state_.lines) state_ = first_state();
   while (state_.lines < line) take(recording_.lines[state_.lines++]);
@@ -96,7 +97,7 @@ void Reel::seek_line(std::size_t line) {
   framed_entry_.reset();
 }
 
-void Reel::seek_time(std::int64_t time_us) {
+void ReplayCursor::seek_time(std::int64_t time_us) {
   time_us = std::clamp<std::int64_t>(time_us, 0,
                                      std::max(end_us(), recording_.time_after(recording_.lines.size())));
   const auto after = std::partition_point(recording_.lines.begin(), recording_.lines.end(),
@@ -105,7 +106,7 @@ void Reel::seek_time(std::int64_t time_us) {
   now_us_ = time_us;
 }
 
-bool Reel::begins_step(std::size_t at) const {
+bool ReplayCursor::begins_step(std::size_t at) const {
   const std::vector<Line>& lines = recording_.lines;
   const Line::Kind kind = lines[at].kind;
   const bool is_output =
@@ -113,7 +114,7 @@ bool Reel::begins_step(std::size_t at) const {
   return at == 0 || !is_output || lines[at].time_us != lines[at - 1].time_us;
 }
 
-std::optional<std::size_t> Reel::next_step() const {
+std::optional<std::size_t> ReplayCursor::next_step() const {
   std::size_t at = line();
   while (at < recording_.lines.size() && recording_.lines[at].kind == Line::Kind::Tick) ++at;
   if (at == recording_.lines.size()) return std::nullopt;
@@ -121,7 +122,7 @@ std::optional<std::size_t> Reel::next_step() const {
   return at;
 }
 
-std::size_t Reel::previous_step() const {
+std::size_t ReplayCursor::previous_step() const {
   std::size_t at = line();
   const auto skip_ticks = [&] {
     while (at > 0 && recording_.lines[at - 1].kind == Line::Kind::Tick) --at;
@@ -133,7 +134,7 @@ std::size_t Reel::previous_step() const {
   return at;
 }
 
-void Reel::take(const Line& line) {
+void ReplayCursor::take(const Line& line) {
   if (line.kind == Line::Kind::Act) take_act(recording_.command(line));
   if (line.kind == Line::Kind::Sent) take_sent(line);
   if (line.kind == Line::Kind::Arrived || line.kind == Line::Kind::Lost) take_end(line);
@@ -143,23 +144,23 @@ void Reel::take(const Line& line) {
                                                  check::read_reported_event(line, recording_.servers()));
 }
 
-void Reel::take_act(const sim::Command& command) {
-  const Deed kind = command.kind;
-  if ((kind >= Deed::Isolate && kind <= Deed::HealAll) || kind == Deed::SetLink)
+void ReplayCursor::take_act(const sim::Command& command) {
+  const CommandKind kind = command.kind;
+  if ((kind >= CommandKind::Isolate && kind <= CommandKind::HealAll) || kind == CommandKind::SetLink)
     return state_.network.change(command);
   for (std::size_t i = 0; i < state_.servers.size(); ++i) {
     Server& one = state_.servers[i];
     if (command.node != raft::kNone && command.node.value() != i + 1) continue;
-    if (kind == Deed::Crash) one.process = Process::Crashed;
-    if (kind == Deed::Pause) one.process = Process::Paused;
-    if (kind == Deed::Restart || kind == Deed::Resume) one.process = Process::Running;
-    if (kind == Deed::Restart || kind == Deed::Wipe) one.portrait = {};
-    if (kind == Deed::Drift) one.drift_ppm = command.drift_ppm;
-    if (kind == Deed::SetDisk) one.disk = command.disk;
+    if (kind == CommandKind::Crash) one.process = Process::Crashed;
+    if (kind == CommandKind::Pause) one.process = Process::Paused;
+    if (kind == CommandKind::Restart || kind == CommandKind::Resume) one.process = Process::Running;
+    if (kind == CommandKind::Restart || kind == CommandKind::Wipe) one.portrait = {};
+    if (kind == CommandKind::Drift) one.drift_ppm = command.drift_ppm;
+    if (kind == CommandKind::SetDisk) one.disk = command.disk;
   }
 }
 
-void Reel::take_sent(const Line& line) {
+void ReplayCursor::take_sent(const Line& line) {
   const raft::NodeId from = check::server_named(line.from);
   const raft::NodeId to = check::server_named(line.to);
   if (const std::uint64_t client = check::client_named(line.from); client != 0) {
@@ -194,7 +195,7 @@ void Reel::take_sent(const Line& line) {
   state_.flights.push_back(line.number);
 }
 
-void Reel::take_end(const Line& line) {
+void ReplayCursor::take_end(const Line& line) {
   const Line& sent = recording_.message(line.number);
   const bool arrives = line.kind == Line::Kind::Arrived;
   if (lab::TracedMessage* message = traced(state_.trace, line.number)) {
@@ -228,7 +229,7 @@ void Reel::take_end(const Line& line) {
   request.done_us = line.time_us;
 }
 
-void Reel::index_new_lines() {
+void ReplayCursor::index_new_lines() {
   for (; indexed_ < recording_.lines.size(); ++indexed_) {
     const Line& line = recording_.lines[indexed_];
     lab::Mark mark{lab::Mark::Kind::Leader,        line.time_us, indexed_ + 1,
@@ -264,7 +265,7 @@ void Reel::index_new_lines() {
   base::sort_stably(frame_.marks, [](const lab::Mark& a, const lab::Mark& b) { return a.event < b.event; });
 }
 
-MemberView Reel::member_view(raft::NodeId node, std::uint64_t first_entry) const {
+MemberView ReplayCursor::member_view(raft::NodeId node, std::uint64_t first_entry) const {
   const Server& one = server(node);
   const check::ObservedState& portrait = one.portrait;
   MemberView view;
@@ -298,7 +299,7 @@ MemberView Reel::member_view(raft::NodeId node, std::uint64_t first_entry) const
   return view;
 }
 
-void Reel::add_members(raft::Index entry) {
+void ReplayCursor::add_members(raft::Index entry) {
   constexpr std::uint64_t kBefore = 40;
   std::uint64_t last = 0;
   for (const Server& one : state_.servers) {
@@ -311,7 +312,7 @@ void Reel::add_members(raft::Index entry) {
     frame_.members.push_back(member_view(node, first));
 }
 
-void Reel::add_links() {
+void ReplayCursor::add_links() {
   const std::vector<raft::NodeId>& all = frame_.configuration.voters;
   frame_.links.clear();
   frame_.islands.clear();
@@ -338,7 +339,7 @@ void Reel::add_links() {
     member.leads_minority = is_leader(member) && !reached_by(frame_, member).decides();
 }
 
-void Reel::add_messages() {
+void ReplayCursor::add_messages() {
   frame_.messages.clear();
   for (const std::uint64_t id : state_.flights) {
     const lab::TracedMessage& sent = *traced(state_.trace, id);
@@ -356,12 +357,12 @@ void Reel::add_messages() {
                                        static_cast<double>(view.deliver_us - view.sent_us));
     view.doomed = !state_.network.connected(sent.from, sent.to);
   }
-  frame_.trace = last_of(state_.trace, kReelTraced);
-  frame_.trace_from_us = state_.trace.size() > kReelTraced ? frame_.trace.front().sent_us : 0;
-  frame_.disk_work = last_of(state_.disk_work, kReelTraced);
-  frame_.disk_work_from_us = state_.disk_work.size() > kReelTraced ? frame_.disk_work.front().time_us : 0;
+  frame_.trace = last_of(state_.trace, kReplayTraced);
+  frame_.trace_from_us = state_.trace.size() > kReplayTraced ? frame_.trace.front().sent_us : 0;
+  frame_.disk_work = last_of(state_.disk_work, kReplayTraced);
+  frame_.disk_work_from_us = state_.disk_work.size() > kReplayTraced ? frame_.disk_work.front().time_us : 0;
   frame_.requests.clear();
-  const auto shown = static_cast<std::ptrdiff_t>(std::min(state_.requests.size(), kReelRequests));
+  const auto shown = static_cast<std::ptrdiff_t>(std::min(state_.requests.size(), kReplayRequests));
   for (auto at = std::prev(state_.requests.end(), shown); at != state_.requests.end(); ++at) {
     RequestView& request = frame_.requests.emplace_back(at->second);
     if (request.open && now_us_ >= request.done_us) {
@@ -371,11 +372,11 @@ void Reel::add_messages() {
     }
     if (request.open) request.done_us = 0;
   }
-  frame_.requests_from_us = state_.requests.size() > kReelRequests ? frame_.requests.front().sent_us : 0;
+  frame_.requests_from_us = state_.requests.size() > kReplayRequests ? frame_.requests.front().sent_us : 0;
 }
 
 // Lists only the rules that the program's lines allow to judge.
-void Reel::add_rules() {
+void ReplayCursor::add_rules() {
   using Kind = check::RuleRow::Kind;
   const auto& finding = recording_.finding;
   frame_.properties.clear();
@@ -396,7 +397,7 @@ void Reel::add_rules() {
   frame_.violations = frame_.broken.size();
 }
 
-const Frame& Reel::frame(raft::Index entry) {
+const Frame& ReplayCursor::frame(raft::Index entry) {
   const bool has_grown =
       indexed_ < recording_.lines.size() || has_finding_ != recording_.finding.has_value();
   if (framed_entry_ == entry && !has_grown) return frame_;

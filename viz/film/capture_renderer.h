@@ -1,5 +1,5 @@
 #pragma once
-// Scene: a scenario that can be drawn at any time, as a take asks. Nothing in it can be changed by the pointer.
+// CaptureRenderer: draws a scenario at any time, as the capture options specify. It ignores the pointer.
 
 #include <cstdint>
 #include <optional>
@@ -10,18 +10,18 @@
 #include "viz/actions/commands.h"
 #include "viz/actions/selection.h"
 #include "viz/drawing/ui.h"
-#include "viz/film/take.h"
+#include "viz/film/capture_options.h"
 #include "viz/frame/frame.h"
 
 namespace raftarium::viz {
 
-class Scene : private CommandSink {
+class CaptureRenderer : private CommandSink {
  public:
-  explicit Scene(lab::Scenario scenario) : timeline_(std::move(scenario)) {}
+  explicit CaptureRenderer(lab::Scenario scenario) : timeline_(std::move(scenario)) {}
 
-  // Goes to this time. Returns what is wrong with the take's view; the rest of it applies.
-  // REQUIRES: check(take) has succeeded.
-  base::Status set(const Take& take, std::int64_t time_us);
+  // Goes to this time. Returns what is wrong with the capture's view; the rest of it applies.
+  // REQUIRES: check(capture) has succeeded.
+  base::Status set(const CaptureOptions& capture, std::int64_t time_us);
   // REQUIRES: set() was called. Call it between Ui::begin() and Ui::end().
   void draw(Ui& ui, Rect area);
 
@@ -31,7 +31,7 @@ class Scene : private CommandSink {
   void draw_caption(Ui& ui, const Rect& area) const;
 
   lab::Timeline timeline_;
-  Take take_;
+  CaptureOptions capture_;
   Selection selection_;
   Frame frame_;
   // Begins far from App's own numbers, because a preview shares the panels' caches with it.

@@ -1,6 +1,6 @@
 #pragma once
-// Shelf: the user's sessions, stored on their device. It has a fixed number of places. If all are taken, a new session
-// replaces a finished one, or one of the oldest: the one with the fewest acts.
+// SessionStore: the user's sessions, stored on their device. It has a fixed number of places. If all are taken, a new
+// session replaces a finished one, or one of the oldest: the one with the fewest acts.
 //
 // Two windows may use it at once. Each overwrites only its own session. If another window has replaced that, the
 // session gets a new place.
@@ -15,7 +15,7 @@
 
 namespace raftarium::viz {
 
-class Shelf {
+class SessionStore {
  public:
   static constexpr std::size_t kPlaces = 12;
   static constexpr std::size_t kMostBytes = 250'000;  // of one session
@@ -23,7 +23,7 @@ class Shelf {
   // Host::keep and Host::kept. Either may be empty.
   using Keep = std::function<void(const std::string& name, const std::string& text)>;
   using Kept = std::function<std::string(const std::string& name)>;
-  Shelf(Keep keep, Kept kept) : keep_(std::move(keep)), kept_(std::move(kept)) {}
+  SessionStore(Keep keep, Kept kept) : keep_(std::move(keep)), kept_(std::move(kept)) {}
 
   // The place of a session. All numbers are 0 until it is stored.
   struct Place {

@@ -1,0 +1,83 @@
+#include "viz/film/capture_options.h"
+
+#include <algorithm>
+#include <cmath>
+#include <cstdio>
+#include <cstdlib>
+
+#include "base/encoding.h"
+#include "lab/scenario/scenario.h"
+
+namespace raftarium::viz {
+namespace {
+
+double pictures_between(const CaptureOptions& capture) {
+  return std::ceil(
+      static_cast<double>(capture.to_us - capture.from_us) * capture.rate / (capture.speed * 1e6) - 1e-9);
+}
+
+std::string shortest(double number) {
+  char text[32];
+  std::snprintf(text, sizeof text, "%.9g", number);
+  return text;
+}
+
+}  // namespace
+
+const CaptureTarget* capture_target_named(std::string_view name) {
+  const auto found = std::find_if(kCaptureTargets.begin(), kCaptureTargets.end(),
+                                  [&](const CaptureTarget& target) { return target.name == name; });
+  return found == kCaptureTargets.end() ? nullptr : &*found;
+}
+
+int CaptureOptions::pictures() const { return static_cast<int>(pictures_between(*this)) + 1; }
+
+std::int64_t CaptureOptions::time_of(int picture) const {
+  return std::min<std::int64_t>(to_us, from_us + std::llround(picture * speed * 1e6 / rate));
+}
+
+base::Status check(const CaptureOptions& capture) {
+  if (capture_target_named(capture.target) == nullptr) {
+    std::string known;
+    for (const CaptureTarget& target : kCaptureTargets)
+      known += (known.empty() ? "" : ", ") + std::string(target.name);
+    return base::Error{"panel: expected one of " + known + "; got \"" + base::printable(capture.target) +
+                       "\""};
+  }
+  struct Range {
+    const char* name;
+    double value, least, most;
+  };
+  const int side = kMostPixels / std::clamp(capture.scale, 1, 4);
+  const double latest_s = static_cast<double>(lab::kMaxDurationUs) / 1e6;
+  const double from_s = static_cast<double>(capture.from_us) / 1e6;
+  for (const Range& range : {Range{"scale", 1.0 * capture.scale, 1, 4},
+                             {"width", 1.0 * capture.width, 320, 1.0 * side},
+                             {"height", 1.0 * capture.height, 200, 1.0 * side},
+                             {"speed", capture.speed, 0.001, 10},
+                             {"rate", 1.0 * capture.rate, 1, 50},
+                             {"from", from_s, 0, latest_s},
+                             {"to", static_cast<double>(capture.to_us) / 1e6, from_s, latest_s}}) {
+    if (range.value >= range.least && range.value <= range.most) continue;
+    return base::Error{std::string(range.name) + ": expected " + shortest(range.least) + " to " +
+                       shortest(range.most) + ", got " + shortest(range.value)};
+  }
+  if (pictures_between(capture) < kMostPictures) return {};
+  return base::Error{"the film would have " + shortest(pictures_between(capture) + 1) +
+                     " pictures, at most " + shortest(kMostPictures) +
+                     " are possible: choose a shorter stretch or a higher speed"};
+}
+
+base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text) {
+  const std::string given = base::printable(text.substr(0, 40));
+  std::replace(text.begin(), text.end(), ',', '.');
+  char* end = nullptr;
+  const double time_us = std::strtod(text.c_str(), &end) * 1e6;
+  const std::string_view unit(end);
+  const bool is_read = end != text.c_str() && (unit.empty() || unit == "s" || unit == " s");
+  if (is_read && time_us >= 0 && time_us <= static_cast<double>(lab::kMaxDurationUs))
+    return static_cast<std::int64_t>(std::llround(time_us));
+  return base::Error{name + ": expected seconds from 0 to 3600, such as 1.5, got \"" + given + "\""};
+}
+
+}  // namespace raftarium::viz
