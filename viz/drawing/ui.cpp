@@ -39,6 +39,30 @@ std::string Regions::json(float scale) const {
   return json.text();
 }
 
+Ui::Scope::Scope(Ui& ui, std::string_view prefix) : ui_(ui), outer_(ui.scope_) {
+  prefix = ui.scoped(prefix);
+  auto found = ui.scopes_.find(prefix);
+  if (found == ui.scopes_.end()) {
+    found = ui.scopes_.emplace(prefix, ScopeState()).first;
+    found->second.prefix = prefix;
+  }
+  ui.scope_ = &found->second;
+  ImGui::PushID(found->first.c_str());
+}
+
+Ui::Scope::~Scope() {
+  ImGui::PopID();
+  ui_.scope_ = outer_;
+}
+
+std::string_view Ui::prefixed(std::string_view name) const {
+  const std::string& prefix = scope_->prefix;
+  const std::size_t size = prefix.size() + name.size();
+  char* const text = PictureAllocator<char>().allocate(size);
+  std::copy(name.begin(), name.end(), std::copy(prefix.begin(), prefix.end(), text));
+  return {text, size};
+}
+
 void Ui::begin(const Theme& theme, bool narrow, bool reduced_motion, double real_s) {
   theme_ = &theme;
   narrow_ = narrow;
@@ -103,6 +127,7 @@ void Ui::read(std::string_view text, Listed::Role role) {
 }
 
 Item Ui::unseen_item(std::string_view id, std::string_view name) {
+  id = scoped(id);
   add_listed(Listed::Role::Button, id, {});
   call(name);
   return {.clicked = pressed_ == id, .focused = focus_ == id};
@@ -137,7 +162,7 @@ std::pair<Ui::Glide*, bool> Ui::glide(std::string_view name) {
 }
 
 float Ui::eased(std::string_view name, float target, float seconds) {
-  const auto [found, fresh] = glide(name);
+  const auto [found, fresh] = glide(scoped(name));
   Glide& glide = *found;
   glide.picture = picture_;
   if (fresh || reduced_motion_) {
@@ -157,14 +182,14 @@ float Ui::eased(std::string_view name, float target, float seconds) {
 double Ui::lag(double now_us) {
   constexpr double kFarthest = 300'000;  // longer ways are jumps, which are not smoothed
   constexpr double kHalfLife = 0.05;
-  lag_us_ = (lag_us_ + now_us - lag_of_us_) * std::exp2(-real_s_ / kHalfLife);
-  lag_of_us_ = now_us;
-  if (live_ || reduced_motion_ || std::fabs(lag_us_) > kFarthest || std::fabs(lag_us_) < 50) lag_us_ = 0;
-  return lag_us_;
+  double& lag_us = state().lag_us;
+  lag_us = (lag_us + now_us - std::exchange(state().lag_of_us, now_us)) * std::exp2(-real_s_ / kHalfLife);
+  if (live_ || reduced_motion_ || std::fabs(lag_us) > kFarthest || std::fabs(lag_us) < 50) lag_us = 0;
+  return lag_us;
 }
 
 float Ui::changed(std::string_view name, std::uint64_t value, float seconds) {
-  const auto [found, fresh] = glide(name);
+  const auto [found, fresh] = glide(scoped(name));
   Glide& glide = *found;
   glide.picture = picture_;
   if (!fresh && !reduced_motion_ && glide.what != value) glide.share = 0;
@@ -184,7 +209,7 @@ void scroll_to(const Rect& area) {
 }  // namespace
 
 // Skips pop-ups that are just opening, because they are still hidden, and everything scrolled out of sight.
-void Ui::region(std::string_view name, const Rect& area, Vec2 touch) {
+void Ui::add_region(std::string_view name, const Rect& area, Vec2 touch) {
   const ImGuiWindow& window = *ImGui::GetCurrentWindowRead();
   if (window.Hidden) return;
   const ImRect& clip = window.ClipRect;
@@ -199,7 +224,7 @@ bool Ui::is_second_click() const {
          length(vec(ImGui::GetIO().MousePos) - clicked_at_) < near;
 }
 
-bool Ui::counts(std::string_view what) {
+bool Ui::counts_click(std::string_view what) {
   const bool is_ignored = is_second_click() && clicked_ != what;
   clicked_s_ = ImGui::GetTime();  // so that a third click is ignored too
   if (is_ignored) return false;
@@ -214,18 +239,19 @@ Item Ui::item(std::string_view name, const Rect& area, bool focusable) {
   focused_area_.reset();
   is_listed_ = false;
   if (area.empty()) return result;
+  name = scoped(name);
   const Words id(name);
   ImGui::SetCursorScreenPos(im(area.min()));
   result.clicked = ImGui::InvisibleButton(id.c_str(), {area.w, area.h});
   // The stage is not focusable, and finds what is under the pointer itself.
-  if (result.clicked && focusable) result.clicked = counts(name);
+  if (result.clicked && focusable) result.clicked = counts_click(name);
   if (result.clicked && focusable) hush();
   result.hovered = ImGui::IsItemHovered();
   result.held = ImGui::IsItemActive();
   const bool released = ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Left);
   result.gripped = (result.held || released) && ImGui::IsMousePosValid();
   result.dragged = result.gripped && farthest_from_press() >= (narrow_ ? kFingerDrags : kPointerDrags);
-  region(name, area, {area.w, area.h});
+  add_region(name, area, {area.w, area.h});
   if (pressed_ == name) result.clicked = true;
   if (focusable || (reads_ && !is_drawing_)) add_listed(Listed::Role::Button, name, area).stop = focusable;
   if (!focusable) return result;
@@ -256,7 +282,8 @@ void Ui::await(std::string_view field, const Written& written, bool take) {
 }
 
 Written Ui::text_field(const Rect& area, const TextField& field, std::string& text) {
-  const Words name(field.name);
+  const std::string_view id = scoped(field.name);
+  const Words name(id);
   ImGui::PushFont(field.pen.font, field.pen.size);
   ImGui::PushStyleColor(ImGuiCol_FrameBg, ink(field.ground));
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, ImVec2(8, (area.h - ImGui::GetFontSize()) / 2));
@@ -264,15 +291,15 @@ Written Ui::text_field(const Rect& area, const TextField& field, std::string& te
   ImGui::SetNextItemWidth(area.w);
   ImGui::PushID(name.c_str());
   if (field.take) ImGui::SetKeyboardFocusHere();
-  const bool replaced = written_in_ == field.name;
+  const bool replaced = written_in_ == id;
   if (replaced) ImGui::ClearActiveID();  // an active field has a copy of its text
   Written written;
   written.entered =
       ImGui::InputTextWithHint("##text", field.hint, &text,
                                ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
   if (replaced) text = written_;
-  if (pressed_ == field.name) written.entered = true;
-  add_listed(Listed::Role::Field, field.name, area).more = text;
+  if (pressed_ == id) written.entered = true;
+  add_listed(Listed::Role::Field, id, area).more = text;
   call(field.label.empty() ? field.hint : field.label);
   written.active = ImGui::IsItemActive();
   written.begun = ImGui::IsItemActivated();
@@ -281,14 +308,15 @@ Written Ui::text_field(const Rect& area, const TextField& field, std::string& te
   ImGui::PopStyleVar();
   ImGui::PopStyleColor();
   ImGui::PopFont();
-  await(field.name, written, field.take);
-  reachable(field.name, area, {area.w, area.h});
-  if (regions_.find(field.name) != nullptr) text_fields_.add(field.name, area);
+  await(id, written, field.take);
+  add_region(id, area, {area.w, area.h});
+  if (regions_.find(id) != nullptr) text_fields_.add(id, area);
   return written;
 }
 
 List Ui::list(std::string_view name) {
   List result;
+  name = scoped(name);
   add_listed(Listed::Role::None, name, {}).stop = true;
   result.focused = focus_ == name;
   if (!result.focused) return result;
@@ -436,14 +464,14 @@ void Ui::close_popup() {
   begin_drawing();
 }
 
-void Ui::focus_on(std::string_view name) {
+void Ui::set_focus(std::string_view name) {
   focus_ = name;
   focus_moved_ = true;
 }
 
 void Ui::move_focus(Vec2 way) {
   const std::string_view to = last_order_.towards(focus_, way);
-  if (!to.empty()) return focus_on(to);
+  if (!to.empty()) return set_focus(to);
   if (focus_.empty() || way.y != 0) move_focus(way.x + way.y > 0 ? 1 : -1);
 }
 
@@ -451,12 +479,12 @@ void Ui::move_focus(int direction) {
   // If the focused item has disappeared, continue from its place.
   const bool gone = focus_.empty() && last_order_.stop(left_at_) != nullptr;
   if (focus_.empty() && !gone && direction > 0 && last_order_.stop(first_stop_) != nullptr)
-    return focus_on(first_stop_);
+    return set_focus(first_stop_);
   const std::string_view to = !gone           ? last_order_.beside(focus_, direction)
                               : direction > 0 ? last_order_.beside(left_at_, 1)
                                               : std::string_view(left_at_);
   if (to.empty()) return;
-  focus_on(to);
+  set_focus(to);
   left_at_.clear();
 }
 

@@ -158,7 +158,24 @@ struct List {
 };
 
 class Ui {
+  struct ScopeState;
+
  public:
+  // Lets a panel be drawn more than once in a picture, such as two stages side by side. While a scope exists, all
+  // names get its prefix ("b." makes the region "b.member.1"), and panels get caches, animations and pop-ups of their
+  // own. REQUIRES: it begins and ends within one ImGui window.
+  class Scope {
+   public:
+    Scope(Ui& ui, std::string_view prefix);
+    ~Scope();
+    Scope(const Scope&) = delete;
+    Scope& operator=(const Scope&) = delete;
+
+   private:
+    Ui& ui_;
+    ScopeState* outer_;
+  };
+
   Ui(const Fonts& fonts) : fonts_(fonts) {}  // NOLINT: a kit of tools, made once
 
   // `real_s`: seconds since the last picture, for animations.
@@ -191,7 +208,7 @@ class Ui {
   Item item(std::string_view name, const Rect& area, bool focusable = true);
   // Returns false for the second half of a double click, so that it does not press whatever has moved under the
   // pointer meanwhile. Clicking the same thing twice, as when stepping, counts. `what`: name of the thing clicked.
-  bool counts(std::string_view what);
+  bool counts(std::string_view what) { return counts_click(scoped(what)); }
   // After a click on an item that is drawn while this is set, further quick clicks at that place hit nothing at all.
   // A card changes under the pointer, and so does everything around it.
   void set_each_alone(bool alone) { each_alone_ = alone; }
@@ -231,13 +248,15 @@ class Ui {
   // The focus ring. item() draws it; call this if something is drawn over it later.
   void ring(const Rect& area);
   // Names the visible part of an area, for tests and automation. It cannot be clicked.
-  void region(std::string_view name, const Rect& area) { region(name, area, {}); }
+  void region(std::string_view name, const Rect& area) { add_region(scoped(name), area, {}); }
   // For things that are hit by their position, without an item of their own. The touch target reaches `reach` px from
   // the middle of `area` in each direction.
   void reachable(std::string_view name, const Rect& area, float reach) {
-    region(name, area, {2 * reach, 2 * reach});
+    add_region(scoped(name), area, {2 * reach, 2 * reach});
   }
-  void reachable(std::string_view name, const Rect& area, Vec2 size) { region(name, area, size); }
+  void reachable(std::string_view name, const Rect& area, Vec2 size) {
+    add_region(scoped(name), area, size);
+  }
   Written text_field(const Rect& area, const TextField& field, std::string& text);
   // True while a text field waits for the keyboard. Dear ImGui needs two pictures for that, and typed text would be
   // lost.
@@ -264,18 +283,21 @@ class Ui {
   // around.
   void move_focus(Vec2 way);
   // Tab goes to this item first, if no other has the focus. Call it in each picture.
-  void set_first_stop(std::string_view name) { first_stop_ = name; }
+  void set_first_stop(std::string_view name) { first_stop_ = scoped(name); }
   // The item may be drawn with this picture or the next.
-  void focus_on(std::string_view name);
+  void focus_on(std::string_view name) { set_focus(scoped(name)); }
+  bool has_focus(std::string_view name) const { return focus_ == scoped(name); }
   void move_in_list(int steps) { list_moved_ = steps; }
   void activate_focus() { activate_ = true; }
   void clear_focus() {
     focus_.clear();
     left_at_.clear();
   }
-  const std::string& focus() const { return focus_; }
+  const std::string& focus() const { return focus_; }  // with the prefix of its scope
 
   const Regions& regions() const { return regions_; }
+  // A region of the current scope, or null if it has not been drawn.
+  const Rect* find_region(std::string_view name) const { return regions_.find(scoped(name)); }
   // The regions that take text.
   const Regions& text_fields() const { return text_fields_; }
 
@@ -289,12 +311,12 @@ class Ui {
   // How much of the animation after the last change of `value` has been shown, 0..1; 1 if it has not changed.
   float changed(std::string_view name, std::uint64_t value, float seconds);
   double real_s() const { return real_s_; }
-  // Cached data of a panel, one object for each type, kept from picture to picture. The object itself has to record
-  // what it was computed from, and check whether that is still current.
+  // Cached data of a panel, one object for each type and scope, kept from picture to picture. The object itself has to
+  // record what it was computed from, and check whether that is still current.
   template <class T>
   T& kept() {
     static char type;  // its address stands for T
-    std::shared_ptr<void>& held = kept_[&type];
+    std::shared_ptr<void>& held = state().kept[&type];
     if (held == nullptr) held = std::make_shared<T>();
     return *static_cast<T*>(held.get());
   }
@@ -305,7 +327,19 @@ class Ui {
  private:
   static constexpr float kInter = 1.21F;  // (ascent + descent) / em of the face
   static constexpr float kMono = 1.32F;
-  void region(std::string_view name, const Rect& area, Vec2 touch);
+  struct ScopeState {
+    std::string prefix;
+    std::map<const void*, std::shared_ptr<void>> kept;
+    double lag_us = 0;
+    double lag_of_us = 0;
+  };
+  ScopeState& state() { return scope_ != nullptr ? *scope_ : root_; }
+  // The result is valid until the picture ends. The private functions take names that have their prefix already.
+  std::string_view scoped(std::string_view name) const { return scope_ == nullptr ? name : prefixed(name); }
+  std::string_view prefixed(std::string_view name) const;
+  void add_region(std::string_view name, const Rect& area, Vec2 touch);
+  bool counts_click(std::string_view what);
+  void set_focus(std::string_view name);
   // Beside the panel or list that contains `area`, or below `area` if that is the whole window.
   void tooltip_beside(const Rect& area, std::string_view text, std::string_view second);
   bool is_second_click() const;
@@ -340,8 +374,6 @@ class Ui {
   bool close_popups_ = false;
   double real_s_ = 0;
   bool live_ = false;
-  double lag_us_ = 0;
-  double lag_of_us_ = 0;
   std::string focus_;
   std::string focus_before_;  // focus before a pop-up opened; restored after that
   std::string left_at_;       // if the focused item has disappeared: the stop before it
@@ -367,7 +399,9 @@ class Ui {
   std::map<std::string, Glide, std::less<>> glides_;
   std::pair<Glide*, bool> glide(std::string_view name);  // and whether it is new
   std::uint64_t picture_ = 0;
-  std::map<const void*, std::shared_ptr<void>> kept_;
+  ScopeState root_;
+  std::map<std::string, ScopeState, std::less<>> scopes_;  // by prefix
+  ScopeState* scope_ = nullptr;                            // null outside of all scopes
 };
 
 void draw_icon(ImDrawList* list, Icon icon, Vec2 center, float size, ImU32 color);

@@ -57,6 +57,7 @@ void CaptureRenderer::draw_caption(Ui& ui, const Rect& area) const {
 
 void CaptureRenderer::draw(Ui& ui, Rect area) {
   constexpr float kCaption = 54;
+  const Ui::Scope scope(ui, "capture.");  // a preview shares its Ui with the laboratory
   const CaptureTarget& target = *capture_target_named(capture_.target);
   if (capture_.captions) draw_caption(ui, area.cut_bottom(kCaption));
   const Rect panel = area.cut_bottom(!target.panel  ? 0

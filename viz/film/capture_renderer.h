@@ -34,8 +34,7 @@ class CaptureRenderer : private CommandSink {
   CaptureOptions capture_;
   Selection selection_;
   Frame frame_;
-  // Begins far from App's own numbers, because a preview shares the panels' caches with it.
-  std::uint64_t frames_ = std::uint64_t{1} << 62U;
+  std::uint64_t frames_ = 0;
 };
 
 }  // namespace raftarium::viz

@@ -121,7 +121,7 @@ void draw_form(Selection& selection, CommandSink& commands, Ui& ui) {
   const Rect go = buttons.cut_left(ui.button_width("Do it") + 20);
   buttons.cut_left(8);
   const Rect leave = buttons.cut_left(ui.button_width("Cancel"));
-  if (ui.focus() == "form.do" || ui.focus() == "form.leave") end_writing();
+  if (ui.has_focus("form.do") || ui.has_focus("form.leave")) end_writing();
   const bool pressed =
       ui.button(go, {"form.do", "Do it", "", "Enter", Icon::None, Button::Style::Primary, true});
   const bool left =

@@ -223,14 +223,14 @@ void draw_notice(const Chrome& chrome, Ui& ui, const Rect& stage) {
   const float room = std::min(text_width(pen, chrome.notice) + 1, stage.w - 60);
   const float height = wrapped_height(pen, room, chrome.notice) + 15;
   float bottom = stage.bottom() - 10;
-  if (const Rect* legend = ui.regions().find("legend")) bottom = std::min(bottom, legend->y - 2);
+  if (const Rect* legend = ui.find_region("legend")) bottom = std::min(bottom, legend->y - 2);
   // On a narrow stage, stay above the hint at the lower edge.
-  if (const Rect* hint = ui.regions().find("stage.hint"); hint != nullptr && hint->bottom() > bottom)
+  if (const Rect* hint = ui.find_region("stage.hint"); hint != nullptr && hint->bottom() > bottom)
     bottom = hint->y - 4;
   Rect box{stage.center().x - room / 2 - 14, bottom - height, room + 28, height};
   // Stay above the labels of a joint configuration and of a cut.
   for (const char* name : {"joint.label", "cut.label"}) {
-    const Rect* label = ui.regions().find(name);
+    const Rect* label = ui.find_region(name);
     if (label != nullptr && overlap(box, label->inset(-6, -6))) box.y = label->y - 8 - height;
   }
   // Drawn in the foreground, because scrolling lists would cover it. A menu must not be covered, though.

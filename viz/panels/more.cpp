@@ -145,7 +145,7 @@ void draw_more(const Frame& frame, const Chrome& chrome, Selection& selection, C
   constexpr float kMargin = 14;
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   const bool narrow = ui.narrow();
-  const Rect* from = ui.regions().find("more");
+  const Rect* from = ui.find_region("more");
   // The height that the content had when it was last drawn.
   float& height = ui.kept<MoreHeight>().of[narrow ? 1 : 0];
   const Vec2 size{narrow ? window.x - 16 : 400, std::min(height, window.y - (narrow ? 72.0F : 64.0F))};

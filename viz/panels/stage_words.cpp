@@ -48,7 +48,7 @@ void list_stage(const Stage& stage) {
   // The focus on a thing selects it, as the arrow keys do in its `list`. Pressing it opens its menu.
   const auto is_wanted = [&](const Words& id, const Words& name, const char* list, bool is_selected) {
     const Item it = ui.unseen_item(id, name);
-    ui.listed().current = is_selected && ui.focus() == list;
+    ui.listed().current = is_selected && ui.has_focus(list);
     if (it.focused) ui.focus_on(list);
     if (it.clicked) selection.menu_wanted = true;
     return it.focused || it.clicked;

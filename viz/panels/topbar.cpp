@@ -190,7 +190,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
     selection.open_popup = "more";
   ui.call("More");
   if ((chrome.breakpoints & ~kStopAtMoment) != 0) {  // time will stop at a breakpoint
-    const Rect* more = ui.regions().find("more");
+    const Rect* more = ui.find_region("more");
     if (more != nullptr)
       ui.list()->AddCircleFilled({more->right() - 6, more->y + 6}, 3.5F, ink(t.accent), 16);
   }
@@ -237,7 +237,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
 
 void draw_top_bar_lists(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui) {
   const auto place = [&](const char* name) {
-    const Rect* found = ui.regions().find(name);
+    const Rect* found = ui.find_region(name);
     return found == nullptr ? Rect{} : *found;
   };
   draw_branch_list(frame, selection, commands, ui, place("branches"));
