@@ -29,11 +29,12 @@ list(FILTER headers EXCLUDE REGEX "/(desktop|incident|watch)/")  # modules of th
 raftarium_module(
   NAME viz
   SOURCES
-    app/activity.cpp app/app.cpp app/app_control.cpp app/app_link.cpp app/app_sessions.cpp app/app_tasks.cpp
-    app/imported_tasks.cpp app/exercise_activity.cpp app/exercising.cpp app/free_play.cpp
-    screen/full_screen_view.cpp
-    app/hand_in_activity.cpp app/lesson_activity.cpp app/question_activity.cpp app/screen.cpp
-    app/search_activity.cpp app/session_store.cpp app/student_work.cpp
+    app/activity.cpp app/app.cpp app/catalog.cpp app/dispatcher.cpp app/exercise_activity.cpp app/exercising.cpp
+    app/free_play.cpp app/hand_in_activity.cpp app/imported_tasks.cpp app/laboratory_panels.cpp app/lesson_activity.cpp
+    app/notices.cpp app/opener.cpp app/question_activity.cpp app/search_activity.cpp app/session_manager.cpp
+    app/session_store.cpp app/sharing.cpp app/student_work.cpp app/submission_desk.cpp app/task_runner.cpp
+    app/view_json.cpp app/workbench.cpp
+    screen/cluster_screen.cpp screen/full_screen_view.cpp screen/panel_set.cpp screen/timeline_source.cpp
     frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/find.cpp frame/frame.cpp frame/frame_json.cpp
     frame/health.cpp frame/linearization.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/progress.cpp
     frame/quorum.cpp frame/summary.cpp

@@ -63,7 +63,7 @@ class LogsPicture : public raftarium::web::Picture {
     notice_s_ = std::max(0.0, notice_s_ - real_s);
     if (notice_s_ <= 0) chrome_.notice.clear();
     result_ = draw_whole(*view_, ui_, chrome_, {theme(), reduced_motion_, real_s});
-    if (!result_.notice.empty()) say(result_.notice, true);
+    if (!result_.notice.empty()) say(result_.notice, result_.notice_is_bad);
     if (result_.moves) wake();
     ++pictures_;
   }

@@ -1,5 +1,5 @@
 #pragma once
-// Chrome: the state of the program itself, apart from the simulated world. Panels read it; only App changes it.
+// Chrome: the state of the program itself, apart from the simulated world. Panels read it; only the program that draws them changes it.
 
 #include <algorithm>
 #include <cstdint>

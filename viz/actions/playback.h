@@ -35,6 +35,7 @@ class Playback {
     playing_ = false;
     owed_us_ = 0;
   }
+  void set_playing(bool playing) { playing ? play() : pause(); }
   int speed() const { return speed_; }
   void set_speed(int speed);  // clamped to kSpeeds
   // Increases the speed until `left_us` of virtual time take at most `most_s` real seconds.

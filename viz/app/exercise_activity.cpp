@@ -54,7 +54,7 @@ void ExerciseActivity::restore(const lab::KeptSession& /*session*/) {
 // The exercise begins again as the new student's variant.
 void ExerciseActivity::student_changed() {
   const auto known = find_exercise(imported_, own().name);
-  bench().begin_exercise(known ? *known : own(), true);
+  navigator().begin_exercise(known ? *known : own(), true);
 }
 
 void ExerciseActivity::next() {
@@ -64,7 +64,7 @@ void ExerciseActivity::next() {
     return show();
   }
   if (bench().chrome().set) {
-    bench().open_next_task(own().name);
+    navigator().open_next_task(own().name);
     return;
   }
   // Exercises that are done are passed over.
@@ -75,7 +75,7 @@ void ExerciseActivity::next() {
     const auto at = (static_cast<std::size_t>(here - all.begin()) + i) % all.size();
     const auto& done = bench().chrome().done;
     if (std::find(done.begin(), done.end(), all[at].name) == done.end())
-      return bench().begin_exercise(all[at], false);
+      return navigator().begin_exercise(all[at], false);
   }
   bench().selection().wanted_popup = "hand_in";
 }

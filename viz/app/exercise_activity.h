@@ -17,8 +17,8 @@ class ExerciseActivity : public FreePlay {
   void begin() override;
 
   void next() override;
-  void back() override { bench().repeat_exercise(own()); }
-  void leave() override { bench().leave_activity(false); }
+  void back() override { navigator().repeat_exercise(own()); }
+  void leave() override { navigator().leave_activity(false); }
   void hint() override;
   void choose(std::size_t answer) override;
   void ask() override {}

@@ -91,7 +91,7 @@ void FreePlay::greet(const std::string& summary) {
 }
 
 // Only the card of greet() has this button.
-void FreePlay::hint() { bench().open_next_lesson(""); }
+void FreePlay::hint() { navigator().open_next_lesson(""); }
 
 void FreePlay::next_moment() {
   constexpr std::int64_t kPartUs = 100'000;

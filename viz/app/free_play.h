@@ -10,7 +10,7 @@ class FreePlay : public Activity {
   using Activity::Activity;
 
   void next() override { bench().playback().play(); }
-  void ask() override { bench().ask_question(); }
+  void ask() override { navigator().ask_question(); }
   void greet(const std::string& summary) override;
   void hint() override;
   void play(std::int64_t to_us) override;

@@ -20,7 +20,7 @@ class HandInActivity : public FreePlay {
       : FreePlay(bench), exercises_(std::move(exercises)), all_(std::move(all)) {}
 
   void begin() override;
-  void leave() override { bench().leave_activity(false); }
+  void leave() override { navigator().leave_activity(false); }
   void choose(std::size_t submission) override;
   void ask() override {}
   bool shares_cluster() const override { return false; }

@@ -46,6 +46,13 @@ base::Result<std::string> ImportedTasks::link_to(const std::vector<std::string>&
   return wanted.empty() ? std::string() : classroom::to_link(wanted);
 }
 
+base::Result<std::string> ImportedTasks::link_to(const std::string& task,
+                                                 const std::optional<classroom::TaskSet>& set) const {
+  std::vector<std::string> names = set ? set->names : std::vector<std::string>();
+  names.push_back(task);
+  return link_to(names);
+}
+
 std::vector<ScenarioInfo> ImportedTasks::offers() const {
   std::vector<ScenarioInfo> offers;
   for (const classroom::OwnTask& task : all_) {

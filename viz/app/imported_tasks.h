@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "classroom/exercise.h"
 #include "classroom/own_tasks.h"
+#include "classroom/task_set.h"
 #include "viz/actions/library.h"
 
 namespace raftarium::viz {
@@ -25,6 +26,9 @@ class ImportedTasks {
   const classroom::OwnTask* find(std::string_view name) const;
   // Returns the end of a link that brings those of `names` that are not built in. It is empty if all of them are.
   base::Result<std::string> link_to(const std::vector<std::string>& names) const;
+  // The same for one task and the open set.
+  base::Result<std::string> link_to(const std::string& task,
+                                    const std::optional<classroom::TaskSet>& set) const;
   std::vector<ScenarioInfo> offers() const;
 
  private:

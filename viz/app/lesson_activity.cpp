@@ -64,7 +64,7 @@ void LessonActivity::end() {
   selection.led = selection.plain = selection.votes = selection.values = false;
   selection.asked_acts = 0;
   bench().playback().set_speed(kDefaultSpeed);
-  bench().lesson_left(is_at_last_step());
+  navigator().lesson_left(is_at_last_step());
 }
 
 void LessonActivity::open_cluster() {
@@ -94,7 +94,7 @@ void LessonActivity::skip_to(std::size_t step) {
     classroom::run_step(timeline(), now());
   }
   begin_step();
-  bench().keep_session();
+  navigator().keep_session();
 }
 
 // REQUIRES: the cluster is where the step begins.
@@ -284,13 +284,13 @@ void LessonActivity::end_step() {
   ++at_;
   open_cluster();
   begin_step();
-  bench().keep_session();
+  navigator().keep_session();
 }
 
 void LessonActivity::open_next_lesson() {
   if (bench().chrome().set) {
-    if (!bench().open_next_task(lesson_.name)) leave();
-  } else if (!bench().open_next_lesson(lesson_.name)) {
+    if (!navigator().open_next_task(lesson_.name)) leave();
+  } else if (!navigator().open_next_lesson(lesson_.name)) {
     leave();
     bench().selection().wanted_popup = "gallery";
   }

@@ -30,7 +30,7 @@ class LessonActivity : public Activity {
 
   void next() override;
   void back() override;
-  void leave() override { bench().leave_activity(true); }
+  void leave() override { navigator().leave_activity(true); }
   void hint() override;
   void choose(std::size_t answer) override;
 

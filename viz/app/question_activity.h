@@ -12,8 +12,8 @@ class QuestionActivity : public FreePlay {
       : FreePlay(bench), question_(std::move(question)) {}
 
   void begin() override;
-  void next() override { bench().ask_question(); }
-  void leave() override { bench().leave_activity(false); }
+  void next() override { navigator().ask_question(); }
+  void leave() override { navigator().leave_activity(false); }
   void hint() override;
   void choose(std::size_t answer) override;
   void follow() override;

@@ -16,7 +16,7 @@ class SearchActivity : public FreePlay {
   void end() override { stop(); }
   void next() override;
   void back() override { offer(""); }
-  void leave() override { bench().leave_activity(false); }
+  void leave() override { navigator().leave_activity(false); }
   void hint() override;
   void choose(std::size_t answer) override;
   void write(const std::string& goal) override;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "viz/watch/watch.h"
+#include "viz/watch/run_source.h"
 
 namespace raftarium::viz {
 

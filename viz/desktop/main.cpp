@@ -28,6 +28,7 @@
 #include "viz/desktop/live_program.h"
 #include "viz/desktop/searcher.h"
 #include "viz/desktop/servers.h"
+#include "viz/watch/watch.h"
 
 namespace {
 

@@ -11,11 +11,11 @@
 #include "lab/scenario/link.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/link_view.h"
-#include "viz/app/activity.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
 #include "viz/screen/full_screen_view.h"
+#include "viz/screen/timeline_source.h"
 
 namespace raftarium::viz {
 namespace {
@@ -210,7 +210,6 @@ void Figure::refresh() {
   from_us_ = std::min(from_us_, timeline_->now_us());
   until_us_ = std::max(until_us_, timeline_->now_us());
   frame_ = build_frame(*timeline_, {raft::kNone, selection_.log_from, false, false}, std::move(frame_));
-  frame_.version = ++frames_;
   wake();
 }
 

@@ -96,7 +96,6 @@ class Figure : private CommandSink {
   Playback playback_;
   Selection selection_;
   Frame frame_;
-  std::uint64_t frames_ = 0;
   std::vector<sim::Command> acts_;  // since the last picture
   std::string notice_;
   double notice_s_ = 0;

@@ -32,7 +32,6 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
     looking.disk_of = selection_.member;
     frame_ = build_frame(timeline_, looking, std::move(frame_));
   }
-  frame_.version = ++frames_;
   return looked;
 }
 

@@ -34,7 +34,6 @@ class CaptureRenderer : private CommandSink {
   CaptureOptions capture_;
   Selection selection_;
   Frame frame_;
-  std::uint64_t frames_ = 0;
 };
 
 }  // namespace raftarium::viz

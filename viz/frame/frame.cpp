@@ -3,6 +3,7 @@
 #include "viz/frame/frame.h"
 
 #include <algorithm>
+#include <atomic>
 #include <span>
 
 #include "kv/command.h"
@@ -347,10 +348,16 @@ bool message_arrived(const lab::Timeline& timeline) {
                      [](const sim::Event& event) { return event.kind == sim::Event::Kind::Delivered; });
 }
 
+std::uint64_t next_frame_version() {
+  static std::atomic<std::uint64_t> last = 0;
+  return ++last;
+}
+
 Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame before) {
   const sim::World& world = timeline.world();
   if (before.branch != timeline.branch()) before = Frame();
   Frame frame;
+  frame.version = next_frame_version();
   frame.scenario_title = timeline.scenario().title;
   frame.scenario_description = timeline.scenario().description;
   frame.seed = world.config().seed;

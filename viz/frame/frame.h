@@ -118,7 +118,7 @@ struct ViolationView {
 };
 
 struct Frame {
-  std::uint64_t version = 0;  // counts the frames, so that caches can tell whether they are current
+  std::uint64_t version = 0;  // from next_frame_version(), so that caches can tell whether they are current
   std::string scenario_title;
   std::string scenario_description;
   std::uint64_t seed = 0;
@@ -164,6 +164,9 @@ inline constexpr std::uint64_t kEntriesShown = 160;  // of each log
 inline constexpr std::size_t kKeysShown = 200;       // of each store
 
 inline std::string text_of(const kv::KeyValue& pair) { return pair.key + "=" + pair.value; }
+
+// Never returns the same number twice, because frames of different sources may pass through the same cache.
+std::uint64_t next_frame_version();
 
 // `before`: an earlier frame of the same timeline. Its unchanged parts are moved into the new one.
 Frame build_frame(const lab::Timeline& timeline, const Looking& looking = {}, Frame before = {});

@@ -53,7 +53,7 @@ class Incident : public GrowingIncident {
     draw_head(rest.cut_top(ui.narrow() && !lies_ ? 92 : 52));
     if (status_ != nullptr) {
       const std::string notice = status_->draw(ui, rest.cut_top(status_->height(ui)));
-      if (!notice.empty()) result_.notice = notice;
+      if (!notice.empty()) result_.refuse(notice);
       rest.cut_top(8);
     }
     Rect columns;
@@ -166,7 +166,7 @@ class Incident : public GrowingIncident {
       if (*again_) {
         result_.scenario = (*again_)->scenario;
       } else {
-        result_.notice = again_->error().message;
+        result_.refuse(again_->error().message);
       }
     }
     if (!lanes_.is_newest()) {

@@ -15,6 +15,7 @@
 namespace raftarium::viz {
 
 void draw_top_bar(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Layout&);
+void draw_top_bar_ground(Ui&, const Rect& bar);
 // Lists that the top bar opens. Draw them after every panel, so that only they are in the Tab order.
 void draw_top_bar_lists(const Frame&, Selection&, CommandSink&, Ui&);
 void draw_branch_list(const Frame&, Selection&, CommandSink&, Ui&, const Rect& from);

@@ -154,12 +154,16 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
   ui.region("time", {x + speed_width + 18, y, 80, height});
 }
 
+void draw_top_bar_ground(Ui& ui, const Rect& bar) {
+  fill(ui.list(), bar, ink(ui.theme().panel));
+  line(ui.list(), {bar.x, bar.bottom() - 0.5F}, {bar.right(), bar.bottom() - 0.5F}, ink(ui.theme().line));
+}
+
 void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection, CommandSink& commands,
                   Ui& ui, const Layout& layout) {
   Rect bar = layout.top_bar;
   const Theme& t = ui.theme();
-  fill(ui.list(), bar, ink(t.panel));
-  line(ui.list(), {bar.x, bar.bottom() - 0.5F}, {bar.right(), bar.bottom() - 0.5F}, ink(t.line));
+  draw_top_bar_ground(ui, bar);
   const float button = layout.narrow ? kTouchTarget : 30;
   const float inset = (bar.h - button) / 2;
   Rect row = bar.inset(layout.narrow ? 8 : 12, inset);

@@ -4,6 +4,7 @@
 
 #include <optional>
 #include <string>
+#include <utility>
 
 #include "lab/scenario/scenario.h"
 #include "viz/drawing/ui.h"
@@ -17,7 +18,13 @@ struct DrawResult {
   bool leaves = false;
   bool moves = false;                     // the next picture is due at once
   std::optional<lab::Scenario> scenario;  // opens it and leaves the view
-  std::string notice;                     // an error message for the user
+  std::string notice;                     // for the user; may be empty
+  bool notice_is_bad = false;
+
+  void refuse(std::string why) {
+    notice = std::move(why);
+    notice_is_bad = true;
+  }
 };
 
 class FullScreenView {

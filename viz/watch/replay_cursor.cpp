@@ -21,12 +21,6 @@ using CommandKind = sim::Command::Kind;
 constexpr std::size_t kReplayRequests = 60;
 constexpr std::size_t kReplayTraced = 3000;
 
-// Caches of the panels compare versions, so no two cursors may use the same.
-std::uint64_t next_version() {
-  static std::uint64_t last = std::uint64_t{1} << 48U;
-  return ++last;
-}
-
 lab::Mark::Kind mark_kind_of(CommandKind kind) {
   if (kind == CommandKind::Crash || kind == CommandKind::Pause) return lab::Mark::Kind::Crash;
   if (kind == CommandKind::Restart || kind == CommandKind::Resume) return lab::Mark::Kind::Restart;
@@ -230,6 +224,8 @@ void ReplayCursor::take_end(const Line& line) {
 }
 
 void ReplayCursor::index_new_lines() {
+  if (indexed_ == recording_.lines.size() && has_finding_ == recording_.finding.has_value()) return;
+  framed_entry_.reset();
   for (; indexed_ < recording_.lines.size(); ++indexed_) {
     const Line& line = recording_.lines[indexed_];
     lab::Mark mark{lab::Mark::Kind::Leader,        line.time_us, indexed_ + 1,
@@ -397,13 +393,16 @@ void ReplayCursor::add_rules() {
   frame_.violations = frame_.broken.size();
 }
 
-const Frame& ReplayCursor::frame(raft::Index entry) {
-  const bool has_grown =
-      indexed_ < recording_.lines.size() || has_finding_ != recording_.finding.has_value();
-  if (framed_entry_ == entry && !has_grown) return frame_;
-  framed_entry_ = entry;
+const std::vector<lab::Mark>& ReplayCursor::marks() {
   index_new_lines();
-  frame_.version = next_version();
+  return frame_.marks;
+}
+
+const Frame& ReplayCursor::frame(raft::Index entry) {
+  index_new_lines();
+  if (framed_entry_ == entry) return frame_;
+  framed_entry_ = entry;
+  frame_.version = next_frame_version();
   frame_.time_us = now_us_;
   frame_.event = line();
   frame_.branches = {{0, 0, 0, 0, end_us(), recording_.lines.size(), "main"}};

@@ -34,6 +34,8 @@ class ReplayCursor {
 
   // `entry` is as in Looking. The frame is valid until the next call.
   const Frame& frame(raft::Index entry);
+  // Of the whole recording, as far as it has grown.
+  const std::vector<lab::Mark>& marks();
 
   struct Server {
     Process process = Process::Running;

@@ -1,0 +1,61 @@
+#include "viz/app/laboratory_panels.h"
+
+#include "viz/actions/controls.h"
+
+namespace raftarium::viz {
+
+// In a lecture hall the stage gets all the room until a server is selected.
+void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& /*ui*/) {
+  const Selection& selection = bench_.selection();
+  sight.hall = selection.presenting;
+  if (!sight.hall) return;
+  if (!selection.chosen || selection.subject() == Subject{}) sight.inspector = false;
+  if (!bench_.is_led() && frame.broken.empty()) sight.story = sight.properties = false;
+}
+
+void LaboratoryPanels::top_bar(const PanelRoom& room) {
+  draw_top_bar(room.frame, room.chrome, room.selection, room.commands, room.ui, room.layout);
+}
+
+void LaboratoryPanels::tabs(const PanelRoom& room) {
+  PanelSet::tabs(room);
+  if (!room.chrome.can_ask || room.layout.narrow) return;
+  const Control& ask = control_named("ask");
+  Rect row = room.layout.tabs.inset(42, 4);
+  const Rect at = row.cut_right(room.ui.button_width(ask.words()));
+  if (room.ui.button(at, {"ask", ask.words(), ask.tooltip, ask.key, Icon::None, Button::Style::Ghost}))
+    perform(ask, room.frame, room.selection, room.commands);
+}
+
+void LaboratoryPanels::popups(const PanelRoom& room) {
+  const auto& [frame, chrome, selection, commands, ui, layout] = room;
+  draw_top_bar_lists(frame, selection, commands, ui);
+  for (const char* name : {"gallery", "make_set", "palette", "hand_in"}) {
+    if (selection.open_popup == name) catalog_.refresh();
+  }
+  if (selection.open_popup == "hand_in") work_.recall();
+  draw_gallery(chrome, selection, commands, ui);
+  draw_comparison(chrome, selection, ui);
+  draw_hand_in(chrome, selection, commands, ui);
+  draw_palette(frame, chrome, selection, commands, ui);
+  draw_more(frame, chrome, selection, commands, ui);
+  if (ui.find_region("gallery") != nullptr && catalog_.add_miniature()) bench_.wake();
+}
+
+void LaboratoryPanels::gallery(Ui& ui) {
+  const Chrome& chrome = bench_.chrome();
+  Selection& selection = bench_.selection();
+  CommandSink& commands = bench_.screen().commands();
+  if (!catalog_.is_listed()) catalog_.refresh();
+  const Rect window{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
+  fill(ui.list(), window, ink(ui.theme().ground));
+  draw_gallery_cards(chrome, selection, commands, ui,
+                     ui.narrow() ? window.inset(8, 8) : window.inset(40, 28));
+  if (catalog_.add_miniature()) bench_.wake();
+  draw_notice(chrome, ui, window);
+  draw_hand_in(chrome, selection, commands, ui);
+  draw_report(chrome, selection, ui);
+  selection.open_popup.clear();
+}
+
+}  // namespace raftarium::viz

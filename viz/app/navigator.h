@@ -1,0 +1,34 @@
+#pragma once
+// Navigator: how an activity leads on to another one. TaskRunner implements it. An activity that is replaced stays in
+// memory until the next picture, so it may return from these calls.
+
+#include <string>
+
+#include "classroom/exercise.h"
+
+namespace raftarium::viz {
+
+class Navigator {
+ public:
+  virtual void keep_session() = 0;
+  // The user keeps the cluster. With `own_session`, the activity's session is deleted and the cluster gets a new one.
+  virtual void leave_activity(bool own_session) = 0;
+  virtual void ask_question() = 0;
+  // `stays`: see Opened::stays.
+  virtual void begin_exercise(const classroom::Exercise& exercise, bool stays) = 0;
+  // The same exercise from its beginning, in the same session.
+  virtual void repeat_exercise(const classroom::Exercise& exercise) = 0;
+  // Opens the lesson after this one in the gallery, or the first one if `after` is empty. Returns false if this is the
+  // last one.
+  virtual bool open_next_lesson(const std::string& after) = 0;
+  // Opens the next unsolved task of the teacher's set. If there is none, opens the form to hand in, or the gallery, and
+  // returns false. REQUIRES: Chrome::set.
+  virtual bool open_next_task(const std::string& after) = 0;
+  // `finished`: the lesson's cluster is not worth storing until the user acts on it.
+  virtual void lesson_left(bool finished) = 0;
+
+ protected:
+  ~Navigator() = default;
+};
+
+}  // namespace raftarium::viz

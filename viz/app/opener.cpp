@@ -1,0 +1,158 @@
+#include "viz/app/opener.h"
+
+#include <utility>
+#include <vector>
+
+#include "classroom/library.h"
+#include "lab/scenario/link.h"
+#include "viz/actions/link_view.h"
+#include "viz/app/activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+
+base::Status Opener::open_built_in(const std::string& name) {
+  auto scenario = classroom::built_in_scenario(name);
+  if (!scenario.ok()) return scenario.error();
+  sessions_.open(name, std::move(scenario).value(), true);
+  return {};
+}
+
+base::Status Opener::open_text(const std::string& name, const std::string& text) {
+  if (lab::is_lesson(text)) return open_lesson_text(name, text);
+  if (classroom::is_exercise(text)) return open_exercise_text(name, text);
+  if (classroom::brings_tasks(text)) return open_link(text);
+  if (classroom::is_task_set(text)) return open_task_set(text);
+  if (classroom::is_hand_in(text)) {
+    auto hand_in = classroom::read_hand_in(name, text);
+    return hand_in ? tasks_.review(std::move(*hand_in)) : hand_in.error();
+  }
+  auto scenario = lab::open_given(name, text);
+  if (!scenario.ok()) return scenario.error();
+  sessions_.open(name, std::move(scenario).value());
+  if (is_any_link(text)) look_as(parts_of_link(text).query);
+  return {};
+}
+
+base::Status Opener::open_link(const std::string& link) {
+  const LinkParts parts = parts_of_link(link);
+  const bool brings = classroom::brings_tasks(link);
+  if (brings) {
+    if (base::Status imported = catalog_.import_link(link); !imported.ok()) return imported;
+  }
+  const bool is_set = classroom::is_task_set(link);
+  if (is_set) {
+    if (base::Status opened = open_task_set(link); !opened.ok()) return opened;
+  }
+  if ((brings || is_set) && !parts.has("lesson") && !parts.has("exercise")) {
+    if (bench_.has_cluster()) bench_.open_popup("gallery");
+    return {};
+  }
+  if (!parts.fragment.empty() && !brings) {
+    base::Status opened = open_text("shared", link);
+    if (opened && bench_.has_cluster() && bench_.timeline().scenario().recording) bench_.greet();
+    return opened;
+  }
+  if (parts.has("lesson")) return tasks_.open_lesson(parts.value("lesson"));
+  if (parts.has("exercise")) return open_linked_exercise(parts.value("exercise"));
+  base::Status opened = open_built_in(parts.value("scenario"));
+  if (!opened) return opened;
+  const auto time_us = parts.time_us();
+  if (time_us) bench_.seek(*time_us);
+  bench_.playback().set_playing(!parts.has("paused"));
+  look_as(parts.query);
+  if (parts.has("t") && !parts.has("nonstop")) bench_.greet();
+  if (!time_us) bench_.say(time_us.error().message, true);
+  return {};
+}
+
+void Opener::look_as(const std::string& query) {
+  if (!bench_.has_cluster()) return;
+  bench_.notices().report(look_as_linked(query, bench_.screen().frame(), bench_.selection()));
+  bench_.refresh();
+}
+
+base::Status Opener::open_lesson_text(const std::string& name, const std::string& markdown) {
+  const auto imported = catalog_.import_file(name, markdown);
+  return imported ? tasks_.open_lesson(*imported) : imported.error();
+}
+
+base::Status Opener::reopen_lesson(const std::string& name, const std::string& markdown) {
+  const std::size_t step = bench_.activity().step();
+  base::Status opened = open_lesson_text(name, markdown);
+  if (opened.ok()) bench_.activity().skip_to(step);
+  return opened;
+}
+
+base::Status Opener::open_linked_exercise(const std::string& name) {
+  base::Status opened = tasks_.open_exercise(name, false);
+  if (!opened.ok()) return opened;
+  // The question for the id says the same as this notice, which would cover its field.
+  if (work_.has_chosen_student()) {
+    bench_.say(text::kOpenedWithoutWork, false);
+  } else {
+    desk_.ask_for_id(name);
+  }
+  return {};
+}
+
+base::Status Opener::open_exercise_text(const std::string& name, const std::string& json) {
+  const auto imported = catalog_.import_file(name, json);
+  base::Status opened = imported ? open_linked_exercise(*imported) : imported.error();
+  if (opened.ok()) bench_.notices().dismiss();  // it is about links
+  return opened;
+}
+
+base::Status Opener::open_task_set(const std::string& link) {
+  catalog_.refresh();
+  work_.recall();
+  std::vector<std::string> known;
+  for (const ScenarioInfo& info : chrome_.scenarios) {
+    if (info.is_task()) known.push_back(info.name);
+  }
+  classroom::LinkedTasks read = classroom::read_task_set(link, known);
+  if (read.set.names.empty()) return base::Error{std::move(read.wrong)};
+  chrome_.set = std::move(read.set);
+  bench_.selection().gallery_whole = false;
+  bench_.selection().making.on = false;
+  if (bench_.has_cluster()) bench_.open_popup("gallery");
+  if (!read.wrong.empty()) bench_.say(read.wrong, true);
+  bench_.refresh();
+  return {};
+}
+
+bool Opener::resume(std::size_t number) {
+  for (const SessionStore::Entry& entry : sessions_.store().entries()) {
+    if (number == 0 ? entry.is_over() : entry.place.number != number) continue;
+    const base::Status opened = open_stored(entry.place);
+    bench_.notices().report(opened);
+    if (!opened) sessions_.warn_after_open(opened.error().message);
+    return opened.ok();
+  }
+  return false;
+}
+
+base::Status Opener::open_stored(const SessionStore::Place& place) {
+  auto kept = sessions_.store().take(place);
+  if (!kept) return kept.error();
+  sessions_.leave();
+  if (!kept->brings.empty()) bench_.notices().report(catalog_.import_link(kept->brings));
+  const bool in_lesson = !kept->lesson.name.empty() && tasks_.open_lesson(kept->lesson.name).ok();
+  const bool in_exercise =
+      !kept->exercise.empty() && tasks_.reopen_exercise(kept->exercise, kept->scenario);
+  if (!in_lesson && !in_exercise) bench_.load(kept->name, kept->scenario);
+  lab::Timeline timeline(std::move(kept->scenario));
+  timeline.restore(kept->branches);
+  const bool same = timeline.digest() == kept->branches.digest;
+  sessions_.set_place(place);
+  bench_.put({std::move(timeline), kept->name, kept->built_in});
+  bench_.playback().set_playing(kept->playing);
+  bench_.activity().restore(*kept);
+  sessions_.announce();
+  bench_.refresh();
+  if (!same)
+    bench_.say("This version replays your session differently, so it may not look as you left it.", true);
+  return {};
+}
+
+}  // namespace raftarium::viz

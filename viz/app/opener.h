@@ -1,0 +1,58 @@
+#pragma once
+// Opener: recognises what the user wants to open, whether a name, a file's text, a link or a stored session, and opens
+// it. Errors name what there is to open, or what is wrong with the text.
+
+#include <cstddef>
+#include <string>
+
+#include "base/result.h"
+#include "viz/app/catalog.h"
+#include "viz/app/session_manager.h"
+#include "viz/app/submission_desk.h"
+#include "viz/app/task_runner.h"
+
+namespace raftarium::viz {
+
+class Opener {
+ public:
+  // REQUIRES: all of them outlive this.
+  Opener(Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog, StudentWork& work,
+         TaskRunner& tasks, SubmissionDesk& desk)
+      : chrome_(chrome),
+        bench_(bench),
+        sessions_(sessions),
+        catalog_(catalog),
+        work_(work),
+        tasks_(tasks),
+        desk_(desk) {}
+
+  base::Status open_built_in(const std::string& name);
+  // The text of a scenario, lesson, exercise, hand-in or link. `name` is its file's, for messages and links.
+  base::Status open_text(const std::string& name, const std::string& text);
+  // A shared link, or the part of it after the address.
+  base::Status open_link(const std::string& link);
+  // For a user who follows a link. They are asked for their student's id first.
+  base::Status open_linked_exercise(const std::string& name);
+  base::Status open_exercise_text(const std::string& name, const std::string& json);
+  // The same lesson after its text has changed, at the same step.
+  base::Status reopen_lesson(const std::string& name, const std::string& markdown);
+  // Continues the stored session with this number, or the newest one if it is 0. Returns false if there is none.
+  bool resume(std::size_t number);
+  // Applies the part of a link's query that describes the view (link_view.h). The user is told what is wrong with it.
+  void look_as(const std::string& query);
+
+ private:
+  base::Status open_lesson_text(const std::string& name, const std::string& markdown);
+  base::Status open_task_set(const std::string& link);
+  base::Status open_stored(const SessionStore::Place& place);
+
+  Chrome& chrome_;
+  Workbench& bench_;
+  SessionManager& sessions_;
+  Catalog& catalog_;
+  StudentWork& work_;
+  TaskRunner& tasks_;
+  SubmissionDesk& desk_;
+};
+
+}  // namespace raftarium::viz

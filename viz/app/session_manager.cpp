@@ -1,0 +1,98 @@
+#include "viz/app/session_manager.h"
+
+#include "viz/actions/link_view.h"
+#include "viz/app/activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+// "3 branches, left at 4.2 s"
+std::string how_far(const lab::KeptSession& session) {
+  const std::size_t count = session.branches.all.size();
+  std::string place = std::to_string(count) + (count == 1 ? " branch" : " branches");
+  if (!session.lesson.name.empty())
+    place = "Step " + std::to_string(session.lesson.at + 1) + " of a lesson";
+  if (!session.exercise.empty()) place = "Exercise";
+  return place + ", left at " + kept(text::seconds(session.branches.time_us, 1)) + " s";
+}
+
+}  // namespace
+
+void SessionManager::open(const std::string& name, lab::Scenario scenario, bool built_in) {
+  const bool can_return = leave();
+  bench_.load(name, std::move(scenario), built_in);
+  if (can_return)
+    bench_.say("Your session in " + previous_->cluster.name + " is stored. Undo returns to it.", false);
+  if (!warning_.empty()) bench_.say(std::exchange(warning_, {}), true);
+  announce();
+}
+
+void SessionManager::announce(bool stays) const {
+  if (!host_.opened) return;
+  const Activity::Task task = bench_.activity().task();
+  Opened now{"scenario", bench_.chrome().scenario, place_.number, {}, stays};
+  if (bench_.is_led()) now.kind = task.kind, now.name = task.name;
+  if (const auto brings = imported_.link_to(task.name, bench_.chrome().set)) now.brings = *brings;
+  host_.opened(now);
+}
+
+lab::KeptSession SessionManager::session() const {
+  lab::KeptSession session;
+  session.name = bench_.chrome().scenario;
+  session.built_in = bench_.is_built_in();
+  session.playing = bench_.playback().playing();
+  session.scenario = bench_.timeline().scenario();
+  session.branches = bench_.timeline().kept();
+  if (!bench_.is_led()) return session;
+  auto brings = imported_.link_to({bench_.activity().task().name});
+  if (!brings) return session;  // a lesson or exercise from a file that is too long to be stored
+  session.brings = std::move(*brings);
+  bench_.activity().keep(session);
+  return session;
+}
+
+void SessionManager::keep() { put(bench_.activity().is_over(false)); }
+
+// `is_over`: the gallery no longer offers the session. Only the way back leads there.
+void SessionManager::put(bool is_over) {
+  if (!bench_.has_cluster() || !host_.keep || bench_.is_finished_lesson()) return;
+  const Activity& activity = bench_.activity();
+  const lab::KeptSession now = session();
+  if (!activity.shares_cluster() && now.exercise.empty()) return;
+  if (!now.branches.has_acts() && now.lesson.at == 0) {
+    if (host_.unkept && !bench_.is_led())
+      host_.unkept(moment_in_link(bench_.timeline().now_us(), now.playing, bench_.selection()));
+    return;
+  }
+  const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;
+  const bool fitted_before =
+      std::exchange(fits_, store_.put(place_, title, is_over ? "" : how_far(now), now));
+  if (fitted_before && !fits_)
+    bench_.say("This session has become too large to be kept on this device. Save it as a file.", true);
+}
+
+bool SessionManager::leave() {
+  const bool was_led = bench_.is_led();
+  const bool shares_cluster = bench_.activity().shares_cluster();
+  put(bench_.activity().is_over(true));
+  fits_ = true;
+  bench_.begin_free_play();
+  if (was_led || bench_.is_finished_lesson()) place_ = {};  // the cluster on its own is another session
+  if (!shares_cluster) bench_.take();
+  if (!bench_.has_cluster() || bench_.is_finished_lesson() || !bench_.timeline().kept().has_acts())
+    return false;
+  previous_.emplace(Previous{*bench_.take(), std::exchange(place_, {})});
+  return true;
+}
+
+void SessionManager::return_to_previous() {
+  keep();
+  bench_.begin_free_play();
+  Previous previous = *std::exchange(previous_, std::nullopt);
+  place_ = previous.place;
+  bench_.put(std::move(previous.cluster));
+  announce();
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,69 @@
+#include "viz/app/sharing.h"
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "lab/scenario/link.h"
+#include "viz/actions/exports.h"
+#include "viz/actions/link_view.h"
+#include "viz/app/activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+
+std::string Sharing::moment() const {
+  return moment_in_link(bench_.timeline().now_us(), bench_.playback().playing(), bench_.selection());
+}
+
+// Links to a lesson or exercise lead to its beginning. They include the set in which it was opened.
+void Sharing::share_task() {
+  const Activity::Task task = bench_.activity().task();
+  const std::optional<TaskSet>& set = bench_.chrome().set;
+  const auto brings = imported_.link_to(task.name, set);
+  if (!brings) return bench_.say(brings.error().message, true);
+  host_.share("?" + std::string(task.kind) + "=" + base::query_encoded(task.name) +
+              (set ? "&" + to_link(*set).substr(1) : "") + *brings);
+  bench_.say(bench_.is_exercising() ? text::kSharedWithoutWork : text::kLinkCopied, false);
+}
+
+void Sharing::share_task_set() {
+  const TaskSet& set = bench_.selection().making.set;
+  if (!host_.share || set.names.empty()) return;
+  const auto brings = imported_.link_to(set.names);
+  if (!brings) return bench_.say(brings.error().message, true);
+  host_.share(to_link(set) + *brings);
+}
+
+// A built-in scenario without manual acts needs only its name and the time. Any other link contains the current branch
+// up to the current time.
+void Sharing::share() {
+  if (!host_.share) return;
+  if (bench_.is_led()) return share_task();
+  const lab::Scenario session = bench_.timeline().recording(false);
+  const bool touched = std::any_of(session.actions.begin(), session.actions.end(),
+                                   [](const lab::Action& action) { return action.step.has_value(); });
+  if (bench_.is_built_in() && !touched) {
+    host_.share("?scenario=" + bench_.chrome().scenario + "&" + moment());
+  } else {
+    const std::string view = view_in_link(bench_.selection());
+    const auto link = lab::to_link(session);
+    if (!link.ok()) return bench_.say(link.error().message, true);
+    host_.share((view.empty() ? "" : "?" + view) + "#s=" + *link);
+  }
+  bench_.say(text::kLinkCopied, false);
+}
+
+void Sharing::export_file(const std::string& word) {
+  const std::string& name = bench_.chrome().scenario;
+  if (word == "film" && host_.film) {
+    bench_.playback().pause();
+    return host_.film(name, whole_branch(bench_.timeline()), moment());
+  }
+  if (!host_.save) return;
+  const std::string text = export_text(bench_.timeline(), word, bench_.selection().space_time);
+  if (text.empty()) return bench_.say("export: unknown kind \"" + word + "\"", true);
+  const auto saved = host_.save(export_name(name, word), text);
+  bench_.say(saved ? "Saved " + *saved : saved.error().message, !saved);
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,71 @@
+#include "viz/app/submission_desk.h"
+
+#include <cctype>
+
+#include "viz/app/activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+namespace {
+
+// Keeps letters of all languages, so that two students of a class do not get the same file name.
+std::string in_file_name(std::string id) {
+  for (char& c : id) {
+    const auto byte = static_cast<unsigned char>(c);
+    if (byte < 0x80 && std::isalnum(byte) == 0) c = '_';
+  }
+  return id;
+}
+
+}  // namespace
+
+void SubmissionDesk::ask_for_id(const std::string& exercise) {
+  bench_.selection().for_whom = exercise;
+  bench_.open_popup("hand_in");
+}
+
+bool SubmissionDesk::asks_for_id_first(const std::string& exercise, bool anonymous) {
+  work_.recall();
+  if (anonymous) work_.stay_anonymous();
+  const std::optional<TaskSet>& set = bench_.chrome().set;
+  if (!set || set->place(exercise) == 0 || work_.has_chosen_student()) return false;
+  ask_for_id(exercise);
+  return true;
+}
+
+void SubmissionDesk::set_student(const std::string& id) {
+  work_.set_student(id);
+  bench_.activity().student_changed();
+  bench_.selection().student = work_.student();
+  if (bench_.chrome().card) bench_.show(bench_.chrome().card);  // it names the student
+}
+
+void SubmissionDesk::switch_student() {
+  set_student("");
+  ask_for_id(bench_.is_exercising() ? bench_.activity().task().name : "");
+}
+
+void SubmissionDesk::hand_in(bool as_link) {
+  work_.catch_up();
+  const classroom::HandIn work = work_.to_hand_in();
+  if (work.submissions.empty()) return bench_.say(text::kNothingToHandIn, true);
+  if (work.student.empty()) return bench_.say(text::kSayWhoFirst, true);
+  if (as_link) {
+    const auto link = classroom::to_link(work);
+    if (!link) return bench_.say(link.error().message, true);
+    if (host_.share) host_.share(*link);
+    return bench_.say(text::kLinkWithWork, false);
+  }
+  if (!host_.save) return;
+  const auto saved =
+      host_.save("exercises_of_" + in_file_name(work.student) + ".json", classroom::to_json(work));
+  bench_.say(saved ? "Saved " + *saved : saved.error().message, !saved);
+}
+
+void SubmissionDesk::save_work() {
+  work_.catch_up();
+  if (work_.to_hand_in().submissions.empty()) return bench_.steer({Steering::Kind::Export, 0, "session"});
+  bench_.open_popup("hand_in");
+}
+
+}  // namespace raftarium::viz

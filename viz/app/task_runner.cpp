@@ -1,0 +1,176 @@
+#include "viz/app/task_runner.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "embedded/viz_lessons.h"
+#include "viz/app/exercise_activity.h"
+#include "viz/app/hand_in_activity.h"
+#include "viz/app/lesson_activity.h"
+#include "viz/app/question_activity.h"
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+
+TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog,
+                       StudentWork& work)
+    : host_(host), bench_(bench), sessions_(sessions), catalog_(catalog), work_(work) {
+  bench_.set_navigator(*this);
+}
+
+base::Status TaskRunner::open_lesson(const std::string& name) {
+  if (const classroom::OwnTask* own = catalog_.imported().find(name); own != nullptr && own->is_lesson) {
+    begin_lesson(lab::parse_lesson(name + ".md", own->text).value());
+    return {};
+  }
+  std::string known;
+  for (const embedded::File& file : embedded::viz_lessons::files()) {
+    const std::string_view stem = file.name.substr(0, file.name.find('.'));
+    if (stem == name) {
+      begin_lesson(lab::parse_lesson(std::string(file.name), file.text()).value());
+      return {};
+    }
+    known += (known.empty() ? "" : ", ") + std::string(stem);
+  }
+  return base::Error{"unknown lesson \"" + name + "\"; there are: " + known};
+}
+
+void TaskRunner::begin_lesson(lab::Lesson lesson) {
+  if (opens_cluster(lesson.steps.front())) sessions_.leave();
+  bench_.begin(std::make_unique<LessonActivity>(bench_, work_, std::move(lesson)));
+  sessions_.announce();
+}
+
+void TaskRunner::lesson_left(bool finished) {
+  bench_.set_finished_lesson(finished);
+  if (host_.lesson_left) host_.lesson_left();
+}
+
+bool TaskRunner::open_next_lesson(const std::string& after) {
+  if (after.empty()) {
+    bench_.steer({Steering::Kind::OpenLesson, 0, "first_steps"});
+    return true;
+  }
+  catalog_.refresh();
+  const auto is_lesson = [](const ScenarioInfo& info) { return info.kind == ScenarioInfo::Kind::Lesson; };
+  const auto& all = bench_.chrome().scenarios;
+  auto at = std::find_if(all.begin(), all.end(),
+                         [&](const ScenarioInfo& info) { return is_lesson(info) && info.name == after; });
+  if (at != all.end()) at = std::find_if(at + 1, all.end(), is_lesson);
+  if (at == all.end()) return false;
+  bench_.steer({Steering::Kind::OpenLesson, 0, at->name});
+  return true;
+}
+
+base::Status TaskRunner::open_exercise(const std::string& name, bool anew) {
+  const auto exercise = find_exercise(catalog_.imported(), name);
+  if (!exercise) {
+    std::string known;
+    for (const classroom::Exercise& one : classroom::exercises())
+      known += (known.empty() ? "" : ", ") + one.name;
+    return base::Error{"unknown exercise \"" + name + "\"; there are: " + known};
+  }
+  ExerciseActivity& begun = start_exercise(*exercise, false);
+  if (!anew && !bench_.selection().presenting && bench_.chrome().is_done(exercise->name))
+    begun.show_solved();
+  return {};
+}
+
+ExerciseActivity& TaskRunner::start_exercise(const classroom::Exercise& exercise, bool stays) {
+  work_.recall();
+  Exercising progress(exercise, work_.student());
+  sessions_.leave();
+  bench_.load(progress.exercise().name, progress.exercise().scenario);
+  auto begun = std::make_unique<ExerciseActivity>(bench_, work_, catalog_.imported(), std::move(progress));
+  ExerciseActivity& activity = *begun;
+  bench_.begin(std::move(begun));
+  sessions_.announce(stays);
+  return activity;
+}
+
+void TaskRunner::begin_exercise(const classroom::Exercise& exercise, bool stays) {
+  start_exercise(exercise, stays);
+}
+
+void TaskRunner::repeat_exercise(const classroom::Exercise& exercise) {
+  const SessionStore::Place same = sessions_.place();
+  start_exercise(exercise, true);
+  sessions_.set_place(same);
+}
+
+bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& scenario) {
+  work_.recall();
+  const auto known = find_exercise(catalog_.imported(), name);
+  if (!known) return false;
+  const auto starts = [&](const classroom::Exercise& exercise) {
+    const bool is_it = lab::to_json(classroom::exercise_for(exercise, work_.student()).scenario, false) ==
+                       lab::to_json(scenario, false);
+    if (is_it) start_exercise(exercise, false);
+    return is_it;
+  };
+  if (starts(*known)) return true;
+  // The session may have begun before the exercise was revised.
+  const std::vector<classroom::Exercise> former = former_versions(name);
+  return std::any_of(former.rbegin(), former.rend(), starts);
+}
+
+std::vector<classroom::Exercise> TaskRunner::former_versions(const std::string& exercise) const {
+  return classroom::versions_in(host_.former_exercises ? host_.former_exercises() : "", exercise);
+}
+
+bool TaskRunner::open_next_task(const std::string& after) {
+  catalog_.refresh();
+  work_.catch_up();
+  const std::vector<std::string>& names = bench_.chrome().set->names;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const std::string& name = names[(bench_.chrome().set->place(after) + i) % names.size()];
+    if (name == after || bench_.chrome().is_done(name)) continue;
+    const auto info =
+        std::find_if(bench_.chrome().scenarios.begin(), bench_.chrome().scenarios.end(),
+                     [&](const ScenarioInfo& one) { return one.is_task() && one.name == name; });
+    bench_.steer({opening(info->kind), 0, name});
+    return true;
+  }
+  const bool hands_in = !work_.to_hand_in().submissions.empty();
+  bench_.open_popup(hands_in ? "hand_in" : "gallery");
+  return false;
+}
+
+base::Status TaskRunner::review(classroom::HandIn hand_in) {
+  if (hand_in.submissions.empty())
+    return base::Error{"the hand-in of " + hand_in.student + " has no exercises"};
+  sessions_.keep();
+  sessions_.set_place({});
+  HandInActivity::Exercises exercises;
+  for (const classroom::Submission& one : hand_in.submissions) {
+    auto known = find_exercise(catalog_.imported(), one.exercise);
+    if (known && known->revision != one.revision) {
+      for (classroom::Exercise& former : former_versions(one.exercise)) {
+        if (former.revision == one.revision) known = std::move(former);
+      }
+    }
+    exercises.push_back(known ? std::optional(classroom::exercise_for(*known, hand_in.student))
+                              : std::nullopt);
+  }
+  bench_.begin(std::make_unique<HandInActivity>(bench_, std::move(exercises), std::move(hand_in)));
+  return {};
+}
+
+void TaskRunner::ask_question() {
+  bench_.playback().pause();
+  auto question = classroom::ask_anything(bench_.timeline().world(), ++questions_);
+  if (!question) return bench_.say(text::kNoQuestion, false);
+  bench_.begin(std::make_unique<QuestionActivity>(bench_, std::move(*question)));
+}
+
+void TaskRunner::leave_activity(bool own_session) {
+  bench_.begin_free_play();
+  if (!own_session) return;
+  sessions_.store().clear(sessions_.place());  // the gallery does not lead back into the activity
+  sessions_.set_place({});
+  sessions_.keep();
+  sessions_.announce(true);
+}
+
+}  // namespace raftarium::viz

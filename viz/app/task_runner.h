@@ -1,0 +1,58 @@
+#pragma once
+// TaskRunner: begins and ends activities: lessons, exercises, questions, and the review of a submission.
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "classroom/hand_in.h"
+#include "viz/app/catalog.h"
+#include "viz/app/navigator.h"
+#include "viz/app/session_manager.h"
+#include "viz/app/student_work.h"
+
+namespace raftarium::viz {
+
+class ExerciseActivity;
+
+class TaskRunner final : private Navigator {
+ public:
+  // Becomes the workbench's navigator. REQUIRES: all five outlive this.
+  TaskRunner(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog,
+             StudentWork& work);
+  TaskRunner(const TaskRunner&) = delete;
+  TaskRunner& operator=(const TaskRunner&) = delete;
+
+  // By name, built in or imported. The error lists the known names.
+  base::Status open_lesson(const std::string& name);
+  // Unless `anew` is set, an exercise that is solved already is shown with the student's answer.
+  base::Status open_exercise(const std::string& name, bool anew);
+  // Opens the version of the exercise that begins with this scenario. Returns false if the exercise no longer exists,
+  // or if the scenario is another student's variant.
+  bool reopen_exercise(const std::string& name, const lab::Scenario& scenario);
+  base::Status review(classroom::HandIn hand_in);
+
+ private:
+  void keep_session() override { sessions_.keep(); }
+  void leave_activity(bool own_session) override;
+  void ask_question() override;
+  void begin_exercise(const classroom::Exercise& exercise, bool stays) override;
+  void repeat_exercise(const classroom::Exercise& exercise) override;
+  bool open_next_lesson(const std::string& after) override;
+  bool open_next_task(const std::string& after) override;
+  void lesson_left(bool finished) override;
+
+  void begin_lesson(lab::Lesson lesson);
+  ExerciseActivity& start_exercise(const classroom::Exercise& exercise, bool stays);
+  std::vector<classroom::Exercise> former_versions(const std::string& exercise) const;
+
+  const Host& host_;
+  Workbench& bench_;
+  SessionManager& sessions_;
+  Catalog& catalog_;
+  StudentWork& work_;
+  std::uint64_t questions_ = 0;  // asked so far
+};
+
+}  // namespace raftarium::viz

@@ -1,0 +1,68 @@
+#include "viz/app/view_json.h"
+
+#include <string_view>
+
+#include "json/json_writer.h"
+#include "viz/frame/find.h"
+
+namespace raftarium::viz {
+
+std::string view_json(const Workbench& bench, const Appearance& appearance, const Pacer& pacer,
+                      const Ui& ui, bool settled) {
+  const Chrome& chrome = bench.chrome();
+  const Frame& frame = bench.source().last_frame();
+  const Selection& selection = bench.screen().selection();
+  const Playback& playback = bench.screen().playback();
+  json::JsonWriter json;
+  json.open('{').field("playing", playback.playing());
+  json.field("speed", kSpeeds[static_cast<std::size_t>(playback.speed())].name);
+  json.field("scenario", std::string_view(chrome.scenario)).field("dark", appearance.theme().dark);
+  json.field("reduced_motion", appearance.reduced_motion());
+  json.field("selected", selection.member.value()).field("message", selection.message);
+  json.field("focus", std::string_view(ui.focus())).field("tab", dock_tab(selection.tab).name);
+  json.field("breakpoints", chrome.breakpoints & ~kStopAtMoment);
+  json.field("stops_at_moments", (chrome.breakpoints & kStopAtMoment) != 0);
+  json.field("slow_motion", chrome.slow_motion);
+  json.field("lingers", playback.lingers()).field("cutting", selection.cutting);
+  json.field("filter", std::string_view(selection.palette.filter));
+  json.field("search", std::string_view(selection.gallery_filter));
+  json.key("link").open('[').value(selection.link.from.value()).value(selection.link.to.value()).close(']');
+  json.field("record", std::string_view(selection.record)).field("arranging", selection.arranging);
+  json.field("request", selection.request.value_or(0));
+  json.field("story_line", selection.story.value_or(frame.story.size()));
+  json.field("entry", selection.entry.value_or(raft::Index()).value());
+  json.field("zoom", selection.stage.zoom).field("settled", settled);
+  json.field("dock_high", selection.dock_high).field("presenting", selection.presenting);
+  json.field("blank", selection.blank);
+  json.field("drawn", pacer.is_drawn(frame.version)).field("rules", selection.rules);
+  json.field("span_us", selection.space_time.span_us).field("from_us", selection.space_time.from_us);
+  json.key("led_to").value(selection.causes.past).key("follow").value(selection.causes.future);
+  json.key("pan").open('[').value(selection.stage.pan.x).value(selection.stage.pan.y).close(']');
+  if (chrome.comparison) {
+    const lab::BranchComparison& what = chrome.comparison->what;
+    json.key("comparison").open('{').field("a", chrome.comparison->a).field("b", chrome.comparison->b);
+    json.field("diverge", what.diverge).field("event", what.event).field("time_us", what.time_us);
+    json.field("told_a", std::string_view(what.told_a)).field("told_b", std::string_view(what.told_b));
+    json.field("time_a_us", what.time_a_us).field("time_b_us", what.time_b_us);
+    json.field("entries", what.entries.size()).close('}');
+  }
+  if (chrome.card) {
+    json.key("card").open('{').field("title", std::string_view(chrome.card->title));
+    json.field("button", std::string_view(chrome.card->button));
+    json.field("line", std::string_view(chrome.card->line));
+    json.field("verdict", std::string_view(chrome.card->verdict));
+    json.field("progress", std::string_view(chrome.card->progress)).close('}');
+  }
+  if (selection.form) {
+    json.key("form").open('{');
+    for (const FormField& field : selection.form->fields)
+      json.field(field.name, std::string_view(field.text));
+    json.close('}');
+  }
+  json.field("clients", std::string_view(words_of_clients(frame)));
+  json.field("popup", ui.popup_is_open()).field("notice", std::string_view(chrome.notice));
+  json.field("pictures", pacer.pictures()).close('}');
+  return json.text();
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,156 @@
+#include "viz/app/workbench.h"
+
+#include <string_view>
+#include <utility>
+
+#include "classroom/library.h"
+#include "lab/telling/leases.h"
+#include "lab/timeline/play.h"
+#include "viz/app/free_play.h"
+#include "viz/drawing/text.h"
+#include "viz/frame/summary.h"
+
+namespace raftarium::viz {
+
+Workbench::Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared)
+    : chrome_(chrome),
+      pacer_(pacer),
+      cleared_(std::move(cleared)),
+      activity_(std::make_unique<FreePlay>(*this)) {
+  source_.set_filter(activity_.get());
+}
+
+Workbench::~Workbench() = default;
+
+void Workbench::clear() {
+  cleared_();
+  source_.close();
+  screen_.commands().clear();
+  built_in_ = greets_ = is_finished_lesson_ = false;
+  chrome_.card.reset();
+  chrome_.comparison.reset();
+  chrome_.report.clear();
+  notices_.dismiss();
+  Selection& old = selection();
+  Selection fresh;
+  fresh.tab = old.tab;
+  fresh.dock_high = old.dock_high;
+  fresh.presenting = old.presenting;
+  fresh.making.set = std::move(old.making.set);
+  old = std::move(fresh);
+}
+
+void Workbench::load(const std::string& name, lab::Scenario scenario, bool built_in) {
+  clear();
+  put({lab::Timeline(std::move(scenario)), classroom::stem(name), built_in});
+  if (const auto warning = lab::warning_about(timeline().scenario()); !warning.empty()) say(warning, true);
+  if (const auto& recording = timeline().scenario().recording) {
+    // The recording opens at the moment at which it was shared.
+    seek(recording->at_us);
+    playback().pause();
+    if (!is_seeking()) compare_with_recording();
+  } else {
+    playback().play();
+  }
+  refresh();
+}
+
+void Workbench::put(Cluster cluster) {
+  source_.open(std::move(cluster.timeline));
+  chrome_.scenario = std::move(cluster.name);
+  chrome_.card.reset();
+  built_in_ = cluster.built_in;
+  pacer_.invalidate();
+}
+
+std::optional<Cluster> Workbench::take() {
+  std::optional<lab::Timeline> timeline = source_.close();
+  if (!timeline) return std::nullopt;
+  return Cluster{std::move(*timeline), chrome_.scenario, built_in_};
+}
+
+// The activity before may be the caller, so it is deleted later.
+void Workbench::begin(std::unique_ptr<Activity> activity) {
+  activity_->end();
+  show(std::nullopt);
+  ended_.push_back(std::exchange(activity_, std::move(activity)));
+  source_.set_filter(activity_.get());
+  activity_->begin();
+}
+
+void Workbench::begin_free_play() { begin(std::make_unique<FreePlay>(*this)); }
+
+bool Workbench::is_led() const { return *activity_->task().kind != 0; }
+
+bool Workbench::is_exercising() const { return std::string_view(activity_->task().kind) == "exercise"; }
+
+void Workbench::show(std::optional<Card> card) {
+  if (card) card->id = ++cards_;
+  if (card && (is_exercising() || (is_led() && chrome_.set))) card->whose = chrome_.student;
+  selection().asked = card && !card->choices.empty() && card->verdict.empty();
+  chrome_.card = std::move(card);
+  pacer_.invalidate();
+}
+
+bool Workbench::carry_out(const sim::Command& command) {
+  const lab::BranchId before = timeline().branch();
+  std::string refusal = activity_->refusal(command);
+  const base::Status done = refusal.empty() ? screen_.act(command) : base::Error{std::move(refusal)};
+  notices_.report(done);
+  if (!done) return false;
+  is_finished_lesson_ = false;
+  activity_->acted(command, timeline().branch() != before);
+  return true;
+}
+
+void Workbench::seek(std::int64_t time_us) {
+  if (!has_cluster()) return;
+  source_.seek_gradually(time_us);
+  screen_.frame();
+}
+
+void Workbench::continue_seek() {
+  const std::int64_t target_us = *source_.seek_target_us();
+  source_.seek_gradually(target_us);
+  if (is_seeking()) {
+    return say(kept("On the way to " + text::seconds(target_us, 1) + " s: at " +
+                    text::seconds(timeline().now_us(), 1) + " s. Any act stops it."),
+               false);
+  }
+  notices_.dismiss();
+  compare_with_recording();
+}
+
+// Another version of the program may play the recording differently. The user has to know.
+void Workbench::compare_with_recording() {
+  const lab::Timeline& played = timeline();
+  const auto& recording = played.scenario().recording;
+  if (!recording || played.now_us() != recording->at_us || played.branch() != 0) return;
+  if (played.digest() == recording->digest) return;
+  const std::string how = lab::how_it_diverges(played.scenario());
+  say("The replay differs from the recording: " +
+          (how.empty() ? "its events have another digest." : how + "."),
+      true);
+}
+
+void Workbench::refresh() {
+  screen_.frame();
+  pacer_.invalidate();
+}
+
+void Workbench::advance(double real_s) {
+  ended_.clear();
+  if (!has_cluster()) return;
+  activity_->begin_picture(real_s);
+  if (is_seeking()) {
+    continue_seek();
+  } else if (const std::int64_t forward_us = playback().advance(real_s); forward_us > 0 && !greets_) {
+    activity_->play(timeline().now_us() + forward_us);
+  }
+  if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
+      (chrome_.breakpoints & kStopAtMoment) != 0)
+    activity_->greet(kept(summary_of(screen_.frame())));
+  activity_->follow();
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,149 @@
+#include "viz/screen/cluster_screen.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "viz/actions/keyboard.h"
+#include "viz/frame/find.h"
+
+namespace raftarium::viz {
+
+const Frame& ClusterScreen::frame() {
+  const DockTab::Needs needs = dock_tab(selection_.tab).needs;
+  const bool trace = needs == DockTab::Needs::Trace || selection_.message != 0;
+  return source_.frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
+                        selection_.log_from, trace, !playback_.playing()});
+}
+
+void ClusterScreen::handle_keys(Ui& ui) {
+  const Frame& shown = frame();
+  if (!selection_.chosen) {
+    // Show the leader until the user selects something.
+    const MemberView* leader = current_leader(shown);
+    selection_.member = leader != nullptr ? leader->id : raft::kNone;
+  }
+  viz::handle_keys(shown, selection_, commands_, ui);
+  // Dear ImGui closes what opens in its first picture, when the window under it takes the keyboard.
+  if (!selection_.wanted_popup.empty() && ImGui::GetFrameCount() > 1)
+    selection_.open_popup = std::exchange(selection_.wanted_popup, {});
+}
+
+Sight ClusterScreen::arrange(PanelSet& panels, const Frame& frame, const Ui& ui) const {
+  const std::optional<Card>& card = chrome_.card;
+  Sight sight = sight_;
+  panels.arrange(sight, frame, ui);
+  sight.steady = card && card->shape != Card::Shape::Free;
+  sight.slide = sight.steady && card->shape == Card::Shape::Slide;
+  // If the card asks for an action, keep the buttons in view. If it asks a question, keep the whole card in view.
+  sight.acts = sight.inspector && selection_.chosen && card && card->choices.empty();
+  sight.still = card && card->still;
+  sight.servers = static_cast<float>(frame.members.size());
+  return sight;
+}
+
+void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
+  const Vec2 window = vec(ImGui::GetIO().DisplaySize);
+  ui.set_live(playback_.playing());
+  if (selection_.blank) return fill(ui.list(), {0, 0, window.x, window.y}, ink(0));
+  const Frame& shown = frame();
+  chrome_.playing = playback_.playing();
+  chrome_.speed = playback_.speed();
+  selection_.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
+  const float card = chrome_.card ? card_height(*chrome_.card, ui, ui.narrow(), side_width(window)) : 0;
+  const Sight sight = arrange(panels, shown, ui);
+  const Layout layout = compute_layout(window, selection_.dock_high, !shown.broken.empty(), card, sight);
+  selection_.docked = layout.dock.h > 0;
+  draw_panels(panels, {shown, chrome_, selection_, commands_, ui, layout}, sight);
+  selection_.open_popup.clear();
+}
+
+void ClusterScreen::carry_out_commands(DrawResult& result) {
+  const CommandQueue::Batch batch = commands_.take();
+  const auto report = [&](const base::Status& done) {
+    if (!done) result.refuse(done.error().message);
+  };
+  for (const Steering& steering : batch.steerings) {
+    if (moves_in_time(steering.kind)) {
+      report(move(steering));
+    } else if (!control_playback(steering)) {
+      result.refuse(steering.kind == Steering::Kind::Say ? steering.text : kOnlyInTheLaboratory);
+    }
+  }
+  for (const sim::Command& command : batch.acts) report(act(command));
+  result.moves = result.moves || !batch.empty();
+}
+
+bool ClusterScreen::moves_in_time(Steering::Kind kind) {
+  using Kind = Steering::Kind;
+  static constexpr std::array kMoves = {
+      Kind::StepForward, Kind::StepBack, Kind::NextMessage, Kind::NextMark, Kind::PreviousMark,
+      Kind::ToStart,     Kind::ToEnd,    Kind::SeekEvent,   Kind::SeekTime, Kind::Undo};
+  return std::find(kMoves.begin(), kMoves.end(), kind) != kMoves.end();
+}
+
+base::Status ClusterScreen::move(const Steering& steering) {
+  using Kind = Steering::Kind;
+  playback_.pause();
+  const std::uint32_t marks = steering.number == 0 ? kNotable : static_cast<std::uint32_t>(steering.number);
+  switch (steering.kind) {
+    case Kind::StepForward:
+      source_.step(Direction::Forward);
+      break;
+    case Kind::StepBack:
+      source_.step(Direction::Back);
+      break;
+    case Kind::NextMessage:
+      source_.step_to_message();
+      break;
+    case Kind::NextMark:
+      return source_.step_to_mark(Direction::Forward, marks);
+    case Kind::PreviousMark:
+      return source_.step_to_mark(Direction::Back, marks);
+    case Kind::ToStart:
+      source_.seek_start();
+      break;
+    case Kind::ToEnd:
+      source_.seek_end();
+      break;
+    case Kind::SeekEvent:
+      source_.seek_event(static_cast<std::uint64_t>(steering.number));
+      break;
+    case Kind::SeekTime:
+      source_.seek_time(steering.number);
+      break;
+    case Kind::Undo:
+      return source_.undo();
+    default:
+      break;
+  }
+  return {};
+}
+
+bool ClusterScreen::control_playback(const Steering& steering) {
+  switch (steering.kind) {
+    case Steering::Kind::TogglePlay:
+      playback_.set_playing(!playback_.playing());
+      return true;
+    case Steering::Kind::SetSpeed:
+      playback_.set_speed(static_cast<int>(steering.number));
+      return true;
+    case Steering::Kind::Faster:
+      playback_.set_speed(playback_.speed() + 1);
+      return true;
+    case Steering::Kind::Slower:
+      playback_.set_speed(playback_.speed() - 1);
+      return true;
+    default:
+      return false;
+  }
+}
+
+base::Status ClusterScreen::act(const sim::Command& command) {
+  base::Status done = source_.act(command);
+  // Keep this member selected, so that pressing the same button again does not hit the next leader.
+  if (done && command.node != raft::kNone && command.node == selection_.member) selection_.chosen = true;
+  return done;
+}
+
+}  // namespace raftarium::viz

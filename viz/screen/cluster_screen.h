@@ -1,0 +1,62 @@
+#pragma once
+// ClusterScreen: the one screen for every frame source. It holds what the user looks at and whether time runs, lays out
+// the panels, and turns the transport's commands into calls of the source.
+
+#include "base/result.h"
+#include "viz/actions/chrome.h"
+#include "viz/actions/playback.h"
+#include "viz/actions/selection.h"
+#include "viz/drawing/layout.h"
+#include "viz/screen/command_queue.h"
+#include "viz/screen/frame_source.h"
+#include "viz/screen/full_screen_view.h"
+#include "viz/screen/panel_set.h"
+
+namespace raftarium::viz {
+
+inline constexpr const char* kOnlyInTheLaboratory = "This works only in the laboratory.";
+
+class ClusterScreen {
+ public:
+  // REQUIRES: both outlive this.
+  ClusterScreen(FrameSource& source, Chrome& chrome) : source_(source), chrome_(chrome) {}
+
+  Selection& selection() { return selection_; }
+  const Selection& selection() const { return selection_; }
+  Playback& playback() { return playback_; }
+  const Playback& playback() const { return playback_; }
+  Sight& sight() { return sight_; }
+  CommandQueue& commands() { return commands_; }
+
+  // The source's frame, with the parts that the open tab and the selection need.
+  const Frame& frame();
+
+  // Call before Ui::begin().
+  void handle_keys(Ui& ui);
+  // Fills the window. What the user asks for waits in commands().
+  void draw(PanelSet& panels, Ui& ui);
+  // For a screen with no commands of its own: carries out everything in commands(). Sets `moves` and `notice`.
+  void carry_out_commands(DrawResult& result);
+
+  // The parts of carry_out_commands(), for a screen that adds commands and rules.
+  //
+  // Whether move() takes this kind.
+  static bool moves_in_time(Steering::Kind kind);
+  // Pauses, and changes the source's position.
+  base::Status move(const Steering& steering);
+  // Plays, pauses or changes the speed. Returns false for other kinds.
+  bool control_playback(const Steering& steering);
+  base::Status act(const sim::Command& command);
+
+ private:
+  Sight arrange(PanelSet& panels, const Frame& frame, const Ui& ui) const;
+
+  FrameSource& source_;
+  Chrome& chrome_;
+  Selection selection_;
+  Playback playback_;
+  Sight sight_;
+  CommandQueue commands_;
+};
+
+}  // namespace raftarium::viz

@@ -1,0 +1,43 @@
+#pragma once
+// PanelSet: what fills each area of the layout. The defaults need only the frame. A screen overrides the areas in which
+// it shows more, such as a program's own messages or the lines of a log. The stage is the same for all.
+
+#include "viz/panels/panels.h"
+
+namespace raftarium::viz {
+
+struct PanelRoom {
+  const Frame& frame;
+  const Chrome& chrome;
+  Selection& selection;
+  CommandSink& commands;
+  Ui& ui;
+  const Layout& layout;
+};
+
+class PanelSet {
+ public:
+  PanelSet() = default;
+  PanelSet(const PanelSet&) = delete;
+  PanelSet& operator=(const PanelSet&) = delete;
+  virtual ~PanelSet() = default;
+
+  // Called before the layout is computed, to hide areas or to ask for room.
+  virtual void arrange(Sight& /*sight*/, const Frame& /*frame*/, const Ui& /*ui*/) {}
+
+  // Each draws into the area of room.layout that has its name, and is called only if that area is shown.
+  virtual void top_bar(const PanelRoom& room) = 0;
+  virtual void transport(const PanelRoom& room);
+  virtual void tabs(const PanelRoom& room);
+  virtual void dock(const PanelRoom& room);
+  virtual void inspector(const PanelRoom& room);
+  virtual void story(const PanelRoom& room);
+  virtual void timeline(const PanelRoom& room);
+  // Pop-ups besides those that every screen has: the stage's menu, forms and help.
+  virtual void popups(const PanelRoom& /*room*/) {}
+};
+
+// Draws all areas of the layout, and then the pop-ups.
+void draw_panels(PanelSet& panels, const PanelRoom& room, const Sight& sight);
+
+}  // namespace raftarium::viz

@@ -1,0 +1,133 @@
+#include "viz/screen/timeline_source.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "viz/actions/acts.h"
+#include "viz/actions/breakpoints.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr int kSearchedEvents = 5000;  // simulated in search of a message or a mark
+
+}  // namespace
+
+void TimelineSource::open(lab::Timeline timeline) {
+  close();
+  timeline_.emplace(std::move(timeline));
+}
+
+std::optional<lab::Timeline> TimelineSource::close() {
+  seek_target_us_.reset();
+  groups_.clear();
+  frame_ = Frame();
+  invalidate();
+  return std::exchange(timeline_, std::nullopt);
+}
+
+void TimelineSource::set_filter(const FrameFilter* filter) {
+  filter_ = filter;
+  invalidate();
+}
+
+const Frame& TimelineSource::frame(const Looking& looking) {
+  if (!timeline_) return frame_;
+  const Position position{timeline_->branch(), timeline_->event_count(), timeline_->now_us(), looking};
+  const bool is_quiet = filter_ != nullptr && filter_->is_quiet();
+  if (built_for_ == position && is_quiet == was_quiet_) return frame_;
+  built_for_ = position;
+  // build_frame() extends the last frame, so that one must be complete.
+  if (std::exchange(was_quiet_, is_quiet) || is_quiet) frame_ = {};
+  frame_ = build_frame(*timeline_, looking, std::move(frame_));
+  if (filter_ != nullptr) filter_->trim(frame_);
+  return frame_;
+}
+
+void TimelineSource::seek_end() {
+  for (const lab::BranchView& branch : timeline_->branches()) {
+    if (branch.id == timeline_->branch()) timeline_->seek_event(branch.end_event);
+  }
+}
+
+void TimelineSource::seek_gradually(std::int64_t time_us) {
+  seek_target_us_.reset();
+  time_us = std::max<std::int64_t>(0, time_us);
+  if (time_us < timeline_->now_us()) {
+    timeline_->seek_time(time_us);
+  } else if (!timeline_->run_until(time_us, kStepsForEachPicture)) {
+    seek_target_us_ = time_us;
+  }
+}
+
+void TimelineSource::step(Direction direction) {
+  if (direction == Direction::Forward) {
+    timeline_->step_event();
+  } else {
+    timeline_->step_back();
+  }
+}
+
+void TimelineSource::step_to_message() {
+  for (int i = 0; i < kSearchedEvents; ++i) {
+    timeline_->step_event();
+    if (message_arrived(*timeline_)) return;
+  }
+}
+
+// Returns the event of the nearest such mark beside event `from`, as far as the branch has been simulated.
+std::optional<std::uint64_t> TimelineSource::find_mark(Direction direction, std::uint32_t kinds,
+                                                       std::uint64_t from) const {
+  const bool forward = direction == Direction::Forward;
+  std::optional<std::uint64_t> found;
+  for (const lab::Mark& mark : timeline_->marks()) {
+    const bool is_on_the_way = forward ? mark.event > from : mark.event < from;
+    if (!is_on_the_way || !stops_at(kinds, mark.kind)) continue;
+    if (filter_ != nullptr && filter_->hides(mark.text)) continue;
+    found = mark.event;
+    if (forward) break;
+  }
+  return found;
+}
+
+base::Status TimelineSource::step_to_mark(Direction direction, std::uint32_t kinds) {
+  const lab::Instant from = timeline_->instant();
+  std::optional<std::uint64_t> target = find_mark(direction, kinds, from.event);
+  if (direction == Direction::Back) target = target.value_or(0);
+  for (int i = 0; i < kSearchedEvents && !target; ++i) {
+    timeline_->step_event();
+    target = find_mark(direction, kinds, from.event);
+  }
+  if (!target) {
+    timeline_->seek_time(from.time_us);
+    return base::Error{"No such event within the next " + std::to_string(kSearchedEvents) + " events."};
+  }
+  timeline_->seek_event(*target);
+  return {};
+}
+
+base::Status TimelineSource::act(const sim::Command& command) {
+  const sim::World& world = timeline_->world();
+  if (base::Status valid = world.check(command); !valid) return valid;
+  // A request to a paused member is not useless: it waits there until the member resumes.
+  std::string useless = is_of_clients(command.kind) ? refusal_of(frame_, command) : world.in_vain(command);
+  if (!useless.empty()) return base::Error{std::move(useless)};
+  return timeline_->act(command);
+}
+
+void TimelineSource::group_acts(std::size_t count) {
+  if (count > 1) groups_.push_back({timeline_->branch(), timeline_->event_count(), count});
+}
+
+base::Status TimelineSource::undo() {
+  const lab::BranchId branch = timeline_->branch();
+  if (!timeline_->undo()) return base::Error{"There is no act to undo on this branch."};
+  if (groups_.empty()) return {};
+  const ActGroup last = groups_.back();
+  if (last.branch != branch || timeline_->event_count() + 1 != last.event) return {};
+  groups_.pop_back();
+  for (std::size_t i = 1; i < last.count; ++i) timeline_->undo();
+  return {};
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,94 @@
+#pragma once
+// TimelineSource: frames of a simulated cluster. It is empty until a timeline is opened.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "lab/timeline/timeline.h"
+#include "viz/screen/frame_source.h"
+
+namespace raftarium::viz {
+
+// The world's steps for one picture: about 10 ms of work.
+inline constexpr std::uint64_t kStepsForEachPicture = 20'000;
+
+// Removes from frames and marks what would give away the answer to a question.
+class FrameFilter {
+ public:
+  FrameFilter() = default;
+  FrameFilter(const FrameFilter&) = delete;
+  FrameFilter& operator=(const FrameFilter&) = delete;
+  virtual ~FrameFilter() = default;
+
+  // True while trim() removes lines of the story or marks.
+  virtual bool is_quiet() const { return false; }
+  virtual bool hides(const std::string& /*event*/) const { return false; }
+  virtual void trim(Frame& /*frame*/) const {}
+};
+
+class TimelineSource : public FrameSource {
+ public:
+  void open(lab::Timeline timeline);
+  // Returns the timeline that was open.
+  std::optional<lab::Timeline> close();
+  bool is_open() const { return timeline_.has_value(); }
+  // `filter` may be null. Otherwise it must stay alive until the next call.
+  void set_filter(const FrameFilter* filter);
+
+  // Both are empty while no timeline is open.
+  const Frame& frame(const Looking& looking) override;
+  const Frame& last_frame() const { return frame_; }
+  // Call it after a change that does not move the position, such as renaming a branch.
+  void invalidate() { built_for_.reset(); }
+
+  // REQUIRES for the following: is_open().
+  lab::Timeline& timeline() { return *timeline_; }
+  const lab::Timeline& timeline() const { return *timeline_; }
+
+  void seek_time(std::int64_t time_us) override { timeline_->seek_time(time_us); }
+  void seek_event(std::uint64_t event) override { timeline_->seek_event(event); }
+  void seek_start() override { timeline_->seek_event(0); }
+  void seek_end() override;
+  void step(Direction direction) override;
+  void step_to_message() override;
+  base::Status step_to_mark(Direction direction, std::uint32_t kinds) override;
+  base::Status act(const sim::Command& command) override;
+  base::Status undo() override;
+  // Makes undo() take back the last `count` acts together, because one gesture made them.
+  void group_acts(std::size_t count);
+
+  // Seeks without freezing the window: simulates for one picture at most, and keeps the target if it is not reached.
+  void seek_gradually(std::int64_t time_us);
+  const std::optional<std::int64_t>& seek_target_us() const { return seek_target_us_; }
+  void cancel_seek() { seek_target_us_.reset(); }
+
+ private:
+  struct Position {
+    lab::BranchId branch = 0;
+    std::uint64_t event = 0;
+    std::int64_t time_us = 0;
+    Looking looking;
+    friend bool operator==(const Position&, const Position&) = default;
+  };
+  struct ActGroup {
+    lab::BranchId branch = 0;
+    std::uint64_t event = 0;  // after its last act
+    std::size_t count = 0;
+  };
+
+  std::optional<std::uint64_t> find_mark(Direction direction, std::uint32_t kinds,
+                                         std::uint64_t from) const;
+
+  std::optional<lab::Timeline> timeline_;
+  const FrameFilter* filter_ = nullptr;
+  std::optional<std::int64_t> seek_target_us_;
+  std::vector<ActGroup> groups_;
+  Frame frame_;
+  std::optional<Position> built_for_;
+  bool was_quiet_ = false;  // the filter has removed parts of `frame_`
+};
+
+}  // namespace raftarium::viz
