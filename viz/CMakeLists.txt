@@ -48,7 +48,8 @@ raftarium_module(
     panels/logs.cpp panels/making_set.cpp panels/member_sheet.cpp panels/menu.cpp panels/message_sheet.cpp
     panels/metrics.cpp panels/more.cpp panels/overview.cpp panels/palette.cpp panels/properties.cpp panels/report.cpp
     panels/request_sheet.cpp panels/sheet.cpp panels/spacetime.cpp panels/spacetime_arrows.cpp
-    panels/spacetime_causes.cpp panels/spacetime_lines.cpp panels/stage.cpp panels/stage_badges.cpp
+    panels/spacetime_causes.cpp panels/spacetime_lines.cpp panels/stage.cpp panels/stage_annotations.cpp
+    panels/stage_badges.cpp
     panels/stage_clients.cpp panels/stage_keys.cpp panels/stage_legend.cpp panels/stage_links.cpp
     panels/stage_members.cpp panels/stage_messages.cpp panels/stage_places.cpp panels/stage_shapes.cpp
     panels/stage_words.cpp panels/stores.cpp panels/story.cpp panels/timeline.cpp panels/timeline_branches.cpp

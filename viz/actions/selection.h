@@ -148,9 +148,10 @@ struct Selection {
   bool stores = false;   // the clients' tab shows the members' stores instead of the requests
   raft::Index log_from;  // first visible column of the log matrix; 0: it shows the end of the logs
   std::string record;    // highlighted record of the disk, "00000001.wal+128"; empty: the last one
-  std::optional<std::size_t> story;      // line of the story that the arrow keys have selected
-  std::optional<std::uint64_t> request;  // id of the selected request
-  bool request_shown = false;            // the inspector shows the request instead of the member
+  std::optional<std::size_t> story;       // line of the story that the arrow keys have selected
+  std::optional<std::uint64_t> request;   // id of the selected request
+  bool request_shown = false;             // the inspector shows the request instead of the member
+  std::optional<std::size_t> annotation;  // index in Frame::annotations of the one that was just clicked
   PaletteState palette;
   std::string student;         // text in the field for the student's id
   std::string for_whom;        // exercise to open when the student has entered an id

@@ -36,13 +36,17 @@ constexpr float kLeastCard = 162;  // enough to read it by scrolling
 // For 1, 2, 3 ... servers. On a lower stage they would overlap, or cover links between others.
 constexpr std::array<float, 9> kLeastStages = {120, 120, 148, 166, 169, 219, 220, 226, 258};
 
+float timeline_height(const Sight& sight, float usual, Vec2 window) {
+  return sight.timeline_height > 0 ? std::min(sight.timeline_height, window.y / 2) : usual;
+}
+
 // The panels show all their parts from a certain height on; below that, some parts are left out.
 Layout wide(Vec2 window, bool dock_high, bool broken, float card, const Sight& sight) {
   Layout out;
   window.y = std::max(window.y, 400.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
-  const float timeline = sight.timeline ? 64 : 0;
+  const float timeline = sight.timeline ? timeline_height(sight, 64, window) : 0;
   if (sight.timeline && !sight.slide) out.timeline = rest.cut_bottom(timeline);
   Rect side;
   if (sight.side() || card > 0) side = rest.cut_right(side_width(window));
@@ -123,7 +127,23 @@ void place_card(Layout& out, Rect& rest, float card, const Sight& sight) {
   out.stage = rest.cut_top(docked ? rest.h - std::clamp(rest.h - stage, dock, most) : rest.h);
 }
 
+// A narrow window in which the texts come first, and the stage is one of the tabs.
+Layout stage_in_tab(Vec2 window, const Sight& sight) {
+  Layout out;
+  out.narrow = true;
+  Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, 300.0F)};
+  out.top_bar = rest.cut_top(56);
+  Rect tabbed = lies(window) ? rest.cut_right(side_width(window)) : Rect();
+  out.transport = rest.cut_top(kTransport);
+  out.timeline = rest.cut_top(lies(window) ? rest.h : timeline_height(sight, 52, window));
+  if (!lies(window)) tabbed = rest;
+  out.tabs = tabbed.cut_top(kTouchTarget);
+  (sight.narrow_stage == Sight::NarrowStage::OpenTab ? out.stage : out.dock) = tabbed;
+  return out;
+}
+
 Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
+  if (sight.narrow_stage != Sight::NarrowStage::Above) return stage_in_tab(window, sight);
   if (lies(window)) return lying(window, card, sight);
   Layout out;
   out.narrow = true;

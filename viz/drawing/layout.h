@@ -15,13 +15,16 @@ struct Sight {
   bool inspector = true;
   bool properties = true;
   bool timeline = true;
-  bool dock = true;     // in a narrow window it contains all the others
-  bool acts = false;    // the buttons of a selected server are shown, however long the card is
-  bool still = false;   // time waits for an answer, so a narrow window has no transport
-  float servers = 3;    // number of servers on the stage
-  bool steady = false;  // the card's buttons have to stay in place when its text changes
-  bool slide = false;   // the card has the same height for every text
-  bool hall = false;    // the stage gets most of the room
+  bool dock = true;           // in a narrow window it contains all the others
+  bool acts = false;          // the buttons of a selected server are shown, however long the card is
+  bool still = false;         // time waits for an answer, so a narrow window has no transport
+  float servers = 3;          // number of servers on the stage
+  bool steady = false;        // the card's buttons have to stay in place when its text changes
+  bool slide = false;         // the card has the same height for every text
+  bool hall = false;          // the stage gets most of the room
+  float timeline_height = 0;  // px that the timeline asks for; 0: its usual height
+  // Where a narrow window shows the stage. If it is a tab, either the stage or the dock is shown below the tabs.
+  enum class NarrowStage : unsigned char { Above, OpenTab, ClosedTab } narrow_stage = NarrowStage::Above;
 
   static constexpr Sight nothing() { return {false, false, false, false, false}; }
   bool side() const { return story || inspector || properties; }

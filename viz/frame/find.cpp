@@ -1,6 +1,7 @@
 #include "viz/frame/find.h"
 
 #include <algorithm>
+#include <span>
 
 namespace raftarium::viz {
 
@@ -12,10 +13,28 @@ const MemberView* find_member(const Frame& frame, raft::NodeId id) {
 }
 
 const LinkView* find_link(const Frame& frame, raft::NodeId from, raft::NodeId to) {
-  for (const LinkView& link : frame.links) {
-    if (link.from == from && link.to == to) return &link;
+  const auto at = std::partition_point(frame.links.begin(), frame.links.end(), [&](const LinkView& link) {
+    return link.from < from || (link.from == from && link.to < to);
+  });
+  return at != frame.links.end() && at->from == from && at->to == to ? &*at : nullptr;
+}
+
+const Annotation* find_annotation(const Frame& frame, const Annotation::Target& target) {
+  for (const Annotation& annotation : frame.annotations) {
+    if (annotation.target == target) return &annotation;
   }
   return nullptr;
+}
+
+Words server_name(const Frame& frame, raft::NodeId id) {
+  const std::span<const std::string> given = frame.names.given();
+  const auto index = static_cast<std::size_t>(id.value() - 1);
+  const bool is_named = id != raft::kNone && id.value() <= given.size() && !given[index].empty();
+  return is_named ? Words(given[index]) : "S" + digits(id.value());
+}
+
+Words link_name(const Frame& frame, raft::NodeId from, raft::NodeId to) {
+  return server_name(frame, from) + " → " + server_name(frame, to);
 }
 
 Words place_of(const RecordView& record) { return Words(record.file) + "+" + digits(record.offset); }

@@ -10,9 +10,16 @@ namespace raftarium::viz {
 
 const MemberView* find_member(const Frame& frame, raft::NodeId id);
 const LinkView* find_link(const Frame& frame, raft::NodeId from, raft::NodeId to);
+// Returns null if there is none.
+const Annotation* find_annotation(const Frame& frame, const Annotation::Target& target);
 // The running leader of the highest term, or null if there is none.
 const MemberView* current_leader(const Frame& frame);
 bool is_leader(const MemberView& member);
+
+// "fra", or "S1" by default. Unlike sim::Names::of(), it allocates nothing on the heap.
+Words server_name(const Frame& frame, raft::NodeId id);
+// "fra → ams"
+Words link_name(const Frame& frame, raft::NodeId from, raft::NodeId to);
 
 // Position of a record on the disk: "00000001.wal+128".
 Words place_of(const RecordView& record);

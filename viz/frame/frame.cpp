@@ -360,6 +360,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   frame.version = next_frame_version();
   frame.scenario_title = timeline.scenario().title;
   frame.scenario_description = timeline.scenario().description;
+  frame.names = world.config().names;
   frame.seed = world.config().seed;
   frame.time_us = timeline.now_us();
   frame.event = timeline.event_count();

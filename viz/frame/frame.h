@@ -11,6 +11,7 @@
 #include "kv/types.h"
 #include "lab/timeline/timeline.h"
 #include "raft/raft.h"
+#include "sim/names.h"
 #include "viz/frame/disk_view.h"
 
 namespace raftarium::viz {
@@ -51,10 +52,15 @@ struct MemberView {
   sim::ProcessSettings pace;      // speed of its process
   std::size_t backlog = 0;        // arrived messages and requests that its process has not finished
   std::string own;  // its settings that differ from the other members', in words; usually empty
-  // A foreign program shows only what it tells (viz/watch).
-  bool timer_known = true;
-  bool role_known = true;  // and the term
-  bool log_known = true;   // and the commit index
+  // A simulation knows everything. A foreign program or a log tells only a part, and the rest is shown as unknown.
+  struct Known {
+    bool role = true;
+    bool term = true;
+    bool commit = true;
+    bool last_index = true;
+    bool timer = true;
+  } known{};
+  const char* condition = nullptr;  // shown instead of the role, such as "not started"; usually null
 };
 
 // Role of a member in a configuration.
@@ -77,9 +83,10 @@ struct MessageView {
   raft::Message message;
   std::int64_t sent_us = 0;
   std::int64_t deliver_us = 0;
-  double travelled = 0;   // 0..1
-  bool doomed = false;    // will be lost as things are now: its link is cut or the network drops it
-  bool link_cut = false;  // its link was cut before it was sent
+  double travelled = 0;     // 0..1
+  bool doomed = false;      // will be lost as things are now: its link is cut or the network drops it
+  bool link_cut = false;    // its link was cut before it was sent
+  bool times_known = true;  // false: only `travelled` tells where it is
 };
 
 struct RequestView {
@@ -117,17 +124,37 @@ struct ViolationView {
   std::uint64_t times = 1;
 };
 
+// What a source can tell about one thing on the stage, and where that knowledge comes from. The stage shows it as a
+// tooltip, and a click on the thing sets Selection::annotation.
+struct Annotation {
+  struct Target {
+    enum class Kind : std::uint8_t { Server, Log, Link, Message, Partition } kind = Kind::Server;
+    raft::NodeId node{};  // of a link: its sender
+    raft::NodeId peer{};
+    std::uint64_t message = 0;
+    friend bool operator==(const Target&, const Target&) = default;
+  };
+  Target target;
+  std::string region;   // its name for tests and screen readers
+  std::string text;     // "etcd-0 leads in term 3."
+  std::string source;   // "etcd-0.log:112"; empty if it is inferred
+  std::string label{};  // only for a partition: written on the stage
+};
+
 struct Frame {
   std::uint64_t version = 0;  // from next_frame_version(), so that caches can tell whether they are current
   std::string scenario_title;
   std::string scenario_description;
+  sim::Names names;  // of the servers; read them with server_name() (find.h)
+  bool read_only =
+      false;  // nothing can be done to this cluster, so the stage has no clients, gestures or menus
   std::uint64_t seed = 0;
   std::int64_t time_us = 0;
   std::uint64_t event = 0;
   std::uint64_t digest = 0;
   raft::ConfState configuration;    // the leader's, or that of the member that has applied most
   std::vector<MemberView> members;  // by id
-  std::vector<LinkView> links;      // every ordered pair, by from, then to
+  std::vector<LinkView> links;      // every ordered pair that exists, by from, then to
   std::vector<std::vector<raft::NodeId>> islands;  // groups that can reach each other both ways
   std::vector<MessageView> messages;               // in flight, by id
   std::vector<RequestView> requests;               // newest last
@@ -150,6 +177,7 @@ struct Frame {
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;
   std::optional<DiskView> disk;  // of the member that was requested
+  std::vector<Annotation> annotations;
 };
 
 // Selects the parts of a world that a frame contains, because all of it would be too much.

@@ -6,6 +6,6 @@ endif()
 raftarium_module(
   NAME incident
   INCLUDE_ROOT ${PROJECT_SOURCE_DIR}
-  SOURCES incident.cpp incident_lanes.cpp incident_stage.cpp
+  SOURCES incident.cpp incident_frame.cpp incident_lanes.cpp incident_lists.cpp incident_model.cpp incident_source.cpp
   DEPENDS viz logs
   PRECOMPILE <imgui.h>)

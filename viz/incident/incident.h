@@ -4,6 +4,7 @@
 // laboratory.
 
 #include <memory>
+#include <string>
 
 #include "logs/tell/account.h"
 #include "viz/screen/full_screen_view.h"
@@ -23,7 +24,7 @@ class GrowingIncident : public FullScreenView {
   virtual void update(std::shared_ptr<const IncidentModel> model) = 0;
 };
 
-// More facts about the cluster, shown between the heading and the lanes.
+// More facts about the cluster, shown above the lanes.
 class StatusPanel {
  public:
   StatusPanel() = default;

@@ -7,12 +7,15 @@
 
 #include "logs/why/wording.h"
 #include "viz/drawing/layout.h"
-#include "viz/incident/incident_stage.h"
 
 namespace raftarium::viz {
 
 namespace {
 
+constexpr float kHours = 26;  // px above the lanes
+constexpr float kPadding = 4;
+constexpr float kLeastLane = 15;
+constexpr float kMostLane = 30;
 constexpr float kNames = 132;  // px beside the lanes
 constexpr float kReign = 12;   // px, height of a leader's bar
 constexpr float kHatch = 8;    // px between the lines that mark unknown times
@@ -23,152 +26,60 @@ constexpr logs::TimeUs kClosestUs = kSecondUs / 20;
 constexpr float kSnap = 5;   // px around a moment within which a click selects it
 constexpr float kGrip = 10;  // px around the playhead within which a press takes it
 
-constexpr const char* kNoLineYet = "Choose a sentence to see the line that says it.";
-constexpr const char* kInferred =
-    "No line says this by itself: it is inferred from what the servers say around it.";
-constexpr const char* kBetween = "No line says anything new at this moment.";
-
-// If a log is known to be complete, silence at its end means that nothing happened.
-bool is_silent_and_runs(const logs::Account& account, std::uint32_t member) {
-  const auto ended = [&](const logs::Outage& outage) {
-    const auto& who = outage.members;
-    return outage.kind == logs::Outage::Kind::Down && !outage.came_back &&
-           std::find(who.begin(), who.end(), member) != who.end();
-  };
-  const auto& outages = account.chronicle.outages;
-  return account.history.collection().until_us > 0 && std::none_of(outages.begin(), outages.end(), ended);
-}
-
 }  // namespace
 
-IncidentModel::IncidentModel(logs::Account its_account)
-    : account(std::move(its_account)),
-      axis(account),
-      votes(logs::find_votes(account.history)),
-      moments(account),
-      lanes(account.history.members().size()) {
-  const logs::History& history = account.history;
-  const auto& processes = history.collection().processes;
-  std::vector<Stretch> now(processes.size());
-  for (std::size_t i = 0; i < processes.size(); ++i) now[i].from_us = processes[i].first_us;
-  const auto finish = [&](std::uint32_t member, std::uint32_t process, logs::TimeUs until_us) {
-    now[process].until_us = until_us;
-    lanes[member].push_back(now[process]);
-    now[process].from_us = until_us;
-  };
-  for (const logs::Event& event : history.events()) {
-    Stretch& stretch = now[event.process];
-    if (event.term <= stretch.term || event.kind == logs::Kind::TimedOut) continue;
-    finish(event.self, event.process, event.time_us);
-    stretch.term = event.term;
-  }
-  for (std::uint32_t member = 0; member < lanes.size(); ++member) {
-    for (const std::uint32_t process : history.member(member).processes) {
-      const bool runs =
-          process == history.member(member).processes.back() && is_silent_and_runs(account, member);
-      finish(member, process, runs ? history.end_us() : processes[process].last_us);
-    }
-  }
-}
-
-IncidentLanes::IncidentLanes(std::shared_ptr<const IncidentModel> model, bool grows, bool briefly)
-    : model_(std::move(model)),
-      grows_(grows),
-      no_line_(kNoLineYet),
-      wanted_us_(briefly ? kNewestUs : kAllUs) {
-  set_moment(history().end_us());
+IncidentLanes::IncidentLanes(IncidentSource& source, bool grows, bool briefly)
+    : source_(source), grows_(grows), wanted_us_(briefly ? kNewestUs : kAllUs) {
   show_newest();
-  // Start at the incident's cause, because that is what the user is looking for.
-  const auto& findings = account().diagnosis.findings;
-  if (!grows_ && !findings.empty()) set_moment(findings.front().from_us);
 }
 
-void IncidentLanes::update(std::shared_ptr<const IncidentModel> model) {
-  const logs::Place chosen = chosen_ == nullptr ? logs::Place() : chosen_->place;
-  model_ = std::move(model);
-  chosen_ =
-      logs::last_of(history().events(), [&](const logs::Event& event) { return event.place == chosen; });
-  marked_ = nullptr;
-  set_moment(moment_.time_us);
-  if (newest_) show_newest();
-}
-
-void IncidentLanes::set_moment(logs::TimeUs time_us) {
-  moment_ = model_->moments.at(time_us);
-  const auto& story = account().story;
-  const auto later = std::upper_bound(
-      story.begin(), story.end(), time_us,
-      [](logs::TimeUs time, const logs::Sentence& sentence) { return time < sentence.time_us; });
-  sentences_ = static_cast<std::size_t>(later - story.begin());
+float IncidentLanes::wanted_height() const {
+  constexpr float kAllLanes = 120;  // px, if that leaves each lane a height between the two limits
+  const auto count = static_cast<float>(std::max<std::size_t>(history().members().size(), 1));
+  return kHours + 2 * kPadding + count * std::clamp(kAllLanes / count, kLeastLane, kMostLane);
 }
 
 void IncidentLanes::show_newest() {
   newest_ = true;
-  if (grows_) set_moment(history().end_us());
-  const logs::TimeUs length_us = model_->axis.length_us();
+  if (grows_) source_.set_time(history().end_us());
+  const logs::TimeUs length_us = model().axis.length_us();
   if (!grows_) wanted_us_ = length_us;
   span_us_ = std::min(length_us, wanted_us_);
   from_us_ = length_us - span_us_;
 }
 
 void IncidentLanes::look_at(logs::TimeUs from_us, logs::TimeUs span_us) {
-  const logs::TimeUs length_us = model_->axis.length_us();
+  const logs::TimeUs length_us = model().axis.length_us();
   span_us_ = std::clamp(span_us, std::min(kClosestUs, length_us), length_us);
   from_us_ = std::clamp<logs::TimeUs>(from_us, 0, length_us - span_us_);
   wanted_us_ = span_us_ == length_us ? kAllUs : span_us_;
   newest_ = grows_ ? from_us_ + span_us_ >= length_us : span_us_ == length_us;
 }
 
-// `at`: the position within the visible span that stays in place, from 0 to 1.
 void IncidentLanes::zoom(float factor, float at) {
   const auto span_us = static_cast<logs::TimeUs>(static_cast<float>(span_us_) * factor);
   look_at(from_us_ + static_cast<logs::TimeUs>(static_cast<float>(span_us_ - span_us) * at), span_us);
 }
 
-void IncidentLanes::go_to(logs::TimeUs time_us, const logs::Event* says, const char* no_line) {
-  set_moment(std::clamp(time_us, history().begin_us(), history().end_us()));
-  chosen_ = says;
-  no_line_ = no_line;
-  if (!in_sight(moment_.time_us, moment_.time_us))
-    look_at(model_->axis.folded(moment_.time_us) - span_us_ / 2, span_us_);
+void IncidentLanes::scroll(Direction direction) {
+  look_at(from_us_ + (direction == Direction::Forward ? span_us_ : -span_us_) / 4, span_us_);
+}
+
+void IncidentLanes::follow_playhead() {
+  if (std::exchange(moves_, source_.moves()) == source_.moves()) return;
+  const logs::TimeUs now_us = source_.time_us();
+  if (!in_sight(now_us, now_us)) look_at(model().axis.folded(now_us) - span_us_ / 2, span_us_);
   newest_ = newest_ && !grows_;
 }
 
-void IncidentLanes::go_to_event(const logs::Event* event) { go_to(event->time_us, event, kInferred); }
-
-void IncidentLanes::go_to_sentence(std::size_t index) {
-  const logs::Sentence& sentence = account().story[index];
-  go_to(sentence.time_us, sentence.event, kInferred);
-  sentences_ = index + 1;  // several may have the same time
-}
-
-void IncidentLanes::step(int way) {
-  using Turn = logs::Moments::Turn;
-  const std::vector<Turn>& turns = model_->moments.turns();
-  const auto before = [](const Turn& turn, logs::TimeUs time) { return turn.time_us < time; };
-  auto to = std::lower_bound(turns.begin(), turns.end(), moment_.time_us + (way > 0 ? 1 : 0), before);
-  if (way < 0 && to == turns.begin()) return;
-  if (way < 0) --to;
-  if (to != turns.end()) go_to(to->time_us, to->says, kInferred);
-}
-
-void IncidentLanes::step_in_story(int way) {
-  const auto& story = account().story;
-  if (way > 0 && sentences_ < story.size()) return go_to_sentence(sentences_);
-  if (way > 0 || sentences_ == 0) return;
-  // Go to the current sentence first, then to the previous one.
-  const bool beyond = story[sentences_ - 1].time_us < moment_.time_us;
-  if (beyond || sentences_ > 1) go_to_sentence(sentences_ - (beyond ? 1 : 2));
-}
-
-// Returns the nearest moment, if it is close enough.
+// Snaps to the nearest event, if it is close enough.
 void IncidentLanes::go_to_place(float place, const Rect& area) {
   using Turn = logs::Moments::Turn;
   place = std::clamp(place, area.x, area.right());
   const auto share = static_cast<double>((place - area.x) / area.w);
   const logs::TimeUs time_us =
-      model_->axis.unfolded(from_us_ + static_cast<logs::TimeUs>(share * static_cast<double>(span_us_)));
-  const std::vector<Turn>& turns = model_->moments.turns();
+      model().axis.unfolded(from_us_ + static_cast<logs::TimeUs>(share * static_cast<double>(span_us_)));
+  const std::vector<Turn>& turns = model().moments.turns();
   const auto next =
       std::lower_bound(turns.begin(), turns.end(), time_us,
                        [](const Turn& turn, logs::TimeUs time) { return turn.time_us < time; });
@@ -181,35 +92,12 @@ void IncidentLanes::go_to_place(float place, const Rect& area) {
   };
   if (next != turns.end()) consider(*next);
   if (next != turns.begin()) consider(*std::prev(next));
-  if (near != nullptr) return go_to(near->time_us, near->says, kInferred);
-  go_to(time_us, nullptr, kBetween);
-}
-
-void IncidentLanes::handle_keys() {
-  const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key); };
-  const ImGuiIO& io = ImGui::GetIO();
-  if (io.WantTextInput || history().members().empty()) return;
-  for (const int way : {-1, 1}) {
-    if (!pressed(way < 0 ? ImGuiKey_LeftArrow : ImGuiKey_RightArrow)) continue;
-    if (io.KeyCtrl) {
-      look_at(from_us_ + way * span_us_ / 4, span_us_);
-    } else if (io.KeyShift) {
-      step_in_story(way);
-    } else {
-      step(way);
-    }
-  }
-  if (pressed(ImGuiKey_Equal) || pressed(ImGuiKey_KeypadAdd)) zoom(0.5F, 0.5F);
-  if (pressed(ImGuiKey_Minus) || pressed(ImGuiKey_KeypadSubtract)) zoom(2, 0.5F);
-  if (pressed(ImGuiKey_Home)) go_to(history().begin_us(), nullptr, kBetween);
-  if (pressed(ImGuiKey_End)) {
-    if (!grows_) go_to(history().end_us(), nullptr, kBetween);
-    show_newest();
-  }
+  if (near != nullptr) return source_.seek_event(static_cast<std::uint64_t>(near - turns.data()) + 1);
+  source_.seek_time(time_us);
 }
 
 float IncidentLanes::x(const Rect& area, logs::TimeUs time_us) const {
-  const auto from_us = static_cast<double>(model_->axis.folded(time_us) - from_us_);
+  const auto from_us = static_cast<double>(model().axis.folded(time_us) - from_us_);
   return area.x +
          static_cast<float>(from_us / static_cast<double>(std::max<logs::TimeUs>(span_us_, 1))) * area.w;
 }
@@ -217,15 +105,14 @@ float IncidentLanes::x(const Rect& area, logs::TimeUs time_us) const {
 Rgb IncidentLanes::colour(std::uint64_t term) const { return term_color(theme(), raft::Term(term)); }
 
 bool IncidentLanes::in_sight(logs::TimeUs from_us, logs::TimeUs until_us) const {
-  return model_->axis.folded(until_us) >= from_us_ && model_->axis.folded(from_us) <= from_us_ + span_us_;
+  return model().axis.folded(until_us) >= from_us_ && model().axis.folded(from_us) <= from_us_ + span_us_;
 }
 
-void IncidentLanes::draw(Ui& ui, Rect area, float lane) {
+void IncidentLanes::draw(Ui& ui, Rect area) {
   ui_ = &ui;
   ImDrawList* list = ui.list();
   item_ = ui.item("incident.lanes", area, false);
-  fill(list, area, ink(theme().panel), kCorner);
-  area = area.inset(8, 4);
+  area = area.inset(16, kPadding);
   const auto members = static_cast<std::uint32_t>(history().members().size());
   if (members == 0) {
     draw_text(list, ui.regular(type::kBody, theme().muted),
@@ -236,6 +123,7 @@ void IncidentLanes::draw(Ui& ui, Rect area, float lane) {
   const bool chosen = move(area);
   const Rect hours = area.cut_top(kHours);
   names.cut_top(kHours);
+  const float lane = std::min(kMostLane, area.h / static_cast<float>(members));
   draw_hours(hours, area);
   const auto middle = [&](std::uint32_t member) {
     return area.y + (static_cast<float>(member) + 0.5F) * lane;
@@ -252,10 +140,10 @@ void IncidentLanes::draw(Ui& ui, Rect area, float lane) {
   for (const logs::Reign& reign : account().chronicle.reigns) {
     if (in_sight(reign.from_us, reign.until_us)) draw_reign(reign, area, middle(reign.member));
   }
-  if (chosen && marked_ != nullptr) chosen_ = marked_;
+  if (chosen && marked_ != nullptr) source_.show_line(*marked_);
   // A line may be written later than the event that it reports.
-  if (chosen_ != nullptr) {
-    const float at = x(area, chosen_->time_us);
+  if (const logs::Event* shown = source_.line()) {
+    const float at = x(area, shown->time_us);
     dashed(list, {{at, area.y}, {at, area.bottom()}}, ink(theme().accent, 0.8F), 1, 3, 4);
   }
   list->PopClipRect();
@@ -287,10 +175,10 @@ bool IncidentLanes::move(const Rect& area) {
   marked_ = nullptr;
   if (item_.hovered && io.MouseWheel != 0)
     zoom(io.MouseWheel > 0 ? 0.8F : 1.25F, std::clamp((pointer.x - area.x) / area.w, 0.0F, 1.0F));
-  const bool whole = span_us_ >= model_->axis.length_us();
+  const bool whole = span_us_ >= model().axis.length_us();
   if (item_.held && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     const bool at_it =
-        std::abs(pointer.x - x(area, moment_.time_us)) < (ui_->narrow() ? kTouchTarget / 2 : kGrip);
+        std::abs(pointer.x - x(area, source_.time_us())) < (ui_->narrow() ? kTouchTarget / 2 : kGrip);
     takes_playhead_ = whole || at_it || pointer.y < area.y + kHours;
   }
   if (item_.dragged && !takes_playhead_) {
@@ -304,8 +192,8 @@ bool IncidentLanes::move(const Rect& area) {
 
 Rect IncidentLanes::playhead(const Rect& hours) const {
   const Pen pen = ui_->medium(type::kTiny, theme().on_accent);
-  const float wide = text_width(pen, when(history(), moment_.time_us)) + 12;
-  const float at = x(hours, moment_.time_us);
+  const float wide = text_width(pen, when(history(), source_.time_us())) + 12;
+  const float at = x(hours, source_.time_us());
   if (at < hours.x - 1 || at > hours.right() + 1) return {};
   return {std::clamp(at - wide / 2, hours.x, hours.right() - wide), hours.center().y - 8, wide, 16};
 }
@@ -313,11 +201,11 @@ Rect IncidentLanes::playhead(const Rect& hours) const {
 void IncidentLanes::draw_playhead(const Rect& area, const Rect& hours) {
   const Rect label = playhead(hours);
   if (label.empty()) return;
-  const float at = x(area, moment_.time_us);
+  const float at = x(area, source_.time_us());
   line(ui_->list(), {at, label.bottom()}, {at, area.bottom()}, ink(theme().accent), 2);
   fill(ui_->list(), label, ink(theme().accent), 4);
   draw_text(ui_->list(), ui_->medium(type::kTiny, theme().on_accent), label.center(),
-            when(history(), moment_.time_us), Align::Center);
+            when(history(), source_.time_us()), Align::Center);
   ui_->region("incident.playhead", label);
 }
 
@@ -326,7 +214,7 @@ void IncidentLanes::draw_votes(const Rect& area, float lane) {
   const auto middle = [&](std::uint32_t member) {
     return area.y + (static_cast<float>(member) + 0.5F) * lane;
   };
-  for (const auto& [asked, answered] : model_->votes) {
+  for (const auto& [asked, answered] : model().votes) {
     if (!in_sight(asked->time_us, answered->time_us)) continue;
     const Vec2 from{x(area, asked->time_us), middle(asked->self)};
     const Vec2 to{x(area, answered->time_us), middle(answered->self)};
@@ -353,7 +241,7 @@ void IncidentLanes::draw_lane(std::uint32_t member, const Rect& area, float y) {
               "its log is not here");
     return;
   }
-  for (const IncidentModel::Stretch& stretch : model_->lanes[member]) {
+  for (const IncidentModel::Stretch& stretch : model().lanes[member]) {
     if (!in_sight(stretch.from_us, stretch.until_us)) continue;
     line(ui_->list(), {x(area, stretch.from_us), y}, {x(area, stretch.until_us), y},
          ink(colour(stretch.term), stretch.term == 0 ? 0.3F : 0.6F), 3);

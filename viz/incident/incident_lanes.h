@@ -3,78 +3,40 @@
 // reigns, outages and votes. The playhead marks the moment that the rest of the window shows.
 
 #include <cstdint>
-#include <memory>
-#include <string>
-#include <vector>
 
-#include "logs/merge/votes.h"
-#include "logs/tell/at_moment.h"
-#include "logs/tell/axis.h"
-#include "logs/why/wording.h"
 #include "viz/drawing/ui.h"
+#include "viz/incident/incident_source.h"
 
 namespace raftarium::viz {
-
-// An account, prepared for drawing.
-struct IncidentModel {
-  // A process in one term.
-  struct Stretch {
-    logs::TimeUs from_us = 0;
-    logs::TimeUs until_us = 0;
-    std::uint64_t term = 0;
-  };
-
-  explicit IncidentModel(logs::Account its_account);
-  IncidentModel(const IncidentModel&) = delete;
-  IncidentModel& operator=(const IncidentModel&) = delete;
-
-  logs::Account account;
-  logs::Axis axis;
-  std::vector<logs::Vote> votes;
-  logs::Moments moments;
-  std::vector<std::vector<Stretch>> lanes;  // by member
-};
 
 class IncidentLanes {
  public:
   // `grows`: the newest moment stays in sight until the user looks elsewhere. `briefly`: at first, only the last
-  // minute.
-  IncidentLanes(std::shared_ptr<const IncidentModel> model, bool grows, bool briefly);
-  void update(std::shared_ptr<const IncidentModel> model);
+  // minute. REQUIRES: `source` outlives this.
+  IncidentLanes(IncidentSource& source, bool grows, bool briefly);
 
-  static constexpr float kHours = 26;  // px above the lanes
-  void draw(Ui& ui, Rect area, float lane);
-  void handle_keys();
+  float wanted_height() const;
+  void draw(Ui& ui, Rect area);
 
-  // The moment at the playhead.
-  const logs::Moment& moment() const { return moment_; }
-  // The line that is shown, or null. Then the text that is shown instead.
-  const logs::Event* chosen() const { return chosen_; }
-  const char* no_line() const { return no_line_; }
-  // The number of sentences up to the playhead. The last of them is the current one.
-  std::size_t sentences() const { return sentences_; }
+  // Scrolls to the playhead if the user has moved it.
+  void follow_playhead();
+  // `at`: the position within the visible span that stays in place, from 0 to 1.
+  void zoom(float factor, float at = 0.5F);
+  void scroll(Direction direction);
   // True if the newest moment is in sight, or if the logs do not grow and all of them are.
   bool is_newest() const { return newest_; }
-
-  void go_to_event(const logs::Event* event);
-  void go_to_sentence(std::size_t index);
-  void step(int way);           // to the next or previous moment at which something changes
-  void step_in_story(int way);  // the same by sentences
-  void choose(const logs::Event* event) { chosen_ = event; }  // keeps the line shown
   void show_newest();
   void leave_newest() { newest_ = false; }
 
  private:
-  const logs::Account& account() const { return model_->account; }
+  const IncidentModel& model() const { return source_.model(); }
+  const logs::Account& account() const { return model().account; }
   const logs::History& history() const { return account().history; }
   const Theme& theme() const { return ui_->theme(); }
   Rgb colour(std::uint64_t term) const;
   float x(const Rect& area, logs::TimeUs time_us) const;
   bool in_sight(logs::TimeUs from_us, logs::TimeUs until_us) const;
   void look_at(logs::TimeUs from_us, logs::TimeUs span_us);
-  void zoom(float factor, float at);
-  void set_moment(logs::TimeUs time_us);
-  void go_to(logs::TimeUs time_us, const logs::Event* says, const char* no_line);
   void go_to_place(float place, const Rect& area);
   bool move(const Rect& area);
 
@@ -88,12 +50,9 @@ class IncidentLanes {
   void draw_reign(const logs::Reign& reign, const Rect& area, float y);
   void draw_playhead(const Rect& area, const Rect& hours);
 
-  std::shared_ptr<const IncidentModel> model_;
+  IncidentSource& source_;
   bool grows_;
-  logs::Moment moment_;
-  const logs::Event* chosen_ = nullptr;
-  const char* no_line_;
-  std::size_t sentences_ = 0;
+  std::uint64_t moves_ = 0;  // of the source, at the last follow_playhead()
   // The visible span, in the axis' time.
   logs::TimeUs from_us_ = 0;
   logs::TimeUs span_us_ = 1;

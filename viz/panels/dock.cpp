@@ -39,11 +39,28 @@ void draw_dock(const DockRoom& in) {
   }
 }
 
-void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
+void draw_tabs_ground(Ui& ui, const Rect& area) {
   const Theme& theme = ui.theme();
   fill(ui.list(), area, ink(theme.panel));
   line(ui.list(), area.min(), {area.right(), area.y}, ink(theme.line));
   line(ui.list(), {area.x, area.bottom() - 0.5F}, {area.right(), area.bottom() - 0.5F}, ink(theme.line));
+}
+
+bool draw_tab(Ui& ui, const Rect& area, std::string_view name, std::string_view label, bool open,
+              float size) {
+  const Theme& theme = ui.theme();
+  const Item it = ui.item(name, area);
+  ui.call(label, open);
+  if (it.hovered && !open) fill(ui.list(), area.inset(3, 4), ink(theme.hover), kCorner);
+  draw_text(ui.list(), ui.medium(size, open ? theme.text : theme.muted), area.center(), label,
+            Align::Center);
+  if (open) fill(ui.list(), {area.x + 8, area.bottom() - 2, area.w - 16, 2}, ink(theme.accent));
+  return it.clicked;
+}
+
+void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
+  const Theme& theme = ui.theme();
+  draw_tabs_ground(ui, area);
   if (!ui.narrow() && only_narrow(dock_tab(selection.tab))) selection.tab = Tab::Logs;
   float x = area.x + (ui.narrow() ? 0.0F : 6.0F);
   const float share = area.w / static_cast<float>(kDockTabs.size());  // width of a tab in a narrow window
@@ -54,18 +71,14 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
     if (!ui.narrow() && only_narrow(entry)) continue;
     const bool now = selection.tab == entry.tab;
     if (selection.plain && !now) continue;  // the lesson has not introduced it yet
-    const Pen pen = ui.medium(small ? type::kTiny : type::kBody, now ? theme.text : theme.muted);
     const char* label = ui.narrow() ? entry.brief : entry.label;
-    const float width = ui.narrow() ? share : text_width(pen, label) + 26;
-    const Rect tab{x, area.y, width, area.h};
-    const Item it = ui.item(Words("tab.") + entry.name, tab);
+    const float width = ui.narrow() ? share : text_width(widest, label) + 26;
+    const bool clicked = draw_tab(ui, {x, area.y, width, area.h}, Words("tab.") + entry.name, label, now,
+                                  small ? type::kTiny : type::kBody);
     ui.call(entry.label, now);
-    if (it.hovered && !now) fill(ui.list(), tab.inset(3, 4), ink(theme.hover), kCorner);
-    draw_text(ui.list(), pen, tab.center(), label, Align::Center);
-    if (now) fill(ui.list(), {tab.x + 8, tab.bottom() - 2, tab.w - 16, 2}, ink(theme.accent));
     // In a narrow window, tapping the open tab resizes the dock.
-    if (it.clicked && now && ui.narrow()) selection.dock_high = !selection.dock_high;
-    if (it.clicked) selection.tab = entry.tab;
+    if (clicked && now && ui.narrow()) selection.dock_high = !selection.dock_high;
+    if (clicked) selection.tab = entry.tab;
     x += width;
   }
   if (ui.narrow()) return;

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "viz/actions/chrome.h"
 #include "viz/actions/commands.h"
@@ -34,6 +35,10 @@ struct DockRoom {
 };
 void draw_dock(const DockRoom&);  // the panel of the selected tab
 void draw_tabs(Selection&, Ui&, const Rect& area);
+// The parts of a row of tabs. draw_tab() returns true if it was clicked.
+void draw_tabs_ground(Ui&, const Rect& area);
+bool draw_tab(Ui&, const Rect& area, std::string_view name, std::string_view label, bool open,
+              float size = type::kBody);
 void draw_logs(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
 void draw_space_time(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area);
 void draw_disk(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);

@@ -258,6 +258,35 @@ void hint(const Stage& stage, const Under& under) {
   }
 }
 
+struct StageInput {
+  StageLists lists;
+  Item client;
+  Item legend;
+  Item stage;
+  Under under;
+};
+
+// Handles the keyboard, the screen reader and the pointer.
+StageInput take_input(Stage& stage, CommandSink& commands) {
+  StageInput input;
+  list_stage(stage);
+  input.lists = walk_stage(stage);
+  input.client = client_item(stage, commands);
+  input.legend = legend_item(stage);
+  input.stage = stage.ui.item("stage", stage.area, false);
+  const Vec2 pointer = vec(ImGui::GetIO().MousePos);
+  if (input.stage.hovered || input.stage.held) input.under = pick(stage, pointer);
+  zoom_and_pan(stage, input.stage, pointer);
+  press_and_drag(stage, input.under, input.stage, pointer, commands);
+  if (!ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return input;
+  if (input.client.hovered) {
+    stage.selection.ask_for_menu(MenuPage::Ask, raft::kNone, pointer);
+  } else if (input.stage.hovered) {
+    ask_for_menu(stage, input.under, pointer);
+  }
+  return input;
+}
+
 }  // namespace
 
 void keep_inside(Vec2& p, const Rect& field, float radius) {
@@ -283,11 +312,12 @@ Stage make_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect& a
   Stage stage{frame,     selection,       ui, area, {}, 0, 0, kept.at, kept.island,
               kept.seen, kept.message_at, {}, {}};
   Rect field = area;
-  stage.legend = measure_legend(frame, selection.signs && !selection.plain, ui, area);
+  stage.legend = measure_legend(frame, selection.signs && !selection.plain && !frame.read_only, ui, area);
   field.cut_bottom(stage.legend.reserved);
   const float client_width = 104;
   stage.client = {area.right() - client_width - 18, area.y + 18, client_width, 50};
   if (ui.narrow()) stage.client = {area.right() - 104, area.y + 8, 96, 44};
+  if (frame.read_only) stage.client = {};
   stage.field = field.inset(4, ui.narrow() ? 2 : 6);
   // Leaves room above for captions and labels. With many members, captions must also stay below the clients' box.
   const std::size_t members = frame.members.size();
@@ -403,23 +433,9 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   stage.shown_us = shown_us;
   place_messages(stage);
   place_requests(stage);
-  list_stage(stage);
-  const StageLists lists = walk_stage(stage);
-  const Item client = client_item(stage, commands);
-  const Item legend = legend_item(stage);
-  const Item item = ui.item("stage", area, false);
-  const Vec2 pointer = vec(ImGui::GetIO().MousePos);
-  const Under nothing;
-  const Under under = item.hovered || item.held ? pick(stage, pointer) : nothing;
-  zoom_and_pan(stage, item, pointer);
-  press_and_drag(stage, under, item, pointer, commands);
-  if (ImGui::IsMouseClicked(ImGuiMouseButton_Right)) {
-    if (client.hovered) {
-      selection.ask_for_menu(MenuPage::Ask, raft::kNone, pointer);
-    } else if (item.hovered) {
-      ask_for_menu(stage, under, pointer);
-    }
-  }
+  if (frame.read_only) ui.region("stage", area);
+  const StageInput input = frame.read_only ? StageInput() : take_input(stage, commands);
+  const Under& under = input.under;
   // Lines and messages end above the legend.
   const float floor = stage.legend.rows > 0 ? stage.legend.area.y - 4 : area.bottom();
   list->PushClipRect(im(area.min()), {area.right(), floor}, true);
@@ -433,10 +449,10 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_members(stage, under);
   draw_badges(stage);
   draw_gesture(stage);
-  draw_legend(stage, legend);
-  draw_client(stage, client);
-  mark_stage_lists(stage, lists);
-  if (item.hovered && selection.gesture.kind == Gesture::Kind::None) hint(stage, under);
+  draw_legend(stage, input.legend);
+  if (!frame.read_only) draw_client(stage, input.client);
+  mark_stage_lists(stage, input.lists);
+  if (input.stage.hovered && selection.gesture.kind == Gesture::Kind::None) hint(stage, under);
   list->PopClipRect();
 }
 

@@ -20,6 +20,17 @@ Words names(const std::vector<raft::NodeId>& island) {
   return out + "}";
 }
 
+// "S1 S2 | S3 S4 S5"
+Words islands_in_words(const Frame& frame) {
+  Words words;
+  for (const auto& island : frame.islands) {
+    if (&island != &frame.islands.front()) words += "| ";
+    for (const raft::NodeId id : island) words += server_name(frame, id) + " ";
+  }
+  words.pop_back();
+  return words;
+}
+
 bool carries_traffic(const Stage& stage, std::size_t i, std::size_t j) {
   const auto leads = [&](std::size_t a, std::size_t b) {
     const MemberView& member = stage.frame.members[a];
@@ -75,6 +86,18 @@ void draw_clog(const Stage& stage, std::size_t from, std::size_t to) {
   line(stage.ui.list(), bar - across, bar + across, ink(color), 3);
 }
 
+// A cross at the sender's end of each link that has an annotation.
+void draw_annotated_links(const Stage& stage) {
+  for (const Annotation& annotation : stage.frame.annotations) {
+    const Annotation::Target& target = annotation.target;
+    if (target.kind != Annotated::Link) continue;
+    const Vec2 end = link_end(stage, {{}, target.node, target.peer});
+    const bool pointed = annotate(stage, target, end, kLinkEndRadius + 1);
+    stage.ui.list()->AddCircleFilled(im(end), kLinkEndRadius, ink(stage.ui.theme().ground));
+    cross(stage.ui.list(), end, pointed ? 5.0F : 4.0F, ink(stage.ui.theme().bad), 2);
+  }
+}
+
 }  // namespace
 
 Vec2 link_end(const Stage& stage, const LinkView& link) {
@@ -115,6 +138,7 @@ void draw_links(const Stage& stage, const Under& under) {
       }
     }
   }
+  draw_annotated_links(stage);
   if (const LinkView* chosen = find_link(stage.frame, stage.selection.link.from, stage.selection.link.to)) {
     const Lane lane = stage.lane(stage.index_of(chosen->from), stage.index_of(chosen->to), kLaneOffset);
     line(list, lane.from, lane.to, ink(theme.accent), 2);
@@ -196,7 +220,7 @@ void draw_first_hint(const Stage& stage, const Rect& avoided) {
   const bool touched = stage.selection.chosen || stage.selection.led || stage.selection.asked ||
                        std::any_of(stage.frame.links.begin(), stage.frame.links.end(),
                                    [](const LinkView& link) { return link.cut; });
-  if (touched || stage.frame.members.size() < 2) return;
+  if (touched || stage.frame.read_only || stage.frame.members.size() < 2) return;
   const Pen pen = stage.ui.regular(type::kTiny, stage.ui.theme().muted);
   const bool narrow = stage.ui.narrow();
   const char* words = narrow ? text::kFirstHintTouch : text::kFirstHint;
@@ -238,17 +262,14 @@ void draw_cut_label(const Stage& stage) {
   const Rect line = draw_turning_point(stage);
   const Rect label = draw_joint_label(stage);
   const Rect joint = line.empty() ? label : line;
-  if (stage.frame.islands.size() < 2) return draw_first_hint(stage, joint);
-  Words what;
-  for (const auto& island : stage.frame.islands) {
-    if (&island != &stage.frame.islands.front()) what += "| ";
-    for (const raft::NodeId id : island) what += text::node(id.value()) + " ";
-  }
-  what.pop_back();
+  const Annotation* annotation = find_annotation(stage.frame, {Annotated::Partition});
+  if (stage.frame.islands.size() < 2 && annotation == nullptr) return draw_first_hint(stage, joint);
+  const Words what = annotation != nullptr ? Words(annotation->label) : islands_in_words(stage.frame);
   const Pen pen = stage.ui.medium(type::kSmall, theme.bad);
   const Pen small = stage.ui.regular(type::kTiny, theme.muted);
   // The hint would cover members, a film has no pointer, and a lesson's card says what to do.
-  const bool narrow = has_little_room(stage) || !has_pointer() || stage.selection.plain;
+  const bool narrow =
+      has_little_room(stage) || !has_pointer() || stage.selection.plain || stage.frame.read_only;
   const float room = stage.area.w * (narrow ? 0.4F : 0.3F);
   const float hint_height = narrow ? 0 : wrapped_height(small, room, text::kCutHint) + 3;
   const float width = std::max(std::min(room, text_width(pen, what)),
@@ -260,6 +281,7 @@ void draw_cut_label(const Stage& stage) {
   const float used = draw_wrapped(list, pen, at, room, what);
   if (!narrow) draw_wrapped(list, small, at + Vec2{0, used + 3}, room, text::kCutHint);
   stage.ui.region("cut.label", {at.x, at.y, width, height});
+  annotate(stage, {Annotated::Partition}, {at.x, at.y, width, height});
 }
 
 }  // namespace raftarium::viz

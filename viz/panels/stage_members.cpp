@@ -11,10 +11,11 @@
 namespace raftarium::viz {
 
 const char* role_word(const MemberView& member, Standing standing) {
+  if (member.condition != nullptr) return member.condition;
   if (!member.stopped_by.empty()) return "disk failed";
   if (member.process == Process::Crashed) return "crashed";
   if (member.process == Process::Paused) return "paused";
-  if (!member.role_known) return "role unknown";
+  if (!member.known.role) return "role unknown";
   if (standing == Standing::Learner) return "learner";
   if (standing == Standing::Outside) return "outside";
   switch (member.status.soft_state.role) {
@@ -35,9 +36,13 @@ namespace {
 constexpr float kEdge = 4;  // px between a text and the stage's edge
 
 ServerShape shape_of(const MemberView& member, Standing standing) {
-  return {member.status.soft_state.role, member.process, standing == Standing::Learner,
-          standing == Standing::Outside};
+  const bool outside = standing == Standing::Outside;
+  ServerShape shape{member.status.soft_state.role, member.process, standing == Standing::Learner, outside};
+  if (!member.known.role && !outside) shape.role.reset();
+  return shape;
 }
+
+Words digits_if_known(bool known, std::uint64_t number) { return known ? digits(number) : "?"; }
 
 void draw_body(Ui& ui, const MemberView& member, Standing standing, Vec2 at, float r, Rgb color) {
   draw_server_shape(ui, shape_of(member, standing), at, r, color);
@@ -62,7 +67,7 @@ void draw_timer(Ui& ui, const MemberView& member, Standing standing, Vec2 at, fl
   const bool votes = standing != Standing::Learner && standing != Standing::Outside;
   const bool counts =
       votes && member.process != Process::Crashed && member.status.soft_state.role != raft::Role::Leader;
-  if (!counts || !member.timer_known) return;
+  if (!counts || !member.known.timer) return;
   const bool round = member.status.soft_state.role == raft::Role::Follower;
   const float radius = r + (round ? 6.0F : kDiamond + 5);
   ui.list()->AddCircle(im(at), radius, ink(ui.theme().line, 0.8F), 64, 2);
@@ -86,7 +91,7 @@ void draw_label(const Stage& stage, const MemberView& member, Vec2 at, Rgb color
   const bool crashed = member.process == Process::Crashed;
   const Standing standing = standing_of(stage.frame.configuration, member.id);
   const Words name = text::node(member.id.value());
-  const Words term = member.role_known ? digits(member.status.hard_state.term.value()) : "?";
+  const Words term = digits_if_known(member.known.term, member.status.hard_state.term.value());
   const Rgb role_color = crashed ? theme.bad : leads ? color : theme.muted;
   draw_server_words(stage.ui, shape_of(member, standing),
                     {role_word(member, standing), name, term, role_color, crashed ? theme.muted : color,
@@ -105,12 +110,13 @@ Words troubles_of(const MemberView& member) {
 
 void draw_caption(const Stage& stage, std::size_t which) {
   const MemberView& member = stage.frame.members[which];
-  if (!member.log_known) return;
+  const bool is_outside = standing_of(stage.frame.configuration, member.id) == Standing::Outside;
+  if (is_outside && !member.known.commit && !member.known.last_index) return;
   const Vec2 at = stage.at[which];
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  const Words commit = digits(member.status.hard_state.commit.value());
-  const Words last = digits(member.status.last_index.value());
+  const Words commit = digits_if_known(member.known.commit, member.status.hard_state.commit.value());
+  const Words last = digits_if_known(member.known.last_index, member.status.last_index.value());
   const Pen pen = ui.mono(type::kTiny, theme.muted);
   Words words = "commit " + commit + " · last " + last;
   // Use the short form if neighbours are close.
@@ -127,9 +133,11 @@ void draw_caption(const Stage& stage, std::size_t which) {
   const Words troubles = brief ? Words() : troubles_of(member);
   const float above = middle.y - 21 - stage.area.y;  // free px, with the troubles above the caption
   if (!troubles.empty() && above >= 0 && above < kEdge) middle.y += kEdge - above;
-  fill(ui.list(), {middle.x - half, middle.y - 7, 2 * half, 14}, ink(theme.ground, 0.9F), 3);
+  const Rect caption{middle.x - half, middle.y - 7, 2 * half, 14};
+  annotate(stage, {Annotated::Log, member.id}, caption);
+  fill(ui.list(), caption, ink(theme.ground, 0.9F), 3);
   draw_text(ui.list(), pen, middle, words, Align::Center);
-  ui.region("caption." + digits(member.id.value()), {middle.x - half, middle.y - 7, 2 * half, 14});
+  ui.region("caption." + digits(member.id.value()), caption);
   if (troubles.empty()) return;
   const Pen warning = ui.medium(type::kTiny, theme.warning);
   // Next to the caption and away from the other members, where no cut runs. If the stage ends there, on the opposite
@@ -219,7 +227,8 @@ void draw_members(const Stage& stage, const Under& under) {
     const Vec2 at = stage.at[i];
     const float r = stage.radius;
     const Rgb color = term_color(theme, member.status.hard_state.term);
-    const bool pointed = stage.selection.pointed == member.id;
+    const bool pointed =
+        annotate(stage, {Annotated::Server, member.id}, at, r) || stage.selection.pointed == member.id;
     if (under.member == i || pointed) {
       ui.list()->AddCircleFilled(im(at), r + 18, ink(theme.accent, 0.10F), 64);
     }

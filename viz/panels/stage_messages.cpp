@@ -109,7 +109,8 @@ void draw_messages(const Stage& stage, const Under& under) {
     const raft::Message& m = message.message;
     const Rgb color = m.term.is_zero() ? theme.muted : term_color(theme, m.term);
     const bool chosen = stage.selection.message == message.id;
-    if (chosen || under.message == &message) {
+    const bool pointed = annotate(stage, {Annotated::Message, {}, {}, message.id}, at, kMessageRadius + 2);
+    if (chosen || pointed || under.message == &message) {
       ui.list()->AddCircle(im(at), 15, ink(theme.accent), 32, chosen ? 2.0F : 1.25F);
     }
     if (!draw_in_words(stage, m, at, color, bundle.lost)) draw_message_shape(ui, m, at, color, bundle.lost);

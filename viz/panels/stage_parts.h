@@ -131,6 +131,13 @@ Vec2 message_at(const Stage& stage, const MessageView& message);
 // Whether the two are drawn with the same shape.
 bool same_shape(const raft::Message& a, const raft::Message& b);
 
+// Makes `area` show the frame's annotation of `target`, if there is one. Returns whether the pointer or the keyboard's
+// focus is on it.
+bool annotate(const Stage& stage, const Annotation::Target& target, const Rect& area);
+// The same for a round thing.
+bool annotate(const Stage& stage, const Annotation::Target& target, Vec2 at, float radius);
+using Annotated = Annotation::Target::Kind;
+
 void draw_links(const Stage& stage, const Under& under);
 void draw_cuts(const Stage& stage, const Under& under);
 void draw_cut_label(const Stage& stage);

@@ -144,7 +144,8 @@ float lost_at(const Stage& stage, const MessageView& message) {
 
 float travelled(const Stage& stage, const MessageView& message) {
   const double total = std::max(1.0, static_cast<double>(message.deliver_us - message.sent_us));
-  const double share = static_cast<double>(stage.shown_us - message.sent_us) / total;
+  const double share = message.times_known ? static_cast<double>(stage.shown_us - message.sent_us) / total
+                                           : message.travelled;
   return std::clamp(static_cast<float>(share), 0.0F, lost_at(stage, message));
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// The shapes of the stage, independent of a frame: for the laboratory and for moments of a real cluster.
+// The shapes of the stage, independent of a frame: for the stage and its legend.
 
 #include <optional>
 #include <string_view>

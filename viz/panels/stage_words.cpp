@@ -21,10 +21,11 @@ Words whole_member(const Frame& frame, const MemberView& member) {
   const raft::HardState& hard = member.status.hard_state;
   Words words = text::node(member.id.value()) + ": ";
   words += role_word(member, standing_of(frame.configuration, member.id));
-  words += ", term " + digits(hard.term.value());
+  words += member.known.term ? ", term " + digits(hard.term.value()) : Words(", term unknown");
   for (const Words& more : {votes_in_words(frame, member), values_in_words(member)}) {
     if (!more.empty()) words += ", " + more;
   }
+  if (!member.known.last_index) return words + ". Its log is unknown.";
   words += ". Log: snapshot to " + digits(member.snapshot_index.value());
   const std::size_t count = member.entries.size();
   for (std::size_t i = count - std::min(count, kMostSpoken); i < count; ++i) {

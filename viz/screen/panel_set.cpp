@@ -49,10 +49,10 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
     ui.region("panel.card", layout.card);
     draw_card(*chrome.card, commands, ui, layout.card);
   }
-  if (layout.dock.h > 0) {
+  if (layout.tabs.h > 0) {
     ui.begin_area(Area::Dock);
     panels.tabs(room);
-    panels.dock(room);
+    if (layout.dock.h > 0) panels.dock(room);
   }
   if (!layout.narrow) draw_side(panels, room, sight);
   if (layout.timeline.h > 0) {

@@ -134,7 +134,7 @@ void ReplayCursor::take(const Line& line) {
   if (line.kind == Line::Kind::Arrived || line.kind == Line::Kind::Lost) take_end(line);
   if (line.kind != Line::Kind::Reported) return;
   const raft::NodeId node = check::server_named(line.from);
-  state_.servers[node.value() - 1].portrait.take(node,
+  state_.servers[node.value() - 1].observed.take(node,
                                                  check::read_reported_event(line, recording_.servers()));
 }
 
@@ -148,7 +148,7 @@ void ReplayCursor::take_act(const sim::Command& command) {
     if (kind == CommandKind::Crash) one.process = Process::Crashed;
     if (kind == CommandKind::Pause) one.process = Process::Paused;
     if (kind == CommandKind::Restart || kind == CommandKind::Resume) one.process = Process::Running;
-    if (kind == CommandKind::Restart || kind == CommandKind::Wipe) one.portrait = {};
+    if (kind == CommandKind::Restart || kind == CommandKind::Wipe) one.observed = {};
     if (kind == CommandKind::Drift) one.drift_ppm = command.drift_ppm;
     if (kind == CommandKind::SetDisk) one.disk = command.disk;
   }
@@ -263,34 +263,35 @@ void ReplayCursor::index_new_lines() {
 
 MemberView ReplayCursor::member_view(raft::NodeId node, std::uint64_t first_entry) const {
   const Server& one = server(node);
-  const check::ObservedState& portrait = one.portrait;
+  const check::ObservedState& observed = one.observed;
   MemberView view;
   view.id = view.status.id = node;
   view.process = one.process;
   view.disk = one.disk;
   view.drift_ppm = one.drift_ppm;
-  view.checks_quorum = view.timer_known = false;
-  view.role_known = portrait.role.has_value();
-  view.log_known = tells_logs_;
+  view.checks_quorum = view.known.timer = false;
+  view.known.role = view.known.term = observed.role.has_value();
+  view.known.commit = tells_logs_ || observed.commit > 0;
+  view.known.last_index = tells_logs_;
   view.status.conf_state = frame_.configuration;
   if (one.process != Process::Crashed)
-    view.status.soft_state = {portrait.leader, portrait.role.value_or(raft::Role::Follower)};
-  view.status.hard_state = {raft::Term(portrait.term), portrait.vote, raft::Index(portrait.commit)};
-  view.status.votes_granted = portrait.voters;
+    view.status.soft_state = {observed.leader, observed.role.value_or(raft::Role::Follower)};
+  view.status.hard_state = {raft::Term(observed.term), observed.vote, raft::Index(observed.commit)};
+  view.status.votes_granted = observed.voters;
   view.status.first_index = raft::Index(1);
-  if (portrait.log.empty()) return view;
-  const std::uint64_t last = portrait.log.rbegin()->first;
+  if (observed.log.empty()) return view;
+  const std::uint64_t last = observed.log.rbegin()->first;
   view.durable = view.status.last_index = raft::Index(last);
-  view.status.last_term = raft::Term(portrait.log.rbegin()->second.term);
+  view.status.last_term = raft::Term(observed.log.rbegin()->second.term);
   // Entries before the first one that was told are left out. Later gaps get a question mark.
-  for (std::uint64_t index = std::max(first_entry, portrait.log.begin()->first);
+  for (std::uint64_t index = std::max(first_entry, observed.log.begin()->first);
        index <= last && index < first_entry + kEntriesShown; ++index) {
-    const auto told = portrait.log.find(index);
+    const auto told = observed.log.find(index);
     const check::ReportedEntry entry =
-        told == portrait.log.end() ? check::ReportedEntry{0, "?"} : told->second;
+        told == observed.log.end() ? check::ReportedEntry{0, "?"} : told->second;
     view.entries.push_back({raft::Term(entry.term), raft::Index(index),
                             entry.text.empty() ? "–" : base::printable(base::beginning(entry.text, 100)),
-                            index <= portrait.commit, raft::EntryType::Normal, base::Bytes(entry.text)});
+                            index <= observed.commit, raft::EntryType::Normal, base::Bytes(entry.text)});
   }
   return view;
 }
@@ -299,7 +300,7 @@ void ReplayCursor::add_members(raft::Index entry) {
   constexpr std::uint64_t kBefore = 40;
   std::uint64_t last = 0;
   for (const Server& one : state_.servers) {
-    if (!one.portrait.log.empty()) last = std::max(last, one.portrait.log.rbegin()->first);
+    if (!one.observed.log.empty()) last = std::max(last, one.observed.log.rbegin()->first);
   }
   const std::uint64_t first = entry.is_zero() ? last + 1 - std::min(last, kEntriesShown)
                                               : entry.value() - std::min(entry.value() - 1, kBefore);

@@ -39,7 +39,7 @@ class ReplayCursor {
 
   struct Server {
     Process process = Process::Running;
-    check::ObservedState portrait{};
+    check::ObservedState observed{};
     sim::DiskSettings disk{};
     std::int64_t drift_ppm = 0;
     std::uint64_t last_save = 0;  // the message; 0: none

@@ -63,10 +63,10 @@ void draw_server_sheet(const WatchRoom& room, const MemberView& member, Sheet& s
   const Theme& theme = room.ui.theme();
   const raft::Status& status = member.status;
   const char* state = member.process != Process::Running ? lab::word_of(member.process)
-                      : member.role_known                ? lab::word_of(status.soft_state.role)
+                      : member.known.role                ? lab::word_of(status.soft_state.role)
                                                          : "role unknown";
   sheet.head(text::node(member.id.value()), state, check::server_name(member.id) + " to the program",
-             member.role_known ? term_color(theme, status.hard_state.term) : theme.muted);
+             member.known.role ? term_color(theme, status.hard_state.term) : theme.muted);
   std::vector<Offer> offers;
   for (const Act act : acts_for(member)) {
     const Control& control = control_of(act);
@@ -79,11 +79,10 @@ void draw_server_sheet(const WatchRoom& room, const MemberView& member, Sheet& s
     sheet.pair(label, is_known ? value : "unknown", is_known ? theme.text : theme.muted);
   };
   const raft::NodeId vote = status.hard_state.vote;
-  told("term", member.role_known, digits(status.hard_state.term.value()));
+  told("term", member.known.term, digits(status.hard_state.term.value()));
   told("vote", vote != raft::kNone, text::node(vote.value()));
-  told("commit", member.log_known || !status.hard_state.commit.is_zero(),
-       digits(status.hard_state.commit.value()));
-  told("last entry", member.log_known, digits(status.last_index.value()));
+  told("commit", member.known.commit, digits(status.hard_state.commit.value()));
+  told("last entry", member.known.last_index, digits(status.last_index.value()));
   sheet.pair("saves under way", digits(room.cursor.server(member.id).unsaved));
 }
 

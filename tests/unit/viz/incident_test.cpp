@@ -5,7 +5,7 @@
 #include "screen.h"
 #include "support/test.h"
 #include "unit/logs/cluster.h"
-#include "viz/incident/incident_stage.h"
+#include "viz/incident/incident_frame.h"
 
 using namespace raftarium;       // NOLINT(google-build-using-namespace)
 using namespace raftarium::viz;  // NOLINT(google-build-using-namespace)
@@ -131,10 +131,10 @@ TEST_CASE("a member whose end is in no log is shown as unknown until it restarts
 TEST_CASE("on a phone the stage can take the place of the text") {
   Shown shown({390, 844});
   EXPECT(shown.has("incident.story.0"));
-  EXPECT(!shown.has("incident.stage"));
+  EXPECT(!shown.has("stage"));
   shown.click("incident.show_stage");
   EXPECT(!shown.has("incident.story.0"));
-  const Rect stage = shown.region("incident.stage");
+  const Rect stage = shown.region("stage");
   const std::vector<NotedText> all = shown.written();
   for (const char* name : {"a", "b", "c"}) {
     const Rect server = shown.region("incident.server." + std::string(name));
@@ -159,7 +159,7 @@ TEST_CASE("on a phone in landscape nothing covers the text") {
   }
   EXPECT_FALSE(overlap(why, story));
   shown.click("incident.show_stage");
-  EXPECT(shown.region("incident.stage").h >= 120);
+  EXPECT(shown.region("stage").h >= 120);
 }
 
 TEST_CASE("long names are cut to the parts that distinguish them") {
