@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 
-#include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -103,7 +102,7 @@ Command next_put(const Frame& frame, raft::NodeId through) {
 std::string refusal_of(const Frame& frame, const Command& command) {
   const MemberView* through = is_of_clients(command.kind) ? find_member(frame, command.node) : nullptr;
   if (through == nullptr || through->process != Process::Crashed) return "";
-  return kept(text::node(command.node.value()) +
+  return kept(server_name(frame, command.node) +
               " is down and cannot answer clients. Restart it, or ask the leader.");
 }
 

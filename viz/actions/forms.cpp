@@ -70,23 +70,26 @@ std::string trim(const std::string& text) {
   return from == std::string::npos ? "" : text.substr(from, text.find_last_not_of(" \t") - from + 1);
 }
 
-// "1 2 | 3 4 5"
-std::string sides_as_text(const std::vector<std::vector<raft::NodeId>>& groups) {
+// "1 2 | 3 4 5", or "fra ams | iad" if the servers have names.
+std::string sides_as_text(const std::vector<std::vector<raft::NodeId>>& groups, const sim::Names& names) {
   std::string text;
   for (const auto& group : groups) {
     if (!text.empty()) text += " |";
-    for (const raft::NodeId id : group) text += (text.empty() ? "" : " ") + std::to_string(id.value());
+    for (const raft::NodeId id : group)
+      text += (text.empty() ? "" : " ") + (names.empty() ? std::to_string(id.value()) : names.of(id));
   }
   return text;
 }
 
-// Also accepts an "S" before a number, and commas.
-std::optional<std::vector<std::vector<raft::NodeId>>> sides_from_text(const std::string& text) {
+// Also accepts an "S" before a number, and commas. Names and numbers can be mixed.
+std::optional<std::vector<std::vector<raft::NodeId>>> sides_from_text(const std::string& text,
+                                                                      const sim::Names& names) {
   std::vector<std::vector<raft::NodeId>> groups(1);
   std::string word;
   bool good = true;
   const auto end_word = [&] {
     if (word.empty()) return;
+    if (const auto named = names.find(word, names.given().size())) word = std::to_string(named->value());
     if (word.front() == 'S' || word.front() == 's') word.erase(0, 1);
     const auto id = parse(word, 0);
     good = good && id && *id > 0;
@@ -110,6 +113,7 @@ std::optional<std::vector<std::vector<raft::NodeId>>> sides_from_text(const std:
 
 // Makes the fields from a command.
 struct Writer {
+  const sim::Names& names;
   std::vector<FormField> fields{};
 
   void number(const sim::Field& field, const char* label, sim::Command& command, std::int64_t /*most*/) {
@@ -129,6 +133,7 @@ struct Writer {
 
 // Reads a command from the fields, in the same order.
 struct Reader {
+  const sim::Names& names;
   const std::vector<FormField>& fields;
   std::size_t at = 0;
   std::string error{};
@@ -166,7 +171,7 @@ template <class Visit>
 void member_choice(Visit& visit, const sim::ActionField& has, std::size_t members, raft::NodeId& node) {
   std::vector<std::string> choices;
   if (!has.required) choices.emplace_back("the leader");
-  for (std::size_t id = 1; id <= members; ++id) choices.push_back("S" + std::to_string(id));
+  for (std::size_t id = 1; id <= members; ++id) choices.push_back(visit.names.of(raft::NodeId(id)));
   const std::size_t before = has.required ? 1 : 0;
   std::size_t at = std::min<std::size_t>(node.value(), members) - (node.value() < before ? 0 : before);
   visit.choice(has.field->id, has.label, std::move(choices), at);
@@ -207,8 +212,8 @@ void change_choices(Visit& visit, Command& c, std::size_t members) {
     for (const sim::Change& change : c.changes) {
       if (change.node.value() == id) at = static_cast<std::size_t>(change.kind) + 1;
     }
-    const std::string name = std::to_string(id);
-    visit.choice(name, "S" + name, {"no change", "add", "add as a learner", "promote", "remove"}, at);
+    visit.choice(std::to_string(id), visit.names.of(raft::NodeId(id)),
+                 {"no change", "add", "add as a learner", "promote", "remove"}, at);
     if (at > 0) changes.push_back({static_cast<sim::Change::Kind>(at - 1), raft::NodeId(id)});
   }
   c.changes = std::move(changes);
@@ -217,13 +222,14 @@ void change_choices(Visit& visit, Command& c, std::size_t members) {
 
 template <class Visit>
 void sides(Visit& visit, const sim::ActionField& has, Command& c) {
-  std::string sides = sides_as_text(c.groups);
+  std::string sides = sides_as_text(c.groups, visit.names);
   visit.words(has.field->id, has.label, sides);
-  const auto groups = sides_from_text(sides);
+  const auto groups = sides_from_text(sides, visit.names);
   if (groups) {
     c.groups = *groups;
   } else {
-    visit.refuse(has.label, "expected numbers of servers, such as 1 2 | 3 4 5, got \"" + sides + "\"");
+    const std::string what = visit.names.empty() ? "numbers" : "names or numbers";
+    visit.refuse(has.label, "expected " + what + " of servers, such as 1 2 | 3 4 5, got \"" + sides + "\"");
   }
 }
 
@@ -273,16 +279,16 @@ void visit_fields(Visit& visit, Command& c, std::size_t members) {
 
 }  // namespace
 
-Form form_for(std::string title, const Command& command, std::size_t members) {
-  Writer writer;
+Form form_for(std::string title, const Command& command, std::size_t members, const sim::Names& names) {
+  Writer writer{names};
   Command said = command;
   visit_fields(writer, said, members);
-  return {std::move(title), command, members, std::move(writer.fields), ""};
+  return {std::move(title), command, members, std::move(writer.fields), "", names};
 }
 
 base::Result<Command> command_of(const Form& form) {
   Command command = form.command;
-  Reader reader{form.fields};
+  Reader reader{form.names, form.fields};
   visit_fields(reader, command, form.members);
   if (!reader.error.empty()) return base::Error{reader.error};
   return command;

@@ -6,6 +6,7 @@
 
 #include "base/result.h"
 #include "sim/command.h"
+#include "sim/names.h"
 
 namespace raftarium::viz {
 
@@ -23,10 +24,12 @@ struct Form {
   std::size_t members = 0;  // of the world
   std::vector<FormField> fields;
   std::string error;  // why the last attempt failed
+  sim::Names names{};
 };
 
 // Makes a form with the values of `command`.
-Form form_for(std::string title, const sim::Command& command, std::size_t members);
+Form form_for(std::string title, const sim::Command& command, std::size_t members,
+              const sim::Names& names = {});
 // Reads the command from the fields. An error names the field, what it accepts and what it contains.
 base::Result<sim::Command> command_of(const Form& form);
 // Moves a field on by `steps` choices. REQUIRES: it has choices.

@@ -5,7 +5,6 @@
 
 #include "base/encoding.h"
 #include "sim/command.h"
-#include "viz/frame/find.h"
 
 namespace raftarium::viz {
 namespace {
@@ -24,11 +23,10 @@ void each_part(std::string_view query, const Take& take) {
   }
 }
 
-// Reads "S3". Returns kNone if there is no such server.
+// Reads "S3" or a server's name. Returns kNone if there is no such server.
 raft::NodeId server_in(std::string_view text, const Frame& frame) {
-  const auto number = text.substr(0, 1) == "S" ? number_in(text.substr(1)) : std::nullopt;
-  const MemberView* member = number ? find_member(frame, raft::NodeId(*number)) : nullptr;
-  return member != nullptr ? member->id : raft::kNone;
+  const std::string name = base::query_value("?name=" + std::string(text), "name").value_or("");
+  return frame.names.find(name, frame.members.size()).value_or(raft::kNone);
 }
 
 std::string names_of_tabs() {
@@ -51,13 +49,16 @@ bool take_server(std::string_view value, const Frame& frame, Selection& selectio
   return true;
 }
 
+// Names may contain dashes too, so each dash is tried.
 bool take_link(std::string_view value, const Frame& frame, Selection& selection) {
-  const std::size_t dash = std::min(value.find('-'), value.size());
-  const LinkId link{server_in(value.substr(0, dash), frame),
-                    server_in(value.substr(std::min(dash + 1, value.size())), frame)};
-  if (link.from == raft::kNone || link.to == raft::kNone || link.from == link.to) return false;
-  selection.select_link(link);
-  return true;
+  constexpr std::size_t kLongestName = 200;  // percent-encoded
+  for (std::size_t dash = value.find('-'); dash <= kLongestName; dash = value.find('-', dash + 1)) {
+    const LinkId link{server_in(value.substr(0, dash), frame), server_in(value.substr(dash + 1), frame)};
+    if (link.from == raft::kNone || link.to == raft::kNone || link.from == link.to) continue;
+    selection.select_link(link);
+    return true;
+  }
+  return false;
 }
 
 // Applies one part of the query. Returns what is wrong with it, or an empty text.

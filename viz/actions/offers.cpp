@@ -283,11 +283,12 @@ void add_replacements(const Frame& frame, raft::NodeId voter, std::vector<Offer>
     const Standing standing = standing_of(frame.configuration, other.id);
     if (standing != Standing::Outside && standing != Standing::Learner) continue;
     const std::string id = std::to_string(other.id.value());
+    const std::string name = frame.names.of(other.id);
     const std::vector<sim::Change> changes = {{sim::Change::Kind::Remove, voter},
                                               {sim::Change::Kind::Add, other.id}};
-    offers.push_back({"members.replace." + id, "Replace by S" + id + ", jointly", text::kReplace,
+    offers.push_back({"members.replace." + id, "Replace by " + name + ", jointly", text::kReplace,
                       reconfigure(changes, Transition::Auto)});
-    offers.push_back({"members.joint." + id, "Replace by S" + id + ", stay joint", text::kStayJoint,
+    offers.push_back({"members.joint." + id, "Replace by " + name + ", stay joint", text::kStayJoint,
                       reconfigure(changes, Transition::JointExplicit)});
   }
 }
@@ -346,15 +347,13 @@ std::vector<Offer> side_offers(const Frame& frame, raft::NodeId member) {
   if (own == frame.islands.size()) return offers;
   for (std::size_t side = 0; side < frame.islands.size(); ++side) {
     if (side == own) continue;
-    std::string names;
-    for (const raft::NodeId id : frame.islands[side])
-      names += (names.empty() ? "" : ",") + std::to_string(id.value());
+    const std::string names = kept(server_set(frame, frame.islands[side]));
     const std::string first = std::to_string(frame.islands[side].front().value());
     if (frame.islands[own].size() > 1)
-      offers.push_back({"side.join." + first, "Join {" + names + "}", text::kJoinSide,
-                        move_to_island(frame, member, side)});
-    offers.push_back({"side.heal." + first, "Heal the cut to {" + names + "}", text::kHealSide,
-                      heal_border(frame, own, side)});
+      offers.push_back(
+          {"side.join." + first, "Join " + names, text::kJoinSide, move_to_island(frame, member, side)});
+    offers.push_back(
+        {"side.heal." + first, "Heal the cut to " + names, text::kHealSide, heal_border(frame, own, side)});
   }
   return offers;
 }

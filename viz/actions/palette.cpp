@@ -6,7 +6,6 @@
 #include "lab/telling/glossary.h"
 #include "viz/actions/exports.h"
 #include "viz/actions/offers.h"
-#include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -16,7 +15,7 @@ using Kind = Steering::Kind;
 
 void add_member_acts(const Frame& frame, const MemberView& member, bool keys,
                      std::vector<PaletteLine>& lines) {
-  const std::string who = kept(text::node(member.id.value()));
+  const std::string who = kept(server_name(frame, member.id));
   for (const Act act : acts_for(member)) {
     if (act == Act::HealAll) continue;
     const Control& control = control_of(act);
@@ -31,10 +30,6 @@ void add_member_acts(const Frame& frame, const MemberView& member, bool keys,
   }
 }
 
-std::string way_of(raft::NodeId from, raft::NodeId to) {
-  return kept(text::node(from.value()) + " → " + text::node(to.value()));
-}
-
 void add_links(const Frame& frame, raft::NodeId from, std::vector<PaletteLine>& lines) {
   for (const LinkView& link : frame.links) {
     if (link.from != from) continue;
@@ -42,7 +37,7 @@ void add_links(const Frame& frame, raft::NodeId from, std::vector<PaletteLine>& 
     command.kind = link.cut ? sim::Command::Kind::Heal : sim::Command::Kind::Cut;
     command.node = link.from;
     command.peer = link.to;
-    const std::string way = way_of(link.from, link.to);
+    const std::string way = kept(link_name(frame, link.from, link.to));
     lines.push_back({"link." + std::to_string(link.from.value()) + "." + std::to_string(link.to.value()),
                      (link.cut ? "Heal the link " : "Cut the link ") + way, "", std::move(command)});
   }
@@ -69,7 +64,8 @@ void add_controls(const Frame& frame, const Chrome& chrome, const Selection& sel
 
 PaletteLine line_of(const Frame& frame, const Offer& offer, std::string name, const std::string& about) {
   const std::string label = about + ": " + offer.label;
-  if (offer.asks) return {std::move(name), label, "", AskFor{offer.command, frame.members.size()}};
+  if (offer.asks)
+    return {std::move(name), label, "", AskFor{offer.command, frame.members.size(), frame.names}};
   return {std::move(name), label, "", offer.command};
 }
 
@@ -133,11 +129,12 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
     const std::string id = std::to_string(member.id.value());
     const std::uint64_t number = member.id.value();
     const std::string key = number < 10 ? id : "Shift + " + std::to_string(number - 10);
-    lines.push_back({"select." + id, "Select S" + id, number < 20 ? key : "", member.id});
+    lines.push_back({"select." + id, kept("Select " + server_name(frame, member.id)),
+                     number < 20 ? key : "", member.id});
   }
   if (chosen != nullptr) {
     add_links(frame, chosen->id, lines);
-    const std::string who = kept(text::node(chosen->id.value()));
+    const std::string who = kept(server_name(frame, chosen->id));
     if (chosen->process != Process::Crashed)
       add_offers(frame, client_offers(frame, chosen->id), "Client, through " + who, lines);
     add_offers(frame, disk_offers(*chosen), "Disk of " + who, lines);
@@ -150,7 +147,7 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
     add_offers(frame, side_offers(frame, chosen->id), "Sides of the network, for " + who, lines);
     for (const LinkView& link : frame.links) {
       if (link.from != chosen->id) continue;
-      const std::string way = way_of(link.from, link.to);
+      const std::string way = kept(link_name(frame, link.from, link.to));
       for (const Offer& offer : link_offers(link)) {
         if (offer.command.kind != sim::Command::Kind::SetLink) continue;  // they have lines of their own
         const std::string name =
@@ -209,7 +206,7 @@ void perform(const PaletteLine& line, const Frame& frame, Selection& selection, 
   if (const auto* tab = std::get_if<Tab>(&line.what)) selection.tab = *tab;
   if (const auto* node = std::get_if<raft::NodeId>(&line.what)) selection.select(*node);
   if (const auto* asked = std::get_if<AskFor>(&line.what))
-    selection.ask(line.label, asked->command, asked->members);
+    selection.ask(line.label, asked->command, asked->members, asked->names);
 }
 
 }  // namespace raftarium::viz

@@ -17,6 +17,7 @@ namespace raftarium::viz {
 struct AskFor {
   sim::Command command;
   std::size_t members = 0;
+  sim::Names names{};
 };
 
 // A control, or something that is possible in the current world.

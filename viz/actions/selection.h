@@ -233,8 +233,8 @@ struct Selection {
     if (link.from != raft::kNone) return {{}, link, 0};
     return {member, {}, 0};
   }
-  void ask(std::string title, const sim::Command& begin, std::size_t members) {
-    form = form_for(std::move(title), begin, members);
+  void ask(std::string title, const sim::Command& begin, std::size_t members, const sim::Names& names) {
+    form = form_for(std::move(title), begin, members, names);
     wanted_popup = "form";
   }
   void ask_for_menu(MenuPage page, raft::NodeId whose, Vec2 at) {

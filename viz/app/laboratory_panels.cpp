@@ -35,7 +35,7 @@ void LaboratoryPanels::popups(const PanelRoom& room) {
   }
   if (selection.open_popup == "hand_in") work_.recall();
   draw_gallery(chrome, selection, commands, ui);
-  draw_comparison(chrome, selection, ui);
+  draw_comparison(frame, chrome, selection, ui);
   draw_hand_in(chrome, selection, commands, ui);
   draw_palette(frame, chrome, selection, commands, ui);
   draw_more(frame, chrome, selection, commands, ui);

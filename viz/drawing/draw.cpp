@@ -181,6 +181,28 @@ Rect place_in_wrapped(const Pen& pen, Vec2 top_left, float width, std::string_vi
   return {top_left.x, top_left.y, 0, 0};
 }
 
+Words fitted_in_middle(const Pen& pen, std::string_view text, float width) {
+  const auto continues_character = [&](std::size_t at) {
+    return at < text.size() && (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80U;
+  };
+  if (text_width(pen, text) <= width) return Words(text);
+  // Adds characters from both ends in turn, beginning with the last one, while they fit.
+  Words shown = "…";
+  for (std::size_t head = 0, tail = text.size(), turn = 0; head < tail; ++turn) {
+    if (turn % 2 == 0) {
+      do --tail;
+      while (tail > head && continues_character(tail));
+    } else {
+      do ++head;
+      while (continues_character(head));
+    }
+    Words longer = Words(text.substr(0, head)) + "…" + text.substr(tail);
+    if (text_width(pen, longer) > width) break;
+    shown = std::move(longer);
+  }
+  return shown;
+}
+
 float draw_wrapped(ImDrawList* list, const Pen& pen, Vec2 top_left, float width, std::string_view text) {
   if (writing != nullptr && !text.empty()) writing->push_back({top_left, std::string(text)});
   if (reading && !text.empty()) reading(text, top_left + Vec2{0, pen.size / 2});

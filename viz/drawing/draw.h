@@ -47,6 +47,8 @@ float text_width(const Pen& pen, std::string_view text);
 void draw_text(ImDrawList* list, const Pen& pen, Vec2 at, std::string_view text, Align align = Align::Left);
 // Cuts the text to `width` and ends it with an ellipsis if it was too long.
 Words fitted(const Pen& pen, std::string_view text, float width);
+// The same with the ellipsis in the middle, because names often differ only at their ends: "node-…t-1".
+Words fitted_in_middle(const Pen& pen, std::string_view text, float width);
 // Wrapped at `width` from the top left corner; returns the height.
 float draw_wrapped(ImDrawList* list, const Pen& pen, Vec2 top_left, float width, std::string_view text);
 float wrapped_height(const Pen& pen, float width, std::string_view text);

@@ -412,6 +412,5 @@ inline Words duration(std::int64_t us) {
   }
   return buffer;
 }
-inline Words node(std::uint64_t id) { return "S" + digits(id); }
 
 }  // namespace raftarium::viz::text

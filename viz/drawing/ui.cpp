@@ -369,7 +369,7 @@ bool Ui::button(const Rect& area, const Button& b) {
   if (b.icon != Icon::None && b.label.empty()) {
     draw_icon(draw, b.icon, area.center(), 7, ink(color, alpha));
   } else if (b.style == Button::Style::Row) {
-    draw_text(draw, pen, {area.x + 12, area.center().y}, b.label);
+    draw_text(draw, pen, {area.x + 12, area.center().y}, fitted_in_middle(pen, b.label, area.w - 12));
     if (!b.key.empty() && !narrow_) {
       draw_text(draw, mono(type::kTiny, t.muted, alpha), {area.right() - 12, area.center().y}, b.key,
                 Align::Right);

@@ -21,7 +21,7 @@ std::string hex32(std::uint32_t value) {
 
 std::string number(std::uint64_t value) { return std::to_string(value); }
 
-std::string text_of_record(const storage::WalRecord& record) {
+std::string text_of_record(const storage::WalRecord& record, const sim::Names& names) {
   using Type = storage::RecordType;
   bool ok = false;
   switch (record.header.type) {
@@ -39,7 +39,7 @@ std::string text_of_record(const storage::WalRecord& record) {
     case Type::HardState: {
       const raft::HardState state = storage::decode_hard_state(record.payload.span(), ok);
       return "term " + number(state.term.value()) + ", vote " +
-             (state.vote == raft::kNone ? "none" : sim::name(state.vote)) + ", commit " +
+             (state.vote == raft::kNone ? "none" : names.of(state.vote)) + ", commit " +
              number(state.commit.value());
     }
     case Type::Snapshot:
@@ -66,7 +66,7 @@ std::vector<std::uint8_t> head_of(storage::MemoryDisk& disk, const std::string& 
   return head;
 }
 
-RecordView view_of(const storage::WalRecord& record, storage::MemoryDisk& disk) {
+RecordView view_of(const storage::WalRecord& record, storage::MemoryDisk& disk, const sim::Names& names) {
   const storage::RecordHeader& header = record.header;
   RecordView view;
   view.segment = record.sequence;
@@ -76,7 +76,7 @@ RecordView view_of(const storage::WalRecord& record, storage::MemoryDisk& disk) 
   view.bytes = storage::record_bytes(header.length);
   view.save = header.save;
   view.type = storage::describe(header.type);
-  view.text = text_of_record(record);
+  view.text = text_of_record(record, names);
   view.fields = {
       {"type", view.type},
       {"last of its save", header.last_of_save ? "yes" : "no"},
@@ -250,7 +250,8 @@ std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log) {
 // Describes the records, and reuses the last description if the record is the same. Both lists are sorted by
 // position.
 std::vector<RecordView> views_of(const std::vector<storage::WalRecord>& records,
-                                 std::vector<RecordView> before, storage::MemoryDisk& disk) {
+                                 std::vector<RecordView> before, storage::MemoryDisk& disk,
+                                 const sim::Names& names) {
   std::vector<RecordView> views;
   views.reserve(records.size());
   auto old = before.begin();
@@ -259,7 +260,7 @@ std::vector<RecordView> views_of(const std::vector<storage::WalRecord>& records,
     while (old != before.end() && std::pair(old->segment, old->offset) < place) ++old;
     const bool same = old != before.end() && std::pair(old->segment, old->offset) == place &&
                       old->crc == record.header.crc && old->wrong.empty();
-    views.push_back(same ? std::move(*old) : view_of(record, disk));
+    views.push_back(same ? std::move(*old) : view_of(record, disk, names));
   }
   return views;
 }
@@ -301,8 +302,8 @@ DiskView look_at_disk(const sim::World& world, raft::NodeId member, DiskView bef
   fresh->durable = after.shares_all(now) ? log.count() : read(after, fresh.get()).count();
   view.unsynced = log.count() > fresh->durable ? log.count() - fresh->durable : 0;
   view.records_before = log.count() - log.last.size();
-  view.records =
-      views_of(log.last, last == nullptr ? std::vector<RecordView>{} : std::move(before.records), now);
+  view.records = views_of(log.last, last == nullptr ? std::vector<RecordView>{} : std::move(before.records),
+                          now, world.config().names);
   for (std::size_t i = 0; i < view.records.size(); ++i)
     view.records[i].durable = view.records_before + i < fresh->durable;
   std::vector<RecordView> lost = unreadable(now, log);

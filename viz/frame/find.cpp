@@ -37,6 +37,15 @@ Words link_name(const Frame& frame, raft::NodeId from, raft::NodeId to) {
   return server_name(frame, from) + " → " + server_name(frame, to);
 }
 
+Words server_set(const Frame& frame, const std::vector<raft::NodeId>& ids) {
+  Words words = "{";
+  for (const raft::NodeId id : ids) {
+    if (words.size() > 1) words += ",";
+    words += frame.names.empty() ? digits(id.value()) : server_name(frame, id);
+  }
+  return words + "}";
+}
+
 Words place_of(const RecordView& record) { return Words(record.file) + "+" + digits(record.offset); }
 
 const RecordView* chosen_record(const DiskView& disk, const std::string& place) {

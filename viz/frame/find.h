@@ -2,6 +2,7 @@
 // Find: looks things up in a frame. Pure.
 
 #include <string>
+#include <vector>
 
 #include "viz/drawing/words.h"
 #include "viz/frame/frame.h"
@@ -20,6 +21,8 @@ bool is_leader(const MemberView& member);
 Words server_name(const Frame& frame, raft::NodeId id);
 // "fra → ams"
 Words link_name(const Frame& frame, raft::NodeId from, raft::NodeId to);
+// "{1,2}", or "{fra,ams}" if the servers have names.
+Words server_set(const Frame& frame, const std::vector<raft::NodeId>& ids);
 
 // Position of a record on the disk: "00000001.wal+128".
 Words place_of(const RecordView& record);

@@ -8,9 +8,12 @@
 namespace raftarium::viz {
 namespace {
 
-void write(json::JsonWriter& json, const MemberView& member) {
+void write(json::JsonWriter& json, const MemberView& member, const std::string& name) {
   const raft::Status& status = member.status;
-  json.open('{').field("id", member.id.value()).field("process", lab::word_of(member.process));
+  json.open('{')
+      .field("id", member.id.value())
+      .field("name", std::string_view(name))
+      .field("process", lab::word_of(member.process));
   json.field("role", lab::word_of(status.soft_state.role))
       .field("leader", status.soft_state.leader.value());
   json.field("term", status.hard_state.term.value()).field("vote", status.hard_state.vote.value());
@@ -128,7 +131,7 @@ std::string to_json(const Frame& frame) {
   write_ids("learners_next", frame.configuration.learners_next);
   json.field("auto_leave", frame.configuration.auto_leave).close('}');
   json.key("members").open('[');
-  for (const MemberView& member : frame.members) write(json, member);
+  for (const MemberView& member : frame.members) write(json, member, frame.names.of(member.id));
   json.close(']').key("links_cut").open('[');
   for (const LinkView& link : frame.links) {
     if (link.cut) json.open('[').value(link.from.value()).value(link.to.value()).close(']');

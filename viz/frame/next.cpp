@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/frame/health.h"
 #include "viz/frame/quorum.h"
 
@@ -21,7 +22,7 @@ std::string campaign_in_words(const Frame& frame, const MemberView& candidate) {
   const bool pre = candidate.status.soft_state.role == raft::Role::PreCandidate;
   const Share votes = votes_for(candidate);
   const Share reached = reached_by(frame, candidate);
-  Words words = text::node(candidate.id.value()) + " waits for " + (pre ? "pre-votes: " : "votes: ") +
+  Words words = server_name(frame, candidate.id) + " waits for " + (pre ? "pre-votes: " : "votes: ") +
                 digits(votes.have) + " of " + digits(votes.needed()) + " needed";
   if (!reached.decides()) words += ", and it reaches " + in_words(reached);
   return kept(words + "; asks again " + when_in_words(candidate, candidate.timer_left_us) + ".");
@@ -55,10 +56,10 @@ std::string next_in_words(const sim::World& world, const Frame& frame) {
     const int ticks = std::max(0, own.heartbeat_ticks - leader->status.heartbeat_elapsed_ticks - 1);
     const std::int64_t left =
         ticks * world.tick_period_us(leader->id) + world.next_tick_us(leader->id) - world.now_us();
-    return kept(text::node(leader->id.value()) + " sends heartbeats " + when_in_words(*leader, left) + ".");
+    return kept(server_name(frame, leader->id) + " sends heartbeats " + when_in_words(*leader, left) + ".");
   }
   if (soonest == nullptr) return "";
-  return kept(text::node(soonest->id.value()) + "'s election timer runs out " +
+  return kept(server_name(frame, soonest->id) + "'s election timer runs out " +
               when_in_words(*soonest, soonest->timer_left_us) + ".");
 }
 

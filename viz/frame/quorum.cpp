@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -59,7 +58,7 @@ Words with_need(const Share& share) { return in_words(share) + ", " + digits(sha
 
 Words fate_of_minority(const Frame& frame, const MemberView& leader, const Words& when) {
   const Words reached =
-      text::node(leader.id.value()) + " reaches " + with_need(reached_by(frame, leader)) + ": it ";
+      server_name(frame, leader.id) + " reaches " + with_need(reached_by(frame, leader)) + ": it ";
   if (!leader.checks_quorum)
     return reached + "commits nothing, but keeps leading, because it never checks its quorum.";
   if (!counted_by(frame, leader).decides())

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -15,7 +14,7 @@ Words summary_of(const Frame& frame) {
     const bool paused = member.process == Process::Paused;
     if (!crashed && !paused && !is_leader(member)) continue;
     is_led = is_led || (!crashed && !paused);
-    words += text::node(member.id.value());
+    words += server_name(frame, member.id);
     words += crashed ? " has crashed. " : paused ? " is paused. " : " leads. ";
   }
   if (!is_led) words += "No server leads. ";
@@ -51,7 +50,7 @@ Words votes_in_words(const Frame& frame, const MemberView& member) {
   if (const Share share = ballots_of(frame, member); share.of > 0) return in_words(share) + " votes";
   const raft::NodeId vote = member.status.hard_state.vote;
   if (vote == raft::kNone || member.process == Process::Crashed) return {};
-  return "voted for " + text::node(vote.value());
+  return "voted for " + server_name(frame, vote);
 }
 
 Words values_in_words(const MemberView& member) {

@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 
 namespace raftarium::viz {
 namespace {
@@ -120,13 +122,15 @@ void draw_clients(const Frame& frame, Selection& selection, CommandSink&, Ui& ui
   const double span = std::max(1.0, static_cast<double>(frame.time_us) - from);
   const List keys = walk_requests(frame, selection, ui);
   float y = origin.y + 2;
+  const Pen node_pen = ui.semibold(type::kSmall, theme.text);
+  const float node_room = std::max(34.0F, names_width(frame, node_pen, 80) + 10);
   for (std::size_t i = frame.requests.size(); i-- > 0;) {
     const RequestView& request = frame.requests[i];
     const Rect row{origin.x, y, area.w, height};
     const RequestColumns at = columns_of(row);
     const float middle = row.center().y;
     const float line = at.two_lines ? 9 : 0;
-    const float what_end = at.two_lines ? at.node - 34 : at.bar - 8;
+    const float what_end = at.two_lines ? at.node - node_room : at.bar - 8;
     const Item it = ui.item("request." + digits(request.id), row, false);
     const bool here = keys.focused && selection.request == request.id;
     const bool chosen = selection.request_shown && selection.request == request.id;
@@ -140,15 +144,16 @@ void draw_clients(const Frame& frame, Selection& selection, CommandSink&, Ui& ui
     const Pen pen = ui.regular(type::kSmall, request_tone(request, theme));
     Words state = Words(request.stale ? "stale: " : "") + request.state;
     if (!request.open) state += ", " + text::duration(request.done_us - request.sent_us);
-    draw_text(ui.list(), pen, {at.state, middle + line}, fitted(pen, state, at.node - at.state - 34));
+    draw_text(ui.list(), pen, {at.state, middle + line},
+              fitted(pen, state, at.node - at.state - node_room));
     ui.region(
         "request.what." + digits(request.id),
         {at.what, middle - line - 8, std::min(what_end - at.what, text_width(mono, request.text)), 16});
     ui.region("request.state." + digits(request.id),
               {at.state, middle + line - 8, text_width(pen, state), 16});
     if (request.node != raft::kNone) {
-      draw_text(ui.list(), ui.semibold(type::kSmall, theme.text), {at.node, middle - line},
-                text::node(request.node.value()), Align::Right);
+      draw_text(ui.list(), node_pen, {at.node, middle - line},
+                fitted_name(frame, request.node, node_pen, node_room - 10), Align::Right);
     }
     if (it.hovered) {
       ui.tooltip(request_words(request), state);

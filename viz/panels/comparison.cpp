@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 
 namespace raftarium::viz {
 namespace {
@@ -38,11 +40,15 @@ float draw_parting(const lab::BranchComparison& what, Ui& ui, const PairColumns&
                            what.told_b);
 }
 
-float draw_entries(const lab::BranchComparison& what, Ui& ui, const PairColumns& at, float top) {
+float draw_entries(const Frame& frame, const lab::BranchComparison& what, Ui& ui, const PairColumns& at,
+                   float top) {
   float y = top;
   for (const lab::BranchComparison::Entry& entry : what.entries) {
-    const Words place = text::node(entry.node.value()) + "  " + digits(entry.index.value());
-    y += draw_pair(ui, at, y, place, ui.mono(type::kSmall, ui.theme().text), entry.in_a, entry.in_b);
+    const Pen pen = ui.mono(type::kSmall, ui.theme().text);
+    const Words index = "  " + digits(entry.index.value());
+    const Words place =
+        fitted_name(frame, entry.node, pen, at.a - at.what - text_width(pen, index) - 6) + index;
+    y += draw_pair(ui, at, y, place, pen, entry.in_a, entry.in_b);
   }
   if (what.entries.empty()) {
     draw_text(ui.list(), ui.regular(type::kSmall, ui.theme().muted), {at.what, y + kPairRow / 2},
@@ -52,7 +58,7 @@ float draw_entries(const lab::BranchComparison& what, Ui& ui, const PairColumns&
   return y - top;
 }
 
-void draw_table(const Comparison& shown, Ui& ui, const Rect& area) {
+void draw_table(const Frame& frame, const Comparison& shown, Ui& ui, const Rect& area) {
   const Theme& theme = ui.theme();
   ImGui::SetCursorScreenPos(im(area.min()));
   ImGui::BeginChild("table", {area.w, area.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
@@ -80,7 +86,7 @@ void draw_table(const Comparison& shown, Ui& ui, const Rect& area) {
     draw_text(ui.list(), ui.medium(type::kSmall, theme.muted), {at.what, y + kPairRow / 2},
               "The logs at " + text::seconds(shown.what.compared_us) + " s, where they differ");
     y += kPairRow;
-    y += draw_entries(shown.what, ui, at, y);
+    y += draw_entries(frame, shown.what, ui, at, y);
   }
   ImGui::SetCursorScreenPos(im(origin));
   ImGui::Dummy({inner, y - origin.y});
@@ -89,7 +95,7 @@ void draw_table(const Comparison& shown, Ui& ui, const Rect& area) {
 
 }  // namespace
 
-void draw_comparison(const Chrome& chrome, Selection& selection, Ui& ui) {
+void draw_comparison(const Frame& frame, const Chrome& chrome, Selection& selection, Ui& ui) {
   const bool asked = selection.open_popup == "comparison";
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   const Vec2 size{std::min(760.0F, window.x - 16), std::min(460.0F, window.y - 32)};
@@ -104,7 +110,7 @@ void draw_comparison(const Chrome& chrome, Selection& selection, Ui& ui) {
                 {"comparison.close", "", "Close.", "Esc", Icon::Close, Button::Style::Ghost, true})) {
     ImGui::CloseCurrentPopup();
   }
-  if (chrome.comparison) draw_table(*chrome.comparison, ui, rest);
+  if (chrome.comparison) draw_table(frame, *chrome.comparison, ui, rest);
   ui.close_popup();
 }
 

@@ -12,6 +12,7 @@
 #include "viz/frame/find.h"
 #include "viz/panels/offer_row.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 #include "viz/panels/sheet.h"
 
 namespace raftarium::viz {
@@ -220,8 +221,8 @@ void draw_disk(const Frame& frame, Selection& selection, CommandSink& commands, 
   const DiskView& disk = *frame.disk;
   Rect rest = area.inset(14, 8);
   // The member's name, then the buttons.
-  const Words who = text::node(member->id.value());
   const Pen name = ui.semibold(type::kLarge, theme.text);
+  const Words who = fitted_name(frame, member->id, name, ui.narrow() ? rest.w - 8 : rest.w / 4);
   draw_text(ui.list(), name, {rest.x + 4, rest.y + 13}, who);
   Offers& kept = ui.kept<Offers>();
   if (kept.version != frame.version || kept.member != member->id)

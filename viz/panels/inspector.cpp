@@ -34,7 +34,7 @@ void draw_inspector(const Frame& frame, Selection& selection, CommandSink& comma
   if (message != nullptr) {
     draw_message_sheet(*message, {frame, selection, commands}, ui, sheet);
   } else if (traced != nullptr) {
-    draw_traced_sheet(*traced, ui, sheet);
+    draw_traced_sheet(frame, *traced, ui, sheet);
   } else if (link != nullptr) {
     draw_link_sheet(frame, *link, selection, commands, ui, sheet);
   } else if (request != frame.requests.end()) {

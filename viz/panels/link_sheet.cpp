@@ -58,7 +58,7 @@ void draw_link_sheet(const Frame& frame, const LinkView& link, Selection& select
   if (kept.version != frame.version || kept.from != link.from || kept.to != link.to)
     kept = {frame.version, link.from, link.to, condition_of(link), link_offers(link)};
   const Rgb tone = link.cut ? theme.bad : link.clogged ? theme.warning : theme.good;
-  sheet.head(text::node(link.from.value()) + " → " + text::node(link.to.value()),
+  sheet.head(link_name(frame, link.from, link.to),
              link.cut       ? "link, cut"
              : link.clogged ? "link, clogged"
                             : "link, carries",

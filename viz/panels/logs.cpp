@@ -13,11 +13,13 @@
 #include "viz/frame/find.h"
 #include "viz/frame/progress.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 
 namespace raftarium::viz {
 namespace {
 
-constexpr float kNamesWidth = 62;
+constexpr float kLeastNames = 62;                        // px for the column of names
+constexpr float kBesideName = 42;                        // px of it for the margin and the sign
 constexpr std::array<float, 3> kColumns = {62, 78, 96};  // px, including the gap to the next column
 
 struct Matrix {
@@ -101,7 +103,8 @@ std::pair<raft::Index, raft::Index> carried(const Frame& frame, std::uint64_t me
 }
 
 // Whether the entry is committed or in conflict, and whether its holder knows that.
-Words standing_in_words(const MemberView& member, const EntryView& entry, Conflict conflict) {
+Words standing_in_words(const Frame& frame, const MemberView& member, const EntryView& entry,
+                        Conflict conflict) {
   switch (conflict) {
     case Conflict::WithCommitted:
       return entry.is_committed() ? ", committed, but another entry is committed here too"
@@ -115,7 +118,7 @@ Words standing_in_words(const MemberView& member, const EntryView& entry, Confli
   }
   if (!entry.stays) return entry.committed ? ", committed" : ", not committed yet";
   const raft::Index known = member.status.hard_state.commit;
-  return ", committed; " + text::node(member.id.value()) + " knows that of " +
+  return ", committed; " + server_name(frame, member.id) + " knows that of " +
          (known.is_zero() ? Words("none") : "entries up to " + digits(known.value()));
 }
 
@@ -177,7 +180,7 @@ void draw_progress(const Frame& frame, const MemberView& member, const Selection
       const Rect place{at.x - 12, at.y - 6, 24, 12};
       ui.region(name + id, place);
       if (place.contains(vec(ImGui::GetIO().MousePos)) && ImGui::IsWindowHovered()) {
-        const Words who = text::node(leader->id.value());
+        const Words who = server_name(frame, leader->id);
         if (solid) {
           ui.tooltip_now(text::kMatch, who + ": match " + digits(index.value()));
         } else {
@@ -252,7 +255,7 @@ void draw_row(const Frame& frame, std::size_t at, const Matrix& matrix, Selectio
                          ? "A new leader's empty entry. Committing it also commits all earlier entries."
                          : entry.text,
                      "entry " + digits(entry.index.value()) + " of term " + digits(entry.term.value()) +
-                         standing_in_words(member, entry, conflict));
+                         standing_in_words(frame, member, entry, conflict));
     }
     // A click highlights the whole column.
     ui.reachable("log." + digits(member.id.value()) + "." + digits(entry.index.value()), cell,
@@ -297,8 +300,10 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
   ImGui::BeginChild("logs", {area.w, area.h}, ImGuiChildFlags_None,
                     ImGuiWindowFlags_HorizontalScrollbar | ImGuiWindowFlags_NoNav);
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
-  const Rect clip{area.x + kNamesWidth, area.y, area.w - kNamesWidth, area.h};
-  const float left = origin.x + kNamesWidth;
+  const float name_room = names_width(frame, ui.semibold(type::kBody, theme.text), area.w * 0.2F);
+  const float names_column = std::max(kLeastNames, name_room + kBesideName);
+  const Rect clip{area.x + names_column, area.y, area.w - names_column, area.h};
+  const float left = origin.x + names_column;
   const float top = origin.y + 28;
   const bool to_entry = std::exchange(selection.entry_wanted, false) && selection.entry;
   const bool was_at_end = !to_entry && ImGui::GetScrollX() >= ImGui::GetScrollMaxX() - 4;
@@ -333,27 +338,27 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
   }
   list->PopClipRect();
 
-  const Rect names{area.x, top, kNamesWidth, rows_height};
+  const Rect names{area.x, top, names_column, rows_height};
   if (selection.plain)
     draw_text(list, ui.mono(type::kTiny, theme.muted), {area.x + 20, origin.y + 15}, "slot");
   const Item it = ui.item("rows", names, false);
   for (std::size_t i = 0; i < frame.members.size(); ++i) {
     const MemberView& member = frame.members[i];
-    const Rect name{area.x, top + matrix.row * static_cast<float>(i), kNamesWidth, matrix.row};
+    const Rect name{area.x, top + matrix.row * static_cast<float>(i), names_column, matrix.row};
     ui.reachable("row." + digits(member.id.value()), name, {names.w, names.h});
     const bool here = name.contains(vec(ImGui::GetIO().MousePos));
     const bool chosen = member.id == selection.member;
     if ((it.hovered && here) || chosen)
       fill(list, name, ink(chosen ? theme.accent : theme.hover, chosen ? 0.06F : 1.0F));
     const Rgb words = member.process == Process::Crashed ? theme.muted : theme.text;
-    draw_text(list, ui.semibold(type::kBody, words), {name.x + 20, name.center().y},
-              text::node(member.id.value()));
+    const Pen pen = ui.semibold(type::kBody, words);
+    draw_text(list, pen, {name.x + 20, name.center().y}, fitted_name(frame, member.id, pen, name_room));
     if (is_leader(member)) {
-      polygon(list, hexagon({name.x + 48, name.center().y}, 5), ink(theme.panel),
+      polygon(list, hexagon({name.right() - 14, name.center().y}, 5), ink(theme.panel),
               ink(term_color(theme, member.status.hard_state.term)), 1.5F);
     }
     if (member.process == Process::Crashed)
-      cross(list, {name.x + 48, name.center().y}, 4, ink(theme.bad), 1.5F);
+      cross(list, {name.right() - 14, name.center().y}, 4, ink(theme.bad), 1.5F);
     if (it.clicked && here) selection.select(member.id);
     if (chosen) ui.mark(keys, name.inset(3, 2));
   }
@@ -364,7 +369,7 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
     selection.entry = selection.entry == index || index > matrix.last ? std::nullopt : std::optional(index);
   }
   ImGui::SetCursorScreenPos(im(origin));
-  ImGui::Dummy({kNamesWidth + columns * matrix.column, 28 + rows_height});
+  ImGui::Dummy({names_column + columns * matrix.column, 28 + rows_height});
   if (was_at_end) ImGui::SetScrollHereX(1);
   if (to_entry) scroll_to_entry(matrix, *selection.entry, clip.w);
   ImGui::EndChild();

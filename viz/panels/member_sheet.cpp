@@ -11,6 +11,7 @@
 #include "viz/frame/progress.h"
 #include "viz/frame/quorum.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 #include "viz/panels/sheet.h"
 
 namespace raftarium::viz {
@@ -18,7 +19,9 @@ namespace {
 
 Words number(raft::Index i) { return digits(i.value()); }
 Words number(raft::Term t) { return digits(t.value()); }
-Words name(raft::NodeId id) { return id == raft::kNone ? "none" : text::node(id.value()); }
+Words name_or_none(const Frame& frame, raft::NodeId id) {
+  return id == raft::kNone ? "none" : server_name(frame, id);
+}
 
 struct RoleWords {
   Words role;
@@ -26,7 +29,7 @@ struct RoleWords {
   Rgb color;
 };
 
-RoleWords words_for(const MemberView& member, const Theme& theme) {
+RoleWords words_for(const Frame& frame, const MemberView& member, const Theme& theme) {
   if (!member.stopped_by.empty()) return {"stopped by its disk", "its last known state", theme.bad};
   if (member.process == Process::Crashed) return {"crashed", "its state on disk", theme.bad};
   if (member.process == Process::Paused)
@@ -44,7 +47,8 @@ RoleWords words_for(const MemberView& member, const Theme& theme) {
     case raft::Role::Follower:
       break;
   }
-  return {"follower", soft.leader == raft::kNone ? "knows no leader" : "of " + name(soft.leader), color};
+  return {"follower",
+          soft.leader == raft::kNone ? "knows no leader" : "of " + server_name(frame, soft.leader), color};
 }
 
 Words timer_words(const MemberView& member) {
@@ -57,17 +61,17 @@ Words timer_words(const MemberView& member) {
   return is_leader(member) ? "majority check in " + left : left + " left";
 }
 
-Words ids(const std::vector<raft::NodeId>& list) {
+Words ids(const Frame& frame, const std::vector<raft::NodeId>& list) {
   Words out;
-  for (const raft::NodeId id : list) out += (out.empty() ? "" : " ") + text::node(id.value());
+  for (const raft::NodeId id : list) out += (out.empty() ? "" : " ") + server_name(frame, id);
   return out.empty() ? "none" : out;
 }
 
-Words configuration_words(const raft::ConfState& own) {
-  Words words = ids(own.voters);
-  if (!own.voters_outgoing.empty()) words = ids(own.voters_outgoing) + " and " + words;
-  if (!own.learners.empty()) words += ", learns: " + ids(own.learners);
-  if (!own.learners_next.empty()) words += ", will learn: " + ids(own.learners_next);
+Words configuration_words(const Frame& frame, const raft::ConfState& own) {
+  Words words = ids(frame, own.voters);
+  if (!own.voters_outgoing.empty()) words = ids(frame, own.voters_outgoing) + " and " + words;
+  if (!own.learners.empty()) words += ", learns: " + ids(frame, own.learners);
+  if (!own.learners_next.empty()) words += ", will learn: " + ids(frame, own.learners_next);
   return words;
 }
 
@@ -121,9 +125,12 @@ void draw_progress(const Frame& frame, Sheet& sheet, const MemberView& member) {
   ImDrawList* list = ui.list();
   sheet.heading("Progress");
   const Rect area = sheet.area;
-  const float step = area.w / 388;
-  const float columns[] = {area.x, area.x + 40 * step, area.x + 152 * step, area.x + 214 * step,
-                           area.x + 274 * step};
+  const Pen name = ui.semibold(type::kSmall, theme.text);
+  // Long names push the other columns together.
+  const float left = area.x + std::max(0.0F, names_width(frame, name, area.w / 5) - area.w / 12);
+  const float step = (area.right() - left) / 388;
+  const float columns[] = {area.x, left + 40 * step, left + 152 * step, left + 214 * step,
+                           left + 274 * step};
   const Pen head = ui.regular(type::kTiny, theme.muted);
   const char* titles[] = {"", "state", "match", "next", "in flight"};
   for (int i = 1; i < 5; ++i) draw_text(list, head, {columns[i], sheet.y + 7}, titles[i]);
@@ -141,10 +148,11 @@ void draw_progress(const Frame& frame, Sheet& sheet, const MemberView& member) {
     const Rect row{sheet.area.x, sheet.y, sheet.area.w, 18};
     ui.region("progress." + digits(progress.id.value()), row);
     if (row.contains(vec(ImGui::GetIO().MousePos)) && ImGui::IsWindowHovered() && !ui.popup_is_open())
-      ui.tooltip_now(
-          Words(pace_in_words(progress)) + " Next: " + next_for(member, progress) + ".",
-          name(progress.id) + (reached ? ": match " : " is not reached: match ") + number(progress.match));
-    draw_text(list, ui.semibold(type::kSmall, theme.text), {columns[0], y}, name(progress.id));
+      ui.tooltip_now(Words(pace_in_words(progress)) + " Next: " + next_for(member, progress) + ".",
+                     server_name(frame, progress.id) + (reached ? ": match " : " is not reached: match ") +
+                         number(progress.match));
+    draw_text(list, name, {columns[0], y},
+              fitted_name(frame, progress.id, name, columns[1] - columns[0] - 6));
     draw_text(list,
               ui.regular(type::kSmall, !reached                              ? theme.muted
                                        : replicates && !progress.flow_paused ? theme.good
@@ -226,13 +234,13 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
                        CommandSink& commands, Ui& ui, Sheet& sheet) {
   const Theme& theme = ui.theme();
   const raft::Status& status = member.status;
-  const RoleWords words = words_for(member, theme);
-  sheet.head(text::node(member.id.value()), words.role, words.remark, words.color);
+  const RoleWords words = words_for(frame, member, theme);
+  sheet.head(server_name(frame, member.id), words.role, words.remark, words.color);
   // The acts come first, because the number of facts changes.
   draw_acts(frame, member, selection, commands, ui, sheet);
   if (!member.stopped_by.empty()) sheet.pair("because", member.stopped_by, theme.bad);
   sheet.pair("term", number(status.hard_state.term), term_color(theme, status.hard_state.term));
-  sheet.pair("vote", name(status.hard_state.vote));
+  sheet.pair("vote", name_or_none(frame, status.hard_state.vote));
   sheet.pair("commit / applied", number(status.hard_state.commit) + " / " + number(status.applied));
   sheet.pair("log", status.last_index < status.first_index
                         ? "empty after " + number(status.last_index)
@@ -241,7 +249,7 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
   sheet.pair(is_leader(member) ? "majority timer" : "election timer", timer_words(member));
   // Shown only if not every member is a voter.
   if (const raft::ConfState& own = status.conf_state; own.voters.size() != frame.members.size())
-    sheet.pair("configuration", configuration_words(own));
+    sheet.pair("configuration", configuration_words(frame, own));
   // Shows only faults: the disk has a tab of its own.
   const bool disk_is_well =
       member.disk == sim::DiskSettings{} && member.sync_ends_us == 0 && member.next_faults.empty();
@@ -252,7 +260,8 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
   const raft::Role role = status.soft_state.role;
   if (member.process == Process::Running &&
       (role == raft::Role::Candidate || role == raft::Role::PreCandidate)) {
-    sheet.pair("votes for / against", ids(status.votes_granted) + " / " + ids(status.votes_rejected));
+    sheet.pair("votes for / against",
+               ids(frame, status.votes_granted) + " / " + ids(frame, status.votes_rejected));
   }
   const bool needs_others = role != raft::Role::Follower && member.process == Process::Running;
   if (const Share reached = reached_by(frame, member); needs_others && !reached.decides())

@@ -85,7 +85,7 @@ void add_network(const Frame& frame, std::vector<MenuRow>& rows) {
 Menu menu_of(const Frame& frame, const Selection& selection) {
   Menu menu;
   const MemberView* member = find_member(frame, selection.menu_member);
-  const std::string who = member == nullptr ? "" : kept(text::node(member->id.value()));
+  const std::string who = member == nullptr ? "" : kept(server_name(frame, member->id));
   switch (selection.menu_page) {
     case MenuPage::Acts:
       menu.title = member == nullptr ? "The network" : who;
@@ -156,7 +156,7 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
     case MenuPage::Link: {
       const LinkView* link = find_link(frame, selection.menu_link.from, selection.menu_link.to);
       if (link == nullptr) break;
-      menu.title = kept(text::node(link->from.value()) + " → " + text::node(link->to.value()));
+      menu.title = kept(link_name(frame, link->from, link->to));
       add(link_offers(*link), menu.rows);
       break;
     }
@@ -193,7 +193,8 @@ void draw_stage_menu(const Frame& frame, Selection& selection, CommandSink& comm
   Rect rest{at.x, at.y, kWidth, height};
   const Rect head = rest.cut_top(36);
   const Pen title = ui.semibold(type::kLarge, ui.theme().text);
-  draw_text(ui.list(), title, {head.x + 16, head.center().y + 1}, fitted(title, menu.title, head.w - 32));
+  draw_text(ui.list(), title, {head.x + 16, head.center().y + 1},
+            fitted_in_middle(title, menu.title, head.w - 32));
   line(ui.list(), {head.x, head.bottom()}, {head.right(), head.bottom()}, ink(ui.theme().line));
   rest.cut_top(2);
   for (const MenuRow& row : menu.rows) {
@@ -204,7 +205,7 @@ void draw_stage_menu(const Frame& frame, Selection& selection, CommandSink& comm
       continue;
     }
     if (row.asks) {
-      selection.ask(menu.title + ": " + row.label, *row.command, frame.members.size());
+      selection.ask(menu.title + ": " + row.label, *row.command, frame.members.size(), frame.names);
     } else if (row.command) {
       commands.act(*row.command);
     } else {

@@ -2,24 +2,19 @@
 
 #include "viz/actions/offers.h"
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
 #include "viz/panels/panels.h"
 #include "viz/panels/sheet.h"
 
 namespace raftarium::viz {
-namespace {
-
-Words ends(raft::NodeId from, raft::NodeId to) {
-  return text::node(from.value()) + " → " + text::node(to.value());
-}
-
-}  // namespace
 
 void draw_message_sheet(const MessageView& view, const Asked& asked, Ui& ui, Sheet& sheet) {
   const Theme& theme = ui.theme();
   const raft::Message& m = view.message;
   const Rgb color = m.term.is_zero() ? theme.muted : term_color(theme, m.term);
-  sheet.head(ends(m.from, m.to), raft::describe(m.type), view.doomed ? "will be lost" : "", color);
+  sheet.head(link_name(asked.frame, m.from, m.to), raft::describe(m.type),
+             view.doomed ? "will be lost" : "", color);
   sheet.pair("says", words_of_message(m.type, m.reject, !m.entries.empty()));
   sheet.pair("term", digits(m.term.value()), color);
   sheet.pair("sent", text::seconds(view.sent_us) + " s");
@@ -38,10 +33,11 @@ void draw_message_sheet(const MessageView& view, const Asked& asked, Ui& ui, She
 }
 
 // For a message that has arrived or was lost.
-void draw_traced_sheet(const lab::TracedMessage& m, Ui& ui, Sheet& sheet) {
+void draw_traced_sheet(const Frame& frame, const lab::TracedMessage& m, Ui& ui, Sheet& sheet) {
   const Theme& theme = ui.theme();
   const Rgb color = m.term.is_zero() ? theme.muted : term_color(theme, m.term);
-  sheet.head(ends(m.from, m.to), raft::describe(m.type), m.lost ? "was lost" : "has arrived", color);
+  sheet.head(link_name(frame, m.from, m.to), raft::describe(m.type), m.lost ? "was lost" : "has arrived",
+             color);
   sheet.pair("said", words_of_message(m.type, m.reject, m.entries > 0));
   sheet.pair("term", digits(m.term.value()), color);
   sheet.pair("sent", text::seconds(m.sent_us) + " s");

@@ -41,7 +41,7 @@ inline float draw_offer_row(const std::vector<Offer>& offers, const Asked& asked
     if (ui.button({x, y, width, look.height},
                   {Words("act.") + offer.name, offer.label, offer.tooltip, "", Icon::None, style, true})) {
       if (offer.asks) {
-        asked.selection.ask(offer.label, offer.command, asked.frame.members.size());
+        asked.selection.ask(offer.label, offer.command, asked.frame.members.size(), asked.frame.names);
       } else {
         asked.commands.act(offer.command);
       }

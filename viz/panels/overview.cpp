@@ -23,7 +23,7 @@ Words leader_words(const Frame& frame) {
   const char* how = leader->process == Process::Paused ? ", paused"
                     : leader->leads_minority           ? ", no majority"
                                                        : "";
-  return text::node(leader->id.value()) + ", term " + digits(leader->status.hard_state.term.value()) + how;
+  return server_name(frame, leader->id) + ", term " + digits(leader->status.hard_state.term.value()) + how;
 }
 
 Words network_words(const Frame& frame) {

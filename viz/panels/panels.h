@@ -51,7 +51,7 @@ bool draw_gallery_cards(const Chrome&, Selection&, CommandSink&, Ui&,
 float making_set_height(const Ui&);
 void draw_making_set(const Chrome&, Selection&, CommandSink&, Ui&, Rect area);
 void draw_miniature(const Miniature&, Ui&, const Rect& area);
-void draw_comparison(const Chrome&, Selection&, Ui&);
+void draw_comparison(const Frame&, const Chrome&, Selection&, Ui&);
 void draw_palette(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
 void draw_clients(const Frame&, Selection&, CommandSink&, Ui&, const Rect& whole);
 void draw_stores(const Frame&, Selection&, Ui&, const Rect& area);
@@ -66,7 +66,8 @@ void choose_request(const RequestView& request, Selection& selection);
 void draw_request_sheet(const Frame&, const RequestView&, CommandSink&, Ui&, Sheet&);
 void draw_member_sheet(const Frame&, const MemberView&, Selection&, CommandSink&, Ui&, Sheet&);
 void draw_message_sheet(const MessageView&, const Asked&, Ui&, Sheet&);
-void draw_traced_sheet(const lab::TracedMessage&, Ui&, Sheet&);  // after it has arrived or was lost
+void draw_traced_sheet(const Frame&, const lab::TracedMessage&, Ui&,
+                       Sheet&);  // after it has arrived or was lost
 void draw_link_sheet(const Frame&, const LinkView&, Selection&, CommandSink&, Ui&, Sheet&);
 void draw_overview(const Frame&, Selection&, CommandSink&, Ui&, Sheet&);
 void draw_inspector(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);

@@ -2,6 +2,7 @@
 // right or wrong.
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/panels/panels.h"
 #include "viz/panels/sheet.h"
 
@@ -40,7 +41,7 @@ void draw_request_sheet(const Frame& frame, const RequestView& request, CommandS
     sheet.pair("ended", text::seconds(request.done_us) + " s, after " +
                             text::duration(request.done_us - request.sent_us));
   }
-  if (request.node != raft::kNone) sheet.pair("through", text::node(request.node.value()));
+  if (request.node != raft::kNone) sheet.pair("through", server_name(frame, request.node));
   if (!request.index.is_zero())
     sheet.pair(request.read ? "as of entry" : "entry", digits(request.index.value()));
   if (request.point_us >= 0) sheet.pair("took effect", text::seconds(request.point_us) + " s");

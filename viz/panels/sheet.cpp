@@ -11,10 +11,11 @@ void Sheet::head(std::string_view title, std::string_view what, std::string_view
   constexpr float kHead = 40;
   const float middle = y + kHead / 2;
   const Pen big = ui.semibold(type::kTitle, ui.theme().text);
-  draw_text(list, big, {area.x, middle}, title);
-  float x = area.x + text_width(big, title) + 12;
   const Pen frame = ui.medium(type::kSmall, color);
   const float width = text_width(frame, what) + 28;
+  const Words shown = fitted_in_middle(big, title, std::max(area.w / 2, area.w - width - 12));
+  draw_text(list, big, {area.x, middle}, shown);
+  float x = area.x + text_width(big, shown) + 12;
   outline(list, {x, middle - 11, width, 22}, ink(color), 11, 1.25F);
   draw_text(list, frame, {x + width / 2, middle}, what, Align::Center);
   x += width + 12;

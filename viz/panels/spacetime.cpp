@@ -7,6 +7,7 @@
 
 #include "viz/actions/walk.h"
 #include "viz/drawing/text.h"
+#include "viz/panels/server_names.h"
 #include "viz/panels/spacetime_parts.h"
 
 namespace raftarium::viz {
@@ -59,7 +60,10 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
   fill(ui.list(), area, ink(theme.panel));
   SpaceTimeView& view = selection.space_time;
   Rect plot = area;
-  plot.cut_left(kLinesFrom);
+  const float names =
+      std::max(kLinesFrom,
+               names_width(frame, ui.semibold(type::kBody, theme.text), area.w * 0.2F) + kBesideLineName);
+  plot.cut_left(names);
   plot.cut_right(14);
   plot.cut_top(4);
   plot.cut_bottom(kAxis);
@@ -68,6 +72,7 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
   view.from_us = view.begins_us(static_cast<double>(frame.time_us));
   const List keys = walk_trace(frame, selection, ui);
   Diagram d{frame, plot, plot.h / rows, view.from_us, view.span_us};
+  d.names = names;
   find_arrows(d);
   // In a narrow window it would hide the latest messages; "More" has it there.
   const bool offered = chrome.can_export && !ui.narrow();
@@ -96,7 +101,7 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
 
   move_and_zoom(d, selection, it);
   if (keys.focused) ui.ring(plot.inset(2, 2));
-  explain_pointed(under, selection.causes, keys.focused ? std::optional(plot) : std::nullopt, ui);
+  explain_pointed(frame, under, selection.causes, keys.focused ? std::optional(plot) : std::nullopt, ui);
   if (!it.clicked || it.dragged) return;
   if (under.message != nullptr) {
     selection.select_message(under.message->id);

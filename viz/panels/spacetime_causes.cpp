@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/panels/spacetime_parts.h"
 
 namespace raftarium::viz {
@@ -85,8 +86,8 @@ void draw_causes(const Diagram& d, Ui& ui, const Moment& moment, const Causality
   ui.list()->AddCircle(im({d.x(moment.time_us), d.y(moment.node)}), 7, ink(theme.text), 24, 2);
 }
 
-void explain_pointed(const Pointed& under, const CausesView& causes, const std::optional<Rect>& beside,
-                     Ui& ui) {
+void explain_pointed(const Frame& frame, const Pointed& under, const CausesView& causes,
+                     const std::optional<Rect>& beside, Ui& ui) {
   if (!under.moment || ui.popup_is_open()) return;
   const auto tell = [&](std::string_view first, std::string_view second) {
     if (beside) {
@@ -99,13 +100,12 @@ void explain_pointed(const Pointed& under, const CausesView& causes, const std::
                           count_of_messages(causes.future, "follows", "follow");
   if (under.message == nullptr) {
     tell(connected,
-         text::node(under.moment->node.value()) + " at " + text::seconds(under.moment->time_us) + " s");
+         server_name(frame, under.moment->node) + " at " + text::seconds(under.moment->time_us) + " s");
     return;
   }
   const lab::TracedMessage& m = *under.message;
   const bool end = under.moment->node == m.to;
-  tell(in_words(m) + ". " + connected,
-       text::node(m.from.value()) + " → " + text::node(m.to.value()) + (end ? ", arriving" : ", sent"));
+  tell(in_words(m) + ". " + connected, link_name(frame, m.from, m.to) + (end ? ", arriving" : ", sent"));
 }
 
 }  // namespace raftarium::viz

@@ -5,6 +5,8 @@
 #include <cmath>
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
+#include "viz/panels/server_names.h"
 #include "viz/panels/spacetime_parts.h"
 
 namespace raftarium::viz {
@@ -100,12 +102,14 @@ void draw_lines(const Diagram& d, Ui& ui, Selection& selection) {
       up = mark->kind != lab::Mark::Kind::Crash;
     }
     stretch(now);
-    const Rect name{d.plot.x - kLinesFrom, y - d.row / 2, kLinesFrom, d.row};
+    const Rect name{d.plot.x - d.names, y - d.row / 2, d.names, d.row};
     const Item it = ui.item("line." + digits(member.id.value()), name, false);
     const Rgb words = member.process == Process::Running ? theme.text : theme.muted;
     // Keeps the names of fifteen members apart.
     const float size = d.row < 15 ? type::kTiny : type::kBody;
-    draw_text(ui.list(), ui.semibold(size, words), {name.x + 20, y}, text::node(member.id.value()));
+    const Pen pen = ui.semibold(size, words);
+    draw_text(ui.list(), pen, {name.x + 20, y},
+              fitted_name(d.frame, member.id, pen, d.names - kBesideLineName));
     if (it.clicked) selection.select(member.id);
   }
 }

@@ -9,8 +9,9 @@
 
 namespace raftarium::viz {
 
-inline constexpr float kLinesFrom = 62;  // px left of the plot for the members' names
-inline constexpr float kAxis = 22;       // px below the plot for the times
+inline constexpr float kBesideLineName = 32;  // px of margins around a name
+inline constexpr float kLinesFrom = 62;       // px left of the plot for the members' names, at least
+inline constexpr float kAxis = 22;            // px below the plot for the times
 
 struct Arrow {
   const lab::TracedMessage* message;
@@ -28,8 +29,9 @@ struct Diagram {
   float row = 0;
   double from_us = 0;
   double span_us = 1;
-  Passing<Arrow> arrows{};  // of messages in sight
-  std::size_t apart = 0;    // arrows, without those hidden behind one that looks the same
+  Passing<Arrow> arrows{};   // of messages in sight
+  float names = kLinesFrom;  // px left of the plot
+  std::size_t apart = 0;     // arrows, without those hidden behind one that looks the same
 
   float x(std::int64_t us) const {
     return plot.x + static_cast<float>((static_cast<double>(us) - from_us) / span_us) * plot.w;
@@ -72,7 +74,7 @@ Pointed chosen_moment(const Diagram& d, const Selection& selection);
 void draw_causes(const Diagram& d, Ui& ui, const Moment& moment, const Causality& causes);
 // Explains the thing under the pointer and its causes and effects. `beside`: position of the tooltip for the
 // keyboard's selection.
-void explain_pointed(const Pointed& under, const CausesView& causes, const std::optional<Rect>& beside,
-                     Ui& ui);
+void explain_pointed(const Frame& frame, const Pointed& under, const CausesView& causes,
+                     const std::optional<Rect>& beside, Ui& ui);
 
 }  // namespace raftarium::viz

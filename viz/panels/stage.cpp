@@ -5,6 +5,7 @@
 
 #include "viz/actions/acts.h"
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
 #include "viz/panels/stage_parts.h"
 
@@ -244,13 +245,13 @@ void hint(const Stage& stage, const Under& under) {
   if (hint_of_badge(stage, vec(ImGui::GetIO().MousePos))) return;
   if (under.link_end != nullptr) {
     const LinkView& link = *under.link_end;
-    const Words what = text::node(link.from.value()) + " → " + text::node(link.to.value());
+    const Words what = link_name(stage.frame, link.from, link.to);
     ui.tooltip_now(link.cut ? text::kHealLink : text::kCutLink, what);
   } else if (under.cut != nullptr) {
     ui.tooltip_now("Click to heal this cut.", "H heals all");
   } else if (under.message != nullptr) {
     const raft::Message& m = under.message->message;
-    const Words way = text::node(m.from.value()) + " → " + text::node(m.to.value()) + "  ";
+    const Words way = link_name(stage.frame, m.from, m.to) + "  ";
     ui.tooltip_now(words_of_message(m.type, m.reject, !m.entries.empty()),
                    way + raft::describe(m.type) + (under.message->doomed ? ", will be lost" : ""));
   } else if (under.request != nullptr) {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/frame/health.h"
 #include "viz/panels/stage_parts.h"
 
@@ -108,7 +108,7 @@ bool hint_of_badge(const Stage& stage, Vec2 pointer) {
     if (is_at(pointer, at.disk, at.r)) words = in_words(member.disk);
     if (is_at(pointer, at.clock, at.r)) words = clock_in_words(member.drift_ppm);
     if (words.empty()) continue;
-    stage.ui.tooltip_now(words, text::node(member.id.value()));
+    stage.ui.tooltip_now(words, server_name(stage.frame, member.id));
     return true;
   }
   return false;

@@ -125,7 +125,7 @@ void hint_of_mark(const Stage& stage, const RequestMark& mark) {
       Words(request.text) + ": has waited " + text::duration(stage.frame.time_us - request.sent_us) + ".";
   if (mark.count > 1)
     words += " So have " + digits(mark.count - 1) + (mark.count == 2 ? " other." : " others.");
-  stage.ui.tooltip_now(words, "client → " + text::node(request.node.value()));
+  stage.ui.tooltip_now(words, "client → " + server_name(stage.frame, request.node));
 }
 
 void draw_requests(const Stage& stage, const Under& under) {

@@ -10,16 +10,6 @@
 namespace raftarium::viz {
 namespace {
 
-// An island's members: "{1,2}".
-Words names(const std::vector<raft::NodeId>& island) {
-  Words out = "{";
-  for (const raft::NodeId id : island) {
-    if (out.size() > 1) out += ",";
-    out += digits(id.value());
-  }
-  return out + "}";
-}
-
 // "S1 S2 | S3 S4 S5"
 Words islands_in_words(const Frame& frame) {
   Words words;
@@ -175,13 +165,15 @@ Rect draw_joint_label(const Stage& stage) {
   const Theme& theme = stage.ui.theme();
   const Pen pen = stage.ui.medium(type::kSmall, theme.accent);
   const bool narrow = has_little_room(stage);
-  const Words halves = "joint: " + names(configuration.voters_outgoing) + (narrow ? "\nand " : " and ") +
-                       names(configuration.voters);
+  const Words halves = "joint: " + server_set(stage.frame, configuration.voters_outgoing) +
+                       (narrow ? "\nand " : " and ") + server_set(stage.frame, configuration.voters);
   const Words words = narrow ? halves : halves + ", a majority of each decides";
-  Rect box{stage.area.x + 18, stage.legend.area.y - 23, 0, wrapped_height(pen, stage.area.w, words)};
+  const float room = stage.area.w - 36;
+  Rect box{stage.area.x + 18, stage.legend.area.y - 23, 0, wrapped_height(pen, room, words)};
+  box.y -= box.h - wrapped_height(pen, room, "x");  // long names wrap, and the label grows upwards
   for (std::string_view rest = words; !rest.empty();) {
     const std::string_view line = rest.substr(0, rest.find('\n'));
-    box.w = std::max(box.w, text_width(pen, line));
+    box.w = std::clamp(text_width(pen, line), box.w, std::max(box.w, room));
     rest.remove_prefix(std::min(line.size() + 1, rest.size()));
   }
   if (narrow) {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <numbers>
 
-#include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 #include "viz/frame/summary.h"
 #include "viz/panels/stage_parts.h"
@@ -90,7 +89,7 @@ void draw_label(const Stage& stage, const MemberView& member, Vec2 at, Rgb color
   const bool leads = is_leader(member);
   const bool crashed = member.process == Process::Crashed;
   const Standing standing = standing_of(stage.frame.configuration, member.id);
-  const Words name = text::node(member.id.value());
+  const Words name = server_name(stage.frame, member.id);
   const Words term = digits_if_known(member.known.term, member.status.hard_state.term.value());
   const Rgb role_color = crashed ? theme.bad : leads ? color : theme.muted;
   draw_server_words(stage.ui, shape_of(member, standing),

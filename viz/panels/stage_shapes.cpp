@@ -84,7 +84,7 @@ void draw_server_words(Ui& ui, const ServerShape& shape, const ServerWords& word
     if (words.name.size() <= kShortName || width <= room)
       return draw_text(list, ui.semibold(size, theme.text), place, words.name, Align::Center);
     const Pen pen = ui.semibold(std::max(size * room / width, type::kTiny), theme.text);
-    draw_text(list, pen, place, fitted(pen, words.name, room), Align::Center);
+    draw_text(list, pen, place, fitted_in_middle(pen, words.name, room), Align::Center);
   };
   if (r < 28) {
     write_name(type::kLarge, at + Vec2{0, -6});

@@ -13,13 +13,13 @@ namespace {
 
 constexpr std::size_t kMostSpoken = 20;  // messages, requests, and entries of each log
 
-Words from_to(raft::NodeId from, raft::NodeId to) {
-  return text::node(from.value()) + " to " + text::node(to.value());
+Words from_to(const Frame& frame, raft::NodeId from, raft::NodeId to) {
+  return server_name(frame, from) + " to " + server_name(frame, to);
 }
 
 Words whole_member(const Frame& frame, const MemberView& member) {
   const raft::HardState& hard = member.status.hard_state;
-  Words words = text::node(member.id.value()) + ": ";
+  Words words = server_name(frame, member.id) + ": ";
   words += role_word(member, standing_of(frame.configuration, member.id));
   words += member.known.term ? ", term " + digits(hard.term.value()) : Words(", term unknown");
   for (const Words& more : {votes_in_words(frame, member), values_in_words(member)}) {
@@ -68,14 +68,15 @@ void list_stage(const Stage& stage) {
   for (std::size_t i = 0; i < std::min(frame.messages.size(), kMostSpoken); ++i) {
     const MessageView& view = frame.messages[i];
     const raft::Message& m = view.message;
-    const Words name = "Message " + from_to(m.from, m.to) + (view.doomed ? ", will be lost: " : ": ") +
+    const Words name = "Message " + from_to(frame, m.from, m.to) +
+                       (view.doomed ? ", will be lost: " : ": ") +
                        words_of_message(m.type, m.reject, !m.entries.empty());
     if (is_wanted("message." + digits(view.id), name, "stage.messages", selected.message == view.id))
       selection.select_message(view.id);
   }
   for (const LinkView& link : frame.links) {
     const LinkId which{link.from, link.to};
-    const Words name = "Link " + from_to(link.from, link.to);
+    const Words name = "Link " + from_to(frame, link.from, link.to);
     if (is_wanted(name, name + (link.cut ? ", cut" : ""), "stage.links", selected.link == which))
       selection.select_link(which);
   }

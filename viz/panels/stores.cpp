@@ -5,7 +5,9 @@
 #include <string_view>
 
 #include "viz/drawing/text.h"
+#include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 
 namespace raftarium::viz {
 namespace {
@@ -81,7 +83,9 @@ void draw_stores(const Frame& frame, Selection& selection, Ui& ui, const Rect& a
                     ImGuiWindowFlags_HorizontalScrollbar | ImGuiWindowFlags_NoNav);
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   const auto count = static_cast<float>(frame.members.size());
-  const float column = std::max(kLeastColumn, (area.w - kKeys - 34) / count);
+  const float column =
+      std::max(kLeastColumn + names_width(frame, ui.semibold(type::kSmall, theme.text), 60),
+               (area.w - kKeys - 34) / count);
   constexpr float kRow = 26;
   const float head_height = ui.narrow() ? kTouchTarget : kRow;
   float x = origin.x + kKeys;
@@ -91,12 +95,13 @@ void draw_stores(const Frame& frame, Selection& selection, Ui& ui, const Rect& a
     if (it.clicked) selection.select(member.id);
     const bool chosen = member.id == selection.member;
     if (chosen || it.hovered) fill(ui.list(), head, ink(theme.accent, chosen ? 0.1F : 0.05F), 3);
-    draw_text(ui.list(), ui.semibold(type::kSmall, theme.text), {x + 8, head.center().y},
-              text::node(member.id.value()));
     const Words applied =
         member.process == Process::Crashed ? "crashed" : "applied " + digits(member.status.applied.value());
-    draw_text(ui.list(), ui.mono(type::kTiny - 1, theme.muted), {head.right() - 6, head.center().y},
-              applied, Align::Right);
+    const Pen name = ui.semibold(type::kSmall, theme.text);
+    const Pen small = ui.mono(type::kTiny - 1, theme.muted);
+    draw_text(ui.list(), name, {x + 8, head.center().y},
+              fitted_name(frame, member.id, name, head.w - text_width(small, applied) - 18));
+    draw_text(ui.list(), small, {head.right() - 6, head.center().y}, applied, Align::Right);
     x += column;
   }
   float y = origin.y + head_height + 2;

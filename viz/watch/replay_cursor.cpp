@@ -50,25 +50,32 @@ auto traced(Trace& trace, std::uint64_t id) {
 
 }  // namespace
 
-std::string with_screen_names(std::string words) {
-  for (std::size_t at = 0; at + 1 < words.size(); ++at) {
-    const bool begins_word = at == 0 || words[at - 1] == ' ';
-    if (begins_word && words[at] == 'n' && words[at + 1] >= '1' && words[at + 1] <= '9') words[at] = 'S';
+std::string with_screen_names(const check::Recording& recording, std::string_view words) {
+  std::string shown;
+  for (std::size_t at = 0; at < words.size();) {
+    const bool begins_name = words[at] == 'n' && (at == 0 || words[at - 1] == ' ');
+    const std::size_t end =
+        begins_name ? std::min(words.find_first_not_of("0123456789", at + 1), words.size()) : at + 1;
+    const std::string_view word = words.substr(at, end - at);
+    const raft::NodeId node = begins_name ? check::server_named(word) : raft::kNone;
+    shown += node != raft::kNone ? recording.scenario.cluster.names.of(node) : std::string(word);
+    at = end;
   }
-  return words;
+  return shown;
 }
 
 std::string words_on_screen(const check::Recording& recording, const Line& line) {
   if (line.kind == Line::Kind::Act) return base::printable(sim::describe(recording.command(line)));
   if (line.kind == Line::Kind::Said)
-    return with_screen_names(line.from) + " | " + base::printable(line.text);
-  return with_screen_names(check::in_words(recording, line));
+    return with_screen_names(recording, line.from) + " | " + base::printable(line.text);
+  return with_screen_names(recording, check::in_words(recording, line));
 }
 
 ReplayCursor::ReplayCursor(const check::Recording& recording)
     : recording_(recording), state_(first_state()) {
   frame_.scenario_title = base::printable(recording.scenario.title);
   frame_.scenario_description = base::printable(recording.program);
+  frame_.names = recording.scenario.cluster.names;
   frame_.seed = recording.scenario.cluster.seed;
   for (raft::NodeId node(1); node.value() <= recording.servers(); ++node)
     frame_.configuration.voters.push_back(node);
@@ -385,7 +392,7 @@ void ReplayCursor::add_rules() {
     const bool is_judged = row.kind == Kind::Clients || row.rule == check::Rule::Protocol ||
                            (row.kind == Kind::Reported && (of_logs ? tells_logs_ : tells_roles_));
     if (!is_judged && !is_broken) continue;
-    const std::string why = is_broken ? with_screen_names(base::printable(finding->why)) : "";
+    const std::string why = is_broken ? with_screen_names(recording_, base::printable(finding->why)) : "";
     frame_.properties.push_back({row.name, !is_broken, why, is_broken ? finding->line : 0, row.says});
     if (!is_broken) continue;
     const std::int64_t time_us = recording_.time_after(finding->line);

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "check/record/recording.h"
@@ -89,6 +91,7 @@ class ReplayCursor {
 
 // The line in words, with the servers' names of the screen.
 std::string words_on_screen(const check::Recording& recording, const check::Line& line);
-std::string with_screen_names(std::string words);
+// Replaces the protocol's names in a text, such as n1, by those of the screen.
+std::string with_screen_names(const check::Recording& recording, std::string_view words);
 
 }  // namespace raftarium::viz

@@ -12,6 +12,7 @@
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/server_names.h"
 #include "viz/panels/sheet.h"
 
 namespace raftarium::viz {
@@ -46,7 +47,7 @@ std::string field_text(std::string_view raw) {
 
 void draw_body_sheet(const WatchRoom& room, const check::Line& sent, Sheet& sheet) {
   const json::JsonView body = json::view_of(sent.text);
-  sheet.head(with_screen_names(field_text(sent.from + " → " + sent.to)),
+  sheet.head(with_screen_names(room.cursor.recording(), field_text(sent.from + " → " + sent.to)),
              field_text(base::beginning(body["type"].text(), 24)), "", room.ui.theme().muted);
   sheet.pair("sent", text::seconds(sent.time_us) + " s");
   std::size_t shown = 0;
@@ -65,7 +66,8 @@ void draw_server_sheet(const WatchRoom& room, const MemberView& member, Sheet& s
   const char* state = member.process != Process::Running ? lab::word_of(member.process)
                       : member.known.role                ? lab::word_of(status.soft_state.role)
                                                          : "role unknown";
-  sheet.head(text::node(member.id.value()), state, check::server_name(member.id) + " to the program",
+  sheet.head(server_name(room.asked.frame, member.id), state,
+             check::server_name(member.id) + " to the program",
              member.known.role ? term_color(theme, status.hard_state.term) : theme.muted);
   std::vector<Offer> offers;
   for (const Act act : acts_for(member)) {
@@ -80,7 +82,7 @@ void draw_server_sheet(const WatchRoom& room, const MemberView& member, Sheet& s
   };
   const raft::NodeId vote = status.hard_state.vote;
   told("term", member.known.term, digits(status.hard_state.term.value()));
-  told("vote", vote != raft::kNone, text::node(vote.value()));
+  told("vote", vote != raft::kNone, server_name(room.asked.frame, vote));
   told("commit", member.known.commit, digits(status.hard_state.commit.value()));
   told("last entry", member.known.last_index, digits(status.last_index.value()));
   sheet.pair("saves under way", digits(room.cursor.server(member.id).unsaved));
@@ -98,7 +100,7 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
   }
   const check::Finding& finding = *recording.finding;
   draw_paragraph(sheet, ui.medium(type::kSmall, theme.bad),
-                 with_screen_names(base::printable(finding.why)) + ".");
+                 with_screen_names(recording, base::printable(finding.why)) + ".");
   for (const std::size_t at : room.evidence) {
     const check::Line& line = recording.lines[at];
     const bool is_fact = std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end();
@@ -155,7 +157,7 @@ void draw_saves(const WatchRoom& room, const Rect& area) {
       const json::JsonView body =
           json::view_of(save == 0 ? std::string_view() : room.cursor.recording().message(save).text);
       sheet.pair(
-          text::node(member.id.value()),
+          fitted_name(room.asked.frame, member.id, room.ui.regular(type::kSmall, 0), 110),
           save == 0 ? "none" : field_text(body["key"].text()) + " = " + field_text(body["value"].raw()));
     }
   });
