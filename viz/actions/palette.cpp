@@ -103,7 +103,7 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
     add_offers(frame, message_offers(message), "Message " + std::to_string(message.id), lines);
   }
   if (const LinkView* link = find_link(frame, selection.link.from, selection.link.to))
-    add_offers(frame, link_offers(*link), "Link " + way_of(link->from, link->to), lines);
+    add_offers(frame, link_offers(*link), kept("Link " + link_name(frame, link->from, link->to)), lines);
   if (frame.disk && selection.tab == Tab::Disk) {
     const RecordView* record = chosen_record(*frame.disk, selection.record);
     if (record != nullptr)

@@ -200,7 +200,7 @@ RecordView no_record(storage::MemoryDisk& disk, std::uint64_t sequence, std::uin
 // Finds the records from `offset` on in a part of a segment that recovery does not reach. Follows their headers, and
 // returns at most `most` records.
 void walk(storage::MemoryDisk& disk, std::uint64_t sequence, std::uint64_t offset, std::size_t most,
-          std::vector<RecordView>& views) {
+          const sim::Names& names, std::vector<RecordView>& views) {
   const std::vector<std::uint8_t> file = disk.contents(storage::segment_name(sequence));
   const auto used = std::find_if(file.rbegin(), file.rend(), [](std::uint8_t byte) { return byte != 0; });
   const std::span<const std::uint8_t> bytes(file.data(), static_cast<std::size_t>(file.rend() - used));
@@ -221,7 +221,7 @@ void walk(storage::MemoryDisk& disk, std::uint64_t sequence, std::uint64_t offse
     const std::uint64_t size = storage::record_bytes(header->length);
     const auto whole = std::span<const std::uint8_t>(file).subspan(offset, size);
     const auto payload = whole.subspan(storage::kRecordHeaderBytes, header->length);
-    views.push_back(view_of({sequence, offset, *header, base::Bytes(payload)}, disk));
+    views.push_back(view_of({sequence, offset, *header, base::Bytes(payload)}, disk, names));
     views.back().wrong = storage::payload_matches(*header, whole)
                              ? "it follows a damaged record"
                              : "its payload does not match its checksum";
@@ -231,7 +231,7 @@ void walk(storage::MemoryDisk& disk, std::uint64_t sequence, std::uint64_t offse
 }
 
 // Records that recovery does not reach because of damage before them.
-std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log) {
+std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log, const sim::Names& names) {
   std::vector<RecordView> views;
   const auto sequences = storage::list_segments(disk.names());
   if (log.damage.empty() || !sequences) return views;
@@ -242,7 +242,7 @@ std::vector<RecordView> unreadable(storage::MemoryDisk& disk, const Log& log) {
     const std::uint64_t offset =
         begun ? log.last.back().offset + storage::record_bytes(log.last.back().header.length)
               : storage::kSegmentHeaderBytes;
-    walk(disk, sequence, offset, kRecordsShown, views);
+    walk(disk, sequence, offset, kRecordsShown, names, views);
   }
   return views;
 }
@@ -306,7 +306,7 @@ DiskView look_at_disk(const sim::World& world, raft::NodeId member, DiskView bef
                           now, world.config().names);
   for (std::size_t i = 0; i < view.records.size(); ++i)
     view.records[i].durable = view.records_before + i < fresh->durable;
-  std::vector<RecordView> lost = unreadable(now, log);
+  std::vector<RecordView> lost = unreadable(now, log, world.config().names);
   std::move(lost.begin(), lost.end(), std::back_inserter(view.records));
   view.damage = log.damage;
   view.read = std::move(fresh);

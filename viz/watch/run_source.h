@@ -2,6 +2,7 @@
 // RunSource: where the lines of a foreign program's run come from. The defaults are those of a finished recording.
 
 #include <cstdint>
+#include <utility>
 
 #include "base/result.h"
 #include "check/record/recording.h"
@@ -32,6 +33,15 @@ class RunSource {
     return base::Error{
         "This is a recording. To act on the program, start it with: raftarium desktop --check -- PROGRAM"};
   }
+};
+
+class FinishedRun : public RunSource {
+ public:
+  explicit FinishedRun(check::Recording recording) : recording_(std::move(recording)) {}
+  const check::Recording& recording() const override { return recording_; }
+
+ private:
+  check::Recording recording_;
 };
 
 }  // namespace raftarium::viz

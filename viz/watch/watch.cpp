@@ -15,15 +15,6 @@ namespace {
 constexpr std::array<std::string_view, 6> kWatchPopups = {"",     "menu",  "form",
                                                           "help", "signs", "properties"};
 
-class FinishedRun : public RunSource {
- public:
-  explicit FinishedRun(check::Recording recording) : recording_(std::move(recording)) {}
-  const check::Recording& recording() const override { return recording_; }
-
- private:
-  check::Recording recording_;
-};
-
 class Watch : public FullScreenView, private PanelSet {
  public:
   Watch(std::unique_ptr<RunSource> run, SaveFile save)

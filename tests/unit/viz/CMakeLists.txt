@@ -14,7 +14,9 @@ raftarium_test(
     screen_touch_test.cpp screen_walk_test.cpp screen_world_test.cpp task_set_test.cpp theme_test.cpp walk_test.cpp
     allocations_test.cpp incident_test.cpp screen_cards_test.cpp screen_menus_test.cpp screen_moments_test.cpp
     screen_released_test.cpp screen_search_test.cpp course.cpp impatient_test.cpp listing_test.cpp
-    film_test.cpp two_stages_test.cpp
-  DEPENDS gradebook hunt incident viz logs bench_heap)
+    film_test.cpp two_stages_test.cpp frame_source_test.cpp names_test.cpp
+  DEPENDS gradebook hunt incident watch viz check logs bench_heap)
 set_source_files_properties(screen_released_test.cpp PROPERTIES
   COMPILE_DEFINITIONS RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released")
+set_source_files_properties(frame_source_test.cpp PROPERTIES
+  COMPILE_DEFINITIONS RAFTARIUM_RECORDING="${PROJECT_SOURCE_DIR}/tests/fuzz/corpus/recording/vote_not_saved.ndjson")

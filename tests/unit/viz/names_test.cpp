@@ -1,0 +1,130 @@
+// Servers with names, in every part of the screen.
+
+#include "screen.h"
+#include "support/test.h"
+
+namespace raftarium::viz {
+namespace {
+
+struct NamedCluster : Screen {
+  explicit NamedCluster(const std::string& names = R"("fra", "ams", "iad")", Vec2 size = {1280, 800})
+      : Screen(size) {
+    const std::string scenario = R"({"raftarium": 7, "title": "Sites", "seed": 1, "duration_ms": 5000,
+        "actions": [{"at_ms": 1200, "do": "put", "key": "x", "value": "1"}], "cluster": {"members": [)" +
+                                 names + "]}}";
+    const base::Status opened = app().open_text("sites.json", scenario);
+    REQUIRE_MESSAGE(opened.ok(), opened.error().message);
+    app().set_playing(false);
+    app().seek(1'500'000);
+    app().ui().set_reads(true);
+    draw(3);
+  }
+
+  // Everything that is drawn, or listed for a screen reader.
+  std::string all_texts() {
+    std::string all;
+    for (const NotedText& text : written()) all += text.text + "\n";
+    const Listing& listing = app().ui().listing();
+    for (std::size_t i = 0; i < listing.size(); ++i) all += listing[i].name + "\n" + listing[i].more + "\n";
+    return all;
+  }
+
+  void expect_only_names(const std::string& where) {
+    const std::string all = all_texts();
+    INFO(where, ":\n", all);
+    EXPECT(all.find("fra") != std::string::npos);
+    for (const char* default_name : {"S1", "S2", "S3"}) EXPECT(all.find(default_name) == std::string::npos);
+  }
+};
+
+}  // namespace
+
+TEST_SUITE("names") {
+  TEST_CASE("every panel calls the servers by their names") {
+    NamedCluster lab;
+    EXPECT(lab.words_in("member.2").find("ams") != std::string::npos);
+    for (const char* tab :
+         {"tab.logs", "tab.space_time", "tab.disk", "tab.metrics", "tab.clients", "clients.stores"}) {
+      lab.click(tab);
+      lab.expect_only_names(tab);
+    }
+    for (const ImGuiKey key : {ImGuiKey_1, ImGuiKey_2, ImGuiKey_3, ImGuiKey_J, ImGuiKey_Escape}) {
+      lab.key(key);
+      lab.expect_only_names(ImGui::GetKeyName(key));
+    }
+  }
+
+  TEST_CASE("menus, notices and the palette call the servers by their names") {
+    NamedCluster lab;
+    lab.app().seek(1'400'000);
+    lab.draw(3);
+    lab.click("member.1", ImGuiMouseButton_Right);
+    EXPECT(lab.read(Area::Popup).find("fra") != std::string::npos);
+    lab.click("menu.isolate");
+    EXPECT(lab.view("notice").find("fra") != std::string::npos);
+    EXPECT(lab.words_in("cut.label").find("fra | ams iad") != std::string::npos);
+    lab.expect_only_names("isolated");
+    lab.key(ImGuiKey_K, ImGuiMod_Ctrl);
+    lab.type("select ia");
+    EXPECT(lab.read(Area::Popup).find("Select iad") != std::string::npos);
+  }
+
+  TEST_CASE("a form offers and reads names") {
+    const sim::Names names({"fra", "ams", "iad"});
+    sim::Command partition;
+    partition.kind = sim::Command::Kind::Partition;
+    partition.groups = {{raft::NodeId(1)}, {raft::NodeId(2), raft::NodeId(3)}};
+    Form form = form_for("", partition, 3, names);
+    EXPECT(form.fields.front().text == "fra | ams iad");
+    form.fields.front().text = "iad, 1 | ams";
+    const auto read = command_of(form);
+    REQUIRE(read.ok());
+    EXPECT(read->groups[0] == std::vector{raft::NodeId(3), raft::NodeId(1)});
+    form.fields.front().text = "fra | lhr";
+    REQUIRE_FALSE(command_of(form).ok());
+    EXPECT(command_of(form).error().message.find("expected names or numbers") != std::string::npos);
+
+    sim::Command reconfigure;
+    reconfigure.kind = sim::Command::Kind::Reconfigure;
+    std::string labels;
+    for (const FormField& field : form_for("", reconfigure, 3, names).fields) labels += field.label + " ";
+    EXPECT(labels.find("fra ams iad") != std::string::npos);
+  }
+
+  TEST_CASE("a link selects by name, also if the names have dashes") {
+    NamedCluster lab(R"("eu-1", "eu-2", "us:3")");
+    lab.app().look_as("server=us%3A3");
+    EXPECT(lab.view("selected") == "3");
+    lab.app().look_as("server=S2");
+    EXPECT(lab.view("selected") == "2");
+    lab.app().look_as("link=eu-2-eu-1");
+    EXPECT(lab.view("link") == "[2,1]");
+    lab.app().look_as("server=eu-3");
+    EXPECT(lab.view("notice").find("eu-3") != std::string::npos);
+  }
+
+  TEST_CASE("long names are shortened in the middle, so that their ends still tell them apart") {
+    const std::string stem = "\"etcd-production-frankfurt-zürich-availability-zone-";
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      CAPTURE(size.x);
+      NamedCluster lab(stem + "a\", " + stem + "b\", " + stem + "c\"", size);
+      const auto expect_short = [&](const std::string& region, std::size_t most_bytes) {
+        const std::string words = lab.words_in(region);
+        INFO(region, ": ", words);
+        const std::size_t ellipsis = words.find("…");
+        REQUIRE(ellipsis != std::string::npos);
+        const std::size_t end = words.find('\n', ellipsis);
+        EXPECT(words[end - 1] == 'b');
+        EXPECT(end - (words.rfind('\n', ellipsis) + 1) <= most_bytes);
+      };
+      expect_short("member.2", 16);
+      expect_short("row.2", 36);
+      EXPECT(lab.region("row.2").w < size.x / 3);
+      lab.click("tab.space_time");
+      expect_short("line.2", 36);
+      EXPECT(lab.read(Area::Stage).find("availability-zone-b") != std::string::npos);
+    }
+  }
+}
+
+}  // namespace raftarium::viz
