@@ -1,5 +1,5 @@
 #pragma once
-// Chrome: the state of the program itself, apart from the simulated world. Panels read it; only the program that draws them changes it.
+// Chrome: the state of the program itself, apart from the simulated world. Panels only read it.
 
 #include <algorithm>
 #include <cstdint>

@@ -43,7 +43,7 @@ class SessionManager {
 
   // The session before this one, if something was done in it.
   struct Previous {
-    Cluster cluster;
+    Workbench::Cluster cluster;
     SessionStore::Place place;
   };
 

@@ -63,7 +63,7 @@ void Workbench::put(Cluster cluster) {
   pacer_.invalidate();
 }
 
-std::optional<Cluster> Workbench::take() {
+std::optional<Workbench::Cluster> Workbench::take() {
   std::optional<lab::Timeline> timeline = source_.close();
   if (!timeline) return std::nullopt;
   return Cluster{std::move(*timeline), chrome_.scenario, built_in_};

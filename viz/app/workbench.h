@@ -20,16 +20,17 @@ namespace raftarium::viz {
 
 class Activity;
 
-// A cluster with its name, apart from the workbench.
-struct Cluster {
-  lab::Timeline timeline;
-  std::string name;
-  bool built_in = false;  // a link needs only the scenario's name
-};
-
 class Workbench {
  public:
-  // `cleared` is called whenever the cluster is closed or another one is loaded. REQUIRES: both references outlive this.
+  // A cluster with its name, for put() and take().
+  struct Cluster {
+    lab::Timeline timeline;
+    std::string name;
+    bool built_in = false;  // a link needs only the scenario's name
+  };
+
+  // `cleared` is called whenever the cluster is closed or another one is loaded.
+  // REQUIRES: both references outlive this.
   Workbench(Chrome& chrome, Pacer& pacer, std::function<void()> cleared);
   ~Workbench();
 

@@ -9,8 +9,8 @@
 namespace raftarium::viz {
 namespace {
 
-struct Sharing : Screen {
-  explicit Sharing(std::string& link, Vec2 size = {1280, 800}) : Screen(size, host(link)) {}
+struct SharingScreen : Screen {
+  explicit SharingScreen(std::string& link, Vec2 size = {1280, 800}) : Screen(size, host(link)) {}
   static Host host(std::string& link) {
     Host host;
     host.share = [&link](const std::string& shared) { link = shared; };
@@ -47,7 +47,7 @@ TEST_SUITE("links") {
 
   TEST_CASE("a friend sees the same tab and the same selection; a link without any stays short") {
     std::string link;
-    Sharing screen(link);
+    SharingScreen screen(link);
     REQUIRE(screen.app().open("first_election").ok());
     screen.play_until(900'000);
     screen.share();
@@ -85,7 +85,7 @@ TEST_SUITE("links") {
 
   TEST_CASE("a shared moment opens with one card: where this is, Play, and the first lesson") {
     std::string link;
-    Sharing screen(link);
+    SharingScreen screen(link);
     REQUIRE(screen.app().open("first_election").ok());
     screen.play_until(900'000);
     const std::string leader = "S" + screen.view("selected");
@@ -122,7 +122,7 @@ TEST_SUITE("links") {
 
   TEST_CASE("a link to an exercise or a lesson contains no acts") {
     std::string link;
-    Sharing teacher(link);
+    SharingScreen teacher(link);
     const auto friend_sees = [&](const std::string& card, const std::string& scenario) {
       const auto friends = std::make_unique<Screen>();
       REQUIRE(friends->app().open_link(link).ok());

@@ -80,7 +80,8 @@ struct TwoStages : Screen {
 TEST_SUITE("two stages") {
   TEST_CASE("each stage draws its own frame inside its own rectangle") {
     TwoStages both;
-    for (const auto& [name, area] : both.app().regions().sorted()) {
+    for (const std::string& name : both.regions()) {
+      const Rect area = both.region(name);
       CAPTURE(name);
       REQUIRE((name.starts_with("a.") || name.starts_with("b.")));
       const Rect& own = name.starts_with("a.") ? both.left.area : both.right.area;
