@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "json/json_cursor.h"
 
 namespace raftarium::json {
 
@@ -246,8 +247,10 @@ bool has_field(std::string_view json, std::string_view name) {
     if (c == '{' || c == '[') ++depth;
     if (c == '}' || c == ']') --depth;
     if (c != '"') continue;
-    const std::size_t begin = ++at;
-    while (at < json.size() && json[at] != '"') at += json[at] == '\\' ? 2 : 1;
+    const std::size_t begin = at + 1;
+    const std::size_t end = end_of_quoted(json, at);
+    if (end == json.npos) break;
+    at = end - 1;
     if (depth != 1 || json.substr(begin, at - begin) != name) continue;
     const std::size_t next = json.find_first_not_of(" \t\r\n", at + 1);
     if (next != json.npos && json[next] == ':') return true;

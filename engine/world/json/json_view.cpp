@@ -3,30 +3,24 @@
 #include <algorithm>
 #include <charconv>
 
-#include "base/encoding.h"
 #include "base/text.h"
+#include "json/json_cursor.h"
 
 namespace raftarium::json {
 
 namespace {
 
-constexpr std::string_view kEscapeLetters = "\"\\/bfnrt";
-constexpr std::string_view kEscaped = "\"\\/\b\f\n\r\t";
-constexpr char32_t kReplacement = 0xFFFD;
-
-// The four digits after "\u".
-std::optional<char32_t> code_unit(std::string_view text) {
-  if (text.size() < 4) return std::nullopt;
-  std::uint32_t code = 0;
-  const char* const end = text.data() + 4;
-  if (std::from_chars(text.data(), end, code, 16).ptr != end) return std::nullopt;
-  return static_cast<char32_t>(code);
+// Whether an escape continues with these characters after its backslash.
+bool is_escape(std::string_view text) {
+  if (text.front() != 'u') return std::string_view("\"\\/bfnrt").find(text.front()) != text.npos;
+  return text.size() > 4 && text.substr(1, 4).find_first_not_of("0123456789abcdefABCDEF") == text.npos;
 }
 
-// Each skip_ function returns false at a mistake, and leaves the position there.
-class Scanner {
+// Checks the grammar of RFC 8259. Each skip_ function returns false at a mistake, and leaves the position there.
+class Validator {
  public:
-  explicit Scanner(std::string_view text) : begin_(text.data()), at_(begin_), end_(begin_ + text.size()) {}
+  explicit Validator(std::string_view text)
+      : begin_(text.data()), at_(begin_), end_(begin_ + text.size()) {}
 
   std::size_t position() const { return static_cast<std::size_t>(at_ - begin_); }
   const char* expected() const { return expected_; }
@@ -54,9 +48,7 @@ class Scanner {
       if (static_cast<unsigned char>(*at_) < 0x20) return fail("no control character in a string");
       if (*at_ != '\\') continue;
       if (++at_ == end_) break;
-      const bool known = *at_ == 'u' ? code_unit(rest().substr(1)).has_value()
-                                     : kEscapeLetters.find(*at_) != std::string_view::npos;
-      if (!known) return fail("an escape of JSON");
+      if (!is_escape(rest())) return fail("an escape of JSON");
     }
     return take_here('"') || fail("the end of the string");
   }
@@ -107,30 +99,19 @@ class Scanner {
   const char* expected_ = "";
 };
 
-// Reads "\uXXXX", or a pair of them, at the start of `rest`, and removes it.
-char32_t take_code(std::string_view& rest) {
-  const char32_t first = *code_unit(rest.substr(2));
-  rest.remove_prefix(6);
-  if (first < 0xD800 || first > 0xDFFF) return first;
-  const char32_t second = rest.starts_with("\\u") ? *code_unit(rest.substr(2)) : 0;
-  if (first > 0xDBFF || second < 0xDC00 || second > 0xDFFF) return kReplacement;
-  rest.remove_prefix(6);
-  return 0x10000 + ((first - 0xD800) << 10U) + (second - 0xDC00);
-}
-
 }  // namespace
 
 base::Result<JsonView> JsonView::parse(std::string_view text) {
-  Scanner scanner(text);
+  Validator validator(text);
   const auto mistake = [&](const char* expected) {
-    return base::Error{base::text("column ", scanner.position() + 1, ": expected ", expected)};
+    return base::Error{base::text("column ", validator.position() + 1, ": expected ", expected)};
   };
-  scanner.skip_blanks();
-  const std::size_t from = scanner.position();
-  if (!scanner.skip_value(kMaxJsonLevels)) return mistake(scanner.expected());
-  const JsonView view(text.substr(from, scanner.position() - from));
-  scanner.skip_blanks();
-  if (scanner.position() != text.size()) return mistake("the end of the line");
+  validator.skip_blanks();
+  const std::size_t from = validator.position();
+  if (!validator.skip_value(kMaxJsonLevels)) return mistake(validator.expected());
+  const JsonView view(text.substr(from, validator.position() - from));
+  validator.skip_blanks();
+  if (validator.position() != text.size()) return mistake("the end of the line");
   return view;
 }
 
@@ -151,41 +132,15 @@ std::uint64_t JsonView::count() const {
 
 std::string JsonView::text() const {
   if (!is_string()) return is_missing() ? std::string() : std::string(raw_);
-  std::string_view rest = raw_.substr(1, raw_.size() - 2);
-  std::string content;
-  for (std::size_t at = rest.find('\\'); at != std::string_view::npos; at = rest.find('\\')) {
-    content += rest.substr(0, at);
-    rest.remove_prefix(at);
-    if (rest[1] == 'u') {
-      base::append_utf8(content, take_code(rest));
-    } else {
-      content += kEscaped[kEscapeLetters.find(rest[1])];
-      rest.remove_prefix(2);
-    }
-  }
-  return content += rest;
+  return unescaped(raw_.substr(1, raw_.size() - 2));
 }
 
 // Ends when `take` returns false.
 template <class Take>
 void JsonView::each(const Take& take) const {
-  Scanner scanner(raw_);
-  if ((!scanner.take('{') && !scanner.take('[')) || scanner.take('}') || scanner.take(']')) return;
-  const auto next = [&] {
-    scanner.skip_blanks();
-    const std::size_t from = scanner.position();
-    scanner.skip_value(kMaxJsonLevels);
-    return raw_.substr(from, scanner.position() - from);
-  };
-  do {
-    std::string_view name;
-    if (is_object()) {
-      name = next();
-      name = name.substr(1, name.size() - 2);
-      scanner.take(':');
-    }
-    if (!take(Field{name, JsonView(next())})) return;
-  } while (scanner.take(','));
+  if (!is_object() && !raw_.starts_with('[')) return;
+  JsonCursor cursor(raw_);
+  cursor.each([&](std::string_view name) { return take(Field{name, JsonView(cursor.take_value().raw)}); });
 }
 
 std::vector<JsonView::Field> JsonView::fields() const {

@@ -1,6 +1,6 @@
 #pragma once
-// JsonView: a checked JSON value as a view into its text. It copies nothing, because every line that a program prints
-// passes through here, and most of each line is only handed on.
+// JsonView: a checked JSON value as a view into its text. It copies nothing, because every line that a foreign program
+// prints passes through here, and most of each line is only handed on. For files that people write, see JsonText.
 
 #include <cstdint>
 #include <optional>

@@ -2,9 +2,8 @@
 // objects formatted for people, or the response of a service (Loki, CloudWatch, Elasticsearch) that contains such a
 // list.
 
-#include <nlohmann/json.hpp>
-
-#include "json/field_reader.h"
+#include "json/json_view.h"
+#include "json/json_writer.h"
 #include "logs/files/formats.h"
 #include "logs/lines/collectors.h"
 #include "logs/lines/tables.h"
@@ -117,12 +116,12 @@ class Documents : public Unpacker::Format {
     Fields fields;
     fields.read_cut_json(text_);
     List list{text_, std::exchange(depth_, 0), begun_at_, {}, {}, handed_out_};
-    for (const auto& column : nlohmann::json::parse(fields.get("columns", "fields"), nullptr, false)) {
-      const auto& name = column.contains("name") ? column["name"] : column;
-      if (name.is_string()) list.columns.push_back(json::dumped(name));
+    for (const json::JsonView::Field& column : json::view_of(fields.get("columns", "fields")).fields()) {
+      const json::JsonView name = column.value.is_object() ? column.value["name"] : column.value;
+      if (name.is_string()) list.columns.emplace_back(name.raw());
     }
     const std::string_view source = source_in(fields);
-    list.source = !source.empty()  ? json::dumped(source)
+    list.source = !source.empty()  ? json::quoted(source)
                   : lists_.empty() ? std::string()
                                    : lists_.back().source;
     lists_.push_back(std::move(list));

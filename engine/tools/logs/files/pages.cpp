@@ -1,6 +1,7 @@
 // Extracts the visible text from web pages and from string literals, as their bytes arrive.
 
 #include "base/encoding.h"
+#include "json/json_cursor.h"
 #include "logs/files/formats.h"
 #include "logs/lines/as_written.h"
 #include "logs/lines/fields.h"
@@ -156,7 +157,7 @@ class Strings {
     if (text.starts_with('[')) return is_quote(past_blanks(text, 1));
     if (text.starts_with('b')) return is_quote(1);
     // A string with at least one escape. In a table's cells, quotes are doubled instead.
-    const std::string_view first = text.substr(0, end_of_quoted(text, 0));
+    const std::string_view first = text.substr(0, json::end_of_quoted(text, 0));
     return text.starts_with('"') && (contains(first, "\\\"") || contains(first, "\\n"));
   }
 

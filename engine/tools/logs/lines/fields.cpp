@@ -10,24 +10,6 @@ namespace {
 
 constexpr std::size_t kMostDepth = 8;
 
-// Returns the position after a list, or after an object that is too deep to be read.
-std::size_t end_of_nested(std::string_view text, std::size_t at) {
-  for (std::size_t depth = 0; at < text.size(); at = text[at] == '"' ? end_of_quoted(text, at) : at + 1) {
-    if (text[at] == '[' || text[at] == '{') ++depth;
-    if ((text[at] == ']' || text[at] == '}') && --depth == 0) return at + 1;
-  }
-  return kNone;
-}
-
-// Takes the first `size` bytes and the space after them. npos takes all.
-std::string_view take_token(Scan& scan, std::size_t size) {
-  const std::string_view token = scan.rest().substr(0, size);
-  scan.skip(past_blanks(scan.rest(), token.size()));
-  return token;
-}
-
-bool take_mark(Scan& scan, char mark) { return scan.next() == mark && !take_token(scan, 1).empty(); }
-
 // Turns "2.0" into "2", because some programs write all numbers with a point.
 std::string_view whole_number(std::string_view value) {
   const std::size_t point = value.find('.');
@@ -37,15 +19,6 @@ std::string_view whole_number(std::string_view value) {
 }
 
 }  // namespace
-
-std::size_t end_of_quoted(std::string_view text, std::size_t at) {
-  for (std::size_t quote = text.find('"', at + 1); quote != kNone; quote = text.find('"', quote + 1)) {
-    std::size_t plain = quote;  // the start of the backslashes before it
-    while (plain > at + 1 && text[plain - 1] == '\\') --plain;
-    if ((quote - plain) % 2 == 0) return quote + 1;
-  }
-  return kNone;
-}
 
 void append_unit(std::string& text, std::uint64_t unit) {
   base::append_utf8(text, unit >= 0xd800 && unit < 0xe000 ? 0xfffd : static_cast<char32_t>(unit));
@@ -85,23 +58,7 @@ bool Fields::enter(std::string_view outer) {
 }
 
 std::string_view Fields::unescaped(std::string_view raw) {
-  if (raw.find('\\') == kNone) return raw;
-  std::string text;
-  text.reserve(raw.size());
-  for (std::size_t i = 0; i < raw.size(); ++i) {
-    const std::size_t escape = std::min(raw.substr(0, raw.size() - 1).find('\\', i), raw.size());
-    text.append(raw, i, escape - i);
-    i = escape;
-    if (i == raw.size()) break;
-    const char c = raw[++i];
-    if (const auto code = c == 'u' && i + 4 < raw.size() ? hex_in(raw.substr(i + 1, 4)) : std::nullopt) {
-      i += 4;
-      append_unit(text, *code);
-    } else {
-      text += c == 'n' ? '\n' : c == 't' ? '\t' : c == 'r' ? '\r' : c;
-    }
-  }
-  return hold(std::move(text));
+  return raw.find('\\') == kNone ? raw : hold(json::unescaped(raw));
 }
 
 std::string_view Fields::unquoted(std::string_view raw) {
@@ -109,48 +66,40 @@ std::string_view Fields::unquoted(std::string_view raw) {
   return is_quoted ? unescaped(raw.substr(1, raw.size() - 2)) : raw;
 }
 
-// Returns false at a mistake. If the object was cut off, the scan is then at its end.
-bool Fields::read_object(Scan& scan, std::string_view outer, std::size_t depth) {
-  take_mark(scan, '{');
-  if (take_mark(scan, '}')) return true;
-  while (scan.next() == '"') {
-    std::string_view key = unquoted(take_token(scan, end_of_quoted(scan.rest(), 0)));
+// Returns false at a mistake. If the object was cut off, the cursor is then at its end.
+bool Fields::read_object(json::JsonCursor& cursor, std::string_view outer, std::size_t depth) {
+  return cursor.each([&](std::string_view name) {
+    std::string_view key = unescaped(name);
     if (!outer.empty()) key = hold(std::string(outer) + '.' + std::string(key));
-    if (!take_mark(scan, ':') || !read_value(scan, key, depth)) return false;
-    if (!take_mark(scan, ',')) return take_mark(scan, '}');
-  }
-  return false;
+    return read_value(cursor, key, depth);
+  });
 }
 
-bool Fields::read_value(Scan& scan, std::string_view key, std::size_t depth) {
-  const char first = scan.next();
-  if (first == '{' && depth < kMostDepth) return read_object(scan, key, depth + 1);
-  const std::string_view rest = scan.rest();
+bool Fields::read_value(json::JsonCursor& cursor, std::string_view key, std::size_t depth) {
+  const char first = cursor.next();
+  if (first == '{' && depth < kMostDepth) return read_object(cursor, key, depth + 1);
+  const auto [value, is_cut] = cursor.take_value();
   const bool is_word = !is_one_of(first, '"', '{', '[');
-  const std::size_t end = is_word        ? rest.find_first_of(",} \t")
-                          : first == '"' ? end_of_quoted(rest, 0)
-                                         : end_of_nested(rest, 0);
-  const std::string_view value = take_token(scan, end);
-  if (end != kNone && value != "null") add(key, is_word ? whole_number(value) : unquoted(value));
-  if (end == kNone && first == '"') {
+  if (!is_cut && value != "null") add(key, is_word ? whole_number(value) : unquoted(value));
+  if (is_cut && first == '"') {
     // An object inside the text was cut too, and is read in the same way later.
     const std::string_view begun = unescaped(value.substr(1));
     add(key, begun.starts_with('{') ? begun : whole_words(begun));
   }
-  return end != kNone;
+  return !is_cut;
 }
 
 bool Fields::read_json(std::string_view text) {
   const std::size_t before = all_.size();
-  if (Scan scan(text); scan.next() == '{' && read_object(scan, {}, 0)) return true;
+  if (json::JsonCursor cursor(text); cursor.next() == '{' && read_object(cursor, {}, 0)) return true;
   all_.resize(before);
   return false;
 }
 
 bool Fields::read_cut_json(std::string_view text) {
   const std::size_t before = all_.size();
-  Scan scan(text);
-  if (text.starts_with("{\"") && !read_object(scan, {}, 0) && scan.done() && all_.size() > before)
+  json::JsonCursor cursor(text);
+  if (text.starts_with("{\"") && !read_object(cursor, {}, 0) && cursor.done() && all_.size() > before)
     return true;
   all_.resize(before);
   return false;
@@ -171,8 +120,8 @@ void Fields::read_pairs(std::string_view text) {
     if (text.substr(past_blanks(text, at), 2) == "| ")
       return add(key, text.substr(past_blanks(text, at) + 2));
     const char first = at < text.size() ? text[at] : ' ';
-    std::size_t end = first == '"'                 ? end_of_quoted(text, at)
-                      : is_one_of(first, '[', '{') ? end_of_nested(text, at)
+    std::size_t end = first == '"'                 ? json::end_of_quoted(text, at)
+                      : is_one_of(first, '[', '{') ? json::end_of_nested(text, at)
                                                    : kNone;
     if (end == kNone && first == '"') return add(key, text.substr(at + 1));
     if (end == kNone) end = std::min(text.find(' ', at), text.size());
@@ -185,7 +134,8 @@ void Fields::read_brackets(std::string_view text) {
   for (std::size_t at = text.find('['); at != kNone; at = text.find('[', at)) {
     const std::size_t from = ++at;
     std::size_t equals = kNone;
-    for (; at < text.size() && text[at] != ']'; at = text[at] == '"' ? end_of_quoted(text, at) : at + 1) {
+    for (; at < text.size() && text[at] != ']';
+         at = text[at] == '"' ? json::end_of_quoted(text, at) : at + 1) {
       if (text[at] == '=' && equals == kNone) equals = at;
     }
     if (at < text.size() && equals != kNone)

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "json/json_cursor.h"
 #include "logs/lines/scan.h"
 
 namespace raftarium::logs {
@@ -63,8 +64,8 @@ class Fields {
   std::string_view hold(std::string text) { return held_.emplace_back(std::move(text)); }
 
  private:
-  bool read_object(Scan& scan, std::string_view outer, std::size_t depth);
-  bool read_value(Scan& scan, std::string_view key, std::size_t depth);
+  bool read_object(json::JsonCursor& cursor, std::string_view outer, std::size_t depth);
+  bool read_value(json::JsonCursor& cursor, std::string_view key, std::size_t depth);
 
   std::vector<Field> all_;
   std::deque<std::string> held_;
@@ -75,8 +76,5 @@ void append_unit(std::string& text, std::uint64_t unit);
 
 // Removes the last word of a cut text, because part of it may be missing.
 std::string_view whole_words(std::string_view text);
-
-// Returns the position after the closing quote of the text that begins at `at`, or npos if it is not closed.
-std::size_t end_of_quoted(std::string_view text, std::size_t at);
 
 }  // namespace raftarium::logs

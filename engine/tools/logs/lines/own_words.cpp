@@ -1,5 +1,6 @@
 // Reads the formats that name their events themselves.
 
+#include "json/json_cursor.h"
 #include "logs/lines/tables.h"
 #include "logs/lines/understand.h"
 
@@ -10,7 +11,8 @@ namespace {
 // ["n1","n2"] or [1,2] or "n1,n2"
 void read_list(std::string_view text, Fields& fields, std::vector<std::string_view>& list) {
   for (std::size_t at = 0; (at = text.find_first_not_of("[], \t", at)) != kNone;) {
-    const std::size_t end = text[at] == '"' ? end_of_quoted(text, at) : text.find_first_of("[]\", \t", at);
+    const std::size_t end =
+        text[at] == '"' ? json::end_of_quoted(text, at) : text.find_first_of("[]\", \t", at);
     if (end != kNone || text[at] != '"') list.push_back(fields.unquoted(text.substr(at, end - at)));
     at = end;
   }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "json/json_cursor.h"
 #include "logs/lines/collectors.h"
 
 namespace raftarium::logs {
@@ -88,7 +89,7 @@ void read_tikv(std::string_view text, Record& record, bool has_level = true) {
   for (int bracket = has_level ? 0 : 1; bracket < 3; ++bracket) {
     text = trimmed(text);
     if (text.empty() || text[0] != '[') break;
-    std::size_t end = text.size() > 1 && text[1] == '"' ? end_of_quoted(text, 1) : text.find(']', 1);
+    std::size_t end = text.size() > 1 && text[1] == '"' ? json::end_of_quoted(text, 1) : text.find(']', 1);
     if (end == kNone || end >= text.size()) break;
     const std::string_view inside = text.substr(1, end - 1);
     if (bracket == 0) note_level(inside, record);
@@ -339,7 +340,8 @@ bool has_labels(std::string_view text) {
 bool take_labels(std::string_view& text, Record& record) {
   if (!has_labels(text)) return false;
   std::size_t end = 1;
-  while (end < text.size() && text[end] != '}') end = text[end] == '"' ? end_of_quoted(text, end) : end + 1;
+  while (end < text.size() && text[end] != '}')
+    end = text[end] == '"' ? json::end_of_quoted(text, end) : end + 1;
   if (end >= text.size()) return false;
   record.fields.read_pairs(text.substr(1, end - 1));
   offer_label(record, source_in(record.fields));
