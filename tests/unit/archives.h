@@ -28,6 +28,28 @@ inline std::string deflated(std::string text) {
   return out;
 }
 
+inline std::string gzip(const std::string& text) {
+  return std::string("\x1f\x8b\x08\x08\0\0\0\0\0\x03name\0", 15) + deflated(text) + "checksum";
+}
+
+// An entry's name decides its type: pax records, a long name of GNU tar, or a file.
+inline std::string tar(const std::vector<std::pair<std::string, std::string>>& files) {
+  std::string out;
+  for (const auto& [name, text] : files) {
+    std::string header(512, '\0');
+    header.replace(0, name.size(), name);
+    std::string size = "00000000000";
+    for (std::size_t i = size.size(), left = text.size(); left > 0; left /= 8) {
+      size[--i] = static_cast<char>('0' + left % 8);
+    }
+    header.replace(124, 11, size);
+    header[156] = name.starts_with("PaxHeaders/") ? 'x' : name == "././@LongLink" ? 'L' : '0';
+    header.replace(257, 5, "ustar");
+    out += header + text + std::string((512 - text.size() % 512) % 512, '\0');
+  }
+  return out + std::string(1024, '\0');
+}
+
 inline std::string little_endian(std::uint64_t value, std::size_t bytes) {
   std::string out;
   for (; bytes > 0; --bytes, value >>= 8U) out += static_cast<char>(value & 0xffU);

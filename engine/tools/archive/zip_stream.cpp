@@ -68,7 +68,7 @@ base::Status ZipStream::finish() {
     sink_.add_to_file(held_);
     end_file();
   }
-  if (is_cut) return base::Error{"it ends too early; what there is of it was read"};
+  if (is_cut) return base::Error{kEndsEarly};
   return {};
 }
 
@@ -85,7 +85,7 @@ base::Result<bool> ZipStream::begin_file(std::string_view& bytes) {
   const ZipEntry& entry = record->entry;
   if (const std::string_view why = entry.why_unreadable(); !why.empty())
     return base::Error{'"' + entry.path + "\" " + std::string(why)};
-  if (const base::Status begun = sink_.begin_file(entry); !begun) return begun.error();
+  if (const base::Status begun = sink_.begin_file(entry.path); !begun) return begun.error();
   file_ = std::move(record->entry);
   copied_ = 0;
   if (file_->is_deflated()) inflater_.emplace();

@@ -10,24 +10,16 @@
 #include <string>
 #include <string_view>
 
+#include "archive/file_sink.h"
 #include "archive/inflate.h"
 #include "archive/zip_entry.h"
 #include "base/result.h"
 
 namespace raftarium::archive {
 
-class ZipSink {
- public:
-  virtual ~ZipSink() = default;
-  // An error ends the reading. Sizes of 0 may be unknown.
-  virtual base::Status begin_file(const ZipEntry& entry) = 0;
-  virtual void add_to_file(std::string_view bytes) = 0;
-  virtual void end_file() = 0;
-};
-
 class ZipStream {
  public:
-  explicit ZipStream(ZipSink& sink) : sink_(sink) {}
+  explicit ZipStream(FileSink& sink) : sink_(sink) {}
 
   // Fails if the archive is damaged or contains a file that cannot be read. Errors do not name the archive.
   base::Status add(std::string_view bytes);
@@ -42,7 +34,7 @@ class ZipStream {
   base::Result<bool> copy_to_sizes(std::string_view& bytes);
   void end_file();
 
-  ZipSink& sink_;
+  FileSink& sink_;
   std::string held_;              // too few bytes to continue with
   bool is_over_ = false;          // no file follows
   std::optional<ZipEntry> file_;  // being read

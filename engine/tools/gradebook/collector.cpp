@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "archive/tar_stream.h"
 #include "archive/zip_archive.h"
 #include "base/text.h"
 #include "gradebook/documents.h"
@@ -39,8 +40,7 @@ std::string_view kind_of_file(std::string_view bytes) {
   for (const auto& [begins, kind] : kKinds) {
     if (bytes.substr(0, begins.size()) == begins) return kind;
   }
-  const bool tar = bytes.size() > 262 && bytes.substr(257, 5) == "ustar";
-  return tar ? "is packed as tar: unpack it first" : "";
+  return archive::is_tar(bytes) ? "is packed as tar: unpack it first" : "";
 }
 
 // A folder's path ends in a slash, so its last part is empty and counts as hidden.

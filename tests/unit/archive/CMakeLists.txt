@@ -1,4 +1,4 @@
 raftarium_test(
   NAME archive
-  SOURCES zip_test.cpp
+  SOURCES tar_test.cpp zip_test.cpp
   DEPENDS archive base zlib)

@@ -31,10 +31,10 @@ Files by_directory(const std::string& bytes) {
   return files;
 }
 
-class Collected : public ZipSink {
+class Collected : public FileSink {
  public:
-  base::Status begin_file(const ZipEntry& entry) override {
-    files.emplace_back(entry.path, "");
+  base::Status begin_file(const std::string& path) override {
+    files.emplace_back(path, "");
     return {};
   }
   void add_to_file(std::string_view bytes) override { files.back().second += bytes; }

@@ -10,32 +10,12 @@ using namespace raftarium;  // NOLINT(google-build-using-namespace)
 using logs::Heard;
 using logs::Unpacked;
 using logs::unpacked;
+using test::gzip;
 using test::little_endian;
+using test::tar;
 using test::zip;
 
 namespace {
-
-std::string gzip(const std::string& text) {
-  using namespace std::string_literals;  // NOLINT(google-build-using-namespace): zeros in texts
-  return "\x1f\x8b\x08\x08\0\0\0\0\0\x03name\0"s + test::deflated(text) + "checksum";
-}
-
-std::string tar(const std::vector<std::pair<std::string, std::string>>& files) {
-  std::string out;
-  for (const auto& [name, text] : files) {
-    std::string header(512, '\0');
-    header.replace(0, name.size(), name);
-    std::string size = "00000000000";
-    for (std::size_t i = size.size(), left = text.size(); left > 0; left /= 8) {
-      size[--i] = static_cast<char>('0' + left % 8);
-    }
-    header.replace(124, 11, size);
-    header[156] = name.starts_with("PaxHeaders/") ? 'x' : '0';
-    header.replace(257, 5, "ustar");
-    out += header + text + std::string((512 - text.size() % 512) % 512, '\0');
-  }
-  return out + std::string(1024, '\0');
-}
 
 // The sizes after an uncompressed entry, as written by streaming programs.
 struct Sums {

@@ -54,8 +54,6 @@ class Container : public Unpacker::Format {
   std::size_t errors_ = 0;
 };
 
-inline constexpr std::size_t kTarBlock = 512;
-
 // Each returns null unless the first bytes of a file have this format.
 std::unique_ptr<Unpacker::Format> make_archive(const Origin& origin, std::string_view begin);
 // A mail, or the body of one in its encoded form.

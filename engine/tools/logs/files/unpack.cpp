@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "archive/tar_stream.h"
 #include "logs/files/formats.h"
 #include "logs/lines/fields.h"
 
@@ -152,10 +153,10 @@ base::Status Unpacker::begin() {
 base::Status Unpacker::add(std::string_view bytes) {
   base::Status status;
   if (!format_) {
-    const std::string_view part = bytes.substr(0, kTarBlock - first_.size());
+    const std::string_view part = bytes.substr(0, archive::kTarBlock - first_.size());
     first_ += part;
     bytes.remove_prefix(part.size());
-    if (first_.size() == kTarBlock) status = begin();
+    if (first_.size() == archive::kTarBlock) status = begin();
   }
   if (status && !bytes.empty()) status = format_->add(bytes);
   if (!status && !std::exchange(ended_, true) && format_) static_cast<void>(format_->finish());
