@@ -17,7 +17,7 @@
 
 #include "cluster/client.h"
 #include "cluster/http_text.h"
-#include "logs/lines/fields.h"
+#include "json/json_view.h"
 #include "logs/lines/scan.h"
 
 namespace raftarium::viz {
@@ -131,15 +131,15 @@ std::vector<Server> LocalCluster::look() const {
     if (runs || server.process == Server::Process::Paused) server.process_id = process;
     const cluster::Answer answer =
         runs ? ask(place.http, "GET /status", {}, kLookPatience) : cluster::Answer();
-    logs::Fields fields;
-    if (answer.status == 200 && fields.read_json(answer.body)) {
+    const json::JsonView status = json::view_of(answer.body);
+    if (answer.status == 200 && status.is_object()) {
       server.answers = true;
-      const std::string_view role = fields.get("role");  // "StateLeader"
+      const std::string role = status["role"].text();  // "StateLeader"
       server.role = role.substr(role.compare(0, 5, "State") == 0 ? 5 : 0);
       for (char& c : server.role) c = logs::lower(c);
       if (server.role == "precandidate") server.role = "pre-candidate";
-      server.term = logs::number_in(fields.get("term")).value_or(0);
-      server.commit = logs::number_in(fields.get("commit")).value_or(0);
+      server.term = status["term"].count();
+      server.commit = status["commit"].count();
     }
     servers.push_back(server);
   }
@@ -207,9 +207,7 @@ base::Status LocalCluster::ask_any(const std::string& request, const std::string
     if (!server.answers) continue;
     const cluster::Answer answer = ask(server.http, request, body, kWritePatience);
     if (answer.status >= 200 && answer.status < 300) return {};
-    logs::Fields fields;
-    fields.read_json(answer.body);
-    const std::string why(fields.get("error"));
+    const std::string why = json::view_of(answer.body)["error"].text();
     return base::Error{name(server.id) + (answer.status == 0 ? " did not answer" : ": " + why)};
   }
   return base::Error{"no server answers on this machine"};

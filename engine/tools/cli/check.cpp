@@ -226,24 +226,21 @@ class Checking {
 
   void tell_json(const check::Played& played) {
     const check::Recording& recording = played.recording;
-    base::TextBuilder json;
-    json << "{\"ok\":" << (recording.finding ? "false" : "true")
-         << ",\"real_time\":" << (recording.real_time ? "true" : "false")
-         << ",\"passed\":" << searched_.passed + scenarios_passed_
-         << ",\"messages\":" << searched_.outcomes.messages
-         << ",\"requests\":" << searched_.outcomes.requests
-         << ",\"completed\":" << searched_.outcomes.answered;
-    if (failed_seed_) json << ",\"seed\":" << *failed_seed_;
-    if (recording.finding) {
-      json << ",\"rule\":" << json::quoted(check::row_of(recording.finding->rule).name)
-           << ",\"why\":" << json::quoted(recording.finding->why)
-           << ",\"time_us\":" << recording.time_after(recording.finding->line)
-           << ",\"actions\":" << check::scenario_of(played).actions.size()
-           << ",\"verdict\":" << json::quoted(check::verdict_of(recording));
+    json::JsonWriter json;
+    json.open('{').field("ok", !recording.finding).field("real_time", recording.real_time);
+    json.field("passed", searched_.passed + scenarios_passed_)
+        .field("messages", searched_.outcomes.messages);
+    json.field("requests", searched_.outcomes.requests).field("completed", searched_.outcomes.answered);
+    if (failed_seed_) json.field("seed", *failed_seed_);
+    if (const auto& finding = recording.finding) {
+      json.field("rule", check::row_of(finding->rule).name).field("why", finding->why);
+      json.field("time_us", recording.time_after(finding->line));
+      json.field("actions", check::scenario_of(played).actions.size());
+      json.field("verdict", check::verdict_of(recording));
     }
-    if (!scenario_file_.empty()) json << ",\"scenario\":" << json::quoted(scenario_file_);
-    if (!recording_file_.empty()) json << ",\"recording\":" << json::quoted(recording_file_);
-    out_ << base::printable_json(json.take()) << "}\n";
+    if (!scenario_file_.empty()) json.field("scenario", scenario_file_);
+    if (!recording_file_.empty()) json.field("recording", recording_file_);
+    out_ << base::printable_json(json.close('}').take()) << '\n';
   }
 
   int conclude(const check::Played& played) {

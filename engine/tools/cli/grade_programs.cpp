@@ -98,15 +98,14 @@ std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades) {
 
 // Gradescope's results.json, with the name of the hand-in.
 std::string program_grade_as_json(const ProgramGrade& grade) {
-  base::TextBuilder json;
-  json << "{\"name\":" << json::quoted(grade.name) << ",\"score\":" << grade.sum(&StageGrade::points)
-       << ",\"tests\":[";
+  json::JsonWriter json;
+  json.open('{').field("name", grade.name).field("score", grade.sum(&StageGrade::points));
+  json.key("tests").open('[');
   for (const StageGrade& stage : grade.stages) {
-    json << (&stage == &grade.stages.front() ? "" : ",") << "{\"name\":\"" << stage.stage
-         << "\",\"score\":" << stage.points << ",\"max_score\":" << stage.most
-         << R"(,"output_format":"text","output":)" << json::quoted(stage.feedback) << '}';
+    json.open('{').field("name", stage.stage).field("score", stage.points).field("max_score", stage.most);
+    json.field("output_format", "text").field("output", stage.feedback).close('}');
   }
-  return json.take() + "]}";
+  return json.close(']').close('}').take();
 }
 
 std::string program_grades_as_json(const std::vector<ProgramGrade>& grades) {

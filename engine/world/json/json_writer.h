@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
+#include <utility>
 
 namespace raftarium::json {
 
@@ -35,6 +36,8 @@ class JsonWriter {
   // Appends JSON text as it is.
   JsonWriter& raw(std::string_view json);
   const std::string& text() const { return out_; }
+  // Moves the text out. Nothing may be written afterwards.
+  std::string take() { return std::move(out_); }
 
  private:
   JsonWriter& fraction(double number);

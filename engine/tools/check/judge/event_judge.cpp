@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "base/text.h"
+#include "json/json_writer.h"
 #include "logs/merge/reader.h"
 #include "logs/why/facts.h"
 
@@ -75,14 +76,15 @@ void EventJudge::wiped(NodeId node) { servers_[node.value() - 1] = {0, true, std
 
 // The judge orders events by time, and many have the same. So their numbers stand for the time.
 std::string EventJudge::log_line(const Saying& saying, std::size_t number) {
-  base::TextBuilder out;
-  out << "{\"time_us\":" << number << ",\"member\":\"" << server_name(saying.node) << "\",\"event\":\""
-      << saying.event << "\",\"term\":" << saying.term << ",\"index\":" << saying.index
-      << ",\"log_term\":" << saying.log_term;
-  if (saying.peer != raft::kNone) out << ",\"peer\":\"" << server_name(saying.peer) << '"';
-  if (saying.content != 0) out << ",\"entry\":\"" << saying.content << '"';
-  out << '}';
-  return out.take();
+  json::JsonWriter json;
+  json.open('{')
+      .field("time_us", number)
+      .field("member", server_name(saying.node))
+      .field("event", saying.event);
+  json.field("term", saying.term).field("index", saying.index).field("log_term", saying.log_term);
+  if (saying.peer != raft::kNone) json.field("peer", server_name(saying.peer));
+  if (saying.content != 0) json.field("entry", base::text(saying.content));
+  return json.close('}').take();
 }
 
 std::optional<Finding> EventJudge::judge() const {

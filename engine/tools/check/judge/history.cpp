@@ -49,16 +49,16 @@ base::Result<Outcome> outcome_of(std::string_view asked, const json::JsonView& a
 }
 
 std::string History::call(Operation operation, std::size_t line) {
-  std::string body =
-      base::text("{\"type\":\"", type_of(operation.kind), "\",\"msg_id\":", calls_.size() + 1,
-                 ",\"key\":", json_value(operation.key));
-  if (operation.kind == Operation::Kind::Write) body += ",\"value\":" + json_value(operation.value);
+  json::JsonWriter body;
+  body.open('{').field("type", type_of(operation.kind)).field("msg_id", calls_.size() + 1);
+  body.key("key").raw(json_value(operation.key));
+  if (operation.kind == Operation::Kind::Write) body.key("value").raw(json_value(operation.value));
   if (operation.kind == Operation::Kind::Swap)
-    body += ",\"from\":" + json_value(operation.expected) + ",\"to\":" + json_value(operation.value);
+    body.key("from").raw(json_value(operation.expected)).key("to").raw(json_value(operation.value));
   keys_.insert(operation.key);
   operation.called = line;
   calls_.push_back({std::move(operation)});
-  return body + "}";
+  return body.close('}').take();
 }
 
 base::Result<std::optional<Outcome>> History::take(std::uint64_t client, const json::JsonView& answer,

@@ -27,36 +27,37 @@ std::uint64_t number_after(char letter, std::string_view name) {
 
 bool has_body(Line::Kind kind) { return kind == Line::Kind::Sent || kind == Line::Kind::Reported; }
 
-void write_line(const Line& line, base::TextBuilder& out) {
-  out << "{\"time_us\":" << line.time_us << ",\"is\":\"" << kLineKinds[static_cast<std::size_t>(line.kind)]
-      << '"';
-  if (line.number != 0) out << ",\"number\":" << line.number;
-  if (!line.from.empty()) out << ",\"from\":" << json::quoted(line.from);
-  if (!line.to.empty()) out << ",\"to\":" << json::quoted(line.to);
-  if (!line.src.empty()) out << ",\"src\":" << json::quoted(line.src);
-  if (line.due_us != 0) out << ",\"due_us\":" << line.due_us;
+std::string json_of(const Line& line) {
+  json::JsonWriter json;
+  json.open('{')
+      .field("time_us", line.time_us)
+      .field("is", kLineKinds[static_cast<std::size_t>(line.kind)]);
+  if (line.number != 0) json.field("number", line.number);
+  if (!line.from.empty()) json.field("from", line.from);
+  if (!line.to.empty()) json.field("to", line.to);
+  if (!line.src.empty()) json.field("src", line.src);
+  if (line.due_us != 0) json.field("due_us", line.due_us);
   if (has_body(line.kind)) {
-    out << ",\"body\":" << line.text;
+    json.key("body").raw(line.text);
   } else if (!line.text.empty()) {
-    out << ",\"text\":" << json::quoted(line.text);
+    json.field("text", line.text);
   }
-  out << "}\n";
+  return json.close('}').take();
 }
 
 // The scenario is a string, so that programs that look for scenarios do not take the file for one.
-void write_head(const Recording& recording, base::TextBuilder& out) {
-  out << kRecordingSign << "1,\"program\":" << json::quoted(recording.program)
-      << ",\"real_time\":" << (recording.real_time ? "true" : "false")
-      << ",\"lines\":" << recording.lines.size();
-  if (recording.ending_us) out << ",\"ending_us\":" << *recording.ending_us;
+std::string head_of(const Recording& recording) {
+  json::JsonWriter json;
+  json.open('{').field("raftarium_check", 1).field("program", recording.program);
+  json.field("real_time", recording.real_time).field("lines", recording.lines.size());
+  if (recording.ending_us) json.field("ending_us", *recording.ending_us);
   if (const auto& finding = recording.finding) {
-    out << ",\"finding\":{\"rule\":" << json::quoted(row_of(finding->rule).name)
-        << ",\"why\":" << json::quoted(finding->why) << ",\"line\":" << finding->line
-        << ",\"about\":" << finding->about << ",\"facts\":[";
-    for (std::size_t i = 0; i < finding->facts.size(); ++i) out << (i > 0 ? "," : "") << finding->facts[i];
-    out << "]}";
+    json.key("finding").open('{').field("rule", row_of(finding->rule).name).field("why", finding->why);
+    json.field("line", finding->line).field("about", finding->about).key("facts").open('[');
+    for (const std::size_t fact : finding->facts) json.value(fact);
+    json.close(']').close('}');
   }
-  out << ",\"scenario\":" << json::quoted(lab::to_json(recording.scenario, false)) << "}\n";
+  return json.field("scenario", lab::to_json(recording.scenario, false)).close('}').take();
 }
 
 base::Status read_head(const json::JsonView& head, Recording& recording) {
@@ -170,10 +171,9 @@ lab::Scenario Recording::replayable() const {
 bool is_recording(std::string_view beginning) { return beginning.starts_with(kRecordingSign); }
 
 std::string to_ndjson(const Recording& recording) {
-  base::TextBuilder out;
-  write_head(recording, out);
-  for (const Line& line : recording.lines) write_line(line, out);
-  return out.take();
+  std::string text = head_of(recording) + '\n';
+  for (const Line& line : recording.lines) text.append(json_of(line)).push_back('\n');
+  return text;
 }
 
 base::Result<Recording> parse_recording(const std::string& file, std::string_view text) {
