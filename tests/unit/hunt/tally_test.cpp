@@ -47,6 +47,21 @@ TEST_CASE("a shard beyond the seeds is empty, and foreign or repeated shards are
   EXPECT_FALSE(first.join(empty_tally("a", {1, 10, 2, 2})).ok());
 }
 
+TEST_CASE("a shard from before version 7 joins only with shards that play its version") {
+  const auto released = [](const std::string& what) {
+    std::string json = to_json(empty_tally(what, {1, 9, 2, 1}));
+    const std::size_t key = json.find("\"default_version\"");
+    json.erase(key, json.find(',', key) + 1 - key);
+    return read_tally("old.json", json).value();
+  };
+  EXPECT_FALSE(released("profile storm").join(empty_tally("profile storm", {1, 9, 2, 2})).ok());
+  EXPECT(released("profile storm").join(empty_tally("profile storm, as version 6", {1, 9, 2, 2})).ok());
+  EXPECT(released("profile calm, goal leaders == 2").what ==
+         "profile calm, as version 6, goal leaders == 2");
+  for (const char* what : {"profile calm, as version 3", "profile calm, scenario a.json (0a1b2c)"})
+    EXPECT(released(what).what == what);
+}
+
 TEST_CASE("a damaged result is read or refused with its place") {
   const std::string whole = to_json(tally_of({1, 2}));
   EXPECT(

@@ -14,6 +14,7 @@ namespace raftarium::hunt {
 namespace {
 
 constexpr int kTallyVersion = 1;
+constexpr std::int64_t kUnnamedDefaultVersion = 6;  // of shards without "default_version"
 constexpr std::size_t kMostText = 4096;
 
 // Returns true if the reason is new.
@@ -38,6 +39,15 @@ std::string search_of(const Tally& tally) {
                     tally.of_shards, " shards");
 }
 
+// `what` names the scenario version of random clusters only if it is not the default. So the shard of a program with
+// another default gets that version added, at the place where `fuzz --as-version` has it.
+void name_version(std::string& what, std::int64_t default_version) {
+  const std::size_t goal = std::min(what.find(", goal "), what.size());
+  const bool has_version = what.find(", as version ") < goal || what.find(", scenario ") < goal;
+  if (default_version != sim::kNewestVersion && !has_version)
+    what.insert(goal, base::text(", as version ", default_version));
+}
+
 class TallyReader {
  public:
   explicit TallyReader(const json::JsonText& text) : fields_(text) {}
@@ -50,6 +60,8 @@ class TallyReader {
     Tally tally;
     (void)fields_.integer(root, "", "raftarium_fuzz", 1, kTallyVersion);
     tally.what = fields_.text(root, "", "what", kMostText, true);
+    name_version(tally.what,
+                 fields_.integer(root, "", "default_version", 1, 1000).value_or(kUnnamedDefaultVersion));
     tally.first_seed = number(root, "", "first_seed");
     tally.last_seed = number(root, "", "last_seed");
     tally.of_shards = number(root, "", "of_shards", kMaxShards);
@@ -152,6 +164,7 @@ std::vector<std::uint64_t> Tally::missing_shards() const {
 std::string to_json(const Tally& tally) {
   json::Json all{{"raftarium_fuzz", kTallyVersion},
                  {"what", tally.what},
+                 {"default_version", sim::kNewestVersion},
                  {"first_seed", tally.first_seed},
                  {"last_seed", tally.last_seed},
                  {"of_shards", tally.of_shards},
