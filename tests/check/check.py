@@ -14,6 +14,8 @@ import tempfile
 import xml.dom.minidom
 import zipfile
 
+import one_network
+
 HERE = pathlib.Path(__file__).resolve().parent
 KIT = HERE.parents[1] / "assets/kit"
 STAGES = ("election", "replication", "persistence", "reads")
@@ -201,6 +203,16 @@ class Checks:
         self.call("check unfit.json", PAPER, 2, "actions[0]: damage: the bytes", "actions[1].when", "cluster.bugs")
         self.call(f"check {KIT}/../scenarios/leader_crash.json --story", PAPER, 0, "restart n", "leads term 2",
                   "so it is not judged")
+
+    def test_one_network(self):
+        for ok, what, shown in one_network.results(self, [*ODD, "chatter"]):
+            self.check(ok, what, shown)
+
+    def test_timeout_range(self):
+        self.scenario("range", raftarium=7, cluster={"election_timeout": ["200ms", "260ms"]})
+        self.call("check range.json --record range.ndjson", [*ODD, "plain"], 0, "ok: 1 run")
+        self.check('"election_timeout_ms":200,"election_timeout_max_ms":260' in self.text("range.ndjson"),
+                   "init suggests the range of election timeouts", self.text("range.ndjson")[:1000])
 
     def test_skeletons(self):
         programs = {"python/raft.py": [sys.executable, str(KIT / "python/raft.py")]}

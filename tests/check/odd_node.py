@@ -63,15 +63,23 @@ for line in sys.stdin:
     src, asked = message["src"], message["body"]
     if asked["type"] == "init":
         me = asked["node_id"]
+        peers, next_chat_ms = [name for name in asked["node_ids"] if name != me], 0
         if os.path.exists(FILE):
             with open(FILE, encoding="utf-8") as kept:
                 store = json.load(kept)
         send(src, {"type": "init_ok", "in_reply_to": asked["msg_id"], "tick": not HOW.startswith("real")})
+    elif asked["type"] == "tick" and HOW == "chatter":
+        if asked["now_ms"] >= next_chat_ms:
+            next_chat_ms = asked["now_ms"] + 10
+            send("disk", {"type": "save", "key": "time", "value": asked["now_ms"]})
+            for peer in peers:
+                send(peer, {"type": "hello"})
+        send(src, {"type": "tick_ok", "next_ms": next_chat_ms})
     elif asked["type"] == "tick":
         if me == "n2" and asked["now_ms"] == 100:
             misbehave()
         send(src, {"type": "tick_ok", "next_ms": 100 if asked["now_ms"] < 100 else asked["now_ms"] + 10000})
-    elif asked["type"] == "hello":
+    elif asked["type"] in ("hello", "save_ok"):
         pass
     elif HOW == "service" and src == "lin-kv":
         client, number = store.pop(asked["in_reply_to"])

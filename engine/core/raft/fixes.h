@@ -46,6 +46,7 @@ inline constexpr FixRow kFixes[] = {
      7},  // each link, timer, disk, client and fault generator has its own random stream
     {"digest_without_text", 7},  // the digest covers what happened, and not the sentences about it
     {"log_starts_empty", 7},     // the first entry of a new cluster has index 1, as in the paper
+    {"one_network", 7},          // `check` times packets and draws random faults as a world does
 };
 
 // One row of kFixes.

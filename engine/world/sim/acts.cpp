@@ -218,17 +218,9 @@ void World::execute(const Command& asked, std::uint32_t action) {
 // Returns the command with random groups: `size` members, all equally likely, against the others.
 Command World::with_random_group(const Command& command) {
   Command chosen = command;
-  std::vector<NodeId> left = members();
-  chosen.groups.assign(1, {});
   Stream stream(StreamKind::Partition, static_cast<std::uint64_t>(now_us_));
   Dice dice = random(stream);
-  for (std::uint32_t i = 0; i < command.size; ++i) {
-    const auto at = dice.below(static_cast<std::uint32_t>(left.size()));
-    chosen.groups.front().push_back(left[at]);
-    left.erase(left.begin() + static_cast<std::ptrdiff_t>(at));
-  }
-  std::sort(chosen.groups.front().begin(), chosen.groups.front().end());
-  chosen.groups.push_back(std::move(left));
+  chosen.groups = draw_partition(members(), command.size, dice);
   chosen.size = 0;
   return chosen;
 }

@@ -103,8 +103,7 @@ base::Status World::check_message(const Command& command) const {
                                            "message {0} has arrived and waits for {1}", command.message,
                                            at->second.message.to)};
   }
-  const bool clogged = network().link(at->second.message.from, at->second.message.to).clogged;
-  const bool waits = clogged && at->second.deliver_us <= now_us_;
+  const bool waits = traffic_.waits_at_clog(*this, at->second);
   if (waits && (command.kind == Command::Kind::Delay || command.kind == Command::Kind::Deliver)) {
     return base::Error{what + wording_.say(frozen::kWaitsInLink,
                                            "message {0} has arrived, and its link is clogged",

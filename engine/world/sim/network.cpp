@@ -4,6 +4,27 @@
 
 namespace raftarium::sim {
 
+LinkSettings usual_link(const WorldConfig& cluster) {
+  return {cluster.latency_min_us, cluster.latency_mean_us, cluster.loss_per_million,
+          cluster.duplicate_per_million, cluster.replay_per_million};
+}
+
+bool heals(const Command& command, raft::NodeId from, raft::NodeId to) {
+  if (command.kind == Command::Kind::HealAll) return true;
+  return command.kind == Command::Kind::Heal && command.node == from && command.peer == to;
+}
+
+// Put a new draw at the end. The draws before it then keep their numbers, and old scenarios their digests.
+LinkFaults draw_link_faults(const Link& link, Dice& dice, const LinkDraws& draws) {
+  LinkFaults faults;
+  faults.latency_us = link.latency_min_us + dice.exponential(link.latency_mean_us);
+  faults.is_dropped = dice.chance(link.cut && !draws.draws_loss_if_cut ? 0 : link.loss_per_million);
+  faults.is_duplicated = dice.chance(draws.is_original ? link.duplicate_per_million : 0);
+  if (dice.chance(draws.carried > 0 ? link.replay_per_million : 0))
+    faults.replayed = dice.below(static_cast<std::uint32_t>(draws.carried));
+  return faults;
+}
+
 void Network::change(const Command& command) {
   using Kind = Command::Kind;
   switch (command.kind) {

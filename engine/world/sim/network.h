@@ -1,12 +1,15 @@
 #pragma once
-// Network: directed links with latency, loss and cuts. It decides what happens to a message; Traffic carries it.
+// Network: directed links with latency, loss and cuts. It decides what happens to a message; PacketNetwork carries it.
 
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <vector>
 
 #include "raft/types.h"
 #include "sim/command.h"
 #include "sim/streams.h"
+#include "sim/world_config.h"
 
 namespace raftarium::sim {
 
@@ -15,8 +18,31 @@ inline constexpr std::size_t kCarried = 16;
 
 struct Link : LinkSettings {
   bool cut = false;  // loses every message
+
+  // True if the link has no fault of any kind.
+  bool has_only_latency() const { return *this == Link{{latency_min_us, latency_mean_us}}; }
   friend bool operator==(const Link&, const Link&) = default;
 };
+
+// The settings that all links of the cluster begin with.
+LinkSettings usual_link(const WorldConfig& cluster);
+// Whether `command` heals this link.
+bool heals(const Command& command, raft::NodeId from, raft::NodeId to);
+
+// What chance does to one message.
+struct LinkFaults {
+  TimeUs latency_us = 0;
+  bool is_dropped = false;
+  bool is_duplicated = false;
+  std::optional<std::uint32_t> replayed{};  // this one of the link's earlier messages is sent again
+};
+struct LinkDraws {
+  bool is_original = false;  // only an original is duplicated, so that copies do not multiply
+  std::size_t carried = 0;   // earlier messages that may be replayed
+  bool draws_loss_if_cut = false;
+};
+// Every random fault of links is drawn here, for our members and for foreign programs.
+LinkFaults draw_link_faults(const Link& link, Dice& dice, const LinkDraws& draws);
 
 class Network {
  public:

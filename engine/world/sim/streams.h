@@ -56,6 +56,10 @@ class Stream {
 // so turning loss on changes neither latency nor duplication. Put a new draw after the existing ones.
 class Dice {
  public:
+  Dice() = default;
+  // Draws from `shared` in the order of the calls.
+  explicit Dice(base::Prng& shared) : shared_(&shared) {}
+
   bool chance(std::uint32_t per_million) {
     return per_million > 0 ? generator().chance(per_million) : skip();
   }

@@ -1,49 +1,45 @@
 #pragma once
-// Traffic: the network between members and the messages in flight: sent, delayed, duplicated or lost. The world
-// decides what a member does with a message that has reached it.
+// Traffic: the Raft messages of a world on their way through its network (packet_network.h). It reports them as
+// events, sends snapshots in parts, and limits how many are in flight. The world decides what a member does with a
+// message that has reached it.
 
 #include <cstddef>
 #include <cstdint>
-#include <map>
-#include <utility>
 #include <vector>
 
 #include "raft/types.h"
 #include "sim/command.h"
 #include "sim/event.h"
-#include "sim/network.h"
+#include "sim/packet_network.h"
 #include "sim/scene.h"
-#include "sim/spare.h"
 
 namespace raftarium::sim {
 
-// A message in flight.
-struct Flight {
-  std::uint64_t id = 0;
+struct RaftPayload {
   raft::Message message;
-  TimeUs sent_us = 0;
-  TimeUs deliver_us = 0;
-  // When it would arrive without delays by hand, and without those of other messages.
-  TimeUs planned_us = 0;
-  TimeUs own_us = 0;
-  LossReason fate = LossReason::None;  // decided when it was sent
-  std::uint64_t schedule = 0;  // incremented when deliver_us changes, so that old deliveries are ignored
-  std::uint64_t part = 1;      // of a snapshot
+  std::uint64_t part = 1;  // of a snapshot
   std::uint64_t parts = 1;
+
+  raft::NodeId from() const { return message.from; }
+  raft::NodeId to() const { return message.to; }
 };
 
-using Flights = std::map<std::uint64_t, Flight>;  // by id, which is the order of sending
+using Flight = Packet<RaftPayload>;  // a message in flight
+using Flights = PacketNetwork<RaftPayload>::Packets;
 
 class Traffic {
  public:
   explicit Traffic(const WorldConfig& config);
 
-  const Flights& flights() const { return flights_; }
+  const Flights& flights() const { return network_.packets(); }
   // Approximate memory of all flights, without payloads, which are shared.
   std::size_t bytes() const {
-    return flights_.size() * sizeof(Flights::value_type) + entries_in_flight_ * sizeof(raft::Entry);
+    return flights().size() * sizeof(Flights::value_type) + entries_in_flight_ * sizeof(raft::Entry);
   }
-  const Network& network() const { return network_; }
+  const Network& network() const { return network_.links(); }
+  bool waits_at_clog(const Scene& scene, const Flight& flight) const {
+    return network_.waits_at_clog(flight, scene.now_us());
+  }
 
   // Sends a message; a long snapshot goes in parts. Ignores a message to an unknown member.
   void send(Scene& scene, raft::Message&& message);
@@ -67,44 +63,20 @@ class Traffic {
   void end_streams(Scene& scene, raft::NodeId from, raft::NodeId to);
 
  private:
-  void launch(Scene& scene, raft::Message&& message, std::uint64_t part, std::uint64_t parts,
-              bool may_double);
-  // Reports the message as sent and lost at once.
-  static void turn_away(Scene& scene, raft::Message&& message, std::uint64_t id);
+  class Host;
+
+  // Counts the message as in flight. If the network has no room, it reports the message as lost and returns false.
+  bool admit(Scene& scene, std::uint64_t id, RaftPayload& payload);
   // True if the network has no room for another message with this many entries.
   bool is_full(const Scene& scene, std::size_t entries) const;
-  // Adds a flight, reusing the memory of one that has landed.
-  Flight& take_off(std::uint64_t id, raft::Message&& message);
   Flights::node_type land(Flights::const_iterator at);
-  // Randomly resends one of the link's earlier messages, and remembers this one.
-  void replay(Scene& scene, const raft::Message& message, const Link& link, Dice& dice);
-  // Returns `deliver_us`, or a later time if links keep order and an earlier message arrives later. `last_due_us`:
-  // when the last one arrives, by link.
-  TimeUs in_order(const Scene& scene, const raft::Message& message, TimeUs deliver_us,
-                  std::vector<TimeUs>& last_due_us) const;
-  void reschedule(Scene& scene, Flight& flight, TimeUs time_us);
-  // Computes anew when messages arrive, after delays by hand have changed.
-  void replan(Scene& scene);
-  // Messages that waited on links that are no longer clogged arrive now.
-  void unclog(Scene& scene);
-  // Delays the messages behind `flight` on its link, so that they arrive after it.
-  void hold_up_behind(Scene& scene, const Flight& flight);
 
-  Network network_;
-  Flights flights_;
+  PacketNetwork<RaftPayload> network_;
   std::uint64_t last_id_ = 0;
-  std::size_t entries_in_flight_ = 0;  // in the messages of flights_
+  std::size_t entries_in_flight_ = 0;  // in the messages of flights()
   std::size_t sent_lately_ = 0;        // messages sent in the millisecond that ends at lately_ends_us_
   TimeUs lately_ends_us_ = 0;
-  std::vector<std::uint64_t>
-      clogged_;  // flights that wait at the end of a clogged link, in order of arrival
-  // Recent messages of links with replays, newest last.
-  std::map<std::pair<raft::NodeId, raft::NodeId>, std::vector<raft::Message>> carried_;
   std::vector<std::uint64_t> newest_arrived_;  // id of the newest message that has arrived, by link
-  std::vector<Stream> streams_;                // by link
-  std::vector<TimeUs> last_due_us_;            // by link, if links keep order
-  std::vector<TimeUs> last_planned_us_;        // same, without delays by hand
-  Spare<std::vector<Flights::node_type>> landed_;
 };
 
 }  // namespace raftarium::sim

@@ -21,6 +21,7 @@
 #include "sim/command.h"
 #include "sim/event.h"
 #include "sim/faults.h"
+#include "sim/nemesis.h"
 #include "sim/replica.h"
 #include "sim/scene.h"
 #include "sim/spare.h"
@@ -193,8 +194,6 @@ class World : private Scene {
   base::Status check_nemesis(const Nemesis& nemesis) const;
   void begin_nemesis(const Nemesis& nemesis);
   void on_strike(std::uint64_t number);
-  void strike(NemesisFault fault, TimeUs until_us, Dice& dice);
-  std::optional<raft::NodeId> any_running(std::size_t more, Dice& dice);
 
   // acts.cpp: carries out commands; act_checks.cpp: checks whether they make sense
   void on_scheduled(std::uint64_t number);
@@ -229,12 +228,7 @@ class World : private Scene {
     std::uint32_t action = 0;
   };
   std::map<std::uint64_t, Scheduled> scheduled_;
-  struct NemesisState {
-    Nemesis nemesis;
-    std::uint32_t struck = 0;
-    Stream stream{};
-  };
-  std::vector<NemesisState> nemeses_;
+  Nemeses nemeses_;
   std::uint64_t next_scheduled_ = 0;
   std::size_t violations_told_ = 0;
   base::Hasher digest_;

@@ -11,11 +11,6 @@ namespace raftarium::check {
 
 namespace {
 
-// Streams of random numbers. Links and disks add the numbers of their servers.
-constexpr std::uint64_t kFaultStream = 1;
-constexpr std::uint64_t kLoadStream = 2;
-constexpr std::uint64_t kDiskStream = 100;
-constexpr std::uint64_t kWireStream = 1000;
 constexpr std::size_t kMostRemarks = 20;
 
 lab::Scenario without_events(const lab::Scenario& scenario) {
@@ -33,21 +28,20 @@ lab::Scenario without_events(const lab::Scenario& scenario) {
 Run::Run(const Setup& setup, const lab::Scenario& scenario)
     : setup_(setup),
       began_us_(real_now_us()),
-      fault_chance_(scenario.cluster.seed, kFaultStream),
-      network_(scenario.cluster.members, {}),
-      wires_(network_.size()),
-      load_chance_(scenario.cluster.seed, kLoadStream),
+      randomness_(scenario.cluster),
+      nemeses_(scenario.cluster.has("one_network") ? sim::Nemeses::Policy::Current
+                                                   : sim::Nemeses::Policy::AsFirstCheck),
+      network_(scenario.cluster, network_policy(scenario.cluster)),
+      rates_(links().size()),
       judge_(scenario.cluster.members) {
   recording_.scenario = without_events(scenario);
   recording_.program = setup.program.command_line();
-  network_.change({.kind = sim::Command::Kind::SetLink, .link = usual_link()});
   for (NodeId node(1); node.value() <= cluster().members; ++node) {
-    servers_.push_back({node, server_name(node), base::Prng(cluster().seed, kDiskStream + node.value())});
+    servers_.push_back({node,
+                        server_name(node),
+                        {sim::StreamKind::Sync, node.value()},
+                        {sim::StreamKind::Crash, node.value()}});
     servers_.back().disk = {cluster().of(node).sync_min_us, cluster().of(node).sync_mean_us};
-    for (NodeId to(1); to.value() <= cluster().members; ++to) {
-      const std::uint64_t stream = kWireStream + node.value() * (sim::kMaxMembers + 1) + to.value();
-      wires_[network_.position(node, to)].chance = base::Prng(cluster().seed, stream);
-    }
   }
   std::uint32_t number = 0;
   for (const lab::Action& action : scenario.actions) {
@@ -68,11 +62,6 @@ Run::Run(const Setup& setup, const lab::Scenario& scenario)
   if (!recording_.real_time) return;
   began_us_ = real_now_us();
   if (const auto fit = check_fit(scenario, true); !fit) played_.error = fit.error().message;
-}
-
-sim::LinkSettings Run::usual_link() const {
-  return {cluster().latency_min_us, cluster().latency_mean_us, cluster().loss_per_million,
-          cluster().duplicate_per_million, cluster().replay_per_million};
 }
 
 NodeId Run::leader() const {
@@ -162,18 +151,17 @@ void Run::take(const sim::Due& due) {
       return fail(Rule::Silence, starting.name + " has not answered init after its restart",
                   {starting.last_input});
     }
-    case Kind::Delivery: {
-      const auto flight = flights_.find(due.subject);
-      if (flight != flights_.end() && flight->second.due_us == due.time_us) arrive(due.subject);
-      return;
-    }
+    case Kind::Delivery:
+      return arrive_from_peer(due);
+    case Kind::Answer:
+      return arrive_locally(due.subject);
     case Kind::Ask:
       return ask(subject);
     case Kind::Timeout:
       if (requests_[subject - 1].attempts == due.number) end_request(requests_[subject - 1]);
       return;
     case Kind::Load:
-      return next_of_load(subject);
+      return next_of_load(subject, static_cast<std::uint32_t>(due.number));
     default:
       return strike(subject);
   }

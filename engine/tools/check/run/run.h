@@ -1,8 +1,8 @@
 #pragma once
 // Run: the processes of one foreign program in a world whose network, clocks, disks and clients are simulated.
 //
-// In virtual time only one process works at a time, so the scenario decides every line. Each link and each disk has its
-// own random numbers: leaving out an action changes little else. Actions come before everything else of their time.
+// In virtual time only one process works at a time, so the scenario decides every line. The network and the nemeses
+// are those of a world (sim/packet_network.h, sim/nemesis.h). Actions come before everything else of their time.
 
 #include <cstdint>
 #include <functional>
@@ -16,9 +16,11 @@
 #include "base/function_ref.h"
 #include "check/judge/event_judge.h"
 #include "check/judge/history.h"
+#include "check/run/randomness.h"
 #include "check/run/server.h"
 #include "sim/agenda.h"
-#include "sim/network.h"
+#include "sim/nemesis.h"
+#include "sim/packet_network.h"
 
 namespace raftarium::check {
 
@@ -66,12 +68,14 @@ class Run {
   const Recording& recording() const { return recording_; }
   TimeUs now_us() const { return now_us_; }
   // The shortest election timeout.
-  TimeUs timeout_us() const { return cluster().election_ticks * cluster().tick_us; }
+  TimeUs timeout_us() const { return cluster().shortest_election_us(); }
   const sim::WorldConfig& cluster() const { return recording_.scenario.cluster; }
   const Server& server(NodeId node) const { return servers_[node.value() - 1]; }
   // The running leader of the highest term, or kNone. If the program tells no roles, it is guessed from the messages.
   NodeId leader() const;
-  sim::LinkSettings usual_link() const;
+  std::uint64_t requests() const { return requests_.size(); }
+  // The message between two servers that was sent last and is still in flight, or nullopt.
+  std::optional<std::uint64_t> newest_message() const;
 
  private:
   struct Planned {
@@ -83,19 +87,16 @@ class Run {
     std::uint32_t number = 0;
     std::uint32_t left = 0;
   };
-  struct Flight {
-    NodeId from{};  // kNone for others than servers
-    NodeId to{};
-    TimeUs due_us = 0;
-    sim::LossReason fate = sim::LossReason::None;
+  struct PeerMessage {
+    Line line{};
+    NodeId sender{};
+    NodeId receiver{};
+    NodeId from() const { return sender; }
+    NodeId to() const { return receiver; }
   };
-  struct Wire {
-    base::Prng chance{0};
-    TimeUs last_due_us = 0;
-    TimeUs free_us = 0;                    // of its bandwidth
-    std::vector<std::uint64_t> carried{};  // the newest messages, for replays
-    std::vector<std::uint64_t> clogged{};
-    std::int64_t counted_ms = 0;  // when it last sent
+  class NetworkHost;
+  struct Rate {
+    std::int64_t counted_ms = 0;  // when the link last sent
     std::int64_t excess = 0;      // messages beyond its allowance
   };
   struct Request {
@@ -103,7 +104,8 @@ class Run {
     NodeId through{};
     NodeId asked{};
     TimeUs deadline_us = 0;
-    std::size_t load = 0;  // from 1; 0: none
+    std::size_t load = 0;      // from 1; 0: none
+    std::uint32_t client = 0;  // of that load, from 0
     std::uint32_t attempts = 0;
     bool has_ended = false;  // its client has gone on
     bool is_done = false;
@@ -111,6 +113,7 @@ class Run {
   struct Loading {
     sim::Command command{};
     std::uint32_t made = 0;
+    std::vector<sim::Stream> streams{};  // by client
   };
   struct Printed {
     std::string src{};
@@ -143,25 +146,28 @@ class Run {
   void take_reported(Server& server, std::string body);
   void stop(Server& server, member::Unsynced unsynced);
   // run_traffic.cpp: messages on their way, the disks and Maelstrom's services.
-  std::uint64_t post(Line line, TimeUs due_us, sim::LossReason fate = sim::LossReason::None);
-  void launch(Line line);
+  static sim::NetworkPolicy network_policy(const sim::WorldConfig& cluster);
+  const sim::Network& links() const { return network_.links(); }
+  void record_sent(Line line, TimeUs due_us);
   void send_to_peer(Line line);
-  void watch_rate(Wire& wire, const Line& line);
-  void arrive(std::uint64_t message);
+  void watch_rate(Rate& rate, const Line& line);
+  void arrive_from_peer(const sim::Due& due);
+  void act_on_network(const sim::Command& command);
+  void post_locally(Line line, TimeUs due_us);
+  void arrive_locally(std::uint64_t message);
+  void hand_over(Server& receiver, std::uint64_t message);
   void lose(std::uint64_t message, const std::string& why);
-  void reschedule(std::uint64_t message, TimeUs due_us);
-  void change_network(const sim::Command& command);
   void begin_save(Server& server, Line line);
   void end_save(std::uint64_t message);
   void serve(const Line& request);
   void reply(const Line& request, const std::string& fields);
   // run_clients.cpp
-  std::size_t open_request(const sim::Command& command, std::size_t load = 0);
+  std::size_t open_request(const sim::Command& command, std::size_t load = 0, std::uint32_t client = 0);
   void ask(std::size_t number);
   void take_answer(const Line& answer);
   void end_request(Request& request);
   void begin_load(const sim::Command& command);
-  void next_of_load(std::size_t load);
+  void next_of_load(std::size_t load, std::uint32_t client);
   // run_acts.cpp
   base::Result<sim::Command> resolve(sim::Command command);
   base::Status check(const sim::Command& command) const;
@@ -191,19 +197,20 @@ class Run {
   sim::Agenda agenda_;
   std::multimap<TimeUs, Planned> plan_;
   std::vector<Waiting> waiting_;
-  std::vector<sim::Nemesis> nemeses_;
-  base::Prng fault_chance_;
+  RunRandomness randomness_;
+  sim::Nemeses nemeses_;
   bool is_mode_known_ = false;
 
-  sim::Network network_;
-  std::vector<Wire> wires_;
-  std::map<std::uint64_t, Flight> flights_;
+  sim::PacketNetwork<PeerMessage> network_;
+  std::vector<Rate> rates_;  // by link
+  // Numbers of the messages in flight that bypass the network: those of clients, disks, services, and of a server to
+  // itself.
+  std::set<std::uint64_t> local_messages_;
   std::map<std::string, std::string> services_;  // values by service and key, as JSON
 
   History history_;
   std::vector<Request> requests_;  // the number of its client is the position, from 1
   std::vector<Loading> loads_;
-  base::Prng load_chance_;
   NodeId last_answered_;
   NodeId last_appender_;
 

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <iterator>
 #include <utility>
 
 #include "base/text.h"
@@ -70,12 +69,9 @@ base::Result<sim::Command> Run::resolve(sim::Command command) {
   if (!missing.empty())
     return base::Error{base::text(sim::describe(command.kind), ": no server is ", missing)};
   if (command.kind == Act::Partition && command.size > 0 && command.size < others.size()) {
-    command.groups = {{}, {sim::kTheOthers}};
-    for (; command.size > 0; --command.size) {
-      const auto chosen = others.begin() + fault_chance_.below(static_cast<std::uint32_t>(others.size()));
-      command.groups.front().push_back(*chosen);
-      others.erase(chosen);
-    }
+    sim::Stream stream(sim::StreamKind::Partition, static_cast<std::uint64_t>(now_us_));
+    sim::Dice dice = randomness_.of_faults(stream);
+    command.groups = sim::draw_partition(others, std::exchange(command.size, 0), dice);
   }
   for (auto& group : command.groups) {
     if (std::erase(group, sim::kTheOthers) > 0) group.insert(group.end(), others.begin(), others.end());
@@ -110,11 +106,13 @@ base::Status Run::check(const sim::Command& command) const {
       return refuse(server_name(command.node) + " " + needs.otherwise);
   }
   if (command.kind < Act::Drop || command.kind > Act::Deliver) return {};
-  const auto flight = flights_.find(command.message);
-  if (flight != flights_.end() && flight->second.from != raft::kNone && flight->second.to != raft::kNone &&
-      flight->second.from != flight->second.to)
-    return {};
-  return refuse(base::text("message ", command.message, " is not on its way between two servers"));
+  const auto packet = network_.packets().find(command.message);
+  if (packet == network_.packets().end())
+    return refuse(base::text("message ", command.message, " is not on its way between two servers"));
+  const bool moves = command.kind == Act::Delay || command.kind == Act::Deliver;
+  if (moves && cluster().has("one_network") && network_.waits_at_clog(packet->second, now_us_))
+    return refuse(base::text("message ", command.message, " has arrived, and its link is clogged"));
+  return {};
 }
 
 base::Status Run::act(const sim::Command& command) {
@@ -148,10 +146,11 @@ void Run::execute(const sim::Command& command) {
       return void(open_request(command));
     case Act::Load:
       return begin_load(command);
-    case Act::Nemesis:
-      nemeses_.push_back(command.nemesis);
-      return agenda_.add(now_us_ + sim::exponential(fault_chance_, command.nemesis.between_us),
-                         sim::Due::Kind::Strike, nemeses_.size() - 1, 0);
+    case Act::Nemesis: {
+      const auto dice = [&](sim::Stream& stream) { return randomness_.of_faults(stream); };
+      const TimeUs first_us = now_us_ + nemeses_.begin(command.nemesis, dice) - 1;  // see strike()
+      return agenda_.add(first_us, sim::Due::Kind::Strike, nemeses_.size() - 1, 0);
+    }
     case Act::Crash:
       return stop(at(command.node), command.unsynced);
     case Act::Restart:
@@ -181,7 +180,9 @@ void Run::execute(const sim::Command& command) {
     case Act::Drift: {
       Server& one = at(command.node);
       if (command.kind == Act::Drift) one.clock.set_drift(now_us_, command.drift_ppm);
-      one.clock.jump(command.kind == Act::Timeout ? 2 * timeout_us() : command.delay_us);
+      const sim::WorldConfig& own = cluster().of(one.id);
+      const TimeUs past_timeout_us = std::max(2 * timeout_us(), own.election_max_ticks * own.tick_us);
+      one.clock.jump(command.kind == Act::Timeout ? past_timeout_us : command.delay_us);
       one.wake_us.reset();
       if (one.runs()) tick(one, {});
       return;
@@ -191,17 +192,8 @@ void Run::execute(const sim::Command& command) {
         if (command.node == raft::kNone || command.node == one.id) one.disk = command.disk;
       }
       return;
-    case Act::Drop:
-      return lose(command.message, sim::describe(sim::LossReason::TakenOff));
-    case Act::Delay:
-      return reschedule(command.message,
-                        std::max(flights_.at(command.message).due_us, now_us_) + command.delay_us);
-    case Act::Deliver:
-      return reschedule(command.message, now_us_);
-    case Act::Duplicate:
-      return launch(recording_.message(command.message));
-    default:  // check_fit() has left only the commands for links
-      return change_network(command);
+    default:  // check_fit() has left only the commands for links and messages
+      return act_on_network(command);
   }
 }
 
@@ -217,55 +209,24 @@ void Run::pull_triggers(const Line& line) {
   }
 }
 
-// The faults of assets/docs/authors/scenario_format.md, "Nemesis".
+// The commands are recorded as actions, and actions come first in their microsecond. So a strike is drawn one
+// microsecond before its time.
 void Run::strike(std::size_t number) {
-  using Fault = sim::NemesisFault;
-  sim::Nemesis& nemesis = nemeses_[number];
-  if (recording_.ending_us || nemesis.strikes == 0 || nemesis.faults.empty()) return;
-  --nemesis.strikes;
-  agenda_.add(now_us_ + 1 + sim::exponential(fault_chance_, nemesis.between_us), sim::Due::Kind::Strike,
-              number, 0);
-  const auto below = [&](std::size_t bound) {
-    return fault_chance_.below(static_cast<std::uint32_t>(std::max<std::size_t>(bound, 1)));
-  };
-  const Fault fault = nemesis.faults[below(nemesis.faults.size())];
-  const TimeUs lasts_us = 1 + sim::exponential(fault_chance_, nemesis.lasts_us);
-  const NodeId node(1 + below(servers_.size()));
-  const NodeId peer((node.value() + below(servers_.size() - 1)) % servers_.size() + 1);
-  const auto plan = [&](sim::Command does, std::optional<sim::Command> undoes) {
-    plan_.insert({now_us_ + 1, {std::move(does)}});
-    if (undoes) plan_.insert({now_us_ + 1 + lasts_us, {std::move(*undoes)}});
-  };
-  const auto running =
-      std::count_if(servers_.begin(), servers_.end(), [](const Server& s) { return s.runs(); });
-  const bool may_stop = server(node).runs() && std::cmp_greater(running, servers_.size() / 2 + 1);
-  const sim::Command heal{.kind = Act::Heal, .node = node, .peer = peer};
-  if (fault == Fault::Crash && may_stop) {
-    plan({.kind = Act::Crash, .node = node, .unsynced = static_cast<member::Unsynced>(below(3))},
-         {{.kind = Act::Restart, .node = node}});
-  } else if (fault == Fault::Pause && may_stop) {
-    plan({.kind = Act::Pause, .node = node}, {{.kind = Act::Resume, .node = node}});
-  } else if (fault == Fault::Partition) {
-    plan({.kind = Act::Partition, .size = 1 + below(servers_.size() - 1)}, {{.kind = Act::HealAll}});
-  } else if (fault == Fault::Cut) {
-    plan({.kind = Act::Cut, .node = node, .peer = peer}, heal);
-  } else if (fault == Fault::Clog) {
-    sim::Command clog{.kind = Act::SetLink, .node = node, .peer = peer};
-    clog.link = static_cast<const sim::LinkSettings&>(network_.link(node, peer));
-    clog.link.clogged = true;
-    plan(clog, heal);
-  } else if (fault == Fault::Delay && !flights_.empty()) {
-    plan({.kind = Act::Delay,
-          .message = std::next(flights_.begin(), below(flights_.size()))->first,
-          .delay_us = lasts_us},
-         std::nullopt);
-  } else if (fault == Fault::Drift) {
-    plan({.kind = Act::Drift, .node = node, .drift_ppm = fault_chance_.between(-200'000, 200'000)},
-         {{.kind = Act::Drift, .node = node}});
-  } else if (fault == Fault::Jump) {
-    plan({.kind = Act::Jump, .node = node, .delay_us = fault_chance_.between(1, timeout_us())},
-         std::nullopt);
+  if (recording_.ending_us) return;
+  sim::NemesisView view{cluster(), links()};
+  for (const Server& one : servers_) {
+    if (one.runs()) view.running.push_back(one.id);
   }
+  for (const auto& [id, packet] : network_.packets()) view.messages.push_back(id);
+  if (!cluster().has("one_network")) {  // it could pick these too, to no effect
+    view.messages.insert(view.messages.end(), local_messages_.begin(), local_messages_.end());
+    std::sort(view.messages.begin(), view.messages.end());
+  }
+  const sim::Strike strike =
+      nemeses_.strike(number, view, [&](sim::Stream& stream) { return randomness_.of_faults(stream); });
+  if (strike.next_after_us) agenda_.add(now_us_ + *strike.next_after_us, sim::Due::Kind::Strike, number, 0);
+  if (strike.fault) plan_.insert({now_us_ + 1, {*strike.fault}});
+  if (strike.undo) plan_.insert({now_us_ + 1 + strike.lasts_us, {*strike.undo}});
 }
 
 }  // namespace raftarium::check

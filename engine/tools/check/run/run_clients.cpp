@@ -4,13 +4,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hash.h"
 #include "base/text.h"
 #include "check/run/run.h"
 #include "json/json_view.h"
 
 namespace raftarium::check {
 
-std::size_t Run::open_request(const sim::Command& command, std::size_t load) {
+std::size_t Run::open_request(const sim::Command& command, std::size_t load, std::uint32_t client) {
   using Kind = sim::Operation::Kind;
   const Kind kind = command.kind == sim::Command::Kind::Put    ? Kind::Write
                     : command.kind == sim::Command::Kind::Swap ? Kind::Swap
@@ -20,7 +21,8 @@ std::size_t Run::open_request(const sim::Command& command, std::size_t load) {
                        command.node,
                        raft::kNone,
                        now_us_ + cluster().request_deadline_us,
-                       load});
+                       load,
+                       client});
   ++played_.outcomes.requests;
   ask(number);
   return number;
@@ -38,9 +40,9 @@ void Run::ask(std::size_t number) {
     request.asked = NodeId(request.asked.value() % servers_.size() + 1);
   }
   agenda_.add(now_us_ + cluster().request_timeout_us, sim::Due::Kind::Timeout, number, ++request.attempts);
-  post({Line::Kind::Sent, 0, 0, base::text("c", number), server_name(request.asked),
-        history_.call(request.operation, recording_.lines.size())},
-       now_us_ + kToServerUs);
+  post_locally({Line::Kind::Sent, 0, 0, base::text("c", number), server_name(request.asked),
+                history_.call(request.operation, recording_.lines.size())},
+               now_us_ + kToServerUs);
 }
 
 void Run::take_answer(const Line& answer) {
@@ -69,28 +71,38 @@ void Run::take_answer(const Line& answer) {
 void Run::end_request(Request& request) {
   if (std::exchange(request.has_ended, true) || request.load == 0) return;
   const sim::Load& load = loads_[request.load - 1].command.load;
-  if (!load.open) agenda_.add(now_us_ + load.every_us, sim::Due::Kind::Load, request.load, 0);
+  if (!load.open) agenda_.add(now_us_ + load.every_us, sim::Due::Kind::Load, request.load, request.client);
 }
 
 void Run::begin_load(const sim::Command& command) {
+  // The streams do not depend on loads with other keys, so removing one of those changes nothing here.
+  base::Hasher identity;
+  identity.add(command.key);
+  identity.add(
+      static_cast<std::uint64_t>(std::count_if(loads_.begin(), loads_.end(), [&](const Loading& other) {
+        return other.command.key == command.key;
+      })));
   loads_.push_back({command});
-  for (std::uint32_t i = 0; i < (command.load.open ? 1 : command.load.clients); ++i)
-    next_of_load(loads_.size());
+  for (std::uint32_t client = 0; client < (command.load.open ? 1 : command.load.clients); ++client) {
+    loads_.back().streams.emplace_back(sim::StreamKind::Client, identity.digest(), client);
+    next_of_load(loads_.size(), client);
+  }
 }
 
-void Run::next_of_load(std::size_t load) {
+void Run::next_of_load(std::size_t load, std::uint32_t client) {
   Loading& loading = loads_[load - 1];
   const sim::Load& wanted = loading.command.load;
   if (loading.made == wanted.count || recording_.ending_us || is_over()) return;
   ++loading.made;
-  const bool reads = load_chance_.chance(wanted.reads_per_million);
+  sim::Dice dice = randomness_.of_load(loading.streams[client]);
+  const bool reads = dice.chance(wanted.reads_per_million);
   open_request({.kind = reads ? sim::Command::Kind::Read : sim::Command::Kind::Put,
                 .node = loading.command.node,
-                .key = base::text(loading.command.key, load_chance_.below(std::max(wanted.keys, 1U))),
+                .key = base::text(loading.command.key, dice.below(std::max(wanted.keys, 1U))),
                 .value = reads ? std::string() : base::text(requests_.size() + 1)},
-               load);
+               load, client);
   if (wanted.open)
-    agenda_.add(now_us_ + sim::exponential(load_chance_, wanted.every_us), sim::Due::Kind::Load, load, 0);
+    agenda_.add(now_us_ + dice.exponential(wanted.every_us), sim::Due::Kind::Load, load, client);
 }
 
 }  // namespace raftarium::check

@@ -32,9 +32,7 @@ std::string names_of(const std::vector<NodeId>& group) {
 
 // Whether Raft's timing holds on this link (Raft paper §5.6).
 bool is_sound(const sim::Link& link, TimeUs timeout_us) {
-  return !link.cut && !link.clogged && link.loss_per_million == 0 && link.bytes_per_second == 0 &&
-         link.duplicate_per_million + link.replay_per_million == 0 &&
-         link.latency_min_us + link.latency_mean_us <= timeout_us / 6;
+  return link.has_only_latency() && link.latency_min_us + link.latency_mean_us <= timeout_us / 6;
 }
 
 bool is_sound(const sim::DiskSettings& disk, TimeUs timeout_us) {
@@ -45,7 +43,7 @@ bool is_sound(const sim::DiskSettings& disk, TimeUs timeout_us) {
 
 void Run::play_ending() {
   recording_.ending_us = now_us_ - 1;
-  for (Wire& wire : wires_) wire.last_due_us = wire.free_us = 0;
+  network_.forget_queues();
   const std::vector<NodeId> majority = sound_majority();
   if (!majority.empty() && majority.size() < servers_.size()) {
     add({Line::Kind::Note,
@@ -59,6 +57,8 @@ void Run::play_ending() {
   if (is_over()) return;
   add({Line::Kind::Note, 0, 1, {}, {}, "the faults end; all servers must work"});
   repair();
+  // Slow links have queued up messages since the ending began, and healing has put them in order again.
+  if (cluster().has("one_network")) network_.forget_queues();
   std::vector<NodeId> all;
   for (const Server& one : servers_) all.push_back(one.id);
   demand(all);
@@ -75,13 +75,13 @@ std::vector<NodeId> Run::sound_majority() const {
   for (const Server& first : servers_) {
     std::vector<NodeId> group;
     for (const Server& one : servers_) {
-      if (one.runs() && first.runs() && network_.connected(first.id, one.id)) group.push_back(one.id);
+      if (one.runs() && first.runs() && links().connected(first.id, one.id)) group.push_back(one.id);
     }
     const auto is_well = [&](NodeId node) {
       const auto suits = [&](const Server& other) {
         if (other.id == node || !other.runs()) return other.state != Server::State::Starting;
-        if (contains(group, other.id)) return is_sound(network_.link(other.id, node), timeout_us());
-        return network_.link(other.id, node).cut;
+        if (contains(group, other.id)) return is_sound(links().link(other.id, node), timeout_us());
+        return links().link(other.id, node).cut;
       };
       const std::int64_t drift_ppm = server(node).clock.drift_ppm();
       return drift_ppm >= kMostSlowPpm && drift_ppm <= kMostFastPpm &&
@@ -100,7 +100,7 @@ void Run::repair() {
   const auto any_link = [&](auto is_wrong) {
     for (const Server& from : servers_) {
       for (const Server& to : servers_) {
-        if (from.id != to.id && is_wrong(network_.link(from.id, to.id))) return true;
+        if (from.id != to.id && is_wrong(links().link(from.id, to.id))) return true;
       }
     }
     return false;

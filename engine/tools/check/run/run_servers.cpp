@@ -49,8 +49,10 @@ void Run::start(Server& server) {
   body << R"({"type":"init","msg_id":1,"node_id":")" << server.name << R"(","node_ids":[)";
   for (const Server& one : servers_) body << (one.id.value() > 1 ? ",\"" : "\"") << one.name << '"';
   body << "],\"seed\":" << (seed.digest() >> 33U) << ",\"now_ms\":" << server.clock.at(now_us_) / 1000
-       << ",\"election_timeout_ms\":" << own.election_ticks * own.tick_us / 1000
-       << ",\"heartbeat_ms\":" << own.heartbeat_ticks * own.tick_us / 1000 << ",\"saved\":{";
+       << ",\"election_timeout_ms\":" << own.shortest_election_us() / 1000;
+  if (own.election_max_ticks > 0)
+    body << ",\"election_timeout_max_ms\":" << own.election_max_ticks * own.tick_us / 1000;
+  body << ",\"heartbeat_ms\":" << own.heartbeat_ticks * own.tick_us / 1000 << ",\"saved\":{";
   const char* comma = "";
   for (const auto& [key, value] : server.saved)
     body << std::exchange(comma, ",") << json::quoted(key) << ':' << value;
@@ -262,7 +264,7 @@ void Run::route(Server& server, Printed printed) {
   if (printed.src != server.name) line.src = std::move(printed.src);
   if (line.to == "disk") return begin_save(server, std::move(line));
   if (server_named(line.to) != raft::kNone && line.to != line.from) return send_to_peer(std::move(line));
-  post(std::move(line), now_us_ + kClientLatencyUs);
+  post_locally(std::move(line), now_us_ + kClientLatencyUs);
 }
 
 void Run::take_reported(Server& server, std::string body) {
@@ -296,12 +298,13 @@ void Run::stop(Server& server, member::Unsynced unsynced) {
   for (const std::uint64_t message : std::exchange(server.held, {}))
     lose(message, sim::describe(sim::LossReason::ReceiverDown));
   std::vector<std::uint64_t> saves;
-  for (const auto& [number, flight] : flights_) {
-    if (flight.from == server.id && recording_.message(number).to == "disk") saves.push_back(number);
+  for (const std::uint64_t number : local_messages_) {
+    const Line& sent = recording_.message(number);
+    if (sent.from == server.name && sent.to == "disk") saves.push_back(number);
   }
   std::size_t kept = unsynced == member::Unsynced::Kept ? saves.size() : 0;
-  if (unsynced == member::Unsynced::Torn)
-    kept = server.disk_chance.below(static_cast<std::uint32_t>(saves.size()) + 1);
+  sim::Dice dice = randomness_.of_disk(server.crash_stream, server.id);
+  if (unsynced == member::Unsynced::Torn) kept = dice.below(static_cast<std::uint32_t>(saves.size()) + 1);
   for (std::size_t i = 0; i < saves.size(); ++i) {
     if (i < kept) end_save(saves[i]);
     if (i >= kept) lose(saves[i], "the power has failed");

@@ -10,9 +10,9 @@
 #include <string>
 #include <vector>
 
-#include "base/prng.h"
 #include "check/record/reported_event.h"
 #include "check/run/process.h"
+#include "sim/streams.h"
 
 namespace raftarium::check {
 
@@ -45,7 +45,8 @@ struct Server {
 
   NodeId id{};
   std::string name{};
-  base::Prng disk_chance{0};
+  sim::Stream sync_stream{};
+  sim::Stream crash_stream{};
   State state = State::Crashed;
   std::unique_ptr<Process> process{};
   std::uint64_t life = 0;             // counts its starts

@@ -139,7 +139,7 @@ Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(
 Played shorten(const Setup& setup, Played failed, base::FunctionRef<bool(std::size_t)> go_on) {
   const Rule rule = failed.recording.finding->rule;
   const lab::Scenario whole = cut_at_finding(failed.recording);
-  const TimeUs timeout_us = whole.cluster.election_ticks * whole.cluster.tick_us;
+  const TimeUs timeout_us = whole.cluster.shortest_election_us();
   std::uint64_t idle = 0;
   const auto try_one = [&](const lab::Scenario& given) {
     hunt::Tried tried{std::nullopt, {}, 1};
@@ -148,6 +148,7 @@ Played shorten(const Setup& setup, Played failed, base::FunctionRef<bool(std::si
     if (cluster.members < std::min<std::size_t>(3, whole.cluster.members) ||
         cluster.tick_us != whole.cluster.tick_us ||
         cluster.election_ticks != whole.cluster.election_ticks ||
+        cluster.election_max_ticks != whole.cluster.election_max_ticks ||
         cluster.heartbeat_ticks != whole.cluster.heartbeat_ticks)
       return tried;
     lab::Scenario candidate = given;

@@ -14,11 +14,12 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr unsigned kLinksAndClocks = kNetwork | kClocks;
-constexpr Stage kStages[] = {{{"election", kLinksAndClocks}, true},
-                             {{"replication", kLinksAndClocks | kWrites}, false},
-                             {{"persistence", kLinksAndClocks | kWrites | kCrashes | kDisks}, false},
-                             {{"reads", kLinksAndClocks | kWrites | kReads}, false}};
+constexpr unsigned kElections = kLinksAndPauses | hunt::kTimers;
+constexpr unsigned kReplication = kElections | hunt::kWrites;
+constexpr Stage kStages[] = {{{"election", kElections}, true},
+                             {{"replication", kReplication}, false},
+                             {{"persistence", kReplication | hunt::kCrashes | hunt::kSlowDisks}, false},
+                             {{"reads", kReplication | hunt::kReads}, false}};
 
 base::Error unknown_name(const char* option, const std::string& name,
                          const std::vector<std::string>& known) {
@@ -96,6 +97,8 @@ lab::Scenario stretched(lab::Scenario scenario, std::int64_t election_ms) {
     stretch(*time_us);
   cluster.own.clear();
   cluster.election_ticks = after;
+  if (cluster.election_max_ticks > 0)
+    cluster.election_max_ticks = std::max(after, cluster.election_max_ticks * after / before);
   cluster.heartbeat_ticks = after / 3;
   return scenario;
 }

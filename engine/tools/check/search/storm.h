@@ -1,22 +1,22 @@
 #pragma once
-// Storm: random requests and faults for a foreign program. It watches the run and strikes at telling moments, such as
-// right after a vote. In virtual time, the seed decides everything.
+// Storm: random requests and faults for a foreign program, from the generators that `fuzz` uses for our members
+// (hunt/storms/generators.h). In virtual time, the seed decides everything.
 
 #include <cstdint>
 #include <span>
 #include <string_view>
 
 #include "check/run/run.h"
+#include "hunt/storms/fault_target.h"
 
 namespace raftarium::check {
 
-// Groups of requests and faults, as bits.
-enum Area : std::uint8_t { kWrites = 1, kReads = 2, kNetwork = 4, kClocks = 8, kCrashes = 16, kDisks = 32 };
+inline constexpr unsigned kLinksAndPauses = hunt::kLinks | hunt::kPauses;
 
 struct Profile {
   const char* name;
-  unsigned areas;
-  bool leaves_broken = false;  // the last fault always stays for the ending; otherwise only sometimes
+  unsigned abilities;          // see hunt::Ability
+  bool leaves_broken = false;  // the last faults always stay for the ending; otherwise only sometimes
 };
 std::span<const Profile> profiles();
 

@@ -1,14 +1,15 @@
-// The faults of storms. Each is one that Raft claims to survive. So no disk lies or rots here.
+// Single faults of random runs. Each is one that Raft claims to survive. So no disk lies or rots here.
 // No call has two arguments that draw random numbers, because compilers evaluate arguments in different orders.
+
+#include "hunt/storms/generators.h"
 
 #include <algorithm>
 #include <array>
-#include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 #include "hunt/storms/health.h"
-#include "hunt/storms/injector.h"
 #include "hunt/storms/profile.h"
 
 namespace raftarium::hunt {
@@ -19,28 +20,14 @@ using Act = sim::Command::Kind;
 using Happened = raft::Event::Kind;
 using raft::NodeId;
 
-// The leader in half of all cases, because its faults matter most.
-NodeId victim(FaultInjector& s) {
-  const NodeId leader = s.world().leader();
-  return leader != raft::kNone && s.one_in(2) ? leader : s.any();
-}
-
-NodeId non_leader(FaultInjector& s) { return s.any_but(s.world().leader()); }
+NodeId non_leader(FaultInjector& s) { return s.any_but(s.leader()); }
 
 // Clients.
 
-// Values differ, so that a read tells which write it saw.
-sim::Command request(FaultInjector& s, Act kind, NodeId through) {
-  sim::Command command{.kind = kind, .node = through, .key = "k0"};
-  if (kind == Act::Put || kind == Act::Swap)
-    command.value = std::to_string(s.world().requests().size() + 1);
-  return command;
-}
-
 bool write_once(FaultInjector& s) {
   constexpr std::array kWrites{Act::Put, Act::Put, Act::Swap, Act::Delete};
-  const NodeId through = victim(s);
-  sim::Command command = request(s, kWrites.at(s.below(kWrites.size())), through);
+  const NodeId through = s.victim();
+  sim::Command command = s.request(kWrites.at(s.below(kWrites.size())), through);
   const kv::KeyValue* seen = s.world().member(command.node).store().find(command.key);
   if (command.kind == Act::Swap && seen != nullptr) command.expected = seen->value;
   return s.act(command);
@@ -48,21 +35,21 @@ bool write_once(FaultInjector& s) {
 
 bool read_everywhere(FaultInjector& s) {
   bool any = false;
-  for (const NodeId node : s.world().members()) {
+  for (const NodeId node : s.members()) {
     const member::Member& member = s.world().member(node);
     const bool leads = member.running() && member.node().role() == raft::Role::Leader;
-    if (leads || s.one_in(4)) any = s.act(request(s, Act::Read, node)) || any;
+    if (leads || s.one_in(4)) any = s.act(s.request(Act::Read, node)) || any;
   }
   return any;
 }
 
 bool burst_through(FaultInjector& s, NodeId through) {
-  sim::Command command{.kind = Act::Load, .node = through, .key = "k"};
+  sim::Command command{.kind = Act::Load, .node = through, .key = s.traits().key_prefix};
   command.load = {.clients = 2 + s.below(5), .count = 3 + s.below(12), .every_us = 5000, .keys = 3};
   return s.act(command);
 }
 
-bool burst(FaultInjector& s) { return burst_through(s, victim(s)); }
+bool burst(FaultInjector& s) { return burst_through(s, s.victim()); }
 
 // Processes.
 
@@ -71,11 +58,11 @@ bool crash_member(FaultInjector& s, NodeId node) {
                {.kind = Act::Restart, .node = node});
 }
 
-bool crash(FaultInjector& s) { return crash_member(s, victim(s)); }
+bool crash(FaultInjector& s) { return crash_member(s, s.victim()); }
 
 bool power_failure(FaultInjector& s) {
   bool any = false;
-  for (const NodeId node : s.world().members()) any = crash_member(s, node) || any;
+  for (const NodeId node : s.members()) any = crash_member(s, node) || any;
   return any;
 }
 
@@ -96,22 +83,22 @@ bool isolate_member(FaultInjector& s, NodeId node) {
   return s.act({.kind = Act::Isolate, .node = node}, {.kind = Act::HealAll});
 }
 
-bool isolate(FaultInjector& s) { return isolate_member(s, victim(s)); }
+bool isolate(FaultInjector& s) { return isolate_member(s, s.victim()); }
 
 // Cuts off `node` with some others.
 bool partition_around(FaultInjector& s, NodeId node) {
   std::vector<NodeId> group;
-  for (const NodeId other : s.world().members()) {
+  for (const NodeId other : s.members()) {
     if (other == node || s.one_in(3)) group.push_back(other);
   }
-  if (group.size() == s.world().config().members) return false;
+  if (group.size() == s.cluster().members) return false;
   return s.act({.kind = Act::Partition, .groups = {group, {sim::kTheOthers}}}, {.kind = Act::HealAll});
 }
 
-bool partition(FaultInjector& s) { return partition_around(s, victim(s)); }
+bool partition(FaultInjector& s) { return partition_around(s, s.victim()); }
 
 std::pair<NodeId, NodeId> any_link(FaultInjector& s) {
-  const NodeId one = victim(s);
+  const NodeId one = s.victim();
   const NodeId other = s.any_but(one);
   return s.one_in(2) ? std::pair(one, other) : std::pair(other, one);
 }
@@ -121,13 +108,6 @@ bool cut(FaultInjector& s) {
   return s.act({.kind = Act::Cut, .node = from, .peer = to}, {.kind = Act::Heal, .node = from, .peer = to});
 }
 
-sim::Command clogged(const FaultInjector& s, NodeId from, NodeId to) {
-  sim::Command command{
-      .kind = Act::SetLink, .node = from, .peer = to, .link = usual_link(s.world().config())};
-  command.link.clogged = true;
-  return command;
-}
-
 bool clog(FaultInjector& s) {
   const auto [from, to] = any_link(s);
   return s.act(clogged(s, from, to), {.kind = Act::Heal, .node = from, .peer = to});
@@ -135,24 +115,26 @@ bool clog(FaultInjector& s) {
 
 // One link, or all of them.
 bool bad_links(FaultInjector& s) {
-  sim::Command undo{.kind = Act::SetLink, .link = usual_link(s.world().config())};
+  sim::Command undo{.kind = Act::SetLink, .link = sim::usual_link(s.cluster())};
   if (s.one_in(2)) std::tie(undo.node, undo.peer) = any_link(s);
   sim::Command command = undo;
   command.link.latency_mean_us = std::min(s.about(s.timeout_us() / 4), sim::kMaxLatencyUs);
   if (s.one_in(2)) command.link.loss_per_million = 10'000 * s.below(31);
-  if (s.one_in(2)) command.link.duplicate_per_million = 10'000 * s.below(51);
-  if (s.one_in(2)) command.link.replay_per_million = 10'000 * s.below(51);
+  const std::uint32_t repeat_percent = s.traits().max_repeat_percent;
+  if (s.one_in(2)) command.link.duplicate_per_million = 10'000 * s.below(repeat_percent + 1);
+  if (s.one_in(2)) command.link.replay_per_million = 10'000 * s.below(repeat_percent + 1);
   return s.act(command, undo);
 }
 
 bool delay(FaultInjector& s) {
-  if (s.world().flights().empty()) return false;
+  const auto message = s.target().newest_message();
+  if (!message) return false;
   return s.act({.kind = Act::Delay,
-                .message = s.world().flights().rbegin()->first,
+                .message = *message,
                 .delay_us = std::min(s.about(2 * s.timeout_us()), sim::kMaxJumpUs)});
 }
 
-// Waits for a decisive moment of some member, and strikes that member at once.
+// Waits for a decisive moment of some member, and hits that member at once.
 bool ambush(FaultInjector& s) {
   constexpr std::array kMoments{Happened::BecameLeader,    Happened::BecameLeader,
                                 Happened::VoteCast,        Happened::CommitAdvanced,
@@ -165,23 +147,23 @@ bool ambush(FaultInjector& s) {
     return is_it;
   };
   if (!s.wait(3 * s.timeout_us(), has_come)) return false;
-  if (s.one_in(2)) s.act(request(s, s.one_in(2) ? Act::Read : Act::Put, node));
-  if (s.one_in(3)) return crash_member(s, node);
+  if (s.one_in(2)) s.act(s.request(s.one_in(2) ? Act::Read : Act::Put, node));
+  if (s.one_in(3) && s.can(kCrashes)) return crash_member(s, node);
   return s.one_in(2) ? isolate_member(s, node) : partition_around(s, node);
 }
 
 // The leader takes writes that only a minority gets, so that logs come to differ.
 bool strand_writes(FaultInjector& s) {
-  const NodeId leader = s.world().leader();
+  const NodeId leader = s.leader();
   return leader != raft::kNone && partition_around(s, leader) && burst_through(s, leader);
 }
 
 // Disks.
 
 bool change_disk(FaultInjector& s, const sim::DiskSettings& disk) {
-  const NodeId node = victim(s);
+  const NodeId node = s.victim();
   return s.act({.kind = Act::SetDisk, .node = node, .disk = disk},
-               {.kind = Act::SetDisk, .node = node, .disk = usual_disk(s.world().config().of(node))});
+               {.kind = Act::SetDisk, .node = node, .disk = usual_disk(s.cluster().of(node))});
 }
 
 bool slow_disk(FaultInjector& s) {
@@ -194,7 +176,7 @@ bool failing_disk(FaultInjector& s) {
       &sim::DiskSettings::write_error_per_million, &sim::DiskSettings::sync_error_per_million,
       &sim::DiskSettings::read_error_per_million, &sim::DiskSettings::no_space_per_million,
       &sim::DiskSettings::short_write_per_million};
-  sim::DiskSettings disk = usual_disk(s.world().config());
+  sim::DiskSettings disk = usual_disk(s.cluster());
   const std::uint32_t per_million = 100'000 * (1 + s.below(10));
   disk.*kErrors.at(s.below(kErrors.size())) = per_million;
   if (!change_disk(s, disk)) return false;
@@ -202,17 +184,17 @@ bool failing_disk(FaultInjector& s) {
   return true;
 }
 
-bool snapshot(FaultInjector& s) { return s.act({.kind = Act::Snapshot, .node = victim(s)}); }
+bool snapshot(FaultInjector& s) { return s.act({.kind = Act::Snapshot, .node = s.victim()}); }
 
 // Clocks.
 
 bool pause(FaultInjector& s) {
-  const NodeId node = victim(s);
+  const NodeId node = s.victim();
   return s.act({.kind = Act::Pause, .node = node}, {.kind = Act::Resume, .node = node});
 }
 
 bool drift(FaultInjector& s) {
-  const NodeId node = victim(s);
+  const NodeId node = s.victim();
   const std::int64_t percent = s.one_in(2) ? s.prng().between(-100, -1) : s.prng().between(1, 300);
   return s.act({.kind = Act::Drift, .node = node, .drift_ppm = 10'000 * percent},
                {.kind = Act::Drift, .node = node});
@@ -220,12 +202,12 @@ bool drift(FaultInjector& s) {
 
 bool jump(FaultInjector& s) {
   return s.act({.kind = Act::Jump,
-                .node = victim(s),
+                .node = s.victim(),
                 .delay_us = std::min(s.about(s.timeout_us()), sim::kMaxJumpUs)});
 }
 
 bool slow_process(FaultInjector& s) {
-  const sim::Command undo{.kind = Act::SetProcess, .node = victim(s)};
+  const sim::Command undo{.kind = Act::SetProcess, .node = s.victim()};
   sim::Command command = undo;
   command.process = {s.about(2000), 10'000, std::min(s.about(s.timeout_us()), sim::kMaxStepUs)};
   return s.act(command, undo);
@@ -256,7 +238,7 @@ bool change_member(FaultInjector& s) {
 
 bool change_jointly(FaultInjector& s) {
   sim::Command command{.kind = Act::Reconfigure};
-  for (const NodeId node : s.world().members()) {
+  for (const NodeId node : s.members()) {
     if (s.one_in(2)) command.changes.push_back(change_of(s, node));
   }
   // In the order in which a scenario's file has them.
@@ -275,10 +257,10 @@ bool wipe_and_restart(FaultInjector& s, NodeId node) {
 
 // A new machine takes the name of a member. The last messages of the old one may come late.
 bool replace(FaultInjector& s) {
-  const NodeId leader = s.world().leader();
+  const NodeId leader = s.leader();
   const NodeId node = non_leader(s);
   const bool is_late = leader != raft::kNone && s.one_in(2) && s.act(clogged(s, node, leader));
-  if (is_late) s.act(request(s, Act::Put, leader));
+  if (is_late) s.act(s.request(Act::Put, leader));
   s.wait(s.about(s.timeout_us() / 2));
   const bool removed = propose_change(s, Step::Remove, node);
   s.wait(s.timeout_us());
@@ -304,37 +286,44 @@ bool retire(FaultInjector& s) {
 }
 
 constexpr FaultGenerator kGenerators[] = {
-    {kClients, false, write_once},
-    {kClients, false, read_everywhere},
-    {kClients, false, burst},
-    {kProcesses, false, crash},
-    {kProcesses, true, time_out},
-    {kProcesses, true, two_candidates},
-    {kProcesses, false, transfer},
-    {kNetwork, false, isolate},
-    {kNetwork, false, partition},
-    {kNetwork, false, cut},
-    {kNetwork, false, clog},
-    {kNetwork, false, bad_links},
-    {kNetwork, false, delay},
-    {kNetwork, false, ambush},
-    {kNetwork, false, strand_writes},
-    {kDisks, false, power_failure},
-    {kDisks, true, slow_disk},
-    {kDisks, false, failing_disk},
-    {kDisks, false, snapshot},
-    {kClocks, true, pause},
-    {kClocks, true, drift},
-    {kClocks, true, jump},
-    {kClocks, true, slow_process},
-    {kMembers, false, change_member},
-    {kMembers, false, change_jointly},
-    {kMembers, false, replace},
-    {kMembers, false, retire},
+    {"write_once", kClients, kInternals, write_once},
+    {"read_everywhere", kClients, kInternals, read_everywhere},
+    {"burst", kClients, kInternals, burst},
+    {"crash", kProcesses, kCrashes, crash},
+    {"time_out", kProcesses, kTimers, time_out},
+    {"two_candidates", kProcesses, kTimers, two_candidates},
+    {"transfer", kProcesses, kInternals, transfer},
+    {"isolate", kNetwork, kLinks, isolate},
+    {"partition", kNetwork, kLinks, partition},
+    {"cut", kNetwork, kLinks, cut},
+    {"clog", kNetwork, kLinks, clog},
+    {"bad_links", kNetwork, kLinks, bad_links},
+    {"delay", kNetwork, kLinks, delay},
+    {"ambush", kNetwork, kLinks, ambush},
+    {"strand_writes", kNetwork, kLinks | kWrites, strand_writes},
+    {"power_failure", kDisks, kCrashes, power_failure},
+    {"slow_disk", kDisks, kSlowDisks, slow_disk},
+    {"failing_disk", kDisks, kInternals, failing_disk},
+    {"snapshot", kDisks, kInternals, snapshot},
+    {"pause", kClocks, kPauses, pause},
+    {"drift", kClocks, kTimers, drift},
+    {"jump", kClocks, kTimers, jump},
+    {"slow_process", kClocks, kInternals | kPauses, slow_process},
+    {"change_member", kMembers, kInternals, change_member},
+    {"change_jointly", kMembers, kInternals, change_jointly},
+    {"replace", kMembers, kInternals, replace},
+    {"retire", kMembers, kInternals, retire},
 };
 
 }  // namespace
 
 std::span<const FaultGenerator> fault_generators() { return kGenerators; }
+
+sim::Command clogged(const FaultInjector& injector, NodeId from, NodeId to) {
+  sim::Command command{
+      .kind = Act::SetLink, .node = from, .peer = to, .link = sim::usual_link(injector.cluster())};
+  command.link.clogged = true;
+  return command;
+}
 
 }  // namespace raftarium::hunt

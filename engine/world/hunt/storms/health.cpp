@@ -44,11 +44,11 @@ bool is_healthy(const sim::World& world, NodeId node) {
          std::abs(world.drift_ppm(node)) <= kMostDriftPpm;
 }
 
-// Replays count as a fault, because an old heartbeat that comes again and again prevents elections.
-bool is_healthy(const sim::Link& link, sim::TimeUs slack) {
-  const bool whole = !link.cut && !link.clogged && link.loss_per_million == 0 &&
-                     link.replay_per_million == 0 && link.bytes_per_second == 0;
-  return whole && link.latency_min_us + kMostMeans * link.latency_mean_us <= slack * 3 / 5;
+// Duplicates do no harm. Replays do, because an old heartbeat that comes again and again prevents elections.
+bool is_healthy(sim::Link link, sim::TimeUs slack) {
+  link.duplicate_per_million = 0;
+  return link.has_only_latency() &&
+         link.latency_min_us + kMostMeans * link.latency_mean_us <= slack * 3 / 5;
 }
 
 // The largest group of healthy members with healthy links among them, as far as a greedy choice finds it.

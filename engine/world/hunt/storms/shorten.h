@@ -1,8 +1,8 @@
 #pragma once
 // Shortens a failing scenario to one that fails for the same reason: actions first, then cluster, settings and time.
 //
-// All chance in a world comes from one generator, so every change shifts all later random draws. A shorter scenario
-// therefore gets several seeds before it is given up.
+// Removing an action changes which messages are sent, and with that their luck. Before version 7 it even shifts all
+// later random draws. A shorter scenario therefore gets several seeds before it is given up.
 
 #include <cstdint>
 #include <optional>

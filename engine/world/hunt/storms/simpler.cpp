@@ -44,7 +44,7 @@ bool renumber(Command& command, raft::NodeId gone) {
 constexpr std::array<void (*)(Command&), kWaysToSimplify> kSimplifications{
     [](Command& c) {
       if (c.kind == Command::Kind::Load)
-        c = {.kind = Command::Kind::Put, .node = c.node, .key = "k0", .value = "1"};
+        c = {.kind = Command::Kind::Put, .node = c.node, .key = c.key + "0", .value = "1"};
     },
     [](Command& c) { c.load.count -= c.load.count / 2; },
     [](Command& c) { c.load.keys = 1; },

@@ -3,8 +3,9 @@
 #include <algorithm>
 #include <vector>
 
+#include "hunt/storms/fault_loop.h"
 #include "hunt/storms/health.h"
-#include "hunt/storms/injector.h"
+#include "hunt/storms/trial.h"
 #include "sim/quorum.h"
 
 namespace raftarium::hunt {
@@ -28,23 +29,42 @@ lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
   return scenario;
 }
 
-// Each storm uses only some kinds of blows, a few of them often. That finds more than using all of them alike (Groce
-// and others, "Swarm Testing", 2012).
-std::vector<const FaultGenerator*> choose_generators(const StormPlan& plan, FaultInjector& injector) {
-  const bool has_leases = reads_by_lease(injector.world().config());
+// A world with our members. The actions go into its scenario.
+class WorldTarget final : public FaultTarget {
+ public:
+  WorldTarget(Trial& trial, std::vector<lab::Action>& actions) : trial_(trial), actions_(actions) {}
+
+  const sim::World* world() const override { return &trial_.world(); }
+  const sim::WorldConfig& cluster() const override { return world()->config(); }
+  sim::TimeUs now_us() const override { return world()->now_us(); }
+  bool is_over() const override { return trial_.is_over(); }
+  raft::NodeId leader() const override { return world()->leader(); }
+  std::uint64_t requests() const override { return world()->requests().size(); }
+  std::optional<std::uint64_t> newest_message() const override {
+    if (world()->flights().empty()) return std::nullopt;
+    return world()->flights().rbegin()->first;
+  }
+
+  // Also refuses a command that would change nothing.
+  bool act(const sim::Command& command) override {
+    if (actions_.size() >= lab::kMaxActions || !world()->check(command)) return false;
+    if (!world()->in_vain(command).empty() || !trial_.act(command)) return false;
+    actions_.push_back({command, now_us(), std::nullopt, std::nullopt});
+    return true;
+  }
+  void run_before(sim::TimeUs time_us, Stop stop) override { trial_.run_before(time_us, stop); }
+
+ private:
+  Trial& trial_;
+  std::vector<lab::Action>& actions_;
+};
+
+// Lease reads may be stale by design if a clock runs fast or a process stalls.
+unsigned abilities_for(const StormPlan& plan, const sim::WorldConfig& cluster) {
   const bool wants_stale_read =
       plan.target.only == Reason{Reason::Kind::Violation, sim::Property::Linearizability};
-  std::vector<const FaultGenerator*> chosen;
-  for (const FaultGenerator& generator : fault_generators()) {
-    if ((generator.area & plan.profile->areas) == 0 ||
-        (generator.breaks_leases && has_leases && !wants_stale_read))
-      continue;
-    const bool always =
-        generator.area == kClients || (generator.area == kMembers && plan.profile->areas < kAllAreas);
-    const std::uint32_t weight = injector.one_in(2) ? 0 : 1U << injector.below(4);
-    chosen.insert(chosen.end(), weight + (always ? 1 : 0), &generator);
-  }
-  return chosen;
+  if (!reads_by_lease(cluster) || wants_stale_read) return kAllAbilities;
+  return kAllAbilities & ~unsigned{kTimers | kPauses | kSlowDisks};
 }
 
 // Requests come at random, whatever happens to the cluster, and end well before the faults do.
@@ -56,35 +76,6 @@ void begin_load(const Profile& profile, FaultInjector& injector, sim::TimeUs len
       std::clamp<sim::TimeUs>(length_us * 4 / 5 / command.load.count, 1, sim::kMaxJumpUs);
   command.load.reads_per_million = 100'000 * injector.below(6);
   injector.act(command);
-}
-
-// Returns the number of faults that struck.
-std::uint32_t run_faults(const StormPlan& plan, FaultInjector& injector, const Trial& trial,
-                         sim::TimeUs end_us) {
-  constexpr std::uint32_t kMostIdle = 8;  // blows in a row that find nothing to strike
-  const std::vector<const FaultGenerator*> chosen = choose_generators(plan, injector);
-  const sim::TimeUs pause_us = injector.timeout_us() / 3 << injector.below(4);
-  std::uint32_t struck = 0;
-  std::uint32_t idle = 0;
-  while (!trial.is_over() && injector.world().now_us() < end_us) {
-    // Leaves enough time for the faults that are still owed.
-    const std::uint32_t owed = plan.profile->least_faults - std::min(struck, plan.profile->least_faults);
-    const sim::TimeUs now_us = injector.world().now_us();
-    injector.set_limit(
-        std::min(end_us, now_us + std::max<sim::TimeUs>((end_us - now_us) / (owed + 1), 1000)) / 1000 *
-        1000);
-    injector.wait(injector.about(pause_us));
-    const FaultGenerator& generator = *chosen[injector.below(chosen.size())];
-    bool has_struck = generator.strike(injector) && generator.area != kClients;
-    if (!has_struck && owed > 0 && ++idle >= kMostIdle) {
-      const raft::NodeId node = injector.any();
-      has_struck = injector.act({.kind = Do::Isolate, .node = node}, {.kind = Do::HealAll});
-    }
-    if (!has_struck) continue;
-    ++struck;
-    idle = 0;
-  }
-  return struck;
 }
 
 // Leaves each member outside a random majority down, cut off, or connected in one direction only.
@@ -118,7 +109,7 @@ void calm_down(const Profile& profile, FaultInjector& injector) {
   const sim::World& world = injector.world();
   injector.undo_all();
   injector.act({.kind = Do::HealAll});
-  sim::LinkSettings link = usual_link(world.config());
+  sim::LinkSettings link = sim::usual_link(world.config());
   if (link.loss_per_million + link.replay_per_million > 0) {
     link.loss_per_million = link.replay_per_million = 0;
     injector.act({.kind = Do::SetLink, .link = link});
@@ -144,15 +135,16 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   const sim::TimeUs begin_us = scenario.duration_us == 0 ? 0 : scenario.duration_us + 1;
   trial.run_before(begin_us);
 
-  FaultInjector injector(trial, scenario.actions, seed);
+  WorldTarget target(trial, scenario.actions);
+  FaultInjector injector(target, {.abilities = abilities_for(plan, scenario.cluster)}, seed);
   const sim::TimeUs timeouts = injector.prng().between(profile.least_timeouts, profile.most_timeouts);
   const sim::TimeUs end_us = std::min(begin_us + timeouts * injector.timeout_us(), lab::kMaxDurationUs);
   const sim::TimeUs calm_us =
       std::max(end_us - kCalmTimeouts * injector.timeout_us(), begin_us + (end_us - begin_us) / 5) / 1000 *
       1000;
-  begin_load(profile, injector, calm_us - begin_us);
-  const std::uint32_t struck = run_faults(plan, injector, trial, calm_us);
-  calm_down(profile, injector);
+  injector.with_stream("load", [&] { begin_load(profile, injector, calm_us - begin_us); });
+  const std::uint32_t faults = run_faults(injector, {calm_us, profile.areas, profile.least_faults});
+  injector.with_stream("ending", [&] { calm_down(profile, injector); });
   // A write shows that the cluster works again. It also commits older entries, so some storms do without it.
   injector.set_limit(end_us);
   injector.wait(kCalmTimeouts / 2 * injector.timeout_us());
@@ -162,7 +154,7 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   storm.failure = trial.failure();
   scenario.duration_us = storm.failure ? std::max<sim::TimeUs>(storm.failure->time_us, 1000) : end_us;
   storm.coverage = trial.coverage();
-  storm.coverage.totals["faults"] = struck;
+  storm.coverage.totals["faults"] = faults;
   storm.digest = trial.world().digest();
   return storm;
 }
