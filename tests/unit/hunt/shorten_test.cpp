@@ -42,6 +42,20 @@ TEST_CASE("a violation comes down to a few actions in a small cluster") {
   EXPECT(played.undone.empty());
 }
 
+TEST_CASE("a counterexample of the bug second_vote shrinks to at most four actions") {
+  StormPlan plan{profile_named("storm")};  // as in `fuzz --bug second_vote`
+  plan.bugs.insert(raft::Bug::SecondVote);
+  std::uint64_t first_seed = 1;
+  for (int found = 0; found < (test::kSanitized ? 1 : 3); ++found) {
+    CAPTURE(first_seed);
+    const Shortened result =
+        shortened_first(plan, {first_seed, first_seed + 99}, ShortenOptions().most_steps);
+    EXPECT(result.scenario.actions.size() <= 4);
+    EXPECT_FALSE(play_from_file(result.scenario).violations.empty());
+    first_seed += 100;
+  }
+}
+
 // Scenarios of version 2 play without the mends. RAFTARIUM_HUNTS=1-2000 searches for the faults anew, and also shortens
 // the two that take a quarter of a minute.
 TEST_CASE("three faults of the core are found again, and take at most eight actions" *
