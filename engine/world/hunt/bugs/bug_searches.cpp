@@ -16,7 +16,7 @@ constexpr auto kPrevents = BugSearch::Shows::Prevents;
 
 constexpr const char* kTwo = R"("members": 2, "pre_vote": false, "check_quorum": false)";
 constexpr const char* kThree = R"("members": 3, "pre_vote": false, "check_quorum": false)";
-constexpr const char* kSlowDisks =
+constexpr const char* kTwoSlowDisks =
     R"("members": 2, "pre_vote": false, "check_quorum": false, "sync_min_us": 1000)";
 constexpr const char* kUnlike =
     R"("members": 2, "pre_vote": false, "check_quorum": false, "logs": {"S1": [1, 3], "S2": [1, 2]})";
@@ -35,7 +35,7 @@ constexpr BugSearch kSearches[] = {
     {Bug::LogNotCompared, kThree, "", 0, kTwoElections},
     {Bug::LateVotesCount, kThree, "", 0, {.timeouts = 3, .writes = 0}},
     {Bug::HalfIsEnough, kTwo, "", 0, kTwoElections},
-    {Bug::AckBeforeSync, kSlowDisks, "", 0, kOneElection},
+    {Bug::AckBeforeSync, kTwoSlowDisks, "", 0, kOneElection},
     {Bug::StaleAppendTruncates, kTwo, kLed, 500, {.timeouts = 0, .writes = 2, .duplicates = 1}},
     {Bug::ReadBeforeCommit, kTwo, kLed, 500, {.timeouts = 1, .writes = 1, .reads = 1, .drops = 1}},
     {Bug::ReadWithoutQuorum, kThree, kLed, 500, {.timeouts = 1, .writes = 1, .reads = 1}},
@@ -56,7 +56,7 @@ constexpr BugSearch kSearches[] = {
      {.timeouts = 0, .writes = 2, .crashes = 1}},
     {Bug::VoteKept, kTwo, kLed, 500, kOneElection, kPrevents, "S2.role == leader"},
     {Bug::EqualLogRefused, kTwo, "", 0, kOneElection, kPrevents, "leaders == 1"},
-    {Bug::OwnNotDurable, kSlowDisks, "", 0, kOneElection},
+    {Bug::OwnNotDurable, kTwoSlowDisks, "", 0, kOneElection},
     {Bug::ConflictKept,
      R"("members": 2, "pre_vote": false, "check_quorum": false, "logs": {"S1": [1, 1], "S2": [1, 2]})", "",
      0, kOneElection},
@@ -90,7 +90,7 @@ constexpr BugSearch kSearches[] = {
      500,
      {.timeouts = 0, .heartbeats = 1, .writes = 2},
      kPrevents,
-     "S2.last == 4"},
+     "S2.last == 3"},
     {Bug::PreVoteRaisesTerm, R"("members": 2, "check_quorum": false)", "", 0, kOneElection, kReaches,
      "S1.term > S2.term and S2.role == pre_candidate"},
     {Bug::PreVoteNotTold, R"("members": 2, "check_quorum": false)",
@@ -106,7 +106,7 @@ constexpr BugSearch kSearches[] = {
      0,
      {.timeouts = 1, .heartbeats = 1, .writes = 0},
      kPrevents,
-     "S1.commit >= 2"},
+     "S1.commit >= 1"},
 };
 static_assert(std::size(kSearches) == raft::kBugCount);
 
@@ -121,7 +121,8 @@ const BugSearch& search_for(Bug bug) {
 lab::Scenario scenario_of(const BugSearch& search, bool with_bug) {
   // No timer runs out in an opening.
   const std::string json =
-      base::text(R"({"raftarium": 6, "title": "T", "duration_ms": 1000, "actions": [)", search.actions,
+      base::text(R"({"raftarium": )", sim::kNewestVersion,
+                 R"(, "title": "T", "duration_ms": 1000, "actions": [)", search.actions,
                  R"(], "cluster": {"election_ticks": 200, "heartbeat_ticks": 100, )", search.cluster, "}}");
   lab::Scenario scenario =
       lab::parse_scenario(base::text(raft::describe(search.bug), ".json"), json).value();
