@@ -47,7 +47,7 @@ bool is_answered(const Card& card) {
 bool shows_choice(const Card& card, const Card::Choice& choice, bool narrow) {
   return !narrow || !is_answered(card) || choice.mark != Card::Choice::Mark::None;
 }
-std::span<const lab::Paragraph> text_of(const Card& card, bool narrow) {
+std::span<const lab::Paragraph> paragraphs_of(const Card& card, bool narrow) {
   if (narrow && is_answered(card)) return {};
   return card.text;
 }
@@ -293,7 +293,7 @@ void draw_scrolled_body(const Card& card, CommandSink& commands, Ui& ui, const R
 float card_height(const Card& card, Ui& ui, bool narrow, float width) {
   const float room = width - 2 * kMargin;
   Prose& prose = ui.kept<CardProse>();
-  prose.lay_out(card.id, text_of(card, narrow), ui, size_of_card_text(narrow), room);
+  prose.lay_out(card.id, paragraphs_of(card, narrow), ui, size_of_card_text(narrow), room);
   return height_around(card, narrow) + height_of_body(card, ui, prose, narrow, room);
 }
 
