@@ -5,8 +5,11 @@
 #include <imgui.h>
 
 #include <algorithm>
+#include <cstdint>
+#include <string>
 #include <utility>
 
+#include "base/duration.h"
 #include "web/input.h"
 #include "web/page_calls.h"
 
@@ -64,6 +67,13 @@ extern "C" {
 EMSCRIPTEN_KEEPALIVE char* text_in(int bytes) {
   web::surface().in.resize(static_cast<std::size_t>(bytes));
   return web::surface().in.data();
+}
+
+// Reads text_in() as a time, such as "2.8s". Returns its microseconds as digits, or an error message.
+EMSCRIPTEN_KEEPALIVE const char* read_time(double latest_us) {
+  const auto time_us =
+      raftarium::base::parse_link_time(web::surface().in, static_cast<std::int64_t>(latest_us));
+  return web::text_out(time_us ? std::to_string(*time_us) : time_us.error().message);
 }
 
 EMSCRIPTEN_KEEPALIVE void say(bool bad) { web::surface().picture->say(web::surface().in, bad); }

@@ -111,6 +111,7 @@ export const tests = {
   'obeys messages, and says what is wrong with them': async (tools) => {
     const { frames: [frame], sent, send, told } = await article(tools, ['scenario=first_election&ground=fffdf8']);
     const ground = () => frame.locator('.figure').evaluate((figure) => getComputedStyle(figure).backgroundColor);
+    assert.equal((await send({ raftarium: 'seek', t: '0.8s' })).time_us, 800_000);
     assert.equal((await send({ raftarium: 'seek', t: 900_000 })).time_us, 900_000);
     assert.equal(await ground(), 'rgb(255, 253, 248)');
     /** @type {[object, RegExp][]} */
@@ -120,7 +121,7 @@ export const tests = {
       [{ raftarium: 'colours', accent: 'red' }, /^accent: expected a colour/],
       [{ raftarium: 'load', scenario: 'split_brain', moment: 9 }, /^moment: expected the number of one of/],
       [{ raftarium: 'do', action: { do: 'crash', node: 'S9' } }, /node: expected S1 to S\d/],
-      [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: unknown field/],
+      [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: expected a time with a unit/],
     ];
     for (const [message, expected] of refusals) assert.match((await send(message)).message, expected);
     const { title, time_us: timeUs } = await send({ raftarium: 'colours', theme: 'dark' });

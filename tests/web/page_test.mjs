@@ -96,7 +96,7 @@ export const tests = {
     const lab = await open('?scenario=brain_split&t=soon&paused');
     const { notice, scenario, playing } = await lab.view();
     assert.match(notice, /unknown scenario "brain_split".*first_election.*leader_crash.*split_brain/);
-    assert.match(notice, /t is a time in microseconds.*"soon"/);
+    assert.match(notice, /t: expected a time in microseconds.*"soon"/);
     assert.deepEqual([scenario, playing], ['first_election', false]);
     await picture(lab, 'page-unknown-scenario');
   },

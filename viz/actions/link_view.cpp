@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "base/duration.h"
 #include "base/encoding.h"
 #include "sim/command.h"
 
@@ -138,13 +139,11 @@ std::string LinkParts::value(std::string_view name) const {
 }
 
 base::Result<std::int64_t> LinkParts::time_us() const {
-  constexpr std::uint64_t kLongestUs = 600'000'000;
-  const std::string text = value("t");
-  const auto time_us = number_in(text);
-  if ((time_us && *time_us <= kLongestUs) || text == "0" || !has("t"))
-    return static_cast<std::int64_t>(time_us.value_or(0));
-  return base::Error{"link: t: expected a time in microseconds up to " + std::to_string(kLongestUs) +
-                     ", got \"" + text.substr(0, kMostShown) + "\""};
+  constexpr std::int64_t kLongestUs = 600'000'000;
+  if (!has("t")) return std::int64_t{0};
+  auto time_us = base::parse_link_time(value("t"), kLongestUs);
+  if (time_us) return time_us;
+  return base::Error{"link: t: " + time_us.error().message};
 }
 
 LinkParts parts_of_link(std::string_view link) {

@@ -3,7 +3,7 @@
 
 import { Controls } from './controls.mjs';
 import { Stage } from './stage.mjs';
-import { demand, give, scenarioIn } from './start.mjs';
+import { demand, give, microsecondsOf, scenarioIn } from './start.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
 const ofQuery = ['t', 'moment', 'from', 'until', 'logs', 'server', 'entry'];
@@ -110,12 +110,8 @@ export function elementClass(source) {
       return this.#command((module) => module._figure_play(false));
     }
 
-    seek(timeUs) {
-      return this.#command((module) => {
-        const isTime = typeof timeUs === 'number' && timeUs >= 0 && timeUs <= latestUs;
-        if (!isTime) throw refusal('t', `a time in microseconds up to ${latestUs}`, timeUs);
-        module._figure_seek(Math.round(timeUs));
-      });
+    seek(time) {
+      return this.#command((module) => module._figure_seek(microsecondsOf(module, time, latestUs, 't: ')));
     }
 
     step(forward = true) {

@@ -32,6 +32,22 @@ export function demand(module, answer) {
   if (refusal) throw new Error(refusal);
 }
 
+/**
+ * Returns the microseconds of a time that a script has given, or throws a RangeError.
+ * @param {any} module
+ * @param {number | string} time microseconds, or a text with a unit: "2.8s"
+ * @param {number} latestUs
+ * @param {string} [where] begins the error message
+ * @returns {number}
+ */
+export function microsecondsOf(module, time, latestUs, where = '') {
+  if (typeof time === 'number' && time >= 0 && time <= latestUs) return Math.round(time);
+  give(module, typeof time === 'string' || typeof time === 'number' ? String(time) : typeof time);
+  const answer = module.UTF8ToString(module._read_time(latestUs));
+  if (!/^\d+$/.test(answer)) throw new RangeError(where + answer);
+  return Number(answer);
+}
+
 export function giveFonts(module, fonts) {
   give(module, fonts);
   if (!module._figure_fonts()) throw new Error('The fonts of the figure are damaged. Reload the page.');

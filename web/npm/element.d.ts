@@ -1,6 +1,6 @@
-// Types of "raftarium/element", which defines <raft-lab>. Times are virtual microseconds.
+// Types of "raftarium/element", which defines <raft-lab>. Times are virtual, and numbers are microseconds.
 
-import type { Action, Scenario } from './index.js';
+import type { Action, Scenario, Time } from './index.js';
 
 /** What a figure shows. Each field is also an attribute. */
 export interface Scene {
@@ -8,12 +8,12 @@ export interface Scene {
   /** The address of a scenario file, instead of `scenario`. */
   src?: string;
   /** The time at which it opens. */
-  t?: number;
+  t?: Time;
   /** Opens at this named moment of the scenario instead, counted from 1. */
   moment?: number;
   /** The ends of the slider. Playing stops at `until`. */
-  from?: number;
-  until?: number;
+  from?: Time;
+  until?: Time;
   /** Virtual seconds per real second, 0.001 to 10. Default: 0.2. */
   speed?: number;
   /** Shows the logs below the stage. */
@@ -52,7 +52,7 @@ export interface RaftLabElement extends HTMLElement {
   load(scene: Scene): Promise<void>;
   play(): Promise<void>;
   pause(): Promise<void>;
-  seek(timeUs: number): Promise<void>;
+  seek(time: Time): Promise<void>;
   /** To the next line of the story, or with false to the one before. */
   step(forward?: boolean): Promise<void>;
   do(action: Action): Promise<void>;

@@ -1,8 +1,11 @@
-// Types of "raftarium". Times are virtual microseconds.
+// Types of "raftarium". Times are virtual, and numbers are microseconds.
 
 import type { Action } from './action.js';
 
 export type { Action };
+
+/** Microseconds, or a text with a unit: "1.5s", "150ms". */
+export type Time = number | string;
 
 /** The name of a built-in scenario, a link to a scenario, a scenario file as text, or the same as an object. */
 export type Scenario = string | object;
@@ -66,13 +69,13 @@ export class World {
   /** Goes on to the next event. */
   step(): void;
   /** Runs to this time, or to the scenario's end. A time in the past changes nothing. */
-  runUntil(timeUs?: number): boolean;
-  /** Runs until a predicate holds, such as "leaders == 1". Returns false after `withinUs` (60 s) without it. */
-  runUntil(predicate: string, withinUs?: number): boolean;
+  runUntil(time?: Time): boolean;
+  /** Runs until a predicate holds, such as "leaders == 1". Returns false after `within` (60 s) without it. */
+  runUntil(predicate: string, within?: Time): boolean;
   /** Acts now. Throws if the action has a mistake or makes no sense. */
   act(action: Action): void;
   /** Everything that happened from this time on. Each call plays the world again from its start. */
-  events(fromUs?: number): WorldEvent[];
+  events(from?: Time): WorldEvent[];
   state(): State;
   /** A number over everything that happened, in hexadecimal, as `raftarium run` prints it. */
   digest(): string;

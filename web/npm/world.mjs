@@ -1,6 +1,6 @@
 // "raftarium": worlds without a screen (web/world.cpp). index.d.ts describes them.
 
-import { demand, give, once, scenarioIn, startProgram } from '../figure/start.mjs';
+import { demand, give, microsecondsOf, once, scenarioIn, startProgram } from '../figure/start.mjs';
 import { source } from './source.mjs';
 
 const latestUs = 3600e6; // lab::kMaxDurationUs
@@ -24,10 +24,8 @@ async function instanceWithRoom() {
   return (newest = await start());
 }
 
-function timeOf(timeUs) {
-  if (typeof timeUs === 'number' && timeUs >= 0 && timeUs <= latestUs) return Math.round(timeUs);
-  throw new RangeError(`expected a time in microseconds up to ${latestUs}, got ${timeUs}`);
-}
+// "1.5s" or "1500", but not "1 == leaders" or "10.0.0.1.voter".
+const looksLikeTime = (text) => /^-?[\d.][^=<>]*$/.test(text) && !/\.\D| \D+ /.test(text);
 
 export class World {
   #instance; // undefined after dispose()
@@ -56,6 +54,10 @@ export class World {
     return this.#module.UTF8ToString(this.#module[name](this.#number, ...numbers));
   }
 
+  #timeOf(time) {
+    return microsecondsOf(this.#module, time, latestUs);
+  }
+
   get nowUs() {
     return this.#module._world_now(this.#number);
   }
@@ -68,12 +70,12 @@ export class World {
     this.#module._world_step(this.#number);
   }
 
-  runUntil(until = this.endUs, withinUs = 60e6) {
-    if (typeof until !== 'string') {
-      this.#module._world_run(this.#number, timeOf(until));
+  runUntil(until = this.endUs, within = 60e6) {
+    if (typeof until !== 'string' || looksLikeTime(until)) {
+      this.#module._world_run(this.#number, this.#timeOf(until));
       return true;
     }
-    const endUs = Math.min(this.nowUs + timeOf(withinUs), latestUs);
+    const endUs = Math.min(this.nowUs + this.#timeOf(within), latestUs);
     give(this.#module, until);
     const answer = this.#ask('_world_run_until', endUs);
     if (answer !== 'true' && answer !== 'false') throw new Error(answer);
@@ -85,8 +87,9 @@ export class World {
     demand(this.#module, this.#module._world_act(this.#number));
   }
 
-  events(fromUs = 0) {
-    return this.#ask('_world_events', timeOf(fromUs)).split('\n').filter(Boolean).map((line) => JSON.parse(line));
+  events(from = 0) {
+    const lines = this.#ask('_world_events', this.#timeOf(from));
+    return lines.split('\n').filter(Boolean).map((line) => JSON.parse(line));
   }
 
   state() {

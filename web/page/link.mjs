@@ -4,7 +4,7 @@
 //   nothing                 the first lesson for new visitors; later the last session, or the first scenario
 //   ?lesson=first_steps     a built-in lesson
 //   ?scenario=split_brain   a built-in scenario
-//   &t=1200000              at this virtual time, in microseconds
+//   &t=1.2s                 at this virtual time; without a unit, in microseconds
 //   &paused                 not playing
 //   ?exercise=split_vote    a built-in exercise
 //   &present                large display, for a lecture hall
@@ -169,10 +169,8 @@ export class Link {
   #goToTime(program) {
     const time = this.#query.get('t');
     if (time === null) return '';
-    const us = Number(time);
-    if (!/^\d+$/.test(time) || us > longestSeekUs) {
-      return `t is a time in microseconds up to ${longestSeekUs}, not "${time.slice(0, 40)}"`;
-    }
+    const us = program.readTime(time, longestSeekUs);
+    if (typeof us === 'string') return `t: ${us}`;
     program.seek(us);
     return '';
   }

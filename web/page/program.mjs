@@ -77,6 +77,13 @@ export class Program {
     return Boolean(this.#module._resume(place));
   }
 
+  // Reads a link's time, "2.8s" or "2800000". Returns its microseconds, or an error message.
+  readTime(text, latestUs) {
+    this.#give(text);
+    const answer = this.#module.UTF8ToString(this.#module._read_time(latestUs));
+    return /^\d+$/.test(answer) ? Number(answer) : answer;
+  }
+
   // Applies the view settings of a link's query.
   lookAs(query) {
     this.#give(query);
