@@ -54,7 +54,8 @@ EMSCRIPTEN_KEEPALIVE void world_run(unsigned world, double time_us) {
 // Runs until the predicate holds, but not beyond this time. Returns "true", "false" or an error message.
 EMSCRIPTEN_KEEPALIVE const char* world_run_until(unsigned world, double latest_us) {
   lab::Timeline& timeline = timeline_of(world);
-  const auto goal = lab::Predicate::parse(web::surface().in, timeline.world().members().size());
+  const auto goal = lab::Predicate::parse(web::surface().in, timeline.world().members().size(),
+                                          timeline.scenario().cluster.names);
   if (!goal) return web::text_out(goal.error().message);
   const auto end_us = static_cast<std::int64_t>(latest_us);
   while (!goal->holds(timeline.world())) {
@@ -71,7 +72,8 @@ EMSCRIPTEN_KEEPALIVE const char* world_run_until(unsigned world, double latest_u
 // Returns an error message, or an empty text.
 EMSCRIPTEN_KEEPALIVE const char* world_act(unsigned world) {
   lab::Timeline& timeline = timeline_of(world);
-  const auto command = lab::parse_action(web::surface().in, timeline.world().members().size());
+  const auto command = lab::parse_action(web::surface().in, timeline.world().members().size(),
+                                         timeline.scenario().cluster.names);
   const raftarium::base::Status done = command ? timeline.act(*command) : command.error();
   return web::text_out(done ? "" : done.error().message);
 }

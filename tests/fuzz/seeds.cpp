@@ -218,6 +218,20 @@ std::vector<Seed> make_seeds() {
       {"scenario", "mistakes.json",
        "{raftarium = 1; // x\n 'title': “T”, \"duration_ms\": 1,000 \"seed\": True, \"actions\": "
        "[{\"at\": +5, \"do\": put, \"node\": \"\\ud800\\q\"},],}\n{}"});
+  seeds.push_back(
+      {"scenario", "units.json",
+       R"({"raftarium": 7, "title": "U", "duration": "1m30s", "cluster": {"election_timeout": )"
+       R"(["150ms", "155ms"], "heartbeat": "50ms", "latency_min": "1.5ms", "own": {"S2": {"tick": )"
+       R"("5ms", "election_timeout": "1s"}}}, "actions": [{"at": ".5 s", "do": "set_process", )"
+       R"("step_time": "9us"}, {"when": "time >= 2.8s", "after": "1ms", "do": "jump", "node": )"
+       R"("S1", "delay": "2s"}], "expect": [{"never": "leaders > 1", "from": "1s", "by": "1min"}]})"});
+  seeds.push_back(
+      {"scenario", "names.json",
+       R"({"raftarium": 7, "title": "N", "duration": "1s", "cluster": {"members": ["eu-west-1", )"
+       R"("münchen", "10.0.0.1:2380"], "learners": ["münchen"], "logs": {"eu-west-1": [1]}, "own":)"
+       R"( {"S2": {"pre_vote": false}}}, "actions": [{"at": "1ms", "do": "partition", "groups": )"
+       R"([["münchen"], ["others"]]}], "expect": [{"never": "10.0.0.1:2380.vote == münchen or )"
+       R"(eu-west-1.voters == \"S3, eu-west-1\""}]})"});
   const std::string exercise =
       R"({"exercise": 1, "title": "E", "misconception": "M", "task": "T", "question": "Q", )"
       R"("answers": [{"says": "A", "if": "leaders == 0", "why": "W"}, )"

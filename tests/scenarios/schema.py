@@ -143,7 +143,57 @@ TRIGGERS = [
 ]
 
 
+NAMES = ["eu-west-1", "münchen", "node1.example.org", "[::1]:2380", "S5"]
+TIMES = {"tick": "5ms", "election_timeout": ["150ms", "155ms"], "heartbeat": "50 ms", "step_time": "1µs"}
+
+
+def good_in_version_7():
+    yield without(scenario(raftarium=7, duration="1m30s"), "duration_ms")
+    yield scenario(raftarium=7, cluster={**TIMES, "latency_min": ".5ms", "own": {"S1": TIMES}})
+    yield scenario(raftarium=7, cluster={"election_timeout": "1s"})
+    yield scenario(raftarium=7, cluster={"members": NAMES, "learners": NAMES[:1], "logs": {"münchen": [1]},
+                                         "own": {"node1.example.org": {"pre_vote": False}}},
+                   actions=[{"at": "1s", "do": "cut", "from": name, "to": "leader"} for name in NAMES])
+    for action in ACTIONS:
+        for field in [field for field in action if field.endswith("_us")]:
+            yield acting(**without(action, field), **{with_unit(field): "1ms"})
+    yield waiting("time > 1s", do="heal_all", after="5ms")
+    yield expecting(never="leaders > 1", by="1s", **{"from": "0s"})
+    yield expecting(that="leaders == 1", at="1s")
+    yield pausing(at="1s")
+    yield pausing(when=SENT, after="5ms")
+    yield scenario(recording={"at": "1s", "digest": "0" * 16})
+
+
+def with_unit(field):
+    return "step_time" if field == "step_us" else field.removesuffix("_us")
+
+
+def bad_in_version_7():
+    for time in (5, "5", "-5s", "5 sec", "", None):
+        yield scenario(cluster={"latency_min": time})
+        yield scenario(cluster={"election_timeout": time})
+        yield scenario(actions=[{"at": time, "do": "heal_all"}])
+    for cluster in ({"tick": "5ms", "tick_us": 5000}, {"election_timeout": "1s", "election_ticks": 100},
+                    {"heartbeat": "50ms", "heartbeat_ticks": 5}, {"election_timeout": ["1s"]}):
+        yield scenario(raftarium=7, cluster=cluster)
+        yield scenario(raftarium=7, cluster={"own": {"S1": cluster}})
+    for members in ([], [""], ["a", "a"], ["leader"], ["New York"], ["7"], ["x" * 65], [5], ["a\x1b"]):
+        yield scenario(raftarium=7, cluster={"members": members})
+    for action in ACTIONS:
+        for field in [field for field in action if field.endswith("_us")]:
+            yield acting(**action, **{with_unit(field): "1ms"})
+    yield scenario(duration="1s")
+    yield acting(do="heal_all", at="1ms")
+    yield acting(do="heal_all", after="1ms")
+    yield acting(do="load", key="k", count=5, open=True, every="0s")
+    yield waiting("leaders == 1", do="heal_all", after="5ms", after_ms=5)
+    yield expecting(never="leaders > 1", by="1s", by_us=1)
+    yield scenario(recording={**RECORDING, "at": "1ms"})
+
+
 def good():
+    yield from good_in_version_7()
     yield scenario()
     yield scenario(raftarium=2)
     yield scenario(raftarium=3)
@@ -186,11 +236,12 @@ def good():
 
 
 def bad():
+    yield from bad_in_version_7()
     for value in (None, [], "x", 1):
         yield value
     for field in ("raftarium", "title", "duration_ms"):
         yield without(scenario(), field)
-    yield scenario(raftarium=7)
+    yield scenario(raftarium=8)
     yield scenario(raftarium="1")
     yield scenario(duration_us=5)
     for field, values in {"title": ["", 5, "x" * 101], "description": [5, "x" * 4001], "seed": [-1, 1 << 53, "1", 1.5],
@@ -300,6 +351,9 @@ def bad():
 def bad_to_the_reader_only():
     yield "a limit of bytes", scenario(title="ü" * 51)
     yield "an integer with a point", scenario(seed=1.0)
+    yield "a time that is too fine", scenario(cluster={"latency_min": "0.5us"})
+    yield "a timer between two ticks", scenario(cluster={"tick": "10ms", "heartbeat": "15ms"})
+    yield "a name that is not there", scenario(raftarium=7, cluster={"members": ["fra", "ams"], "learners": ["iad"]})
     yield "a predicate", expecting(always="leaders ==")
     yield "a trigger's predicate", waiting("leaders == x")
     yield "a member that is not there", scenario(cluster={"members": 3},

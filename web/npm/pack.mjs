@@ -22,7 +22,7 @@ const read = (path) => readFileSync(join(root, path), 'utf8');
 
 // The type of actions comes from the schema of scenarios, so it has every action and field that the engine has.
 function typeOfActions(definitions) {
-  const ofTime = /^(at_ms|at_us|step|when|after_ms|after_us)$/;
+  const ofTime = /^((at|after)(_ms|_us)?|step|when)$/;
   const plain = { string: 'string', integer: 'number', number: 'number', boolean: 'boolean' };
   const typeOf = (schema) => {
     if (schema.$ref) return typeOf(definitions[schema.$ref.split('/').pop()]);

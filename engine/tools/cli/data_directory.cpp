@@ -287,7 +287,7 @@ void DataDirectory::verify(const sim::World& world) {
     lost_.push_back(
         write.key + "=" + write.value.value_or("(deleted)") + " of revision " +
         std::to_string(write.revision) + ", entry " + std::to_string(write.index) + ": " +
-        sim::name(leader) + " has " +
+        world.name(leader) + " has " +
         (result.refusal == kv::Refusal::None ? found.value_or("nothing") : kv::describe(result.refusal)));
   }
 }

@@ -81,8 +81,12 @@ nlohmann::json as_json(const std::string& file, const lab::Scenario& scenario, c
   }
   nlohmann::json unjudged = nlohmann::json::array();
   for (const lab::Unjudged& u : played.unjudged) unjudged.push_back({{"what", u.what}, {"why", u.why}});
+  nlohmann::json members = nlohmann::json::array();
+  for (raft::NodeId node(1); node.value() <= scenario.cluster.members; ++node)
+    members.push_back(scenario.cluster.names.of(node));
   return {{"file", file},
           {"title", scenario.title},
+          {"members", std::move(members)},
           {"ok", played.ok},
           {"digest", base::hex(played.digest)},
           {"events", played.events},
@@ -177,7 +181,7 @@ base::Result<lab::Played> play_on_disks(const RunOptions& options, const lab::Sc
     if (!told) {
       told = true;
       for (const raft::NodeId node : world.members()) {
-        out << "  " << sim::name(node) << " finds " << describe(world.member(node).storage()) << '\n';
+        out << "  " << world.name(node) << " finds " << describe(world.member(node).storage()) << '\n';
       }
     }
     directory->watch(world);

@@ -101,6 +101,12 @@ base::Result<Exercise> variant(const Exercise& exercise, Json root, std::size_t 
     }
   }
   root = all_renamed(root, own);
+  // A name moves with its server, so that "fra" and S1 still mean the same one.
+  if (const auto cluster = root["scenario"].find("cluster");
+      cluster != root["scenario"].end() && cluster->value("members", Json()).is_array()) {
+    const Json names = (*cluster)["members"];
+    for (std::size_t i = 0; i < members; ++i) (*cluster)["members"][own.servers[i]] = names[i];
+  }
   root["scenario"]["seed"] = seed_for(exercise, id);
   auto read = read_exercise(exercise.name + ".json", json::dumped(root));
   if (!read) return read;

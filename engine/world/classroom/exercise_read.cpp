@@ -147,7 +147,8 @@ class Reader {
     const std::string text = fields_.text(object, path, field, lab::kMaxPredicateBytes, true);
     if (text.empty()) return std::nullopt;
     std::vector<lab::PredicateMistake> mistakes;
-    auto read = lab::Predicate::read(text, exercise_.scenario.cluster.members, mistakes);
+    auto read = lab::Predicate::read(text, exercise_.scenario.cluster.members, mistakes,
+                                     exercise_.scenario.cluster.names);
     for (const lab::PredicateMistake& mistake : mistakes)
       fields_.complain_inside(FieldReader::join(path, field), mistake.offset, mistake.what);
     return read;

@@ -250,7 +250,8 @@ base::Result<Work> perform(const Exercise& exercise, const Sample& sample) {
     ++number;
     sim::Command command = act.command;
     const auto fail = [&](const std::string& why) {
-      return base::Error{"act " + std::to_string(number) + ", " + sim::describe(command) + ": " + why};
+      return base::Error{"act " + std::to_string(number) + ", " +
+                         sim::describe(command, exercise.scenario.cluster.names) + ": " + why};
     };
     if (act.when) {
       std::uint32_t left = act.when->nth;

@@ -78,12 +78,12 @@ std::optional<Question> finished(Question question, const std::string& right,
   return question;
 }
 
-std::string one_of(const std::vector<raft::NodeId>& nodes) {
+std::string one_of(const sim::World& world, const std::vector<raft::NodeId>& nodes) {
   if (nodes.empty()) return "Nobody";
   std::string text;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     if (i > 0) text += i + 1 == nodes.size() ? " or " : ", ";
-    text += sim::name(nodes[i]);
+    text += world.name(nodes[i]);
   }
   return text;
 }

@@ -89,7 +89,7 @@ std::optional<Question> failures_left(const Asker& asker) {
     for (const auto& down : subsets(running, left, kMostOfOneSize)) {
       works = works_without(start, down, question.shows);
       if (works) continue;
-      stuck = one_of(down);
+      stuck = one_of(asker.world, down);
       break;
     }
     if (works) ++left;
@@ -130,12 +130,12 @@ std::optional<Question> write_through(const Asker& asker) {
   const std::string half = "It is in a log, but not confirmed";
   const std::string no = "It is in no log";
   Question question;
-  question.text = "A client writes x = " + value + " and asks only " + sim::name(node) +
+  question.text = "A client writes x = " + value + " and asks only " + asker.world.name(node) +
                   ". Nothing else is done to the cluster. Where is the write two seconds later?";
   question.because = confirmed ? "A majority had it, and the client was told."
                      : written ? "It reached a log, but no majority, so the client got no answer."
-                               : sim::name(node) + " did not lead, and could not reach a leader.";
-  if (!written && !asker.runs(node)) question.because = sim::name(node) + " was not running.";
+                               : asker.world.name(node) + " did not lead, and could not reach a leader.";
+  if (!written && !asker.runs(node)) question.because = asker.world.name(node) + " was not running.";
   question.shows = trial.demonstration();
   question.servers = {node};
   return finished(std::move(question), confirmed ? yes : written ? half : no, {yes, half, no}, asker.prng);
@@ -174,11 +174,12 @@ std::optional<Question> read_at(const Asker& asker) {
   wrong.push_back(silence);
   Question question;
   question.text =
-      "A client wants a fast answer: " + sim::name(node) + " says what " + key +
+      "A client wants a fast answer: " + asker.world.name(node) + " says what " + key +
       " is from its own data and asks no other server (a serializable read). What is the client told?";
-  question.because = right == silence ? sim::name(node) + " is not running, and no other server was asked."
-                                      : "The data of " + sim::name(node) + " said: " + right +
-                                            ". That may be older than what other servers have.";
+  question.because = right == silence
+                         ? asker.world.name(node) + " is not running, and no other server was asked."
+                         : "The data of " + asker.world.name(node) + " said: " + right +
+                               ". That may be older than what other servers have.";
   question.shows = trial.demonstration();
   question.servers = {node};
   return finished(std::move(question), right, wrong, asker.prng);
@@ -215,12 +216,12 @@ std::optional<Question> write_after_crash(const Asker& asker) {
   const std::string stuck = "It stays open: no server can lead";
   const std::string& right =
       with.empty() ? (without.empty() ? stuck : gone) : (without.empty() ? saved : open);
-  question.text = sim::name(leader) + " leads and has just written " + what + " to its log, as entry " +
-                  number(index.value()) +
+  question.text = asker.world.name(leader) + " leads and has just written " + what +
+                  " to its log, as entry " + number(index.value()) +
                   ". It crashes now for good, and all messages on their way are lost. The client got no "
                   "answer, and does not ask again. What happens to the write?";
-  question.because = "Servers that can lead next and have the entry: " + one_of(with) +
-                     ". Servers that can lead next without it: " + one_of(without) + ".";
+  question.because = "Servers that can lead next and have the entry: " + one_of(asker.world, with) +
+                     ". Servers that can lead next without it: " + one_of(asker.world, without) + ".";
   question.servers = {leader};
   question.entry = {*term, index};
   return finished(std::move(question), right, {saved, gone, open, stuck}, asker.prng);

@@ -36,7 +36,7 @@ std::optional<Question> next_leader(const Asker& asker) {
   Trial start(asker.world);
   if (leader != raft::kNone) {
     start.act(act(Kind::Crash, leader));
-    question.text = sim::name(leader) + " leads, and crashes now. ";
+    question.text = asker.world.name(leader) + " leads, and crashes now. ";
     question.servers.push_back(leader);
   }
   start.lose_messages();
@@ -51,10 +51,11 @@ std::optional<Question> next_leader(const Asker& asker) {
     Trial trial = start;
     if (trial.wins(node)) {
       winners.push_back(node);
-      question.because += sim::name(node) + " won when it was tried: " + log_end(asker.world, node) + ". ";
+      question.because +=
+          asker.world.name(node) + " won when it was tried: " + log_end(asker.world, node) + ". ";
     } else {
-      losers +=
-          sim::name(node) + " found no majority that votes for it: " + log_end(asker.world, node) + ". ";
+      losers += asker.world.name(node) +
+                " found no majority that votes for it: " + log_end(asker.world, node) + ". ";
     }
     if (winners.size() <= 1) question.shows = trial.demonstration();
   }
@@ -88,8 +89,8 @@ std::optional<Question> next_leader(const Asker& asker) {
   others.push_back({asker.any(asker.world.members())});
   std::vector<std::string> wrong;
   wrong.reserve(wrong.size() + others.size());
-  for (const auto& nodes : others) wrong.push_back(one_of(nodes));
-  return finished(std::move(question), one_of(winners), wrong, asker.prng);
+  for (const auto& nodes : others) wrong.push_back(one_of(asker.world, nodes));
+  return finished(std::move(question), one_of(asker.world, winners), wrong, asker.prng);
 }
 
 std::optional<Question> gets_vote(const Asker& asker) {
@@ -105,8 +106,8 @@ std::optional<Question> gets_vote(const Asker& asker) {
   }
   if (pairs.empty()) return std::nullopt;
   const Pair pair = asker.any(pairs);
-  const std::string candidate = sim::name(pair.candidate);
-  const std::string voter = sim::name(pair.voter);
+  const std::string candidate = asker.world.name(pair.candidate);
+  const std::string voter = asker.world.name(pair.voter);
 
   Question question;
   Trial trial(asker.world);
@@ -166,7 +167,7 @@ std::optional<Question> gets_vote(const Asker& asker) {
 
 std::optional<Question> term_after_timeout(const Asker& asker) {
   const raft::NodeId node = asker.any(asker.world.members());
-  const std::string name = sim::name(node);
+  const std::string name = asker.world.name(node);
   Question question;
   Trial trial(asker.world);
   if (asker.leads(node) || asker.world.process(node) == sim::ProcessState::Paused) {
@@ -203,7 +204,7 @@ std::optional<Question> term_after_timeout(const Asker& asker) {
 std::optional<Question> leader_cut_off(const Asker& asker) {
   const raft::NodeId leader = asker.world.leader();
   if (leader == raft::kNone) return std::nullopt;
-  const std::string name = sim::name(leader);
+  const std::string name = asker.world.name(leader);
   Trial trial(asker.world);
   trial.act(act(Kind::Isolate, leader));
   constexpr int kTimeouts = 8;
@@ -227,7 +228,8 @@ std::optional<Question> leader_cut_off(const Asker& asker) {
                   " election timeouts pass. Which servers now believe that they lead?";
   question.because = leads_on ? name + " still leads: nothing told it that the others are gone. "
                               : name + " has stepped down: it heard nothing from a majority. ";
-  question.because += others.empty() ? "The others have no leader." : one_of(others) + " leads the others.";
+  question.because +=
+      others.empty() ? "The others have no leader." : one_of(asker.world, others) + " leads the others.";
   question.shows = trial.demonstration();
   question.servers = {leader};
   return finished(std::move(question), right, {only, another, both, nobody}, asker.prng);

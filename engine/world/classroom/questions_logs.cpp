@@ -56,7 +56,8 @@ std::optional<Restart> restarted(const Asker& asker, raft::NodeId node) {
 
 std::string crashes(const Asker& asker, raft::NodeId node) {
   const bool down = asker.world.process(node) == sim::ProcessState::Crashed;
-  return sim::name(node) + (down ? " starts again now. " : " crashes now and starts again at once. ");
+  return asker.world.name(node) +
+         (down ? " starts again now. " : " crashes now and starts again at once. ");
 }
 
 }  // namespace
@@ -111,20 +112,21 @@ std::optional<Question> entry_lost(const Asker& asker) {
                   "data. Can the entry still be lost?";
   question.servers = holders;
   question.entry = *entry;
-  const auto if_leads = [](raft::NodeId node) { return "Yes, if " + sim::name(node) + " leads next"; };
+  const auto if_leads = [&](raft::NodeId node) {
+    return "Yes, if " + asker.world.name(node) + " leads next";
+  };
   const std::string never = "No, every server that can lead next has it";
   std::vector<std::string> wrong;
   std::string right = never;
   if (harmful.empty()) {
-    question.because =
-        others.empty()
-            ? "Every server has it."
-            : "All servers were restarted, but none of those without it was elected: " + one_of(others) +
-                  " found no majority.";
+    question.because = others.empty()
+                           ? "Every server has it."
+                           : "All servers were restarted, but none of those without it was elected: " +
+                                 one_of(asker.world, others) + " found no majority.";
   } else {
     const raft::NodeId node = asker.any(harmful);
     right = if_leads(node);
-    question.because = one_of(harmful) +
+    question.because = one_of(asker.world, harmful) +
                        " could lead without it, and then another entry took its place. A server " +
                        "gets a vote only if its log is at least as new as the voter's: the term of the "
                        "last entry counts first, then the length.";
@@ -189,8 +191,8 @@ std::optional<Question> append_accepted(const Asker& asker) {
   if (appends.empty()) return std::nullopt;
   const sim::Flight& flight = *asker.any(appends);
   const raft::Message& message = flight.message;
-  const std::string from = sim::name(message.from);
-  const std::string to = sim::name(message.to);
+  const std::string from = asker.world.name(message.from);
+  const std::string to = asker.world.name(message.to);
   const std::string before =
       "entry " + number(message.index.value()) + " of term " + number(message.log_term.value());
 
@@ -241,11 +243,11 @@ std::optional<Question> commit_with_one(const Asker& asker) {
   const bool confirmed = trial.world().requests()[request].state == sim::RequestState::Committed;
   const std::size_t voters = asker.world.member(leader).status().conf_state.voters.size();
   if (!confirmed && voters <= 3) return std::nullopt;  // failed for another reason: a link, or an old term
-  const std::string name = sim::name(leader);
-  const std::string yes = "Yes, as soon as " + sim::name(other) + " has it too";
+  const std::string name = asker.world.name(leader);
+  const std::string yes = "Yes, as soon as " + asker.world.name(other) + " has it too";
   const std::string few = "No, two servers are too few";
   Question question;
-  question.text = name + " leads. From now on only " + sim::name(other) +
+  question.text = name + " leads. From now on only " + asker.world.name(other) +
                   " hears it, and all messages on their way are lost. A client writes once more through " +
                   name + ". Is the write confirmed soon?";
   question.because =

@@ -33,7 +33,7 @@ std::optional<Question> finished(Question question, const std::string& right,
                                  const std::vector<std::string>& wrong, base::Prng& prng);
 
 // For a choice: "S1, S2 or S3", or "Nobody" for an empty list.
-std::string one_of(const std::vector<raft::NodeId>& nodes);
+std::string one_of(const sim::World& world, const std::vector<raft::NodeId>& nodes);
 std::string number(std::uint64_t value);
 // The term of the entry that `node` has at `index`. Returns nullopt if it has none, or if a snapshot has replaced it.
 std::optional<raft::Term> term_at(const sim::World& world, raft::NodeId node, raft::Index index);

@@ -7,7 +7,7 @@ raftarium_module(
     scenario/lesson.cpp scenario/lesson_text.cpp scenario/link.cpp scenario/predicate.cpp
     scenario/predicate_parser.cpp scenario/predicate_sense.cpp scenario/scenario_cluster.cpp
     scenario/scenario_command.cpp scenario/scenario_read.cpp scenario/scenario_words.cpp
-    scenario/scenario_write.cpp scenario/trigger.cpp
+    scenario/scenario_write.cpp scenario/servers.cpp scenario/timers.cpp scenario/trigger.cpp
     telling/glossary.cpp telling/leases.cpp telling/memory.cpp telling/narration.cpp telling/narration_acts.cpp
     telling/narration_damage.cpp telling/narration_fold.cpp telling/narration_raft.cpp telling/narration_restart.cpp
     telling/narration_waits.cpp telling/rules.cpp

@@ -120,7 +120,7 @@ void World::execute(const Command& asked, std::uint32_t action) {
   const Command command = at_random ? with_random_group(asked) : asked;
   Event& event = tell(Event::Kind::Acted, command.node, command.peer);
   event.command = std::make_shared<const Command>(command);
-  event.text = describe(command);
+  event.text = describe(command, config_.names);
   event.action = action;
   if (!is_of_clients(command.kind)) {  // requests may wait for a member
     if (const std::string why = why_in_vain(command); !why.empty()) return refuse(command, why);

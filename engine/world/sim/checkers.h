@@ -120,6 +120,7 @@ class Checkers {
   bool is_rival(const member::Member& member) const;
   // `about`: the term, entry or session concerned. Consequences of one mistake must share it: two diverged logs
   // differ in every later entry, and a leader that was left behind answers a thousand reads.
+  std::string name(raft::NodeId node) const { return wording_.name(node); }
   void violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about, std::string why,
                Fact earlier, Fact later);
   void check_truncated(raft::NodeId node, const member::Output& output);

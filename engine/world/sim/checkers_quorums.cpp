@@ -52,9 +52,9 @@ bool holds(const storage::DurableStorage& storage, raft::EntryId entry) {
   return found.error == raft::StorageError::None && found.term == entry.term;
 }
 
-std::string names(const std::vector<raft::NodeId>& nodes) {
+std::string names(const std::vector<raft::NodeId>& nodes, const Wording& wording) {
   std::string all;
-  for (const raft::NodeId node : nodes) all += (all.empty() ? "" : ", ") + name(node);
+  for (const raft::NodeId node : nodes) all += (all.empty() ? "" : ", ") + wording.name(node);
   return all;
 }
 
@@ -205,7 +205,7 @@ void Checkers::check_replaced(raft::NodeId node, DurableLog durable) {
             wording_.say(frozen::kMajorityLostEntry,
                          "entry {0} of term {1} was committed, and went with the disks of {2}: they are a "
                          "majority, and can elect a leader without it",
-                         entry, committed.term, names(without_entry)),
+                         entry, committed.term, names(without_entry, wording_)),
             {committed.by, committed.event, text(name(committed.by), " commits entry ", entry)}, starts);
   }
   const auto without_term = majority_that(
@@ -219,7 +219,7 @@ void Checkers::check_replaced(raft::NodeId node, DurableLog durable) {
       wording_.say(frozen::kMajorityLostTerm,
                    "{0} were in term {1}, which went with their disks: they are a majority, "
                    "and can go through the same terms again",
-                   names(without_term), term),
+                   names(without_term, wording_), term),
       led == leaders_.end()
           ? Fact{without_term.front(), 0, text(name(without_term.front()), " is in term ", term)}
           : Fact{led->second.node, led->second.event, text(name(led->second.node), " leads term ", term)},
@@ -288,7 +288,7 @@ void Checkers::follow_configurations(const member::Member& member, const member:
                            "{0} goes from {1} to {2} in entry {3}: {4} could still decide by the old one "
                            "without anybody of a quorum of the new one",
                            node, raft::describe(old), raft::describe(next.configuration), next.index,
-                           names(apart)),
+                           names(apart, wording_)),
               {node, seen.configuration_event, text(name(node), " is in ", raft::describe(old))},
               {node, event_, text(name(node), " goes to ", raft::describe(next.configuration))});
     }

@@ -28,31 +28,31 @@ const char* describe(Change::Kind kind) {
   return kWords.at(static_cast<std::size_t>(kind));
 }
 
-std::string describe(const std::vector<Change>& changes) {
+std::string describe(const std::vector<Change>& changes, const Names& names) {
   std::string list;
   for (const Change& change : changes) {
-    list += std::string(list.empty() ? "" : ", ") + describe(change.kind) + " " + name(change.node);
+    list += std::string(list.empty() ? "" : ", ") + describe(change.kind) + " " + names.of(change.node);
   }
   return list;
 }
 
 namespace {
 
-std::string sides_of(const Command& command) {
+std::string sides_of(const Command& command, const Names& names) {
   std::string text = command.size > 0 ? base::text(" at random, ", command.size, " from the others") : "";
   for (const auto& group : command.groups) {
     text += &group == &command.groups.front() ? " {" : " | {";
-    for (std::size_t i = 0; i < group.size(); ++i) text += (i == 0 ? "" : ",") + name(group[i]);
+    for (std::size_t i = 0; i < group.size(); ++i) text += (i == 0 ? "" : ",") + names.of(group[i]);
     text += '}';
   }
   return text;
 }
 
 // The text after the command's name and before its fields.
-std::string main_part(const Command& command) {
+std::string main_part(const Command& command, const Names& names) {
   using Kind = Command::Kind;
   using base::text;
-  const std::string who = " " + name(command.node);
+  const std::string who = " " + names.of(command.node);
   switch (command.kind) {
     case Kind::Load: {
       const Load& load = command.load;
@@ -65,32 +65,33 @@ std::string main_part(const Command& command) {
       if (command.unsynced == member::Unsynced::Kept) return who + ", keeping the page cache";
       return who;
     case Kind::Partition:
-      return sides_of(command);
+      return sides_of(command, names);
     case Kind::SetLink:
-      return (command.node == raft::kNone ? " all" : who + "->" + name(command.peer)) +
+      return (command.node == raft::kNone ? " all" : who + "->" + names.of(command.peer)) +
              in_words(" latency {latency_min_us}+{latency_mean_us} us, loss {loss_per_million} per million",
                       command);
     case Kind::FailDisk:
       return text(who, ": next ", storage::describe(command.disk_op), ' ',
                   storage::describe(command.disk_fault));
     case Kind::Reconfigure: {
-      const std::string changes = " " + describe(command.changes);
+      const std::string changes = " " + describe(command.changes, names);
       if (command.transition == raft::ConfChangeTransition::JointImplicit) return changes + ", joint";
       if (command.transition == raft::ConfChangeTransition::JointExplicit)
         return changes + ", joint until told";
       return changes;
     }
     default:
-      return in_words(row_of(command.kind).brief, command);
+      return in_words(row_of(command.kind).brief, command, value_of, names);
   }
 }
 
 }  // namespace
 
-std::string describe(const Command& command) {
-  std::string text = describe(command.kind) + main_part(command);
+std::string describe(const Command& command, const Names& names) {
+  std::string text = describe(command.kind) + main_part(command, names);
   for (const ActionField& has : fields_of(command.kind)) {
-    if (has.brief != nullptr && has.field->is_said(command)) text += in_words(has.brief, command);
+    if (has.brief != nullptr && has.field->is_said(command))
+      text += in_words(has.brief, command, value_of, names);
   }
   if (command.no_session) text += ", no session";
   return base::one_line(text);

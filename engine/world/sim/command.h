@@ -9,6 +9,7 @@
 
 #include "member/machine.h"
 #include "raft/types.h"
+#include "sim/names.h"
 #include "storage/memory_disk.h"
 
 namespace raftarium::sim {
@@ -218,12 +219,14 @@ struct Command {
 };
 inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::SetProcess) + 1;
 
-// "S3"; "the leader" for a stand-in.
+// The default name, "S3"; "the leader" for a stand-in. Texts for users take Names::of() instead.
 std::string name(raft::NodeId node);
 // True for a write, a read or a load.
 bool is_of_clients(Command::Kind kind);
 const char* describe(Command::Kind kind);  // the word in scenarios: "crash", "heal_all", ...
-std::string describe(const std::vector<Change>& changes);  // "add S4, remove S1"
-std::string describe(const Command& command);              // "crash S3", "partition {S1,S2} | {S3,S4,S5}"
+// "add S4, remove S1"
+std::string describe(const std::vector<Change>& changes, const Names& names = {});
+// "crash S3", "partition {S1,S2} | {S3,S4,S5}"
+std::string describe(const Command& command, const Names& names = {});
 
 }  // namespace raftarium::sim

@@ -38,58 +38,59 @@ const char* describe(RequestState state) {
   return "unknown";
 }
 
-std::string describe(const Event& event) {
+std::string describe(const Event& event, const Names& names) {
   base::TextBuilder out;
   switch (event.kind) {
     case Event::Kind::Acted:
-      out << describe(*event.command);
+      out << describe(*event.command, names);
       break;
     case Event::Kind::ActRefused:
-      out << describe(*event.command) << " refused: " << event.text;
+      out << describe(*event.command, names) << " refused: " << event.text;
       break;
     case Event::Kind::Raft:
-      out << name(event.node) << ' ' << raft::describe(event.raft.kind);
+      out << names.of(event.node) << ' ' << raft::describe(event.raft.kind);
       break;
     case Event::Kind::Sent:
-      out << name(event.node) << "->" << name(event.peer) << " sent " << raft::describe(event.message_type);
+      out << names.of(event.node) << "->" << names.of(event.peer) << " sent "
+          << raft::describe(event.message_type);
       break;
     case Event::Kind::Delivered:
-      out << name(event.peer) << "->" << name(event.node) << " delivered "
+      out << names.of(event.peer) << "->" << names.of(event.node) << " delivered "
           << raft::describe(event.message_type);
       break;
     case Event::Kind::Lost:
-      out << name(event.node) << "->" << name(event.peer) << " lost " << raft::describe(event.message_type)
-          << ": " << describe(event.loss);
+      out << names.of(event.node) << "->" << names.of(event.peer) << " lost "
+          << raft::describe(event.message_type) << ": " << describe(event.loss);
       break;
     case Event::Kind::RequestSent:
-      out << "request " << event.request << " to " << name(event.node);
+      out << "request " << event.request << " to " << names.of(event.node);
       break;
     case Event::Kind::RequestRefused:
-      out << "request " << event.request << " refused by " << name(event.node) << ": "
+      out << "request " << event.request << " refused by " << names.of(event.node) << ": "
           << raft::describe(event.refusal);
       break;
     case Event::Kind::RequestTimedOut:
-      out << "request " << event.request << " hears nothing from " << name(event.node);
+      out << "request " << event.request << " hears nothing from " << names.of(event.node);
       break;
     case Event::Kind::RequestDone:
       out << "request " << event.request << ' ' << describe(event.request_state);
       if (!event.text.empty()) out << ": " << event.text;
       break;
     case Event::Kind::SnapshotPart:
-      out << name(event.peer) << "->" << name(event.node) << " snapshot, part " << event.part << " of "
-          << event.parts;
+      out << names.of(event.peer) << "->" << names.of(event.node) << " snapshot, part " << event.part
+          << " of " << event.parts;
       break;
     case Event::Kind::SnapshotMade:
-      out << name(event.node) << " made a snapshot of entry " << event.message_index;
+      out << names.of(event.node) << " made a snapshot of entry " << event.message_index;
       break;
     case Event::Kind::Recovered:
-      out << name(event.node) << " recovered: " << event.text;
+      out << names.of(event.node) << " recovered: " << event.text;
       break;
     case Event::Kind::StorageFailed:
-      out << name(event.node) << " stopped: " << event.text;
+      out << names.of(event.node) << " stopped: " << event.text;
       break;
     case Event::Kind::SnapshotRefused:
-      out << name(event.node) << " made no snapshot: " << event.text;
+      out << names.of(event.node) << " made no snapshot: " << event.text;
       break;
     case Event::Kind::Violated:
       out << "violated: " << event.text;

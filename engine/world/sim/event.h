@@ -70,6 +70,6 @@ struct Event {
   std::uint64_t detail = 0;
 };
 
-std::string describe(const Event& event);
+std::string describe(const Event& event, const Names& names = {});
 
 }  // namespace raftarium::sim

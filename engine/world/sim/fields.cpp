@@ -455,23 +455,25 @@ std::string value_of(const Field& field, const Command& command) {
   return std::to_string(value);
 }
 
-std::string in_words(std::string_view words, const Command& command, ValueText value) {
+std::string in_words(std::string_view words, const Command& command, ValueText value, const Names& names) {
   std::string said;
   for (std::size_t at = words.find('{'); at != std::string_view::npos; at = words.find('{')) {
     const std::size_t end = words.find('}', at);
     said += words.substr(0, at);
-    said += value(field_named(command.kind, words.substr(at + 1, end - at - 1)), command);
+    const Field& field = field_named(command.kind, words.substr(at + 1, end - at - 1));
+    const bool is_member = field.member != nullptr && command.*field.member != raft::kNone;
+    said += is_member ? names.of(command.*field.member) : value(field, command);
     words.remove_prefix(end + 1);
   }
   return said.append(words);
 }
 
-std::string with_fields(std::string sentence, const Command& command, ValueText value) {
+std::string with_fields(std::string sentence, const Command& command, ValueText value, const Names& names) {
   std::string more;
   for (const bool by_chance : {false, true}) {
     for (const ActionField& has : fields_of(command.kind)) {
       if (has.story == nullptr || (has.field->type == Type::Chance) != by_chance) continue;
-      if (has.field->is_said(command)) more += in_words(has.story, command, value);
+      if (has.field->is_said(command)) more += in_words(has.story, command, value, names);
     }
   }
   if (more.empty()) return sentence;

@@ -82,10 +82,12 @@ inline const std::vector<ActionField>& fields_of(Command::Kind kind) { return ro
 // The field's value as scenarios write it; "all" for no member.
 std::string value_of(const Field& field, const Command& command);
 using ValueText = std::string (*)(const Field&, const Command&);
-// Replaces the fields in braces by the command's values.
-std::string in_words(std::string_view words, const Command& command, ValueText value = value_of);
+// Replaces the fields in braces by the command's values. Members get their `names`.
+std::string in_words(std::string_view words, const Command& command, ValueText value = value_of,
+                     const Names& names = {});
 // Appends what the command's fields say to `sentence`, which may be empty. Random faults come last.
-std::string with_fields(std::string sentence, const Command& command, ValueText value);
+std::string with_fields(std::string sentence, const Command& command, ValueText value,
+                        const Names& names = {});
 // Checks the ranges of all fields. The error is about the first that is out of range: "sync_min_us: expected 0 to
 // 60000000, got -1".
 base::Status check_fields(const Command& command, const Wording& wording = {});

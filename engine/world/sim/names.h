@@ -10,9 +10,14 @@
 #include <string_view>
 #include <vector>
 
+#include "base/result.h"
 #include "raft/types.h"
 
 namespace raftarium::sim {
+
+inline constexpr std::size_t kMaxNameBytes = 64;
+// The first version of the scenario format with names. The digests of earlier versions contain the default names.
+inline constexpr int kFirstVersionWithNames = 7;
 
 // An immutable list that copies share, so a copy is cheap.
 class Names {
@@ -20,7 +25,7 @@ class Names {
   // S1, S2, ...
   Names() = default;
   // `given[0]` names server 1. Servers beyond the list, and those with an empty name, keep their default name. The
-  // names are not validated here.
+  // names are not validated here: see check_name().
   explicit Names(std::vector<std::string> given);
 
   // "fra", or "S1" by default. Stand-ins are described in words: "the leader".
@@ -28,6 +33,10 @@ class Names {
   // The server with the given name, or with the default name "S2", among servers 1 to `members`. nullopt if there is
   // none.
   std::optional<raft::NodeId> find(std::string_view name, std::size_t members) const;
+
+  // The length of the longest given name that `text` begins with and that no ASCII letter, digit or _ follows. 0 if
+  // there is none.
+  std::size_t length_at_start(std::string_view text) const;
 
   // Empty if all servers have their default names.
   std::span<const std::string> given() const;
@@ -38,5 +47,12 @@ class Names {
  private:
   std::shared_ptr<const std::vector<std::string>> given_;  // null or not empty
 };
+
+// Whether a name may contain this byte: a letter, a digit, one of - _ . : / @ [ ], or a part of a non-ASCII character.
+bool is_name_byte(char byte);
+
+// Checks the form of the name of `node`, and that it cannot be taken for a number, a time or another server. The
+// error says what was expected and what was found.
+base::Status check_name(const Names& names, raft::NodeId node);
 
 }  // namespace raftarium::sim

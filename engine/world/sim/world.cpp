@@ -110,7 +110,7 @@ base::Result<World> World::create(const WorldConfig& config, const RealDisks& di
     // On real disks its writes take no virtual time, so recorded worlds play as before there, too.
     options.wal.vote_file = disks.open != nullptr || config.has("vote_file");
     auto machine = member::Machine::start(core_config(config.of(id), id), options, open);
-    if (!machine) return base::Error{name(id) + ": " + machine.error().message};
+    if (!machine) return base::Error{config.names.of(id) + ": " + machine.error().message};
     replicas.push_back({std::move(*machine)});
   }
   const raft::EntryId first = common_start(replicas);

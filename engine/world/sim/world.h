@@ -75,6 +75,8 @@ class World : private Scene {
 
   using Scene::config;
   using Scene::now_us;
+  // "fra", or "S1" by default.
+  std::string name(raft::NodeId node) const { return config_.names.of(node); }
   TimeUs next_due_us() const;
   std::uint64_t steps() const { return steps_; }      // items processed, and commands
   std::uint64_t moments() const { return moments_; }  // steps that had events

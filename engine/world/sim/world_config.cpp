@@ -11,17 +11,30 @@ namespace {
 
 using raft::NodeId;
 
+base::Status check_names(const WorldConfig& config) {
+  if (config.names.empty()) return {};
+  if (config.version < kFirstVersionWithNames) {
+    return base::Error{"cluster: members: names need version " + std::to_string(kFirstVersionWithNames) +
+                       " or later, got " + std::to_string(config.version)};
+  }
+  for (NodeId node(1); node.value() <= config.members; ++node) {
+    if (auto status = check_name(config.names, node); !status)
+      return base::Error{"cluster: members: " + status.error().message};
+  }
+  return {};
+}
+
 base::Status check_configuration(const WorldConfig& config) {
   std::vector<NodeId> named = config.learners;
   named.insert(named.end(), config.spares.begin(), config.spares.end());
   for (std::size_t i = 0; i < named.size(); ++i) {
     if (named[i].is_zero() || named[i].value() > config.members) {
       return base::Error{"cluster: learners and spares: expected members from S1 to S" +
-                         std::to_string(config.members) + ", got " + name(named[i])};
+                         std::to_string(config.members) + ", got " + config.names.of(named[i])};
     }
     if (std::find(named.begin(), named.begin() + static_cast<std::ptrdiff_t>(i), named[i]) !=
         named.begin() + static_cast<std::ptrdiff_t>(i)) {
-      return base::Error{"cluster: learners and spares: " + name(named[i]) + " is named twice"};
+      return base::Error{"cluster: learners and spares: " + config.names.of(named[i]) + " is named twice"};
     }
   }
   if (named.size() < config.members) return {};
@@ -32,8 +45,8 @@ base::Status check_configuration(const WorldConfig& config) {
 // Accepts only logs that Raft can produce: terms never decrease, and equal entries (index and term) follow equal
 // entries (log matching, §5.3).
 base::Status check_logs(const WorldConfig& config) {
-  const auto refuse_log = [](std::size_t log, const std::string& what) {
-    return base::Error{"cluster: logs: " + name(NodeId(log + 1)) + ": " + what};
+  const auto refuse_log = [&](std::size_t log, const std::string& what) {
+    return base::Error{"cluster: logs: " + config.names.of(NodeId(log + 1)) + ": " + what};
   };
   if (config.logs.size() > config.members) {
     return base::Error{"cluster: logs: expected at most one for each of " + std::to_string(config.members) +
@@ -62,7 +75,7 @@ base::Status check_logs(const WorldConfig& config) {
         if (log[at] != earlier[at]) continue;
         return refuse_log(i, "its entry " + std::to_string(config.first_index().value() + at) +
                                  " is of term " + std::to_string(log[at].value()) + " as that of " +
-                                 name(NodeId(other + 1)) +
+                                 config.names.of(NodeId(other + 1)) +
                                  ", but the entries before differ: no Raft can get there");
       }
     }
@@ -102,12 +115,13 @@ base::Status check(const WorldConfig& config) {
                        std::to_string(config.version)};
   }
   if (auto status = check_numbers(config, "cluster: "); !status) return status;
+  if (auto status = check_names(config); !status) return status;
   if (!config.own.empty() && config.own.size() != config.members) {
     return base::Error{"cluster: own: expected none or " + std::to_string(config.members) + ", got " +
                        std::to_string(config.own.size())};
   }
   for (std::size_t i = 0; i < config.own.size(); ++i) {
-    const std::string where = "cluster: own: " + name(raft::NodeId(i + 1)) + ": ";
+    const std::string where = "cluster: own: " + config.names.of(raft::NodeId(i + 1)) + ": ";
     if (auto status = check_numbers(config.own[i], where); !status) return status;
   }
   if (auto status = check_configuration(config); !status) return status;

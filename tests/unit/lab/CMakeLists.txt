@@ -4,7 +4,7 @@ raftarium_test(
     action_tracker_test.cpp causes_test.cpp did_you_mean_test.cpp export_test.cpp fields_test.cpp
     given_text_test.cpp glossary_test.cpp json_text_test.cpp kept_session_test.cpp lesson_test.cpp link_test.cpp
     membership_test.cpp moments_test.cpp narration_test.cpp play_test.cpp predicate_test.cpp run_test.cpp
-    scenario_test.cpp timeline_test.cpp
+    names_test.cpp scenario_test.cpp timeline_test.cpp times_test.cpp
   DEPENDS lab)
 target_compile_definitions(raftarium-test-lab PRIVATE
   RAFTARIUM_SCHEMA="${PROJECT_SOURCE_DIR}/assets/scenarios/schema.json"
@@ -15,5 +15,6 @@ raftarium_test(
   NAME story
   SOURCES
     narration_facts.cpp narration_facts_clients.cpp narration_facts_core.cpp narration_facts_test.cpp
-    narration_facts_waits.cpp narration_facts_world.cpp narration_past_test.cpp narration_waits_test.cpp
+    narration_facts_waits.cpp narration_facts_world.cpp narration_names_test.cpp narration_past_test.cpp
+    narration_waits_test.cpp
   DEPENDS lab scenarios)

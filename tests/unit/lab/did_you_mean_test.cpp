@@ -53,8 +53,8 @@ TEST_CASE("names of etcd, Kubernetes, Consul and the paper lead to our actions")
 }
 
 TEST_CASE("a misnamed field is reported once, and not also as missing") {
-  EXPECT(about_action(R"("at": 7, "do": "crash", "server": "S1")") ==
-         "s.json:1:66: actions[0].at: unknown field (did you mean \"at_ms\"?)\n"
+  EXPECT(about_action(R"("ts": 7, "do": "crash", "server": "S1")") ==
+         "s.json:1:66: actions[0].ts: unknown field (did you mean \"at_ms\"?)\n"
          "s.json:1:90: actions[0].server: unknown field (did you mean \"node\"?)");
   EXPECT(about_action(R"("at_ms": 7, "action": "crash", "id": "S1")") ==
          "s.json:1:78: actions[0].action: unknown field (did you mean \"do\"?)\n"

@@ -11,6 +11,7 @@
 #include <sstream>
 #include <string>
 
+#include "lab/scenario/scenario_words.h"
 #include "support/test.h"
 
 namespace raftarium::lab {
@@ -135,6 +136,18 @@ void hold_property(const Json& schema, Json& properties, const std::string& name
   properties[name] = taken;
 }
 
+// If `field` is a time, adds its spelling with a unit to `object`, as an alternative. Returns false for other fields.
+bool hold_unit(const Json& schema, Json& object, const std::string& field) {
+  const std::string name = name_with_unit(field);
+  if (name.empty()) return false;
+  hold_property(schema, object["properties"], name, {{"$ref", "#/$defs/time"}},
+                object["properties"][field].value("description", ""));
+  object["dependentSchemas"][name] = {{"properties", {{field, false}}}};
+  return true;
+}
+
+Json requiring(const std::string& field) { return {{"required", Json::array({field})}}; }
+
 void hold_action(Json& schema, Kind kind) {
   const sim::ActionRow& row = sim::row_of(kind);
   const std::string name = row.name;
@@ -144,7 +157,7 @@ void hold_action(Json& schema, Kind kind) {
     defs[place] = {{"properties", {{"do", {{"const", name}}}}},
                    {"required", Json::array()},
                    {"additionalProperties", false}};
-    for (const char* moment : {"at_ms", "at_us", "step", "when", "after_ms", "after_us"})
+    for (const char* moment : {"at", "at_ms", "at_us", "step", "when", "after", "after_ms", "after_us"})
       defs[place]["properties"][moment] = true;
     defs["action"]["allOf"].push_back(
         {{"if", {{"properties", {{"do", {{"const", name}}}}}}}, {"then", {{"$ref", "#/$defs/" + place}}}});
@@ -152,20 +165,30 @@ void hold_action(Json& schema, Kind kind) {
   }
   Json action = defs[place];
   Json required = Json::array();
+  Json required_times = Json::array();
+  std::size_t times = 0;
   for (const sim::ActionField& has : row.fields) {
     // Flags of damage are written by hand, because they can only be true or absent.
     const bool by_hand = kind == Kind::Damage && has.field->type == Type::Truth;
     hold_property(schema, action["properties"], has.field->name, by_hand ? Json() : taken_by(*has.field),
                   explained(has.story == nullptr ? "" : has.story, ""));
     EXPECT_MESSAGE(action["properties"].contains(has.field->name), place, " lacks ", has.field->name);
-    if (has.required) required.push_back(has.field->name);
+    const bool is_time = hold_unit(schema, action, has.field->name);
+    times += is_time ? 1 : 0;
+    if (has.required && is_time) {
+      required_times.push_back({{"anyOf", Json::array({requiring(name_with_unit(has.field->name)),
+                                                       requiring(has.field->name)})}});
+    } else if (has.required) {
+      required.push_back(has.field->name);
+    }
   }
+  if (!required_times.empty()) action["allOf"] = required_times;
   Json old = action.value("required", Json::array());
   if (!std::is_permutation(old.begin(), old.end(), required.begin(), required.end()))
     action["required"] = required;
   if (required.empty()) action.erase("required");
-  constexpr std::size_t kMoments = 7;  // fields of every action: its moment, and "do"
-  EXPECT_MESSAGE(action["properties"].size() == kMoments + row.fields.size(), place,
+  constexpr std::size_t kMoments = 9;  // fields of every action: its moment, and "do"
+  EXPECT_MESSAGE(action["properties"].size() == kMoments + row.fields.size() + times, place,
                  " has a field too many");
   defs[place] = action;
 }
@@ -182,12 +205,22 @@ void hold_setting(Json& schema, const sim::Setting& setting) {
                        : setting.type == Type::Truth ? Json(value != 0)
                                                      : Json(value);
   }
-  Json properties = schema["$defs"]["cluster"]["properties"];
-  hold_property(schema, properties, name, taken, "");
-  Json& own = properties["own"]["patternProperties"].front()["properties"];
-  if (setting.of_member) own[name] = {{"$ref", "#/$defs/cluster/properties/" + name}};
-  EXPECT_MESSAGE(own.contains(name) == setting.of_member, name);
-  schema["$defs"]["cluster"]["properties"] = properties;
+  Json cluster = schema["$defs"]["cluster"];
+  if (name == "members") {  // a number, or a list of names
+    EXPECT(cluster["properties"][name]["anyOf"][0] == range_of(setting.least, setting.most));
+    EXPECT(cluster["properties"][name]["anyOf"][1]["maxItems"] == setting.most);
+    EXPECT(cluster["properties"][name]["default"] == value);
+  } else {
+    hold_property(schema, cluster["properties"], name, taken, "");
+  }
+  hold_unit(schema, cluster, name);
+  Json& own = cluster["properties"]["own"]["additionalProperties"];
+  if (setting.of_member) {
+    own["properties"][name] = {{"$ref", "#/$defs/cluster/properties/" + name}};
+    hold_unit(schema, own, name);
+  }
+  EXPECT_MESSAGE(own["properties"].contains(name) == setting.of_member, name);
+  schema["$defs"]["cluster"] = cluster;
 }
 
 TEST_CASE("the schema has every action, field and setting with its range") {
@@ -197,6 +230,12 @@ TEST_CASE("the schema has every action, field and setting with its range") {
   for (std::size_t i = 0; i < sim::kCommandKinds; ++i) hold_action(schema, static_cast<Kind>(i));
   for (const sim::Setting& setting : sim::settings()) hold_setting(schema, setting);
   hold(RAFTARIUM_SCHEMA, text, laid_out(schema) + "\n");
+}
+
+// The documentation gives times in their spelling with a unit.
+std::string as_documented(const std::string& field) {
+  const std::string with_unit = name_with_unit(field);
+  return "`" + (with_unit.empty() ? field : with_unit) + "`";
 }
 
 // Returns the position of the row about an action, such as "| `cut`, `heal` | `from`, `to` | one direction of one
@@ -221,7 +260,7 @@ TEST_CASE("the documentation names every action, its fields, and which of them a
     if (readme[begin] != '|')
       readme.insert(begin, std::string("| `") + row.name + "` | | " + explained(row.what, "`") + " |\n");
     for (const sim::ActionField& has : row.fields) {
-      const std::string name = std::string("`") + has.field->name + "`";
+      const std::string name = as_documented(has.field->name);
       const std::size_t cell = readme.find(" |", begin) + 2;  // the second cell has the fields
       const std::size_t end = readme.find(" |", cell);
       const std::size_t at = readme.find(name, cell);
@@ -236,7 +275,7 @@ TEST_CASE("the documentation names every action, its fields, and which of them a
   }
   hold(RAFTARIUM_LAB_README, text, readme);
   for (const sim::Setting& setting : sim::settings())
-    EXPECT_MESSAGE(text.find(std::string("`") + setting.name + "`") != std::string::npos, setting.name);
+    EXPECT_MESSAGE(text.find(as_documented(setting.name)) != std::string::npos, setting.name);
 }
 
 }  // namespace

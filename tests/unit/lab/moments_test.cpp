@@ -58,8 +58,9 @@ TEST_CASE("errors in a moment are reported with line, column and path") {
   EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "", "say": "S"})").find("moments[0].name: ") !=
          std::string::npos);
   EXPECT(mistake_in_moment(R"({"at_ms": 5, "name": "N"})").find("say") != std::string::npos);
-  EXPECT(mistake_in_moment(R"({"name": "N", "say": "S"})")
-             .find("the field \"at_ms\" is missing (or \"when\")") != std::string::npos);
+  EXPECT(
+      mistake_in_moment(R"({"name": "N", "say": "S"})").find("the field \"at\" is missing (or \"when\")") !=
+      std::string::npos);
   EXPECT(mistake_in_moment(R"({"at_ms": 3001, "name": "N", "say": "S"})")
              .find("moments[0].at_ms: expected a moment within") != std::string::npos);
   EXPECT(mistake_in_moment(R"({"at_ms": 1, "when": "leaders == 1", "name": "N", "say": "S"})")

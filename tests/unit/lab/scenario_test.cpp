@@ -288,12 +288,12 @@ TEST_CASE("a scenario lasts at most a virtual hour") {
 }
 
 TEST_CASE("file versions") {
-  EXPECT(complaint("{}").find("expected \"raftarium\": 6") != std::string::npos);
-  EXPECT(complaint("{\"raftarium\": 7}").find("raftarium: expected version 6, got 7; a newer one") !=
+  EXPECT(complaint("{}").find("expected \"raftarium\": 7") != std::string::npos);
+  EXPECT(complaint("{\"raftarium\": 8}").find("raftarium: expected version 7, got 8; a newer one") !=
          std::string::npos);
   EXPECT(complaint("[]").find("expected an object, got an array") != std::string::npos);
   EXPECT(complaint("{\"raftarium\": 1}").find("\"title\" is missing") != std::string::npos);
-  EXPECT(complaint("{\"raftarium\": 1, \"title\": \"t\"}").find("\"duration_ms\" is missing") !=
+  EXPECT(complaint("{\"raftarium\": 1, \"title\": \"t\"}").find("\"duration\" is missing") !=
          std::string::npos);
 }
 
@@ -303,7 +303,7 @@ TEST_CASE("impossible actions are refused") {
   };
   EXPECT(action("5").find("actions[0]: expected an object, got 5") != std::string::npos);
   EXPECT(action("{}").find("\"do\" is missing") != std::string::npos);
-  EXPECT(action("{\"do\": \"heal_all\"}").find("\"at_ms\" is missing") != std::string::npos);
+  EXPECT(action("{\"do\": \"heal_all\"}").find("\"at\" is missing") != std::string::npos);
   EXPECT(action("{\"do\": \"heal_all\", \"at_ms\": 1, \"at_us\": 1}").find("got both") !=
          std::string::npos);
   EXPECT(action("{\"do\": \"heal_all\", \"at_ms\": 1001}").find("within the scenario's 1.000 s") !=
@@ -333,7 +333,7 @@ TEST_CASE("impossible expectations are refused") {
     return field_complaint("\"expect\": [" + fields + "]");
   };
   EXPECT(expect("{}").find("one of the fields eventually") != std::string::npos);
-  EXPECT(expect("{\"that\": \"leaders == 1\"}").find("\"at_ms\" is missing") != std::string::npos);
+  EXPECT(expect("{\"that\": \"leaders == 1\"}").find("\"at\" is missing") != std::string::npos);
   EXPECT(expect("{\"eventually\": \"leader == 1\"}")
              .find("s.json:5:35: expect[0].eventually: cannot compare") != std::string::npos);
   EXPECT(expect("{\"eventually\": \"leaders == 1\", \"by_ms\": 2000}").find("within the scenario's") !=
@@ -343,7 +343,7 @@ TEST_CASE("impossible expectations are refused") {
   };
   EXPECT(says(R"({"eventually": "leaders == 1", "never": "leaders > 1"})", "got eventually, never"));
   EXPECT(says(R"({"eventualy": "leaders == 1"})", "did you mean \"eventually\"?"));
-  EXPECT(says(R"({"at": "leaders == 1", "at_ms": 1})", R"({"that": ..., "at_ms": ...})"));
+  EXPECT(says(R"({"at": "leaders == 1", "at_ms": 1})", R"({"that": ..., "at": ...})"));
   EXPECT(says(R"({"never": "S6.role == leader"})",
               "expect[0].never: expected S1 to S5, leader or follower before the dot, got \"S6\""));
   EXPECT(says(R"({"never": "S1.vote == S01"})", "5:34: expect[0].never: expected S1 to S5, got \"S01\""));

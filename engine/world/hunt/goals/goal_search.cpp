@@ -161,7 +161,8 @@ class GoalSearch {
       if (find.is_explored && !matters_in_exploration(action.command.kind)) continue;
       while (run.world().steps() <= *action.step) run.step(journal);
       const std::vector<lab::StoryLine> lines = run.story();
-      const std::string said = lines.empty() ? sim::describe(action.command) : lines.front().what;
+      const std::string said =
+          lines.empty() ? sim::describe(action.command, run.world().config().names) : lines.front().what;
       moments.push_back({action.at_us, std::nullopt, "Action",
                          at_most(base::seconds(action.at_us) + ": " + said, kMostSaid)});
     }

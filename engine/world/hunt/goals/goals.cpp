@@ -79,7 +79,7 @@ std::optional<Write> newest_write(const sim::World& world, const std::string& wa
 
 base::Result<Goal> goal_of(const std::string& predicate, const std::string& what, const char* note,
                            const sim::World& world) {
-  auto parsed = lab::Predicate::parse(predicate, world.config().members);
+  auto parsed = lab::Predicate::parse(predicate, world.config().members, world.config().names);
   if (!parsed) return parsed.error();
   return Goal{{.goal = std::move(*parsed)}, what, note};
 }
@@ -116,6 +116,8 @@ base::Result<Goal> goal_from(std::string_view text, const sim::World& world) {
     return loss_of(bare(write), world);
   }
   if (words.size() == 2 && (plain.ends_with(" leads") || plain.ends_with(" wins"))) {
+    if (const auto node = world.config().names.find(words.front(), world.config().members))
+      return goal_of(sim::name(*node) + ".role == leader", world.name(*node) + " leads", "", world);
     const std::string server = "S" + plain.substr(1, plain.find(' ') - 1);
     if (plain.front() == 's') return goal_of(server + ".role == leader", server + " leads", "", world);
   }

@@ -162,6 +162,9 @@ OrderedJson event_json(const sim::World& world, const sim::Event& event) {
       {"event", world.moments()}, {"time_us", event.time_us}, {"kind", word_of(event.kind)}};
   if (event.node != raft::kNone) json["node"] = event.node.value();
   if (event.peer != raft::kNone) json["peer"] = event.peer.value();
+  const sim::Names& names = world.config().names;
+  if (!names.empty() && event.node != raft::kNone) json["node_name"] = names.of(event.node);
+  if (!names.empty() && event.peer != raft::kNone) json["peer_name"] = names.of(event.peer);
   if (!event.term.is_zero()) json["term"] = event.term.value();
   switch (event.kind) {
     case Kind::Raft:
@@ -199,7 +202,7 @@ OrderedJson event_json(const sim::World& world, const sim::Event& event) {
     default:
       break;
   }
-  json["text"] = sim::describe(event);
+  json["text"] = sim::describe(event, names);
   return json;
 }
 
@@ -249,7 +252,7 @@ void write_shiviz(const Scenario& scenario, const ExportOptions& options, Export
                            event.kind == Kind::RequestTimedOut || event.kind == Kind::RequestDone;
       const std::string host = request                     ? "clients"
                                : event.node == raft::kNone ? "outside"
-                                                           : sim::name(event.node);
+                                                           : run.world().name(event.node);
       std::string stamp;
       if (event.kind == Kind::Lost) {
         clocks.forget(event.message_id);
@@ -262,8 +265,9 @@ void write_shiviz(const Scenario& scenario, const ExportOptions& options, Export
       } else {
         stamp = clocks.tick(host);
       }
-      out << base::seconds(event.time_us) << ' ' << base::printable(describe(event)) << '\n'
-          << stamp << '\n';
+      out << base::seconds(event.time_us) << ' ' << base::printable(describe(event, scenario.cluster.names))
+          << '\n'
+          << base::printable(stamp) << '\n';
     }
   });
 }

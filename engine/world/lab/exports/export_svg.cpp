@@ -82,6 +82,14 @@ const char* look_of(raft::MessageType type) {
   }
 }
 
+std::int64_t margin_for(const sim::Names& names) {
+  constexpr std::int64_t kPixelsPerByte = 8;  // generous, because the viewer chooses the font
+  std::int64_t margin = kLeft;
+  for (const std::string& name : names.given())
+    margin = std::max(margin, 32 + static_cast<std::int64_t>(name.size()) * kPixelsPerByte);
+  return margin;
+}
+
 std::string title_of(const sim::Event& event) {
   if (!event.text.empty()) return event.text;
   std::string title =
@@ -97,6 +105,8 @@ SpaceTimeDiagram::SpaceTimeDiagram(const Scenario& scenario, const ExportOptions
     : options_(options),
       title_(scenario.title),
       members_(scenario.cluster.members),
+      names_(scenario.cluster.names),
+      left_(margin_for(names_)),
       end_us_(std::min(options.until_us, scenario.end_us())),
       lanes_(members_) {
   for (auto& lane : lanes_) lane.push_back({options.from_us, end_us_, raft::Term(), "running"});
@@ -105,7 +115,7 @@ SpaceTimeDiagram::SpaceTimeDiagram(const Scenario& scenario, const ExportOptions
 std::int64_t SpaceTimeDiagram::x(sim::TimeUs time_us) const {
   const sim::TimeUs span = std::max<sim::TimeUs>(1, end_us_ - options_.from_us);
   const std::int64_t width = std::clamp<std::int64_t>(span * kPixelsPerSecond / 1'000'000, 600, kMostWidth);
-  return kLeft + (std::clamp(time_us, options_.from_us, end_us_) - options_.from_us) * width / span;
+  return left_ + (std::clamp(time_us, options_.from_us, end_us_) - options_.from_us) * width / span;
 }
 
 std::int64_t SpaceTimeDiagram::y(raft::NodeId node) const {
@@ -143,21 +153,21 @@ void SpaceTimeDiagram::note(const sim::Event& event) {
       if (event.raft.kind == RaftKind::BecameLeader) {
         marks_.push_back(
             {event.time_us, event.node, "leader",
-             sim::name(event.node) + " leads term " + std::to_string(event.raft.term.value())});
+             names_.of(event.node) + " leads term " + std::to_string(event.raft.term.value())});
       }
       if (event.raft.kind == RaftKind::CommitAdvanced) {
         marks_.push_back(
             {event.time_us, event.node, "commit",
-             sim::name(event.node) + " commits " + std::to_string(event.raft.entry.index.value())});
+             names_.of(event.node) + " commits " + std::to_string(event.raft.entry.index.value())});
       }
       return;
     case Kind::Acted:
       if (event.command->kind == sim::Command::Kind::Crash) {
-        marks_.push_back({event.time_us, event.node, "crash", describe(event)});
+        marks_.push_back({event.time_us, event.node, "crash", describe(event, names_)});
       } else if (event.command->kind == sim::Command::Kind::Restart) {
-        marks_.push_back({event.time_us, event.node, "restart", describe(event)});
+        marks_.push_back({event.time_us, event.node, "restart", describe(event, names_)});
       } else {
-        acts_.push_back({event.time_us, describe(event), is_of_network(event.command->kind)});
+        acts_.push_back({event.time_us, describe(event, names_), is_of_network(event.command->kind)});
       }
       return;
     case Kind::Violated:
@@ -205,7 +215,7 @@ void SpaceTimeDiagram::write(ExportText& out) const {
   // Grid lines at round times, at least 80 pixels apart.
   sim::TimeUs spacing = 1000;
   for (const sim::TimeUs factor : {5, 2, 5, 2, 5, 2, 5, 2}) {
-    if (x(options_.from_us + spacing) - kLeft < 80) spacing *= factor;
+    if (x(options_.from_us + spacing) - left_ < 80) spacing *= factor;
   }
   for (sim::TimeUs at = options_.from_us / spacing * spacing; at <= end_us_; at += spacing) {
     if (at < options_.from_us) continue;
@@ -222,13 +232,13 @@ void SpaceTimeDiagram::write(ExportText& out) const {
 void SpaceTimeDiagram::write_lanes(ExportText& out) const {
   for (std::size_t i = 0; i < members_; ++i) {
     const raft::NodeId node(i + 1);
-    out << "<text x=\"16\" y=\"" << y(node) + 4 << "\" font-weight=\"600\">" << sim::name(node)
+    out << "<text x=\"16\" y=\"" << y(node) + 4 << "\" font-weight=\"600\">" << for_xml(names_.of(node))
         << "</text>\n";
     for (const Span& span : lanes_[i]) {
       if (span.until_us < options_.from_us || span.from_us >= span.until_us) continue;
       out << "<line class=\"lane " << span.look << "\" stroke=\"" << colour_of(span.term) << "\" x1=\""
           << x(span.from_us) << "\" x2=\"" << x(span.until_us) << "\" y1=\"" << y(node) << "\" y2=\""
-          << y(node) << "\"><title>" << sim::name(node) << ' ' << span.look << ", term "
+          << y(node) << "\"><title>" << for_xml(names_.of(node)) << ' ' << span.look << ", term "
           << span.term.value() << "</title></line>\n";
       const bool named = !span.term.is_zero() && x(span.until_us) - x(span.from_us) > 40;
       if (named) {
@@ -248,7 +258,7 @@ void SpaceTimeDiagram::write_arrows(ExportText& out) const {
     const std::int64_t to_y = y(arrow.from) + (y(arrow.to) - y(arrow.from)) / left;
     out << "<line class=\"arrow " << arrow.look << (arrow.lost ? " lost" : "") << "\" x1=\""
         << x(arrow.sent_us) << "\" y1=\"" << y(arrow.from) << "\" x2=\"" << to_x << "\" y2=\"" << to_y
-        << "\"><title>" << sim::name(arrow.from) << " to " << sim::name(arrow.to) << ": "
+        << "\"><title>" << for_xml(names_.of(arrow.from)) << " to " << for_xml(names_.of(arrow.to)) << ": "
         << for_xml(arrow.title) << "</title></line>\n";
   }
 }

@@ -57,6 +57,8 @@ class SpaceTimeDiagram {
   ExportOptions options_;
   std::string title_;
   std::size_t members_;
+  sim::Names names_;
+  std::int64_t left_;  // where the lanes begin, to the right of the longest name
   sim::TimeUs end_us_;
   std::map<std::uint64_t, Arrow> in_flight_;
   std::vector<Arrow> arrows_;

@@ -198,7 +198,8 @@ base::Status check_tla(const Scenario& scenario) {
     if (command.kind != Command::Kind::Reconfigure) continue;
     changes = true;
     if (command.changes.size() > 1 || command.transition != raft::ConfChangeTransition::Auto) {
-      return refuse("joint configurations (reconfigure: " + sim::describe(command.changes) + ")");
+      return refuse("joint configurations (reconfigure: " +
+                    sim::describe(command.changes, scenario.cluster.names) + ")");
     }
   }
   if (changes && restarts) {

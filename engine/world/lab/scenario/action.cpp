@@ -5,7 +5,7 @@
 namespace raftarium::lab {
 
 std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::Json& action,
-                                         const std::string& path, std::size_t members) {
+                                         const std::string& path, const Servers& servers) {
   if (!action.is_object()) {
     reader.complain(path, "expected an object, got " + json::kind_of(action));
     return std::nullopt;
@@ -17,9 +17,9 @@ std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::
     all.emplace_back(sim::describe(kind));
     if (wanted != all.back()) continue;
     json::Words known{"do"};
-    for (const sim::ActionField& has : sim::fields_of(kind)) known.emplace_back(has.field->name);
+    add_fields_of(kind, known);
     if (!reader.is_object(action, path, known)) return std::nullopt;
-    return read_command(reader, action, path, kind, members);
+    return read_command(reader, action, path, kind, servers);
   }
   if (!wanted.empty()) {
     reader.complain(json::FieldReader::join(path, "do"),
@@ -28,11 +28,12 @@ std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::
   return std::nullopt;
 }
 
-base::Result<sim::Command> parse_action(std::string_view json, std::size_t members) {
+base::Result<sim::Command> parse_action(std::string_view json, std::size_t members,
+                                        const sim::Names& names) {
   const auto text = json::JsonText::parse("action", json);
   if (!text) return text.error();
   json::FieldReader reader(*text);
-  const std::optional<sim::Command> command = read_untimed(reader, text->root(), "", members);
+  const std::optional<sim::Command> command = read_untimed(reader, text->root(), "", {members, names});
   if (!command || reader.complaints() > 0) return reader.error();
   return *command;
 }

@@ -7,10 +7,13 @@
 
 #include "base/result.h"
 #include "sim/command.h"
+#include "sim/names.h"
 
 namespace raftarium::lab {
 
-// `members`: the number of servers that it may name. The error says the field, and what was expected and found.
-base::Result<sim::Command> parse_action(std::string_view json, std::size_t members);
+// `members`: the number of servers that it may mention, as S1 or by their `names`. The error says the field, and
+// what was expected and found.
+base::Result<sim::Command> parse_action(std::string_view json, std::size_t members,
+                                        const sim::Names& names = {});
 
 }  // namespace raftarium::lab

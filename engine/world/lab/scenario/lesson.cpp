@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "lab/scenario/lesson_text.h"
 #include "lab/scenario/scenario_parts.h"
 
@@ -20,23 +21,24 @@ constexpr std::size_t kMaxWords = 400;
 bool has_scenario(std::string_view block) { return block.find("\"raftarium\"") != std::string_view::npos; }
 
 void read_act_of_step(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                      LessonStep& step) {
-  if (const auto command = read_untimed(reader, action, path, sim::kMaxMembers))
-    step.acts.push_back(*command);
+                      const Servers& servers, LessonStep& step) {
+  if (const auto command = read_untimed(reader, action, path, servers)) step.acts.push_back(*command);
 }
 
 std::optional<Predicate> read_predicate(json::FieldReader& reader, const json::Json& object,
-                                        const std::string& path, const char* field, bool needed) {
+                                        const std::string& path, const char* field, bool needed,
+                                        const Servers& servers) {
   const std::string text = reader.text(object, path, field, kMaxPredicateBytes, needed);
   if (text.empty()) return std::nullopt;
   std::vector<PredicateMistake> mistakes;
-  auto predicate = Predicate::read(text, sim::kMaxMembers, mistakes);
+  auto predicate = Predicate::read(text, servers.count, mistakes, servers.names);
   for (const PredicateMistake& mistake : mistakes)
     reader.complain_inside(json::FieldReader::join(path, field), mistake.offset, mistake.what);
   return predicate;
 }
 
-void read_answers(json::FieldReader& reader, const json::Json& root, LessonStep& step) {
+void read_answers(json::FieldReader& reader, const json::Json& root, const Servers& servers,
+                  LessonStep& step) {
   step.question = reader.text(root, "", "ask", kMaxWords, false);
   const json::Json* answers = reader.array(root, "", "answers", kMaxAnswers);
   if ((answers == nullptr) != step.question.empty())
@@ -47,7 +49,7 @@ void read_answers(json::FieldReader& reader, const json::Json& root, LessonStep&
     if (!reader.is_object(one, path, {"says", "if", "why"})) continue;
     const std::string says = reader.text(one, path, "says", kMaxWords, true);
     const std::string why = reader.text(one, path, "why", kMaxWords, true);
-    auto holds = read_predicate(reader, one, path, "if", true);
+    auto holds = read_predicate(reader, one, path, "if", true, servers);
     if (holds) step.answers.push_back({says, std::move(*holds), why});
   }
 }
@@ -70,22 +72,23 @@ std::vector<std::string> read_words(json::FieldReader& reader, const json::Json&
   return all;
 }
 
-void read_points(json::FieldReader& reader, const json::Json& root, LessonStep& step) {
+void read_points(json::FieldReader& reader, const json::Json& root, const Servers& servers,
+                 LessonStep& step) {
   const std::vector<std::string> names = read_words(reader, root, "point", sim::kMaxMembers);
   for (std::size_t i = 0; i < names.size(); ++i) {
     const std::string& name = names[i];
-    const bool is_server = name.size() >= 2 && name.size() <= 3 && name[0] == 'S' &&
-                           name.find_first_not_of("0123456789", 1) == std::string::npos;
-    if (is_server) {
-      step.points.emplace_back(std::stoul(name.substr(1)));
+    if (const raft::NodeId node = servers.find(name); node != raft::kNone) {
+      step.points.push_back(node);
     } else {
       reader.complain(json::FieldReader::item("point", i),
-                      "expected a server, as \"S1\", got \"" + name + "\"");
+                      base::text("expected a server, as \"", servers.names.of(raft::NodeId(1)),
+                                 "\", got \"", name, '"'));
     }
   }
 }
 
-void read_stops(json::FieldReader& reader, const json::Json& root, LessonStep& step) {
+void read_stops(json::FieldReader& reader, const json::Json& root, const Servers& servers,
+                LessonStep& step) {
   const json::Json* stops = reader.array(root, "", "stops", kMaxStops);
   if (stops != nullptr && !root.contains("until")) reader.complain("stops", "expected \"until\" too");
   for (std::size_t i = 0; stops != nullptr && i < stops->size(); ++i) {
@@ -93,7 +96,7 @@ void read_stops(json::FieldReader& reader, const json::Json& root, LessonStep& s
     const json::Json& one = (*stops)[i];
     if (!reader.is_object(one, path, {"when", "say"})) continue;
     const std::string says = reader.text(one, path, "say", kMaxLine, true);
-    auto when = read_predicate(reader, one, path, "when", true);
+    auto when = read_predicate(reader, one, path, "when", true, servers);
     if (when) step.stops.push_back({std::move(*when), says});
   }
 }
@@ -109,42 +112,46 @@ std::vector<std::string> read_screen_parts(json::FieldReader& reader, const json
   return all;
 }
 
-void read_step(json::FieldReader& reader, const json::Json& root, LessonStep& step) {
+void read_step(json::FieldReader& reader, const json::Json& root, Servers& servers, LessonStep& step) {
   if (!reader.is_object(root, "",
                         {"open", "button", "do", "try", "until", "show", "hints", "ask", "answers", "point",
                          "hide", "stops"}))
     return;
   step.opens = reader.text(root, "", "open", 100, false);
+  if (!step.opens.empty()) servers = {sim::kMaxMembers};
   step.by_hand = root.contains("try");
   if (step.by_hand && root.contains("do")) reader.complain("try", "expected \"do\" or \"try\", got both");
   const char* acting = step.by_hand ? "try" : "do";
   if (const json::Json* acts = reader.array(root, "", acting, kMaxActs)) {
     for (std::size_t i = 0; i < acts->size(); ++i)
-      read_act_of_step(reader, (*acts)[i], json::FieldReader::item(acting, i), step);
+      read_act_of_step(reader, (*acts)[i], json::FieldReader::item(acting, i), servers, step);
   }
-  step.goal = read_predicate(reader, root, "", "until", step.by_hand);
+  step.goal = read_predicate(reader, root, "", "until", step.by_hand, servers);
   step.hints = read_words(reader, root, "hints", kMaxHints);
-  read_answers(reader, root, step);
-  read_points(reader, root, step);
+  read_answers(reader, root, servers, step);
+  read_points(reader, root, servers, step);
   // Steps that people perform by hand, and those that begin with a question, need no button.
   step.button = reader.text(root, "", "button", kMaxButton, !step.by_hand && step.answers.empty());
-  read_stops(reader, root, step);
+  read_stops(reader, root, servers, step);
   step.shows = read_screen_parts(reader, root, "show");
   step.hides = read_screen_parts(reader, root, "hide");
 }
 
-// Reads one block of a step. Returns what is wrong with it, or an empty text.
-std::string read_block(const std::string& file, const std::string& block, LessonStep& step) {
+// Reads one block of a step, and updates `servers` if it opens a scenario. Returns what is wrong with it, or an empty
+// text.
+std::string read_block(const std::string& file, const std::string& block, Servers& servers,
+                       LessonStep& step) {
   if (has_scenario(block)) {
     auto scenario = parse_scenario(file, block);
     if (!scenario) return scenario.error().message;
+    servers = scenario->cluster.names.empty() ? Servers{sim::kMaxMembers} : servers_of(scenario->cluster);
     step.scenario = std::move(*scenario);
     return {};
   }
   auto text = json::JsonText::read(file, block);
   if (!text) return text.error().message;
   json::FieldReader reader(*text);
-  read_step(reader, text->root(), step);
+  read_step(reader, text->root(), servers, step);
   return reader.complaints() > 0 ? reader.error().message : std::string();
 }
 
@@ -183,12 +190,16 @@ base::Result<Lesson> parse_lesson(const std::string& file, std::string_view mark
   if (read->sections.size() > kMaxLessonSteps)
     return base::Error{file + ":1:1: expected at most " + std::to_string(kMaxLessonSteps) + " steps, got " +
                        std::to_string(read->sections.size())};
+  Servers servers{sim::kMaxMembers};  // of the scenario that is open
   for (LessonSection& section : read->sections) {
     LessonStep step;
     step.title = std::move(section.title);
     step.text = std::move(section.text);
     step.button = "Next";
     bool told = false;
+    // The scenario is read first, because the other block may use its names.
+    if (section.blocks.size() > 1 && has_scenario(read->only(section.blocks[1])))
+      std::swap(section.blocks[0], section.blocks[1]);
     for (const Block& block : section.blocks) {
       const std::string text = read->only(block);
       const bool scenario = has_scenario(text);
@@ -196,7 +207,7 @@ base::Result<Lesson> parse_lesson(const std::string& file, std::string_view mark
         complain(file + ": the step \"" + step.title + "\" has two blocks of one kind");
         break;
       }
-      if (const std::string what = read_block(file, text, step); !what.empty()) complain(what);
+      if (const std::string what = read_block(file, text, servers, step); !what.empty()) complain(what);
     }
     if (step.scenario && !step.opens.empty())
       complain(file + ": the step \"" + step.title + "\" opens a scenario and brings one");

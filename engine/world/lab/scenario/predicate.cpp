@@ -105,6 +105,8 @@ std::int64_t fact_of(const Subject& world, Fact fact) {
   switch (fact) {
     case Fact::Violations:
       return number(world.whole.violations().size());
+    case Fact::Time:
+      return world.whole.now_us();
     case Fact::TimeMs:
       return world.whole.now_us() / 1000;
     case Fact::Leaders:

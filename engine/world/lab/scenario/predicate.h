@@ -5,15 +5,16 @@
 //   leader.commit >= 5 and not any(role == leader and minority)
 //   S3.value("x") == "5" or request(2) == unknown
 //
-// Whole world    leaders  violations  max_term  time_ms  requests(STATE)  request(N)  read(N)  faults(FAULT)
-// One member     S1.ATTRIBUTE  leader.ATTRIBUTE  follower.ATTRIBUTE
+// Whole world    leaders  violations  max_term  time  time_ms  requests(STATE)  request(N)  read(N)  faults(FAULT)
+// One member     S1.ATTRIBUTE  NAME.ATTRIBUTE  leader.ATTRIBUTE  follower.ATTRIBUTE
 // All members    count(PREDICATE)  all(PREDICATE)  any(PREDICATE); attributes inside need no member before them
 // Attributes     role process term vote leader commit applied first last last_term minority value("KEY") backlog
 //                term_at(INDEX): the term of that entry of its log, or 0
 //                torn_bytes: how much was cut off the end of its log when it started last
 //                voters outgoing learners (texts like "S1,S2"), voter learner joint: in the configuration that it uses
 // Words          leader follower candidate pre_candidate · running crashed paused ·
-//                waiting committed refused unknown · S1 S2 ... none
+//                waiting committed refused unknown · S1 S2 ... NAME none
+// Times          1.5s 150ms, to compare with time
 // Operators      == != < <= > >= and or not ( )
 //
 // read(N) is the value that request N, a read, returned, or "" if the key did not exist. faults(FAULT) is how often a
@@ -49,10 +50,12 @@ class Predicate {
  public:
   // The error has a line for each mistake: the column (from 1), what was expected and what was found. Comparisons that
   // can never be true are mistakes, such as S1.role == crashed, because "crashed" is no role.
-  static base::Result<Predicate> parse(std::string_view text, std::size_t members = sim::kMaxMembers);
+  static base::Result<Predicate> parse(std::string_view text, std::size_t members = sim::kMaxMembers,
+                                       const sim::Names& names = {});
   // The same, for callers that report mistakes in their own way. Returns nullopt if there are any.
   static std::optional<Predicate> read(std::string_view text, std::size_t members,
-                                       std::vector<PredicateMistake>& mistakes);
+                                       std::vector<PredicateMistake>& mistakes,
+                                       const sim::Names& names = {});
 
   bool holds(const sim::World& world) const;
   // The same with these members in place of the world's own, S1 first. REQUIRES: is_about_members().

@@ -9,16 +9,18 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "lab/scenario/predicate.h"
+#include "lab/scenario/servers.h"
 
 namespace raftarium::lab {
 
 // Untold is the type of an expression with a reported mistake. It fits everywhere, so that no further mistakes follow.
-enum class Type : std::uint8_t { Truth, Number, Text, Word, Member, Untold };
+enum class Type : std::uint8_t { Truth, Number, Text, Word, Member, Time, Untold };
 const char* describe(Type type);  // "a truth"
 
-// Truths are 0 or 1. Members are their ids, or 0 for none.
+// Truths are 0 or 1. Members are their ids, or 0 for none. Times are in microseconds.
 struct Value {
   std::int64_t number = 0;
   std::string text;
@@ -75,14 +77,15 @@ inline constexpr std::array<AttributeName, 23> kAttributes{
      {"backlog", Attribute::Backlog, Type::Number},   {"torn_bytes", Attribute::TornBytes, Type::Number},
      {"term_at", Attribute::TermAt, Type::Number}}};
 
-enum class Fact : std::uint8_t { Leaders, Violations, MaxTerm, TimeMs };
+enum class Fact : std::uint8_t { Leaders, Violations, MaxTerm, Time, TimeMs };
 struct FactName {
   const char* name;
   Fact fact;
 };
-inline constexpr std::array<FactName, 4> kFacts{{{"leaders", Fact::Leaders},
+inline constexpr std::array<FactName, 5> kFacts{{{"leaders", Fact::Leaders},
                                                  {"violations", Fact::Violations},
                                                  {"max_term", Fact::MaxTerm},
+                                                 {"time", Fact::Time},
                                                  {"time_ms", Fact::TimeMs}}};
 
 // The kinds of words. For example, no role is "crashed".
@@ -102,6 +105,9 @@ inline constexpr std::array<WordName, 11> kWords{{{"follower", About::Role},
                                                   {"committed", About::Request},
                                                   {"refused", About::Request},
                                                   {"unknown", About::Request}}};
+
+// All words of the language.
+std::vector<std::string> predicate_words();
 
 enum class Quantifier : std::uint8_t { Count, All, Any };
 enum class Comparison : std::uint8_t { Equal, Unequal, Less, AtMost, Greater, AtLeast };
@@ -154,11 +160,13 @@ struct Predicate::Node {
     return found && found->number != 0;
   }
   bool compare(const Found& a, const Found& b) const;
-  // Explains why `a` can never equal `b` among `members` members, and suggests what could. Empty if they can be equal.
-  static std::string why_never(const Node& a, const Node& b, std::size_t members);
+  // Explains why `a` can never equal `b` among `servers`, and suggests what could. Empty if they can be equal.
+  static std::string why_never(const Node& a, const Node& b, const Servers& servers);
   bool is_literal() const { return kind == Kind::Literal; }
-  About about() const;          // REQUIRES: a word
-  std::string in_text() const;  // "role", "request(1)", "crashed"
+  About about() const;  // REQUIRES: a word
+  // Whether this is the list of voters, outgoing voters or learners.
+  bool lists_members() const;
+  std::string in_text(const sim::Names& names) const;  // "role", "request(1)", "crashed"
   std::int64_t quantify(const Subject& world) const;
   bool is_about_members() const;
   bool mentions(lab::Fact wanted) const {

@@ -1,15 +1,27 @@
 // Parses a predicate's text into its tree.
 
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <vector>
 
+#include "base/duration.h"
 #include "base/encoding.h"
+#include "base/text.h"
 #include "json/did_you_mean.h"
 #include "lab/scenario/predicate_node.h"
-#include "lab/scenario/scenario_parts.h"
+#include "lab/scenario/servers.h"
 
 namespace raftarium::lab {
+
+std::vector<std::string> predicate_words() {
+  std::vector<std::string> all{"count",    "all",     "any",  "and",    "or",  "not",
+                               "requests", "request", "read", "faults", "none"};
+  for (const WordName& word : kWords) all.emplace_back(word.name);
+  for (const AttributeName& a : kAttributes) all.emplace_back(a.name);
+  for (const FactName& f : kFacts) all.emplace_back(f.name);
+  return all;
+}
 
 // A parser by recursive descent. After a mistake in meaning, such as an unknown name, it continues with a node that
 // fits everywhere. After a mistake in syntax, all rules return null.
@@ -18,8 +30,8 @@ class PredicateParser {
   using Node = Predicate::Node;
   using Owned = std::unique_ptr<Node>;
 
-  PredicateParser(std::string_view text, std::size_t members, std::vector<PredicateMistake>& mistakes)
-      : text_(text), members_(members), mistakes_(mistakes) {
+  PredicateParser(std::string_view text, Servers servers, std::vector<PredicateMistake>& mistakes)
+      : text_(text), servers_(std::move(servers)), mistakes_(mistakes) {
     next();
   }
 
@@ -31,7 +43,32 @@ class PredicateParser {
   }
 
  private:
-  // Reads the next token: a name, a number, a text with its opening quote, or an operator.
+  // The length of the server's name at the current position, or 0. A name may contain dots, so the longest one wins:
+  // "node1.example.org" in "node1.example.org.term".
+  std::size_t name_here() const {
+    if (servers_.names.empty() || token_ == ".") return 0;
+    const std::string_view rest = text_.substr(at_);
+    std::size_t word = 0;
+    while (word < rest.size() && rest[word] != '.' && sim::is_name_byte(rest[word])) ++word;
+    const std::size_t known = servers_.names.length_at_start(rest);
+    if (known >= word) return known;
+    // A misspelled name is one token too, so that the message can quote it.
+    return rest.front() == '-' || is_digit(rest.front()) ? 0 : word;
+  }
+
+  // The length of the number and its unit at the current position, or 0 if no unit follows.
+  std::size_t time_here() const {
+    const std::string_view rest = text_.substr(at_);
+    const std::string_view token = rest.substr(0, rest.find_first_of(" \t\r\n()=!<>\""));
+    const std::string_view unit =
+        token.substr(std::min(token.find_first_not_of("0123456789"), token.size()));
+    if (token.empty() || !is_digit(token.front()) || unit == "and" || unit == "or") return 0;
+    return base::has_unit(token) ? token.size() : 0;
+  }
+
+  static bool is_digit(char c) { return c >= '0' && c <= '9'; }
+
+  // Reads the next token: a name, a number, a time, a text with its opening quote, or an operator.
   void next() {
     while (at_ < text_.size() && std::string_view(" \t\r\n").find(text_[at_]) != std::string_view::npos)
       ++at_;
@@ -45,7 +82,9 @@ class PredicateParser {
     };
     constexpr std::string_view kDigits = "0123456789";
     constexpr std::string_view kName = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ_0123456789";
-    if (in(kDigits)) {
+    if (const std::size_t length = name_here() > 0 ? name_here() : time_here(); length > 0) {
+      at_ += length;
+    } else if (in(kDigits)) {
       while (in(kDigits)) ++at_;
     } else if (in(kName)) {
       while (in(kName)) ++at_;
@@ -151,11 +190,14 @@ class PredicateParser {
       if (!take(token)) continue;
       Owned right = operand();
       if (!right) return nullptr;
-      const std::string never = Node::why_never(*left, *right, members_);
+      resolve_list(*left, *right);
+      resolve_list(*right, *left);
+      const std::string never = Node::why_never(*left, *right, servers_);
       const bool ordered = meaning != Comparison::Equal && meaning != Comparison::Unequal;
       if (!never.empty()) {
         note(offset, never);
-      } else if (ordered && left->type != Type::Number && left->type != Type::Untold) {
+      } else if (ordered && left->type != Type::Number && left->type != Type::Time &&
+                 left->type != Type::Untold) {
         note(offset, "only numbers are less or greater");
       }
       Owned node = make(Node::Kind::Compare, Type::Truth);
@@ -166,6 +208,29 @@ class PredicateParser {
     }
     if (token_ == "=") return expected("\"==\"");
     return left;
+  }
+
+  // Rewrites "ams, fra" as "S1,S2" if it is compared with a list of members, which is evaluated in that form. Other
+  // texts, such as values of the store, stay as they are.
+  void resolve_list(const Node& fact, Node& text) const {
+    if (servers_.names.empty() || !fact.lists_members() || !text.is_literal() || text.type != Type::Text)
+      return;
+    std::string words = text.literal.text;
+    std::replace(words.begin(), words.end(), ',', ' ');
+    std::set<raft::NodeId> nodes;
+    for (const std::string& word : base::words_in(words)) nodes.insert(servers_.find(word));
+    if (nodes.count(raft::kNone) > 0) return;
+    text.literal.text.clear();
+    for (const raft::NodeId node : nodes)
+      text.literal.text += (text.literal.text.empty() ? "" : ",") + sim::name(node);
+  }
+
+  Owned time_literal() {
+    const auto time_us = base::parse_duration(token_);
+    Owned node = time_us ? make(Node::Kind::Literal, Type::Time) : note(start_, time_us.error().message);
+    if (time_us) node->literal.number = *time_us;
+    next();
+    return node;
   }
 
   Owned operand() {
@@ -186,7 +251,8 @@ class PredicateParser {
       next();
       return node;
     }
-    if (token_.front() >= '0' && token_.front() <= '9') {
+    if (is_digit(token_.front()) && servers_.find(token_) == raft::kNone) {
+      if (base::has_unit(token_)) return time_literal();
       Owned node = make(Node::Kind::Literal, Type::Number);
       const auto parsed = number_here();
       if (!parsed) return nullptr;
@@ -198,7 +264,8 @@ class PredicateParser {
 
   std::optional<std::int64_t> number_here() {
     constexpr std::size_t kMostDigits = 15;
-    if (token_.empty() || token_.size() > kMostDigits || token_.front() < '0' || token_.front() > '9') {
+    if (token_.empty() || token_.size() > kMostDigits ||
+        !std::all_of(token_.begin(), token_.end(), is_digit)) {
       expected("a number of at most 15 digits");
       return std::nullopt;
     }
@@ -208,15 +275,13 @@ class PredicateParser {
     return value;
   }
 
-  // Accepts S1, leader and follower, as before a dot.
+  // Accepts a server, leader and follower, as before a dot.
   std::optional<raft::NodeId> member_named(std::string_view word) const {
     if (word == "leader") return sim::kTheLeader;
     if (word == "follower") return sim::kAFollower;
-    const raft::NodeId member = lab::member_named(word, members_);
+    const raft::NodeId member = servers_.find(word);
     return member == raft::kNone ? std::nullopt : std::optional(member);
   }
-
-  std::string all_members() const { return members_ == 1 ? "S1" : "S1 to S" + std::to_string(members_); }
 
   Owned named() {
     const std::size_t offset = start_;
@@ -225,10 +290,10 @@ class PredicateParser {
     if (token_ == ".") {
       const auto member = member_named(word);
       if (!member) {
-        std::string meant = meant_member(word, members_);
+        std::string meant = servers_.did_you_mean(word);
         if (meant.empty()) meant = json::did_you_mean(word, {"leader", "follower"});
-        note(offset, "expected " + all_members() + ", leader or follower before the dot, got \"" + word +
-                         "\"" + meant);
+        note(offset, "expected " + servers_.listed() + ", leader or follower before the dot, got \"" +
+                         word + "\"" + meant);
       }
       next();
       const std::string attribute(token_);
@@ -241,7 +306,7 @@ class PredicateParser {
     if (word == "requests" || word == "request" || word == "read") return about_requests(word);
     for (const FactName& fact : kFacts) {
       if (word != fact.name) continue;
-      Owned node = make(Node::Kind::Fact, Type::Number);
+      Owned node = make(Node::Kind::Fact, fact.fact == Fact::Time ? Type::Time : Type::Number);
       node->fact = fact.fact;
       return node;
     }
@@ -264,21 +329,14 @@ class PredicateParser {
     if (is_attribute)
       return note(offset, "\"" + word + "\" of whom? Say S1." + word + " or count(" + word + " ...)");
     if (word.front() == 'S' && word.find_first_not_of("0123456789", 1) == std::string::npos) {
-      return note(offset, "expected " + all_members() + ", got \"" + word + "\"");
+      return note(offset, "expected " + servers_.listed() + ", got \"" + word + "\"");
     }
     if (word == "true" || word == "false") {
       return note(offset, "a truth needs no \"" + word + "\": it stands by itself, or behind \"not\"");
     }
-    return note(offset, "unknown word \"" + word + "\"" + json::did_you_mean(word, all_words()));
-  }
-
-  static std::vector<std::string> all_words() {
-    std::vector<std::string> all{"count",    "all",     "any",  "and",    "or",  "not",
-                                 "requests", "request", "read", "faults", "none"};
-    for (const WordName& word : kWords) all.emplace_back(word.name);
-    for (const AttributeName& a : kAttributes) all.emplace_back(a.name);
-    for (const FactName& f : kFacts) all.emplace_back(f.name);
-    return all;
+    std::vector<std::string> known = predicate_words();
+    known.insert(known.end(), servers_.names.given().begin(), servers_.names.given().end());
+    return note(offset, "unknown word \"" + word + "\"" + json::did_you_mean(word, known));
   }
 
   Owned attribute_named(const std::string& word, raft::NodeId member, std::size_t offset) {
@@ -368,7 +426,7 @@ class PredicateParser {
   }
 
   std::string_view text_;
-  std::size_t members_;
+  Servers servers_;
   std::size_t at_ = 0;
   std::size_t start_ = 0;
   std::string_view token_;
@@ -378,9 +436,10 @@ class PredicateParser {
   std::vector<PredicateMistake>& mistakes_;
 };
 
-base::Result<Predicate> Predicate::parse(std::string_view text, std::size_t members) {
+base::Result<Predicate> Predicate::parse(std::string_view text, std::size_t members,
+                                         const sim::Names& names) {
   std::vector<PredicateMistake> mistakes;
-  if (auto predicate = read(text, members, mistakes)) return std::move(*predicate);
+  if (auto predicate = read(text, members, mistakes, names)) return std::move(*predicate);
   std::string all;
   for (const PredicateMistake& mistake : mistakes) {
     if (!all.empty()) all += '\n';
@@ -390,13 +449,13 @@ base::Result<Predicate> Predicate::parse(std::string_view text, std::size_t memb
 }
 
 std::optional<Predicate> Predicate::read(std::string_view text, std::size_t members,
-                                         std::vector<PredicateMistake>& mistakes) {
+                                         std::vector<PredicateMistake>& mistakes, const sim::Names& names) {
   if (text.size() > kMaxPredicateBytes) {
     mistakes.push_back({0, "expected at most " + std::to_string(kMaxPredicateBytes) + " bytes, got " +
                                std::to_string(text.size())});
     return std::nullopt;
   }
-  PredicateParser parser(text, members, mistakes);
+  PredicateParser parser(text, {members, names}, mistakes);
   auto root = parser.parse();
   if (!root) return std::nullopt;
   Predicate predicate;

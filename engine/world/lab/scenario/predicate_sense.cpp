@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/duration.h"
 #include "base/text.h"
 #include "json/did_you_mean.h"
 #include "lab/scenario/predicate_node.h"
@@ -18,11 +19,6 @@ std::vector<std::string> words_about(About about) {
     if (word.about == about) words.emplace_back(word.name);
   }
   return words;
-}
-
-bool lists_members(Attribute attribute) {
-  return attribute == Attribute::Voters || attribute == Attribute::Outgoing ||
-         attribute == Attribute::Learners;
 }
 
 // Lists the members that a text mentions by their numbers, as the values of attributes do.
@@ -49,7 +45,8 @@ bool is_number(const std::string& text) {
 }  // namespace
 
 const char* describe(Type type) {
-  static constexpr std::array kNames{"a truth", "a number", "a text", "a word", "a member", "a mistake"};
+  static constexpr std::array kNames{"a truth",  "a number", "a text",   "a word",
+                                     "a member", "a time",   "a mistake"};
   return kNames.at(static_cast<std::size_t>(type));
 }
 
@@ -61,7 +58,12 @@ About Predicate::Node::about() const {
   return found->about;
 }
 
-std::string Predicate::Node::in_text() const {
+bool Predicate::Node::lists_members() const {
+  return kind == Kind::Attribute && (attribute == Attribute::Voters || attribute == Attribute::Outgoing ||
+                                     attribute == Attribute::Learners);
+}
+
+std::string Predicate::Node::in_text(const sim::Names& names) const {
   if (kind == Kind::Request) return "request(" + std::to_string(literal.number) + ")";
   if (kind == Kind::Told) return "read(" + std::to_string(literal.number) + ")";
   if (kind == Kind::Attribute) {
@@ -76,18 +78,19 @@ std::string Predicate::Node::in_text() const {
   }
   if (kind != Kind::Literal) return describe(type);
   if (type == Type::Number) return std::to_string(literal.number);
+  if (type == Type::Time) return base::format_duration(literal.number);
   if (type == Type::Member)
     return literal.number == 0 ? "none"
-                               : sim::name(raft::NodeId(static_cast<std::uint64_t>(literal.number)));
+                               : names.of(raft::NodeId(static_cast<std::uint64_t>(literal.number)));
   return literal.text;
 }
 
-std::string Predicate::Node::why_never(const Node& a, const Node& b, std::size_t members) {
+std::string Predicate::Node::why_never(const Node& a, const Node& b, const Servers& servers) {
   if (a.type == Type::Untold || b.type == Type::Untold) return {};
   const bool turned = a.is_literal() && !b.is_literal();
   const Node& fact = turned ? b : a;
   const Node& other = turned ? a : b;
-  const std::string said = other.in_text();
+  const std::string said = other.in_text(servers.names);
   if (a.type != b.type) {
     std::string why = std::string("cannot compare ") + describe(a.type) + " with " + describe(b.type);
     const auto either = [&](Type one, Type two) {
@@ -96,6 +99,7 @@ std::string Predicate::Node::why_never(const Node& a, const Node& b, std::size_t
     if (fact.type == Type::Truth || other.type == Type::Truth) {
       return why + ": a truth stands by itself, or behind \"not\"";
     }
+    if (either(Type::Time, Type::Number)) return why + ": write a time with its unit, as in time >= 1.5s";
     const bool quoted = other.is_literal() && other.type == Type::Text;
     if (quoted && (fact.type != Type::Number || is_number(said))) return why + ": leave out the quotes";
     if (fact.type == Type::Text && other.is_literal()) return why + ": expected \"" + said + "\" in quotes";
@@ -119,18 +123,22 @@ std::string Predicate::Node::why_never(const Node& a, const Node& b, std::size_t
       return "expected a fact on one side, as S1.role == leader, got two words";
     }
     if (fact.about() == other.about()) return {};
-    std::string why = fact.in_text() + " is never " + said;
+    std::string why = fact.in_text(servers.names) + " is never " + said;
     if (fact.kind == Kind::Attribute && other.is_literal() && other.about() != About::Request) {
       why +=
           std::string(" (did you mean \"") + (other.about() == About::Role ? "role" : "process") + "\"?)";
     }
     return why + ": expected " + base::listed(words_about(fact.about()), "or");
   }
-  if (fact.kind == Kind::Attribute && lists_members(fact.attribute) && other.is_literal()) {
-    const std::string meant = in_order(said, members);
+  if (fact.lists_members() && other.is_literal()) {
+    const std::string meant = in_order(said, servers.count);
+    if (said != meant && !servers.names.empty()) {
+      return fact.in_text(servers.names) + " is never \"" + said + "\": expected some of " +
+             servers.listed() + ", separated by commas";
+    }
     if (said != meant) {
-      return fact.in_text() + " is never \"" + said + "\": expected members in their order, as \"" +
-             (meant.empty() ? "S1,S2" : meant) + "\"";
+      return fact.in_text(servers.names) + " is never \"" + said +
+             "\": expected members in their order, as \"" + (meant.empty() ? "S1,S2" : meant) + "\"";
     }
   }
   return {};

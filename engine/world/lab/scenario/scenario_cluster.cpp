@@ -1,48 +1,35 @@
 // Reads the cluster of a scenario: its members, their settings, and their logs at the start.
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
+#include <vector>
 
+#include "base/text.h"
 #include "lab/scenario/scenario_parts.h"
+#include "lab/scenario/timers.h"
 #include "sim/fields.h"
 
 namespace raftarium::lab {
 
-raft::NodeId member_named(std::string_view word, std::size_t members) {
-  for (std::size_t i = 1; i <= members; ++i) {
-    const std::string name = sim::name(raft::NodeId(i));
-    if (word.substr(0, 1) == "s" ? word.substr(1) == name.substr(1) : word == name) return raft::NodeId(i);
-  }
-  return raft::kNone;
-}
-
-std::string meant_member(std::string_view word, std::size_t members) {
-  const std::size_t digits = word.find_last_not_of("0123456789") + 1;
-  std::size_t number = 0;
-  for (const char c : word.substr(digits).substr(0, 4))
-    number = 10 * number + static_cast<std::size_t>(c - '0');
-  if (digits == word.size() || number < 1 || number > members || word.size() > 20) return {};
-  return " (did you mean \"" + sim::name(raft::NodeId(number)) + "\"?)";
-}
-
 raft::NodeId read_member(json::FieldReader& reader, const json::Json& value, const std::string& path,
-                         std::size_t members, const json::Words& stand_ins) {
-  const std::string expected = "expected S1 to S" + std::to_string(members) +
-                               (stand_ins.empty() ? "" : " or one of: " + json::list(stand_ins));
+                         const Servers& servers, const json::Words& stand_ins) {
+  const std::string expected =
+      "expected " + servers.listed() + (stand_ins.empty() ? "" : " or one of: " + json::list(stand_ins));
   if (!value.is_string()) {
-    const std::string meant = value.is_number() ? meant_member(value.dump(), members) : std::string();
+    const std::string meant = value.is_number() ? servers.did_you_mean(value.dump()) : std::string();
     reader.complain(path, expected + ", got " + json::kind_of(value) + meant);
     return raft::kNone;
   }
   const auto& word = value.get_ref<const std::string&>();
-  if (const raft::NodeId member = member_named(word, members); member != raft::kNone) return member;
+  if (const raft::NodeId member = servers.find(word); member != raft::kNone) return member;
   if (std::find(stand_ins.begin(), stand_ins.end(), word) != stand_ins.end()) {
     if (word == "leader") return sim::kTheLeader;
     if (word == "follower") return sim::kAFollower;
     if (word == "crashed") return sim::kTheCrashed;
     return sim::kTheOthers;
   }
-  std::string meant = meant_member(word, members);
+  std::string meant = servers.did_you_mean(word);
   if (meant.empty()) meant = json::did_you_mean(word, stand_ins);
   reader.complain(path, expected + ", got " + json::kind_of(value) + meant);
   return raft::kNone;
@@ -50,28 +37,79 @@ raft::NodeId read_member(json::FieldReader& reader, const json::Json& value, con
 
 namespace {
 
-// "S1", "S2" and so on: the fields of objects with one entry per member.
-json::Words member_words(std::size_t members) {
-  json::Words words;
-  for (std::size_t i = 1; i <= members; ++i) words.push_back(sim::name(raft::NodeId(i)));
-  return words;
+// Checks an object with one field per member, and returns each member's field: its name or its S-number, or an empty
+// text if the object does not mention it.
+json::Words fields_of_members(json::FieldReader& reader, const json::Json& object, const std::string& path,
+                              const Servers& servers) {
+  json::Words known(servers.names.given().begin(), servers.names.given().end());
+  for (raft::NodeId node(1); node.value() <= servers.count; ++node) known.push_back(sim::name(node));
+  if (!reader.is_object(object, path, known)) return {};
+  json::Words fields(servers.count);
+  for (std::size_t i = 0; i < fields.size(); ++i) {
+    for (const std::string& field :
+         {servers.names.of(raft::NodeId(i + 1)), sim::name(raft::NodeId(i + 1))}) {
+      if (!object.contains(field) || field == fields[i]) continue;
+      if (!fields[i].empty())
+        reader.complain(path, base::text('"', fields[i], "\" and \"", field, "\" are the same server"));
+      fields[i] = field;
+    }
+  }
+  return fields;
+}
+
+// Reads "members": ["fra", "ams", "iad"]. Names with mistakes are kept, so that their uses are not reported too.
+void read_names(json::FieldReader& reader, const json::Json& list, sim::WorldConfig& config) {
+  const std::string path = "cluster.members";
+  if (list.empty() || list.size() > sim::kMaxMembers) {
+    config.members = sim::kMaxMembers;
+    return reader.complain(path,
+                           base::text("expected 1 to ", sim::kMaxMembers, " names, got ", list.size()));
+  }
+  if (config.version < sim::kFirstVersionWithNames) {
+    reader.complain(path, base::text("names need \"raftarium\": ", sim::kFirstVersionWithNames,
+                                     " or later, got ", config.version));
+  }
+  std::vector<std::string> names;
+  for (const json::Json& name : list) names.push_back(name.is_string() ? name.get<std::string>() : "");
+  config.members = names.size();
+  config.names = sim::Names(std::move(names));
+  for (std::size_t i = 0; i < config.members; ++i) {
+    const raft::NodeId node(i + 1);
+    const std::string at = json::FieldReader::item(path, i);
+    if (config.names.given()[i].empty()) {
+      reader.complain(at, "expected a name, got " + json::kind_of(list[i]));
+    } else if (const base::Status status = sim::check_name(config.names, node); !status) {
+      reader.complain(at, status.error().message);
+    } else if (const std::string why = servers_of(config).why_ambiguous(node); !why.empty()) {
+      reader.complain(at, why);
+    }
+  }
+}
+
+void read_members(json::FieldReader& reader, const json::Json& cluster, sim::WorldConfig& config) {
+  const auto found = cluster.find("members");
+  if (found != cluster.end() && found->is_array()) return read_names(reader, *found, config);
+  if (found == cluster.end() && !reader.was_meant("cluster", "members")) return;
+  // If the number is wrong, allow as many members as possible, so that none is reported as unknown.
+  constexpr auto kMost = static_cast<std::int64_t>(sim::kMaxMembers);
+  config.members =
+      static_cast<std::size_t>(reader.integer(cluster, "cluster", "members", 1, kMost).value_or(kMost));
 }
 
 // Reads a list of members for the first configuration. sim::check() tells whether the lists fit together.
 void read_members_of(json::FieldReader& reader, const json::Json& cluster, const char* field,
-                     std::size_t members, std::vector<raft::NodeId>& into) {
-  const json::Json* nodes = reader.array(cluster, "cluster", field, members);
+                     const Servers& servers, std::vector<raft::NodeId>& into) {
+  const json::Json* nodes = reader.array(cluster, "cluster", field, servers.count);
   if (nodes == nullptr) return;
   for (std::size_t i = 0; i < nodes->size(); ++i) {
     const std::string path = json::FieldReader::item(json::FieldReader::join("cluster", field), i);
-    into.push_back(read_member(reader, (*nodes)[i], path, members, {}));
+    into.push_back(read_member(reader, (*nodes)[i], path, servers, {}));
   }
 }
 
-void read_log(json::FieldReader& reader, const json::Json& logs, raft::NodeId node,
+void read_log(json::FieldReader& reader, const json::Json& logs, const std::string& field,
               std::vector<raft::Term>& into) {
   constexpr std::int64_t kMostTerm = 1'000'000'000;
-  const std::string field = sim::name(node);
   const json::Json* terms = reader.array(logs, "cluster.logs", field.c_str(), sim::kMaxLogEntries);
   if (terms == nullptr) return;
   for (std::size_t i = 0; i < terms->size(); ++i) {
@@ -90,12 +128,11 @@ void read_log(json::FieldReader& reader, const json::Json& logs, raft::NodeId no
 void read_logs(json::FieldReader& reader, const json::Json& cluster, sim::WorldConfig& config) {
   const auto found = cluster.find("logs");
   if (found == cluster.end()) return;
-  if (!reader.is_object(*found, "cluster.logs", member_words(config.members))) return;
-  for (std::size_t i = 1; i <= config.members; ++i) {
-    const raft::NodeId node(i);
-    if (!found->contains(sim::name(node))) continue;
-    config.logs.resize(i);
-    read_log(reader, *found, node, config.logs.back());
+  const json::Words fields = fields_of_members(reader, *found, "cluster.logs", servers_of(config));
+  for (std::size_t i = 0; i < fields.size(); ++i) {
+    if (fields[i].empty()) continue;
+    config.logs.resize(i + 1);
+    read_log(reader, *found, fields[i], config.logs.back());
   }
 }
 
@@ -112,11 +149,23 @@ void read_bugs(json::FieldReader& reader, const json::Json& cluster, raft::Bugs&
   }
 }
 
-// Reads the settings of the cluster, or those that a single member may have of its own.
-void read_fields(json::FieldReader& reader, const json::Json& from, const std::string& path, bool of_member,
-                 sim::WorldConfig& config) {
+// The fields for the settings of the cluster, or for those that a single member may have of its own.
+json::Words setting_fields(bool of_member) {
+  json::Words known;
   for (const sim::Setting& setting : sim::settings()) {
     if (of_member && !setting.of_member) continue;
+    for (std::string& spelling : spellings_of(setting.name)) known.push_back(std::move(spelling));
+  }
+  known.insert(known.end(), {kElectionTimeoutField, kHeartbeatField});
+  return known;
+}
+
+// Reads those fields except "members". `of_cluster`: null for the cluster itself, and its timers for a single member.
+Timers read_settings(json::FieldReader& reader, const json::Json& from, const std::string& path,
+                     const Timers* of_cluster, sim::WorldConfig& config) {
+  for (const sim::Setting& setting : sim::settings()) {
+    if ((of_cluster != nullptr && !setting.of_member) || std::string_view(setting.name) == "members")
+      continue;
     if (setting.type == sim::FieldType::Truth) {
       if (const auto value = reader.truth(from, path, setting.name)) setting.set(config, *value ? 1 : 0);
     } else if (setting.type == sim::FieldType::Word) {
@@ -124,27 +173,26 @@ void read_fields(json::FieldReader& reader, const json::Json& from, const std::s
       const auto word = reader.choice(from[setting.name], json::FieldReader::join(path, setting.name),
                                       names_of(setting.words));
       if (word) setting.set(config, setting.words[*word].meaning);
-    } else if (const auto value = reader.integer(from, path, setting.name, setting.least, setting.most)) {
+    } else if (const auto value =
+                   read_number(reader, from, path, setting.name, setting.least, setting.most)) {
       setting.set(config, *value);
     }
   }
+  return read_timers(reader, from, path, of_cluster != nullptr ? *of_cluster : Timers(), config);
 }
 
-void read_own(json::FieldReader& reader, const json::Json& cluster, sim::WorldConfig& config) {
+void read_own(json::FieldReader& reader, const json::Json& cluster, const Timers& timers,
+              sim::WorldConfig& config) {
   const auto found = cluster.find("own");
   if (found == cluster.end()) return;
-  const json::Words members = member_words(config.members);
-  if (!reader.is_object(*found, "cluster.own", members)) return;
-  json::Words known;
-  for (const sim::Setting& setting : sim::settings()) {
-    if (setting.of_member) known.emplace_back(setting.name);
-  }
+  const json::Words fields = fields_of_members(reader, *found, "cluster.own", servers_of(config));
+  const json::Words known = setting_fields(true);
   std::vector<sim::WorldConfig> own(config.members, config);
-  for (std::size_t i = 0; i < members.size(); ++i) {
-    const auto of_member = found->find(members[i]);
-    if (of_member == found->end()) continue;
-    const std::string path = json::FieldReader::join("cluster.own", members[i]);
-    if (reader.is_object(*of_member, path, known)) read_fields(reader, *of_member, path, true, own[i]);
+  for (std::size_t i = 0; i < fields.size(); ++i) {
+    if (fields[i].empty()) continue;
+    const json::Json& settings = (*found)[fields[i]];
+    const std::string path = json::FieldReader::join("cluster.own", fields[i]);
+    if (reader.is_object(settings, path, known)) read_settings(reader, settings, path, &timers, own[i]);
   }
   config.own = std::move(own);
 }
@@ -158,20 +206,16 @@ void read_cluster(json::FieldReader& reader, const json::Json& root, sim::WorldC
     if (reader.was_meant("", path)) cluster.members = sim::kMaxMembers;
     return;
   }
-  json::Words known;
-  for (const sim::Setting& setting : sim::settings()) known.emplace_back(setting.name);
+  json::Words known = setting_fields(false);
   known.insert(known.end(), {"learners", "spares", "logs", "bugs", "own"});
   if (!reader.is_object(*found, path, known)) return;
-  read_fields(reader, *found, path, false, cluster);
-  // If the number of members is wrong, allow as many as possible, so that no member is reported as unknown.
-  const auto members = found->find("members");
-  const bool wrong = members != found->end() && *members != cluster.members;
-  if (wrong || reader.was_meant(path, "members")) cluster.members = sim::kMaxMembers;
-  read_members_of(reader, *found, "learners", cluster.members, cluster.learners);
-  read_members_of(reader, *found, "spares", cluster.members, cluster.spares);
+  read_members(reader, *found, cluster);
+  const Timers timers = read_settings(reader, *found, path, nullptr, cluster);
+  read_members_of(reader, *found, "learners", servers_of(cluster), cluster.learners);
+  read_members_of(reader, *found, "spares", servers_of(cluster), cluster.spares);
   read_logs(reader, *found, cluster);
   read_bugs(reader, *found, cluster.bugs);
-  read_own(reader, *found, cluster);
+  read_own(reader, *found, timers, cluster);
 }
 
 }  // namespace raftarium::lab

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <span>
+#include <utility>
 
 #include "lab/scenario/scenario_parts.h"
+#include "lab/scenario/scenario_words.h"
 #include "sim/fields.h"
 
 namespace raftarium::lab {
@@ -13,15 +15,15 @@ namespace {
 using Kind = sim::Command::Kind;
 
 void read_groups(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                 std::size_t members, sim::Command& command) {
-  const json::Json* groups = reader.array(action, path, "groups", members);
+                 const Servers& servers, sim::Command& command) {
+  const json::Json* groups = reader.array(action, path, "groups", servers.count);
   if (groups == nullptr) return;
   std::vector<raft::NodeId> named;
   for (std::size_t g = 0; g < groups->size(); ++g) {
     const std::string group_path = json::FieldReader::item(path + ".groups", g);
     const json::Json& group = (*groups)[g];
-    if (!group.is_array() || group.empty() || group.size() > members) {
-      reader.complain(group_path, "expected an array of 1 to " + std::to_string(members) +
+    if (!group.is_array() || group.empty() || group.size() > servers.count) {
+      reader.complain(group_path, "expected an array of 1 to " + std::to_string(servers.count) +
                                       " members, got " + json::kind_of(group));
       continue;
     }
@@ -29,7 +31,7 @@ void read_groups(json::FieldReader& reader, const json::Json& action, const std:
     for (std::size_t i = 0; i < group.size(); ++i) {
       const std::string member_path = json::FieldReader::item(group_path, i);
       const raft::NodeId id =
-          read_member(reader, group[i], member_path, members, {"leader", "follower", "others"});
+          read_member(reader, group[i], member_path, servers, {"leader", "follower", "others"});
       if (id == raft::kNone) continue;
       if (std::find(named.begin(), named.end(), id) != named.end()) {
         reader.complain(member_path, json::kind_of(group[i]) + " is named twice");
@@ -63,12 +65,12 @@ void read_faults(json::FieldReader& reader, const json::Json& action, const std:
 
 // Reads the members that a change of configuration adds or removes in this field.
 void read_changes(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                  std::size_t members, const sim::Field& field, sim::Command& command) {
-  const json::Json* nodes = reader.array(action, path, field.name, members);
+                  const Servers& servers, const sim::Field& field, sim::Command& command) {
+  const json::Json* nodes = reader.array(action, path, field.name, servers.count);
   if (nodes == nullptr) return;
   for (std::size_t i = 0; i < nodes->size(); ++i) {
     const std::string item_path = json::FieldReader::item(json::FieldReader::join(path, field.name), i);
-    const raft::NodeId node = read_member(reader, (*nodes)[i], item_path, members, {"leader", "follower"});
+    const raft::NodeId node = read_member(reader, (*nodes)[i], item_path, servers, {"leader", "follower"});
     if (node == raft::kNone) continue;
     const bool named = std::any_of(command.changes.begin(), command.changes.end(),
                                    [&](const sim::Change& change) { return change.node == node; });
@@ -79,7 +81,7 @@ void read_changes(json::FieldReader& reader, const json::Json& action, const std
 
 // REQUIRES: the action has the field.
 void read_field(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                std::size_t members, const sim::Field& field, sim::Command& command) {
+                const Servers& servers, const sim::Field& field, sim::Command& command) {
   using Type = sim::FieldType;
   const std::string at = json::FieldReader::join(path, field.name);
   switch (field.type) {
@@ -88,8 +90,8 @@ void read_field(json::FieldReader& reader, const json::Json& action, const std::
     case Type::Number: {
       const bool is_size =
           command.kind == Kind::Partition;  // leaves at least one member for the other side
-      const std::int64_t most = is_size ? static_cast<std::int64_t>(members) - 1 : field.most;
-      if (const auto value = reader.integer(action, path, field.name, field.least, most))
+      const std::int64_t most = is_size ? static_cast<std::int64_t>(servers.count) - 1 : field.most;
+      if (const auto value = read_number(reader, action, path, field.name, field.least, most))
         field.set(command, *value);
       break;
     }
@@ -105,16 +107,16 @@ void read_field(json::FieldReader& reader, const json::Json& action, const std::
           reader.text(action, path, field.name, static_cast<std::size_t>(field.most), field.least > 0);
       break;
     case Type::Member:
-      command.*field.member = read_member(reader, action[field.name], at, members, names_of(field.words));
+      command.*field.member = read_member(reader, action[field.name], at, servers, names_of(field.words));
       break;
     case Type::Groups:
-      read_groups(reader, action, path, members, command);
+      read_groups(reader, action, path, servers, command);
       break;
     case Type::Faults:
       read_faults(reader, action, path, command.nemesis);
       break;
     case Type::Changes:
-      read_changes(reader, action, path, members, field, command);
+      read_changes(reader, action, path, servers, field, command);
       break;
   }
 }
@@ -130,7 +132,8 @@ void check_together(json::FieldReader& reader, const json::Json& action, const s
       break;
     case Kind::Load:
       if (command.load.open && command.load.every_us == 0)
-        reader.miss(path, {"every_us"}, "\"open\" needs \"every_us\", from 1: how often somebody asks");
+        reader.miss(path, spellings_of("every_us"),
+                    R"("open" needs "every", above 0: how often somebody asks)");
       break;
     case Kind::Partition:
       if (has("groups") == has("size"))
@@ -143,9 +146,9 @@ void check_together(json::FieldReader& reader, const json::Json& action, const s
       break;
     case Kind::Reconfigure: {
       const auto& fields = sim::fields_of(command.kind);
-      const bool tried = std::any_of(fields.begin(), fields.end(), [&](const sim::ActionField& has_field) {
-        const char* name = has_field.field->name;
-        return has_field.field->type == sim::FieldType::Changes && has(name) &&
+      const bool tried = std::any_of(fields.begin(), fields.end(), [&](const sim::ActionField& one) {
+        const char* name = one.field->name;
+        return one.field->type == sim::FieldType::Changes && has(name) &&
                !(action[name].is_array() && action[name].empty());
       });
       if (!tried)
@@ -169,17 +172,45 @@ json::Words names_of(std::span<const sim::FieldWord> words) {
   return names;
 }
 
+json::Words spellings_of(const char* field) {
+  std::string with_unit = name_with_unit(field);
+  if (with_unit.empty()) return {field};
+  return {std::move(with_unit), field};
+}
+
+bool has_field(const json::Json& object, const char* field) {
+  const json::Words spellings = spellings_of(field);
+  return std::any_of(spellings.begin(), spellings.end(),
+                     [&](const std::string& spelling) { return object.contains(spelling); });
+}
+
+std::optional<std::int64_t> read_number(json::FieldReader& reader, const json::Json& object,
+                                        const std::string& path, const char* field, std::int64_t least,
+                                        std::int64_t most) {
+  const json::Words spellings = spellings_of(field);
+  if (spellings.size() == 1) return reader.integer(object, path, field, least, most);
+  return reader.time_among(object, path, spellings, most, least);
+}
+
+void add_fields_of(Kind kind, json::Words& fields) {
+  for (const sim::ActionField& has : sim::fields_of(kind)) {
+    for (std::string& spelling : spellings_of(has.field->name)) fields.push_back(std::move(spelling));
+  }
+}
+
 sim::Command read_command(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                          Kind kind, std::size_t members) {
+                          Kind kind, const Servers& servers) {
   sim::Command command;
   command.kind = kind;
   for (const sim::ActionField& has : sim::fields_of(kind)) {
     const sim::Field& field = *has.field;
-    if (action.contains(field.name)) {
-      read_field(reader, action, path, members, field, command);
+    if (has_field(action, field.name)) {
+      read_field(reader, action, path, servers, field, command);
     } else if (has.required) {
-      reader.miss(path, {field.name},
-                  "\"" + std::string(sim::describe(kind)) + "\" needs the field \"" + field.name + "\"");
+      const json::Words spellings = spellings_of(field.name);
+      reader.miss(
+          path, spellings,
+          "\"" + std::string(sim::describe(kind)) + "\" needs the field \"" + spellings.front() + "\"");
     }
   }
   check_together(reader, action, path, command);

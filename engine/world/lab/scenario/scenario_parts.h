@@ -1,36 +1,43 @@
 #pragma once
 // Readers for parts of a scenario. Private to lab/.
 
-#include <cstddef>
+#include <cstdint>
+#include <optional>
 #include <span>
 #include <string>
 
 #include "json/field_reader.h"
+#include "lab/scenario/servers.h"
 #include "sim/fields.h"
 #include "sim/world.h"
 
 namespace raftarium::lab {
 
+inline Servers servers_of(const sim::WorldConfig& cluster) { return {cluster.members, cluster.names}; }
+
 json::Words names_of(std::span<const sim::FieldWord> words);
 
-// Returns the member with this name, such as "S1" or "s1", or kNone.
-raft::NodeId member_named(std::string_view word, std::size_t members);
-// Suggests the member that "node2", "n2" or "2" stands for, as the end of a message: " (did you mean \"S2\"?)". Empty
-// if there is none.
-std::string meant_member(std::string_view word, std::size_t members);
+// How a file may spell a row of sim/fields.h. A time has two spellings, and the one with a unit comes first.
+json::Words spellings_of(const char* field);
+bool has_field(const json::Json& object, const char* field);  // in any spelling
+// Reads an integer, or a time in either spelling. Returns nullopt if the field is missing or invalid.
+std::optional<std::int64_t> read_number(json::FieldReader& reader, const json::Json& object,
+                                        const std::string& path, const char* field, std::int64_t least,
+                                        std::int64_t most);
+// Appends all spellings of the fields of an action.
+void add_fields_of(sim::Command::Kind kind, json::Words& fields);
 
-// Accepts "S1", "S2", ... up to `members`, and the words in `stand_ins`, such as "leader", "follower", "crashed" or
-// "others".
+// Accepts one of `servers`, and the words in `stand_ins`, such as "leader", "follower", "crashed" or "others".
 raft::NodeId read_member(json::FieldReader& reader, const json::Json& value, const std::string& path,
-                         std::size_t members, const json::Words& stand_ins);
+                         const Servers& servers, const json::Words& stand_ins);
 
 // Reads the fields of an action of this kind, except when it takes place.
 sim::Command read_command(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                          sim::Command::Kind kind, std::size_t members);
+                          sim::Command::Kind kind, const Servers& servers);
 
 // Reads an action without a time, as in a lesson. Returns nullopt after a mistake that leaves its kind unclear.
 std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::Json& action,
-                                         const std::string& path, std::size_t members);
+                                         const std::string& path, const Servers& servers);
 
 // Reads the field "cluster" of `root`, if there is one.
 void read_cluster(json::FieldReader& reader, const json::Json& root, sim::WorldConfig& cluster);

@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <initializer_list>
 #include <utility>
 
 #include "base/encoding.h"
@@ -34,19 +35,19 @@ void read_message_type(json::FieldReader& reader, const json::Json& fields, cons
 }
 
 std::optional<Predicate> read_predicate(json::FieldReader& reader, const std::string& text,
-                                        const std::string& path, std::size_t members) {
+                                        const std::string& path, const Servers& servers) {
   std::vector<PredicateMistake> mistakes;
-  auto predicate = Predicate::read(text, members, mistakes);
+  auto predicate = Predicate::read(text, servers.count, mistakes, servers.names);
   for (const PredicateMistake& mistake : mistakes)
     reader.complain_inside(path, mistake.offset, mistake.what);
   return predicate;
 }
 
 std::optional<Trigger> read_trigger(json::FieldReader& reader, const json::Json& value,
-                                    const std::string& path, std::size_t members) {
+                                    const std::string& path, const Servers& servers) {
   Trigger trigger;
   if (value.is_string()) {
-    auto predicate = read_predicate(reader, value.get_ref<const std::string&>(), path, members);
+    auto predicate = read_predicate(reader, value.get_ref<const std::string&>(), path, servers);
     if (!predicate) return std::nullopt;
     trigger.kind = Trigger::Kind::Holds;
     trigger.predicate = std::move(*predicate);
@@ -70,7 +71,7 @@ std::optional<Trigger> read_trigger(json::FieldReader& reader, const json::Json&
   trigger.kind = found->kind;
   const auto member = [&](const char* field, raft::NodeId& target) {
     if (fields.contains(field)) {
-      target = read_member(reader, fields[field], json::FieldReader::join(fields_path, field), members, {});
+      target = read_member(reader, fields[field], json::FieldReader::join(fields_path, field), servers, {});
     }
   };
   constexpr std::int64_t kMost = 1'000'000'000;
@@ -92,29 +93,47 @@ std::optional<Trigger> read_trigger(json::FieldReader& reader, const json::Json&
   return trigger;
 }
 
-// Reads at_ms, or "when" with an optional after_ms, for an action or a named moment.
+// `fields` and all spellings of the fields for `times`.
+json::Words with_times(json::Words fields, std::initializer_list<const char*> times) {
+  for (const char* time : times) {
+    for (std::string& field : json::FieldReader::time_fields(time)) fields.push_back(std::move(field));
+  }
+  return fields;
+}
+
+bool has_time(const json::Json& object, const char* name) {
+  return !json::FieldReader::time_field_in(object, name).empty();
+}
+
+// `fields` and those that read_when() reads in `object`.
+json::Words with_when(json::Words fields, const json::Json& object) {
+  fields.emplace_back("when");
+  return object.contains("when") ? with_times(std::move(fields), {"at", "after"})
+                                 : with_times(std::move(fields), {"at"});
+}
+
+// Reads "at", or "when" with an optional "after", for an action or a named moment.
 template <class T>
 void read_when(json::FieldReader& reader, const json::Json& object, const std::string& path,
                const Scenario& scenario, T& into) {
   if (object.contains("when")) {
-    for (const char* field : {"at_ms", "at_us", "step"}) {
+    for (const std::string& field : with_times({"step"}, {"at"})) {
       if (object.contains(field))
-        reader.complain(path, std::string("\"when\" and \"") + field + "\" exclude each other");
+        reader.complain(path, "\"when\" and \"" + field + "\" exclude each other");
     }
     into.when = read_trigger(reader, object["when"], json::FieldReader::join(path, "when"),
-                             scenario.cluster.members);
+                             servers_of(scenario.cluster));
     into.at_us = reader.time(object, path, "after", kMaxDurationUs).value_or(0);
     return;
   }
   const auto at = reader.time(object, path, "at", kMaxDurationUs);
-  const bool tried = object.contains("at_ms") || object.contains("at_us");
-  if (!at && tried) return;
+  if (!at && has_time(object, "at")) return;
   if (!at) {
-    return reader.miss(path, {"at_ms", "at_us", "when"}, "the field \"at_ms\" is missing (or \"when\")");
+    return reader.miss(path, with_times({"when"}, {"at"}), "the field \"at\" is missing (or \"when\")");
   }
   if (*at > scenario.duration_us) {
     return reader.complain(
-        path + (object.contains("at_ms") ? ".at_ms" : ".at_us"),
+        json::FieldReader::join(path, json::FieldReader::time_field_in(object, "at")),
         "expected a moment within the scenario's " + base::seconds(scenario.duration_us));
   }
   into.at_us = *at;
@@ -125,6 +144,10 @@ void read_moment(json::FieldReader& reader, const json::Json& action, const std:
                  const Scenario& scenario, Action& into) {
   read_when(reader, action, path, scenario, into);
   if (into.when) return;
+  if (const auto step = action.find("step"); step != action.end() && step->is_string()) {
+    return reader.complain(path + ".step", "expected a step of the recording, got " + json::kind_of(*step) +
+                                               R"(; the time of a process's step is "step_time")");
+  }
   constexpr std::int64_t kMostSteps = 1'000'000'000'000;
   if (const auto step = reader.integer(action, path, "step", 0, kMostSteps)) {
     into.step = static_cast<std::uint64_t>(*step);
@@ -143,13 +166,9 @@ void check_message(json::FieldReader& reader, const std::string& path, const Act
           "\" needs the field \"message\", or \"when\": {\"message_sent\": ...} for the message itself");
 }
 
-void add_fields_of(Kind kind, json::Words& fields) {
-  for (const sim::ActionField& has : sim::fields_of(kind)) fields.emplace_back(has.field->name);
-}
-
 // All fields of all actions, to check one whose "do" is missing or wrong.
 json::Words fields_of_actions() {
-  json::Words fields{"do", "at_ms", "at_us", "when", "after_ms", "after_us", "step"};
+  json::Words fields = with_times({"do", "when", "step"}, {"at", "after"});
   for (std::size_t i = 0; i < sim::kCommandKinds; ++i) add_fields_of(static_cast<Kind>(i), fields);
   return fields;
 }
@@ -165,13 +184,12 @@ void read_action(json::FieldReader& reader, const json::Json& action, const std:
     const auto kind = static_cast<Kind>(i);
     all.emplace_back(sim::describe(kind));
     if (wanted != all.back()) continue;
-    json::Words known{"do", "at_ms", "at_us", "step", "when", "after_ms", "after_us"};
-    if (!action.contains("when")) known.resize(known.size() - 2);
+    json::Words known = with_when({"do", "step"}, action);
     add_fields_of(kind, known);
     if (!reader.is_object(action, path, known)) return;
     Action read;
     read_moment(reader, action, path, scenario, read);
-    read.command = read_command(reader, action, path, kind, scenario.cluster.members);
+    read.command = read_command(reader, action, path, kind, servers_of(scenario.cluster));
     if (reader.complaints() == before) check_message(reader, path, read);
     scenario.actions.push_back(std::move(read));
     return;
@@ -202,29 +220,28 @@ void read_expectation(json::FieldReader& reader, const json::Json& value, const 
   if (both.size() != 1) {
     std::string what = "expected one of the fields " + json::list(words);
     if (both.size() > 1) what += ", got " + json::list(both);
-    if (value.contains("at")) what += R"(; at a moment it is {"that": ..., "at_ms": ...})";
+    if (value.contains("at")) what += R"(; at a moment it is {"that": ..., "at": ...})";
     for (const auto& [field, unused] : value.items()) {
       if (both.empty()) what += json::did_you_mean(field, words);
     }
     return reader.complain(path, what);
   }
   const bool at = found->meaning == Expectation::Kind::At;
-  const json::Words known = at ? json::Words{"that", "at_ms", "at_us"}
-                               : json::Words{found->name, "from_ms", "from_us", "by_ms", "by_us"};
+  const json::Words known = at ? with_times({"that"}, {"at"}) : with_times({found->name}, {"from", "by"});
   if (!reader.is_object(value, path, known)) return;
   const std::size_t before = reader.complaints();
   const std::string text = reader.text(value, path, found->name, kMaxPredicateBytes, true);
   std::optional<Predicate> predicate;
   if (reader.complaints() == before) {
-    predicate =
-        read_predicate(reader, text, json::FieldReader::join(path, found->name), scenario.cluster.members);
+    predicate = read_predicate(reader, text, json::FieldReader::join(path, found->name),
+                               servers_of(scenario.cluster));
   }
 
   Expectation expectation{found->meaning, predicate.value_or(Predicate()), 0, scenario.duration_us};
   if (at) {
     const auto moment = reader.time(value, path, "at", kMaxDurationUs);
-    if (!moment && (value.contains("at_ms") || value.contains("at_us"))) return;
-    if (!moment) return reader.miss(path, {"at_ms", "at_us"}, "the field \"at_ms\" is missing");
+    if (!moment && has_time(value, "at")) return;
+    if (!moment) return reader.miss(path, with_times({}, {"at"}), "the field \"at\" is missing");
     expectation.from_us = *moment;
     expectation.until_us = *moment;
   } else {
@@ -244,9 +261,7 @@ void read_expectation(json::FieldReader& reader, const json::Json& value, const 
 void read_named_moment(json::FieldReader& reader, const json::Json& value, const std::string& path,
                        Scenario& scenario) {
   if (!value.is_object()) return reader.complain(path, "expected an object, got " + json::kind_of(value));
-  json::Words known{"at_ms", "at_us", "when", "name", "say", "after_ms", "after_us"};
-  if (!value.contains("when")) known.resize(known.size() - 2);
-  if (!reader.is_object(value, path, known)) return;
+  if (!reader.is_object(value, path, with_when({"name", "say"}, value))) return;
   NamedMoment moment;
   read_when(reader, value, path, scenario, moment);
   moment.name = reader.text(value, path, "name", 60, true);
@@ -258,12 +273,12 @@ void read_recording(json::FieldReader& reader, const json::Json& root, Scenario&
   const auto found = root.find("recording");
   if (found == root.end()) return;
   const std::string path = "recording";
-  if (!reader.is_object(*found, path, {"at_ms", "at_us", "digest", "events", "trail"})) return;
+  if (!reader.is_object(*found, path, with_times({"digest", "events", "trail"}, {"at"}))) return;
   Recording recording;
   recording.at_us = reader.time(*found, path, "at", kMaxDurationUs).value_or(scenario.duration_us);
   if (recording.at_us > scenario.duration_us) {
     return reader.complain(
-        path + (found->contains("at_ms") ? ".at_ms" : ".at_us"),
+        json::FieldReader::join(path, json::FieldReader::time_field_in(*found, "at")),
         "expected a moment within the scenario's " + base::seconds(scenario.duration_us));
   }
   const std::string digest = reader.text(*found, path, "digest", 16, true);
@@ -294,7 +309,7 @@ bool read_version(json::FieldReader& reader, const json::Json& root, sim::WorldC
   if (found == root.end()) {
     reader.complain(
         "", "expected \"raftarium\": " + version + ", the version of the format; is this a scenario?");
-    return root.contains("actions") || root.contains("duration_ms") || root.contains("expect");
+    return root.contains("actions") || has_time(root, "duration") || root.contains("expect");
   }
   if (found->is_number_integer() && *found >= 1 && *found <= kScenarioVersion) {
     cluster.version = found->get<int>();
@@ -314,10 +329,10 @@ Heading heading_of(json::FieldReader& reader, const json::Json& root) {
 void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scenario) {
   if (!root.is_object()) return reader.complain("", "expected an object, got " + json::kind_of(root));
   if (!read_version(reader, root, scenario.cluster)) return;
-  if (!reader.is_object(
-          root, "",
-          {"raftarium", "title", "description", "sources", "seed", "duration_ms", "duration_us", "cluster",
-           "actions", "expect", "moments", "recording", "$schema"})) {
+  if (!reader.is_object(root, "",
+                        with_times({"raftarium", "title", "description", "sources", "seed", "cluster",
+                                    "actions", "expect", "moments", "recording", "$schema"},
+                                   {"duration"}))) {
     return;
   }
   reader.text(root, "", "$schema", 2000, false);  // editors use it to find the format's description
@@ -340,8 +355,8 @@ void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scen
     scenario.cluster.seed = static_cast<std::uint64_t>(*seed);
   }
   const auto duration = reader.time(root, "", "duration", kMaxDurationUs);
-  if (!duration && !root.contains("duration_ms") && !root.contains("duration_us")) {
-    reader.miss("", {"duration_ms", "duration_us"}, "the field \"duration_ms\" is missing");
+  if (!duration && !has_time(root, "duration")) {
+    reader.miss("", with_times({}, {"duration"}), "the field \"duration\" is missing");
   }
   scenario.duration_us =
       duration.value_or(kMaxDurationUs);  // if it is invalid, no moment is reported as too late

@@ -2,6 +2,13 @@
 
 namespace raftarium::lab {
 
+std::string name_with_unit(std::string_view field) {
+  constexpr std::string_view kSuffix = "_us";
+  if (!field.ends_with(kSuffix)) return {};
+  if (field == "step_us") return "step_time";  // "step" places an action of a recording
+  return std::string(field.substr(0, field.size() - kSuffix.size()));
+}
+
 const std::vector<TriggerWord>& trigger_words() {
   using Kind = Trigger::Kind;
   static const std::vector<TriggerWord> kWords{

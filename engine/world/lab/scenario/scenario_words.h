@@ -4,6 +4,8 @@
 
 #include <array>
 #include <cstdint>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/check.h"
@@ -34,6 +36,13 @@ const char* word_for(const Words& words, const Meaning& meaning) {
   CHECK(name != nullptr, "no word means this");
   return name;
 }
+
+// The first version of the format whose files are written with units. Files of all versions may use them.
+inline constexpr int kFirstVersionWithUnits = 7;
+
+// The spelling that takes a unit, for a row of sim/fields.h in microseconds: "latency_min" for "latency_min_us". Empty
+// for other rows.
+std::string name_with_unit(std::string_view field);
 
 struct TriggerWord {
   const char* name;

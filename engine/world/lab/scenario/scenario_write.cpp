@@ -1,9 +1,11 @@
 #include <nlohmann/json.hpp>
 
+#include "base/duration.h"
 #include "base/encoding.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/scenario_json.h"
 #include "lab/scenario/scenario_words.h"
+#include "lab/scenario/timers.h"
 #include "sim/fields.h"
 
 namespace raftarium::lab {
@@ -13,24 +15,39 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;  // keeps fields in the order in which people write them
 using Kind = sim::Command::Kind;
 
-std::string word_of(raft::NodeId node) {
+std::string word_of(raft::NodeId node, const sim::WorldConfig& cluster) {
   if (node == sim::kTheLeader) return "leader";
   if (node == sim::kAFollower) return "follower";
   if (node == sim::kTheOthers) return "others";
   if (node == sim::kTheCrashed) return "crashed";
-  return sim::name(node);
+  return cluster.names.of(node);
 }
 
-// Uses milliseconds if no precision is lost.
-void put_time(OrderedJson& object, const std::string& name, sim::TimeUs time_us) {
-  if (time_us % 1000 == 0) {
+bool has_units(const sim::WorldConfig& cluster) { return cluster.version >= kFirstVersionWithUnits; }
+
+// Writes a row of sim/fields.h that holds an integer or a time.
+void put_number(OrderedJson& object, const char* field, std::int64_t value,
+                const sim::WorldConfig& cluster) {
+  if (const std::string name = name_with_unit(field); !name.empty() && has_units(cluster)) {
+    object[name] = base::format_duration(value);
+  } else {
+    object[field] = value;
+  }
+}
+
+// Versions without units use milliseconds if no precision is lost.
+void put_time(OrderedJson& object, const std::string& name, sim::TimeUs time_us,
+              const sim::WorldConfig& cluster) {
+  if (has_units(cluster)) {
+    object[name] = base::format_duration(time_us);
+  } else if (time_us % 1000 == 0) {
     object[name + "_ms"] = time_us / 1000;
   } else {
     object[name + "_us"] = time_us;
   }
 }
 
-OrderedJson trigger_json(const Trigger& trigger) {
+OrderedJson trigger_json(const Trigger& trigger, const sim::WorldConfig& cluster) {
   if (trigger.kind == Trigger::Kind::Holds) return trigger.predicate->text();
   OrderedJson fields = OrderedJson::object();
   const char* name = "";
@@ -39,8 +56,8 @@ OrderedJson trigger_json(const Trigger& trigger) {
     name = word.name;
     for (const std::string field : word.fields) {
       if ((field == "node" || field == "from") && trigger.node != raft::kNone)
-        fields[field] = word_of(trigger.node);
-      if (field == "to" && trigger.peer != raft::kNone) fields[field] = word_of(trigger.peer);
+        fields[field] = word_of(trigger.node, cluster);
+      if (field == "to" && trigger.peer != raft::kNone) fields[field] = word_of(trigger.peer, cluster);
       if (field == "term" && !trigger.term.is_zero()) fields[field] = trigger.term.value();
       if ((field == "index" || field == "request") && !trigger.index.is_zero())
         fields[field] = trigger.index.value();
@@ -51,24 +68,24 @@ OrderedJson trigger_json(const Trigger& trigger) {
   return {{name, std::move(fields)}};
 }
 
-OrderedJson groups_json(const sim::Command& command) {
+OrderedJson groups_json(const sim::Command& command, const sim::WorldConfig& cluster) {
   OrderedJson groups = OrderedJson::array();
   for (const auto& group : command.groups) {
     groups.push_back(OrderedJson::array());
-    for (const raft::NodeId node : group) groups.back().push_back(word_of(node));
+    for (const raft::NodeId node : group) groups.back().push_back(word_of(node, cluster));
   }
   return groups;
 }
 
-void put_field(OrderedJson& json, const sim::Command& command, const sim::Field& field) {
+void put_field(OrderedJson& json, const sim::Command& command, const sim::Field& field,
+               const sim::WorldConfig& cluster) {
   using Type = sim::FieldType;
   OrderedJson value;
   switch (field.type) {
     case Type::Time:
     case Type::Chance:
     case Type::Number:
-      value = field.get(command);
-      break;
+      return put_number(json, field.name, field.get(command), cluster);
     case Type::Truth:
       value = field.get(command) != 0;
       break;
@@ -79,17 +96,18 @@ void put_field(OrderedJson& json, const sim::Command& command, const sim::Field&
       value = command.*field.text;
       break;
     case Type::Member:
-      value = word_of(command.*field.member);
+      value = word_of(command.*field.member, cluster);
       break;
     case Type::Groups:
-      value = groups_json(command);
+      value = groups_json(command, cluster);
       break;
     case Type::Faults:
       for (const sim::NemesisFault fault : command.nemesis.faults) value.push_back(sim::describe(fault));
       break;
     case Type::Changes:
       for (const sim::Change& change : command.changes) {
-        if (static_cast<std::int64_t>(change.kind) == field.least) value.push_back(word_of(change.node));
+        if (static_cast<std::int64_t>(change.kind) == field.least)
+          value.push_back(word_of(change.node, cluster));
       }
       if (value.is_null()) return;
       break;
@@ -99,60 +117,81 @@ void put_field(OrderedJson& json, const sim::Command& command, const sim::Field&
 
 // Writes when an action or a named moment takes place.
 template <class T>
-OrderedJson when_json(const T& what) {
+OrderedJson when_json(const T& what, const sim::WorldConfig& cluster) {
   OrderedJson json = OrderedJson::object();
   if (what.when) {
-    json["when"] = trigger_json(*what.when);
-    if (what.at_us > 0) put_time(json, "after", what.at_us);
+    json["when"] = trigger_json(*what.when, cluster);
+    if (what.at_us > 0) put_time(json, "after", what.at_us, cluster);
   } else {
-    put_time(json, "at", what.at_us);
+    put_time(json, "at", what.at_us, cluster);
   }
   return json;
 }
 
-OrderedJson moment_json(const NamedMoment& moment) {
-  OrderedJson json = when_json(moment);
+OrderedJson moment_json(const NamedMoment& moment, const sim::WorldConfig& cluster) {
+  OrderedJson json = when_json(moment, cluster);
   json["name"] = moment.name;
   json["say"] = moment.say;
   return json;
 }
 
-OrderedJson action_json(const Action& action) {
-  OrderedJson json = when_json(action);
+OrderedJson action_json(const Action& action, const sim::WorldConfig& cluster) {
+  OrderedJson json = when_json(action, cluster);
   if (!action.when && action.step) json["step"] = *action.step;
   const sim::Command& command = action.command;
   json["do"] = sim::describe(command.kind);
   // Omits optional fields that change nothing.
   for (const sim::ActionField& has : sim::fields_of(command.kind)) {
-    if (has.required || has.field->is_said(command)) put_field(json, command, *has.field);
+    if (has.required || has.field->is_said(command)) put_field(json, command, *has.field, cluster);
   }
   return json;
 }
 
-OrderedJson expectation_json(const Expectation& expectation, sim::TimeUs duration_us) {
+OrderedJson expectation_json(const Expectation& expectation, sim::TimeUs duration_us,
+                             const sim::WorldConfig& cluster) {
   OrderedJson json = OrderedJson::object();
   json[word_for(kExpectationWords, expectation.kind)] = expectation.predicate.text();
   if (expectation.kind == Expectation::Kind::At) {
-    put_time(json, "at", expectation.from_us);
+    put_time(json, "at", expectation.from_us, cluster);
     return json;
   }
-  if (expectation.from_us > 0) put_time(json, "from", expectation.from_us);
-  if (expectation.until_us != duration_us) put_time(json, "by", expectation.until_us);
+  if (expectation.from_us > 0) put_time(json, "from", expectation.from_us, cluster);
+  if (expectation.until_us != duration_us) put_time(json, "by", expectation.until_us, cluster);
   return json;
 }
 
-// Writes the settings in which `config` differs from `usual`. For a member, only those that it may have of its own.
+void put_timers(OrderedJson& json, const Timers& timers, sim::TimeUs tick_us) {
+  if (timers.has_tick) json["tick"] = base::format_duration(tick_us);
+  if (timers.election) {
+    const std::string shortest = base::format_duration(timers.election->min_us);
+    json[kElectionTimeoutField] =
+        timers.election->max_us == 0
+            ? OrderedJson(shortest)
+            : OrderedJson::array({shortest, base::format_duration(timers.election->max_us)});
+  }
+  if (timers.heartbeat_us) json[kHeartbeatField] = base::format_duration(*timers.heartbeat_us);
+}
+
+// Writes the settings in which `config` differs from `usual`. For a member, `usual` is the cluster, and only the
+// settings that a member may have of its own are written.
 void put_fields(OrderedJson& json, const sim::WorldConfig& config, const sim::WorldConfig& usual,
                 bool of_member) {
+  const sim::WorldConfig& cluster = of_member ? usual : config;
+  if (has_units(cluster)) {
+    const Timers inherited = of_member ? timers_to_write(cluster, {}, {}) : Timers();
+    put_timers(json, timers_to_write(config, usual, inherited), config.tick_us);
+  }
   for (const sim::Setting& setting : sim::settings()) {
-    if (of_member && !setting.of_member) continue;
+    if ((of_member && !setting.of_member) || (has_units(cluster) && is_timer_setting(setting.name)))
+      continue;
     const std::int64_t value = setting.get(config);
     if (value == setting.get(usual)) continue;
     if (setting.type == sim::FieldType::Word) {
       json[setting.name] = word_for(setting.words, value);
+    } else if (setting.type == sim::FieldType::Truth) {
+      json[setting.name] = value != 0;
     } else {
-      json[setting.name] =
-          setting.type == sim::FieldType::Truth ? OrderedJson(value != 0) : OrderedJson(value);
+      put_number(json, setting.name, value, cluster);
     }
   }
 }
@@ -163,17 +202,22 @@ int version_of(const sim::WorldConfig& cluster) {
   return cluster.ordered_links ? 2 : 1;
 }
 
-// Writes only what differs from the defaults, and always the number of members.
+// Writes only what differs from the defaults, and always the members.
 OrderedJson cluster_json(const sim::WorldConfig& cluster) {
   OrderedJson json = OrderedJson::object();
   json["members"] = cluster.members;
   put_fields(json, cluster,
              {.ordered_links = raft::Fixes::of_version(version_of(cluster)).has("ordered_links")}, false);
-  for (const raft::NodeId node : cluster.learners) json["learners"].push_back(sim::name(node));
-  for (const raft::NodeId node : cluster.spares) json["spares"].push_back(sim::name(node));
+  if (!cluster.names.empty()) {
+    json["members"] = OrderedJson::array();
+    for (raft::NodeId node(1); node.value() <= cluster.members; ++node)
+      json["members"].push_back(cluster.names.of(node));
+  }
+  for (const raft::NodeId node : cluster.learners) json["learners"].push_back(cluster.names.of(node));
+  for (const raft::NodeId node : cluster.spares) json["spares"].push_back(cluster.names.of(node));
   for (std::size_t i = 0; i < cluster.logs.size(); ++i) {
     if (cluster.logs[i].empty()) continue;
-    OrderedJson& log = json["logs"][sim::name(raft::NodeId(i + 1))];
+    OrderedJson& log = json["logs"][cluster.names.of(raft::NodeId(i + 1))];
     for (const raft::Term term : cluster.logs[i]) log.push_back(term.value());
   }
   for (std::size_t i = 0; i < raft::kBugCount; ++i) {
@@ -183,29 +227,31 @@ OrderedJson cluster_json(const sim::WorldConfig& cluster) {
   for (std::size_t i = 0; i < cluster.own.size(); ++i) {
     OrderedJson own = OrderedJson::object();
     put_fields(own, cluster.own[i], cluster, true);
-    if (!own.empty()) json["own"][sim::name(raft::NodeId(i + 1))] = std::move(own);
+    if (!own.empty()) json["own"][cluster.names.of(raft::NodeId(i + 1))] = std::move(own);
   }
   return json;
 }
 
 OrderedJson scenario_json(const Scenario& scenario) {
+  const sim::WorldConfig& cluster = scenario.cluster;
   OrderedJson json = OrderedJson::object();
-  json["raftarium"] = version_of(scenario.cluster);
+  json["raftarium"] = version_of(cluster);
   json["title"] = scenario.title;
   if (!scenario.description.empty()) json["description"] = scenario.description;
   if (!scenario.sources.empty()) json["sources"] = scenario.sources;
-  json["seed"] = scenario.cluster.seed;
-  put_time(json, "duration", scenario.duration_us);
-  json["cluster"] = cluster_json(scenario.cluster);
-  for (const Action& action : scenario.actions) json["actions"].push_back(action_json(action));
+  json["seed"] = cluster.seed;
+  put_time(json, "duration", scenario.duration_us, cluster);
+  json["cluster"] = cluster_json(cluster);
+  for (const Action& action : scenario.actions) json["actions"].push_back(action_json(action, cluster));
   for (const Expectation& e : scenario.expectations) {
-    json["expect"].push_back(expectation_json(e, scenario.duration_us));
+    json["expect"].push_back(expectation_json(e, scenario.duration_us, cluster));
   }
-  for (const NamedMoment& moment : scenario.moments) json["moments"].push_back(moment_json(moment));
+  for (const NamedMoment& moment : scenario.moments)
+    json["moments"].push_back(moment_json(moment, cluster));
   if (scenario.recording) {
     OrderedJson recording = OrderedJson::object();
     if (scenario.recording->at_us != scenario.duration_us)
-      put_time(recording, "at", scenario.recording->at_us);
+      put_time(recording, "at", scenario.recording->at_us, cluster);
     recording["digest"] = base::hex(scenario.recording->digest);
     if (scenario.recording->events) recording["events"] = *scenario.recording->events;
     if (!scenario.recording->trail.empty()) recording["trail"] = scenario.recording->trail;

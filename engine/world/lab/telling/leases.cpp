@@ -42,8 +42,8 @@ std::optional<UnsafeLease> unsafe_lease(const sim::WorldConfig& cluster, raft::N
   return lease.voters.empty() ? std::nullopt : std::optional(std::move(lease));
 }
 
-std::string describe(const UnsafeLease& lease) {
-  return text("lasts up to ", duration_text(lease.lease_us), ", and ", listed_names(lease.voters),
+std::string describe(const UnsafeLease& lease, const sim::Names& names) {
+  return text("lasts up to ", duration_text(lease.lease_us), ", and ", listed_names(names, lease.voters),
               " may vote for another leader ",
               lease.patience_us == 0 ? std::string("at any time")
                                      : text("after ", duration_text(lease.patience_us)));
@@ -62,8 +62,8 @@ std::string warning_about(const Scenario& scenario) {
     if (lease && (!worst || lease->lease_us > worst->lease_us)) worst = lease;
   }
   if (!worst) return "";
-  return text("Lease reads are not safe here: the lease of ", sim::name(worst->leader), " ",
-              describe(*worst),
+  return text("Lease reads are not safe here: the lease of ", cluster.names.of(worst->leader), " ",
+              describe(*worst, cluster.names),
               worst->patience_us == 0 ? ". Turn on check_quorum for all members."
                                       : ". Give all members the same election timeout.");
 }

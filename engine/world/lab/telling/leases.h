@@ -21,7 +21,7 @@ struct UnsafeLease {
 std::optional<UnsafeLease> unsafe_lease(const sim::WorldConfig& cluster, raft::NodeId leader,
                                         const std::vector<raft::NodeId>& voters);
 // "lasts up to 990 ms, and S2 and S3 may vote for another leader after 140 ms"
-std::string describe(const UnsafeLease& lease);
+std::string describe(const UnsafeLease& lease, const sim::Names& names = {});
 
 // Warns of a scenario that reads by an unsafe lease. Returns an empty text for all others.
 std::string warning_about(const Scenario& scenario);

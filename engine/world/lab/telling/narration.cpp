@@ -13,7 +13,6 @@ namespace raftarium::lab {
 namespace {
 
 using base::text;
-using sim::name;
 using RaftKind = raft::Event::Kind;
 
 // Whether `event`, which belongs to the last step, is the first loss because of a full network.
@@ -27,10 +26,10 @@ bool is_first_turned_away(const sim::World& world, const sim::Event& event) {
   return &*first == &event && world.faults().of(sim::Fault::NetworkFull) == static_cast<std::uint64_t>(now);
 }
 
-std::string why_lost(const sim::Event& event) {
+std::string why_lost(const sim::World& world, const sim::Event& event) {
   switch (event.loss) {
     case sim::LossReason::ReceiverDown:
-      return text(name(event.peer), " is down.");
+      return text(world.name(event.peer), " is down.");
     case sim::LossReason::Dropped:
       return "The network dropped it.";
     case sim::LossReason::TakenOff:
@@ -49,7 +48,7 @@ raft::NodeId lease_holder(const sim::World& world, raft::NodeId node) {
 
 // Explains how fresh the answer to a read is.
 std::string why_fresh(const sim::World& world, const sim::Request& request) {
-  const std::string who = name(request.answered_by);
+  const std::string who = world.name(request.answered_by);
   if (request.mode == member::ReadMode::Serializable) {
     return text("It is what ", who, " has as of entry ", request.index, ", which may be old.");
   }
@@ -61,7 +60,7 @@ std::string why_fresh(const sim::World& world, const sim::Request& request) {
                             : std::nullopt;
     if (unsafe) {
       return text("The leader trusts its lease: ", who, " answers as of entry ", request.index,
-                  ". That lease is not safe: it ", describe(*unsafe), ".");
+                  ". That lease is not safe: it ", describe(*unsafe, world.config().names), ".");
     }
     return text("The leader trusts its lease, and with it the clocks: ", who, " answers as of entry ",
                 request.index, ".");
@@ -82,10 +81,10 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
     case Kind::Lost: {
       // Only the first such loss is told, because many more follow.
       if (event.loss == sim::LossReason::NetworkFull && is_first_turned_away(world, event)) {
-        return Told{
-            text("The network is full: what ", name(event.node), " sends ", name(event.peer), " is lost."),
-            text("It carries ", world.config().max_messages_in_flight,
-                 " messages at a time. Servers that answer each other without end fill it.")};
+        return Told{text("The network is full: what ", world.name(event.node), " sends ",
+                         world.name(event.peer), " is lost."),
+                    text("It carries ", world.config().max_messages_in_flight,
+                         " messages at a time. Servers that answer each other without end fill it.")};
       }
       // Heartbeats and answers are too frequent to be told.
       const bool matters = (event.message_type == raft::MessageType::MsgApp && event.message_entries > 0) ||
@@ -94,18 +93,18 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
       const bool vote = event.message_type == raft::MessageType::MsgVote;
       const bool connected = world.network().connected(event.node, event.peer);
       const std::string why = event.loss == sim::LossReason::LinkCut
-                                  ? text("The link ", name(event.node), "→", name(event.peer),
+                                  ? text("The link ", world.name(event.node), "→", world.name(event.peer),
                                          connected ? " was cut when it was sent." : " is cut.")
-                                  : why_lost(event);
-      return Told{text(name(event.node), vote ? "'s vote request to " : "'s append to ", name(event.peer),
-                       " is lost."),
+                                  : why_lost(world, event);
+      return Told{text(world.name(event.node), vote ? "'s vote request to " : "'s append to ",
+                       world.name(event.peer), " is lost."),
                   why};
     }
     case Kind::RequestSent: {
       const sim::Request& request = world.requests()[event.request - 1];
       if (request.attempts < 2) return std::nullopt;
       return Told{
-          text("The client tries ", request_text(request), " again at ", name(event.node), "."),
+          text("The client tries ", request_text(request), " again at ", world.name(event.node), "."),
           request.is_read() ? "A read changes nothing, so it may be asked again."
           : request.no_session
               ? "It has no session: if an earlier attempt takes effect as well, it takes effect twice."
@@ -113,13 +112,13 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
     }
     case Kind::RequestRefused:
       return Told{
-          text(name(event.node), " refuses ", request_text(world.requests()[event.request - 1]), "."),
+          text(world.name(event.node), " refuses ", request_text(world.requests()[event.request - 1]), "."),
           because(event.refusal)};
     case Kind::RequestTimedOut: {
       const sim::Request& request = world.requests()[event.request - 1];
-      return Told{
-          text("The client hears nothing from ", name(event.node), " about ", request_text(request), "."),
-          request.is_read() ? "" : "It cannot know whether it took effect."};
+      return Told{text("The client hears nothing from ", world.name(event.node), " about ",
+                       request_text(request), "."),
+                  request.is_read() ? "" : "It cannot know whether it took effect."};
     }
     case Kind::RequestDone: {
       const sim::Request& request = world.requests()[event.request - 1];
@@ -136,7 +135,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
       }
       if (event.request_state == sim::RequestState::Committed) {
         return Told{text(request_text(request), " is acknowledged."),
-                    text("It is entry ", request.index, " of the log; ", name(request.answered_by),
+                    text("It is entry ", request.index, " of the log; ", world.name(request.answered_by),
                          " has applied it, and the client knows after ",
                          about_text(request.done_us - request.sent_us), ".")};
       }
@@ -151,25 +150,25 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
     }
     case Kind::SnapshotPart:
       if (event.part != 1) return std::nullopt;
-      return Told{text("The first of ", event.parts, " parts of a snapshot from ", name(event.peer),
-                       " reaches ", name(event.node), "."),
+      return Told{text("The first of ", event.parts, " parts of a snapshot from ", world.name(event.peer),
+                       " reaches ", world.name(event.node), "."),
                   "Until the last one is there it has nothing to restore."};
     case Kind::SnapshotMade:
-      return Told{text(name(event.node), " makes a snapshot of entry ", event.message_index, "."),
+      return Told{text(world.name(event.node), " makes a snapshot of entry ", event.message_index, "."),
                   "It stands for all entries up to there, and the log before it can go."};
     case Kind::Recovered: {
       // If more than that is gone, the restart has told it.
       const storage::OpenReport& found = world.member(event.node).storage().report();
       const bool only_torn =
           found.torn && found.lost_saves == 0 && lost_while_down(world, memory, event.node).empty();
-      return Told{text(name(event.node), " has repaired its log: ", event.text, "."),
+      return Told{text(world.name(event.node), " has repaired its log: ", event.text, "."),
                   only_torn ? "The torn part was never acknowledged." : ""};
     }
     case Kind::StorageFailed:
-      return Told{text(name(event.node), " steps aside: ", event.text, "."),
+      return Told{text(world.name(event.node), " steps aside: ", event.text, "."),
                   "A server that cannot trust its disk must not vote or confirm anything."};
     case Kind::SnapshotRefused:
-      return Told{text(name(event.node), " cannot make a snapshot: ", event.text, "."),
+      return Told{text(world.name(event.node), " cannot make a snapshot: ", event.text, "."),
                   "It keeps its whole log, which grows on."};
     case Kind::Violated:
       return Told{text("Violated: ", event.text, "."), ""};
@@ -225,16 +224,16 @@ bool turns(const sim::World& world, const sim::Event& event) {
 
 }  // namespace
 
-std::string names(const std::vector<raft::NodeId>& nodes) {
+std::string names(const sim::World& world, const std::vector<raft::NodeId>& nodes) {
   std::string list;
-  for (std::size_t i = 0; i < nodes.size(); ++i) list += (i == 0 ? "" : ", ") + name(nodes[i]);
+  for (std::size_t i = 0; i < nodes.size(); ++i) list += (i == 0 ? "" : ", ") + world.name(nodes[i]);
   return list;
 }
 
-std::string listed_names(const std::vector<raft::NodeId>& nodes) {
+std::string listed_names(const sim::Names& names, const std::vector<raft::NodeId>& nodes) {
   std::vector<std::string> all;
   all.reserve(nodes.size());
-  for (const raft::NodeId node : nodes) all.push_back(name(node));
+  for (const raft::NodeId node : nodes) all.push_back(names.of(node));
   return base::listed(all);
 }
 
@@ -301,6 +300,7 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
     const raft::Term term = event.kind == sim::Event::Kind::Raft ? event.raft.term : event.term;
     lines.push_back({event.time_us, world.moments(), node, term, line->what, line->why,
                      rule_of_line(world, event), turns(world, event)});
+    lines.back().names = world.config().names;
   }
   return lines;
 }
@@ -313,7 +313,7 @@ std::vector<Mark> marks_of(const sim::World& world) {
     const Line line = about(world, {}, event);  // only what happened
     marks.push_back({*kind, event.time_us, world.moments(), event.node,
                      event.kind == sim::Event::Kind::Raft ? event.raft.term : event.term,
-                     line ? line->what : describe(event)});
+                     line ? line->what : describe(event, world.config().names)});
   }
   return marks;
 }

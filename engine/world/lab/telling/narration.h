@@ -22,6 +22,7 @@ struct StoryLine {
   std::uint32_t times = 1;  // how often it happened, if equal lines are folded into one (narration_fold.h)
   sim::TimeUs last_us = 0;  // when it happened last; 0 if only once
   bool varies = false;      // the folded lines differ in their numbers
+  sim::Names names{};  // of the servers, so that folding does not take the digits of "etcd-0" for a number
 };
 
 // An event that the timeline marks.

@@ -12,7 +12,6 @@ namespace raftarium::lab {
 namespace {
 
 using base::text;
-using sim::name;
 
 std::string sync_text(const sim::DiskSettings& disk) {
   if (disk.sync_min_us + disk.sync_mean_us == 0) return "A sync takes no time.";
@@ -63,14 +62,14 @@ std::string value_text(const sim::Field& field, const sim::Command& command) {
 
 Told about_kind(const sim::World& world, const Memory& memory, const sim::Command& command) {
   using Kind = sim::Command::Kind;
-  const std::string who = name(command.node);
+  const std::string who = world.name(command.node);
   switch (command.kind) {
     case Kind::Put:
     case Kind::Delete:
     case Kind::Read:
     case Kind::Swap: {
       const sim::Request& request = world.requests().back();
-      return {text("A client asks ", name(request.at), " to ", request_text(request), "."),
+      return {text("A client asks ", world.name(request.at), " to ", request_text(request), "."),
               command.node == raft::kNone ? "The client believes that this server leads." : ""};
     }
     case Kind::Load:
@@ -101,13 +100,13 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Restart:
       return about_restart(world, memory, command);
     case Kind::Cut:
-      return {text("The link ", who, "→", name(command.peer), " is cut."),
+      return {text("The link ", who, "→", world.name(command.peer), " is cut."),
               world.network().connected(command.peer, command.node) ? "The other direction still works."
                                                                     : "The other direction is cut too."};
     case Kind::Partition: {
       std::string sides;
       for (const auto& group : sides_of(world, command))
-        sides += (sides.empty() ? "{" : " | {") + names(group) + "}";
+        sides += (sides.empty() ? "{" : " | {") + names(world, group) + "}";
       return {text("The network splits: ", sides, "."), "Nothing passes between the sides."};
     }
     case Kind::Drift:
@@ -130,7 +129,8 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
     case Kind::Damage:
       return about_damage(world, command);
     case Kind::Reconfigure:
-      return {text(who, " is told to change the configuration: ", sim::describe(command.changes), "."),
+      return {text(who, " is told to change the configuration: ",
+                   sim::describe(command.changes, world.config().names), "."),
               why_safe(command)};
     case Kind::SetProcess: {
       const std::string whose = command.node == raft::kNone ? "Every process" : text(who, "'s process");
@@ -138,8 +138,9 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
       return {text(whose, " is as quick as ever."), "Each step takes no time."};
     }
     case Kind::SetLink:
-      return {command.node == raft::kNone ? std::string("Every link changes.")
-                                          : text("The link ", who, "→", name(command.peer), " changes."),
+      return {command.node == raft::kNone
+                  ? std::string("Every link changes.")
+                  : text("The link ", who, "→", world.name(command.peer), " changes."),
               text(latency_text(command.link), " ",
                    command.link.loss_per_million == 0
                        ? "No message is"
@@ -147,7 +148,8 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
                    " lost.")};
     default: {
       const sim::ActionRow& row = sim::row_of(command.kind);
-      return {sim::in_words(row.what, command, value_text), sim::in_words(row.why, command, value_text)};
+      return {sim::in_words(row.what, command, value_text, world.config().names),
+              sim::in_words(row.why, command, value_text, world.config().names)};
     }
   }
 }
@@ -156,7 +158,7 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
 
 Told about_act(const sim::World& world, const Memory& memory, const sim::Command& command) {
   Told told = about_kind(world, memory, command);
-  told.why = sim::with_fields(std::move(told.why), command, value_text);
+  told.why = sim::with_fields(std::move(told.why), command, value_text, world.config().names);
   return told;
 }
 

@@ -34,7 +34,7 @@ std::string finding(const sim::World& world, raft::NodeId node) {
 }  // namespace
 
 Told about_damage(const sim::World& world, const sim::Command& command) {
-  const std::string whose = text(sim::name(command.node), "'s disk");
+  const std::string whose = text(world.name(command.node), "'s disk");
   const std::string what = command.zeroed
                                ? text("A sector of ", whose, " is lost, the one with byte ", command.offset,
                                       " of ", command.file, ".")

@@ -1,6 +1,7 @@
 #include "lab/telling/narration_fold.h"
 
 #include <algorithm>
+#include <string_view>
 
 #include "base/encoding.h"
 #include "base/text.h"
@@ -11,26 +12,37 @@ namespace {
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
+// The length of the server's name that begins at `at`, or 0.
+std::size_t name_at(std::string_view text, std::size_t at, const sim::Names& names) {
+  if (const std::size_t length = names.length_at_start(text.substr(at)); length > 0) return length;
+  if (text[at] != 'S') return 0;
+  return std::min(text.find_first_not_of("0123456789", at + 1), text.size()) - at;
+}
+
 // Whether two texts differ only in numbers, except those of members: "S1 commits entry 5", "S1 commits entry 12".
-bool alike(const std::string& a, const std::string& b) {
+bool alike(std::string_view a, std::string_view b, const sim::Names& names) {
   std::size_t i = 0;
   std::size_t j = 0;
   while (i < a.size() && j < b.size()) {
-    const bool numbers = is_digit(a[i]) && is_digit(b[j]) && (i == 0 || a[i - 1] != 'S');
-    if (!numbers && a[i] != b[j]) return false;
-    ++i;
-    ++j;
-    if (!numbers) continue;
-    while (i < a.size() && (is_digit(a[i]) || a[i] == '.')) ++i;
-    while (j < b.size() && (is_digit(b[j]) || b[j] == '.')) ++j;
+    const std::size_t name = std::max(name_at(a, i, names), name_at(b, j, names));
+    if (name == 0 && is_digit(a[i]) && is_digit(b[j])) {
+      i = std::min(a.find_first_not_of("0123456789.", i), a.size());
+      j = std::min(b.find_first_not_of("0123456789.", j), b.size());
+      continue;
+    }
+    const std::size_t length = std::max<std::size_t>(name, 1);
+    if (a.substr(i, length) != b.substr(j, length)) return false;
+    i += length;
+    j += length;
   }
-  return i == a.size() && j == b.size();
+  return i >= a.size() && j >= b.size();
 }
 
 bool same(const StoryLine& a, const StoryLine& b) { return a.what == b.what && a.why == b.why; }
 
 bool alike(const StoryLine& a, const StoryLine& b) {
-  return a.node == b.node && a.term == b.term && alike(a.what, b.what) && alike(a.why, b.why);
+  return a.node == b.node && a.term == b.term && alike(a.what, b.what, a.names) &&
+         alike(a.why, b.why, a.names);
 }
 
 }  // namespace

@@ -18,9 +18,9 @@ struct Told {
 using Line = std::optional<Told>;
 
 // "S1, S2"
-std::string names(const std::vector<raft::NodeId>& nodes);
+std::string names(const sim::World& world, const std::vector<raft::NodeId>& nodes);
 // "S1, S2 and S3"
-std::string listed_names(const std::vector<raft::NodeId>& nodes);
+std::string listed_names(const sim::Names& names, const std::vector<raft::NodeId>& nodes);
 // Shortens long values.
 std::string request_text(const sim::Request& request);
 // "5 ms", "1.5 ms", "2 s": always exact.

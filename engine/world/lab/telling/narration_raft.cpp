@@ -11,7 +11,6 @@ namespace raftarium::lab {
 namespace {
 
 using base::text;
-using sim::name;
 using RaftKind = raft::Event::Kind;
 
 std::string log_end(raft::EntryId last) { return text("entry ", last.index, " of term ", last.term); }
@@ -93,21 +92,21 @@ Line about_configuration(const sim::World& world, const raft::Event& e) {
   const raft::Status status = world.member(e.node).status();
   const raft::ConfState& now = status.conf_state;
   if (!now.has(e.node))
-    return Told{text(name(e.node), " is outside the configuration: ", names(now.voters),
+    return Told{text(world.name(e.node), " is outside the configuration: ", names(world, now.voters),
                      now.voters.size() == 1 ? " votes." : " vote."),
                 ""};
   if (status.soft_state.role != raft::Role::Leader) return std::nullopt;
   const std::string learners =
       now.learners.empty()
           ? std::string()
-          : text(now.learners.size() == 1 ? " Learner: " : " Learners: ", names(now.learners), ".");
+          : text(now.learners.size() == 1 ? " Learner: " : " Learners: ", names(world, now.learners), ".");
   if (now.voters_outgoing.empty())
-    return Told{
-        text(now.voters.size() == 1 ? "The only voter is " : "The voters are ", names(now.voters), " now."),
-        text("The change is committed and in force at ", name(e.node), ".", learners)};
-  return Told{
-      text("The configuration is joint: ", names(now.voters_outgoing), " and ", names(now.voters), "."),
-      text("Until it is left, elections and commits need a majority of both (§6).", learners)};
+    return Told{text(now.voters.size() == 1 ? "The only voter is " : "The voters are ",
+                     names(world, now.voters), " now."),
+                text("The change is committed and in force at ", world.name(e.node), ".", learners)};
+  return Told{text("The configuration is joint: ", names(world, now.voters_outgoing), " and ",
+                   names(world, now.voters), "."),
+              text("Until it is left, elections and commits need a majority of both (§6).", learners)};
 }
 
 Line about_refused_change(const sim::World& world, const raft::Event& e) {
@@ -115,7 +114,7 @@ Line about_refused_change(const sim::World& world, const raft::Event& e) {
   const bool committed = e.refusal == raft::Refusal::BadConfChange;
   const bool leads = world.member(e.node).status().soft_state.role == raft::Role::Leader;
   if (committed && !leads) return std::nullopt;
-  return Told{text(name(e.node), " refuses a change of the configuration."), because(e.refusal)};
+  return Told{text(world.name(e.node), " refuses a change of the configuration."), because(e.refusal)};
 }
 
 // Whether the member cannot vote for another candidate in this term (§5.2), whatever their logs contain.
@@ -125,25 +124,25 @@ bool is_spent(const raft::Status& status, const raft::Event& e) {
 }
 
 // One vote per term (§5.2): says which member has it.
-std::string refusal_for_another(const raft::Status& status, const raft::Event& e) {
+std::string refusal_for_another(const sim::World& world, const raft::Status& status, const raft::Event& e) {
   const raft::NodeId leader = status.soft_state.leader;
   if (leader == e.node) return text("It leads term ", e.term, " itself.");
-  if (leader != raft::kNone) return text(name(leader), " already leads term ", e.term, ".");
+  if (leader != raft::kNone) return text(world.name(leader), " already leads term ", e.term, ".");
   const raft::NodeId vote = status.hard_state.vote;
   if (vote == e.node) {
     return status.soft_state.role == raft::Role::Candidate
                ? text("It is a candidate in term ", e.term, " too and has voted for itself.")
                : text("It was a candidate in term ", e.term, " itself and has voted for itself.");
   }
-  return text("Each server has one vote per term, and it gave that of term ", e.term, " to ", name(vote),
-              ".");
+  return text("Each server has one vote per term, and it gave that of term ", e.term, " to ",
+              world.name(vote), ".");
 }
 
 Line refused_vote(const sim::World& world, const sim::Event& event) {
   const raft::Event& e = event.raft;
   const bool pre = e.message_type == raft::MessageType::MsgPreVote;
-  const std::string who = name(e.node);
-  const std::string whom = name(e.peer);
+  const std::string who = world.name(e.node);
+  const std::string whom = world.name(e.peer);
   const std::string what = pre ? text(who, " gives ", whom, " no pre-vote for term ", e.seen_term, ".")
                                : text(who, " does not vote for ", whom, " in term ", e.seen_term, ".");
   const raft::Status status = world.member(e.node).status();
@@ -159,18 +158,18 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
           text("ends at ", log_end(e.entry), ", ", who, "'s at ", log_end(e.last), ".");
       const bool decided = !pre && same_state && is_spent(status, e);
       if (decided)
-        return Told{what,
-                    text(refusal_for_another(status, e), " ", whom, "'s log is also too old: it ", logs)};
+        return Told{what, text(refusal_for_another(world, status, e), " ", whom,
+                               "'s log is also too old: it ", logs)};
       return Told{what, text(whom, "'s log is too old: it ", logs)};
     }
     case raft::Refusal::VotedForAnother:
       return Told{what, same_state
-                            ? refusal_for_another(status, e)
+                            ? refusal_for_another(world, status, e)
                             : text("It has given its vote of term ", e.term, ", or knows who leads it.")};
     case raft::Refusal::LeaderLease:
       if (!same_state) return Told{what, "It had a leader then, and its election timer had not run out."};
       if (status.soft_state.leader == e.node) return Told{what, text("It leads term ", e.term, " itself.")};
-      return Told{what, text("It still follows ", name(status.soft_state.leader),
+      return Told{what, text("It still follows ", world.name(status.soft_state.leader),
                              ": its election timer has not run out.")};
     case raft::Refusal::StaleTerm:
       return Told{what, text("It is in term ", e.term, " already.")};
@@ -180,15 +179,17 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
 }
 
 // Explains why the member is a candidate: its own timer, a successful pre-vote, or a request by its leader.
-std::string why_it_stands(const Around& around, const Memory& memory, raft::NodeId node) {
+std::string why_it_stands(const sim::World& world, const Around& around, const Memory& memory,
+                          raft::NodeId node) {
   const raft::Event* before = around.before();
   if (before == nullptr || before->kind != RaftKind::ElectionTimeout)
     return "A majority said that it could win. It votes for itself first.";
   if (around.follows(raft::MessageType::MsgTimeoutNow)) {
     const raft::NodeId leader = around.cause()->peer;
     if (memory.gave_up(leader, node))
-      return text(name(leader), " asked it to, and gave up the handover before that message arrived.");
-    return text(name(leader), " has handed leadership to it, so it asks for votes at once.");
+      return text(world.name(leader),
+                  " asked it to, and gave up the handover before that message arrived.");
+    return text(world.name(leader), " has handed leadership to it, so it asks for votes at once.");
   }
   if (around.follows(sim::Command::Kind::Timeout))
     return "Its election timer was made to run out. It votes for itself first.";
@@ -211,7 +212,8 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
   // A leader may commit entries of earlier terms.
   const auto own = world.member(e.node).node().term_of(e.entry.index);
   const raft::Term term = own.error == raft::StorageError::None ? own.term : e.entry.term;
-  const std::string what = text(name(e.node), " commits entry ", e.entry.index, " of term ", term, ".");
+  const std::string what =
+      text(world.name(e.node), " commits entry ", e.entry.index, " of term ", term, ".");
   if (Around(world, event).later(RaftKind::ConfigurationChanged))
     return Told{what, "A majority of those who voted until now has it; earlier entries follow."};
   const std::string holders = holders_text(world.member(e.node).status(), e.entry.index);
@@ -232,9 +234,10 @@ Line about_probe(const sim::World& world, const raft::Event& e) {
     });
     if (had_it) return std::nullopt;
   }
-  return Told{text(name(e.node), " looks for where ", name(e.peer), "'s log agrees with its own."),
-              text(name(e.peer), " has refused an append that does not fit its log, so ", name(e.node),
-                   " tries from entry ", e.entry.index, " on (§5.3).")};
+  return Told{
+      text(world.name(e.node), " looks for where ", world.name(e.peer), "'s log agrees with its own."),
+      text(world.name(e.peer), " has refused an append that does not fit its log, so ", world.name(e.node),
+           " tries from entry ", e.entry.index, " on (§5.3).")};
 }
 
 std::string why_snapshot(const sim::World& world, const raft::Event& e) {
@@ -243,7 +246,8 @@ std::string why_snapshot(const sim::World& world, const raft::Event& e) {
     return known.id == e.peer && known.match > status.last_index;
   });
   // Happens only if Raft's promises are broken.
-  if (beyond) return text(name(e.peer), " claims to have more than the whole log of ", name(e.node), ".");
+  if (beyond)
+    return text(world.name(e.peer), " claims to have more than the whole log of ", world.name(e.node), ".");
   return "Its log no longer has what comes next there.";
 }
 
@@ -265,27 +269,29 @@ bool is_asked_to_stand(const sim::World& world, raft::NodeId leader, raft::NodeI
   });
 }
 
-std::string why_not_handed_over(const Around& around) {
+std::string why_not_handed_over(const sim::World& world, const Around& around) {
   const raft::Event* after = around.after();
   if (after != nullptr && after->kind == RaftKind::TransferStarted)
-    return text("It hands leadership to ", name(after->peer), " instead.");
+    return text("It hands leadership to ", world.name(after->peer), " instead.");
   if (around.anywhere(RaftKind::ConfigurationChanged)) return "That server has no vote any more.";
   return "It did not happen within an election timeout.";
 }
 
 // A leader that its own change has left without a vote stays until its successors know it (see raft::Config).
-Told about_leaving(const raft::Event& e) {
+Told about_leaving(const sim::World& world, const raft::Event& e) {
   const bool alone = e.voters.size() == 1;
-  const std::string successors = alone ? name(e.voters.front()) : text(e.needed, " of ", names(e.voters));
-  return {text(name(e.node), " leads on for now, without a vote."),
+  const std::string successors =
+      alone ? world.name(e.voters.front()) : text(e.needed, " of ", names(world, e.voters));
+  return {text(world.name(e.node), " leads on for now, without a vote."),
           text("It steps down once ", successors, alone ? " has" : " have", " entry ", e.entry.index,
                alone ? " and so knows" : " and so know", " that the change is committed.")};
 }
 
-Told about_left(const raft::Event& e) {
+Told about_left(const sim::World& world, const raft::Event& e) {
   std::string why = e.learner ? "It is a learner now." : "It has been removed.";
-  if (e.peer != raft::kNone) why += text(" ", name(e.peer), " is asked to stand for election at once.");
-  return {text(name(e.node), " steps down as leader of term ", e.term, "."), why};
+  if (e.peer != raft::kNone)
+    why += text(" ", world.name(e.peer), " is asked to stand for election at once.");
+  return {text(world.name(e.node), " steps down as leader of term ", e.term, "."), why};
 }
 
 Told about_lost_quorum(const sim::World& world, const raft::Event& e) {
@@ -293,7 +299,7 @@ Told about_lost_quorum(const sim::World& world, const raft::Event& e) {
       world.config().of(e.node).check_quorum
           ? "It has not heard from a majority for an election timeout (CheckQuorum)."
           : "It has no vote any more, and a majority has been silent for an election timeout.";
-  return {text(name(e.node), " steps down as leader of term ", e.term, "."), why};
+  return {text(world.name(e.node), " steps down as leader of term ", e.term, "."), why};
 }
 
 }  // namespace
@@ -306,7 +312,7 @@ std::string because(raft::Refusal refusal) {
 
 Line about_raft(const sim::World& world, const Memory& memory, const sim::Event& event) {
   const raft::Event& e = event.raft;
-  const std::string who = name(e.node);
+  const std::string who = world.name(e.node);
   const Around around(world, event);
   // Said of a candidate, because its requests puzzle those who know of the change.
   const auto unawares = [&] {
@@ -318,10 +324,10 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
                   why_it_asks(around) + unawares()};
     case RaftKind::BecameCandidate:
       return Told{text(who, " stands for election in term ", e.term, "."),
-                  why_it_stands(around, memory, e.node) + unawares()};
+                  why_it_stands(world, around, memory, e.node) + unawares()};
     case RaftKind::BecameLeader:
       return Told{text(who, " wins term ", e.term, " with ", e.voters.size() == 1 ? "the vote" : "votes",
-                       " from ", names(e.voters), "."),
+                       " from ", names(world, e.voters), "."),
                   text(quorum_text(world.member(e.node).status().conf_state,
                                    [&](raft::NodeId voter) { return contains(e.voters, voter); }),
                        "; its log ends at ", log_end(e.last), ".")};
@@ -330,16 +336,16 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::QuorumLost:
       return about_lost_quorum(world, e);
     case RaftKind::LeaderLeaves:
-      return about_leaving(e);
+      return about_leaving(world, e);
     case RaftKind::LeaderLeft:
-      return about_left(e);
+      return about_left(world, e);
     case RaftKind::HigherTermSeen:
       if (!e.was_leader) return std::nullopt;
-      return Told{text(who, " steps down: ", name(e.peer), " tells it of term ", e.seen_term, "."),
+      return Told{text(who, " steps down: ", world.name(e.peer), " tells it of term ", e.seen_term, "."),
                   text("A leader of term ", e.term, " gives way to any higher term (§5.1).")};
     case RaftKind::LogTruncated:
       return Told{text(who, " overwrites its log from entry ", e.entry.index, " on."),
-                  text("It knew none of those entries as committed, and ", name(e.peer),
+                  text("It knew none of those entries as committed, and ", world.name(e.peer),
                        ", which leads term ", e.term, ", has others there (§5.3).")};
     case RaftKind::ProbeBack:
       return about_probe(world, e);
@@ -350,22 +356,22 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::ConfChangeRefused:
       return about_refused_change(world, e);
     case RaftKind::SnapshotSent:
-      return Told{text(who, " sends ", name(e.peer), " a snapshot up to entry ", e.entry.index, "."),
+      return Told{text(who, " sends ", world.name(e.peer), " a snapshot up to entry ", e.entry.index, "."),
                   why_snapshot(world, e)};
     case RaftKind::SnapshotRestored:
       return Told{text(who, " restores a snapshot up to entry ", e.entry.index, "."),
                   about_discarded(memory.discarded(e.node), e.entry.index)};
     case RaftKind::TransferStarted:
-      return Told{text(who, " hands leadership to ", name(e.peer), "."),
-                  text("It takes no proposals meanwhile. ", name(e.peer),
+      return Told{text(who, " hands leadership to ", world.name(e.peer), "."),
+                  text("It takes no proposals meanwhile. ", world.name(e.peer),
                        " stands for election as soon as it has the whole log.")};
     case RaftKind::TransferAborted:
-      return Told{
-          text(who, " gives up handing over to ", name(e.peer), "."),
-          text(why_not_handed_over(around),
-               is_asked_to_stand(world, e.node, e.peer)
-                   ? text(" But ", name(e.peer), " may still get the request to stand: it is on its way.")
-                   : std::string())};
+      return Told{text(who, " gives up handing over to ", world.name(e.peer), "."),
+                  text(why_not_handed_over(world, around),
+                       is_asked_to_stand(world, e.node, e.peer)
+                           ? text(" But ", world.name(e.peer),
+                                  " may still get the request to stand: it is on its way.")
+                           : std::string())};
     default:
       return std::nullopt;
   }

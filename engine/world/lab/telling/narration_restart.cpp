@@ -10,7 +10,6 @@ namespace raftarium::lab {
 namespace {
 
 using base::text;
-using sim::name;
 
 struct Writes {
   std::size_t count = 0;
@@ -83,7 +82,7 @@ std::string lost_while_down(const sim::World& world, const Memory& memory, raft:
 }
 
 Told about_restart(const sim::World& world, const Memory& memory, const sim::Command& command) {
-  const std::string who = name(command.node);
+  const std::string who = world.name(command.node);
   const member::Member& member = world.member(command.node);
   if (!member.running()) return {text(who, " tries to start again."), "Its disk does not let it."};
   if (command.force_new_cluster && !member.storage().is_blank())

@@ -12,13 +12,14 @@ namespace {
 
 using base::text;
 using raft::NodeId;
-using sim::name;
 using RaftKind = raft::Event::Kind;
 using Nodes = std::vector<NodeId>;
 
 // "S3 and S4 are down."
-void add_group(std::string& out, const Nodes& nodes, const char* one, const char* many) {
-  if (!nodes.empty()) out += text(" ", listed_names(nodes), " ", nodes.size() == 1 ? one : many, ".");
+void add_group(const sim::World& world, std::string& out, const Nodes& nodes, const char* one,
+               const char* many) {
+  if (!nodes.empty())
+    out += text(" ", listed_names(world.config().names, nodes), " ", nodes.size() == 1 ? one : many, ".");
 }
 
 // Twice the longest election timeout that any member can draw.
@@ -103,23 +104,24 @@ std::string missing_text(const sim::World& world, NodeId asking, const Nodes& mi
     }
   }
   std::string out;
-  add_group(out, no, "said no", "said no");
-  add_group(out, down, "is down", "are down");
-  add_group(out, paused, "is paused", "are paused");
-  add_group(out, cut, "cannot be reached", "cannot be reached");
-  add_group(out, silent, silent_one, silent_many);
-  if (is_writing) out += text(" ", name(asking), "'s own disk is still writing.");
+  add_group(world, out, no, "said no", "said no");
+  add_group(world, out, down, "is down", "are down");
+  add_group(world, out, paused, "is paused", "are paused");
+  add_group(world, out, cut, "cannot be reached", "cannot be reached");
+  add_group(world, out, silent, silent_one, silent_many);
+  if (is_writing) out += text(" ", world.name(asking), "'s own disk is still writing.");
   return out;
 }
 
 // Why a candidate counts other voters than there are.
-std::string outdated_text(const Memory& memory, NodeId candidate, const raft::ConfState& its) {
+std::string outdated_text(const sim::World& world, const Memory& memory, NodeId candidate,
+                          const raft::ConfState& its) {
   const raft::ConfState* newest = memory.newest();
   if (newest == nullptr || (newest->voters == its.voters && newest->voters_outgoing == its.voters_outgoing))
     return "";
   const Nodes voters = voters_of(*newest);
-  return text(" ", name(candidate), " does not know the newest configuration, in which ",
-              listed_names(voters), voters.size() == 1 ? " votes." : " vote.");
+  return text(" ", world.name(candidate), " does not know the newest configuration, in which ",
+              listed_names(world.config().names, voters), voters.size() == 1 ? " votes." : " vote.");
 }
 
 Nodes without(const Nodes& all, const Nodes& some) {
@@ -138,7 +140,9 @@ std::string waiting_text(const sim::World& world) {
 
 StoryLine line_of(const sim::World& world, NodeId node, raft::Term term, std::string what, std::string why,
                   const char* rule) {
-  return {world.now_us(), world.moments(), node, term, std::move(what), std::move(why), rule};
+  StoryLine line{world.now_us(), world.moments(), node, term, std::move(what), std::move(why), rule};
+  line.names = world.config().names;
+  return line;
 }
 
 }  // namespace
@@ -210,13 +214,13 @@ std::optional<StoryLine> Waits::about_lost_log(const sim::World& world, const si
                                   [&](const auto& peer) { return peer.id == e.node; });
   if (known == status.progress.end() || known->match <= node.last_index()) return std::nullopt;
   if (!lost_logs_.emplace(leader.term(), e.node).second) return std::nullopt;
-  const std::string who = name(e.node);
+  const std::string who = world.name(e.node);
   return line_of(
       world, e.node, node.term(),
       text(who, " has lost what it had confirmed: its log ends at entry ", node.last_index(), ", not at ",
            known->match, "."),
       text("A leader does not send again what a server has confirmed, so ", who, " gets nothing from ",
-           name(e.peer), ". Remove ", who, " from the configuration and add it again."),
+           world.name(e.peer), ". Remove ", who, " from the configuration and add it again."),
       "A server must keep everything that it has confirmed. Without it, it is a new server (Raft paper, Figure "
       "2).");
 }
@@ -255,11 +259,11 @@ StoryLine Waits::about_election(const sim::World& world, const Memory& memory) c
   Nodes yes = best->yes;
   std::erase_if(yes, [&](NodeId node) { return !raft::contains(voters, node); });
   std::sort(yes.begin(), yes.end());
-  const std::string asked = best->pre_vote ? text(name(candidate), " asked if it could win: ")
-                                           : text(name(candidate), " stood for election: ");
+  const std::string asked = best->pre_vote ? text(world.name(candidate), " asked if it could win: ")
+                                           : text(world.name(candidate), " stood for election: ");
   const std::string why =
-      text(asked, yes.empty() ? "nobody" : listed_names(yes), " said yes, ",
-           needed_text(configuration, yes), ".", outdated_text(memory, candidate, configuration),
+      text(asked, yes.empty() ? "nobody" : listed_names(world.config().names, yes), " said yes, ",
+           needed_text(configuration, yes), ".", outdated_text(world, memory, candidate, configuration),
            missing_text(world, candidate, without(voters, yes), best->no, "has not answered",
                         "have not answered"),
            waiting_text(world));
@@ -270,7 +274,7 @@ StoryLine Waits::about_commit(const sim::World& world) const {
   const raft::RawNode& leader = world.member(leader_).node();
   const raft::Status status = leader.status();
   const std::string what =
-      text(for_longer_than(world.now_us() - still_.since_us), " ", name(leader_),
+      text(for_longer_than(world.now_us() - still_.since_us), " ", world.name(leader_),
            " has committed nothing, and it has ",
            counted(leader.last_index() - leader.commit(), "entry", "entries"), " to commit.");
   const raft::Index next = leader.commit() + 1;
@@ -296,21 +300,22 @@ StoryLine Waits::about_commit(const sim::World& world) const {
     // The first entry of the leader's own term would also commit this one.
     raft::Index first = next;
     while (first <= leader.last_index() && leader.term_of(first).term < leader.term()) ++first;
-    std::string why =
-        text("Entry ", next, " is on a majority, ", listed_names(have), ", but it is of term ", own.term,
-             ": it is committed with the first entry of term ", leader.term());
+    std::string why = text("Entry ", next, " is on a majority, ", listed_names(world.config().names, have),
+                           ", but it is of term ", own.term,
+                           ": it is committed with the first entry of term ", leader.term());
     if (first > leader.last_index())
       return line_of(world, leader_, term_, what, why + ", and there is none.", rule);
     const Nodes later = holders(first);
-    why += text(", entry ", first, ". That is on ", later.empty() ? "nobody's disk" : listed_names(later),
-                ", ", needed_text(status.conf_state, later), ".", lacking(later));
+    why += text(", entry ", first, ". That is on ",
+                later.empty() ? "nobody's disk" : listed_names(world.config().names, later), ", ",
+                needed_text(status.conf_state, later), ".", lacking(later));
     return line_of(world, leader_, term_, what, why, rule);
   }
-  const std::string why = have.empty()
-                              ? text("Nobody's disk has entry ", next, ", ",
-                                     needed_text(status.conf_state, have), ".", lacking(have))
-                              : text("Entry ", next, " is known to be on ", listed_names(have), ", ",
-                                     needed_text(status.conf_state, have), ".", lacking(have));
+  const std::string why =
+      have.empty() ? text("Nobody's disk has entry ", next, ", ", needed_text(status.conf_state, have), ".",
+                          lacking(have))
+                   : text("Entry ", next, " is known to be on ", listed_names(world.config().names, have),
+                          ", ", needed_text(status.conf_state, have), ".", lacking(have));
   return line_of(world, leader_, term_, what, why, rule);
 }
 

@@ -25,9 +25,9 @@ bool is_refusal(const sim::Event& event) {
                                            event.raft.kind == raft::Event::Kind::CampaignRefused);
 }
 
-std::string reason_of(const sim::Event& event) {
+std::string reason_of(const sim::World& world, const sim::Event& event) {
   if (event.kind == EventKind::ActRefused) return event.text;
-  return sim::name(event.node) + " refuses it: " + raft::describe(event.raft.refusal);
+  return world.name(event.node) + " refuses it: " + raft::describe(event.raft.refusal);
 }
 
 }  // namespace
@@ -38,7 +38,8 @@ ActionTracker::ActionTracker(const Scenario& scenario)
 }
 
 ActionOutcome ActionTracker::outcome(std::size_t action, std::string why) const {
-  return {action, sim::describe(scenario_->actions[action - 1].command), std::move(why)};
+  return {action, sim::describe(scenario_->actions[action - 1].command, scenario_->cluster.names),
+          std::move(why)};
 }
 
 void ActionTracker::look(const sim::World& world, const std::vector<WaitingAction>& waiting) {
@@ -47,7 +48,7 @@ void ActionTracker::look(const sim::World& world, const std::vector<WaitingActio
   for (const sim::Event& event : world.events()) {
     if (event.action == 0) {
       if (doing == 0 || !is_refusal(event)) continue;
-      refused_.push_back({doing, what, reason_of(event)});
+      refused_.push_back({doing, what, reason_of(world, event)});
       doing = 0;
       continue;
     }
@@ -64,7 +65,7 @@ void ActionTracker::look(const sim::World& world, const std::vector<WaitingActio
                            world.process(node) == sim::ProcessState::Running;
     state = was_asked ? State::Done : State::Senseless;
     if (was_asked) {
-      refused_.push_back({event.action, sim::describe(*event.command), event.text});
+      refused_.push_back({event.action, sim::describe(*event.command, world.config().names), event.text});
     } else {
       senseless_.push_back(outcome(event.action, event.text));
     }
@@ -97,7 +98,7 @@ std::string ActionTracker::why_unused(const sim::World& world, std::size_t actio
   const storage::MemoryDisk* disk = world.disk(fault->node);
   if (disk == nullptr || disk->next_faults().count(fault->call) == 0) return {};
   const std::string call = storage::describe(fault->call);
-  return sim::name(fault->node) + "'s disk had no " + call + " after it" +
+  return world.name(fault->node) + "'s disk had no " + call + " after it" +
          (fault->call == storage::DiskOp::Read ? ": a disk is read only when its server starts" : "");
 }
 

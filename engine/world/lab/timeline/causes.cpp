@@ -244,8 +244,8 @@ std::vector<std::uint64_t> essence(const Recorder& recorder, const std::vector<s
   return best;
 }
 
-std::string words_of(const sim::Event& event) {
-  std::string words = sim::describe(event);
+std::string words_of(const sim::Event& event, const sim::Names& names) {
+  std::string words = sim::describe(event, names);
   const bool of_member = event.kind == EventKind::Raft && !event.term.is_zero();
   if (of_member) words += " (term " + std::to_string(event.raft.term.value()) + ")";
   return words;
@@ -291,7 +291,8 @@ std::vector<std::vector<CausalStep>> causes_of(const std::vector<sim::Violation>
     run.step(journal);
     for (; next != steps.end() && recorder[next->first].moment == run.world().moments(); ++next) {
       const sim::Event& event = run.world().events()[recorder[next->first].place];
-      next->second = {run.world().moments(), event.time_us, event.node, words_of(event)};
+      next->second = {run.world().moments(), event.time_us, event.node,
+                      words_of(event, run.world().config().names)};
     }
   }
   for (std::size_t i = 0; i < told.size(); ++i) {

@@ -43,9 +43,9 @@ const char* noun_for(raft::MessageType type) {
 }
 
 // Describes an event between members that the story does not mention.
-std::string sentence(const sim::Event& event) {
+std::string sentence(const sim::World& world, const sim::Event& event) {
   const auto message = [&](raft::NodeId from, raft::NodeId to) {
-    return sim::name(from) + "'s " + noun_for(event.message_type) + " to " + sim::name(to);
+    return world.name(from) + "'s " + noun_for(event.message_type) + " to " + world.name(to);
   };
   switch (event.kind) {
     case sim::Event::Kind::Sent:
@@ -56,11 +56,11 @@ std::string sentence(const sim::Event& event) {
       return message(event.node, event.peer) + " is lost: " + sim::describe(event.loss) + ".";
     case sim::Event::Kind::Raft:
       if (event.raft.kind == raft::Event::Kind::ProposalRefused)
-        return sim::name(event.node) +
+        return world.name(event.node) +
                " refuses a client's request: " + raft::describe(event.raft.refusal) + ".";
-      return sim::name(event.node) + ": " + raft::describe(event.raft.kind) + ".";
+      return world.name(event.node) + ": " + raft::describe(event.raft.kind) + ".";
     default:
-      return sim::describe(event) + ".";
+      return sim::describe(event, world.config().names) + ".";
   }
 }
 
@@ -68,7 +68,7 @@ std::string sentence(const sim::Event& event) {
 std::string told(const sim::World& world) {
   std::string all;
   for (const StoryLine& line : narrate(world)) all += (all.empty() ? "" : " ") + line.what;
-  return all.empty() && !world.events().empty() ? sentence(world.events().front()) : all;
+  return all.empty() && !world.events().empty() ? sentence(world, world.events().front()) : all;
 }
 
 // Steps until a visible event happens. Returns false if there is none by `end_us`.

@@ -130,7 +130,7 @@ class DiskWatch {
       const bool stopped = event.kind == sim::Event::Kind::StorageFailed;
       if (!stopped && event.kind != sim::Event::Kind::SnapshotRefused) continue;
       if (++times_ > kMostTold) continue;
-      why_ += (times_ > 1 ? "; " : "") + sim::name(event.node) +
+      why_ += (times_ > 1 ? "; " : "") + world.name(event.node) +
               (stopped ? " stopped" : " made no snapshot") + " at " + base::seconds(event.time_us) + ": " +
               event.text;
     }
@@ -364,7 +364,7 @@ std::string how_it_diverges(const Scenario& scenario) {
 std::vector<std::string> trail_of(const sim::World& world) {
   std::vector<std::string> trail;
   for (const sim::Event& event : world.events()) {
-    trail.push_back(std::to_string(event.time_us) + " " + sim::describe(event));
+    trail.push_back(std::to_string(event.time_us) + " " + sim::describe(event, world.config().names));
   }
   return trail;
 }

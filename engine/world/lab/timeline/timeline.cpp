@@ -223,7 +223,7 @@ struct Timeline::Impl {
                   moments_before,
                   item.time_us,
                   moments_before,
-                  sim::describe(item.command)};
+                  sim::describe(item.command, run.world().config().names)};
     child.fork = {item.step, item.time_us};
     child.end_step = item.step;
     child.spacing = parent.spacing;
