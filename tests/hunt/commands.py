@@ -69,7 +69,7 @@ class Commands:
         for wrong, words in (("--seeds 5..1", "FIRST..LAST"), ("--shard 5/4", "I from 1 to N"), ("--shard 2", "I/N"),
                              ("--profile strom", '"storm"'), ("--bug second_vot", '"second_vote"'),
                              ("--goal 'leaders =='", "--goal: "), ("--scenario none.json", "none.json"),
-                             ("--scenario three.json --from-ms 2000", "at most 1000")):
+                             ("--scenario three.json --from-ms 2000", "at most 1s")):
             self.call(f"fuzz {wrong}", 2, words)
 
     def interruption(self):

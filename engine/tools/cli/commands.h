@@ -39,8 +39,8 @@ struct ExportRequest {
   std::string file;    // a scenario
   std::string format;  // see lab/exports/export.h
   std::string target;  // a file; empty or "-": standard output
-  std::int64_t from_ms = 0;
-  std::int64_t until_ms = 0;  // 0: the scenario's end
+  std::int64_t from_us = 0;
+  std::int64_t until_us = 0;  // 0: the scenario's end
   bool heartbeats = false;
 };
 // Plays a scenario and writes what happens, for other programs and for paper.

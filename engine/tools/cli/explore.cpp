@@ -99,7 +99,7 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
   const hunt::Exploration exploration{
       std::move(*target), request.budgets, {jobs_of(request.options), request.memory_mb << 20U}};
   const Interruption interruption;
-  const Stopwatch watch(request.target.minutes * 60);
+  const Stopwatch watch(request.target.limit_seconds);
   ProgressLine progress(err);
   const auto explored = hunt::explore(*scenario, exploration, [&](const hunt::Searched& so_far) {
     if (progress.is_due()) progress.show(counts_of(so_far, watch.elapsed_ms()));

@@ -4,6 +4,7 @@
 #include <ostream>
 #include <system_error>
 
+#include "base/duration.h"
 #include "cli/commands.h"
 #include "json/did_you_mean.h"
 #include "json/given_file.h"
@@ -45,17 +46,17 @@ int export_scenario(const ExportRequest& request, std::ostream& out, std::ostrea
 
   lab::ExportOptions options;
   options.format = *format;
-  options.from_us = request.from_ms * 1000;
-  if (request.until_ms > 0) options.until_us = request.until_ms * 1000;
+  options.from_us = request.from_us;
+  if (request.until_us > 0) options.until_us = request.until_us;
   options.heartbeats = request.heartbeats;
   if (options.from_us >= std::min(options.until_us, scenario->duration_us)) {
-    const std::string end = std::to_string(std::min(options.until_us, scenario->duration_us) / 1000);
-    return fail("export --from-ms: expected less than " + end +
-                (options.until_us < scenario->duration_us ? " (--until-ms)" : " (the scenario's end)") +
-                ", got " + std::to_string(request.from_ms));
+    const std::string end = base::format_duration(std::min(options.until_us, scenario->duration_us));
+    return fail("export --from: expected less than " + end +
+                (options.until_us < scenario->duration_us ? " (--until)" : " (the scenario's end)") +
+                ", got " + base::format_duration(request.from_us));
   }
-  if (*format == lab::ExportFormat::EtcdTla && request.from_ms > 0) {
-    return fail("export: an etcd-tla trace has to start at the beginning: leave out --from-ms");
+  if (*format == lab::ExportFormat::EtcdTla && request.from_us > 0) {
+    return fail("export: an etcd-tla trace has to start at the beginning: leave out --from");
   }
   if (const auto status = lab::check_export(*scenario, *format); !status) {
     return fail("export: " + json::given_name(request.file) + ": " + status.error().message);

@@ -6,6 +6,7 @@
 #include <ostream>
 #include <system_error>
 
+#include "base/duration.h"
 #include "base/text.h"
 #include "check/record/exports.h"
 #include "check/run/recording_file.h"
@@ -37,12 +38,13 @@ std::optional<int> export_recording(const ExportRequest& request, std::ostream& 
   };
   const auto recording = check::read_recording_file(request.file);
   if (!recording) return fail(recording.error().message);
-  lab::ExportOptions options{*format, request.from_ms * 1000};
-  if (request.until_ms > 0) options.until_us = request.until_ms * 1000;
+  lab::ExportOptions options{*format, request.from_us};
+  if (request.until_us > 0) options.until_us = request.until_us;
   options.heartbeats = request.heartbeats;
   const sim::TimeUs end_us = std::min(options.until_us, recording->scenario.duration_us);
   if (options.from_us >= end_us)
-    return fail(base::text("--from-ms: expected less than ", end_us / 1000, ", got ", request.from_ms));
+    return fail(base::text("--from: expected less than ", base::format_duration(end_us), ", got ",
+                           base::format_duration(request.from_us)));
   const auto text = check::exported(*recording, options);
   if (!text) return fail(text.error().message);
   if (!to_file) out << *text;

@@ -45,7 +45,7 @@ std::optional<std::pair<std::uint64_t, std::uint64_t>> two_numbers(std::string_v
 }
 
 base::Result<hunt::Seeds> read_seeds(const FuzzRequest& request) {
-  hunt::Seeds seeds{1, request.target.minutes > 0 ? hunt::kMaxSeed : 1000};
+  hunt::Seeds seeds{1, request.target.limit_seconds > 0 ? hunt::kMaxSeed : 1000};
   if (!request.seeds.empty()) {
     const auto range = read_seed_range(request.seeds);
     if (!range) return range.error();
@@ -87,7 +87,7 @@ base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request) {
   if (!scenario) return plan;
   plan.opening = hunt::opening_of(*scenario, plan.target.from_us);
   if (auto status = hunt::check_opening(*plan.opening, plan.target); !status)
-    return base::Error{"--from-ms: " + status.error().message};
+    return base::Error{"--from: " + status.error().message};
   return plan;
 }
 
@@ -260,7 +260,7 @@ class Fuzzing {
  private:
   // Returns how fast it was, in words.
   std::string play() {
-    const Stopwatch watch(request_.target.minutes * 60);
+    const Stopwatch watch(request_.target.limit_seconds);
     const std::size_t jobs = jobs_of(request_.options);
     std::signal(SIGABRT, tell_seed_of_abort);
     hunt::play_storms(plan_, seeds_, jobs, [&](std::uint64_t seed, const hunt::Storm& storm) {

@@ -9,6 +9,7 @@
 #include <thread>
 #include <vector>
 
+#include "base/duration.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "hunt/bugs/bug_hunt.h"
@@ -36,14 +37,15 @@ base::Result<raft::Bug> read_bug(const std::string& name) {
 }
 
 base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::Scenario* scenario) {
-  hunt::Target target{.from_us = options.from_ms * 1000};
+  hunt::Target target{.from_us = options.from_us};
   if (scenario != nullptr && target.from_us > scenario->end_us()) {
-    return base::Error{base::text("--from-ms: expected at most ", scenario->end_us() / 1000,
-                                  " (the scenario's end), got ", options.from_ms)};
+    return base::Error{base::text("--from: expected at most ", base::format_duration(scenario->end_us()),
+                                  " (the scenario's end), got ", base::format_duration(options.from_us))};
   }
   if (options.goal.empty()) return target;
-  auto goal = lab::Predicate::parse(options.goal,
-                                    scenario != nullptr ? scenario->cluster.members : sim::kMaxMembers);
+  auto goal = scenario == nullptr
+                  ? lab::Predicate::parse(options.goal)
+                  : lab::Predicate::parse(options.goal, scenario->cluster.members, scenario->cluster.names);
   if (!goal) return base::Error{"--goal: " + goal.error().message};
   target.goal = std::move(*goal);
   return target;

@@ -16,9 +16,9 @@ struct HuntOptions {
 };
 
 struct TargetOptions {
-  std::int64_t from_ms = 0;
-  std::string goal;          // a predicate; empty: look for failures
-  std::int64_t minutes = 0;  // 0: no limit
+  std::int64_t from_us = 0;
+  std::string goal;                // a predicate; empty: look for failures
+  std::int64_t limit_seconds = 0;  // 0: no limit
 };
 
 struct FuzzRequest {

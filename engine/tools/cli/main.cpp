@@ -32,13 +32,18 @@ int ended(std::ostream& out, int status) {
   std::cout.flush();
   std::fputs(
       "out of memory: all members, their disks and their clients are kept in memory. Use fewer or smaller "
-      "requests, a shorter \"duration_ms\" or fewer members, or allow more memory (ulimit -v). Data stored "
+      "requests, a shorter \"duration\" or fewer members, or allow more memory (ulimit -v). Data stored "
       "with --data is intact; --resume continues it.\n",
       stderr);
   std::_Exit(2);
 }
 
+using raftarium::cli::add_time_option;
 using raftarium::cli::number;
+using raftarium::cli::TimeUnit;
+
+constexpr std::int64_t kHourUs = 3'600'000'000;
+constexpr std::int64_t kDaySeconds = 86'400;
 
 void add_hunt_options(CLI::App& command, raftarium::cli::HuntOptions& options) {
   command.add_option("--jobs", options.jobs, "Threads to use (default: one for each core)")
@@ -47,26 +52,30 @@ void add_hunt_options(CLI::App& command, raftarium::cli::HuntOptions& options) {
 }
 
 void add_target_options(CLI::App& command, raftarium::cli::TargetOptions& options) {
-  command.add_option("--from-ms", options.from_ms, "Begin at this moment of the scenario (default: 0)")
-      ->check(number("milliseconds", 0, 3'600'000));
+  add_time_option(command,
+                  {"--from", "--from-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
+                   "Begin at this time of the scenario, such as 1.5s (default: 0s)"},
+                  options.from_us);
   command.add_option("--goal", options.goal,
                      "Look for a state in which this predicate holds, instead of a failure");
-  command.add_option("--minutes", options.minutes, "Stop after this many minutes")
-      ->check(number("minutes", 1, 1'000'000));
+  add_time_option(command,
+                  {"--time-limit", "--minutes", TimeUnit::Minutes, TimeUnit::Seconds, 1, 60'000'000,
+                   "Stop after this real time, such as 90s or 10m"},
+                  options.limit_seconds);
 }
 
 CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
   CLI::App* fuzz = program.add_subcommand(
       "fuzz", "Play random storms, and shorten those that fail; exit code 1 if one does");
   fuzz->add_option("--seeds", request.seeds,
-                   "One seed, or FIRST..LAST (default: 1..1000; with --minutes: all)");
+                   "One seed, or FIRST..LAST (default: 1..1000; with --time-limit: all)");
   fuzz->add_option("--profile", request.profile,
                    "Kind of storm: calm, storm, disks, clocks, members or liveness (default: storm)");
   fuzz->add_option("--shard", request.shard, "I/N: play only every Nth seed, beginning with the Ith");
   CLI::Option* scenario = fuzz->add_option("--scenario", request.scenario,
                                            "Use this scenario's cluster instead of random ones");
   add_target_options(*fuzz, request.target);
-  fuzz->get_option("--from-ms")->needs(scenario);
+  for (const char* from : {"--from", "--from-ms"}) fuzz->get_option(from)->needs(scenario);
   fuzz->add_option("--bug", request.bugs, "Switch this bug on; `raftarium bugs` lists them")
       ->excludes(scenario);
   fuzz->add_option("--as-version", request.version,
@@ -74,9 +83,11 @@ CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
       ->check(number("a version", 1, raftarium::sim::kNewestVersion))
       ->excludes(scenario);
   fuzz->add_option("--out", request.out, "Folder for the failing scenarios (default: the current one)");
-  fuzz->add_option("--shorten-seconds", request.shorten_seconds,
-                   "Longest time for shortening each kind of failure; 0: save it as it is (default: 60)")
-      ->check(number("seconds", 0, 86'400));
+  add_time_option(
+      *fuzz,
+      {"--shrink-time", "--shorten-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0, kDaySeconds,
+       "Longest time for shortening each kind of failure; 0s: save it as it is (default: 60s)"},
+      request.shorten_seconds);
   CLI::Option* merge = fuzz->add_option("--merge", request.merge,
                                         "Join these results of shards (--json) instead of playing");
   for (CLI::Option* option : fuzz->get_options()) {
@@ -113,10 +124,12 @@ CLI::App* add_bugs(CLI::App& program, raftarium::cli::BugsRequest& request) {
   CLI::Option* check =
       bugs->add_flag("--check", request.check,
                      "Find each bug by its scenario, by seeds and by exploration; exit code 1 if too few");
-  bugs->add_option("--seconds", request.seconds,
-                   "Longest time for the seeds of one bug; 0: no seeds (default: 60)")
-      ->check(number("seconds", 0, 86'400))
-      ->needs(check);
+  const auto limits =
+      add_time_option(*bugs,
+                      {"--time-limit", "--seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0, kDaySeconds,
+                       "Longest time for the seeds of one bug; 0s: no seeds (default: 60s)"},
+                      request.seconds);
+  for (CLI::Option* limit : limits) limit->needs(check);
   add_hunt_options(*bugs, request.options);
   return bugs;
 }
@@ -142,27 +155,27 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
   check->add_option("--servers", request.servers, "Servers in a storm (default: 3 to 5, by the seed)")
       ->check(number("servers", 1, raftarium::sim::kMaxMembers))
       ->excludes(file);
-  check
-      ->add_option(
-          "--election-ms", request.election_ms,
-          "Your shortest election timeout; faults last in proportion (default: 150; in real time: 1000)")
-      ->check(number("milliseconds", 60, 5000));
+  add_time_option(
+      *check,
+      {"--election-timeout", "--election-ms", TimeUnit::Milliseconds, TimeUnit::Milliseconds, 60, 5000,
+       "Your shortest election timeout; faults last in proportion (default: 150ms; in real time: 1s)"},
+      request.election_ms);
   check->add_flag("--story", request.story, "Print the whole run, with the program's standard error");
   check->add_option("--record", request.record, "Write the recording to this file, even if the run passes");
   check->add_option("--out", request.out,
                     "Folder for the files of a failed run (default: the current one)");
-  check
-      ->add_option("--shorten-seconds", request.shorten_seconds,
-                   "Longest time for shortening; 0: save the run as it is (default: 60)")
-      ->check(number("seconds", 0, 86'400));
-  check
-      ->add_option("--answer-seconds", request.program.answer_seconds,
-                   "Longest real time for init_ok and for each tick_ok (default: 10)")
-      ->check(number("seconds", 1, 86'400));
-  check
-      ->add_option("--run-seconds", request.program.run_seconds,
-                   "Longest real time for a run in virtual time; 0: no limit (default: 300)")
-      ->check(number("seconds", 0, 86'400));
+  add_time_option(*check,
+                  {"--shrink-time", "--shorten-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0,
+                   kDaySeconds, "Longest time for shortening; 0s: save the run as it is (default: 60s)"},
+                  request.shorten_seconds);
+  add_time_option(*check,
+                  {"--answer-timeout", "--answer-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 1,
+                   kDaySeconds, "Longest real time for init_ok and for each tick_ok (default: 10s)"},
+                  request.program.answer_seconds);
+  add_time_option(*check,
+                  {"--run-timeout", "--run-seconds", TimeUnit::Seconds, TimeUnit::Seconds, 0, kDaySeconds,
+                   "Longest real time for a run in virtual time; 0s: no limit (default: 300s)"},
+                  request.program.run_seconds);
   check
       ->add_option("--memory-mb", request.program.memory_mb,
                    "Memory of each process; 0: no limit (default: 2048)")
@@ -234,11 +247,14 @@ int main(int argc, char** argv) {
                    "Output format: story, markdown, events, shiviz, svg or etcd-tla")
       ->required();
   export_it->add_option("-o,--output", request.target, "File to write (default: standard output)");
-  export_it->add_option("--from-ms", request.from_ms, "Start at this virtual time (default: 0)")
-      ->check(cli::number("milliseconds", 0, 3'600'000));
-  export_it
-      ->add_option("--until-ms", request.until_ms, "End at this virtual time (default: the scenario's end)")
-      ->check(cli::number("milliseconds", 0, 3'600'000));
+  add_time_option(*export_it,
+                  {"--from", "--from-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
+                   "Start at this virtual time, such as 1.5s (default: 0s)"},
+                  request.from_us);
+  add_time_option(*export_it,
+                  {"--until", "--until-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
+                   "End at this virtual time (default: the scenario's end)"},
+                  request.until_us);
   export_it->add_flag("--heartbeats", request.heartbeats,
                       "svg only: also draw heartbeats and their answers");
 

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <cstdint>
 
+#include "base/duration.h"
 #include "json/did_you_mean.h"
 
 namespace raftarium::cli {
@@ -46,6 +47,40 @@ bool takes_next(const CLI::Option& option, const std::string& word) {
   return option.get_expected_min() > 0 && !attached;
 }
 
+const char* plural_of(TimeUnit unit) {
+  if (unit == TimeUnit::Microseconds) return "microseconds";
+  if (unit == TimeUnit::Milliseconds) return "milliseconds";
+  return unit == TimeUnit::Seconds ? "seconds" : "minutes";
+}
+
+// Replaces a time with a unit by the number that the option's variable gets. Returns an error message, or an empty text.
+std::string convert_time(const TimeOption& option, std::string& word) {
+  const auto unit_us = static_cast<std::int64_t>(option.unit);
+  const auto time_us = base::parse_duration(word);
+  if (!time_us) return time_us.error().message;
+  const std::string got = ", got \"" + word + "\"";
+  if (*time_us < option.low * unit_us || *time_us > option.high * unit_us) {
+    return "expected a time from " + base::format_duration(option.low * unit_us) + " to " +
+           base::format_duration(option.high * unit_us) + got;
+  }
+  if (*time_us % unit_us != 0)
+    return std::string("expected a whole number of ") + plural_of(option.unit) + got;
+  word = std::to_string(*time_us / unit_us);
+  return {};
+}
+
+// The same for the older form, which takes a bare number.
+std::string convert_number(const TimeOption& option, std::string& word) {
+  if (base::has_unit(word) && word.find_first_of("0123456789") != std::string::npos)
+    return convert_time(option, word);
+  const std::int64_t factor =
+      static_cast<std::int64_t>(option.number_unit) / static_cast<std::int64_t>(option.unit);
+  std::string wrong =
+      number(plural_of(option.number_unit), (option.low + factor - 1) / factor, option.high / factor)(word);
+  if (wrong.empty()) word = std::to_string(std::stoll(word) * factor);
+  return wrong;
+}
+
 }  // namespace
 
 std::string complaint(const CLI::App& program, const std::vector<std::string>& words,
@@ -82,6 +117,22 @@ CLI::Validator number(const std::string& what, std::int64_t low, std::int64_t hi
            ", got \"" + word + "\"";
   };
   return {judge, what};
+}
+
+std::array<CLI::Option*, 2> add_time_option(CLI::App& command, const TimeOption& option,
+                                            std::int64_t& variable) {
+  CLI::Option* with_unit = command.add_option(option.name, variable, option.help)
+                               ->transform(CLI::Validator(
+                                   [option](std::string& word) { return convert_time(option, word); }, ""))
+                               ->type_name("TIME");
+  CLI::Option* with_number =
+      command
+          .add_option(option.number_name, variable,
+                      std::string("The same in ") + plural_of(option.number_unit))
+          ->transform(
+              CLI::Validator([option](std::string& word) { return convert_number(option, word); }, ""))
+          ->excludes(with_unit);
+  return {with_unit, with_number};
 }
 
 }  // namespace raftarium::cli

@@ -60,6 +60,32 @@ TEST_CASE("an unknown option is reported with the closest known one") {
   EXPECT(said({"export", "-f", "--frob", "f"}).empty());  // "--frob" is the value of -f
 }
 
+TEST_CASE("a time option takes a unit, and its older form also a number") {
+  const auto read = [](const std::vector<std::string>& words) -> std::string {
+    CLI::App program;
+    std::int64_t seconds = -1;
+    add_time_option(program, {"--limit", "--minutes", TimeUnit::Minutes, TimeUnit::Seconds, 1, 600, ""},
+                    seconds);
+    try {
+      program.parse(std::vector<std::string>(words.rbegin(), words.rend()));
+    } catch (const CLI::ParseError& error) {
+      return error.what();
+    }
+    return std::to_string(seconds);
+  };
+  EXPECT(read({}) == "-1");
+  EXPECT(read({"--limit", "1.5m"}) == "90");
+  EXPECT(read({"--minutes", "2"}) == "120");
+  EXPECT(read({"--minutes=30s"}) == "30");
+  EXPECT(read({"--limit", "2"}) ==
+         R"(--limit: expected a time with a unit, such as "1.5s" or "150ms", got "2")");
+  EXPECT(read({"--limit", "1.5s"}) == R"(--limit: expected a whole number of seconds, got "1.5s")");
+  EXPECT(read({"--limit", "1h"}) == R"(--limit: expected a time from 1s to 600s, got "1h")");
+  EXPECT(read({"--limit=-1s"}) == R"(--limit: expected a time that is not negative, got "-1s")");
+  EXPECT(read({"--minutes", "0"}) == R"(--minutes: expected minutes from 1 to 10, got "0")");
+  EXPECT(read({"--minutes", "1", "--limit", "1m"}).find("excludes") != std::string::npos);
+}
+
 TEST_CASE("missing, superfluous and invalid arguments are reported with their command") {
   EXPECT(said({"run"}) == "run: files is required");
   EXPECT(said({"wal", "dump", "d", "x"}) == "dump: The following argument was not expected: x");
