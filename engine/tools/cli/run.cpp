@@ -161,9 +161,11 @@ using Tell = std::function<void(const lab::StoryLine&)>;
 // Describes what a member found on its disk.
 std::string describe(const storage::DurableStorage& storage) {
   if (storage.is_blank()) return "an empty disk";
-  std::string text = "term " + std::to_string(storage.hard_state().term.value()) + ", log to entry " +
-                     std::to_string(storage.last_index().value()) + ", snapshot of entry " +
-                     std::to_string(storage.snapshot().snapshot->index.value());
+  const raft::Index last = storage.last_index();
+  const raft::Index snapshot = storage.snapshot().snapshot->index;
+  std::string text = "term " + std::to_string(storage.hard_state().term.value());
+  text += last.is_zero() ? ", an empty log" : ", log to entry " + std::to_string(last.value());
+  text += snapshot.is_zero() ? ", no snapshot" : ", snapshot of entry " + std::to_string(snapshot.value());
   if (storage.report().torn) text += "; " + storage::describe(*storage.report().torn);
   for (const std::string& warning : storage.report().warnings) text += "; " + warning;
   return text;

@@ -205,7 +205,8 @@ std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_
     after.step(journal);
     if (!after.world().events().empty()) {
       for (const StoryLine& line : after.story()) {
-        const std::string fault = fault_of({before.world(), after.world(), line, past}, seen);
+        std::string fault = fault_of({before.world(), after.world(), line, past}, seen);
+        if ((line.what + line.why).find("ntry 0") != std::string::npos) fault += "there is no entry 0";
         if (fault.empty()) continue;
         ++count;
         wrong += text(scenario.name, " at ", line.time_us, " us, event ", line.event, ": ", line.what,

@@ -125,6 +125,13 @@ constexpr Sentence kClients[] = {
          return r.is_read() && r.state == State::Committed && said.words.text.back() == sim::told(r);
        });
      }},
+    {"{S} has not applied any entry, so the answer may be old.",
+     [](const Said& s) {
+       return about(s, [](const Said& said, const sim::Request& r) {
+         return r.mode == member::ReadMode::Serializable && r.answered_by == said.who() &&
+                r.index.is_zero();
+       });
+     }},
     {"It is what {S} has as of entry {n}, which may be old.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {

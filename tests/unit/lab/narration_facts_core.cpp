@@ -224,6 +224,13 @@ constexpr Sentence kCore[] = {
               (!runs(s.after, s.line.node) || caught_up(s, s.line.node) ||
                term_at(s.after, s.line.node, s.n(0) + 1) == s.line.term);
      }},
+    {"{*}; its log is empty.",
+     [](const Said& s) {
+       return s.words.text.front() == share(status(s.after, s.line.node).conf_state, named(s.line, 1)) &&
+              status(s.before, s.line.node).last_index.is_zero() &&
+              (!runs(s.after, s.line.node) || caught_up(s, s.line.node) ||
+               term_at(s.after, s.line.node, 1) == s.line.term);
+     }},
     // Refused votes.
     {"{S} gives {S} no pre-vote for term {n}.",
      [](const Said& s) {
@@ -246,6 +253,14 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        return asked_with(s, s.who(0), s.who(1), s.n(0), s.n(1)) && ends_at(s, s.who(1), s.n(2), s.n(3)) &&
               is_older(s.n(0), s.n(1), s.n(2), s.n(3));
+     }},
+    {"{S}'s log is too old: it is empty, {S}'s ends at entry {n} of term {n}.",
+     [](const Said& s) {
+       return asked_with(s, s.who(0), s.who(1), 0, 0) && ends_at(s, s.who(1), s.n(0), s.n(1)) && s.n(0) > 0;
+     }},
+    {"{S}'s log is also too old: it is empty, {S}'s ends at entry {n} of term {n}.",
+     [](const Said& s) {
+       return asked_with(s, s.who(0), s.who(1), 0, 0) && ends_at(s, s.who(1), s.n(0), s.n(1)) && s.n(0) > 0;
      }},
     {"It leads term {n} itself.",
      [](const Said& s) {

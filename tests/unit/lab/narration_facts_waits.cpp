@@ -199,6 +199,13 @@ constexpr Sentence kWaiting[] = {
        return status(s.after, s.who()).last_index.value() == s.n(0) && peer != nullptr &&
               peer->match.value() == s.n(1) && s.n(0) < s.n(1);
      }},
+    {"{S} has lost what it had confirmed: its log is empty, but ended at entry {n}.",
+     [](const Said& s) {
+       const raft::Status leader = status(s.after, leader_of(s.after, s.line.term));
+       const auto* peer = progress(leader, s.who());
+       return status(s.after, s.who()).last_index.is_zero() && peer != nullptr &&
+              peer->match.value() == s.n() && s.n() > 0;
+     }},
     {"A leader does not send again what a server has confirmed, so {S} gets nothing from {S}.",
      [](const Said& s) { return s.who(1) == leader_of(s.after, s.line.term); }},
     {"Remove {S} from the configuration and add it again.",

@@ -142,6 +142,11 @@ constexpr Sentence kWorld[] = {
               term_at(s.after, who(s), s.n()) < now.hard_state.term &&
               term_at(s.after, who(s), s.n() + 1) == now.hard_state.term;
      }},
+    {"It keeps no entry, because it knew none to be committed.",
+     [](const Said& s) {
+       const raft::Status now = status(s.after, who(s));
+       return now.conf_state.voters == Nodes{who(s)} && term_at(s.after, who(s), 1) == now.hard_state.term;
+     }},
     {"Acknowledged writes can be lost that way.",
      [](const Said& s) { return writes_lost_by_cluster(s).empty() || is_broken(s); }},
     {"{n} acknowledged write is lost: {*}.",
@@ -160,6 +165,12 @@ constexpr Sentence kWorld[] = {
     {"{n} of the lost entries are acknowledged writes.",
      [](const Said& s) { return s.n() > 1 && (writes_lost_by_disk(s).size() == s.n() || is_broken(s)); }},
     {"{S} starts again.", [](const Said& s) { return !runs(s.before, s.who()) && runs(s.after, s.who()); }},
+    {"Its storage holds term {n} and an empty log.",
+     [](const Said& s) {
+       const raft::Status now = status(s.after, who(s));
+       return now.hard_state.term.value() == s.n() && now.last_index.is_zero() &&
+              !is_empty_disk(s.after, who(s));
+     }},
     {"Its storage holds term {n} and a log up to entry {n}.",
      [](const Said& s) {
        const raft::Status now = status(s.after, who(s));

@@ -59,7 +59,7 @@ TEST_CASE("the story names an election's voters, and why they are enough") {
   l.run_until(1'000'000);
   const StoryLine* won = l.find(" wins term 1 with votes from ");
   REQUIRE(won != nullptr);
-  EXPECT(won->why.find("3 of 5, a majority; its log ends at entry 1 of term 0.") != std::string::npos);
+  EXPECT(won->why.find("3 of 5, a majority; its log is empty.") != std::string::npos);
   EXPECT(won->node == l.world.leader());
   EXPECT(l.find("asks if it could win term 1") != nullptr);
   EXPECT(l.marked(Mark::Kind::Leader) == 1);
@@ -70,7 +70,7 @@ TEST_CASE("a commit is explained by what the leader knows, not by the real state
   l.run_until(1'000'000);
   l.act({.kind = Kind::Put, .key = "x", .value = "5"});
   l.run_until(1'500'000);
-  const StoryLine* commit = l.find("commits entry 3 of term 1");
+  const StoryLine* commit = l.find("commits entry 2 of term 1");
   REQUIRE(commit != nullptr);
   EXPECT(commit->why == "It is known to be on 3 of 5, a majority; earlier entries follow.");
   EXPECT(l.find("put x=5 is acknowledged.") != nullptr);
@@ -106,7 +106,7 @@ TEST_CASE("the story shows that a cut-off leader steps down and its last entries
   EXPECT(l.find(" is cut.") != nullptr);
   l.act({.kind = Kind::HealAll});
   l.run_until(4'000'000);
-  const StoryLine* overwritten = l.find(sim::name(old) + " overwrites its log from entry 3 on.");
+  const StoryLine* overwritten = l.find(sim::name(old) + " overwrites its log from entry 2 on.");
   REQUIRE(overwritten != nullptr);
   EXPECT(overwritten->why.find("It knew none of those entries as committed") != std::string::npos);
   EXPECT(l.marked(Mark::Kind::Network) == 2);
@@ -260,6 +260,7 @@ TEST_CASE("a refused vote is explained by the vote already given, or by the logs
         why.find(" already leads term ") != std::string::npos ||
         why.find("It leads term ") != std::string::npos ||
         why.find("'s log is too old: it ends at ") != std::string::npos ||
+        why.find("'s log is too old: it is empty, ") != std::string::npos ||
         why.find(": its election timer has not run out.") != std::string::npos ||
         why.find("It is in term") != std::string::npos;
     EXPECT(explains);

@@ -49,7 +49,7 @@ TEST_CASE("attributes of one member, of the leader and of a follower") {
   EXPECT(holds(world, "leader.leader == " + name + " and leader.vote == " + name));
   EXPECT(holds(world, "leader.term == max_term and leader.last_term == max_term"));
   EXPECT(holds(world,
-               "leader.first == 2 and leader.last == 2 and leader.commit == 2 and leader.applied == 2"));
+               "leader.first == 1 and leader.last == 1 and leader.commit == 1 and leader.applied == 1"));
   EXPECT(holds(world, "leader.process == running and not leader.minority"));
 }
 

@@ -50,6 +50,7 @@ raft::NodeId lease_holder(const sim::World& world, raft::NodeId node) {
 std::string why_fresh(const sim::World& world, const sim::Request& request) {
   const std::string who = world.name(request.answered_by);
   if (request.mode == member::ReadMode::Serializable) {
+    if (request.index.is_zero()) return text(who, " has not applied any entry, so the answer may be old.");
     return text("It is what ", who, " has as of entry ", request.index, ", which may be old.");
   }
   if (request.by_lease) {

@@ -15,6 +15,11 @@ using RaftKind = raft::Event::Kind;
 
 std::string log_end(raft::EntryId last) { return text("entry ", last.index, " of term ", last.term); }
 
+// "ends at entry 5 of term 2", or "is empty".
+std::string extent_of_log(raft::EntryId last) {
+  return last.index.is_zero() ? "is empty" : "ends at " + log_end(last);
+}
+
 // "2 of 5, no majority". In a joint configuration, for both halves.
 template <class Among>
 std::string quorum_text(const raft::ConfState& configuration, const Among& among) {
@@ -155,7 +160,8 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
   switch (e.refusal) {
     case raft::Refusal::LogBehind: {
       const std::string logs =
-          text("ends at ", log_end(e.entry), ", ", who, "'s at ", log_end(e.last), ".");
+          text(extent_of_log(e.entry), ", ", who, e.entry.index.is_zero() ? "'s ends at " : "'s at ",
+               log_end(e.last), ".");
       const bool decided = !pre && same_state && is_spent(status, e);
       if (decided)
         return Told{what, text(refusal_for_another(world, status, e), " ", whom,
@@ -330,7 +336,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
                        " from ", names(world, e.voters), "."),
                   text(quorum_text(world.member(e.node).status().conf_state,
                                    [&](raft::NodeId voter) { return contains(e.voters, voter); }),
-                       "; its log ends at ", log_end(e.last), ".")};
+                       "; its log ", extent_of_log(e.last), ".")};
     case RaftKind::VoteRefused:
       return refused_vote(world, event);
     case RaftKind::QuorumLost:

@@ -57,8 +57,11 @@ std::string about_new_cluster(const sim::World& world, raft::NodeId node) {
   if (!alone) return "It was the only voter before, so it keeps its whole log.";
   const raft::Index kept = *alone;
   const Writes lost = acknowledged_in(world, kept + 1, raft::kMaxIndex);
-  const std::string keeps = text("It is the only voter now. It keeps its log up to entry ", kept,
-                                 ", the last that it knew to be committed.");
+  const std::string keeps =
+      text("It is the only voter now. ",
+           kept.is_zero()
+               ? std::string("It keeps no entry, because it knew none to be committed.")
+               : text("It keeps its log up to entry ", kept, ", the last that it knew to be committed."));
   if (lost.count == 0) return keeps + " Acknowledged writes can be lost that way.";
   return text(
       keeps, " ", lost.count,
@@ -91,9 +94,10 @@ Told about_restart(const sim::World& world, const Memory& memory, const sim::Com
   if (member.storage().is_blank())
     return {text(who, " starts again with an empty disk."),
             "It knows no term, no vote and no entry." + lost};
+  const raft::Index last = member.node().last_index();
+  const std::string log = last.is_zero() ? "an empty log" : text("a log up to entry ", last);
   return {text(who, " starts again."),
-          text("Its storage holds term ", member.node().term(), " and a log up to entry ",
-               member.node().last_index(), ".", lost)};
+          text("Its storage holds term ", member.node().term(), " and ", log, ".", lost)};
 }
 
 }  // namespace raftarium::lab

@@ -215,10 +215,12 @@ std::optional<StoryLine> Waits::about_lost_log(const sim::World& world, const si
   if (known == status.progress.end() || known->match <= node.last_index()) return std::nullopt;
   if (!lost_logs_.emplace(leader.term(), e.node).second) return std::nullopt;
   const std::string who = world.name(e.node);
+  const std::string log =
+      node.last_index().is_zero()
+          ? text("its log is empty, but ended at entry ", known->match)
+          : text("its log ends at entry ", node.last_index(), ", not at ", known->match);
   return line_of(
-      world, e.node, node.term(),
-      text(who, " has lost what it had confirmed: its log ends at entry ", node.last_index(), ", not at ",
-           known->match, "."),
+      world, e.node, node.term(), text(who, " has lost what it had confirmed: ", log, "."),
       text("A leader does not send again what a server has confirmed, so ", who, " gets nothing from ",
            world.name(e.peer), ". Remove ", who, " from the configuration and add it again."),
       "A server must keep everything that it has confirmed. Without it, it is a new server (Raft paper, Figure "
