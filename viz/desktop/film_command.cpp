@@ -155,9 +155,9 @@ int film_command(int count, char** words) {
       ->required();
   line.add_option("-o,--out", options.out, "File to write: .png, .svg, .gif or .webm (needs ffmpeg)")
       ->required();
-  line.add_option("--at", options.at, "Virtual second of a picture (default: the end)");
-  line.add_option("--from", options.from, "Virtual second at which a film begins (default: 0)");
-  line.add_option("--to", options.to, "Virtual second at which it ends (default: the end)");
+  line.add_option("--at", options.at, "Virtual time of a picture, such as 2.8s (default: the end)");
+  line.add_option("--from", options.from, "Virtual time at which a film begins (default: 0)");
+  line.add_option("--to", options.to, "Virtual time at which it ends (default: the end)");
   line.add_option("--step", options.step, "Step of a lesson, from 1 (default: its turning point)");
   line.add_option("--panel", options.capture.target, "One of: " + targets)->capture_default_str();
   line.add_option("--select", options.view, "The selection, as in a link: server=S3");

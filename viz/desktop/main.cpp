@@ -28,6 +28,7 @@
 #include "viz/desktop/live_program.h"
 #include "viz/desktop/searcher.h"
 #include "viz/desktop/servers.h"
+#include "viz/film/capture_options.h"
 #include "viz/watch/watch.h"
 
 namespace {
@@ -47,9 +48,9 @@ struct Options {
   std::string exercise;
   std::string size = "1280x800";
   std::string automation;
-  double scale = 0;  // 0: the monitor's scale
-  double speed = 0;  // virtual seconds per real second; 0: the default
-  double at_s = 0;   // virtual seconds
+  double scale = 0;      // 0: the monitor's scale
+  double speed = 0;      // virtual seconds per real second; 0: the default
+  std::string at = "0";  // a virtual time
   bool paused = false;
   bool nonstop = false;
   bool present = false;
@@ -396,6 +397,8 @@ int start(const Options& options) {
   if (std::sscanf(options.size.c_str(), "%dx%d", &width, &height) != 2 || width < 200 || height < 200) {
     return fail("--size takes WIDTHxHEIGHT of at least 200x200, got \"" + options.size + "\"");
   }
+  const auto at_us = raftarium::viz::parse_seconds("--at", options.at);
+  if (!at_us) return fail(at_us.error().message);
   glfwSetErrorCallback(
       [](int code, const char* what) { std::cerr << "GLFW error " << code << ": " << what << '\n'; });
   if (glfwInit() == 0) return fail("no window system (is DISPLAY set?)");
@@ -457,7 +460,7 @@ int start(const Options& options) {
       // Links and saved sessions contain whether time runs.
       const bool says = options.file.empty() || raftarium::viz::is_any_link(options.file);
       if (!app.is_led() && (options.paused || !says)) app.set_playing(!options.paused);
-      if (options.at_s > 0) app.seek(static_cast<std::int64_t>(options.at_s * 1e6));
+      if (*at_us > 0) app.seek(*at_us);
       if (options.speed > 0) app.steer({Steering::Kind::SetSpeed, nearest_speed(options.speed), {}});
       run(window, options);
       app.keep_session();
@@ -499,7 +502,7 @@ int main(int argc, char** argv) {
   line.add_option("--automation", options.automation,
                   "Write the program's state to this file, as JSON, whenever it changes");
   line.add_option("--speed", options.speed, "Virtual seconds per real second, 0.001 to 10");
-  line.add_option("--at", options.at_s, "Start at this virtual second");
+  line.add_option("--at", options.at, "Start at this virtual time, such as 2.8s");
   line.add_flag("--gallery", options.gallery, "Start with the list of scenarios");
   line.add_flag("--paused", options.paused, "Start paused");
   line.add_flag("--present", options.present, "Large display for a lecture hall");

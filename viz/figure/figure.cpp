@@ -6,6 +6,7 @@
 #include <array>
 #include <utility>
 
+#include "base/duration.h"
 #include "json/json_writer.h"
 #include "lab/scenario/action.h"
 #include "lab/scenario/link.h"
@@ -30,11 +31,9 @@ static_assert(kActLabels.size() == static_cast<std::size_t>(Act::HealAll) + 1);
 
 base::Result<std::int64_t> time_in_query(const LinkParts& parts, const char* name, std::int64_t usual_us) {
   if (!parts.has(name)) return usual_us;
-  const std::string text = parts.value(name);
-  const std::uint64_t time_us = number_in(text).value_or(text == "0" ? 0 : UINT64_MAX);
-  if (time_us <= Figure::kLatestUs) return static_cast<std::int64_t>(time_us);
-  return base::Error{std::string(name) + ": expected a time in microseconds up to " +
-                     std::to_string(Figure::kLatestUs) + ", got \"" + text.substr(0, 40) + "\""};
+  auto time_us = base::parse_link_time(parts.value(name), Figure::kLatestUs);
+  if (time_us) return time_us;
+  return base::Error{std::string(name) + ": " + time_us.error().message};
 }
 
 base::Status seek_named_moment(lab::Timeline& timeline, const std::string& number) {
@@ -140,7 +139,8 @@ void Figure::step(bool forward) {
 }
 
 base::Status Figure::perform(std::string_view action) {
-  const auto command = lab::parse_action(action, frame_.members.size());
+  const auto command =
+      lab::parse_action(action, frame_.members.size(), timeline_->scenario().cluster.names);
   return command ? carry_out(*command) : command.error();
 }
 

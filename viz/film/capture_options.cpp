@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <cstdlib>
 
+#include "base/duration.h"
 #include "base/encoding.h"
 #include "lab/scenario/scenario.h"
 
@@ -71,13 +72,24 @@ base::Status check(const CaptureOptions& capture) {
 base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text) {
   const std::string given = base::printable(text.substr(0, 40));
   std::replace(text.begin(), text.end(), ',', '.');
-  char* end = nullptr;
-  const double time_us = std::strtod(text.c_str(), &end) * 1e6;
-  const std::string_view unit(end);
-  const bool is_read = end != text.c_str() && (unit.empty() || unit == "s" || unit == " s");
-  if (is_read && time_us >= 0 && time_us <= static_cast<double>(lab::kMaxDurationUs))
-    return static_cast<std::int64_t>(std::llround(time_us));
-  return base::Error{name + ": expected seconds from 0 to 3600, such as 1.5, got \"" + given + "\""};
+  text.erase(0, text.find_first_not_of(' '));
+  text.erase(text.find_last_not_of(' ') + 1);
+  std::int64_t time_us = -1;
+  if (base::has_unit(text)) {
+    const auto parsed = base::parse_duration(text);
+    if (!parsed && text.find_first_of("0123456789") != std::string::npos)
+      return base::Error{name + ": " + parsed.error().message};
+    if (parsed) time_us = *parsed;
+  } else {
+    // Programs pass seconds with more digits than a microsecond has, such as 0.30000000000000004.
+    char* end = nullptr;
+    const double seconds = std::strtod(text.c_str(), &end);
+    if (end != text.c_str() && *end == '\0' && seconds >= 0 && seconds < 1e9)
+      time_us = std::llround(seconds * 1e6);
+  }
+  if (time_us >= 0 && time_us <= lab::kMaxDurationUs) return time_us;
+  return base::Error{name + ": expected a time from 0s to 3600s, such as 1.5s or 150ms, got \"" + given +
+                     "\""};
 }
 
 }  // namespace raftarium::viz

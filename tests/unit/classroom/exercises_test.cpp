@@ -120,6 +120,25 @@ TEST_CASE("Each student has a variant that never changes") {
   EXPECT(stolen.refused.find("another student's") != std::string::npos);
 }
 
+TEST_CASE("In a student's variant, a name and its S-number still mean the same server") {
+  const auto exercise = read_exercise("named.json", R"({
+    "exercise": 1, "title": "T", "misconception": "M", "task": "Make ams lead.", "par": 1, "allowed": {"timeout": 1},
+    "goals": [{"when": "ams.role == leader and S2.role == leader", "says": "ams leads"}],
+    "solution": {"do": [{"at": "10ms", "do": "timeout", "node": "ams"}]},
+    "scenario": {"raftarium": 7, "title": "T", "duration": "0.9s",
+                 "cluster": {"members": ["fra", "ams", "iad"], "election_timeout": "1s"}}})");
+  REQUIRE_MESSAGE(exercise.ok(), exercise.error().message);
+  bool moved = false;
+  for (const char* student : {"ada", "ben", "cy", "dee"}) {
+    const Exercise own = exercise_for(*exercise, student);
+    moved = moved || own.scenario.cluster.names.of(raft::NodeId(2)) != "ams";
+    const auto work = perform(own, own.samples.front());
+    REQUIRE_MESSAGE(work.ok(), work.error().message);
+    EXPECT(judge(own, *work).solved);
+  }
+  EXPECT(moved);
+}
+
 TEST_CASE("Manual actions are counted and limited") {
   const Exercise exercise = small();
   Sample twice = exercise.samples.front();

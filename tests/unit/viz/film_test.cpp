@@ -27,9 +27,9 @@ TEST_SUITE("film") {
   }
 
   TEST_CASE("seconds are read as people type them") {
-    for (const char* text : {"1.5", "1,5", "1.5s", " 1.500 s"})
+    for (const char* text : {"1.5", "1,5", "1.5s", " 1.500 s", "1500ms", "0,025 min"})
       EXPECT(*parse_seconds("at", text) == 1'500'000);
-    for (const char* text : {"", "-1", "nan", "1e99", "1.5 ms", "3601"})
+    for (const char* text : {"", "-1", "nan", "1e99", "1.5 us", "2 days", "3601", "2h"})
       EXPECT_FALSE(parse_seconds("at", text).ok());
   }
 

@@ -176,6 +176,9 @@ TEST_SUITE("links") {
       EXPECT(screen.app().notice().find("expected") != std::string::npos);
       EXPECT(screen.view("selected") == "2");
     }
+    REQUIRE(screen.app().open_link("?scenario=first_election&t=1.25s&paused").ok());
+    screen.draw(3);
+    EXPECT(screen.frame().time_us == 1'250'000);
     REQUIRE(screen.app().open_link("?scenario=first_election&t=soon").ok());
     EXPECT(screen.app().notice().find("got \"soon\"") != std::string::npos);
     EXPECT_FALSE(screen.app().open_link("?scenario=nothing_of_the_kind").ok());
