@@ -97,7 +97,8 @@ def what_people_write_stays_text(studio):
 def mistakes_are_named_and_leave_the_old_file(studio):
     (studio.folder / "a.gif").write_text("old")
     for words, said in ((["--from", "3", "--to", "1"], "to: expected 3 to 3600, got 1"),
-                        (["--from", "soon"], '--from: expected a time from 0s to 3600s, such as 1.5s or 150ms, got "soon"'),
+                        (["--from", "soon"],
+                         '--from: expected a time from 0s to 3600s, such as 1.5s or 150ms, got "soon"'),
                         (["--to", "3000"], "choose a shorter stretch or a higher speed"),
                         (["--speed", "nan"], "speed: expected 0.001 to 10"),
                         (["--size", "9000x400"], "width: expected 320 to 4096, got 9000"),

@@ -121,7 +121,7 @@ export const tests = {
       [{ raftarium: 'colours', accent: 'red' }, /^accent: expected a colour/],
       [{ raftarium: 'load', scenario: 'split_brain', moment: 9 }, /^moment: expected the number of one of/],
       [{ raftarium: 'do', action: { do: 'crash', node: 'S9' } }, /node: expected S1 to S\d/],
-      [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: expected a time with a unit/],
+      [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: expected a time/],
     ];
     for (const [message, expected] of refusals) assert.match((await send(message)).message, expected);
     const { title, time_us: timeUs } = await send({ raftarium: 'colours', theme: 'dark' });

@@ -60,7 +60,8 @@ struct CaptureOptions {
 // The error names the field, and what was expected and found.
 base::Status check(const CaptureOptions& capture);
 
-// Reads a time as people type it: "150ms", or "1.5" and "1,5" for seconds. Returns microseconds. `name` is for the error.
+// Reads a time as people type it: "150ms", or "1.5" and "1,5" for seconds. Returns microseconds.
+// `name` is for the error.
 base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text);
 
 }  // namespace raftarium::viz

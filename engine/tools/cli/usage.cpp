@@ -53,7 +53,7 @@ const char* plural_of(TimeUnit unit) {
   return unit == TimeUnit::Seconds ? "seconds" : "minutes";
 }
 
-// Replaces a time with a unit by the number that the option's variable gets. Returns an error message, or an empty text.
+// Replaces a time with a unit by the number that the option's variable gets. Returns an error message, if any.
 std::string convert_time(const TimeOption& option, std::string& word) {
   const auto unit_us = static_cast<std::int64_t>(option.unit);
   const auto time_us = base::parse_duration(word);

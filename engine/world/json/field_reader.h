@@ -57,7 +57,7 @@ class FieldReader {
   static Words time_fields(const std::string& name);
   // The first of these spellings that `object` has. Empty if it has none.
   static std::string time_field_in(const Json& object, const std::string& name);
-  // Reads a time or a duration in any one of its spellings. Returns microseconds, or nullopt if it is missing or invalid.
+  // Reads a time in any one of its spellings. Returns microseconds, or nullopt if it is missing or invalid.
   std::optional<std::int64_t> time(const Json& object, const std::string& path, const std::string& name,
                                    std::int64_t most_us, std::int64_t least_us = 0);
   // The same for other spellings. The first one takes a unit, and the others end in _ms or _us.

@@ -102,9 +102,9 @@ NodeId leader_within(const sim::World& world, const Nodes& core) {
   return found;
 }
 
-std::string names_of(const Nodes& nodes) {
+std::string names_of(const sim::World& world, const Nodes& nodes) {
   std::vector<std::string> names;
-  for (const NodeId node : nodes) names.push_back(sim::name(node));
+  for (const NodeId node : nodes) names.push_back(world.name(node));
   return base::listed(names);
 }
 
@@ -191,7 +191,7 @@ std::optional<Failure> ProgressJudge::judge(const sim::World& later, std::uint64
   if (elections >= kTooManyElections) {
     return no_progress(
         later, Reason::Kind::Deposed,
-        text("a healthy majority (", names_of(core_), ") has elected ", elections,
+        text("a healthy majority (", names_of(later, core_), ") has elected ", elections,
              " leaders one after the other"),
         text(sim::name(core_.front()), ".term < ", later.member(core_.front()).node().term()));
   }
@@ -201,7 +201,7 @@ std::optional<Failure> ProgressJudge::judge(const sim::World& later, std::uint64
     for (const NodeId node : core_)
       any_leads += text(any_leads.empty() ? "" : " or ", sim::name(node), ".role == leader");
     return no_progress(later, Reason::Kind::NoLeader,
-                       text("a healthy majority (", names_of(core_), ") has had no leader ", lately),
+                       text("a healthy majority (", names_of(later, core_), ") has had no leader ", lately),
                        any_leads);
   }
   const std::string leader = sim::name(leader_);
@@ -211,18 +211,19 @@ std::optional<Failure> ProgressJudge::judge(const sim::World& later, std::uint64
     // A leader that has lost its vote is meant to step down.
     if (!all_followed_ || !contains(configuration_.voters, leader_)) return std::nullopt;
     return no_progress(later, Reason::Kind::Deposed,
-                       text(leader, " has lost the lead of term ", before.hard_state.term,
-                            ", although a healthy majority (", names_of(core_), ") followed it"),
+                       text(later.name(leader_), " has lost the lead of term ", before.hard_state.term,
+                            ", although a healthy majority (", names_of(later, core_), ") followed it"),
                        text(leader, ".role == leader and ", leader, ".term == ", before.hard_state.term));
   }
   if (auto failure = judge_followers(later)) return failure;
   const auto moved = [&](NodeId node) { return has_moved(later, node); };
   if (now.commit() >= before.last_index || std::any_of(core_.begin(), core_.end(), moved))
     return std::nullopt;
-  return no_progress(later, Reason::Kind::NoCommit,
-                     text(leader, " leads a healthy majority, and has not committed its entry ",
-                          now.commit() + 1, " ", lately),
-                     text(leader, ".commit > ", now.commit()));
+  return no_progress(
+      later, Reason::Kind::NoCommit,
+      text(later.name(leader_), " leads a healthy majority, and has not committed its entry ",
+           now.commit() + 1, " ", lately),
+      text(leader, ".commit > ", now.commit()));
 }
 
 // A member that makes any progress is only slow.
@@ -238,8 +239,8 @@ std::optional<Failure> ProgressJudge::judge_followers(const sim::World& later) c
   for (const NodeId id : core_) {
     const raft::RawNode& node = later.member(id).node();
     if (has_moved(later, id) || node.applied() >= committed || contains(blank_, id)) continue;
-    const std::string behind = text(sim::name(id), " stays at entry ", node.applied(), " while ",
-                                    sim::name(leader_), " leads and has committed ", leader.commit());
+    const std::string behind = text(later.name(id), " stays at entry ", node.applied(), " while ",
+                                    later.name(leader_), " leads and has committed ", leader.commit());
     const std::string should = text(sim::name(id), ".applied > ", node.applied());
     const raft::Index match = leader.match(id).value_or(raft::Index());
     if (node.term() > leader.term()) {
