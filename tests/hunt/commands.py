@@ -15,7 +15,7 @@ import sys
 import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-THREE = {"raftarium": 6, "title": "Three", "duration_ms": 1000,
+THREE = {"raftarium": 7, "title": "Three", "duration_ms": 1000,
          "cluster": {"members": 3, "pre_vote": False, "check_quorum": False}}
 
 
@@ -86,8 +86,8 @@ class Commands:
     def exploration(self):
         self.call("explore three.json --writes 2", 0, "3 members, ordered links; timeouts 1, writes 2", " distinct, ",
                   "Finished: no schedule within these budgets breaks a rule.")
-        found = json.loads(self.call("explore three.json --goal 'S3.commit == 3' --json", 1))["found"]
-        self.call(f"run {found['file']}", 0, "S3 commits entry 3")
+        found = json.loads(self.call("explore three.json --goal 'S3.commit == 2' --json", 1))["found"]
+        self.call(f"run {found['file']}", 0, "S3 commits entry 2")
         self.call("explore three.json --out three.json", 2, "expected another file")
         self.call("explore three.json --goal 'time_ms > 3'", 2, "about the members' states")
         self.call("explore three.json --timeouts 16", 2, "from 0 to 15")

@@ -83,7 +83,7 @@ TEST_CASE("random walks through the looked-up steps end where a world ends") {
       }
       moves.erase(moves.begin());
       Director director(opening, {});
-      REQUIRE_FALSE(director.perform(space.deeds_of(moves), 1000).has_value());
+      REQUIRE_FALSE(director.perform(space.transitions_of(moves), 1000).has_value());
       REQUIRE(fingerprints_in(director.world()) == fingerprints_in(space, state, opening.cluster.members));
     }
   }
@@ -118,7 +118,7 @@ TEST_CASE("from a moment of a scenario: only a member with the committed entry c
   EXPECT(s3.searched.end == End::Finished);
   // Before the write is committed, it can be lost.
   const Explored lost =
-      explored(scenario, budgets, {.goal = goal("S3.role == leader and S1.last == 3"), .from_us = 525'000});
+      explored(scenario, budgets, {.goal = goal("S3.role == leader and S1.last == 2"), .from_us = 525'000});
   REQUIRE(lost.scenario.has_value());
   EXPECT(play_from_file(*lost.scenario).ok);
 }
