@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <fstream>
 #include <iterator>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -66,6 +67,31 @@ TEST_CASE("Every exercise can be solved by every student, and mistakes get helpf
   }
   EXPECT(misconceptions.size() == exercises().size());
   EXPECT(kinds.size() == 3);
+}
+
+TEST_CASE("Every case of every exercise plays the newest version") {
+  for (const Exercise& exercise : exercises()) {
+    CAPTURE(exercise.name);
+    for (std::size_t i = 0; i < exercise.cases; ++i)
+      EXPECT(case_of(exercise, i).value().scenario.cluster.version == sim::kNewestVersion);
+  }
+}
+
+TEST_CASE("Every student who is told to watch a promise being broken sees it") {
+  std::size_t watched = 0;
+  for (const Exercise& exercise : exercises()) {
+    if (exercise.task.find("watch how a promise") == std::string::npos) continue;
+    ++watched;
+    for (std::size_t student = 0; student < test::sized(3, 20, 200); ++student) {
+      const Exercise own = exercise_for(exercise, "student" + std::to_string(student));
+      lab::Run run(std::make_shared<const lab::Scenario>(own.scenario));
+      run.run_until(own.scenario.end_us(), {});
+      const auto& broken = run.world().violations();
+      const auto is_shown = [&](const sim::Violation& one) { return !own.leaves_unsaid(one.property); };
+      EXPECT_MESSAGE(std::any_of(broken.begin(), broken.end(), is_shown), exercise.name, " of ", student);
+    }
+  }
+  EXPECT(watched == 4);
 }
 
 TEST_CASE("A task says what to press") {

@@ -128,7 +128,7 @@ TEST_CASE("Altered hand-ins are refused, even if the seal fits") {
   EXPECT(says(refusal([&](Json&, Json& first) { acts(first).erase(1); }), "differs from the exercise"));
   EXPECT(says(refusal([&](Json&, Json& first) {
                 by_hand(first)["at_us"] = 7;
-                by_hand(first).erase("at_ms");
+                by_hand(first).erase("at");
               }),
               "does not match the recording"));
   EXPECT(says(refusal([&](Json&, Json& first) {
