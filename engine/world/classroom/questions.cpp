@@ -90,6 +90,13 @@ std::string one_of(const sim::World& world, const std::vector<raft::NodeId>& nod
 
 std::string number(std::uint64_t value) { return std::to_string(value); }
 
+std::string log_end(const sim::World& world, raft::NodeId node) {
+  const raft::Status status = world.member(node).status();
+  if (status.last_index.is_zero()) return "its log is empty";
+  return "its log ends at entry " + number(status.last_index.value()) + " of term " +
+         number(status.last_term.value());
+}
+
 std::optional<raft::Term> term_at(const sim::World& world, raft::NodeId node, raft::Index index) {
   const member::Member& member = world.member(node);
   const auto found = member.running() ? member.node().term_of(index) : member.storage().term(index);

@@ -10,13 +10,6 @@ namespace {
 
 using Kind = sim::Command::Kind;
 
-// "its log ends at entry 5 of term 2"
-std::string log_end(const sim::World& world, raft::NodeId node) {
-  const raft::Status status = world.member(node).status();
-  return "its log ends at entry " + number(status.last_index.value()) + " of term " +
-         number(status.last_term.value());
-}
-
 const raft::Event* vote_of(const sim::World& world, raft::NodeId voter, raft::NodeId candidate) {
   for (const sim::Event& event : world.events()) {
     const raft::Event& core = event.raft;

@@ -12,7 +12,7 @@ using Kind = sim::Command::Kind;
 
 // A random entry of any server, usually one of the newest.
 std::optional<raft::EntryId> some_entry(const Asker& asker) {
-  raft::Index first;
+  raft::Index first(1);  // index 0 has no entry
   raft::Index last;
   raft::Index committed;
   for (const raft::NodeId node : asker.world.members()) {
@@ -147,16 +147,24 @@ std::optional<Question> log_after_restart(const Asker& asker) {
   const raft::Index last = restart->after.last_index;
   Question question;
   question.text = crashes(asker, node) + "Up to which entry does its log go then?";
-  question.because = "It goes to entry " + number(last.value()) +
-                     (last == restart->before.last_index
-                          ? ": all of it was on its disk. Entries that are not committed are kept, too."
-                          : ": the disk had not stored the rest yet.");
+  const bool is_whole = last == restart->before.last_index;
+  if (last.is_zero()) {
+    question.because = is_whole ? "Its log is empty, as it was before the crash."
+                                : "Its log is empty: the disk had not stored any entry yet.";
+  } else {
+    question.because =
+        "It goes to entry " + number(last.value()) +
+        (is_whole ? ": all of it was on its disk. Entries that are not committed are kept, too."
+                  : ": the disk had not stored the rest yet.");
+  }
   question.shows = restart->trial.demonstration();
   question.servers = {node};
-  const std::uint64_t commit = restart->before.hard_state.commit.value();
-  return finished(std::move(question), number(last.value()),
-                  {number(commit), number(restart->before.last_index.value()),
-                   "0: it starts with an empty log", number(last.value() - 1), number(last.value() + 1)},
+  const auto up_to = [](raft::Index index) {
+    return index.is_zero() ? "0: it starts with an empty log" : number(index.value());
+  };
+  return finished(std::move(question), up_to(last),
+                  {up_to(restart->before.hard_state.commit), up_to(restart->before.last_index), up_to({}),
+                   up_to(last.is_zero() ? last + 2 : last - 1), up_to(last + 1)},
                   asker.prng);
 }
 
@@ -170,13 +178,18 @@ std::optional<Question> commit_after_restart(const Asker& asker) {
   question.text =
       crashes(asker, node) +
       "Before it hears from another server: up to which entry does it know its log to be committed?";
-  question.because = "Up to entry " + number(commit) + ", as its disk says. Its log goes to entry " +
-                     number(last) + ", but only a leader can tell it whether the rest is committed.";
+  question.because = commit == 0 ? "Its disk says that no entry is committed."
+                                 : "Up to entry " + number(commit) + ", as its disk says.";
+  if (last > commit) {
+    question.because += " Its log goes to entry " + number(last) +
+                        ", but only a leader can tell it whether more is committed.";
+  }
   question.shows = restart->trial.demonstration();
   question.servers = {node};
+  const auto up_to = [](std::uint64_t index) { return index == 0 ? "0: none of it" : number(index); };
   return finished(
-      std::move(question), number(commit),
-      {number(last), "None of it", number(restart->before.hard_state.commit.value()), number(last + 1)},
+      std::move(question), up_to(commit),
+      {up_to(last), up_to(0), up_to(restart->before.hard_state.commit.value()), up_to(last + 1)},
       asker.prng);
 }
 
@@ -193,13 +206,15 @@ std::optional<Question> append_accepted(const Asker& asker) {
   const raft::Message& message = flight.message;
   const std::string from = asker.world.name(message.from);
   const std::string to = asker.world.name(message.to);
+  const bool is_first = message.index.is_zero();  // no entry comes before, so every log matches
   const std::string before =
       "entry " + number(message.index.value()) + " of term " + number(message.log_term.value());
 
   Trial trial(asker.world);
   if (!trial.deliver(flight.id)) return std::nullopt;
   const std::string yes = "Yes";
-  const std::string gap = "No: it does not have " + before;
+  const std::string gap =
+      is_first ? "No: its log has no entry to follow" : "No: it does not have " + before;
   const std::string late = "No: the term of " + from + " is over";
   const std::string busy = "No: it has not committed everything before";
   const std::string* right = &yes;
@@ -211,13 +226,14 @@ std::optional<Question> append_accepted(const Asker& asker) {
   Question question;
   question.text = "A message from " + from + " is on its way to " + to + ". It belongs to term " +
                   number(message.term.value()) + " and has " + number(message.entries.size()) +
-                  (message.entries.size() == 1 ? " entry" : " entries") + ", to follow " + before +
+                  (message.entries.size() == 1 ? " entry" : " entries") +
+                  (is_first ? ", for the start of the log" : ", to follow " + before) +
                   ". It arrives now. Does " + to + " accept it?";
   const raft::Status status = asker.world.member(message.to).status();
-  question.because = to + " is in term " + number(status.hard_state.term.value()) +
-                     ", and its log goes to entry " + number(status.last_index.value()) + " of term " +
-                     number(status.last_term.value()) + ". " +
-                     (right == &yes ? "It has what the message follows, so it accepted." : "It refused.");
+  const char* matches = is_first ? "The start of a log always matches, so it accepted."
+                                 : "It has what the message follows, so it accepted.";
+  question.because = to + " is in term " + number(status.hard_state.term.value()) + ", and " +
+                     log_end(asker.world, message.to) + ". " + (right == &yes ? matches : "It refused.");
   question.shows = trial.demonstration();
   question.servers = {message.from, message.to};
   question.entry = {message.log_term, message.index};

@@ -35,6 +35,8 @@ std::optional<Question> finished(Question question, const std::string& right,
 // For a choice: "S1, S2 or S3", or "Nobody" for an empty list.
 std::string one_of(const sim::World& world, const std::vector<raft::NodeId>& nodes);
 std::string number(std::uint64_t value);
+// "its log ends at entry 5 of term 2", or "its log is empty".
+std::string log_end(const sim::World& world, raft::NodeId node);
 // The term of the entry that `node` has at `index`. Returns nullopt if it has none, or if a snapshot has replaced it.
 std::optional<raft::Term> term_at(const sim::World& world, raft::NodeId node, raft::Index index);
 // "x=5"; "no change" for a leader's first entry. REQUIRES: term_at().

@@ -96,9 +96,8 @@ std::string expected(const sim::World& world, const Question& question) {
       const sim::World later = after(world, {put("x", value, first)}, 2'000'000);
       if (later.requests().back().state == sim::RequestState::Committed) return "It is confirmed";
       for (const NodeId node : later.members()) {
-        const auto end = later.member(node).status().last_index + 1;
-        const auto log = later.member(node).storage().entries(raft::Index(2), std::max(end, raft::Index(2)),
-                                                              raft::kNoLimit);
+        const auto& storage = later.member(node).storage();
+        const auto log = storage.entries(storage.first_index(), storage.last_index() + 1, raft::kNoLimit);
         for (const raft::Entry& entry : log.entries) {
           if (entry.data.str().find(value) != std::string::npos) return "It is in a log";
         }
@@ -223,6 +222,44 @@ TEST_CASE("The answers equal those of trying everything") {
   }
   // Always picking the same choice must not work.
   EXPECT(is_varied());
+}
+
+TEST_CASE("Questions are right while logs are empty or have one entry, and never speak of entry 0") {
+  sim::WorldConfig config;
+  config.members = 3;
+  sim::World world = sim::World::create(config).value();
+  REQUIRE(world.member(NodeId(1)).status().last_index.is_zero());
+  REQUIRE(world.apply(act(Kind::Timeout, NodeId(1))));
+  std::set<std::string> texts;
+  for (std::uint64_t seed = 1; world.member(NodeId(3)).status().hard_state.commit.is_zero(); ++seed) {
+    world.step();
+    if (world.events().empty()) continue;
+    for (const QuestionKind kind :
+         {QuestionKind::NextLeader, QuestionKind::EntryLost, QuestionKind::GetsVote,
+          QuestionKind::LogAfterRestart, QuestionKind::CommitAfterRestart, QuestionKind::AppendAccepted}) {
+      const auto question = ask(world, kind, seed);
+      if (!question) continue;
+      std::string all = question->text + " " + question->because;
+      std::size_t fitting = 0;
+      const std::string wanted = expected(world, *question);
+      for (const std::string& choice : question->choices) {
+        all += " | " + choice;
+        fitting += says(choice, wanted);
+      }
+      CAPTURE(all);
+      EXPECT_MESSAGE(says(right(*question), wanted), wanted);
+      if (kind == QuestionKind::LogAfterRestart || kind == QuestionKind::CommitAfterRestart)
+        EXPECT(fitting == 1);
+      for (const char* nonsense : {"entry 0", "18446744073709551615"})
+        EXPECT(all.find(nonsense) == std::string::npos);
+      texts.insert(all);
+    }
+  }
+  for (const char* part :
+       {"its log is empty", "0: none of it", "for the start of the log", "Look at entry 1 "}) {
+    const auto has_it = [&](const std::string& text) { return text.find(part) != std::string::npos; };
+    EXPECT_MESSAGE(std::any_of(texts.begin(), texts.end(), has_it), part);
+  }
 }
 
 TEST_CASE("Only the server in the right choice can replace the entry") {
