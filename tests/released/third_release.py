@@ -116,8 +116,19 @@ class ThirdRelease:
             same = done.stdout and all(json.loads(done.stdout)[name] == merged[name] for name in ("digest", "storms"))
             return bool(same), done
 
+        def played(*options):
+            shard = self.folder / "shard.json"
+            shard.write_text(self.run("fuzz", "--seeds", "1..4", "--bug", "second_vote", "--shard", "2/2",
+                                      "--shorten-seconds", 0, "--json", *options).stdout, encoding="utf-8")
+            return shard
+
         same, done = merges_with(second)
         self.check(same, "the shards merge", done.stdout + done.stderr)
+        same, done = merges_with(played("--as-version", 6))
+        self.check(same, "a missing shard can be played at version 6", done.stdout + done.stderr)
+        _, done = merges_with(played())
+        self.check(done.returncode == 2 and "a shard of the same search" in done.stderr,
+                   "a shard of another version is refused", done.stdout + done.stderr)
 
 
 def check_third_release(program, check):
