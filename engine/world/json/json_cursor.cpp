@@ -13,8 +13,6 @@ namespace {
 constexpr std::size_t kNotFound = std::string_view::npos;
 constexpr std::size_t kUnitBytes = 6;  // "\u00e9"
 
-bool is_white_space(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
-
 // The UTF-16 code unit of an escape "\uXXXX" at the start of `text`.
 std::optional<char32_t> code_unit(std::string_view text) {
   if (text.size() < kUnitBytes || !text.starts_with("\\u")) return std::nullopt;
@@ -71,36 +69,6 @@ std::string unescaped(std::string_view raw) {
   }
   text += raw;
   return text;
-}
-
-JsonCursor::Value JsonCursor::take_value() {
-  const char first = next();
-  const std::size_t end = first == '"'                   ? end_of_quoted(rest_, 0)
-                          : first == '{' || first == '[' ? end_of_nested(rest_, 0)
-                                                         : end_of_word();
-  return {advance(end), end == kNotFound};
-}
-
-std::string_view JsonCursor::advance(std::size_t size) {
-  const std::string_view taken = rest_.substr(0, size);
-  rest_.remove_prefix(taken.size());
-  while (!rest_.empty() && is_white_space(rest_.front())) rest_.remove_prefix(1);
-  return taken;
-}
-
-bool JsonCursor::take_name(std::string_view& name) {
-  if (next() != '"') return false;
-  const std::string_view written = advance(end_of_quoted(rest_, 0));
-  if (!take(':')) return false;
-  name = written.substr(1, written.size() - 2);
-  return true;
-}
-
-std::size_t JsonCursor::end_of_word() const {
-  for (std::size_t at = 0; at < rest_.size(); ++at) {
-    if (rest_[at] == ',' || rest_[at] == close_ || is_white_space(rest_[at])) return at;
-  }
-  return kNotFound;
 }
 
 }  // namespace raftarium::json

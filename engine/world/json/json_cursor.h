@@ -31,7 +31,13 @@ class JsonCursor {
   char next() const { return done() ? '\0' : rest_.front(); }
 
   // Takes the next value, with everything nested in it.
-  Value take_value();
+  Value take_value() {
+    const char first = next();
+    const std::size_t end = first == '"'                   ? end_of_quoted(rest_, 0)
+                            : first == '{' || first == '[' ? end_of_nested(rest_, 0)
+                                                           : end_of_word();
+    return {advance(end), end == rest_.npos};
+  }
 
   // Walks through the object or array at the cursor. Calls `read` at each value with its name as written, without
   // quotes; an item of an array has an empty name. `read` takes the value, by take_value() or each(), or returns
@@ -51,11 +57,28 @@ class JsonCursor {
   }
 
  private:
+  static bool is_white_space(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; }
   // Takes `size` bytes, or all if it is npos, and skips the white space after them.
-  std::string_view advance(std::size_t size);
+  std::string_view advance(std::size_t size) {
+    const std::string_view taken = rest_.substr(0, size);
+    rest_.remove_prefix(taken.size());
+    while (is_white_space(next())) rest_.remove_prefix(1);
+    return taken;
+  }
   bool take(char mark) { return next() == mark && !advance(1).empty(); }
-  bool take_name(std::string_view& name);
-  std::size_t end_of_word() const;
+  bool take_name(std::string_view& name) {
+    if (next() != '"') return false;
+    const std::string_view written = advance(end_of_quoted(rest_, 0));
+    if (!take(':')) return false;
+    name = written.substr(1, written.size() - 2);
+    return true;
+  }
+  std::size_t end_of_word() const {
+    for (std::size_t at = 0; at < rest_.size(); ++at) {
+      if (rest_[at] == ',' || rest_[at] == close_ || is_white_space(rest_[at])) return at;
+    }
+    return rest_.npos;
+  }
 
   std::string_view rest_;
   char close_ = '}';  // of the innermost object or array
