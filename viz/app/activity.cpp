@@ -1,13 +1,23 @@
 #include "viz/app/activity.h"
 
 #include <algorithm>
+#include <string_view>
 
 namespace raftarium::viz {
 
 void Activity::acted(const sim::Command& command, bool on_new_branch) {
   if (!on_new_branch) return;
-  std::string what = sim::describe(command);
-  std::replace(what.begin(), what.end(), '_', ' ');
+  const sim::Names& names = timeline().world().config().names;
+  std::string what = sim::describe(command, names);
+  // "heal_all" becomes "heal all", but names keep their underscores.
+  for (std::size_t at = 0; at < what.size(); ++at) {
+    const std::size_t name_bytes = names.length_at_start(std::string_view(what).substr(at));
+    if (name_bytes > 0) {
+      at += name_bytes - 1;
+    } else if (what[at] == '_') {
+      what[at] = ' ';
+    }
+  }
   bench_.say("New branch: " + what + ". The old future is kept.", false);
 }
 

@@ -5,17 +5,19 @@
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/panels/server_names.h"
 #include "viz/panels/stage_parts.h"
 
 namespace raftarium::viz {
 namespace {
 
 // "S1 S2 | S3 S4 S5"
-Words islands_in_words(const Frame& frame) {
+Words islands_in_words(const Frame& frame, const Pen& pen) {
+  constexpr float kWidestName = 64;  // px; longer names would make the label cover servers
   Words words;
   for (const auto& island : frame.islands) {
     if (&island != &frame.islands.front()) words += "| ";
-    for (const raft::NodeId id : island) words += server_name(frame, id) + " ";
+    for (const raft::NodeId id : island) words += fitted_name(frame, id, pen, kWidestName) + " ";
   }
   words.pop_back();
   return words;
@@ -256,8 +258,8 @@ void draw_cut_label(const Stage& stage) {
   const Rect joint = line.empty() ? label : line;
   const Annotation* annotation = find_annotation(stage.frame, {Annotated::Partition});
   if (stage.frame.islands.size() < 2 && annotation == nullptr) return draw_first_hint(stage, joint);
-  const Words what = annotation != nullptr ? Words(annotation->label) : islands_in_words(stage.frame);
   const Pen pen = stage.ui.medium(type::kSmall, theme.bad);
+  const Words what = annotation != nullptr ? Words(annotation->label) : islands_in_words(stage.frame, pen);
   const Pen small = stage.ui.regular(type::kTiny, theme.muted);
   // The hint would cover members, a film has no pointer, and a lesson's card says what to do.
   const bool narrow =

@@ -65,7 +65,8 @@ std::string with_screen_names(const check::Recording& recording, std::string_vie
 }
 
 std::string words_on_screen(const check::Recording& recording, const Line& line) {
-  if (line.kind == Line::Kind::Act) return base::printable(sim::describe(recording.command(line)));
+  if (line.kind == Line::Kind::Act)
+    return base::printable(sim::describe(recording.command(line), recording.scenario.cluster.names));
   if (line.kind == Line::Kind::Said)
     return with_screen_names(recording, line.from) + " | " + base::printable(line.text);
   return with_screen_names(recording, check::in_words(recording, line));

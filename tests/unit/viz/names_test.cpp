@@ -2,6 +2,8 @@
 
 #include "screen.h"
 #include "support/test.h"
+#include "viz/figure/figure.h"
+#include "viz/film/capture_renderer.h"
 
 namespace raftarium::viz {
 namespace {
@@ -9,9 +11,9 @@ namespace {
 struct NamedCluster : Screen {
   explicit NamedCluster(const std::string& names = R"("fra", "ams", "iad")", Vec2 size = {1280, 800})
       : Screen(size) {
-    const std::string scenario = R"({"raftarium": 7, "title": "Sites", "seed": 1, "duration_ms": 5000,
+    scenario = R"({"raftarium": 7, "title": "Sites", "seed": 1, "duration_ms": 5000,
         "actions": [{"at_ms": 1200, "do": "put", "key": "x", "value": "1"}], "cluster": {"members": [)" +
-                                 names + "]}}";
+               names + "]}}";
     const base::Status opened = app().open_text("sites.json", scenario);
     REQUIRE_MESSAGE(opened.ok(), opened.error().message);
     app().set_playing(false);
@@ -35,6 +37,24 @@ struct NamedCluster : Screen {
     EXPECT(all.find("fra") != std::string::npos);
     for (const char* default_name : {"S1", "S2", "S3"}) EXPECT(all.find(default_name) == std::string::npos);
   }
+
+  std::string scenario;
+};
+
+// Shows what a film's picture would.
+struct CaptureView : FullScreenView {
+  explicit CaptureView(const std::string& scenario)
+      : renderer(lab::parse_scenario("sites", scenario).value()) {
+    CaptureOptions options;
+    options.target = "stage_and_logs";
+    options.captions = true;
+    REQUIRE(renderer.set(options, 1'500'000).ok());
+  }
+  DrawResult draw(Ui& ui, const Rect& window) override {
+    renderer.draw(ui, window);
+    return {};
+  }
+  CaptureRenderer renderer;
 };
 
 }  // namespace
@@ -67,6 +87,23 @@ TEST_SUITE("names") {
     lab.key(ImGuiKey_K, ImGuiMod_Ctrl);
     lab.type("select ia");
     EXPECT(lab.read(Area::Popup).find("Select iad") != std::string::npos);
+  }
+
+  TEST_CASE("a picture and a figure use the names, and a figure takes times with units") {
+    NamedCluster lab;
+    Figure figure;
+    const base::Status opened = figure.open("sites.json", lab.scenario, "t=1.5s&until=2500ms&server=ams");
+    REQUIRE_MESSAGE(opened.ok(), opened.error().message);
+    EXPECT(figure.frame().time_us == 1'500'000);
+    EXPECT(figure.state_json().find(R"("until_us":2500000)") != std::string::npos);
+    EXPECT(figure.perform(R"({"do": "crash", "node": "iad"})").ok());
+    EXPECT(figure.frame().members[2].process == Process::Crashed);
+    EXPECT(figure.open("sites.json", lab.scenario, "t=1.5days").error().message.starts_with("t: "));
+
+    lab.app().receive(std::make_unique<CaptureView>(lab.scenario));
+    lab.draw(3);
+    REQUIRE(lab.has("capture.row.1"));
+    lab.expect_only_names("picture");
   }
 
   TEST_CASE("a form offers and reads names") {
@@ -119,6 +156,11 @@ TEST_SUITE("names") {
       };
       expect_short("member.2", 16);
       expect_short("row.2", 36);
+      lab.key(ImGuiKey_1);
+      lab.key(ImGuiKey_I);
+      EXPECT(lab.words_in("cut.label").find("production") == std::string::npos);
+      for (const char* member : {"member.1", "member.2", "member.3"})
+        EXPECT_FALSE(overlap(lab.region("cut.label"), lab.region(member)));
       EXPECT(lab.region("row.2").w < size.x / 3);
       lab.click("tab.space_time");
       expect_short("line.2", 36);
