@@ -56,7 +56,7 @@ Rect common(const Rect& a, const Rect& b) {
 namespace {
 
 float dot(Vec2 a, Vec2 b) { return a.x * b.x + a.y * b.y; }
-float cross(Vec2 a, Vec2 b) { return a.x * b.y - a.y * b.x; }
+float cross_product(Vec2 a, Vec2 b) { return a.x * b.y - a.y * b.x; }
 
 }  // namespace
 
@@ -76,10 +76,10 @@ float distance_to(Vec2 p, const Polyline& line) {
 }
 
 bool segments_cross(Vec2 a, Vec2 b, Vec2 c, Vec2 d) {
-  const float abc = cross(b - a, c - a);
-  const float abd = cross(b - a, d - a);
-  const float cda = cross(d - c, a - c);
-  const float cdb = cross(d - c, b - c);
+  const float abc = cross_product(b - a, c - a);
+  const float abd = cross_product(b - a, d - a);
+  const float cda = cross_product(d - c, a - c);
+  const float cdb = cross_product(d - c, b - c);
   // A start that touches counts, an end that touches does not, so that a corner on the line counts once.
   return (abc >= 0) != (abd >= 0) && (cda >= 0) != (cdb >= 0);
 }
@@ -96,8 +96,8 @@ std::optional<float> first_crossing(const Polyline& line, Vec2 a, Vec2 b) {
     const Vec2 c = line[i - 1];
     const Vec2 d = line[i];
     if (!segments_cross(a, b, c, d)) continue;
-    const float along = cross(b - a, d - c);
-    const float share = along == 0 ? 0 : cross(c - a, d - c) / along;
+    const float along = cross_product(b - a, d - c);
+    const float share = along == 0 ? 0 : cross_product(c - a, d - c) / along;
     if (!first || share < *first) first = share;
   }
   return first;

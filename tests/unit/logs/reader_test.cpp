@@ -14,7 +14,7 @@ using logs::read_lines;
 
 namespace {
 
-std::string at(int ms, const std::string& message) {
+std::string line_at(int ms, const std::string& message) {
   const std::string digits = std::to_string(1000 + ms);
   return "2026-03-01 10:00:00." + digits.substr(1) + " I | " + message;
 }
@@ -23,12 +23,13 @@ std::string at(int ms, const std::string& message) {
 
 TEST_CASE("lines without a name belong to the process that wrote the previous line") {
   const auto found = read_lines(
-      {at(1, "etcdmain: etcd Version: 3.4.23"), at(2, "embed: name = n1"),
-       at(3, "embed: election = 1000ms"), at(4, "raft: aa11 became follower at term 1"),
-       at(5, "rafthttp: peer bb22 became active"),
+      {line_at(1, "etcdmain: etcd Version: 3.4.23"), line_at(2, "embed: name = n1"),
+       line_at(3, "embed: election = 1000ms"), line_at(4, "raft: aa11 became follower at term 1"),
+       line_at(5, "rafthttp: peer bb22 became active"),
        // Another file was appended.
-       at(1, "etcdmain: etcd Version: 3.4.23"), at(2, "embed: name = n2"),
-       at(4, "raft: bb22 became follower at term 1"), at(5, "rafthttp: peer aa11 became active")});
+       line_at(1, "etcdmain: etcd Version: 3.4.23"), line_at(2, "embed: name = n2"),
+       line_at(4, "raft: bb22 became follower at term 1"),
+       line_at(5, "rafthttp: peer aa11 became active")});
   REQUIRE(found.processes.size() == 2);
   const auto& first = found.processes[0];
   EXPECT(found.names.text(first.name) == "n1");
@@ -41,29 +42,30 @@ TEST_CASE("lines without a name belong to the process that wrote the previous li
 }
 
 TEST_CASE("a restarted member is another process with the same id") {
-  const auto found = read_lines({at(1, "raft: newRaft aa11 [peers: [], term: 1, commit: 0]"),
-                                 at(2, "raft: aa11 became leader at term 2"),
-                                 at(3, "raft: newRaft aa11 [peers: [], term: 2, commit: 9]"),
-                                 at(4, "raft: aa11 became follower at term 2")});
+  const auto found = read_lines({line_at(1, "raft: newRaft aa11 [peers: [], term: 1, commit: 0]"),
+                                 line_at(2, "raft: aa11 became leader at term 2"),
+                                 line_at(3, "raft: newRaft aa11 [peers: [], term: 2, commit: 9]"),
+                                 line_at(4, "raft: aa11 became follower at term 2")});
   REQUIRE(found.processes.size() == 2);
   EXPECT(found.processes[0].id == found.processes[1].id);
   EXPECT(found.events.back().process == 1);
 }
 
 TEST_CASE("lines just before a start belong to the new process") {
-  const auto found = read_lines(
-      {at(0, "raft: newRaft aa11 [peers: [], term: 1, commit: 3, applied: 0]"),
-       at(10, "raft: aa11 became leader at term 2"), at(900, "raft: aa11 became follower at term 2"),
-       at(901, "raft: newRaft aa11 [peers: [], term: 2, commit: 3, applied: 0]")});
+  const auto found =
+      read_lines({line_at(0, "raft: newRaft aa11 [peers: [], term: 1, commit: 3, applied: 0]"),
+                  line_at(10, "raft: aa11 became leader at term 2"),
+                  line_at(900, "raft: aa11 became follower at term 2"),
+                  line_at(901, "raft: newRaft aa11 [peers: [], term: 2, commit: 3, applied: 0]")});
   REQUIRE(found.processes.size() == 2);
   EXPECT(logs::time_of_day(found.processes[0].last_us) == "10:00:00.010");
 }
 
 TEST_CASE("lines of several members alternate in one file") {
-  const auto found = read_lines({"a | " + at(1, "raft: aa11 became follower at term 1"),
-                                 "b | " + at(2, "raft: bb22 became follower at term 1"),
-                                 "a | " + at(3, "rafthttp: peer bb22 became active"),
-                                 "b | " + at(4, "rafthttp: peer aa11 became active")});
+  const auto found = read_lines({"a | " + line_at(1, "raft: aa11 became follower at term 1"),
+                                 "b | " + line_at(2, "raft: bb22 became follower at term 1"),
+                                 "a | " + line_at(3, "rafthttp: peer bb22 became active"),
+                                 "b | " + line_at(4, "rafthttp: peer aa11 became active")});
   REQUIRE(found.events.size() == 4);
   EXPECT(words(found, found.events[2]) == "peer_up self=aa11 peer=bb22");
   EXPECT(words(found, found.events[3]) == "peer_up self=bb22 peer=aa11");
@@ -88,10 +90,10 @@ TEST_CASE("a start with a name is attributed, however many members share the fil
 }
 
 TEST_CASE("two logs in one file, one after the other, keep their own beginnings and ends") {
-  const auto found =
-      read_lines({at(1, "etcdmain: etcd Version: 3.4.23"), at(2, "raft: aa11 became follower at term 1"),
-                  at(900, "raft: aa11 became leader at term 2"), at(3, "embed: name = n2"),
-                  at(4, "etcdmain: etcd Version: 3.4.23"), at(5, "raft: bb22 became follower at term 1")});
+  const auto found = read_lines(
+      {line_at(1, "etcdmain: etcd Version: 3.4.23"), line_at(2, "raft: aa11 became follower at term 1"),
+       line_at(900, "raft: aa11 became leader at term 2"), line_at(3, "embed: name = n2"),
+       line_at(4, "etcdmain: etcd Version: 3.4.23"), line_at(5, "raft: bb22 became follower at term 1")});
   REQUIRE(found.processes.size() == 2);
   EXPECT(logs::time_of_day(found.processes[0].last_us) == "10:00:00.900");
   EXPECT(logs::time_of_day(found.processes[1].last_us) == "10:00:00.005");
@@ -99,11 +101,11 @@ TEST_CASE("two logs in one file, one after the other, keep their own beginnings 
 
 TEST_CASE("a wrapped line is joined, whether it was broken at a blank or within a word") {
   const std::string line =
-      at(1, "raft: aa11 [logterm: 2, index: 18] sent MsgVote request to bb22 at term 5");
+      line_at(1, "raft: aa11 [logterm: 2, index: 18] sent MsgVote request to bb22 at term 5");
   for (std::size_t broken = 30; broken < line.size(); ++broken) {
     const bool blank = line[broken] == ' ';
     const auto found =
-        read_lines({line.substr(0, broken), line.substr(broken + (blank ? 1 : 0)), at(2, "x: y")});
+        read_lines({line.substr(0, broken), line.substr(broken + (blank ? 1 : 0)), line_at(2, "x: y")});
     CAPTURE(line.substr(broken));
     REQUIRE(found.events.size() == 1);
     EXPECT(words(found, found.events[0]) == "asked_vote self=aa11 peer=bb22 term=5");
@@ -115,7 +117,7 @@ TEST_CASE("names of members are complete in joined lines") {
       R"({"level":"info","ts":"2026-03-01T10:00:00Z","caller":"membership/cluster.go:392","msg":"added member",)"
       R"("added-peer-id":"bb22","added-peer-peer-urls":["http://10.0.0.2:2380"]})";
   for (std::size_t broken = 60; broken < line.size(); ++broken) {
-    const auto found = read_lines({line.substr(0, broken), line.substr(broken), at(2, "x: y")});
+    const auto found = read_lines({line.substr(0, broken), line.substr(broken), line_at(2, "x: y")});
     CAPTURE(line.substr(broken));
     REQUIRE(found.aliases.size() == 1);
     EXPECT(found.names.text(found.aliases[0].id) == "bb22");
@@ -124,13 +126,13 @@ TEST_CASE("names of members are complete in joined lines") {
 }
 
 TEST_CASE("an incomplete list of members is ignored, because an id may be truncated") {
-  const std::string line = at(1, "raft: aa11 switched to configuration voters=(43537 48162 52787)");
+  const std::string line = line_at(1, "raft: aa11 switched to configuration voters=(43537 48162 52787)");
   for (std::size_t broken = line.find('(') + 1; broken < line.size(); ++broken) {
     CAPTURE(line.substr(broken));
-    EXPECT(read_lines({line.substr(0, broken), at(2, "x: y")}).events.empty());
+    EXPECT(read_lines({line.substr(0, broken), line_at(2, "x: y")}).events.empty());
     const bool blank = line[broken] == ' ';
     const auto found =
-        read_lines({line.substr(0, broken), line.substr(broken + (blank ? 1 : 0)), at(2, "x: y")});
+        read_lines({line.substr(0, broken), line.substr(broken + (blank ? 1 : 0)), line_at(2, "x: y")});
     REQUIRE(found.events.size() == 1);
     EXPECT(found.configuration(found.events[0]).voters.size() == 3);
   }
@@ -140,7 +142,7 @@ TEST_CASE("a list of ids that continues on the next line is not taken for a time
   const auto found = read_lines(
       {R"({"level":"info","ts":"2026-03-01T10:00:00Z","caller":"raft/raft.go:1523","msg":"aa11 switched to)",
        "configuration voters=(1261494130475480991", "1797507523765141219 4158118007251786778 43537)\"}",
-       at(2, "x: y")});
+       line_at(2, "x: y")});
   REQUIRE(found.events.size() == 1);
   REQUIRE(found.events[0].configuration != 0);
   EXPECT(found.configuration(found.events[0]).voters.size() == 4);
@@ -149,9 +151,10 @@ TEST_CASE("a list of ids that continues on the next line is not taken for a time
 TEST_CASE("a name ends with its line, unless all lines are truncated at that width") {
   for (const char* rest : {"...", "[...]", "```", "^C", "exit"}) {
     CAPTURE(rest);
-    const auto found = read_lines({at(1, "etcdmain: etcd Version: 3.4.23"), at(2, "embed: name = n2"), rest,
-                                   at(3, "raft: aa11 became follower at term 1"),
-                                   at(4, "rafthttp: peer bb22 became active"), rest});
+    const auto found =
+        read_lines({line_at(1, "etcdmain: etcd Version: 3.4.23"), line_at(2, "embed: name = n2"), rest,
+                    line_at(3, "raft: aa11 became follower at term 1"),
+                    line_at(4, "rafthttp: peer bb22 became active"), rest});
     REQUIRE(found.processes.size() == 1);
     EXPECT(found.names.text(found.processes[0].name) == "n2");
     EXPECT(words(found, found.events.back()) == "peer_up self=aa11 peer=bb22");
@@ -159,8 +162,8 @@ TEST_CASE("a name ends with its line, unless all lines are truncated at that wid
   constexpr std::size_t kWidth = 50;
   std::vector<std::string> lines;
   for (const std::string& line :
-       {at(1, "embed: name = m\xc3\xbcnchen-1"), at(2, "embed: election = 1000ms"),
-        at(3, "raft: aa11 became follower at term 1")}) {
+       {line_at(1, "embed: name = m\xc3\xbcnchen-1"), line_at(2, "embed: election = 1000ms"),
+        line_at(3, "raft: aa11 became follower at term 1")}) {
     // The only character of two bytes is before the cut.
     const std::size_t cut = kWidth + (line.find('\xc3') != std::string::npos ? 1 : 0);
     lines.push_back(line.substr(0, cut));
@@ -198,7 +201,7 @@ TEST_CASE("floods of equal lines are counted, and the longest is kept") {
   lines.reserve(500);
   for (int i = 0; i < 500; ++i) {
     lines.push_back(
-        at(i, "wal: sync duration of " + std::to_string(1 + i % 7) + "s, expected less than 1s"));
+        line_at(i, "wal: sync duration of " + std::to_string(1 + i % 7) + "s, expected less than 1s"));
   }
   const auto found = read_lines(lines);
   REQUIRE(found.events.size() == 1);
@@ -208,8 +211,9 @@ TEST_CASE("floods of equal lines are counted, and the longest is kept") {
 }
 
 TEST_CASE("lines that are not understood are counted, with an example") {
-  const auto found = read_lines({"some words without a time", at(1, "raft: aa11 does something unheard of"),
-                                 at(2, "etcdserver: purged file"), "", "more words"});
+  const auto found =
+      read_lines({"some words without a time", line_at(1, "raft: aa11 does something unheard of"),
+                  line_at(2, "etcdserver: purged file"), "", "more words"});
   EXPECT(found.unread_raft.lines == 1);
   EXPECT(found.place(found.unread_raft.example) == "n1.log:2");
   EXPECT(found.unread.lines == 2);
@@ -219,13 +223,13 @@ TEST_CASE("lines that are not understood are counted, with an example") {
 
 TEST_CASE("events written in the format for any program are read back unchanged") {
   const auto found =
-      read_lines({at(1, "raft: newRaft aa11 [peers: [], term: 1, commit: 0]"),
-                  at(2, "raft: aa11 switched to configuration voters=(43537 48162)"),
-                  at(3,
-                     "raft: aa11 [logterm: 2, index: 18, vote: 0] rejected MsgPreVote from bb22 "
-                     "[logterm: 2, index: 17] at term 5"),
-                  at(4, "rafthttp: peer bb22 became inactive (i/o timeout)"),
-                  at(5, "wal: sync duration of 2.5s, expected less than 1s")});
+      read_lines({line_at(1, "raft: newRaft aa11 [peers: [], term: 1, commit: 0]"),
+                  line_at(2, "raft: aa11 switched to configuration voters=(43537 48162)"),
+                  line_at(3,
+                          "raft: aa11 [logterm: 2, index: 18, vote: 0] rejected MsgPreVote from bb22 "
+                          "[logterm: 2, index: 17] at term 5"),
+                  line_at(4, "rafthttp: peer bb22 became inactive (i/o timeout)"),
+                  line_at(5, "wal: sync duration of 2.5s, expected less than 1s")});
   REQUIRE(found.events.size() == 5);
   std::vector<std::string> lines;
   const logs::History history(found);
@@ -250,16 +254,16 @@ namespace {
 
 // Two runs of a member, with a line that was wrapped.
 std::vector<std::string> two_runs() {
-  return {at(1, "etcdmain: etcd Version: 3.4.23"),
-          at(2, "raft: newRaft aa11 [peers: [], term: 1, commit: 0]"),
-          at(3, "raft: aa11 became candidate at term 2"),
-          at(3, "raft: aa11 received MsgVoteResp from aa11 at term 2"),
-          at(3, "raft: aa11 became leader at term 2"),
-          at(500, "etcdmain: etcd Version: 3.4.23"),
-          at(501, "raft: newRaft aa11 [peers: [], term: 2, commit: 9]"),
-          at(502, "raft: aa11 [logterm: 2, index: 18] sent MsgVote"),
+  return {line_at(1, "etcdmain: etcd Version: 3.4.23"),
+          line_at(2, "raft: newRaft aa11 [peers: [], term: 1, commit: 0]"),
+          line_at(3, "raft: aa11 became candidate at term 2"),
+          line_at(3, "raft: aa11 received MsgVoteResp from aa11 at term 2"),
+          line_at(3, "raft: aa11 became leader at term 2"),
+          line_at(500, "etcdmain: etcd Version: 3.4.23"),
+          line_at(501, "raft: newRaft aa11 [peers: [], term: 2, commit: 9]"),
+          line_at(502, "raft: aa11 [logterm: 2, index: 18] sent MsgVote"),
           " request to bb22 at term 3",
-          at(503, "raft: aa11 became follower at term 3")};
+          line_at(503, "raft: aa11 became follower at term 3")};
 }
 
 // Returns the result, which must not depend on the order of the lines.
@@ -307,8 +311,8 @@ TEST_CASE("a text that is slightly out of order, or grows, is not reversed") {
   EXPECT(reader.collection().newest_first == std::vector<bool>{true});
   EXPECT(reader.collection().processes.size() == 2);
   const std::size_t events = reader.collection().events.size();
-  reader.line(at(600, "raft: aa11 became candidate at term 4"), 11);
-  reader.line(at(601, "raft: aa11 became leader at term 4"), 12);
+  reader.line(line_at(600, "raft: aa11 became candidate at term 4"), 11);
+  reader.line(line_at(601, "raft: aa11 became leader at term 4"), 12);
   EXPECT(reader.collection().events.size() > events);  // new lines are read at once
 }
 

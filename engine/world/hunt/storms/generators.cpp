@@ -215,17 +215,17 @@ bool slow_process(FaultInjector& s) {
 
 // Members.
 
-using Step = sim::Change::Kind;
+using ChangeKind = sim::Change::Kind;
 
 // Gives `node` another place than it has.
 sim::Change change_of(FaultInjector& s, NodeId node) {
   const raft::ConfState now = newest_configuration(s.world());
-  if (!now.has(node)) return {s.one_in(3) ? Step::AddLearner : Step::Add, node};
-  if (!now.has_voter(node)) return {s.one_in(3) ? Step::Remove : Step::Add, node};
-  return {s.one_in(3) ? Step::AddLearner : Step::Remove, node};
+  if (!now.has(node)) return {s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Add, node};
+  if (!now.has_voter(node)) return {s.one_in(3) ? ChangeKind::Remove : ChangeKind::Add, node};
+  return {s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Remove, node};
 }
 
-bool propose_change(FaultInjector& s, Step step, NodeId node) {
+bool propose_change(FaultInjector& s, ChangeKind step, NodeId node) {
   return s.act({.kind = Act::Reconfigure, .changes = {{step, node}}});
 }
 
@@ -262,10 +262,10 @@ bool replace(FaultInjector& s) {
   const bool is_late = leader != raft::kNone && s.one_in(2) && s.act(clogged(s, node, leader));
   if (is_late) s.act(s.request(Act::Put, leader));
   s.wait(s.about(s.timeout_us() / 2));
-  const bool removed = propose_change(s, Step::Remove, node);
+  const bool removed = propose_change(s, ChangeKind::Remove, node);
   s.wait(s.timeout_us());
   if (may_be_replaced(s.world(), node) && wipe_and_restart(s, node))
-    propose_change(s, s.one_in(3) ? Step::AddLearner : Step::Add, node);
+    propose_change(s, s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Add, node);
   if (is_late) s.act_later({.kind = Act::Heal, .node = node, .peer = leader});
   return removed;
 }
@@ -274,9 +274,9 @@ bool replace(FaultInjector& s) {
 bool retire(FaultInjector& s) {
   const NodeId node = non_leader(s);
   if (!s.act({.kind = Act::Isolate, .node = node})) return false;
-  if (s.one_in(2)) propose_change(s, Step::AddLearner, non_leader(s));
+  if (s.one_in(2)) propose_change(s, ChangeKind::AddLearner, non_leader(s));
   s.wait(s.timeout_us());
-  propose_change(s, Step::Remove, node);
+  propose_change(s, ChangeKind::Remove, node);
   s.wait(s.about(s.timeout_us()));
   s.act({.kind = Act::Heal, .node = node, .peer = s.any_but(node)});
   s.wait(s.about(s.timeout_us()));
