@@ -100,7 +100,7 @@ mark_as_advanced(RAFTARIUM_NODE)
 file(GLOB_RECURSE page_files CONFIGURE_DEPENDS page/* figure/* take/* ../assets/article/*)
 set(assemble ${RAFTARIUM_NODE} ${CMAKE_CURRENT_SOURCE_DIR}/assemble.mjs --page ${CMAKE_CURRENT_SOURCE_DIR}/page
   --program $<TARGET_FILE_DIR:raftarium-web> ${parts} ${compress}
-  --former ${PROJECT_SOURCE_DIR}/assets/former/exercises --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
+  --former ${PROJECT_SOURCE_DIR}/assets/former --scenarios ${PROJECT_SOURCE_DIR}/assets/scenarios
   --article ${PROJECT_SOURCE_DIR}/assets/article)
 add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page/index.html

@@ -42,6 +42,15 @@ async function parts(name) {
   return [readFileSync(join(options.program, `${name}.wasm`))];
 }
 
+// The same text as classroom::former_copies() returns.
+function formerCopies(root) {
+  const folders = ['exercises', 'lessons', 'scenarios'];
+  return folders.flatMap((folder) => readdirSync(join(root, folder)).sort().map((name) => {
+    const text = readFileSync(join(root, folder, name), 'utf8');
+    return `${folder}/${name} ${JSON.stringify(name.endsWith('.json') ? JSON.parse(text) : text)}\n`;
+  })).join('');
+}
+
 const page = (name) => readFileSync(join(options.page, name), 'utf8');
 const sha256 = (data, encoding) => createHash('sha256').update(data).digest(encoding);
 const program = (name) => readFileSync(join(options.program, name));
@@ -63,10 +72,9 @@ const onDemand = {
   'take.js': () => `${scriptOf(options.program, 'take')}\n${bundleOf('take/take.mjs')}`,
   'take.wasm': () => program('take.wasm'),
 };
-// Needed to show work that was done with exercises of earlier releases.
+// Needed to open links and work from earlier releases.
 const late = ['former.txt', ...Object.keys(onDemand)];
-versioned.set('former.txt', readdirSync(options.former).sort().map((name) =>
-  `${name} ${JSON.stringify(JSON.parse(readFileSync(join(options.former, name), 'utf8')))}\n`).join(''));
+versioned.set('former.txt', formerCopies(options.former));
 
 if (!options.partial) {
   for (const [name, make] of Object.entries(onDemand)) versioned.set(name, make());
@@ -79,6 +87,10 @@ if (!options.partial) {
   ofFigure.set('all.fonts', fonts.all);
   if (fonts.plain) ofFigure.set('plain.fonts', fonts.plain);
   for (const [name, text] of scenarios) ofFigure.set(`scenarios/${name}.json`, text);
+  // A scenario that has no former copy stands in for it, so that a figure needs only one request.
+  for (const [name, text] of [...scenarios, ...builtInScenarios(join(options.former, 'scenarios'))]) {
+    ofFigure.set(`scenarios/${name}.former.json`, text);
+  }
 }
 
 const [wasm, rest] = await parts('raftarium');

@@ -101,7 +101,7 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
     page_recall(name.c_str());
     return std::exchange(surface().in, {});
   };
-  host.former_exercises = [] {
+  host.former_copies = [] {
     surface().in.clear();
     page_former();
     return std::exchange(surface().in, {});
@@ -116,6 +116,12 @@ EMSCRIPTEN_KEEPALIVE const char* open_scenario(int name_bytes) {
   const std::string name = surface().in.substr(0, static_cast<std::size_t>(name_bytes));
   const std::string json = surface().in.substr(static_cast<std::size_t>(name_bytes));
   return why_not(json.empty() ? app().open(name) : app().open_text(name, json));
+}
+
+// Opens the built-in scenario that the link's query in text_in() names. Returns the same as open_scenario().
+EMSCRIPTEN_KEEPALIVE const char* open_linked_scenario() {
+  const std::string query = surface().in;  // a copy, because page_former() overwrites text_in()
+  return why_not(app().open_linked_scenario(query));
 }
 
 // Opens the built-in lesson named in text_in(). Returns the same as open_scenario().

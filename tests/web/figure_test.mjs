@@ -1,7 +1,7 @@
 // Figures in an article: ?embed=1, its messages, and the example article.
 
 import assert from 'node:assert/strict';
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { host } from './hosts.mjs';
@@ -79,7 +79,7 @@ async function article({ context, folder }, queries, settings, answer) {
 export const tests = {
   'is calm, small, shares its files, and costs nothing out of sight': async (tools) => {
     const { page, frames, sent, send, told } = await article(tools,
-      ['scenario=split_brain&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&t=2000000']);
+      ['scenario=split_brain&v=7&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&v=7&t=2000000']);
     const { time_us: timeUs, playing } = await drawn(frames[0]);
     assert.deepEqual([timeUs, playing], [2_700_000, false]);
     await send({ raftarium: 'play' });
@@ -147,10 +147,23 @@ export const tests = {
     await told("said.id === 'rewind'");
     assert.deepEqual(await page.evaluate('told.filter((one) => one.id).map((one) => [one.id, one.time_us])'),
       [['seek', 435_000], ['colours', 435_000], ['rewind', undefined]]);
-    const scenario = 'https://example.org/raft/?scenario=split_brain&t=2800000&paused';
+    const scenario = 'https://example.org/raft/?scenario=split_brain&v=7&t=2800000&paused';
     const { title, time_us: timeUs } = await send({ raftarium: 'load', scenario });
     assert.deepEqual([title, timeUs], ['Split brain', 2_800_000]);
     assert.equal((await send({ raftarium: 'load', scenario, t: 1.1 * 1e6 })).time_us, 1_100_000);
+  },
+
+  'shows the same run as in the third release, unless its address is a new one': async (tools) => {
+    const { moment } = JSON.parse(readFileSync(new URL('../released/third/links.json', import.meta.url), 'utf8'));
+    const { frames: [frame], send } = await article(tools, [moment.link.slice(1)]);
+    const isFormer = async () => BigInt((await inspect(frame)).frame.digest) === BigInt(`0x${moment.digest}`);
+    await drawn(frame);
+    assert.equal(await isFormer(), true);
+    const scenes = new Map([[{ v: 7, t: 2_800_000 }, false], [{ t: '2.8s' }, false], [{ v: 6, t: '2.8s' }, true]]);
+    for (const [parts, former] of scenes) {
+      await send({ raftarium: 'load', scenario: 'split_brain', ...parts });
+      assert.equal(await isFormer(), former, JSON.stringify(parts));
+    }
   },
 
   'opens its scenario after a failure': async (tools) => {
@@ -172,7 +185,7 @@ export const tests = {
   },
 
   'is broken with a finger, survives the loss of its graphics, and goes on in the laboratory': async (tools) => {
-    const { page, frames: [frame] } = await article(tools, ['scenario=first_election&t=900000'], narrow);
+    const { page, frames: [frame] } = await article(tools, ['scenario=first_election&v=7&t=900000'], narrow);
     await drawn(frame);
     await frame.locator('canvas').evaluate((canvas) => canvas.dispatchEvent(new Event('webglcontextlost')));
     const { pictures } = await until(frame, 'it draws', (figure) => ({ pictures: figure.pictures }));

@@ -37,7 +37,7 @@ export const tests = {
       const [program] = /\w{16}\/raftarium.wasm/.exec(readFileSync(join(out, 'index.html'), 'utf8'));
       assert.match((await fetch(url + program, { method: 'HEAD' })).headers.get('Cache-Control'), /max-age=\d{8}/);
       const { page } = await lab(await context(small, site.url), url, '?scenario=first_election&paused');
-      await page.goto(`${url}?embed=1&scenario=first_election&t=900000`);
+      await page.goto(`${url}?embed=1&scenario=first_election&v=7&t=900000`);
       await until(page, 'it is drawn', (figure) => figure.pictures > 0);
       await page.goto(`${url}article.html`);
       await figureOf(page, 'one');

@@ -57,7 +57,7 @@ const within = ([way, [settings, ask]]) => [`copied within the event: ${way}`, a
   const page = await lab(watched, origin, '?scenario=first_election');
   await page.until('it plays', ({ view }) => view.playing);
   await ask(page);
-  assert.match(await copied(page), /\?scenario=first_election&t=\d+$/);
+  assert.match(await copied(page), /\?scenario=first_election&v=7&t=\d+$/);
   assert.equal(await sheet(page).isVisible(), false);
 }];
 
@@ -84,6 +84,20 @@ export const tests = {
       view.card && view.scenario === 'returning_server' && frame.event === 0);
   },
 
+  'links of the third release open the same run, and only they load the former copies': async (tools) => {
+    const links = JSON.parse(await readFile(new URL('../released/third/links.json', import.meta.url), 'utf8'));
+    const loadsCopies = (lab) => lab.page.evaluate(() =>
+      performance.getEntriesByType('resource').some(({ name: address }) => address.endsWith('/former.txt')));
+    const lab = await tools.open('?scenario=split_brain&v=7&t=2800000&paused', small);
+    assert.equal(await loadsCopies(lab), false);
+    for (const { link, digest, time_us: timeUs } of [links.moment, links.moment_in_figure_8]) {
+      await lab.open(link);
+      await lab.until('the shared moment', ({ frame, wanted }) => frame.time_us === wanted, timeUs);
+      assert.equal(BigInt((await lab.frame()).digest), BigInt(`0x${digest}`));
+      assert.equal(await loadsCopies(lab), true);
+    }
+  },
+
   'without a clipboard the link is shown, and a file offered': async ({ origin, context, lab, picture }) => {
     const watched = await context(small);
     await watched.context.addInitScript(noClipboard);
@@ -91,7 +105,7 @@ export const tests = {
     await page.click('share');
     await sheet(page).getByText('did not allow copying').waitFor();
     const shown = await page.page.getByRole('textbox', { name: 'Link' }).inputValue();
-    assert.equal(shown, `${origin}?scenario=first_election&t=900000&paused`);
+    assert.equal(shown, `${origin}?scenario=first_election&v=7&t=900000&paused`);
     await picture(page, 'page-share');
     const { event, digest } = await page.frame();
     await page.press('ArrowRight'); // in the text, not in the cluster

@@ -50,6 +50,10 @@ declare module '*/scenarios.js' {
   const scenarios: Map<string, string>;
   export default scenarios;
 }
+declare module '*/former.js' {
+  const scenarios: Map<string, string>;
+  export default scenarios;
+}
 declare module '*/grader.js' {
   export default function showGrading(files: object[], page: object): Promise<void>;
 }

@@ -115,9 +115,10 @@ std::string view_in_link(const Selection& selection) {
   return query;
 }
 
-std::string moment_in_link(std::int64_t time_us, bool playing, const Selection& selection) {
+std::string moment_in_link(int version, std::int64_t time_us, bool playing, const Selection& selection) {
   const std::string view = view_in_link(selection);
-  return "t=" + std::to_string(time_us) + (playing ? "" : "&paused") + (view.empty() ? "" : "&" + view);
+  return "v=" + std::to_string(version) + "&t=" + std::to_string(time_us) + (playing ? "" : "&paused") +
+         (view.empty() ? "" : "&" + view);
 }
 
 base::Status look_as_linked(std::string_view query, const Frame& frame, Selection& selection) {

@@ -36,6 +36,9 @@ class App : public CommandSink {
     return opener_.open_text(name, text);
   }
   base::Status open_link(const std::string& link) { return opener_.open_link(link); }
+  base::Status open_linked_scenario(const std::string& query) {
+    return opener_.open_linked_scenario(query);
+  }
   base::Status open_lesson(const std::string& name) { return tasks_.open_lesson(name); }
   base::Status open_exercise(const std::string& name, bool anew = false) {
     return tasks_.open_exercise(name, anew);
@@ -125,7 +128,7 @@ class App : public CommandSink {
   Catalog catalog_{chrome_, imported_, work_, sessions_};
   TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_};
   SubmissionDesk desk_{host_, bench_, work_};
-  Opener opener_{chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_};
+  Opener opener_{host_, chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_};
   Sharing sharing_{host_, bench_, imported_};
   Dispatcher dispatcher_{
       {host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, opener_, sharing_}};

@@ -20,7 +20,7 @@ struct Opened {
 
 // Every function may be empty.
 struct Host {
-  std::function<void(const std::string& query)> share;  // "?scenario=split_brain&t=1200000"
+  std::function<void(const std::string& query)> share;  // "?scenario=split_brain&v=7&t=1200000"
   // Saves a file of this name for the user. Returns its place, in words for the user.
   std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
   // Lets the user make a picture or a film of a session. `moment` is the present view, as a link's query.
@@ -37,8 +37,8 @@ struct Host {
   // only as long as the window or tab.
   std::function<void(const std::string& name, const std::string& text)> keep;
   std::function<std::string(const std::string& name)> kept;
-  // Returns classroom::former_exercises(). Called only for work that was done with an earlier release.
-  std::function<std::string()> former_exercises;
+  // Returns classroom::former_copies(). Called only for links and work from an earlier release.
+  std::function<std::string()> former_copies;
   // Ends the search that runs, and begins this one in the background unless it is empty (hunt::search_goal). The host
   // passes its reports to App::searched().
   std::function<void(const std::string& request)> search;

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "classroom/library.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -71,7 +70,7 @@ void LessonActivity::open_cluster() {
   if (now().scenario) {
     bench().load(lesson_.name, *now().scenario);
   } else if (!now().opens.empty()) {
-    auto scenario = classroom::built_in_scenario(now().opens);
+    auto scenario = classroom::scenario_of(now(), former_copies_);
     if (!scenario.ok()) return bench().say(scenario.error().message, true);
     bench().load(now().opens, std::move(scenario).value());
   }

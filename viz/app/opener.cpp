@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "classroom/former.h"
 #include "classroom/library.h"
 #include "lab/scenario/link.h"
 #include "viz/actions/link_view.h"
@@ -14,6 +15,14 @@ namespace raftarium::viz {
 base::Status Opener::open_built_in(const std::string& name) {
   auto scenario = classroom::built_in_scenario(name);
   if (!scenario.ok()) return scenario.error();
+  sessions_.open(name, std::move(scenario).value(), true);
+  return {};
+}
+
+base::Status Opener::open_linked_scenario(const std::string& query) {
+  auto scenario = classroom::linked_scenario(query, host_.former_copies);
+  if (!scenario.ok()) return scenario.error();
+  const std::string name = scenario->name;
   sessions_.open(name, std::move(scenario).value(), true);
   return {};
 }
@@ -55,7 +64,7 @@ base::Status Opener::open_link(const std::string& link) {
   }
   if (parts.has("lesson")) return tasks_.open_lesson(parts.value("lesson"));
   if (parts.has("exercise")) return open_linked_exercise(parts.value("exercise"));
-  base::Status opened = open_built_in(parts.value("scenario"));
+  base::Status opened = open_linked_scenario(parts.query);
   if (!opened) return opened;
   const auto time_us = parts.time_us();
   if (time_us) bench_.seek(*time_us);
@@ -137,7 +146,8 @@ base::Status Opener::open_stored(const SessionStore::Place& place) {
   if (!kept) return kept.error();
   sessions_.leave();
   if (!kept->brings.empty()) bench_.notices().report(catalog_.import_link(kept->brings));
-  const bool in_lesson = !kept->lesson.name.empty() && tasks_.open_lesson(kept->lesson.name).ok();
+  const bool in_lesson = !kept->lesson.name.empty() &&
+                         tasks_.open_lesson(kept->lesson.name, kept->scenario.cluster.version).ok();
   const bool in_exercise =
       !kept->exercise.empty() && tasks_.reopen_exercise(kept->exercise, kept->scenario);
   if (!in_lesson && !in_exercise) bench_.load(kept->name, kept->scenario);

@@ -7,6 +7,7 @@
 
 #include "base/result.h"
 #include "viz/app/catalog.h"
+#include "viz/app/host.h"
 #include "viz/app/session_manager.h"
 #include "viz/app/submission_desk.h"
 #include "viz/app/task_runner.h"
@@ -16,9 +17,10 @@ namespace raftarium::viz {
 class Opener {
  public:
   // REQUIRES: all of them outlive this.
-  Opener(Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog, StudentWork& work,
-         TaskRunner& tasks, SubmissionDesk& desk)
-      : chrome_(chrome),
+  Opener(const Host& host, Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog,
+         StudentWork& work, TaskRunner& tasks, SubmissionDesk& desk)
+      : host_(host),
+        chrome_(chrome),
         bench_(bench),
         sessions_(sessions),
         catalog_(catalog),
@@ -27,6 +29,8 @@ class Opener {
         desk_(desk) {}
 
   base::Status open_built_in(const std::string& name);
+  // The built-in scenario that a link's query names, or its former copy (classroom/former.h).
+  base::Status open_linked_scenario(const std::string& query);
   // The text of a scenario, lesson, exercise, hand-in or link. `name` is its file's, for messages and links.
   base::Status open_text(const std::string& name, const std::string& text);
   // A shared link, or the part of it after the address.
@@ -46,6 +50,7 @@ class Opener {
   base::Status open_task_set(const std::string& link);
   base::Status open_stored(const SessionStore::Place& place);
 
+  const Host& host_;
   Chrome& chrome_;
   Workbench& bench_;
   SessionManager& sessions_;

@@ -62,7 +62,8 @@ void SessionManager::put(bool is_over) {
   if (!activity.shares_cluster() && now.exercise.empty()) return;
   if (!now.branches.has_acts() && now.lesson.at == 0) {
     if (host_.unkept && !bench_.is_led())
-      host_.unkept(moment_in_link(bench_.timeline().now_us(), now.playing, bench_.selection()));
+      host_.unkept(moment_in_link(now.scenario.cluster.version, bench_.timeline().now_us(), now.playing,
+                                  bench_.selection()));
     return;
   }
   const std::string title = now.lesson.name.empty() ? now.scenario.title : activity.task().title;

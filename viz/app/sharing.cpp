@@ -12,7 +12,9 @@
 namespace raftarium::viz {
 
 std::string Sharing::moment() const {
-  return moment_in_link(bench_.timeline().now_us(), bench_.playback().playing(), bench_.selection());
+  const lab::Timeline& timeline = bench_.timeline();
+  return moment_in_link(timeline.scenario().cluster.version, timeline.now_us(), bench_.playback().playing(),
+                        bench_.selection());
 }
 
 // Links to a lesson or exercise lead to its beginning. They include the set in which it was opened.
@@ -34,8 +36,8 @@ void Sharing::share_task_set() {
   host_.share(to_link(set) + *brings);
 }
 
-// A built-in scenario without manual acts needs only its name and the time. Any other link contains the current branch
-// up to the current time.
+// A built-in scenario without manual acts needs only its name, its version and the time. Any other link
+// contains the current branch up to the current time.
 void Sharing::share() {
   if (!host_.share) return;
   if (bench_.is_led()) return share_task();

@@ -4,6 +4,7 @@
 #include <memory>
 #include <utility>
 
+#include "classroom/former.h"
 #include "embedded/viz_lessons.h"
 #include "viz/app/exercise_activity.h"
 #include "viz/app/hand_in_activity.h"
@@ -19,9 +20,15 @@ TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessi
   bench_.set_navigator(*this);
 }
 
-base::Status TaskRunner::open_lesson(const std::string& name) {
+base::Status TaskRunner::open_lesson(const std::string& name, int version) {
   if (const classroom::OwnTask* own = catalog_.imported().find(name); own != nullptr && own->is_lesson) {
     begin_lesson(lab::parse_lesson(name + ".md", own->text).value());
+    return {};
+  }
+  if (const auto text = classroom::former_lesson(name, version, host_.former_copies)) {
+    auto former = lab::parse_lesson(name + ".md", *text);
+    if (!former) return former.error();
+    begin_lesson(std::move(*former));
     return {};
   }
   std::string known;
@@ -38,7 +45,7 @@ base::Status TaskRunner::open_lesson(const std::string& name) {
 
 void TaskRunner::begin_lesson(lab::Lesson lesson) {
   if (opens_cluster(lesson.steps.front())) sessions_.leave();
-  bench_.begin(std::make_unique<LessonActivity>(bench_, work_, std::move(lesson)));
+  bench_.begin(std::make_unique<LessonActivity>(bench_, work_, host_.former_copies, std::move(lesson)));
   sessions_.announce();
 }
 
@@ -111,12 +118,8 @@ bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& s
   };
   if (starts(*known)) return true;
   // The session may have begun before the exercise was revised.
-  const std::vector<classroom::Exercise> former = former_versions(name);
+  const std::vector<classroom::Exercise> former = classroom::former_versions(name, host_.former_copies);
   return std::any_of(former.rbegin(), former.rend(), starts);
-}
-
-std::vector<classroom::Exercise> TaskRunner::former_versions(const std::string& exercise) const {
-  return classroom::versions_in(host_.former_exercises ? host_.former_exercises() : "", exercise);
 }
 
 bool TaskRunner::open_next_task(const std::string& after) {
@@ -146,7 +149,7 @@ base::Status TaskRunner::review(classroom::HandIn hand_in) {
   for (const classroom::Submission& one : hand_in.submissions) {
     auto known = find_exercise(catalog_.imported(), one.exercise);
     if (known && known->revision != one.revision) {
-      for (classroom::Exercise& former : former_versions(one.exercise)) {
+      for (classroom::Exercise& former : classroom::former_versions(one.exercise, host_.former_copies)) {
         if (former.revision == one.revision) known = std::move(former);
       }
     }

@@ -25,7 +25,8 @@ class TaskRunner final : private Navigator {
   TaskRunner& operator=(const TaskRunner&) = delete;
 
   // By name, built in or imported. The error lists the known names.
-  base::Status open_lesson(const std::string& name);
+  // A session of an earlier release passes its scenario's `version`, to get the lesson of that time.
+  base::Status open_lesson(const std::string& name, int version = lab::kScenarioVersion);
   // Unless `anew` is set, an exercise that is solved already is shown with the student's answer.
   base::Status open_exercise(const std::string& name, bool anew);
   // Opens the version of the exercise that begins with this scenario. Returns false if the exercise no longer exists,
@@ -45,7 +46,6 @@ class TaskRunner final : private Navigator {
 
   void begin_lesson(lab::Lesson lesson);
   ExerciseActivity& start_exercise(const classroom::Exercise& exercise, bool stays);
-  std::vector<classroom::Exercise> former_versions(const std::string& exercise) const;
 
   const Host& host_;
   Workbench& bench_;

@@ -4,8 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include "classroom/former.h"
 #include "classroom/lesson_check.h"
-#include "classroom/library.h"
 #include "json/given_file.h"
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
@@ -57,8 +57,8 @@ base::Result<FilmSource> source_of_link(const std::string& link) {
     return base::Error{
         "link: expected ?scenario=NAME or #s=; for a lesson, give its file, such as assets/lessons/elections.md"};
   }
-  auto scenario =
-      contains_it ? lab::from_link(link) : classroom::built_in_scenario(parts.value("scenario"));
+  auto scenario = contains_it ? lab::from_link(link)
+                              : classroom::linked_scenario(parts.query, classroom::former_copies);
   if (!scenario) return scenario.error();
   const auto time_us = parts.time_us();
   if (!time_us) return time_us.error();

@@ -18,6 +18,7 @@
 #include <sstream>
 
 #include "check/run/recording_file.h"
+#include "classroom/former.h"
 #include "json/given_file.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
@@ -439,7 +440,7 @@ int start(const Options& options) {
     host.lesson_left = [] { keep("met", ""); };
     host.keep = keep;
     host.kept = kept;
-    host.former_exercises = raftarium::classroom::former_exercises;
+    host.former_copies = raftarium::classroom::former_copies;
     raftarium::viz::Searcher searcher([&window] { window.tell_news(); });
     window.searcher = &searcher;
     host.search = [&searcher](const std::string& request) { searcher.search(request); };

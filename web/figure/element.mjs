@@ -3,10 +3,10 @@
 
 import { Controls } from './controls.mjs';
 import { Stage } from './stage.mjs';
-import { demand, give, microsecondsOf, scenarioIn } from './start.mjs';
+import { demand, give, meansFormer, microsecondsOf, scenarioIn } from './start.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
-const ofQuery = ['t', 'moment', 'from', 'until', 'logs', 'server', 'entry'];
+const ofQuery = ['v', 't', 'moment', 'from', 'until', 'logs', 'server', 'entry'];
 export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
 export const eventNames = ['ready', 'state', 'story', 'moment', 'end', 'failed'];
@@ -175,16 +175,17 @@ export function elementClass(source) {
       const { scenario = 'first_election', src, speed = 0.2 } = scene;
       if (!(Number(speed) >= 0.001 && Number(speed) <= 10)) throw refusal('speed', '0.001 to 10', speed);
       const { text: given, name, query: linked } = scenarioIn(src ? null : scenario);
-      const loading = src ? fetched(src) : name === null ? given : source.scenario(name);
-      const [text] = await Promise.all([loading, this.colours(this.#colours), this.#stage.call(() => {})]);
-      if (text.length > mostLetters) throw new Error(`scenario: expected at most ${mostLetters} characters`);
-      const fragment = /^[^{]*(#s=[\w-]+)$/.exec(text)?.[1];
-      const link = name ? [`scenario=${name}&`, ''] : fragment && ['', fragment];
       const query = ofQuery.map((key) => [key, scene[key] ?? linked.get(key) ?? false])
         .filter(([, value]) => value !== false)
         .map(([key, value]) => `${key}=${encodeURIComponent(typeof value === 'number' ? Math.round(value) : value)}`)
         .join('&');
-      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link);
+      const former = name !== null && meansFormer(new URLSearchParams(query));
+      const loading = src ? fetched(src) : name === null ? given : source.scenario(name, former);
+      const [text] = await Promise.all([loading, this.colours(this.#colours), this.#stage.call(() => {})]);
+      if (text.length > mostLetters) throw new Error(`scenario: expected at most ${mostLetters} characters`);
+      const fragment = /^[^{]*(#s=[\w-]+)$/.exec(text)?.[1];
+      const link = name ? [`scenario=${name}&v=${JSON.parse(text).raftarium}&`, ''] : fragment && ['', fragment];
+      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link || former);
       this.#scene = scene;
       this.#link = link;
       this.#offerLink();

@@ -26,8 +26,10 @@ customElements.define('raft-lab', elementClass({
   rest: hasRest ? program('figure.rest.wasm') : undefined,
   fonts: fonts(hasPlainFonts ? 'plain.fonts' : 'all.fonts'),
   allFonts: hasPlainFonts ? fonts('all.fonts') : undefined,
-  scenario: async (name) =>
-    (await fetched(`scenarios/${encodeURIComponent(name)}.json`, `unknown scenario "${name.slice(0, 40)}"`)).text(),
+  async scenario(name, former) {
+    const file = `scenarios/${encodeURIComponent(name)}${former ? '.former' : ''}.json`;
+    return (await fetched(file, `unknown scenario "${name.slice(0, 40)}"`)).text();
+  },
   laboratory: new URL('./', location.href).href,
 }));
 

@@ -7,6 +7,8 @@ export interface Scene {
   scenario?: Scenario;
   /** The address of a scenario file, instead of `scenario`. */
   src?: string;
+  /** The version of a built-in scenario: 7. Without it, a moment or a time in microseconds means the former copy. */
+  v?: number;
   /** The time at which it opens. */
   t?: Time;
   /** Opens at this named moment of the scenario instead, counted from 1. */

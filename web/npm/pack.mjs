@@ -43,6 +43,7 @@ function typeOfActions(definitions) {
 
 const binary = readFileSync(join(options.program, 'figure.wasm')).toString('base64');
 const scenarios = builtInScenarios(join(root, 'assets/scenarios'));
+const former = builtInScenarios(join(root, 'assets/former/scenarios'));
 const manifest = {
   name: 'raftarium',
   version: options.version,
@@ -68,6 +69,7 @@ const files = {
     `export const binary = '${binary}';\n`,
   'fonts.js': `export default '${fontsOf(options.program).all.toString('base64')}';\n`,
   'scenarios.js': `export default new Map(${JSON.stringify([...scenarios])});\n`,
+  'former.js': `export default new Map(${JSON.stringify([...former])});\n`,
   'action.d.ts': typeOfActions(JSON.parse(read('assets/scenarios/schema.json')).$defs),
   'index.d.ts': read('web/npm/index.d.ts'),
   'element.d.ts': read('web/npm/element.d.ts'),

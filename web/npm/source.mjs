@@ -15,7 +15,9 @@ export const source = {
   script: async () => (await import('./program.js')).default,
   first: once(async () => WebAssembly.compile(bytesOf((await import('./program.js')).binary))),
   fonts: once(async () => bytesOf((await import('./fonts.js')).default)),
-  async scenario(name) {
+  async scenario(name, former) {
+    const copy = former && (await import('./former.js')).default.get(name);
+    if (copy) return copy;
     const { default: all } = await import('./scenarios.js');
     if (all.has(name)) return all.get(name);
     throw new Error(`unknown scenario "${name.slice(0, 40)}"; known: ${[...all.keys()].join(', ')}`);

@@ -1,4 +1,4 @@
-// Loads the grader and former exercises on demand, because only teachers and returning students need them.
+// Loads the grader and the former copies on demand, because few visits need them.
 
 import { untilBuilt } from './building.mjs';
 import { keepLate } from './load.mjs';
@@ -34,9 +34,9 @@ export async function gradeClass(files, page) {
   }
 }
 
-// Waits for the answer, because the program asks in the middle of opening a file. Without a network it goes on with
-// today's exercises.
-export function formerExercises() {
+// Waits for the answer, because the program asks in the middle of opening a file. Returns an empty text
+// without a network.
+export function formerCopies() {
   try {
     const request = new XMLHttpRequest();
     request.open('GET', new URL('former.txt', import.meta.url), false);

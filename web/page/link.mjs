@@ -4,6 +4,7 @@
 //   nothing                 the first lesson for new visitors; later the last session, or the first scenario
 //   ?lesson=first_steps     a built-in lesson
 //   ?scenario=split_brain   a built-in scenario
+//   &v=7                    at this scenario version; links of earlier releases have none (classroom/former.h)
 //   &t=1.2s                 at this virtual time; without a unit, in microseconds
 //   &paused                 not playing
 //   ?exercise=split_vote    a built-in exercise
@@ -33,6 +34,8 @@ import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
 const holds = (link) => /#[sh]=/.test(link);
 const broughtBy = (link) => /#t=.*/.exec(link)?.[0] ?? '';
 const view = ['tab', 'server', 'link', 'message', 'request', 'entry'];
+// Parts that may mean the former copy of a scenario. The program decides whether they do.
+const ofRun = ['v', 't', 'from', 'until', 'moment', 'entry', 'message', 'request'];
 const firstScenario = 'first_election';
 export const firstLesson = 'first_steps';
 const longestSeekUs = 600e6;
@@ -56,7 +59,7 @@ export class Link {
 
   // True if the link needs more of the program than the beginning of a scenario does.
   get leadsFar() {
-    const far = ['t', 'gallery', 'set'].some((name) => this.#query.has(name));
+    const far = [...ofRun, 'gallery', 'set'].some((name) => this.#query.has(name));
     return this.#session !== undefined || holds(this.#here.at) || broughtBy(this.#here.at) !== '' || far;
   }
 
@@ -152,7 +155,8 @@ export class Link {
     if (lesson !== undefined) return program.openLesson(lesson) ?? '';
     const wanted = query.get('scenario');
     if (!wanted && query.has('set')) return ''; // the user chooses a task
-    const notices = [program.open(wanted || firstScenario)];
+    const pointsIntoRun = wanted && ofRun.some((name) => query.has(name));
+    const notices = [pointsIntoRun ? program.openLinked(query.toString()) : program.open(wanted || firstScenario)];
     if (notices[0]) program.open(firstScenario);
     notices.push(this.#goToTime(program));
     program.play(!query.has('paused'));
@@ -210,7 +214,7 @@ export class Link {
     if (!moment) return;
     const { at } = this.#here;
     const query = this.#query;
-    for (const name of ['t', 'paused', ...view]) query.delete(name);
+    for (const name of ['v', 't', 'paused', ...view]) query.delete(name);
     this.#here = { ...this.#here, at: `?${query}&${moment}${at.slice(at.split('#')[0].length)}` };
   }
 

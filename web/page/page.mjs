@@ -3,7 +3,7 @@
 
 import { Beside } from './beside.mjs';
 import { connectFiles, download } from './files.mjs';
-import { formerExercises } from './classes.mjs';
+import { formerCopies } from './classes.mjs';
 import { Keys } from './keys.mjs';
 import { Link } from './link.mjs';
 import { Parts } from './load.mjs';
@@ -88,7 +88,7 @@ async function run() {
       save: (name, text) => download(name, text),
       film: (...given) => take().then(({ film }) => film(...given, { dark: preferences.dark, download }))
         .catch((error) => program.say(`The dialog could not be loaded: ${error.message}`, true)),
-      former: () => program.hand(formerExercises()),
+      former: () => program.hand(formerCopies()),
       theme: (dark) => preferences.choose(dark),
       opened: (...now) => link.opened(...now),
       unkept: (moment) => link.unkept(moment),

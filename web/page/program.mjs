@@ -60,6 +60,12 @@ export class Program {
     return this.#module.UTF8ToString(this.#module._open_scenario(nameBytes)) || undefined;
   }
 
+  // Opens the built-in scenario that a link's query names, or its former copy. Returns the same as open().
+  openLinked(query) {
+    this.#give(query);
+    return this.#module.UTF8ToString(this.#module._open_linked_scenario()) || undefined;
+  }
+
   // Opens a built-in lesson. Returns the same as open().
   openLesson(name) {
     this.#give(name);

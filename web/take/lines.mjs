@@ -8,7 +8,7 @@ const offeredMs = 10_000;
 export function linesFor(address) {
   const url = new URL(address);
   const query = new URLSearchParams({ embed: '1' });
-  for (const name of ['scenario', 't', 'theme']) {
+  for (const name of ['scenario', 'v', 't', 'theme']) {
     if (url.searchParams.has(name)) query.set(name, url.searchParams.get(name));
   }
   url.search = query.toString();

@@ -4,16 +4,21 @@ list(FILTER scenarios EXCLUDE REGEX "/schema\\.json$")
 raftarium_embed(NAME scenarios FILES ${scenarios})
 file(GLOB exercises CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/exercises/*.json)
 raftarium_embed(NAME exercises FILES ${exercises})
-# Exercises of earlier releases (NAME.NUMBER.json), needed to grade work that was done with them.
+# The same in earlier releases (former.h).
 file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/former/exercises/*.json)
 raftarium_embed(NAME former_exercises FILES ${former})
+file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/former/lessons/*.md)
+raftarium_embed(NAME former_lessons FILES ${former})
+file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/former/scenarios/*.json)
+raftarium_embed(NAME former_scenarios FILES ${former})
 
 raftarium_module(
   NAME classroom
   SOURCES
     exercise_own.cpp exercise_read.cpp hand_in.cpp judge.cpp lesson_check.cpp library.cpp own_tasks.cpp questions.cpp
-    questions_clients.cpp questions_elections.cpp questions_logs.cpp task_set.cpp trial.cpp fairness.cpp
-  HEADERS exercise.h fairness.h hand_in.h lesson_check.h library.h own_tasks.h questions.h task_set.h trial.h
-  DEPENDS lab sim member raft kv base exercises former_exercises scenarios
+    questions_clients.cpp questions_elections.cpp questions_logs.cpp task_set.cpp trial.cpp fairness.cpp former.cpp
+  HEADERS
+    exercise.h fairness.h former.h hand_in.h lesson_check.h library.h own_tasks.h questions.h task_set.h trial.h
+  DEPENDS lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_options(raftarium_classroom PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -105,11 +105,6 @@ const std::vector<Exercise>& exercises();
 const Exercise* find_exercise(std::string_view name);
 // Today's name of a built-in exercise that was renamed. Any other name is returned unchanged.
 std::string present_name(const std::string& name);
-// The built-in exercises of earlier releases (assets/former/exercises), one in each line: its file's name, a space, and
-// its JSON. The page loads the same text on demand.
-std::string former_exercises();
-// The versions of one exercise in such a text, with their names of that time. Skips lines that cannot be read.
-std::vector<Exercise> versions_in(std::string_view former, const std::string& name);
 // The exercise as it was in some release. Returns null if no release had this revision.
 const Exercise* find_exercise(std::string_view name, std::uint64_t revision);
 

@@ -343,26 +343,6 @@ std::string present_name(const std::string& name) {
   return known == nullptr ? name : known->name;
 }
 
-std::string former_exercises() {
-  std::string all;
-  for (const embedded::File& file : embedded::former_exercises::files())
-    all.append(file.name).append(" ").append(file.text()).append("\n");
-  return all;
-}
-
-std::vector<Exercise> versions_in(std::string_view former, const std::string& name) {
-  std::vector<Exercise> versions;
-  while (!former.empty()) {
-    const std::string_view line = former.substr(0, former.find('\n'));
-    former.remove_prefix(std::min(line.size() + 1, former.size()));
-    const std::string then(line.substr(0, line.find('.')));
-    if (present_name(then) != present_name(name)) continue;
-    auto read = read_exercise(then + ".json", line.substr(line.find(' ') + 1));
-    if (read) versions.push_back(std::move(*read));
-  }
-  return versions;
-}
-
 const Exercise* find_exercise(std::string_view name, std::uint64_t revision) {
   static const std::vector<Exercise> kFormer = read_all(embedded::former_exercises::files());
   const Exercise* present = find_exercise(name);

@@ -4,7 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include "classroom/library.h"
+#include "classroom/former.h"
 
 namespace raftarium::classroom {
 
@@ -46,7 +46,7 @@ class Follower {
     if (step_->scenario) {
       timeline_.emplace(*step_->scenario);
     } else if (!step_->opens.empty()) {
-      auto scenario = built_in_scenario(step_->opens);
+      auto scenario = scenario_of(*step_, former_copies);
       if (!scenario) return fail(scenario.error().message);
       timeline_.emplace(std::move(*scenario));
     }

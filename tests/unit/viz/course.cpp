@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "classroom/library.h"
+#include "classroom/former.h"
 #include "embedded/viz_lessons.h"
 #include "support/test.h"
 #include "viz/actions/library.h"
@@ -26,7 +26,7 @@ std::vector<lab::Lesson> built_in_lessons() {
 
 void open_step(const lab::LessonStep& step, std::optional<lab::Timeline>& timeline) {
   if (step.scenario) timeline.emplace(*step.scenario);
-  if (!step.opens.empty()) timeline.emplace(classroom::built_in_scenario(step.opens).value());
+  if (!step.opens.empty()) timeline.emplace(classroom::scenario_of(step, classroom::former_copies).value());
 }
 
 bool is_step_of(const Screen& student, const lab::Lesson& lesson) {

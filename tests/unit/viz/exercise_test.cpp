@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "classroom/former.h"
 #include "gradebook/grade.h"
 #include "screen.h"
 #include "support/seeds.h"
@@ -18,7 +19,6 @@ struct Student : Screen {
       : Screen({1280, 800}, host(kept, handed_in)) {}
   static Host host(std::map<std::string, std::string>& kept, std::string* handed_in) {
     Host host;
-    host.former_exercises = classroom::former_exercises;
     host.keep = [&kept](const std::string& name, const std::string& text) { kept[name] = text; };
     host.kept = [&kept](const std::string& name) { return kept[name]; };
     host.save = [handed_in](const std::string& name, const std::string& text) {
@@ -582,7 +582,7 @@ TEST_SUITE("exercises on the screen") {
   TEST_CASE(
       "work under an exercise's former name stays solved, is handed in, and is shown to the teacher") {
     const classroom::Exercise then =
-        classroom::versions_in(classroom::former_exercises(), "late_answer").at(0);
+        classroom::former_versions("late_answer", classroom::former_copies).at(0);
     const classroom::Work work{classroom::exercise_for(then, "ada").samples.front().answer, std::nullopt};
     std::map<std::string, std::string> kept{
         {"student", "ada"},

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "classroom/former.h"
 #include "support/test.h"
 
 namespace raftarium::viz {
@@ -29,6 +30,7 @@ Screen::Screen(Vec2 size, Host host) : context_(ImGui::CreateContext()) {
   ImGuiIO& io = ImGui::GetIO();
   io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures | ImGuiBackendFlags_RendererHasVtxOffset;
   io.DisplaySize = {size.x, size.y};
+  if (!host.former_copies) host.former_copies = classroom::former_copies;
   app_ = std::make_unique<App>(std::move(host));
 }
 

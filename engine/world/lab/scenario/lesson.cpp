@@ -115,10 +115,14 @@ std::vector<std::string> read_screen_parts(json::FieldReader& reader, const json
 void read_step(json::FieldReader& reader, const json::Json& root, Servers& servers, LessonStep& step) {
   if (!reader.is_object(root, "",
                         {"open", "button", "do", "try", "until", "show", "hints", "ask", "answers", "point",
-                         "hide", "stops"}))
+                         "hide", "stops", "version"}))
     return;
   step.opens = reader.text(root, "", "open", 100, false);
   if (!step.opens.empty()) servers = {sim::kMaxMembers};
+  if (const auto version = reader.integer(root, "", "version", 1, kScenarioVersion)) {
+    step.version = static_cast<int>(*version);
+    if (step.opens.empty()) reader.complain("version", "expected \"open\" too");
+  }
   step.by_hand = root.contains("try");
   if (step.by_hand && root.contains("do")) reader.complain("try", "expected \"do\" or \"try\", got both");
   const char* acting = step.by_hand ? "try" : "do";

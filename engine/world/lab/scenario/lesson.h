@@ -8,7 +8,7 @@
 //   The server whose **timer** runs out first asks the others for their votes.
 //
 //   ```raftarium
-//   { "open": "first_steps", "button": "Let time run", "until": "leaders == 1" }
+//   { "open": "first_steps", "version": 7, "button": "Let time run", "until": "leaders == 1" }
 //   ```
 //
 // assets/lessons/README.md has the block's fields.
@@ -45,7 +45,8 @@ struct LessonStep {
   std::string title;
   std::vector<Paragraph> text;
   // The scenario that this step opens. Without either, the previous one stays open.
-  std::string opens;                 // the name of a built-in scenario
+  std::string opens;           // the name of a built-in scenario
+  std::optional<int> version;  // of that scenario, when the lesson was written; older lessons have none
   std::optional<Scenario> scenario;  // a scenario in the lesson itself
   // The button's label and actions. Without a goal, the next step follows at once.
   std::string button;

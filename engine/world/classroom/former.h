@@ -1,0 +1,50 @@
+#pragma once
+// Former copies: built-in scenarios, lessons and exercises as earlier releases had them (assets/former). Links, stored
+// sessions and submissions name built-in content instead of containing it, and must keep showing the same run.
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "classroom/exercise.h"
+#include "lab/scenario/lesson.h"
+#include "lab/scenario/scenario.h"
+
+namespace raftarium::classroom {
+
+// The newest scenario version of the release that the former scenarios and lessons are from. A reference with this
+// version or an older one means the former copy.
+inline constexpr int kFormerVersion = 6;
+
+// All former copies, one in each line: "scenarios/split_brain.json JSON". A lesson is a JSON string.
+std::string former_copies();
+// Returns former_copies(), or an empty text if they are unavailable. The page downloads them instead of embedding them,
+// so this is called only when a copy is needed. May be empty.
+using FormerCopies = std::function<std::string()>;
+
+// The built-in scenario that a reference with this scenario version means. A scenario without a former copy is newer
+// than all such references, so it is today's.
+base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version,
+                                              const FormerCopies& copies);
+
+// The built-in scenario that a lesson's step opens. Lessons of earlier releases name no version.
+base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step, const FormerCopies& copies);
+
+// The scenario version that a link's query asks for: the value of "v". Links of earlier releases have no "v". They
+// get kFormerVersion if they point into the run, such as "t=2800000" or "moment=2". Other links get the newest version,
+// as do those with a unit ("t=2.8s"), which no earlier release could read. web/figure/start.mjs has the same rule.
+base::Result<int> version_in_link(std::string_view query);
+
+// The built-in scenario that a link's query names, at that version.
+base::Result<lab::Scenario> linked_scenario(std::string_view query, const FormerCopies& copies);
+
+// The Markdown of a built-in lesson for a session of this scenario version. Returns nullopt if that is today's lesson.
+std::optional<std::string> former_lesson(const std::string& name, int version, const FormerCopies& copies);
+
+// The former versions of a built-in exercise, oldest first, with their names of that time.
+std::vector<Exercise> former_versions(const std::string& exercise, const FormerCopies& copies);
+
+}  // namespace raftarium::classroom

@@ -1,0 +1,86 @@
+#include "classroom/former.h"
+
+#include <string>
+
+#include "classroom/lesson_check.h"
+#include "classroom/library.h"
+#include "embedded/former_lessons.h"
+#include "support/seeds.h"
+#include "support/test.h"
+
+namespace raftarium::classroom {
+
+namespace {
+
+std::string unused_copies() {
+  FAIL("the former copies were loaded");
+  return {};
+}
+
+}  // namespace
+
+TEST_CASE("A link without a version means the former copy only if it points into the run") {
+  for (const char* query :
+       {"scenario=a&t=2800000", "scenario=a&t=0&paused", "scenario=a&moment=2&until=3200000",
+        "scenario=a&from=5", "entry=5&scenario=a", "message=3", "request=1"}) {
+    EXPECT_MESSAGE(version_in_link(query).value() == kFormerVersion, query);
+  }
+  for (const char* query : {"scenario=a", "scenario=a&paused&tab=disk&server=S3", "scenario=a&t=2.8s",
+                            "scenario=a&moment=2&until=3200ms", "scenario=a&t="}) {
+    EXPECT_MESSAGE(version_in_link(query).value() == lab::kScenarioVersion, query);
+  }
+  EXPECT(version_in_link("scenario=a&v=7&t=2800000").value() == 7);
+  EXPECT(version_in_link("scenario=a&v=2&t=2.8s").value() == 2);
+  for (const char* query : {"v=", "v=0", "v=-1", "v=7x", "v=99999999999"})
+    EXPECT(version_in_link(query).error().message.starts_with("link: v: expected a scenario version"));
+}
+
+TEST_CASE("Today's content does not load the former copies") {
+  EXPECT(to_json(built_in_scenario("split_brain", kFormerVersion + 1, unused_copies).value(), false) ==
+         to_json(built_in_scenario("split_brain").value(), false));
+  EXPECT_FALSE(former_lesson("elections", kFormerVersion + 1, unused_copies));
+}
+
+TEST_CASE("A former scenario that cannot be loaded is an error, not another run") {
+  for (const FormerCopies& copies : {FormerCopies(), FormerCopies([] { return "<html> Not found"; })}) {
+    EXPECT(built_in_scenario("split_brain", 2, copies).error().message.find("could not be loaded") !=
+           std::string::npos);
+  }
+  EXPECT(
+      built_in_scenario("brain_split", 2, former_copies).error().message.starts_with("unknown scenario"));
+  const auto others = [] { return "scenarios/other.json {}\n"; };
+  EXPECT(built_in_scenario("split_brain", 2, others).ok());  // as if it were newer than the copies
+}
+
+TEST_CASE("A lesson opens the former copy of a scenario unless it names a newer version") {
+  const auto opened = [](const std::string& version) {
+    const auto lesson =
+        lab::parse_lesson("a.md", "# A\n\n## B\n\n```raftarium\n{ \"open\": \"split_brain\", " + version +
+                                      "\"button\": \"Play\" }\n```\n");
+    REQUIRE_MESSAGE(lesson.ok(), lesson.error().message);
+    return to_json(scenario_of(lesson->steps.front(), former_copies).value(), false);
+  };
+  EXPECT(opened("") == to_json(built_in_scenario("split_brain", 2, former_copies).value(), false));
+  EXPECT(opened("\"version\": 7, ") == to_json(built_in_scenario("split_brain").value(), false));
+}
+
+TEST_CASE("Every former lesson can still be followed to its end") {
+  const auto files = embedded::former_lessons::files();
+  REQUIRE(files.size() == 13);
+  for (std::size_t i = 0; i < files.size(); i += test::sized(4, 1, 1)) {
+    const auto text = former_lesson(stem(files[i].name), kFormerVersion, former_copies);
+    REQUIRE(text);
+    EXPECT(*text == files[i].text());
+    const auto lesson = lab::parse_lesson(std::string(files[i].name), *text);
+    REQUIRE_MESSAGE(lesson.ok(), lesson.error().message);
+    for (const std::string& what : check(*lesson)) FAIL(what);
+  }
+}
+
+TEST_CASE("The former versions of a renamed exercise are in the order of their releases") {
+  std::string names;
+  for (const Exercise& one : former_versions("confirmed_and_gone", former_copies)) names += one.name + " ";
+  EXPECT(names == "early_answer early_answer confirmed_and_gone ");
+}
+
+}  // namespace raftarium::classroom
