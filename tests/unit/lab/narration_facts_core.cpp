@@ -299,8 +299,13 @@ constexpr Sentence kCore[] = {
     {"It still follows {S}: its election timer has not run out.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.line.node);
-       return now.soft_state.leader == s.who() &&
+       return s.who() != raft::kNone && now.soft_state.leader == s.who() &&
               now.election_elapsed_ticks < now.randomized_election_timeout_ticks;
+     }},
+    {"It has just started, and waits in case a leader's lease still relies on it.",
+     [](const Said& s) {
+       return status(s.after, s.line.node).soft_state.leader == raft::kNone &&
+              s.after.config().of(s.line.node).check_quorum;
      }},
     {"It is in term {n} already.",
      [](const Said& s) {

@@ -82,8 +82,11 @@ std::vector<const sim::Request*> acknowledged_and(const Said& s, const Lost& los
 // Writes whose committed entry the new cluster does not have.
 std::vector<const sim::Request*> writes_lost_by_cluster(const Said& s) {
   return acknowledged_and(s, [&](raft::Index index) {
-    return index >= status(s.after, who(s)).first_index &&
-           s.before.checkers().committed_term(index) != term_at(s.after, who(s), index.value());
+    if (index < status(s.after, who(s)).first_index) return false;
+    if (s.before.checkers().committed_term(index) != term_at(s.after, who(s), index.value())) return true;
+    // A member that was far behind starts its new cluster in a term that the old cluster has used too.
+    const auto found = s.after.member(who(s)).node().entries(index, index + 1, raft::kNoLimit);
+    return found.entries.front().type != raft::EntryType::Normal || found.entries.front().data.empty();
   });
 }
 

@@ -175,6 +175,8 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
     case raft::Refusal::LeaderLease:
       if (!same_state) return Told{what, "It had a leader then, and its election timer had not run out."};
       if (status.soft_state.leader == e.node) return Told{what, text("It leads term ", e.term, " itself.")};
+      if (status.soft_state.leader == raft::kNone)
+        return Told{what, "It has just started, and waits in case a leader's lease still relies on it."};
       return Told{what, text("It still follows ", world.name(status.soft_state.leader),
                              ": its election timer has not run out.")};
     case raft::Refusal::StaleTerm:
