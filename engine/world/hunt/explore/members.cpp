@@ -59,7 +59,8 @@ void note_news(const MemberState& before, const member::Member& member, const me
       news.writes.emplace_back(write.id.index, static_cast<std::uint32_t>(write.command.client - 1));
   }
   for (const member::Answer& answer : output.answers) {
-    news.reads.emplace_back(answer.ticket, answer.applied);
+    const bool is_answered = answer.end == member::RequestEnd::Committed;
+    news.reads.emplace_back(answer.ticket, is_answered ? std::optional(answer.applied) : std::nullopt);
   }
   if (!before.running || !member.running() || input.kind == InputKind::Crash) return;
   const raft::RawNode& was = before.member().node();

@@ -69,8 +69,8 @@ struct News {
   std::vector<std::pair<raft::Index, Mark>> applied;
   std::vector<std::pair<raft::Index, std::uint32_t>> writes;  // applied: the entry and the request's number
   member::Ticket asked = 0;                                   // of the read that this step has begun
-  std::vector<std::pair<member::Ticket, raft::Index>>
-      reads;  // ended: answered as of this entry; 0: refused
+  // Reads that ended: answered as of this index, which is 0 for an empty log; nullopt if refused.
+  std::vector<std::pair<member::Ticket, std::optional<raft::Index>>> reads;
 
   bool any() const { return broken || elected || !votes.empty() || !applied.empty() || !reads.empty(); }
 };

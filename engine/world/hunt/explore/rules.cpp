@@ -32,7 +32,7 @@ Past::Past(const sim::World& world) : settled_(raft::kMaxIndex) {
     if (!request.is_linearizable() || (!waits && request.state != sim::RequestState::Committed)) continue;
     // A waiting request has an index if its answer is on its way.
     acknowledged_ = std::max(acknowledged_, request.index);
-    if (waits && request.index.is_zero() && !request.is_read() && request.read_in_start != 0)
+    if (waits && !request.has_answer() && !request.is_read() && request.read_in_start != 0)
       open_writes_[static_cast<std::uint32_t>(request.id)] = request.at;
   }
 }
@@ -78,8 +78,8 @@ void Past::note_requests(const MemberState& state, Input input, const News& news
   for (const auto& [ticket, as_of] : news.reads) {
     const auto read = open_reads_.find({id, ticket});
     if (read == open_reads_.end()) continue;  // it was asked before the search began
-    if (!as_of.is_zero() && as_of < read->second) note_broken(Property::Linearizability);
-    acknowledged_ = std::max(acknowledged_, as_of);
+    if (as_of && *as_of < read->second) note_broken(Property::Linearizability);
+    acknowledged_ = std::max(acknowledged_, as_of.value_or(raft::Index()));
     open_reads_.erase(read);
   }
 }
