@@ -11,6 +11,7 @@ set(RAFTARIUM_UNIT_SOURCES "" CACHE STRING "Unity builds: the most sources in on
 # Cold code runs once per command, file or click, and no benchmark waits for it. The native release compiles it like
 # tests (RAFTARIUM_ONCE_FLAGS). Each pattern matches the start of a path.
 set(_raftarium_cold
+  engine/world/lab/exports/
   "engine/world/lab/scenario/(lesson|link|predicate_|scenario_)"
   engine/world/lab/telling/glossary
   engine/world/lab/timeline/kept_session

@@ -117,7 +117,7 @@ void write_markdown(const Scenario& scenario, const ExportOptions& options, Expo
   }
 }
 
-const char* word_of(sim::Event::Kind kind) {
+const char* word_of_event(sim::Event::Kind kind) {
   static constexpr std::array kWords{"acted",
                                      "act_refused",
                                      "raft",
@@ -159,7 +159,7 @@ bool is_pre_vote(raft::MessageType type) {
 OrderedJson event_json(const sim::World& world, const sim::Event& event) {
   using Kind = sim::Event::Kind;
   OrderedJson json = {
-      {"event", world.moments()}, {"time_us", event.time_us}, {"kind", word_of(event.kind)}};
+      {"event", world.moments()}, {"time_us", event.time_us}, {"kind", word_of_event(event.kind)}};
   if (event.node != raft::kNone) json["node"] = event.node.value();
   if (event.peer != raft::kNone) json["peer"] = event.peer.value();
   const sim::Names& names = world.config().names;

@@ -11,7 +11,7 @@ namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 using Point = raft::TracePoint;
-using Kind = Point::Kind;
+using PointKind = Point::Kind;
 using raft::MessageType;
 
 std::string id_text(raft::NodeId id) { return std::to_string(id.value()); }
@@ -61,29 +61,29 @@ const char* message_word(MessageType type) {
   }
 }
 
-const char* event_word(Kind kind) {
+const char* event_word(PointKind kind) {
   switch (kind) {
-    case Kind::Started:
+    case PointKind::Started:
       return "InitState";
-    case Kind::BecameFollower:
+    case PointKind::BecameFollower:
       return "BecomeFollower";
-    case Kind::BecameCandidate:
+    case PointKind::BecameCandidate:
       return "BecomeCandidate";
-    case Kind::BecameLeader:
+    case PointKind::BecameLeader:
       return "BecomeLeader";
-    case Kind::CommitTried:
+    case PointKind::CommitTried:
       return "Commit";
-    case Kind::EntryComing:
+    case PointKind::EntryComing:
       return "Replicate";
-    case Kind::ChangeComing:
+    case PointKind::ChangeComing:
       return "ChangeConf";
-    case Kind::ConfigurationComing:
+    case PointKind::ConfigurationComing:
       return "ApplyConfChange";
-    case Kind::ReadyAccepted:
+    case PointKind::ReadyAccepted:
       return "Ready";
-    case Kind::MessageSent:
+    case PointKind::MessageSent:
       return "Send";
-    case Kind::MessageReceived:
+    case PointKind::MessageReceived:
       break;
   }
   return "Receive";
@@ -248,7 +248,7 @@ bool TlaTrace::is_before_first_match(const raft::TracePoint& point) {
   const raft::Message& message = *point.message;
   if (message.type != MessageType::MsgHeartbeat || !message.commit.is_zero()) return false;
   std::size_t& in_flight = early_heartbeats_[{message.from, message.to, message.term}];
-  if (point.kind == Kind::MessageReceived) {
+  if (point.kind == PointKind::MessageReceived) {
     if (in_flight == 0) return false;
     --in_flight;
     return true;
@@ -283,7 +283,7 @@ void TlaTrace::trace(const raft::TracePoint& point) {
     if (changes.empty()) return;
     prop = {{"cc", {{"changes", std::move(changes)}}}};
   }
-  if (point.kind == Kind::ConfigurationComing) {
+  if (point.kind == PointKind::ConfigurationComing) {
     // At a start, this is the stored configuration, which InitState already contains.
     if (point.configuration.voters.empty()) return;
     prop = configuration_change(point.next->voters);

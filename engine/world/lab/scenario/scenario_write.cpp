@@ -15,7 +15,7 @@ namespace {
 using OrderedJson = nlohmann::ordered_json;  // keeps fields in the order in which people write them
 using Kind = sim::Command::Kind;
 
-std::string word_of(raft::NodeId node, const sim::WorldConfig& cluster) {
+std::string word_of_node(raft::NodeId node, const sim::WorldConfig& cluster) {
   if (node == sim::kTheLeader) return "leader";
   if (node == sim::kAFollower) return "follower";
   if (node == sim::kTheOthers) return "others";
@@ -56,8 +56,8 @@ OrderedJson trigger_json(const Trigger& trigger, const sim::WorldConfig& cluster
     name = word.name;
     for (const std::string field : word.fields) {
       if ((field == "node" || field == "from") && trigger.node != raft::kNone)
-        fields[field] = word_of(trigger.node, cluster);
-      if (field == "to" && trigger.peer != raft::kNone) fields[field] = word_of(trigger.peer, cluster);
+        fields[field] = word_of_node(trigger.node, cluster);
+      if (field == "to" && trigger.peer != raft::kNone) fields[field] = word_of_node(trigger.peer, cluster);
       if (field == "term" && !trigger.term.is_zero()) fields[field] = trigger.term.value();
       if ((field == "index" || field == "request") && !trigger.index.is_zero())
         fields[field] = trigger.index.value();
@@ -72,7 +72,7 @@ OrderedJson groups_json(const sim::Command& command, const sim::WorldConfig& clu
   OrderedJson groups = OrderedJson::array();
   for (const auto& group : command.groups) {
     groups.push_back(OrderedJson::array());
-    for (const raft::NodeId node : group) groups.back().push_back(word_of(node, cluster));
+    for (const raft::NodeId node : group) groups.back().push_back(word_of_node(node, cluster));
   }
   return groups;
 }
@@ -96,7 +96,7 @@ void put_field(OrderedJson& json, const sim::Command& command, const sim::Field&
       value = command.*field.text;
       break;
     case Type::Member:
-      value = word_of(command.*field.member, cluster);
+      value = word_of_node(command.*field.member, cluster);
       break;
     case Type::Groups:
       value = groups_json(command, cluster);
@@ -107,7 +107,7 @@ void put_field(OrderedJson& json, const sim::Command& command, const sim::Field&
     case Type::Changes:
       for (const sim::Change& change : command.changes) {
         if (static_cast<std::int64_t>(change.kind) == field.least)
-          value.push_back(word_of(change.node, cluster));
+          value.push_back(word_of_node(change.node, cluster));
       }
       if (value.is_null()) return;
       break;

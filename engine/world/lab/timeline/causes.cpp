@@ -196,10 +196,10 @@ std::vector<std::uint64_t> led_to(const Recorder& recorder, std::uint64_t event)
   return chain;
 }
 
-using Found = std::optional<std::uint64_t>;
+using MaybeEvent = std::optional<std::uint64_t>;
 
-std::vector<std::uint64_t> shortest_chain(const Recorder& recorder, const Found& earlier,
-                                          const Found& later) {
+std::vector<std::uint64_t> shortest_chain(const Recorder& recorder, const MaybeEvent& earlier,
+                                          const MaybeEvent& later) {
   std::vector<std::uint64_t> chain;
   if (!later) return chain;
   if (!earlier || *earlier == *later) {
@@ -227,7 +227,7 @@ std::vector<std::uint64_t> shortest_chain(const Recorder& recorder, const Found&
 // Keeps the steps that matter most to a reader: the two facts, commands, new leaders and votes, and messages last. If
 // two matter equally, keeps the one nearer to the end.
 std::vector<std::uint64_t> essence(const Recorder& recorder, const std::vector<std::uint64_t>& chain,
-                                   const Found& earlier, const Found& later) {
+                                   const MaybeEvent& earlier, const MaybeEvent& later) {
   if (chain.size() <= kMaxCausalSteps) return chain;
   std::vector<std::uint64_t> best = chain;
   const auto weight = [&](std::uint64_t number) {
@@ -271,8 +271,8 @@ std::vector<std::vector<CausalStep>> causes_of(const std::vector<sim::Violation>
     recorder.record(run.world());
   }
   struct Told {
-    Found earlier;
-    Found later;
+    MaybeEvent earlier;
+    MaybeEvent later;
     std::vector<std::uint64_t> whole;
     std::vector<std::uint64_t> chain;
   };
