@@ -91,7 +91,7 @@ class IncidentFrameBuilder {
         break;
     }
     if (!then.role.value)
-      return {"These logs do not tell what " + who + " is now.", nullptr, then.role.says};
+      return {"These logs do not tell what " + who + " is now.", "unknown", then.role.says};
     const std::string term = then.term.value ? " in term " + std::to_string(*then.term.value)
                                              : std::string(", in an unknown term");
     switch (*then.role.value) {
