@@ -212,10 +212,14 @@ RequestView view_of(const sim::RequestList& all, const sim::Request& request) {
   view.status = request.state;
   view.open = request.state == sim::RequestState::Waiting;
   if (view.open && request.attempts > 1) view.state += ", attempt " + std::to_string(request.attempts);
-  if (request.state == sim::RequestState::Committed && !request.index.is_zero()) {
-    view.state += " at " + std::to_string(request.index.value());
-    if (request.is_read())
-      view.state = sim::told(request) + ", as of " + std::to_string(request.index.value());
+  if (request.state == sim::RequestState::Committed) {
+    const std::string index = std::to_string(request.index.value());
+    if (request.is_read()) {
+      view.before_first_entry = request.index.is_zero();
+      view.state = sim::told(request) + ", as of " + (view.before_first_entry ? "the start" : index);
+    } else if (!request.index.is_zero()) {
+      view.state += " at " + index;
+    }
   }
   view.node = request.at;
   view.sent_us = request.sent_us;
@@ -362,6 +366,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   frame.scenario_description = timeline.scenario().description;
   frame.names = world.config().names;
   frame.seed = world.config().seed;
+  frame.first_index = world.config().first_index();
   frame.time_us = timeline.now_us();
   frame.event = timeline.event_count();
   frame.digest = timeline.digest();

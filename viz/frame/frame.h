@@ -104,6 +104,10 @@ struct RequestView {
   bool stale = false;  // a read that misses a write to its key, acknowledged before the read was sent
   std::int64_t point_us = -1;  // moment at which it can have taken effect (linearization.h); -1: none
   sim::RequestState status = sim::RequestState::Waiting;
+  bool before_first_entry = false;  // a read that was answered as of index 0
+
+  // Whether `index` is the request's place in the log.
+  bool has_index() const { return before_first_entry || !index.is_zero(); }
 };
 
 struct PropertyView {
@@ -149,6 +153,7 @@ struct Frame {
   bool read_only =
       false;  // nothing can be done to this cluster, so the stage has no clients, gestures or menus
   std::uint64_t seed = 0;
+  raft::Index first_index{1};  // of a new cluster's first entry: 2 in scenarios before version 7
   std::int64_t time_us = 0;
   std::uint64_t event = 0;
   std::uint64_t digest = 0;

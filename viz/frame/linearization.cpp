@@ -13,7 +13,7 @@ void set_points(std::vector<RequestView>& requests) {
     request.point_us = -1;
     // A retry without a session may have been applied more than once.
     if (!request.read && !request.session && request.attempts > 1) continue;
-    if (!request.open && !request.stale && !request.index.is_zero() && request.done_us >= request.sent_us)
+    if (!request.open && !request.stale && request.has_index() && request.done_us >= request.sent_us)
       order.push_back(&request);
   }
   base::sort_stably(order, [](const RequestView* a, const RequestView* b) {

@@ -105,7 +105,7 @@ Series latency(const Frame& frame, const Window& window) {
   std::vector<std::int64_t> waits;
   for (const RequestView& request : frame.requests) {
     const std::size_t slice = window.of(request.done_us);
-    if (request.open || request.index.is_zero() || slice >= window.slices) continue;
+    if (request.open || !request.has_index() || slice >= window.slices) continue;
     const std::int64_t wait_us = request.done_us - request.sent_us;
     waits.push_back(wait_us);
     series.slices[slice] = std::max(series.slices[slice], static_cast<double>(wait_us) / 1000);

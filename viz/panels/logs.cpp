@@ -59,12 +59,13 @@ Matrix measure(const Frame& frame, const Rect& area, bool narrow, bool plain) {
   if (frame.members.empty()) lowest = raft::Index{};
   // A prefix that every member has compacted takes two columns, whatever its length.
   matrix.first = lowest.value() <= 2 ? raft::Index{1} : lowest - 1;
-  // Lessons leave out the first snapshot and the first leader's empty entry.
+  // Before scenario version 7, a snapshot takes up index 1. Lessons leave it out, with the first leader's empty entry.
   const auto has_early_write = [](const MemberView& member) {
     const EntryView* second = entry_at(member, raft::Index(2));
     return member.snapshot_index.value() != 1 || (second != nullptr && second->text != "–");
   };
-  if (plain && std::none_of(frame.members.begin(), frame.members.end(), has_early_write))
+  if (plain && frame.first_index.value() == 2 &&
+      std::none_of(frame.members.begin(), frame.members.end(), has_early_write))
     matrix.first = raft::Index(3);
   matrix.last = std::max(highest, matrix.first - 1);
   const auto rows = static_cast<float>(std::max<std::size_t>(1, frame.members.size()));
@@ -262,10 +263,10 @@ void draw_row(const Frame& frame, std::size_t at, const Matrix& matrix, Selectio
                  {matrix.column, matrix.row * static_cast<float>(frame.members.size())});
   }
   const raft::Index commit = member.status.hard_state.commit;
+  // The bar slides over the entries that have just been committed, also from commit index 0, which has no bar.
+  const Words name = "commit." + digits(member.id.value());
+  const float column = ui.eased(name, static_cast<float>(commit.value()), 0.3F) + 1;
   if (commit.value() + 1 >= matrix.first.value() && !commit.is_zero()) {
-    // The bar slides over the entries that have just been committed.
-    const Words name = "commit." + digits(member.id.value());
-    const float column = ui.eased(name, static_cast<float>(commit.value()), 0.3F) + 1;
     const float x = left + matrix.column * (column - static_cast<float>(matrix.first.value())) - 3;
     const Rect bar{x, area.y, 2, area.h};
     fill(list, bar, ink(theme.text));

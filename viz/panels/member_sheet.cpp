@@ -243,7 +243,8 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
   sheet.pair("vote", name_or_none(frame, status.hard_state.vote));
   sheet.pair("commit / applied", number(status.hard_state.commit) + " / " + number(status.applied));
   sheet.pair("log", status.last_index < status.first_index
-                        ? "empty after " + number(status.last_index)
+                        ? (status.last_index.is_zero() ? Words("empty")
+                                                       : "empty after " + number(status.last_index))
                         : number(status.first_index) + " … " + number(status.last_index) +
                               "  (last of term " + number(status.last_term) + ")");
   sheet.pair(is_leader(member) ? "majority timer" : "election timer", timer_words(member));

@@ -42,8 +42,8 @@ void draw_request_sheet(const Frame& frame, const RequestView& request, CommandS
                             text::duration(request.done_us - request.sent_us));
   }
   if (request.node != raft::kNone) sheet.pair("through", server_name(frame, request.node));
-  if (!request.index.is_zero())
-    sheet.pair(request.read ? "as of entry" : "entry", digits(request.index.value()));
+  if (request.has_index())
+    sheet.pair(request.read ? "as of index" : "entry", digits(request.index.value()));
   if (request.point_us >= 0) sheet.pair("took effect", text::seconds(request.point_us) + " s");
   draw_ways(request, commands, ui, sheet);
   sheet.y += draw_wrapped(ui.list(), ui.regular(type::kSmall, request.stale ? theme.bad : theme.muted),

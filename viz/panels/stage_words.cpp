@@ -26,15 +26,22 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     if (!more.empty()) words += ", " + more;
   }
   if (!member.known.last_index) return words + ". Its log is unknown.";
-  words += ". Log: snapshot to " + digits(member.snapshot_index.value());
+  if (member.status.last_index.is_zero()) return words + ". Its log is empty.";
+  const char* separator = ". Log: ";
+  if (!member.snapshot_index.is_zero()) {
+    words += ". Log: snapshot to " + digits(member.snapshot_index.value());
+    separator = "; ";
+  }
   const std::size_t count = member.entries.size();
   for (std::size_t i = count - std::min(count, kMostSpoken); i < count; ++i) {
     const EntryView& entry = member.entries[i];
-    words += "; " + digits(entry.index.value()) + ": ";
+    words += separator + digits(entry.index.value()) + ": ";
+    separator = "; ";
     words += entry.text == "–" ? "empty" : entry.text.c_str();
     words += ", term " + digits(entry.term.value());
     if (!entry.is_committed()) words += ", not committed";
   }
+  if (hard.commit.is_zero()) return words + ". It knows no entry as committed.";
   return words + ". It knows entries up to " + digits(hard.commit.value()) + " as committed.";
 }
 
