@@ -104,7 +104,6 @@ TEST_SUITE("conflicts") {
     Screen screen;
     REQUIRE(screen.app().open("figure_7").ok());
     screen.app().set_playing(false);
-    // The first entry is the configuration, so the figure's logs begin at the second.
     const auto marked = [&] {
       std::string all;
       for (const MemberView& member : screen.frame().members) {
@@ -119,12 +118,12 @@ TEST_SUITE("conflicts") {
     screen.app().seek(150'000);
     screen.draw(2);
     // The eleventh entry of the figure exists in three versions, each at one member.
-    EXPECT(marked() == "4.12 5.12 6.7 6.8 7.5 7.6 7.7 7.8 7.9 7.10 7.11 7.12 ");
+    EXPECT(marked() == "4.11 5.11 6.6 6.7 7.4 7.5 7.6 7.7 7.8 7.9 7.10 7.11 ");
     screen.app().seek(200'000);
     while (current_leader(screen.frame()) == nullptr) screen.app().seek(screen.frame().time_us + 1'000);
     screen.draw(2);
-    EXPECT(screen.has("log.1.12"));
-    EXPECT(marked() == "4.12 5.12 6.7 6.8 7.5 7.6 7.7 7.8 7.9 7.10 7.11 7.12 ");
+    EXPECT(screen.has("log.1.11"));
+    EXPECT(marked() == "4.11 5.11 6.6 6.7 7.4 7.5 7.6 7.7 7.8 7.9 7.10 7.11 ");
     screen.app().seek(3'000'000);
     screen.draw(2);
     EXPECT(marked().empty());

@@ -117,6 +117,19 @@ TEST_SUITE("frame") {
     EXPECT(build_frame(timeline).undone.empty());
   }
 
+  TEST_CASE("a read before the first entry has an answer and a moment at which it took effect") {
+    lab::Timeline timeline = timeline_of(R"({
+      "raftarium": 7, "title": "Early", "duration_ms": 1000, "cluster": { "members": 3 },
+      "actions": [ { "at_ms": 1, "do": "read", "key": "x", "mode": "serializable", "through": "S1" } ] })");
+    timeline.run_until(140'000);
+    const Frame frame = build_frame(timeline);
+    const RequestView& read = frame.requests.at(0);
+    EXPECT(read.index.is_zero());
+    EXPECT(read.state == "nothing, as of the start");
+    EXPECT(read.point_us >= read.sent_us);
+    EXPECT(read.point_us <= read.done_us);
+  }
+
   TEST_CASE(
       "a committed entry is shown as committed at every member that has it, even if the member does not know") {
     lab::Timeline timeline = timeline_of();

@@ -93,6 +93,16 @@ TEST_SUITE("lessons") {
     }
   }
 
+  TEST_CASE("all play the newest version") {
+    for (const lab::Lesson& lesson : built_in_lessons()) {
+      std::optional<lab::Timeline> timeline;
+      for (const lab::LessonStep& step : lesson.steps) {
+        open_step(step, timeline);
+        EXPECT_MESSAGE(timeline->world().config().version == sim::kNewestVersion, lesson.name);
+      }
+    }
+  }
+
   TEST_CASE("right and wrong answers are judged correctly") {
     for (const lab::Lesson& lesson : built_in_lessons()) {
       std::optional<lab::Timeline> timeline;
@@ -151,7 +161,7 @@ TEST_SUITE("lessons") {
         {"reads", 2, 1, "S1.role == leader and S1.term == 1 and max_term == 2"},
         {"reads", 3, 0, "S1.role == leader and S1.value(\"x\") == \"1\""},
         {"disks", 4, 1, "all(process == running) and all(last <= 3)"},
-        {"membership", 2, 1, "S1.commit == S1.last and S4.last <= 0"},
+        {"membership", 2, 1, "S1.commit == S1.last and S4.last == 0"},
     };
     const std::vector<lab::Lesson> lessons = built_in_lessons();
     for (const Claim& claim : kClaims) {
@@ -191,12 +201,12 @@ TEST_SUITE("lessons") {
 
     REQUIRE(student.app().open_lesson("replication").ok());
     student.draw(3);
-    EXPECT(student.words_in("panel.dock").find("Slots 1 and 2 set up the cluster.") != std::string::npos);
+    EXPECT(student.words_in("panel.dock").find("No entries yet") != std::string::npos);
     do_step(student);
     EXPECT(student.words_in("note.1") == "x = 1\n");
-    EXPECT(student.has("log.1.3"));
-    for (const char* name :
-         {"log.1.2", "snapshot.1", "tab.disk", "legend", "panel.story", "panel.inspector"})
+    EXPECT(student.has("log.1.1"));
+    EXPECT(student.has("log.1.2"));
+    for (const char* name : {"snapshot.1", "tab.disk", "legend", "panel.story", "panel.inspector"})
       EXPECT_MESSAGE(!student.has(name), std::string(name));
     do_step(student);
     student.click("member.3");
@@ -209,6 +219,34 @@ TEST_SUITE("lessons") {
     student.click("act.restart");
     student.play_on();
     EXPECT(student.words_in("card.next") == "Next lesson\n");
+  }
+
+  TEST_CASE("a lesson with an older scenario leaves out the first snapshot and the first empty entry") {
+    Screen student;
+    const std::string text = R"~(# Old
+
+## One
+
+```raftarium
+{ "raftarium": 6, "title": "Old", "duration_ms": 2000, "cluster": { "members": 3 } }
+```
+
+```raftarium
+{ "button": "Write", "do": [{ "do": "put", "key": "x", "value": "1" }], "until": "all(commit >= 3)",
+  "show": ["logs"], "hide": ["signs"] }
+```
+
+## Two
+
+The end.
+)~";
+    REQUIRE(student.app().open_text("old.md", text).ok());
+    student.draw(3);
+    EXPECT(student.words_in("panel.dock").find("Slots 1 and 2 set up the cluster.") != std::string::npos);
+    do_step(student);
+    EXPECT(student.has("log.1.3"));
+    EXPECT_FALSE(student.has("log.1.2"));
+    EXPECT_FALSE(student.has("snapshot.1"));
   }
 
   TEST_CASE("on a phone the snapshot is in sight when it arrives") {

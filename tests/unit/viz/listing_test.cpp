@@ -55,8 +55,8 @@ TEST_SUITE("listing") {
     student.draw(3);
     take_step(student);
     EXPECT(student.hears(Area::Stage, "S1: LEADER, term 1, 5 of 5 votes, x = 1. Log: "));
-    EXPECT(student.hears(Area::Stage, "; 3: x=1, term 1."));
-    EXPECT(student.hears(Area::Stage, "Request put x=1: committed at 3"));
+    EXPECT(student.hears(Area::Stage, "Log: 1: empty, term 1; 2: x=1, term 1."));
+    EXPECT(student.hears(Area::Stage, "Request put x=1: committed at 2"));
     student.use("The network");
     student.use("Partition …");
     student.use("Do it");
@@ -64,6 +64,29 @@ TEST_SUITE("listing") {
     EXPECT(student.hears(Area::Stage, "Link S1 to S3, cut"));
     take_step(student);
     EXPECT(student.hears(Area::Stage, "Message S"));
+  }
+
+  TEST_CASE("a new cluster's log is empty, unless its scenario is older than version 7") {
+    Listener student;
+    const auto open = [&](const std::string& version) {
+      const std::string scenario =
+          R"({"title": "New", "duration_ms": 1000, "cluster": {"members": 3}, "raftarium": )" + version +
+          "}";
+      REQUIRE(student.app().open_text("new.json", scenario).ok());
+      student.app().set_playing(false);
+      student.draw(3);
+      student.click("member.1");
+    };
+    open("7");
+    EXPECT(student.hears(Area::Stage, "Its log is empty."));
+    EXPECT(student.words_in("panel.dock").find("No entries yet") != std::string::npos);
+    EXPECT(student.words_in("panel.inspector").find("log\nempty\n") != std::string::npos);
+    EXPECT_FALSE(student.has("snapshot.1"));
+    EXPECT_FALSE(student.has("applied.1"));
+    open("6");
+    EXPECT(student.hears(Area::Stage, "Log: snapshot to 1. It knows entries up to 1 as committed."));
+    EXPECT(student.words_in("panel.inspector").find("empty after 1\n") != std::string::npos);
+    EXPECT(student.has("snapshot.1"));
   }
 
   TEST_CASE("three exercises are solved and handed in by roles and names") {

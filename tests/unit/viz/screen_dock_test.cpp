@@ -37,7 +37,7 @@ TEST_SUITE("dock") {
     dock.click("tab.clients");
     EXPECT(dock.has("request.1"));
     dock.click("tab.logs");
-    EXPECT(dock.has("log.1.2"));
+    EXPECT(dock.has("log.1.1"));
     dock.click("tab.metrics");
     dock.play_until(dock.frame().time_us + 200'000);
     EXPECT(std::any_of(dock.frame().trace.begin(), dock.frame().trace.end(),

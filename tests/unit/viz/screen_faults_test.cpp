@@ -45,7 +45,7 @@ TEST_SUITE("faults") {
     EXPECT_FALSE(cluster.frame().disk.has_value());  // it is included only while it is shown
     cluster.click("tab.disk");
     EXPECT(cluster.disk().member == cluster.follower);
-    EXPECT(cluster.disk().files.size() == 2);
+    EXPECT(cluster.disk().files.size() == 3);  // snapshot, log segment and vote
     EXPECT(cluster.disk().damage.empty());
     REQUIRE_FALSE(cluster.disk().records.empty());
     EXPECT(cluster.disk().records.front().type == "install");
@@ -92,7 +92,7 @@ TEST_SUITE("faults") {
       REQUIRE(cluster.member().process == Process::Running);
     }
     cluster.click("act.disk.snapshot");
-    EXPECT(cluster.member().status.first_index > raft::Index(2));
+    EXPECT(cluster.member().status.first_index > raft::Index(1));
     for (const char* crash : {"act.disk.kill", "act.disk.tear"}) {
       cluster.click(crash);
       EXPECT(cluster.member().process == Process::Crashed);
@@ -101,7 +101,7 @@ TEST_SUITE("faults") {
     }
     cluster.key(ImGuiKey_C);
     cluster.click("act.disk.wipe");
-    EXPECT(cluster.member().status.last_index == raft::Index(1));
+    EXPECT(cluster.member().status.last_index.is_zero());
   }
 
   TEST_CASE("a damaged record keeps the member from restarting") {

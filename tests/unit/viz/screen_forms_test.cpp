@@ -317,9 +317,10 @@ TEST_SUITE("forms on the screen") {
     screen.done();
     EXPECT(screen.frame().story.back().what == "A nemesis begins: it will strike 3 times.");
     screen.play_until(screen.frame().time_us + 9'000'000);
-    int paused = 0;
+    std::size_t paused = 0;
     for (const lab::StoryLine& line : screen.frame().story) {
-      paused += line.what.find(" is paused") != std::string::npos ? 1 : 0;
+      if (line.what.find(" is paused") != std::string::npos)
+        paused += line.times;  // equal lines are merged
       EXPECT_MESSAGE(line.what.find("crashes") == std::string::npos, line.what);
     }
     EXPECT(paused == 3);

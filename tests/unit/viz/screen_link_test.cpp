@@ -72,13 +72,13 @@ TEST_SUITE("links") {
     screen.click("member.3");
     opens_alike("&tab=disk&server=S3");
     screen.click("tab.logs");
-    screen.click("log.2.2");
-    opens_alike("entry=2");
+    screen.click("log.2.1");
+    opens_alike("entry=1");
     screen.app().look_as("link=S1-S2");
     opens_alike("&link=S1-S2");
     // After any act, the link contains the whole session.
     screen.key(ImGuiKey_P);
-    opens_alike("?link=S1-S2&entry=2#s=");
+    opens_alike("?link=S1-S2&entry=1#s=");
     screen.click_at(screen.region("stage").min() + Vec2{6, 6});
     opens_alike("?server=none#s=");
   }

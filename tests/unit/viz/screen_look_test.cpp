@@ -439,7 +439,7 @@ TEST_SUITE("look") {
     REQUIRE(screen.app().open("split_brain").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);
-    EXPECT(screen.region("log.1.3").w == 58);
+    EXPECT(screen.region("log.1.2").w == 58);
     REQUIRE(screen.app().open("fifty_clients").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);

@@ -85,7 +85,7 @@ constexpr std::array<Row<MemberView>, 9> kOfDisks = {{
     {"full", [](const MemberView& m) { return m.disk.full; }},
     {"lie", [](const MemberView& m) { return m.disk.syncs_lie; }},
     {"flaky", [](const MemberView& m) { return m.disk.short_write_per_million == 50'000; }},
-    {"snapshot", [](const MemberView& m) { return m.snapshot_index > raft::Index(1); }},
+    {"snapshot", [](const MemberView& m) { return !m.snapshot_index.is_zero(); }},
     {"tear", [](const MemberView& m) { return m.process == Process::Crashed; }},
     {"kill", [](const MemberView& m) { return m.process == Process::Crashed; }},
     {"fail_sync", [](const MemberView& m) { return fails_next(m, storage::DiskOp::Sync); }},

@@ -171,7 +171,7 @@ TEST_SUITE("the world through the interface") {
     Cluster cluster(saving(saved));
     cluster.click("export");
     cluster.click("exports.session");
-    const std::string was = "\"seed\": 7";
+    const std::string was = "\"seed\": " + std::to_string(cluster.frame().seed);
     const std::size_t at = saved.text.find(was);
     REQUIRE(at != std::string::npos);
     // Simulates a build with other random numbers.
