@@ -174,6 +174,7 @@ suite_scenarios() {
   count "library" python3 tests/scenarios/library.py build/release/bin/raftarium-cli
   count "examples" python3 tests/scenarios/examples.py build/release/bin/raftarium-cli
   count "twins" python3 tests/scenarios/twins.py build/release/bin/raftarium-cli
+  count "the newest version" python3 tests/scenarios/newest.py
   count "needed" python3 tests/scenarios/needed.py build/release/bin/raftarium-cli
   count "results" python3 tests/scenarios/results.py build/release/bin/raftarium-cli
   count "what earlier builds wrote" python3 tests/released/released.py build/release/bin/raftarium-cli

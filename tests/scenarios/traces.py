@@ -44,8 +44,8 @@ def spoiled(lines):
         at = next(i for i, line in enumerate(lines)
                   if line["event"]["name"] == "SendAppendEntriesRequest" and line["event"]["msg"]["entries"])
         yield f"an append with another {field}", changed(at, lambda e: e["msg"].update({field: e["msg"][field] + 1}))
-    yield "a message received twice", lines[:last("ReceiveAppendEntriesRequest") + 1] + \
-        lines[last("ReceiveAppendEntriesRequest"):]
+    received = first("ReceiveAppendEntriesRequest")  # later ones may have an equal twin that is still in flight
+    yield "a message received twice", lines[:received + 1] + lines[received:]
     ready = next(at for at in range(led, len(lines)) if lines[at]["event"]["name"] == "Ready")
     yield "a Ready left out", lines[:ready] + lines[ready + 1:]
     yield "an entry from nowhere", [line for line in lines if line["event"]["name"] != "Replicate"]
