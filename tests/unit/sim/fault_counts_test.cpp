@@ -24,11 +24,11 @@ Command set_link(NodeId from, NodeId to, std::uint32_t replay_per_million, bool 
   return command;
 }
 
-Command set_disk(NodeId node, const DiskSettings& disk) {
+Command disk_change(NodeId node, const DiskSettings& disk) {
   return {.kind = Kind::SetDisk, .node = node, .disk = disk};
 }
 
-Command fail_disk(NodeId node, storage::DiskOp op, storage::DiskFault fault) {
+Command disk_failure(NodeId node, storage::DiskOp op, storage::DiskFault fault) {
   return {.kind = Kind::FailDisk, .node = node, .disk_op = op, .disk_fault = fault};
 }
 
@@ -116,20 +116,20 @@ TEST_CASE("each fault is counted when it fires, and no other") {
   slow.process.step_us = 1'000;
   EXPECT(fired_by({slow}) == "slowed");
   EXPECT(fired_by({drift}) == "clock drift");
-  EXPECT(fired_by({set_disk(node, {.sync_min_us = 1'000})}) == "slow sync");
+  EXPECT(fired_by({disk_change(node, {.sync_min_us = 1'000})}) == "slow sync");
   EXPECT(fired_by({jump}) == "clock jump");
   EXPECT(fired_by({crash, damage(node, false)}) == "receiver down, crashed, bit flipped");
   EXPECT(fired_by({crash, damage(node, true)}) == "receiver down, crashed, sector zeroed");
   const std::string stopped = ", storage failed";
-  EXPECT(fired_by({fail_disk(node, DiskOp::Write, DiskFault::Error)}) ==
+  EXPECT(fired_by({disk_failure(node, DiskOp::Write, DiskFault::Error)}) ==
          "receiver down, disk error" + stopped);
-  EXPECT(fired_by({fail_disk(node, DiskOp::Sync, DiskFault::Error)}) ==
+  EXPECT(fired_by({disk_failure(node, DiskOp::Sync, DiskFault::Error)}) ==
          "receiver down, disk error" + stopped);
-  EXPECT(fired_by({set_disk(node, {.full = true})}) == "receiver down, disk full" + stopped);
-  EXPECT(fired_by({fail_disk(node, DiskOp::Write, DiskFault::ShortWrite)}) ==
+  EXPECT(fired_by({disk_change(node, {.full = true})}) == "receiver down, disk full" + stopped);
+  EXPECT(fired_by({disk_failure(node, DiskOp::Write, DiskFault::ShortWrite)}) ==
          "receiver down, short write" + stopped);
-  EXPECT(fired_by({fail_disk(node, DiskOp::Write, DiskFault::Misdirected)}) == "misdirected");
-  EXPECT(fired_by({set_disk(node, {.syncs_lie = true})}) == "lying sync");
+  EXPECT(fired_by({disk_failure(node, DiskOp::Write, DiskFault::Misdirected)}) == "misdirected");
+  EXPECT(fired_by({disk_change(node, {.syncs_lie = true})}) == "lying sync");
 }
 
 TEST_CASE("reordered messages and clients' timeouts are counted") {
@@ -163,21 +163,21 @@ TEST_CASE("a disk has the fault rates that were set") {
   constexpr std::uint32_t kAlways = 1'000'000;
   const NodeId node = follower(elected(even()));
   const std::string stopped = ", storage failed";
-  EXPECT(fired_by({set_disk(node, {.write_error_per_million = kAlways})}) ==
+  EXPECT(fired_by({disk_change(node, {.write_error_per_million = kAlways})}) ==
          "receiver down, disk error" + stopped);
-  EXPECT(fired_by({set_disk(node, {.sync_error_per_million = kAlways})}) ==
+  EXPECT(fired_by({disk_change(node, {.sync_error_per_million = kAlways})}) ==
          "receiver down, disk error" + stopped);
-  EXPECT(fired_by({set_disk(node, {.no_space_per_million = kAlways})}) ==
+  EXPECT(fired_by({disk_change(node, {.no_space_per_million = kAlways})}) ==
          "receiver down, disk full" + stopped);
   // A short write that is longer than the data cuts nothing, so it is not counted.
   World cut = elected(even());
-  apply(cut, set_disk(node, {.short_write_per_million = kAlways}));
+  apply(cut, disk_change(node, {.short_write_per_million = kAlways}));
   apply(cut, put("x", std::string(4096, 'v'), cut.leader()));
   run_for(cut, kSecond);
   EXPECT(fired(cut) == "receiver down, short write" + stopped);
-  EXPECT(fired_by({set_disk(node, {.lying_sync_per_million = kAlways})}) == "lying sync");
+  EXPECT(fired_by({disk_change(node, {.lying_sync_per_million = kAlways})}) == "lying sync");
   // A member reads its log only when it starts.
-  const std::vector<Command> restart{set_disk(node, {.read_error_per_million = kAlways}),
+  const std::vector<Command> restart{disk_change(node, {.read_error_per_million = kAlways}),
                                      act(Kind::Crash, node)};
   World world = elected(even());
   for (const Command& command : restart) apply(world, command);
@@ -206,14 +206,14 @@ TEST_CASE("reads can damage a disk by chance, and the damage stays") {
       return all;
     };
     const auto before = bytes();
-    apply(world, set_disk(node, settings));
+    apply(world, disk_change(node, settings));
     apply(world, act(Kind::Restart, node));
     EXPECT(world.process(node) == ProcessState::Crashed);
     EXPECT(fired(world).find(rot.second) != std::string::npos);
     const bool misread = settings.misdirected_per_million > 0;
     EXPECT((bytes() == before) == misread);
     // Without read errors, the disk shows its real contents.
-    apply(world, set_disk(node, {}));
+    apply(world, disk_change(node, {}));
     apply(world, act(Kind::Restart, node));
     EXPECT((world.process(node) == ProcessState::Running) == misread);
   }
@@ -222,7 +222,7 @@ TEST_CASE("reads can damage a disk by chance, and the damage stays") {
 TEST_CASE("the fault counts of a lost disk are kept") {
   World world = elected(even());
   const NodeId node = follower(world);
-  apply(world, fail_disk(node, storage::DiskOp::Write, storage::DiskFault::Error));
+  apply(world, disk_failure(node, storage::DiskOp::Write, storage::DiskFault::Error));
   apply(world, put("x", "1", world.leader()));
   run_for(world, kSecond);
   REQUIRE(world.faults().of(Fault::DiskError) == 1);

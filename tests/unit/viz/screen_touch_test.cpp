@@ -46,7 +46,7 @@ struct Telephone : Screen {
 };
 
 // The touch targets seen while scrolling the panel under the pointer from top to bottom.
-struct Walk {
+struct TouchWalk {
   std::map<std::string, Vec2> least;  // smallest size by name
   Screen& screen;
 
@@ -93,7 +93,7 @@ TEST_SUITE("touch") {
   TEST_CASE("every touch target is as large as a finger, on all tabs and in all lists" *
             doctest::skip(test::kSanitized)) {
     Telephone telephone;
-    Walk walk{{}, telephone};
+    TouchWalk walk{{}, telephone};
     telephone.fork();
     const auto dock = [&] { return telephone.region("panel.dock").center(); };
     for (const char* tab : {"logs", "member", "story", "space_time", "disk", "clients", "metrics"}) {
