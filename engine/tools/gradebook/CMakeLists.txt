@@ -7,6 +7,6 @@ raftarium_module(
     assignment.cpp class_results.cpp collector.cpp csv.cpp documents.cpp grade.cpp grade_report.cpp grade_table.cpp
     ids.cpp roster.cpp roster_search.cpp seating.cpp
   HEADERS collector.h csv.h grade.h grade_table.h roster.h
-  DEPENDS archive classroom lab base lesson_list
+  DEPENDS archive formats classroom lab base lesson_list
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_options(raftarium_gradebook PRIVATE ${RAFTARIUM_SMALL_FLAGS})

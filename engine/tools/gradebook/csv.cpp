@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "formats/csv.h"
 #include "json/given_text.h"
 
 namespace raftarium::gradebook {
@@ -14,31 +15,6 @@ constexpr std::size_t kMostBytes = 16U << 20U;
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 constexpr std::size_t kMostCells = 2'000'000;
-
-// The separator that divides most of the first lines into the same number of cells, outside quotes. Titles above the
-// header and commas in names do not mislead it.
-char separator_of(std::string_view text) {
-  constexpr std::size_t kLines = 30;
-  char best = ',';
-  std::pair<std::ptrdiff_t, std::size_t> most;  // lines, and separators in each
-  for (const char candidate : {',', ';', '\t'}) {
-    std::vector<std::size_t> counts(1);
-    bool quoted = false;
-    for (std::size_t at = 0; at < text.size() && counts.size() <= kLines; ++at) {
-      if (text[at] == '"') quoted = !quoted;
-      if (quoted) continue;
-      if (text[at] == candidate) ++counts.back();
-      if ((text[at] == '\n' || text[at] == '\r') && counts.back() > 0) counts.push_back(0);
-    }
-    for (const std::size_t count : counts) {
-      const std::pair found(std::count(counts.begin(), counts.end(), count), count);
-      if (count == 0 || found <= most) continue;
-      most = found;
-      best = candidate;
-    }
-  }
-  return best;
-}
 
 // True for the marks of UTF-8 and of both forms of UTF-16.
 bool begins_with_mark(std::string_view bytes) {
@@ -89,41 +65,21 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   if (!given) return given.error();
   const std::string& text = given->text();
   const bool names_separator = text.size() > 5 && text.rfind("sep=", 0) == 0;  // a first line for Excel
-  const char separator = names_separator ? text[4] : separator_of(text);
+  const char separator = names_separator ? text[4] : formats::guess_csv_separator(text);
   const base::Error too_large{file + ": expected at most " + std::to_string(kMostCells) + " cells"};
+  const std::size_t begin = names_separator ? 5 : 0;
+  formats::CsvReader reader(std::string_view(text).substr(begin), separator,
+                            formats::CsvReader::Rows::Many);
   std::size_t cells = 0;
-  std::vector<Row> rows(1, Row(1));
-  bool quoted = false;
-  std::size_t opened = 0;
-  for (std::size_t at = names_separator ? 5 : 0; at < text.size(); ++at) {
-    if (cells > kMostCells) return too_large;
-    const char c = text[at];
-    std::string& cell = rows.back().back();
-    if (quoted) {
-      if (c != '"') {
-        cell += c;
-      } else if (at + 1 < text.size() && text[at + 1] == '"') {
-        cell += text[++at];
-      } else {
-        quoted = false;
-      }
-    } else if (c == '"' && cell.find_first_not_of(' ') == std::string::npos) {
-      cell.clear();
-      quoted = true;
-      opened = at;
-    } else if (c == separator) {
-      rows.back().emplace_back();
-      ++cells;
-    } else if (c == '\n' || (c == '\r' && (at + 1 == text.size() || text[at + 1] != '\n'))) {
-      rows.emplace_back(1);
-      ++cells;
-    } else if (c != '\r') {
-      cell += c;
+  std::vector<Row> rows(1);
+  while (std::optional<formats::CsvCell> cell = reader.next()) {
+    if (cells++ > kMostCells) return too_large;
+    if (cell->unclosed_quote) {
+      return base::Error{file + ":" + describe(given->place(begin + *cell->unclosed_quote)) +
+                         ": expected a quotation mark at the end of this cell, got the end of the file"};
     }
-  }
-  if (quoted) {
-    return base::Error{file + ":" + describe(given->place(opened)) +
-                       ": expected a quotation mark at the end of this cell, got the end of the file"};
+    rows.back().push_back(std::move(cell->text));
+    if (cell->ends_row) rows.emplace_back();
   }
   const auto is_blank = [](const Row& row) {
     return std::all_of(row.begin(), row.end(), [](const std::string& cell) {

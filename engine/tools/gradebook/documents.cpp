@@ -9,6 +9,8 @@
 #include "base/encoding.h"
 #include "classroom/exercise.h"
 #include "classroom/hand_in.h"
+#include "formats/html.h"
+#include "formats/quoted_printable.h"
 #include "gradebook/csv.h"
 #include "json/json_reader.h"
 #include "lab/scenario/link.h"
@@ -64,49 +66,42 @@ std::string text_of_rtf(std::string_view rtf) {
   return as_unicode(std::move(text));
 }
 
-// RFC 2045 §6.7.
-std::string without_quoted_printable(std::string_view mail) {
-  const std::string joined = replaced(replaced(mail, "=\r\n", ""), "=\n", "");
-  std::string text;
-  for (std::size_t at = 0; at < joined.size(); ++at) {
-    const std::string byte = joined[at] == '=' ? byte_at(joined, at + 1) : std::string();
-    text += byte.empty() ? joined[at] : byte.front();
-    at += byte.empty() ? 0 : 2;
+// Collects the text of a document or a web page. A link may also be in an attribute or in a script.
+class MarkupText : public formats::HtmlSink {
+ public:
+  void text(std::string_view text) override { text_ += text; }
+  void hidden_text(std::string_view text) override { hidden_ += text; }
+  void tag(const formats::HtmlTag& tag) override {
+    static constexpr std::array<std::string_view, 5> kEndsLine{"w:p", "text:p", "p", "div", "a"};
+    end_hidden();
+    if (tag.written.find("://") != kNowhere && tag.written.find("xmlns") == kNowhere)
+      addresses_.append("\n").append(tag.written).append(">");
+    const bool ends_line = tag.closes ? std::count(kEndsLine.begin(), kEndsLine.end(), tag.name) > 0
+                                      : tag.name == "br" || tag.name == "w:br";
+    if (ends_line) text_ += '\n';
   }
-  return text;
-}
+
+  std::string take() {
+    end_hidden();
+    return replaced(text_ + formats::unescape_html(addresses_), "\xc2\xa0", " ");
+  }
+
+ private:
+  void end_hidden() { text_ += formats::unescape_html(std::exchange(hidden_, {})); }
+
+  std::string text_;
+  std::string hidden_;
+  std::string addresses_;
+};
 
 }  // namespace
 
 std::string text_of_markup(std::string_view markup) {
-  static constexpr std::array<std::string_view, 7> kEndsLine{"/w:p>", "/text:p>", "/p>", "/div>",
-                                                             "/a>",   "br",       "w:br"};
-  static constexpr std::array<std::pair<const char*, const char*>, 10> kEntities{{{"&quot;", "\""},
-                                                                                  {"&#34;", "\""},
-                                                                                  {"&apos;", "'"},
-                                                                                  {"&#39;", "'"},
-                                                                                  {"&#61;", "="},
-                                                                                  {"&nbsp;", " "},
-                                                                                  {"\xc2\xa0", " "},
-                                                                                  {"&lt;", "<"},
-                                                                                  {"&gt;", ">"},
-                                                                                  {"&amp;", "&"}}};
-  std::string text;
-  std::string addresses;
-  while (!markup.empty()) {
-    const std::size_t open = std::min(markup.find('<'), markup.size());
-    text += markup.substr(0, open);
-    const std::size_t close = std::min(markup.find('>', open), markup.size() - 1);
-    const std::string_view tag = open < close ? markup.substr(open + 1, close - open) : std::string_view();
-    if (tag.find("://") != kNowhere && tag.find("xmlns") == kNowhere) addresses.append("\n").append(tag);
-    if (std::any_of(kEndsLine.begin(), kEndsLine.end(),
-                    [&](std::string_view name) { return tag.substr(0, name.size()) == name; }))
-      text += '\n';
-    markup.remove_prefix(close + 1);
-  }
-  text += addresses;
-  for (const auto& [entity, character] : kEntities) text = replaced(text, entity, character);
-  return text;
+  MarkupText text;
+  formats::HtmlReader reader(text, markup.size());
+  reader.add(markup);
+  reader.finish();
+  return text.take();
 }
 
 std::string hand_in_within(const std::string& text) {
@@ -135,7 +130,7 @@ std::string hand_in_within(const std::string& text) {
 std::string unwrapped(std::string bytes) {
   if (bytes.rfind("{\\rtf", 0) == 0) return hand_in_within(text_of_rtf(bytes));
   if (bytes.find("quoted-printable") != kNowhere && bytes.find("hand_in") == kNowhere)
-    bytes = without_quoted_printable(bytes);
+    bytes = formats::decode_quoted_printable(bytes);
   bytes = as_unicode(std::move(bytes));
   const auto given = json::GivenText::whole("", bytes, json::kMaxJsonBytes);
   if (!given) return bytes;

@@ -29,6 +29,6 @@ raftarium_module(
     tell/groups.h
     why/chronicle.h why/diagnosis.h why/facts.h why/knowledge.h why/ranges.h why/wording.h
     tell/account.h tell/at_moment.h tell/axis.h tell/news.h tell/report.h tell/reproduce.h
-  DEPENDS archive lab json sim raft base log_tables
+  DEPENDS archive formats lab json sim raft base log_tables
   PRECOMPILE [["logs/merge/history.h"]])
 target_compile_options(raftarium_logs PRIVATE ${RAFTARIUM_SMALL_FLAGS})

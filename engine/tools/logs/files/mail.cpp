@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "formats/quoted_printable.h"
 #include "logs/files/formats.h"
 #include "logs/lines/record.h"
 #include "logs/lines/scan.h"
@@ -47,17 +48,6 @@ bool is_of_mail(std::string_view name) {
 // The line before each message in a file with several ones (RFC 4155).
 bool is_postmark(std::string_view line) { return line.starts_with("From "); }
 
-// "=3D" to "=". Invalid escapes stay unchanged.
-std::string from_quoted(std::string_view text, char sign = '=') {
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte = text[i] == sign && i + 2 < text.size() ? hex_in(text.substr(i + 1, 2)) : std::nullopt;
-    out += byte ? static_cast<char>(*byte) : text[i];
-    if (byte) i += 2;
-  }
-  return out;
-}
-
 // Decodes Base64 in pieces, and ignores other characters.
 class Base64 {
  public:
@@ -94,7 +84,7 @@ std::string from_words(std::string_view text) {
     if (lower(text[kind + 1]) == 'b') {
       out += Base64().add(word);
     } else {
-      for (const char c : from_quoted(word)) out += c == '_' ? ' ' : c;
+      for (const char c : formats::unescape_bytes(word)) out += c == '_' ? ' ' : c;
     }
     text = text.substr(end + 2);
   }
@@ -115,7 +105,7 @@ std::string parameter(std::string_view value, std::string_view wanted) {
     if (text.size() > 1 && text.front() == '"') text = text.substr(1, text.size() - 2);
     if (name.back() == '*' && found.empty() && contains(text, "'"))
       text = split_at(split_at(text, '\'').second, '\'').second;  // after the encoding and the language
-    found += name.back() == '*' ? from_quoted(text, '%') : from_words(text);
+    found += name.back() == '*' ? formats::unescape_bytes(text, '%') : from_words(text);
   }
   return found;
 }
@@ -295,9 +285,8 @@ class Mail : public Container {
     std::string_view text = without_return(line);
     std::string end = ends ? std::string(line.substr(text.size())) + '\n' : std::string();
     if (body_.encoding != "quoted-printable") return add_to_text(std::string(text), std::move(end));
-    text = text.substr(0, text.find_last_not_of(" \t") + 1);
-    const bool soft = text.ends_with('=');
-    add_to_text(from_quoted(text.substr(0, text.size() - (soft ? 1 : 0))), soft ? "" : std::move(end));
+    const formats::EncodedLine encoded = formats::encoded_line(text);
+    add_to_text(formats::unescape_bytes(encoded.text), encoded.continues ? "" : std::move(end));
   }
 
   // The line end before a boundary belongs to the boundary.

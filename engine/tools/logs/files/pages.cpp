@@ -1,17 +1,13 @@
 // Extracts the visible text from web pages and from string literals, as their bytes arrive.
 
-#include "base/encoding.h"
+#include "formats/html.h"
 #include "json/json_cursor.h"
 #include "logs/files/formats.h"
-#include "logs/lines/as_written.h"
 #include "logs/lines/fields.h"
 
 namespace raftarium::logs {
 
 namespace {
-
-constexpr std::size_t kMostTag = 12;     // bytes of its name
-constexpr std::size_t kMostEscape = 10;  // "&#x1f600;"
 
 // Builds lines of text. If a line of text has ended, the markup does not end it again.
 class PageLines {
@@ -40,8 +36,8 @@ class PageLines {
   bool ends_ = false;
 };
 
-// HTML that was saved or copied. Removes the tags and replaces the escapes.
-class Page {
+// HTML that was saved or copied. Keeps its visible text, and its line breaks for the line numbers.
+class Page : private formats::HtmlSink {
  public:
   // Whether a text that begins like this is HTML, or a part of it.
   static bool begin(std::string_view text) {
@@ -53,97 +49,35 @@ class Page {
   }
 
   std::string operator()(std::string_view bytes) {
-    for (const char c : bytes) add(c);
+    reader_.add(bytes);
     return lines_.take();
   }
 
  private:
-  void add(char c) {
-    if (in_tag_) return add_to_tag(c);
-    if (!skipped_.empty()) return skip(c);
-    if (!escape_.empty() && add_to_escape(c)) return;
-    if (c == '<') {
-      in_tag_ = true;
-      last_ = one_before_ = '\0';
-    } else if (c == '&') {
-      escape_ = c;
-    } else {
-      lines_.put(c);
+  void text(std::string_view text) override { lines_.put(text); }
+  void hidden_text(std::string_view text) override {
+    for (const char c : text) {
+      if (c == '\n') lines_.put(c);
     }
   }
-
-  static std::string_view name_in(std::string_view tag) { return up_to(tag, "/ \t\r\n"); }
-
-  // Scripts contain text that looks like tags: "i<n". Only the element's own end tag ends them.
-  void skip(char c) {
-    if (c == '\n') lines_.put(c);
-    if (c == '>' && tag_.starts_with("</") && name_in(tag_.substr(2)) == skipped_) skipped_.clear();
-    if (c == '<' || c == '>') tag_.clear();
-    if ((c == '<' || !tag_.empty()) && tag_.size() < kMostTag) tag_ += lower(c);
-  }
-
-  void add_to_tag(char c) {
-    if (tag_.empty() && !is_letter(c) && !is_one_of(c, '/', '!', '?')) {  // "a < b"
-      in_tag_ = false;
-      lines_.put('<');
-      return add(c);
-    }
-    if (c == '\n') lines_.put(c);
-    if (quote_ != '\0') {
-      if (c == quote_) quote_ = '\0';
-      return;
-    }
-    const bool remark = tag_.starts_with("!--");
-    const bool value = last_ == '=' && (c == '"' || c == '\'');
-    const bool ends = c == '>' && (!remark || (last_ == '-' && one_before_ == '-'));
-    one_before_ = std::exchange(last_, c);
-    if (ends) return end_tag(std::exchange(tag_, {}));
-    if (value && !remark) {
-      quote_ = c;
-    } else if (tag_.size() < kMostTag) {
-      tag_ += lower(c);
-    }
-  }
-
-  void end_tag(std::string_view tag) {
-    in_tag_ = false;
-    const bool closes = tag[0] == '/';
-    const std::string_view name = name_in(tag.substr(closes ? 1 : 0));
-    if (!closes && is_among(name, "script style title")) {
-      skipped_ = name;
-    } else if (name.size() == 2 && name[0] == 'h' && is_digit(name[1])) {
+  void line_break_in_tag() override { lines_.put('\n'); }
+  void tag(const formats::HtmlTag& tag) override {
+    const std::string& name = tag.name;
+    if (name.size() == 2 && name[0] == 'h' && is_digit(name[1])) {
       // A heading is marked as in Markdown, so that it is read as prose.
       lines_.end_line();
-      lines_.put(closes ? "" : "# ");
+      lines_.put(tag.closes ? "" : "# ");
     } else if (is_among(name, "br p div tr li pre table ul ol hr dt dd textarea section article body")) {
       lines_.end_line();
-    } else if (closes && (name == "td" || name == "th")) {
+    } else if (tag.closes && (name == "td" || name == "th")) {
       lines_.put(' ');
-    } else {
+    } else if (!is_among(name, "script style title")) {
       lines_.part();
     }
   }
 
-  // Returns false if the escape has ended without including `c`.
-  bool add_to_escape(char c) {
-    if (escape_.size() < kMostEscape && (is_alnum(c) || c == '#')) {
-      escape_ += c;
-      return true;
-    }
-    const auto code = c == ';' ? html_character(escape_.substr(1)) : std::nullopt;
-    if (code) base::append_utf8(escape_.erase(), *code);
-    lines_.put(std::exchange(escape_, {}));
-    return code.has_value();
-  }
-
   PageLines lines_;
-  bool in_tag_ = false;
-  std::string tag_;    // the start of the tag: "/pre"
-  char quote_ = '\0';  // the open quote within a tag
-  char last_ = '\0';
-  char one_before_ = '\0';
-  std::string skipped_;  // the element whose content is invisible; tag_ may then be its end: "</scr"
-  std::string escape_;   // the start of an escape: "&quo"
+  formats::HtmlReader reader_{*this, formats::HtmlReader::kNamesOnly};
 };
 
 // Strings of JSON or Python, alone or in a list. Each may contain one line or many.
@@ -201,7 +135,10 @@ class Strings {
 }  // namespace
 
 Decoder make_decoder(std::string_view begin) {
-  return Page::begin(begin) ? Decoder(Page()) : Strings::begin(begin) ? Decoder(Strings()) : Decoder();
+  // A Page is not copied into the function, because its reader refers to it.
+  if (Page::begin(begin))
+    return [page = std::make_shared<Page>()](std::string_view bytes) { return (*page)(bytes); };
+  return Strings::begin(begin) ? Decoder(Strings()) : Decoder();
 }
 
 }  // namespace raftarium::logs

@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "formats/csv.h"
 #include "logs/files/formats.h"
 #include "logs/lines/collectors.h"
 
@@ -12,31 +13,17 @@ namespace {
 
 constexpr std::size_t kMostNameBytes = 60;
 
-struct Cell {
-  std::size_t at = 0;  // in its row
-  std::string text{};
-};
+using formats::CsvCell;
 
-// Splits a row and removes the quotes around cells. Inside a cell, quotes are doubled.
-std::vector<Cell> cells_of(std::string_view row, char between) {
-  std::vector<Cell> cells(1);
-  bool quoted = false;
-  for (std::size_t i = 0; i < row.size(); ++i) {
-    if (quoted && row.substr(i, 2) == "\"\"") {
-      cells.back().text += row[++i];
-    } else if (row[i] == '"' && (quoted || cells.back().text.empty())) {
-      quoted = !quoted;
-    } else if (row[i] == between && !quoted) {
-      cells.push_back({i + 1});
-    } else {
-      cells.back().text += row[i];
-    }
-  }
+std::vector<CsvCell> cells_of(std::string_view row, char separator) {
+  std::vector<CsvCell> cells;
+  formats::CsvReader reader(row, separator, formats::CsvReader::Rows::One);
+  while (std::optional<CsvCell> cell = reader.next()) cells.push_back(std::move(*cell));
   return cells;
 }
 
 // "@timestamp" and "TimeGenerated [UTC]" to "timestamp" and "timegenerated".
-std::string plain_name(const Cell& cell) {
+std::string plain_name(const CsvCell& cell) {
   std::string_view name = cell.text;
   name = trimmed(name.substr(0, name.ends_with(']') ? name.find(" [") : kNone));
   return lowered(name.substr(std::min(name.find_first_not_of("@_"), name.size())));
@@ -67,7 +54,7 @@ class Table : public LineSink {
  private:
   // A row with too few cells is returned unchanged.
   std::string row(const std::string& text) const {
-    std::vector<Cell> cells = cells_of(text, between_);
+    std::vector<CsvCell> cells = cells_of(text, between_);
     if (cells.size() <= line_at_) return text;
     // The log line was not quoted and contains the separator itself.
     if (cells.size() > names_.size() && line_at_ + 1 == names_.size())
@@ -95,7 +82,7 @@ class Table : public LineSink {
 }  // namespace
 
 std::unique_ptr<LineSink> make_table(LineSink& sink, std::string_view line) {
-  for (const char between : {',', ';', '\t'}) {
+  for (const char between : formats::kCsvSeparators) {
     std::vector<std::string> names = mapped(cells_of(line, between), plain_name);
     // A single word is a column's name only in quotes. Otherwise it may be any text.
     if (names.size() < 2 && !line.starts_with('"')) continue;

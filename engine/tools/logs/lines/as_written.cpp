@@ -3,9 +3,8 @@
 #include <span>
 #include <utility>
 
-#include "base/encoding.h"
+#include "formats/html.h"
 #include "logs/lines/scan.h"
-#include "logs/lines/tables.h"
 
 namespace raftarium::logs {
 
@@ -50,32 +49,7 @@ constexpr std::string_view kBentOpenings[] = {"{\xe2\x80\x9c", "{\xe2\x80\x9e", 
 constexpr Rewrite kEscaped[] = {{"\\\"", "\""}, {"\\\\", "\\"}};
 constexpr Rewrite kDoubled[] = {{"\"\"", "\""}};
 
-std::string without_escapes(std::string_view line) {
-  constexpr std::size_t kMostName = 8;
-  std::string text;
-  for (std::size_t i = 0; i < line.size(); ++i) {
-    const std::size_t size = line[i] == '&' ? line.substr(i + 1, kMostName + 1).find(';') : kNone;
-    const auto code = size != kNone ? html_character(line.substr(i + 1, size)) : std::nullopt;
-    if (code) {
-      base::append_utf8(text, *code);
-      i += size + 1;
-    } else {
-      text += line[i];
-    }
-  }
-  return text;
-}
-
 }  // namespace
-
-std::optional<char32_t> html_character(std::string_view name) {
-  if (const std::string_view named = word_list("html_characters").meaning(name); !named.empty())
-    return named[0];
-  if (name.size() < 2 || name[0] != '#') return std::nullopt;
-  const auto code = lower(name[1]) == 'x' ? hex_in(name.substr(2)) : number_in(name.substr(1));
-  if (!code || *code > 0x10'ffff || (*code >= 0xd800 && *code < 0xe000)) return std::nullopt;
-  return *code <= ' ' || *code == 0xa0 ? ' ' : static_cast<char32_t>(*code);
-}
 
 std::string_view as_written(std::string_view line, std::string& held) {
   // Mails add a > to every part of a line that they wrap.
@@ -86,7 +60,7 @@ std::string_view as_written(std::string_view line, std::string& held) {
     hold(rewritten(line, kBlanks));
   // If a plain quote is left, the program itself wrote the escapes.
   for (int i = 0; i < kMostEscapes && contains(line, "&") && !contains(line, "\""); ++i)
-    hold(without_escapes(line));
+    hold(formats::unescape_html(line));
   // Few lines have any curly quote, but many have = and {.
   const auto has = [&](std::string_view opening) { return contains(line, opening); };
   if (contains(line, "\xe2\x80") && any_of(kBentOpenings, has)) hold(rewritten(line, kBent));
