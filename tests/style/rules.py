@@ -20,7 +20,7 @@ def rule(title):
 LAYERS = {
     "core": ("base", "raft", "storage", "kv", "member"),
     "world": ("json", "sim", "lab", "hunt", "classroom"),
-    "tools": ("archive", "logs", "check", "gradebook", "cluster", "cli"),
+    "tools": ("archive", "formats", "logs", "check", "gradebook", "cluster", "cli"),
 }
 FOLDERS = {module: f"engine/{layer}/{module}" for layer, modules in LAYERS.items() for module in modules}
 # Module -> modules that it may include.
@@ -32,16 +32,17 @@ ENGINE_ARROWS = {
     "member": {"raft", "storage", "kv", "base"},
     "sim": {"member", "raft", "storage", "kv", "base"},
     "archive": {"base"},
+    "formats": {"base"},
     "json": {"base"},
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
-    "logs": {"archive", "lab", "json", "sim", "raft", "base"},
+    "logs": {"archive", "formats", "lab", "json", "sim", "raft", "base"},
     "check": {"hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
     "classroom": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
-    "gradebook": {"archive", "classroom", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
+    "gradebook": {"archive", "formats", "classroom", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
-    "cli": {"archive", "check", "classroom", "gradebook", "hunt", "logs", "lab", "json", "sim", "member", "raft",
-            "storage", "kv", "base"},
+    "cli": {"archive", "formats", "check", "classroom", "gradebook", "hunt", "logs", "lab", "json", "sim", "member",
+            "raft", "storage", "kv", "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
@@ -342,6 +343,8 @@ _MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp")
 _REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS)
 _MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/gradebook/",
               "engine/tools/cli/")
+# The JSON writer prints the screen's coordinates. It computes nothing with them.
+_MAY_PRINT_FRACTIONS = "engine/world/json/json_writer."
 
 
 @rule("the engine is deterministic and silent")
@@ -354,6 +357,8 @@ def determinism(tree):
         patterns = _FORBIDDEN if path.startswith(_MAY_PRINT) else _FORBIDDEN + _OUTPUT
         for pattern, why in patterns:
             if "throw" in pattern and path.startswith(_MAY_CATCH):
+                continue
+            if "double" in pattern and path.startswith(_MAY_PRINT_FRACTIONS):
                 continue
             for match in re.finditer(pattern, text):
                 found.append(Finding(path, line_at(text, match.start()), f"{match[0].strip()}: {why}"))
