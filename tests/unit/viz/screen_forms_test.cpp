@@ -312,6 +312,7 @@ TEST_SUITE("forms on the screen") {
     Writing screen;
     screen.palette("nemesis", "nemesis.as");
     screen.write("strikes", "3");
+    screen.write("lasts", "20");  // a nemesis leaves a majority running, so three pauses must not overlap
     for (const char* fault : {"crash", "partition", "cut", "clog", "delay", "drift", "jump"})
       screen.turn(fault, 1);
     screen.done();
