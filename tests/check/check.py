@@ -32,8 +32,8 @@ BUGS = {
     "half_is_enough": {"election by a majority"}, "ack_before_sync": LOGS | VOTES | {"monotonic term"},
     "stale_append_truncates": LOGS | {"followers catch up"}, "read_before_commit": {"linearizability"},
     "read_without_quorum": {"linearizability"}, "vote_kept": STUCK, "equal_log_refused": STUCK,
-    "own_not_durable": LOGS, "conflict_kept": LOGS, "commit_not_clamped": LOGS, "match_from_hint": LOGS,
-    "stale_answer_counts": LOGS, "probe_stays_put": STUCK, "window_not_freed": STUCK,
+    "own_not_durable": LOGS, "conflict_kept": LOGS, "commit_not_clamped": LOGS | {"followers catch up"},
+    "match_from_hint": LOGS, "stale_answer_counts": LOGS, "probe_stays_put": STUCK, "window_not_freed": STUCK,
 }
 # Mistake: its rules, and the directed scenario that shows it.
 MISTAKES = {
