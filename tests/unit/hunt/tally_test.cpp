@@ -72,8 +72,11 @@ TEST_CASE("a damaged result is read or refused with its place") {
   for (int i = 0; i < 500; ++i) {
     constexpr std::string_view kBytes = "0-9.e\"[]{},:x\xff";
     std::string damaged = whole;
-    damaged.replace(prng.below(static_cast<std::uint32_t>(whole.size())), prng.below(12), prng.below(3),
-                    kBytes[prng.below(kBytes.size())]);
+    // One draw in each statement, because compilers evaluate arguments in different orders.
+    const std::uint32_t at = prng.below(static_cast<std::uint32_t>(whole.size()));
+    const std::uint32_t removed = prng.below(12);
+    const std::uint32_t inserted = prng.below(3);
+    damaged.replace(at, removed, inserted, kBytes[prng.below(kBytes.size())]);
     const auto read = read_tally("s.json", damaged);
     refused += read.ok() ? 0 : 1;
     EXPECT((read.ok() || read.error().message.starts_with("s.json")));
