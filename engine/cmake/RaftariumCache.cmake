@@ -18,6 +18,8 @@ if(PROJECT_IS_TOP_LEVEL AND RAFTARIUM_UNITY AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${RAFTARIUM_CCACHE})
     set(CMAKE_C_COMPILER_LAUNCHER ${CMAKE_CXX_COMPILER_LAUNCHER})
     add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=)
+    # pcg-cpp expands both in a function that we never call. Every unit that includes it would miss the cache.
+    add_compile_options(-Wno-builtin-macro-redefined [[-D__DATE__=""]] [[-D__TIME__=""]])
   endif()
 endif()
 
