@@ -78,7 +78,7 @@ def check_reproduction(row, program, folder):
         """Plays it without these actions. Only the first election is arranged."""
         first = next(action for action in scenario["actions"] if action["do"] == "timeout")
         kept = [one for one in scenario["actions"] if one is first or one["do"] not in ("timeout", *left_out)]
-        stays = [{"always": f"{first['node']}.role == leader", "from_ms": 1000, "by_ms": scenario["duration_ms"]}]
+        stays = [{"always": f"{first['node']}.role == leader", "from": "1s", "by": scenario["duration"]}]
         file.write_text(json.dumps({**scenario, "actions": kept, "expect": stays}))
         return not json.loads(run(program, "run", "--json", file).stdout)["expectations"][0]["met"]
 

@@ -27,7 +27,7 @@ function assemblePartial(complete, scratch) {
   mkdirSync(bin);
   for (const file of ['raftarium.js', 'raftarium.wasm']) symlinkSync(join(complete, '../bin', file), join(bin, file));
   execFileSync(process.execPath, ['web/assemble.mjs', '--partial', '--uncompressed', '--page', 'web/page',
-    '--program', bin, '--out', join(scratch, 'partial'), '--former', 'assets/former/exercises',
+    '--program', bin, '--out', join(scratch, 'partial'), '--former', 'assets/former',
     '--scenarios', 'assets/scenarios', '--article', 'assets/article'], { cwd: root, stdio: 'pipe' });
   return readdirSync(join(scratch, 'partial')).find((entry) => /^[0-9a-f]{16}$/.test(entry));
 }
