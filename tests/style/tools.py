@@ -328,10 +328,12 @@ def _clashes(tree, paths, text):
     clash = set()
     rest = []
     for block in _blocks(text):
-        at = re.match(r"([^\s:]+):.*\[clang-diagnostic-error\b", block)
-        path = at and os.path.relpath(at[1], tree.root)
-        if len(paths) > 1 and path in paths:
-            clash.add(path)
+        # The error may be reported in a header. Then its notes name the source.
+        is_error = re.match(r"[^\s:]+:.*\[clang-diagnostic-error\b", block)
+        places = re.findall(r"^([^\s:]+):\d+:\d+: ", block, re.MULTILINE) if is_error else []
+        sources = [path for place in places if (path := os.path.relpath(place, tree.root)) in paths]
+        if len(paths) > 1 and sources:
+            clash.add(sources[0])
         else:
             rest.append(block)
     return sorted(clash), "".join(rest)

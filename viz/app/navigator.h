@@ -10,6 +10,8 @@ namespace raftarium::viz {
 
 class Navigator {
  public:
+  virtual ~Navigator() = default;
+
   virtual void keep_session() = 0;
   // The user keeps the cluster. With `own_session`, the activity's session is deleted and the cluster gets a new one.
   virtual void leave_activity(bool own_session) = 0;
@@ -26,9 +28,6 @@ class Navigator {
   virtual bool open_next_task(const std::string& after) = 0;
   // `finished`: the lesson's cluster is not worth storing until the user acts on it.
   virtual void lesson_left(bool finished) = 0;
-
- protected:
-  ~Navigator() = default;
 };
 
 }  // namespace raftarium::viz

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "lab/exports/export.h"
 #include "lab/scenario/action.h"
 #include "lab/scenario/lesson.h"
@@ -76,11 +77,12 @@ TEST_CASE("the names that people use work in actions and predicates") {
        {"eu-west-1", "etcd-0", "münchen", "node1.example.org", "東京", "10.0.0.1:2380", "10.0.0.1",
         "[::1]:2380", "1a", "a", "leader-1", "leader.example.org", "b.c", "S2"}) {
     CAPTURE(name);
-    const Scenario scenario = parsed(file(R"("members": ["b", ")" + name + R"(", "b.c.d"])",
-                                          R"("actions": [{"at": "1ms", "do": "timeout", "node": ")" + name +
-                                              R"("}], "expect": [{"at": "1s", "that": ")" + name +
-                                              ".role == leader and b.leader==" + name + " and (" + name +
-                                              " == b.c.d.vote) and b.c.d.voter\"}]"));
+    const Scenario scenario =
+        parsed(file(R"("members": ["b", ")" + name + R"(", "b.c.d"])",
+                    base::text(R"("actions": [{"at": "1ms", "do": "timeout", "node": ")", name,
+                               R"("}], "expect": [{"at": "1s", "that": ")", name,
+                               ".role == leader and b.leader==", name, " and (", name,
+                               " == b.c.d.vote) and b.c.d.voter\"}]")));
     EXPECT(play(scenario, {}).ok);
   }
 }

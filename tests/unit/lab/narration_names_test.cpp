@@ -34,7 +34,7 @@ std::string without_names(std::string text) {
       changed += text.substr(from, at - from) + "S" + std::to_string(i + 1);
       from = at + name.size();
     }
-    text = changed + text.substr(from);
+    text.replace(0, from, changed);
   }
   return text;
 }

@@ -13,7 +13,7 @@
 
 namespace raftarium::sim {
 
-using namespace testing;
+using namespace testing;  // NOLINT(google-build-using-namespace): helpers of these tests
 
 namespace {
 

@@ -8,7 +8,7 @@
 
 namespace raftarium::sim {
 
-using namespace testing;
+using namespace testing;  // NOLINT(google-build-using-namespace): helpers of these tests
 
 TEST_CASE("no fix waits for a version that does not exist, and members have the fixes of their world") {
   EXPECT(raft::Fixes::of_version(kNewestVersion) == raft::Fixes::all());

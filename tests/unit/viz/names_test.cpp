@@ -144,7 +144,7 @@ TEST_SUITE("names") {
     const std::string stem = "\"etcd-production-frankfurt-zürich-availability-zone-";
     for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
       CAPTURE(size.x);
-      NamedCluster lab(stem + "a\", " + stem + "b\", " + stem + "c\"", size);
+      NamedCluster lab(base::text(stem, "a\", ", stem, "b\", ", stem, "c\""), size);
       const auto expect_short = [&](const std::string& region, std::size_t most_bytes) {
         const std::string words = lab.words_in(region);
         INFO(region, ": ", words);
