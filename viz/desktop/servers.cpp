@@ -44,11 +44,11 @@ class Watch {
   Watch(const Watch&) = delete;
   Watch& operator=(const Watch&) = delete;
 
-  using Deed = std::function<base::Status(const LocalCluster&)>;
+  using Operation = std::function<base::Status(const LocalCluster&)>;
   // `done`: message after success, for results that are not visible.
-  void ask(Deed deed, std::string done = {}) {
+  void ask(Operation operation, std::string done = {}) {
     const std::lock_guard lock(mutex_);
-    deeds_.emplace_back(std::move(deed), std::move(done));
+    operations_.emplace_back(std::move(operation), std::move(done));
     changed_.notify_all();
   }
   std::vector<Server> servers() {
@@ -57,7 +57,7 @@ class Watch {
   }
   bool is_busy() {
     const std::lock_guard lock(mutex_);
-    return busy_ || !deeds_.empty();
+    return busy_ || !operations_.empty();
   }
   std::string done() {
     const std::lock_guard lock(mutex_);
@@ -85,14 +85,14 @@ class Watch {
   void work() {
     std::unique_lock lock(mutex_);
     while (true) {
-      changed_.wait(lock, [this] { return ends_ || !deeds_.empty(); });
+      changed_.wait(lock, [this] { return ends_ || !operations_.empty(); });
       if (ends_) return;
-      const auto [deed, done] = std::move(deeds_.front());
-      deeds_.pop_front();
+      const auto [operation, done] = std::move(operations_.front());
+      operations_.pop_front();
       busy_ = true;
       done_.clear();
       lock.unlock();
-      const base::Status ended = deed(cluster_);
+      const base::Status ended = operation(cluster_);
       lock.lock();
       busy_ = false;
       if (ended) done_ = done;
@@ -107,7 +107,7 @@ class Watch {
   std::condition_variable changed_;
   bool ends_ = false;
   bool busy_ = false;
-  std::deque<std::pair<Deed, std::string>> deeds_;
+  std::deque<std::pair<Operation, std::string>> operations_;
   std::string done_;
   std::string complaint_;
   std::vector<Server> servers_;
