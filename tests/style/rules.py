@@ -122,13 +122,13 @@ def module_of(path):
     return parts[0] if parts[0] in ("viz", "web") else None
 
 
-@rule("includes follow the design's arrows")
+@rule("includes follow the architecture's arrows")
 def arrows_of_includes(tree):
     found = []
     for path in tree.paths("engine", "viz", "web", endings=CPP):
         module = module_of(path)
         if module not in ARROWS:
-            found.append(Finding(path, 0, f"the module {module} is not in the design"))
+            found.append(Finding(path, 0, f"the module {module} is not in the architecture"))
             continue
         for include in includes(tree[path]):
             if not include.quoted or library_of(include.name):
@@ -209,7 +209,7 @@ def modules_said(tree, path):
         yield line_at(text, call.start()), values
 
 
-@rule("modules are linked along the design's arrows")
+@rule("modules are linked along the architecture's arrows")
 def arrows_of_targets(tree):
     found = []
     outside = {"cgif", "zlib", "md4c", "imgui", "imgui_glfw", "fonts"}
@@ -283,7 +283,7 @@ def library_of(name):
     return None
 
 
-@rule("external libraries are used only where the design allows them")
+@rule("external libraries are used only in the folders listed for them")
 def libraries(tree):
     found = []
     for path in tree.paths(endings=CPP):
@@ -316,7 +316,7 @@ def own_header_first(tree):
     return found
 
 
-# Code that could make a world differ between machines or runs (design, rule 3).
+# Code that could make a world differ between machines or runs.
 _FORBIDDEN = [
     (r"#\s*include\s*<chrono>", "a clock: time in the engine is virtual"),
     (r"#\s*include\s*<(ctime|time\.h)>", "a clock: time in the engine is virtual"),
