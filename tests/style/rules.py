@@ -20,7 +20,7 @@ def rule(title):
 LAYERS = {
     "core": ("base", "raft", "storage", "kv", "member"),
     "world": ("json", "sim", "lab", "hunt", "classroom"),
-    "tools": ("archive", "formats", "output", "logs", "check", "gradebook", "cluster", "cli"),
+    "tools": ("archive", "formats", "logs", "check", "gradebook", "cluster", "cli"),
 }
 FOLDERS = {module: f"engine/{layer}/{module}" for layer, modules in LAYERS.items() for module in modules}
 # Module -> modules that it may include.
@@ -33,17 +33,16 @@ ENGINE_ARROWS = {
     "sim": {"member", "raft", "storage", "kv", "base"},
     "archive": {"base"},
     "formats": {"base"},
-    "output": {"base"},
     "json": {"base"},
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "logs": {"archive", "formats", "lab", "json", "sim", "raft", "base"},
-    "check": {"output", "hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
+    "check": {"hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
     "classroom": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "gradebook": {"archive", "formats", "classroom", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
     "cli": {"archive", "formats", "check", "classroom", "gradebook", "hunt", "logs", "lab", "json", "sim", "member",
-            "output", "raft", "storage", "kv", "base"},
+            "raft", "storage", "kv", "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
@@ -51,7 +50,7 @@ ARROWS = {
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
     "watch": {"viz", "check", "lab", "json", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
-                                             "hunt", "output", "fonts"},
+                                             "hunt", "fonts"},
     "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs",
             "base", "fonts"},
 }
@@ -73,7 +72,6 @@ EMBEDDING = {"check", "hunt", "lab", "classroom", "gradebook", "logs", "cli", "v
 MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desktop/main.cpp",
          "viz/desktop/film_command.cpp", "tests/bench/", "tests/datadriven/main.cpp")
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
-OUTPUT = "engine/tools/output/"  # writes the files of all commands
 LIBRARIES = {
     "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
                   "engine/tools/logs/", "engine/tools/gradebook/", "engine/tools/cli/", "tests/", "assets/kit/"),
@@ -99,17 +97,15 @@ LIBRARIES = {
     "raft/fixture.h": ("tests/bench/",),
     # POSIX, for the real disk and for programs.
     "spawn.h": ("viz/desktop/",),
-    "pthread.h": (OUTPUT,),
-    "fcntl.h": ("engine/core/storage/", PROCESS, OUTPUT, "viz/desktop/", "tests/"),
+    "fcntl.h": ("engine/core/storage/", PROCESS, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
-                 OUTPUT, "tests/"),
+                 "tests/"),
     "grp.h": (PROCESS,),
     "poll.h": (PROCESS,),
     "sched.h": (PROCESS,),
     "dirent.h": ("engine/core/storage/", "tests/"),
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
-    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", OUTPUT,
-             "tests/"),
+    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", "tests/"),
     "netinet/": ("engine/tools/cluster/", "tests/bench/"),
 }
 _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")
@@ -126,13 +122,13 @@ def module_of(path):
     return parts[0] if parts[0] in ("viz", "web") else None
 
 
-@rule("includes follow the architecture's arrows")
+@rule("includes follow the design's arrows")
 def arrows_of_includes(tree):
     found = []
     for path in tree.paths("engine", "viz", "web", endings=CPP):
         module = module_of(path)
         if module not in ARROWS:
-            found.append(Finding(path, 0, f"the module {module} is not in the architecture"))
+            found.append(Finding(path, 0, f"the module {module} is not in the design"))
             continue
         for include in includes(tree[path]):
             if not include.quoted or library_of(include.name):
@@ -213,7 +209,7 @@ def modules_said(tree, path):
         yield line_at(text, call.start()), values
 
 
-@rule("modules are linked along the architecture's arrows")
+@rule("modules are linked along the design's arrows")
 def arrows_of_targets(tree):
     found = []
     outside = {"cgif", "zlib", "md4c", "imgui", "imgui_glfw", "fonts"}
@@ -287,7 +283,7 @@ def library_of(name):
     return None
 
 
-@rule("external libraries are used only in the folders listed for them")
+@rule("external libraries are used only where the design allows them")
 def libraries(tree):
     found = []
     for path in tree.paths(endings=CPP):
@@ -320,7 +316,7 @@ def own_header_first(tree):
     return found
 
 
-# Code that could make a world differ between machines or runs.
+# Code that could make a world differ between machines or runs (design, rule 3).
 _FORBIDDEN = [
     (r"#\s*include\s*<chrono>", "a clock: time in the engine is virtual"),
     (r"#\s*include\s*<(ctime|time\.h)>", "a clock: time in the engine is virtual"),
@@ -344,7 +340,7 @@ _OUTPUT = [
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
 _MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp")
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
-_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS, OUTPUT + "temporary.cpp")
+_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS)
 _MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/gradebook/",
               "engine/tools/cli/")
 # The JSON writer prints the screen's coordinates. It computes nothing with them.

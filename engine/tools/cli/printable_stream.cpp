@@ -1,7 +1,5 @@
 #include "cli/printable_stream.h"
 
-#include <cerrno>
-
 #include "base/encoding.h"
 
 namespace raftarium::cli {
@@ -26,18 +24,13 @@ std::streamsize PrintableStream::Buffer::xsputn(const char* text, std::streamsiz
     if (two_signs) to_ << '\r';
     to_ << c;
   }
-  return check_written() ? size : 0;
+  return to_ ? size : 0;
 }
 
 int PrintableStream::Buffer::sync() {
   pass_on();
   to_.flush();
-  return check_written() ? 0 : -1;
-}
-
-bool PrintableStream::Buffer::check_written() {
-  if (!to_ && write_error_ == 0) write_error_ = errno;
-  return !to_.fail();
+  return to_ ? 0 : -1;
 }
 
 void PrintableStream::Buffer::pass_on() {

@@ -11,7 +11,9 @@
 namespace raftarium::json {
 
 base::Result<std::string> read_given_file(const std::string& path) {
-  const auto refuse = [&](const std::string& what) { return base::Error{given_name(path) + ": " + what}; };
+  const auto refuse = [&](const std::string& what) {
+    return base::Error{base::printable(given_name(path)) + ": " + what};
+  };
   const auto reason = [](int error) { return std::generic_category().message(error); };
   const bool standard_input = path == "-";
   const auto close = [&](std::FILE* file) { return standard_input ? 0 : std::fclose(file); };
@@ -31,8 +33,6 @@ base::Result<std::string> read_given_file(const std::string& path) {
                 (size > 0 ? std::to_string(size) : "more than " + std::to_string(kMost)));
 }
 
-std::string given_name(const std::string& path) {
-  return path == "-" ? "standard input" : base::printable(path);
-}
+std::string given_name(const std::string& path) { return path == "-" ? "standard input" : path; }
 
 }  // namespace raftarium::json
