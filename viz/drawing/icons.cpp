@@ -7,9 +7,10 @@ namespace {
 
 void play_triangle(ImDrawList* list, Vec2 c, float s, float direction, ImU32 color) {
   const Vec2 tip = c + Vec2{direction * s * 0.85F, 0};
-  const Vec2 top = c + Vec2{-direction * s * 0.65F, -s};
-  const Vec2 low = c + Vec2{-direction * s * 0.65F, s};
-  list->AddTriangleFilled(im(tip), im(top), im(low), color);
+  // Dear ImGui smooths the edges only if the corners are in clockwise order.
+  const Vec2 second = c + Vec2{-direction * s * 0.65F, direction * s};
+  const Vec2 third = c + Vec2{-direction * s * 0.65F, -direction * s};
+  list->AddTriangleFilled(im(tip), im(second), im(third), color);
 }
 
 }  // namespace
@@ -28,10 +29,12 @@ void draw_icon(ImDrawList* list, Icon icon, Vec2 c, float s, ImU32 color) {
       play_triangle(list, c - Vec2{2, 0}, s, 1, color);
       break;
     case Icon::Back:
-      play_triangle(list, c, s * 0.95F, -1, color);
+      bar(s - 2, 2);
+      play_triangle(list, c - Vec2{2, 0}, s * 0.85F, -1, color);
       break;
     case Icon::Step:
-      play_triangle(list, c, s * 0.95F, 1, color);
+      bar(-s, 2);
+      play_triangle(list, c + Vec2{2, 0}, s * 0.85F, 1, color);
       break;
     case Icon::Play:
       play_triangle(list, c + Vec2{1, 0}, s * 1.1F, 1, color);

@@ -291,10 +291,7 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
   const Theme& theme = ui.theme();
   fill(ui.list(), area, ink(theme.panel));
   const Matrix matrix = measure(frame, area, ui.narrow(), selection.plain);
-  ui.begin_drawing();                                          // the stage lists each member with its log
-  const float spare = selection.plain && ui.narrow() ? 0 : 1;  // an empty column at the end
-  const float columns =
-      static_cast<float>(matrix.last.value()) - static_cast<float>(matrix.first.value()) + 1 + spare;
+  ui.begin_drawing();  // the stage lists each member with its log
   const float rows_height = matrix.row * static_cast<float>(frame.members.size());
 
   ImGui::SetCursorScreenPos(im(area.min()));
@@ -304,6 +301,11 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
   const float name_room = names_width(frame, ui.semibold(type::kBody, theme.text), area.w * 0.2F);
   const float names_column = std::max(kLeastNames, name_room + kBesideName);
   const Rect clip{area.x + names_column, area.y, area.w - names_column, area.h};
+  const float filled =
+      static_cast<float>(matrix.last.value()) - static_cast<float>(matrix.first.value()) + 1;
+  // An empty column follows the logs. A phone does without it if it alone would push the first entry out of sight.
+  const bool just_fits = filled * matrix.column <= clip.w && (filled + 1) * matrix.column > clip.w;
+  const float columns = filled + (ui.narrow() && (selection.plain || just_fits) ? 0.0F : 1.0F);
   const float left = origin.x + names_column;
   const float top = origin.y + 28;
   const bool to_entry = std::exchange(selection.entry_wanted, false) && selection.entry;
