@@ -49,7 +49,7 @@ endif()
 foreach(module json sim lab hunt classroom)
   raftarium_add_folder(engine/world/${module})
 endforeach()
-foreach(module archive formats logs check gradebook cli cluster)
+foreach(module archive formats output logs check gradebook cli cluster)
   raftarium_add_folder(engine/tools/${module})
 endforeach()
 

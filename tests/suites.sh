@@ -5,7 +5,8 @@ failed=0
 skipped=0
 failures=()
 
-# `./raftarium test` runs the verdict: whether this build can be trusted. --full runs the rest, and --all both.
+# `./raftarium test` runs the verdict: whether this build can be trusted. --full runs the slower suites, and --all
+# both.
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
 full_suites="tidy-new tools hunt check asan fuzz desktop cluster incidents golden consumer wasm web"
@@ -249,6 +250,7 @@ suite_cluster() {
   built "cluster" release raftarium-cluster raftarium-history raftarium-slow-syncs raftarium-cli || return 0
   local seconds=${RAFTARIUM_CLUSTER_SECONDS:-30}
   count "cluster" python3 tests/cluster/cluster.py --seconds "$seconds" build/release/bin
+  count "cluster, its operation" python3 tests/cluster/operations.py build/release/bin
   count "cluster, its network cut" python3 tests/cluster/partitions.py --seconds "$seconds" build/release/bin
   local slow_seconds=60 costs=()
   if [ -n "$longest" ]; then slow_seconds=$((2 * seconds)) costs=(--seconds "$seconds" --overwrites 10000); fi

@@ -29,6 +29,16 @@ CLIENTS = 8
 KEYS = 24
 
 
+def eventually(holds, seconds=20):
+    """Waits until `holds()` is true, and returns whether it is."""
+    end = time.monotonic() + seconds
+    while not holds():
+        if time.monotonic() > end:
+            return False
+        time.sleep(0.1)
+    return True
+
+
 class Cluster:
     """The running program, and its members as it reports them."""
 
@@ -47,7 +57,7 @@ class Cluster:
 
     def members(self):
         """The client port and the current process of each member."""
-        told = re.findall(r"member (\d+)  http://127.0.0.1:(\d+)  process (\d+)", self.said())
+        told = re.findall(r"member (\d+)  http://[\w.]+:(\d+)  process (\d+)", self.said())
         return {int(member): (int(port), int(process)) for member, port, process in told}
 
     def connect(self, member, timeout):
@@ -211,7 +221,8 @@ def crowded(cluster, checks):
     before = resource.prlimit(process, resource.RLIMIT_NOFILE)
     resource.prlimit(process, resource.RLIMIT_NOFILE, (48, before[1]))
     crowd = [socket.create_connection(("127.0.0.1", port)) for _ in range(64)]
-    time.sleep(0.5)
+    descriptors = pathlib.Path(f"/proc/{process}/fd")
+    checks.check(eventually(lambda: len(list(descriptors.iterdir())) >= 48), "a crowd uses up a member's descriptors")
     for client in crowd:
         client.close()
     try:
@@ -277,8 +288,9 @@ def killed_at_once(program, folder, checks):
                 time.sleep(0.0002)
             os.kill(cluster.members()[1][1], signal.SIGKILL)
             cluster.leader()
-            time.sleep(0.5)
-            checks.check("gave up" not in cluster.said(), "one that is killed at once begins again", cluster.said())
+            eventually(lambda: cluster.answers(1) or "gave up" in cluster.said())
+            checks.check(cluster.answers(1) and "gave up" not in cluster.said(),
+                         "one that is killed at once begins again", cluster.said())
         finally:
             cluster.stop()
 
@@ -485,10 +497,9 @@ def main():
             tear(data / "S3")
             cluster = Cluster(program, data)
             cluster.leader()
-            time.sleep(0.5)
-            checks.check("member 2: expected its log, got an empty disk" in cluster.said(),
+            checks.check(eventually(lambda: "member 2: expected its log, got an empty disk" in cluster.said()),
                          "a member that has lost its disk does not vote again", cluster.said())
-            checks.check(re.search("member 3 finds term .*; .*torn", cluster.said()),
+            checks.check(eventually(lambda: re.search("member 3 finds term .*; .*torn", cluster.said())),
                          "one whose log was torn says so, and goes on", cluster.said())
         finally:
             cluster.stop()

@@ -14,8 +14,8 @@ import sys
 import tarfile
 import tempfile
 
-from cluster import Checks, Cluster, agree, under_fire
-from disks import MIB, started, story, until
+from cluster import Checks, Cluster, agree, eventually, under_fire
+from disks import MIB, started, story
 
 RELEASED = pathlib.Path(__file__).resolve().parents[1] / "released"
 MOST_MB = 300
@@ -43,7 +43,7 @@ def one_large_value(programs, folder, checks, overwrites):
         value = b"x" * MIB
 
         def write(_):
-            return until(lambda: cluster.ask(leader, "PUT", "/kv/large", value, timeout=30)[0] == 200, 60)
+            return eventually(lambda: cluster.ask(leader, "PUT", "/kv/large", value, timeout=30)[0] == 200, 60)
 
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
             checks.check(all(pool.map(write, range(overwrites))), f"1 MiB is overwritten {overwrites} times")

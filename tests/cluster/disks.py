@@ -16,7 +16,7 @@ import tempfile
 import threading
 import time
 
-from cluster import Checks, Cluster
+from cluster import Checks, Cluster, eventually
 
 SLOW_US = 200_000
 MIB = 1 << 20
@@ -37,18 +37,8 @@ class Slow(Other):
         super().__init__(programs / "raftarium-cluster", data, *options)
 
 
-def until(holds, seconds=20):
-    """Waits until `holds()` is true, and returns whether it is."""
-    end = time.monotonic() + seconds
-    while not holds():
-        if time.monotonic() > end:
-            return False
-        time.sleep(0.1)
-    return True
-
-
 def started(cluster):
-    return until(lambda: all(cluster.answers(member) for member in (1, 2, 3)))
+    return eventually(lambda: all(cluster.answers(member) for member in (1, 2, 3)))
 
 
 def status_of(cluster, member):
@@ -115,16 +105,16 @@ def a_full_disk(programs, folder, checks):
             cluster.ask(other, "PUT", "/kv/large", b"x" * MIB)
             return "problem" in status_of(cluster, leader)
 
-        until(is_full, 60)
+        eventually(is_full, 60)
         checks.check("No space left" in status_of(cluster, leader).get("problem", ""), "a full disk is named",
                      (status_of(cluster, leader), cluster.said()))
-        checks.check(until(lambda: status_of(cluster, other)["leader"] not in (0, leader)), "another member leads",
+        checks.check(eventually(lambda: status_of(cluster, other)["leader"] not in (0, leader)), "another member leads",
                      status_of(cluster, other))
         checks.check(cluster.ask(other, "PUT", "/kv/later", "2")[0] == 200, "and writes")
         checks.check(cluster.ask(leader, "GET", "/kv/kept?read=serializable") == (200, "1"), "the full one reads")
         checks.check(cluster.ask(leader, "PUT", "/kv/kept", "2")[0] == 507, "and says why it does not write")
         filler.unlink()
-        until(lambda: "problem" not in status_of(cluster, leader))
+        eventually(lambda: "problem" not in status_of(cluster, leader))
         checks.check(cluster.ask(leader, "PUT", "/kv/kept", "3")[0] == 200, "with room, it writes again",
                      (status_of(cluster, leader), cluster.said()))
         checks.check(cluster.ask(leader, "GET", "/kv/later") == (200, "2"), "and has what it missed")
@@ -155,13 +145,13 @@ def a_move(programs, folder, checks):
         other = leader % 3 + 1
         begun = time.monotonic()
         os.kill(cluster.members()[leader][1], signal.SIGTERM)
-        until(lambda: status_of(cluster, other)["leader"] not in (0, leader), 5)
+        eventually(lambda: status_of(cluster, other)["leader"] not in (0, leader), 5)
         took = time.monotonic() - begun
         checks.check("hands over to" in story(programs, data), f"a leader that is shut down hands over ({took:.3f} s)")
         # Without a majority, the last one says what is missing.
         third = 6 - leader - other
         os.kill(cluster.members()[third][1], signal.SIGTERM)
-        until(lambda: "problem" in status_of(cluster, other))
+        eventually(lambda: "problem" in status_of(cluster, other))
         told = status_of(cluster, other).get("problem", "")
         checks.check(f"member {leader} does not answer at 127.0.0.1:19" in told, "who does not answer is named", told)
     finally:
@@ -185,11 +175,11 @@ def a_majority_is_lost(programs, data, member, checks):
                  forced.stderr)
     cluster = Other(program, data, "--members", "2")
     try:
-        until(lambda: cluster.answers(member) and cluster.answers(4))
+        eventually(lambda: cluster.answers(member) and cluster.answers(4))
         cluster.leader()
         checks.check(cluster.ask(member, "GET", "/kv/kept") == (200, "1"), "it has what was written", cluster.said())
         checks.check(cluster.ask(member, "POST", "/members?id=4")[0] == 202, "a new member is added")
-        until(lambda: f'"voters":[{member},4]' in cluster.ask(4, "GET", "/members")[1])
+        eventually(lambda: f'"voters":[{member},4]' in cluster.ask(4, "GET", "/members")[1])
         checks.check(cluster.ask(4, "PUT", "/kv/kept", "2")[0] == 200, "and writes", cluster.said())
     finally:
         cluster.stop()

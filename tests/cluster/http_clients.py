@@ -8,6 +8,8 @@ LARGE = 12 << 20  # more than the buffers of a connection hold
 
 # Name, request, and parts of the response. The connection has to end afterwards, or stay open if the last part is OPEN.
 OPEN = b""
+PUT = b"PUT /kv/lists HTTP/1.1\r\n" + HOST + b"Connection: close\r\n"
+CHUNKS = b"\r\n1\r\na\r\n0\r\n\r\n"
 CASES = [
     ("HTTP/1.0 closes the connection", b"GET /kv/http HTTP/1.0\r\n\r\n", [b" 200 ", b"\r\n\r\na b"]),
     ("unless asked not to", b"GET /kv/http HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n",
@@ -26,6 +28,15 @@ CASES = [
      [b" 200 ", b"\r\n\r\na b0123456789"]),
     ("a chunk without a size", b"PUT /kv/http HTTP/1.1\r\n" + HOST + b"Transfer-Encoding: chunked\r\n\r\n-1\r\nabc\r\n",
      [b" 400 "]),
+    ("codings on two lines are one list", PUT + b"Transfer-Encoding: gzip\r\nTransfer-Encoding: chunked\r\n" + CHUNKS,
+     [b" 501 ", b"gzip"]),
+    ("chunked twice", PUT + b"Transfer-Encoding: chunked\r\n" * 2 + CHUNKS, [b" 400 "]),
+    ("chunked before another coding", PUT + b"Transfer-Encoding: chunked, gzip\r\n" + CHUNKS, [b" 400 "]),
+    ("empty elements and any case", PUT + b"Transfer-Encoding: , Chunked,\r\nTransfer-Encoding:\r\n" + CHUNKS,
+     [b" 200 "]),
+    ("one length, repeated", PUT + b"Content-Length: 1, 1\r\nContent-Length: 01\r\n\r\na", [b" 200 "]),
+    ("two lengths in a list", PUT + b"Content-Length: 1, 2\r\n\r\nab", [b" 400 "]),
+    ("two values for a parameter", b"PUT /kv/lists?version=7&version=0 HTTP/1.0\r\n\r\n", [b" 400 "]),
     ("two lengths", b"PUT /kv/http HTTP/1.1\r\n" + HOST + b"Content-Length: 3\r\nContent-Length: 4\r\n\r\nabcd",
      [b" 400 "]),
     ("a length beside chunks", b"PUT /kv/http HTTP/1.1\r\n" + HOST +

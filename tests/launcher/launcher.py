@@ -126,6 +126,31 @@ def the_version_is_printed_without_a_build(place):
     assert program.stdout == f"raftarium {stated}\n", program
 
 
+def every_command_has_help_without_side_effects(place):
+    (place.repository / "tests").mkdir()
+    shutil.copy(ROOT / "tests/suites.sh", place.repository / "tests")
+    tools = ("cmake", "apt-get", "dpkg-query", "clang-format-14", "node", "git")
+    for tool in tools:
+        place.tool(tool, 'echo "$*" >>$0.log')
+    names = set(re.findall(r"^  \./raftarium ([a-z]+)", place.call("help").stdout, re.M))
+    assert {"web", "test", "build", "package", "format", "bench", "run", "cluster", "film"} <= names, names
+    for is_built in (True, False):
+        before = sorted(place.repository.parent.rglob("*"))
+        for name in names:
+            for words in ([name, "--help"], [name, "-h"], ["help", name]):
+                done = place.call(*words)
+                assert done.returncode == 0 and f"raftarium {name}" in done.stdout and not done.stderr, done
+        assert "--resume" in place.call("run", "s.json", "--help").stdout
+        assert ("--heartbeats" in place.call("export", "--help").stdout) == is_built
+        assert sorted(place.repository.parent.rglob("*")) == before, [place.called(tool) for tool in tools]
+        shutil.rmtree(place.repository / "build", ignore_errors=True)
+    suites = re.findall(r"^suite_([\w-]+)\(", (ROOT / "tests/suites.sh").read_text(), re.M)
+    assert suites and set(suites) <= set(place.call("test", "--help").stdout.split()), suites
+    for words in (["format", "engine"], ["build", "debug", "asan"], ["nothing", "--help"]):
+        assert place.call(*words).returncode == 2, words
+    assert [place.called(tool) for tool in tools] == [[]] * len(tools)
+
+
 def a_lock_of_another_package_manager_is_waited_for(place):
     """As after booting: apt's lock is taken once for the lists, and once for the packages."""
     place.tool("apt-get", f"""echo "$*" >>$0.log
@@ -209,6 +234,8 @@ def the_installed_program_has_the_same_commands(place):
         assert done.stdout == expected and "unknown command" not in done.stderr, (name, done)
     installed = subprocess.run(["sh", folder / "raftarium", "help"], capture_output=True, text=True)
     assert listed in installed.stdout, installed
+    web = subprocess.run(["sh", folder / "raftarium", "web", "--help"], capture_output=True, text=True)
+    assert web.returncode == 0 and "raftarium web [--port N]" in web.stdout, web
 
 
 def main():
@@ -218,7 +245,7 @@ def main():
     passed = failed = 0
     for check in (files_are_written_to_the_callers_folder, only_results_go_to_the_standard_output,
                   the_version_is_printed_without_a_build, a_lock_of_another_package_manager_is_waited_for,
-                  available_packages_replace_missing_ones,
+                  available_packages_replace_missing_ones, every_command_has_help_without_side_effects,
                   publishing_calls_the_scripts_with_the_callers_paths,
                   an_optional_package_that_does_not_exist_is_skipped, newly_installed_tools_are_found,
                   the_page_is_served_before_its_other_programs_are_built,

@@ -20,7 +20,7 @@ def rule(title):
 LAYERS = {
     "core": ("base", "raft", "storage", "kv", "member"),
     "world": ("json", "sim", "lab", "hunt", "classroom"),
-    "tools": ("archive", "formats", "logs", "check", "gradebook", "cluster", "cli"),
+    "tools": ("archive", "formats", "output", "logs", "check", "gradebook", "cluster", "cli"),
 }
 FOLDERS = {module: f"engine/{layer}/{module}" for layer, modules in LAYERS.items() for module in modules}
 # Module -> modules that it may include.
@@ -33,16 +33,17 @@ ENGINE_ARROWS = {
     "sim": {"member", "raft", "storage", "kv", "base"},
     "archive": {"base"},
     "formats": {"base"},
+    "output": {"base"},
     "json": {"base"},
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "logs": {"archive", "formats", "lab", "json", "sim", "raft", "base"},
-    "check": {"hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
+    "check": {"output", "hunt", "logs", "lab", "json", "sim", "member", "raft", "base"},
     "classroom": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "gradebook": {"archive", "formats", "classroom", "lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
     "cli": {"archive", "formats", "check", "classroom", "gradebook", "hunt", "logs", "lab", "json", "sim", "member",
-            "raft", "storage", "kv", "base"},
+            "output", "raft", "storage", "kv", "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
@@ -50,7 +51,7 @@ ARROWS = {
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
     "watch": {"viz", "check", "lab", "json", "sim", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
-                                             "hunt", "fonts"},
+                                             "hunt", "output", "fonts"},
     "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs",
             "base", "fonts"},
 }
@@ -72,6 +73,7 @@ EMBEDDING = {"check", "hunt", "lab", "classroom", "gradebook", "logs", "cli", "v
 MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desktop/main.cpp",
          "viz/desktop/film_command.cpp", "tests/bench/", "tests/datadriven/main.cpp")
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
+OUTPUT = "engine/tools/output/"  # writes the files of all commands
 LIBRARIES = {
     "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
                   "engine/tools/logs/", "engine/tools/gradebook/", "engine/tools/cli/", "tests/", "assets/kit/"),
@@ -97,15 +99,17 @@ LIBRARIES = {
     "raft/fixture.h": ("tests/bench/",),
     # POSIX, for the real disk and for programs.
     "spawn.h": ("viz/desktop/",),
-    "fcntl.h": ("engine/core/storage/", PROCESS, "viz/desktop/", "tests/"),
+    "pthread.h": (OUTPUT,),
+    "fcntl.h": ("engine/core/storage/", PROCESS, OUTPUT, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
-                 "tests/"),
+                 OUTPUT, "tests/"),
     "grp.h": (PROCESS,),
     "poll.h": (PROCESS,),
     "sched.h": (PROCESS,),
     "dirent.h": ("engine/core/storage/", "tests/"),
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
-    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", "tests/"),
+    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", OUTPUT,
+             "tests/"),
     "netinet/": ("engine/tools/cluster/", "tests/bench/"),
 }
 _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")
@@ -122,13 +126,13 @@ def module_of(path):
     return parts[0] if parts[0] in ("viz", "web") else None
 
 
-@rule("includes follow the design's arrows")
+@rule("includes follow the architecture's arrows")
 def arrows_of_includes(tree):
     found = []
     for path in tree.paths("engine", "viz", "web", endings=CPP):
         module = module_of(path)
         if module not in ARROWS:
-            found.append(Finding(path, 0, f"the module {module} is not in the design"))
+            found.append(Finding(path, 0, f"the module {module} is not in the architecture"))
             continue
         for include in includes(tree[path]):
             if not include.quoted or library_of(include.name):
@@ -209,7 +213,7 @@ def modules_said(tree, path):
         yield line_at(text, call.start()), values
 
 
-@rule("modules are linked along the design's arrows")
+@rule("modules are linked along the architecture's arrows")
 def arrows_of_targets(tree):
     found = []
     outside = {"cgif", "zlib", "md4c", "imgui", "imgui_glfw", "fonts"}
@@ -283,7 +287,7 @@ def library_of(name):
     return None
 
 
-@rule("external libraries are used only where the design allows them")
+@rule("external libraries are used only in the folders listed for them")
 def libraries(tree):
     found = []
     for path in tree.paths(endings=CPP):
@@ -316,7 +320,7 @@ def own_header_first(tree):
     return found
 
 
-# Code that could make a world differ between machines or runs (design, rule 3).
+# Code that could make a world differ between machines or runs.
 _FORBIDDEN = [
     (r"#\s*include\s*<chrono>", "a clock: time in the engine is virtual"),
     (r"#\s*include\s*<(ctime|time\.h)>", "a clock: time in the engine is virtual"),
@@ -340,7 +344,7 @@ _OUTPUT = [
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
 _MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp")
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
-_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS)
+_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS, OUTPUT + "temporary.cpp")
 _MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/gradebook/",
               "engine/tools/cli/")
 # The JSON writer prints the screen's coordinates. It computes nothing with them.

@@ -17,8 +17,8 @@ from source import Tree, includes, read_tree, without_comments_and_texts
 TESTS = {}
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 
-# A second copy of the design's arrows, in its own notation, so that a mistake in either table is found.
-DESIGN = """raft→base · storage→raft,base · kv→base · member→raft,storage,kv,base ·
+# A second copy of the architecture's arrows, in its own notation, so that a mistake in either table is found.
+ARCHITECTURE = """raft→base · storage→raft,base · kv→base · member→raft,storage,kv,base ·
 sim→member,raft,storage,kv,base · json→base · archive→base ·
 lab→json,sim,member,raft,storage,kv,base · cli→archive,lab,json,sim,member,raft,storage,kv,base ·
 viz→lab,json,sim,member,raft,storage,kv,base ·
@@ -47,10 +47,10 @@ def expect(name, files, *expected):
     return [f"in {str(files)[:300]}: expected {list(expected)}, found {found}"]
 
 
-@test("every arrow of the design is allowed, and every other one is reported")
+@test("every arrow of the architecture is allowed, and every other one is reported")
 def arrows():
     allowed = {}
-    for arrow in DESIGN.replace("\n", " ").split(" · "):
+    for arrow in ARCHITECTURE.replace("\n", " ").split(" · "):
         source, targets = arrow.strip().split("→")
         allowed[source] = set(targets.split(","))
     modules = sorted(set(allowed) | {"base"})
@@ -61,10 +61,10 @@ def arrows():
             files = {f"{folder(source)}/y.cpp": f'// The first line.\n#include "{name}"\n'}
             fine = source == target or target in allowed.get(source, set())
             wanted = () if fine else (f'y.cpp:2: {source} must not include "{name}"',)
-            wrong += expect("includes follow the design's arrows", files, *wanted)
+            wrong += expect("includes follow the architecture's arrows", files, *wanted)
             files = {f"{folder(source)}/CMakeLists.txt": f"raftarium_module(\n  NAME m\n  DEPENDS {target})\n"}
             wanted = () if target in allowed.get(source, set()) else (f"{source} must not depend on {target}",)
-            wrong += expect("modules are linked along the design's arrows", files, *wanted)
+            wrong += expect("modules are linked along the architecture's arrows", files, *wanted)
     return wrong
 
 
@@ -124,11 +124,11 @@ def blanked():
 
 @test("includes without a module, and unknown modules, are reported")
 def names():
-    rule = "includes follow the design's arrows"
+    rule = "includes follow the architecture's arrows"
     return (
         expect(rule, {"engine/core/kv/a.cpp": '#include "b.h"\n'}, 'a.cpp:1: "b.h" must be included by its full name')
         + expect(rule, {"engine/core/kv/a.cpp": '#include "../raft/b.h"\n'}, "must be included by its full name")
-        + expect(rule, {"engine/core/sim/a.cpp": ""}, "the module engine/core/sim is not in the design")
+        + expect(rule, {"engine/core/sim/a.cpp": ""}, "the module engine/core/sim is not in the architecture")
         + expect(rule, {"engine/core/raft/a.cpp": '#include "magic/b.h"\n'}, "raft must not include")
         + expect(rule, {"engine/core/raft/a.cpp": '#include "embedded/b.h"\n'}, "raft must not include")
         + expect(rule, {"engine/world/sim/a.h": '#include "fonts/fonts.h"\n'}, "sim must not include")
@@ -164,7 +164,7 @@ def public():
 
 @test("external libraries are reported outside their folders")
 def outside():
-    rule = "external libraries are used only where the design allows them"
+    rule = "external libraries are used only in the folders listed for them"
     cases = {
         "nlohmann/json.hpp": ("engine/world/lab/a.cpp", ["engine/world/sim/a.cpp", "viz/a.cpp", "web/a.cpp"]),
         "imgui.h": ("viz/panels/a.cpp", ["engine/world/lab/a.cpp", "engine/tools/cli/a.cpp"]),

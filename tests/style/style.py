@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""The style suite: checks the sources against the design.
+"""The style suite: checks the sources against the project's rules.
 
     tests/style/style.py                    rules, formatting, the linters of scripts, and their self-tests
     tests/style/style.py --sources BUILD    sources compile by themselves, without shadowed names
@@ -108,7 +108,7 @@ def check_added(tree, changed, options, totals):
 
 
 def main():
-    parser = argparse.ArgumentParser(description="Checks the sources against the design.")
+    parser = argparse.ArgumentParser(description="Checks the sources against the project's rules.")
     parser.add_argument("--sources", metavar="BUILD", help="compile each source by itself")
     parser.add_argument("--headers", metavar="BUILD", help="compile each header by itself")
     parser.add_argument("--tidy", metavar="BUILD", help="run clang-tidy on each source")

@@ -73,7 +73,8 @@ base::Result<LocalCluster> LocalCluster::open(const std::string& directory) {
   const std::string begin = "; to start a cluster, run: raftarium cluster --members 3 --data " + directory;
   if (error) return base::Error{directory + ": " + error.message() + begin};
   auto plan = cluster::read_plan(directory);
-  if (!plan) return base::Error{plan.error().message + begin};
+  if (!plan)
+    return base::Error{plan.error().message + (fs::exists(canonical + "/cluster", error) ? "" : begin)};
   plan->directory = canonical;
   LocalCluster opened(std::move(*plan));
   const std::vector<Server> servers = opened.look();
@@ -125,8 +126,9 @@ std::vector<Server> LocalCluster::look() const {
     server.id = place.id;
     server.http = place.http;
     const int process = named_process(place.id);
-    // Servers on other machines have no process files here.
-    if (process != 0 || cluster::is_loopback(place.http)) server.process = state_of(place.id, process);
+    // Servers on other machines have never started in this folder.
+    if (cluster::starts_of(plan_, place.id) > 0 || cluster::is_loopback(place.http))
+      server.process = state_of(place.id, process);
     const bool runs = server.process == Server::Process::Running;
     if (runs || server.process == Server::Process::Paused) server.process_id = process;
     const cluster::Answer answer =
@@ -173,6 +175,8 @@ base::Status LocalCluster::crash(std::uint64_t id) const {
 }
 
 base::Status LocalCluster::restart(std::uint64_t id) const {
+  if (plan_.is_removed(id))
+    return base::Error{name(id) + " was removed from the cluster, so it is not restarted"};
   std::error_code error;
   fs::remove(plan_.down_file(id), error);
   if (error) return base::Error{plan_.down_file(id) + ": " + error.message()};

@@ -1,10 +1,10 @@
 raftarium_module(
   NAME base
   SOURCES bytes.cpp check.cpp crc32c.cpp sort.cpp
-  SELDOM duration.cpp encoding.cpp
+  SELDOM duration.cpp encoding.cpp escape.cpp
   HEADERS
-    assertion.h bytes.h codec.h crc32c.h hash.h parts.h persistent_map.h persistent_vector.h prng.h refcount.h
-    result.h text.h
+    assertion.h bytes.h codec.h crc32c.h escape.h hash.h parts.h persistent_map.h persistent_vector.h prng.h
+    refcount.h result.h text.h
   INNER_HEADERS check.h duration.h encoding.h function_ref.h sort.h)
 # Public headers include pcg_random.hpp.
 if(NOT RAFTARIUM_libpcg_cpp_dev_INCLUDE STREQUAL "/usr/include" AND NOT EMSCRIPTEN)

@@ -12,14 +12,14 @@ if(NOT EMSCRIPTEN)
     search/search.cpp search/stages.cpp search/storm.cpp)
   set(native_headers
     run/fit.h run/process.h run/recording_file.h run/run.h search/search.h search/stages.h search/storm.h)
-  set(native_modules hunt logs stage_scenarios)
+  set(native_modules hunt logs output stage_scenarios)
 endif()
 
 raftarium_module(
   NAME check
   SOURCES
     record/exports.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp
-    record/verdict.cpp record/words.cpp judge/history.cpp ${native}
+    record/saved_objects.cpp record/verdict.cpp record/words.cpp judge/history.cpp ${native}
   HEADERS
     record/exports.h record/recording.h record/rules.h record/reported_event.h record/verdict.h
     record/words.h judge/history.h ${native_headers}

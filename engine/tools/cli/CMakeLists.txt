@@ -1,16 +1,16 @@
 # Real disks exist only in native builds.
 set(native)
 if(NOT EMSCRIPTEN)
-  set(native data_directory.cpp grade.cpp hand_in_files.cpp logs.cpp wal.cpp)
+  set(native data_directory.cpp grade.cpp grade_output.cpp hand_in_files.cpp logs.cpp wal.cpp)
   list(APPEND native check.cpp export_recording.cpp grade_programs.cpp program_files.cpp)
 endif()
 raftarium_module(
   NAME cli
   SOURCES
-    bugs.cpp exercise.cpp explore.cpp export.cpp fuzz.cpp hunting.cpp printable_stream.cpp run.cpp share.cpp
-    stopwatch.cpp usage.cpp ${native}
-  HEADERS commands.h hunts.h printable_stream.h programs.h usage.h
-  DEPENDS archive check classroom gradebook hunt logs lab sim storage
+    bugs.cpp exercise.cpp explore.cpp export.cpp extensions.cpp fuzz.cpp hunting.cpp option_rules.cpp
+    printable_stream.cpp run.cpp share.cpp stopwatch.cpp usage.cpp ${native}
+  HEADERS commands.h hunts.h option_rules.h printable_stream.h programs.h usage.h
+  DEPENDS archive check classroom gradebook hunt logs lab output sim storage
   EXCEPTIONS)
 
 raftarium_executable(NAME raftarium-cli SOURCES main.cpp DEPENDS cli EXCEPTIONS)

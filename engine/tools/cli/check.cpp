@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/escape.h"
 #include "base/text.h"
 #include "check/record/exports.h"
 #include "check/record/verdict.h"
@@ -15,6 +16,7 @@
 #include "cli/programs.h"
 #include "cli/stopwatch.h"
 #include "json/json_writer.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -75,7 +77,8 @@ class Checking {
       setup_.elections_only = stage->elections_only;
     }
     if (!request_.record.empty() && !request_.file.empty() && is_same_file(request_.file, request_.record))
-      return base::Error{"--record: " + request_.record + " is the input and would be overwritten"};
+      return base::Error{"--record: " + base::printable(request_.record) +
+                         " is the input and would be overwritten"};
     if (request_.program.words.empty() && !check::is_recording_file(request_.file))
       return base::Error{"check: expected a program after --, as in: raftarium check -- python3 raft.py"};
     return {};
@@ -99,7 +102,7 @@ class Checking {
     if (!scenario.expectations.empty())
       remarks_.emplace_back("\"expect\" is about Raftarium's engine, so it is not judged");
     const std::uint64_t first = seeds_ ? seeds_->first : scenario.cluster.seed;
-    say(scenario.title + "\n");
+    say(base::printable(scenario.title) + "\n");
     return conclude(search(seeds_ ? seeds_->second - first + 1 : 1, [&](std::uint64_t number) {
       lab::Scenario seeded = scenario;
       seeded.cluster.seed = first + number;
@@ -173,8 +176,6 @@ class Checking {
     return played;
   }
 
-  std::string quoted(const std::string& word) const { return check::Program{{word}}.command_line(); }
-
   // The command that plays `what` again.
   std::string again(const std::string& what, bool is_storm) const {
     std::string line = "raftarium check " + what;
@@ -194,13 +195,14 @@ class Checking {
     } else if (keeps && request_.election_ms == 0) {
       replayed_file_ = request_.file;
     }
+    output::Files files({.make_folders = true});
     if (!scenario_file_.empty()) {
       replayed_file_ = scenario_file_;
-      if (auto saved = save_scenario(check::scenario_of(played), scenario_file_); !saved) return saved;
+      files.add(scenario_file_) << lab::to_json(check::scenario_of(played), true);
     }
     recording_file_ = !request_.record.empty() ? request_.record : keeps ? stem + ".ndjson" : "";
-    return recording_file_.empty() ? base::Status()
-                                   : write_whole_file(recording_file_, to_ndjson(played.recording));
+    if (!recording_file_.empty()) files.add(recording_file_) << to_ndjson(played.recording);
+    return files.commit();
   }
 
   void tell_failure(const check::Recording& recording) {
@@ -209,9 +211,10 @@ class Checking {
     if (failed_seed_ || !replayed_file_.empty() || !recording_file_.empty()) say("\n");
     if (failed_seed_)
       say("The whole run again: " + again(base::text("--seed ", *failed_seed_), true) + "\n");
-    if (!replayed_file_.empty()) say("This run again:      " + again(quoted(replayed_file_), false) + "\n");
+    if (!replayed_file_.empty())
+      say("This run again:      " + again(base::shell_path(replayed_file_), false) + "\n");
     if (!recording_file_.empty())
-      say("Watch it:            raftarium desktop " + quoted(recording_file_) + "\n");
+      say("Watch it:            raftarium desktop " + base::shell_path(recording_file_) + "\n");
   }
 
   void tell_success() {
@@ -255,7 +258,8 @@ class Checking {
     if (request_.story) {
       const check::Recording& recording = played.recording;
       for (const check::Line& line : recording.lines) {
-        if (check::is_in_story(recording, line)) say(check::timed_words(recording, line) + "\n");
+        if (check::is_in_story(recording, line))
+          (request_.options.json ? err_ : out_) << check::timed_words(recording, line) << '\n';
       }
     }
     if (request_.options.json) {

@@ -1,15 +1,15 @@
-#include <cerrno>
 #include <filesystem>
-#include <fstream>
 #include <ostream>
 #include <system_error>
 
 #include "base/duration.h"
+#include "base/encoding.h"
 #include "cli/commands.h"
 #include "json/did_you_mean.h"
 #include "json/given_file.h"
 #include "lab/exports/export.h"
 #include "lab/telling/leases.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -17,12 +17,6 @@ bool is_same_file(const std::string& input, const std::string& target) {
   std::error_code error;
   return std::filesystem::equivalent(input == "-" ? "/dev/stdin" : input, target, error);
 }
-
-namespace {
-
-std::string reason() { return errno == 0 ? "" : ": " + std::generic_category().message(errno); }
-
-}  // namespace
 
 int export_scenario(const ExportRequest& request, std::ostream& out, std::ostream& err) {
   const auto fail = [&](const std::string& what) {
@@ -33,16 +27,19 @@ int export_scenario(const ExportRequest& request, std::ostream& out, std::ostrea
   if (!format) {
     std::string known;
     for (const std::string& word : lab::export_format_words()) known += (known.empty() ? "" : ", ") + word;
-    return fail("export --format: unknown format \"" + request.format + "\"" +
+    return fail("export --format: unknown format \"" + base::printable(request.format) + "\"" +
                 json::did_you_mean(request.format, lab::export_format_words()) + "; known: " + known);
   }
   const bool to_file = !request.target.empty() && request.target != "-";
   if (to_file && is_same_file(request.file, request.target)) {
-    return fail("export: " + request.target +
+    return fail("export: " + base::printable(request.target) +
                 " is the scenario itself and would be overwritten; choose another file");
   }
   const auto scenario = open_scenario(request.file);
   if (!scenario) return fail(scenario.error().message);
+
+  if (request.heartbeats && *format != lab::ExportFormat::Svg)
+    return fail("export: --heartbeats has no effect with --format " + request.format + "; it is for svg");
 
   lab::ExportOptions options;
   options.format = *format;
@@ -65,16 +62,12 @@ int export_scenario(const ExportRequest& request, std::ostream& out, std::ostrea
     err << "warning: " << json::given_name(request.file) << ": " << warning << '\n';
   if (!to_file) {
     lab::export_run(*scenario, options, out);
-    return out ? 0 : fail("export: the output cannot be written");
+    return out ? 0 : 2;  // main() gives the reason
   }
-  errno = 0;
-  std::ofstream file(request.target, std::ios::binary);
-  if (!file) {
-    return fail("export: " + request.target + " cannot be written" + reason());
-  }
-  lab::export_run(*scenario, options, file);
-  file.close();
-  return file ? 0 : fail("export: " + request.target + " cannot be written" + reason());
+  output::Files files;
+  lab::export_run(*scenario, options, files.add(request.target));
+  const base::Status written = files.commit();
+  return written ? 0 : fail("export: " + written.error().message);
 }
 
 }  // namespace raftarium::cli

@@ -1,29 +1,16 @@
 // `raftarium export` for the recordings of `check`.
 
-#include <cerrno>
-#include <filesystem>
-#include <fstream>
+#include <algorithm>
 #include <ostream>
-#include <system_error>
 
 #include "base/duration.h"
 #include "base/text.h"
 #include "check/record/exports.h"
 #include "check/run/recording_file.h"
 #include "cli/programs.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
-
-base::Status write_whole_file(const std::string& file, const std::string& text) {
-  std::error_code ignored;  // opening the file fails then, and says why
-  std::filesystem::create_directories(std::filesystem::path(file).parent_path(), ignored);
-  errno = 0;
-  std::ofstream stream(file, std::ios::binary);
-  stream << text;
-  stream.close();
-  if (stream) return {};
-  return base::Error{file + " cannot be written: " + std::generic_category().message(errno)};
-}
 
 std::optional<int> export_recording(const ExportRequest& request, std::ostream& out, std::ostream& err) {
   const auto format = lab::parse_export_format(request.format);
@@ -36,6 +23,9 @@ std::optional<int> export_recording(const ExportRequest& request, std::ostream& 
     err << "export: " << what << '\n';
     return 2;
   };
+  if (request.heartbeats && (*format == lab::ExportFormat::Events || *format == lab::ExportFormat::ShiViz))
+    return fail("--heartbeats has no effect with --format " + request.format +
+                "; it is for story, markdown and svg");
   const auto recording = check::read_recording_file(request.file);
   if (!recording) return fail(recording.error().message);
   lab::ExportOptions options{*format, request.from_us};
@@ -48,7 +38,8 @@ std::optional<int> export_recording(const ExportRequest& request, std::ostream& 
   const auto text = check::exported(*recording, options);
   if (!text) return fail(text.error().message);
   if (!to_file) out << *text;
-  const base::Status written = to_file ? write_whole_file(request.target, *text) : base::Status();
+  const base::Status written =
+      to_file ? output::write_file(request.target, *text, {.make_folders = true}) : base::Status();
   return written ? 0 : fail(written.error().message);
 }
 

@@ -179,8 +179,8 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
     print_items(out, "WARNING", {"interrupted: not all seeds were played"});
   for (const hunt::Finding& finding : tally.findings) {
     out << "FOUND " << finding.reason << " in " << grouped(finding.storms) << ", first with seed "
-        << finding.seed << ": " << finding.why << (finding.file.empty() ? "" : "  (" + finding.file + ")")
-        << '\n';
+        << finding.seed << ": " << finding.why
+        << (finding.file.empty() ? "" : "  (" + base::printable(finding.file) + ")") << '\n';
   }
   if (tally.findings.empty()) out << (tally.storms == 0 ? "No seed was played.\n" : "Nothing was found.\n");
 }
@@ -306,7 +306,7 @@ class Fuzzing {
     out_ << "Seed " << finding.seed << ", " << finding.reason << ": shortened from "
          << shortened.actions_before << " to "
          << shortened.scenario.actions.size() - options.opening_actions << " actions in "
-         << base::seconds(watch.elapsed_ms() * 1000) << ", saved as " << file << '\n';
+         << base::seconds(watch.elapsed_ms() * 1000) << ", saved as " << base::printable(file) << '\n';
     narrate_saved(shortened.scenario, file, out_, err_);
     out_ << '\n';
     return true;

@@ -4,16 +4,19 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <ostream>
+#include <set>
+#include <utility>
 
 #include "base/encoding.h"
 #include "cli/commands.h"
+#include "cli/grade_output.h"
 #include "cli/hand_in_files.h"
 #include "gradebook/grade_table.h"
 #include "json/given_file.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/play.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -34,7 +37,7 @@ base::Result<std::vector<classroom::Exercise>> exercises_in(const std::string& f
   for (const std::string& file : *files) {
     if (!ends_with(file, ".json")) continue;
     const auto text = json::read_given_file(file);
-    auto exercise = text ? classroom::read_exercise(file, *text) : text.error();
+    auto exercise = text ? classroom::read_exercise(base::printable(file), *text) : text.error();
     if (!exercise) return exercise.error();
     exercises.push_back(std::move(*exercise));
   }
@@ -48,7 +51,7 @@ base::Result<gradebook::Assignment> assignment_in(const std::string& given,
   if (given.find('=') != std::string::npos && !fs::exists(given, error))
     return gradebook::read_assignment("--set", given, more);
   const auto text = json::read_given_file(given);
-  return text ? gradebook::read_assignment(given, *text, more) : text.error();
+  return text ? gradebook::read_assignment(base::printable(given), *text, more) : text.error();
 }
 
 // Returns nullopt if the request has no roster. Gradescope's submitters narrow the roster of the course.
@@ -57,14 +60,16 @@ base::Result<std::optional<gradebook::Roster>> roster_of(const GradeRequest& req
   std::optional<gradebook::Roster> roster;
   if (!request.roster.empty()) {
     const auto text = json::read_given_file(request.roster);
-    auto read =
-        text ? gradebook::read_roster(request.roster, *text, gradebook::ids_in(found.files)) : text.error();
+    auto read = text ? gradebook::read_roster(base::printable(request.roster), *text,
+                                              gradebook::ids_in(found.files))
+                     : text.error();
     if (!read) return read.error();
     roster = std::move(*read);
   }
   if (!request.metadata.empty()) {
     const auto text = json::read_given_file(request.metadata);
-    auto read = text ? gradebook::read_submitters(request.metadata, *text, roster ? &*roster : nullptr)
+    auto read = text ? gradebook::read_submitters(base::printable(request.metadata), *text,
+                                                  roster ? &*roster : nullptr)
                      : text.error();
     if (!read) return read.error();
     roster = std::move(*read);
@@ -77,12 +82,20 @@ std::string details_file(const std::string& out) {
   return fs::path(out).replace_extension(".details.csv").string();
 }
 
-base::Status write(const std::string& file, const std::string& text) {
-  std::ofstream out(file, std::ios::binary);
-  out << text;
-  out.close();
-  if (out) return {};
-  return base::Error{file + ": cannot be written"};
+// Refuses an output that would replace an input. The one exception is the table, which may update its roster.
+base::Status check_inputs_survive(const GradeRequest& request, const GradeOutput& target) {
+  const std::string details = target.file.empty() || target.is_json ? "" : details_file(target.file);
+  for (const std::string* file : {&target.file, &details, &request.results}) {
+    for (const auto& [option, input] :
+         {std::pair("--roster", &request.roster), std::pair("--set", &request.set),
+          std::pair("--metadata", &request.metadata)}) {
+      const bool updates_roster = file == &target.file && !target.is_json && input == &request.roster;
+      if (updates_roster || !is_same_file(*input, *file)) continue;
+      return base::Error{"grade: " + base::printable(*file) + " is the file of " + option +
+                         " and would be overwritten; choose another file"};
+    }
+  }
+  return {};
 }
 
 // Removes the command's own files from `paths`: the roster and the tables of an earlier run may be in the same
@@ -97,7 +110,8 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
     if (path == paths.end()) continue;
     const auto text = json::read_given_file(*path);
     if (text && classroom::read_hand_in(*path, *text))
-      return base::Error{"grade: " + file + " is a hand-in and would be overwritten; choose another file"};
+      return base::Error{"grade: " + base::printable(file) +
+                         " is a hand-in and would be overwritten; choose another file"};
   }
   const auto is_own = [&](const std::string& path) {
     return is_of(path, request.roster) || is_of(path, request.metadata) || is_of(path, request.out) ||
@@ -138,30 +152,49 @@ void explain(const std::vector<gradebook::HandedIn>& files, std::ostream& out) {
   }
 }
 
-// Writes the grades as `request.out` says. Notes about the table go to `err`.
-base::Status write_grades(const GradeRequest& request, const gradebook::GradeBook& book,
-                          const gradebook::Roster* roster, const gradebook::Marking& marking,
-                          std::ostream& out, std::ostream& err) {
-  if (request.out == "json") out << to_json(book);
-  if (ends_with(request.out, ".json")) return write(request.out, to_json(book));
-  if (request.out == "json" || (request.out.empty() && request.column.empty())) return {};
-  const auto tables = gradebook::to_tables(book, roster, marking);
-  if (!tables) return base::Error{"grade: " + tables.error().message};
-  for (const std::string& note : tables->notes) err << base::printable(note) << '\n';
-  if (request.out.empty()) return {};
-  if (request.out == "csv") {
-    out << to_csv(tables->to_import);
-    for (std::size_t row = 0; tables->details && row < roster->students.size(); ++row) {
-      const std::string remarks = remarks_of(book, *roster, row);
-      if (!remarks.empty()) err << base::printable(roster->students[row].called() + ": " + remarks) << '\n';
-    }
-    return {};
+// Prints the grades, or adds their files to `files`. Returns notes for the teacher, which hold once those are written.
+base::Result<std::vector<std::string>> put_grades(const GradeOutput& target,
+                                                  const gradebook::GradeBook& book,
+                                                  const gradebook::Roster* roster,
+                                                  const gradebook::Marking& marking, output::Files& files,
+                                                  std::ostream& out) {
+  std::vector<std::string> notes;
+  if (!target.is_printed && target.file.empty()) return notes;
+  const auto destination = [&]() -> std::ostream& {
+    return target.is_printed ? out : files.add(target.file);
+  };
+  if (target.is_json) {
+    destination() << to_json(book);
+    return notes;
   }
-  if (tables->details) {
-    if (auto done = write(details_file(request.out), to_csv(*tables->details)); !done) return done;
-    err << details_file(request.out) << " has the remarks and each exercise. Do not import it.\n";
+  auto tables = gradebook::to_tables(book, roster, marking);
+  if (!tables) return base::Error{"grade: " + base::printable(tables.error().message)};
+  notes = std::move(tables->notes);
+  if (target.has_tabs) tables->to_import.separator = '\t';
+  destination() << to_csv(tables->to_import);
+  if (!tables->details) return notes;
+  if (!target.is_printed && !output::is_stream(target.file)) {
+    files.add(details_file(target.file)) << to_csv(*tables->details);
+    notes.push_back(details_file(target.file) + " has the remarks and each exercise. Do not import it.");
+    return notes;
   }
-  return write(request.out, to_csv(tables->to_import));
+  for (std::size_t row = 0; row < roster->students.size(); ++row) {
+    const std::string remarks = remarks_of(book, *roster, row);
+    if (!remarks.empty()) notes.push_back(roster->students[row].called() + ": " + remarks);
+  }
+  return notes;
+}
+
+// Explains exit code 1 when there is no report. Work without a row is always named, because no table shows it.
+void tell_refused(const gradebook::GradeBook& book, bool has_roster, bool has_report, std::ostream& err) {
+  std::set<std::string> told;
+  for (const gradebook::Grade& grade : book.grades) {
+    const bool lacks_row = has_roster && !grade.row;
+    if (grade.refused.empty() || (has_report && !lacks_row)) continue;
+    const std::string line = grade.file + ": " + (lacks_row ? "the work" : grade.exercise) + " of " +
+                             grade.student + " is not counted: " + grade.refused;
+    if (told.insert(line).second) err << base::printable(line) << '\n';
+  }
 }
 
 }  // namespace
@@ -172,24 +205,20 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     return 2;
   };
   if (!request.gradescope.empty()) {
-    // The build puts it next to this program.
-    std::error_code error;
-    const fs::path made = fs::read_symlink("/proc/self/exe", error).parent_path() / "autograder.zip";
-    if (!fs::exists(made, error))
-      return fail({made.string() + ": not found; ./raftarium grade --gradescope builds it"});
-    fs::create_directories(request.gradescope, error);
-    fs::copy_file(made, fs::path(request.gradescope) / "autograder.zip",
-                  fs::copy_options::overwrite_existing, error);
-    if (error) return fail({request.gradescope + ": " + error.message()});
-    out << (fs::path(request.gradescope) / "autograder.zip").string() << '\n';
+    if (const auto copied = copy_autograder("autograder.zip", request.gradescope, out); !copied)
+      return fail(copied.error());
     if (request.paths.empty()) return 0;
   }
+  const GradeOutput target = grade_output_of(request.out);
+  if (const auto status = check_inputs_survive(request, target); !status) return fail(status.error());
   auto paths = files_in(request.paths);
   if (!paths) return fail(paths.error());
   if (const auto status = leave_out_own_files(request, *paths); !status) return fail(status.error());
   if (paths->empty()) return fail({"grade: expected hand-ins (files, folders or zip archives), got none"});
   auto more = exercises_in(request.exercises);
   if (!more) return fail(more.error());
+  if (more->empty() && !request.exercises.empty())
+    err << "warning: --exercises: " << base::printable(request.exercises) << " contains no .json file\n";
 
   std::optional<gradebook::Assignment> set;
   if (!request.set.empty()) {
@@ -205,24 +234,24 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
   const gradebook::Roster* roster = *listed ? &**listed : nullptr;
   const gradebook::GradeBook book = gradebook::grade(read, *more, roster, set ? &*set : nullptr);
   if (roster != nullptr && roster->table.was_windows_1252)
-    err << request.roster << ": is not UTF-8, so it was read as Windows-1252\n";
+    err << base::printable(request.roster) << ": is not UTF-8, so it was read as Windows-1252\n";
 
-  if (!request.results.empty()) {
-    if (const auto done = write(request.results, gradebook::to_gradescope(book)); !done)
-      return fail(done.error());
-  }
+  output::Files files({.make_folders = true});
+  if (!request.results.empty()) files.add(request.results) << gradebook::to_gradescope(book);
   if (read.files.empty()) {  // keep an existing table, as for an empty folder
-    for (const std::string& why : read.unread) err << why << '\n';
-    return 2;
+    for (const std::string& why : read.unread) err << base::printable(why) << '\n';
+    const base::Status written = files.commit();
+    return written ? 2 : fail(written.error());
   }
   const gradebook::Marking marking{request.column, set ? set->title : "", request.points};
-  if (const auto done = write_grades(request, book, roster, marking, out, err); !done)
-    return fail(done.error());
-  if (request.out != "json" && request.out != "csv") {
-    if (request.explain) explain(read.files, out);
-    out << students_told(book) << class_told(book, *more, roster);
-  }
-  for (const std::string& why : book.unread) err << why << '\n';
+  const auto notes = put_grades(target, book, roster, marking, files, out);
+  if (!notes) return fail(notes.error());
+  if (const base::Status written = files.commit(); !written) return fail(written.error());
+  for (const std::string& note : *notes) err << base::printable(note) << '\n';
+  if (request.explain) explain(read.files, target.is_printed ? err : out);
+  if (!target.is_printed) out << students_told(book) << class_told(book, *more, roster);
+  tell_refused(book, roster != nullptr, !target.is_printed, err);
+  for (const std::string& why : book.unread) err << base::printable(why) << '\n';
   const bool refused = std::any_of(book.grades.begin(), book.grades.end(),
                                    [](const gradebook::Grade& grade) { return !grade.refused.empty(); });
   return refused || !book.unread.empty() ? 1 : 0;

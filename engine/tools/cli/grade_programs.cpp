@@ -1,18 +1,21 @@
 // `raftarium grade --programs`: runs the stages of the course kit with each student's program.
 
-#include <filesystem>
+#include <algorithm>
 #include <ostream>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/text.h"
 #include "check/record/verdict.h"
 #include "check/search/search.h"
 #include "check/search/stages.h"
+#include "cli/grade_output.h"
 #include "cli/hunting.h"
 #include "cli/program_files.h"
 #include "cli/programs.h"
 #include "gradebook/csv.h"
 #include "json/json_writer.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -82,8 +85,9 @@ ProgramGrade grade_program(const ProgramFiles& files, const std::vector<check::S
 
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades) {
+std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades, char separator) {
   gradebook::Table table;
+  table.separator = separator;
   table.header = {"hand-in"};
   for (const StageGrade& stage : grades.front().stages) table.header.push_back(stage.stage);
   table.header.insert(table.header.end(), {"points", "of", "problem"});
@@ -116,7 +120,7 @@ std::string program_grades_as_json(const std::vector<ProgramGrade>& grades) {
 }
 
 void tell_program_grade(const ProgramGrade& grade, bool explain, std::ostream& out) {
-  out << base::one_line(grade.name) << ": " << grade.sum(&StageGrade::points) << " of "
+  out << base::printable(grade.name) << ": " << grade.sum(&StageGrade::points) << " of "
       << grade.sum(&StageGrade::most);
   if (!grade.problem.empty()) {
     out << "; " << (explain ? grade.problem : first_line_of(grade.problem)) << std::endl;
@@ -125,21 +129,6 @@ void tell_program_grade(const ProgramGrade& grade, bool explain, std::ostream& o
   for (const StageGrade& stage : grade.stages) out << "; " << stage.stage << ' ' << stage.points;
   out << std::endl;
   for (const StageGrade& stage : grade.stages) out << (explain ? stage.feedback : "");
-}
-
-// The build puts it next to this program.
-base::Status copy_autograder(const std::string& folder, std::ostream& out) {
-  namespace fs = std::filesystem;
-  std::error_code error;
-  const fs::path made = fs::read_symlink("/proc/self/exe", error).parent_path() / "autograder_programs.zip";
-  if (!fs::exists(made, error))
-    return base::Error{made.string() + ": not found; ./raftarium grade --programs --gradescope builds it"};
-  fs::create_directories(folder, error);
-  const fs::path copy = fs::path(folder) / "autograder.zip";
-  if (!fs::copy_file(made, copy, fs::copy_options::overwrite_existing, error))
-    return base::Error{folder + ": " + error.message()};
-  out << copy.string() << '\n';
-  return {};
 }
 
 base::Result<std::vector<ProgramFiles>> programs_to_grade(const GradeRequest& request,
@@ -171,12 +160,15 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   for (const std::string& name : grading.stages) {
     const auto stage = check::stage_named(name);
     if (!stage) return fail(stage.error());
+    if (std::count(grading.stages.begin(), grading.stages.end(), name) > 1)
+      return fail({"--stage: " + name + " is given twice, and would count twice"});
     stages.push_back(*stage);
   }
   if (!request.gradescope.empty()) {
     if (!stages.empty())
       return fail({"--stage: an autograder reads its stages from the file \"stages\" in its zip"});
-    if (const auto copied = copy_autograder(request.gradescope, out); !copied) return fail(copied.error());
+    if (const auto copied = copy_autograder("autograder_programs.zip", request.gradescope, out); !copied)
+      return fail(copied.error());
     if (request.paths.empty()) return 0;
   }
   if (stages.empty()) stages.assign(check::stages().begin(), check::stages().end());
@@ -187,21 +179,21 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   if (!check::can_take_network_away())
     err << "warning: this system does not let us take the network from programs\n";
 
-  const bool prints_table = request.out == "csv" || request.out == "json";
+  const GradeOutput target = grade_output_of(request.out);
   std::vector<ProgramGrade> grades;
   bool all_run = true;
   for (const ProgramFiles& files : *programs) {
     grades.push_back(grade_program(files, stages));
     all_run = all_run && grades.back().problem.empty();
-    tell_program_grade(grades.back(), request.explain, prints_table ? err : out);
+    tell_program_grade(grades.back(), request.explain, target.is_printed ? err : out);
   }
-  const bool as_json = request.out == "json" || request.out.ends_with(".json");
-  const std::string table = as_json ? program_grades_as_json(grades) : program_grades_as_csv(grades);
-  if (prints_table) out << table;
-  base::Status written;
-  if (!prints_table && !request.out.empty()) written = write_whole_file(request.out, table);
-  if (written && !request.results.empty())
-    written = write_whole_file(request.results, program_grade_as_json(grades.front()) + "\n");
+  const std::string table = target.is_json ? program_grades_as_json(grades)
+                                           : program_grades_as_csv(grades, target.has_tabs ? '\t' : ',');
+  if (target.is_printed) out << table;
+  output::Files files({.make_folders = true});
+  if (!target.file.empty()) files.add(target.file) << table;
+  if (!request.results.empty()) files.add(request.results) << program_grade_as_json(grades.front()) << '\n';
+  const base::Status written = files.commit();
   return !written ? fail(written.error()) : all_run ? 0 : 1;
 }
 

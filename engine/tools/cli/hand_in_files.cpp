@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "archive/zip_entry.h"
+#include "base/encoding.h"
 #include "json/given_file.h"
 
 namespace raftarium::cli {
@@ -48,9 +49,10 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
         found.push_back(at->path().string());
       }
       if (found.size() > kMostFiles)
-        return base::Error{path + ": expected at most " + std::to_string(kMostFiles) + " files"};
+        return base::Error{base::printable(path) + ": expected at most " + std::to_string(kMostFiles) +
+                           " files"};
     }
-    if (error) return base::Error{path + ": " + error.message()};
+    if (error) return base::Error{base::printable(path) + ": " + error.message()};
     std::sort(found.begin(), found.end());
     files.insert(files.end(), found.begin(), found.end());
   }

@@ -1,19 +1,18 @@
 #include "cli/hunting.h"
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
-#include <filesystem>
-#include <fstream>
 #include <ostream>
 #include <thread>
 #include <vector>
 
 #include "base/duration.h"
+#include "base/encoding.h"
+#include "base/escape.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "hunt/bugs/bug_hunt.h"
 #include "json/did_you_mean.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -32,7 +31,7 @@ base::Result<raft::Bug> read_bug(const std::string& name) {
   std::vector<std::string> known;
   for (std::size_t i = 0; i < raft::kBugCount; ++i)
     known.emplace_back(raft::describe(static_cast<raft::Bug>(i)));
-  return base::Error{"unknown bug \"" + name + "\"" + json::did_you_mean(name, known) +
+  return base::Error{"unknown bug \"" + base::printable(name) + "\"" + json::did_you_mean(name, known) +
                      "; `raftarium bugs` lists them"};
 }
 
@@ -52,29 +51,23 @@ base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::
 }
 
 base::Status save_scenario(const lab::Scenario& scenario, const std::string& file) {
-  std::error_code ignored;  // opening the file fails then, and says why
-  std::filesystem::create_directories(std::filesystem::path(file).parent_path(), ignored);
-  errno = 0;
-  std::ofstream stream(file, std::ios::binary);
-  stream << lab::to_json(scenario, true);
-  stream.close();
-  if (stream) return {};
-  return base::Error{file + " cannot be written: " + std::strerror(errno)};
+  return output::write_file(file, lab::to_json(scenario, true), {.make_folders = true});
 }
 
 void narrate_saved(const lab::Scenario& scenario, const std::string& file, std::ostream& out,
                    std::ostream& err) {
   constexpr std::size_t kMostActions = 100;
   constexpr sim::TimeUs kLongestUs = 15'000'000;
+  if (output::is_stream(file)) return;
   RunOptions options;
   options.files = {file};
   if (scenario.actions.size() <= kMostActions && scenario.duration_us <= kLongestUs) {
     out << '\n';
     (void)run(options, out, err);
   } else {
-    out << "Read its story:  raftarium run " << file << '\n';
+    out << "Read its story:  raftarium run " << base::shell_path(file) << '\n';
   }
-  out << "Watch it:  raftarium desktop " << file << "  (or drop the file on the page)\n";
+  out << "Watch it:  raftarium desktop " << base::shell_path(file) << "  (or drop the file on the page)\n";
 }
 
 }  // namespace raftarium::cli

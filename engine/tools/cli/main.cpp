@@ -5,13 +5,17 @@
 #include <cstdlib>
 #include <iostream>
 #include <new>
+#include <system_error>
 
 #include <CLI/CLI.hpp>
 
+#include "base/encoding.h"
 #include "cli/commands.h"
 #include "cli/hunts.h"
+#include "cli/option_rules.h"
 #include "cli/printable_stream.h"
 #include "cli/usage.h"
+#include "output/temporary.h"
 #ifndef __EMSCRIPTEN__
 #include "cli/programs.h"
 #endif
@@ -19,16 +23,18 @@
 namespace {
 
 // A command fails if its output could not be written: the disk behind a `>` may be full.
-int ended(std::ostream& out, int status) {
+int ended(raftarium::cli::PrintableStream& out, int status) {
   out.flush();  // also flushes std::cout
   if (std::cout) return status;
-  std::cerr << "standard output cannot be written\n";
-  return status == 0 ? 2 : status;
+  std::cerr << "standard output cannot be written: " << std::generic_category().message(out.write_error())
+            << '\n';
+  return 2;
 }
 
 // Called when any allocation fails. Uses fputs and _Exit because there is no memory left for anything else.
 [[noreturn]] void out_of_memory() {
   std::set_new_handler(nullptr);
+  raftarium::output::remove_temporary_files();
   std::cout.flush();
   std::fputs(
       "out of memory: all members, their disks and their clients are kept in memory. Use fewer or smaller "
@@ -256,7 +262,7 @@ int main(int argc, char** argv) {
                    "End at this virtual time (default: the scenario's end)"},
                   request.until_us);
   export_it->add_flag("--heartbeats", request.heartbeats,
-                      "svg only: also draw heartbeats and their answers");
+                      "Also show heartbeats and their replies (svg, or the story of a recording)");
 
   cli::FuzzRequest to_fuzz;
   const CLI::App* fuzz = add_fuzz(program, to_fuzz);
@@ -285,6 +291,7 @@ int main(int argc, char** argv) {
   check_exercises->add_option("--students", students, "Number of student variants to check (default: 10)")
       ->check(cli::number("students", 0, 10'000));
 
+  bool has_program = false;
 #ifndef __EMSCRIPTEN__
   cli::GradeRequest to_grade;
   CLI::App* grade = program.add_subcommand("grade", "Grade hand-ins by replaying the recordings in them");
@@ -302,7 +309,7 @@ int main(int argc, char** argv) {
       ->check(cli::number("points", 1, 10'000));
   grade->add_option(
       "--out", to_grade.out,
-      "Write the grades to this file (.csv or .json), or to standard output as \"csv\" or \"json\"");
+      "Write the grades to this file (.csv, .tsv or .json), or to standard output as \"csv\" or \"json\"");
   grade->add_flag("--explain", to_grade.explain, "Also print what happens in each recording");
   grade->add_option("--exercises", to_grade.exercises, "Folder with your own exercises");
   grade->add_option("--gradescope", to_grade.gradescope,
@@ -320,6 +327,7 @@ int main(int argc, char** argv) {
   char** const dashes = std::find(argv, argv + argc, std::string_view("--"));
   if (dashes != argv + argc && argv[1] == std::string_view("check")) {
     to_check.program.words.assign(dashes + 1, argv + argc);
+    has_program = !to_check.program.words.empty();
     argc = static_cast<int>(dashes - argv);
   }
 
@@ -379,8 +387,12 @@ int main(int argc, char** argv) {
     program.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
     if (error.get_exit_code() == 0) return ended(out, program.exit(error));  // --help, --version
-    err << cli::complaint(program, {argv + 1, argv + argc}, error.what())
+    err << base::printable(cli::complaint(program, {argv + 1, argv + argc}, error.what()))
         << "\nRun with --help for more information.\n";
+    return 2;
+  }
+  if (const base::Status fits = cli::check_options(program, has_program); !fits) {
+    err << fits.error().message << '\n';
     return 2;
   }
 #ifndef __EMSCRIPTEN__

@@ -1,5 +1,7 @@
 #include "cli/printable_stream.h"
 
+#include <cerrno>
+
 #include "base/encoding.h"
 
 namespace raftarium::cli {
@@ -24,13 +26,18 @@ std::streamsize PrintableStream::Buffer::xsputn(const char* text, std::streamsiz
     if (two_signs) to_ << '\r';
     to_ << c;
   }
-  return to_ ? size : 0;
+  return check_written() ? size : 0;
 }
 
 int PrintableStream::Buffer::sync() {
   pass_on();
   to_.flush();
-  return to_ ? 0 : -1;
+  return check_written() ? 0 : -1;
+}
+
+bool PrintableStream::Buffer::check_written() {
+  if (!to_ && write_error_ == 0) write_error_ = errno;
+  return !to_.fail();
 }
 
 void PrintableStream::Buffer::pass_on() {

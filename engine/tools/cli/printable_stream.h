@@ -12,6 +12,9 @@ class PrintableStream : public std::ostream {
  public:
   explicit PrintableStream(std::ostream& to) : std::ostream(nullptr), buffer_(to) { rdbuf(&buffer_); }
 
+  // The errno of the first write that failed, or 0.
+  int write_error() const { return buffer_.write_error(); }
+
  private:
   class Buffer : public std::streambuf {
    public:
@@ -20,14 +23,18 @@ class PrintableStream : public std::ostream {
     Buffer(const Buffer&) = delete;
     Buffer& operator=(const Buffer&) = delete;
 
+    int write_error() const { return write_error_; }
+
    private:
     int_type overflow(int_type c) override;
     std::streamsize xsputn(const char* text, std::streamsize size) override;
     int sync() override;
     void pass_on();
+    bool check_written();
 
     std::ostream& to_;
     std::string line_;  // kept whole, because a character may arrive in parts
+    int write_error_ = 0;
   };
   Buffer buffer_;
 };

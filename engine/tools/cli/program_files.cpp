@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "archive/zip_archive.h"
+#include "base/encoding.h"
 #include "base/text.h"
-#include "cli/programs.h"
+#include "output/files.h"
+#include "output/temporary.h"
 
 namespace raftarium::cli {
 
@@ -55,14 +57,14 @@ std::vector<fs::path> children_of(const fs::path& folder) {
 }
 
 base::Error too_large(const fs::path& path, std::uint64_t most_bytes) {
-  return {base::text(path.filename().string(), ": expected at most ", kMostProgramFiles, " files and ",
-                     most_bytes >> 20U, " MiB")};
+  return {base::text(base::printable(path.filename().string()), ": expected at most ", kMostProgramFiles,
+                     " files and ", most_bytes >> 20U, " MiB")};
 }
 
 // Leaves out entries whose paths lead out of `to`.
 base::Status unpack_zip(const fs::path& file, const fs::path& to, std::uint64_t most_bytes) {
   std::ifstream in(file, std::ios::binary);
-  auto zip = archive::ZipArchive::open(in, file.filename().string());
+  auto zip = archive::ZipArchive::open(in, base::printable(file.filename().string()));
   if (!zip) return zip.error();
   if (zip->entries().size() > kMostProgramFiles) return too_large(file, most_bytes);
   for (const archive::ZipEntry& entry : zip->entries()) {
@@ -72,7 +74,8 @@ base::Status unpack_zip(const fs::path& file, const fs::path& to, std::uint64_t 
     const auto bytes = zip->read(entry, kMostProgramBytes);
     if (!bytes) return bytes.error();
     if (zip->handled_bytes() > most_bytes) return too_large(file, most_bytes);
-    if (auto written = write_whole_file((to / path).string(), *bytes); !written) return written;
+    auto written = output::write_file((to / path).string(), *bytes, {.make_folders = true, .sync = false});
+    if (!written) return written;
   }
   return {};
 }
@@ -90,9 +93,11 @@ base::Status copy_folder(const fs::path& folder, const fs::path& to) {
       return too_large(folder, kMostProgramBytes);
     if (!is_file) continue;
     const fs::path copy = to / path.lexically_relative(folder);
+    const output::CriticalSection critical;
     fs::create_directories(copy.parent_path(), error);
     if (!fs::copy_file(path, copy, error))
-      return base::Error{path.filename().string() + " cannot be copied: " + error.message()};
+      return base::Error{base::printable(path.filename().string()) +
+                         " cannot be copied: " + error.message()};
   }
   return {};
 }
@@ -134,7 +139,7 @@ base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path,
                                                     const check::Scratch& scratch) {
   std::error_code error;
   fs::path top = fs::canonical(path, error);
-  if (error) return base::Error{path + ": " + error.message()};
+  if (error) return base::Error{base::printable(path) + ": " + error.message()};
   const std::string name = top.extension() == ".zip" ? top.stem().string() : top.filename().string();
   if (!fs::is_directory(top, error)) {
     const fs::path unpacked = fs::path(scratch.path()) / base::text(children_of(scratch.path()).size());

@@ -44,7 +44,4 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
 // Exports a recording. Returns nullopt if the file is none.
 std::optional<int> export_recording(const ExportRequest& request, std::ostream& out, std::ostream& err);
 
-// Makes the file's folder if it is missing.
-base::Status write_whole_file(const std::string& file, const std::string& text);
-
 }  // namespace raftarium::cli

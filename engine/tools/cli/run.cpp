@@ -177,7 +177,7 @@ base::Result<lab::Played> play_on_disks(const RunOptions& options, const lab::Sc
   auto directory =
       DataDirectory::open(options.data, options.resume, scenario.cluster.members, scenario.cluster.seed);
   if (!directory) return directory.error();
-  if (!directory->warning().empty()) err << "warning: " << directory->warning() << '\n';
+  if (!directory->warning().empty()) err << "warning: " << base::printable(directory->warning()) << '\n';
   bool told = !options.resume || options.quiet || options.json;
   const auto watch = [&](const sim::World& world) {
     if (!told) {
@@ -231,7 +231,7 @@ int run(const RunOptions& options, std::ostream& out, std::ostream& err) {
     const auto text = read_scenario_file(file);
     const auto scenario = text ? lab::open_given(json::given_name(file), *text) : text.error();
     if (!scenario && text && is_schema(*text)) {
-      if (!options.json) out << "skip " << file << ": a schema, not a scenario\n";
+      if (!options.json) out << "skip " << json::given_name(file) << ": a schema, not a scenario\n";
       continue;
     }
     if (!scenario) {
@@ -254,7 +254,7 @@ int run(const RunOptions& options, std::ostream& out, std::ostream& err) {
     });
     fold.tell_rest(say);
     if (!result) {
-      err << result.error().message << '\n';
+      err << base::printable(result.error().message) << '\n';
       status = 2;
       continue;
     }

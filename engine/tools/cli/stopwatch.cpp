@@ -3,9 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
-#include <csignal>
 #include <cstdio>
 #include <ostream>
 
@@ -13,16 +11,9 @@ namespace raftarium::cli {
 
 namespace {
 
-std::atomic<bool> interrupted{false};
-
 std::int64_t real_ms() {
   const auto now = std::chrono::steady_clock::now().time_since_epoch();
   return std::chrono::duration_cast<std::chrono::milliseconds>(now).count();
-}
-
-void note_interruption(int signal) {
-  interrupted = true;
-  std::signal(signal, SIG_DFL);
 }
 
 }  // namespace
@@ -31,20 +22,9 @@ Stopwatch::Stopwatch(std::int64_t seconds) : began_ms_(real_ms()), limit_ms_(sec
 
 std::int64_t Stopwatch::elapsed_ms() const { return std::max<std::int64_t>(real_ms() - began_ms_, 1); }
 
-bool Stopwatch::is_over() const { return interrupted || (limit_ms_ > 0 && elapsed_ms() >= limit_ms_); }
-
-Interruption::Interruption() {
-  interrupted = false;
-  std::signal(SIGINT, note_interruption);
-  std::signal(SIGTERM, note_interruption);  // as batch systems end their jobs
+bool Stopwatch::is_over() const {
+  return Interruption::has_come() || (limit_ms_ > 0 && elapsed_ms() >= limit_ms_);
 }
-
-Interruption::~Interruption() {
-  std::signal(SIGINT, SIG_DFL);
-  std::signal(SIGTERM, SIG_DFL);
-}
-
-bool Interruption::has_come() { return interrupted; }
 
 ProgressLine::ProgressLine(std::ostream& err) : err_(err), on_terminal_(isatty(STDERR_FILENO) != 0) {}
 

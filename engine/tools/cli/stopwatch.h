@@ -5,7 +5,11 @@
 #include <iosfwd>
 #include <string>
 
+#include "output/temporary.h"
+
 namespace raftarium::cli {
+
+using output::Interruption;
 
 class Stopwatch {
  public:
@@ -18,17 +22,6 @@ class Stopwatch {
  private:
   std::int64_t began_ms_;
   std::int64_t limit_ms_;
-};
-
-// While it exists, the first Ctrl+C ends searches, which then report what they have. The second ends the program.
-class Interruption {
- public:
-  Interruption();
-  ~Interruption();
-  Interruption(const Interruption&) = delete;
-  Interruption& operator=(const Interruption&) = delete;
-
-  static bool has_come();
 };
 
 // A line of progress that replaces itself on a terminal. Elsewhere there is a new line every 30 seconds.

@@ -11,6 +11,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "base/encoding.h"
+#include "base/escape.h"
 #include "cli/commands.h"
 #include "cli/data_directory.h"
 #include "sim/world.h"
@@ -276,8 +278,8 @@ int verify(storage::Disk& disk, const std::string& directory, bool in_json, std:
         << '\n';
     return sound.ok() ? 0 : 1;
   }
-  for (const std::string& what : sound.errors) err << what << '\n';
-  for (const std::string& what : sound.warnings) err << what << '\n';
+  for (const std::string& what : sound.errors) err << base::printable(what) << '\n';
+  for (const std::string& what : sound.warnings) err << base::printable(what) << '\n';
   if (sound.torn) out << storage::describe(*sound.torn) << "; opening the member cuts them off\n";
   out << (sound.ok()             ? "ok"
           : sound.errors.empty() ? "DAMAGED, but it opens"
@@ -299,7 +301,7 @@ int repair(storage::Disk& disk, bool in_json, std::ostream& out, std::ostream& e
     }
     out << dump_json(object) << '\n';
   } else if (!repaired) {
-    err << repaired.error().message << "\nnothing was changed\n";
+    err << base::printable(repaired.error().message) << "\nnothing was changed\n";
   } else if (!repaired->cut) {
     out << "nothing to repair\n";
   } else {
@@ -329,9 +331,11 @@ int wal_of_cluster(const WalRequest& request, const std::vector<std::string>& me
   const std::filesystem::path directory = request.directory;
   std::string names;
   for (const std::string& member : members) names += (names.empty() ? "" : ", ") + member;
-  const std::string what = request.directory + " holds a cluster; its members are in " + names;
+  const std::string what =
+      base::printable(request.directory) + " holds a cluster; its members are in " + names;
   if (request.act != WalRequest::Act::Verify) {
-    const std::string told = what + "; choose one, such as " + (directory / members.front()).string();
+    const std::string told =
+        what + "; choose one, such as " + base::shell_path((directory / members.front()).string());
     if (request.json) {
       out << dump_json({{"ok", false}, {"error", told}}) << '\n';
     } else {
@@ -355,7 +359,7 @@ int wal_of_cluster(const WalRequest& request, const std::vector<std::string>& me
     out << dump_json({{"ok", false}, {"directory", request.directory}, {"error", whole.error().message}})
         << '\n';
   } else {
-    err << whole.error().message << '\n';
+    err << base::printable(whole.error().message) << '\n';
   }
   return 1;
 }
@@ -367,7 +371,7 @@ int wal_of_member(const WalRequest& request, std::ostream& out, std::ostream& er
     return 2;
   }
   if (!disk) {
-    err << disk.error().message << '\n';
+    err << base::printable(disk.error().message) << '\n';
     return 2;
   }
   if (request.act == WalRequest::Act::Dump) return dump(**disk, request.json, out, err);

@@ -5,8 +5,8 @@ endif()
 # For other programs that watch a cluster: its plan, and a client for its members.
 raftarium_module(
   NAME cluster
-  SOURCES client.cpp http_text.cpp plan.cpp sockets.cpp
-  HEADERS client.h http_text.h plan.h sockets.h
+  SOURCES addresses.cpp client.cpp http_text.cpp plan.cpp plan_text.cpp removals.cpp sockets.cpp
+  HEADERS addresses.h client.h http_text.h plan.h plan_text.h removals.h sockets.h
   DEPENDS storage raft base
   EXCEPTIONS)
 target_compile_definitions(raftarium_cluster PUBLIC ASIO_STANDALONE ASIO_HAS_CO_AWAIT ASIO_HAS_STD_COROUTINE)

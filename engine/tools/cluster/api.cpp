@@ -81,6 +81,7 @@ std::string wrong_query(const Request& request) {
                  accepts(parameter.methods, request.method);
         });
     if (known == kParameters.end()) return name + ": unknown parameter for " + request.method + " here";
+    if (value != *request.query.find(name)) return name + ": expected one value, got several";
     if (known->is_number && !number_in(value)) return name + ": expected a number, got " + quoted(value);
   }
   const std::uint64_t client = number(request, "client");
@@ -239,6 +240,7 @@ Response Api::change_members(const Request& request) {
   const raft::NodeId id(number(request, "id"));
   const bool adds = request.method == "POST";
   const auto plan = read_plan(plan_.directory);  // members may have been added since this process started
+  if (adds && !plan) return refusal(503, plan.error().message);
   const Place* place = plan ? plan->find(id.value()) : nullptr;
   if (adds && place == nullptr)
     return refusal(400, "id: expected the number of a member that has been started");

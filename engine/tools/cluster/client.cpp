@@ -12,8 +12,8 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 
+#include "cluster/addresses.h"
 #include "cluster/http_text.h"
-#include "cluster/sockets.h"
 
 namespace cluster {
 
@@ -62,7 +62,7 @@ asio::awaitable<Answer> exchange(tcp::socket& socket, tcp::endpoint place, std::
 }  // namespace
 
 Answer ask(const Question& question, std::chrono::milliseconds patience) {
-  const auto place = endpoint_of(question.address);
+  const auto place = resolve(question.address);
   if (!place) return {};
   Answer answer;
   asio::io_context context(1);
@@ -76,8 +76,8 @@ Answer ask(const Question& question, std::chrono::milliseconds patience) {
 }
 
 bool is_loopback(const std::string& address) {
-  const auto place = endpoint_of(address);
-  return place && place->address().is_loopback();
+  const auto place = parse_address(address);
+  return place && place->is_loopback();
 }
 
 }  // namespace cluster

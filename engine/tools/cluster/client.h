@@ -17,10 +17,11 @@ struct Answer {
   std::string body;
 };
 
-// Blocks the calling thread, at most for `patience`. Answers of more than 64 KiB are not read.
+// Blocks the calling thread, at most for `patience` once the address is resolved. Answers of more than 64 KiB are not
+// read.
 Answer ask(const Question& question, std::chrono::milliseconds patience);
 
-// Whether only this machine can reach that address: 127.0.0.1 and its like.
+// Whether only this machine can reach that address: localhost, 127.0.0.1 and its like. Looks no name up.
 bool is_loopback(const std::string& address);
 
 }  // namespace cluster

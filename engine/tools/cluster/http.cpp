@@ -104,6 +104,11 @@ std::string text_of(const Response& response, const Framing& framing, bool with_
   return out;
 }
 
+// "localhost" for "localhost:8101", "[::1]" for "[::1]:8101".
+std::string_view without_port(std::string_view host) {
+  return host.substr(0, host.starts_with('[') ? host.find(']') + 1 : host.find(':'));
+}
+
 // A connection, with what has arrived but is not read yet.
 struct Client {
   tcp::socket socket;
@@ -203,6 +208,9 @@ HttpServer::HttpServer(asio::io_context& context, std::string token, Handler han
 
 raftarium::base::Status HttpServer::listen(const std::string& address) {
   if (auto opened = open_at(acceptor_, address, "clients"); !opened) return opened;
+  if (token_.empty() && !acceptor_.local_endpoint().address().is_loopback())
+    return base::Error{address + ": reachable from other machines, so a token is required"};
+  host_ = lower(without_port(address));
   asio::co_spawn(context_, accept(), asio::detached);
   return {};
 }
@@ -245,15 +253,14 @@ asio::awaitable<Response> at_once(Response response) { co_return response; }
 
 asio::awaitable<Response> HttpServer::answer(Request& request) {
   // Refuse requests from web pages in a local browser, even if DNS rebinding gives them this machine's address.
-  const std::string_view host = request.host;
-  const std::string_view name = host.substr(0, host.starts_with('[') ? host.find(']') + 1 : host.find(':'));
-  const bool is_local = name.empty() || name == "localhost" || name == "127.0.0.1" || name == "[::1]";
+  const std::string_view name = without_port(request.host);
+  const bool is_local =
+      name.empty() || name == host_ || name == "localhost" || name == "127.0.0.1" || name == "[::1]";
   if (request.headers.find("origin") != nullptr || (token_.empty() && !is_local)) {
     return at_once(
         refusal(403, "expected a request to localhost, 127.0.0.1 or [::1], and not from a web page"));
   }
-  const std::string* given = request.headers.find("authorization");
-  if (!token_.empty() && !is_secret(given == nullptr ? "" : *given, "Bearer " + token_)) {
+  if (!token_.empty() && !is_secret(request.token, token_)) {
     Response response = refusal(401, "expected the header \"Authorization: Bearer TOKEN\"");
     response.headers = {{"WWW-Authenticate", "Bearer"}};
     return at_once(std::move(response));

@@ -34,6 +34,7 @@ class HttpServer {
   using Handler = std::function<asio::awaitable<Response>(Request&)>;
   // `token`: required in every request; empty: none.
   HttpServer(asio::io_context& context, std::string token, Handler handler);
+  // Without a token, refuses addresses that other machines can reach.
   raftarium::base::Status listen(const std::string& address);
 
  private:
@@ -43,6 +44,7 @@ class HttpServer {
 
   asio::io_context& context_;
   std::string token_;
+  std::string host_;  // of the address that it listens at
   Handler handler_;
   asio::ip::tcp::acceptor acceptor_;
   std::size_t connections_ = 0;

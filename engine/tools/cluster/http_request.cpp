@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cctype>
 #include <charconv>
+#include <utility>
+#include <vector>
 
 namespace cluster {
 
@@ -69,28 +71,56 @@ std::optional<BadRequest> read_host(Request& request, bool is_old) {
   return std::nullopt;
 }
 
+// The scheme is case-insensitive, and any number of spaces may follow it (RFC 9110, section 11).
+std::optional<BadRequest> read_token(Request& request) {
+  const std::string* last = request.headers.find("authorization");
+  if (last == nullptr) return std::nullopt;
+  for (const auto& [name, value] : request.headers) {
+    if (name == "authorization" && value != *last)
+      return BadRequest{400, "expected one Authorization header"};
+  }
+  std::string_view credentials = *last;
+  if (lower(until(credentials, " ")) == "bearer") request.token = trimmed(credentials);
+  return std::nullopt;
+}
+
+// RFC 9112, sections 6.1 and 6.3.
+std::optional<BadRequest> check_codings(const std::vector<std::string>& codings) {
+  if (std::count(codings.begin(), codings.end(), "chunked") != 1 || codings.back() != "chunked")
+    return BadRequest{400, "Transfer-Encoding: expected chunked once, as the last coding"};
+  if (codings.size() > 1)
+    return BadRequest{501, "Transfer-Encoding: expected only chunked, got " + codings.front()};
+  return std::nullopt;
+}
+
 // If the length of the body is in doubt, it could be taken for another request. So the request is refused.
 std::optional<BadRequest> read_body_size(const Fields& headers, Framing& framing) {
-  const std::string* length = nullptr;
+  std::string_view length;  // without leading zeros
   for (const auto& [name, value] : headers) {
     if (name != "content-length") continue;
-    const bool is_number = !value.empty() && value.find_first_not_of("0123456789") == std::string::npos;
-    if (!is_number || (length != nullptr && *length != value))
-      return BadRequest{400, "Content-Length: expected one number"};
-    length = &value;
+    std::string_view rest = value;
+    do {  // a proxy may have joined equal lines: "3, 3" (RFC 9110, section 8.6)
+      std::string_view number = trimmed(until(rest, ","));
+      while (number.size() > 1 && number.front() == '0') number.remove_prefix(1);
+      const bool is_number =
+          !number.empty() && number.find_first_not_of("0123456789") == std::string_view::npos;
+      if (!is_number || (!length.empty() && length != number))
+        return BadRequest{400, "Content-Length: expected one number"};
+      length = number;
+    } while (!rest.empty());
   }
-  if (const std::string* encoding = headers.find("transfer-encoding"); encoding != nullptr) {
-    if (length != nullptr || framing.is_old)
+  if (headers.find("transfer-encoding") != nullptr) {
+    if (!length.empty() || framing.is_old)
       return BadRequest{400, "Transfer-Encoding: expected in HTTP/1.1, and without Content-Length"};
-    if (lower(*encoding) != "chunked") return BadRequest{501, "Transfer-Encoding: expected chunked"};
+    if (auto wrong = check_codings(headers.elements("transfer-encoding"))) return wrong;
     framing.is_chunked = true;
   }
-  if (length == nullptr) return std::nullopt;
+  if (length.empty()) return std::nullopt;
   const auto [end, error] =
-      std::from_chars(length->data(), length->data() + length->size(), framing.body_size);
+      std::from_chars(length.data(), length.data() + length.size(), framing.body_size);
   if (error == std::errc() && framing.body_size <= kMaxBody) return std::nullopt;
-  return BadRequest{413,
-                    "expected a body of at most " + std::to_string(kMaxBody) + " bytes, got " + *length};
+  return BadRequest{
+      413, "expected a body of at most " + std::to_string(kMaxBody) + " bytes, got " + std::string(length)};
 }
 
 }  // namespace
@@ -112,6 +142,7 @@ std::optional<BadRequest> read_head(std::string_view head, Request& request, Fra
                        (!framing.is_old || headers.lists("connection", "keep-alive"));
   framing.awaits_continue = !framing.is_old && headers.lists("expect", "100-continue");
   if (auto wrong = read_body_size(headers, framing)) return wrong;
+  if (auto wrong = read_token(request)) return wrong;
   return read_host(request, framing.is_old);
 }
 

@@ -17,6 +17,7 @@ struct Request {
   std::string path;    // "/kv/a b", decoded
   Fields query;        // "?read=lease", decoded
   Fields headers;      // names in lower case
+  std::string token;   // of "Authorization: Bearer TOKEN"; empty if there is none
   std::string body;
 };
 

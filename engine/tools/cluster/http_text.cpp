@@ -17,14 +17,21 @@ const std::string* Fields::find(std::string_view name) const {
   return at == rend() ? nullptr : &at->second;
 }
 
-bool Fields::lists(std::string_view name, std::string_view word) const {
+std::vector<std::string> Fields::elements(std::string_view name) const {
+  std::vector<std::string> all;
   for (const auto& [its, value] : *this) {
     if (its != name) continue;
     for (std::string_view rest = value; !rest.empty();) {
-      if (lower(trimmed(until(rest, ","))) == word) return true;
+      if (const std::string_view element = trimmed(until(rest, ",")); !element.empty())
+        all.push_back(lower(element));
     }
   }
-  return false;
+  return all;
+}
+
+bool Fields::lists(std::string_view name, std::string_view word) const {
+  const std::vector<std::string> all = elements(name);
+  return std::find(all.begin(), all.end(), word) != all.end();
 }
 
 std::string lower(std::string_view text) {
@@ -105,8 +112,7 @@ Fields read_headers(std::string_view lines) {
 }
 
 std::optional<std::size_t> body_size(const Fields& headers, std::size_t most) {
-  const std::string* encoding = headers.find("transfer-encoding");
-  if (encoding != nullptr && !encoding->empty()) return std::nullopt;
+  if (!headers.elements("transfer-encoding").empty()) return std::nullopt;
   const std::string* length = headers.find("content-length");
   if (length == nullptr || length->empty()) return 0;
   if (length->size() > 9 || length->find_first_not_of("0123456789") != std::string::npos)

@@ -16,6 +16,8 @@ class Fields : public std::vector<std::pair<std::string, std::string>> {
   using vector::vector;
   // Returns the last value of that name, or null.
   const std::string* find(std::string_view name) const;
+  // The elements of a header that contains a list, from all its lines and in lower case (RFC 9110, section 5.6.1).
+  std::vector<std::string> elements(std::string_view name) const;
   // Whether a header that contains a list, such as "Connection: TE, close", has this word. `word`: in lower case.
   bool lists(std::string_view name, std::string_view word) const;
 };

@@ -17,6 +17,7 @@
 #include <asio/use_awaitable.hpp>
 #include <asio/write.hpp>
 
+#include "cluster/addresses.h"
 #include "cluster/sockets.h"
 #include "raft/message.h"
 #include "storage/posix_disk.h"
@@ -34,11 +35,15 @@ namespace storage = raftarium::storage;
 constexpr const char* kMessages = "raftarium";
 constexpr const char* kSnapshot = "raftarium-snapshot";
 constexpr const char* kFrom = "raftarium-from";
-constexpr std::size_t kMaxGreeting = 256;
+constexpr std::size_t kMaxGreeting = 1024;
 constexpr std::size_t kMaxFrame = 96U << 20U;  // more than the largest snapshot that fits into a message
 constexpr std::size_t kReadAtOnce = 64U << 10U;
 constexpr std::size_t kMaxKept = 4U << 20U;       // bytes of buffer kept for the next messages
 constexpr std::size_t kMaxWaiting = 128U << 20U;  // bytes queued for a member that does not receive them
+
+struct Unresolved : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
 
 void add_frame(const raft::Message& message, std::string& out) {
   const std::size_t at = out.size();
@@ -140,6 +145,8 @@ asio::awaitable<void> Links::keep_sending(std::shared_ptr<Peer> peer) {
     peer->tries_other = !peer->tries_other;
     try {
       co_await connect_and_send(*peer, socket);
+    } catch (const Unresolved& error) {
+      why = error.what();
     } catch (const std::exception& error) {
       if (socket->is_open()) why = error.what();
     }
@@ -169,8 +176,9 @@ asio::awaitable<void> Links::introduce(raft::NodeId to, tcp::endpoint place) {
 
 asio::awaitable<void> Links::connect_and_send(Peer& peer, std::shared_ptr<tcp::socket> socket) {
   const std::string address = peer.address;
-  const auto place = endpoint_of(peer.place);
-  if (!place) throw std::runtime_error(place.error().message);
+  // Resolved for each connection, because a member may return with another IP address.
+  const auto place = co_await async_resolve(peer.place);
+  if (!place) throw Unresolved(place.error().message);
   socket->open(place->protocol());
   give_up_after(*socket, 3s);
   co_await socket->async_connect(*place, use_awaitable);
@@ -221,7 +229,7 @@ asio::awaitable<void> Links::receive(tcp::socket socket) {
                                       use_awaitable);
       std::uint64_t id = 0;
       std::string address;
-      if (std::istringstream(bytes) >> id >> address && endpoint_of(address))
+      if (std::istringstream(bytes) >> id >> address && parse_address(address))
         introduced_[raft::NodeId(id)] = address;
       co_return;
     }
@@ -262,7 +270,7 @@ asio::awaitable<void> Links::receive(tcp::socket socket) {
 void Links::send_snapshot(const raft::Message& message, const std::string& address) {
   asio::post(snapshots_, [this, message, address] {
     const auto send = [&] {
-      const auto place = endpoint_of(address);
+      const auto place = resolve(address);
       auto disk = storage::PosixDisk::open_existing(plan_.directory_of(id_.value()));
       if (!place || !disk) return false;
       const storage::Mark mark{message.snapshot->term, message.snapshot->index};

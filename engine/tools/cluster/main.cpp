@@ -10,6 +10,7 @@
 #include <fstream>
 #include <iostream>
 #include <string>
+#include <vector>
 
 #include <CLI/CLI.hpp>
 #include <asio/awaitable.hpp>
@@ -19,11 +20,12 @@
 #include <asio/signal_set.hpp>
 #include <asio/use_awaitable.hpp>
 
+#include "cluster/addresses.h"
 #include "cluster/api.h"
 #include "cluster/http.h"
 #include "cluster/plan.h"
+#include "cluster/plan_text.h"
 #include "cluster/server.h"
-#include "cluster/sockets.h"
 #include "cluster/supervisor.h"
 #include "storage/posix_disk.h"
 
@@ -45,8 +47,9 @@ int fail(const std::string& why) {
 
 // True if other machines could use this address without a token.
 bool is_open(const std::string& place, const std::string& token) {
-  const auto reached = endpoint_of(place);
-  return reached && !reached->address().is_loopback() && token.empty();
+  if (!token.empty()) return false;
+  const auto reached = resolve(place);
+  return reached && !reached->address().is_loopback();
 }
 
 // Waits until no other process has locked the folder, then locks it until the file is closed.
@@ -64,6 +67,9 @@ base::Result<Plan> plan_of_one(const std::string& directory, std::uint64_t id, c
   if (plan && plan->find(id) == nullptr)
     plan = base::Error{"--member: there is no member " + std::to_string(id)};
   if (plan && plan->guarded && token.empty()) plan = base::Error{directory + kHasToken + kTokenVariable};
+  if (plan) {
+    if (auto status = check_host_names(*plan, id); !status) plan = status.error();
+  }
   if (plan && is_open(plan->find(id)->http, token))
     plan = base::Error{"member " + std::to_string(id) + ": " + plan->find(id)->http + kNeedsToken};
   if (plan) {
@@ -75,7 +81,7 @@ base::Result<Plan> plan_of_one(const std::string& directory, std::uint64_t id, c
   return plan;
 }
 
-// SIGTERM ends one member, and its cluster goes on. SIGINT (Ctrl+C) ends all of them.
+// SIGTERM ends one member, and its cluster goes on. Ctrl+C and a closed terminal end all of them.
 asio::awaitable<void> stop_when_told(asio::io_context& context, asio::signal_set& stop, Server& server) {
   const int signal = co_await stop.async_wait(asio::use_awaitable);
   if (signal == SIGTERM) co_await server.leave();
@@ -86,18 +92,25 @@ asio::awaitable<void> stop_when_told(asio::io_context& context, asio::signal_set
 int run_member(const std::string& directory, std::uint64_t id, const std::string& token) {
   const auto plan = plan_of_one(directory, id, token);
   if (!plan) return fail(plan.error().message);
+  if (plan->is_removed(id)) {
+    return fail("member " + std::to_string(id) +
+                " was removed from the cluster; add a new member with --members. " +
+                "To start this one anyway, delete " + plan->removed_file(id));
+  }
   const std::string& place = plan->find(id)->http;
   asio::io_context context(1);
-  asio::signal_set stop(context, SIGINT, SIGTERM);
+  asio::signal_set stop(context);
+  for (const int signal : stop_signals()) stop.add(signal);
   auto server = Server::start(context, *plan, id);
   if (!server) return fail("member " + std::to_string(id) + ": " + server.error().message);
   asio::co_spawn(context, stop_when_told(context, stop, **server), asio::detached);
-  // So that users and the desktop program can find it.
-  std::ofstream(plan->process_file(id)) << ::getpid() << "\n";
   Api api(**server, *plan);
   HttpServer http(context, token, [&](Request& request) { return api.handle(request); });
   if (auto status = http.listen(place); !status) return fail(status.error().message);
+  // So that users and the desktop program can find it.
+  std::ofstream(plan->process_file(id)) << ::getpid() << "\n";
   context.run();
+  std::remove(plan->process_file(id).c_str());
   const std::string& why = (*server)->failure();
   if (why.empty()) (*server)->event_log().stopping();
   // Exit without cleaning up, as in a crash: all promises are on the disk, and unfinished work need not be awaited.
@@ -125,16 +138,27 @@ int force_new_cluster(const std::string& directory, std::uint64_t id, const std:
   return 0;
 }
 
+// The client addresses to show in examples: those of members that were not removed, initial members first.
+std::vector<std::string> example_addresses(const Plan& plan) {
+  std::vector<std::string> addresses;
+  for (std::size_t i = 0; i < plan.members.size() && (i < plan.first || addresses.empty()); ++i) {
+    if (!plan.is_removed(plan.members[i].id)) addresses.push_back(plan.members[i].http);
+  }
+  if (addresses.empty()) addresses.push_back(plan.members.front().http);
+  return addresses;
+}
+
 int run_all(const Plan& plan) {
   std::string self(PATH_MAX, '\0');
   const ssize_t size = ::readlink("/proc/self/exe", self.data(), self.size());
   if (size <= 0) return fail("cannot find this program in /proc");
   self.resize(static_cast<std::size_t>(size));
-  const std::string& first = plan.members.front().http;
+  const std::vector<std::string> addresses = example_addresses(plan);
+  const std::string& first = addresses.front();
   const std::string curl =
       plan.guarded ? std::string("curl -H \"Authorization: Bearer $") + kTokenVariable + "\"" : "curl";
   std::cout << "write   " << curl << " -X PUT --data hello http://" << first << "/kv/greeting\n"
-            << "read    " << curl << " http://" << plan.members[plan.first - 1].http << "/kv/greeting\n"
+            << "read    " << curl << " http://" << addresses.back() << "/kv/greeting\n"
             << "look    " << curl << " http://" << first << "/status\n"
             << "Ctrl+C stops all members; the same command continues with the data in " << plan.directory
             << "\n"
@@ -148,6 +172,7 @@ int add_to_running(const std::string& directory, std::size_t members, const std:
                    const std::string& busy) {
   if (lock_folder(directory) == nullptr) return fail(directory + ": cannot be locked");
   const auto before = read_plan(directory);
+  if (!before && members > 0) return fail(before.error().message);
   if (!before || members <= before->members.size()) return fail(busy);
   const auto plan = open_plan(directory, members, address, 0);
   if (!plan) return fail(plan.error().message);
@@ -155,7 +180,7 @@ int add_to_running(const std::string& directory, std::size_t members, const std:
     const Place& added = plan->members[i];
     std::cout << "member " << added.id << "  http://" << added.http
               << "  is started by the running cluster; to add it:\n"
-              << "  curl -X POST 'http://" << plan->members.front().http << "/members?id=" << added.id
+              << "  curl -X POST 'http://" << example_addresses(*plan).front() << "/members?id=" << added.id
               << "'\n";
   }
   return 0;
@@ -180,9 +205,10 @@ int main(int argc, char** argv) {
                   "New clusters only: member N serves clients on this port plus N, or on the next free one "
                   "(default: 8100)")
       ->check(CLI::Range(0U, 65000U));
-  program.add_option("--listen", address,
-                     "New clusters only: an address of this machine for other machines; needs --token "
-                     "(default: 127.0.0.1)");
+  program.add_option(
+      "--listen", address,
+      "New clusters only: an IP address or host name of this machine for other machines; needs --token "
+      "(default: 127.0.0.1)");
   program
       .add_option("--token", token, "Token that every request must send, as Authorization: Bearer TOKEN")
       ->envname(kTokenVariable);
@@ -203,7 +229,7 @@ int main(int argc, char** argv) {
   if (forces) return force_new_cluster(directory, member, token);
   if (member != 0) return run_member(directory, member, token);
   // Check this before writing anything.
-  if (is_open(address + ":0", token)) return fail("--listen " + address + kNeedsToken);
+  if (is_open(address_of(address, 1), token)) return fail("--listen " + address + kNeedsToken);
   auto disk = raftarium::storage::PosixDisk::open_directory(directory);
   if (!disk) return fail(disk.error().message);
   if (auto status = (*disk)->lock(); !status)
@@ -217,6 +243,7 @@ int main(int argc, char** argv) {
               << "/cluster: set the members' addresses in it, and copy it to each member's machine\n";
     return 0;
   }
+  if (auto status = check_host_names(*plan, 0); !status) return fail(status.error().message);
   if (auto status = note_begun(*plan); !status) return fail(status.error().message);
   ::setenv(kTokenVariable, token.c_str(), 1);  // other users can read command lines
   ::setenv("GLIBC_TUNABLES", kMemory, 0);

@@ -1,11 +1,17 @@
 #include "cluster/plan.h"
 
 #include <algorithm>
+#include <cerrno>
 #include <cstdio>
+#include <filesystem>
 #include <fstream>
 #include <random>
 #include <sstream>
+#include <system_error>
 
+#include "base/text.h"
+#include "cluster/addresses.h"
+#include "cluster/plan_text.h"
 #include "cluster/sockets.h"
 #include "storage/posix_disk.h"
 
@@ -15,9 +21,8 @@ namespace {
 
 using raftarium::storage::PosixDisk;
 
-constexpr const char* kName = "cluster";
 constexpr std::size_t kMostMembers = 9;
-constexpr std::uint64_t kLastId = 15;  // sessions of members have their number in 4 bits (server.cpp)
+constexpr std::size_t kMostPlanBytes = 1U << 20U;
 constexpr unsigned kToMembers = 100;
 
 std::string starts_file(std::uint64_t id) { return "S" + std::to_string(id) + ".starts"; }
@@ -33,23 +38,25 @@ base::Status write_whole(const std::string& directory, const std::string& name, 
   const auto file = (*disk)->create(temporary);
   if (!file) return file.error();
   const std::span bytes(reinterpret_cast<const std::uint8_t*>(text.data()), text.size());
-  if (auto status = (*disk)->write(*file, 0, bytes); !status) return status;
-  if (auto status = (*disk)->sync(*file); !status) return status;
+  base::Status status = (*disk)->write(*file, 0, bytes);
+  if (status) status = (*disk)->sync(*file);
   (*disk)->close(*file);
-  if (auto status = (*disk)->rename(temporary, name); !status) return status;
-  return (*disk)->sync_directory();
+  if (status) status = (*disk)->rename(temporary, name);
+  if (status) return (*disk)->sync_directory();
+  std::remove((directory + "/" + temporary).c_str());
+  return status;
 }
 
-std::string text_of(const Plan& plan) {
-  std::ostringstream out;
-  out << "raftarium-cluster 1\ncluster " << plan.cluster << "\nsecret " << plan.secret << "\nfirst "
-      << plan.first << "\n"
-      << (plan.last > 0 ? "last " + std::to_string(plan.last) + "\n" : "") << (plan.begun ? "begun\n" : "")
-      << (plan.guarded ? "token\n" : "");
-  for (const Place& place : plan.members) {
-    out << "member " << place.id << " " << place.raft << " " << place.http << "\n";
-  }
-  return out.str();
+// Updates the plan's text and line numbers, too. If its file is a symbolic link, replaces the link's target.
+base::Status write_plan(Plan& plan) {
+  auto written = parse_plan(plan.directory, format_plan(plan));
+  if (!written) return written.error();
+  std::error_code error;
+  std::filesystem::path file = std::filesystem::canonical(plan.file(), error);
+  if (error) file = plan.file();
+  if (auto status = write_whole(file.parent_path(), file.filename(), written->text); !status) return status;
+  plan = std::move(*written);
+  return {};
 }
 
 std::string random_hex() {
@@ -59,21 +66,32 @@ std::string random_hex() {
   return out.str();
 }
 
-// Chooses ports for clients from `port` on, and ports for members 100 above them. Skips ports that are in use.
-base::Status add_members(Plan& plan, std::size_t members, const std::string& address, unsigned port) {
-  const std::string host = address.find(':') == std::string::npos ? address : "[" + address + "]";
+// Chooses ports for clients from `port` on, and ports for members 100 above them. Skips ports that are in use, and
+// those of members that are not running.
+base::Status add_members(Plan& plan, std::size_t members, const std::string& host, unsigned port) {
+  if (!parse_address(address_of(host, 1)))
+    return base::Error{"--listen: expected an IP address or a host name, got \"" + base::one_line(host) +
+                       '"'};
+  const auto endpoint = resolve(address_of(host, 1));
+  if (!endpoint) return base::Error{"--listen: " + endpoint.error().message};
+  const auto is_usable = [&](unsigned wanted) {
+    const std::string ending = base::text(':', wanted);
+    const auto has_it = [&](const Place& one) {
+      return one.raft.ends_with(ending) || one.http.ends_with(ending);
+    };
+    return wanted <= UINT16_MAX && std::none_of(plan.members.begin(), plan.members.end(), has_it) &&
+           is_free(endpoint->address(), wanted);
+  };
   while (plan.members.size() < members) {
     const unsigned last = port + 1000;
-    while (port < last && !(is_free(address, port) && is_free(address, port + kToMembers))) ++port;
-    if (port == last) {
-      return base::Error{"found no free port at " + address + " from " + std::to_string(port - 1000) +
-                         " on"};
-    }
-    const std::uint64_t id = 1 + std::max(plan.last, plan.members.empty() ? 0 : plan.members.back().id);
-    if (id > kLastId)
-      return base::Error{"all numbers of members up to " + std::to_string(kLastId) + " are used"};
-    plan.members.push_back(
-        {id, host + ":" + std::to_string(port + kToMembers), host + ":" + std::to_string(port)});
+    while (port < last && !(is_usable(port) && is_usable(port + kToMembers))) ++port;
+    if (port == last)
+      return base::Error{base::text("found no free port at ", host, " from ", port - 1000, " on")};
+    std::uint64_t highest = plan.last;
+    for (const Place& place : plan.members) highest = std::max(highest, place.id);
+    if (highest >= kLastId)
+      return base::Error{base::text("all numbers of members up to ", kLastId, " are used")};
+    plan.members.push_back({highest + 1, address_of(host, port + kToMembers), address_of(host, port)});
     ++port;
   }
   return {};
@@ -85,6 +103,11 @@ const Place* Plan::find(std::uint64_t id) const {
   const auto at =
       std::find_if(members.begin(), members.end(), [id](const Place& place) { return place.id == id; });
   return at == members.end() ? nullptr : &*at;
+}
+
+bool Plan::is_removed(std::uint64_t id) const {
+  std::error_code error;
+  return std::filesystem::exists(removed_file(id), error);
 }
 
 raft::Snapshot Plan::first_snapshot() const {
@@ -100,45 +123,32 @@ raft::Snapshot Plan::first_snapshot() const {
 }
 
 base::Result<Plan> read_plan(const std::string& directory) {
-  const std::string name = directory + "/" + kName;
-  std::ifstream in(name);
-  if (!in) return base::Error{directory + ": expected a cluster, found no file \"" + kName + "\" there"};
   Plan plan;
   plan.directory = directory;
-  std::string word;
-  int version = 0;
-  in >> word >> version;
-  if (word != "raftarium-cluster" || version != 1)
-    return base::Error{name + ": expected \"raftarium-cluster 1\" first"};
-  while (in >> word) {
-    Place place;
-    if (word == "cluster") in >> plan.cluster;
-    if (word == "secret") in >> plan.secret;
-    if (word == "first") in >> plan.first;
-    if (word == "last") in >> plan.last;
-    if (word == "begun") plan.begun = true;
-    if (word == "token") plan.guarded = true;
-    if (word == "member" && in >> place.id >> place.raft >> place.http) plan.members.push_back(place);
-  }
-  const bool whole =
-      plan.cluster != 0 && !plan.secret.empty() && plan.first > 0 && plan.first <= plan.members.size();
-  if (!whole)
-    return base::Error{
-        name +
-        ": expected the lines cluster, secret and first, and at least as many members as first says"};
-  for (const Place& place : plan.members) {
-    for (const std::string& address : {place.raft, place.http}) {
-      if (auto reached = endpoint_of(address); !reached)
-        return base::Error{name + ": " + reached.error().message};
-    }
-  }
-  return plan;
+  std::FILE* const file = std::fopen(plan.file().c_str(), "rb");
+  if (file == nullptr && errno == ENOENT)
+    return base::Error{directory + ": expected a cluster, found no file \"cluster\" there"};
+  if (file == nullptr)
+    return base::Error{plan.file() + ": cannot be opened: " + std::generic_category().message(errno)};
+  std::string bytes(kMostPlanBytes + 1, '\0');
+  bytes.resize(std::fread(bytes.data(), 1, bytes.size(), file));
+  const int error = std::ferror(file) == 0 ? 0 : errno;
+  std::fclose(file);
+  if (error != 0)
+    return base::Error{plan.file() + ": cannot be read: " + std::generic_category().message(error)};
+  if (bytes.size() > kMostPlanBytes)
+    return base::Error{base::text(plan.file(), ": expected at most ", kMostPlanBytes, " bytes")};
+  return parse_plan(directory, bytes);
 }
 
 base::Result<Plan> open_plan(const std::string& directory, std::size_t members, const std::string& address,
                              unsigned port) {
   Plan plan;
-  const bool is_new = !std::ifstream(directory + "/" + kName);
+  plan.directory = directory;
+  // A plan that exists but cannot be opened must not be replaced by a new one.
+  std::error_code error;
+  const bool is_new =
+      std::filesystem::symlink_status(plan.file(), error).type() == std::filesystem::file_type::not_found;
   if (!is_new) {
     auto read = read_plan(directory);
     if (!read) return read;
@@ -152,27 +162,23 @@ base::Result<Plan> open_plan(const std::string& directory, std::size_t members, 
                        ", got " + std::to_string(members)};
   }
   if (members == before) return plan;
-  asio::error_code error;
-  asio::ip::make_address(address, error);
-  if (error) return base::Error{"--listen: expected an address such as 127.0.0.1, got \"" + address + "\""};
   ++port;
   if (!is_new) {  // new members get the ports after the existing ones
-    port = endpoint_of(plan.members.back().http)->port() + 1U;
+    port = parse_address(plan.members.back().http)->port + 1U;
   } else {
-    plan.directory = directory;
     plan.secret = random_hex();
     plan.cluster = std::hash<std::string>()(plan.secret) | 1U;
     plan.first = members;
   }
   if (auto status = add_members(plan, members, address, port); !status) return status.error();
-  if (auto status = write_whole(directory, kName, text_of(plan)); !status) return status.error();
+  if (auto status = write_plan(plan); !status) return status.error();
   return plan;
 }
 
 base::Status note_token(Plan& plan, bool needed) {
   if (plan.guarded || !needed) return {};
   plan.guarded = true;
-  return write_whole(plan.directory, kName, text_of(plan));
+  return write_plan(plan);
 }
 
 base::Status note_begun(Plan& plan) {
@@ -183,7 +189,7 @@ base::Status note_begun(Plan& plan) {
     if (std::FILE* made = std::fopen(file.c_str(), "wx"); made != nullptr) std::fclose(made);
   }
   plan.begun = true;
-  return write_whole(plan.directory, kName, text_of(plan));
+  return write_plan(plan);
 }
 
 base::Status keep_only(Plan& plan, std::uint64_t id) {
@@ -191,7 +197,8 @@ base::Status keep_only(Plan& plan, std::uint64_t id) {
   std::erase_if(plan.members, [id](const Place& place) { return place.id != id; });
   plan.first = 1;
   plan.secret = random_hex();
-  return write_whole(plan.directory, kName, text_of(plan));
+  std::remove(plan.removed_file(id).c_str());
+  return write_plan(plan);
 }
 
 base::Status may_begin(const Plan& plan, std::uint64_t id) {

@@ -4,8 +4,9 @@
 //   DIR/cluster       the plan, readable for people and for all processes of the cluster
 //   DIR/S1 ...        a member's log and snapshots
 //   DIR/S1.starts     how often its process has started
-//   DIR/S1.process    the id of its current or last process
+//   DIR/S1.process    the id of its process, while that runs
 //   DIR/S1.down       while this file exists, the member is not restarted (supervisor.h)
+//   DIR/S1.removed    the member was removed from the cluster, and is not started (removals.h)
 //   DIR/logs/S1.log   the member's event log (event_log.h)
 
 #include <cstddef>
@@ -21,10 +22,13 @@ namespace cluster {
 namespace base = raftarium::base;
 namespace raft = raftarium::raft;
 
+inline constexpr std::uint64_t kLastId = 15;  // sessions of members have their id in 4 bits (server.cpp)
+
 struct Place {
   std::uint64_t id = 0;
-  std::string raft;  // address for other members: "127.0.0.1:8201"
-  std::string http;  // address for clients
+  std::string raft;      // address for other members: "127.0.0.1:8201"
+  std::string http;      // address for clients
+  std::size_t line = 0;  // in the plan's file
 };
 
 struct Plan {
@@ -36,11 +40,15 @@ struct Plan {
   bool begun = false;         // the initial members have been started in this folder
   bool guarded = false;       // clients need a token
   std::vector<Place> members;
+  std::string text;  // of the file, so that its comments survive changes
 
   const Place* find(std::uint64_t id) const;
+  std::string file() const { return directory + "/cluster"; }
   std::string directory_of(std::uint64_t id) const { return directory + "/S" + std::to_string(id); }
   std::string process_file(std::uint64_t id) const { return directory_of(id) + ".process"; }
   std::string down_file(std::uint64_t id) const { return directory_of(id) + ".down"; }
+  std::string removed_file(std::uint64_t id) const { return directory_of(id) + ".removed"; }
+  bool is_removed(std::uint64_t id) const;
   // The initial state of every member: index 1, with the first members and their addresses.
   raft::Snapshot first_snapshot() const;
 };

@@ -97,6 +97,7 @@ Server::Server(asio::io_context& context, const Plan& plan, std::uint64_t id)
       plan_(plan),
       id_(id),
       event_log_(plan, id),
+      removals_(plan, id),
       links_(context, plan, id,
              {.receive =
                   [this](const raft::Message& message) {
@@ -146,6 +147,7 @@ base::Result<std::unique_ptr<Server>> Server::start(asio::io_context& context, c
                              life > 0 ? server->member_->node().term() : raft::Term());
   if (auto status = server->links_.listen(); !status) return status.error();
   server->know_addresses();
+  server->note_removals();
   asio::co_spawn(context, server->keep_time(), asio::detached);
   return server;
 }
@@ -154,7 +156,7 @@ base::Result<std::unique_ptr<Server>> Server::start(asio::io_context& context, c
 // campaigns.
 asio::awaitable<void> Server::keep_time() {
   asio::steady_timer timer(context_);
-  for (;;) {
+  for (std::uint64_t tick = 1;; ++tick) {
     timer.expires_after(kTick);
     const bool led = member_->node().role() == raft::Role::Leader;
     co_await timer.async_wait(asio::use_awaitable);
@@ -164,7 +166,14 @@ asio::awaitable<void> Server::keep_time() {
     }
     if (member_->tick()) wake();
     look_for_problems();
+    if (tick % kElectionTicks == 0) note_removals();
   }
+}
+
+void Server::note_removals() {
+  const raft::ConfState configuration = member_->node().conf_state();
+  removals_.update(configuration, member_->node().commit(), member_->applied());
+  if (leaderless_ >= kLongTicks) removals_.recall_voters(configuration);
 }
 
 void Server::look_for_problems() {
@@ -192,7 +201,7 @@ std::string Server::problem() const {
     why += ", and member " + std::to_string(peer.value()) + " does not answer at " + known->text + " (" +
            error + ")";
   }
-  return why + ". The members' addresses are in " + plan_.directory + "/cluster";
+  return why + ". The members' addresses are in " + plan_.file();
 }
 
 bool Server::hand_over(raft::Index least) {
@@ -308,6 +317,7 @@ void Server::remove_unneeded() {
 void Server::tell(const raft::Event& event) {
   event_log_.note(event, member_->node());
   using Kind = raft::Event::Kind;
+  if (event.kind == Kind::ConfigurationChanged) note_removals();
   if (event.kind == Kind::BecameLeader)
     std::cerr << "member " << id_ << ": leads term " << event.term << "\n";
   if (event.kind == Kind::QuorumLost)

@@ -18,6 +18,7 @@
 #include "cluster/event_log.h"
 #include "cluster/links.h"
 #include "cluster/plan.h"
+#include "cluster/removals.h"
 #include "member/member.h"
 #include "storage/posix_disk.h"
 
@@ -63,6 +64,7 @@ class Server {
   asio::awaitable<void> keep_time();
   void work();
   void know_addresses();
+  void note_removals();
   void look_for_problems();
   // Hands leadership over to a voter whose log is longer than `least`. Returns false if there is none.
   bool hand_over(raft::Index least);
@@ -102,6 +104,7 @@ class Server {
   std::unique_ptr<member::Member> member_;
   member::Output output_;
   EventLog event_log_;
+  Removals removals_;
   Waiting<member::Finished> writes_;
   Waiting<member::Answer> reads_;
   bool awake_ = false;

@@ -7,30 +7,17 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 
+#include "cluster/addresses.h"
+
 namespace cluster {
 
 using asio::ip::tcp;
 
-base::Result<tcp::endpoint> endpoint_of(const std::string& address) {
-  const std::size_t colon = address.rfind(':');
-  const std::string port = colon == std::string::npos ? "" : address.substr(colon + 1);
-  std::string host = address.substr(0, colon);
-  if (host.size() > 2 && host.front() == '[') host = host.substr(1, host.size() - 2);
-  asio::error_code error;
-  const auto ip = asio::ip::make_address(host, error);
-  const bool is_port =
-      !port.empty() && port.size() < 6 && port.find_first_not_of("0123456789") == std::string::npos;
-  if (error || !is_port || std::stoul(port) > 65535) {
-    return base::Error{"expected an address such as 127.0.0.1:8201, got \"" + address + "\""};
-  }
-  return tcp::endpoint(ip, static_cast<std::uint16_t>(std::stoul(port)));
-}
-
-bool is_free(const std::string& ip, unsigned port) {
+bool is_free(const asio::ip::address& ip, unsigned port) {
   asio::io_context context;
   asio::error_code error;
   tcp::acceptor acceptor(context);
-  const tcp::endpoint place(asio::ip::make_address(ip), static_cast<std::uint16_t>(port));
+  const tcp::endpoint place(ip, static_cast<std::uint16_t>(port));
   acceptor.open(place.protocol(), error);
   if (!error) acceptor.set_option(tcp::acceptor::reuse_address(true), error);
   if (!error) acceptor.bind(place, error);
@@ -38,7 +25,7 @@ bool is_free(const std::string& ip, unsigned port) {
 }
 
 base::Status open_at(tcp::acceptor& acceptor, const std::string& address, const char* whom) {
-  const auto place = endpoint_of(address);
+  const auto place = resolve(address);
   if (!place) return place.error();
   asio::error_code error;
   acceptor.open(place->protocol(), error);

@@ -1,5 +1,5 @@
 #pragma once
-// Addresses and TCP sockets, for members and for clients.
+// TCP sockets, for members and for clients.
 
 #include <chrono>
 #include <string>
@@ -13,10 +13,8 @@ namespace cluster {
 
 namespace base = raftarium::base;
 
-// Parses "127.0.0.1:8201" or "[::1]:8201".
-base::Result<asio::ip::tcp::endpoint> endpoint_of(const std::string& address);
 // Whether nothing listens at that IP address and port yet.
-bool is_free(const std::string& ip, unsigned port);
+bool is_free(const asio::ip::address& ip, unsigned port);
 // Listens at `address`. `whom` is for the error: "cannot listen for clients at ...".
 base::Status open_at(asio::ip::tcp::acceptor& acceptor, const std::string& address, const char* whom);
 // Returns the next connection. Waits while this process has as many files open as it may.

@@ -5,9 +5,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <csignal>
+#include <cstdio>
 #include <ctime>
 #include <filesystem>
+#include <fstream>
 #include <iostream>
 #include <system_error>
 #include <vector>
@@ -28,7 +31,8 @@ constexpr std::chrono::milliseconds kLongestPause{10'000};
 sigset_t awaited() {
   sigset_t signals;
   sigemptyset(&signals);
-  for (const int signal : {SIGINT, SIGTERM, SIGCHLD}) sigaddset(&signals, signal);
+  sigaddset(&signals, SIGCHLD);
+  for (const int signal : stop_signals()) sigaddset(&signals, signal);
   return signals;
 }
 
@@ -39,7 +43,20 @@ bool asks_to_end(int signal) {
 
 }  // namespace
 
+std::vector<int> stop_signals() {
+  struct sigaction hangup {};
+  ::sigaction(SIGHUP, nullptr, &hangup);
+  if (hangup.sa_handler == SIG_IGN) return {SIGINT, SIGTERM};
+  return {SIGINT, SIGTERM, SIGHUP};
+}
+
 void Supervisor::start(std::uint64_t id) {
+  delete_stale_process_file(id);
+  if (plan_.is_removed(id)) {
+    removed_.insert(id);
+    std::cerr << "member " + std::to_string(id) + " was removed from the cluster; it is not started\n";
+    return;
+  }
   std::vector<std::string> words{program_, "--member", std::to_string(id), "--data", plan_.directory};
   std::vector<char*> arguments;
   arguments.reserve(words.size() + 1);
@@ -72,7 +89,14 @@ void Supervisor::ended(pid_t process, int status) {
   if (at == running_.end()) return;
   const std::uint64_t id = at->second;
   running_.erase(at);
+  delete_stale_process_file(id);
   if (WIFSIGNALED(status)) EventLog(plan_, id).killed(WTERMSIG(status));
+  if (plan_.is_removed(id)) {
+    removed_.insert(id);
+    std::cerr << "member " + std::to_string(id) +
+                     " has ended; it was removed from the cluster and is not restarted\n";
+    return;
+  }
   const int signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;
   if (signal != 0 && !asks_to_end(signal)) {
     Life& life = lives_[id];
@@ -98,6 +122,14 @@ void Supervisor::ended(pid_t process, int status) {
   if (!told_to) gave_up_ = true;
 }
 
+// The system reuses process ids, so `kill $(cat S1.process)` could hit another program.
+void Supervisor::delete_stale_process_file(std::uint64_t id) const {
+  const std::string file = plan_.process_file(id);
+  pid_t process = 0;
+  std::ifstream(file) >> process;
+  if (process <= 0 || (::kill(process, 0) != 0 && errno == ESRCH)) std::remove(file.c_str());
+}
+
 bool Supervisor::stays_down(std::uint64_t id) const {
   std::error_code error;
   return std::filesystem::exists(plan_.down_file(id), error);
@@ -112,14 +144,24 @@ void Supervisor::start_those_wanted() {
     start(id->first);
     id = down_.erase(id);
   }
+  for (const std::uint64_t id : std::set(removed_)) {
+    if (plan_.is_removed(id)) continue;
+    removed_.erase(id);
+    start(id);
+  }
 }
 
 void Supervisor::start_those_added() {
   auto plan = read_plan(plan_.directory);
-  const std::size_t before = plan_.members.size();
-  if (!plan || plan->members.size() <= before) return;
-  plan_ = std::move(*plan);
-  for (std::size_t i = before; i < plan_.members.size(); ++i) start(plan_.members[i].id);
+  const std::string error = plan ? "" : plan.error().message;
+  if (error != std::exchange(plan_error_, error) && !plan)
+    std::cerr << "warning: " + error + "; no member can start until the plan is fixed\n";
+  if (!plan) return;
+  for (const Place& place : plan->members) {
+    if (plan_.find(place.id) != nullptr) continue;
+    plan_.members.push_back(place);
+    start(place.id);
+  }
 }
 
 int Supervisor::run() {
@@ -142,7 +184,10 @@ int Supervisor::run() {
     ::kill(process, SIGINT);   // SIGTERM would have the leader look for another one
     ::kill(process, SIGCONT);  // it may be paused
   }
-  for (const auto& [process, id] : running_) ::waitpid(process, nullptr, 0);
+  for (const auto& [process, id] : running_) {
+    ::waitpid(process, nullptr, 0);
+    delete_stale_process_file(id);
+  }
   return gave_up_ ? 1 : 0;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/escape.h"
 #include "formats/csv.h"
 #include "json/given_text.h"
 
@@ -20,22 +21,6 @@ constexpr std::size_t kMostCells = 2'000'000;
 bool begins_with_mark(std::string_view bytes) {
   return bytes.substr(0, 3) == kByteOrderMark || bytes.substr(0, 2) == "\xff\xfe" ||
          bytes.substr(0, 2) == "\xfe\xff";
-}
-
-bool is_number(const std::string& cell) {
-  const std::size_t first = cell[0] == '-' || cell[0] == '+' ? 1 : 0;
-  return cell.size() > first && cell.find_first_not_of("0123456789.,", first) == std::string::npos;
-}
-
-std::string cell_text(std::string cell, bool is_quoted) {
-  const bool formula =
-      !cell.empty() && std::string_view("=+-@\t\r").find(cell[0]) != std::string_view::npos;
-  // A lone "-" is Moodle's "no grade".
-  if (formula && !is_number(cell) && cell != "-") cell.insert(0, 1, '\'');
-  if (!is_quoted && cell.find_first_of(",;\"\n\r\t") == std::string::npos) return cell;
-  std::string quoted = "\"";
-  for (const char c : cell) quoted += c == '"' ? "\"\"" : std::string(1, c);
-  return quoted + '"';
 }
 
 }  // namespace
@@ -108,7 +93,7 @@ std::string to_csv(const Table& table) {
   const auto add = [&](const Row& row) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       if (i > 0) text += table.separator;
-      text += cell_text(row[i], table.quotes_all);
+      text += base::csv_cell(row[i], table.separator, table.quotes_all);
     }
     text += "\r\n";
   };

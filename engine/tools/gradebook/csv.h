@@ -30,8 +30,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes);
 // Unicode, or no text at all.
 std::optional<std::string> from_windows_1252(std::string_view bytes);
 
-// Writes UTF-8, with quotes where needed. An apostrophe is put before text that a spreadsheet would take for a
-// formula.
+// Writes UTF-8, with each cell escaped by base::csv_cell().
 std::string to_csv(const Table& table);
 
 }  // namespace raftarium::gradebook

@@ -11,9 +11,7 @@
 namespace raftarium::json {
 
 base::Result<std::string> read_given_file(const std::string& path) {
-  const auto refuse = [&](const std::string& what) {
-    return base::Error{base::printable(given_name(path)) + ": " + what};
-  };
+  const auto refuse = [&](const std::string& what) { return base::Error{given_name(path) + ": " + what}; };
   const auto reason = [](int error) { return std::generic_category().message(error); };
   const bool standard_input = path == "-";
   const auto close = [&](std::FILE* file) { return standard_input ? 0 : std::fclose(file); };
@@ -33,6 +31,8 @@ base::Result<std::string> read_given_file(const std::string& path) {
                 (size > 0 ? std::to_string(size) : "more than " + std::to_string(kMost)));
 }
 
-std::string given_name(const std::string& path) { return path == "-" ? "standard input" : path; }
+std::string given_name(const std::string& path) {
+  return path == "-" ? "standard input" : base::printable(path);
+}
 
 }  // namespace raftarium::json

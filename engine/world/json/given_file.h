@@ -11,7 +11,7 @@ namespace raftarium::json {
 // scenario are refused and never held in memory.
 base::Result<std::string> read_given_file(const std::string& path);
 
-// The file's name in messages: "-" is "standard input".
+// The file's name in messages: one printable line, and "standard input" for "-".
 std::string given_name(const std::string& path);
 
 }  // namespace raftarium::json

@@ -1,6 +1,6 @@
 raftarium_test(
   NAME base
   SOURCES
-    bytes_test.cpp crc32c_test.cpp duration_test.cpp function_ref_test.cpp persistent_map_test.cpp
-    persistent_vector_test.cpp prng_test.cpp sort_test.cpp text_test.cpp
+    bytes_test.cpp crc32c_test.cpp duration_test.cpp escape_test.cpp function_ref_test.cpp
+    persistent_map_test.cpp persistent_vector_test.cpp prng_test.cpp sort_test.cpp text_test.cpp
   DEPENDS base)

@@ -101,7 +101,8 @@ TEST_CASE("Patience ends while a member is silent") {
 }
 
 TEST_CASE("Only addresses of this machine are loopback") {
-  for (const char* address : {"127.0.0.1:8101", "127.1.2.3:1", "[::1]:8101"}) EXPECT(is_loopback(address));
+  for (const char* address : {"127.0.0.1:8101", "127.1.2.3:1", "[::1]:8101", "localhost:8101"})
+    EXPECT(is_loopback(address));
   for (const char* address : {"10.0.0.1:8101", "[::2]:8101", "127.0.0.1", ""})
     EXPECT(!is_loopback(address));
 }

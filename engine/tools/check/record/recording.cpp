@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
+#include <optional>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "check/record/saved_objects.h"
+#include "json/given_text.h"
 #include "json/json_view.h"
 #include "json/json_writer.h"
 
@@ -14,7 +17,6 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::string_view kRecordingSign = "{\"raftarium_check\":";
 constexpr std::array<std::string_view, 8> kLineKinds{"act",  "note", "sent", "arrived",
                                                      "lost", "tick", "told", "said"};
 
@@ -168,7 +170,14 @@ lab::Scenario Recording::replayable() const {
   return again;
 }
 
-bool is_recording(std::string_view beginning) { return beginning.starts_with(kRecordingSign); }
+bool is_recording(std::string_view beginning) {
+  // Without its zeros, ASCII in UTF-16 or UTF-32 reads like UTF-8.
+  std::string text(beginning);
+  std::erase(text, '\0');
+  const std::size_t first = text.find_first_not_of("\xef\xbb\xbf\xff\xfe");  // byte order marks
+  const auto head = SavedObjects(std::string_view(text).substr(std::min(first, text.size()))).next();
+  return head && head->starts_with('{') && json::has_field(*head, "raftarium_check");
+}
 
 std::string to_ndjson(const Recording& recording) {
   std::string text = head_of(recording) + '\n';
@@ -177,18 +186,31 @@ std::string to_ndjson(const Recording& recording) {
 }
 
 base::Result<Recording> parse_recording(const std::string& file, std::string_view text) {
-  if (!is_recording(text)) return base::Error{file + ": expected a recording of `raftarium check`"};
+  // UTF-8 is not validated, because a recording keeps the bytes that its program printed.
+  std::optional<json::GivenText> decoded;
+  if (text.substr(0, 4).find('\0') != text.npos) {
+    auto given = json::GivenText::whole(file, text, kMaxFileBytes);
+    if (!given) return given.error();
+    text = decoded.emplace(std::move(*given)).text();
+  }
+  SavedObjects objects(text);
+  const auto at_line = [&](const base::Error& error) {
+    return base::Error{base::text(file, ":", objects.line(), ": ", error.message)};
+  };
+  const auto first = objects.next();
+  if (!first || !is_recording(*first))
+    return base::Error{file + ": expected a recording of `raftarium check`"};
   Recording recording;
-  std::uint64_t announced = 0;
-  for (std::size_t number = 1; !text.empty() && recording.lines.size() <= announced; ++number) {
-    const std::size_t end = std::min(text.find('\n'), text.size());
-    const auto json = json::JsonView::parse(text.substr(0, end));
-    text.remove_prefix(std::min(end + 1, text.size()));
-    if (json && number == 1) announced = (*json)["lines"].count();
-    const base::Status read = !json         ? base::Status(json.error())
-                              : number == 1 ? read_head(*json, recording)
-                                            : read_line(*json, recording);
-    if (!read) return base::Error{base::text(file, ":", number, ": ", read.error().message)};
+  const auto head = json::JsonView::parse(*first);
+  if (!head) return at_line(head.error());
+  if (const base::Status read = read_head(*head, recording); !read) return at_line(read.error());
+  const std::uint64_t announced = (*head)["lines"].count();
+  while (recording.lines.size() <= announced) {
+    const auto object = objects.next();
+    if (!object) break;
+    const auto json = json::JsonView::parse(*object);
+    const base::Status read = json ? read_line(*json, recording) : base::Status(json.error());
+    if (!read) return at_line(read.error());
   }
   if (recording.lines.size() == announced) return recording;
   return base::Error{

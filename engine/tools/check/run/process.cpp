@@ -16,12 +16,13 @@
 #include <cerrno>
 #include <chrono>
 #include <csignal>
-#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <system_error>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/escape.h"
 #include "base/text.h"
 
 namespace raftarium::check {
@@ -167,16 +168,8 @@ bool read_piece(int& fd, std::string& to, std::size_t most_bytes) {
 }  // namespace
 
 std::string Program::command_line() const {
-  constexpr std::string_view kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=./:,@%";
   std::string line;
-  for (const std::string& word : words) {
-    const bool is_plain = !word.empty() && word.find_first_not_of(kPlain) == std::string::npos;
-    line += line.empty() ? "" : " ";
-    line += is_plain ? "" : "'";
-    for (const char c : word) line += c == '\'' ? std::string("'\\''") : std::string(1, c);
-    line += is_plain ? "" : "'";
-  }
+  for (const std::string& word : words) line += (line.empty() ? "" : " ") + base::shell_word(word);
   return line;
 }
 
@@ -193,19 +186,9 @@ bool can_take_network_away() {
 }
 
 base::Result<std::unique_ptr<Scratch>> Scratch::make() {
-  const char* const given = std::getenv("TMPDIR");
-  std::error_code error;
-  const std::string parent =
-      std::filesystem::absolute(given != nullptr && *given != 0 ? given : "/tmp", error);
-  std::string path = parent + "/raftarium-check-" + std::string(6, 'X');
-  if (::mkdtemp(path.data()) == nullptr)
-    return base::Error{"no folder can be made in " + parent + ": " + system_reason(errno)};
-  return std::unique_ptr<Scratch>(new Scratch(std::move(path)));
-}
-
-Scratch::~Scratch() {
-  std::error_code error;
-  std::filesystem::remove_all(path_, error);
+  auto folder = output::TemporaryPath::make_folder("raftarium-check-");
+  if (!folder) return folder.error();
+  return std::unique_ptr<Scratch>(new Scratch(std::move(*folder)));
 }
 
 void Scratch::hand_over() const {
@@ -213,16 +196,17 @@ void Scratch::hand_over() const {
   if (::geteuid() != 0) return;
   std::error_code error;
   // The folder itself comes last, so that no program can change it meanwhile.
-  for (fs::recursive_directory_iterator at(path_, error), end; !error && at != end; at.increment(error)) {
+  for (fs::recursive_directory_iterator at(path(), error), end; !error && at != end; at.increment(error)) {
     if (::lchown(at->path().c_str(), kNobodyUser, kNobodyUser) != 0) return;
   }
-  if (::lchown(path_.c_str(), kNobodyUser, kNobodyUser) != 0) return;
+  if (::lchown(path().c_str(), kNobodyUser, kNobodyUser) != 0) return;
 }
 
 base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
                                                       const std::string& own_folder) {
   const auto refuse = [&](int error) {
-    return base::Error{program.words.front() + " cannot be started: " + system_reason(error)};
+    return base::Error{base::printable(program.words.front()) +
+                       " cannot be started: " + system_reason(error)};
   };
   std::signal(SIGPIPE, SIG_IGN);  // a process may end before it has read its input
   std::vector<std::string> words = program.words;
@@ -230,18 +214,21 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
   const std::vector<char*> word_pointers = pointers_to(words);
   const std::vector<char*> environment_pointers = pointers_to(environment);
   Pipe input;
-  Pipe output;
+  Pipe printed;
   Pipe errors;
   Pipe report;
-  const std::array fds{input.ends[0], output.ends[1], errors.ends[1], report.ends[1]};
+  const std::array fds{input.ends[0], printed.ends[1], errors.ends[1], report.ends[1]};
   if (*std::min_element(fds.begin(), fds.end()) < 0) return refuse(errno);
-  const pid_t pid = ::fork();
-  if (pid < 0) return refuse(errno);
-  if (pid == 0) become(program, own_folder, word_pointers.data(), environment_pointers.data(), fds);
-  std::unique_ptr<Process> process(new Process);
-  process->pid_ = pid;
+  std::unique_ptr<Process> process;
+  {
+    const output::CriticalSection critical;
+    const pid_t pid = ::fork();
+    if (pid < 0) return refuse(errno);
+    if (pid == 0) become(program, own_folder, word_pointers.data(), environment_pointers.data(), fds);
+    process.reset(new Process(pid));
+  }
   process->input_fd_ = input.keep(1);
-  process->output_fd_ = output.keep(0);
+  process->output_fd_ = printed.keep(0);
   process->errors_fd_ = errors.keep(0);
   close_fd(report.ends[1]);
   int error = 0;
@@ -251,9 +238,12 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
   return process;
 }
 
+Process::Process(int pid) : pid_(pid), guard_(std::in_place, pid, SIGKILL) {}
+
 Process::~Process() {
   ::kill(-pid_, SIGKILL);
   ::kill(pid_, SIGKILL);  // it may have left its group
+  guard_.reset();
   while (::waitpid(pid_, nullptr, 0) < 0 && errno == EINTR) {
   }
   for (int* fd : {&input_fd_, &output_fd_, &errors_fd_}) close_fd(*fd);

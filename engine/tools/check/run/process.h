@@ -1,6 +1,7 @@
 #pragma once
 // Process: one running copy of a foreign program, with pipes for its three streams. No call blocks for longer than it
-// is told to. The process and its children end with this object, or with the thread that made it.
+// is told to. The process and its children end with this object, with the thread that made it, or with a signal that
+// ends our program.
 
 #include <cstdint>
 #include <memory>
@@ -8,9 +9,11 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
+#include "output/temporary.h"
 
 namespace raftarium::check {
 
@@ -34,21 +37,18 @@ std::int64_t real_now_us();
 // Whether this system lets confined programs be cut off from the network.
 bool can_take_network_away();
 
-// A new folder for temporary files. It is removed with this object.
+// A new folder for temporary files. It is removed with this object, or when a signal ends the program.
 class Scratch {
  public:
   static base::Result<std::unique_ptr<Scratch>> make();
-  Scratch(const Scratch&) = delete;
-  Scratch& operator=(const Scratch&) = delete;
-  ~Scratch();
 
-  const std::string& path() const { return path_; }
+  const std::string& path() const { return folder_->path(); }
   // Lets confined programs change everything in it.
   void hand_over() const;
 
  private:
-  explicit Scratch(std::string path) : path_(std::move(path)) {}
-  std::string path_;
+  explicit Scratch(std::unique_ptr<output::TemporaryPath> folder) : folder_(std::move(folder)) {}
+  std::unique_ptr<output::TemporaryPath> folder_;
 };
 
 class Process {
@@ -77,12 +77,13 @@ class Process {
   void set_paused(bool paused) const;
 
  private:
-  Process() = default;
+  explicit Process(int pid);
   void write_input();
   void read_output();
   bool read_errors();
 
-  int pid_ = -1;
+  int pid_;
+  std::optional<output::ChildGuard> guard_;
   int input_fd_ = -1;
   int output_fd_ = -1;
   int errors_fd_ = -1;

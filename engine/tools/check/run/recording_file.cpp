@@ -3,11 +3,15 @@
 #include <filesystem>
 #include <fstream>
 
+#include "base/encoding.h"
 #include "base/text.h"
 
 namespace raftarium::check {
 
 namespace {
+
+// Tools such as `jq -S` move the identifying field behind the finding and the program.
+constexpr std::size_t kHeadBytes = 1U << 16U;
 
 std::string first_bytes(const std::string& path, std::size_t most) {
   std::string bytes(most, '\0');
@@ -21,16 +25,17 @@ std::string first_bytes(const std::string& path, std::size_t most) {
 
 bool is_recording_file(const std::string& path) {
   std::error_code error;
-  return std::filesystem::is_regular_file(path, error) && is_recording(first_bytes(path, 64));
+  return std::filesystem::is_regular_file(path, error) && is_recording(first_bytes(path, kHeadBytes));
 }
 
 base::Result<Recording> read_recording_file(const std::string& path) {
+  const std::string name = base::printable(path);
   std::error_code error;
   const std::uintmax_t size = std::filesystem::file_size(path, error);
-  if (error) return base::Error{path + ": cannot be read: " + error.message()};
+  if (error) return base::Error{name + ": cannot be read: " + error.message()};
   if (size > kMaxFileBytes)
-    return base::Error{base::text(path, ": expected at most ", kMaxFileBytes, " bytes, got ", size)};
-  return parse_recording(path, first_bytes(path, static_cast<std::size_t>(size)));
+    return base::Error{base::text(name, ": expected at most ", kMaxFileBytes, " bytes, got ", size)};
+  return parse_recording(name, first_bytes(path, static_cast<std::size_t>(size)));
 }
 
 }  // namespace raftarium::check

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "base/encoding.h"
+#include "base/escape.h"
 #include "base/text.h"
 #include "logs/merge/votes.h"
 #include "logs/tell/axis.h"
@@ -43,16 +44,6 @@ constexpr std::pair<const char*, const char*> kOutageLooks[] = {
     {"cut", "out of reach"}, {"cut", "does not reach the other one"},
     {"cut", "out of reach"},
 };
-
-std::string xml(const std::string& text) {
-  std::string out;
-  for (const char c : base::printable(text)) {
-    static constexpr const char* kEntities[] = {"&lt;", "&gt;", "&amp;", "&quot;"};
-    const std::size_t special = std::string_view("<>&\"").find(c);
-    out += special == kNone ? std::string(1, c) : kEntities[special];
-  }
-  return out;
-}
 
 std::string stroke(std::uint64_t term) {
   return base::text(" stroke=\"", kColours[term == 0 ? kColours.size() - 1 : (term - 1) % 7], '"');
@@ -96,11 +87,11 @@ class Drawing {
             const std::string& more = {}) {
     out_ << "<line class=\"" << look << "\" x1=\"" << from.x << "\" y1=\"" << from.y << "\" x2=\"" << to.x
          << "\" y2=\"" << to.y << '"' << more
-         << (title.empty() ? "/>\n" : "><title>" + xml(title) + "</title></line>\n");
+         << (title.empty() ? "/>\n" : "><title>" + base::xml_text(title) + "</title></line>\n");
   }
   void label(const std::string& look, Point place, const std::string& words) {
     out_ << "<text " << (look.empty() ? "" : "class=\"" + look + "\" ") << "x=\"" << place.x << "\" y=\""
-         << place.y << "\">" << xml(words) << "</text>\n";
+         << place.y << "\">" << base::xml_text(words) << "</text>\n";
   }
 
   void write_axis(std::int64_t bottom) {
@@ -164,7 +155,7 @@ class Drawing {
         const std::int64_t width = std::max<std::int64_t>(x(outage.until_us) - from, 3);
         out_ << "<rect class=\"" << look << "\" x=\"" << from << "\" y=\"" << y(member) - 14
              << "\" width=\"" << width << "\" height=\"28\" rx=\"3\"><title>"
-             << xml(history_.member(member).name) << ' ' << what << " for " << length_of(outage)
+             << base::xml_text(history_.member(member).name) << ' ' << what << " for " << length_of(outage)
              << "</title></rect>\n";
         if (!outage.is_beginning_seen() && width >= kUnseenWidth)
           label("muted", {from + 6, y(member) + 4}, "down for " + length_of(outage));

@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/encoding.h"
+#include "base/escape.h"
 #include "lab/timeline/play.h"
 
 namespace raftarium::lab {
@@ -35,23 +36,6 @@ constexpr std::string_view kStyle = R"(
 
 const char* colour_of(raft::Term term) {
   return kTermColours.at(term.is_zero() ? 0 : (term.value() - 1) % kTermColours.size());
-}
-
-std::string for_xml(const std::string& text) {
-  std::string out;
-  for (const char c : base::printable(text)) {
-    if (c == '<')
-      out += "&lt;";
-    else if (c == '>')
-      out += "&gt;";
-    else if (c == '&')
-      out += "&amp;";
-    else if (c == '"')
-      out += "&quot;";
-    else
-      out += c;
-  }
-  return out;
 }
 
 // Whether the command separates members or reconnects them.
@@ -204,14 +188,15 @@ void SpaceTimeDiagram::write(ExportText& out) const {
   const std::int64_t bottom = kTop + static_cast<std::int64_t>(members_ - 1) * kLane;
   out << "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" << width << "\" height=\"" << bottom + 64
       << "\" viewBox=\"0 0 " << width << ' ' << bottom + 64 << "\" role=\"img\">\n<title>"
-      << for_xml(title_) << "</title>\n<style>" << kStyle << "</style>\n"
+      << base::xml_text(title_) << "</title>\n<style>" << kStyle << "</style>\n"
       << "<defs><marker id=\"head\" viewBox=\"0 0 8 8\" refX=\"7\" refY=\"4\" markerWidth=\"7\" "
          "markerHeight=\"7\" "
          "orient=\"auto\"><path d=\"M0 1 L7 4 L0 7\" fill=\"none\" stroke=\"#526072\"/></marker>"
          "<marker id=\"cross\" viewBox=\"0 0 8 8\" refX=\"4\" refY=\"4\" markerWidth=\"9\" "
          "markerHeight=\"9\">"
          "<path d=\"M1 1 L7 7 M7 1 L1 7\" stroke=\"#c4352b\"/></marker></defs>\n"
-      << "<text x=\"16\" y=\"26\" font-size=\"16\" font-weight=\"600\">" << for_xml(title_) << "</text>\n";
+      << "<text x=\"16\" y=\"26\" font-size=\"16\" font-weight=\"600\">" << base::xml_text(title_)
+      << "</text>\n";
   // Grid lines at round times, at least 80 pixels apart.
   sim::TimeUs spacing = 1000;
   for (const sim::TimeUs factor : {5, 2, 5, 2, 5, 2, 5, 2}) {
@@ -232,13 +217,13 @@ void SpaceTimeDiagram::write(ExportText& out) const {
 void SpaceTimeDiagram::write_lanes(ExportText& out) const {
   for (std::size_t i = 0; i < members_; ++i) {
     const raft::NodeId node(i + 1);
-    out << "<text x=\"16\" y=\"" << y(node) + 4 << "\" font-weight=\"600\">" << for_xml(names_.of(node))
-        << "</text>\n";
+    out << "<text x=\"16\" y=\"" << y(node) + 4 << "\" font-weight=\"600\">"
+        << base::xml_text(names_.of(node)) << "</text>\n";
     for (const Span& span : lanes_[i]) {
       if (span.until_us < options_.from_us || span.from_us >= span.until_us) continue;
       out << "<line class=\"lane " << span.look << "\" stroke=\"" << colour_of(span.term) << "\" x1=\""
           << x(span.from_us) << "\" x2=\"" << x(span.until_us) << "\" y1=\"" << y(node) << "\" y2=\""
-          << y(node) << "\"><title>" << for_xml(names_.of(node)) << ' ' << span.look << ", term "
+          << y(node) << "\"><title>" << base::xml_text(names_.of(node)) << ' ' << span.look << ", term "
           << span.term.value() << "</title></line>\n";
       const bool named = !span.term.is_zero() && x(span.until_us) - x(span.from_us) > 40;
       if (named) {
@@ -258,8 +243,9 @@ void SpaceTimeDiagram::write_arrows(ExportText& out) const {
     const std::int64_t to_y = y(arrow.from) + (y(arrow.to) - y(arrow.from)) / left;
     out << "<line class=\"arrow " << arrow.look << (arrow.lost ? " lost" : "") << "\" x1=\""
         << x(arrow.sent_us) << "\" y1=\"" << y(arrow.from) << "\" x2=\"" << to_x << "\" y2=\"" << to_y
-        << "\"><title>" << for_xml(names_.of(arrow.from)) << " to " << for_xml(names_.of(arrow.to)) << ": "
-        << for_xml(arrow.title) << "</title></line>\n";
+        << "\"><title>" << base::xml_text(names_.of(arrow.from)) << " to "
+        << base::xml_text(names_.of(arrow.to)) << ": " << base::xml_text(arrow.title)
+        << "</title></line>\n";
   }
 }
 
@@ -270,11 +256,11 @@ void SpaceTimeDiagram::write_marks(ExportText& out) const {
     const char* look = act.network ? "network" : "act";
     const std::int64_t to_y = act.network ? y(raft::NodeId(members_)) + 24 : kTop - 20;
     out << "<line class=\"" << look << "\" x1=\"" << x(act.time_us) << "\" x2=\"" << x(act.time_us)
-        << "\" y1=\"" << kTop - 32 << "\" y2=\"" << to_y << "\"><title>" << for_xml(act.text)
+        << "\" y1=\"" << kTop - 32 << "\" y2=\"" << to_y << "\"><title>" << base::xml_text(act.text)
         << "</title></line>\n";
     if (x(act.time_us) < free_from) continue;
     out << "<text class=\"" << look << "-text\" x=\"" << x(act.time_us) + 4 << "\" y=\"" << kTop - 36
-        << "\">" << for_xml(act.text) << "</text>\n";
+        << "\">" << base::xml_text(act.text) << "</text>\n";
     free_from = x(act.time_us) + static_cast<std::int64_t>(act.text.size()) * 7 + 12;
   }
   for (const Mark& mark : marks_) {
@@ -282,7 +268,7 @@ void SpaceTimeDiagram::write_marks(ExportText& out) const {
     const std::int64_t cy = y(mark.node);
     const std::string_view look = mark.look;
     out << "<g class=\"" << look << "\"><title>" << base::seconds(mark.time_us) << ' '
-        << for_xml(mark.title) << "</title>";
+        << base::xml_text(mark.title) << "</title>";
     if (look == "leader") {
       out << "<path d=\"M" << cx << ' ' << cy - 9 << " l8 4.5 v9 l-8 4.5 l-8 -4.5 v-9 z\"/>";
     } else if (look == "crash") {
