@@ -157,6 +157,8 @@ def good_in_version_7():
     for action in ACTIONS:
         for field in [field for field in action if field.endswith("_us")]:
             yield acting(**without(action, field), **{with_unit(field): "1ms"})
+    for link in ({"from": "S1", "latency_min": "1ms"}, {"to": "S2", "clogged": False}):
+        yield scenario(raftarium=7, actions=[{"at": "1s", "do": "set_link", **link}])
     yield waiting("time > 1s", do="heal_all", after="5ms")
     yield expecting(never="leaders > 1", by="1s", **{"from": "0s"})
     yield expecting(that="leaders == 1", at="1s")
@@ -183,6 +185,7 @@ def bad_in_version_7():
     for action in ACTIONS:
         for field in [field for field in action if field.endswith("_us")]:
             yield acting(**action, **{with_unit(field): "1ms"})
+    yield scenario(raftarium=7, actions=[{"at": "1s", "do": "set_link", "from": "S1"}])
     yield scenario(duration="1s")
     yield acting(do="heal_all", at="1ms")
     yield acting(do="heal_all", after="1ms")

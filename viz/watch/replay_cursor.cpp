@@ -9,6 +9,7 @@
 #include "check/judge/history.h"
 #include "check/record/words.h"
 #include "json/json_view.h"
+#include "sim/kept_settings.h"
 #include "viz/frame/find.h"
 #include "viz/frame/quorum.h"
 
@@ -158,7 +159,7 @@ void ReplayCursor::take_act(const sim::Command& command) {
     if (kind == CommandKind::Restart || kind == CommandKind::Resume) one.process = Process::Running;
     if (kind == CommandKind::Restart || kind == CommandKind::Wipe) one.observed = {};
     if (kind == CommandKind::Drift) one.drift_ppm = command.drift_ppm;
-    if (kind == CommandKind::SetDisk) one.disk = command.disk;
+    if (kind == CommandKind::SetDisk) one.disk = sim::settings_after(command, one.disk);
   }
 }
 

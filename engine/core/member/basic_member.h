@@ -75,9 +75,10 @@ struct BasicOutput {
   // Why a snapshot was not made, so that the log keeps growing, or why one from the leader was not taken.
   std::vector<std::string> refused_snapshots;
   std::vector<NotUnderstood> not_understood;
+  std::vector<raft::Mistake> mistakes;  // decisions that bug switches have changed, in order
 
-  bool is_empty() const { return messages.empty() && is_only_messages(); }
-  // Whether there is nothing except messages.
+  bool is_empty() const { return messages.empty() && mistakes.empty() && is_only_messages(); }
+  // Whether there is nothing except messages and mistakes.
   bool is_only_messages() const {
     return appended.empty() && committed.empty() && applied.empty() && events.empty() && finished.empty() &&
            answers.empty() && compactions.empty() && configurations.empty() && refused_snapshots.empty() &&
@@ -251,7 +252,7 @@ class BasicMember {
                        Output& output);
 
   // Makes a snapshot now, and shortens the log to the policy's keep_entries. Returns false if the last snapshot is as
-  // new, or if the disk fails.
+  // new, or if the disk fails. If a new member needs the snapshot, the member tries again in each election timeout.
   bool make_snapshot(Output& output);
   // Runs the Ready loop until there is nothing left to do, and adds the results to `output`.
   void pump(Output& output);
@@ -261,7 +262,7 @@ class BasicMember {
   // Whether pump() would do nothing, as after most ticks.
   bool is_quiet() const {
     return !node_->has_ready() && recorder_.events.empty() && answers_.empty() && requests_.is_quiet() &&
-           !wants_sync() && !failure_;
+           !wants_sync() && !failure_ && !owes_snapshot();
   }
   // REQUIRES: wants_sync().
   storage::Wal::SyncTicket begin_sync();
@@ -298,19 +299,23 @@ class BasicMember {
    public:
     Recorder() = default;
     // NOLINTNEXTLINE(bugprone-copy-constructor-init): the tracer is not copied.
-    Recorder(const Recorder& other) : Observer(), events(other.events) {}
+    Recorder(const Recorder& other) : Observer(), events(other.events), mistakes(other.mistakes) {}
     Recorder& operator=(const Recorder& other) {
-      if (this != &other) events = other.events;
+      if (this == &other) return *this;
+      events = other.events;
+      mistakes = other.mistakes;
       return *this;
     }
     ~Recorder() override = default;
     void observe(const raft::Event& event) override { events.push_back(event); }
     void trace(const raft::TracePoint& point) override { tracer_->trace(point); }
+    void mistaken(const raft::Mistake& mistake) override { mistakes.push_back(mistake); }
     void tell(raft::Observer* tracer) {
       tracer_ = tracer;
       want_traces(tracer != nullptr);
     }
     std::vector<raft::Event> events;
+    std::vector<raft::Mistake> mistakes;
 
    private:
     raft::Observer* tracer_ = nullptr;
@@ -340,6 +345,7 @@ class BasicMember {
   bool write_waiting();
   void ask_again(raft::NodeId leader);
   void spoil(storage::Save& save, raft::Message& work);
+  void report(raft::Mistake mistake);
   void release_writes();
   void want_sync();  // of everything that is written
   void fail(const base::Error& why);
@@ -361,6 +367,10 @@ class BasicMember {
   raft::ConfState configuration() const;
   void save_index_first(raft::Index index, Output& output);
   void note_joiners(const raft::ConfState& configuration);
+  // Returns whether there is new work.
+  bool retry_joiner_snapshot();
+  // Whether pump() has to make a snapshot for a new member. It must not while a leader's snapshot is being installed.
+  bool owes_snapshot() const { return joiner_waits_ && !options_.snapshot.beside && !received_; }
 
   raft::Config config_;
   Options options_;

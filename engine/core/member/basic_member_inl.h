@@ -59,6 +59,7 @@ void BasicOutput<M>::clear() {
   configurations.clear();
   refused_snapshots.clear();
   not_understood.clear();
+  mistakes.clear();
 }
 
 template <StateMachine M>
@@ -210,6 +211,7 @@ void BasicMember<M>::crash() {
   received_.reset();
   refused_snapshots_.clear();
   recorder_.events.clear();
+  recorder_.mistakes.clear();
   requests_.begin_life();
   applied_bytes_ = 0;
   snapshot_tried_ = {};
@@ -414,8 +416,7 @@ bool BasicMember<M>::tick() {
     ticks_ = 0;
     requests_.ask_again();
     something = write_waiting() || something;
-    // Try again if a snapshot could not be written, because the reason may be gone.
-    if (options_.snapshot.beside && joiner_waits_) snapshot_wanted_ = true;
+    something = retry_joiner_snapshot() || something;
   }
   return something || !requests_.is_quiet();
 }
@@ -431,7 +432,11 @@ bool BasicMember<M>::may_ask() const {
 // Returns the read index if a lease allows it, or 0 if it will come in a later Ready.
 template <StateMachine M>
 raft::Index BasicMember<M>::ask(ReadMode mode, std::uint64_t context) {
-  if (mode == ReadMode::Lease && node_->has_lease()) return node_->commit();
+  if (mode == ReadMode::Lease && node_->has_lease()) {
+    if (config_.bugs.any() && node_->term_of(node_->commit()).term != node_->term())
+      report({.bug = raft::Bug::ReadBeforeCommit});
+    return node_->commit();
+  }
   node_->read_index(context);
   return {};
 }
@@ -498,6 +503,8 @@ void BasicMember<M>::recall_former_self(Output& output) {
 
 template <StateMachine M>
 void BasicMember<M>::want_sync() {
+  // A write that waits for room may hold the commit index that this sync is for.
+  if (!unwritten_.empty()) unwritten_.back().must_sync = true;
   if (storage_.wal().last_save() == storage_.wal().durable_save()) return;
   writes_.push_back({.save = storage_.wal().last_save()});
 }
@@ -569,6 +576,7 @@ void BasicMember<M>::report_reconnected(raft::NodeId peer) {
 template <StateMachine M>
 void BasicMember<M>::pump(Output& output) {
   forget(kForgottenAtATime);
+  if (owes_snapshot() && !failure_) make_snapshot(output);
   while (!failure_) {
     if (requests_.has_unasked() && may_ask()) {
       requests_.ask_reads([this](ReadMode mode, std::uint64_t context) { return ask(mode, context); });
@@ -582,7 +590,7 @@ void BasicMember<M>::pump(Output& output) {
     ready_.committed_entries.clear();
     ready_.snapshot = nullptr;
     const bool beside = options_.snapshot.beside;
-    const bool for_joiner = joiner_waits_ && (!beside || applied_ > snapshot_tried_);
+    const bool for_joiner = beside ? joiner_waits_ && applied_ > snapshot_tried_ : owes_snapshot();
     if (failure_ || (!for_joiner && !snapshot_due(node_->applied()))) continue;
     if (beside) {
       snapshot_wanted_ = true;
@@ -594,6 +602,7 @@ void BasicMember<M>::pump(Output& output) {
   if (!failure_) requests_.read_from(machine_, applied_);
   requests_.take(output.finished, output.answers);
   move_out(recorder_.events, output.events);
+  if (config_.bugs.any()) move_out(recorder_.mistakes, output.mistakes);
   move_out(refused_snapshots_, output.refused_snapshots);
 }
 

@@ -77,7 +77,7 @@ void BasicMember<M>::finish_snapshot(const SnapshotWork& work, const base::Resul
 
 template <StateMachine M>
 bool BasicMember<M>::make_snapshot(Output& output) {
-  joiner_waits_ = false;
+  joiner_waits_ = false;  // after a failure, retry_joiner_snapshot() sets it again
   return save_snapshot(node_->applied(), machine_, output);
 }
 
@@ -154,10 +154,26 @@ template <StateMachine M>
 void BasicMember<M>::note_joiners(const raft::ConfState& configuration) {
   const raft::Snapshot& newest = *storage_.snapshot().snapshot;
   if (newest.index == options_.first->index) return;
-  for (const auto* ids : {&configuration.voters, &configuration.learners}) {
+  for (const auto* ids : {&configuration.voters, &configuration.learners, &configuration.voters_outgoing}) {
+    // A joiner that is being removed again still counts for the joint configuration's old majority.
+    if (ids == &configuration.voters_outgoing && !config_.fixes.has("retry_joiner_snapshot")) return;
     for (const raft::NodeId id : *ids)
       joiner_waits_ = joiner_waits_ || !newest.conf_state.has(id) || newest.index < node_->added_at(id);
   }
+}
+
+// The leader sends a new member nothing until it has a snapshot that includes that member. So one failed sync would
+// keep the member behind for good, although it counts for the majority. Retrying once per election timeout, and not
+// with each entry, spares a disk that keeps failing.
+template <StateMachine M>
+bool BasicMember<M>::retry_joiner_snapshot() {
+  if (options_.snapshot.beside) {
+    if (joiner_waits_) snapshot_wanted_ = true;
+    return joiner_waits_ && wants_snapshot();
+  }
+  const bool has_failed = snapshot_tried_ > storage_.snapshot().snapshot->index;
+  if (has_failed && !received_ && config_.fixes.has("retry_joiner_snapshot")) note_joiners(configuration());
+  return owes_snapshot();
 }
 
 // raft::Bug::AppliedIndexApart (etcd 13766): saves an applied index without the change of its entry, like a store
@@ -166,7 +182,8 @@ template <StateMachine M>
 void BasicMember<M>::save_index_first(raft::Index index, Output& output) {
   M saved = machine_;
   member::skip_to(saved, index.value());
-  save_snapshot(index, saved, output);
+  if (save_snapshot(index, saved, output))
+    report({.bug = raft::Bug::AppliedIndexApart, .entry = {raft::Term(), index}});
 }
 
 }  // namespace raftarium::member

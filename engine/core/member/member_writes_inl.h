@@ -1,6 +1,7 @@
 #pragma once
 // The functions of BasicMember that write to its log and wait for syncs. Included by basic_member_inl.h.
 
+#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -9,13 +10,36 @@
 
 namespace raftarium::member {
 
+template <StateMachine M>
+void BasicMember<M>::report(raft::Mistake mistake) {
+  mistake.node = id();
+  mistake.term = node_->term();
+  recorder_.mistaken(mistake);
+}
+
 // The deliberate mistakes of raft::Bug that concern durability.
 template <StateMachine M>
 void BasicMember<M>::spoil(storage::Save& save, raft::Message& work) {
-  if (config_.bugs.contains(raft::Bug::VoteNotPersisted)) save.hard_state.vote = raft::kNone;
+  const auto is_vote = [](const raft::Message& response) {
+    return response.type == raft::MessageType::MsgVoteResp && !response.reject;
+  };
+  if (config_.bugs.contains(raft::Bug::VoteNotPersisted)) {
+    const raft::NodeId vote = std::exchange(save.hard_state.vote, raft::kNone);
+    if (vote != raft::kNone && std::any_of(work.responses.begin(), work.responses.end(), is_vote))
+      report({.bug = raft::Bug::VoteNotPersisted, .other = vote, .seen_term = save.hard_state.term});
+  }
   if (!config_.bugs.contains(raft::Bug::AckBeforeSync)) return;
+  const bool is_early = save.must_sync || !writes_.empty();
   std::vector<raft::Message> own;
   for (raft::Message& response : work.responses.take()) {
+    const bool acknowledges = response.type == raft::MessageType::MsgAppResp && !response.reject &&
+                              (response.index > storage_.last_index() || !save.entries.empty());
+    if (is_early && response.to != id() && (acknowledges || is_vote(response))) {
+      report({.bug = raft::Bug::AckBeforeSync,
+              .peer = response.to,
+              .message_type = response.type,
+              .entry = {raft::Term(), response.index}});
+    }
     (response.to == id() ? own : answers_).push_back(std::move(response));
   }
   work.responses = std::move(own);

@@ -132,9 +132,12 @@ void Core::notify(Event event) const {
 // Roles (§5.1, Figure 4).
 
 void Core::reset(Term term) {
-  if (term_ != term || makes(Bug::VoteForgotten)) {
+  if (term_ != term) {
     term_ = term;
     if (!makes(Bug::VoteKept)) vote_ = kNone;
+  } else if (makes(Bug::VoteForgotten) && !makes(Bug::VoteKept) && vote_ != kNone) {
+    report({.bug = Bug::VoteForgotten, .other = vote_});
+    vote_ = kNone;
   }
   leader_ = kNone;
   election_elapsed_ = 0;
@@ -169,7 +172,9 @@ void Core::reset(Term term) {
 
 void Core::become_follower(Term term, NodeId leader) {
   const bool news = term != term_ || role_ == Role::Leader || role_ == Role::Candidate;
+  const bool keeps_vote = makes(Bug::VoteKept) && term != term_ && vote_ != kNone;
   reset(term);
+  if (keeps_vote) report({.bug = Bug::VoteKept, .other = vote_});
   leader_ = leader;
   role_ = Role::Follower;
   observe([&] { return Event{.kind = Event::Kind::BecameFollower, .peer = leader}; });
@@ -212,7 +217,7 @@ void Core::become_leader() {
   observe(
       [&] { return Event{.kind = Event::Kind::BecameLeader, .last = log_.last_id(), .voters = voters}; });
   trace(TracePoint::Kind::BecameLeader);
-  if (makes(Bug::NoOwnEntry)) return;
+  if (makes(Bug::NoOwnEntry)) return report({.bug = Bug::NoOwnEntry});
   // Once an empty entry of this term is committed, everything before it is too (§5.4.2, §8).
   trace(TracePoint::Kind::EntryComing);
   log_.push({.term = term_, .index = log_.last_index() + 1});
@@ -343,7 +348,7 @@ void Core::hear_committed(const Message& message) {
 Tracker::Tally Core::poll(NodeId voter, MessageType type, bool granted) {
   tracker_.record_vote(voter, granted);
   Tracker::Tally tally = tracker_.tally_votes();
-  if (config_.bugs.any()) tally.result = mistaken_result(tally);
+  if (config_.bugs.any()) tally.result = mistaken_result(tally, type);
   observe([&] {
     return Event{.kind = Event::Kind::VoteReceived,
                  .peer = voter,
@@ -415,12 +420,11 @@ Refusal Core::handle(const Message& message) {
 
 // Whether to ignore a vote request because a leader's lease may still last. A leader that transfers its leadership
 // gives up its lease.
-bool Core::is_held_off(const Message& message) const {
+bool Core::is_inside_lease(const Message& message) const {
   if (message.type != MessageType::MsgVote && message.type != MessageType::MsgPreVote) return false;
   const bool transfer = message.context == static_cast<std::uint64_t>(CampaignType::Transfer);
   const bool hears_leader = leader_ != kNone && election_elapsed_ < config_.election_ticks;
-  const bool in_lease =
-      config_.check_quorum && (hears_leader || forgetful_ticks_ > 0) && !makes(Bug::VoteInsideLease);
+  const bool in_lease = config_.check_quorum && (hears_leader || forgetful_ticks_ > 0);
   return message.term > term_ && in_lease && !transfer;
 }
 
@@ -440,6 +444,10 @@ std::optional<Refusal> Core::on_higher_term(const Message& message) {
     });
     return Refusal::LeaderLease;
   }
+  if (makes(Bug::VoteInsideLease) && is_inside_lease(message))
+    report({.bug = Bug::VoteInsideLease, .peer = message.from, .other = leader_, .message_type = type});
+  if (makes(Bug::PreVoteRaisesTerm) && type == MessageType::MsgPreVote)
+    report({.bug = Bug::PreVoteRaisesTerm, .peer = message.from, .seen_term = message.term});
   const bool pre_vote = type == MessageType::MsgPreVote && !makes(Bug::PreVoteRaisesTerm);
   const bool pre_vote_granted = type == MessageType::MsgPreVoteResp && !message.reject;
   if (pre_vote || pre_vote_granted) return std::nullopt;  // the term is hypothetical
@@ -488,25 +496,34 @@ std::optional<Refusal> Core::on_lower_term(const Message& message) {
   } else if (type == MessageType::MsgStorageAppendResp) {
     // The entries may have been overwritten since; the snapshot cannot have been.
     if (message.snapshot) snapshot_durable(*message.snapshot);
-  } else if ((type == MessageType::MsgVoteResp && makes(Bug::LateVotesCount)) ||
-             (type == MessageType::MsgAppResp && makes(Bug::StaleAnswerCounts))) {
+  } else if (type == MessageType::MsgVoteResp && makes(Bug::LateVotesCount)) {
+    if (role_ == Role::Candidate && !tracker_.vote_of(message.from))
+      report({.bug = Bug::LateVotesCount, .peer = message.from, .seen_term = message.term});
+    return std::nullopt;
+  } else if (type == MessageType::MsgAppResp && makes(Bug::StaleAnswerCounts)) {
     return std::nullopt;
   } else {
+    if (type == MessageType::MsgPreVote) report({.bug = Bug::PreVoteNotTold, .peer = message.from});
     ignore(message, Refusal::StaleTerm);
   }
   return Refusal::None;
 }
 
+bool Core::can_vote_for(const Message& request) const {
+  const bool pre_vote = request.type == MessageType::MsgPreVote;
+  return vote_ == request.from ||                 // the same answer again
+         (vote_ == kNone && leader_ == kNone) ||  // vote not given, and no leader known
+         (pre_vote && request.term > term_);      // a pre-vote promises nothing
+}
+
 void Core::on_vote_request(const Message& message) {
   const bool pre_vote = message.type == MessageType::MsgPreVote;
-  const bool can_vote = vote_ == message.from ||                 // the same answer again
-                        (vote_ == kNone && leader_ == kNone) ||  // vote not given, and no leader known
-                        (pre_vote && message.term > term_) ||    // a pre-vote promises nothing
-                        makes(Bug::SecondVote);
+  const bool can_vote = can_vote_for(message) || makes(Bug::SecondVote);
   const EntryId candidate_last{message.log_term, message.index};
   const bool too_equal = makes(Bug::EqualLogRefused) && candidate_last == log_.last_id();
   const bool up_to_date = (log_.is_up_to_date(candidate_last) && !too_equal) || makes(Bug::LogNotCompared);
   const bool granted = can_vote && up_to_date;
+  if (config_.bugs.any()) report_vote(message, granted);
   observe([&] {
     const Refusal why = granted      ? Refusal::None
                         : up_to_date ? Refusal::VotedForAnother

@@ -122,9 +122,16 @@ class Core {
   // bugs.cpp
   bool makes(Bug bug) const { return config_.bugs.contains(bug); }
   [[gnu::cold]] EntryId mistaken_commit() const;
-  VoteResult mistaken_result(const Tracker::Tally& tally) const;
+  [[gnu::cold]] bool commit_mistakenly();
+  [[gnu::cold]] void commit_unclamped(const Message& message, Index matched);
+  VoteResult mistaken_result(const Tracker::Tally& tally, MessageType type) const;
   [[gnu::cold]] void cut_after(const Message& message);
   [[gnu::cold]] std::optional<RaftLog::Appended> append_beyond(const Message& message);
+  // Reports a decision that a bug has changed. The functions after it report only if a correct core decides otherwise.
+  [[gnu::cold]] void report(Mistake mistake) const;
+  [[gnu::cold]] void report_vote(const Message& request, bool granted) const;
+  [[gnu::cold]] void report_stale_answer(const Message& answer, const Progress& peer) const;
+  [[gnu::cold]] void report_full_window(const Message& answer, const Progress& peer) const;
 
   // core.cpp
   base::Status load_state(const HardState& state);
@@ -156,7 +163,11 @@ class Core {
   // Handles a message of another term. Returns nullopt if it should be processed as usual.
   [[gnu::cold]] std::optional<Refusal> on_higher_term(const Message& message);
   [[gnu::cold]] std::optional<Refusal> on_lower_term(const Message& message);
-  bool is_held_off(const Message& message) const;
+  bool is_inside_lease(const Message& message) const;
+  bool is_held_off(const Message& message) const {
+    return is_inside_lease(message) && !makes(Bug::VoteInsideLease);
+  }
+  bool can_vote_for(const Message& request) const;
   bool will_ask(NodeId node) const;
   Refusal handle(const Message& message);
   void on_vote_request(const Message& message);
@@ -199,6 +210,7 @@ class Core {
   bool is_before_setback(const Message& answer, const Progress& peer) const {
     return config_.number_setbacks && answer.context > kNeedsNoAnswer && answer.context != peer.stamp();
   }
+  bool confirms_reads_alone() const;
   void start_read(const PendingRead& read, bool asks_now = true);
   void answer_read(const PendingRead& read, Index read_index);
   std::uint64_t heard_by_quorum() const;

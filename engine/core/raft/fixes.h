@@ -34,7 +34,8 @@ inline constexpr FixRow kFixes[] = {
     {"recall_former_self",
      5},  // a new machine with a founder's id applies changes to the founders' configuration
     {"snapshot_after_joining",
-     6},  // a joiner gets no snapshot from the time of a former member with its id
+     6},                           // a joiner gets no snapshot from the time of a former member with its id
+    {"retry_joiner_snapshot", 7},  // a snapshot that a new member needs is tried again after a disk error
 
     // The simulator.
     {"ordered_links", 2},  // links deliver in order by default
@@ -47,6 +48,8 @@ inline constexpr FixRow kFixes[] = {
     {"digest_without_text", 7},  // the digest covers what happened, and not the sentences about it
     {"log_starts_empty", 7},     // the first entry of a new cluster has index 1, as in the paper
     {"one_network", 7},          // `check` times packets and draws random faults as a world does
+    // set_link, set_disk and set_process keep the settings that they leave out, and set_link may name one end
+    {"partial_settings", 7},
 };
 
 // One row of kFixes.

@@ -135,7 +135,7 @@ Refusal Core::handle_append(const Message& message) {
     const auto done = makes(Bug::ConflictKept) ? append_beyond(message)
                                                : log_.maybe_append(prev, commit, message.entries);
     if (!done) return reject_append(message);
-    if (makes(Bug::CommitNotClamped)) log_.commit_to(std::min(message.commit, log_.last_index()));
+    if (makes(Bug::CommitNotClamped)) commit_unclamped(message, done->last_new);
     if (observer_ != nullptr) tell_appended(message.from, *done, commit_before);
     match = done->last_new;
   }

@@ -145,6 +145,8 @@ Refusal Core::leader_propose(const Message& message) {
     if (change)
       refusal = pending > log_.applied() ? Refusal::ConfChangePending : check_conf_change(*change);
     if (refusal == Refusal::None || (change && config_.disable_conf_change_validation)) {
+      if (refusal != Refusal::None && makes(Bug::ConfChangesInFlight))
+        report({.bug = Bug::ConfChangesInFlight, .entry = entry.id(), .refusal = refusal});
       pending = index;
       trace_change(*change);
     } else {
@@ -299,8 +301,14 @@ void Core::broadcast_heartbeat(std::uint64_t context) {
   for (Progress& peer : tracker_.progress) {
     if (peer.id == id()) continue;
     // Never beyond the peer's match, because its later entries may differ from this leader's.
-    const Index commit =
-        makes(Bug::CommitNotClamped) ? log_.committed() : std::min(peer.match, log_.committed());
+    Index commit = std::min(peer.match, log_.committed());
+    if (makes(Bug::CommitNotClamped) && commit < log_.committed()) {
+      commit = log_.committed();
+      report({.bug = Bug::CommitNotClamped,
+              .peer = peer.id,
+              .message_type = MessageType::MsgHeartbeat,
+              .entry = {Term(), commit}});
+    }
     Message& heartbeat = compose(MessageType::MsgHeartbeat, peer.id);
     heartbeat.commit = commit;
     if (config_.join_caught_up && commit < log_.committed()) heartbeat.reject_hint = log_.committed();
@@ -310,11 +318,12 @@ void Core::broadcast_heartbeat(std::uint64_t context) {
 }
 
 void Core::on_append_response(const Message& message, Progress& peer) {
-  if (is_of_earlier_stay(message, peer) && !makes(Bug::StaleAnswerCounts)) [[unlikely]] {
+  if (makes(Bug::StaleAnswerCounts)) [[unlikely]] {
+    report_stale_answer(message, peer);
+  } else if (is_of_earlier_stay(message, peer)) [[unlikely]] {
     ignore(message, Refusal::UnknownPeer);
     return;
-  }
-  if (message.index > log_.last_index() && !makes(Bug::StaleAnswerCounts)) {
+  } else if (message.index > log_.last_index()) {
     // No peer can match beyond the end of this leader's log.
     ignore(message, Refusal::Malformed);
     return;
@@ -337,7 +346,11 @@ void Core::on_append_response(const Message& message, Progress& peer) {
       }
       break;
     case ProgressState::Replicate:
-      if (!makes(Bug::WindowNotFreed)) peer.inflights.free_to(message.index);
+      if (makes(Bug::WindowNotFreed)) {
+        report_full_window(message, peer);
+      } else {
+        peer.inflights.free_to(message.index);
+      }
       break;
   }
   const bool committed = count(peer);
@@ -360,7 +373,8 @@ void Core::on_rejection(const Message& message, Progress& peer) {
   if (!message.log_term.is_zero()) {
     probe = log_.find_conflict_by_term(message.reject_hint, message.log_term).index;
   }
-  if (makes(Bug::MatchFromHint)) peer.maybe_update(message.reject_hint);
+  if (makes(Bug::MatchFromHint) && peer.maybe_update(message.reject_hint))
+    report({.bug = Bug::MatchFromHint, .peer = peer.id, .entry = {Term(), message.reject_hint}});
   if (!peer.maybe_decrease(message.index, probe)) return;
   observe([&] {
     return Event{.kind = Event::Kind::ProbeBack, .peer = peer.id, .entry = {Term(), peer.next}};
@@ -369,7 +383,10 @@ void Core::on_rejection(const Message& message, Progress& peer) {
     peer.become_probe();
     if (config_.number_setbacks) ++peer.setbacks;
   }
-  if (makes(Bug::ProbeStaysPut)) peer.next = message.index + 1;
+  if (makes(Bug::ProbeStaysPut) && peer.next != message.index + 1) {
+    peer.next = message.index + 1;
+    report({.bug = Bug::ProbeStaysPut, .peer = peer.id, .entry = {Term(), peer.next}});
+  }
   maybe_send_append(peer, true);
 }
 
@@ -396,8 +413,8 @@ void Core::on_snapshot_status(const Message& message, Progress& peer) {
 }
 
 bool Core::maybe_commit() {
-  const EntryId agreed = config_.bugs.any() ? mistaken_commit() : EntryId{term_, tracker_.committed()};
-  const bool advanced = log_.maybe_commit(agreed);
+  const bool advanced =
+      config_.bugs.any() ? commit_mistakenly() : log_.maybe_commit({term_, tracker_.committed()});
   if (advanced) {
     observe([&] { return Event{.kind = Event::Kind::CommitAdvanced, .entry = {term_, log_.committed()}}; });
   }
@@ -452,12 +469,17 @@ bool Core::committed_in_term() const { return log_.term_or_zero(log_.committed()
 void Core::on_read_index(const Message& message) {
   const PendingRead read{message.from, message.context};
   if (makes(Bug::ReadWithoutQuorum)) {
+    if (!committed_in_term() || !confirms_reads_alone()) report({.bug = Bug::ReadWithoutQuorum});
     answer_read(read, log_.committed());
     return;
   }
   // A leader does not know what is committed until it has committed an entry of its own term (§8; etcd 7331). That
   // includes a sole voter, because a crash may have set back its commit index.
-  if (!committed_in_term() && !makes(Bug::ReadBeforeCommit)) {
+  if (!committed_in_term()) {
+    if (makes(Bug::ReadBeforeCommit)) {
+      report({.bug = Bug::ReadBeforeCommit});
+      return start_read(read);
+    }
     observe([&] {
       return Event{
           .kind = Event::Kind::ReadHeld, .peer = read.from, .refusal = Refusal::NotCommittedInTerm};
@@ -490,11 +512,15 @@ std::uint64_t Core::heard_by_quorum() const {
   return tracker_.config.voters.committed(heard).value();
 }
 
-void Core::start_read(const PendingRead& read, bool asks_now) {
+bool Core::confirms_reads_alone() const {
   const bool lease = config_.read_only == ReadOnlyMode::LeaseBased && has_lease();
   // A sole voter confirms its own reads. The sole voter may be another member, if this leader has lost its vote.
   const bool alone = tracker_.is_singleton() && tracker_.config.voters.contains(id());
-  if (alone || lease) {
+  return alone || lease;
+}
+
+void Core::start_read(const PendingRead& read, bool asks_now) {
+  if (confirms_reads_alone()) {
     answer_read(read, log_.committed());
     return;
   }

@@ -97,6 +97,7 @@ std::string describe(const ProgressView& p) {
 void Observer::sent(const Message&) {}
 void Observer::received(const Message&) {}
 void Observer::trace(const TracePoint&) {}
+void Observer::mistaken(const Mistake&) {}
 
 base::Result<RawNode> RawNode::create(const Config& config, const Storage& storage, Observer* observer) {
   auto raft = Core::create(config, storage, observer);

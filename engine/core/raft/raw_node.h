@@ -192,6 +192,25 @@ struct Event {
 };
 const char* describe(Event::Kind kind);
 
+// A decision that a bug switch (bugs.h) has changed. It is not an Event, so that it changes no digest.
+struct Mistake {
+  Bug bug = Bug::OldTermCommits;
+  NodeId node{};
+  Term term{};
+  NodeId peer{};   // the member that the decision is about, or none
+  NodeId other{};  // the member that has this one's vote, or its leader
+  MessageType message_type =
+      MessageType::MsgHup;  // what was handled or sent, if the bug has several effects
+  Term seen_term{};         // of that message
+  EntryId entry{};          // the entry that the decision is about, or the end of a candidate's log
+  EntryId own{};            // what this member has or knows in its place
+  std::uint64_t votes = 0;
+  std::uint64_t voters = 0;
+  // SecondVote: it had voted. JointUnion: it went ahead, and should not have.
+  bool granted = false;
+  Refusal refusal = Refusal::None;  // what a correct member would have answered
+};
+
 // A step in terms of etcd's TLA+ specification (etcd-io/raft, tla/Traceetcdraft.tla), with the state at that point.
 // Used only to check traces against that specification.
 struct TracePoint {
@@ -233,6 +252,8 @@ class Observer {
   // Whether trace() is wanted: a trace point costs more than an event.
   bool traces() const { return traces_; }
   virtual void trace(const TracePoint& point);
+  // Never called without bug switches.
+  virtual void mistaken(const Mistake& mistake);
 
  protected:
   void want_traces(bool wanted) { traces_ = wanted; }

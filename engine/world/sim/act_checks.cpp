@@ -5,8 +5,10 @@
 #include <utility>
 #include <vector>
 
+#include "base/text.h"
 #include "sim/fields.h"
 #include "sim/frozen_texts.h"
+#include "sim/kept_settings.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {
@@ -137,8 +139,13 @@ base::Status World::check_resolved(const Command& command) const {
         return base::Error{what + wording_.say(frozen::kLeadsAlready, "{0} leads already", command.node)};
       return {};
     case Kind::SetLink:
-      if (command.node == raft::kNone && command.peer == raft::kNone) return {};
-      return link_needed();
+      if (command.node != raft::kNone && command.peer != raft::kNone) {
+        if (auto status = link_needed(); !status) return status;
+      }
+      for (const NodeId end : {command.node, command.peer}) {
+        if (end != raft::kNone && !is_member(end)) return member_needed(end);
+      }
+      return check_links(command);
     case Kind::Drop:
     case Kind::Delay:
     case Kind::Duplicate:
@@ -170,6 +177,16 @@ base::Status World::check_resolved(const Command& command) const {
       }
       return {};
   }
+}
+
+// Refuses a set_link that the scenario's version does not have yet.
+base::Status World::check_links(const Command& command) const {
+  if (config_.has("partial_settings")) return {};
+  if ((command.node == raft::kNone) != (command.peer == raft::kNone))
+    return base::Error{base::text("set_link: expected a member from S1 to S", size(), frozen::kOneEndOnly)};
+  if (keeps_main_setting(command))
+    return base::Error{"set_link: expected both latencies and the loss before scenario version 7"};
+  return {};
 }
 
 bool World::is_only_voter_at_first(NodeId node) const {
@@ -210,16 +227,7 @@ base::Status World::check_disk(const Command& command) const {
   const storage::MemoryDisk* disk = this->disk(all ? raft::NodeId(1) : command.node);
   if (disk == nullptr) return base::Error{what + wording_.say(frozen::kRealDisk, "the disk is a real one")};
   if (command.kind == Command::Kind::FailDisk) {
-    using storage::DiskFault;
-    using storage::DiskOp;
-    const bool write = command.disk_op == DiskOp::Write;
-    const bool known = write || command.disk_op == DiskOp::Sync || command.disk_op == DiskOp::Read;
-    const bool possible = command.disk_fault == DiskFault::Error ||
-                          (command.disk_fault == DiskFault::NoSpace && write) ||
-                          (command.disk_fault == DiskFault::ShortWrite && write) ||
-                          (command.disk_fault == DiskFault::LyingSync && command.disk_op == DiskOp::Sync) ||
-                          (command.disk_fault == DiskFault::Misdirected && command.disk_op != DiskOp::Sync);
-    if (known && possible) return {};
+    if (can_fail(command.disk_op, command.disk_fault)) return {};
     return base::Error{what + wording_.say(frozen::kImpossibleDiskFault, "a {0} does not fail with \"{1}\"",
                                            storage::describe(command.disk_op),
                                            storage::describe(command.disk_fault))};

@@ -6,6 +6,7 @@
 
 #include "sim/event_digest.h"
 #include "sim/frozen_texts.h"
+#include "sim/kept_settings.h"
 #include "sim/world.h"
 
 namespace raftarium::sim {
@@ -117,7 +118,7 @@ base::Status World::apply(const Command& command, std::uint32_t action) {
 void World::execute(const Command& asked, std::uint32_t action) {
   using Kind = Command::Kind;
   const bool at_random = asked.kind == Kind::Partition && asked.size > 0;
-  const Command command = at_random ? with_random_group(asked) : asked;
+  const Command command = at_random ? with_random_group(asked) : with_kept_values(asked);
   Event& event = tell(Event::Kind::Acted, command.node, command.peer);
   event.command = std::make_shared<const Command>(command);
   event.text = describe(command, config_.names);
@@ -191,7 +192,8 @@ void World::execute(const Command& asked, std::uint32_t action) {
       break;
     case Kind::SetDisk:
       for (Replica& r : replicas_) {
-        if (command.node == raft::kNone || command.node == r.member().id()) use_disk(r, command.disk);
+        if (command.node == raft::kNone || command.node == r.member().id())
+          use_disk(r, settings_after(command, r.disk));
       }
       break;
     case Kind::FailDisk:
@@ -209,7 +211,8 @@ void World::execute(const Command& asked, std::uint32_t action) {
       break;
     case Kind::SetProcess:
       for (Replica& r : replicas_) {
-        if (command.node == raft::kNone || command.node == r.member().id()) use_process(r, command.process);
+        if (command.node == raft::kNone || command.node == r.member().id())
+          use_process(r, settings_after(command, r.pace));
       }
       break;
   }
@@ -223,6 +226,32 @@ Command World::with_random_group(const Command& command) {
   chosen.groups = draw_partition(members(), command.size, dice);
   chosen.size = 0;
   return chosen;
+}
+
+// Fills in the settings that the command keeps, so that its event can state the result. If they differ among its links,
+// disks or processes, the command stays as it is.
+Command World::with_kept_values(const Command& command) const {
+  Command full = command;
+  full.kept = 0;
+  if (command.kept == 0 || !config_.has("partial_settings")) return full;
+  std::size_t targets = 0;
+  bool differ = false;
+  const auto take = [&](auto& into, const auto& now) {
+    const auto after = settings_after(command, now);
+    differ = (targets++ > 0 && after != into) || differ;
+    into = after;
+  };
+  for (const Replica& r : replicas_) {
+    const NodeId node = r.member().id();
+    if (command.node != raft::kNone && command.node != node) continue;
+    if (command.kind == Command::Kind::SetDisk) take(full.disk, r.disk);
+    if (command.kind == Command::Kind::SetProcess) take(full.process, r.pace);
+    if (command.kind != Command::Kind::SetLink) continue;
+    for (const NodeId to : members()) {
+      if (sets_link(command, node, to)) take(full.link, network().link(node, to));
+    }
+  }
+  return differ ? command : full;
 }
 
 void World::damage(const Command& command) {

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "sim/fields.h"
+#include "sim/kept_settings.h"
 
 namespace raftarium::sim {
 
@@ -13,6 +14,15 @@ std::string name(raft::NodeId node) {
   if (node == kTheOthers) return "the others";
   if (node == kTheCrashed) return "the crashed member";
   return "S" + std::to_string(node.value());
+}
+
+bool can_fail(storage::DiskOp call, storage::DiskFault fault) {
+  using storage::DiskFault;
+  using storage::DiskOp;
+  if (call != DiskOp::Write && call != DiskOp::Sync && call != DiskOp::Read) return false;
+  if (fault == DiskFault::NoSpace || fault == DiskFault::ShortWrite) return call == DiskOp::Write;
+  if (fault == DiskFault::LyingSync) return call == DiskOp::Sync;
+  return fault == DiskFault::Error || (fault == DiskFault::Misdirected && call != DiskOp::Sync);
 }
 
 bool is_of_clients(Command::Kind kind) {
@@ -48,6 +58,14 @@ std::string sides_of(const Command& command, const Names& names) {
   return text;
 }
 
+// The links, disks or processes that a command sets: " S1->all".
+std::string target_of(const Command& command, const Names& names) {
+  const auto name_of = [&](raft::NodeId node) { return node == raft::kNone ? "all" : names.of(node); };
+  const bool has_ends = command.kind == Command::Kind::SetLink &&
+                        (command.node != raft::kNone || command.peer != raft::kNone);
+  return " " + name_of(command.node) + (has_ends ? "->" + name_of(command.peer) : "");
+}
+
 // The text after the command's name and before its fields.
 std::string main_part(const Command& command, const Names& names) {
   using Kind = Command::Kind;
@@ -67,7 +85,7 @@ std::string main_part(const Command& command, const Names& names) {
     case Kind::Partition:
       return sides_of(command, names);
     case Kind::SetLink:
-      return (command.node == raft::kNone ? " all" : who + "->" + names.of(command.peer)) +
+      return target_of(command, names) +
              in_words(" latency {latency_min_us}+{latency_mean_us} us, loss {loss_per_million} per million",
                       command);
     case Kind::FailDisk:
@@ -88,6 +106,9 @@ std::string main_part(const Command& command, const Names& names) {
 }  // namespace
 
 std::string describe(const Command& command, const Names& names) {
+  if (keeps_main_setting(command))
+    return base::one_line(describe(command.kind) + target_of(command, names) + " " +
+                          changed_settings(command));
   std::string text = describe(command.kind) + main_part(command, names);
   for (const ActionField& has : fields_of(command.kind)) {
     if (has.brief != nullptr && has.field->is_said(command))

@@ -164,7 +164,7 @@ struct Command {
     Nemesis,    // random faults: `nemesis`
     Timeout,    // node's election timer runs out now
     Transfer,   // node, a leader, transfers leadership to peer
-    SetLink,    // sets the link from `node` to `peer` (both kNone: every link) to `link`
+    SetLink,    // sets the links from `node` to `peer` to `link`; kNone stands for every member
     Drop,       // `message`, in flight, is lost
     Delay,      // `message` arrives `delay_us` later than planned
     Duplicate,  // another copy of `message` is sent now
@@ -214,6 +214,8 @@ struct Command {
   // Wipe: the new machine is not in its first configuration, so that it waits to be added. Otherwise it believes in the
   // cluster's first configuration and may vote.
   bool joins = false;
+  // SetLink, SetDisk, SetProcess: the settings that keep their values, see kept_settings.h. 0: all are set.
+  std::uint32_t kept = 0;
 
   friend bool operator==(const Command&, const Command&) = default;
 };
@@ -221,6 +223,8 @@ inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::K
 
 // The default name, "S3"; "the leader" for a stand-in. Texts for users take Names::of() instead.
 std::string name(raft::NodeId node);
+// Whether a FailDisk can make this call fail in this way.
+bool can_fail(storage::DiskOp call, storage::DiskFault fault);
 // True for a write, a read or a load.
 bool is_of_clients(Command::Kind kind);
 const char* describe(Command::Kind kind);  // the word in scenarios: "crash", "heal_all", ...

@@ -70,6 +70,11 @@ struct Event {
   std::uint64_t detail = 0;
 };
 
+// A decision that a bug switch has changed. It is not an event: it makes no moment, and the digest does not cover it.
+struct Mistake : raft::Mistake {
+  TimeUs time_us = 0;
+};
+
 std::string describe(const Event& event, const Names& names = {});
 
 }  // namespace raftarium::sim

@@ -45,6 +45,7 @@ void add_command(base::Hasher& digest, const Command& command) {
     if (field.text != nullptr) digest.add(command.*field.text);
     if (field.member != nullptr) digest.add((command.*field.member).value());
   }
+  if (command.kept != 0) digest.add(command.kept);
   for (const auto& group : command.groups) {
     digest.add(group.size());
     for (const raft::NodeId node : group) digest.add(node.value());

@@ -334,9 +334,9 @@ ActionRow make_row(Kind kind) {
     case Kind::SetLink:
       return {
           "set_link",
-          {{&kLatency, kNeeded, "take at least"},
-           {&kSpread, kNeeded, "plus on average"},
-           {&kLoss, kNeeded, "are lost"},
+          {{&kLatency, kFree, "take at least"},
+           {&kSpread, kFree, "plus on average"},
+           {&kLoss, kFree, "are lost"},
            {&kFrom, kFree},
            {&kTo, kFree},
            {&kDuplicate, kFree, "arrive twice", ", duplicates {duplicate_per_million} per million",

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/kept_settings.h"
+
 namespace raftarium::sim {
 
 LinkSettings usual_link(const WorldConfig& cluster) {
@@ -44,15 +46,11 @@ void Network::change(const Command& command) {
   if (command.kind == Kind::Heal) link.clogged = false;
 }
 
-// Sets one link, or all links if the command names none.
 void Network::set_links(const Command& command) {
-  if (command.node != raft::kNone) {
-    static_cast<LinkSettings&>(link(command.node, command.peer)) = command.link;
-    return;
-  }
-  for (std::size_t from = 1; from <= members_; ++from) {
-    for (std::size_t to = 1; to <= members_; ++to) {
-      if (from != to) static_cast<LinkSettings&>(link(raft::NodeId(from), raft::NodeId(to))) = command.link;
+  for (raft::NodeId from(1); from.value() <= members_; ++from) {
+    for (raft::NodeId to(1); to.value() <= members_; ++to) {
+      LinkSettings& settings = link(from, to);
+      if (sets_link(command, from, to)) settings = settings_after(command, settings);
     }
   }
 }

@@ -82,7 +82,7 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   options.snapshot.in_proportion = false;
   options.request_timeout_ticks = 0;  // the world's clients have their own timeout
   options.life = run << 16U;
-  options.fixes = raft::Fixes::of_version(config.version);
+  options.fixes = raft::Fixes::of_version(config.version) & config.allowed_fixes;
   return options;
 }
 
@@ -365,7 +365,19 @@ void World::pump(Replica& r, member::Output& output) {
   if (r.member().failure()) step_aside(r);
 }
 
+void World::note_mistakes(const Replica& r, const std::vector<raft::Mistake>& mistakes) {
+  if (config_.hides_mistakes) return;
+  // Not waiting for a sync changes nothing if the sync has taken no time.
+  const bool is_synced = !r.sync && !r.member().failure();
+  for (const raft::Mistake& mistake : mistakes) {
+    const bool skips_sync =
+        mistake.bug == raft::Bug::AckBeforeSync || mistake.bug == raft::Bug::OwnNotDurable;
+    if (!skips_sync || !is_synced) mistakes_.push_back({mistake, now_us_});
+  }
+}
+
 void World::publish(NodeId node, member::Output& output) {
+  if (!output.mistakes.empty()) note_mistakes(replica(node), output.mistakes);
   for (raft::Event& happened : output.events) {
     tell(Event::Kind::Raft, node, happened.peer).raft = std::move(happened);
   }

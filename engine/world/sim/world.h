@@ -83,6 +83,8 @@ class World : private Scene {
   std::uint64_t digest() const { return digest_.digest(); }
   // Events of the last step or command.
   const std::vector<Event>& events() const { return events_; }
+  // What bug switches have changed in the last step, and in the steps without events just before it.
+  const std::vector<Mistake>& mistakes() const { return mistakes_; }
 
   const member::Member& member(raft::NodeId node) const { return replica(node).machine.member(); }
   const member::Machine& machine(raft::NodeId node) const { return replica(node).machine; }
@@ -134,7 +136,10 @@ class World : private Scene {
 
   // world.cpp: the queue, and members
   void begin_step() {
-    if (!events_.empty()) events_.clear();
+    if (!events_.empty()) {
+      events_.clear();
+      mistakes_.clear();
+    }
     ++steps_;
   }
   void end_step() {
@@ -156,6 +161,7 @@ class World : private Scene {
   void pump(Replica& replica, member::Output& output);
   // Makes the member's output visible to the others. Leaves `output` empty.
   void publish(raft::NodeId node, member::Output& output);
+  void note_mistakes(const Replica& replica, const std::vector<raft::Mistake>& mistakes);
   void step_aside(Replica& replica);
   // turns.cpp: processes that wait for their disk or their turn
 
@@ -212,6 +218,8 @@ class World : private Scene {
   void make_snapshot(Replica& replica);
   static void fail_disk(Replica& replica, const Command& command);
   Command with_random_group(const Command& command);
+  Command with_kept_values(const Command& command) const;
+  base::Status check_links(const Command& command) const;
   void damage(const Command& command);
   void jump(Replica& replica, TimeUs by_us);
   base::Status check_disk(const Command& command) const;
@@ -233,6 +241,7 @@ class World : private Scene {
   Nemeses nemeses_;
   std::uint64_t next_scheduled_ = 0;
   std::size_t violations_told_ = 0;
+  std::vector<Mistake> mistakes_;
   base::Hasher digest_;
   Spare<member::Output> output_;  // empty between steps
 };

@@ -90,10 +90,15 @@ struct WorldConfig {
   std::vector<WorldConfig> own{};
   int version = kNewestVersion;  // of the scenario format
   Names names{};                 // empty, or one name for each member; unused in `own`
+  // Files do not store the last two. Tests take a fix out to show what it prevents.
+  raft::Fixes allowed_fixes = raft::Fixes::all();
+  bool hides_mistakes = false;  // World::mistakes() stays empty, because a student has to find the bug
 
   // The settings of `node`.
   const WorldConfig& of(raft::NodeId node) const { return own.empty() ? *this : own.at(node.value() - 1); }
-  bool has(raft::Fix fix) const { return version >= raft::kFixes[fix.row()].since; }
+  bool has(raft::Fix fix) const {
+    return version >= raft::kFixes[fix.row()].since && allowed_fixes.has(fix);
+  }
   // An election starts between these two times after a member last heard from a leader, give or take a tick.
   TimeUs shortest_election_us() const { return election_ticks * tick_us; }
   TimeUs longest_election_us() const {

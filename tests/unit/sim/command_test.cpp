@@ -72,8 +72,8 @@ TEST_CASE("commands that make no sense are refused with a reason, and change not
   link.link.loss_per_million = 1'000'001;
   EXPECT(refusal(world, link) == "set_link: loss_per_million: expected 0 to 1000000, got 1000001");
   link.link.loss_per_million = 0;
-  link.node = kS1;
-  EXPECT(refusal(world, link) == "set_link: expected a member from S1 to S3, got S0");
+  link.node = NodeId(4);
+  EXPECT(refusal(world, link) == "set_link: expected a member from S1 to S3, got S4");
 
   EXPECT(world.digest() == digest);
   EXPECT(world.steps() == steps);

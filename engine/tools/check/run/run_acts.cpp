@@ -9,6 +9,7 @@
 #include "check/run/fit.h"
 #include "check/run/run.h"
 #include "sim/fields.h"
+#include "sim/kept_settings.h"
 
 namespace raftarium::check {
 
@@ -189,7 +190,8 @@ void Run::execute(const sim::Command& command) {
     }
     case Act::SetDisk:
       for (Server& one : servers_) {
-        if (command.node == raft::kNone || command.node == one.id) one.disk = command.disk;
+        if (command.node == raft::kNone || command.node == one.id)
+          one.disk = sim::settings_after(command, one.disk);
       }
       return;
     default:  // check_fit() has left only the commands for links and messages

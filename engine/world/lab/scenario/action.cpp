@@ -1,6 +1,7 @@
 #include "lab/scenario/action.h"
 
 #include "lab/scenario/scenario_parts.h"
+#include "sim/world_config.h"
 
 namespace raftarium::lab {
 
@@ -19,7 +20,7 @@ std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::
     json::Words known{"do"};
     add_fields_of(kind, known);
     if (!reader.is_object(action, path, known)) return std::nullopt;
-    return read_command(reader, action, path, kind, servers);
+    return read_command(reader, action, path, kind, servers, sim::kNewestVersion);
   }
   if (!wanted.empty()) {
     reader.complain(json::FieldReader::join(path, "do"),

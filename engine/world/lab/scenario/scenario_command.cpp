@@ -2,11 +2,16 @@
 
 #include <algorithm>
 #include <span>
+#include <string>
 #include <utility>
+#include <vector>
 
+#include "base/text.h"
+#include "kv/command.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/scenario_words.h"
 #include "sim/fields.h"
+#include "sim/kept_settings.h"
 
 namespace raftarium::lab {
 
@@ -121,6 +126,26 @@ void read_field(json::FieldReader& reader, const json::Json& action, const std::
   }
 }
 
+// Settings that the action leaves out keep their values. A set_disk or set_process that names none clears them all.
+void keep_unnamed(json::FieldReader& reader, const json::Json& action, const std::string& path,
+                  sim::Command& command) {
+  json::Words unnamed;
+  bool names_one = false;
+  for (const sim::ActionField& has : sim::fields_of(command.kind)) {
+    if (!sim::is_setting(command.kind, *has.field)) continue;
+    if (has_field(action, has.field->name)) {
+      names_one = true;
+      continue;
+    }
+    sim::keep(command, has);
+    unnamed.push_back(spellings_of(has.field->name).front());
+  }
+  if (names_one) return;
+  command.kept = 0;
+  if (command.kind == Kind::SetLink)
+    reader.miss(path, unnamed, "\"set_link\" needs at least one of " + json::list(unnamed));
+}
+
 // Reports fields that contradict or need each other.
 void check_together(json::FieldReader& reader, const json::Json& action, const std::string& path,
                     const sim::Command& command) {
@@ -199,22 +224,43 @@ void add_fields_of(Kind kind, json::Words& fields) {
 }
 
 sim::Command read_command(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                          Kind kind, const Servers& servers) {
+                          Kind kind, const Servers& servers, int version) {
+  const bool may_keep = raft::Fixes::of_version(version).has("partial_settings");
   sim::Command command;
   command.kind = kind;
   for (const sim::ActionField& has : sim::fields_of(kind)) {
     const sim::Field& field = *has.field;
     if (has_field(action, field.name)) {
       read_field(reader, action, path, servers, field, command);
-    } else if (has.required) {
+    } else if (has.required || (!may_keep && sim::was_required(kind, has))) {
       const json::Words spellings = spellings_of(field.name);
       reader.miss(
           path, spellings,
           "\"" + std::string(sim::describe(kind)) + "\" needs the field \"" + spellings.front() + "\"");
     }
   }
+  if (may_keep) keep_unnamed(reader, action, path, command);
   check_together(reader, action, path, command);
   return command;
+}
+
+void check_possible(json::FieldReader& reader, const std::string& path, const sim::Command& command) {
+  if (command.kind == Kind::FailDisk && !sim::can_fail(command.disk_op, command.disk_fault)) {
+    const sim::Field& field = *sim::fields_of(command.kind).back().field;
+    std::vector<std::string> possible;
+    for (const sim::FieldWord& word : field.words) {
+      if (sim::can_fail(command.disk_op, static_cast<storage::DiskFault>(word.meaning)))
+        possible.push_back(base::text('"', word.name, '"'));
+    }
+    reader.complain(
+        json::FieldReader::join(path, field.name),
+        base::text("expected ", base::listed(possible, "or"), " for a ", storage::describe(command.disk_op),
+                   ", got \"", sim::value_of(field, command), '"'));
+  }
+  if (command.kind != Kind::Load) return;
+  if (auto status = kv::check({.key = command.key + std::to_string(command.load.keys)}); !status)
+    reader.complain(json::FieldReader::join(path, "key"),
+                    "with the number that a load appends: " + status.error().message);
 }
 
 }  // namespace raftarium::lab

@@ -33,7 +33,9 @@ raft::NodeId read_member(json::FieldReader& reader, const json::Json& value, con
 
 // Reads the fields of an action of this kind, except when it takes place.
 sim::Command read_command(json::FieldReader& reader, const json::Json& action, const std::string& path,
-                          sim::Command::Kind kind, const Servers& servers);
+                          sim::Command::Kind kind, const Servers& servers, int version);
+// Reports a command that every world would refuse.
+void check_possible(json::FieldReader& reader, const std::string& path, const sim::Command& command);
 
 // Reads an action without a time, as in a lesson. Returns nullopt after a mistake that leaves its kind unclear.
 std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::Json& action,

@@ -189,8 +189,12 @@ void read_action(json::FieldReader& reader, const json::Json& action, const std:
     if (!reader.is_object(action, path, known)) return;
     Action read;
     read_moment(reader, action, path, scenario, read);
-    read.command = read_command(reader, action, path, kind, servers_of(scenario.cluster));
+    read.command =
+        read_command(reader, action, path, kind, servers_of(scenario.cluster), scenario.cluster.version);
     if (reader.complaints() == before) check_message(reader, path, read);
+    // Older files with such an action must still open. It is refused when its time comes.
+    if (reader.complaints() == before && scenario.cluster.has("partial_settings"))
+      check_possible(reader, path, read.command);
     scenario.actions.push_back(std::move(read));
     return;
   }

@@ -7,6 +7,7 @@
 #include "lab/scenario/scenario_words.h"
 #include "lab/scenario/timers.h"
 #include "sim/fields.h"
+#include "sim/kept_settings.h"
 
 namespace raftarium::lab {
 
@@ -135,14 +136,22 @@ OrderedJson moment_json(const NamedMoment& moment, const sim::WorldConfig& clust
   return json;
 }
 
+// Omits optional fields that change nothing. A setting that is left out would keep its value, unless all are.
+bool is_written(const sim::Command& command, const sim::ActionField& has, const sim::WorldConfig& cluster) {
+  if (!cluster.has("partial_settings") || !sim::is_setting(command.kind, *has.field))
+    return has.required || sim::was_required(command.kind, has) || has.field->is_said(command);
+  const bool clears_all = command.kind != Kind::SetLink && command.kept == 0 &&
+                          command.disk == sim::DiskSettings{} && command.process == sim::ProcessSettings{};
+  return !clears_all && !sim::keeps(command, has);
+}
+
 OrderedJson action_json(const Action& action, const sim::WorldConfig& cluster) {
   OrderedJson json = when_json(action, cluster);
   if (!action.when && action.step) json["step"] = *action.step;
   const sim::Command& command = action.command;
   json["do"] = sim::describe(command.kind);
-  // Omits optional fields that change nothing.
   for (const sim::ActionField& has : sim::fields_of(command.kind)) {
-    if (has.required || has.field->is_said(command)) put_field(json, command, *has.field, cluster);
+    if (is_written(command, has, cluster)) put_field(json, command, *has.field, cluster);
   }
   return json;
 }
