@@ -165,6 +165,24 @@ TEST_CASE("liveness: with one direction only there is no leader, and an expectat
   EXPECT_FALSE(played.verdicts[1].met);
 }
 
+TEST_CASE("an expected loss passes although a client reads it, and an unexpected one fails") {
+  const std::string lost = R"("duration_ms": 4000, "actions": [
+    {"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 500, "do": "set_disk", "node": "S2", "syncs_lie": true},
+    {"at_ms": 500, "do": "isolate", "node": "S3"}, {"at_ms": 510, "do": "put", "key": "x", "value": "1"},
+    {"at_ms": 700, "do": "crash", "node": "S1"}, {"at_ms": 700, "do": "crash", "node": "S2"},
+    {"at_ms": 800, "do": "restart", "node": "S2"}, {"at_ms": 800, "do": "heal_all"},
+    {"at_ms": 2000, "do": "read", "key": "x", "through": "S2"}], "expect": [{"at_ms": 4000, "that": )";
+  const Played expected =
+      play(three_members(lost + R"("violations >= 1 and request(2) == committed"}])"), {});
+  EXPECT(expected.ok);
+  EXPECT(std::any_of(expected.violations.begin(), expected.violations.end(),
+                     [](const sim::Violation& violation) {
+                       return violation.property == sim::Property::Linearizability;
+                     }));
+  EXPECT_FALSE(play(three_members(lost + R"("violations == 0"}])"), {}).ok);
+  EXPECT_FALSE(play(three_members(lost + R"("request(2) == committed"}])"), {}).ok);
+}
+
 TEST_CASE("times are rounded down to milliseconds") {
   EXPECT(base::seconds(0) == "0.000 s");
   EXPECT(base::seconds(1'234'999) == "1.234 s");

@@ -215,12 +215,9 @@ class SecondOpinion {
       played.unjudged.push_back({kWhat, verdict.why});
     }
     if (verdict.kind != sim::LinearizabilityVerdict::Kind::Broken) return;
-    const auto& told = world.violations();
-    const bool is_news = std::none_of(told.begin(), told.end(), [](const sim::Violation& violation) {
-      return violation.property == sim::Property::Linearizability;
-    });
-    // If an expectation is about violations, this is one of them.
-    if (is_news || !violations_expected) played.verdicts.push_back({kWhat, false, verdict.why});
+    // Expectations count only what the checkers saw. If those saw nothing, "violations == 0" must not hide this one.
+    if (!violations_expected || world.violations().empty())
+      played.verdicts.push_back({kWhat, false, verdict.why});
     played.violations.push_back(violation_of(world, verdict));
   }
 
