@@ -204,6 +204,11 @@ class Checks:
         self.call(f"check {KIT}/../scenarios/leader_crash.json --story", PAPER, 0, "restart n", "leads term 2",
                   "so it is not judged")
 
+    def test_hung_sync(self):
+        self.scenario("hung", {"at_ms": 0, "do": "set_disk", "sync_min": "1m"}, {"at_ms": 500, "do": "set_disk"},
+                      raftarium=7)
+        self.call("check hung.json", PAPER, 0, "ok: 1 run")
+
     def test_one_network(self):
         for ok, what, shown in one_network.results(self, [*ODD, "chatter"]):
             self.check(ok, what, shown)

@@ -74,6 +74,52 @@ TEST_CASE("progress is owed only by a healthy majority that nobody disturbs") {
   EXPECT(outcome_of(scenario_with(R"("members": 3)", deaf)) == "nothing");
 }
 
+TEST_CASE("no progress is owed while something that began before the repair holds the cluster up") {
+  const std::string led =
+      R"({"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 1100, "do": "put", "key": "x", "value": "1"}, )";
+  const auto repaired = [&](const std::string& fault, const char* lasts, const char* usual) {
+    return led + R"({"at_ms": 1000, )" + fault + lasts + R"(}, {"at_ms": 1300, )" + fault + usual + "}";
+  };
+  for (const char* fault :
+       {R"("do": "set_disk", "sync_min_us": )", R"("do": "set_link", "latency_min_us": )"}) {
+    CAPTURE(std::string(fault));
+    EXPECT(outcome_of(scenario_with(R"("members": 3)", repaired(fault, "60000000", "1000"))) == "unjudged");
+    EXPECT(outcome_of(scenario_with(R"("members": 3)", repaired(fault, "8500000", "1000"))) == "unjudged");
+    EXPECT(outcome_of(scenario_with(R"("members": 3)", repaired(fault, "2000000", "1000"))) == "nothing");
+  }
+  EXPECT(outcome_of(scenario_with(R"("members": 3)", repaired(R"("do": "set_link", "bytes_per_second": )",
+                                                              "1", "0"))) == "unjudged");
+  // Messages that wait for a paused member fill the network.
+  EXPECT(outcome_of(scenario_with(R"("members": 3, "max_messages_in_flight": 20)",
+                                  led + R"({"at_ms": 1000, "do": "pause", "node": "S3"})")) == "unjudged");
+}
+
+TEST_CASE("a member that is still receiving a snapshot does not stay behind") {
+  const std::string late =
+      R"({"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 0, "do": "isolate", "node": "S3"},
+      {"at_ms": 600, "do": "load", "key": "k", "count": 40, "clients": 40, "keys": 40},
+      {"at_ms": 1500, "do": "snapshot", "node": "S1"}, {"at_ms": 1600, "do": "heal_all"})";
+  EXPECT(outcome_of(scenario_with(R"("members": 3, "snapshot_part_bytes": 1)", late)) == "nothing");
+}
+
+TEST_CASE("storms find a joiner's snapshot that is not tried again" * doctest::skip(test::kSanitized)) {
+  constexpr std::uint64_t kSeeds = 100;  // as in tests/hunt/digests.py
+  const Profile* members = profile_named("members");
+  const StormPlan unfixed{.profile = members,
+                          .allowed_fixes = raft::Fixes::all().without("retry_joiner_snapshot")};
+  std::vector<std::uint64_t> found;
+  play_storms(unfixed, {1, kSeeds}, 2, [&](std::uint64_t seed, const Storm& storm) {
+    if (storm.failure && storm.failure->reason.is_liveness()) found.push_back(seed);
+    return true;
+  });
+  MESSAGE(found.size(), " of ", kSeeds, " storms find it");
+  EXPECT_FALSE(found.empty());
+  for (const std::uint64_t seed : found) {
+    const Storm fixed = play_storm({members}, seed);
+    EXPECT_MESSAGE(!fixed.failure, fixed.failure.value_or(Failure{}).why);
+  }
+}
+
 TEST_CASE("lost disks excuse logs that differ for good, and terms that nobody counted on") {
   for (const std::uint64_t seed : {3897U, 4497U}) {
     const Storm storm = play_storm({.profile = profile_named("members"), .version = 3}, seed);

@@ -39,6 +39,11 @@ bool is_sound(const sim::DiskSettings& disk, TimeUs timeout_us) {
   return disk.sync_min_us + disk.sync_mean_us <= timeout_us / 10;
 }
 
+// Whether saves that have begun last beyond `until_us`. A faster disk does not shorten them.
+bool is_held_by_disk(const Server& server, TimeUs until_us, const sim::WorldConfig& cluster) {
+  return cluster.has("one_network") && server.disk_free_us > until_us;
+}
+
 }  // namespace
 
 void Run::play_ending() {
@@ -86,6 +91,7 @@ std::vector<NodeId> Run::sound_majority() const {
       const std::int64_t drift_ppm = server(node).clock.drift_ppm();
       return drift_ppm >= kMostSlowPpm && drift_ppm <= kMostFastPpm &&
              is_sound(server(node).disk, timeout_us()) &&
+             !is_held_by_disk(server(node), now_us_ + patience_us() / 2, cluster()) &&
              std::all_of(servers_.begin(), servers_.end(), suits);
     };
     if (2 * group.size() > servers_.size() && std::all_of(group.begin(), group.end(), is_well))
@@ -114,6 +120,8 @@ void Run::repair() {
   }
   for (Server& one : servers_) {
     if (!is_sound(one.disk, timeout_us())) does({.kind = Kind::SetDisk, .node = one.id});
+    if (is_held_by_disk(one, now_us_ + patience_us() / 2, cluster()))
+      does({.kind = Kind::Crash, .node = one.id});
     if (one.clock.drift_ppm() != 0) does({.kind = Kind::Drift, .node = one.id});
     if (one.state == Server::State::Crashed) does({.kind = Kind::Restart, .node = one.id});
     if (one.state == Server::State::Paused) does({.kind = Kind::Resume, .node = one.id});

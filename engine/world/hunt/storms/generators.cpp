@@ -285,6 +285,9 @@ bool retire(FaultInjector& s) {
   return true;
 }
 
+// Any change, while a disk fails at random.
+bool change_on_failing_disk(FaultInjector& s) { return failing_disk(s) && change_member(s); }
+
 constexpr FaultGenerator kGenerators[] = {
     {"write_once", kClients, kInternals, write_once},
     {"read_everywhere", kClients, kInternals, read_everywhere},
@@ -313,11 +316,42 @@ constexpr FaultGenerator kGenerators[] = {
     {"change_jointly", kMembers, kInternals, change_jointly},
     {"replace", kMembers, kInternals, replace},
     {"retire", kMembers, kInternals, retire},
+    {"join_on_failing_disk", kMembers, kInternals, join_on_failing_disk, 7},
+    {"change_on_failing_disk", kMembers, kInternals, change_on_failing_disk, 7},
 };
 
 }  // namespace
 
 std::span<const FaultGenerator> fault_generators() { return kGenerators; }
+
+bool join_on_failing_disk(FaultInjector& s) {
+  const NodeId leader = await_leader(s);
+  if (leader == raft::kNone) return false;
+  const auto until_changed = [&] {
+    s.wait(s.timeout_us(), [&](const sim::Event& event) {
+      return event.kind == sim::Event::Kind::Raft && event.node == leader &&
+             event.raft.kind == Happened::ConfigurationChanged;
+    });
+  };
+  const NodeId node = s.any_but(leader);
+  if (newest_configuration(s.world()).has(node) && propose_change(s, ChangeKind::Remove, node))
+    until_changed();
+  if (s.act(s.request(Act::Put, leader))) s.wait(s.timeout_us() / 3);
+  for (const NodeId one : s.members()) s.act({.kind = Act::Snapshot, .node = one});
+  if (!propose_change(s, s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Add, node)) return false;
+  const storage::DiskOp call = s.one_in(4) ? storage::DiskOp::Write : storage::DiskOp::Sync;
+  const auto fail_next_call = [&](NodeId one) {
+    s.act({.kind = Act::FailDisk, .node = one, .disk_op = call}, {.kind = Act::Restart, .node = one});
+  };
+  fail_next_call(leader);
+  until_changed();
+  // The followers have the entry now, and apply it when they learn that it is committed.
+  const raft::ConfState now = newest_configuration(s.world());
+  for (const NodeId one : now.voters) {
+    if (one != leader && one != node) fail_next_call(one);
+  }
+  return true;
+}
 
 sim::Command clogged(const FaultInjector& injector, NodeId from, NodeId to) {
   sim::Command command{

@@ -20,6 +20,9 @@ std::span<const FaultGenerator> fault_generators();
 // sequences.cpp: steps that lead a healthy cluster into a known trap. REQUIRES: at least two members.
 std::span<const FaultGenerator> fault_sequences();
 
+// A member joins after the others have compacted their logs, and a call to their disks fails as they apply the change.
+// REQUIRES: can(kInternals).
+bool join_on_failing_disk(FaultInjector& s);
 // Waits for another leader than `old`. Returns kNone if there is none in time.
 raft::NodeId await_leader(FaultInjector& injector, raft::NodeId old = raft::kNone);
 // The command that makes a link hold its messages.

@@ -102,6 +102,16 @@ NodeId leader_within(const sim::World& world, const Nodes& core) {
   return found;
 }
 
+// The number of the part of a snapshot that is on its way to `node`, or 0.
+std::uint64_t snapshot_part_for(const sim::World& world, NodeId node) {
+  std::uint64_t part = 0;
+  for (const auto& [id, flight] : world.flights()) {
+    if (flight.message.type == raft::MessageType::MsgSnap && flight.message.to == node && flight.parts > 1)
+      part = std::max<std::uint64_t>(part, flight.part);
+  }
+  return part;
+}
+
 std::string names_of(const sim::World& world, const Nodes& nodes) {
   std::vector<std::string> names;
   for (const NodeId node : nodes) names.push_back(world.name(node));
@@ -126,6 +136,18 @@ sim::TimeUs longest_timeout_us(const sim::WorldConfig& cluster) {
     longest = std::max(longest, cluster.of(node).longest_election_us());
   }
   return longest;
+}
+
+sim::TimeUs held_up_until_us(const sim::World& world) {
+  sim::TimeUs until_us = 0;
+  for (const NodeId node : world.members())
+    until_us = std::max(until_us, world.sync_ends_us(node).value_or(0));
+  for (const auto& [id, flight] : world.flights()) {
+    // Where messages overtake each other, only a snapshot is waited for.
+    if (world.config().ordered_links || flight.message.type == raft::MessageType::MsgSnap)
+      until_us = std::max(until_us, flight.deliver_us);
+  }
+  return until_us;
 }
 
 raft::ConfState newest_configuration(const sim::World& world) {
@@ -159,7 +181,10 @@ ProgressJudge::ProgressJudge(const sim::World& earlier, Nodes blank)
       configuration_(newest_configuration(earlier)),
       core_(healthy_core(earlier, configuration_)),
       leader_(leader_within(earlier, core_)) {
-  for (const NodeId node : earlier.members()) before_.push_back(earlier.member(node).status());
+  for (const NodeId node : earlier.members()) {
+    before_.push_back(earlier.member(node).status());
+    parts_.push_back(snapshot_part_for(earlier, node));
+  }
   all_followed_ = leader_ != raft::kNone && std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
                     return earlier.member(node).node().leader() == leader_;
                   });
@@ -228,9 +253,10 @@ std::optional<Failure> ProgressJudge::judge(const sim::World& later, std::uint64
 
 // A member that makes any progress is only slow.
 bool ProgressJudge::has_moved(const sim::World& later, NodeId node) const {
-  const raft::Status& before = before_[static_cast<std::size_t>(node.value() - 1)];
+  const auto at = static_cast<std::size_t>(node.value() - 1);
   const raft::Status now = later.member(node).status();
-  return now.applied != before.applied || now.last_index != before.last_index;
+  return now.applied != before_[at].applied || now.last_index != before_[at].last_index ||
+         snapshot_part_for(later, node) > parts_[at];
 }
 
 std::optional<Failure> ProgressJudge::judge_followers(const sim::World& later) const {

@@ -4,6 +4,7 @@
 // Everything is read from the world, and nothing from the scenario. So a scenario that loses its `heal_all` while it
 // is shortened does not look like a fault.
 
+#include <cstdint>
 #include <optional>
 #include <vector>
 
@@ -19,6 +20,12 @@ sim::TimeUs longest_timeout_us(const sim::WorldConfig& cluster);
 // recover within three, but votes can split several times in a row.
 inline constexpr sim::TimeUs kCalmTimeouts = 20;
 inline constexpr sim::TimeUs kJudgedTimeouts = 5;
+
+// A repair does not end what is under way: a sync of a minute goes on after its disk is fast again, and so does a
+// message that holds up its link. Returns when the last such sync or message ends, or 0 if there is none.
+sim::TimeUs held_up_until_us(const sim::World& world);
+// Progress is judged only if that was at least this many election timeouts before the end.
+inline constexpr sim::TimeUs kUnhinderedTimeouts = 10;
 
 // The configuration of the running member that has applied the most. Empty if no member runs.
 raft::ConfState newest_configuration(const sim::World& world);
@@ -47,6 +54,7 @@ class ProgressJudge {
   raft::ConfState configuration_;
   std::vector<raft::NodeId> core_;    // the healthy members
   std::vector<raft::Status> before_;  // by member
+  std::vector<std::uint64_t> parts_;  // by member: how far a snapshot to it had come
   raft::NodeId leader_;               // within the core; none if it had none
   bool all_followed_ = false;
 };

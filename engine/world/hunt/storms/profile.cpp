@@ -18,8 +18,8 @@ constexpr std::array<Profile, 6> kProfiles{{
      20, false},
     {"clocks", "drift, jumps, pauses and slow processes", kUsualAreas | kClocks, 3, 5, 30, 100, 10, 20,
      false},
-    {"members", "learners, joint changes, and machines that are replaced", kUsualAreas | kMembers, 3, 6, 30,
-     70, 4, 2, false},
+    {"members", "learners, joint changes, replaced machines, and disk errors during changes",
+     kUsualAreas | kMembers, 3, 6, 30, 70, 4, 2, false},
     {"liveness", "a storm after which only a majority is repaired", kUsualAreas | kDisks | kClocks, 3, 7,
      26, 60, 5, 2, true},
 }};

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "hunt/storms/fault_loop.h"
+#include "hunt/storms/generators.h"
 #include "hunt/storms/health.h"
 #include "hunt/storms/trial.h"
 #include "sim/quorum.h"
@@ -20,6 +21,7 @@ lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
     scenario.cluster = random_cluster(*plan.profile, seed);
     scenario.cluster.bugs = plan.bugs;
     scenario.cluster.version = plan.version;
+    scenario.cluster.allowed_fixes = plan.allowed_fixes;
     return scenario;
   }
   lab::Scenario scenario = *plan.opening;
@@ -124,6 +126,25 @@ void calm_down(const Profile& profile, FaultInjector& injector) {
   if ((profile.areas & kMembers) != 0 && injector.one_in(10)) lose_a_disk(injector);
 }
 
+// A later restart or change repairs a joiner that a disk error has left behind. So some storms end with that fault.
+std::uint32_t strike_until(const Profile& profile, FaultInjector& injector, sim::TimeUs calm_us) {
+  const sim::TimeUs join_us = (4 * injector.timeout_us() + 999) / 1000 * 1000;
+  const bool may_join = (profile.areas & kMembers) != 0 && injector.cluster().version >= 7 &&
+                        injector.cluster().members > 1 && calm_us - injector.world().now_us() > 2 * join_us;
+  bool ends_with_join = false;
+  if (may_join) injector.with_stream("last_fault", [&] { ends_with_join = injector.one_in(4); });
+  const std::uint32_t faults =
+      run_faults(injector, {calm_us - (ends_with_join ? join_us : 0), profile.areas, profile.least_faults});
+  if (!ends_with_join) return faults;
+  injector.with_stream("last_fault", [&] {
+    injector.set_limit(calm_us);
+    injector.undo_all();
+    join_on_failing_disk(injector);
+    injector.wait(join_us);
+  });
+  return faults;
+}
+
 }  // namespace
 
 Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
@@ -143,7 +164,7 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
       std::max(end_us - kCalmTimeouts * injector.timeout_us(), begin_us + (end_us - begin_us) / 5) / 1000 *
       1000;
   injector.with_stream("load", [&] { begin_load(profile, injector, calm_us - begin_us); });
-  const std::uint32_t faults = run_faults(injector, {calm_us, profile.areas, profile.least_faults});
+  const std::uint32_t faults = strike_until(profile, injector, calm_us);
   injector.with_stream("ending", [&] { calm_down(profile, injector); });
   // A write shows that the cluster works again. It also commits older entries, so some storms do without it.
   injector.set_limit(end_us);

@@ -18,6 +18,7 @@ struct StormPlan {
   raft::Bugs bugs{};                  // of random clusters
   int version = sim::kNewestVersion;  // of random clusters, see raft/fixes.h
   Target target{};
+  raft::Fixes allowed_fixes = raft::Fixes::all();  // of random clusters, see sim::WorldConfig
 };
 
 struct Storm {

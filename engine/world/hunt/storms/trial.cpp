@@ -81,6 +81,7 @@ void Trial::note_act(const sim::Event& event) {
   const sim::Command& command = *event.command;
   if (sim::is_of_clients(command.kind)) return;
   last_fault_us_ = event.time_us;
+  held_up_us_ = held_up_until_us(world());
   const bool is_wiped = command.kind == sim::Command::Kind::Wipe;
   if (is_wiped && (!command.joins || !may_be_replaced(world(), command.node)))
     blank_.push_back(command.node);
@@ -108,6 +109,7 @@ void Trial::note_violations() {
 void Trial::note_full_network() {
   constexpr std::int64_t kUsualLimit = 10'000;
   const sim::World& now = world();
+  held_up_us_ = std::max(held_up_us_, now.now_us());  // healthy links lose messages too
   if (now.config().max_messages_in_flight < kUsualLimit) return;
   if (now.now_us() < last_fault_us_ + kUsualTimeouts * timeout_us_ || std::exchange(was_full_, true))
     return;
@@ -143,7 +145,8 @@ void Trial::judge_progress(sim::TimeUs end_us) {
   // After an excused violation the logs may differ for good.
   const bool is_split = !blank_.empty() && !world().violations().empty();
   judged_ = !is_over() && !is_split && !target_.goal &&
-            last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ && judge.applies(world());
+            last_fault_us_ <= end_us - kCalmTimeouts * timeout_us_ &&
+            held_up_us_ <= end_us - kUnhinderedTimeouts * timeout_us_ && judge.applies(world());
   if (!judged_) return;
   if (auto failure = judge.judge(world(), elections_ - elections_before)) fail(std::move(*failure));
 }

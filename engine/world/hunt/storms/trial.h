@@ -61,6 +61,7 @@ class Trial {
   std::size_t violations_seen_ = 0;
   bool was_full_ = false;  // the network
   sim::TimeUs last_fault_us_ = 0;
+  sim::TimeUs held_up_us_ = 0;  // when the effects of faults end, see held_up_until_us()
   sim::TimeUs last_election_us_ = 0;
   std::uint64_t elections_ = 0;  // that were won
   bool judged_ = false;          // progress
