@@ -151,6 +151,7 @@ base::Status Opener::open_stored(const SessionStore::Place& place) {
   const bool in_exercise =
       !kept->exercise.empty() && tasks_.reopen_exercise(kept->exercise, kept->scenario);
   if (!in_lesson && !in_exercise) bench_.load(kept->name, kept->scenario);
+  kept->scenario.cluster.hides_mistakes = !kept->exercise.empty();
   lab::Timeline timeline(std::move(kept->scenario));
   timeline.restore(kept->branches);
   const bool same = timeline.digest() == kept->branches.digest;

@@ -156,6 +156,7 @@ const std::array kSigns = {
     mark_sign<lab::Mark::Kind::Network>("network, disk, clock or configuration"),
     mark_sign<lab::Mark::Kind::Crash>("a crash"),
     mark_sign<lab::Mark::Kind::Restart>("a restart"),
+    mark_sign<lab::Mark::Kind::Mistake>("a bug switch changes a decision"),
     mark_sign<lab::Mark::Kind::Violation>("a violation"),
 };
 

@@ -91,12 +91,15 @@ void go_to(const Frame& frame, std::size_t at, Selection& selection, CommandSink
   if (line.node != raft::kNone) selection.select(line.node);
 }
 
+// A violation, or a decision that a bug switch has changed.
 bool tells_violation(const Frame& frame, const lab::StoryLine& line) {
   const auto& marks = frame.marks;  // sorted by time
   auto mark = std::lower_bound(marks.begin(), marks.end(), line.time_us,
                                [](const lab::Mark& m, std::int64_t us) { return m.time_us < us; });
   for (; mark != marks.end() && mark->time_us == line.time_us; ++mark) {
-    if (mark->kind == lab::Mark::Kind::Violation && mark->text == line.what) return true;
+    const bool is_wrong =
+        mark->kind == lab::Mark::Kind::Violation || mark->kind == lab::Mark::Kind::Mistake;
+    if (is_wrong && mark->text == line.what) return true;
   }
   return false;
 }

@@ -47,6 +47,8 @@ MarkLook look_of(const lab::Mark& mark, const Theme& theme) {
       return {term_color(theme, mark.term), '|'};
     case Kind::Violation:
       return {theme.bad, '!'};
+    case Kind::Mistake:
+      return {theme.bad, 'B'};
   }
   return {theme.muted, '|'};
 }
@@ -76,6 +78,7 @@ int rank_of(lab::Mark::Kind kind) {
     case Kind::Leader:
     case Kind::Crash:
     case Kind::Network:
+    case Kind::Mistake:
       return 1;
     case Kind::Restart:
     case Kind::Client:

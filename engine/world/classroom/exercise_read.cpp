@@ -261,6 +261,7 @@ base::Result<Exercise> read_one_case(const std::string& file, std::string_view j
   base::Hasher hasher;
   hasher.add(exercise.text);
   exercise.revision = hasher.digest();
+  exercise.scenario.cluster.hides_mistakes = true;
   return exercise;
 }
 

@@ -14,7 +14,7 @@ raftarium_module(
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
-    scenario/action.cpp
+    scenario/action.cpp telling/narration_mistakes.cpp
   HEADERS
     scenario/lesson.h scenario/link.h scenario/predicate.h scenario/scenario.h scenario/scenario_json.h
     scenario/action.h scenario/trigger.h

@@ -326,4 +326,15 @@ TEST_CASE("Unusable exercises are found") {
          std::string::npos);
 }
 
+TEST_CASE("the story of an exercise does not give away its bug") {
+  std::size_t with_bugs = 0;
+  for (const Exercise& exercise : exercises()) {
+    if (!exercise.scenario.cluster.bugs.any()) continue;
+    ++with_bugs;
+    EXPECT_MESSAGE(exercise_for(exercise, "ada").scenario.cluster.hides_mistakes, exercise.name);
+    EXPECT_MESSAGE(exercise.scenario.cluster.hides_mistakes, exercise.name);
+  }
+  EXPECT(with_bugs > 0);
+}
+
 }  // namespace raftarium::classroom

@@ -2,9 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <memory>
+#include <string>
+#include <vector>
 
 #include "hunt/bugs/bug_hunt.h"
 #include "hunts.h"
+#include "lab/timeline/run.h"
 #include "support/seeds.h"
 
 namespace raftarium::hunt {
@@ -17,6 +21,32 @@ std::vector<Bug> all_bugs() {
   std::vector<Bug> all;
   for (std::size_t i = 0; i < raft::kBugCount; ++i) all.push_back(static_cast<Bug>(i));
   return all;
+}
+
+// What a run says about bug switches.
+struct BlamedRun {
+  std::vector<std::string> lines;
+  std::vector<std::string> marks;
+  bool is_late = false;  // a violation was told first
+  std::uint64_t digest = 0;
+};
+
+BlamedRun blamed_run(const lab::Scenario& scenario) {
+  BlamedRun blamed;
+  lab::Run run(std::make_shared<const lab::Scenario>(scenario));
+  while (run.has_due(scenario.end_us(), {})) {
+    run.step({});
+    if (run.world().events().empty()) continue;
+    for (const lab::StoryLine& line : run.story()) {
+      if (line.what.starts_with("BUG ")) blamed.lines.push_back(line.what);
+      if (line.what.starts_with("Violated") && blamed.lines.empty()) blamed.is_late = true;
+    }
+    for (const lab::Mark& mark : lab::marks_of(run.world())) {
+      if (mark.kind == lab::Mark::Kind::Mistake) blamed.marks.push_back(mark.text);
+    }
+  }
+  blamed.digest = run.world().digest();
+  return blamed;
 }
 
 }  // namespace
@@ -55,6 +85,30 @@ TEST_CASE("every bug's scenario shows what it breaks, and passes without the bug
     EXPECT(std::any_of(violations.begin(), violations.end(), [&](const sim::Violation& violation) {
       return violation.property == property->second;
     }));
+  }
+}
+
+TEST_CASE(
+    "every bug's story tells and marks its wrong step before the violation, and that changes no digest") {
+  for (const Bug bug : all_bugs()) {
+    CAPTURE(std::string(raft::describe(bug)));
+    lab::Scenario scenario = directed_scenario(bug);
+    const BlamedRun shown = blamed_run(scenario);
+    REQUIRE_FALSE(shown.lines.empty());
+    for (const std::string& line : shown.lines)
+      EXPECT(line.starts_with(std::string("BUG ") + raft::describe(bug) + ": "));
+    EXPECT(shown.marks == shown.lines);
+    EXPECT_FALSE(shown.is_late);
+
+    scenario.cluster.hides_mistakes = true;
+    const BlamedRun hidden = blamed_run(scenario);
+    EXPECT(hidden.lines.empty());
+    EXPECT(hidden.marks.empty());
+    EXPECT(hidden.digest == shown.digest);
+
+    scenario.cluster.hides_mistakes = false;
+    scenario.cluster.bugs = {};
+    EXPECT(blamed_run(scenario).lines.empty());
   }
 }
 

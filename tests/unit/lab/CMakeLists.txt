@@ -5,6 +5,7 @@ raftarium_test(
     given_text_test.cpp glossary_test.cpp json_text_test.cpp kept_session_test.cpp lesson_test.cpp link_test.cpp
     membership_test.cpp moments_test.cpp narration_test.cpp play_test.cpp predicate_test.cpp run_test.cpp
     names_test.cpp scenario_test.cpp timeline_test.cpp times_test.cpp
+    kept_settings_test.cpp
   DEPENDS lab)
 target_compile_definitions(raftarium-test-lab PRIVATE
   RAFTARIUM_SCHEMA="${PROJECT_SOURCE_DIR}/assets/scenarios/schema.json"
@@ -17,4 +18,5 @@ raftarium_test(
     narration_facts.cpp narration_facts_clients.cpp narration_facts_core.cpp narration_facts_test.cpp
     narration_facts_waits.cpp narration_facts_world.cpp narration_names_test.cpp narration_past_test.cpp
     narration_waits_test.cpp
-  DEPENDS lab scenarios)
+    narration_facts_mistakes.cpp narration_facts_settings.cpp narration_mistakes_test.cpp
+  DEPENDS lab scenarios bug_scenarios)

@@ -55,6 +55,8 @@ std::span<const Sentence> of_the_core();
 std::span<const Sentence> of_clients();
 std::span<const Sentence> of_the_world();
 std::span<const Sentence> of_waiting();
+std::span<const Sentence> of_mistakes();
+std::span<const Sentence> of_settings();
 
 // Plays a scenario and checks its whole story. Returns the first wrong lines, or an empty text. `seen` counts
 // sentences by pattern.

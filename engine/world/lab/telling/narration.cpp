@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "lab/telling/leases.h"
+#include "lab/telling/narration_mistakes.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
 
@@ -303,6 +304,7 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
                      rule_of_line(world, event), turns(world, event)});
     lines.back().names = world.config().names;
   }
+  tell_mistakes(world, lines);
   return lines;
 }
 
@@ -316,6 +318,7 @@ std::vector<Mark> marks_of(const sim::World& world) {
                      event.kind == sim::Event::Kind::Raft ? event.raft.term : event.term,
                      line ? line->what : describe(event, world.config().names)});
   }
+  mark_mistakes(world, marks);
   return marks;
 }
 

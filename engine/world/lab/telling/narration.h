@@ -27,7 +27,7 @@ struct StoryLine {
 
 // An event that the timeline marks.
 struct Mark {
-  enum class Kind : std::uint8_t { Leader, Crash, Restart, Network, Client, Commit, Violation };
+  enum class Kind : std::uint8_t { Leader, Crash, Restart, Network, Client, Commit, Violation, Mistake };
   Kind kind = Kind::Leader;
   sim::TimeUs time_us = 0;
   std::uint64_t event = 0;

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/fields.h"
+#include "sim/kept_settings.h"
 
 namespace raftarium::lab {
 
@@ -159,6 +160,16 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
 Told about_act(const sim::World& world, const Memory& memory, const sim::Command& command) {
   Told told = about_kind(world, memory, command);
   told.why = sim::with_fields(std::move(told.why), command, value_text, world.config().names);
+  if (command.kind == sim::Command::Kind::SetLink &&
+      (command.node == raft::kNone) != (command.peer == raft::kNone)) {
+    told.what = command.peer == raft::kNone
+                    ? text("Every link from ", world.name(command.node), " changes.")
+                    : text("Every link to ", world.name(command.peer), " changes.");
+  }
+  // The world has filled in kept settings, unless they differ among the links, disks or processes.
+  if (command.kept == 0) return told;
+  if (command.kind == sim::Command::Kind::SetProcess) told.what = "Every process changes.";
+  told.why = text("Only these settings change: ", sim::changed_settings(command), ".");
   return told;
 }
 

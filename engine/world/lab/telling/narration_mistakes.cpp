@@ -1,0 +1,191 @@
+#include "lab/telling/narration_mistakes.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+#include <utility>
+
+#include "base/text.h"
+
+namespace raftarium::lab {
+
+namespace {
+
+using base::text;
+using raft::Bug;
+
+// What a member did, and what a correct one does.
+struct MistakeWords {
+  std::string what;
+  const char* instead;
+};
+
+std::string log_end_text(raft::EntryId last) {
+  return last.index.is_zero() ? "is empty" : text("ends at entry ", last.index, " of term ", last.term);
+}
+
+bool is_about_pre_vote(const raft::Mistake& m) {
+  return m.message_type == raft::MessageType::MsgPreVote ||
+         m.message_type == raft::MessageType::MsgPreVoteResp;
+}
+
+MistakeWords of_joint_union(const raft::Mistake& m) {
+  const char* instead =
+      "A joint configuration needs one majority of the old voters and one of the new voters (§6).";
+  if (m.message_type == raft::MessageType::MsgAppResp) {
+    return {text(m.granted ? "commits entry " : "does not commit entry ", m.entry.index,
+                 ", because it counts old and new voters together"),
+            instead};
+  }
+  return {text(m.granted ? "wins its " : "misjudges its ", is_about_pre_vote(m) ? "pre-vote" : "election",
+               ", because it counts old and new voters together"),
+          instead};
+}
+
+MistakeWords words_of(const sim::World& world, const raft::Mistake& m) {
+  const std::string peer = m.peer == raft::kNone ? "" : world.name(m.peer);
+  const std::string other = m.other == raft::kNone ? "" : world.name(m.other);
+  const std::string vote = text(peer, is_about_pre_vote(m) ? " its pre-vote" : " its vote");
+  switch (m.bug) {
+    case Bug::OldTermCommits:
+      return {text("commits entry ", m.entry.index, " of the older term ", m.entry.term,
+                   " by counting its copies"),
+              "A leader counts copies only for entries of its own term (§5.4.2)."};
+    case Bug::VoteNotPersisted:
+      return {text("does not save its vote for ", other, " in term ", m.seen_term),
+              "A vote must survive a restart (§5.1)."};
+    case Bug::VoteForgotten:
+      return {text("forgets its vote for ", other, " in term ", m.term),
+              "A vote binds for the whole term (§5.2)."};
+    case Bug::SecondVote:
+      return {text("grants ", vote, " in term ", m.seen_term,
+                   m.granted ? ", although it has voted for " : ", although it follows ", other),
+              "A server supports one candidate per term (§5.2)."};
+    case Bug::LogNotCompared:
+      return {text("grants ", vote, ", although the candidate's log ", log_end_text(m.entry),
+                   " and its own ", log_end_text(m.own)),
+              "A server must refuse a candidate whose log is less up to date than its own (§5.4.1)."};
+    case Bug::LateVotesCount:
+      return {text("counts ", peer, "'s vote reply from term ", m.seen_term, " in term ", m.term),
+              "A reply from an older term must be ignored (§5.1)."};
+    case Bug::HalfIsEnough:
+      return {text("takes ", m.votes, " of ", m.voters, " votes for a majority"),
+              "A candidate needs more than half of the voters (§5.2)."};
+    case Bug::AckBeforeSync:
+      return {m.message_type == raft::MessageType::MsgVoteResp
+                  ? text("sends ", vote, " before the vote is durable")
+                  : text("sends ", peer, " an acknowledgement of entry ", m.entry.index,
+                         " before its sync has ended"),
+              "A reply must wait for the sync (§5.1)."};
+    case Bug::StaleAppendTruncates:
+      return {text("removes its entries after entry ", m.entry.index, ", although ", peer,
+                   "'s append does not conflict with them"),
+              "Only a conflict removes entries (§5.3)."};
+    case Bug::ReadBeforeCommit:
+      return {text("accepts a read before it has committed an entry of term ", m.term),
+              "Until then, a leader does not know which entries are committed (§8)."};
+    case Bug::ReadWithoutQuorum:
+      return {"serves a read without confirming that it still leads",
+              "A leader must first hear from a majority, because it may have been replaced (§8)."};
+    case Bug::JointUnion:
+      return of_joint_union(m);
+    case Bug::ConfChangesInFlight:
+      return {text("accepts a configuration change as entry ", m.entry.index, ", although ",
+                   raft::describe(m.refusal)),
+              "A leader must check each change, and accept one at a time (dissertation §4.1)."};
+    case Bug::AppliedIndexApart:
+      return {text("saves a snapshot of entry ", m.entry.index, " without that entry's effect"),
+              "The applied index and the store must be saved together."};
+    case Bug::VoteKept:
+      return {text("keeps its old vote for ", other, " in term ", m.term),
+              "Each new term begins without a vote (§5.2)."};
+    case Bug::EqualLogRefused:
+      return {text("refuses ", vote, ", although their logs are equally up to date"),
+              "A log that is as up to date as the voter's is enough (§5.4.1)."};
+    case Bug::OwnNotDurable:
+      return {text("commits entry ", m.entry.index, " by counting its own copy, which is not durable yet"),
+              "A leader's own copy counts only after its sync (dissertation §10.2.1)."};
+    case Bug::ConflictKept:
+      return {text("keeps its entry ", m.own.index, " of term ", m.own.term, ", although ", peer,
+                   " sends one of term ", m.entry.term),
+              "A follower must replace entries that conflict with the leader's (§5.3)."};
+    case Bug::CommitNotClamped:
+      return {m.message_type == raft::MessageType::MsgHeartbeat
+                  ? text("tells ", peer, " to commit entry ", m.entry.index, ", which ", peer,
+                         " has not acknowledged")
+                  : text("commits entry ", m.entry.index, ", which ", peer, "'s append does not cover"),
+              "A follower may commit only entries that are known to match the leader's (§5.3)."};
+    case Bug::MatchFromHint:
+      return {text("concludes from a rejection that ", peer, " has its log up to entry ", m.entry.index),
+              "Only an accepted append shows that logs match (§5.3)."};
+    case Bug::StaleAnswerCounts:
+      return {text("accepts an outdated reply that ", peer, " sent in term ", m.seen_term),
+              "Such a reply is about entries that may have been replaced, and must be ignored (§5.1)."};
+    case Bug::ProbeStaysPut:
+      return {text("tries again from entry ", m.entry.index, ", although ", peer, " has rejected that"),
+              "After a rejection, a leader must go back in its log (§5.3)."};
+    case Bug::WindowNotFreed:
+      return {
+          text("keeps its window to ", peer, " full after the acknowledgement of entry ", m.entry.index),
+          "An acknowledged append must make room for the next one."};
+    case Bug::PreVoteRaisesTerm:
+      return {text("moves to term ", m.seen_term, " because of ", peer, "'s pre-vote request"),
+              "A pre-vote must change nobody's term (dissertation §9.6)."};
+    case Bug::PreVoteNotTold:
+      return {text("ignores ", peer, "'s pre-vote request instead of telling it of term ", m.term),
+              "A pre-candidate of an older term must be told the newer one."};
+    case Bug::VoteInsideLease:
+      return {text("considers ", peer, "'s request for a vote, although ",
+                   other.empty() ? "it has just restarted" : "it believes that " + other + " leads"),
+              "While a leader's lease may last, vote requests must be ignored (dissertation §4.2.3)."};
+    case Bug::NoOwnEntry:
+      return {text("begins to lead term ", m.term, " without appending a no-op entry"),
+              "Entries of older terms commit only with an entry of the leader's own term (§5.4.2)."};
+  }
+  return {"", ""};
+}
+
+StoryLine line_about(const sim::World& world, const sim::Mistake& mistake) {
+  const MistakeWords words = words_of(world, mistake);
+  StoryLine line;
+  line.time_us = mistake.time_us;
+  line.event = world.moments();
+  line.node = mistake.node;
+  line.term = mistake.term;
+  line.what =
+      text("BUG ", raft::describe(mistake.bug), ": ", world.name(mistake.node), " ", words.what, ".");
+  line.why = words.instead;
+  line.names = world.config().names;
+  return line;
+}
+
+// Keeps the order of time: a mistake may come from an earlier step that had no events.
+template <class Item>
+void insert_mistake(const sim::World& world, std::vector<Item>& items, Item item) {
+  const auto violations =
+      std::count_if(world.events().begin(), world.events().end(),
+                    [](const sim::Event& event) { return event.kind == sim::Event::Kind::Violated; });
+  auto at = items.end() - std::min(violations, static_cast<std::ptrdiff_t>(items.size()));
+  while (at != items.begin() && (at - 1)->time_us > item.time_us) --at;
+  items.insert(at, std::move(item));
+}
+
+}  // namespace
+
+void tell_mistakes(const sim::World& world, std::vector<StoryLine>& lines) {
+  if (world.events().empty()) return;  // the next moment tells them
+  for (const sim::Mistake& mistake : world.mistakes())
+    insert_mistake(world, lines, line_about(world, mistake));
+}
+
+void mark_mistakes(const sim::World& world, std::vector<Mark>& marks) {
+  if (world.events().empty()) return;
+  for (const sim::Mistake& mistake : world.mistakes()) {
+    StoryLine line = line_about(world, mistake);
+    insert_mistake(
+        world, marks,
+        Mark{Mark::Kind::Mistake, line.time_us, line.event, line.node, line.term, std::move(line.what)});
+  }
+}
+
+}  // namespace raftarium::lab

@@ -1,0 +1,267 @@
+// Checks of the sentences about decisions that bug switches have changed. They never read World::mistakes().
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <utility>
+
+#include "narration_facts.h"
+
+namespace raftarium::lab::facts {
+
+namespace {
+
+using raft::Bug;
+using Sent = raft::MessageType;
+using Logged = std::pair<std::uint64_t, std::uint64_t>;  // the term and index of an entry
+
+// The bug must be switched on. If the member went through states that neither world shows, nothing else is known.
+template <Bug kBug>
+bool blamed(const Said& s, bool (*holds)(const Said&)) {
+  if (!s.after.config().bugs.contains(kBug)) return false;
+  const bool is_from_earlier_step = s.line.time_us < s.after.now_us();
+  return ended(s, s.who()) || caught_up(s, s.who()) || is_from_earlier_step || holds(s);
+}
+
+// The second sentence of a line states the rule that this bug breaks.
+template <Bug kBug>
+bool is_rule_of(const Said& s) {
+  return s.line.what.starts_with(std::string("BUG ") + raft::describe(kBug) + ":");
+}
+
+// The message that the member has received in this step from the second member of the sentence, or null.
+const raft::Message* received_by(const Said& s) {
+  for (const sim::Event& event : s.after.events()) {
+    if (event.kind == sim::Event::Kind::Delivered && event.node == s.who() && event.peer == s.who(1))
+      return &s.before.flights().at(event.message_id).message;
+  }
+  return nullptr;
+}
+
+bool has_received(const Said& s, Sent type, const std::function<bool(const raft::Message&)>& is) {
+  const raft::Message* message = received_by(s);
+  return message != nullptr && message->type == type && is(*message);
+}
+
+bool was_asked_for_vote(const Said& s, const std::function<bool(const raft::Message&)>& is) {
+  return has_received(s, Sent::MsgVote, is) || has_received(s, Sent::MsgPreVote, is);
+}
+
+bool has_sent_to_peer(const Said& s, Sent type) {
+  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+    const bool leaves = event.kind == sim::Event::Kind::Sent || event.kind == sim::Event::Kind::Lost;
+    return leaves && event.node == s.who() && event.peer == s.who(1) && event.message_type == type;
+  });
+}
+
+Logged log_end_of(const sim::World& world, NodeId node) {
+  return {status(world, node).last_term.value(), status(world, node).last_index.value()};
+}
+Logged log_end_in(const raft::Message& request) {
+  return {request.log_term.value(), request.index.value()};
+}
+
+std::uint64_t commit_after(const Said& s) { return status(s.after, s.who()).hard_state.commit.value(); }
+bool is_leader_now(const Said& s) { return role(s.after, s.who()) == raft::Role::Leader; }
+bool is_or_was_joint(const Said& s) {
+  return !status(s.before, s.who()).conf_state.voters_outgoing.empty() ||
+         !status(s.after, s.who()).conf_state.voters_outgoing.empty();
+}
+bool is_syncing(const Said& s) { return s.after.sync_ends_us(s.who()).has_value(); }
+
+bool grants_to_older_log(const Said& s, Logged theirs, Logged own) {
+  return log_end_of(s.before, s.who()) == own && theirs < own &&
+         was_asked_for_vote(s, [&](const raft::Message& request) {
+           return theirs.second == 0 ? request.index.is_zero() : log_end_in(request) == theirs;
+         });
+}
+
+// Whether the leader's progress of the second member is as `is` says.
+bool has_progress(const Said& s, const std::function<bool(const raft::ProgressView&)>& is) {
+  const raft::Status leader = status(s.after, s.who());
+  const raft::ProgressView* peer = progress(leader, s.who(1));
+  return peer != nullptr && is(*peer);
+}
+
+bool takes_half(const Said& s) {
+  const raft::ConfState voters = status(s.before, s.who()).conf_state;
+  return is_or_was_joint(s) || (voters.voters.size() == s.n(1) && 2 * s.n() == s.n(1));
+}
+
+bool is_inside_lease(const Said& s) {
+  return s.before.config().of(s.who()).check_quorum &&
+         was_asked_for_vote(
+             s, [&](const raft::Message& request) { return request.term > term(s.before, s.who()); });
+}
+
+// `BUG_CHECK(Name, condition)`: a check of a sentence about Bug::Name. The condition may use `s`.
+#define BUG_CHECK(name, ...)                                                                            \
+  [](const Said& said) {                                                                                \
+    return blamed<Bug::name>(said, []([[maybe_unused]] const Said& s) -> bool { return __VA_ARGS__; }); \
+  }
+
+const Sentence kMistakeSentences[] = {
+    {"BUG old_term_commits: {S} commits entry {n} of the older term {n} by counting its copies.",
+     BUG_CHECK(OldTermCommits, commit_after(s) >= s.n() && s.n(1) < term(s.after, s.who()).value() &&
+                                   term_at(s.before, s.who(), s.n()).value() == s.n(1))},
+    {"A leader counts copies only for entries of its own term (§5.4.2).", is_rule_of<Bug::OldTermCommits>},
+    {"BUG vote_not_persisted: {S} does not save its vote for {S} in term {n}.",
+     BUG_CHECK(VoteNotPersisted, term(s.after, s.who()).value() == s.n() &&
+                                     s.after.member(s.who()).storage().hard_state().vote == raft::kNone)},
+    {"A vote must survive a restart (§5.1).", is_rule_of<Bug::VoteNotPersisted>},
+    {"BUG vote_forgotten: {S} forgets its vote for {S} in term {n}.",
+     BUG_CHECK(VoteForgotten, term(s.after, s.who()).value() == s.n() &&
+                                  status(s.after, s.who()).hard_state.vote != s.who(1))},
+    {"A vote binds for the whole term (§5.2).", is_rule_of<Bug::VoteForgotten>},
+    {"BUG second_vote: {S} grants {S} its {*} in term {n}, although it has voted for {S}.",
+     BUG_CHECK(SecondVote,
+               s.who(1) != s.who(2) && status(s.before, s.who()).hard_state.vote == s.who(2) &&
+                   was_asked_for_vote(s, [&](const raft::Message& m) { return m.term.value() == s.n(); }))},
+    {"BUG second_vote: {S} grants {S} its {*} in term {n}, although it follows {S}.",
+     BUG_CHECK(SecondVote, status(s.before, s.who()).soft_state.leader == s.who(2) &&
+                               term(s.before, s.who()).value() == s.n())},
+    {"A server supports one candidate per term (§5.2).", is_rule_of<Bug::SecondVote>},
+    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log is empty and its own ends at entry {n} of term {n}.",
+     BUG_CHECK(LogNotCompared, grants_to_older_log(s, {0, 0}, {s.n(1), s.n()}))},
+    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log ends at entry {n} of term {n} and its own ends at "
+     "entry {n} of term {n}.",
+     BUG_CHECK(LogNotCompared, grants_to_older_log(s, {s.n(1), s.n()}, {s.n(3), s.n(2)}))},
+    {"A server must refuse a candidate whose log is less up to date than its own (§5.4.1).",
+     is_rule_of<Bug::LogNotCompared>},
+    {"BUG late_votes_count: {S} counts {S}'s vote reply from term {n} in term {n}.",
+     BUG_CHECK(LateVotesCount, s.n() < s.n(1) && term(s.before, s.who()).value() == s.n(1) &&
+                                   role(s.before, s.who()) == raft::Role::Candidate)},
+    {"A reply from an older term must be ignored (§5.1).", is_rule_of<Bug::LateVotesCount>},
+    {"BUG half_is_enough: {S} takes {n} of {n} votes for a majority.",
+     BUG_CHECK(HalfIsEnough, takes_half(s))},
+    {"A candidate needs more than half of the voters (§5.2).", is_rule_of<Bug::HalfIsEnough>},
+    {"BUG ack_before_sync: {S} sends {S} its vote before the vote is durable.",
+     BUG_CHECK(AckBeforeSync, is_syncing(s) && has_sent_to_peer(s, Sent::MsgVoteResp))},
+    {"BUG ack_before_sync: {S} sends {S} an acknowledgement of entry {n} before its sync has ended.",
+     BUG_CHECK(AckBeforeSync, is_syncing(s) && has_sent_to_peer(s, Sent::MsgAppResp))},
+    {"A reply must wait for the sync (§5.1).", is_rule_of<Bug::AckBeforeSync>},
+    {"BUG stale_append_truncates: {S} removes its entries after entry {n}, although {S}'s append does not conflict with them.",
+     BUG_CHECK(StaleAppendTruncates, log_end_of(s.before, s.who()).second > s.n() &&
+                                         log_end_of(s.after, s.who()).second == s.n())},
+    {"Only a conflict removes entries (§5.3).", is_rule_of<Bug::StaleAppendTruncates>},
+    {"BUG read_before_commit: {S} accepts a read before it has committed an entry of term {n}.",
+     BUG_CHECK(ReadBeforeCommit,
+               is_leader_now(s) &&
+                   term_at(s.before, s.who(), status(s.before, s.who()).hard_state.commit.value()).value() <
+                       s.n())},
+    {"Until then, a leader does not know which entries are committed (§8).",
+     is_rule_of<Bug::ReadBeforeCommit>},
+    {"BUG read_without_quorum: {S} serves a read without confirming that it still leads.",
+     BUG_CHECK(ReadWithoutQuorum, is_leader_now(s))},
+    {"A leader must first hear from a majority, because it may have been replaced (§8).",
+     is_rule_of<Bug::ReadWithoutQuorum>},
+    {"BUG joint_union: {S} commits entry {n}, because it counts old and new voters together.",
+     BUG_CHECK(JointUnion, is_or_was_joint(s) && commit_after(s) >= s.n())},
+    {"BUG joint_union: {S} does not commit entry {n}, because it counts old and new voters together.",
+     BUG_CHECK(JointUnion,
+               is_or_was_joint(s) && status(s.before, s.who()).hard_state.commit.value() < s.n())},
+    {"BUG joint_union: {S} wins its {*}, because it counts old and new voters together.",
+     BUG_CHECK(JointUnion, is_or_was_joint(s) && role(s.after, s.who()) != raft::Role::Follower)},
+    {"BUG joint_union: {S} misjudges its {*}, because it counts old and new voters together.",
+     BUG_CHECK(JointUnion, is_or_was_joint(s) && role(s.before, s.who()) != raft::Role::Leader)},
+    {"A joint configuration needs one majority of the old voters and one of the new voters (§6).",
+     is_rule_of<Bug::JointUnion>},
+    {"BUG conf_changes_in_flight: {S} accepts a configuration change as entry {n}, although {*}.",
+     BUG_CHECK(ConfChangesInFlight, log_end_of(s.before, s.who()).second < s.n() &&
+                                        log_end_of(s.after, s.who()).second >= s.n())},
+    {"A leader must check each change, and accept one at a time (dissertation §4.1).",
+     is_rule_of<Bug::ConfChangesInFlight>},
+    {"BUG applied_index_apart: {S} saves a snapshot of entry {n} without that entry's effect.",
+     BUG_CHECK(AppliedIndexApart,
+               s.after.member(s.who()).storage().snapshot().snapshot->index.value() >= s.n())},
+    {"The applied index and the store must be saved together.", is_rule_of<Bug::AppliedIndexApart>},
+    {"BUG vote_kept: {S} keeps its old vote for {S} in term {n}.",
+     BUG_CHECK(VoteKept, term(s.before, s.who()).value() < s.n() &&
+                             status(s.before, s.who()).hard_state.vote == s.who(1))},
+    {"Each new term begins without a vote (§5.2).", is_rule_of<Bug::VoteKept>},
+    {"BUG equal_log_refused: {S} refuses {S} its {*}, although their logs are equally up to date.",
+     BUG_CHECK(EqualLogRefused, was_asked_for_vote(s,
+                                                   [&](const raft::Message& m) {
+                                                     return log_end_in(m) == log_end_of(s.before, s.who());
+                                                   }))},
+    {"A log that is as up to date as the voter's is enough (§5.4.1).", is_rule_of<Bug::EqualLogRefused>},
+    {"BUG own_not_durable: {S} commits entry {n} by counting its own copy, which is not durable yet.",
+     BUG_CHECK(OwnNotDurable, is_syncing(s) && commit_after(s) >= s.n())},
+    {"A leader's own copy counts only after its sync (dissertation §10.2.1).",
+     is_rule_of<Bug::OwnNotDurable>},
+    {"BUG conflict_kept: {S} keeps its entry {n} of term {n}, although {S} sends one of term {n}.",
+     BUG_CHECK(ConflictKept, s.n(1) != s.n(2) && term_at(s.before, s.who(), s.n()).value() == s.n(1) &&
+                                 received_by(s) != nullptr)},
+    {"A follower must replace entries that conflict with the leader's (§5.3).",
+     is_rule_of<Bug::ConflictKept>},
+    {"BUG commit_not_clamped: {S} tells {S} to commit entry {n}, which {S} has not acknowledged.",
+     BUG_CHECK(CommitNotClamped, has_sent_to_peer(s, Sent::MsgHeartbeat) && commit_after(s) >= s.n())},
+    {"BUG commit_not_clamped: {S} commits entry {n}, which {S}'s append does not cover.",
+     BUG_CHECK(CommitNotClamped, commit_after(s) == s.n() && has_received(s, Sent::MsgApp,
+                                                                          [&](const raft::Message& m) {
+                                                                            return m.index.value() +
+                                                                                       m.entries.size() <
+                                                                                   s.n();
+                                                                          }))},
+    {"A follower may commit only entries that are known to match the leader's (§5.3).",
+     is_rule_of<Bug::CommitNotClamped>},
+    {"BUG match_from_hint: {S} concludes from a rejection that {S} has its log up to entry {n}.",
+     BUG_CHECK(
+         MatchFromHint,
+         has_received(s, Sent::MsgAppResp, [](const raft::Message& m) { return m.reject; }) &&
+             has_progress(s, [&](const raft::ProgressView& peer) { return peer.match.value() == s.n(); }))},
+    {"Only an accepted append shows that logs match (§5.3).", is_rule_of<Bug::MatchFromHint>},
+    {"BUG stale_answer_counts: {S} accepts an outdated reply that {S} sent in term {n}.",
+     BUG_CHECK(StaleAnswerCounts, s.who() == s.who(1) || has_received(s, Sent::MsgAppResp,
+                                                                      [&](const raft::Message& m) {
+                                                                        return m.term.value() == s.n();
+                                                                      }))},
+    {"Such a reply is about entries that may have been replaced, and must be ignored (§5.1).",
+     is_rule_of<Bug::StaleAnswerCounts>},
+    {"BUG probe_stays_put: {S} tries again from entry {n}, although {S} has rejected that.",
+     BUG_CHECK(ProbeStaysPut, has_received(s, Sent::MsgAppResp,
+                                           [&](const raft::Message& m) {
+                                             return m.reject && m.index.value() + 1 == s.n();
+                                           }))},
+    {"After a rejection, a leader must go back in its log (§5.3).", is_rule_of<Bug::ProbeStaysPut>},
+    {"BUG window_not_freed: {S} keeps its window to {S} full after the acknowledgement of entry {n}.",
+     BUG_CHECK(WindowNotFreed, !is_leader_now(s) || has_progress(s,
+                                                                 [&](const raft::ProgressView& peer) {
+                                                                   return peer.inflight_full &&
+                                                                          peer.match.value() == s.n();
+                                                                 }))},
+    {"An acknowledged append must make room for the next one.", is_rule_of<Bug::WindowNotFreed>},
+    {"BUG pre_vote_raises_term: {S} moves to term {n} because of {S}'s pre-vote request.",
+     BUG_CHECK(PreVoteRaisesTerm,
+               term(s.before, s.who()).value() < s.n() && term(s.after, s.who()).value() == s.n() &&
+                   has_received(s, Sent::MsgPreVote, [](const raft::Message&) { return true; }))},
+    {"A pre-vote must change nobody's term (dissertation §9.6).", is_rule_of<Bug::PreVoteRaisesTerm>},
+    {"BUG pre_vote_not_told: {S} ignores {S}'s pre-vote request instead of telling it of term {n}.",
+     BUG_CHECK(PreVoteNotTold,
+               !has_sent_to_peer(s, Sent::MsgPreVoteResp) &&
+                   has_received(s, Sent::MsgPreVote,
+                                [&](const raft::Message& m) { return m.term.value() < s.n(); }))},
+    {"A pre-candidate of an older term must be told the newer one.", is_rule_of<Bug::PreVoteNotTold>},
+    {"BUG vote_inside_lease: {S} considers {S}'s request for a vote, although it has just restarted.",
+     BUG_CHECK(VoteInsideLease,
+               is_inside_lease(s) && status(s.before, s.who()).soft_state.leader == raft::kNone)},
+    {"BUG vote_inside_lease: {S} considers {S}'s request for a vote, although it believes that {S} leads.",
+     BUG_CHECK(VoteInsideLease,
+               is_inside_lease(s) && status(s.before, s.who()).soft_state.leader == s.who(2))},
+    {"While a leader's lease may last, vote requests must be ignored (dissertation §4.2.3).",
+     is_rule_of<Bug::VoteInsideLease>},
+    {"BUG no_own_entry: {S} begins to lead term {n} without appending a no-op entry.",
+     BUG_CHECK(NoOwnEntry,
+               term(s.after, s.who()).value() == s.n() && log_end_of(s.after, s.who()).first < s.n())},
+    {"Entries of older terms commit only with an entry of the leader's own term (§5.4.2).",
+     is_rule_of<Bug::NoOwnEntry>},
+};
+
+#undef BUG_CHECK
+
+}  // namespace
+
+std::span<const Sentence> of_mistakes() { return kMistakeSentences; }
+
+}  // namespace raftarium::lab::facts

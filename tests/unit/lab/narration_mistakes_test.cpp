@@ -1,0 +1,70 @@
+// Checks the lines about bug switches, and about actions that leave settings out.
+
+#include <algorithm>
+#include <map>
+#include <sstream>
+#include <string>
+
+#include "base/text.h"
+#include "embedded/bug_scenarios.h"
+#include "narration_facts.h"
+#include "random_scenario.h"
+#include "support/seeds.h"
+#include "support/test.h"
+
+namespace raftarium::lab::facts {
+namespace {
+
+using Seen = std::map<std::string, std::size_t>;
+
+// The faults of lines about bugs. Each fault has two lines of text.
+std::string faults_about_bugs(const Scenario& scenario, Seen& seen) {
+  std::istringstream all(faults_of(scenario, seen));
+  std::string wrong;
+  for (std::string line, fault; std::getline(all, line) && std::getline(all, fault);) {
+    if (line.find(": BUG ") != std::string::npos) wrong += base::text(line, "\n", fault, "\n");
+  }
+  return wrong;
+}
+
+TEST_CASE("what the story says about each bug switch is true") {
+  for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+    const auto bug = static_cast<raft::Bug>(i);
+    const std::string name = raft::describe(bug);
+    CAPTURE(name);
+    const auto file = embedded::bug_scenarios::find(name + ".json");
+    Seen seen;
+    std::string wrong =
+        faults_about_bugs(parse_scenario(name, std::string(file.begin(), file.end())).value(), seen);
+    EXPECT(std::any_of(seen.begin(), seen.end(),
+                       [&](const auto& one) { return one.first.starts_with("BUG " + name); }));
+    const test::Seeds seeds = test::seeds_of("RAFTARIUM_BUG_STORMS", {1, 2});
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+      Scenario storm =
+          parse_scenario(base::text("storm ", seed), Storm(100 * seed + i).json(kScenarioVersion)).value();
+      storm.cluster.bugs.insert(bug);
+      storm.cluster.max_messages_in_flight = 30;  // some bugs flood the network
+      wrong += faults_about_bugs(storm, seen);
+    }
+    EXPECT_MESSAGE(wrong.empty(), wrong);
+  }
+}
+
+TEST_CASE("the story of actions that name one end, or only some settings, is true") {
+  const auto scenario =
+      parse_scenario("s.json", R"({"raftarium": 7, "title": "T", "duration": "100ms", "actions": [
+      {"at": "1ms", "do": "set_link", "from": "S3", "latency_min": "120ms"},
+      {"at": "2ms", "do": "set_link", "to": "S1", "loss_per_million": 5, "clogged": false},
+      {"at": "3ms", "do": "set_disk", "node": "S2", "sync_min": "1ms"}, {"at": "4ms", "do": "set_disk", "syncs_lie": true},
+      {"at": "5ms", "do": "set_process", "node": "S2", "step_time": "1ms"}, {"at": "6ms", "do": "set_process", "stall": "0s"}]})");
+  REQUIRE_MESSAGE(scenario.ok(), scenario.error().message);
+  Seen seen;
+  const std::string wrong = faults_of(*scenario, seen);
+  EXPECT_MESSAGE(wrong.empty(), wrong);
+  EXPECT(seen["Every link from {S} changes."] == 1);
+  EXPECT(seen["Every link to {S} changes."] == 1);
+  EXPECT(seen["Only these settings change: {*}."] == 3);
+}
+
+}  // namespace
+}  // namespace raftarium::lab::facts
