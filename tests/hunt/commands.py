@@ -7,6 +7,7 @@ import json
 import os
 import pathlib
 import re
+import resource
 import shlex
 import shutil
 import signal
@@ -64,6 +65,7 @@ class Commands:
                          "seed 2: one vote a term", "VIOLATED", "raftarium desktop found/here/calm_2.json")
         self.check(re.search(r"shortened from \d+ to 0 actions", said), "an election is all that it takes", said)
         self.call("run --quiet found/here/calm_2.json", 1, "VIOLATED one vote a term")
+        self.call("fuzz --bug log_not_compared --seeds 1..5", 1, "BUG log_not_compared: ")
         self.call("fuzz --scenario three.json --from-ms 900 --profile clocks --goal 'leaders == 2' --shorten-seconds 1",
                   1, "FOUND goal in 1", "none was checked")
         for wrong, words in (("--seeds 5..1", "FIRST..LAST"), ("--shard 5/4", "I from 1 to N"), ("--shard 2", "I/N"),
@@ -88,6 +90,11 @@ class Commands:
                   "Finished: no schedule within these budgets breaks a rule.")
         found = json.loads(self.call("explore three.json --goal 'S3.commit == 2' --json", 1))["found"]
         self.call(f"run {found['file']}", 0, "S3 commits entry 2")
+        cut = {**THREE, "actions": [{"at": "1ms", "do": "isolate", "node": "S3"}]}
+        self.call("explore - --from 5ms --goal 'S3.role == leader' --keep-cuts", 0, "cuts kept", given=json.dumps(cut))
+        said = self.call("explore - --timeouts 2 --writes 0 --out wrong.json", 1, "The search begins",
+                         "BUG log_not_compared: S1 grants S2 its vote", given=self.call("bugs log_not_compared", 0))
+        self.check("clock stands still" not in said and "link changes" not in said, "no setup is printed", said)
         self.call("explore three.json --out three.json", 2, "expected another file")
         self.call("explore three.json --goal 'time_ms > 3'", 2, "about the members' states")
         self.call("explore three.json --timeouts 16", 2, "from 0 to 15")
@@ -101,6 +108,14 @@ class Commands:
             process.returncode = os.waitstatus_to_exitcode(status)
         self.check(process.returncode == 3 and result["end"] == "out_of_memory", "a search says that it ends", result)
         self.check(usage.ru_maxrss <= most_mb * 1024, f"and kept to {most_mb} MB", f"{usage.ru_maxrss} KB")
+
+        def limit():
+            resource.setrlimit(resource.RLIMIT_AS, (200_000_000, 200_000_000))
+
+        done = subprocess.run([self.program, *words[:-3], "--jobs", "1"], capture_output=True, text=True, check=False,
+                              cwd=self.folder, preexec_fn=limit)
+        self.check(done.returncode == 2 and "--memory-mb" in done.stderr and "duration" not in done.stderr,
+                   "without memory it names its own options", done.stderr)
 
     def bugs(self):
         listed = [json.loads(line)["switch"] for line in self.call("bugs --json", 0).splitlines()]

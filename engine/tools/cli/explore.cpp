@@ -7,11 +7,14 @@
 #include <nlohmann/json.hpp>
 
 #include "base/encoding.h"
+#include "base/escape.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/hunting.h"
 #include "cli/stopwatch.h"
+#include "hunt/explore/counterexample.h"
 #include "json/field_reader.h"
+#include "lab/telling/narration_fold.h"
 
 namespace raftarium::cli {
 
@@ -81,6 +84,17 @@ std::string verdict_of(const ExploreRequest& request, const hunt::Explored& expl
                     "choose a moment at which they rest.");
 }
 
+void tell_counterexample(const hunt::Explored& explored, const std::string& file, std::ostream& out) {
+  out << '\n';
+  for (const lab::StoryLine& line : hunt::story_of(explored)) {
+    out << "  " << base::seconds(line.time_us) << "  " << line.what << (line.why.empty() ? "" : "  ")
+        << line.why;
+    out << (line.times > 1 ? "  (" + lab::how_often(line) + ")\n" : "\n");
+  }
+  out << "\nAll actions, and the chain of causes:  raftarium run " << base::shell_path(file) << '\n';
+  out << "Watch it:  raftarium desktop " << base::shell_path(file) << "  (or drop the file on the page)\n";
+}
+
 }  // namespace
 
 int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err) {
@@ -96,8 +110,11 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
   if (is_same_file(request.file, file))
     return refuse("explore: --out: expected another file than the scenario, got " + file);
 
-  const hunt::Exploration exploration{
-      std::move(*target), request.budgets, {jobs_of(request.options), request.memory_mb << 20U}};
+  const hunt::Exploration exploration{std::move(*target),
+                                      request.budgets,
+                                      {jobs_of(request.options), request.memory_mb << 20U},
+                                      false,
+                                      request.keeps_cuts};
   const Interruption interruption;
   const Stopwatch watch(request.target.limit_seconds);
   ProgressLine progress(err);
@@ -116,15 +133,16 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
   } else {
     out << "Explored " << scenario->name << " from " << base::seconds(exploration.target.from_us) << ": "
         << counted(scenario->cluster.members, "member") << ", "
-        << (scenario->cluster.ordered_links ? "ordered" : "unordered") << " links; "
-        << describe(request.budgets) << "\n  " << counts_of(explored->searched, ms) << "\n  "
-        << grouped(explored->member_states) << " states of single members, "
-        << grouped(explored->searched.bytes >> 20U) << " MB, " << base::seconds(ms * 1000) << '\n'
+        << (scenario->cluster.ordered_links ? "ordered" : "unordered") << " links"
+        << (request.keeps_cuts ? ", cuts kept; " : "; ") << describe(request.budgets) << "\n  "
+        << counts_of(explored->searched, ms) << "\n  " << grouped(explored->member_states)
+        << " states of single members, " << grouped(explored->searched.bytes >> 20U) << " MB, "
+        << base::seconds(ms * 1000) << '\n'
         << verdict_of(request, *explored) << '\n';
     if (explored->failed_steps > 0)
       out << "WARNING: " << counted(explored->failed_steps, "step")
           << " of single members ended with a failed disk or start, and nothing after them was explored.\n";
-    if (explored->scenario) narrate_saved(*explored->scenario, file, out, err);
+    if (explored->scenario) tell_counterexample(*explored, file, out);
   }
   if (explored->scenario) return 1;
   return explored->searched.end == End::Finished ? 0 : 3;

@@ -44,6 +44,7 @@ struct ExploreRequest {
   hunt::Budgets budgets;
   std::uint64_t memory_mb = 2048;
   std::string out;  // a file
+  bool keeps_cuts = false;
 };
 // Exit code 0: the search has finished without a find; 1: a find; 3: neither is certain.
 int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err);

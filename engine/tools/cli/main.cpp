@@ -31,16 +31,31 @@ int ended(raftarium::cli::PrintableStream& out, int status) {
   return 2;
 }
 
+// What to do about a lack of memory, by command.
+struct MemoryAdvice {
+  const char* command;
+  const char* text;
+};
+constexpr MemoryAdvice kMemoryAdvice[] = {
+    {"run",
+     "all members, their disks and their clients are kept in memory. Use fewer or smaller requests, a shorter "
+     "\"duration\" or fewer members. Data stored with --data is intact; --resume continues it. "},
+    {"explore",
+     "the search keeps every state in memory. Set --memory-mb below what the system allows, so that the search "
+     "stops in time and reports how far it got, or use smaller budgets or fewer --jobs. "},
+    {"fuzz", "each thread keeps a whole cluster in memory. Use fewer --jobs. "},
+    {"bugs", "the searches keep their states in memory. Use fewer --jobs. "},
+};
+const char* memory_advice = "";
+
 // Called when any allocation fails. Uses fputs and _Exit because there is no memory left for anything else.
 [[noreturn]] void out_of_memory() {
   std::set_new_handler(nullptr);
   raftarium::output::remove_temporary_files();
   std::cout.flush();
-  std::fputs(
-      "out of memory: all members, their disks and their clients are kept in memory. Use fewer or smaller "
-      "requests, a shorter \"duration\" or fewer members, or allow more memory (ulimit -v). Data stored "
-      "with --data is intact; --resume continues it.\n",
-      stderr);
+  std::fputs("out of memory: ", stderr);
+  std::fputs(memory_advice, stderr);
+  std::fputs("To allow more memory, see ulimit -v.\n", stderr);
   std::_Exit(2);
 }
 
@@ -116,6 +131,8 @@ CLI::App* add_explore(CLI::App& program, raftarium::cli::ExploreRequest& request
                      budget.about + (", per schedule (default: " + std::to_string(amount) + ")"))
         ->check(number("a budget", 0, hunt::kMaxBudget));
   }
+  explore->add_flag("--keep-cuts", request.keeps_cuts,
+                    "Links that are cut at --from stay cut (default: they are healed)");
   explore->add_option("--memory-mb", request.memory_mb, "Stop before the search needs more (default: 2048)")
       ->check(number("megabytes", 64, 4'000'000));
   explore->add_option("--out", request.out, "File for the scenario of a find (default: NAME_found.json)");
@@ -394,6 +411,9 @@ int main(int argc, char** argv) {
   if (const base::Status fits = cli::check_options(program, has_program); !fits) {
     err << fits.error().message << '\n';
     return 2;
+  }
+  for (const MemoryAdvice& advice : kMemoryAdvice) {
+    if (program.got_subcommand(advice.command)) memory_advice = advice.text;
   }
 #ifndef __EMSCRIPTEN__
   if (*check) return ended(out, cli::check_program(to_check, out, err));

@@ -9,14 +9,14 @@ raftarium_module(
     storms/injector.cpp storms/profile.cpp storms/sequences.cpp storms/shorten.cpp storms/simpler.cpp storms/storm.cpp
     storms/tally.cpp storms/trial.cpp
     explore/cluster_space.cpp explore/explore.cpp explore/members.cpp explore/replay.cpp explore/rules.cpp
-    explore/search.cpp
+    explore/counterexample.cpp explore/search.cpp
     bugs/bug_hunt.cpp bugs/bug_searches.cpp
     goals/goals.cpp goals/goal_search.cpp
   HEADERS
     common/failure.h common/workers.h
     storms/coverage.h storms/fault_loop.h storms/fault_target.h storms/fuzz.h storms/injector.h storms/profile.h
     storms/shorten.h storms/storm.h storms/tally.h
-    explore/explore.h explore/search.h
+    explore/counterexample.h explore/explore.h explore/search.h
     bugs/bug_hunt.h
     goals/goal_search.h
   DEPENDS lab json sim member storage raft kv base bug_scenarios)

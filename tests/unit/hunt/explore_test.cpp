@@ -2,9 +2,11 @@
 
 #include "hunt/explore/explore.h"
 
+#include <algorithm>
 #include <set>
 #include <vector>
 
+#include "hunt/explore/counterexample.h"
 #include "hunt/explore/replay.h"
 #include "hunts.h"
 #include "support/seeds.h"
@@ -146,6 +148,51 @@ TEST_CASE("a violation after a lost disk is found and saved") {
                                   {.writes = 0}, {.from_us = 700'000});
   REQUIRE(found.scenario.has_value());
   EXPECT_FALSE(play_from_file(*found.scenario).violations.empty());
+}
+
+TEST_CASE("cut links are healed, unless the exploration keeps them") {
+  const lab::Scenario scenario =
+      scenario_with(kPlain + R"("members": 3)", R"({"at_ms": 1, "do": "cut", "from": "S1", "to": "S3"})");
+  const auto search = [&](const char* wanted, bool keeps_cuts) {
+    return explore(scenario, {.target = {.goal = goal(wanted), .from_us = 5000}, .keeps_cuts = keeps_cuts})
+        .value();
+  };
+  const char* const replicated = "S1.role == leader and S3.last == 1";
+  EXPECT(search(replicated, false).scenario.has_value());
+  EXPECT(search(replicated, true).searched.end == End::Finished);
+  const Explored around = search("S1.role == leader and S1.commit == 2", true);
+  REQUIRE(around.scenario.has_value());
+  EXPECT(play_from_file(*around.scenario).ok);
+  for (const lab::Action& action : around.scenario->actions)
+    EXPECT(action.command.kind != sim::Command::Kind::HealAll);
+}
+
+TEST_CASE("the story of a counterexample has each move, and explains or leaves out everything else") {
+  const lab::Scenario scenario = scenario_with(kPlain + R"("members": 2, "sync_min_us": 1000)", R"(
+      {"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 500, "do": "cut", "from": "S1", "to": "S2"},
+      {"at_ms": 500, "do": "put", "key": "x", "value": "1", "through": "S1"})");
+  const Explored found = explored(scenario, {.timeouts = 0, .heartbeats = 1, .writes = 0},
+                                  {.goal = goal("S1.commit == 2"), .from_us = 590'000});
+  REQUIRE(found.scenario.has_value());
+  std::string story;
+  std::set<std::uint64_t> events;
+  for (const lab::StoryLine& line : story_of(found)) {
+    story += line.what + " " + line.why + "\n";
+    if (line.time_us > 590'001) events.insert(line.event);
+    if (line.time_us > 590'000) EXPECT(line.times == 1);
+  }
+  CAPTURE(story);
+  for (const char* setup :
+       {"clock stands still", "clock runs", "clock jumps", "link changes", "disk changes", "held up"})
+    EXPECT(story.find(setup) == std::string::npos);
+  for (const char* told :
+       {kHowSearchRuns, "--keep-cuts", "S1's heartbeat timer runs out.", "S1 commits entry 2"})
+    EXPECT(story.find(told) != std::string::npos);
+  const auto& actions = found.scenario->actions;
+  EXPECT(events.size() >= static_cast<std::size_t>(
+                              std::count_if(actions.begin(), actions.end(), [](const lab::Action& action) {
+                                return action.command.kind == sim::Command::Kind::Deliver;
+                              })));
 }
 
 TEST_CASE("goals that a state cannot answer, large budgets and broken beginnings are refused") {

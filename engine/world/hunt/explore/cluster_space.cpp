@@ -233,6 +233,8 @@ std::uint64_t ClusterSpace::bytes() const {
 }
 
 void ClusterSpace::add_message(std::vector<std::uint32_t>& words, MessageNumber message) const {
+  const raft::Message& sent = members_.message(message);
+  if (world_.network().link(sent.from, sent.to).cut) return;  // Exploration::keeps_cuts
   const auto flights = words.begin() + static_cast<std::ptrdiff_t>(kMembersAt + size_);
   const auto comes_before = [&](MessageNumber a, MessageNumber b) {
     return ordered_ ? members_.link_of(a) < members_.link_of(b) : a < b;

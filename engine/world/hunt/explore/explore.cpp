@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "hunt/explore/cluster_space.h"
+#include "hunt/explore/counterexample.h"
 #include "hunt/explore/replay.h"
 
 namespace raftarium::hunt {
@@ -25,7 +26,7 @@ lab::Scenario with_patient_clients(lab::Scenario opening) {
 void play_again(const lab::Scenario& opening, const Exploration& exploration,
                 const std::vector<Transition>& transitions, Explored& result) {
   for (const sim::TimeUs pause_us : {50'000, 1000, 1}) {
-    Director director(opening, exploration.target);
+    Director director(opening, exploration.target, exploration.keeps_cuts);
     result.failure = director.perform(transitions, pause_us);
     if (!result.failure) continue;
     result.scenario = director.scenario();
@@ -33,6 +34,11 @@ void play_again(const lab::Scenario& opening, const Exploration& exploration,
             base::text("A search through all schedules found this after ", transitions.size(),
                        " moves, with ", describe(exploration.budgets),
                        ". Clocks stand still, and each message is delivered by hand."));
+    result.setup = director.setup();
+    const sim::TimeUs begin_us = opening.duration_us > 0 ? opening.duration_us + 1 : 0;
+    auto& moments = result.scenario->moments;
+    if (!result.setup.empty() && begin_us <= result.scenario->duration_us)
+      moments.insert(moments.begin(), {begin_us, std::nullopt, kSearchBegins, kHowSearchRuns});
     return;
   }
 }
@@ -69,7 +75,7 @@ base::Result<Explored> explore(const lab::Scenario& scenario, const Exploration&
       exploration.is_opening ? scenario : with_patient_clients(opening_of(scenario, target.from_us));
   if (auto status = check_opening(opening, target); !status) return status.error();
   // Nothing may end the opening early.
-  const Director frozen(opening, {.from_us = lab::kMaxDurationUs + 1});
+  const Director frozen(opening, {.from_us = lab::kMaxDurationUs + 1}, exploration.keeps_cuts);
   ClusterSpace space(frozen.world(), exploration, frozen.had_slow_disks());
   Explored result{search(space, exploration.limits, go_on)};
   result.member_states = space.members().states();

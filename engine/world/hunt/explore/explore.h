@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "base/result.h"
 #include "hunt/common/failure.h"
@@ -47,6 +48,19 @@ struct Exploration {
   SearchLimits limits{};
   // The scenario ends at target.from_us already. Its later actions are not explored, but a find must work beside them.
   bool is_opening = false;
+  bool keeps_cuts = false;  // links that are cut at target.from_us stay cut; otherwise they are healed
+};
+
+// An action of a found scenario that is not a move. It makes the world behave as the search assumes.
+struct SetupAction {
+  enum class Kind : std::uint8_t {
+    Freeze,     // stops a clock, holds messages back, or times a sync
+    Heal,       // heals the cut links
+    Resume,     // resumes a paused member
+    Heartbeat,  // lets a leader's clock jump to its next heartbeat
+  };
+  Kind kind = Kind::Freeze;
+  std::uint64_t event = 0;  // its moment
 };
 
 struct Explored {
@@ -59,6 +73,7 @@ struct Explored {
   std::optional<lab::Scenario> scenario{};
   std::optional<Failure> failure{};
   std::string unplayed{};
+  std::vector<SetupAction> setup{};  // of `scenario`, in order
 };
 
 // Refuses a goal that is about more than the members' states. `go_on`: as for search().

@@ -19,10 +19,10 @@ bool is_request(const Transition& transition) {
 
 }  // namespace
 
-Director::Director(lab::Scenario opening, const Target& target)
+Director::Director(lab::Scenario opening, const Target& target, bool keeps_cuts)
     : scenario_(std::move(opening)), trial_(scenario_, target, Trial::Excuses::None) {
   if (scenario_.duration_us > 0) trial_.run_before(scenario_.duration_us + 1);
-  freeze_network();
+  freeze_network(keeps_cuts);
   freeze_members();
 }
 
@@ -32,36 +32,42 @@ bool Director::act(const sim::Command& command) {
   return trial_.act(command).ok();
 }
 
-void Director::freeze_network() {
+bool Director::set_up(const sim::Command& command, SetupAction::Kind kind) {
+  const bool done = act(command);
+  if (done) setup_.push_back({kind, world().moments()});
+  return done;
+}
+
+void Director::freeze_network(bool keeps_cuts) {
   // Messages that are lost already are dropped now, so that all others can be delivered.
   std::vector<std::pair<std::uint64_t, bool>> flights;
   for (const auto& [id, flight] : world().flights()) {
     const bool is_cut = world().network().link(flight.message.from, flight.message.to).cut;
     flights.emplace_back(id, is_cut || flight.fate != sim::LossReason::None);
   }
-  act({.kind = Order::SetLink, .link = {.latency_min_us = kForeverUs}});
-  act({.kind = Order::HealAll});
+  set_up({.kind = Order::SetLink, .link = {.latency_min_us = kForeverUs}});
+  if (!keeps_cuts) set_up({.kind = Order::HealAll}, SetupAction::Kind::Heal);
   for (const auto& [id, is_lost] : flights) {
-    act({.kind = is_lost ? Order::Drop : Order::Delay,
-         .message = id,
-         .delay_us = is_lost ? 0 : kForeverUs});
+    set_up({.kind = is_lost ? Order::Drop : Order::Delay,
+            .message = id,
+            .delay_us = is_lost ? 0 : kForeverUs});
   }
 }
 
 void Director::freeze_members() {
   bool has_disk_settings = false;
   for (const raft::NodeId node : world().members()) {
-    act({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
-    if (world().process_settings(node).is_slow()) act({.kind = Order::SetProcess, .node = node});
+    set_up({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
+    if (world().process_settings(node).is_slow()) set_up({.kind = Order::SetProcess, .node = node});
     const sim::DiskSettings& disk = world().disk_settings(node);
     had_slow_disks_ = had_slow_disks_ || disk.sync_min_us + disk.sync_mean_us > 0;
     has_disk_settings = has_disk_settings || disk != sim::DiskSettings{};
   }
-  if (has_disk_settings) act({.kind = Order::SetDisk});
+  if (has_disk_settings) set_up({.kind = Order::SetDisk});
   sim::TimeUs quiet_us = world().now_us() + 1;
   if (world().requests_in(sim::RequestState::Waiting) > 0) quiet_us += world().config().latency_min_us;
   for (const raft::NodeId node : world().members()) {
-    act({.kind = Order::Resume, .node = node});
+    set_up({.kind = Order::Resume, .node = node}, SetupAction::Kind::Resume);
     quiet_us = std::max(quiet_us, world().sync_ends_us(node).value_or(0) + 1);
   }
   trial_.run_before(quiet_us);
@@ -107,7 +113,7 @@ void Director::plan_syncs(const std::vector<Transition>& transitions,
     if (transitions[next].input.kind == Input::Kind::Crash) takes_us = kForeverUs;
   }
   if (takes_us != world().disk_settings(node).sync_min_us)
-    act({.kind = Order::SetDisk, .node = node, .disk = {.sync_min_us = takes_us}});
+    set_up({.kind = Order::SetDisk, .node = node, .disk = {.sync_min_us = takes_us}});
 }
 
 bool Director::perform(const Transition& transition) {
@@ -145,9 +151,10 @@ bool Director::give_input(const Transition& transition) {
       // A clock that stands still cannot jump.
       const sim::TimeUs by_us =
           ticks_to_heartbeat(world().member(node)) * world().config().of(node).tick_us;
-      act({.kind = Order::Drift, .node = node});
-      const bool jumped = act({.kind = Order::Jump, .node = node, .delay_us = by_us});
-      act({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
+      set_up({.kind = Order::Drift, .node = node});
+      const bool jumped =
+          set_up({.kind = Order::Jump, .node = node, .delay_us = by_us}, SetupAction::Kind::Heartbeat);
+      set_up({.kind = Order::Drift, .node = node, .drift_ppm = kStandsStill});
       return jumped;
     }
     case Input::Kind::Write:

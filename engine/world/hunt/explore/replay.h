@@ -12,9 +12,10 @@ namespace raftarium::hunt {
 // Director: a world in which nothing happens by itself, and the scenario that makes it so.
 class Director {
  public:
-  // Plays the opening (see opening_of()) and freezes its world: clocks stand still, links are whole, and messages wait
-  // to be delivered. Paused members resume, syncs that are under way end, and requests reach their members.
-  Director(lab::Scenario opening, const Target& target);
+  // Plays the opening (see opening_of()) and freezes its world: clocks stand still, and messages wait to be
+  // delivered. Links are healed, unless `keeps_cuts`. Paused members resume, syncs that are under way end, and requests
+  // reach their members.
+  Director(lab::Scenario opening, const Target& target, bool keeps_cuts = false);
 
   const sim::World& world() const { return trial_.world(); }
   // Whether a sync of the scenario took time.
@@ -24,11 +25,13 @@ class Director {
   // something else got in between.
   std::optional<Failure> perform(const std::vector<Transition>& transitions, sim::TimeUs pause_us);
   const lab::Scenario& scenario() const { return scenario_; }
+  const std::vector<SetupAction>& setup() const { return setup_; }
 
  private:
   bool act(const sim::Command& command);
+  bool set_up(const sim::Command& command, SetupAction::Kind kind = SetupAction::Kind::Freeze);
   void wait(sim::TimeUs time_us) { trial_.run_before(world().now_us() + time_us); }
-  void freeze_network();
+  void freeze_network(bool keeps_cuts);
   void freeze_members();
   bool perform(const Transition& transition);
   bool move_message(const Transition& transition);
@@ -39,6 +42,7 @@ class Director {
 
   lab::Scenario scenario_;
   Trial trial_;
+  std::vector<SetupAction> setup_;
   bool had_slow_disks_ = false;
 };
 
