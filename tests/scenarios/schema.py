@@ -198,6 +198,7 @@ def bad_in_version_7():
 def good():
     yield from good_in_version_7()
     yield scenario()
+    yield scenario(seed=1.0)
     yield scenario(raftarium=2)
     yield scenario(raftarium=3)
     yield scenario(raftarium=4)
@@ -353,7 +354,6 @@ def bad():
 
 def bad_to_the_reader_only():
     yield "a limit of bytes", scenario(title="ü" * 51)
-    yield "an integer with a point", scenario(seed=1.0)
     yield "a time that is too fine", scenario(cluster={"latency_min": "0.5us"})
     yield "a timer between two ticks", scenario(cluster={"tick": "10ms", "heartbeat": "15ms"})
     yield "a name that is not there", scenario(raftarium=7, cluster={"members": ["fra", "ams"], "learners": ["iad"]})

@@ -82,7 +82,7 @@ export function connectFiles({ program, link, logs, typing, tell, wake }) {
       if (!refused || isOurs(bytes)) return tell(refused);
     }
     const unread = files.length > 0 ? await logs.open(files) : '';
-    return tell(unread && refused && /\.(json|md)$/i.test(first.name) ? refused : unread);
+    return tell(unread && refused && /\.(json|md|ya?ml|toml|rtf)$/i.test(first.name) ? refused : unread);
   }
 
   // Returns an error message, or an empty text.

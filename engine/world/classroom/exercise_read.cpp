@@ -8,6 +8,7 @@
 #include "embedded/exercises.h"
 #include "embedded/former_exercises.h"
 #include "json/field_reader.h"
+#include "lab/scenario/nested.h"
 
 namespace raftarium::classroom {
 
@@ -24,37 +25,16 @@ constexpr std::size_t kMostCases = 10;
 constexpr std::size_t kMostGoals = 10;
 constexpr std::size_t kMostSamples = 10;
 
-// Returns the object that begins at `begin`, with everything around it blanked out. This keeps positions in error
-// messages correct.
-std::string alone(std::string text, std::size_t begin) {
-  std::size_t end = begin;
-  int depth = 0;
-  bool quoted = false;
-  for (; end < text.size(); ++end) {
-    const char c = text[end];
-    if (quoted) {
-      if (c == '\\') ++end;
-      quoted = c != '"';
-    } else if (c == '"') {
-      quoted = true;
-    } else if (c == '{') {
-      ++depth;
-    } else if (c == '}' && --depth == 0) {
-      break;
-    }
-  }
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if ((i < begin || i > end) && text[i] != '\n' && text[i] != '\r') text[i] = ' ';
-  }
-  return text;
-}
-
 class Reader {
  public:
   Reader(std::string file, const json::JsonText& text, Exercise& exercise)
       : file_(std::move(file)), fields_(text), root_(text.root()), exercise_(exercise) {}
 
   void read() {
+    auto scenario = lab::read_nested_scenario(fields_, root_["scenario"], "scenario", file_);
+    if (!scenario) return;  // the other fields refer to its members
+    exercise_.name = scenario->name;
+    exercise_.scenario = std::move(*scenario);
     if (!fields_.is_object(root_, "", {"exercise", "title",      "misconception",   "task",
                                        "hints",    "own_words",  "scenario",        "question",
                                        "answers",  "unsaid",     "goals",           "allowed",
@@ -216,19 +196,7 @@ class Reader {
                                sample.answer == exercise_.samples.front().answer &&
                                (sample.reason == exercise_.samples.front().reason);
     if (chooses_right) return;
-    if (value.contains("do")) {
-      Json carrier = root_["scenario"];
-      carrier.erase("expect");
-      carrier.erase("moments");
-      carrier["actions"] = value["do"];
-      const auto read = lab::parse_scenario(file_, json::dumped(carrier));
-      if (!read) {
-        fields_.complain(FieldReader::join(path, "do"),
-                         "not valid as actions of a scenario: " + read.error().message);
-      } else {
-        sample.acts = read->actions;
-      }
-    }
+    sample.acts = lab::read_nested_actions(fields_, value, path, "do", exercise_.scenario);
     exercise_.samples.push_back(std::move(sample));
   }
 
@@ -239,25 +207,17 @@ class Reader {
 };
 
 // Reads everything except the contents of "cases".
-base::Result<Exercise> read_one_case(const std::string& file, std::string_view json) {
-  const auto given = json::GivenText::decode(file, json, json::kMaxJsonBytes);
-  if (!given) return given.error();
-  const auto text = json::JsonText::read(file, json);
-  if (!text) return text.error();
-  if (!text->root().is_object())
-    return text->error("", "expected an object, got " + json::kind_of(text->root()));
+base::Result<Exercise> read_one_case(const std::string& file, const json::JsonText& text) {
+  if (!text.root().is_object())
+    return text.error("", "expected an object, got " + json::kind_of(text.root()));
+  const auto scenario = text.root().find("scenario");
+  if (scenario == text.root().end() || !scenario->is_object())
+    return text.error("", "the field \"scenario\" is missing: the cluster and its events");
   Exercise exercise;
-  const auto scenario = text->root().find("scenario");
-  if (scenario == text->root().end() || !scenario->is_object())
-    return text->error("", "the field \"scenario\" is missing: the cluster and its events");
-  auto read = lab::parse_scenario(file, alone(given->text(), text->value_at("scenario")));
-  if (!read) return read.error();
-  exercise.name = read->name;
-  exercise.scenario = std::move(*read);
-  Reader reader(file, *text, exercise);
+  Reader reader(file, text, exercise);
   reader.read();
   if (!reader.sound()) return reader.error();
-  exercise.text = json::dumped(text->root());
+  exercise.text = json::dumped(text.root());
   base::Hasher hasher;
   hasher.add(exercise.text);
   exercise.revision = hasher.digest();
@@ -265,10 +225,22 @@ base::Result<Exercise> read_one_case(const std::string& file, std::string_view j
   return exercise;
 }
 
+base::Result<Exercise> parse_one_case(const std::string& file, std::string_view json) {
+  const auto text = json::JsonText::read(file, json);
+  return text ? read_one_case(file, *text) : text.error();
+}
+
+// Case 0 is the exercise itself. REQUIRES: `root` has "cases", and `number` is at most their number.
+Json with_case(Json root, std::size_t number) {
+  const Json all = std::exchange(root["cases"], Json::array());
+  if (number > 0) root.merge_patch(all[number - 1]);
+  return root;
+}
+
 std::vector<Exercise> read_all(std::span<const embedded::File> files) {
   std::vector<Exercise> read;
   for (const embedded::File& file : files) {
-    auto exercise = read_one_case(std::string(file.name), file.text());  // the tests read their cases
+    auto exercise = parse_one_case(std::string(file.name), file.text());  // the tests read their cases
     CHECK(exercise.ok(), exercise.error().message);
     exercise->name.resize(
         std::min(exercise->name.size(), exercise->name.find('.')));  // removes the version's number, too
@@ -308,21 +280,21 @@ bool is_exercise(std::string_view bytes) {
 }
 
 base::Result<Exercise> read_exercise(const std::string& file, std::string_view json) {
-  auto exercise = read_one_case(file, json);
+  const auto text = json::JsonText::read(file, json);
+  if (!text) return text.error();
+  auto exercise = read_one_case(file, *text);
   for (std::size_t i = 1; exercise && i < exercise->cases; ++i) {
-    if (const auto one = case_of(*exercise, i); !one)
-      return base::Error{file + ": with cases[" + std::to_string(i - 1) + "]: " + one.error().message};
+    const json::JsonText patched =
+        text->patched(with_case(text->root(), i), FieldReader::item("cases", i - 1));
+    if (const auto one = read_one_case(file, patched); !one) return one.error();
   }
   return exercise;
 }
 
 base::Result<Exercise> case_of(const Exercise& exercise, std::size_t number) {
   Json root = json::JsonText::read(exercise.name, exercise.text)->root();
-  if (exercise.cases > 1) {
-    const Json all = std::exchange(root["cases"], Json::array());
-    if (number > 0) root.merge_patch(all[number - 1]);
-  }
-  auto read = read_one_case(exercise.name + ".json", json::dumped(root));
+  if (exercise.cases > 1) root = with_case(std::move(root), number);
+  auto read = parse_one_case(exercise.name + ".json", json::dumped(root));
   if (read) read->revision = exercise.revision;
   return read;
 }

@@ -9,6 +9,7 @@
 #include "base/hash.h"
 #include "json/field_reader.h"
 #include "lab/scenario/link.h"
+#include "lab/scenario/nested.h"
 #include "lab/scenario/scenario_json.h"
 
 namespace raftarium::classroom {
@@ -76,12 +77,8 @@ void read_submission(FieldReader& fields, const Json& value, const std::string& 
   for (std::size_t i = 0; i < texts.size(); ++i)
     *texts[i] = fields.text(value, path, kAnswerFields[i], 2000, false);
   if (value.contains("recording")) {
-    auto recording = lab::parse_scenario("recording", dumped(value["recording"]));
-    if (recording) {
-      one.work.recording = std::move(*recording);
-    } else {
-      fields.complain(FieldReader::join(path, "recording"), recording.error().message);
-    }
+    one.work.recording = lab::read_nested_scenario(fields, value["recording"],
+                                                   FieldReader::join(path, "recording"), "recording");
   }
   hand_in.submissions.push_back(std::move(one));
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "classroom/exercise.h"
 #include "classroom/library.h"
 #include "json/field_reader.h"
@@ -49,6 +50,11 @@ base::Result<OwnTask> read_own_task(const std::string& file, std::string_view by
 }
 
 base::Result<std::string> to_link(const std::vector<OwnTask>& tasks) {
+  constexpr const char* kInstead = "; make several links, or give your students the files";
+  if (tasks.size() > kMostOwnTasks) {
+    return base::Error{base::text("a link holds at most ", kMostOwnTasks, " lessons and exercises, got ",
+                                  tasks.size(), kInstead)};
+  }
   std::string json;
   for (const OwnTask& task : tasks) {
     json += (json.empty() ? R"({"tasks":[)" : ",") + (R"({"name":)" + dumped(task.name));
@@ -57,8 +63,11 @@ base::Result<std::string> to_link(const std::vector<OwnTask>& tasks) {
     json += "}";
   }
   const auto folded = lab::fold(json + "]}");
-  if (tasks.size() > kMostOwnTasks || !folded)
-    return base::Error{"these tasks are too long for a link: give your students the files"};
+  if (!folded && tasks.size() == 1)
+    return base::Error{base::text('"', base::one_line(tasks[0].name),
+                                  "\" is too long for a link; give your students the file")};
+  if (!folded)
+    return base::Error{base::text("these ", tasks.size(), " tasks are too long for one link", kInstead)};
   return std::string(kMark) + *folded;
 }
 

@@ -1,8 +1,8 @@
 raftarium_module(
   NAME json
   SOURCES
-    did_you_mean.cpp field_reader.cpp given_file.cpp given_text.cpp json_cursor.cpp json_reader.cpp json_text.cpp
-    json_tokens.cpp json_view.cpp json_writer.cpp mistakes.cpp synonyms.cpp
+    did_you_mean.cpp field_reader.cpp given_file.cpp given_text.cpp json_cursor.cpp json_number.cpp json_reader.cpp
+    json_text.cpp json_tokens.cpp json_view.cpp json_writer.cpp mistakes.cpp other_formats.cpp synonyms.cpp
   HEADERS
     did_you_mean.h field_reader.h given_file.h given_text.h json_cursor.h json_reader.h json_text.h json_view.h
     json_writer.h mistakes.h

@@ -1,6 +1,8 @@
 #include "json/did_you_mean.h"
 
 #include <algorithm>
+#include <array>
+#include <utility>
 
 #include "base/encoding.h"
 #include "json/synonyms.h"
@@ -22,7 +24,8 @@ std::string without_case(std::string_view word) {
   return out;
 }
 
-// Counts the letters to insert, delete, replace or swap with the next one (optimal string alignment).
+// Counts the letters to insert, delete or swap with the next one (optimal string alignment). A replaced letter counts
+// twice, because two of them usually make another word: "restore" and "restart", "max" and "min".
 std::size_t distance(std::string_view a, std::string_view b) {
   std::vector<std::size_t> before;
   std::vector<std::size_t> above(b.size() + 1);
@@ -31,7 +34,7 @@ std::size_t distance(std::string_view a, std::string_view b) {
     std::vector<std::size_t> row(b.size() + 1);
     row[0] = i;
     for (std::size_t j = 1; j <= b.size(); ++j) {
-      const std::size_t replaced = above[j - 1] + (a[i - 1] == b[j - 1] ? 0 : 1);
+      const std::size_t replaced = above[j - 1] + (a[i - 1] == b[j - 1] ? 0 : 2);
       row[j] = std::min({replaced, above[j] + 1, row[j - 1] + 1});
       const bool swapped = i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1];
       if (swapped) row[j] = std::min(row[j], before[j - 2] + 1);
@@ -49,51 +52,108 @@ std::size_t farthest(std::size_t letters) {
   return letters < 9 ? 2 : 3;
 }
 
-template <class Visit>
-void each_synonym(const std::vector<std::string>& known, const Visit& visit) {
-  for (const Synonyms& row : synonyms()) {
-    if (std::find(known.begin(), known.end(), row.meant) == known.end()) continue;
-    for (std::size_t at = 0; at < row.said.size();) {
-      const std::size_t end = std::min(row.said.find(' ', at), row.said.size());
-      if (visit(row.said.substr(at, end - at), row.meant)) return;
-      at = end + 1;
-    }
+constexpr std::size_t kNoTypo = 100;
+
+// How far `word` is from `ours` if it can be a typing error, otherwise kNoTypo.
+std::size_t typo_distance(std::string_view word, std::string_view ours) {
+  if (word.size() < 3 || ours.empty()) return kNoTypo;
+  const auto digits = [](std::string_view text) {
+    std::string all(text);
+    std::erase_if(all, [](char c) { return c < '0' || c > '9'; });
+    return all;
+  };
+  const std::string its = digits(word);
+  if (!its.empty() && !digits(ours).empty() && its != digits(ours)) return kNoTypo;  // node4 is not node1
+  if (word.size() == ours.size()) {
+    const auto at = static_cast<std::size_t>(std::mismatch(word.begin(), word.end(), ours.begin()).first -
+                                             word.begin());
+    if (at < word.size() && word.substr(at + 1) == ours.substr(at + 1)) return 1;
   }
+  const std::size_t far = distance(word, ours);
+  // A prefix such as "un" or "no" reverses the meaning.
+  const std::size_t most = word.front() == ours.front() ? farthest(word.size()) : 1;
+  return far <= most ? far : kNoTypo;
 }
 
-}  // namespace
+bool has_word(const std::vector<std::string>& known, std::string_view word) {
+  return std::find(known.begin(), known.end(), word) != known.end();
+}
 
-std::string meant_word(std::string_view word, const std::vector<std::string>& known) {
-  constexpr std::size_t kLongest = 64;
-  if (word.empty() || word.size() > kLongest) return {};
-  const std::string plain = without_case(word);
+// Whether `matches` accepts one of the words in `said`.
+template <class Match>
+bool any_said(std::string_view said, const Match& matches) {
+  for (std::size_t at = 0; at < said.size();) {
+    const std::size_t end = std::min(said.find(' ', at), said.size());
+    if (matches(said.substr(at, end - at))) return true;
+    at = end + 1;
+  }
+  return false;
+}
+
+template <class Match>
+std::string by_synonym(const std::vector<std::string>& known, const Match& matches) {
+  for (const Synonyms& row : synonyms()) {
+    if (has_word(known, row.meant) && any_said(row.said, matches)) return std::string(row.meant);
+  }
+  return {};
+}
+
+std::string_view explanation_of(const std::string& plain, const std::vector<std::string>& known) {
+  for (const Explanation& row : explanations()) {
+    if (has_word(known, row.beside) &&
+        any_said(row.said, [&](std::string_view said) { return said == plain; }))
+      return row.text;
+  }
+  return {};
+}
+
+std::string nearest_word(const std::string& plain, const std::vector<std::string>& known) {
   for (const std::string& candidate : known) {
     if (without_case(candidate) == plain) return candidate;
   }
-  std::string meant;
-  each_synonym(known, [&](std::string_view said, std::string_view ours) {
-    if (said == plain) meant = ours;
-    return !meant.empty();
-  });
+  if (!explanation_of(plain, known).empty()) return {};
+  std::string meant = by_synonym(known, [&](std::string_view said) { return said == plain; });
   if (!meant.empty()) return meant;
-  std::size_t least = farthest(plain.size()) + 1;
+  std::size_t least = kNoTypo;
   for (const std::string& candidate : known) {
-    const std::size_t far = distance(plain, without_case(candidate));
+    const std::size_t far = typo_distance(plain, without_case(candidate));
     if (far >= least) continue;
     least = far;
     meant = candidate;
   }
   if (!meant.empty() || plain.size() < 5) return meant;
-  each_synonym(known, [&](std::string_view said, std::string_view ours) {
-    if (said.size() >= 5 && distance(plain, said) == 1) meant = ours;
-    return !meant.empty();
-  });
-  return meant;
+  return by_synonym(
+      known, [&](std::string_view said) { return said.size() >= 5 && typo_distance(plain, said) == 1; });
+}
+
+// Renaming "tick_ms" to "tick_us" would change its value a thousandfold. The spelling "tick" takes any unit.
+std::string with_safe_unit(std::string_view word, std::string meant,
+                           const std::vector<std::string>& known) {
+  constexpr std::array<std::string_view, 10> kUnits{"ms",      "us", "ns", "sec", "secs",
+                                                    "seconds", "_s", "Ms", "Sec", "Seconds"};
+  if (!meant.ends_with("_ms") && !meant.ends_with("_us")) return meant;
+  std::string stem = meant.substr(0, meant.size() - 3);
+  const bool has_unit = std::any_of(kUnits.begin(), kUnits.end(),
+                                    [&](std::string_view unit) { return word.ends_with(unit); });
+  const bool has_same_unit = without_case(word).ends_with(meant.substr(meant.size() - 2));
+  return has_unit && !has_same_unit && has_word(known, stem) ? std::move(stem) : std::move(meant);
+}
+
+constexpr std::size_t kLongestWord = 64;
+
+}  // namespace
+
+std::string meant_word(std::string_view word, const std::vector<std::string>& known) {
+  if (word.empty() || word.size() > kLongestWord) return {};
+  return with_safe_unit(word, nearest_word(without_case(word), known), known);
 }
 
 std::string did_you_mean(std::string_view word, const std::vector<std::string>& known) {
-  const std::string meant = meant_word(word, known);
-  return meant.empty() ? "" : " (did you mean \"" + meant + "\"?)";
+  if (const std::string meant = meant_word(word, known); !meant.empty())
+    return " (did you mean \"" + meant + "\"?)";
+  const std::string_view explanation =
+      word.size() > kLongestWord ? "" : explanation_of(without_case(word), known);
+  return explanation.empty() ? "" : " (" + std::string(explanation) + ")";
 }
 
 }  // namespace raftarium::json

@@ -26,15 +26,15 @@ std::string kind_of(const Json& value) {
 }
 
 void FieldReader::complain(const std::string& path, const std::string& what) {
-  mistakes_.add(text_.value_at(path), path.empty() ? what : path + ": " + what);
+  mistakes_.add(text_.value_at(from_root(path)), path.empty() ? what : path + ": " + what);
 }
 
 void FieldReader::complain_inside(const std::string& path, std::size_t byte, const std::string& what) {
-  mistakes_.add(text_.inside(path, byte), path + ": " + what);
+  mistakes_.add(text_.inside(from_root(path), byte), path + ": " + what);
 }
 
 bool FieldReader::was_meant(const std::string& path, const std::string& field) const {
-  return meant_.count(join(path, field)) > 0;
+  return meant_.count(from_root(join(path, field))) > 0;
 }
 
 void FieldReader::miss(const std::string& path, const Words& fields, const std::string& what) {
@@ -60,10 +60,10 @@ bool FieldReader::is_object(const Json& value, const std::string& path, const Wo
     if (std::find(known.begin(), known.end(), field) != known.end()) continue;
     const std::string meant = meant_word(field, known);
     const std::string where = join(path, field);
-    mistakes_.add(text_.name_at(where), where + ": unknown field" +
-                                            (meant.empty() ? "; known here: " + list(known)
-                                                           : " (did you mean \"" + meant + "\"?)"));
-    if (!meant.empty()) meant_.insert(join(path, meant));
+    const std::string hint = did_you_mean(field, known);
+    mistakes_.add(text_.name_at(from_root(where)),
+                  where + ": unknown field" + (hint.empty() ? "; known here: " + list(known) : hint));
+    if (!meant.empty()) meant_.insert(from_root(join(path, meant)));
   }
   return true;
 }

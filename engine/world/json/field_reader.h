@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "json/json_text.h"
@@ -36,6 +37,14 @@ class FieldReader {
   void miss(const std::string& path, const Words& fields, const std::string& what);
   // Whether an unknown field was reported as a misspelling of this one.
   bool was_meant(const std::string& path, const std::string& field) const;
+
+  // Calls `read`, whose paths then start at the object at `path` instead of the root.
+  template <class Read>
+  void within(const std::string& path, const Read& read) {
+    std::string outer = std::exchange(origin_, from_root(path));
+    read();
+    origin_ = std::move(outer);
+  }
 
   static std::string join(const std::string& path, const std::string& field);
   static std::string item(const std::string& path, std::size_t number);
@@ -69,8 +78,13 @@ class FieldReader {
                                        std::int64_t most_us);
 
  private:
+  std::string from_root(const std::string& path) const {
+    return path.empty() ? origin_ : join(origin_, path);
+  }
+
   const JsonText& text_;
   Mistakes mistakes_;
+  std::string origin_;           // see within()
   std::set<std::string> meant_;  // fields that occur under a misspelled name
 };
 

@@ -7,6 +7,7 @@
 
 #include "base/encoding.h"
 #include "json/json_cursor.h"
+#include "json/other_formats.h"
 
 namespace raftarium::json {
 
@@ -228,6 +229,8 @@ base::Result<GivenText> GivenText::whole(const std::string& file, std::string_vi
 
 base::Result<GivenText> GivenText::decode(const std::string& file, std::string_view bytes,
                                           std::size_t most_bytes) {
+  if (const auto other = binary_format(bytes))
+    return base::Error{base::printable(file) + ":1:1: " + other->error};
   auto given = whole(file, bytes, most_bytes);
   if (!given) return given;
   const std::string seen = given->text_;

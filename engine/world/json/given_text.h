@@ -24,8 +24,8 @@ bool has_field(std::string_view json, std::string_view name);
 
 class GivenText {
  public:
-  // Refuses other encodings, more than `most_bytes` bytes of UTF-8, and several fences that contain scenarios. `file`
-  // is for messages.
+  // Refuses other encodings, binary formats, more than `most_bytes` bytes of UTF-8, and several fences that contain
+  // scenarios. `file` is for messages.
   static base::Result<GivenText> decode(const std::string& file, std::string_view bytes,
                                         std::size_t most_bytes);
   // The same without looking for fences, for a text that is Markdown itself.

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "json/other_formats.h"
 
 namespace raftarium::json {
 
@@ -20,7 +21,23 @@ base::Result<JsonText> JsonText::read(std::string file, std::string_view text) {
   out.given_ = std::move(*given);
   JsonReader reader(out.given_, out.mistakes_, out.places_);
   out.root_ = reader.document();
+  if (const auto other = out.mistakes_.count() > 0 ? text_format(out.given_.text()) : std::nullopt) {
+    Mistakes only;
+    only.add(other->offset, other->error);
+    return out.error(only);
+  }
   if (reader.lost()) return out.error(out.mistakes_);
+  return out;
+}
+
+JsonText JsonText::patched(nlohmann::json root, const std::string& patch) const {
+  JsonText out = *this;
+  out.root_ = std::move(root);
+  out.context_ = "with " + patch + ": ";
+  out.places_[""] = place_of(patch);
+  const std::string prefix = patch + '.';
+  for (auto at = places_.lower_bound(prefix); at != places_.end() && at->first.starts_with(prefix); ++at)
+    out.places_[at->first.substr(prefix.size())] = at->second;
   return out;
 }
 

@@ -24,9 +24,13 @@ class JsonText {
   // Refuses only texts that cannot be understood despite their mistakes. The others report them in mistakes().
   static base::Result<JsonText> read(std::string file, std::string_view text);
 
+  // This document with another root, which results from applying the merge patch at the path `patch`. Values that come
+  // from the patch have their positions there, and errors name the patch.
+  JsonText patched(nlohmann::json root, const std::string& patch) const;
+
   const nlohmann::json& root() const { return root_; }
   const Mistakes& mistakes() const { return mistakes_; }
-  base::Error error(const Mistakes& mistakes) const { return mistakes.error(file_, given_); }
+  base::Error error(const Mistakes& mistakes) const { return mistakes.error(file_, given_, context_); }
 
   // The position of the value at a path, or of its name. For a missing value, that of the one it would be in.
   std::size_t value_at(std::string_view path) const { return place_of(path).value; }
@@ -41,6 +45,7 @@ class JsonText {
   JsonPlace place_of(std::string_view path) const;
 
   std::string file_;
+  std::string context_;  // precedes each mistake
   GivenText given_;
   nlohmann::json root_;
   JsonPlaces places_;

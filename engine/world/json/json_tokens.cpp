@@ -2,15 +2,14 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 #include <limits>
 #include <optional>
 #include <string_view>
-#include <system_error>
 
 #include "base/encoding.h"
+#include "json/json_number.h"
 #include "json/json_reader.h"
 
 namespace raftarium::json {
@@ -107,14 +106,11 @@ Decimal decimal(std::string_view token) {
   return token.front() == '-' ? -number : number;
 }
 
-// Returns nullopt if the number is too large.
+// An integer however it is written, such as 1.5e3, if it fits into 64 bits. Returns nullopt if the number is too large.
 std::optional<nlohmann::json> number_in(const std::string& token) {
-  if (token.find_first_of(".eE") == std::string::npos) {
-    std::uint64_t positive = 0;
-    std::int64_t negative = 0;
-    const char* end = token.data() + token.size();
-    if (std::from_chars(token.data(), end, positive).ec == std::errc()) return positive;
-    if (std::from_chars(token.data(), end, negative).ec == std::errc()) return negative;
+  if (const auto part = integer_part(token); part && !part->has_fraction) {
+    if (!part->is_negative) return part->magnitude;
+    if (part->magnitude <= std::uint64_t{1} << 63U) return static_cast<std::int64_t>(0 - part->magnitude);
   }
   const Decimal number = decimal(token);
   return std::isfinite(number) ? std::optional<nlohmann::json>(number) : std::nullopt;

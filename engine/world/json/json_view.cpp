@@ -1,10 +1,10 @@
 #include "json/json_view.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "base/text.h"
 #include "json/json_cursor.h"
+#include "json/json_number.h"
 
 namespace raftarium::json {
 
@@ -116,14 +116,13 @@ base::Result<JsonView> JsonView::parse(std::string_view text) {
 }
 
 std::optional<std::int64_t> JsonView::number() const {
-  constexpr std::ptrdiff_t kMostDigits = 18;
-  std::int64_t whole = 0;
-  const auto [end, error] = std::from_chars(raw_.data(), raw_.data() + raw_.size(), whole);
-  if (error != std::errc() || end - raw_.data() > kMostDigits) return std::nullopt;
-  const std::string_view rest = raw_.substr(static_cast<std::size_t>(end - raw_.data()));
-  if (rest.find_first_of("eE") != std::string_view::npos) return std::nullopt;
-  const bool has_fraction = rest.find_first_of("123456789") != std::string_view::npos;
-  return has_fraction && raw_.front() != '-' ? whole + 1 : whole;
+  constexpr std::uint64_t kBeyond18Digits = 1'000'000'000'000'000'000;
+  if (raw_.empty() || (raw_.front() != '-' && (raw_.front() < '0' || raw_.front() > '9')))
+    return std::nullopt;
+  const auto part = integer_part(raw_);
+  if (!part || part->magnitude >= kBeyond18Digits) return std::nullopt;
+  const auto magnitude = static_cast<std::int64_t>(part->magnitude);
+  return part->is_negative ? -magnitude : magnitude + (part->has_fraction ? 1 : 0);
 }
 
 std::uint64_t JsonView::count() const {

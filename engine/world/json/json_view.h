@@ -28,7 +28,7 @@ class JsonView {
   bool is_object() const { return raw_.starts_with('{'); }
   bool is_string() const { return raw_.starts_with('"'); }
   bool is_true() const { return raw_ == "true"; }
-  // Rounds fractions up. Returns nullopt for other values, for exponents, and beyond 18 digits.
+  // Rounds fractions up. Returns nullopt for other values, and beyond 18 digits.
   std::optional<std::int64_t> number() const;
   // 0 unless it is a positive number.
   std::uint64_t count() const;

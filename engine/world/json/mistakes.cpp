@@ -19,7 +19,8 @@ void Mistakes::add(std::size_t offset, const std::string& what) {
   if (++count_ <= kMostKept) kept_.push_back({offset, what});
 }
 
-base::Error Mistakes::error(const std::string& file, const GivenText& text) const {
+base::Error Mistakes::error(const std::string& file, const GivenText& text,
+                            const std::string& context) const {
   CHECK(count_ > 0, "there is no mistake");
   std::vector<Mistake> told = kept_;
   base::sort_stably(told, [](const Mistake& a, const Mistake& b) { return a.offset < b.offset; });
@@ -37,7 +38,7 @@ base::Error Mistakes::error(const std::string& file, const GivenText& text) cons
     if (now > kMostAlike) continue;
     if (lines == kMostMistakesTold) break;
     all += (lines++ == 0 ? "" : "\n") + name + ":" + describe(text.place(mistake.offset)) + ": " +
-           base::printable(mistake.what);
+           base::printable(context + mistake.what);
     ++covered;
     if (now < kMostAlike || alike == now) continue;
     all += " (and " + std::to_string(alike - now) + " more like it)";

@@ -18,8 +18,8 @@ class Mistakes {
   void add(std::size_t offset, const std::string& what);
   std::size_t count() const { return count_; }
 
-  // "s.json:14:9: WHAT", one per line, then how many more there are. REQUIRES: count() > 0.
-  base::Error error(const std::string& file, const GivenText& text) const;
+  // "s.json:14:9: " with `context` and the mistake, one per line, then how many more there are. REQUIRES: count() > 0.
+  base::Error error(const std::string& file, const GivenText& text, const std::string& context) const;
 
  private:
   struct Mistake {

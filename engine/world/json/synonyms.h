@@ -14,4 +14,12 @@ struct Synonyms {
 // If a word is in several rows, the first row that is valid in that place wins.
 const std::vector<Synonyms>& synonyms();
 
+// Words for things that Raftarium lacks or measures differently. A similar word of ours would do something else.
+struct Explanation {
+  std::string_view beside;  // applies where this word of ours is valid
+  std::string_view said;    // as in Synonyms
+  std::string_view text;
+};
+const std::vector<Explanation>& explanations();
+
 }  // namespace raftarium::json

@@ -16,7 +16,8 @@ raftarium_module(
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
     scenario/action.cpp telling/narration_mistakes.cpp
   HEADERS
-    scenario/lesson.h scenario/link.h scenario/predicate.h scenario/scenario.h scenario/scenario_json.h
+    scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h
+    scenario/scenario_json.h
     scenario/action.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/narration_waits.h telling/rules.h

@@ -301,6 +301,14 @@ TEST_CASE("Errors in an exercise have their position") {
          std::string::npos);
 }
 
+TEST_CASE("An error in the actions of a sample has one position, which is in the file") {
+  EXPECT(mistake(R"("timeout", "node": "S1")", R"("TIMEOUT", "node": "S1")") ==
+         R"(lead.json:7:43: solution.do[0].do: unknown action "TIMEOUT" (did you mean "timeout"?))");
+  EXPECT(mistake(R"("node": "S2")", R"("node": "S7")")
+             .starts_with("lead.json:8:60: wrong[0].do[0].node: expected S1"));
+  EXPECT(mistake("\"at_ms\": 10", "\"at_ms\": 1.0e1").empty());
+}
+
 TEST_CASE("The README's example is an exercise") {
   std::ifstream file(RAFTARIUM_CLASSROOM_README);
   const std::string page{std::istreambuf_iterator<char>(file), {}};

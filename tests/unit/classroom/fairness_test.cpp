@@ -40,7 +40,13 @@ TEST_CASE("Other names do not stop a neighbour's solution, but other cases do") 
 }
 
 TEST_CASE("Mistakes in a case are found, even if no student of the check gets it") {
-  EXPECT(with_cases(R"({"tusk": ""})").error().message.find("with cases[0]: ") != std::string::npos);
+  EXPECT(with_cases(R"({"tusk": ""})")
+             .error()
+             .message.starts_with("lead.json:6:65: with cases[0]: tusk: unknown"));
+  EXPECT(with_cases("{},\n"
+                    R"({"scenario": {"cluster": {"members": 0}}})")
+             .error()
+             .message.starts_with("lead.json:7:38: with cases[1]: cluster.members: expected"));
   EXPECT(with_cases("5").error().message.find("cases[0]: expected the fields that differ") !=
          std::string::npos);
   EXPECT(check(with_cases(R"({"scenario": {"actions": []}})").value(), 0) ==

@@ -89,12 +89,13 @@ TEST_CASE("tasks too large for a link are refused, with an alternative") {
   std::vector<OwnTask> tasks;
   for (std::size_t i = 0; i <= kMostOwnTasks; ++i)
     tasks.push_back(given("a" + std::to_string(i) + ".json", text));
-  EXPECT(to_link(tasks).error().message ==
-         "these tasks are too long for a link: give your students the files");
+  EXPECT(
+      to_link(tasks).error().message ==
+      "a link holds at most 20 lessons and exercises, got 21; make several links, or give your students the files");
   std::string noise;  // cannot be compressed
   for (std::uint32_t i = 1; noise.size() < 20'000; i = i * 1664525U + 1013904223U)
     noise += std::to_string(i);
-  EXPECT_FALSE(to_link({{"long", true, noise}}).ok());
+  EXPECT(to_link({{"long", true, noise}}).error().message.starts_with("\"long\" is too long for a link"));
 }
 
 }  // namespace raftarium::classroom

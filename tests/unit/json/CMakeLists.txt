@@ -1,4 +1,4 @@
 raftarium_test(
   NAME json
-  SOURCES json_view_test.cpp json_writer_test.cpp
+  SOURCES json_view_test.cpp json_writer_test.cpp other_formats_test.cpp
   DEPENDS json base)

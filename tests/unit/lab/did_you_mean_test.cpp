@@ -66,6 +66,41 @@ TEST_CASE("a voter is demoted by adding it as a learner") {
          "s.json:1:99: actions[0].demote: unknown field (did you mean \"add_learners\"?)");
 }
 
+TEST_CASE("a word that means something else is not suggested") {
+  const std::vector<std::pair<const char*, std::vector<std::string>>> unlike{
+      {"deploy", {"delay"}},
+      {"rename", {"resume"}},
+      {"min_term", {"max_term"}},
+      {"no_pre_vote", {"pre_vote"}},
+      {"unwipe", {"wipe"}},
+      {"node4", {"node1", "node2"}},
+      {"witnesses", {"learners"}},
+      {"restore", {"restart"}},
+      {"sleep", {"pause"}},
+      {"send", {"deliver"}},
+      {"latency_max", {"latency_min"}}};
+  for (const auto& one : unlike) {
+    CAPTURE(one.first);
+    EXPECT(json::meant_word(one.first, one.second).empty());
+  }
+  EXPECT(json::meant_word("unisolate", {"isolate", "heal_all"}) == "heal_all");
+  EXPECT(about_action(R"("at_ms": 1, "do": "restore")").find("\"restore\" (there are no backups") !=
+         std::string::npos);
+  const auto cluster = parse_scenario(
+      "s.json", R"({"raftarium": 1, "title": "T", "duration_ms": 1, "cluster": {"witnesses": 1}})");
+  EXPECT(cluster.error().message.ends_with(
+      "cluster.witnesses: unknown field (there are no witnesses: every voter keeps the whole log)"));
+}
+
+TEST_CASE("a suggestion never changes the unit of a time") {
+  const std::vector<std::string> known{"tick", "tick_us", "at", "at_ms", "at_us"};
+  EXPECT(json::meant_word("tick_ms", known) == "tick");
+  EXPECT(json::meant_word("tickIntervalMs", known) == "tick");
+  EXPECT(json::meant_word("at_seconds", known) == "at");
+  EXPECT(json::meant_word("at_ns", known) == "at");
+  EXPECT(json::meant_word("time_ms", known) == "at_ms");
+}
+
 TEST_CASE("members: s1 means S1, and names with the same number are suggested") {
   EXPECT(about_action(R"("at_ms": 1, "do": "crash", "node": "s1")").empty());
   for (const char* near : {"\"node1\"", "\"n1\"", "\"1\"", "1", "\"server-1\""}) {

@@ -4,6 +4,7 @@
 
 #include "base/encoding.h"
 #include "json/field_reader.h"
+#include "lab/scenario/nested.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/scenario_words.h"
@@ -201,10 +202,17 @@ void read_action(json::FieldReader& reader, const json::Json& action, const std:
   Action unknown;
   read_moment(reader, action, path, scenario, unknown);
   if (wanted.empty()) return;  // the mistake is reported already
-  const std::string meant = json::meant_word(wanted, all);
+  const std::string hint = json::did_you_mean(wanted, all);
   reader.complain(path + ".do", "unknown action \"" + wanted + "\"" +
-                                    (meant.empty() ? "; known: " + json::list(all)
-                                                   : " (did you mean \"" + meant + "\"?)"));
+                                    (hint.empty() ? "; known: " + json::list(all) : hint));
+}
+
+void read_actions(json::FieldReader& reader, const json::Json& object, const std::string& path,
+                  const char* field, Scenario& scenario) {
+  const json::Json* actions = reader.array(object, path, field, kMaxActions);
+  const std::string inside = json::FieldReader::join(path, field);
+  for (std::size_t i = 0; actions != nullptr && i < actions->size(); ++i)
+    read_action(reader, (*actions)[i], json::FieldReader::item(inside, i), scenario);
 }
 
 // Expectations.
@@ -365,11 +373,7 @@ void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scen
   scenario.duration_us =
       duration.value_or(kMaxDurationUs);  // if it is invalid, no moment is reported as too late
   read_cluster(reader, root, scenario.cluster);
-  if (const json::Json* actions = reader.array(root, "", "actions", kMaxActions)) {
-    for (std::size_t i = 0; i < actions->size(); ++i) {
-      read_action(reader, (*actions)[i], json::FieldReader::item("actions", i), scenario);
-    }
-  }
+  read_actions(reader, root, "", "actions", scenario);
   if (const json::Json* expectations = reader.array(root, "", "expect", kMaxExpectations)) {
     for (std::size_t i = 0; i < expectations->size(); ++i) {
       read_expectation(reader, (*expectations)[i], json::FieldReader::item("expect", i), scenario);
@@ -416,22 +420,42 @@ std::string describe(const Expectation& expectation) {
   return when + base::seconds(expectation.until_us) + ": " + expectation.predicate.text();
 }
 
+std::optional<Scenario> read_nested_scenario(json::FieldReader& reader, const json::Json& value,
+                                             const std::string& path, const std::string& file) {
+  const std::size_t before = reader.complaints();
+  Scenario scenario;
+  scenario.name = stem(file);
+  reader.within(path, [&] {
+    read_root(reader, value, scenario);
+    if (reader.complaints() > before) return;
+    // Fields that are valid by themselves may contradict each other.
+    if (auto status = sim::check(scenario.cluster); !status) {
+      constexpr std::string_view kWhere = "cluster: ";
+      const std::string& why = status.error().message;
+      reader.complain("cluster", why.starts_with(kWhere) ? why.substr(kWhere.size()) : why);
+    }
+  });
+  if (reader.complaints() > before) return std::nullopt;
+  return scenario;
+}
+
+std::vector<Action> read_nested_actions(json::FieldReader& reader, const json::Json& object,
+                                        const std::string& path, const char* field,
+                                        const Scenario& scenario) {
+  Scenario frame;
+  frame.cluster = scenario.cluster;
+  frame.duration_us = scenario.duration_us;
+  read_actions(reader, object, path, field, frame);
+  return std::move(frame.actions);
+}
+
 base::Result<Scenario> parse_scenario(const std::string& file, std::string_view json) {
   auto text = json::JsonText::read(file, json);
   if (!text) return text.error();
-  Scenario scenario;
-  scenario.name = stem(file);
   json::FieldReader reader(*text);
-  read_root(reader, text->root(), scenario);
+  auto scenario = read_nested_scenario(reader, text->root(), "", file);
   if (reader.complaints() > 0) return reader.error();
-  // Fields that are valid by themselves may contradict each other.
-  if (auto status = sim::check(scenario.cluster); !status) {
-    constexpr std::string_view kWhere = "cluster: ";
-    const std::string& why = status.error().message;
-    return text->error("cluster",
-                       why.compare(0, kWhere.size(), kWhere) == 0 ? why.substr(kWhere.size()) : why);
-  }
-  return scenario;
+  return std::move(*scenario);
 }
 
 base::Result<Heading> read_heading(const std::string& file, std::string_view json) {
