@@ -41,10 +41,6 @@ constexpr std::size_t kReadAtOnce = 64U << 10U;
 constexpr std::size_t kMaxKept = 4U << 20U;       // bytes of buffer kept for the next messages
 constexpr std::size_t kMaxWaiting = 128U << 20U;  // bytes queued for a member that does not receive them
 
-struct Unresolved : std::runtime_error {
-  using std::runtime_error::runtime_error;
-};
-
 void add_frame(const raft::Message& message, std::string& out) {
   const std::size_t at = out.size();
   out.append(4, '\0');
@@ -61,6 +57,11 @@ std::size_t frame_size(std::string_view bytes) {
 }
 
 }  // namespace
+
+// A host name has no address. Not in the anonymous namespace, because g++ warns about such types in coroutine frames.
+struct Unresolved : std::runtime_error {
+  using std::runtime_error::runtime_error;
+};
 
 // The queue and the connection to another member.
 struct Links::Peer {
