@@ -150,12 +150,13 @@ suite_unit() {
   RAFTARIUM_MORE_SCENARIOS=${RAFTARIUM_MORE_SCENARIOS:-$root/tests/scenarios/reported} programs release "engine screen"
 }
 
-# The unit tests of engine/tools, the fuzzers' corpus, and the commands `logs` and `grade`.
+# The unit tests of engine/tools, the fuzzers' corpus, the commands `logs` and `grade`, and the files of all commands.
 suite_tools() {
   built "tests of the tools" release raftarium-tools-tests raftarium-cli || return 0
   if [ -n "$longest" ]; then local -x RAFTARIUM_LONG=1; fi
   programs release tools
   count "logs" python3 tests/logs/logs.py build/release/bin/raftarium-cli
+  count "output" python3 tests/output/output.py build/release/bin/raftarium-cli
   count "grading" python3 tests/grading/grading.py build/release/bin/raftarium-cli
 }
 

@@ -16,6 +16,9 @@ import tempfile
 import xml.etree.ElementTree as xml
 from pathlib import Path
 
+sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "output"))
+import failures  # noqa: E402
+
 ROOT = Path(__file__).resolve().parents[2]
 SPLIT_BRAIN = ROOT / "assets/scenarios/split_brain.json"
 GROUND = "0E1217"  # of the dark theme
@@ -92,6 +95,9 @@ def what_people_write_stays_text(studio):
         "cluster": {"members": 3}, "actions": [{"at_ms": 1500, "do": "put", "key": "<b>&", "value": "é"}]}""")
     texts = studio.texts("s.json", "--captions", "--light")
     assert "put <b>&=é is acknowledged." in texts and "2.000 s" in texts, texts
+    (studio.folder / "s.json").write_text(r"""{"raftarium": 6, "title": "t", "duration_ms": 1000,
+        "actions": [{"at_ms": 500, "do": "put", "key": "k", "value": "\u001b[31m\uffff"}]}""")
+    assert any("[31m" in text for text in studio.texts("s.json", "--panel", "server"))
 
 
 def mistakes_are_named_and_leave_the_old_file(studio):
@@ -109,7 +115,12 @@ def mistakes_are_named_and_leave_the_old_file(studio):
                         (["--select", "server=S9"], "server: expected a server of this cluster")):
         done = studio.call(SPLIT_BRAIN, *words, "--out", "a.gif")
         assert done.returncode == 2 and said in done.stderr, done
-    for out, said in (("a.mov", "one of .png, .svg, .gif, .webm"), ("no/a.png", "no/a.png: cannot be written")):
+    for out, option, value in (("a.png", "--speed", 1), ("a.svg", "--rate", 5), ("a.svg", "--scale", 2),
+                               ("a.png", "--at", ""), ("a.gif", "--to", ""), ("a.gif", "--step", 0)):
+        done = studio.call(SPLIT_BRAIN, option, value, "--out", out)
+        assert done.returncode == 2 and option in done.stderr, done
+    for out, said in (("a.mov", "one of .png, .svg, .gif, .webm"),
+                      ("no/a.png", "no/a.png cannot be written: No such")):
         assert said in studio.call(SPLIT_BRAIN, "--out", out).stderr
     assert "for a lesson, give its file" in studio.call("?lesson=elections", "--out", "a.gif").stderr
     studio.environment["PATH"] = str(studio.folder)
@@ -127,6 +138,29 @@ def no_part_of_a_film_is_left_behind(studio):
             assert any(line.startswith(b"film: ") for line in film.stderr)
             stop(film)
             assert (film.wait(600), [file.name for file in studio.folder.iterdir()]) == (status, files)
+
+
+def a_full_disk_and_ctrl_c_leave_the_old_file(studio):
+    """The stand-in for ffmpeg writes its last argument, and ignores the limit of the disk."""
+    encoder = studio.folder / "ffmpeg"
+    encoder.write_text('#!/bin/sh\nulimit -S -f unlimited\nfor last; do :; done\ncksum >"${last#file:}"\n')
+    encoder.chmod(0o755)
+    os.environ["PATH"] = f"{studio.folder}:{os.environ['PATH']}"
+    try:
+        for ending, times in ((".png", "--at 1"), (".svg", "--at 1"), (".gif", "--to 0.01"), (".webm", "--to 0.01")):
+            (studio.folder / ending).mkdir()
+            failures.check_writer(studio.folder / ending, [studio.program, "film", SPLIT_BRAIN, *times.split(),
+                                                           "--size", "320x200", "--out", "out/a" + ending])
+    finally:
+        os.environ["PATH"] = studio.environment["PATH"]
+
+
+def the_window_opens_one_thing(studio):
+    for words in (["a.json", "--lesson", "elections"], ["--gallery", "--attach", "x"], ["--speed", "100"],
+                  ["--automation", "no/state.json"]):
+        done = subprocess.run([studio.program, *words], cwd=studio.folder, env=studio.environment, text=True,
+                              capture_output=True)
+        assert done.returncode != 0 and words[-2] in done.stderr, done
 
 
 def ffmpeg_makes_webm(studio):
@@ -157,7 +191,7 @@ def main():
     checks = [a_picture_has_twice_the_pixels, a_film_ends_with_the_picture_of_its_last_moment,
               each_panel_is_drawn_with_its_texts, what_people_write_stays_text,
               mistakes_are_named_and_leave_the_old_file, no_part_of_a_film_is_left_behind, ffmpeg_makes_webm,
-              a_step_of_a_lesson_is_pictured]
+              a_step_of_a_lesson_is_pictured, a_full_disk_and_ctrl_c_leave_the_old_file, the_window_opens_one_thing]
     if sys.argv[2:] == ["--long"]:
         checks.append(every_lesson_has_a_turning_point)
     elif len(sys.argv) != 2:

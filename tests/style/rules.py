@@ -369,6 +369,27 @@ def determinism(tree):
     return found
 
 
+_WRITES = re.compile(
+    r"\b(?:w?ofstream|w?fstream|filebuf|freopen|creat|O_WRONLY|O_RDWR|O_CREAT|O_TRUNC|copy_file|resize_file|mk[ds]temp"
+    r"|tmpfile|temp_directory_path|\w+_write_to_file)\b(?!>)|\b(?:fs|filesystem)::copy\b"
+    r"|\bfopen\s*\((?![^;]*\"rb?\")")
+# A member's storage and the real cluster, which is the library's example, have their own rules for durability.
+_MAY_WRITE = (OUTPUT, "engine/core/storage/", "engine/tools/cluster/")
+_MAY_COPY = "engine/tools/cli/program_files.cpp"  # into a new temporary folder, with the files' permissions
+
+
+@rule("files and temporary folders are made only by the module output")
+def one_writer(tree):
+    found = []
+    for path in tree.paths("engine", "viz", "web", endings=CPP):
+        if path.startswith(_MAY_WRITE):
+            continue
+        text = re.sub(r"//[^\n]*", "", tree[path])
+        found += [Finding(path, line_at(text, match.start()), f"{match[0]}: use output/files.h or output/temporary.h")
+                  for match in _WRITES.finditer(text) if (path, match[0]) != (_MAY_COPY, "copy_file")]
+    return found
+
+
 @rule("no notes for later work are left")
 def no_notes_to_self(tree):
     # Split in two, or this file would violate its own rule.

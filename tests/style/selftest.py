@@ -83,6 +83,17 @@ def layers():
     )
 
 
+@test("a file that is written past the module output is reported")
+def stray_writes():
+    rule = "files and temporary folders are made only by the module output"
+    reads = '#include <fstream>\nstd::ifstream a(p);  // no ofstream\nauto b = std::fopen(p.c_str(), "rb");\n'
+    wrong = expect(rule, {"engine/tools/cli/a.cpp": reads, "engine/tools/output/a.cpp": "open(p, O_WRONLY);"})
+    for line in ("std::ofstream a(p);", 'fopen(p, "w");', "fopen(p, mode);", "open(p, O_RDWR);", "fs::copy_file(a, b);",
+                 "mkdtemp(p);", "png_image_write_to_file(&image, p);"):
+        wrong += expect(rule, {"viz/desktop/a.cpp": reads + line}, "a.cpp:4: ")
+    return wrong
+
+
 @test("a wing that includes a later one, and a file outside the wings, are caught")
 def wings():
     rule = "wings of a module include only those before them"

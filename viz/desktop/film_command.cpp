@@ -4,14 +4,17 @@
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
+#include <cerrno>
 #include <csignal>
 #include <cstdio>
 #include <filesystem>
-#include <fstream>
 #include <iostream>
 #include <optional>
+#include <system_error>
 
 #include "base/encoding.h"
+#include "output/files.h"
+#include "output/temporary.h"
 #include "viz/desktop/film_files.h"
 #include "viz/desktop/film_source.h"
 #include "viz/desktop/offscreen.h"
@@ -29,13 +32,12 @@ struct FilmOptions {
   std::optional<std::string> view;
   std::optional<double> speed;
   std::optional<int> scale;
+  std::optional<int> rate;
   std::size_t step = 0;
   bool light = false;
   bool quiet = false;
   CaptureOptions capture;
 };
-
-volatile std::sig_atomic_t film_interrupted = 0;
 
 base::Result<const FilmFormat*> film_format_of(const std::string& path) {
   const std::string ending = CLI::detail::to_lower(std::filesystem::path(path).extension().string());
@@ -44,7 +46,8 @@ base::Result<const FilmFormat*> film_format_of(const std::string& path) {
     if (ending == format.ending) return &format;
     known += (known.empty() ? "" : ", ") + std::string(format.ending);
   }
-  return base::Error{"--out: expected a name that ends in one of " + known + "; got \"" + path + "\""};
+  return base::Error{"--out: expected a name that ends in one of " + known + "; got \"" +
+                     base::printable(path) + "\""};
 }
 
 // A link ignores parts that it does not know, but here they are typing mistakes.
@@ -65,11 +68,17 @@ base::Result<CaptureOptions> capture_of(const FilmOptions& options, const FilmFo
   CaptureOptions capture = options.capture;
   char more = 0;
   if (std::sscanf(options.size.c_str(), "%5dx%5d%c", &capture.width, &capture.height, &more) != 2)
-    return base::Error{"--size: expected WIDTHxHEIGHT, such as 800x450, got \"" + options.size + "\""};
+    return base::Error{"--size: expected WIDTHxHEIGHT, such as 800x450, got \"" +
+                       base::printable(options.size) + "\""};
   if (format.moves && !options.at.empty())
     return base::Error{"--at is for pictures; a film has --from and --to"};
   if (!format.moves && !(options.from + options.to).empty())
     return base::Error{"--from and --to are for films; a picture has --at"};
+  if (!format.moves && (options.speed || options.rate))
+    return base::Error{std::string(options.speed ? "--speed" : "--rate") +
+                       " has no effect on an image; it is for .gif and .webm"};
+  if (options.scale.value_or(1) != 1 && format.ending == std::string_view(".svg"))
+    return base::Error{"--scale has no effect on SVG, which has no pixels; use --size"};
   const auto time_of = [](const char* name, const std::string& text, std::int64_t usual_us) {
     return text.empty() ? base::Result<std::int64_t>(usual_us) : parse_seconds(name, text);
   };
@@ -83,6 +92,7 @@ base::Result<CaptureOptions> capture_of(const FilmOptions& options, const FilmFo
   capture.view = options.view.value_or(source.view);
   capture.speed = options.speed.value_or(source.speed > 0 ? source.speed : capture.speed);
   capture.scale = options.scale.value_or(format.scale);
+  capture.rate = options.rate.value_or(capture.rate);
   capture.dark = !options.light;
   if (const base::Status checked = check(capture); !checked) return checked.error();
   return capture;
@@ -97,24 +107,16 @@ FilmProgress film_progress(bool quiet) {
       told = percent;
       std::cerr << "film: " + std::to_string(percent) + (is_terminal && done < all ? " %\r" : " %\n");
     }
-    return film_interrupted == 0;
+    return !output::Interruption::has_come();
   };
 }
 
-// Writes beside the file and renames, so that a failure leaves an older file as it is.
 base::Status write_film(const FilmOptions& options, const FilmFormat& format, Camera& camera) {
-  const std::string aside = options.out + "." + std::to_string(getpid()) + ".part";
-  for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
-    if (std::signal(number, [](int) { film_interrupted = 1; }) == SIG_IGN)
-      std::signal(number, SIG_IGN);  // nohup
-  }
   std::signal(SIGPIPE, SIG_IGN);  // the film is made even if its progress is no longer read
-  const base::Error unwritable{options.out + ": cannot be written"};
-  if (!std::ofstream(aside)) return unwritable;
-  base::Status written = format.write(camera, aside, film_progress(options.quiet));
-  if (written && std::rename(aside.c_str(), options.out.c_str()) != 0) written = unwritable;
-  std::remove(aside.c_str());
-  return written;
+  const output::Interruption interruption;
+  const auto bytes = format.encode(camera, film_progress(options.quiet));
+  if (output::Interruption::has_come()) return base::Error{"interrupted"};
+  return bytes ? output::write_file(options.out, *bytes) : bytes.error();
 }
 
 int make_film(const FilmOptions& options) {
@@ -124,6 +126,7 @@ int make_film(const FilmOptions& options) {
   };
   const auto format = film_format_of(options.out);
   if (!format) return refuse(format.error());
+  if (const auto writable = output::check_writable(options.out); !writable) return refuse(writable.error());
   auto source = read_film_source(options.file, options.step);
   if (!source) return refuse(source.error());
   const auto capture = capture_of(options, **format, *source);
@@ -136,11 +139,13 @@ int make_film(const FilmOptions& options) {
                 [&](ImDrawData& data, Rgb ground, Pixels* pixels) { screen.render(data, ground, pixels); });
   if (const auto looked = camera.check_view(); !looked) return refuse(looked.error());
   if (const auto written = write_film(options, **format, camera); !written) return refuse(written.error());
-  std::cout << options.out << ": " << camera.pixel_width() << "x" << camera.pixel_height() << ", ";
+  std::cout << base::printable(options.out) << ": " << camera.pixel_width() << "x" << camera.pixel_height()
+            << ", ";
   if ((*format)->moves)
     std::cout << capture->pictures() << " pictures from " << base::seconds(capture->from_us) << " to ";
-  std::cout << base::seconds(capture->to_us) << '\n';
-  return 0;
+  std::cout << base::seconds(capture->to_us) << std::endl;
+  if (std::cout) return 0;
+  return refuse({"standard output cannot be written: " + std::generic_category().message(errno)});
 }
 
 }  // namespace
@@ -158,7 +163,8 @@ int film_command(int count, char** words) {
   line.add_option("--at", options.at, "Virtual time of a picture, such as 2.8s (default: the end)");
   line.add_option("--from", options.from, "Virtual time at which a film begins (default: 0)");
   line.add_option("--to", options.to, "Virtual time at which it ends (default: the end)");
-  line.add_option("--step", options.step, "Step of a lesson, from 1 (default: its turning point)");
+  line.add_option("--step", options.step, "Step of a lesson, from 1 (default: its turning point)")
+      ->check(CLI::Range(1, 10'000));
   line.add_option("--panel", options.capture.target, "One of: " + targets)->capture_default_str();
   line.add_option("--select", options.view, "The selection, as in a link: server=S3");
   line.add_flag("--captions", options.capture.captions, "Show the time and the story's lines below");
@@ -168,12 +174,17 @@ int film_command(int count, char** words) {
                   "Pixels for each of these, 1 to 4 (default: 2 for PNG, else 1)");
   line.add_option("--speed", options.speed,
                   "Virtual seconds per second of film, 0.001 to 10 (default: 0.2)");
-  line.add_option("--rate", options.capture.rate, "Pictures per second, 1 to 50")->capture_default_str();
+  line.add_option("--rate", options.rate, "Pictures per second, 1 to 50 (default: 20)");
   line.add_flag("-q,--quiet", options.quiet, "Show no progress");
   try {
     line.parse(count, words);
   } catch (const CLI::ParseError& error) {
     return line.exit(error) == 0 ? 0 : 2;
+  }
+  for (const char* name : {"--at", "--from", "--to"}) {
+    if (line.count(name) == 0 || !line[name]->results().back().empty()) continue;
+    std::cerr << "raftarium film: " << name << ": expected a time, got an empty text\n";
+    return 2;
   }
   return make_film(options);
 }

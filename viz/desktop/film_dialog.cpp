@@ -155,9 +155,11 @@ class FilmDialog : public FullScreenView {
     path_ = order_.path_for(order_.name + format_->ending);
     std::vector<std::string> words{"/proc/self/exe", "film",         "-", "--out", path_,
                                    "--panel",        capture_.target};
-    words.insert(words.end(), {"--select", capture_.view, "--speed", std::to_string(capture_.speed)});
+    words.insert(words.end(), {"--select", capture_.view});
     words.insert(words.end(), {format_->moves ? "--from" : "--at", seconds(capture_.from_us)});
-    if (format_->moves) words.insert(words.end(), {"--to", seconds(capture_.to_us)});
+    if (format_->moves)
+      words.insert(words.end(),
+                   {"--to", seconds(capture_.to_us), "--speed", std::to_string(capture_.speed)});
     words.insert(words.end(),
                  {"--size", std::to_string(capture_.width) + "x" + std::to_string(capture_.height)});
     if (capture_.captions) words.emplace_back("--captions");

@@ -3,7 +3,9 @@
 #include <png.h>
 
 #include <fstream>
+#include <iterator>
 
+#include "output/temporary.h"
 #include "viz/desktop/helper_process.h"
 #include "viz/film/gif.h"
 
@@ -12,14 +14,7 @@ namespace {
 
 base::Error film_given_up() { return {"interrupted"}; }
 
-base::Status write_bytes(const std::string& path, const std::string& bytes) {
-  std::ofstream file(path, std::ios::binary);
-  file << bytes;
-  file.close();
-  return file ? base::Status{} : base::Error{path + ": cannot be written"};
-}
-
-base::Status write_png(Camera& camera, const std::string& path, const FilmProgress&) {
+base::Result<std::string> encode_png(Camera& camera, const FilmProgress&) {
   const Pixels& pixels = camera.shoot(0);
   Pixels colours;
   for (std::size_t i = 0; i < pixels.size(); i += 4)
@@ -30,29 +25,35 @@ base::Status write_png(Camera& camera, const std::string& path, const FilmProgre
   image.height = static_cast<png_uint_32>(camera.pixel_height());
   image.format = PNG_FORMAT_RGB;
   const int lowest_row_first = -3 * camera.pixel_width();
-  if (png_image_write_to_file(&image, path.c_str(), 0, colours.data(), lowest_row_first, nullptr) != 0)
-    return {};
-  return base::Error{path + ": " + image.message};
+  png_alloc_size_t size = PNG_IMAGE_PNG_SIZE_MAX(image);
+  std::string bytes(size, '\0');
+  if (png_image_write_to_memory(&image, bytes.data(), &size, 0, colours.data(), lowest_row_first,
+                                nullptr) == 0)
+    return base::Error{std::string("libpng: ") + image.message};
+  bytes.resize(size);
+  return bytes;
 }
 
-base::Status write_svg(Camera& camera, const std::string& path, const FilmProgress&) {
-  return write_bytes(path, camera.svg(0));
-}
+base::Result<std::string> encode_svg(Camera& camera, const FilmProgress&) { return camera.svg(0); }
 
-base::Status write_gif(Camera& camera, const std::string& path, const FilmProgress& progress) {
+base::Result<std::string> encode_gif(Camera& camera, const FilmProgress& progress) {
   GifFilm film(camera);
   for (int step = 1; step <= film.steps(); ++step) {
-    if (base::Status done = film.advance(); !done) return done;
+    if (base::Status done = film.advance(); !done) return done.error();
     if (!progress(step, film.steps())) return film_given_up();
   }
-  return write_bytes(path, film.bytes());
+  return film.bytes();
 }
 
-base::Status write_webm(Camera& camera, const std::string& path, const FilmProgress& progress) {
+base::Result<std::string> encode_webm(Camera& camera, const FilmProgress& progress) {
+  // ffmpeg needs a file in which it can seek, to fill in the duration and the index.
+  const auto folder = output::TemporaryPath::make_folder("raftarium-film-");
+  if (!folder) return folder.error();
+  const std::string path = (*folder)->path() + "/film.webm";
   const CaptureOptions& capture = camera.capture();
   const std::string size =
       std::to_string(camera.pixel_width()) + "x" + std::to_string(camera.pixel_height());
-  std::vector<std::string> words{"ffmpeg", "-loglevel", "error",    "-y",
+  std::vector<std::string> words{"ffmpeg", "-loglevel", "error",    "-xerror", "-y",
                                  "-f",     "rawvideo",  "-pix_fmt", "rgb0"};
   words.insert(words.end(), {"-s", size, "-r", std::to_string(capture.rate), "-i", "-", "-vf", "vflip"});
   words.insert(words.end(), {"-c:v", "libvpx", "-pix_fmt", "yuv420p", "-crf", "6", "-b:v", "4M"});
@@ -68,17 +69,21 @@ base::Status write_webm(Camera& camera, const std::string& path, const FilmProgr
     if (!progress(picture + 1, capture.pictures())) return film_given_up();
   }
   ffmpeg.end_input();
-  if (ffmpeg.succeeded(true) == true && reads) return {};
-  return base::Error{"ffmpeg failed; it needs the encoder libvpx"};
+  const bool succeeded = ffmpeg.succeeded(true) == true && reads;
+  std::ifstream file(path, std::ios::binary);
+  if (!succeeded || !file)
+    return base::Error{
+        "ffmpeg failed; it needs the encoder libvpx, and free space in the temporary folder"};
+  return std::string(std::istreambuf_iterator<char>(file), {});
 }
 
 }  // namespace
 
 const std::array<FilmFormat, 4> kFilmFormats = {{
-    {".png", "Picture (PNG)", false, 2, write_png},
-    {".svg", "Drawing (SVG)", false, 1, write_svg},
-    {".gif", "Film (GIF)", true, 1, write_gif},
-    {".webm", "Film (WebM)", true, 1, write_webm},
+    {".png", "Picture (PNG)", false, 2, encode_png},
+    {".svg", "Drawing (SVG)", false, 1, encode_svg},
+    {".gif", "Film (GIF)", true, 1, encode_gif},
+    {".webm", "Film (WebM)", true, 1, encode_webm},
 }};
 
 }  // namespace raftarium::viz

@@ -18,7 +18,8 @@ struct FilmFormat {
   const char* label;
   bool moves;
   int scale;  // unless the user says otherwise
-  base::Status (*write)(Camera& camera, const std::string& path, const FilmProgress& progress);
+  base::Result<std::string> (*encode)(Camera& camera,
+                                      const FilmProgress& progress);  // returns the file's bytes
 };
 extern const std::array<FilmFormat, 4> kFilmFormats;
 

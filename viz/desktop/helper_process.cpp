@@ -9,6 +9,7 @@
 #include <cerrno>
 #include <csignal>
 #include <cstring>
+#include <utility>
 
 namespace raftarium::viz {
 
@@ -24,6 +25,7 @@ base::Result<std::unique_ptr<HelperProcess>> HelperProcess::start(std::vector<st
     posix_spawn_file_actions_adddup2(&files, ends[1], file);
   std::vector<char*> arguments(words.size() + 1);
   for (std::size_t i = 0; i < words.size(); ++i) arguments[i] = words[i].data();
+  const output::CriticalSection critical;
   pid_t id = 0;
   const int error = posix_spawnp(&id, arguments.front(), &files, nullptr, arguments.data(), environ);
   posix_spawn_file_actions_destroy(&files);
@@ -32,6 +34,9 @@ base::Result<std::unique_ptr<HelperProcess>> HelperProcess::start(std::vector<st
   close(ends[0]);
   return base::Error{words.front() + ": " + std::strerror(error)};
 }
+
+HelperProcess::HelperProcess(pid_t id, int socket)
+    : id_(id), socket_(socket), guard_(std::in_place, id, SIGTERM) {}
 
 HelperProcess::~HelperProcess() {
   close(socket_);
@@ -64,6 +69,7 @@ std::optional<bool> HelperProcess::succeeded(bool wait) {
     if (ended == 0) break;
     if (ended > 0 || errno != EINTR) succeeded_ = ended > 0 && status == 0;
   }
+  if (succeeded_.has_value()) guard_.reset();
   return succeeded_;
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "output/temporary.h"
 
 namespace raftarium::viz {
 
@@ -18,7 +19,7 @@ class HelperProcess {
   // `words`: the program, which is looked for in PATH, and its arguments. With `listen` its output goes to said(),
   // otherwise where ours goes.
   static base::Result<std::unique_ptr<HelperProcess>> start(std::vector<std::string> words, bool listen);
-  HelperProcess(pid_t id, int socket) : id_(id), socket_(socket) {}
+  HelperProcess(pid_t id, int socket);
   HelperProcess(const HelperProcess&) = delete;
   HelperProcess& operator=(const HelperProcess&) = delete;
   ~HelperProcess();  // ends it if it still runs
@@ -34,6 +35,7 @@ class HelperProcess {
  private:
   pid_t id_;
   int socket_;
+  std::optional<output::ChildGuard> guard_;  // until it has ended
   std::optional<bool> succeeded_;
 };
 

@@ -16,10 +16,13 @@
 #include <iostream>
 #include <iterator>
 #include <sstream>
+#include <utility>
 
+#include "base/encoding.h"
 #include "check/run/recording_file.h"
 #include "classroom/former.h"
 #include "json/given_file.h"
+#include "output/files.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
 #include "viz/app/app.h"
@@ -70,6 +73,7 @@ struct Window {
   // Number of key and button presses, and how many of them a picture has taken into account.
   std::uint64_t presses = 0;
   std::uint64_t handled = 0;
+  bool keeping_fails = false;          // the last session or hand-in could not be stored
   std::atomic<bool> has_news = false;  // set by other threads
 
   // May be called from any thread.
@@ -160,10 +164,7 @@ std::string free_path(const std::string& name) {
 
 raftarium::base::Result<std::string> save_here(const std::string& name, const std::string& text) {
   const std::string path = free_path(name);
-  std::ofstream file(path, std::ios::binary);
-  file << text;
-  file.close();
-  if (!file) return raftarium::base::Error{path + ": cannot be written"};
+  if (const auto written = raftarium::output::write_file(path, text); !written) return written.error();
   return path;
 }
 
@@ -191,18 +192,16 @@ std::filesystem::path kept_file(const std::string& name) {
   return std::filesystem::path(home) / ".local" / "state" / "raftarium" / file;
 }
 
-void keep(const std::string& name, const std::string& text) {
+// Shows the first of a series of failures, because a full disk would fail every later call too.
+void keep(Window& window, const std::string& name, const std::string& text) {
   if (name.rfind("visit ", 0) == 0) return;  // kept in memory only
   const std::filesystem::path file = kept_file(name);
   if (file.empty()) return;
-  std::error_code error;  // ignored: the item is just not kept
-  std::filesystem::create_directories(file.parent_path(), error);
-  // Written to a new file first, so that a full disk does not destroy the old one.
-  const std::filesystem::path aside = file.string() + ".new";
-  std::ofstream out(aside, std::ios::binary);
-  out << text;
-  out.close();
-  if (out) std::filesystem::rename(aside, file, error);
+  const auto written = raftarium::output::write_file(file.string(), text, {.make_folders = true});
+  if (std::exchange(window.keeping_fails, !written) || written) return;
+  const std::string message = "Your work is not stored: " + written.error().message;
+  std::cerr << "raftarium-desktop: " << message << '\n';
+  if (window.app != nullptr) window.app->say(message, true);
 }
 
 std::string kept(const std::string& name) {
@@ -286,8 +285,7 @@ void draw(Window& window, double real_s) {
   glfwSwapBuffers(window.handle);
 }
 
-// Writes {"frame": ..., "view": ..., "regions": ..., "scale": ..., "handled": ...} to a new file and renames it, so
-// that a reader never sees half of it.
+// Writes {"frame": ..., "view": ..., "regions": ..., "scale": ..., "handled": ...}. A reader never sees half of it.
 void write_automation(const std::string& path, const Window& window) {
   const App& app = *window.app;
   std::string state = app.frame_json();
@@ -295,9 +293,8 @@ void write_automation(const std::string& path, const Window& window) {
   state += ",\"regions\":" + app.regions_json() +
            ",\"scale\":" + std::to_string(window.scale * window.enlarged) +
            ",\"handled\":" + std::to_string(window.handled) + "}\n";
-  const std::string aside = path + ".new";
-  std::ofstream(aside, std::ios::binary) << state;
-  std::rename(aside.c_str(), path.c_str());
+  const auto written = raftarium::output::write_file(path, state, {.sync = false});
+  if (!written) std::cerr << "raftarium-desktop: " << written.error().message << '\n';
 }
 
 // A lesson that its author is editing: reloaded whenever its file is saved.
@@ -396,10 +393,15 @@ int start(const Options& options) {
   int width = 0;
   int height = 0;
   if (std::sscanf(options.size.c_str(), "%dx%d", &width, &height) != 2 || width < 200 || height < 200) {
-    return fail("--size takes WIDTHxHEIGHT of at least 200x200, got \"" + options.size + "\"");
+    return fail("--size takes WIDTHxHEIGHT of at least 200x200, got \"" +
+                raftarium::base::printable(options.size) + "\"");
   }
   const auto at_us = raftarium::viz::parse_seconds("--at", options.at);
   if (!at_us) return fail(at_us.error().message);
+  if (!options.automation.empty()) {
+    const auto writable = raftarium::output::check_writable(options.automation);
+    if (!writable) return fail("--automation: " + writable.error().message);
+  }
   glfwSetErrorCallback(
       [](int code, const char* what) { std::cerr << "GLFW error " << code << ": " << what << '\n'; });
   if (glfwInit() == 0) return fail("no window system (is DISPLAY set?)");
@@ -437,8 +439,8 @@ int start(const Options& options) {
       if (!dialog) return window.app->say(dialog.error().message, true);
       window.app->receive(std::move(dialog).value());
     };
-    host.lesson_left = [] { keep("met", ""); };
-    host.keep = keep;
+    host.lesson_left = [&window] { keep(window, "met", ""); };
+    host.keep = [&window](const std::string& name, const std::string& text) { keep(window, name, text); };
     host.kept = kept;
     host.former_copies = raftarium::classroom::former_copies;
     raftarium::viz::Searcher searcher([&window] { window.tell_news(); });
@@ -499,10 +501,12 @@ int main(int argc, char** argv) {
   line.add_option("--lesson", options.lesson, "Start with this lesson, such as first_steps");
   line.add_option("--exercise", options.exercise, "Start with this exercise, such as split_vote");
   line.add_option("--size", options.size, "Window size, WIDTHxHEIGHT")->capture_default_str();
-  line.add_option("--scale", options.scale, "Scale of the interface (default: the monitor's)");
+  line.add_option("--scale", options.scale, "Scale of the interface (default: the monitor's)")
+      ->check(CLI::PositiveNumber);
   line.add_option("--automation", options.automation,
                   "Write the program's state to this file, as JSON, whenever it changes");
-  line.add_option("--speed", options.speed, "Virtual seconds per real second, 0.001 to 10");
+  line.add_option("--speed", options.speed, "Virtual seconds per real second, 0.001 to 10")
+      ->check(CLI::Range(0.001, 10.0));
   line.add_option("--at", options.at, "Start at this virtual time, such as 2.8s");
   line.add_flag("--gallery", options.gallery, "Start with the list of scenarios");
   line.add_flag("--paused", options.paused, "Start paused");
@@ -511,6 +515,13 @@ int main(int argc, char** argv) {
                 "Play at constant speed, without stopping at the moments that a scenario explains");
   line.add_flag("--still", options.still, "Reduced motion: steps instead of animations");
   line.add_flag("--light", options.light, "Light colours");
+  // Each of these decides what the window opens.
+  for (const char* one : {"--follow", "--attach", "--lesson", "--exercise", "--gallery"}) {
+    for (const char* other : {"file", "--check", "--follow", "--attach", "--lesson", "--exercise"}) {
+      if (one != std::string_view(other)) line.get_option(one)->excludes(line.get_option(other));
+    }
+  }
+  for (const char* name : {"--at", "--paused"}) line.get_option(name)->excludes("--gallery");
   char** const dashes = std::find(argv, argv + argc, std::string_view("--"));
   if (dashes != argv + argc && std::find(argv, dashes, std::string_view("--check")) != dashes) {
     options.program.assign(dashes + 1, argv + argc);

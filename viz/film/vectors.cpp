@@ -8,6 +8,9 @@
 #include <set>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/escape.h"
+
 namespace raftarium::viz {
 namespace {
 
@@ -134,9 +137,7 @@ class SvgWriter {
   }
 
   void add_letter(unsigned code_point, float x) {
-    const bool is_plain = code_point < 0x7F && code_point != '<' && code_point != '>' && code_point != '&';
-    letters_ +=
-        is_plain ? std::string(1, static_cast<char>(code_point)) : "&#" + std::to_string(code_point) + ";";
+    base::append_utf8(letters_, code_point);
     places_ += (places_.empty() ? "" : " ") + svg_number(x);
   }
 
@@ -161,7 +162,7 @@ class SvgWriter {
       out_ += " font-size=\"" + svg_number(size_ / face.pen.size) + "\" font-weight=\"" + face.weight +
               "\" font-family=\"" + face.family + "\"";
     }
-    out_ += ">" + std::exchange(letters_, {}) + "</text>\n";
+    out_ += ">" + base::xml_text(std::exchange(letters_, {})) + "</text>\n";
   }
 
   const Ui& ui_;
