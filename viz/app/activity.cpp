@@ -3,12 +3,14 @@
 #include <algorithm>
 #include <string_view>
 
+#include "lab/telling/narration.h"
+
 namespace raftarium::viz {
 
 void Activity::acted(const sim::Command& command, bool on_new_branch) {
   if (!on_new_branch) return;
   const sim::Names& names = timeline().world().config().names;
-  std::string what = sim::describe(command, names);
+  std::string what = lab::describe_last(timeline().world(), command);
   // "heal_all" becomes "heal all", but names keep their underscores.
   for (std::size_t at = 0; at < what.size(); ++at) {
     const std::size_t name_bytes = names.length_at_start(std::string_view(what).substr(at));

@@ -24,7 +24,8 @@ std::string campaign_in_words(const Frame& frame, const MemberView& candidate) {
   const Share reached = reached_by(frame, candidate);
   Words words = server_name(frame, candidate.id) + " waits for " + (pre ? "pre-votes: " : "votes: ") +
                 digits(votes.have) + " of " + digits(votes.needed()) + " needed";
-  if (!reached.decides()) words += ", and it reaches " + in_words(reached);
+  if (!reached.decides())
+    words += Words(", and it ") + verb_of_reach(frame, candidate) + " " + in_words(reached);
   return kept(words + "; asks again " + when_in_words(candidate, candidate.timer_left_us) + ".");
 }
 
@@ -37,7 +38,8 @@ std::string next_in_words(const sim::World& world, const Frame& frame) {
   for (const MemberView& member : frame.members) {
     const bool counts =
         member.process == Process::Running && clock_state(member.drift_ppm) != ClockState::Still;
-    if (!counts) continue;
+    // With blocking storage, no timer of a member runs until its sync has ended.
+    if (!counts || (member.sync_ends_us > 0 && world.config().of(member.id).blocking_storage)) continue;
     const Standing standing = standing_of(frame.configuration, member.id);
     if (standing == Standing::Learner || standing == Standing::Outside) continue;
     const raft::Role role = member.status.soft_state.role;

@@ -21,15 +21,36 @@ Share share_of(const raft::ConfState& configuration, const Has& has) {
   return lacks(old) > lacks(now) ? old : now;
 }
 
+bool is_uncut(const LinkView* link) { return link != nullptr && !link->cut; }
+
+// Whether `to` is running and the link to it is open, whatever happens to its replies.
+bool gets_through(const Frame& frame, raft::NodeId from, raft::NodeId to) {
+  if (from == to) return true;
+  const MemberView* other = find_member(frame, to);
+  return other != nullptr && other->process == Process::Running && is_uncut(find_link(frame, from, to));
+}
+
 }  // namespace
 
 bool reaches(const Frame& frame, raft::NodeId from, raft::NodeId to) {
-  if (from == to) return true;
-  const MemberView* other = find_member(frame, to);
-  const LinkView* there = find_link(frame, from, to);
-  const LinkView* back = find_link(frame, to, from);
-  return other != nullptr && other->process == Process::Running && there != nullptr && !there->cut &&
-         back != nullptr && !back->cut;
+  return from == to || (gets_through(frame, from, to) && is_uncut(find_link(frame, to, from)));
+}
+
+const char* verb_of_reach(const Frame& frame, const MemberView& member) {
+  const bool loses_replies =
+      std::any_of(frame.members.begin(), frame.members.end(), [&](const MemberView& other) {
+        return gets_through(frame, member.id, other.id) && !reaches(frame, member.id, other.id);
+      });
+  return loses_replies ? "gets replies from" : "reaches";
+}
+
+bool is_deposed(const Frame& frame, const MemberView& leader) {
+  const auto may_follow = [&](raft::NodeId id) {
+    const MemberView* voter = find_member(frame, id);
+    return voter == nullptr || voter->status.hard_state.term <= leader.status.hard_state.term;
+  };
+  return !leader.status.conf_state.voters.empty() &&
+         !share_of(leader.status.conf_state, may_follow).decides();
 }
 
 Share reached_by(const Frame& frame, const MemberView& member) {
@@ -57,8 +78,8 @@ Words in_words(const Share& share) { return digits(share.have) + " of " + digits
 Words with_need(const Share& share) { return in_words(share) + ", " + digits(share.needed()) + " needed"; }
 
 Words fate_of_minority(const Frame& frame, const MemberView& leader, const Words& when) {
-  const Words reached =
-      server_name(frame, leader.id) + " reaches " + with_need(reached_by(frame, leader)) + ": it ";
+  const Words reached = server_name(frame, leader.id) + " " + verb_of_reach(frame, leader) + " " +
+                        with_need(reached_by(frame, leader)) + ": it ";
   if (!leader.checks_quorum)
     return reached + "commits nothing, but keeps leading, because it never checks its quorum.";
   if (!counted_by(frame, leader).decides())

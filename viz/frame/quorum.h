@@ -20,6 +20,10 @@ struct Share {
 bool reaches(const Frame& frame, raft::NodeId from, raft::NodeId to);
 // Voters that the member can exchange messages with.
 Share reached_by(const Frame& frame, const MemberView& member);
+// The verb for reached_by(): "reaches", or "gets replies from" if some members get its messages but cannot reply.
+const char* verb_of_reach(const Frame& frame, const MemberView& member);
+// Whether so many voters are in a later term that this leader can never get a majority again.
+bool is_deposed(const Frame& frame, const MemberView& leader);
 // Voters that count at a leader's next quorum check: those heard since the last check, and those it will hear until
 // then.
 Share counted_by(const Frame& frame, const MemberView& leader);

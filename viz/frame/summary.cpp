@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "viz/frame/find.h"
+#include "viz/frame/quorum.h"
 
 namespace raftarium::viz {
 
@@ -14,8 +15,11 @@ Words summary_of(const Frame& frame) {
     const bool paused = member.process == Process::Paused;
     if (!crashed && !paused && !is_leader(member)) continue;
     is_led = is_led || (!crashed && !paused);
+    const char* const leads = crashed || paused || !is_deposed(frame, member)
+                                  ? " leads. "
+                                  : " still acts as the leader of an old term. ";
     words += server_name(frame, member.id);
-    words += crashed ? " has crashed. " : paused ? " is paused. " : " leads. ";
+    words += crashed ? " has crashed. " : paused ? " is paused. " : leads;
   }
   if (!is_led) words += "No server leads. ";
   if (std::any_of(frame.links.begin(), frame.links.end(), [](const LinkView& link) { return link.cut; }))

@@ -11,6 +11,7 @@ raftarium_module(
     telling/glossary.cpp telling/leases.cpp telling/memory.cpp telling/narration.cpp telling/narration_acts.cpp
     telling/narration_damage.cpp telling/narration_fold.cpp telling/narration_raft.cpp telling/narration_restart.cpp
     telling/narration_waits.cpp telling/rules.cpp
+    telling/campaigns.cpp telling/ground_truth.cpp telling/narration_messages.cpp telling/narration_reads.cpp
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
@@ -20,7 +21,7 @@ raftarium_module(
     scenario/scenario_json.h
     scenario/action.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
-    telling/narration_waits.h telling/rules.h
+    telling/campaigns.h telling/narration_waits.h telling/rules.h
     timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h
     timeline/run.h timeline/timeline.h timeline/trace.h
     exports/export.h exports/export_svg.h exports/export_text.h

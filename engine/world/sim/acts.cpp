@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "base/text.h"
 #include "sim/event_digest.h"
 #include "sim/frozen_texts.h"
 #include "sim/kept_settings.h"
@@ -122,6 +123,11 @@ void World::execute(const Command& asked, std::uint32_t action) {
   Event& event = tell(Event::Kind::Acted, command.node, command.peer);
   event.command = std::make_shared<const Command>(command);
   event.text = describe(command, config_.names);
+  if (const auto flight = flights().find(command.message); flight != flights().end()) {
+    const raft::Message& message = flight->second.message;
+    event.text += base::text(" (", name(message.from), "->", name(message.to), " ",
+                             raft::describe(message.type), ")");
+  }
   event.action = action;
   if (!is_of_clients(command.kind)) {  // requests may wait for a member
     if (const std::string why = why_in_vain(command); !why.empty()) return refuse(command, why);
@@ -312,6 +318,7 @@ void World::jump(Replica& r, TimeUs by_us) {
 void World::stop(Replica& r, member::Unsynced unsynced) {
   r.machine.crash(unsynced, random(r.streams.crash).generator());
   r.process = ProcessState::Crashed;
+  if (checking_) checkers_.stopped(r.member().id());
   r.stopped_by.clear();
   r.sync.reset();
   clients_.forget_reads(r.member().id());

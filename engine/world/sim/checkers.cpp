@@ -32,10 +32,11 @@ Checkers::Checkers(std::size_t members, raft::EntryId first, bool compares_confi
       wording_(std::move(wording)) {}
 
 void Checkers::violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about,
-                       std::string why, Fact earlier, Fact later) {
+                       std::string why, Fact earlier, Fact later, std::string corrected) {
   Violation violation{property,           now_us_,         event_, std::move(nodes), std::move(why),
                       std::move(earlier), std::move(later)};
   violation.about = about;
+  if (!corrected.empty()) violation.frozen_why = std::exchange(violation.why, std::move(corrected));
   violations_.add(std::move(violation));
 }
 
@@ -88,6 +89,11 @@ Checkers::Chain Checkers::link_at(const Seen& seen, std::size_t at) const {
 
 Checkers::Chain Checkers::link_before(const Seen& seen, std::size_t at) const {
   return at == 0 ? first_.term.value() : link_at(seen, at - 1);
+}
+
+bool Checkers::has_diverged(raft::NodeId node, std::size_t at) const {
+  const Seen& seen = seen_[node.value()];
+  return at >= seen.size() || link_at(seen, at) != committed_[at].chain;
 }
 
 std::optional<raft::Term> Checkers::committed_term(raft::Index index) const {
@@ -283,14 +289,20 @@ void Checkers::check_appended(raft::NodeId node, const std::vector<raft::Entry>&
 void Checkers::check_leader(raft::NodeId node, raft::Term term) {
   const auto [led, fresh] = leaders_.insert({term, {node, event_}});
   const First& first = led->second;
-  if (fresh || first.node == node) {
-    seen_[node.value()].unrivalled = term;
+  Seen& seen = seen_[node.value()];
+  const bool both_lead = seen_[first.node.value()].leads == term;
+  // The violation is seen again only while both lead.
+  if (fresh || first.node == node || (!both_lead && seen.leads == term)) {
+    seen.unrivalled = term;
     return;
   }
   violate(Property::ElectionSafety, {first.node, node}, term.value(),
           wording_.say(frozen::kTwoLeaders, "{0} and {1} both lead term {2}", first.node, node, term),
           {first.node, first.event, text(name(first.node), " leads term ", term)},
-          {node, event_, text(name(node), " leads term ", term)});
+          {node, event_, text(name(node), " leads term ", term)},
+          both_lead
+              ? ""
+              : text(name(node), " leads term ", term, ", which ", name(first.node), " had led before"));
 }
 
 // A new leader's log must contain everything that was committed before its election. A leader hears of its term
@@ -409,7 +421,11 @@ void Checkers::commit(const member::Member& member, const raft::Entry& entry, Ch
                          later->first, entry.index, member.id(), in_term),
             {led.node, led.event,
              text(name(led.node), " leads term ", later->first, " without entry ", entry.index)},
-            {member.id(), event_, text(name(member.id()), " commits it in term ", in_term)});
+            {member.id(), event_, text(name(member.id()), " commits it in term ", in_term)},
+            leader.leads == later->first
+                ? ""
+                : text(name(led.node), " led term ", later->first, ", and lacks entry ", entry.index,
+                       ", which ", name(member.id()), " commits in term ", in_term));
   }
 }
 

@@ -42,6 +42,8 @@ class Checkers {
   bool is_as_seen(const member::Member& member) const;
   // A member restarted from what its disk kept. `durable`: needed to find out what a replaced disk took with it.
   void restarted(const member::Member& member, TimeUs now_us, std::uint64_t event, DurableLog durable = {});
+  // A member's process has ended.
+  void stopped(raft::NodeId node) { seen_[node.value()].leads = raft::Term(); }
   // A member lost its disk. One replaced disk breaks no promise by itself: an empty member does harm only if a leader
   // comes of it, which is reported then. The votes that it gave still bind it. Once a majority has lost promises with
   // their disks, the next restart of one of them is reported, harm or not.
@@ -118,11 +120,12 @@ class Checkers {
   };
 
   bool is_rival(const member::Member& member) const;
+  std::string name(raft::NodeId node) const { return wording_.name(node); }
   // `about`: the term, entry or session concerned. Consequences of one mistake must share it: two diverged logs
   // differ in every later entry, and a leader that was left behind answers a thousand reads.
-  std::string name(raft::NodeId node) const { return wording_.name(node); }
+  // `corrected`: replaces `why` for people, in a case where `why` is not true but old digests cover it.
   void violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about, std::string why,
-               Fact earlier, Fact later);
+               Fact earlier, Fact later, std::string corrected = {});
   void check_truncated(raft::NodeId node, const member::Output& output);
   void check_appended(raft::NodeId node, const std::vector<raft::Entry>& entries);
   void check_leader(raft::NodeId node, raft::Term term);
@@ -148,6 +151,8 @@ class Checkers {
   // REQUIRES: at < size(), at <= size().
   Chain link_at(const Seen& seen, std::size_t at) const;
   Chain link_before(const Seen& seen, std::size_t at) const;
+  // True if the member's log differs from the committed entries at or before `at`. REQUIRES: at is committed.
+  bool has_diverged(raft::NodeId node, std::size_t at) const;
   // Returns nullopt if no link is known for this entry.
   std::optional<Known> known(std::size_t at, raft::EntryId id) const;
   std::size_t position(raft::Index index) const { return index - first_.index - 1; }

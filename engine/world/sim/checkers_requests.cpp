@@ -130,9 +130,16 @@ void Checkers::check_written(const Request& request) {
   const std::size_t at = position(request.index);
   if (at < committed_.size() && committed_[at].client == request.command.client) return;
   Fact held{raft::kNone, 0, text("nobody has applied an entry ", request.index)};
+  std::string corrected;
   if (at < committed_.size()) {
     held = {committed_[at].by, committed_[at].event,
             text(name(committed_[at].by), " applies something else as entry ", request.index)};
+    // In the member's own log, the entry may well be the write.
+    if (has_diverged(request.answered_by, at)) {
+      corrected = text(name(request.answered_by), " answers request ", request.id, " (", describe(request),
+                       ") as of entry ", request.index, ", but ", name(committed_[at].by),
+                       " had applied another entry ", request.index);
+    }
   }
   violate(
       Property::AcknowledgedWrite, {request.answered_by}, seen_[request.answered_by.value()].term.value(),
@@ -141,7 +148,8 @@ void Checkers::check_written(const Request& request) {
                    request.answered_by, request.id, request, request.index),
       std::move(held),
       {request.answered_by, event_,
-       text(name(request.answered_by), " acknowledges request ", request.id, " as entry ", request.index)});
+       text(name(request.answered_by), " acknowledges request ", request.id, " as entry ", request.index)},
+      std::move(corrected));
 }
 
 // A new leader's log must contain everything that was acknowledged. Exempt is a leader of an older term that learns
@@ -176,6 +184,13 @@ void Checkers::check_told(const Request& request) {
   const bool same = found == request.found && (!found || (held.found.front().value == request.value &&
                                                           held.found.front().version == request.version));
   if (same) return;
+  std::string corrected;
+  if (has_diverged(request.answered_by, at)) {
+    corrected = text(name(request.answered_by), " answers request ", request.id, " (", describe(request),
+                     ") as of entry ", request.index, ": ", told(request), "; but ",
+                     name(committed_[at].by), " had applied other entries up to there, which make it ",
+                     found ? held.found.front().value : "nothing");
+  }
   violate(Property::StateMachineSafety, {request.answered_by},
           seen_[request.answered_by.value()].term.value(),
           wording_.say(
@@ -187,7 +202,8 @@ void Checkers::check_told(const Request& request) {
            text("the entries up to ", request.index, " make ", key, " ",
                 found ? held.found.front().value : "nothing")},
           {request.answered_by, event_,
-           text(name(request.answered_by), " answers request ", request.id, ": ", told(request))});
+           text(name(request.answered_by), " answers request ", request.id, ": ", told(request))},
+          std::move(corrected));
 }
 
 }  // namespace raftarium::sim

@@ -42,7 +42,9 @@ std::string describe(const Event& event, const Names& names) {
   base::TextBuilder out;
   switch (event.kind) {
     case Event::Kind::Acted:
-      out << describe(*event.command, names);
+      // A command has only the number of its message. The text adds the kind, the sender and the receiver.
+      out << (event.command->message != 0 && !event.text.empty() ? event.text
+                                                                 : describe(*event.command, names));
       break;
     case Event::Kind::ActRefused:
       out << describe(*event.command, names) << " refused: " << event.text;

@@ -108,6 +108,14 @@ void add_event_with_text(base::Hasher& out, const Event& event) {
   out.add(may_quote_library ? frozen::library_text(event.text) : event.text);
 }
 
+void add_violation_with_text(base::Hasher& out, Event event, const std::vector<Violation>& violations) {
+  for (const Violation& violation : violations) {
+    if (!violation.frozen_why.empty() && digest_of_violation(violation) == event.detail)
+      event.text = std::string(frozen::describe(violation.property)) + ": " + violation.frozen_why;
+  }
+  add_event_with_text(out, event);
+}
+
 std::uint64_t digest_of_reply(const Request& request) {
   base::Hasher hasher;
   hasher.add(request.index.value(), at(0, request.found) | at(8, request.succeeded));

@@ -347,20 +347,13 @@ ActionRow make_row(Kind kind) {
            {&kBandwidth, kFree, "bytes/s (0: no limit)", ", {bytes_per_second} bytes a second",
             ". It carries {bytes_per_second} bytes a second: a message waits for those before it"}}};
     case Kind::Drop:
-      return {"drop", {message}, " message {message}", "Message {message} is taken off the wire."};
+      return {"drop", {message}, " message {message}"};
     case Kind::Duplicate:
-      return {"duplicate",
-              {message},
-              " message {message}",
-              "A copy of message {message} is sent.",
-              "Networks duplicate messages, and Raft must tolerate it."};
+      return {"duplicate", {message}, " message {message}"};
     case Kind::Deliver:
-      return {"deliver", {message}, " message {message}", "Message {message} arrives at once."};
+      return {"deliver", {message}, " message {message}"};
     case Kind::Delay:
-      return {"delay",
-              {{&kDelay, kNeeded, "later by"}, message},
-              " message {message} by {delay_us} us",
-              "Message {message} is held up for {delay_us}."};
+      return {"delay", {{&kDelay, kNeeded, "later by"}, message}, " message {message} by {delay_us} us"};
     case Kind::Drift:
       return {"drift", {node, {&kDrift, kNeeded, "runs faster by"}}, " {node} {drift_ppm} ppm"};
     case Kind::Jump:

@@ -53,6 +53,8 @@ struct Violation {
   std::uint64_t last_event = 0;  // that moment
   std::uint64_t times = 1;       // how often it was seen, including the first time
   std::uint64_t about = 0;       // the term, entry or session concerned
+  // What the digests of old versions cover instead of `why`, if their sentence was not true. Usually empty.
+  std::string frozen_why{};
 };
 
 // Sorts violations for people: first lost writes that had been acknowledged, then other impossible answers to

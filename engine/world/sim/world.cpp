@@ -200,10 +200,12 @@ void World::tell_violations() {
 
 void World::digest_events() {
   for (const Event& event : events_) {
-    if (wording_.is_frozen()) {
-      add_event_with_text(digest_, event);
-    } else {
+    if (!wording_.is_frozen()) {
       add_event(digest_, event);
+    } else if (event.kind == Event::Kind::Violated) {
+      add_violation_with_text(digest_, event, violations());
+    } else {
+      add_event_with_text(digest_, event);
     }
   }
 }

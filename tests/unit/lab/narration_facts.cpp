@@ -123,7 +123,8 @@ const std::vector<Sentence>& all_sentences() {
   static const std::vector<Sentence> kAll = [] {
     std::vector<Sentence> list;
     for (const auto part :
-         {of_the_core(), of_clients(), of_the_world(), of_waiting(), of_mistakes(), of_settings()})
+         {of_violations(), of_the_core(), of_clients(), of_messages(), of_the_world(), of_waiting(), of_mistakes(),
+          of_settings()})
       list.insert(list.end(), part.begin(), part.end());
     return list;
   }();
@@ -154,9 +155,56 @@ bool read_paragraph(const std::string& in, std::size_t from, const Said& context
   return false;
 }
 
+// Records the vote requests and replies of the step from `before` to `after`.
+void note_votes(const sim::World& before, const sim::World& after, Past& past) {
+  using Type = raft::MessageType;
+  for (const sim::Event& event : after.events()) {
+    const Type type = event.message_type;
+    const bool is_request = type == Type::MsgVote || type == Type::MsgPreVote;
+    const bool is_reply = type == Type::MsgVoteResp || type == Type::MsgPreVoteResp;
+    if (event.kind == sim::Event::Kind::Sent && is_reply) {
+      Exchange& exchange = past.exchanges[{event.node, event.peer, type == Type::MsgPreVoteResp}];
+      exchange.replied_us = event.time_us;
+      exchange.rejected = event.message_reject;
+    }
+    if (event.kind != sim::Event::Kind::Delivered || !is_request) continue;
+    Exchange& exchange = past.exchanges[{event.node, event.peer, type == Type::MsgPreVote}];
+    exchange.asked_us = event.time_us;
+    const raft::Message& request = before.flights().at(event.message_id).message;
+    for (const sim::World* world : {&before, &after}) {
+      const raft::Status voter = status(*world, event.node);
+      if (std::pair(voter.last_term.value(), voter.last_index.value()) >
+          std::pair(request.log_term.value(), request.index.value()))
+        exchange.had_newer_log = true;
+    }
+    const bool restarted_timer = status(after, event.node).election_elapsed_ticks == 0;
+    if (term(before, event.node) < term(after, event.node) && restarted_timer)
+      ++past.raised[{event.node, event.peer}];
+  }
+}
+
+void note_configuration(const sim::World& world, Past& past) {
+  for (const sim::Event& event : world.events()) {
+    // A new cluster counts its entries anew.
+    if (event.kind == sim::Event::Kind::Acted && event.command->force_new_cluster &&
+        runs(world, event.node)) {
+      past.newest = {};
+      past.newest_at = {};
+    }
+    const bool changed =
+        event.kind == sim::Event::Kind::Raft && event.raft.kind == raft::Event::Kind::ConfigurationChanged;
+    if (!changed || !runs(world, event.node)) continue;
+    const raft::Status now = status(world, event.node);
+    if (now.applied <= past.newest_at) continue;
+    past.newest = now.conf_state;
+    past.newest_at = now.applied;
+  }
+}
+
 void note(const sim::World& world, Past& past) {
   const NodeId leader = world.leader();
   if (leader != raft::kNone) past.led_us = world.now_us();
+  if (leader != raft::kNone && !is_outnumbered(world, leader)) past.backed_us = world.now_us();
   const raft::Index commit = leader == raft::kNone ? raft::Index() : world.member(leader).node().commit();
   if (leader == raft::kNone || commit != past.commit ||
       world.member(leader).node().last_index() == commit) {
@@ -166,13 +214,6 @@ void note(const sim::World& world, Past& past) {
   for (const sim::Event& event : world.events()) {
     if (event.kind == sim::Event::Kind::Raft)
       past.terms[event.node] = std::max(past.terms[event.node], term(world, event.node).value());
-    const bool changed =
-        event.kind == sim::Event::Kind::Raft && event.raft.kind == raft::Event::Kind::ConfigurationChanged;
-    if (!changed || !runs(world, event.node)) continue;
-    const raft::Status now = status(world, event.node);
-    if (now.applied <= past.newest_at) continue;
-    past.newest = now.conf_state;
-    past.newest_at = now.applied;
   }
 }
 
@@ -205,6 +246,8 @@ std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_
   while (after.has_due(scenario.end_us(), journal) && count < kMost) {
     after.step(journal);
     if (!after.world().events().empty()) {
+      note_votes(before.world(), after.world(), past);
+      note_configuration(after.world(), past);
       for (const StoryLine& line : after.story()) {
         std::string fault = fault_of({before.world(), after.world(), line, past}, seen);
         if ((line.what + line.why).find("ntry 0") != std::string::npos) fault += "there is no entry 0";
@@ -228,6 +271,32 @@ raft::Role role(const sim::World& world, NodeId node) { return status(world, nod
 raft::Term term_at(const sim::World& world, NodeId node, std::uint64_t index) {
   if (!runs(world, node)) return world.member(node).storage().term(raft::Index(index)).term;
   return world.member(node).node().term_of(raft::Index(index)).term;
+}
+
+bool leads(const sim::World& world, NodeId node, std::uint64_t in_term) {
+  return runs(world, node) && role(world, node) == raft::Role::Leader &&
+         term(world, node).value() == in_term;
+}
+
+bool is_outnumbered(const sim::World& world, NodeId leader) {
+  const auto term_of = [&](NodeId node) {
+    const member::Member& member = world.member(node);
+    return member.running() ? member.node().term() : member.storage().hard_state().term;
+  };
+  Nodes may_follow = world.members();
+  const auto gone = std::erase_if(may_follow, [&](NodeId node) { return term_of(node) > term_of(leader); });
+  return gone > 0 && !is_majority(status(world, leader).conf_state, may_follow);
+}
+
+bool has_saved(const sim::World& world, NodeId node, std::uint64_t index, raft::Term of_term) {
+  const auto& disk = world.member(node).storage();
+  if (disk.snapshot().snapshot->index.value() >= index) return true;
+  return disk.last_index().value() >= index && disk.term(raft::Index(index)).term == of_term;
+}
+
+bool passes(const sim::World& world, NodeId from, NodeId to) {
+  const sim::Link& link = world.network().link(from, to);
+  return !link.cut && !link.clogged && link.loss_per_million < 1'000'000;
 }
 
 const raft::ProgressView* progress(const raft::Status& leader, NodeId node) {

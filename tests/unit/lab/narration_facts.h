@@ -4,8 +4,11 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
+#include <tuple>
+#include <utility>
 #include <vector>
 
 #include "lab/scenario/scenario.h"
@@ -16,14 +19,28 @@ namespace raftarium::lab::facts {
 using raft::NodeId;
 using Nodes = std::vector<NodeId>;
 
+// The vote requests that have reached one voter from one candidate, and the voter's replies.
+struct Exchange {
+  std::optional<sim::TimeUs> asked_us;
+  std::optional<sim::TimeUs> replied_us;
+  bool rejected = false;       // by the last reply
+  bool had_newer_log = false;  // than the candidate, at one of the requests
+};
+
 // Facts that no single world contains, recorded while it runs.
 struct Past {
   sim::TimeUs led_us = 0;     // when there last was a leader
+  sim::TimeUs backed_us = 0;  // when there last was a leader that a majority could still follow
   raft::Index commit;         // the leader's
   sim::TimeUs commit_us = 0;  // when it last advanced, or had reached the log's end
   raft::ConfState newest{};   // the newest configuration in force at any member, after the first change
   raft::Index newest_at{};
   std::map<NodeId, std::uint64_t> terms{};  // the highest of each member, even if its disk was wiped since
+  // These two and the newest configuration include the step that is being checked.
+  std::map<std::tuple<NodeId, NodeId, bool>, Exchange>
+      exchanges{};  // by voter, candidate, and whether it is a pre-vote
+  std::map<std::pair<NodeId, NodeId>, int>
+      raised{};  // how often a candidate has raised a voter's term, by voter first
 };
 
 // The values of a sentence's placeholders, in order.
@@ -53,6 +70,8 @@ struct Sentence {
 };
 std::span<const Sentence> of_the_core();
 std::span<const Sentence> of_clients();
+std::span<const Sentence> of_messages();
+std::span<const Sentence> of_violations();
 std::span<const Sentence> of_the_world();
 std::span<const Sentence> of_waiting();
 std::span<const Sentence> of_mistakes();
@@ -69,6 +88,14 @@ raft::Term term(const sim::World& world, NodeId node);
 raft::Role role(const sim::World& world, NodeId node);
 // Returns the entry's term in the member's log, or 0 if the log lacks it.
 raft::Term term_at(const sim::World& world, NodeId node, std::uint64_t index);
+// True if the member runs or is paused, and is the leader of this term.
+bool leads(const sim::World& world, NodeId node, std::uint64_t in_term);
+// True if so many voters are in a later term that this leader can get no majority.
+bool is_outnumbered(const sim::World& world, NodeId leader);
+// True if the member has saved this entry, or a snapshot that covers it.
+bool has_saved(const sim::World& world, NodeId node, std::uint64_t index, raft::Term of_term);
+// False if no message gets through: the link is cut, clogged, or loses everything.
+bool passes(const sim::World& world, NodeId from, NodeId to);
 // Returns the leader's progress of a member, or null if it has none.
 const raft::ProgressView* progress(const raft::Status& leader, NodeId node);
 // Returns "3 of 5, a majority" for each half of the configuration.

@@ -70,6 +70,33 @@ bool names_unsafe_lease(const Said& s, sim::TimeUs after_us) {
   return named == impatient(s, *request) && least_us == after_us && least_us < s.words.time.front();
 }
 
+// True if `write` was acknowledged before `read` was sent, and the read's answer is not what it wrote.
+bool is_hidden_from(const sim::Request& read, const sim::Request& write) {
+  if (write.is_read() || write.state != State::Committed || !write.succeeded) return false;
+  if (write.key() != read.key() || write.done_us > read.sent_us) return false;
+  return write.kind == sim::Request::Kind::Delete ? read.found
+                                                  : !read.found || read.value != write.written();
+}
+
+// By the clients' histories alone: true if an acknowledged write came after all that can explain the answer.
+bool misses_a_write(const sim::World& world, const sim::Request& read) {
+  const auto explains = [&](const sim::Request& r) {
+    if (r.is_read() || r.key() != read.key() || r.state == State::Refused || !r.succeeded) return false;
+    return r.kind == sim::Request::Kind::Delete ? !read.found : read.found && r.written() == read.value;
+  };
+  const auto& all = world.requests();
+  return std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+    return is_hidden_from(read, write) && std::none_of(all.begin(), all.end(), [&](const sim::Request& r) {
+             return explains(r) &&
+                    (r.state != State::Committed || r.no_session || r.done_us >= write.sent_us);
+           });
+  });
+}
+
+bool is_read_by_index(const Said& s, const sim::Request& r) {
+  return !r.by_lease && r.mode != member::ReadMode::Serializable && r.index.value() == s.n();
+}
+
 constexpr Sentence kClients[] = {
     {"A client asks {S} to {*}.",
      [](const Said& s) {
@@ -103,12 +130,12 @@ constexpr Sentence kClients[] = {
          return r.refusal != raft::Refusal::None && said.line.node == said.who();
        });
      }},
-    {"There is no leader.", [](const Said& s) { return refused_with(s, raft::Refusal::NoLeader); }},
+    {"It knows of no leader.", [](const Said& s) { return refused_with(s, raft::Refusal::NoLeader); }},
     {"Leadership is being handed over.",
      [](const Said& s) { return refused_with(s, raft::Refusal::LeaderTransferring); }},
     {"Too much is uncommitted already.",
      [](const Said& s) { return refused_with(s, raft::Refusal::UncommittedLimit); }},
-    {"This member is not in the configuration.",
+    {"It is not in the configuration that it knows.",
      [](const Said& s) { return refused_with(s, raft::Refusal::NotMember); }},
     {"The client hears nothing from {S} about {*}.",
      [](const Said& s) {
@@ -160,8 +187,24 @@ constexpr Sentence kClients[] = {
      "acknowledged before (ReadIndex).",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {
-         return !r.by_lease && r.index.value() == said.n() &&
-                (r.index >= r.floor || !said.after.violations().empty());
+         return is_read_by_index(said, r) && r.index >= r.floor && !misses_a_write(said.after, r) &&
+                !said.after.config().bugs.contains(raft::Bug::ReadWithoutQuorum);
+       });
+     }},
+    {"{S} answers as of entry {n}, although the leader has not confirmed that it still leads.",
+     [](const Said& s) {
+       return s.after.config().bugs.contains(raft::Bug::ReadWithoutQuorum) && about(s, is_read_by_index);
+     }},
+    {"{S} answers as of entry {n} (ReadIndex), which guarantees nothing after a violation.",
+     [](const Said& s) { return !s.after.violations().empty() && about(s, is_read_by_index); }},
+    {"The answer misses {*}, which was acknowledged before the read began.",
+     [](const Said& s) {
+       return about(s, [](const Said& said, const sim::Request& read) {
+         const auto& all = said.after.requests();
+         return std::any_of(all.begin(), all.end(), [&](const sim::Request& write) {
+           return is_hidden_from(read, write) &&
+                  sim::describe(write).substr(0, 30) == said.words.text.front().substr(0, 30);
+         });
        });
      }},
     {"{*} is refused by the store.",

@@ -158,6 +158,51 @@ bool had_uncommitted(const Said& s, std::uint64_t first, std::uint64_t last) {
          (was.hard_state.commit.value() + 1 == first && was.last_index.value() == last);
 }
 
+// True if the candidate's log still ends as its request says.
+bool still_ends_at(const Said& s, std::uint64_t index, std::uint64_t at_term) {
+  const raft::Status now = status(s.after, s.who());
+  return now.last_index.value() == index && (index == 0 || now.last_term.value() == at_term);
+}
+
+bool was_too_old(const Said& s) {
+  return asked_with(s, s.who(0), s.who(1), s.n(0), s.n(1)) && ends_at(s, s.who(1), s.n(2), s.n(3)) &&
+         is_older(s.n(0), s.n(1), s.n(2), s.n(3));
+}
+bool is_too_old(const Said& s) { return was_too_old(s) && still_ends_at(s, s.n(0), s.n(1)); }
+
+bool was_empty(const Said& s) {
+  return asked_with(s, s.who(0), s.who(1), 0, 0) && ends_at(s, s.who(1), s.n(0), s.n(1)) && s.n(0) > 0;
+}
+bool is_empty(const Said& s) { return was_empty(s) && still_ends_at(s, 0, 0); }
+
+// The voters that the line's leader counts for the entry that it commits, and that have not saved it.
+Nodes counted_in_vain(const Said& s) {
+  const raft::Status leader = status(s.after, s.line.node);
+  const std::uint64_t index = number_after(s.line.what, "entry ");
+  const raft::Term of_term(number_after(s.line.what, "of term "));
+  Nodes nodes = known_holders(leader, index);
+  std::erase_if(nodes, [&](NodeId node) {
+    return !leader.conf_state.has_voter(node) || has_saved(s.after, node, index, of_term);
+  });
+  return nodes;
+}
+
+// True if no member has applied a later configuration than the line's member.
+bool has_newest(const Said& s) {
+  return !runs(s.after, s.line.node) || status(s.after, s.line.node).applied >= s.past.newest_at ||
+         status(s.after, s.line.node).conf_state == s.past.newest;
+}
+
+bool overwrites_uncommitted(const Said& s) {
+  const std::uint64_t from = number_after(s.line.what, "from entry ");
+  return status(s.before, s.line.node).hard_state.commit.value() < from && s.line.term.value() == s.n();
+}
+
+bool follows_in_term(const Said& s) {
+  const raft::Status now = status(s.after, s.line.node);
+  return now.soft_state.leader == s.who() && now.hard_state.term.value() == s.n();
+}
+
 constexpr Sentence kCore[] = {
     // Elections.
     {"{S} asks if it could win term {n}.",
@@ -179,6 +224,10 @@ constexpr Sentence kCore[] = {
        const Nodes yes = answered(s, Type::MsgPreVoteResp, s.line.node);
        return role(s.before, s.line.node) != raft::Role::Leader &&
               is_majority(status(s.before, s.line.node).conf_state, yes);
+     }},
+    {"It has counted enough pre-votes.",
+     [](const Said& s) {
+       return s.after.config().bugs.any() && s.after.config().of(s.line.node).pre_vote;
      }},
     {"It votes for itself first.",
      [](const Said& s) {
@@ -244,23 +293,19 @@ constexpr Sentence kCore[] = {
               was_coming(s.before, Type::MsgVote, s.who(1), s.who(0),
                          [&](const raft::Message& m) { return m.term.value() == s.n(); });
      }},
-    {"{S}'s log is too old: it ends at entry {n} of term {n}, {S}'s at entry {n} of term {n}.",
-     [](const Said& s) {
-       return asked_with(s, s.who(0), s.who(1), s.n(0), s.n(1)) && ends_at(s, s.who(1), s.n(2), s.n(3)) &&
-              is_older(s.n(0), s.n(1), s.n(2), s.n(3));
-     }},
+    {"{S}'s log is too old: it ends at entry {n} of term {n}, {S}'s at entry {n} of term {n}.", is_too_old},
     {"{S}'s log is also too old: it ends at entry {n} of term {n}, {S}'s at entry {n} of term {n}.",
+     is_too_old},
+    {"{S}'s log is too old: it is empty, {S}'s ends at entry {n} of term {n}.", is_empty},
+    {"{S}'s log is also too old: it is empty, {S}'s ends at entry {n} of term {n}.", is_empty},
+    {"{S}'s log was too old when it asked: it ended at entry {n} of term {n}, {S}'s ends at entry {n} of term {n}.",
+     was_too_old},
+    {"{S}'s log was too old when it asked: it was empty, {S}'s ends at entry {n} of term {n}.", was_empty},
+    {"It takes {S}'s log for too old, although the request shows that it is as new as its own.",
      [](const Said& s) {
-       return asked_with(s, s.who(0), s.who(1), s.n(0), s.n(1)) && ends_at(s, s.who(1), s.n(2), s.n(3)) &&
-              is_older(s.n(0), s.n(1), s.n(2), s.n(3));
-     }},
-    {"{S}'s log is too old: it is empty, {S}'s ends at entry {n} of term {n}.",
-     [](const Said& s) {
-       return asked_with(s, s.who(0), s.who(1), 0, 0) && ends_at(s, s.who(1), s.n(0), s.n(1)) && s.n(0) > 0;
-     }},
-    {"{S}'s log is also too old: it is empty, {S}'s ends at entry {n} of term {n}.",
-     [](const Said& s) {
-       return asked_with(s, s.who(0), s.who(1), 0, 0) && ends_at(s, s.who(1), s.n(0), s.n(1)) && s.n(0) > 0;
+       const raft::Status own = status(s.before, s.line.node);
+       return asked_with(s, s.who(), s.line.node, own.last_index.value(), own.last_term.value()) ||
+              caught_up(s, s.line.node);
      }},
     {"It leads term {n} itself.",
      [](const Said& s) {
@@ -268,11 +313,9 @@ constexpr Sentence kCore[] = {
               term(s.after, s.line.node).value() == s.n();
      }},
     {"{S} already leads term {n}.",
-     [](const Said& s) {
-       const raft::Status now = status(s.after, s.line.node);
-       return now.soft_state.leader == s.who() && now.hard_state.term.value() == s.n() &&
-              has_led(s, s.who(), s.n());
-     }},
+     [](const Said& s) { return follows_in_term(s) && leads(s.after, s.who(), s.n()); }},
+    {"It still takes {S} for the leader of term {n}.",
+     [](const Said& s) { return follows_in_term(s) && !leads(s.after, s.who(), s.n()); }},
     {"It is a candidate in term {n} too and has voted for itself.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.line.node);
@@ -381,10 +424,10 @@ constexpr Sentence kCore[] = {
               (was.value() > 0 && (was != term_at(s.after, s.who(), s.n()) || ended(s, s.who())));
      }},
     {"It knew none of those entries as committed, and {S}, which leads term {n}, has others there (§5.3).",
+     [](const Said& s) { return overwrites_uncommitted(s) && leads(s.after, s.who(), s.n()); }},
+    {"It knew none of those entries as committed, and {S}, which led term {n}, had others there (§5.3).",
      [](const Said& s) {
-       const std::uint64_t from = number_after(s.line.what, "from entry ");
-       return status(s.before, s.line.node).hard_state.commit.value() < from &&
-              s.line.term.value() == s.n() && has_led(s, s.who(), s.n());
+       return overwrites_uncommitted(s) && has_led(s, s.who(), s.n()) && !leads(s.after, s.who(), s.n());
      }},
     {"{S} looks for where {S}'s log agrees with its own.",
      [](const Said& s) {
@@ -414,7 +457,7 @@ constexpr Sentence kCore[] = {
        const raft::Status now = status(s.after, s.line.node);
        const std::uint64_t index = number_after(s.line.what, "entry ");
        return s.words.text.front() == share(now.conf_state, known_holders(now, index)) &&
-              s.words.text.front().find("no majority") == std::string::npos &&
+              s.words.text.front().find("no majority") == std::string::npos && counted_in_vain(s).empty() &&
               (term_at(s.after, s.line.node, index) == now.hard_state.term ||
                now.first_index.value() > index);
      }},
@@ -427,7 +470,15 @@ constexpr Sentence kCore[] = {
               term_at(s.after, s.line.node, index) < now.hard_state.term &&
               now.hard_state.term.value() == s.n();
      }},
-    {"A majority of those who voted until now has it; earlier entries follow.",
+    {"It has been acknowledged by {*}, but it is not on the {*} of {S&}.",
+     [](const Said& s) {
+       const raft::Status now = status(s.after, s.line.node);
+       const Nodes& named = s.words.lists.front();
+       return s.words.text[0] ==
+                  share(now.conf_state, known_holders(now, number_after(s.line.what, "entry "))) &&
+              named == counted_in_vain(s) && s.words.text[1] == (named.size() == 1 ? "disk" : "disks");
+     }},
+    {"A majority of those who voted until now has acknowledged it; earlier entries follow.",
      [](const Said& s) {
        const raft::ConfState was = status(s.before, s.line.node).conf_state;
        const raft::Status now = status(s.after, s.line.node);
@@ -442,10 +493,20 @@ constexpr Sentence kCore[] = {
     {"The voters are {Ss} now.",
      [](const Said& s) {
        return status(s.after, s.line.node).conf_state.voters == s.words.lists.front() &&
-              s.words.lists.front().size() > 1;
+              s.words.lists.front().size() > 1 && has_newest(s);
      }},
     {"The only voter is {S} now.",
-     [](const Said& s) { return status(s.after, s.line.node).conf_state.voters == s.words.who; }},
+     [](const Said& s) {
+       return status(s.after, s.line.node).conf_state.voters == s.words.who && has_newest(s);
+     }},
+    {"{S} catches up with an earlier configuration.", [](const Said& s) { return !has_newest(s); }},
+    {"The newest one has the {*} {S&}.",
+     [](const Said& s) {
+       Nodes voters = s.after.members();
+       std::erase_if(voters, [&](NodeId node) { return !s.past.newest.has_voter(node); });
+       return voters == s.words.lists.front() &&
+              s.words.text.front() == (voters.size() == 1 ? "voter" : "voters");
+     }},
     {"The change is committed and in force at {S}.",
      [](const Said& s) { return status(s.before, s.who()).applied < status(s.after, s.who()).applied; }},
     {"Learners: {Ss}.",
@@ -457,19 +518,20 @@ constexpr Sentence kCore[] = {
     {"The configuration is joint: {Ss} and {Ss}.",
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.line.node).conf_state;
-       return now.voters_outgoing == s.words.lists[0] && now.voters == s.words.lists[1];
+       return now.voters_outgoing == s.words.lists[0] && now.voters == s.words.lists[1] && has_newest(s);
      }},
     {"Until it is left, elections and commits need a majority of both (§6).",
      [](const Said& s) { return !status(s.after, s.line.node).conf_state.voters_outgoing.empty(); }},
     {"{S} is outside the configuration: {Ss} vote.",
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.who()).conf_state;
-       return !now.has(s.who()) && now.voters == s.words.lists.front() && now.voters.size() > 1;
+       return !now.has(s.who()) && now.voters == s.words.lists.front() && now.voters.size() > 1 &&
+              has_newest(s);
      }},
     {"{S} is outside the configuration: {S} votes.",
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.who()).conf_state;
-       return !now.has(s.who()) && now.voters == Nodes{s.who(1)};
+       return !now.has(s.who()) && now.voters == Nodes{s.who(1)} && has_newest(s);
      }},
     {"{S} refuses a change of the configuration.", [](const Said& s) { return runs(s.after, s.who()); }},
     {"No voter would be left.",
@@ -521,7 +583,7 @@ constexpr Sentence kCore[] = {
      }},
     {"It takes no proposals meanwhile.",
      [](const Said& s) { return status(s.after, s.line.node).lead_transferee != raft::kNone; }},
-    {"{S} stands for election as soon as it has the whole log.",
+    {"{S} is asked to stand for election as soon as it has acknowledged the whole log.",
      [](const Said& s) { return status(s.after, s.line.node).lead_transferee == s.who(); }},
     {"{S} gives up handing over to {S}.",
      [](const Said& s) {

@@ -74,6 +74,18 @@ TEST_CASE("the story is true in storms with wiped candidates, removed candidates
     judge(text("storm ", seed), Storm(seed).json(), seen);
 }
 
+TEST_CASE("the story of 150 lopsided storms is true") {
+  std::map<std::string, std::size_t> seen;
+  const test::Seeds seeds = test::seeds_of("RAFTARIUM_STORMS", {1, 150});
+  for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+    const std::string json =
+        Storm(seed, seed % 3 == 0).lopsided().json(seed % 2 == 0 ? kScenarioVersion : 6);
+    const std::string wrong = faults_of(scenario_of(text("lopsided storm ", seed), json), seen);
+    EXPECT_MESSAGE(wrong.empty(), wrong, json);
+  }
+  MESSAGE(seen.size(), " kinds of sentences");
+}
+
 TEST_CASE("the story of 100 harsh storms is true") {
   std::map<std::string, std::size_t> seen;
   for (std::uint64_t seed = 1; seed <= 100; ++seed) {

@@ -1,6 +1,7 @@
 // Sentences about a cluster that makes no progress.
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "narration_facts.h"
 
@@ -17,11 +18,125 @@ bool all_are(const Said& s, Process process) {
                      [&](NodeId node) { return s.after.process(node) == process; });
 }
 
-// True if each named member is cut off from the line's member in at least one direction.
-bool all_are_out_of_reach(const Said& s) {
-  return std::all_of(nodes(s).begin(), nodes(s).end(), [&](NodeId node) {
-    return !s.after.network().connected(node, s.line.node) ||
-           !s.after.network().connected(s.line.node, node);
+template <class Is>
+bool all_of_them(const Said& s, const Is& is) {
+  return std::all_of(nodes(s).begin(), nodes(s).end(), is);
+}
+
+// The claim holds, and the verb agrees with the list before it.
+template <bool (*holds)(const Said&)>
+bool one(const Said& s) {
+  return nodes(s).size() == 1 && holds(s);
+}
+template <bool (*holds)(const Said&)>
+bool many(const Said& s) {
+  return nodes(s).size() > 1 && holds(s);
+}
+
+bool are_down(const Said& s) { return all_are(s, Process::Crashed); }
+bool are_paused(const Said& s) { return all_are(s, Process::Paused); }
+
+bool are_out_of_reach(const Said& s) {
+  return all_of_them(s, [&](NodeId node) { return !passes(s.after, s.line.node, node); });
+}
+
+bool are_unheard(const Said& s) {
+  return s.who() == s.line.node && all_of_them(s, [&](NodeId node) {
+           return passes(s.after, s.who(), node) && !passes(s.after, node, s.who());
+         });
+}
+
+bool wait_for_disks(const Said& s) {
+  return all_of_them(s, [&](NodeId node) { return s.after.sync_ends_us(node).has_value(); });
+}
+
+bool do_not_stand(const Said& s) {
+  return all_are(s, Process::Running) && all_of_them(s, [&](NodeId node) {
+           return role(s.after, node) != raft::Role::Candidate &&
+                  role(s.after, node) != raft::Role::PreCandidate;
+         });
+}
+
+// What has passed between a voter and the line's candidate, in requests of the kind that the line is about.
+Exchange exchange_with(const Said& s, NodeId voter) {
+  const bool pre_vote = s.line.why.find(" asked if it could win: ") != std::string::npos;
+  const auto found = s.past.exchanges.find({voter, s.line.node, pre_vote});
+  return found == s.past.exchanges.end() ? Exchange{} : found->second;
+}
+
+bool last_replied(const Said& s, bool rejected) {
+  return all_of_them(s, [&](NodeId node) {
+    const Exchange exchange = exchange_with(s, node);
+    return exchange.replied_us.has_value() && exchange.rejected == rejected;
+  });
+}
+
+bool have_not_answered(const Said& s) {
+  return all_are(s, Process::Running) && all_of_them(s, [&](NodeId node) {
+           const auto replied_us = exchange_with(s, node).replied_us;
+           return !replied_us || *replied_us <= s.past.backed_us;
+         });
+}
+
+bool have_ignored(const Said& s) {
+  return all_of_them(s, [&](NodeId node) {
+    const Exchange exchange = exchange_with(s, node);
+    return exchange.asked_us && exchange.replied_us.value_or(0) <= *exchange.asked_us &&
+           s.after.config().of(node).check_quorum;
+  });
+}
+
+bool have_restarted_timers(const Said& s) {
+  return s.who() == s.line.node && all_of_them(s, [&](NodeId node) {
+           return s.past.raised.contains({node, s.who()}) && role(s.after, node) == raft::Role::Follower;
+         });
+}
+
+bool are_in_later_terms(const Said& s, NodeId than) {
+  return all_of_them(s, [&](NodeId node) { return term(s.after, node) > term(s.after, than); });
+}
+bool have_moved_on(const Said& s) { return are_in_later_terms(s, s.line.node); }
+
+bool is_deposed(const Said& s) {
+  return leads(s.after, s.who(), s.n()) && is_outnumbered(s.after, s.who()) &&
+         are_in_later_terms(s, s.who());
+}
+
+// The entry whose copies the line counts: the one that it names last.
+std::uint64_t awaited(const Said& s) {
+  return std::strtoull(s.line.why.c_str() + s.line.why.rfind("Entry ") + 6, nullptr, 10);
+}
+
+// The members that have saved the awaited entry of the line's leader.
+Nodes holders(const Said& s) {
+  Nodes all = s.after.members();
+  const raft::Term of_term = term_at(s.after, s.line.node, awaited(s));
+  std::erase_if(all, [&](NodeId node) { return !has_saved(s.after, node, awaited(s), of_term); });
+  return all;
+}
+
+bool names_awaited(const Said& s) {
+  return s.n(0) == awaited(s) && term_at(s.after, s.line.node, s.n(0)).value() == s.n(1);
+}
+bool are_the_holders(const Said& s) { return names_awaited(s) && nodes(s) == holders(s); }
+
+bool lack_it(const Said& s) {
+  return all_of_them(s, [&](NodeId node) { return !raft::contains(holders(s), node); });
+}
+
+// The voters whose acknowledgement of the awaited entry the leader has counted.
+Nodes acknowledgers(const Said& s) {
+  const raft::Status leader = status(s.after, s.line.node);
+  Nodes all = s.after.members();
+  std::erase_if(all, [&](NodeId node) {
+    return !leader.conf_state.has_voter(node) || progress(leader, node)->match.value() < awaited(s);
+  });
+  return all;
+}
+
+bool are_not_counted(const Said& s) {
+  return all_of_them(s, [&](NodeId node) {
+    return raft::contains(holders(s), node) && !raft::contains(acknowledgers(s), node);
   });
 }
 
@@ -43,10 +158,8 @@ const member::Member* most_committed(const sim::World& world) {
 
 // Returns the configuration whose majorities the line counts.
 raft::ConfState counted(const Said& s) {
-  const NodeId leader = s.after.leader();
-  if (leader == raft::kNone && s.line.node != raft::kNone) return status(s.after, s.line.node).conf_state;
-  return leader != raft::kNone ? status(s.after, leader).conf_state
-                               : most_committed(s.after)->status().conf_state;
+  return s.line.node != raft::kNone ? status(s.after, s.line.node).conf_state
+                                    : most_committed(s.after)->status().conf_state;
 }
 
 bool are_known_to_have(const Said& s, const Nodes& have, std::uint64_t index) {
@@ -81,10 +194,16 @@ bool is_old_and_shared(const Said& s, std::uint64_t index, std::uint64_t of_term
 
 bool lacks_votes(const Said& s) { return needs(s) && !is_majority(counted(s), nodes(s)); }
 
-bool is_on_no_disk(const Said& s) {
-  const raft::Status leader = status(s.after, s.line.node);
-  return std::none_of(leader.progress.begin(), leader.progress.end(),
-                      [&](const auto& peer) { return peer.match.value() >= s.n() && !peer.is_learner; });
+// True if the numbers of a joint configuration, which end the sentence, are those of `have`.
+bool counts_both_halves(const Said& s, const Nodes& have) {
+  const raft::ConfState now = counted(s);
+  std::vector<std::uint64_t> numbers;
+  for (const Nodes* half : {&now.voters_outgoing, &now.voters}) {
+    const auto count =
+        std::count_if(half->begin(), half->end(), [&](NodeId node) { return raft::contains(have, node); });
+    numbers.insert(numbers.end(), {static_cast<std::uint64_t>(count), half->size(), half->size() / 2 + 1});
+  }
+  return numbers == s.words.n && !is_majority(now, have);
 }
 
 // True if these are the voters by the newest change, and the member still counts others.
@@ -104,14 +223,23 @@ constexpr Sentence kWaiting[] = {
      [](const Said& s) {
        return s.after.leader() == raft::kNone && s.after.now_us() - s.past.led_us >= s.words.time.front();
      }},
+    {"For more than {t} nobody but a deposed leader has led.",
+     [](const Said& s) {
+       const NodeId leader = s.after.leader();
+       return (leader == raft::kNone || is_outnumbered(s.after, leader)) &&
+              s.after.now_us() - s.past.backed_us >= s.words.time.front();
+     }},
+    {"{S} still acts as the leader of term {n}, but {S&} is in a later term.", one<is_deposed>},
+    {"{S} still acts as the leader of term {n}, but {S&} are in a later term.", many<is_deposed>},
     {"No server runs.", [](const Said& s) { return most_committed(s.after) == nullptr; }},
     {"No voter asks for votes.",
      [](const Said& s) {
        const raft::ConfState now = counted(s);
        const Nodes all = s.after.members();
        return std::none_of(all.begin(), all.end(), [&](NodeId node) {
-         return role(s.after, node) == raft::Role::Candidate && s.after.process(node) == Process::Running &&
-                now.has_voter(node);
+         const bool asks = role(s.after, node) == raft::Role::Candidate ||
+                           role(s.after, node) == raft::Role::PreCandidate;
+         return asks && s.after.process(node) == Process::Running && now.has_voter(node);
        });
      }},
     {"{S} asked if it could win: {S&} said yes, {n of n is} needed.", lacks_votes},
@@ -137,60 +265,78 @@ constexpr Sentence kWaiting[] = {
      [](const Said& s) { return nodes(s).size() == 1 && misses_newest(s); }},
     {"{S}'s own disk is still writing.",
      [](const Said& s) { return s.who() == s.line.node && s.after.sync_ends_us(s.who()).has_value(); }},
-    {"{S&} said no.", [](const Said& s) { return all_are(s, Process::Running); }},
-    {"{S&} is down.", [](const Said& s) { return nodes(s).size() == 1 && all_are(s, Process::Crashed); }},
-    {"{S&} are down.", [](const Said& s) { return nodes(s).size() > 1 && all_are(s, Process::Crashed); }},
-    {"{S&} is paused.", [](const Said& s) { return nodes(s).size() == 1 && all_are(s, Process::Paused); }},
-    {"{S&} are paused.", [](const Said& s) { return nodes(s).size() > 1 && all_are(s, Process::Paused); }},
-    {"{S&} cannot be reached.", all_are_out_of_reach},
-    {"{S&} has not answered.",
-     [](const Said& s) { return nodes(s).size() == 1 && all_are(s, Process::Running); }},
-    {"{S&} have not answered.",
-     [](const Said& s) { return nodes(s).size() > 1 && all_are(s, Process::Running); }},
-    {"{S&} does not stand.",
-     [](const Said& s) { return nodes(s).size() == 1 && all_are(s, Process::Running); }},
-    {"{S&} do not stand.",
-     [](const Said& s) { return nodes(s).size() > 1 && all_are(s, Process::Running); }},
+    {"{S&} said no.", [](const Said& s) { return last_replied(s, true); }},
+    {"{S&} said no, because {S}'s log was too old.",
+     [](const Said& s) {
+       return s.who() == s.line.node && last_replied(s, true) &&
+              all_of_them(s, [&](NodeId node) { return exchange_with(s, node).had_newer_log; });
+     }},
+    {"{S&} also said yes, but not within that round.",
+     [](const Said& s) { return last_replied(s, false); }},
+    {"{S&} ignored the request, as a server does for an election timeout after it starts or hears from a leader.",
+     have_ignored},
+    {"The election timeout of {S} is at least {t}.",
+     [](const Said& s) {
+       const sim::WorldConfig& own = s.after.config().of(s.who());
+       return own.election_ticks * own.tick_us == s.words.time.front();
+     }},
+    {"{S}'s ever higher terms restart the election timer of {S&}.", one<have_restarted_timers>},
+    {"{S}'s ever higher terms restart the election timers of {S&}.", many<have_restarted_timers>},
+    {"{S&} is down.", one<are_down>},
+    {"{S&} are down.", many<are_down>},
+    {"{S&} is paused.", one<are_paused>},
+    {"{S&} are paused.", many<are_paused>},
+    {"{S&} waits for its disk.", one<wait_for_disks>},
+    {"{S&} wait for their disks.", many<wait_for_disks>},
+    {"{S&} cannot be reached.", are_out_of_reach},
+    {"The replies of {S&} do not reach {S}.", are_unheard},
+    {"{S&} has not answered.", one<have_not_answered>},
+    {"{S&} have not answered.", many<have_not_answered>},
+    {"{S&} does not stand.", one<do_not_stand>},
+    {"{S&} do not stand.", many<do_not_stand>},
     {"{n} request waits.", [](const Said& s) { return s.n() == 1 && waiting(s.after) == 1; }},
     {"{n} requests wait.", [](const Said& s) { return s.n() > 1 && waiting(s.after) == s.n(); }},
     // Commits.
     {"For more than {t} {S} has committed nothing, and it has {n} {*} to commit.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.who());
-       return now.last_index - now.hard_state.commit == s.n() &&
+       return now.last_index - now.hard_state.commit == s.n() && !is_outnumbered(s.after, s.who()) &&
               s.words.text.front() == (s.n() == 1 ? "entry" : "entries") &&
               s.after.now_us() - s.past.commit_us >= s.words.time.front();
      }},
-    {"Entry {n} is known to be on {S&}, {n of n is} needed.",
-     [](const Said& s) {
-       return needs(s) && are_known_to_have(s, nodes(s), s.n()) && !is_majority(counted(s), nodes(s));
-     }},
-    {"Entry {n} is known to be on {S&}, which is {n} of the {n} old voters, where {n is} needed, and {n} of the {n} "
-     "new ones, where {n is}: the configuration is joint.",
-     [](const Said& s) {
-       return are_known_to_have(s, nodes(s), s.n()) && !is_majority(counted(s), nodes(s));
-     }},
-    {"Nobody's disk has entry {n}, {*} needed.", is_on_no_disk},
-    {"Nobody's disk has entry {n}, which is 0 of {*}: the configuration is joint.", is_on_no_disk},
-    {"{S&} has not acknowledged it.",
-     [](const Said& s) { return nodes(s).size() == 1 && all_are(s, Process::Running); }},
-    {"{S&} have not acknowledged it.",
-     [](const Said& s) { return nodes(s).size() > 1 && all_are(s, Process::Running); }},
-    {"Entry {n} is on a majority, {S&}, but it is of term {n}: it is committed with the first entry of term {n}, and "
-     "there is none.",
+    {"Entry {n} of term {n} is on no disk.",
+     [](const Said& s) { return names_awaited(s) && holders(s).empty(); }},
+    {"Entry {n} of term {n} is on the disk of {S&}.", one<are_the_holders>},
+    {"Entry {n} of term {n} is on the disks of {S&}.", many<are_the_holders>},
+    {"{S} has acknowledgements from {S&}, {n of n is} needed.",
+     [](const Said& s) { return lacks_votes(s) && nodes(s) == acknowledgers(s); }},
+    {"{S} has acknowledgements from nobody, {n of n is} needed.",
+     [](const Said& s) { return needs(s) && acknowledgers(s).empty(); }},
+    {"{S} has acknowledgements from {S&}, which is {n} of the {n} old voters, where {n is} needed, and {n} of the "
+     "{n} new ones, where {n is}: the configuration is joint.",
+     [](const Said& s) { return nodes(s) == acknowledgers(s) && counts_both_halves(s, nodes(s)); }},
+    {"{S} has acknowledgements from nobody, which is {n} of the {n} old voters, where {n is} needed, and {n} of the "
+     "{n} new ones, where {n is}: the configuration is joint.",
+     [](const Said& s) { return acknowledgers(s).empty() && counts_both_halves(s, {}); }},
+    {"{S&} is in a later term.", one<have_moved_on>},
+    {"{S&} are in a later term.", many<have_moved_on>},
+    {"{S&} has not saved it.", one<lack_it>},
+    {"{S&} have not saved it.", many<lack_it>},
+    {"The acknowledgement of {S&} is missing.", one<are_not_counted>},
+    {"The acknowledgements of {S&} are missing.", many<are_not_counted>},
+    {"Entry {n} has been acknowledged by a majority, {S&}, but it is of term {n}: it is committed with the first "
+     "entry of term {n}, and there is none.",
      [](const Said& s) {
        return is_old_and_shared(s, s.n(0), s.n(1)) &&
               status(s.after, s.line.node).last_term.value() < s.n(2);
      }},
-    {"Entry {n} is on a majority, {S&}, but it is of term {n}: it is committed with the first entry of term {n}, "
-     "entry {n}.",
+    {"Entry {n} has been acknowledged by a majority, {S&}, but it is of term {n}: it is committed with the first "
+     "entry of term {n}, entry {n}.",
      [](const Said& s) {
        return is_old_and_shared(s, s.n(0), s.n(1)) &&
               term_at(s.after, s.line.node, s.n(3)).value() == s.n(2) &&
               term_at(s.after, s.line.node, s.n(3) - 1).value() < s.n(2);
      }},
-    {"That is on {S&}, {*} needed.", [](const Said& s) { return !is_majority(counted(s), nodes(s)); }},
-    {"That is on nobody's disk, {*} needed.", [](const Said& s) { return runs(s.after, s.line.node); }},
     // A member that returned without entries that it had acknowledged.
     {"{S} has lost what it had confirmed: its log ends at entry {n}, not at {n}.",
      [](const Said& s) {

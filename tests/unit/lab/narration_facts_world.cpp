@@ -63,6 +63,29 @@ bool are_sides(const Said& s) {
   return count == s.after.members().size();
 }
 
+// True if the link is not cut, and no message gets through all the same.
+bool is_useless(const sim::World& world, NodeId from, NodeId to) {
+  return world.network().connected(from, to) && !passes(world, from, to);
+}
+
+template <class Is>
+bool any_link(const sim::World& world, const Is& is) {
+  for (const NodeId from : world.members()) {
+    for (const NodeId to : world.members()) {
+      if (from != to && is(world, from, to)) return true;
+    }
+  }
+  return false;
+}
+
+bool changes_a_cut_link(const Said& s) {
+  const sim::Command& set = command(s);
+  return any_link(s.after, [&](const sim::World& world, NodeId from, NodeId to) {
+    return (set.node == raft::kNone || set.node == from) && (set.peer == raft::kNone || set.peer == to) &&
+           !world.network().connected(from, to);
+  });
+}
+
 // Last entry on the member's disk when it stopped.
 raft::Index last_saved(const sim::World& world, NodeId node) {
   return world.member(node).storage().last_index();
@@ -111,7 +134,6 @@ bool names_last(const Said& s, const std::vector<const sim::Request*>& writes) {
 
 constexpr Sentence kWorld[] = {
     {"Nothing happens: {*}.", [](const Said& s) { return told(s, sim::Event::Kind::ActRefused); }},
-    {"Violated: {*}.", [](const Said& s) { return !s.after.violations().empty(); }},
     // Processes.
     {"{S} loses power.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},
@@ -218,16 +240,21 @@ constexpr Sentence kWorld[] = {
     {"The link {S}→{S} is cut.",
      [](const Said& s) { return !s.after.network().connected(s.who(0), s.who(1)); }},
     {"The other direction still works.",
-     [](const Said& s) { return s.after.network().connected(command(s).peer, command(s).node); }},
+     [](const Said& s) { return passes(s.after, command(s).peer, command(s).node); }},
+    {"The other direction is not cut, but delivers nothing either.",
+     [](const Said& s) { return is_useless(s.after, command(s).peer, command(s).node); }},
     {"The other direction is cut too.",
      [](const Said& s) { return !s.after.network().connected(command(s).peer, command(s).node); }},
-    {"The link {S}→{S} works again.",
-     [](const Said& s) { return s.after.network().connected(s.who(0), s.who(1)); }},
+    {"The link {S}→{S} works again.", [](const Said& s) { return passes(s.after, s.who(0), s.who(1)); }},
+    {"The link {S}→{S} is healed, but still loses every message.",
+     [](const Said& s) { return is_useless(s.after, s.who(0), s.who(1)); }},
     {"The link {S}→{S} was cut when it was sent.",
      [](const Said& s) { return s.after.network().connected(s.who(0), s.who(1)); }},
     {"The network splits: {*}.", are_sides},
     {"Nothing passes between the sides.", done<Kind::Partition>},
-    {"The network is whole again.", done<Kind::HealAll>},
+    {"The network is whole again.", [](const Said& s) { return !any_link(s.after, is_useless); }},
+    {"The network is healed, but some links still lose every message.",
+     [](const Said& s) { return any_link(s.after, is_useless); }},
     {"Nothing is cut any more.",
      [](const Said& s) {
        const Nodes all = s.after.members();
@@ -243,7 +270,9 @@ constexpr Sentence kWorld[] = {
     {"Latency {t} on average.", [](const Said& s) { return has_latency(s, 0, s.words.time[0]); }},
     {"Latency {t} and {t} on average on top.",
      [](const Said& s) { return has_latency(s, s.words.time[0], s.words.time[1]); }},
-    {"No message is lost.", [](const Said& s) { return command(s).link.loss_per_million == 0; }},
+    {"No message is lost.",
+     [](const Said& s) { return command(s).link.loss_per_million == 0 && !changes_a_cut_link(s); }},
+    {"A link that is cut stays cut.", changes_a_cut_link},
     {"{%} of the messages are lost.",
      [](const Said& s) {
        return command(s).link.loss_per_million == static_cast<std::uint64_t>(s.words.part.front());
@@ -259,21 +288,8 @@ constexpr Sentence kWorld[] = {
     {"It is clogged: messages wait at its end.", [](const Said& s) { return command(s).link.clogged; }},
     {"It carries {n} bytes a second: a message waits for those before it.",
      [](const Said& s) { return command(s).link.bytes_per_second == static_cast<std::int64_t>(s.n()); }},
-    {"Message {n} is taken off the wire.",
-     [](const Said& s) {
-       return s.before.flights().count(s.n()) > 0 && s.after.flights().count(s.n()) == 0;
-     }},
-    {"Message {n} is held up for {t}.",
-     [](const Said& s) { return command(s).delay_us == s.words.time.front(); }},
-    {"A copy of message {n} is sent.",
-     [](const Said& s) { return s.after.flights().size() >= s.before.flights().size(); }},
-    {"Networks duplicate messages, and Raft must tolerate it.", done<Kind::Duplicate>},
-    {"Message {n} arrives at once.", done<Kind::Deliver>},
-    {"{S}'s append to {S} is lost.", [](const Said& s) { return told(s, sim::Event::Kind::Lost); }},
-    {"{S}'s vote request to {S} is lost.", [](const Said& s) { return told(s, sim::Event::Kind::Lost); }},
     {"{S} is down.", [](const Said& s) { return s.after.process(s.who()) == Process::Crashed; }},
     {"The network dropped it.", [](const Said& s) { return lost_with(s, sim::LossReason::Dropped); }},
-    {"It was taken off the wire.", [](const Said& s) { return lost_with(s, sim::LossReason::TakenOff); }},
     {"Because the network is full.",
      [](const Said& s) { return lost_with(s, sim::LossReason::NetworkFull); }},
     {"The network is full: what {S} sends {S} is lost.",
@@ -329,6 +345,7 @@ constexpr Sentence kWorld[] = {
     {"The torn part was never acknowledged.",
      [](const Said& s) {
        return s.after.member(who(s)).storage().report().torn.has_value() &&
+              !s.after.config().bugs.contains(raft::Bug::AckBeforeSync) &&
               (!runs(s.after, who(s)) ||
                status(s.after, who(s)).last_index >= last_saved(s.before, who(s)));
      }},

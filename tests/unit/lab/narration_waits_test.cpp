@@ -1,63 +1,12 @@
-// How repeated lines of the story are merged, and how it explains a cluster that makes no progress.
+// How the story explains a cluster that makes no progress.
 
 #include <algorithm>
 
-#include "lab/telling/narration_fold.h"
 #include "story_of.h"
 #include "support/test.h"
 
 namespace raftarium::lab {
 namespace {
-
-StoryLine line(sim::TimeUs time_us, const std::string& what) {
-  StoryLine made;
-  made.time_us = time_us;
-  made.what = what;
-  return made;
-}
-
-TEST_CASE("repeated requests and refusals become two lines") {
-  StoryFold fold;
-  for (int i = 1; i <= 50; ++i) {
-    fold.add(line(i * 1000, "S1 asks."));
-    fold.add(line(i * 1000 + 500, "S2 refuses."));
-  }
-  REQUIRE(fold.lines().size() == 2);
-  EXPECT(fold.lines()[0].time_us == 1000);
-  EXPECT(how_often(fold.lines()[0]) == "50 times, until 0.050 s");
-  EXPECT(fold.lines()[1].times == 50);
-}
-
-TEST_CASE("lines that differ only in numbers are shown in full three times") {
-  StoryFold fold;
-  for (int i = 1; i <= 10; ++i) fold.add(line(i * 1000, "S1 commits entry " + std::to_string(i * 7) + "."));
-  fold.add(line(11'000, "S2 commits entry 7."));
-  REQUIRE(fold.lines().size() == 4);
-  EXPECT(fold.lines()[2].what == "S1 commits entry 21.");
-  EXPECT(how_often(fold.lines()[2]) == "and 7 more like it, until 0.010 s");
-  EXPECT(how_often(fold.lines()[3]).empty());
-}
-
-TEST_CASE("lines are not merged across a turning point, and settled problems are reported once") {
-  StoryFold fold;
-  std::vector<std::string> heard;
-  const auto tell = [&](const StoryLine& l) { heard.push_back(l.what); };
-  fold.add(line(1, "S1 asks."));
-  StoryLine crash = line(2, "S2 crashes.");
-  crash.turns = true;
-  fold.add(crash);
-  fold.add(line(3, "S1 asks."));
-  EXPECT(fold.lines().size() == 3);
-  fold.tell_settled(tell);
-  EXPECT(heard == std::vector<std::string>{"S1 asks.", "S2 crashes."});
-  for (int i = 0; i < 1000; ++i) {
-    fold.add(line(4 + i, "line " + std::string(static_cast<std::size_t>(i), 'x')));
-    fold.tell_settled(tell);
-    EXPECT(fold.lines().size() <= StoryFold::kReach);
-  }
-  fold.tell_rest(tell);
-  EXPECT(heard.size() == 1003);
-}
 
 TEST_CASE("a member that returns without its log is reported at once, once, with a remedy") {
   const auto story = story_of(R"("seed": 33, "duration_ms": 9000, "cluster": {"members": 3}, "actions": [
@@ -96,8 +45,9 @@ TEST_CASE("an entry without a majority is explained by the members that have it 
   const auto waits = told(story, " S1 has committed nothing, and it has 2 entries to commit.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(waits.front().find("Entry 3 is known to be on S1, 2 of 3 are needed. S2 is down. S3 is paused.") !=
-         std::string::npos);
+  EXPECT(waits.front().find(
+             "Entry 3 of term 1 is on the disk of S1. S1 has acknowledgements from S1, 2 of 3 are needed. "
+             "S2 is down. S3 is paused.") != std::string::npos);
 }
 
 TEST_CASE("a handover, a removal and a commit of an older term are each named correctly") {

@@ -1,6 +1,7 @@
 #pragma once
 // Random scenarios, for tests that must hold for every story.
 
+#include <array>
 #include <cstdint>
 #include <string>
 
@@ -23,13 +24,23 @@ class Storm {
  public:
   explicit Storm(std::uint64_t seed, bool harsh = false) : seed_(seed), prng_(seed), harsh_(harsh) {}
 
+  // Adds faults that make one server's view differ from the world: links that fail in one direction, disks that hang
+  // or lie, unequal timers, and actions on single messages.
+  Storm& lopsided() {
+    lopsided_ = true;
+    return *this;
+  }
+
   // `version` 0: one of the first three.
   std::string json(int version = 0) {
     members_ = 1 + below(7);
     std::string actions;
     const std::uint32_t count = 5 + below(30);
-    for (std::uint32_t i = 0; i < count; ++i)
-      actions += InOrder{i == 0 ? "" : ",\n", "{\"at_ms\": ", 300 + below(7000), ", ", action(), "}"}.text;
+    for (std::uint32_t i = 0; i < count; ++i) {
+      const std::string time = InOrder{"\"at_ms\": ", 300 + below(7000), ", "}.text;
+      const std::string what = action();
+      actions += InOrder{i == 0 ? "{" : ",\n{", what.starts_with("\"when") ? "" : time, what, "}"}.text;
+    }
     if (members_ > 2 && one_in(3)) actions += replacement();
     const auto early = static_cast<int>(1 + below(3));
     return InOrder{"{\"raftarium\": ",
@@ -87,6 +98,9 @@ class Storm {
       add("lease_reads", "true");
       add("own", InOrder{"{", member(), ": {\"election_ticks\": ", 20 + below(100), "}}"}.text);
     }
+    if (lopsided_ && one_in(2)) add("storage", "\"blocking\"");
+    if (lopsided_ && !harsh_ && one_in(2))
+      add("own", InOrder{"{", member(), ": {\"election_ticks\": ", 8 + below(200), "}}"}.text);
     if (members_ > 2 && one_in(4)) add("spares", InOrder{"[\"S", members_, "\"]"}.text);
     if (members_ > 3 && one_in(4)) add("learners", "[\"S1\"]");
     return out + "}";
@@ -97,6 +111,7 @@ class Storm {
       return InOrder{"\"do\": \"", what, "\", \"node\": ", who()}.text;
     };
     if (harsh_ && one_in(4)) return harsh_action();
+    if (lopsided_ && members_ > 1 && one_in(2)) return lopsided_action();
     switch (below(29)) {
       case 0:
       case 1:
@@ -182,6 +197,44 @@ class Storm {
     }
   }
 
+  std::string lopsided_action() {
+    const auto set_link = [&](std::uint32_t latency_us, const char* rest) {
+      return InOrder{"\"do\": \"set_link\", ",
+                     two("from", "to"),
+                     ", \"latency_min_us\": ",
+                     latency_us,
+                     ", \"latency_mean_us\": 1000, \"loss_per_million\": ",
+                     rest}
+          .text;
+    };
+    switch (below(8)) {
+      case 0:
+      case 1:
+        return InOrder{"\"do\": \"cut\", ", two("from", "to")}.text;
+      case 2:
+        return set_link(1000, one_in(2) ? "1000000" : "0, \"clogged\": true");
+      case 3:
+        return set_link(below(400'000), "0");
+      case 4:
+        return InOrder{"\"do\": \"set_disk\", \"node\": ", who(),
+                       one_in(3) ? ", \"syncs_lie\": true" : ", \"sync_min_us\": 3000000"}
+            .text;
+      case 5:
+        return "\"do\": \"read\", \"key\": \"x\"";
+      default: {
+        constexpr std::array kActions{"drop\"", "duplicate\"", "deliver\"",
+                                      "delay\", \"delay_us\": 300000"};
+        return InOrder{"\"when\": {\"message_sent\": {\"from\": ",
+                       member(),
+                       ", \"nth\": ",
+                       1 + below(100),
+                       "}}, \"do\": \"",
+                       kActions.at(below(4))}
+            .text;
+      }
+    }
+  }
+
   std::string harsh_action() {
     switch (below(4)) {
       case 0:
@@ -200,6 +253,7 @@ class Storm {
   std::uint64_t seed_;
   base::Prng prng_;
   bool harsh_;
+  bool lopsided_ = false;
   std::uint32_t members_ = 0;
 };
 

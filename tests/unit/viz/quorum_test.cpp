@@ -6,6 +6,7 @@
 #include "sample_frame.h"
 #include "support/test.h"
 #include "viz/frame/find.h"
+#include "viz/frame/summary.h"
 
 namespace raftarium::viz {
 namespace {
@@ -20,9 +21,35 @@ lab::Timeline five() {
   return lab::Timeline(std::move(scenario).value());
 }
 
+// The frame at 2 s of three members, of which S1 is elected at once.
+Frame after_actions(const std::string& cluster, const std::string& actions) {
+  auto scenario = lab::parse_scenario(
+      "three.json",
+      R"({"raftarium": 6, "title": "T", "seed": 1, "duration_ms": 3000, "cluster": {"members": 3, )" +
+          cluster + R"(}, "actions": [{"at_ms": 0, "do": "timeout", "node": "S1"}, )" + actions + "]}");
+  REQUIRE(scenario.ok());
+  lab::Timeline timeline(std::move(scenario).value());
+  timeline.run_until(2'000'000);
+  return build_frame(timeline);
+}
+
 }  // namespace
 
 TEST_SUITE("quorum") {
+  TEST_CASE("a leader whose messages arrive is not said to reach nobody") {
+    const Frame frame = after_actions(R"("check_quorum": false)", R"(
+      {"at_ms": 1000, "do": "cut", "from": "S2", "to": "S1"}, {"at_ms": 1000, "do": "cut", "from": "S3", "to": "S1"})");
+    EXPECT(frame.next.find("S1 gets replies from 1 of 3, 2 needed") == 0);
+  }
+
+  TEST_CASE("a deposed leader that hangs in a sync is not said to lead, nor to send heartbeats") {
+    const Frame frame = after_actions(R"("storage": "blocking")", R"(
+      {"at_ms": 1000, "do": "set_disk", "node": "S1", "sync_min_us": 60000000},
+      {"at_ms": 1100, "do": "put", "key": "x", "value": "1"})");
+    EXPECT(kept(summary_of(frame)) == "S1 still acts as the leader of an old term. S3 leads.");
+    EXPECT(frame.next.find("S3 sends heartbeats") == 0);
+  }
+
   TEST_CASE("in a joint configuration the half that lacks most decides") {
     Frame frame = sample_frame();  // {1,2} | {3,4,5}
     MemberView& leader = frame.members[2];

@@ -10,6 +10,12 @@ void Memory::note(const sim::World& world) {
   members_.resize(world.config().members);
   for (const sim::Event& event : world.events()) {
     if (event.kind == sim::Event::Kind::Raft) note_core(world, event.raft);
+    // A new cluster may change its configuration at lower indexes than the old one did.
+    if (event.kind == sim::Event::Kind::Acted && event.command->force_new_cluster &&
+        world.member(event.node).running()) {
+      newest_.reset();
+      newest_index_ = raft::Index();
+    }
   }
   raft::NodeId noted;
   for (const sim::Event& event : world.events()) {

@@ -4,7 +4,6 @@
 #include <optional>
 
 #include "base/text.h"
-#include "lab/telling/leases.h"
 #include "lab/telling/narration_mistakes.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
@@ -33,42 +32,9 @@ std::string why_lost(const sim::World& world, const sim::Event& event) {
       return text(world.name(event.peer), " is down.");
     case sim::LossReason::Dropped:
       return "The network dropped it.";
-    case sim::LossReason::TakenOff:
-      return "It was taken off the wire.";
     default:
       return text("Because ", describe(event.loss), ".");
   }
-}
-
-// The leader that gave `node` its answer by its lease, as far as `node` knows.
-raft::NodeId lease_holder(const sim::World& world, raft::NodeId node) {
-  const member::Member& member = world.member(node);
-  const raft::NodeId leader = member.running() ? member.node().leader() : raft::kNone;
-  return leader == raft::kNone ? node : leader;
-}
-
-// Explains how fresh the answer to a read is.
-std::string why_fresh(const sim::World& world, const sim::Request& request) {
-  const std::string who = world.name(request.answered_by);
-  if (request.mode == member::ReadMode::Serializable) {
-    if (request.index.is_zero()) return text(who, " has not applied any entry, so the answer may be old.");
-    return text("It is what ", who, " has as of entry ", request.index, ", which may be old.");
-  }
-  if (request.by_lease) {
-    const raft::NodeId leader = lease_holder(world, request.answered_by);
-    const member::Member& member = world.member(leader);
-    const auto unsafe = member.running()
-                            ? unsafe_lease(world.config(), leader, member.node().conf_state().voters)
-                            : std::nullopt;
-    if (unsafe) {
-      return text("The leader trusts its lease: ", who, " answers as of entry ", request.index,
-                  ". That lease is not safe: it ", describe(*unsafe, world.config().names), ".");
-    }
-    return text("The leader trusts its lease, and with it the clocks: ", who, " answers as of entry ",
-                request.index, ".");
-  }
-  return text("A majority still followed the leader after the question, so entry ", request.index,
-              " is as new as anything that was acknowledged before (ReadIndex).");
 }
 
 Line about(const sim::World& world, const Memory& memory, const sim::Event& event) {
@@ -77,7 +43,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
     case Kind::Acted:
       return about_act(world, memory, *event.command);
     case Kind::ActRefused:
-      return Told{text("Nothing happens: ", event.text, "."), ""};
+      return Told{text("Nothing happens: ", event.text, "."), which_message(world, *event.command)};
     case Kind::Raft:
       return about_raft(world, memory, event);
     case Kind::Lost: {
@@ -91,15 +57,14 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
       // Heartbeats and answers are too frequent to be told.
       const bool matters = (event.message_type == raft::MessageType::MsgApp && event.message_entries > 0) ||
                            event.message_type == raft::MessageType::MsgVote;
-      if (!matters) return std::nullopt;
-      const bool vote = event.message_type == raft::MessageType::MsgVote;
+      // A drop is told as an action.
+      if (!matters || event.loss == sim::LossReason::TakenOff) return std::nullopt;
       const bool connected = world.network().connected(event.node, event.peer);
       const std::string why = event.loss == sim::LossReason::LinkCut
                                   ? text("The link ", world.name(event.node), "→", world.name(event.peer),
                                          connected ? " was cut when it was sent." : " is cut.")
                                   : why_lost(world, event);
-      return Told{text(world.name(event.node), vote ? "'s vote request to " : "'s append to ",
-                       world.name(event.peer), " is lost."),
+      return Told{message_text(world, event.node, event.peer, event.message_type, false) + " is lost.",
                   why};
     }
     case Kind::RequestSent: {
@@ -161,8 +126,9 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
     case Kind::Recovered: {
       // If more than that is gone, the restart has told it.
       const storage::OpenReport& found = world.member(event.node).storage().report();
-      const bool only_torn =
-          found.torn && found.lost_saves == 0 && lost_while_down(world, memory, event.node).empty();
+      const bool only_torn = found.torn && found.lost_saves == 0 &&
+                             !world.config().bugs.contains(raft::Bug::AckBeforeSync) &&
+                             lost_while_down(world, memory, event.node).empty();
       return Told{text(world.name(event.node), " has repaired its log: ", event.text, "."),
                   only_torn ? "The torn part was never acknowledged." : ""};
     }

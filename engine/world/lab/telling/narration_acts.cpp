@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
@@ -61,6 +62,55 @@ std::string value_text(const sim::Field& field, const sim::Command& command) {
   return sim::value_of(field, command);
 }
 
+template <class Is>
+bool is_any_link(const sim::World& world, const Is& is) {
+  for (const raft::NodeId from : world.members()) {
+    for (const raft::NodeId to : world.members()) {
+      if (from != to && is(from, to)) return true;
+    }
+  }
+  return false;
+}
+
+const char* about_way_back(const sim::World& world, const sim::Command& cut) {
+  if (!world.network().connected(cut.peer, cut.node)) return "The other direction is cut too.";
+  return delivers(world, cut.peer, cut.node)
+             ? "The other direction still works."
+             : "The other direction is not cut, but delivers nothing either.";
+}
+
+std::string loss_text(const sim::World& world, const sim::Command& set) {
+  const bool is_cut = is_any_link(world, [&](raft::NodeId from, raft::NodeId to) {
+    return (set.node == raft::kNone || set.node == from) && (set.peer == raft::kNone || set.peer == to) &&
+           !world.network().connected(from, to);
+  });
+  const char* const cut = "A link that is cut stays cut.";
+  if (set.link.loss_per_million == 0) return is_cut ? cut : "No message is lost.";
+  return text(percent_text(set.link.loss_per_million), " of the messages are lost.", is_cut ? " " : "",
+              is_cut ? cut : "");
+}
+
+// Uses the words in the action's row.
+Told about_row(const sim::World& world, const sim::Command& command) {
+  const sim::ActionRow& row = sim::row_of(command.kind);
+  return {sim::in_words(row.what, command, value_text, world.config().names),
+          sim::in_words(row.why, command, value_text, world.config().names)};
+}
+
+// Healing ends cuts and clogs, but not losses.
+Told about_healing(const sim::World& world, const sim::Command& command) {
+  Told told = about_row(world, command);
+  const bool still_loses = is_any_link(world, [&](raft::NodeId from, raft::NodeId to) {
+    return sim::heals(command, from, to) && !delivers(world, from, to);
+  });
+  if (!still_loses) return told;
+  told.what = command.kind == sim::Command::Kind::HealAll
+                  ? "The network is healed, but some links still lose every message."
+                  : text("The link ", world.name(command.node), "→", world.name(command.peer),
+                         " is healed, but still loses every message.");
+  return told;
+}
+
 Told about_kind(const sim::World& world, const Memory& memory, const sim::Command& command) {
   using Kind = sim::Command::Kind;
   const std::string who = world.name(command.node);
@@ -102,8 +152,15 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
       return about_restart(world, memory, command);
     case Kind::Cut:
       return {text("The link ", who, "→", world.name(command.peer), " is cut."),
-              world.network().connected(command.peer, command.node) ? "The other direction still works."
-                                                                    : "The other direction is cut too."};
+              about_way_back(world, command)};
+    case Kind::Heal:
+    case Kind::HealAll:
+      return about_healing(world, command);
+    case Kind::Drop:
+    case Kind::Delay:
+    case Kind::Duplicate:
+    case Kind::Deliver:
+      return about_message_action(world, command);
     case Kind::Partition: {
       std::string sides;
       for (const auto& group : sides_of(world, command))
@@ -142,16 +199,9 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
       return {command.node == raft::kNone
                   ? std::string("Every link changes.")
                   : text("The link ", who, "→", world.name(command.peer), " changes."),
-              text(latency_text(command.link), " ",
-                   command.link.loss_per_million == 0
-                       ? "No message is"
-                       : percent_text(command.link.loss_per_million) + " of the messages are",
-                   " lost.")};
-    default: {
-      const sim::ActionRow& row = sim::row_of(command.kind);
-      return {sim::in_words(row.what, command, value_text, world.config().names),
-              sim::in_words(row.why, command, value_text, world.config().names)};
-    }
+              text(latency_text(command.link), " ", loss_text(world, command))};
+    default:
+      return about_row(world, command);
   }
 }
 

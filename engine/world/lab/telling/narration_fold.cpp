@@ -12,70 +12,113 @@ namespace {
 
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
 
-// The length of the server's name that begins at `at`, or 0.
-std::size_t name_at(std::string_view text, std::size_t at, const sim::Names& names) {
-  if (const std::size_t length = names.length_at_start(text.substr(at)); length > 0) return length;
-  if (text[at] != 'S') return 0;
-  return std::min(text.find_first_not_of("0123456789", at + 1), text.size()) - at;
+// The length of the server's name that `text` begins with, or 0.
+std::size_t name_length(std::string_view text, const sim::Names& names) {
+  if (!names.empty()) {
+    if (const std::size_t length = names.length_at_start(text); length > 0) return length;
+  }
+  if (text.size() < 2 || text[0] != 'S' || !is_digit(text[1])) return 0;
+  return std::min(text.find_first_not_of("0123456789", 1), text.size());
 }
 
-// Whether two texts differ only in numbers, except those of members: "S1 commits entry 5", "S1 commits entry 12".
-bool alike(std::string_view a, std::string_view b, const sim::Names& names) {
-  std::size_t i = 0;
-  std::size_t j = 0;
-  while (i < a.size() && j < b.size()) {
-    const std::size_t name = std::max(name_at(a, i, names), name_at(b, j, names));
-    if (name == 0 && is_digit(a[i]) && is_digit(b[j])) {
-      i = std::min(a.find_first_not_of("0123456789.", i), a.size());
-      j = std::min(b.find_first_not_of("0123456789.", j), b.size());
-      continue;
+// What lines that are alike have in common: "S1 commits entry # of term #".
+std::string pattern_of(const StoryLine& line, bool keeps_servers) {
+  std::string pattern = keeps_servers ? std::to_string(line.node.value()) : "";
+  pattern.reserve(line.what.size() + line.why.size() + 4);
+  for (std::string_view text : {std::string_view(line.what), std::string_view(line.why)}) {
+    pattern += '\n';
+    while (!text.empty()) {
+      std::size_t length = name_length(text, line.names);
+      if (length > 0) {
+        pattern += keeps_servers ? text.substr(0, length) : "@";
+      } else if (is_digit(text.front())) {
+        length = std::min(text.find_first_not_of("0123456789."), text.size());
+        pattern += '#';
+      } else {
+        length = 1;
+        pattern += text.front();
+      }
+      text.remove_prefix(length);
     }
-    const std::size_t length = std::max<std::size_t>(name, 1);
-    if (a.substr(i, length) != b.substr(j, length)) return false;
-    i += length;
-    j += length;
   }
-  return i >= a.size() && j >= b.size();
+  return pattern;
 }
 
 bool same(const StoryLine& a, const StoryLine& b) { return a.what == b.what && a.why == b.why; }
 
-bool alike(const StoryLine& a, const StoryLine& b) {
-  return a.node == b.node && a.term == b.term && alike(a.what, b.what, a.names) &&
-         alike(a.why, b.why, a.names);
+StoryLine summary_before(const StoryLine& line) {
+  StoryLine summary;
+  summary.time_us = line.time_us;
+  summary.event = line.event;
+  summary.what = "From here on, the story repeats itself.";
+  summary.why = "Until something new happens, each line is shown once, with its count.";
+  summary.turns = true;
+  return summary;
 }
 
 }  // namespace
 
-std::size_t StoryFold::settled() const {
-  return std::max(since_turn_, lines_.size() - std::min(lines_.size(), kReach));
+StoryFold StoryFold::live() {
+  StoryFold fold;
+  fold.is_live_ = true;
+  return fold;
+}
+
+std::size_t StoryFold::first_open() const {
+  return std::max({section_, passed_on_, is_live_ ? end() - std::min(end(), kReach) : 0});
 }
 
 void StoryFold::add(const StoryLine& line) {
-  if (!line.turns) {
-    std::size_t told = 0;
-    StoryLine* newest = nullptr;
-    for (std::size_t i = settled(); i < lines_.size(); ++i) {
-      if (!alike(lines_[i], line)) continue;
-      ++told;
-      newest = &lines_[i];
-      if (same(*newest, line)) break;
-    }
-    if (newest != nullptr && (same(*newest, line) || told >= kInFull)) {
-      newest->varies = newest->varies || line.varies || !same(*newest, line);
-      newest->times += line.times;
-      newest->last_us = std::max(line.time_us, line.last_us);
-      return;
-    }
-  }
-  lines_.push_back(line);
-  if (line.turns) since_turn_ = lines_.size();
+  if (line.turns) return add_turn(line);
+  join_or_append(line);
 }
 
-void StoryFold::tell_first(std::size_t count, const Tell& tell) {
+void StoryFold::begin_section(bool is_summary) {
+  section_ = end();
+  is_summary_ = is_summary;
+  alike_.clear();
+  of_kind_.clear();
+}
+
+void StoryFold::add_turn(const StoryLine& line) {
+  const bool is_new = is_live_ || turns_.insert(pattern_of(line, true)).second;
+  familiar_turns_ = is_new ? 0 : familiar_turns_ + 1;
+  if (familiar_turns_ <= kMostFamiliarTurns) {
+    lines_.push_back(line);
+    return begin_section(false);
+  }
+  if (!is_summary_) {
+    lines_.push_back(summary_before(line));
+    begin_section(true);
+  }
+  join_or_append(line);
+}
+
+void StoryFold::join_or_append(const StoryLine& line) {
+  std::vector<std::size_t>& alike = alike_[pattern_of(line, true)];
+  alike.erase(alike.begin(), std::lower_bound(alike.begin(), alike.end(), first_open()));
+  const auto join = [&](std::size_t number) {
+    StoryLine& first = lines_[number - passed_on_];
+    first.varies = first.varies || line.varies || !same(first, line);
+    first.times += line.times;
+    first.last_us = std::max(line.time_us, line.last_us);
+  };
+  for (const std::size_t number : alike) {
+    if (same(lines_[number - passed_on_], line)) return join(number);
+  }
+  if (alike.size() >= (is_summary_ ? 1 : kInFull)) return join(alike.back());
+  std::size_t& of_kind = of_kind_[pattern_of(line, false)];
+  if (!alike.empty() && of_kind >= 2 * kInFull) return join(alike.back());
+  ++of_kind;
+  alike.push_back(end());
+  lines_.push_back(line);
+}
+
+void StoryFold::tell_before(std::size_t number, const Tell& tell) {
+  const std::size_t count = number - passed_on_;
   for (std::size_t i = 0; i < count; ++i) tell(lines_[i]);
   lines_.erase(lines_.begin(), lines_.begin() + static_cast<std::ptrdiff_t>(count));
-  since_turn_ -= std::min(since_turn_, count);
+  passed_on_ = number;
 }
 
 std::string how_often(const StoryLine& line) {

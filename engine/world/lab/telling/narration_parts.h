@@ -31,6 +31,13 @@ std::string about_text(sim::TimeUs time_us);
 std::string percent_text(std::uint64_t per_million);
 // "1 entry", "2 entries"
 std::string counted(std::uint64_t count, const char* one, const char* many);
+// "S1's vote request to S2"
+std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeId to,
+                         raft::MessageType type, bool rejects);
+// Names the message of a refused action. Empty if the action has none, or if the message is gone.
+std::string which_message(const sim::World& world, const sim::Command& command);
+// Explains how fresh the answer to a read is.
+std::string why_fresh(const sim::World& world, const sim::Request& read);
 // Explains a refusal in a sentence.
 std::string because(raft::Refusal refusal);
 
@@ -41,6 +48,8 @@ bool is_turn(const sim::Command& command);
 Line about_raft(const sim::World& world, const Memory& memory, const sim::Event& event);
 Told about_act(const sim::World& world, const Memory& memory, const sim::Command& command);
 Told about_restart(const sim::World& world, const Memory& memory, const sim::Command& command);
+// REQUIRES: the command is an action on a message and has taken effect.
+Told about_message_action(const sim::World& world, const sim::Command& command);
 // Describes saved entries that the member's disk lost while the member was down. Empty if there are none.
 std::string lost_while_down(const sim::World& world, const Memory& memory, raft::NodeId node);
 // REQUIRES: the command is damage to a disk and has taken effect.

@@ -4,6 +4,7 @@
 #include <cctype>
 
 #include "base/text.h"
+#include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 
 namespace raftarium::lab {
@@ -38,6 +39,28 @@ std::string holders_text(const raft::Status& leader, raft::Index index) {
     return std::any_of(leader.progress.begin(), leader.progress.end(),
                        [&](const auto& peer) { return peer.id == voter && peer.match >= index; });
   });
+}
+
+// The voters that `leader` counts for the entry, although their disks do not have it.
+std::vector<raft::NodeId> miscounted(const sim::World& world, const raft::Status& leader,
+                                     raft::EntryId entry) {
+  std::vector<raft::NodeId> nodes;
+  for (const auto& peer : leader.progress) {
+    if (peer.match >= entry.index && leader.conf_state.has_voter(peer.id) &&
+        !has_on_disk(world, peer.id, entry))
+      nodes.push_back(peer.id);
+  }
+  return nodes;
+}
+
+// A member that replays its log goes through configurations that the cluster has left long ago.
+Told about_earlier_configuration(const sim::World& world, raft::NodeId node,
+                                 const raft::ConfState& newest) {
+  std::vector<raft::NodeId> voters = world.members();
+  std::erase_if(voters, [&](raft::NodeId member) { return !newest.has_voter(member); });
+  return {text(world.name(node), " catches up with an earlier configuration."),
+          text("The newest one has the ", voters.size() == 1 ? "voter " : "voters ",
+               listed_names(world.config().names, voters), ".")};
 }
 
 // The other events of the last step at the same member.
@@ -93,14 +116,17 @@ class Around {
 };
 
 // Members follow their leader's configuration, so only the leader's is told, and that a member is outside of it.
-Line about_configuration(const sim::World& world, const raft::Event& e) {
+Line about_configuration(const sim::World& world, const Memory& memory, const raft::Event& e) {
   const raft::Status status = world.member(e.node).status();
   const raft::ConfState& now = status.conf_state;
+  if (now.has(e.node) && status.soft_state.role != raft::Role::Leader) return std::nullopt;
+  const raft::ConfState* newest = memory.newest();
+  if (newest != nullptr && *newest != now && world.member(e.node).running())
+    return about_earlier_configuration(world, e.node, *newest);
   if (!now.has(e.node))
     return Told{text(world.name(e.node), " is outside the configuration: ", names(world, now.voters),
                      now.voters.size() == 1 ? " votes." : " vote."),
                 ""};
-  if (status.soft_state.role != raft::Role::Leader) return std::nullopt;
   const std::string learners =
       now.learners.empty()
           ? std::string()
@@ -132,7 +158,11 @@ bool is_spent(const raft::Status& status, const raft::Event& e) {
 std::string refusal_for_another(const sim::World& world, const raft::Status& status, const raft::Event& e) {
   const raft::NodeId leader = status.soft_state.leader;
   if (leader == e.node) return text("It leads term ", e.term, " itself.");
-  if (leader != raft::kNone) return text(world.name(leader), " already leads term ", e.term, ".");
+  if (leader != raft::kNone) {
+    return leads_term(world, leader, e.term)
+               ? text(world.name(leader), " already leads term ", e.term, ".")
+               : text("It still takes ", world.name(leader), " for the leader of term ", e.term, ".");
+  }
   const raft::NodeId vote = status.hard_state.vote;
   if (vote == e.node) {
     return status.soft_state.role == raft::Role::Candidate
@@ -141,6 +171,24 @@ std::string refusal_for_another(const sim::World& world, const raft::Status& sta
   }
   return text("Each server has one vote per term, and it gave that of term ", e.term, " to ",
               world.name(vote), ".");
+}
+
+// Compares the logs. The candidate's may have changed while its request was in flight.
+std::string refusal_for_log(const sim::World& world, const raft::Event& e, bool is_second_reason) {
+  const std::string who = world.name(e.node);
+  const std::string whom = world.name(e.peer);
+  if (e.entry == e.last)  // only with a bug switch
+    return text("It takes ", whom,
+                "'s log for too old, although the request shows that it is as new as its own.");
+  const bool was_empty = e.entry.index.is_zero();
+  const raft::Status candidate = world.member(e.peer).status();
+  if (candidate.last_index != e.entry.index || (!was_empty && candidate.last_term != e.entry.term)) {
+    return text(whom, "'s log was too old when it asked: it ",
+                was_empty ? "was empty" : "ended at " + log_end(e.entry), ", ", who, "'s ends at ",
+                log_end(e.last), ".");
+  }
+  return text(whom, "'s log is ", is_second_reason ? "also " : "", "too old: it ", extent_of_log(e.entry),
+              ", ", who, was_empty ? "'s ends at " : "'s at ", log_end(e.last), ".");
 }
 
 Line refused_vote(const sim::World& world, const sim::Event& event) {
@@ -159,14 +207,9 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
   if (is_old) return std::nullopt;
   switch (e.refusal) {
     case raft::Refusal::LogBehind: {
-      const std::string logs =
-          text(extent_of_log(e.entry), ", ", who, e.entry.index.is_zero() ? "'s ends at " : "'s at ",
-               log_end(e.last), ".");
       const bool decided = !pre && same_state && is_spent(status, e);
-      if (decided)
-        return Told{what, text(refusal_for_another(world, status, e), " ", whom,
-                               "'s log is also too old: it ", logs)};
-      return Told{what, text(whom, "'s log is too old: it ", logs)};
+      const std::string logs = refusal_for_log(world, e, decided);
+      return Told{what, decided ? text(refusal_for_another(world, status, e), " ", logs) : logs};
     }
     case raft::Refusal::VotedForAnother:
       return Told{what, same_state
@@ -190,8 +233,13 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
 std::string why_it_stands(const sim::World& world, const Around& around, const Memory& memory,
                           raft::NodeId node) {
   const raft::Event* before = around.before();
-  if (before == nullptr || before->kind != RaftKind::ElectionTimeout)
-    return "A majority said that it could win. It votes for itself first.";
+  if (before == nullptr || before->kind != RaftKind::ElectionTimeout) {
+    const raft::Bugs& bugs = world.config().bugs;
+    const bool miscounts = bugs.contains(raft::Bug::HalfIsEnough) || bugs.contains(raft::Bug::JointUnion) ||
+                           bugs.contains(raft::Bug::LateVotesCount);
+    return miscounts ? "It has counted enough pre-votes. It votes for itself first."
+                     : "A majority said that it could win. It votes for itself first.";
+  }
   if (around.follows(raft::MessageType::MsgTimeoutNow)) {
     const raft::NodeId leader = around.cause()->peer;
     if (memory.gave_up(leader, node))
@@ -223,8 +271,15 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
   const std::string what =
       text(world.name(e.node), " commits entry ", e.entry.index, " of term ", term, ".");
   if (Around(world, event).later(RaftKind::ConfigurationChanged))
-    return Told{what, "A majority of those who voted until now has it; earlier entries follow."};
-  const std::string holders = holders_text(world.member(e.node).status(), e.entry.index);
+    return Told{what,
+                "A majority of those who voted until now has acknowledged it; earlier entries follow."};
+  const raft::Status leader = world.member(e.node).status();
+  const std::string holders = holders_text(leader, e.entry.index);
+  if (const auto lacking = miscounted(world, leader, {term, e.entry.index}); !lacking.empty()) {
+    return Told{what, text("It has been acknowledged by ", holders, ", but it is not on the ",
+                           lacking.size() == 1 ? "disk" : "disks", " of ",
+                           listed_names(world.config().names, lacking), ".")};
+  }
   if (term < e.term)
     return Told{what,
                 text("It is known to be on ", holders, ", but it is of an older term than the leader's, ",
@@ -302,6 +357,14 @@ Told about_left(const sim::World& world, const raft::Event& e) {
   return {text(world.name(e.node), " steps down as leader of term ", e.term, "."), why};
 }
 
+Told about_truncation(const sim::World& world, const raft::Event& e) {
+  const bool leads = leads_term(world, e.peer, e.term);
+  return {text(world.name(e.node), " overwrites its log from entry ", e.entry.index, " on."),
+          text("It knew none of those entries as committed, and ", world.name(e.peer), ", which ",
+               leads ? "leads" : "led", " term ", e.term, ", ", leads ? "has" : "had",
+               " others there (§5.3).")};
+}
+
 Told about_lost_quorum(const sim::World& world, const raft::Event& e) {
   const char* why =
       world.config().of(e.node).check_quorum
@@ -313,6 +376,9 @@ Told about_lost_quorum(const sim::World& world, const raft::Event& e) {
 }  // namespace
 
 std::string because(raft::Refusal refusal) {
+  // The core words these two as facts, but they are only its own view.
+  if (refusal == raft::Refusal::NoLeader) return "It knows of no leader.";
+  if (refusal == raft::Refusal::NotMember) return "It is not in the configuration that it knows.";
   std::string why = raft::describe(refusal);
   why.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(why.front())));
   return why + ".";
@@ -352,15 +418,13 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
       return Told{text(who, " steps down: ", world.name(e.peer), " tells it of term ", e.seen_term, "."),
                   text("A leader of term ", e.term, " gives way to any higher term (§5.1).")};
     case RaftKind::LogTruncated:
-      return Told{text(who, " overwrites its log from entry ", e.entry.index, " on."),
-                  text("It knew none of those entries as committed, and ", world.name(e.peer),
-                       ", which leads term ", e.term, ", has others there (§5.3).")};
+      return about_truncation(world, e);
     case RaftKind::ProbeBack:
       return about_probe(world, e);
     case RaftKind::CommitAdvanced:
       return about_commit(world, event);
     case RaftKind::ConfigurationChanged:
-      return about_configuration(world, e);
+      return about_configuration(world, memory, e);
     case RaftKind::ConfChangeRefused:
       return about_refused_change(world, e);
     case RaftKind::SnapshotSent:
@@ -372,7 +436,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::TransferStarted:
       return Told{text(who, " hands leadership to ", world.name(e.peer), "."),
                   text("It takes no proposals meanwhile. ", world.name(e.peer),
-                       " stands for election as soon as it has the whole log.")};
+                       " is asked to stand for election as soon as it has acknowledged the whole log.")};
     case RaftKind::TransferAborted:
       return Told{text(who, " gives up handing over to ", world.name(e.peer), "."),
                   text(why_not_handed_over(world, around),

@@ -1,10 +1,15 @@
 #include "lab/telling/narration_waits.h"
 
 #include <algorithm>
+#include <cstdint>
+#include <limits>
+#include <map>
 
 #include "base/text.h"
+#include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/quorum.h"
+#include "sim/wording.h"
 
 namespace raftarium::lab {
 
@@ -15,25 +20,30 @@ using raft::NodeId;
 using RaftKind = raft::Event::Kind;
 using Nodes = std::vector<NodeId>;
 
-// "S3 and S4 are down."
-void add_group(const sim::World& world, std::string& out, const Nodes& nodes, const char* one,
-               const char* many) {
-  if (!nodes.empty())
-    out += text(" ", listed_names(world.config().names, nodes), " ", nodes.size() == 1 ? one : many, ".");
-}
+// How long a wait lasts before it is told: twice the longest election timeout that the quickest member can draw, and
+// the same for the slowest.
+struct Patience {
+  sim::TimeUs short_us = 0;
+  sim::TimeUs long_us = 0;
+};
 
-// Twice the longest election timeout that any member can draw.
-sim::TimeUs patience_us(const sim::World& world) {
-  sim::TimeUs longest = 0;
-  for (const NodeId node : world.members()) {
-    longest = std::max(longest, 2 * world.config().of(node).longest_election_us());
+Patience patience_of(const sim::WorldConfig& cluster) {
+  // Shorter waits are ordinary latency.
+  constexpr sim::TimeUs kLeastShortUs = 500'000;
+  constexpr sim::TimeUs kLeastLongUs = 100'000;
+  Patience patience{std::numeric_limits<sim::TimeUs>::max(), kLeastLongUs};
+  for (std::size_t i = 1; i <= cluster.members; ++i) {
+    const sim::TimeUs own_us = 2 * cluster.of(NodeId(i)).longest_election_us();
+    patience.short_us = std::min(patience.short_us, std::max(own_us, kLeastShortUs));
+    patience.long_us = std::max(patience.long_us, own_us);
   }
-  return longest;
+  if (2 * patience.short_us > patience.long_us) patience.short_us = patience.long_us;
+  return patience;
 }
 
 // Rounded down to tenths of a second.
 std::string for_longer_than(sim::TimeUs time_us) {
-  return text("For more than ", duration_text(std::max<sim::TimeUs>(100'000, time_us / 100'000 * 100'000)));
+  return text("For more than ", duration_text(time_us / 100'000 * 100'000));
 }
 
 // The member that has committed most knows the configuration in force.
@@ -77,40 +87,156 @@ std::string needed_text(const raft::ConfState& configuration, const Nodes& have)
               " new ones, where ", needs(now), are(now), ": the configuration is joint");
 }
 
-// Explains why each of `missing` has not done what `asking` waits for.
-std::string missing_text(const sim::World& world, NodeId asking, const Nodes& missing, const Nodes& refused,
-                         const char* silent_one, const char* silent_many) {
-  Nodes down;
-  Nodes paused;
-  Nodes cut;
-  Nodes no;
-  Nodes silent;
-  bool is_writing = false;
-  for (const NodeId node : missing) {
-    const auto& network = world.network();
-    if (node == asking && world.sync_ends_us(node)) {
-      is_writing = true;
-    } else if (world.process(node) == sim::ProcessState::Crashed) {
-      down.push_back(node);
-    } else if (world.process(node) == sim::ProcessState::Paused) {
-      paused.push_back(node);
-    } else if (asking != raft::kNone &&
-               (!network.connected(asking, node) || !network.connected(node, asking))) {
-      cut.push_back(node);
-    } else if (raft::contains(refused, node)) {
-      no.push_back(node);
+// Why a voter has not given what a candidate or a leader waits for, in the order of the sentences.
+enum class Obstacle : std::uint8_t {
+  Rejected,
+  RejectedLog,
+  Ignored,
+  OtherRound,
+  Down,
+  Paused,
+  Disk,
+  Unreachable,
+  Unheard,
+  Silent,
+  NotStanding,
+  LaterTerm,
+  NotSaved,
+  NotCounted,
+  OwnDisk,
+  TimerRestarted,
+};
+
+// {0}: the voters; {1}: the member that waits for them.
+struct ObstacleWords {
+  Obstacle obstacle;
+  const char* one;
+  const char* many = nullptr;  // if it differs
+};
+
+constexpr ObstacleWords kObstacles[] = {
+    {Obstacle::Rejected, "{0} said no."},
+    {Obstacle::RejectedLog, "{0} said no, because {1}'s log was too old."},
+    {Obstacle::Ignored,
+     "{0} ignored the request, as a server does for an election timeout after it starts or hears from a leader."},
+    {Obstacle::OtherRound, "{0} also said yes, but not within that round."},
+    {Obstacle::Down, "{0} is down.", "{0} are down."},
+    {Obstacle::Paused, "{0} is paused.", "{0} are paused."},
+    {Obstacle::Disk, "{0} waits for its disk.", "{0} wait for their disks."},
+    {Obstacle::Unreachable, "{0} cannot be reached."},
+    {Obstacle::Unheard, "The replies of {0} do not reach {1}."},
+    {Obstacle::Silent, "{0} has not answered.", "{0} have not answered."},
+    {Obstacle::NotStanding, "{0} does not stand.", "{0} do not stand."},
+    {Obstacle::LaterTerm, "{0} is in a later term.", "{0} are in a later term."},
+    {Obstacle::NotSaved, "{0} has not saved it.", "{0} have not saved it."},
+    {Obstacle::NotCounted, "The acknowledgement of {0} is missing.",
+     "The acknowledgements of {0} are missing."},
+    {Obstacle::OwnDisk, "{0}'s own disk is still writing."},
+    {Obstacle::TimerRestarted, "{1}'s ever higher terms restart the election timer of {0}.",
+     "{1}'s ever higher terms restart the election timers of {0}."},
+};
+
+using Obstacles = std::map<Obstacle, Nodes>;
+
+// " S3 and S4 are down. S5 is paused."
+std::string obstacles_text(const sim::World& world, NodeId waiting, const Obstacles& obstacles) {
+  std::string out;
+  for (const ObstacleWords& words : kObstacles) {
+    const auto found = obstacles.find(words.obstacle);
+    if (found == obstacles.end()) continue;
+    const Nodes& voters = found->second;
+    const char* sentence = voters.size() > 1 && words.many != nullptr ? words.many : words.one;
+    out += " " + sim::Wording().say(sentence, sentence, listed_names(world.config().names, voters),
+                                    world.name(waiting));
+  }
+  return out;
+}
+
+// A fault of the voter's process, or of its links to `waiting`, which may be kNone.
+std::optional<Obstacle> fault_between(const sim::World& world, NodeId waiting, NodeId voter) {
+  if (voter == waiting) return world.sync_ends_us(voter) ? std::optional(Obstacle::OwnDisk) : std::nullopt;
+  if (world.process(voter) == sim::ProcessState::Crashed) return Obstacle::Down;
+  if (world.process(voter) == sim::ProcessState::Paused) return Obstacle::Paused;
+  if (waiting != raft::kNone && !delivers(world, waiting, voter)) return Obstacle::Unreachable;
+  if (waiting != raft::kNone && !delivers(world, voter, waiting)) return Obstacle::Unheard;
+  return is_blocked_on_disk(world, voter) ? std::optional(Obstacle::Disk) : std::nullopt;
+}
+
+Obstacle obstacle_to_vote(const sim::World& world, NodeId voter, const Campaigns::Reaction& reaction) {
+  using Reacted = Campaigns::Reaction::Kind;
+  if (reaction.last == Reacted::Rejected)
+    return reaction.log_too_old ? Obstacle::RejectedLog : Obstacle::Rejected;
+  if (reaction.last == Reacted::Ignored) return Obstacle::Ignored;
+  if (world.sync_ends_us(voter)) return Obstacle::Disk;
+  return reaction.last == Reacted::Granted ? Obstacle::OtherRound : Obstacle::Silent;
+}
+
+Obstacle obstacle_to_commit(const sim::World& world, NodeId leader, NodeId voter, raft::EntryId entry) {
+  if (world.member(voter).node().term() > world.member(leader).node().term()) return Obstacle::LaterTerm;
+  if (has_on_disk(world, voter, entry)) return Obstacle::NotCounted;
+  return world.sync_ends_us(voter) ? Obstacle::Disk : Obstacle::NotSaved;
+}
+
+bool is_campaigning(const sim::World& world, NodeId node) {
+  if (world.process(node) != sim::ProcessState::Running) return false;
+  const raft::Role role = world.member(node).node().role();
+  return role == raft::Role::Candidate || role == raft::Role::PreCandidate;
+}
+
+// Explains why each of `missing` has given no vote in this round.
+std::string missing_votes_text(const sim::World& world, const Campaigns& campaigns,
+                               const Campaigns::Round& round, const Nodes& missing) {
+  Obstacles obstacles;
+  std::string timeouts;
+  for (const NodeId voter : missing) {
+    const Campaigns::Reaction reaction = campaigns.reaction(voter, round);
+    const auto fault = fault_between(world, round.candidate, voter);
+    if (!fault && voter == round.candidate) continue;
+    const Obstacle obstacle = fault ? *fault : obstacle_to_vote(world, voter, reaction);
+    obstacles[obstacle].push_back(voter);
+    if (!fault && reaction.terms_adopted > 1) obstacles[Obstacle::TimerRestarted].push_back(voter);
+    const sim::TimeUs timeout_us = world.config().of(voter).shortest_election_us();
+    if (obstacle == Obstacle::Ignored &&
+        timeout_us > world.config().of(round.candidate).shortest_election_us())
+      timeouts += text(" The election timeout of ", world.name(voter), " is at least ",
+                       duration_text(timeout_us), ".");
+  }
+  return obstacles_text(world, round.candidate, obstacles) + timeouts;
+}
+
+// For an election without a round to describe.
+std::string no_candidate_text(const sim::World& world, const Nodes& voters) {
+  Obstacles obstacles;
+  bool is_any_asking = false;
+  for (const NodeId voter : voters) {
+    if (is_campaigning(world, voter)) {
+      is_any_asking = true;
+      if (world.sync_ends_us(voter)) obstacles[Obstacle::Disk].push_back(voter);
     } else {
-      silent.push_back(node);
+      obstacles[fault_between(world, raft::kNone, voter).value_or(Obstacle::NotStanding)].push_back(voter);
     }
   }
-  std::string out;
-  add_group(world, out, no, "said no", "said no");
-  add_group(world, out, down, "is down", "are down");
-  add_group(world, out, paused, "is paused", "are paused");
-  add_group(world, out, cut, "cannot be reached", "cannot be reached");
-  add_group(world, out, silent, silent_one, silent_many);
-  if (is_writing) out += text(" ", world.name(asking), "'s own disk is still writing.");
-  return out;
+  return (is_any_asking ? "" : " No voter asks for votes.") + obstacles_text(world, raft::kNone, obstacles);
+}
+
+std::string deposed_text(const sim::World& world) {
+  const NodeId leader = world.leader();
+  if (leader == raft::kNone) return "";
+  const raft::Term term = world.member(leader).node().term();
+  const Nodes later = members_after(world, term);
+  return text(" ", world.name(leader), " still acts as the leader of term ", term, ", but ",
+              listed_names(world.config().names, later), later.size() == 1 ? " is" : " are",
+              " in a later term.");
+}
+
+// Where the entry really is, which the leader does not know.
+std::string disks_text(const sim::World& world, raft::EntryId entry) {
+  Nodes holders = world.members();
+  std::erase_if(holders, [&](NodeId node) { return !has_on_disk(world, node, entry); });
+  const std::string subject = text("Entry ", entry.index, " of term ", entry.term, " is on ");
+  if (holders.empty()) return subject + "no disk.";
+  return text(subject, holders.size() == 1 ? "the disk of " : "the disks of ",
+              listed_names(world.config().names, holders), ".");
 }
 
 // Why a candidate counts other voters than there are.
@@ -147,55 +273,50 @@ StoryLine line_of(const sim::World& world, NodeId node, raft::Term term, std::st
 
 }  // namespace
 
-void Waits::note(const sim::Event& event) {
-  // A new machine under an old name has asked for no votes.
-  if (event.kind == sim::Event::Kind::Acted && event.command->kind == sim::Command::Kind::Wipe) {
-    rounds_.erase(event.node);
-    last_rounds_.erase(event.node);
-  }
-  if (event.kind != sim::Event::Kind::Raft) return;
-  const raft::Event& e = event.raft;
-  if (e.kind == RaftKind::BecamePreCandidate || e.kind == RaftKind::BecameCandidate) {
-    last_rounds_[e.node] = std::move(rounds_[e.node]);
-    rounds_[e.node] = {e.kind == RaftKind::BecamePreCandidate, {}, {}};
-  } else if (e.kind == RaftKind::VoteReceived) {
-    Round& round = rounds_[e.node];
-    Nodes& said = e.granted ? round.yes : round.no;
-    if (!raft::contains(round.yes, e.peer) && !raft::contains(round.no, e.peer)) said.push_back(e.peer);
-  }
-}
-
 std::vector<StoryLine> Waits::look(const sim::World& world, const Memory& memory) {
   std::vector<StoryLine> lines;
   const sim::TimeUs now = world.now_us();
   for (const sim::Event& event : world.events()) {
-    note(event);
+    campaigns_.note(event);
     if (auto line = about_lost_log(world, event)) lines.push_back(std::move(*line));
     if (event.kind == sim::Event::Kind::Acted && is_turn(*event.command)) {
       acted_us_ = now;
-      still_.told = false;
+      if (std::exchange(still_.told, 0) > 0) still_.untold_since_us = now;
     }
   }
-  const NodeId leader = world.leader();
+  // A deposed leader's uncommitted entries are not what the cluster waits for.
+  NodeId leader = world.leader();
+  const bool deposed = leader != raft::kNone && is_deposed(world, leader);
+  if (deposed) leader = raft::kNone;
   const raft::RawNode* node = leader == raft::kNone ? nullptr : &world.member(leader).node();
   const raft::Term term = node == nullptr ? raft::Term() : node->term();
   const raft::Index commit = node == nullptr ? raft::Index() : node->commit();
   const bool waits = node == nullptr || node->last_index() > commit;
   if (leader != leader_ || term != term_ || commit != commit_ || !waits) {
-    if (leader != raft::kNone) {
-      rounds_.clear();
-      last_rounds_.clear();
-    }
+    if (leader != raft::kNone) campaigns_.clear();
     leader_ = leader;
     term_ = term;
     commit_ = commit;
-    still_ = {now, false};
+    still_ = {now, now, 0, deposed};
     return lines;
   }
-  if (still_.told || now - std::max(still_.since_us, acted_us_) < patience_us(world)) return lines;
-  still_.told = true;
-  lines.push_back(node == nullptr ? about_election(world, memory) : about_commit(world));
+  still_.has_deposed_leader = still_.has_deposed_leader || deposed;
+  if (is_due(world)) lines.push_back(node == nullptr ? about_election(world, memory) : about_commit(world));
   return lines;
+}
+
+bool Waits::is_due(const sim::World& world) {
+  const sim::TimeUs now = world.now_us();
+  if (still_.told == 2 || now == acted_us_) return false;
+  // An action may end the wait, so the count starts again. But frequent actions must not keep it untold for ever.
+  constexpr sim::TimeUs kSlowerWithActions = 4;
+  const sim::TimeUs waited_us = std::max(now - std::max(still_.since_us, acted_us_),
+                                         (now - still_.untold_since_us) / kSlowerWithActions);
+  const Patience patience = patience_of(world.config());
+  const int stage = waited_us >= patience.long_us ? 2 : waited_us >= patience.short_us ? 1 : 0;
+  if (stage <= still_.told) return false;
+  still_.told = stage;
+  return true;
 }
 
 // A leader never sends entries again that a member has acknowledged.
@@ -228,97 +349,86 @@ std::optional<StoryLine> Waits::about_lost_log(const sim::World& world, const si
 }
 
 StoryLine Waits::about_election(const sim::World& world, const Memory& memory) const {
-  const std::string what = text(for_longer_than(world.now_us() - still_.since_us), " nobody has led.");
-  const char* rule = "A leader needs the votes of a majority (Raft paper §5.2).";
+  const std::string what =
+      text(for_longer_than(world.now_us() - still_.since_us),
+           still_.has_deposed_leader ? " nobody but a deposed leader has led." : " nobody has led.");
+  const auto line = [&](NodeId candidate, const std::string& sentences) {
+    const std::string why = sentences + deposed_text(world) + waiting_text(world);
+    return line_of(world, candidate, {}, what, why.empty() ? why : why.substr(1),
+                   "A leader needs the votes of a majority (Raft paper §5.2).");
+  };
   const member::Member* informed = best_informed(world);
-  if (informed == nullptr)
-    return line_of(world, {}, {}, what, "No server runs." + waiting_text(world), rule);
-  raft::ConfState configuration = informed->status().conf_state;
-  Nodes voters = voters_of(configuration);
+  if (informed == nullptr) return line({}, " No server runs.");
+  const Nodes in_force = voters_of(informed->status().conf_state);
   // Choose the failed election round that got the most votes. A member that wins a pre-vote begins another round.
-  const Round* best = nullptr;
-  NodeId candidate;
-  for (const auto* rounds : {&last_rounds_, &rounds_}) {
-    for (const auto& [node, round] : *rounds) {
-      const bool better = best == nullptr || best->yes.size() < round.yes.size();
-      if (!better || !raft::contains(voters, node)) continue;
-      // A candidate needs a majority of its own configuration.
-      if (is_majority(world.member(node).status().conf_state, round.yes)) continue;
-      best = &round;
-      candidate = node;
-    }
+  const std::vector<Campaigns::Round> rounds = campaigns_.rounds();
+  const Campaigns::Round* best = nullptr;
+  for (const Campaigns::Round& round : rounds) {
+    const bool better = best == nullptr || best->yes.size() < round.yes.size();
+    if (!better || !raft::contains(in_force, round.candidate)) continue;
+    if (world.process(round.candidate) != sim::ProcessState::Running) continue;
+    // A candidate needs a majority of its own configuration.
+    if (!is_majority(world.member(round.candidate).status().conf_state, round.yes)) best = &round;
   }
-  if (best == nullptr) {
-    return line_of(world, {}, {}, what,
-                   "No voter asks for votes." +
-                       missing_text(world, raft::kNone, voters, {}, "does not stand", "do not stand") +
-                       waiting_text(world),
-                   rule);
-  }
-  configuration = world.member(candidate).status().conf_state;
-  voters = voters_of(configuration);
+  if (best == nullptr) return line({}, no_candidate_text(world, in_force));
+  const NodeId candidate = best->candidate;
+  const raft::ConfState configuration = world.member(candidate).status().conf_state;
+  const Nodes voters = voters_of(configuration);
   // A candidate outside its own configuration does not count its own vote.
   Nodes yes = best->yes;
   std::erase_if(yes, [&](NodeId node) { return !raft::contains(voters, node); });
   std::sort(yes.begin(), yes.end());
-  const std::string asked = best->pre_vote ? text(world.name(candidate), " asked if it could win: ")
-                                           : text(world.name(candidate), " stood for election: ");
-  const std::string why =
-      text(asked, yes.empty() ? "nobody" : listed_names(world.config().names, yes), " said yes, ",
-           needed_text(configuration, yes), ".", outdated_text(world, memory, candidate, configuration),
-           missing_text(world, candidate, without(voters, yes), best->no, "has not answered",
-                        "have not answered"),
-           waiting_text(world));
-  return line_of(world, candidate, {}, what, why, rule);
+  return line(candidate, text(" ", world.name(candidate),
+                              best->pre_vote ? " asked if it could win: " : " stood for election: ",
+                              yes.empty() ? "nobody" : listed_names(world.config().names, yes),
+                              " said yes, ", needed_text(configuration, yes), ".",
+                              outdated_text(world, memory, candidate, configuration),
+                              missing_votes_text(world, campaigns_, *best, without(voters, yes))));
 }
 
 StoryLine Waits::about_commit(const sim::World& world) const {
   const raft::RawNode& leader = world.member(leader_).node();
   const raft::Status status = leader.status();
-  const std::string what =
-      text(for_longer_than(world.now_us() - still_.since_us), " ", world.name(leader_),
-           " has committed nothing, and it has ",
-           counted(leader.last_index() - leader.commit(), "entry", "entries"), " to commit.");
-  const raft::Index next = leader.commit() + 1;
-  const auto holders = [&](raft::Index index) {
+  const auto line = [&](std::string why) {
+    return line_of(
+        world, leader_, term_,
+        text(for_longer_than(world.now_us() - still_.since_us), " ", world.name(leader_),
+             " has committed nothing, and it has ",
+             counted(leader.last_index() - leader.commit(), "entry", "entries"), " to commit."),
+        std::move(why),
+        "Commit rule: an entry from the leader's own term is committed once a majority has it (Raft paper "
+        "§5.3, §5.4.2).");
+  };
+  const auto acknowledgers = [&](raft::Index index) {
     Nodes have;
     for (const auto& peer : status.progress) {
       if (peer.match >= index && status.conf_state.has_voter(peer.id)) have.push_back(peer.id);
     }
     return have;
   };
-  const Nodes have = holders(next);
-  const char* rule =
-      "Commit rule: an entry from the leader's own term is committed once a majority has it (Raft paper "
-      "§5.3, §5.4.2).";
-  const Nodes voters = voters_of(status.conf_state);
-  const auto lacking = [&](const Nodes& those) {
-    return missing_text(world, leader_, without(voters, those), {}, "has not acknowledged it",
-                        "have not acknowledged it");
-  };
-  const auto own = leader.term_of(next);
+  raft::Index awaited = leader.commit() + 1;
+  Nodes have = acknowledgers(awaited);
+  std::string why;
+  const auto own = leader.term_of(awaited);
   if (is_majority(status.conf_state, have) && own.error == raft::StorageError::None &&
       own.term < leader.term()) {
-    // The first entry of the leader's own term would also commit this one.
-    raft::Index first = next;
-    while (first <= leader.last_index() && leader.term_of(first).term < leader.term()) ++first;
-    std::string why = text("Entry ", next, " is on a majority, ", listed_names(world.config().names, have),
-                           ", but it is of term ", own.term,
-                           ": it is committed with the first entry of term ", leader.term());
-    if (first > leader.last_index())
-      return line_of(world, leader_, term_, what, why + ", and there is none.", rule);
-    const Nodes later = holders(first);
-    why += text(", entry ", first, ". That is on ",
-                later.empty() ? "nobody's disk" : listed_names(world.config().names, later), ", ",
-                needed_text(status.conf_state, later), ".", lacking(later));
-    return line_of(world, leader_, term_, what, why, rule);
+    why = text("Entry ", awaited, " has been acknowledged by a majority, ",
+               listed_names(world.config().names, have), ", but it is of term ", own.term,
+               ": it is committed with the first entry of term ", leader.term());
+    while (awaited <= leader.last_index() && leader.term_of(awaited).term < leader.term()) ++awaited;
+    if (awaited > leader.last_index()) return line(why + ", and there is none.");
+    why += text(", entry ", awaited, ". ");
+    have = acknowledgers(awaited);
   }
-  const std::string why =
-      have.empty() ? text("Nobody's disk has entry ", next, ", ", needed_text(status.conf_state, have), ".",
-                          lacking(have))
-                   : text("Entry ", next, " is known to be on ", listed_names(world.config().names, have),
-                          ", ", needed_text(status.conf_state, have), ".", lacking(have));
-  return line_of(world, leader_, term_, what, why, rule);
+  const raft::EntryId entry{leader.term_of(awaited).term, awaited};
+  Obstacles obstacles;
+  for (const NodeId voter : without(voters_of(status.conf_state), have)) {
+    const auto fault = fault_between(world, leader_, voter);
+    obstacles[fault ? *fault : obstacle_to_commit(world, leader_, voter, entry)].push_back(voter);
+  }
+  return line(text(why, disks_text(world, entry), " ", world.name(leader_), " has acknowledgements from ",
+                   have.empty() ? "nobody" : listed_names(world.config().names, have), ", ",
+                   needed_text(status.conf_state, have), ".", obstacles_text(world, leader_, obstacles)));
 }
 
 }  // namespace raftarium::lab

@@ -223,7 +223,7 @@ struct Timeline::Impl {
                   moments_before,
                   item.time_us,
                   moments_before,
-                  sim::describe(item.command, run.world().config().names)};
+                  describe_last(run.world(), item.command)};
     child.fork = {item.step, item.time_us};
     child.end_step = item.step;
     child.spacing = parent.spacing;
@@ -273,7 +273,7 @@ struct Timeline::Impl {
   BranchId branch = 0;
   // The lines from `first` to `last` of that branch, folded for folded_story().
   struct Folded {
-    StoryFold fold;
+    StoryFold fold = StoryFold::live();
     BranchId branch = 0;
     std::size_t first = 0;
     std::size_t last = 0;
@@ -517,7 +517,7 @@ const std::vector<StoryLine>& Timeline::folded_story() const {
   const std::size_t first = here.story_forgotten;
   const std::size_t last = first + all.size();
   if (folded.branch != here.view.id || folded.first != first || folded.last > last)
-    folded = {{}, here.view.id, first, first};
+    folded = {StoryFold::live(), here.view.id, first, first};
   for (; folded.last < last; ++folded.last) folded.fold.add(all[folded.last - first]);
   return folded.fold.lines();
 }

@@ -1,0 +1,93 @@
+// Explains how fresh the answer to a read is.
+
+#include "base/text.h"
+#include "kv/command.h"
+#include "lab/telling/leases.h"
+#include "lab/telling/narration_parts.h"
+
+namespace raftarium::lab {
+
+namespace {
+
+using base::text;
+
+// The leader that gave `node` its answer by its lease, as far as `node` knows.
+raft::NodeId lease_holder(const sim::World& world, raft::NodeId node) {
+  const member::Member& member = world.member(node);
+  const raft::NodeId leader = member.running() ? member.node().leader() : raft::kNone;
+  return leader == raft::kNone ? node : leader;
+}
+
+std::string about_lease(const sim::World& world, const sim::Request& read) {
+  const std::string answer = text(world.name(read.answered_by), " answers as of entry ", read.index, ".");
+  const raft::NodeId leader = lease_holder(world, read.answered_by);
+  const member::Member& member = world.member(leader);
+  const auto unsafe = member.running()
+                          ? unsafe_lease(world.config(), leader, member.node().conf_state().voters)
+                          : std::nullopt;
+  if (!unsafe) return "The leader trusts its lease, and with it the clocks: " + answer;
+  return text("The leader trusts its lease: ", answer, " That lease is not safe: it ",
+              describe(*unsafe, world.config().names), ".");
+}
+
+std::string about_read_index(const sim::World& world, const sim::Request& read) {
+  const std::string answer = text(world.name(read.answered_by), " answers as of entry ", read.index);
+  if (world.config().bugs.contains(raft::Bug::ReadWithoutQuorum))
+    return answer + ", although the leader has not confirmed that it still leads.";
+  // ReadIndex relies on the leader having every committed entry.
+  if (!world.violations().empty())
+    return answer + " (ReadIndex), which guarantees nothing after a violation.";
+  return text("A majority still followed the leader after the question, so entry ", read.index,
+              " is as new as anything that was acknowledged before (ReadIndex).");
+}
+
+// The newest write of the read's key that had been acknowledged when the read was sent, or null. The search is
+// bounded, so that a run with many stale reads takes linear time.
+const sim::Request* write_before(const sim::World& world, const sim::Request& read) {
+  constexpr std::size_t kMostSearched = 500;
+  const auto before = static_cast<std::size_t>(read.id - 1);
+  const sim::Request* newest = nullptr;
+  for (std::size_t at = before > kMostSearched ? before - kMostSearched : 0; at < before; ++at) {
+    const sim::Request& request = world.requests()[at];
+    const bool counts = !request.is_read() && request.state == sim::RequestState::Committed &&
+                        request.succeeded && request.done_us <= read.sent_us && request.key() == read.key();
+    if (counts && (newest == nullptr || request.done_us >= newest->done_us)) newest = &request;
+  }
+  return newest;
+}
+
+// True if the write is not among the entries from which the read was answered.
+bool is_missing_from(const sim::World& world, const sim::Request& read, const sim::Request& write) {
+  if (read.index < write.index) return true;
+  const member::Member& member = world.member(read.answered_by);
+  if (!member.running() || member.node().last_index() < write.index) return false;
+  const auto found = member.node().entries(write.index, write.index + 1, raft::kNoLimit);
+  if (found.error != raft::StorageError::None || found.entries.empty()) return false;
+  const auto command = kv::decode(found.entries.front().data);
+  return !command.ok() || command->client != write.command.client;
+}
+
+std::string about_missed_write(const sim::World& world, const sim::Request& read) {
+  const sim::Request* write = world.violations().empty() ? nullptr : write_before(world, read);
+  if (write == nullptr) return "";
+  const bool shows_it = write->kind == sim::Request::Kind::Delete
+                            ? !read.found
+                            : read.found && read.value == write->written();
+  if (shows_it || !is_missing_from(world, read, *write)) return "";
+  return text(" The answer misses ", request_text(*write),
+              ", which was acknowledged before the read began.");
+}
+
+}  // namespace
+
+std::string why_fresh(const sim::World& world, const sim::Request& read) {
+  if (read.mode == member::ReadMode::Serializable) {
+    const std::string who = world.name(read.answered_by);
+    if (read.index.is_zero()) return text(who, " has not applied any entry, so the answer may be old.");
+    return text("It is what ", who, " has as of entry ", read.index, ", which may be old.");
+  }
+  return (read.by_lease ? about_lease(world, read) : about_read_index(world, read)) +
+         about_missed_write(world, read);
+}
+
+}  // namespace raftarium::lab

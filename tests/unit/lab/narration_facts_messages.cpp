@@ -1,0 +1,122 @@
+// Sentences about single messages: what an action does to one, and which ones are lost.
+
+#include <algorithm>
+#include <string>
+
+#include "base/text.h"
+#include "narration_facts.h"
+
+namespace raftarium::lab::facts {
+
+namespace {
+
+using Kind = sim::Command::Kind;
+using Type = raft::MessageType;
+
+// How a reader tells the kinds of messages apart. The receiver's name replaces the #.
+std::string words_for(Type type, bool rejects) {
+  switch (type) {
+    case Type::MsgApp:
+      return "append to #";
+    case Type::MsgAppResp:
+      return rejects ? "rejection of #'s append" : "reply to #'s append";
+    case Type::MsgVote:
+      return "vote request to #";
+    case Type::MsgVoteResp:
+      return rejects ? "rejection of #'s vote request" : "vote for #";
+    case Type::MsgPreVote:
+      return "pre-vote request to #";
+    case Type::MsgPreVoteResp:
+      return rejects ? "rejection of #'s pre-vote request" : "pre-vote for #";
+    case Type::MsgHeartbeat:
+      return "heartbeat to #";
+    case Type::MsgHeartbeatResp:
+      return "reply to #'s heartbeat";
+    case Type::MsgSnap:
+      return "snapshot for #";
+    case Type::MsgProp:
+      return "forwarded proposal to #";
+    case Type::MsgReadIndex:
+      return "ReadIndex request to #";
+    case Type::MsgReadIndexResp:
+      return "reply to #'s ReadIndex request";
+    case Type::MsgTransferLeader:
+      return "leadership transfer request to #";
+    case Type::MsgTimeoutNow:
+      return "order to # to stand for election";
+    default:
+      return "#";
+  }
+}
+
+// True if the sentence names the sender, the kind and the receiver of this message.
+bool names(const Said& s, NodeId from, NodeId to, Type type, bool rejects) {
+  std::string words = words_for(type, rejects);
+  words.replace(words.find('#'), 1, base::text("S", to.value()));
+  return s.who() == from && s.words.text.front() == words;
+}
+
+const sim::Command& action(const Said& s) { return *s.after.events().front().command; }
+
+template <Kind kind>
+bool names_its_message(const Said& s) {
+  if (!acted(s.after, kind)) return false;
+  const raft::Message& message = s.before.flights().at(action(s).message).message;
+  return names(s, message.from, message.to, message.type, message.reject);
+}
+
+bool is_lost(const Said& s) {
+  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& e) {
+    return e.kind == sim::Event::Kind::Lost && names(s, e.node, e.peer, e.message_type, e.message_reject);
+  });
+}
+
+enum class Fate : std::uint8_t { Arrives, Waits, Lost };
+
+// Plays a copy of the world to the end of this instant, to see what becomes of the action's message.
+Fate fate_of(const Said& s) {
+  const std::uint64_t id = action(s).message;
+  sim::World world = s.after;
+  while (world.flights().count(id) > 0 && world.next_due_us() <= s.after.now_us()) world.step();
+  if (const auto flight = world.flights().find(id); flight != world.flights().end()) {
+    const NodeId to = flight->second.message.to;
+    const bool is_queued = flight->second.deliver_us <= world.now_us() && world.backlog(to) > 0 &&
+                           passes(world, flight->second.message.from, to);
+    return is_queued ? Fate::Arrives : Fate::Waits;
+  }
+  const bool lost = std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& e) {
+    return e.kind == sim::Event::Kind::Lost && e.message_id == id;
+  });
+  return lost ? Fate::Lost : Fate::Arrives;
+}
+
+constexpr Sentence kMessages[] = {
+    {"{S}'s {*} is lost.", is_lost},
+    {"It was taken off the wire.",
+     [](const Said& s) {
+       return acted(s.after, Kind::Drop) && s.after.flights().count(action(s).message) == 0;
+     }},
+    {"{S}'s {*} is held up for {t}.",
+     [](const Said& s) {
+       return names_its_message<Kind::Delay>(s) && action(s).delay_us == s.words.time.front();
+     }},
+    {"A copy of {S}'s {*} is sent.", names_its_message<Kind::Duplicate>},
+    {"Networks duplicate messages, and Raft must tolerate it.",
+     [](const Said& s) { return acted(s.after, Kind::Duplicate); }},
+    {"{S}'s {*} arrives at once.",
+     [](const Said& s) { return names_its_message<Kind::Deliver>(s) && fate_of(s) == Fate::Arrives; }},
+    {"{S}'s {*} is sped up.", names_its_message<Kind::Deliver>},
+    {"That message is {S}'s {*}.",
+     [](const Said& s) {
+       const raft::Message& message = s.after.flights().at(action(s).message).message;
+       return names(s, message.from, message.to, message.type, message.reject);
+     }},
+    {"It will be lost all the same.", [](const Said& s) { return fate_of(s) == Fate::Lost; }},
+    {"It still has to wait in its link.", [](const Said& s) { return fate_of(s) != Fate::Arrives; }},
+};
+
+}  // namespace
+
+std::span<const Sentence> of_messages() { return kMessages; }
+
+}  // namespace raftarium::lab::facts

@@ -1,0 +1,155 @@
+// Stories in which one server's view differs from the world.
+
+#include <fstream>
+#include <map>
+#include <sstream>
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "lab/timeline/play.h"
+#include "lab/timeline/timeline.h"
+#include "narration_facts.h"
+#include "story_of.h"
+#include "support/test.h"
+
+namespace raftarium::lab {
+namespace {
+
+Scenario reported(const std::string& name) {
+  std::stringstream json;
+  json << std::ifstream("tests/scenarios/reported/" + name + ".json").rdbuf();
+  auto scenario = parse_scenario(name, json.str());
+  REQUIRE_MESSAGE(scenario.ok(), scenario.error().message);
+  return std::move(*scenario);
+}
+
+// Three members, of which S1 is elected at once.
+Scenario led_by_s1(const std::string& cluster, const std::string& actions) {
+  return scenario_with(R"("seed": 1, "duration_ms": 4000, "cluster": {"members": 3)" + cluster +
+                       R"(}, "actions": [{"at_ms": 0, "do": "timeout", "node": "S1"}, )" + actions + "]");
+}
+
+// Holds every sentence to the facts, and expects these parts.
+void expect_story(const Scenario& scenario, const std::vector<std::string>& parts) {
+  std::map<std::string, std::size_t> seen;
+  const std::string wrong = facts::faults_of(scenario, seen);
+  EXPECT_MESSAGE(wrong.empty(), wrong);
+  std::string story;
+  play(scenario, [&](const StoryLine& line) { story += line.what + " " + line.why + "\n"; });
+  for (const std::string& part : parts)
+    EXPECT_MESSAGE(story.find(part) != std::string::npos, part, "\n", story);
+}
+
+TEST_CASE("a deposed leader's entries are not what the cluster waits for") {
+  expect_story(
+      reported("deposed_leader_hangs_in_sync"),
+      {" nobody but a deposed leader has led. S2 asked if it could win: S2 said yes, 2 of 3 are needed. "
+       "S3 is down. S1 waits for its disk. S1 still acts as the leader of term 1, but S2 and S3 are in a "
+       "later term.\n"});
+}
+
+TEST_CASE("lost replies are told apart from servers that cannot be reached") {
+  expect_story(
+      reported("only_replies_are_lost"),
+      {"Entry 3 of term 1 is on the disks of S1, S2 and S3. S1 has acknowledgements from S1, 2 of 3 are "
+       "needed. The replies of S2 and S3 do not reach S1.\n"});
+  const std::string link = R"("do": "set_link", "latency_min_us": 1000, "latency_mean_us": 0, )";
+  expect_story(led_by_s1(R"(, "check_quorum": false)", R"({"at_ms": 500, "from": "S1", "to": "S2", )" +
+                                                           link + R"("loss_per_million": 1000000},
+    {"at_ms": 500, "from": "S3", "to": "S1", )" + link + R"("loss_per_million": 0, "clogged": true},
+    {"at_ms": 500, "do": "put", "key": "x", "value": "1"})"),
+               {"is on the disks of S1 and S3.",
+                "S2 cannot be reached. The replies of S3 do not reach S1.\n"});
+}
+
+TEST_CASE("a leader that is down is not said to lead, and the digest stays") {
+  const Scenario scenario = reported("term_led_twice");
+  expect_story(scenario,
+               {"election safety: S2 leads term 1, which S1 had led before.",
+                "S2 answers request 2 (put x=new) as of entry 3, but S1 had applied another entry 3."});
+  const Played played = play(scenario, {});
+  EXPECT(played.digest == 0x4bc8cb1013886aefU);  // of the release that said "S1 and S2 both lead term 1"
+  for (const sim::Violation& violation : played.violations) {
+    if (violation.property == sim::Property::ElectionSafety) EXPECT(violation.times == 1);
+  }
+}
+
+TEST_CASE("rejections that come too late are not told as silence") {
+  expect_story(
+      reported("rejections_come_too_late"),
+      {"S1 and S2 said no, because S3's log was too old. S3's ever higher terms restart the election "
+       "timers of S1 and S2.\n"});
+}
+
+TEST_CASE("one long timer does not keep the story silent about a wait") {
+  expect_story(
+      reported("one_long_timer"),
+      {"For more than 600 ms nobody has led. S2 asked if it could win: S2 said yes, 2 of 3 are needed. S3 "
+       "ignored the request, ",
+       "S1 is down. The election timeout of S3 is at least 5 s.\n"});
+}
+
+TEST_CASE("frequent actions do not keep the story silent about a wait") {
+  std::string actions =
+      R"({"at_ms": 500, "do": "crash", "node": "S1"}, {"at_ms": 500, "do": "crash", "node": "S2"})";
+  for (int at_ms = 700; at_ms < 4000; at_ms += 200)
+    actions +=
+        base::text(R"(, {"at_ms": )", at_ms, R"(, "do": "drift", "node": "S3", "drift_ppm": )", at_ms, "}");
+  expect_story(led_by_s1("", actions), {" nobody has led. S3 asked if it could win: "});
+}
+
+TEST_CASE("a read that misses an acknowledged write is not called fresh") {
+  expect_story(led_by_s1("", R"({"at_ms": 500, "do": "set_disk", "node": "S2", "syncs_lie": true},
+    {"at_ms": 500, "do": "isolate", "node": "S3"}, {"at_ms": 510, "do": "put", "key": "x", "value": "1"},
+    {"at_ms": 700, "do": "crash", "node": "S1"}, {"at_ms": 700, "do": "crash", "node": "S2"},
+    {"at_ms": 800, "do": "restart", "node": "S2"}, {"at_ms": 800, "do": "heal_all"},
+    {"at_ms": 2000, "do": "read", "key": "x", "through": "S2"})"),
+               {"The answer misses put x=1, which was acknowledged before the read began.\n",
+                "but S1 had applied other entries up to there, which make it 1."});
+}
+
+TEST_CASE("a server that knows no leader does not say that there is none") {
+  expect_story(led_by_s1("", R"({"at_ms": 500, "do": "isolate", "node": "S3"},
+    {"at_ms": 1500, "do": "put", "key": "x", "value": "1", "through": "S3"})"),
+               {"S3 refuses put x=1. It knows of no leader.\n"});
+}
+
+TEST_CASE("a link that loses everything is not said to work") {
+  const std::string link = R"("do": "set_link", "latency_min_us": 1000, "latency_mean_us": 0, )";
+  expect_story(
+      led_by_s1("", R"({"at_ms": 500, "from": "S2", "to": "S3", )" + link + R"("loss_per_million": 1000000},
+    {"at_ms": 600, "do": "cut", "from": "S3", "to": "S2"},
+    {"at_ms": 700, "from": "S3", "to": "S2", )" +
+                        link + R"("loss_per_million": 0},
+    {"at_ms": 800, "do": "heal_all"})"),
+      {"The other direction is not cut, but delivers nothing either.\n",
+       "The link S3→S2 changes. Latency 1 ms. A link that is cut stays cut.\n",
+       "The network is healed, but some links still lose every message."});
+}
+
+TEST_CASE("an action on a message names its kind, its sender and its receiver") {
+  expect_story(reported("timeout_now_is_lost"),
+               {"S1's order to S2 to stand for election is lost. It was taken off the wire.\n"});
+  expect_story(led_by_s1("", R"({"at_ms": 500, "do": "cut", "from": "S3", "to": "S1"},
+    {"when": {"message_sent": {"type": "MsgPreVote", "to": "S2"}}, "do": "deliver"},
+    {"when": {"message_sent": {"type": "MsgVoteResp", "from": "S3"}}, "do": "duplicate"},
+    {"when": {"message_sent": {"type": "MsgHeartbeat", "to": "S2"}}, "do": "delay", "delay_us": 5000},
+    {"when": {"message_sent": {"type": "MsgHeartbeatResp", "from": "S3", "nth": 30}}, "do": "deliver"})"),
+               {"S1's pre-vote request to S2 arrives at once.", "A copy of S3's vote for S1 is sent.",
+                "S1's heartbeat to S2 is held up for 5 ms.",
+                "S3's reply to S1's heartbeat is sped up. It will be lost all the same.\n"});
+}
+
+TEST_CASE("the event of an action on a message, and the branch that it starts, name the message") {
+  Timeline timeline(led_by_s1("", R"({"at_ms": 3000, "do": "heal_all"})"));
+  timeline.run_until(500'000);
+  timeline.seek_time(1000);
+  REQUIRE(timeline.act({.kind = sim::Command::Kind::Drop, .message = 1}).ok());
+  const std::string expected = "drop message 1 (S1->S2 MsgPreVote)";
+  EXPECT(sim::describe(timeline.world().events().front()) == expected);
+  EXPECT(timeline.branches().back().name == expected);
+}
+
+}  // namespace
+}  // namespace raftarium::lab
