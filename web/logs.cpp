@@ -14,6 +14,7 @@
 #include "json/json_writer.h"
 #include "logs/files/unpack.h"
 #include "logs/merge/reader.h"
+#include "logs/tell/template_lists.h"
 #include "logs/why/wording.h"
 #include "viz/incident/incident.h"
 #include "viz/panels/panels.h"
@@ -138,7 +139,13 @@ Reading& reading() {
 // Text for the screen reader: the beginning of the picture.
 std::string in_words(const logs::Account& account) {
   constexpr std::size_t kMostSentences = 38;
-  std::string words = account.diagnosis.summary + "\n" + heading(account) + ".";
+  std::string words = account.diagnosis.summary;
+  if (const std::string totals = heading(account); !totals.empty()) words += "\n" + totals + ".";
+  for (const logs::TemplateList& list : template_lists(account)) {
+    words += "\n" + list.title + ".";
+    for (const logs::TemplateRow& row : list.rows)
+      words += "\n" + row.label + ": " + row.text + " " + row.guess;
+  }
   for (std::size_t i = 0; i < std::min(kMostSentences, account.story.size()); ++i)
     words += "\n" + logs::when(account.history, account.story[i].time_us) + " " + account.story[i].what;
   return words;
@@ -190,11 +197,11 @@ EMSCRIPTEN_KEEPALIVE double bytes_read() {
   return static_cast<double>(reading().reader.collection().bytes);
 }
 
-// Analyses all files. Returns false if none of them mentions Raft.
+// Analyses all files. Returns false if none of them mentions Raft or has a warning or error.
 EMSCRIPTEN_KEEPALIVE bool understand() {
   reading().file.reset();
   if (reading().view) return true;  // a recording
-  if (reading().reader.collection().events.empty()) return false;
+  if (!reading().reader.collection().has_content()) return false;
   logs::Account account(reading().reader.take());
   reading().story = in_words(account);
   reading().view = viz::make_incident(std::move(account));

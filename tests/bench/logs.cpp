@@ -1,13 +1,16 @@
 // Measures the time and memory to read and explain 1 GB of logs: three etcd members, whose lines are mostly about
-// requests, with an election now and then.
+// requests, with an election now and then. Also measures 1 GB of unknown warnings, and how the time grows with the
+// length of a crash loop.
 
 #include <sys/resource.h>
 
 #include <array>
 #include <string>
+#include <vector>
 
 #include "base/check.h"
 #include "base/prng.h"
+#include "base/text.h"
 #include "bench/bench.h"
 #include "logs/merge/reader.h"
 #include "logs/tell/account.h"
@@ -90,10 +93,77 @@ class Writer {
   std::string part_;
 };
 
+// Writes lines that no table knows. Every second one is a warning or an error, and a tenth of those have new words.
+class UnknownWriter {
+ public:
+  explicit UnknownWriter(std::size_t member) : prng_(member + 1) {}
+
+  const std::string& next() {
+    constexpr std::array kLevels{"INFO", "INFO", "WARN", "ERROR"};
+    part_.clear();
+    while (part_.size() < kPart) {
+      time_us_ += static_cast<logs::TimeUs>(prng_.below(20'000));
+      std::string word = "request";
+      if (prng_.below(10) == 0) {
+        for (char& c : word) c = static_cast<char>('g' + prng_.below(20));
+      }
+      part_ += base::text(
+          logs::date_and_time(time_us_), " [worker-", prng_.below(64), "] ", kLevels[line_++ % 4],
+          " org.example.store.Replicator - The ", word, " of session ", line_,
+          " to 10.0.0.7:9000 was dropped, because its queue has no room for another entry\n");
+    }
+    return part_;
+  }
+
+ private:
+  base::Prng prng_;
+  logs::TimeUs time_us_ = 1'772'359'200'000'000;
+  std::uint64_t line_ = 0;
+  std::string part_;
+};
+
+// Ten lines per crash: the leader dies, the next member is elected, and the old leader comes back.
+std::vector<std::string> crash_loop(std::size_t crashes) {
+  std::vector<std::string> lines;
+  for (std::size_t term = 2; term < crashes + 2; ++term) {
+    const auto member = [&](std::size_t next) {
+      return base::text("\"n", (term + next) % kMembers + 1, '"');
+    };
+    const auto add = [&](std::size_t next, const char* event, const std::string& more) {
+      lines.push_back(base::text(R"({"time_ms":)", lines.size() * 1000, R"(,"member":)", member(next),
+                                 R"(,"event":")", event, '"', more, '}'));
+    };
+    const std::string in_term = base::text(R"(,"term":)", term);
+    add(0, "failed", R"(,"reason":"panic")");
+    add(1, "peer_down", R"(,"reason":"refused","peer":)" + member(0));
+    add(1, "candidate", in_term);
+    add(2, "cast_vote", in_term + R"(,"for":)" + member(1));
+    add(1, "leader", base::text(in_term, R"(,"index":)", term - 1, R"(,"log_term":)", term - 1));
+    add(2, "follows", in_term + R"(,"leader":)" + member(1));
+    add(1, "committed", base::text(in_term, R"(,"index":)", term, R"(,"log_term":)", term));
+    add(0, "started", base::text(R"(,"term":)", term - 1));
+    add(1, "peer_up", R"(,"peer":)" + member(0));
+    add(0, "follows", in_term + R"(,"leader":)" + member(1));
+  }
+  return lines;
+}
+
+double seconds_to_explain(const std::vector<std::string>& lines) {
+  const double began = cpu_seconds();
+  logs::Reader reader;
+  reader.begin_text("cluster.ndjson");
+  for (std::size_t i = 0; i < lines.size(); ++i) reader.line(lines[i], i + 1);
+  reader.end_text();
+  const logs::Account account(reader.take());
+  CHECK(account.chronicle.reigns.size() == lines.size() / 10, account.chronicle.reigns.size());
+  return cpu_seconds() - began;
+}
+
 struct Read {
   double seconds = 0;
   double megabytes = 0;  // peak memory of this process
 };
+template <class Lines>
 Read read_a_gigabyte() {
   logs::Reader reader;
   Read read;
@@ -104,7 +174,7 @@ Read read_a_gigabyte() {
     read.seconds += cpu_seconds() - began;
   };
   for (std::size_t member = 0; member < kMembers; ++member) {
-    Writer writer(member);
+    Lines writer(member);
     logs::Unpacker unpacker("n" + std::to_string(member + 1) + ".log", reader);
     while (bytes < kBytes / kMembers * (member + 1)) {
       const std::string& part = writer.next();
@@ -115,7 +185,7 @@ Read read_a_gigabyte() {
   }
   timed([&] {
     const logs::Account account(reader.take());
-    CHECK(account.chronicle.reigns.size() > 5, account.chronicle.reigns.size());
+    CHECK(account.chronicle.reigns.size() > 5 || account.diagnosis.errors > 5, "the logs were not read");
   });
   rusage usage{};
   getrusage(RUSAGE_SELF, &usage);
@@ -134,9 +204,22 @@ int main(int argc, char** argv) {
   const std::string time = "reading and explaining 1 GB of logs";
   const std::string memory = "memory for it";
   if (report.wants(time) || report.wants(memory)) {
-    const Read read = read_a_gigabyte();
+    const Read read = read_a_gigabyte<Writer>();
     report.add({time, "s", at_most(20), read.seconds});
     report.add({memory, "MB", at_most(500), read.megabytes});
+  }
+  const std::string unknown = "the same for 1 GB of unknown lines, half of them warnings and errors";
+  if (report.wants(unknown))
+    report.add({unknown, "s", at_most(20), read_a_gigabyte<UnknownWriter>().seconds});
+  const std::string growth = "cost of 30,000 crashed leaders against 3,000";
+  if (report.wants(growth)) {
+    const std::vector<std::string> few = crash_loop(3000);
+    const std::vector<std::string> many = crash_loop(30'000);
+    const auto ratio = [&] {
+      const double few_s = seconds_to_explain(few);
+      return seconds_to_explain(many) / few_s;
+    };
+    report.add({growth, "x", at_most(15), median(options->repeats, ratio)});
   }
   return report.finish();
 }

@@ -102,6 +102,25 @@ def check_many_regions(program, folder):
         yield "it does not count 20,100 regions"
 
 
+def check_unexplained(program, folder):
+    """Every form of the answer has the unexplained errors, and remarks about the input come after it."""
+    log, page = folder / "store.log", folder / "store.md"
+    log.write_text("no log line\n2027-03-01 08:00:00 ERROR cannot open /srv/payroll on db7: permission denied\n")
+    both = subprocess.run([program, "logs", log], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
+                          check=False, timeout=120).stdout
+    if not has(r"\ANo known cause[\s\S]*permission denied[\s\S]*unknown format", both):
+        yield f"expected the answer and then the remark, got: {both}"
+    if run(program, "logs", "--report", page, log).returncode != 0 or not has("store.log:2", page.read_text()):
+        yield "the report lacks the error"
+    nameless = run(program, "logs", "--anonymise", "--json", "--exit-code", log)
+    if nameless.returncode != 1 or has("payroll|db7|store", nameless.stdout) or not has("denied", nameless.stdout):
+        yield f"expected the error without names, got {nameless.returncode}: {nameless.stdout}"
+    followed = subprocess.run([program, "logs", "--follow", "--exit-code", "-"], input=log.read_text(),
+                              capture_output=True, text=True, check=False, timeout=120)
+    if followed.returncode != 1 or not has("unexplained error.*permission denied", followed.stdout):
+        yield f"expected the error from --follow, got {followed.returncode}: {followed.stdout}"
+
+
 def check_follow(program, _):
     """--follow does not say that a candidate lost while it waits for further lines."""
     lines = (INPUTS / "growing.log").read_bytes().splitlines(keepends=True)
@@ -126,7 +145,7 @@ def main():
     options = parser.parse_args()
     checks = {case.input: functools.partial(check_answer, case) for case in CASES}
     checks.update({f"reproduce {row[0]}": functools.partial(check_reproduction, row) for row in REPRODUCED})
-    checks.update({"many regions": check_many_regions, "follow": check_follow})
+    checks.update({"many regions": check_many_regions, "follow": check_follow, "unexplained": check_unexplained})
     passed = failed = 0
     with tempfile.TemporaryDirectory(prefix="raftarium-logs-") as folder:
         for name, check in checks.items():

@@ -40,7 +40,7 @@ Follower::Follower(std::vector<std::string> paths, std::function<void()> news, b
   files_.read_more();
   files_.read_more();  // takes a last line without a line break, too
   complaints_ = files_.take_complaints();
-  empty_ = reader_.collection().events.empty();
+  empty_ = !reader_.collection().has_content();
   model_ = understand();
   thread_ = std::thread([this] { follow(); });
 }
@@ -55,7 +55,7 @@ Follower::~Follower() {
 }
 
 std::shared_ptr<const IncidentModel> Follower::understand() {
-  events_ = reader_.collection().events_read;
+  events_ = reader_.collection().progress();
   understood_ = steady_clock::now();
   logs::Collection found = reader_.collection();
   if (live_) {
@@ -80,7 +80,7 @@ void Follower::follow() {
     static_cast<void>(files_.take_complaints());  // ignore files that have disappeared
     std::shared_ptr<const IncidentModel> model;
     const bool moves_on = live_ && begun - understood_ > kMoment;
-    if (reader_.collection().events_read != events_ || moves_on) model = understand();
+    if (reader_.collection().progress() != events_ || moves_on) model = understand();
     const auto took = std::chrono::duration_cast<milliseconds>(steady_clock::now() - begun);
     pause = std::clamp(took * kRest, kSoonest, kLatest);
     lock.lock();

@@ -16,10 +16,9 @@ constexpr float kQuoteHead = 18;  // px for the time and place of a quoted line
 constexpr int kQuotedLines = 3;
 constexpr float kOutOfSight = 600;  // px around a list that are drawn too
 
-// Returns an event's file and line. A path that is too wide loses its front, which tells least.
-std::string place_within(const logs::History& history, const Pen& pen, const logs::Event& event,
-                         float width) {
-  std::string place = history.collection().place(event.place);
+// Returns a file and line. A path that is too wide loses its front, which tells least.
+std::string place_within(const logs::History& history, const Pen& pen, logs::Place line, float width) {
+  std::string place = history.collection().place(line);
   while (place.find('/') != std::string::npos && text_width(pen, place) > width)
     place.erase(0, place.find('/') + 1);
   return place;
@@ -62,9 +61,10 @@ void draw_incident_line(const IncidentSource& source, Ui& ui, const Rect& area) 
   const logs::Event* event = source.line();
   const Pen pen =
       event == nullptr ? ui.regular(type::kSmall, theme.muted) : ui.mono(type::kSmall, theme.text);
-  const std::string text = event == nullptr ? source.no_line()
-                                            : base::text(place_within(history, pen, *event, room.w / 3),
-                                                         "  ", history.collection().text(*event));
+  const std::string text = event == nullptr
+                               ? source.no_line()
+                               : base::text(place_within(history, pen, event->place, room.w / 3), "  ",
+                                            history.collection().text(*event));
   const int lines = std::max(1, static_cast<int>(room.h / wrapped_height(pen, room.w, "x")));
   draw_wrapped(ui.list(), pen, room.min(), room.w, fitted_lines(pen, text, room.w, lines));
 }
@@ -100,7 +100,8 @@ void draw_incident_causes(IncidentSource& source, Ui& ui, const Rect& area) {
         const logs::Event& event = *sign;
         const std::string time = event.has_time ? when(history, event.time_us) + "  " : "";
         const float room = width - 16;
-        const std::string head = time + place_within(history, mono, event, room - text_width(mono, time));
+        const std::string head =
+            time + place_within(history, mono, event.place, room - text_width(mono, time));
         const Words text = fitted_lines(mono, history.collection().text(event), room, kQuotedLines);
         const float high = kQuoteHead + wrapped_height(mono, room, text) + 4;
         const Rect place{at.x + 4, at.y, width - 8, std::max(high, ui.narrow() ? kTouchTarget : 0)};
@@ -112,6 +113,21 @@ void draw_incident_causes(IncidentSource& source, Ui& ui, const Rect& area) {
         at.y += place.h;
       }
       at.y += 12;
+    }
+    number = 0;
+    for (const logs::TemplateList& list : source.model().template_lists) {
+      at.y += 6;
+      say(ui.semibold(type::kBody, ui.theme().text), list.title);
+      for (const logs::TemplateRow& row : list.rows) {
+        const Vec2 top = at;
+        const Pen label = ui.regular(type::kSmall, ui.theme().text);
+        say(label, row.label + ", " + place_within(history, label, row.place, width - 16));
+        say(ui.mono(type::kTiny, ui.theme().muted), row.text);
+        if (!row.guess.empty()) say(label, row.guess);
+        ui.region("incident.unexplained." + std::to_string(number++), {top.x, top.y, width, at.y - top.y});
+        at.y += 4;
+      }
+      if (!list.rest.empty()) say(ui.regular(type::kSmall, ui.theme().muted), list.rest);
     }
     return at.y;
   });

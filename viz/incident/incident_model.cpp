@@ -21,6 +21,7 @@ bool is_silent_and_runs(const logs::Account& account, std::uint32_t member) {
 
 IncidentModel::IncidentModel(logs::Account its_account)
     : account(std::move(its_account)),
+      template_lists(logs::template_lists(account)),
       axis(account),
       votes(logs::find_votes(account.history)),
       moments(account),

@@ -7,6 +7,7 @@
 #include "logs/merge/votes.h"
 #include "logs/tell/at_moment.h"
 #include "logs/tell/axis.h"
+#include "logs/tell/template_lists.h"
 
 namespace raftarium::viz {
 
@@ -23,6 +24,7 @@ struct IncidentModel {
   IncidentModel& operator=(const IncidentModel&) = delete;
 
   logs::Account account;
+  std::vector<logs::TemplateList> template_lists;
   logs::Axis axis;
   std::vector<logs::Vote> votes;
   logs::Moments moments;

@@ -100,8 +100,9 @@ logs::Account account_of(logs::Collection found, const LogsRequest& request) {
   logs::Account busiest = tell(found, {});
   const std::size_t clusters = busiest.history.survey().groups > 0 ? 1 : busiest.history.groups();
   for (std::size_t i = 0;
-       clusters > 1 && !busiest.diagnosis.trouble && i < std::min(clusters, kMostClusters); ++i) {
-    if (logs::Account other = tell(found, logs::alias_of_group(i)); other.diagnosis.trouble) return other;
+       clusters > 1 && !busiest.diagnosis.found_trouble && i < std::min(clusters, kMostClusters); ++i) {
+    if (logs::Account other = tell(found, logs::alias_of_group(i)); other.diagnosis.found_trouble)
+      return other;
   }
   return busiest;
 }
@@ -194,7 +195,7 @@ int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, 
   constexpr logs::TimeUs kSilenceUs = 10 * logs::kSecondUs;
   logs::News news;
   const logs::Collection& found = reader.collection();
-  std::uint64_t events = 0;
+  std::uint64_t progress = 0;
   logs::TimeUs silent_us = 0;
   bool told_final = true;
   bool told_nothing = false;
@@ -212,7 +213,7 @@ int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, 
     const bool misread = found.otherwise != logs::Dialect::Unknown && found.events.empty();
     if (misread && !std::exchange(told_nothing, true)) tell_nothing(found, request.format, err);
     const bool ends = !input && !files_too;
-    const bool grew = std::exchange(events, found.events_read) != found.events_read;
+    const bool grew = std::exchange(progress, found.progress()) != found.progress();
     silent_us = grew ? 0 : silent_us + most_us;
     const bool is_final = ends || silent_us > kSilenceUs;
     if (grew || (is_final && !told_final)) {
@@ -226,32 +227,8 @@ int follow(const LogsRequest& request, logs::Reader& reader, std::ostream& out, 
   }
 }
 
-}  // namespace
-
-int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) {
-  std::optional<logs::Dialect> only;
-  if (!request.format.empty()) {
-    const auto names = formats();
-    const auto found = std::find(names.begin(), names.end(), request.format);
-    if (found == names.end()) {
-      err << "logs: unknown format \"" << request.format << '"' << json::did_you_mean(request.format, names)
-          << "; known: " << base::listed(names) << '\n';
-      return 2;
-    }
-    only = static_cast<logs::Dialect>(found - names.begin() + 1);
-  }
-  logs::Reader reader(only);
-  if (request.follow) return follow(request, reader, out, err);
-  const std::vector<std::string> complaints = logs::read_files(request.paths, reader);
-  tell_complaints(complaints, request, err);
-  const bool is_empty = reader.collection().events.empty();
-  const logs::Account account = account_of(reader.take(), request);
-  const logs::Collection& found = account.history.collection();
-  tell_left_out(found, err);
-  if (is_empty) {
-    if (found.lines > 0 || complaints.empty()) tell_nothing(found, request.format, err);
-    return 2;
-  }
+// Writes the answer in the requested form, and returns the exit status.
+int answer(const logs::Account& account, const LogsRequest& request, std::ostream& out, std::ostream& err) {
   if (account.history.group() == logs::kNobody) {
     const std::string known = other_groups(account.history);
     err << "logs --group: no cluster, group or member "
@@ -278,6 +255,37 @@ int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) 
   } else {
     write_text(account, out);
   }
+  return status;
+}
+
+}  // namespace
+
+int read_logs(const LogsRequest& request, std::ostream& out, std::ostream& err) {
+  std::optional<logs::Dialect> only;
+  if (!request.format.empty()) {
+    const auto names = formats();
+    const auto found = std::find(names.begin(), names.end(), request.format);
+    if (found == names.end()) {
+      err << "logs: unknown format \"" << request.format << '"' << json::did_you_mean(request.format, names)
+          << "; known: " << base::listed(names) << '\n';
+      return 2;
+    }
+    only = static_cast<logs::Dialect>(found - names.begin() + 1);
+  }
+  logs::Reader reader(only);
+  if (request.follow) return follow(request, reader, out, err);
+  const std::vector<std::string> complaints = logs::read_files(request.paths, reader);
+  const logs::Collection& read = reader.collection();
+  // Warnings and errors are an answer by themselves, unless events were asked for or --format hides them.
+  const bool needs_events = request.events || read.otherwise != logs::Dialect::Unknown;
+  const bool is_empty = needs_events ? read.events.empty() : !read.has_content();
+  const logs::Account account = account_of(reader.take(), request);
+  const logs::Collection& found = account.history.collection();
+  const int status = is_empty ? 2 : answer(account, request, out, err);
+  out.flush();  // remarks about the input follow the answer
+  tell_complaints(complaints, request, err);
+  tell_left_out(found, err);
+  if (is_empty && (found.lines > 0 || complaints.empty())) tell_nothing(found, request.format, err);
   return status;
 }
 

@@ -170,6 +170,24 @@ TEST_CASE("a product gets the remedy of its library, but not that of a product t
   EXPECT(remedy("majority_lost", "etcd", "3.10.0").find("etcdutl snapshot") != std::string::npos);
 }
 
+TEST_CASE("every remedy that removes a member or destroys data names its risk") {
+  const auto destroys = [](const std::string& text) {
+    static constexpr const char* kSteps[] = {
+        "member remove",    "remove-peer",      "member delete",    "store delete",   "remove its",
+        "remove that peer", "remove it",        "remove the peer",  "remove the old", "remove a stale",
+        "remove stale",     "remove a dead",    "remove those",     "delete old",     "delete {its",
+        "empty data",       "replace the disk", "{@replace_member}"};
+    return logs::any_of(kSteps, [&](const char* step) { return logs::has_word(text, step); });
+  };
+  const logs::Knowledge& known = logs::built_in_knowledge();
+  std::vector<logs::Remedy> remedies = known.remedies;
+  for (const logs::Cause& cause : known.causes) remedies.push_back(cause.remedy);
+  for (const logs::Remedy& remedy : remedies) {
+    CAPTURE(remedy.text);
+    EXPECT((!destroys(remedy.text) || !remedy.harm.empty()));
+  }
+}
+
 TEST_CASE("only a majority that has lost its data leads to a recovery, and its cost is named") {
   const logs::Knowledge& known = logs::built_in_knowledge();
   for (const logs::Cause& cause : known.causes) {

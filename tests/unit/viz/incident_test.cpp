@@ -191,3 +191,15 @@ TEST_CASE("a long path does not hide the text of a quoted line") {
   EXPECT(words.find("all.ndjson:") != std::string::npos);
   EXPECT(words.find("peer_down peer=a") != std::string::npos);
 }
+
+TEST_CASE("unexplained errors are shown under a finding, and in a log without any event") {
+  const std::string error = logs::time_at(12) + " [ERROR] audit: cannot write: permission denied";
+  std::vector<std::string> lines = crash();
+  lines.push_back(error);
+  for (const std::vector<std::string>& log : {lines, std::vector{error}}) {
+    Shown shown({1280, 1400}, log);
+    const std::string words = shown.words_in("incident.unexplained.0");
+    EXPECT(words.find("cannot write") != std::string::npos);
+    EXPECT(words.find("Only a guess") != std::string::npos);
+  }
+}

@@ -140,6 +140,7 @@ void Joiner::flush() {
   if (std::exchange(breaks_, 0) > 0) join();
   take_(waiting_);
   text.clear();
+  waiting_.continuation.clear();
 }
 
 // Chooses the reading that tells most: the first piece alone, or all pieces with or without blanks between them.
@@ -164,6 +165,7 @@ void Joiner::join() {
     most = rating;
     best = std::move(joined);
   }
+  waiting_.continuation = text.substr(first.size() + 1);
   waiting_.text = std::move(best);
 }
 

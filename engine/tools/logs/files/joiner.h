@@ -20,8 +20,9 @@ namespace raftarium::logs {
 struct WholeLine {
   std::string text;
   std::uint32_t number = 0;
-  std::uint32_t part = 0;  // parts of a text may come from different members and times
-  std::string caption;     // the member or file named above the line
+  std::uint32_t part = 0;    // parts of a text may come from different members and times
+  std::string caption;       // the member or file named above the line
+  std::string continuation;  // the lines without a time that follow it, such as a stack trace
   bool is_cut = false;
   bool is_loose = false;    // it stands apart and does not look like a log line, so it may be a title
   bool is_command = false;  // typed into a shell

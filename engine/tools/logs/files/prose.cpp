@@ -21,6 +21,18 @@ bool is_sentence(std::string_view text) {
   return false;
 }
 
+// Whether the word contains a generated id. That of a container looks like that of a member.
+bool has_generated_id(std::string_view word) {
+  constexpr std::size_t kFewestDigits = 6;
+  for (std::size_t at = 0; at < word.size(); ++at) {
+    const std::string_view part = word.substr(at, end_of_run(word, at, is_alnum) - at);
+    if (all_of(part, is_hex_digit) && (part.size() >= kFewestDigits || (part == word && part.size() > 3)))
+      return true;
+    at += part.size();
+  }
+  return false;
+}
+
 // Returns the only word that looks like a member's name: "etcd-1", "node 2". Otherwise the result is empty.
 std::string member_in(std::string_view text, bool is_command = false) {
   std::string plain(text);
@@ -34,7 +46,7 @@ std::string member_in(std::string_view text, bool is_command = false) {
     const bool is_version =
         word.size() > 1 && ((lower(word[0]) == 'v' && is_digit(word[1])) || word.find('.') != kNone);
     if (word.empty() || !is_letter(word[0]) || !is_digit(word.back()) || is_version ||
-        word_list("no_members").has(word)) {
+        has_generated_id(word) || word_list("no_members").has(word)) {
       // A caption with other words may mention a member that it is not about.
       if (is_command || word.find_first_not_of("-_.") == kNone || word_list("of_captions").has(word) ||
           word_list("numbered").has(word))
@@ -165,6 +177,7 @@ Prose::Is Prose::classify(std::string_view& line) {
     return line.starts_with("```") ? read_fence(line) : quoted_in(line);
   }
   const std::size_t record = begin_of_record(text);
+  if (record == kNone && begins_like_error(text)) return Is::Log;
   if (record == kNone && is_caption(text)) {
     ++part_;
     name_ = member_in(text);

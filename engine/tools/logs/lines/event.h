@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "logs/lines/level.h"
 #include "logs/lines/stamp.h"
 
 namespace raftarium::logs {
@@ -182,6 +183,10 @@ struct Reading {
   ProductId product = 0;     // the writer, even if the line was not understood
   bool begins_copy = false;  // the writer starts a temporary Raft on a copy of its data
   bool ends_copy = false;
+  bool has_error_words = false;  // the words of a known error occur in it, even if it was not understood
+  bool passes_on_error = false;  // its message is known, but only introduces an error that can be anything
+  // The level of an event that reports trouble, but lacks the field that a cause needs. Otherwise Unknown.
+  Level level_if_incomplete = Level::Unknown;
   Saying saying;
   std::vector<std::string_view> voters;  // for a Configuration
   std::vector<std::string_view> outgoing;

@@ -38,9 +38,11 @@ bool is_level(std::string_view word) {
   });
 }
 
-// Gives a level that ends the process the field that it has in structured lines.
+// A level that ends the process also gets the field that it has in structured lines.
 void note_level(std::string_view level, Record& record) {
-  if (is_one_of(lowered(level), "fatal", "panic", "crit", "critical")) record.fields.add("level", "fatal");
+  if (const Level named = level_named(level); named != Level::Unknown) record.level = named;
+  if (record.level == Level::Fatal && is_one_of(lowered(level), "fatal", "panic", "crit", "critical"))
+    record.fields.add("level", "fatal");
 }
 
 bool is_name_char(char c) { return is_alnum(c) || is_one_of(c, '.', '-', '_', '/'); }
@@ -270,6 +272,7 @@ bool read_behind_stamp(std::string_view& text, Record& record) {
   }
   // From capnslog: "I | ". In a Markdown table, the bar has a backslash.
   if (Scan scan(text.substr(1)); scan.take(" | ") || scan.take(" \\| ")) {
+    record.level = level_of_letter(text[0]);
     if (text[0] == 'C') note_level("critical", record);
     record.dialect = Dialect::Etcd;
     split_logger(scan.rest(), record);
@@ -315,7 +318,9 @@ bool read_object(std::string_view& text, Record& record) {
   if (enter_record(fields)) return read_object(text, record);
   const std::string_view inner = line_in(fields);
   if (inner.empty()) return set_message(record, record.dialect, text);
-  text = inner;
+  text = record.body = inner;
+  record.outer_level = level_in(fields);
+  if (record.outer_level >= Level::Warning) record.outer_error = fields.get("error", "err", "exception");
   fields.forget();
   return false;
 }
@@ -474,7 +479,10 @@ bool peel(std::string_view& text, Record& record) {
   Scan scan(text);
   auto stamp = take_stamp(scan);
   if (!stamp) stamp = take_seconds(scan);
-  if (stamp && text[0] == 'F' && is_digit(text[1])) note_level("fatal", record);  // from glog
+  if (stamp && is_letter(text[0]) && is_digit(text[1])) {  // from glog
+    record.level = level_of_letter(text[0]);
+    if (text[0] == 'F') note_level("fatal", record);
+  }
   if (stamp) {
     keep_better(record, *stamp);
     text = trimmed(scan.rest());
@@ -483,6 +491,7 @@ bool peel(std::string_view& text, Record& record) {
   }
   if (const std::size_t end = end_of_signs(text); end > 0) {
     const bool priority = text[0] == '<';
+    if (priority) record.outer_level = level_of_priority(Scan(text.substr(1)).take_number().value_or(0));
     text = trimmed(text.substr(end));
     if (priority && begins_with(text, "1 ")) {
       take_syslog(text, record);
@@ -533,8 +542,10 @@ void take_apart(std::string_view line, Record& record) {
   record.label = record.logger = record.program = record.source = record.message = {};
   record.dialect = Dialect::Unknown;
   record.is_cut = false;
+  record.level = record.outer_level = Level::Unknown;
+  record.outer_error = {};
   record.fields.clear();
-  std::string_view text = unquoted(line);
+  std::string_view text = record.body = unquoted(line);
   for (int layer = 0; layer < kMostLayers; ++layer) {
     text = trimmed(text);
     if (text.empty() || peel(text, record)) return;

@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "logs/lines/fields.h"
+#include "logs/lines/level.h"
 #include "logs/lines/stamp.h"
 
 namespace raftarium::logs {
@@ -33,7 +34,12 @@ struct Record {
   std::string_view message;
   Dialect dialect = Dialect::Unknown;
   Fields fields;
-  bool is_cut = false;  // the end is missing, so the last word may be incomplete
+  bool is_cut = false;           // the end is missing, so the last word may be incomplete
+  std::string_view body;         // the whole line, or what a collector's object wraps
+  Level level = Level::Unknown;  // from a prefix; a structured line has it in its fields
+  // Of the object or the syslog header around the line. An object that only looks like a collector's has no others.
+  Level outer_level = Level::Unknown;
+  std::string_view outer_error;
 };
 
 // Splits a line, which must outlive the record. Parts that are not recognised stay in the message.

@@ -182,7 +182,7 @@ std::optional<Stamp> take_any_form(Scan& scan, bool bare) {
   if (rest.size() < 8) return bare ? take_since_1970(scan) : std::nullopt;
   if (is_digit(rest[0])) {
     if (rest[2] == ':') return take_time_alone(scan);
-    if (rest[4] == '-' || rest[4] == '/') return take_numbers(scan);
+    if (rest[4] == '-' || rest[4] == '/' || (rest[4] == '.' && rest[7] == '.')) return take_numbers(scan);
     return bare ? take_since_1970(scan) : take_month_name(scan);
   }
   if (is_digit(rest[1]))

@@ -84,6 +84,16 @@ void introduce_ends(std::string_view error, Fields& fields, Reading& reading) {
       {true, {}, {}, fields.hold(std::string(host) + ':' + std::to_string(port))});
 }
 
+// In the format for any program, all fields but the time, the member and the event are optional.
+Level level_if_incomplete(const Saying& saying) {
+  const bool lacks_peer = saying.is(Kind::PeerDown) && saying.peer.empty();
+  const bool lacks_reason = saying.is(Kind::Alarm) && saying.reason == Reason::None;
+  if ((lacks_peer || lacks_reason) && saying.sign.empty()) return Level::Error;
+  const bool lacks_duration = saying.is(Kind::SlowApply, Kind::LateHeartbeat) && saying.duration_us == 0;
+  const bool lacks_sign = saying.is(Kind::Sign) && saying.sign.empty() && saying.reason == Reason::None;
+  return lacks_duration || lacks_sign ? Level::Warning : Level::Unknown;
+}
+
 // Matches one record against the tables.
 class LineMatcher {
  public:
@@ -110,6 +120,7 @@ class LineMatcher {
     if (message_ == nullptr) values_.offer(Slot::Error, record_.fields.get("error", "err"));
     if (message_ == nullptr) values_.offer(Slot::Error, text);
     read_error(values_[Slot::Error]);
+    reading_.passes_on_error = message_ != nullptr && has(Slot::Error);
     const Product& product = tables_.products[reading_.product];
     // A product's fatal line ends its process, even if no row knows the words. A source in Go alone does not show the
     // product, because clients such as TiDB write the same form.
@@ -190,6 +201,7 @@ class LineMatcher {
   // An error explains its message. Without a message, it counts only as an event of a known product.
   void read_error(std::string_view text) {
     if (!text.empty()) error_ = find(tables_.errors, text);
+    reading_.has_error_words = error_ != nullptr;
     if (error_ == nullptr || message_ != nullptr) return;
     if (!error_->event || (reading_.product == 0 && !error_->is(RowMark::Anywhere))) error_ = nullptr;
   }
@@ -301,6 +313,7 @@ bool understand_line(std::string_view line, std::optional<Dialect> only, Record&
   if (const std::string_view error = record.fields.get("reason", "error");
       !error.empty() && reading.saying.reason == Reason::None)
     reading.saying.reason = LineMatcher(record, reading).reason_of(error);
+  reading.level_if_incomplete = level_if_incomplete(reading.saying);
   return true;
 }
 

@@ -51,7 +51,7 @@ class Mask {
         allowed_.insert(lowered(text.substr(at, end - at)));
       }
     };
-    for (const char* list : {"quoted_fields", "harmless"}) {
+    for (const char* list : {"quoted_fields", "harmless", "failures", "error_fields", "guesses"}) {
       for (const std::string& word : word_list(list).words) allow(word);
     }
     for (const std::string_view text : fixed_texts()) allow(text);
@@ -194,6 +194,7 @@ void History::anonymise() {
     if (event.sign != 0 && is_generic(process(event).dialect) && !is_in_tables(found_.sign(event)))
       event.sign = found_.signs.id(mask(found_.sign(event)));
   }
+  for (Template& lines : found_.templates) lines.text = mask(lines.text);
   for (Names::Id id = 1; id < names.size(); ++id) {
     if (names[id].empty()) names[id] = "other-" + std::to_string(id);
   }

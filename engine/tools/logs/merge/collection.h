@@ -72,8 +72,9 @@ struct Event : Happening {
   std::int32_t precision_us = 1;
   Dialect dialect = Dialect::Unknown;  // of its process
   bool has_time = true;                // if not, the time is that of a neighbouring line
-  bool guessed = false;   // the line names no member, so it is attributed to the last one named in the file
-  bool is_loose = false;  // the line may be a title or a sentence
+  bool guessed = false;  // the line names no member, so it is attributed to the last one named in the file
+  bool in_seconds = false;  // the line has whole seconds, so the fraction of `time_us` is an estimate
+  bool is_loose = false;    // the line may be a title or a sentence
 
   void move(TimeUs by_us) {
     time_us += by_us;
@@ -155,6 +156,19 @@ struct Unread {
   std::string text;  // the start of the example
 };
 
+// Warnings or errors that differ only in numbers, ids and addresses.
+struct Template {
+  Level level = Level::Unknown;
+  bool is_known = false;    // the tables know the message
+  bool is_variant = false;  // several earlier templates begin with the same words
+  std::uint64_t count = 0;
+  Place place;                 // of the earliest line
+  std::string text;            // its message
+  std::optional<Stamp> first;  // its time, as written
+  TimeUs last_us = 0;          // the time of the latest line, as written
+  std::string_view guess;  // what an error of the system in the message may mean; empty if there is none
+};
+
 struct Collection {
   std::vector<std::string> files;  // the file with number 1 comes first
   std::vector<bool> newest_first;  // whether the file has its newest line first
@@ -164,20 +178,27 @@ struct Collection {
   std::vector<Event> events;  // in the order in which they were read
   std::vector<Configuration> configurations = std::vector<Configuration>(1);  // the first one is empty
   std::vector<AliasRecord> aliases;
-  std::vector<ClockJump> jumps;    // corrections that were applied to the events' times
+  std::vector<ClockJump> jumps;  // corrections that were applied to the events' times
+  std::vector<Template> templates;
   bool clocks_contradict = false;  // messages still contradict each other, so times may be wrong
 
   std::uint64_t lines = 0;
   std::uint64_t bytes = 0;
-  std::uint64_t events_read = 0;  // before similar events were combined
-  std::uint64_t dropped = 0;      // events beyond the limit
-  std::uint64_t untold = 0;       // events whose member is unknown
-  std::uint64_t cut = 0;          // lines whose end is missing
-  Unread unread;                  // in no known format
-  Unread unread_raft;             // from the program's Raft part, but not understood
-  TimeUs until_us = 0;            // the last time covered by the logs; 0 if unknown
-  bool has_year = true;           // if not, all dates are in or near kYearUnknown
-  bool has_times = false;         // if not, the events' times only give their order
+  std::uint64_t events_read = 0;    // before similar events were combined
+  std::uint64_t dropped = 0;        // events beyond the limit
+  std::uint64_t untold = 0;         // events whose member is unknown
+  std::uint64_t cut = 0;            // lines whose end is missing
+  std::uint64_t unknown_lines = 0;  // counted by template, and not known to the tables
+  // Unknown lines beyond the limit of templates.
+  std::uint64_t ungrouped_warnings = 0;
+  std::uint64_t ungrouped_errors = 0;
+  Unread unread;               // in no known format
+  Unread unread_raft;          // from the program's Raft part, but not understood
+  TimeUs until_us = 0;         // the last time covered by the logs; 0 if unknown
+  bool has_year = true;        // if not, all dates are in or near kYearUnknown
+  bool has_times = false;      // if not, the events' times only give their order
+  bool has_date = true;        // if not, the dates are made up
+  bool has_fractions = false;  // whether any line has more than whole seconds
   // The time zone of the logs: add it to a time to get the time as they have it. 0 if they have several zones, and
   // nullopt if they name none.
   std::optional<TimeUs> zone_us;
@@ -186,6 +207,10 @@ struct Collection {
   // If nothing was read in the given dialect, the dialect that would have worked.
   Dialect otherwise = Dialect::Unknown;
 
+  // Whether there is anything to report: an event, or a warning or error.
+  bool has_content() const { return !events.empty() || !templates.empty(); }
+  // Grows whenever a report could change.
+  std::uint64_t progress() const { return events_read + unknown_lines; }
   // The start of the event's line. Empty if there were too many to keep.
   std::string_view text(const Event& event) const { return {texts.c_str() + event.text}; }
   std::uint32_t keep_text(std::string_view text);  // returns its Event::text

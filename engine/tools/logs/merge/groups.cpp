@@ -56,23 +56,50 @@ Names::Id busiest_group(const Collection& found) {
   return weights.empty() ? 0 : max_by(weights, [](const auto& group) { return group.second; }).first;
 }
 
+// Returns the names and addresses that belong to members of several clusters. Tools call the first member of every
+// cluster "etcd-1". A cluster that was restored has a new id too, but it keeps its addresses and runs later.
+std::set<Names::Id> shared_names(const Collection& found) {
+  std::set<Names::Id> shared;
+  std::map<Names::Id, const Process*> last_named;
+  for (const Process& process : found.processes) {
+    if (process.name == 0 || process.cluster == 0) continue;
+    const Process* other = std::exchange(last_named[process.name], &process);
+    if (other == nullptr || other->cluster == process.cluster) continue;
+    const bool at_once = other->first_us < process.last_us && process.first_us < other->last_us;
+    const bool apart = other->address != 0 && process.address != 0 && other->address != process.address;
+    if (at_once || apart) shared.insert(process.name);
+    if (at_once && !apart) shared.insert(process.address);
+  }
+  // The other members of such clusters have the same names too, even if only one of their logs is here.
+  if (shared.empty()) return shared;
+  const bool shares_addresses = any_of(found.processes, [&](const Process& one) {
+    return one.address != 0 && shared.contains(one.address);
+  });
+  for (const AliasRecord& one : found.aliases)
+    shared.insert({one.name, shares_addresses ? one.address : 0});
+  return shared;
+}
+
 // Joins the processes of each cluster, by everything that connects them: members they mention, addresses, names, and
 // common logs. A cluster restored from a snapshot has new ids, but everything else stays. Processes are numbered after
 // the names, from `first` on.
 Sets circles_of(const Collection& found, Names::Id first) {
   Sets circles(first + found.processes.size());
+  const std::set<Names::Id> shared = shared_names(found);
+  const auto unique = [&](Names::Id name) { return shared.contains(name) ? 0 : name; };
   const auto lives_at = [&](Names::Id who, Names::Id address) {
-    if (address != 0 && !is_anywhere(found.names.text(address))) circles.join(who, address);
+    if (address != 0 && !is_anywhere(found.names.text(address))) circles.join(who, unique(address));
   };
   for (const AliasRecord& one : found.aliases) {
-    circles.join(one.id, one.name);
-    lives_at(one.id != 0 ? one.id : one.name, one.address);
+    circles.join(one.id, unique(one.name));
+    lives_at(one.id != 0 ? one.id : unique(one.name), one.address);
   }
   std::map<std::pair<std::uint32_t, Names::Id>, Names::Id> logs;  // by file and label
   for (std::size_t i = 0; i < found.processes.size(); ++i) {
     const Process& process = found.processes[i];
     const Names::Id self = first + static_cast<Names::Id>(i);
-    for (const Names::Id name : {process.id, process.name, process.cluster}) circles.join(self, name);
+    for (const Names::Id name : {process.id, unique(process.name), process.cluster})
+      circles.join(self, name);
     lives_at(self, process.address);
     circles.join(self, logs.try_emplace({process.first.file, process.label}, self).first->second);
   }
@@ -113,6 +140,14 @@ void part_clusters(Collection& found) {
     return process.dialect == Dialect::Etcd && process.events > 0 && !clusters.contains(circle_of(process));
   };
   if (clusters.size() < 2 || any_of(found.processes, is_unknown)) return;
+  // Clusters whose members have the same names are called by their ids.
+  std::map<std::string, int> uses;
+  for (const auto& [circle, name] : clusters) ++uses[name];
+  for (const Process& process : found.processes) {
+    const auto cluster = clusters.find(circle_of(process));
+    if (cluster != clusters.end() && process.cluster != 0 && uses[cluster->second] > 1)
+      cluster->second = found.names.text(process.cluster);
+  }
   for (Process& process : found.processes) {
     if (clusters.contains(circle_of(process))) process.group = found.names.id(clusters[circle_of(process)]);
   }

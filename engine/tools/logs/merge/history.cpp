@@ -80,7 +80,43 @@ History::History(Collection found, std::string_view group) : found_(std::move(fo
     event.dialect = process(event).dialect;
     end_us_ = std::max({end_us_, event.time_us, event.until_us});
   }
+  complete_terms();
   sum_up_runs();
+  build_indexes();
+}
+
+// In the format for any program, a candidacy may leave out its term. Its requests, votes or victory then give it.
+void History::complete_terms() {
+  std::vector<Event*> open(members().size(), nullptr);
+  for (Event& event : found_.events) {
+    if (!is_generic(event.dialect)) continue;
+    Event*& candidacy = open[event.self];
+    const bool gives_term = event.is(Kind::AskedVote, Kind::GotVote, Kind::Leader) && !event.pre_vote;
+    if (candidacy != nullptr && gives_term && candidacy->term == 0) candidacy->term = event.term;
+    if (event.is(Kind::Started, Kind::Restored, Kind::Follower, Kind::Follows, Kind::PreCandidate,
+                 Kind::Leader))
+      candidacy = nullptr;
+    if (event.is(Kind::Candidate)) candidacy = &event;
+  }
+}
+
+void History::build_indexes() {
+  for (const Member& member : members()) {
+    Runs& runs = runs_.emplace_back();
+    for (const std::uint32_t index : member.processes) {
+      const Process& run = process(index);
+      runs.spans.emplace_back(run.first_us, run.last_us);
+      runs.is_named = runs.is_named || run.id + run.name + run.address + run.label > 0;
+      runs.was_restored = runs.was_restored || run.restored;
+    }
+    std::sort(runs.spans.begin(), runs.spans.end());
+    for (std::size_t i = 1; i < runs.spans.size(); ++i)
+      runs.spans[i].second = std::max(runs.spans[i].second, runs.spans[i - 1].second);
+  }
+  for (const Event& event : events()) {
+    if (event.configuration != 0) configurations_.push_back(&event);
+    if (event.is(Kind::SlowSync)) slow_syncs_.push_back(&event);
+  }
 }
 
 void History::sum_up_runs() {
@@ -120,9 +156,26 @@ MemberList History::everyone() const {
 }
 
 bool History::tells_of(MemberId member, TimeUs from_us, TimeUs until_us) const {
-  return any_of(members_.all[member].processes, [&](std::uint32_t index) {
-    return process(index).first_us <= until_us && process(index).last_us > from_us;
-  });
+  const auto& spans = runs_[member].spans;
+  return !spans.empty() && spans.front().first <= until_us && logged_until_us(member, until_us) > from_us;
+}
+
+TimeUs History::logged_until_us(MemberId member, TimeUs time_us) const {
+  const auto& spans = runs_[member].spans;
+  const auto later = after_all(spans, [&](const auto& span) { return span.first <= time_us; });
+  return later == spans.begin() ? 0 : std::prev(later)->second;
+}
+
+const Event* History::last_configuration(TimeUs time_us) const {
+  const auto later =
+      after_all(configurations_, [&](const Event* event) { return event->time_us <= time_us; });
+  return later == configurations_.begin() ? nullptr : *std::prev(later);
+}
+
+std::span<const Event* const> History::slow_syncs(TimeUs from_us, TimeUs until_us) const {
+  const auto first = after_all(slow_syncs_, [&](const Event* event) { return event->time_us < from_us; });
+  const auto end = after_all(slow_syncs_, [&](const Event* event) { return event->time_us <= until_us; });
+  return {std::to_address(first), std::to_address(std::max(first, end))};
 }
 
 std::span<const Event> History::between(TimeUs from_us, TimeUs until_us) const {

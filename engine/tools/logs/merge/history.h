@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "logs/merge/groups.h"
@@ -60,6 +61,11 @@ class History {
 
   // Whether the member's own log covers this time.
   bool tells_of(MemberId member, TimeUs from_us, TimeUs until_us) const;
+  // The last time in the logs of the member's runs that had begun by this time. 0 if none had.
+  TimeUs logged_until_us(MemberId member, TimeUs time_us) const;
+  // Whether any line names the member, and whether any shows the start of its Raft core.
+  bool is_named(MemberId member) const { return runs_[member].is_named; }
+  bool was_restored(MemberId member) const { return runs_[member].was_restored; }
   bool tells_of(MemberId member, TimeUs time_us) const { return tells_of(member, time_us, time_us); }
   // The members whose logs cover this time.
   MemberList witnesses(TimeUs from_us, TimeUs until_us) const {
@@ -71,10 +77,24 @@ class History {
   std::span<const Event> since(TimeUs from_us) const { return between(from_us, end_us()); }
   std::span<const Event> until(TimeUs until_us) const { return between(begin_us(), until_us); }
 
+  // The last event up to this time that lists members, or null.
+  const Event* last_configuration(TimeUs time_us) const;
+  // The slow syncs from one time to another, both included.
+  std::span<const Event* const> slow_syncs(TimeUs from_us, TimeUs until_us) const;
+
   TimeUs begin_us() const { return events().empty() ? 0 : events().front().time_us; }
   TimeUs end_us() const { return end_us_; }
 
  private:
+  // A summary of a member's runs, of which a crash loop has thousands.
+  struct Runs {
+    std::vector<std::pair<TimeUs, TimeUs>> spans;  // each start, with the latest end of the runs so far
+    bool is_named = false;
+    bool was_restored = false;
+  };
+
+  void complete_terms();
+  void build_indexes();
   void join_runs(Member& member, std::vector<std::uint32_t>& run_of);
   void drop_duplicates(bool of_files);
   void sum_up_runs();
@@ -84,6 +104,9 @@ class History {
   std::size_t groups_ = 1;
   Survey survey_;
   Members members_;
+  std::vector<Runs> runs_;  // by member
+  std::vector<const Event*> configurations_;
+  std::vector<const Event*> slow_syncs_;
   std::uint64_t duplicates_ = 0;
   TimeUs end_us_ = 0;
   TimeUs timeout_us_ = 0;

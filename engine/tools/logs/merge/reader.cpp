@@ -44,17 +44,22 @@ void Reader::read(const WholeLine& line) {
       understand_line(line.is_command ? std::string_view() : line.text, only_, record_, reading_);
   if (!products()[reading_.product].is_read) {
     found_.foreign = reading_.product;
+    templates_.add(line, file_, record_, reading_, false);
     return;
   }
   if (reading_.is_event && repeats_panic()) return;
+  // A source changes the stamp, so the line is counted first.
+  Source* const writer = known || record_.stamp ? &source_of(line) : nullptr;
+  const bool is_counted =
+      templates_.add(line, file_, record_, reading_, writer != nullptr && writer->is_in_copy());
   if (line.is_cut || record_.is_cut) {
     ++found_.cut;
-  } else if (!known) {
+  } else if (!known && !is_counted && !line.is_command) {
     keep_unread(line);
   }
-  if (!known && !record_.stamp) return;
+  if (writer == nullptr) return;
   if (record_.stamp) note_zone(*record_.stamp);
-  Source& source = source_of(line);
+  Source& source = *writer;
   if (source.is_of_copy(record_, reading_)) return;
   const bool is_loose = line.is_loose && !record_.stamp;
   if (is_loose && !source.has_begun() && !reading_.is_event) return;
@@ -78,7 +83,11 @@ bool Reader::repeats_panic() {
 }
 
 void Reader::keep_unread(const WholeLine& line) {
-  const bool of_raft = record_.logger == "raft" || record_.logger.ends_with(".raft");
+  // In the format for any program, an event may be misspelt or lack its member. Raftarium's own events are numbered.
+  const std::string_view event = record_.fields.get("event");
+  const bool is_mistake =
+      record_.dialect == Dialect::Own ? !number_in(event) : kind_named(event).has_value();
+  const bool of_raft = is_mistake || record_.logger == "raft" || record_.logger.ends_with(".raft");
   if (!of_raft && record_.stamp) return;
   Unread& unread = of_raft ? found_.unread_raft : found_.unread;
   if (unread.lines++ > 0) return;
@@ -89,6 +98,7 @@ void Reader::keep_unread(const WholeLine& line) {
 // The logs have one zone if nine of ten lines agree, because a collector may date a few lines in its own zone.
 void Reader::note_zone(const Stamp& stamp) {
   found_.has_times = true;
+  found_.has_fractions = found_.has_fractions || stamp.precision_us < kSecondUs;
   if (!stamp.has_zone) return;
   ++zones_[kSecondUs * 60 * stamp.zone_minutes];
   std::uint64_t all = 0;

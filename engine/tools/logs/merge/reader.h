@@ -1,7 +1,7 @@
 #pragma once
 // Reader: takes log lines from files in any order, and collects what they say about Raft. A Joiner restores each line,
-// its Source finds its time and process, and the EventBuffer stores its event. Memory is bounded, however many lines
-// there are.
+// its Source finds its time and process, and the EventBuffer stores its event. The TemplateTable counts the warnings
+// and errors. Memory is bounded, however many lines there are.
 
 #include <cstdint>
 #include <deque>
@@ -16,6 +16,7 @@
 #include "logs/files/unpack.h"
 #include "logs/merge/event_buffer.h"
 #include "logs/merge/source.h"
+#include "logs/merge/templates.h"
 
 namespace raftarium::logs {
 
@@ -61,6 +62,7 @@ class Reader : public LineSink {
   std::optional<Dialect> only_;
   Collection found_;
   EventBuffer buffer_{found_};
+  TemplateTable templates_{found_};
   std::deque<Text> texts_;
   std::uint32_t file_ = 0;
   Unread unread_before_;                   // without the current text

@@ -31,6 +31,7 @@ class Source {
   void note_event();
 
   ProductId product() const { return product_; }
+  bool is_in_copy() const { return copy_.has_value(); }
   bool has_begun() const { return last_us_ != 0; }
 
  private:

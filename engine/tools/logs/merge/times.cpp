@@ -27,11 +27,14 @@ void complete_dates(Collection& found) {
   TimeUs known_us = kNoYearUs;
   TimeUs undated_us = 0;
   bool any = false;
+  bool any_date = false;
   change_times(found, [&](const TimeUs& time_us, std::uint32_t /*process*/) {
     TimeUs& last_us = is_date_known(time_us) ? known_us : undated_us;
     last_us = std::max(last_us, time_us);
     any = any || lacks_year(time_us);
+    any_date = any_date || is_date_known(time_us);
   });
+  found.has_date = !any || any_date;
   found.has_year = !any || is_year_known(known_us);
   const TimeUs days_us = (known_us / kDayUs - undated_us / kDayUs) * kDayUs;
   change_times(found, [&](TimeUs& time_us, std::uint32_t /*process*/) {

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "logs/tell/groups.h"
 #include "logs/why/liveness_evidence.h"
+#include "logs/why/unexplained.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -22,6 +23,7 @@ class Storyteller {
       : history_(history), chronicle_(chronicle) {}
 
   std::vector<Sentence> tell() {
+    for (const Reign& reign : chronicle_.reigns) won_.emplace(reign.member, reign.term);
     tell_beginnings();
     for (std::size_t i = 0; i < chronicle_.reigns.size(); ++i) tell_reign(i);
     tell_elections(chronicle_.reigns.size());
@@ -59,6 +61,7 @@ class Storyteller {
     std::vector<Fact> starts;
     std::set<MemberId> seen;
     for (const Event& event : history_.events()) {
+      if (event.is(Kind::CannotStand)) continue;  // KRaft names its voters before its start
       if (!seen.insert(event.self).second || !is_start(event) || starts_again(event.self, event.time_us))
         continue;
       if (starts.empty() || event.time_us - starts.back().from_us > kTogetherUs)
@@ -98,9 +101,10 @@ class Storyteller {
     if (reign.ended != nullptr) ends.number = std::max(reign.ended->other_term, reign.ended->term);
     if (ends.number <= reign.term) ends.number = 0;
     const bool unseen = !reign.is_end_seen();
-    const bool inferred = any_of(chronicle_.outages, [&](const Outage& outage) {
-      return outage.is_inferred && outage.has(reign.member) && outage.from_us == reign.until_us;
-    });
+    const bool inferred =
+        any_of(chronicle_.outages_in(reign.until_us, reign.until_us), [&](const Outage& outage) {
+          return outage.is_inferred && outage.has(reign.member) && outage.from_us == reign.until_us;
+        });
     say(base::text("ends_", name_of(reign.ending)), ends, reign.ended,
         reign.ending == Ending::Died && (unseen || inferred),
         {{"sealed", was_sealed({reign.ended})}, {"unseen", unseen}, {"by_itself", reign.tells_own_end()}});
@@ -122,10 +126,7 @@ class Storyteller {
   void tell_elections(const Event* from, const Event* until) {
     Answer lost;
     for (const Event* event = from; event < until; ++event) {
-      const auto wins = [&](const Reign& reign) {
-        return reign.member == event->self && reign.term == event->term;
-      };
-      if (event->is(Kind::Candidate) && !any_of(chronicle_.reigns, wins))
+      if (event->is(Kind::Candidate) && !won_.contains({event->self, event->term}))
         join(lost, fact_of(history_, *event));
     }
     if (!lost) return;
@@ -135,7 +136,7 @@ class Storyteller {
 
   // Whether the sentence about a reign covers this event.
   bool has_ended_reign(MemberId member, TimeUs time_us, Ending one, Ending other) const {
-    return any_of(chronicle_.reigns, [&](const Reign& reign) {
+    return any_of(chronicle_.reigns_in(time_us - kAtOnceUs, time_us + kAtOnceUs), [&](const Reign& reign) {
       return reign.member == member && std::abs(reign.until_us - time_us) <= kAtOnceUs &&
              is_one_of(reign.ending, one, other);
     });
@@ -147,7 +148,7 @@ class Storyteller {
       return outage.is_down(crash.self) && std::abs(outage.from_us - crash.time_us) <= kAtOnceUs;
     };
     return has_ended_reign(crash.self, crash.time_us, Ending::Died, Ending::Died) ||
-           any_of(chronicle_.outages, begins);
+           any_of(chronicle_.outages_in(crash.time_us - kAtOnceUs, crash.time_us + kAtOnceUs), begins);
   }
 
   void tell_end(const Outage& outage) {
@@ -197,9 +198,9 @@ class Storyteller {
       if (!phrases_.contains("story_" + phrase) || (is_fatal(event) && is_told(event))) continue;
       const std::string with_reason = base::text(phrase, '/', name_of(event.reason));
       if (phrases_.contains("story_" + with_reason)) phrase = with_reason;
-      const bool in_changes =
-          membership_before(chronicle_, event.self, event.time_us + kAtOnceUs).since != nullptr;
-      if (event.is(Kind::RemovedSelf) && in_changes) continue;
+      if (event.is(Kind::RemovedSelf) &&
+          membership_before(chronicle_, event.self, event.time_us + kAtOnceUs).since != nullptr)
+        continue;
       // Every member reports an alarm.
       const bool of_all = event.is(Kind::Alarm, Kind::AlarmCleared);
       join(troubles[{event.time_us / (60 * kSecondUs), of_all ? kNobody : event.self, phrase}],
@@ -215,6 +216,7 @@ class Storyteller {
   const Phrases& phrases_ = built_in_knowledge().phrases;
   const History& history_;
   const Chronicle& chronicle_;
+  std::set<std::pair<MemberId, std::uint64_t>> won_;  // the leaders with their terms
   std::vector<Sentence> story_;
 };
 
@@ -229,8 +231,12 @@ Account::Account(History told)
       story(Storyteller(history, chronicle).tell()) {
   if (history.survey().groups == 0) return;
   diagnosis.trouble = diagnosis.trouble || history.survey().has_trouble();
+  diagnosis.found_trouble = diagnosis.found_trouble || history.survey().has_trouble();
   diagnosis.healthy = diagnosis.healthy && !diagnosis.trouble;
-  if (diagnosis.findings.empty()) diagnosis.summary = summary_of_groups(history);
+  if (!diagnosis.findings.empty()) return;
+  diagnosis.summary = summary_of_groups(history);
+  if (const std::string count = count_unexplained(diagnosis); !count.empty())
+    diagnosis.summary += " Unexplained: " + count + '.';
 }
 
 std::string quote(const History& history, const Event* event) {
@@ -270,11 +276,18 @@ std::string heading(const Account& account) {
   const std::size_t members = count_of(history.members(), [](const Member& one) { return !one.is_client; });
   const std::size_t with_log =
       members - count_of(history.members(), [](const Member& one) { return !one.has_log(); });
-  return counted(members, "member") +
-         (with_log < members ? " (logs of " + std::to_string(with_log) + ")" : "") + ", " +
-         (history.collection().has_times ? duration(history.end_us() - history.begin_us()) + ", " : "") +
-         counted(account.chronicle.reigns.size(), "reign") + (program.empty() ? "" : ": " + program) +
-         (history.groups() > 1 ? ", one of " + counted(history.groups(), "Raft group") : "");
+  std::string text;
+  const auto add = [&](const char* separator, const std::string& part) {
+    if (!part.empty()) text += (text.empty() ? "" : separator) + part;
+  };
+  if (members > 0) text = counted(members, "member");
+  if (with_log > 0 && with_log < members) text += base::text(" (logs of ", with_log, ')');
+  const TimeUs length_us = history.end_us() - history.begin_us();
+  if (history.collection().has_times && length_us >= kSecondUs) add(", ", duration(length_us));
+  if (!account.chronicle.reigns.empty()) add(", ", counted(account.chronicle.reigns.size(), "reign"));
+  add(": ", program);
+  if (history.groups() > 1) add(", ", "one of " + counted(history.groups(), "Raft group"));
+  return text;
 }
 
 }  // namespace raftarium::logs

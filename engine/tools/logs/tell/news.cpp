@@ -2,6 +2,10 @@
 
 #include <set>
 
+#include "base/encoding.h"
+#include "base/text.h"
+#include "logs/tell/template_lists.h"
+#include "logs/why/unexplained.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -33,6 +37,18 @@ std::vector<News::Item> News::items_of(const Account& account, const Event* open
       items.push_back({place(sentence.event),
                        (sentence.about ? " ~" : "  ") + when(history, sentence.time_us) + "  ",
                        sentence.what});
+  }
+  // Every new error is told, but only the most telling warnings. Their counts would change with each line.
+  const std::size_t telling = most_telling(account.diagnosis).size();
+  for (std::size_t i = 0; i < account.diagnosis.unexplained.size(); ++i) {
+    const Template& lines = *account.diagnosis.unexplained[i];
+    if (i >= telling && lines.level < Level::Error) continue;
+    items.push_back(
+        {{},
+         base::text("  ", first_time(history, lines), "  unexplained ", name_of(lines.level), ": "),
+         base::printable(lines.text),
+         true});
+    if (!lines.guess.empty()) items.push_back({{}, "  only a guess: ", std::string(lines.guess), true});
   }
   if (open != nullptr) {
     items.push_back({place(open), "  " + when(history, open->time_us) + "  ",

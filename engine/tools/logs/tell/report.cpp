@@ -1,12 +1,16 @@
 #include "logs/tell/report.h"
 
 #include <set>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "logs/merge/templates.h"
 #include "logs/tell/groups.h"
+#include "logs/tell/template_lists.h"
+#include "logs/why/unexplained.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -59,6 +63,47 @@ Json names_json(const History& history, const MemberList& members) {
 }
 
 std::string iso(TimeUs time_us) { return date(time_us) + 'T' + time_of_day(time_us) + 'Z'; }
+// The fraction of a time in whole seconds is only an estimate.
+std::string iso(const History& history, TimeUs time_us) {
+  const bool is_estimate = history.collection().has_times && is_in_seconds(history, time_us);
+  return iso(is_estimate ? floor_div(time_us, kSecondUs) * kSecondUs : time_us);
+}
+
+Json templates_json(const History& history, const std::vector<const Template*>& all) {
+  Json json = Json::array();
+  for (const Template* lines : all) {
+    // A time without a year cannot be written in this form.
+    const TimeUs time_us = onset_us(history, *lines);
+    json.push_back({{"level", name_of(lines->level)},
+                    {"count", lines->count},
+                    {"template", template_of(lines->text)},
+                    {"from", lines->first && is_year_known(time_us) ? Json(iso(time_us)) : Json()},
+                    {"time", first_time(history, *lines)},
+                    {"guess", lines->guess},
+                    {"line",
+                     {{"file", history.collection().files[lines->place.file - 1]},
+                      {"line", lines->place.line},
+                      {"text", lines->text}}}});
+  }
+  return json;
+}
+
+void write_templates(const Account& account, std::ostream& out) {
+  bool is_first = true;
+  for (const TemplateList& list : template_lists(account)) {
+    out << (std::exchange(is_first, false) ? "" : "\n") << list.title << '\n';
+    for (const TemplateRow& row : list.rows) {
+      out << "  " << row.label << "  " << account.history.collection().place(row.place) << "\n    "
+          << row.text << '\n';
+      if (!row.guess.empty()) out << "    " << row.guess << '\n';
+    }
+    if (!list.rest.empty()) out << "  " << list.rest << '\n';
+  }
+}
+
+bool has_templates(const Diagnosis& diagnosis) {
+  return !diagnosis.unexplained.empty() || !diagnosis.passing.empty();
+}
 
 Json line_json(const History& history, const Event* event) {
   if (event == nullptr) return nullptr;
@@ -69,19 +114,28 @@ Json line_json(const History& history, const Event* event) {
 }
 
 Json finding_json(const History& history, const Finding& finding) {
-  Json json = {{"what", finding.what},         {"cause", finding.cause},
-               {"name", finding.name},         {"sureness", name_of(finding.sureness)},
-               {"planned", finding.planned},   {"members", names_json(history, finding.members)},
-               {"from", iso(finding.from_us)}, {"until", iso(finding.until_us)},
-               {"no_writes", nullptr},         {"remedy", finding.remedy},
-               {"harm", finding.harm},         {"page", finding.page},
-               {"why", finding.why},           {"evidence", Json::array()}};
+  Json json = {{"what", finding.what},
+               {"cause", finding.cause},
+               {"name", finding.name},
+               {"sureness", name_of(finding.sureness)},
+               {"planned", finding.planned},
+               {"members", names_json(history, finding.members)},
+               {"from", iso(history, finding.from_us)},
+               {"until", iso(history, finding.until_us)},
+               {"no_writes", nullptr},
+               {"remedy", finding.remedy},
+               {"harm", finding.harm},
+               {"page", finding.page},
+               {"why", finding.why},
+               {"evidence", Json::array()}};
   if (const std::optional<Fact>& gap = finding.no_writes) {
     static constexpr const char* kBounds[] = {"exact", "about", "at_least", "at_most"};
-    json["no_writes"] = {
-        {"from", iso(gap->from_us)},     {"until", iso(gap->until_us)},
-        {"duration_us", gap->amount_us}, {"bound", kBounds[static_cast<std::size_t>(gap->bound)]},
-        {"goes_on", gap->goes_on},       {"through", names_json(history, gap->members)}};
+    json["no_writes"] = {{"from", iso(history, gap->from_us)},
+                         {"until", iso(history, gap->until_us)},
+                         {"duration_us", gap->amount_us},
+                         {"bound", kBounds[static_cast<std::size_t>(gap->bound)]},
+                         {"goes_on", gap->goes_on},
+                         {"through", names_json(history, gap->members)}};
   }
   for (const Event* event : finding.evidence) json["evidence"].push_back(line_json(history, event));
   if (!finding.rule.empty()) json["rule"] = finding.rule;
@@ -110,7 +164,11 @@ void write_text(const Account& account, std::ostream& out) {
   const Diagnosis& diagnosis = account.diagnosis;
   // With many groups, the story of a single one is told only if it shows trouble.
   const bool has_many = history.survey().groups > 0;
-  if (has_many && diagnosis.findings.empty() && !diagnosis.trouble) return write_groups(history, out);
+  if (has_many && diagnosis.findings.empty() && !diagnosis.found_trouble) {
+    write_groups(history, out);
+    if (has_templates(diagnosis)) write_templates(account, out << '\n');
+    return;
+  }
   if (diagnosis.findings.empty()) out << diagnosis.summary << '\n' << diagnosis.advice << "\n\n";
   for (const Finding& finding : diagnosis.findings) {
     out << (&finding == &diagnosis.findings.front() ? "" : "Also: ") << finding.what << "  ("
@@ -119,13 +177,16 @@ void write_text(const Account& account, std::ostream& out) {
     for (const Event* event : finding.quoted()) out << "    " << dated_quote(history, event) << '\n';
     out << '\n';
   }
+  write_templates(account, out);
+  if (history.events().empty()) return;
+  if (has_templates(diagnosis)) out << '\n';
   out << (account.story.empty() ? date_and_zone(history) : title_of_story(history))
       << (account.story.empty() && !history.collection().has_times ? "" : "\n");
   for (const Sentence& sentence : account.story) {
     out << (sentence.about ? " ~" : "  ") << when(history, sentence.time_us) << "  " << sentence.what
         << '\n';
   }
-  out << heading(account) << '\n';
+  if (const std::string totals = heading(account); !totals.empty()) out << totals << '\n';
   if (const std::string clocks = clock_line(history); !clocks.empty())
     out << "\nClocks were corrected: " << clocks << ".\n";
   if (const std::string untold = untold_line(history); !untold.empty()) out << '\n' << untold << '\n';
@@ -151,6 +212,16 @@ void write_markdown(const Account& account, const std::string& diagram, std::ost
       out << "- " << markdown(dated_quote(history, event)) << '\n';
     if (!finding.evidence.empty()) out << '\n';
   }
+  for (const TemplateList& list : template_lists(account)) {
+    out << "## " << list.title << "\n\n";
+    for (const TemplateRow& row : list.rows) {
+      out << "- " << row.label << ", " << markdown(history.collection().place(row.place)) << ": "
+          << markdown(row.text) << '\n';
+      if (!row.guess.empty()) out << "  - " << markdown(row.guess) << '\n';
+    }
+    out << '\n' << (list.rest.empty() ? "" : list.rest + "\n\n");
+  }
+  if (history.events().empty()) return;
   out << "## " << title_of_story(history) << "\n\n" << markdown(heading(account)) << "\n\n";
   if (!diagram.empty()) out << "![The leaders over time](<" << diagram << ">)\n\n";
   out << "| time | what happened | line |\n|---|---|---|\n";
@@ -177,13 +248,18 @@ void write_json(const Account& account, std::ostream& out) {
                {"findings", Json::array()},
                {"product", products()[history.product()].name},
                {"zone_minutes", found.zone_us ? Json(*found.zone_us / (60 * kSecondUs)) : Json()},
-               {"from", iso(history.begin_us())},
-               {"until", iso(history.end_us())},
+               {"from", iso(history, history.begin_us())},
+               {"until", iso(history, history.end_us())},
                {"members", Json::array()},
                {"voters", names_json(history, account.chronicle.voters)}};
   for (const char* list : {"leaders", "outages", "changes", "story"}) json[list] = Json::array();
   for (const Finding& finding : account.diagnosis.findings)
     json["findings"].push_back(finding_json(history, finding));
+  json["unexplained"] = templates_json(history, account.diagnosis.unexplained);
+  json["unexplained_errors"] = account.diagnosis.errors;
+  json["unexplained_warnings"] = account.diagnosis.warnings;
+  json["passing"] = templates_json(history, account.diagnosis.passing);
+  if (history.events().empty()) json["from"] = json["until"] = nullptr;
   for (const Member& member : history.members()) {
     json["members"].push_back({{"name", member.name},
                                {"id", member.id},
@@ -194,8 +270,8 @@ void write_json(const Account& account, std::ostream& out) {
   for (const Reign& reign : account.chronicle.reigns) {
     json["leaders"].push_back({{"member", history.member(reign.member).name},
                                {"term", reign.term},
-                               {"from", iso(reign.from_us)},
-                               {"until", iso(reign.until_us)},
+                               {"from", iso(history, reign.from_us)},
+                               {"until", iso(history, reign.until_us)},
                                {"ending", name_of(reign.ending)},
                                {"other", reign.other == kNobody ? "" : history.member(reign.other).name},
                                {"line", line_json(history, reign.begun)}});
@@ -203,19 +279,19 @@ void write_json(const Account& account, std::ostream& out) {
   for (const Outage& outage : account.chronicle.outages) {
     json["outages"].push_back({{"kind", name_of(outage.kind)},
                                {"members", names_json(history, outage.members)},
-                               {"from", iso(outage.from_us)},
+                               {"from", iso(history, outage.from_us)},
                                {"beginning_seen", outage.is_beginning_seen()},
-                               {"until", iso(outage.until_us)},
+                               {"until", iso(history, outage.until_us)},
                                {"came_back", outage.came_back}});
   }
   for (const Change& change : account.chronicle.changes) {
     json["changes"].push_back({{"kind", name_of(change.kind)},
                                {"member", history.member(change.member).name},
-                               {"time", iso(change.time_us)},
+                               {"time", iso(history, change.time_us)},
                                {"line", line_json(history, change.event)}});
   }
   for (const Sentence& sentence : account.story) {
-    json["story"].push_back({{"time", iso(sentence.time_us)},
+    json["story"].push_back({{"time", iso(history, sentence.time_us)},
                              {"about", sentence.about},
                              {"what", sentence.what},
                              {"line", line_json(history, sentence.event)}});

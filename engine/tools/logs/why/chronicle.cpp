@@ -45,7 +45,7 @@ void compare(const Belonging& before, const Belonging& after, const Event& event
 // hears of the leader again, the leader may be the one that failed.
 bool is_apart(const History& history, const Chronicle& chronicle, MemberId member, MemberId leader,
               TimeUs time_us) {
-  return any_of(chronicle.outages, [&](const Outage& outage) {
+  return any_of(chronicle.outages_in(time_us - kSecondUs, time_us + kSecondUs), [&](const Outage& outage) {
     return outage.has(member) && !outage.has(leader) &&
            touches(outage, time_us - kSecondUs, time_us + kSecondUs) &&
            (!is_only_witness(history, outage) || is_heard_after(history, leader, time_us));
@@ -100,12 +100,13 @@ std::optional<Outage> unreported_cut(const History& history, const Chronicle& ch
         return is_heard(event) && event.peer_name != 0 &&
                (event.self == reign.member) != (event.peer == reign.member);
       });
-  const bool slow =
-      any_of(history.between(from_us, reign.until_us + kLongestSyncUs), [&](const Event& event) {
-        return event.is(Kind::SlowSync, Kind::LateHeartbeat) && event.self == reign.member &&
-               event.time_us - event.duration_us < reign.until_us + timeout_us;
-      });
-  if (slow || (back != nullptr && back->time_us <= elected->time_us)) return std::nullopt;
+  const auto is_slow = [&](const Event& event) {
+    return event.is(Kind::SlowSync, Kind::LateHeartbeat) && event.self == reign.member &&
+           event.time_us - event.duration_us < reign.until_us + timeout_us;
+  };
+  if ((back != nullptr && back->time_us <= elected->time_us) ||
+      any_of(history.between(from_us, reign.until_us + kLongestSyncUs), is_slow))
+    return std::nullopt;
   const TimeUs until_us = back == nullptr ? history.end_us() : back->time_us;
   Lines signs{first_of(history.between(from_us, until_us), Like{Kind::PeerDown, {}, reign.member}), missed};
   std::erase(signs, nullptr);
@@ -119,6 +120,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
   std::vector<TimeUs> calm_from = mapped(history.everyone(), [&](MemberId member) {
     return begins_midway(history, member) ? history.first_run(member).first_us + kCalmUs : history.end_us();
   });
+  const SpanIndex index(reigns);
   std::deque<Belonging> recent;
   Belonging now;
   for (const Event& event : history.events()) {
@@ -138,7 +140,7 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
     const auto leads = [&](const Reign& reign) {
       return reign.member == event.self && covers(reign, event.time_us);
     };
-    if (is_in(recent, told) && !any_of(reigns, leads)) continue;
+    if (is_in(recent, told) && !any_of(index.find(reigns, event.time_us, event.time_us), leads)) continue;
     if (now.voters.empty()) {
       // Before the first configuration, there was the same with any member that is removed at that moment.
       now = told;
@@ -157,14 +159,16 @@ std::vector<Change> find_changes(const History& history, const std::vector<Reign
 // process starts again, even if some of its first lines precede the one about the start.
 void end_with_process(const Chronicle& chronicle, Reign& reign) {
   const bool open = reign.ending == Ending::Died || reign.ending == Ending::Unseen;
-  const Outage* down = first_of(chronicle.outages, [&](const Outage& outage) {
+  const auto outages = chronicle.outages_in(reign.from_us, reign.until_us);
+  const auto* found = first_of(outages, [&](const Outage& outage) {
     // If it led before the logs begin, they may only show that it was down by then.
     const bool within =
         outage.from_us >= reign.from_us || (reign.before && outage.until_us > reign.from_us);
     return outage.is_down(reign.member) && within && outage.from_us <= reign.until_us &&
            (open || outage.was_asked || outage.until_us <= reign.until_us + kSeenUs);
   });
-  if (down == nullptr) return;
+  if (found == nullptr) return;
+  const Outage* down = &found->get();
   reign.from_us = std::min(reign.from_us, down->from_us);
   // If only the next start shows the end, lines about the next leader are no evidence for it.
   const Event* line = down->signs.empty() && reign.tells_own_end() ? reign.ended : down->first_sign();
@@ -173,11 +177,14 @@ void end_with_process(const Chronicle& chronicle, Reign& reign) {
 
 // A removed leader hears no majority, because nobody answers it. The others miss it.
 void end_with_removal(const Chronicle& chronicle, Reign& reign) {
-  const Change* removal = first_of(chronicle.changes, [&](const Change& change) {
-    return change.kind == Change::Kind::Removed && change.member == reign.member &&
-           covers(reign, change.time_us);
+  const std::vector<Change>& all = chronicle.changes;
+  const auto from = after_all(all, [&](const Change& change) { return change.time_us < reign.from_us; });
+  const auto end = std::max(
+      from, after_all(all, [&](const Change& change) { return change.time_us <= reign.until_us; }));
+  const auto removal = std::find_if(from, end, [&](const Change& change) {
+    return change.kind == Change::Kind::Removed && change.member == reign.member;
   });
-  if (removal != nullptr && is_one_of(reign.ending, Ending::NoQuorum, Ending::Unseen))
+  if (removal != end && is_one_of(reign.ending, Ending::NoQuorum, Ending::Unseen))
     reign.end(Ending::Removed, removal->event,
               reign.ending == Ending::Unseen ? removal->time_us : reign.until_us);
 }
@@ -194,17 +201,22 @@ Chronicle make_chronicle(const History& history) {
   Chronicle chronicle;
   chronicle.reigns = find_reigns(history);
   chronicle.outages = find_outages(history);
+  chronicle.outage_index = SpanIndex(chronicle.outages);
   chronicle.changes = find_changes(history, chronicle.reigns);
   for (Reign& reign : chronicle.reigns) {
     end_with_process(chronicle, reign);
     end_with_removal(chronicle, reign);
     if (reign.by_others && is_one_of(reign.ending, Ending::GoesOn, Ending::Unseen))
       find_last_word(history, chronicle, reign);
-    if (const std::optional<Outage> cut = unreported_cut(history, chronicle, reign)) {
-      const auto is_earlier = [&](const Outage& outage) { return outage.from_us <= cut->from_us; };
-      chronicle.outages.insert(after_all(chronicle.outages, is_earlier), *cut);
-    }
+    if (const std::optional<Outage> cut = unreported_cut(history, chronicle, reign))
+      chronicle.outage_index.add(chronicle.outages.emplace_back(*cut));
   }
+  sort_by(chronicle.outages, &Outage::from_us);
+  chronicle.outage_index = SpanIndex(chronicle.outages);
+  chronicle.reign_index = SpanIndex(chronicle.reigns);
+  const auto lacks = [](const Process& process) { return !process.pre_vote.value_or(true); };
+  const auto asks = [](const Event& event) { return event.is(Kind::PreCandidate) || event.pre_vote; };
+  chronicle.uses_pre_vote = !any_of(history.processes(), lacks) && any_of(history.events(), asks);
   const Event* last =
       last_of(history.events(), [&](const Event& event) { return !history.voters(event).empty(); });
   if (last != nullptr) chronicle.voters = history.voters(*last);
@@ -230,20 +242,23 @@ Membership membership_before(const Chronicle& chronicle, MemberId member, TimeUs
 }
 
 const Outage* outage_of(const Chronicle& chronicle, MemberId member, TimeUs time_us) {
-  return last_of(chronicle.outages, [&](const Outage& outage) {
-    return touches(outage, time_us - kBecauseUs, time_us) && outage.has(member);
-  });
+  const Outage* last = nullptr;
+  for (const Outage& outage : chronicle.outages_in(time_us - kBecauseUs, time_us)) {
+    const bool fits = touches(outage, time_us - kBecauseUs, time_us) && outage.has(member);
+    if (fits && (last == nullptr || outage.from_us >= last->from_us)) last = &outage;
+  }
+  return last;
 }
 
 bool is_paused(const Chronicle& chronicle, MemberId member, TimeUs time_us) {
-  return any_of(chronicle.outages, [&](const Outage& outage) {
+  return any_of(chronicle.outages_in(time_us - kSecondUs, time_us), [&](const Outage& outage) {
     return outage.is_paused(member) && touches(outage, time_us - kSecondUs, time_us);
   });
 }
 
 const Reign* leader_at(const Chronicle& chronicle, TimeUs time_us) {
   const Reign* leader = nullptr;
-  for (const Reign& reign : chronicle.reigns) {
+  for (const Reign& reign : chronicle.reigns_in(time_us, time_us)) {
     if (covers(reign, time_us) && (leader == nullptr || reign.term >= leader->term)) leader = &reign;
   }
   return leader;

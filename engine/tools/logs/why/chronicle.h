@@ -2,9 +2,11 @@
 // Chronicle: the history of a cluster as episodes: reigns, outages, and changes of its members.
 
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "logs/why/ranges.h"
+#include "logs/why/span_index.h"
 
 namespace raftarium::logs {
 
@@ -106,7 +108,18 @@ struct Chronicle {
   std::vector<Reign> reigns;
   std::vector<Outage> outages;
   std::vector<Change> changes;
-  MemberList voters;  // at the end; empty if the logs do not say
+  MemberList voters;           // at the end; empty if the logs do not say
+  bool uses_pre_vote = false;  // all members do, as far as their logs show
+  SpanIndex reign_index;
+  SpanIndex outage_index;
+
+  // Those that touch this time, in their order. Code that runs for each reign or outage must not read the whole lists.
+  std::vector<std::reference_wrapper<const Reign>> reigns_in(TimeUs from_us, TimeUs until_us) const {
+    return reign_index.find(reigns, from_us, until_us);
+  }
+  std::vector<std::reference_wrapper<const Outage>> outages_in(TimeUs from_us, TimeUs until_us) const {
+    return outage_index.find(outages, from_us, until_us);
+  }
 };
 Chronicle make_chronicle(const History& history);
 

@@ -1,5 +1,6 @@
 #include "logs/why/diagnosis.h"
 
+#include "logs/why/unexplained.h"
 #include "logs/why/wording.h"
 
 namespace raftarium::logs {
@@ -14,10 +15,13 @@ struct Draft {
   Fact principal;
   Fact all;                    // the principal facts of all cases
   std::vector<Fact> scopes{};  // of each case: the members and the time that it can explain
+  SpanIndex scope_index{};
   Answer no_writes{};
   Fact fell{};  // the leaders whose fall has no cause of its own
   bool moved_leader = false;
   bool lasts = false;  // a line's trouble is not over when the logs end
+
+  void add_scope(Fact scope) { scope_index.add(scopes.emplace_back(std::move(scope))); }
 };
 
 // Cases of these kinds are parts of one trouble, however many members report it.
@@ -67,6 +71,8 @@ class Doctor {
     whole.worst.fact = {{}, history_.begin_us(), history_.end_us()};
     diagnosis.summary = drafts_.empty() ? say("{@no_finding}", whole) : diagnosis.findings.front().what;
     if (drafts_.empty()) diagnosis.advice = say("{@no_finding_advice}", whole);
+    diagnosis.found_trouble = diagnosis.trouble;
+    add_unexplained(history_, chronicle_, diagnosis);
     return diagnosis;
   }
 
@@ -111,11 +117,12 @@ class Doctor {
     // A line after a crash does not explain it.
     const TimeUs after_us = one.reign != nullptr && cause.symptom == Symptom::Down ? kSecondUs : kNearbyUs;
     const TimeUs before_us = by_fall ? kBecauseUs : kNearbyUs;
-    return any_of(draft.scopes, [&](const Fact& known) {
+    const TimeUs from_us = scope.from_us - before_us;
+    const TimeUs until_us = scope.until_us + std::min(before_us, after_us);
+    return any_of(draft.scope_index.find(draft.scopes, from_us, until_us), [&](const Fact& known) {
       const bool shared =
           any_of(scope.members, [&](MemberId member) { return is_in(known.members, member); });
-      return (shared || cause.symptom == Symptom::Election) &&
-             touches(known, scope.from_us - before_us, scope.until_us + std::min(before_us, after_us));
+      return (shared || cause.symptom == Symptom::Election) && touches(known, from_us, until_us);
     });
   }
 
@@ -141,9 +148,9 @@ class Doctor {
       }
       draft->lasts = draft->lasts ||
                      (cause.about == "line" && cause.explains >= Symptom::Unreachable && !ask(one, "over"));
-      draft->scopes.push_back(std::move(scope));
+      draft->add_scope(std::move(scope));
     } else if (cause.about == "line" && draft->cause->about == "line") {
-      draft->scopes.push_back(std::move(scope));
+      draft->add_scope(std::move(scope));
     } else if (one.reign != nullptr) {
       add_member(draft->fell.members, one.reign->member);
     }

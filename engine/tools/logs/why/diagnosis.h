@@ -39,9 +39,15 @@ struct Finding {
 struct Diagnosis {
   std::vector<Finding> findings;  // the most serious first
   bool healthy = false;           // there was always a leader, and no member had problems
-  bool trouble = false;           // there is a finding other than planned work that has ended
-  std::string summary;            // the answer, in one sentence
-  std::string advice;  // if there is no finding: what these logs cannot show, and which ones would
+  bool trouble =
+      false;  // there is a finding other than planned work that has ended, or an unexplained error
+  bool found_trouble = false;  // the same without the unexplained errors
+  std::string summary;         // the answer, in one sentence
+  std::string advice;          // if there is no finding: what these logs cannot show, and which ones would
+  std::vector<const Template*> unexplained;  // the most telling first
+  std::uint64_t errors = 0;                  // how many lines are unexplained
+  std::uint64_t warnings = 0;
+  std::vector<const Template*> passing;  // if there is no finding: known messages that show no cause
 };
 
 Diagnosis diagnose(const History& history, const Chronicle& chronicle,

@@ -129,8 +129,8 @@ Answer clock_was_corrected(In in) {
 // The logs are too short for reigns and outages, so single complaints are all they can tell.
 Answer is_fragment(In in) {
   const bool brief = in.history.end_us() - in.history.begin_us() < kNearbyUs;
-  const bool starts = any_of(in.history.processes(), shows_start);
-  return holds(in.chronicle.outages.empty() && (in.chronicle.reigns.empty() || (brief && !starts)));
+  return holds(in.chronicle.outages.empty() &&
+               (in.chronicle.reigns.empty() || (brief && !any_of(in.history.processes(), shows_start))));
 }
 
 // The cluster removed the member at this time, and it stayed removed.
@@ -338,15 +338,35 @@ Answer members_are(In in) {
 
 // The cluster had one voter at this time, like a new one. Vault seals it after creating its keys.
 Answer was_alone(In in) {
-  const Event* last = last_of(in.history.until(in.about.from_us), &Event::configuration);
+  const Event* last = in.history.last_configuration(in.about.from_us);
   return holds(last != nullptr && in.history.collection().configuration(*last).voters.size() == 1);
 }
 
-// All members use PreVote, as far as their logs show.
-Answer has_pre_vote(In in) {
-  const auto lacks = [](const Process& process) { return !process.pre_vote.value_or(true); };
-  const auto asks = [](const Event& event) { return event.is(Kind::PreCandidate) || event.pre_vote; };
-  return holds(!any_of(in.history.processes(), lacks) && any_of(in.history.events(), asks));
+// Connections were made and then closed. None was refused or timed out, so the addresses and ports are reachable.
+Answer only_closed(In in) {
+  bool closed = false;
+  for (const Event& event : nearby(in)) {
+    if (!event.is(Kind::PeerDown) || event.reason == Reason::None || !concerns(in.about.members, event))
+      continue;
+    if (event.reason != Reason::Closed) return std::nullopt;
+    closed = true;
+  }
+  return holds(closed);
+}
+
+// The case's line is about an attempt to connect, as Go reports it.
+Answer while_dialing(In in) {
+  return holds(!in.about.lines.empty() &&
+               contains(in.history.collection().text(*in.about.lines[0]), "dial "));
+}
+
+// The port at which the member of an outage, or else the other side of the case, listens for its peers.
+Answer peer_port(In in) {
+  const MemberList& peers = in.outage != nullptr ? in.outage->members : in.about.others;
+  if (peers.size() != 1) return std::nullopt;
+  const std::string& address = in.history.member(peers[0]).address;
+  const auto port = number_in(std::string_view(address).substr(address.rfind(':') + 1));
+  return holds(port.has_value(), {.number = port.value_or(0)});
 }
 
 // Names the first reason why a request to shut down may be missing from the member's log. Empty if there is none.
@@ -423,7 +443,10 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"pre_votes_ignored", pre_votes_ignored},
     {"missing_logs", missing_logs},
     {"was_alone", was_alone},
-    {"pre_vote", has_pre_vote},
+    {"pre_vote", [](In in) { return holds(in.chronicle.uses_pre_vote); }},
+    {"only_closed", only_closed},
+    {"while_dialing", while_dialing},
+    {"peer_port", peer_port},
     {"lines_are_cut", [](In in) { return holds(in.history.collection().cut > 0); }},
     {"filtered", [](In in) { return holds(any_of(in.history.processes(), &Process::searched)); }},
     {"show_winners", [](In in) { return holds(tell_of_leaders(in.history)); }},

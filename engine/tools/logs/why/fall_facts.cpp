@@ -14,6 +14,8 @@ using Bound = Fact::Bound;
 
 constexpr TimeUs kNoTimeToCommitUs = 10'000;  // a shorter reign does not end a time without writes
 constexpr TimeUs kFreshUs = 60 * kSecondUs;   // a process has just started
+constexpr int kMostShortReigns =
+    100;  // that one time without writes spans, so that each fall takes constant time
 constexpr int kCalmTimeouts = 6;  // a follower misses its leader after two, if its timeout is the usual one
 
 // The next leader, or null. It may have been elected before this reign ended.
@@ -58,7 +60,7 @@ Answer heard_again(In in) {
 Answer majority_down(In in) {
   const TimeUs fell_us = in.reign->until_us;
   Fact down{{}, 0, fell_us};
-  for (const Outage& outage : in.chronicle.outages) {
+  for (const Outage& outage : in.chronicle.outages_in(fell_us, fell_us)) {
     const bool is_gone = is_one_of(outage.kind, Outage::Kind::Down, Outage::Kind::Unknown);
     if (!is_gone || !covers(outage, fell_us) || !outage.is_beginning_seen()) continue;
     add_members(down.members, outage.members);
@@ -87,7 +89,7 @@ Answer died_together(In in) {
   if (in.reign->ending != Ending::Died || in.outage == nullptr) return std::nullopt;
   const Outage& own = *in.outage;
   Fact all = fact_of(own);
-  for (const Outage& outage : in.chronicle.outages) {
+  for (const Outage& outage : in.chronicle.outages_in(own.from_us, own.until_us)) {
     const bool unseen = !outage.is_beginning_seen() && !own.is_beginning_seen();
     const bool together = unseen ? std::abs(outage.until_us - own.until_us) < kFreshUs
                                  : std::abs(outage.from_us - own.from_us) < kSecondUs;
@@ -108,13 +110,12 @@ Answer died_together(In in) {
 Answer leader_sync(In in) {
   const TimeUs fell_us = in.reign->until_us;
   Answer slow;
-  for (const Event& event :
-       in.history.between(fell_us - 3 * in.history.timeout_us() - kNearbyUs, fell_us + kLongestSyncUs)) {
-    if (!event.is(Kind::SlowSync) || event.self != in.reign->member) continue;
+  for (const Event* sync :
+       in.history.slow_syncs(fell_us - 3 * in.history.timeout_us() - kNearbyUs, fell_us + kLongestSyncUs)) {
+    const bool is_late = sync->time_us - sync->duration_us > fell_us + 2 * in.history.timeout_us();
+    if (sync->self != in.reign->member || is_late) continue;
     // A paused process also reports a slow sync.
-    const bool paused = is_paused(in.chronicle, in.reign->member, event.time_us);
-    if (paused || event.time_us - event.duration_us > fell_us + 2 * in.history.timeout_us()) continue;
-    join(slow, fact_of(in.history, event));
+    if (!is_paused(in.chronicle, in.reign->member, sync->time_us)) join(slow, fact_of(in.history, *sync));
   }
   if (!slow) return slow;
   slow->from_us = std::min(slow->lines.front()->time_us - slow->amount_us, fell_us);
@@ -143,7 +144,7 @@ Answer leader_cut_off(In in) {
 
 // The only member with a log lost all others at once, and never heard of this leader again.
 Answer witness_lost_all(In in) {
-  for (const Outage& outage : in.chronicle.outages) {
+  for (const Outage& outage : in.chronicle.outages_in(in.reign->until_us, in.reign->until_us)) {
     if (!covers(outage, in.reign->until_us) || outage.has(in.reign->member)) continue;
     if (Answer lost = ask({in.history, in.chronicle, in.about, nullptr, &outage}, "only_witness"))
       return lost;
@@ -194,7 +195,7 @@ Returner find_returner(In in) {
     return {};
   }
   Returner inferred;
-  for (const Outage& outage : in.chronicle.outages) {
+  for (const Outage& outage : in.chronicle.outages_in(reign.until_us - kNearbyUs, reign.until_us)) {
     const bool just_back = outage.came_back && outage.until_us + kBecauseUs >= reign.from_us &&
                            outage.until_us <= reign.until_us &&
                            reign.until_us <= outage.until_us + kNearbyUs;
@@ -299,8 +300,8 @@ Answer challenger(In in) {
 // A connection with the leader failed, too briefly for an outage.
 Answer short_break(In in) {
   return shortly_before(in, [&](const Event& event) {
-    return event.is(Kind::PeerDown) && event.reason != Reason::None && !event.out_of_date &&
-           event.peer != kNobody && is_one_of(in.reign->member, event.peer, event.self);
+    return is_broken_connection(event) && !event.out_of_date && event.peer != kNobody &&
+           is_one_of(in.reign->member, event.peer, event.self);
   });
 }
 
@@ -369,9 +370,11 @@ const Event* settled(In in, const Event* last_miss) {
 Answer no_writes(In in) {
   const Reign& reign = *in.reign;
   const Reign* next = successor(in.chronicle, reign);
-  while (next != nullptr && next->ending != Ending::GoesOn &&
-         next->until_us - next->from_us < kNoTimeToCommitUs && !next->by_others &&
-         successor(in.chronicle, *next) > next)
+  const auto is_too_short = [&](const Reign& one) {
+    return one.ending != Ending::GoesOn && one.until_us - one.from_us < kNoTimeToCommitUs &&
+           !one.by_others && successor(in.chronicle, one) > &one;
+  };
+  for (int skipped = 0; skipped < kMostShortReigns && next != nullptr && is_too_short(*next); ++skipped)
     next = successor(in.chronicle, *next);
   Fact gap = last_commit(in);
   gap.until_us = next == nullptr ? in.history.end_us() : next->from_us;

@@ -26,6 +26,12 @@ class Judge {
     for (const Event& event : history_.events()) {
       if (epochs_.is_sure(event)) look_at(event, members_[event.self]);
     }
+    LogEnd highest;
+    for (const auto& [entry, commit] : furthest_) {
+      if (!highest_.empty() && highest_.rbegin()->first.first != entry.first) highest = {};
+      highest = {std::max(highest.term, commit->log.term), std::max(highest.index, commit->log.index)};
+      highest_.emplace(entry, highest);
+    }
     for (const auto& [term, leaders] : leaders_) {
       for (const Event* leader : leaders) check_complete(*leader);
     }
@@ -205,6 +211,9 @@ class Judge {
     const auto from = furthest_.lower_bound({cluster, 0});
     for (auto at = furthest_.lower_bound({cluster, event.term}); at != from;) {
       const Event& commit = *(--at)->second;
+      const LogEnd& highest = highest_.at(at->first);
+      if (event.log.index >= highest.index && (event.log.term == 0 || event.log.term >= highest.term))
+        return;
       const bool older = event.log.term != 0 && event.log.term < commit.log.term;
       if ((!older && event.log.index >= commit.log.index) || !epochs_.can_compare(commit, event)) continue;
       return violate(Property::LeaderCompleteness, {event.self, commit.self}, event.term, commit, event,
@@ -220,6 +229,7 @@ class Judge {
   std::map<Ballot, std::vector<Vote>> votes_;
   std::map<Entry, const Event*> entries_;   // and which line committed it
   std::map<Entry, const Event*> furthest_;  // the highest commit, by cluster and term
+  std::map<Entry, LogEnd> highest_;         // of those commits and all of earlier terms
   sim::Violations violations_;
 };
 

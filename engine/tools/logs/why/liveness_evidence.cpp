@@ -19,7 +19,10 @@ LivenessEvidence::LivenessEvidence(const History& history)
     : of_(history.members().size()), to_(history.members().size()) {
   std::map<std::pair<std::uint32_t, MemberId>, std::size_t> open;  // from a process to a member
   for (const Event& event : history.events()) {
-    if (has_peer(event) && is_heard(event)) of_[event.peer].push_back(&event);
+    if (has_peer(event) && is_heard(event)) {
+      of_[event.peer].push_back(&event);
+      contacts_[{event.self, event.peer}].push_back(event.time_us);
+    }
     if (!has_peer(event) || event.dialect != Dialect::Etcd) continue;
     const std::pair way(event.process, event.peer);
     std::vector<Connection>& all = to_[event.peer];
@@ -28,6 +31,7 @@ LivenessEvidence::LivenessEvidence(const History& history)
     if (event.is(Kind::PeerDown) && open.contains(way))
       all[open.extract(way).mapped()].until_us = event.time_us;
   }
+  for (const std::vector<Connection>& all : to_) indexes_.emplace_back(all);
 }
 
 std::span<const Event* const> LivenessEvidence::before(MemberId member, TimeUs until_us) const {
@@ -41,13 +45,11 @@ TimeUs LivenessEvidence::last_us(MemberId member, TimeUs from_us, TimeUs until_u
 }
 
 TimeUs LivenessEvidence::last_across(const MemberList& some, TimeUs until_us) const {
-  const auto is_across = [&](const Event* heard) {
-    return is_in(some, heard->self) != is_in(some, heard->peer);
-  };
   TimeUs last_us = 0;
-  for (MemberId member = 0; member < of_.size(); ++member) {
-    if (const auto* last = last_of(before(member, until_us), is_across))
-      last_us = std::max(last_us, (*last)->time_us);
+  for (const auto& [pair, times] : contacts_) {
+    if (is_in(some, pair.first) == is_in(some, pair.second)) continue;
+    const auto later = std::lower_bound(times.begin(), times.end(), until_us);
+    if (later != times.begin()) last_us = std::max(last_us, *std::prev(later));
   }
   return last_us;
 }
@@ -60,7 +62,7 @@ bool LivenessEvidence::by_others(MemberId member, const MemberList& but, TimeUs 
 
 bool LivenessEvidence::is_kept(MemberId member, const MemberList& but, TimeUs from_us,
                                TimeUs until_us) const {
-  return any_of(to_[member], [&](const Connection& connection) {
+  return any_of(indexes_[member].find(to_[member], from_us, from_us), [&](const Connection& connection) {
     return connection.from_us < from_us && connection.until_us > until_us && !is_in(but, connection.by);
   });
 }

@@ -1,6 +1,8 @@
 #pragma once
 // LivenessEvidence: when members heard from each other, which proves that they were running. Private to logs/.
 
+#include <map>
+#include <utility>
 #include <vector>
 
 #include "logs/why/chronicle.h"
@@ -52,7 +54,10 @@ class LivenessEvidence {
   std::span<const Event* const> before(MemberId member, TimeUs until_us) const;
 
   std::vector<Lines> of_;  // by member, in order of time
+  std::map<std::pair<MemberId, MemberId>, std::vector<TimeUs>>
+      contacts_;  // when the first heard the second
   std::vector<std::vector<Connection>> to_;
+  std::vector<SpanIndex> indexes_;  // of to_
 };
 
 }  // namespace raftarium::logs

@@ -82,11 +82,14 @@ class Outages {
       if (begins_midway(history_, member)) had_leader_us_[member] = history_.first_run(member).first_us;
       find_restarts(member);
     }
+    index_ = SpanIndex(found_);
     for (const Event& event : history_.events()) find_stop(event);
     for (const Event& event : history_.events()) find_end(event);
     for (Outage& outage : found_) set_end(outage);
+    index_ = SpanIndex(found_);
     find_silences();
     for (Outage& outage : find_stalls(history_)) found_.push_back(std::move(outage));
+    index_ = SpanIndex(found_);
     join_silences();
     sort_by(found_, &Outage::from_us);
     return std::move(found_);
@@ -99,6 +102,10 @@ class Outages {
   const Process& process(std::uint32_t index) const { return history_.process(index); }
   const std::vector<std::uint32_t>& runs(MemberId member) const {
     return history_.member(member).processes;
+  }
+  // Returns the member's first run that begins after this time.
+  std::vector<std::uint32_t>::const_iterator run_after(MemberId member, TimeUs time_us) const {
+    return after_all(runs(member), [&](std::uint32_t index) { return process(index).first_us <= time_us; });
   }
   // When the process began to take part. A Vault is sealed after a start and takes part only once it is unsealed.
   TimeUs joins_us(std::uint32_t index) const {
@@ -115,10 +122,7 @@ class Outages {
   }
   // Whether the member was still running after the end of its log, so that only a part of the log was given.
   bool outlives_its_log(MemberId member, TimeUs time_us) const {
-    TimeUs end_us = 0;
-    for (const std::uint32_t index : runs(member)) {
-      if (process(index).first_us <= time_us) end_us = std::max(end_us, process(index).last_us);
-    }
+    const TimeUs end_us = history_.logged_until_us(member, time_us);
     return end_us > 0 && end_us < time_us &&
            liveness_.last_us(member, end_us, time_us) > end_us + kSecondUs;
   }
@@ -151,18 +155,21 @@ class Outages {
     if (!says_so && !event.is(Kind::PeerDown)) return;
     // A process may take some time to shut down. hashicorp/raft contacts a new learner just before it is running.
     const TimeUs early_us = asked ? kFarewellUs : !says_so && is_hashicorp(event) ? 0 : kSecondUs;
-    for (Outage& outage : found_) {
+    for (const std::size_t position : index_.positions(event.time_us, event.time_us + early_us)) {
+      Outage& outage = found_[position];
       if (!outage.has(says_so ? event.self : event.peer) ||
           !touches(outage, event.time_us, event.time_us + early_us))
         continue;
-      const auto starts_meanwhile = [&](std::uint32_t index) {
-        return process(index).first_us > event.time_us && joins_us(index) < outage.until_us;
-      };
-      if ((asked && any_of(runs(event.self), starts_meanwhile)) || (!outage.signs.empty() && !says_so))
+      const auto starts_meanwhile = [&](std::uint32_t index) { return joins_us(index) < outage.until_us; };
+      const auto next = run_after(event.self, event.time_us);
+      if ((asked &&
+           std::any_of(next, std::max(next, run_after(event.self, outage.until_us)), starts_meanwhile)) ||
+          (!outage.signs.empty() && !says_so))
         continue;
       outage.was_asked = outage.was_asked || asked;
       outage.from_us = says_so ? event.time_us : std::max(outage.from_us, event.time_us);
       outage.signs.push_back(&event);
+      index_.update(position, outage);
     }
   }
 
@@ -172,9 +179,11 @@ class Outages {
     if (outage.was_asked || sign == nullptr || sign->reason != Reason::Refused || !is_hashicorp(*sign))
       return;
     TimeUs last_us = 0;  // of its own lines
-    for (const std::uint32_t index : runs(outage.members[0])) {
-      if (process(index).last_us <= outage.from_us && !stays_sealed(history_, index))
-        last_us = std::max(last_us, process(index).last_us);
+    const MemberId member = outage.members[0];
+    for (auto run = run_after(member, outage.from_us); run != runs(member).begin() && last_us == 0;) {
+      --run;
+      if (process(*run).last_us <= outage.from_us && !stays_sealed(history_, *run))
+        last_us = process(*run).last_us;
     }
     const TimeUs seen_us = outage.from_us;
     set_beginning(outage);
@@ -188,7 +197,8 @@ class Outages {
     const auto is_it = [&](const Outage& outage) {
       return outage.has(event.self) && covers(outage, event.time_us);
     };
-    if (runs(event.self).back() != event.process || any_of(found_, is_it) || is_last_moment(event.time_us))
+    if (runs(event.self).back() != event.process ||
+        any_of(index_.find(found_, event.time_us, event.time_us), is_it) || is_last_moment(event.time_us))
       return;
     // Others may reach it again, although its own log does not show its return.
     const auto reaches = [&](const Event& other) {
@@ -199,12 +209,13 @@ class Outages {
     const TimeUs until_us = back == nullptr ? history_.end_us() : back->time_us;
     found_.push_back({Is::Down, {event.self}, event.time_us, until_us, {&event}, back != nullptr});
     found_.back().was_asked = !is_fatal(event);
+    index_.add(found_.back());
   }
 
   // Whether the end of a process explains the complaint. A member that shuts down closes its connections itself.
   bool is_down(const Event& complaint) const {
     const TimeUs time_us = complaint.time_us;
-    return any_of(found_, [&](const Outage& outage) {
+    return any_of(index_.find(found_, time_us - kStartUs, time_us + kSecondUs), [&](const Outage& outage) {
       return (outage.has(complaint.peer) && touches(outage, time_us - kStartUs, time_us + kSecondUs)) ||
              (outage.has(complaint.self) && outage.was_asked && touches(outage, time_us + 1, time_us));
     });
@@ -275,7 +286,7 @@ class Outages {
       silence.until_us = std::max(silence.until_us, event.until_us);
       if (event.reason == Reason::Refused && silence.refused_us == 0) silence.refused_us = event.time_us;
       if (event.reason == Reason::Refused) silence.refused_until_us = event.until_us;
-      if (event.reason != Reason::None && silence.sign == nullptr) silence.sign = &event;
+      if (is_broken_connection(event) && silence.sign == nullptr) silence.sign = &event;
     }
   }
 
@@ -285,7 +296,8 @@ class Outages {
       // A removed member loses its connections, perhaps before it knows the reason.
       const bool leaves =
           silence.from_us > std::min(gone_us_[silence.self], gone_us_[silence.peer]) - kSecondUs;
-      const bool stood_still = any_of(found_, [&](const Outage& outage) {
+      const auto meanwhile = index_.find(found_, silence.from_us - kGapUs + 1, silence.until_us - 1);
+      const bool stood_still = any_of(meanwhile, [&](const Outage& outage) {
         return outage.is_paused(silence.peer) &&
                touches(outage, silence.from_us - kGapUs + 1, silence.until_us - 1);
       });
@@ -293,6 +305,7 @@ class Outages {
     });
     std::sort(silences_.begin(), silences_.end(),
               [](const Silence& a, const Silence& b) { return a.from_us < b.from_us; });
+    silence_index_ = SpanIndex(silences_);
     for (std::size_t i = 0; i < silences_.size();) {
       together_.clear();
       // A member that continues after a pause finds its connections broken one after the other.
@@ -314,7 +327,8 @@ class Outages {
       const auto is_about = [&](const Silence& silence) {
         return silence.peer == member && touches(silence, from_us, until_us);
       };
-      return history_.tells_of(member, from_us - kGapUs - 1, until_us) || any_of(silences_, is_about) ||
+      return history_.tells_of(member, from_us - kGapUs - 1, until_us) ||
+             any_of(silence_index_.find(silences_, from_us, until_us), is_about) ||
              (is_unseen(member, from_us) && gone_us_[member] > until_us);
     });
   }
@@ -327,8 +341,8 @@ class Outages {
   }
 
   // Whether a third member that does not complain heard from it during the silence.
-  bool is_reached(const Silence& silence) const {
-    return liveness_.by_others(silence.peer, complaining_of(silence.peer), silence.from_us + kAwakeUs,
+  bool is_reached(const Silence& silence, const MemberList& complaining) const {
+    return liveness_.by_others(silence.peer, complaining, silence.from_us + kAwakeUs,
                                silence.until_us - kStartUs);
   }
 
@@ -336,11 +350,14 @@ class Outages {
   MemberList absent() const {
     MemberList refused;
     MemberList running;
+    std::map<MemberId, MemberList> complaining;
+    for (const Silence& silence : together_) add_member(complaining[silence.peer], silence.self);
     for (const Silence& silence : together_) {
-      if (silence.refused_us == 0) continue;
+      if (silence.refused_us == 0 || is_in(running, silence.peer)) continue;
       add_member(refused, silence.peer);
-      if (speaks(silence.peer, silence.refused_us, silence.refused_until_us + 1) || is_reached(silence) ||
-          liveness_.is_kept(silence.peer, complaining_of(silence.peer), silence.from_us, silence.until_us))
+      if (speaks(silence.peer, silence.refused_us, silence.refused_until_us + 1) ||
+          is_reached(silence, complaining[silence.peer]) ||
+          liveness_.is_kept(silence.peer, complaining[silence.peer], silence.from_us, silence.until_us))
         add_member(running, silence.peer);
     }
     return filtered(refused, [&](MemberId member) { return !is_in(running, member); });
@@ -443,11 +460,12 @@ class Outages {
   // Whether the peer was paused: the other member missed it, while it wrote nothing until it continued. In a network
   // failure, both would complain. A paused process refuses no connections, and no other member hears from it.
   bool is_stall(const Silence& silence) const {
-    if (silence.refused_us > 0 || is_reached(silence)) return false;
+    if (silence.refused_us > 0) return false;
     const TimeUs seen_us = silence.sign->time_us;
     return silence.met_again && silence.until_us - seen_us > 2 * history_.timeout_us() &&
            history_.tells_of(silence.peer, seen_us) &&
-           !speaks(silence.peer, seen_us, silence.until_us - kAwakeUs);
+           !speaks(silence.peer, seen_us, silence.until_us - kAwakeUs) &&
+           !is_reached(silence, complaining_of(silence.peer));
   }
 
   // Whether the member that closed a silent connection was running during the silence: it wrote lines or missed its
@@ -556,6 +574,8 @@ class Outages {
   std::vector<Silence> silences_;
   std::vector<Silence> together_;  // those that are being explained
   std::vector<Outage> found_;
+  SpanIndex index_;  // of found_, without the outages that silences show
+  SpanIndex silence_index_;
 };
 
 }  // namespace
@@ -577,7 +597,7 @@ bool stays_sealed(const History& history, std::uint32_t process) {
   const Process& one = history.process(process);
   // A log that contains only errors does not show when the member was unsealed.
   return one.dialect == Dialect::Hashicorp && one.begins && !one.restored &&
-         any_process(history, history.member_of(process), &Process::restored);
+         history.was_restored(history.member_of(process));
 }
 
 }  // namespace raftarium::logs

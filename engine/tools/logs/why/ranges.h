@@ -54,7 +54,14 @@ inline bool is_start(const Event& event) { return event.is(Kind::Started, Kind::
 // Whether the process ends by itself with this event.
 inline bool is_fatal(const Event& event) {
   return event.is(Kind::RefusedStart) ||
-         (event.is(Kind::Failed) && is_one_of(event.reason, Reason::Panic, Reason::LostLog));
+         (event.is(Kind::Failed) && (is_one_of(event.reason, Reason::Panic, Reason::LostLog) ||
+                                     (event.reason == Reason::None && is_generic(event.dialect))));
+}
+// Whether the event shows that a connection failed. Products also report unanswered probes, which have no reason. In
+// the format for any program, the reason is optional.
+inline bool is_broken_connection(const Event& event) {
+  return event.is(Kind::PeerDown) &&
+         (event.reason != Reason::None || (is_generic(event.dialect) && !event.out_of_date));
 }
 inline bool is_role(const Event& event) {
   return event.is(Kind::Follower, Kind::PreCandidate, Kind::Candidate, Kind::Leader);

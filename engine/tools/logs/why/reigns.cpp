@@ -1,6 +1,7 @@
 // Finds the leaders with their terms and times, and how each reign ended.
 
 #include <deque>
+#include <map>
 #include <set>
 
 #include "logs/why/chronicle.h"
@@ -45,6 +46,8 @@ class Reigns {
     const Event* higher = nullptr;    // when it last received a higher term
     const Event* removed = nullptr;   // the first line about its removal
     const Event* stepped = nullptr;   // when it last reported that it does not lead
+    std::set<std::uint64_t> terms{};  // in which it led
+    std::size_t position = 0;         // in reigns_: no reign before it began after its last one
     bool tells_role = false;          // its log contains its roles
 
     bool leads_by_others(std::uint64_t in_term) const {
@@ -153,10 +156,28 @@ class Reigns {
     if (state.last == nullptr || term == 0 || state.last->term != term ||
         state.last->ending != Ending::Died) {
       finish(state, &event);
+      // A member's first reign may be dated back.
+      state.position = state.last == nullptr ? 0 : reigns_.size();
       state.last = &reigns_.emplace_back();
     }
     state.leads = state.last;
-    return *state.leads = {member, term, event.time_us, event.time_us, &event, by_others};
+    *state.leads = {member, 0, event.time_us, event.time_us, &event, by_others};
+    set_term(*state.leads, term);
+    return *state.leads;
+  }
+
+  void set_term(Reign& reign, std::uint64_t term) {
+    reign.term = term;
+    if (term != 0 && of_[reign.member].terms.insert(term).second) by_term_.emplace(term, &reign);
+  }
+
+  // The reigns of the next higher terms so far.
+  std::vector<const Reign*> next_terms(const Reign& reign) const {
+    constexpr std::size_t kMost = 32;
+    std::vector<const Reign*> next;
+    for (auto at = by_term_.upper_bound(reign.term); at != by_term_.end() && next.size() < kMost; ++at)
+      next.push_back(at->second);
+    return next;
   }
 
   // A reign ends without a line about its start, so it began before the logs.
@@ -167,7 +188,7 @@ class Reigns {
     reign.from_us = lost_.second;
     if (lost_.first == kNobody) date_back(reign, history_.process(event).first_us);
     if (!reign.by_others && state.higher != nullptr && event.time_us - state.higher->time_us < kSoonUs) {
-      reign.term = state.higher->term;
+      set_term(reign, state.higher->term);
       end(state, *state.higher, Ending::HigherTerm, state.higher->peer);
     } else if (state.removed != nullptr) {
       end(state, *state.removed, Ending::Removed);
@@ -175,7 +196,7 @@ class Reigns {
       // This line only reports it later. If the leader has not stepped down, it may still lead.
       if (state.stepped != nullptr) end(state, *state.stepped, Ending::Unseen);
     } else if (event.is(Kind::NoQuorum)) {
-      reign.term = event.term;
+      set_term(reign, event.term);
     } else {
       end(state, event, Ending::Unseen);
     }
@@ -185,18 +206,16 @@ class Reigns {
   void hear_of(const Event& event) {
     const MemberId leader = event.peer;
     const std::uint64_t term = event.term;
-    const auto is_it = [&](const Reign& reign) {
-      return reign.member == leader && (term == 0 ? reign.ending == Ending::GoesOn : reign.term == term);
-    };
-    if (leader == kNobody || any_of(reigns_, is_it)) return;
+    if (leader == kNobody) return;
     const State& state = of_[leader];
+    if (term == 0 ? state.leads != nullptr : state.terms.contains(term)) return;
     const bool tells = leader != event.self && history_.tells_of(leader, event.time_us);
     // If a member's other lines are missing, it may mention its own election as others do.
     if (leader == event.self && (term == 0 || state.tells_role)) return;
     // The leader's own line is better, unless its log may have been filtered.
     if (tells && state.tells_role && (term == 0 || told_.contains({leader, term}))) return;
-    const auto is_earlier = [&](const Reign& reign) { return reign.term > 0 && reign.term < term; };
-    const bool before = (state.term == 0 || state.term >= term) && !any_of(reigns_, is_earlier);
+    const bool has_earlier = !by_term_.empty() && by_term_.begin()->first < term;
+    const bool before = (state.term == 0 || state.term >= term) && !has_earlier;
     Reign& reign = begin(event, leader, term);
     // Without terms, a member that names a new leader also ends the reign of the previous one it named.
     for (State& other : of_) {
@@ -211,11 +230,10 @@ class Reigns {
     if (state.leads == nullptr) return;
     Reign& reign = *state.leads;
     // Only others mentioned this leader, and they mentioned the next one long ago.
-    const auto is_next = [&](const Reign& next) {
-      return next.member != reign.member && next.term > reign.term &&
-             next.from_us < event.time_us - kSoonUs;
+    const auto is_next = [&](const Reign* next) {
+      return next->member != reign.member && next->from_us < event.time_us - kSoonUs;
     };
-    if (reign.by_others && any_of(reigns_, is_next)) return finish(state, &event);
+    if (reign.by_others && any_of(next_terms(reign), is_next)) return finish(state, &event);
     state.resign().end(ending, &event, event.time_us);
     reign.other = other;
   }
@@ -235,18 +253,21 @@ class Reigns {
     Reign& reign = state.resign();
     reign.end(at == nullptr ? Ending::GoesOn : Ending::Unseen, at,
               at == nullptr ? history_.end_us() : at->time_us);
-    for (const Reign& next : reigns_) {
+    const auto end_by = [&](const Reign& next) {
       const bool later =
           next.term == 0 || reign.term == 0 ? next.from_us > reign.from_us : next.term > reign.term;
-      if (next.member == reign.member || !later || next.from_us > reign.until_us) continue;
+      if (next.member == reign.member || !later || next.from_us > reign.until_us) return;
       reign.end(Ending::Unseen, next.begun, next.from_us);
       reign.other = next.member;
-    }
+    };
+    for (const Reign* next : next_terms(reign)) end_by(*next);
+    for (std::size_t i = state.position; i < reigns_.size(); ++i) end_by(reigns_[i]);
   }
 
   const History& history_;
   std::deque<Reign> reigns_;
-  std::vector<State> of_;  // by member
+  std::multimap<std::uint64_t, const Reign*> by_term_;  // without reigns of an unknown term
+  std::vector<State> of_;                               // by member
   // Leaders that report their own election, with the term.
   std::set<std::pair<MemberId, std::uint64_t>> told_;
   std::pair<MemberId, TimeUs> lost_{kNobody, 0};  // the last leader that a member lost, and when

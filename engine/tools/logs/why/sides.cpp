@@ -61,7 +61,14 @@ bool Callers::calls(MemberId member, TimeUs from_us, TimeUs until_us) const {
   const auto lasts = [&](const Span& span) {
     return std::min(span.until_us, until_us) - std::max(span.from_us, from_us) >= least_us;
   };
-  return !leads_.contains(member) || any_of(leads_.at(member), lasts);
+  if (!leads_.contains(member)) return true;
+  const std::vector<Span>& spans = leads_.at(member);
+  auto first =
+      after_all(spans, [&](const Span& span) { return span.from_us <= std::min(from_us, until_us); });
+  if (first != spans.begin()) --first;
+  const auto end =
+      after_all(spans, [&](const Span& span) { return span.from_us <= std::max(from_us, until_us); });
+  return std::any_of(first, end, lasts);
 }
 
 std::vector<MemberList> find_sides(const History& history, const Callers& callers,

@@ -6,16 +6,30 @@ namespace raftarium::logs {
 
 namespace {
 
-void add_stall(std::vector<Outage>& found, MemberId member, TimeUs from_us, TimeUs until_us, Lines signs) {
+struct Stalls {
+  std::vector<Outage> all;
+  SpanIndex index;
+};
+
+void add_stall(Stalls& found, MemberId member, TimeUs from_us, TimeUs until_us, Lines signs) {
   const auto same = [&](const Outage& other) {
     return other.has(member) && touches(other, from_us - kSecondUs + 1, until_us - 1);
   };
-  if (!any_of(found, same))
-    found.push_back({Outage::Kind::StoodStill, {member}, from_us, until_us, std::move(signs), true});
+  if (any_of(found.index.find(found.all, from_us - kSecondUs + 1, until_us - 1), same)) return;
+  found.all.push_back({Outage::Kind::StoodStill, {member}, from_us, until_us, std::move(signs), true});
+  found.index.add(found.all.back());
+}
+
+// Whether the member reports a sync that lasted from before its successor's election until it continued.
+bool waited_for_disk(const History& history, const Event& elected, const Event& again) {
+  return any_of(history.slow_syncs(again.time_us - kSecondUs, again.time_us + kSecondUs),
+                [&](const Event* sync) {
+                  return sync->self == again.self && sync->time_us - sync->duration_us <= elected.time_us;
+                });
 }
 
 // Finds leaders that sent heartbeats far too late although their disk was not slow.
-void find_late_heartbeats(const History& history, std::vector<Outage>& found) {
+void find_late_heartbeats(const History& history, Stalls& found) {
   const TimeUs timeout_us = history.timeout_us();
   for (const Event& event : history.events()) {
     if (!event.is(Kind::LateHeartbeat) || event.duration_us < timeout_us / 5) continue;
@@ -34,8 +48,8 @@ void find_late_heartbeats(const History& history, std::vector<Outage>& found) {
 }
 
 // A running leader hears of its successor at once. A leader that is cut off soon loses its majority. If neither
-// happened, and it learns of its successor much later, it was paused.
-void find_silent_leaders(const History& history, std::vector<Outage>& found) {
+// happened, and it learns of its successor much later, it was paused, unless it waited for its disk.
+void find_silent_leaders(const History& history, Stalls& found) {
   struct Speech {
     bool leads = false;
     const Event* last = nullptr;
@@ -49,6 +63,7 @@ void find_silent_leaders(const History& history, std::vector<Outage>& found) {
   for (const Event& event : history.events()) {
     const MemberId member = event.self;
     const auto add = [&](const Event* before) {
+      if (waited_for_disk(history, *elected, event)) return;
       // The elections of hashicorp/raft may take several rounds. The first candidate shows when the leader was missed.
       const Event* missed = first_of(std::span<const Event>(before, elected), [&](const Event& other) {
         return other.is(Kind::TimedOut) && other.self != member && is_hashicorp(event);
@@ -82,10 +97,10 @@ void find_silent_leaders(const History& history, std::vector<Outage>& found) {
 }  // namespace
 
 std::vector<Outage> find_stalls(const History& history) {
-  std::vector<Outage> found;
+  Stalls found;
   find_late_heartbeats(history, found);
   find_silent_leaders(history, found);
-  return found;
+  return std::move(found.all);
 }
 
 }  // namespace raftarium::logs

@@ -36,7 +36,7 @@ std::string rounded_time(const History& history, const Fact& fact, TimeUs time_u
   std::string text = when(history, time_us);
   const TimeUs span_us = fact.until_us - fact.from_us;
   const bool whole = span_us <= 0 || span_us >= 10 * kSecondUs || fact.goes_on;
-  if (!text.empty()) text.resize(text.size() - (whole ? 4 : span_us >= kSecondUs ? 2 : 0));
+  if (contains(text, ".")) text.resize(text.size() - (whole ? 4 : span_us >= kSecondUs ? 2 : 0));
   return text;
 }
 
@@ -162,11 +162,8 @@ std::string times(std::uint64_t count) {
 std::string name(const History& history, MemberId member) {
   if (member == kNobody) return "a member";
   // The name of a single pasted file says nothing about its writer.
-  const auto is_named = [](const Process& process) {
-    return process.id + process.name + process.address + process.label > 0;
-  };
   const bool nameless = history.collection().files.size() == 1 && history.member(member).has_log() &&
-                        !any_process(history, member, is_named);
+                        !history.is_named(member);
   return !nameless                          ? history.member(member).name
          : history.member(member).is_client ? "this client"
                                             : "this member";
@@ -176,22 +173,33 @@ std::string names(const History& history, const MemberList& members) {
   return base::listed(mapped(members, [&](MemberId member) { return name(history, member); }));
 }
 
+bool is_in_seconds(const History& history, TimeUs time_us) {
+  const auto events = history.between(time_us, time_us);
+  const auto has_fraction = [](const Event& event) { return event.has_time && !event.in_seconds; };
+  return !history.collection().has_fractions ||
+         (any_of(events, &Event::in_seconds) && !any_of(events, has_fraction));
+}
+
 std::string when(const History& history, TimeUs time_us) {
   if (!history.collection().has_times) return {};
   const TimeUs zone_us = history.collection().zone_us.value_or(0);
   const bool one_day = date(history.begin_us() + zone_us) == date(history.end_us() + zone_us);
-  return one_day ? time_of_day(time_us + zone_us) : date_and_time(time_us + zone_us).substr(5);
+  std::string text = one_day || !history.collection().has_date ? time_of_day(time_us + zone_us)
+                                                               : date_and_time(time_us + zone_us).substr(5);
+  if (is_in_seconds(history, time_us)) text.resize(text.find('.'));
+  return text;
 }
 
 std::string date_and_zone(const History& history) {
   const Collection& found = history.collection();
-  if (!found.has_times) return {};
+  if (!found.has_times || history.events().empty()) return {};
   const TimeUs zone_us = found.zone_us.value_or(0);
   const std::size_t year = found.has_year ? 0 : 5;
   const std::string first = date(history.begin_us() + zone_us).substr(year);
   const std::string last = date(history.end_us() + zone_us).substr(year);
-  const std::string dates =
-      first + (first == last ? "" : " to " + last) + (found.has_year ? "" : " (no year in the logs)");
+  const std::string dates = !found.has_date ? "no date in the logs"
+                                            : first + (first == last ? "" : " to " + last) +
+                                                  (found.has_year ? "" : " (no year in the logs)");
   if (!found.zone_us) return dates + ", times as in the logs, which name no zone";
   if (found.has_several_zones) return dates + ", times in UTC, because the logs use several zones";
   return dates + ", times in UTC" +

@@ -20,8 +20,10 @@ std::string names(const History& history, const MemberList& members);
 // "n1", or "a member"
 std::string name(const History& history, MemberId member);
 // A time in the zone of the logs: "19:03:19.311", or "12-17 19:03:19.311" if they span several days. Empty if the logs
-// have no times.
+// have no times. It has no fraction if the lines have none.
 std::string when(const History& history, TimeUs time_us);
+// Whether the logs give this time only in whole seconds.
+bool is_in_seconds(const History& history, TimeUs time_us);
 // "2026-12-17, times in UTC+08:00". Empty if the logs have no times.
 std::string date_and_zone(const History& history);
 

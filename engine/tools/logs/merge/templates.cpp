@@ -1,0 +1,273 @@
+#include "logs/merge/templates.h"
+
+#include <algorithm>
+#include <functional>
+#include <vector>
+
+#include "base/encoding.h"
+#include "logs/lines/tables.h"
+
+namespace raftarium::logs {
+
+namespace {
+
+constexpr int kOpeningWords = 4;
+constexpr std::size_t kFirstVariant = 2;
+constexpr std::size_t kOpeningBytes = 80;  // enough for the start of a panic or an exception
+
+bool is_token_char(char c) { return is_alnum(c) || is_one_of(c, '.', '-', '_', '/') || (c & 0x80) != 0; }
+
+bool is_error_field(std::string_view key) {
+  static const WordList& names = word_list("error_fields");
+  return is_in(names.words, key.substr(key.rfind('.') + 1));
+}
+
+// Whether the token is a number, an id, a path or a host with a port. `after` is the text that follows it.
+bool is_variable(std::string_view token, std::string_view after) {
+  constexpr std::size_t kFewestIdDigits = 6;
+  if (token == "x509" || token == "i/o") return false;
+  return any_of(token, [](char c) { return is_digit(c) || c == '/'; }) ||
+         (token.size() >= kFewestIdDigits && all_of(token, is_hex_digit)) ||
+         (after.size() > 1 && after[0] == ':' && is_digit(after[1]));
+}
+
+// Returns the text up to the end of its first words. Those in brackets do not count, because they name a thread or a
+// component.
+std::string_view opening_of(std::string_view text) {
+  int depth = 0;
+  int words = 0;
+  for (std::size_t at = 1; at < text.size(); ++at) {
+    depth += text[at] == '[' ? 1 : text[at] == ']' ? -1 : 0;
+    if (depth <= 0 && text[at] == ' ' && is_letter(text[at - 1]) && ++words == kOpeningWords)
+      return text.substr(0, at);
+  }
+  return text;
+}
+
+bool is_part_of(std::string_view part, std::string_view whole) {
+  const std::less_equal<> at_most;
+  return !part.empty() && at_most(whole.data(), part.data()) &&
+         at_most(part.data() + part.size(), whole.data() + whole.size());
+}
+
+// Returns the line without its time, level and source. Of the fields of a structured line, the error comes first.
+std::string message_of(const Record& record) {
+  std::string text = record.logger.empty() ? "" : std::string(record.logger) + ": ";
+  const auto add = [&](std::string_view key, std::string_view value) {
+    if (value.empty() || text.size() > TemplateTable::kMostTextBytes) return;
+    const std::string_view quote = contains(value, " ") ? "\"" : "";
+    text.append(1, ' ').append(key).append(1, '=').append(quote).append(value).append(quote);
+  };
+  const std::string_view body = record.body;
+  const auto position = [&](std::string_view part) {
+    return static_cast<std::size_t>(part.data() - body.data());
+  };
+  if (record.message.empty() && record.fields.all().size() < 2) return std::string(body);
+  if (is_part_of(record.message, body) && !body.substr(0, position(record.message)).ends_with('"')) {
+    // Two words and a colon after a time look like the host and program of syslog, but may begin the message.
+    const bool may_be_words = is_part_of(record.label, body) && is_part_of(record.program, body) &&
+                              all_of(record.label, is_letter) && record.stamp && record.stamp->has_year &&
+                              body.substr(position(record.program) + record.program.size(), 1) == ":";
+    if (may_be_words) text.clear();
+    text += body.substr(position(may_be_words ? record.label : record.message));
+  } else {
+    static const WordList& headers = word_list("header_fields");
+    text += record.message;
+    for (const auto& [key, value] : record.fields.all()) {
+      if (is_error_field(key)) add(key, value);
+    }
+    for (const auto& [key, value] : record.fields.all()) {
+      if (!is_error_field(key) && value != record.message && !is_in(headers.words, key)) add(key, value);
+    }
+  }
+  add("error", record.outer_error);
+  return text;
+}
+
+// Returns what a known error of the system in the text may mean, or an empty text. Programs put the root cause last.
+std::string_view guess_for(std::string_view text) {
+  static const WordList& guesses = word_list("guesses");
+  const std::string plain = lowered(text);
+  std::string_view guess;
+  std::size_t last = 0;
+  for (std::size_t i = 0; i < guesses.words.size(); ++i) {
+    for (std::string_view phrases = guesses.words[i]; !phrases.empty();) {
+      const auto [phrase, rest] = split_at(phrases, '|');
+      phrases = rest;
+      const std::size_t at = plain.find(phrase, last);
+      if (at == kNone) continue;
+      last = at;
+      guess = guesses.meanings[i];
+    }
+  }
+  return guess;
+}
+
+// Whether the text has a time of day, though perhaps in an unknown format.
+bool has_clock(std::string_view text) {
+  for (std::size_t at = text.find(':', 2); at != kNone && at + 5 < text.size();
+       at = text.find(':', at + 1)) {
+    if (is_digit(text[at - 1]) && is_digit(text[at + 1]) && text[at + 3] == ':' && is_digit(text[at + 4]))
+      return true;
+  }
+  return false;
+}
+
+// Docker Compose writes "kafka-1  | " also before the lines of a stack trace.
+std::string_view without_container(std::string_view line) {
+  const std::size_t bar = past_blanks(line, end_of_run(line, 0, is_token_char));
+  return trimmed(line.substr(line.substr(bar, 1) == "|" ? bar + 1 : 0));
+}
+
+// For a line that follows another one and has no time in a known format.
+Level level_of_continuation(std::string_view text) {
+  if (text.starts_with('"')) return Level::Unknown;  // a field of an object
+  const Level level = level_in(text);
+  return level == Level::Unknown && has_clock(text) && mentions_failure(text) ? Level::Warning : level;
+}
+
+Level level_of(const WholeLine& line, const Record& record, const Reading& reading) {
+  Level level = record.level != Level::Unknown ? record.level : level_in(record.fields);
+  level = std::max(level, reading.level_if_incomplete);
+  // A program may pass on the output of another one at its own level.
+  if (level == Level::Info && !reading.known &&
+      (begins_like_error(record.message) || contains(record.message, "[ERROR]")))
+    return std::max(level, level_in(record.message));
+  if (level != Level::Unknown || is_generic(record.dialect)) return level;
+  // A JSON document, such as a scenario, is no log.
+  const bool is_document =
+      !record.stamp && !reading.known && line.text.find_first_of("{\"") == past_blanks(line.text, 0);
+  if (!is_document) level = level_in(record.body);
+  if (level == Level::Unknown && !is_document) level = level_in(record.message.substr(0, kOpeningBytes));
+  // The class of an exception looks like a logger.
+  if (level == Level::Unknown && is_exception(record.logger)) level = Level::Error;
+  if (level == Level::Unknown) level = record.outer_level;
+  if (level != Level::Unknown || is_document) return level;
+  // Without a time, only the first words count, because a person may have written the line.
+  const std::string_view words =
+      record.stamp || has_clock(record.body) ? record.body : up_to(record.body, " ");
+  if (!line.is_loose && !reading.is_event && mentions_failure(words)) return Level::Warning;
+  return record.stamp || !line.is_loose ? Level::Info : Level::Unknown;
+}
+
+// Returns whether the line is the earliest of its template so far.
+bool count_line(Template& all, const std::optional<Stamp>& stamp) {
+  const bool is_first = all.count++ == 0 || (stamp && (!all.first || stamp->time_us < all.first->time_us));
+  if (is_first) all.first = stamp;
+  if (stamp) all.last_us = std::max(all.last_us, stamp->time_us);
+  return is_first;
+}
+
+void set_example(Template& all, Place place, std::string_view message) {
+  all.place = place;
+  all.text = base::beginning(trimmed(message), TemplateTable::kMostTextBytes);
+  std::replace_if(all.text.begin(), all.text.end(), is_space, ' ');
+  all.guess = guess_for(message);
+}
+
+}  // namespace
+
+std::string template_of(std::string_view message) {
+  std::string text;
+  text.reserve(message.size());
+  for (std::size_t at = 0; at < message.size();) {
+    std::size_t end = end_of_run(message, at, is_token_char);
+    if (end == at) {
+      text += message[at++];
+      continue;
+    }
+    const std::string_view token = message.substr(at, end - at);
+    const std::string_view after = message.substr(end);
+    text += is_variable(token, after) ? std::string_view("*") : token;
+    if (after.size() > 1 && after[0] == '=' && !is_error_field(token) && !is_among(token, "msg message")) {
+      text += "=*";
+      end = after[1] == '"' ? json::end_of_quoted(message, end + 1)
+                            : end_of_run(message, end + 1, is_token_char);
+    }
+    at = end;
+  }
+  return text;
+}
+
+bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record& record,
+                        const Reading& reading, bool is_expected) {
+  const Level level = level_of(line, record, reading);
+  const bool is_understood = reading.known && reading.level_if_incomplete == Level::Unknown &&
+                             (reading.is_event || !reading.passes_on_error);
+  // The next lines may be a stack trace, or messages without a time. The last exception is the root cause.
+  std::string_view exception;
+  std::uint32_t number = line.number;
+  for (std::string_view rest = line.continuation; !rest.empty();) {
+    const auto [next, later] = split_at(rest, '\n');
+    const std::string_view piece = without_container(next);
+    rest = later;
+    ++number;
+    if (level >= Level::Warning && is_exception(piece)) {
+      exception = piece;
+    } else if (const Level own = level_of_continuation(piece); own >= Level::Warning) {
+      add_message({own, {file, number}, std::nullopt, is_expected}, piece);
+    }
+  }
+  const Occurrence occurrence{level, {file, line.number}, record.stamp, is_understood || is_expected};
+  if (level < Level::Warning) {
+    // The tables have searched most lines already, but not those that may be sentences.
+    const bool may_hint = level == Level::Info && !occurrence.is_known &&
+                          (reading.has_error_words || (!record.stamp && contains(record.body, ": ")));
+    if (!may_hint || guess_for(record.body).empty()) return false;
+  }
+  if (!is_understood) {
+    std::string message = message_of(record);
+    if (!exception.empty())
+      message = std::string(base::beginning(message, kMostTextBytes / 2)) + " | " + std::string(exception);
+    add_message(occurrence, message);
+    return true;
+  }
+  // Known warnings may make up most of a log. Their rows tell them apart much faster than their words.
+  key_.assign(1, static_cast<char>(level)).append(name_of(reading.saying.kind));
+  for (const std::string_view row : reading.rows) key_ += row;
+  Template* all = find_or_add(occurrence, key_);
+  if (all != nullptr && count_line(*all, record.stamp))
+    set_example(*all, occurrence.place, message_of(record));
+  return true;
+}
+
+void TemplateTable::add_message(const Occurrence& line, std::string_view message) {
+  key_.assign(1, static_cast<char>(line.level)).append(1, line.is_known ? '+' : '-');
+  key_ += template_of(message.substr(0, kMostTextBytes));
+  std::size_t similar = 0;
+  if (!positions_.contains(key_)) {
+    const std::string opening(opening_of(key_));
+    if (const auto same = openings_.find(opening); same != openings_.end()) similar = same->second;
+    if (similar >= kMostPerOpening) {
+      // An error of the system still makes a difference.
+      key_ = opening + " ... " + std::string(guess_for(message));
+    } else if (sizes_[static_cast<std::size_t>(line.level)] < kMostPerLevel) {
+      ++openings_[opening];
+    }
+  }
+  Template* all = find_or_add(line, key_);
+  if (all == nullptr) return;
+  if (all->count == 0) all->is_variant = similar >= kFirstVariant;
+  if (count_line(*all, line.stamp)) set_example(*all, line.place, message);
+}
+
+// Returns null if there are too many templates of this level.
+Template* TemplateTable::find_or_add(const Occurrence& line, const std::string& key) {
+  found_.unknown_lines += line.is_known ? 0 : 1;
+  if (const auto known = positions_.find(key); known != positions_.end())
+    return &found_.templates[known->second];
+  std::size_t& size = sizes_[static_cast<std::size_t>(line.level)];
+  if (size == kMostPerLevel) {
+    if (!line.is_known && line.level >= Level::Warning)
+      ++(line.level == Level::Warning ? found_.ungrouped_warnings : found_.ungrouped_errors);
+    return nullptr;
+  }
+  ++size;
+  positions_.emplace(key, found_.templates.size());
+  Template& added = found_.templates.emplace_back();
+  added.level = line.level;
+  added.is_known = line.is_known;
+  return &added;
+}
+
+}  // namespace raftarium::logs
