@@ -4,9 +4,10 @@ raftarium_module(NAME bench_heap SOURCES heap.cpp HEADERS heap.h)
 
 raftarium_executable(NAME raftarium-bench-core SOURCES core.cpp trio.cpp ideal.cpp DEPENDS bench bench_heap raft)
 raftarium_executable(NAME raftarium-bench-world SOURCES world.cpp DEPENDS bench bench_heap lab sim base)
+raftarium_executable(NAME raftarium-bench-growth SOURCES growth.cpp DEPENDS bench lab base)
 raftarium_executable(NAME raftarium-bench-classroom SOURCES classroom.cpp DEPENDS bench gradebook)
 if(NOT EMSCRIPTEN)
-  raftarium_executable(NAME raftarium-bench-hunt SOURCES hunt.cpp DEPENDS bench hunt)
+  raftarium_executable(NAME raftarium-bench-hunt SOURCES hunt.cpp DEPENDS bench cli hunt)
   raftarium_executable(NAME raftarium-bench-check SOURCES check.cpp DEPENDS bench check)
   add_dependencies(raftarium-bench-check raftarium-engine-node)
   target_compile_definitions(raftarium-bench-check PRIVATE

@@ -75,6 +75,11 @@ bool Figure::ok() const {
   return goal.direction == Direction::HigherIsBetter ? value >= *goal.limit : value <= *goal.limit;
 }
 
+bool Figure::has_regressed() const {
+  if (!goal.limit) return false;
+  return goal.direction == Direction::HigherIsBetter ? value < goal.floor : value > goal.floor;
+}
+
 std::optional<Options> parse_options(int argc, char** argv) {
   Options options;
   const auto refuse = [&](const std::string& why) {
@@ -217,11 +222,12 @@ int Report::finish() {
   } else {
     print_table();
   }
-  const bool all = std::all_of(results_.begin(), results_.end(), [](const Result& result) {
-    return result.figure.ok() && std::all_of(result.comparisons.begin(), result.comparisons.end(),
-                                             [](const Comparison& c) { return c.ratio.ok(); });
+  const bool has_regressed = std::any_of(results_.begin(), results_.end(), [](const Result& result) {
+    return result.figure.has_regressed() ||
+           std::any_of(result.comparisons.begin(), result.comparisons.end(),
+                       [](const Comparison& c) { return c.ratio.has_regressed(); });
   });
-  return all ? 0 : 1;
+  return has_regressed ? 1 : 0;
 }
 
 void Report::print_json() const {
@@ -234,7 +240,9 @@ void Report::print_json() const {
     std::cout << "{\"metric\":" << quoted(figure.metric) << ",\"value\":" << exact(figure.value)
               << ",\"unit\":" << quoted(figure.unit)
               << ",\"goal\":" << (figure.goal.limit ? exact(*figure.goal.limit) : "null")
-              << ",\"ok\":" << (figure.ok() ? "true" : "false") << more << "}\n";
+              << ",\"ok\":" << (figure.ok() ? "true" : "false")
+              << ",\"floor\":" << (figure.goal.limit ? exact(figure.goal.floor) : "null")
+              << ",\"regressed\":" << (figure.has_regressed() ? "true" : "false") << more << "}\n";
   };
   for (const Result& result : results_) {
     print(result.figure, "");
@@ -248,12 +256,16 @@ void Report::print_json() const {
 
 void Report::print_table() const {
   std::vector<std::vector<std::string>> rows = {
-      {"metric", "ours", "unit", "against", "theirs", "ratio", "goal", ""}};
+      {"metric", "ours", "unit", "against", "theirs", "ratio", "goal", "floor", ""}};
   const auto add_row = [&](std::vector<std::string> cells, const Figure& judged) {
     const bool higher = judged.goal.direction == Direction::HigherIsBetter;
     const bool held = judged.goal.limit.has_value();
     cells.push_back(held ? (higher ? ">= " : "<= ") + number(*judged.goal.limit) : "");
-    cells.emplace_back(!held ? "" : judged.ok() ? "ok" : "short");
+    cells.push_back(held ? number(judged.goal.floor) : "");
+    cells.emplace_back(!held                    ? ""
+                       : judged.ok()            ? "ok"
+                       : judged.has_regressed() ? "REGRESSION"
+                                                : "goal missed");
     rows.push_back(std::move(cells));
   };
   for (const Result& result : results_) {

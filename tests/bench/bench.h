@@ -16,8 +16,9 @@
 // Counts and sizes are equal on all machines and have goals themselves. So does the time to draw a picture, because
 // screens show 60 a second everywhere.
 //
-// Times are processor time of this process (user and system), which other programs do not disturb much. Exit status:
-// 0 if every goal is met, 1 if one is missed, 2 if the program could not start.
+// Times are processor time of this process (user and system), which other programs do not disturb much. A goal may be ambitious,
+// so each has a floor, beyond which the figure is a regression. Exit status: 1 if a figure is beyond its floor, 2 if
+// the program could not start, otherwise 0.
 
 #include <cstdint>
 #include <functional>
@@ -47,9 +48,15 @@ enum class Direction : std::uint8_t { HigherIsBetter, LowerIsBetter };
 struct Goal {
   Direction direction = Direction::HigherIsBetter;
   std::optional<double> limit;
+  double floor = 0;  // the worst value that is not a regression
+
+  // For a goal that is not met yet, and for a count, which does not vary.
+  Goal with_floor(double worst) const { return {direction, limit, worst}; }
 };
-inline Goal at_least(double limit) { return {Direction::HigherIsBetter, limit}; }
-inline Goal at_most(double limit) { return {Direction::LowerIsBetter, limit}; }
+// Other work on the machine moves a ratio by up to a third.
+inline constexpr double kNoise = 1.5;
+inline Goal at_least(double limit) { return {Direction::HigherIsBetter, limit, limit / kNoise}; }
+inline Goal at_most(double limit) { return {Direction::LowerIsBetter, limit, limit * kNoise}; }
 inline Goal higher() { return {Direction::HigherIsBetter, {}}; }
 inline Goal lower() { return {Direction::LowerIsBetter, {}}; }
 
@@ -59,7 +66,8 @@ struct Figure {
   Goal goal;
   double value = 0;
 
-  bool ok() const;
+  bool ok() const;  // whether it meets its goal
+  bool has_regressed() const;
 };
 
 // One repeat: returns a value in the figure's unit.

@@ -1,10 +1,12 @@
-// raftarium-bench-hunt: what a storm costs beyond its world, and an explored state beyond a look-up. On one core.
+// raftarium-bench-hunt: what `fuzz` costs beyond its worlds, and an explored state beyond a look-up. On one core.
 
+#include <sstream>
 #include <vector>
 
 #include "base/check.h"
 #include "base/hash.h"
 #include "bench/bench.h"
+#include "cli/hunts.h"
 #include "hunt/explore/explore.h"
 #include "hunt/explore/table.h"
 #include "hunt/storms/storm.h"
@@ -16,15 +18,20 @@ namespace {
 void measure_storms(Report& report) {
   const std::string metric = "storms";
   if (!report.wants(metric)) return;
-  constexpr std::uint64_t kStorms = 30;
+  constexpr std::uint64_t kStorms = 100;
   const hunt::StormPlan plan{hunt::profile_named("storm")};
   std::vector<hunt::Storm> storms(kStorms);
-  const auto with_hunter = [&] {
+  for (std::uint64_t i = 0; i < kStorms; ++i) storms[i] = hunt::play_storm(plan, i + 1);
+  cli::FuzzRequest request;
+  request.options.jobs = 1;
+  request.seeds = "1.." + std::to_string(kStorms);
+  const auto command = [&] {
+    std::ostringstream out;
     const double began = cpu_seconds();
-    for (std::uint64_t i = 0; i < kStorms; ++i) storms[i] = hunt::play_storm(plan, i + 1);
+    const int status = cli::fuzz(request, out, out);
+    CHECK(status == 0, out.str());
     return kStorms * 60 / (cpu_seconds() - began);
   };
-  with_hunter();
   const auto bare = [&] {
     const double began = cpu_seconds();
     for (const hunt::Storm& storm : storms) {
@@ -35,7 +42,7 @@ void measure_storms(Report& report) {
     }
     return kStorms * 60 / (cpu_seconds() - began);
   };
-  report.compare({metric, "a minute", at_least(750)}, with_hunter,
+  report.compare({metric, "a minute", at_least(750).with_floor(300)}, command,
                  {{"their bare worlds", at_least(1 / 1.3), bare}});
 }
 

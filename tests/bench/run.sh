@@ -1,7 +1,7 @@
 # The benchmarks of `./raftarium bench [NAME] [--json]`, sourced by it.
 #
 # Every executable raftarium-bench-NAME below tests/ is a benchmark, and so is the page. If running one takes more
-# than calling it, there is a function bench_NAME here. It gets the options and returns 1 if a goal is missed.
+# than calling it, there is a function bench_NAME here. It gets the options and returns 1 after a regression.
 
 bench_json=()
 

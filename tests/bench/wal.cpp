@@ -91,6 +91,10 @@ Synced synced(std::size_t batch, int rounds) {
   std::vector<double> theirs;
   std::vector<char> bytes;
   off_t raw_offset = 0;
+  // The first save of a term also stores the vote, which is not part of the steady state.
+  storage::Save vote;
+  vote.hard_state = {raft::Term(1), kIdentity.member, member.last_index()};
+  must(member.save(vote));
   const std::uint64_t writes = disk->writes();
   const std::uint64_t syncs = disk->syncs();
   for (int round = 0; round < rounds; ++round) {
@@ -276,8 +280,8 @@ void add_synced(bench::Report& report) {
     report.compare({metric + ", time", "us", bench::lower()}, save,
                    {{"a raw write + fdatasync", bench::at_least(one.goal), [&] { return last.raw_us; }},
                     {"etcd 3.4", bench::higher()}});
-    report.add({metric + ", writes", "", bench::at_most(1), last.writes});
-    report.add({metric + ", syncs", "", bench::at_most(1), last.syncs});
+    report.add({metric + ", writes", "", bench::at_most(1).with_floor(1), last.writes});
+    report.add({metric + ", syncs", "", bench::at_most(1).with_floor(1), last.syncs});
   }
 }
 

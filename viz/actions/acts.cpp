@@ -78,10 +78,14 @@ Command command_for(const Frame& frame, Act act, raft::NodeId id) {
 
 namespace {
 
-bool is_written(const Frame& frame, const std::string& pair) {
+// Called for every picture, so it builds no text: WebAssembly allocates for strings of more than ten bytes.
+bool is_written(const Frame& frame, std::string_view pair) {
+  constexpr std::string_view kPut = "put ";
   return std::find(frame.scripted.begin(), frame.scripted.end(), pair) != frame.scripted.end() ||
-         std::any_of(frame.requests.begin(), frame.requests.end(),
-                     [&](const RequestView& request) { return request.text == "put " + pair; });
+         std::any_of(frame.requests.begin(), frame.requests.end(), [&](const RequestView& request) {
+           return request.text.starts_with(kPut) &&
+                  std::string_view(request.text).substr(kPut.size()) == pair;
+         });
 }
 
 }  // namespace

@@ -4,7 +4,7 @@ raftarium_embed(NAME glossary FILES ${PROJECT_SOURCE_DIR}/assets/docs/students/g
 raftarium_module(
   NAME lab
   SOURCES
-    scenario/lesson.cpp scenario/lesson_text.cpp scenario/link.cpp scenario/predicate.cpp
+    scenario/lesson.cpp scenario/lesson_text.cpp scenario/link.cpp scenario/predicate.cpp scenario/predicate_bounds.cpp
     scenario/predicate_parser.cpp scenario/predicate_sense.cpp scenario/scenario_cluster.cpp
     scenario/scenario_command.cpp scenario/scenario_read.cpp scenario/scenario_words.cpp
     scenario/scenario_write.cpp scenario/servers.cpp scenario/timers.cpp scenario/trigger.cpp
@@ -13,7 +13,7 @@ raftarium_module(
     telling/narration_waits.cpp telling/rules.cpp
     telling/campaigns.cpp telling/ground_truth.cpp telling/narration_messages.cpp telling/narration_reads.cpp
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
-    timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
+    timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
     scenario/action.cpp telling/narration_mistakes.cpp
   HEADERS
@@ -23,7 +23,7 @@ raftarium_module(
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/campaigns.h telling/narration_waits.h telling/rules.h
     timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h
-    timeline/run.h timeline/timeline.h timeline/trace.h
+    timeline/pending_triggers.h timeline/run.h timeline/timeline.h timeline/trace.h
     exports/export.h exports/export_svg.h exports/export_text.h
   DEPENDS json sim member raft kv base glossary md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

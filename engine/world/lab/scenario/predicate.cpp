@@ -225,7 +225,7 @@ std::int64_t Predicate::Node::quantify(const Subject& world) const {
 }
 
 bool Predicate::Node::compare(const Found& a, const Found& b) const {
-  const bool by_text = left->type == Type::Text || left->type == Type::Word;
+  const bool by_text = compares_texts();
   const int order = by_text ? a.text.compare(b.text)
                             : (a.number < b.number   ? -1
                                : a.number > b.number ? 1

@@ -22,11 +22,13 @@
 // that does not exist are false. An expression has at most kMaxPredicateBytes bytes and kMaxPredicateDepth levels.
 
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -47,6 +49,8 @@ struct PredicateMistake {
 };
 
 class Predicate {
+  struct Node;
+
  public:
   // The error has a line for each mistake: the column (from 1), what was expected and what was found. Comparisons that
   // can never be true are mistakes, such as S1.role == crashed, because "crashed" is no role.
@@ -66,8 +70,23 @@ class Predicate {
   // Whether it mentions violations. They are then expected, and no failure by themselves.
   bool speaks_of_violations() const;
 
+  using Reading = std::pair<std::int64_t, std::string>;  // a number or a text
+  // A quantity and the range that it is in whenever the predicate holds.
+  struct Bound {
+    enum class Relation : std::uint8_t { AtLeast, Equal, AtMost };
+    std::string quantity;  // equal in bounds on the same quantity, also of different predicates
+    Relation relation = Relation::Equal;
+    Reading limit;
+    std::shared_ptr<const Node> node{};  // null: the quantity is the number of requests
+    bool by_text = false;
+
+    // The quantity now, or nullopt if its member does not exist.
+    std::optional<Reading> read(const sim::World& world) const;
+  };
+  // "leader.commit >= 5 and leaders == 1" has two bounds. A predicate that is an "or" or a "not" has none.
+  std::vector<Bound> bounds() const;
+
  private:
-  struct Node;
   std::string text_;
   std::shared_ptr<const Node> root_;
   friend class PredicateParser;

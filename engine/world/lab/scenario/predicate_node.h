@@ -160,6 +160,9 @@ struct Predicate::Node {
     return found && found->number != 0;
   }
   bool compare(const Found& a, const Found& b) const;
+  bool compares_texts() const { return left->type == Type::Text || left->type == Type::Word; }
+  // A text that is equal for equal expressions.
+  std::string signature() const;
   // Explains why `a` can never equal `b` among `servers`, and suggests what could. Empty if they can be equal.
   static std::string why_never(const Node& a, const Node& b, const Servers& servers);
   bool is_literal() const { return kind == Kind::Literal; }

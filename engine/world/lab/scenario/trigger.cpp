@@ -78,6 +78,12 @@ bool Trigger::matches(const sim::Event& event) const {
   return false;
 }
 
+std::uint64_t Trigger::number_of(const sim::Event& event) const {
+  if (kind == Kind::Committed) return event.raft.entry.index.value();
+  if (kind == Kind::SnapshotMade) return event.message_index.value();
+  return kind == Kind::RequestDone ? event.request : event.term.value();
+}
+
 std::optional<std::uint64_t> Trigger::pull(const sim::World& world, std::uint32_t& left) const {
   if (kind == Kind::Holds) {
     if (!predicate->holds(world)) return std::nullopt;

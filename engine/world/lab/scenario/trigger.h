@@ -44,6 +44,10 @@ struct Trigger {
 
   // Whether `event`, the newest in `world`, is the expected one. Not for Holds.
   bool matches(const sim::Event& event) const;
+  // The number of a matching event that is compared with `term` or `index`.
+  std::uint64_t number_of(const sim::Event& event) const;
+  // Whether any number from `index` on matches, rather than that one alone.
+  bool is_threshold() const { return kind == Kind::Committed || kind == Kind::SnapshotMade; }
 
   // Call this after each step of `world`. `left` counts how often the event must still happen. At the last one, it
   // becomes 0, and the number of the message involved is returned, or 0 if there is none. REQUIRES: left > 0.

@@ -33,16 +33,14 @@ std::string reason_of(const sim::World& world, const sim::Event& event) {
 }  // namespace
 
 ActionTracker::ActionTracker(const Scenario& scenario)
-    : scenario_(&scenario), actions_(scenario.actions.size()) {
-  for (const lab::Action& action : scenario.actions) waiting_ += action.when ? 1 : 0;
-}
+    : scenario_(&scenario), actions_(scenario.actions.size()) {}
 
 ActionOutcome ActionTracker::outcome(std::size_t action, std::string why) const {
   return {action, sim::describe(scenario_->actions[action - 1].command, scenario_->cluster.names),
           std::move(why)};
 }
 
-void ActionTracker::look(const sim::World& world, const std::vector<WaitingAction>& waiting) {
+void ActionTracker::look(const sim::World& world) {
   std::size_t doing = 0;
   std::string what;  // with the members' names instead of "leader" and the like
   for (const sim::Event& event : world.events()) {
@@ -67,17 +65,7 @@ void ActionTracker::look(const sim::World& world, const std::vector<WaitingActio
     if (was_asked) {
       refused_.push_back({event.action, sim::describe(*event.command, world.config().names), event.text});
     } else {
-      senseless_.push_back(outcome(event.action, event.text));
-    }
-  }
-  if (waiting.size() == waiting_) return;
-  waiting_ = waiting.size();
-  auto next = waiting.begin();  // in the order of the scenario
-  for (std::size_t i = 0; i < actions_.size(); ++i) {
-    if (next != waiting.end() && next->action == i) {
-      ++next;
-    } else if (actions_[i] == State::Open && scenario_->actions[i].when) {
-      actions_[i] = State::Triggered;
+      senseless_.try_emplace(event.action, outcome(event.action, event.text));
     }
   }
 }
@@ -103,7 +91,7 @@ std::string ActionTracker::why_unused(const sim::World& world, std::size_t actio
 }
 
 std::vector<ActionOutcome> ActionTracker::undone(const sim::World& world,
-                                                 const std::vector<WaitingAction>& waiting) const {
+                                                 const PendingTriggers& triggers) const {
   std::vector<ActionOutcome> undone;
   for (std::size_t i = 0; i < actions_.size(); ++i) {
     const lab::Action& asked = scenario_->actions[i];
@@ -114,15 +102,11 @@ std::vector<ActionOutcome> ActionTracker::undone(const sim::World& world,
       continue;
     }
     if (actions_[i] == State::Senseless) {
-      const auto told = std::find_if(senseless_.begin(), senseless_.end(),
-                                     [&](const ActionOutcome& outcome) { return outcome.action == i + 1; });
-      undone.push_back(*told);
+      undone.push_back(senseless_.at(i + 1));
       continue;
     }
-    if (asked.when && actions_[i] == State::Open) {
-      const auto found = std::find_if(waiting.begin(), waiting.end(),
-                                      [&](const WaitingAction& w) { return w.action == i; });
-      why = asked.when->why_not(found == waiting.end() ? asked.when->nth : found->left);
+    if (asked.when && triggers.left(i) > 0) {
+      why = asked.when->why_not(triggers.left(i));
     } else if (asked.step) {
       why = "at its step there was nothing that it could be done to";
     } else if (const auto status = world.check(asked.command); !status) {

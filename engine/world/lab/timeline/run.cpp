@@ -40,15 +40,13 @@ base::Result<Run> Run::on_disks(std::shared_ptr<const Scenario> scenario, const 
 Run::Run(std::shared_ptr<const Scenario> scenario, sim::World world)
     : scenario_(std::move(scenario)),
       world_(std::move(world)),
+      triggers_(*scenario_),
       tracker_(*scenario_),
       moments_(scenario_->moments) {
   std::uint32_t number = 0;
   for (const Action& action : scenario_->actions) {
     ++number;
     if (!action.when && !action.step) world_.schedule(action.at_us, action.command, number);
-  }
-  for (std::size_t i = 0; i < scenario_->actions.size(); ++i) {
-    if (scenario_->actions[i].when) waiting_.push_back({i, scenario_->actions[i].when->nth});
   }
 }
 
@@ -102,7 +100,7 @@ void Run::look() {
   memory_.note(world_);
   waited_ = waits_.look(world_, memory_);
   pull_triggers();
-  tracker_.look(world_, waiting_);
+  tracker_.look(world_);
   moments_.look(scenario_->moments, world_);
 }
 
@@ -113,20 +111,14 @@ std::vector<StoryLine> Run::story() const {
 }
 
 void Run::pull_triggers() {
-  if (waiting_.empty()) return;
-  for (WaitingAction& waiting : waiting_) {
-    const Action& action = scenario_->actions[waiting.action];
-    const auto message = action.when->pull(world_, waiting.left);
-    if (!message) continue;
+  if (triggers_.empty()) return;
+  for (const FiredTrigger& fired : triggers_.pull(world_)) {
+    const Action& action = scenario_->actions[fired.action];
     sim::Command command = action.command;
     // If the command names no message, it means the message that fired the trigger.
-    if (command.message == 0) command.message = *message;
-    world_.schedule(world_.now_us() + action.at_us, command,
-                    static_cast<std::uint32_t>(waiting.action + 1));
+    if (command.message == 0) command.message = fired.message;
+    world_.schedule(world_.now_us() + action.at_us, command, static_cast<std::uint32_t>(fired.action + 1));
   }
-  waiting_.erase(
-      std::remove_if(waiting_.begin(), waiting_.end(), [](const WaitingAction& w) { return w.left == 0; }),
-      waiting_.end());
 }
 
 }  // namespace raftarium::lab

@@ -10,6 +10,7 @@
 #include "lab/telling/narration_waits.h"
 #include "lab/timeline/action_tracker.h"
 #include "lab/timeline/moments.h"
+#include "lab/timeline/pending_triggers.h"
 #include "sim/world.h"
 
 namespace raftarium::lab {
@@ -47,7 +48,7 @@ class Run {
   // The same if no action of a journal is left, and quicker.
   void step() {
     world_.step();
-    if (telling_ || !waiting_.empty()) look();
+    if (telling_ || !triggers_.empty()) look();
   }
   // Takes all steps until `time_us`, and sets the clock to it.
   void run_until(sim::TimeUs time_us, const Journal& journal);
@@ -61,7 +62,7 @@ class Run {
   // Actions so far that Raft's rules refused.
   const std::vector<ActionOutcome>& refused() const { return tracker_.refused(); }
   // Actions that would not have taken place if the run ended now.
-  std::vector<ActionOutcome> undone() const { return tracker_.undone(world_, waiting_); }
+  std::vector<ActionOutcome> undone() const { return tracker_.undone(world_, triggers_); }
   // When the run reaches the scenario's named moments.
   const Moments& moments() const { return moments_; }
   Instant instant() const { return {world_.now_us(), world_.moments()}; }
@@ -77,7 +78,7 @@ class Run {
 
   std::shared_ptr<const Scenario> scenario_;
   sim::World world_;
-  std::vector<WaitingAction> waiting_;  // in the scenario's order
+  PendingTriggers triggers_;
   ActionTracker tracker_;
   Moments moments_;
   Memory memory_;
