@@ -27,7 +27,7 @@ std::string chained_writes(int count, const std::string& when) {
     const std::string trigger = std::string(when).replace(when.find('#'), 1, std::to_string(i));
     actions += R"(, {"when": )" + trigger + R"(, "do": "put", "key": "k", "value": "v"})";
   }
-  return scenario_with(1000 + count * 120, "", actions);
+  return scenario_with(1000 + count * 200, "", actions);
 }
 
 // The servers crash and restart in turn, under a steady load.

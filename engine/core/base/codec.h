@@ -1,6 +1,7 @@
 #pragma once
 // Little-endian encoding of integers and texts.
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -26,7 +27,9 @@ class ByteWriter {
 
  private:
   void integer(std::uint64_t value, unsigned bytes) {
-    for (unsigned i = 0; i < bytes; ++i) out_ += static_cast<char>(value >> (8U * i) & 0xffU);
+    std::array<char, 8> all{};
+    for (unsigned i = 0; i < all.size(); ++i) all[i] = static_cast<char>(value >> (8U * i) & 0xffU);
+    out_.append(all.data(), bytes);
   }
   std::string out_;
 };

@@ -15,14 +15,14 @@ std::size_t bytes_of(const KeyValue& value) { return value.key.size() + value.va
 
 void History::add(const base::Bytes& key, Value old, Revision end) {
   bytes_ += bytes_of(*old);
+  by_end_.append({key, end, old.get()});
   by_key_.set({key, end}, std::move(old));
-  by_end_.append({key, end});
 }
 
 void History::forget_to(Revision revision) {
   std::size_t gone = 0;
   for (; gone < by_end_.size() && by_end_[gone].end <= revision; ++gone) {
-    bytes_ -= bytes_of(*find(by_end_[gone]));
+    bytes_ -= bytes_of(*by_end_[gone].value);
     by_key_.erase(by_end_[gone]);
   }
   by_end_.drop_prefix(gone);
@@ -32,7 +32,7 @@ Revision History::excess(std::size_t most_values, std::size_t most_bytes) const 
   Revision last = 0;
   std::size_t left = bytes_;
   for (std::size_t i = 0; size() - i > most_values || left > most_bytes; ++i) {
-    left -= bytes_of(*find(by_end_[i]));
+    left -= bytes_of(*by_end_[i].value);
     last = by_end_[i].end;
   }
   return last;

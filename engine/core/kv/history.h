@@ -19,6 +19,7 @@ class History {
   struct Key {
     base::Bytes key;
     Revision end = 0;  // the revision that changed or deleted it
+    const KeyValue* value = nullptr;  // set in by_end(), so that a walk through it needs no look-ups
   };
   struct KeyView {
     std::string_view key;

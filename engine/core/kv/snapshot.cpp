@@ -67,7 +67,7 @@ base::Status Store::save(base::PartSink& sink) const {
   }
   out.u64(history_.size());
   for (const History::Key& key : history_.by_end()) {
-    write(out, *history_.find(key));
+    write(out, *key.value);
     out.u64(static_cast<std::uint64_t>(key.end));
     if (!hand_on(base::kPartBytes)) return status;
   }

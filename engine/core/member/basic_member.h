@@ -105,6 +105,9 @@ struct SnapshotPolicy {
   // The owner writes snapshots on another thread when wants_snapshot() is true. If it does not, the log grows without
   // limit. Members then make snapshots at different times.
   bool beside = false;
+  // For simulations, which restart a member thousands of times: keeps the machine of the newest snapshot if that has at
+  // least this many bytes. A restart still reads and checks the file, but does not decode it again. 0: off.
+  std::uint64_t cache_from_bytes = 0;
 };
 
 struct Options {
@@ -334,6 +337,7 @@ class BasicMember {
   // Loads the machine of a snapshot. Returns a new one if the snapshot has no data, like a cluster's first.
   static base::Result<M> restore(storage::Disk& disk, const raft::Snapshot& snapshot);
   base::Status start_core();
+  void cache_machine(const base::Bytes& snapshot, const M& machine);
   // `why`: set if the command itself is refused.
   raft::Refusal propose(const Command& command, std::string& why);
   void handle(raft::Ready& ready, Output& output);
@@ -390,6 +394,11 @@ class BasicMember {
   std::vector<raft::Address> addresses_;  // sorted by member
   std::optional<M> received_;             // machine of the last received snapshot, until that is durable
   raft::Index received_index_;
+  struct Cached {
+    base::Bytes snapshot;
+    M machine;
+  };
+  std::shared_ptr<const Cached> cached_;  // see SnapshotPolicy::cache_from_bytes; survives a crash
   std::vector<std::string> refused_snapshots_;  // for the next pump()
   Recorder recorder_;
   BasicRequests<M> requests_;

@@ -116,6 +116,7 @@ BasicMember<M>::BasicMember(const BasicMember& other)
       addresses_(other.addresses_),
       received_(other.received_),
       received_index_(other.received_index_),
+      cached_(other.cached_),
       refused_snapshots_(other.refused_snapshots_),
       recorder_(other.recorder_),
       requests_(other.requests_),
@@ -146,6 +147,7 @@ BasicMember<M>::BasicMember(BasicMember&& other) noexcept
       addresses_(std::move(other.addresses_)),
       received_(std::move(other.received_)),
       received_index_(other.received_index_),
+      cached_(std::move(other.cached_)),
       refused_snapshots_(std::move(other.refused_snapshots_)),
       recorder_(other.recorder_),
       requests_(std::move(other.requests_)),
@@ -176,6 +178,7 @@ BasicMember<M>& BasicMember<M>::operator=(BasicMember other) noexcept {
   addresses_ = std::move(other.addresses_);
   received_ = std::move(other.received_);
   received_index_ = other.received_index_;
+  cached_ = std::move(other.cached_);
   refused_snapshots_ = std::move(other.refused_snapshots_);
   recorder_ = other.recorder_;
   requests_ = std::move(other.requests_);
@@ -299,8 +302,11 @@ base::Status BasicMember<M>::start_core() {
   const auto life = storage_.begin_life(requests_.life());
   if (!life) return life.error();
   requests_.begin_life(static_cast<std::uint32_t>(*life));
-  auto machine = restore(*disk_, *storage_.snapshot().snapshot);
+  const raft::Snapshot& snapshot = *storage_.snapshot().snapshot;
+  const bool is_cached = cached_ && cached_->snapshot.view() == snapshot.data.view();
+  auto machine = is_cached ? base::Result<M>(cached_->machine) : restore(*disk_, snapshot);
   if (!machine) return machine.error();
+  if (!is_cached) cache_machine(snapshot.data, *machine);
   machine_ = std::move(*machine);
   applied_ = storage_.snapshot().snapshot->index;
   addresses_ = storage_.snapshot().snapshot->conf_state.addresses;

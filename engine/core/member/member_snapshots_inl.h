@@ -93,6 +93,7 @@ bool BasicMember<M>::save_snapshot(raft::Index applied, const M& machine, Output
   if (machine.save(held) && !held.overflowed()) {
     base::Bytes data(held.take());
     bytes = data.size();
+    cache_machine(data, machine);
     status = storage_.create_snapshot(applied, configuration(), std::move(data));
   } else {  // too large to be held in memory
     raft::Snapshot snapshot;
@@ -105,6 +106,12 @@ bool BasicMember<M>::save_snapshot(raft::Index applied, const M& machine, Output
   }
   note_snapshot(applied, bytes, status, output);
   return status.ok();
+}
+
+template <StateMachine M>
+void BasicMember<M>::cache_machine(const base::Bytes& snapshot, const M& machine) {
+  const std::uint64_t least = options_.snapshot.cache_from_bytes;
+  if (least > 0 && snapshot.size() >= least) cached_ = std::make_shared<const Cached>(Cached{snapshot, machine});
 }
 
 // The first entry to keep in the log after a snapshot.

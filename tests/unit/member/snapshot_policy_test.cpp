@@ -181,4 +181,33 @@ TEST_CASE("snapshots contain the changed configuration") {
   EXPECT(trio[kOne].status().conf_state.voters == std::vector{kOne, kTwo});
 }
 
+TEST_CASE("a simulated restart reuses the cached machine of a large snapshot, but not after a wipe") {
+  const auto is_reused = [](std::uint64_t cache_from_bytes) {
+    Options options = every(0);
+    options.snapshot.cache_from_bytes = cache_from_bytes;
+    Machine machine = alone(options);
+    Member& member = machine.member();
+    member.propose(put("x", std::string(1000, 'v')));
+    Output output = pump(member);
+    REQUIRE(member.make_snapshot(output));
+    const kv::Store saved = member.store();
+    member.propose(put("y", "later"));
+    pump(member);
+    base::Prng prng(1);
+    machine.crash(Unsynced::Lost, prng);
+    REQUIRE(machine.restart().ok());
+    EXPECT(member.store().snapshot().view() == saved.snapshot().view());
+    const bool shares_memory = member.store().find("x") == saved.find("x");
+
+    machine.crash(Unsynced::Lost, prng);
+    REQUIRE(machine.wipe().ok());
+    REQUIRE(machine.restart().ok());
+    EXPECT(member.store().size() == 0);
+    return shares_memory;
+  };
+  EXPECT(is_reused(1000));
+  EXPECT(!is_reused(10'000));
+  EXPECT(!is_reused(0));
+}
+
 }  // namespace raftarium::member
