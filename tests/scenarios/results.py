@@ -131,6 +131,13 @@ class Results:
         for file in files:
             self.check(file.stem in went_well, f"{file.name}: as expected", done.stdout + done.stderr)
 
+    def old_versions(self):
+        """A fault that a later version fixes must not look like a fault of today's engine."""
+        for version, noted in ((6, True), (7, False)):
+            done = self.run(scenario(raftarium=version, expect=[{"never": "leaders == 1"}]))
+            self.check(done.returncode == 1 and ("without the engine's later fixes" in done.stdout) == noted,
+                       f"a failed run of version {version} says whether fixes are missing", done.stdout)
+
     def snapshots(self):
         """A store too large for one message: its snapshot is copied from disk to disk."""
         loads = [{"at_ms": 500, "do": "load", "key": chr(ord("a") + i) * 4000, "count": 1000, "clients": 1000,
@@ -149,7 +156,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         results = Results(program, pathlib.Path(folder))
         for group in (results.actions, results.schemas, results.data, results.full_disk, results.memory,
-                      results.snapshots, results.reported):
+                      results.old_versions, results.snapshots, results.reported):
             group()
     print(f"{results.passed} passed, {results.failed} failed")
     return 1 if results.failed else 0

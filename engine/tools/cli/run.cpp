@@ -266,6 +266,11 @@ int run(const RunOptions& options, std::ostream& out, std::ostream& err) {
       continue;
     }
     if (story || !played.ok) report(out, played);
+    if (story && !played.ok && scenario->cluster.version < sim::kNewestVersion) {
+      out << "  note  a file of version " << scenario->cluster.version
+          << " replays without the engine's later fixes; \"raftarium\": " << sim::kNewestVersion
+          << " has them\n";
+    }
     if (story) out << "  ";
     out << (played.ok ? "ok" : "FAILED") << ' ' << scenario->name << " digest " << base::hex(played.digest)
         << " events " << played.events << remarks(played) << '\n';

@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "base/text.h"
 #include "sim/fields.h"
 #include "sim/frozen_texts.h"
 #include "sim/kept_settings.h"
@@ -145,7 +144,9 @@ base::Status World::check_resolved(const Command& command) const {
       for (const NodeId end : {command.node, command.peer}) {
         if (end != raft::kNone && !is_member(end)) return member_needed(end);
       }
-      return check_links(command);
+      if (!config_.has("partial_settings") && keeps_main_setting(command))
+        return base::Error{"set_link: expected both latencies and the loss before scenario version 7"};
+      return {};
     case Kind::Drop:
     case Kind::Delay:
     case Kind::Duplicate:
@@ -177,16 +178,6 @@ base::Status World::check_resolved(const Command& command) const {
       }
       return {};
   }
-}
-
-// Refuses a set_link that the scenario's version does not have yet.
-base::Status World::check_links(const Command& command) const {
-  if (config_.has("partial_settings")) return {};
-  if ((command.node == raft::kNone) != (command.peer == raft::kNone))
-    return base::Error{base::text("set_link: expected a member from S1 to S", size(), frozen::kOneEndOnly)};
-  if (keeps_main_setting(command))
-    return base::Error{"set_link: expected both latencies and the loss before scenario version 7"};
-  return {};
 }
 
 bool World::is_only_voter_at_first(NodeId node) const {

@@ -20,7 +20,6 @@ struct Reworded {
 };
 constexpr std::array kLibrary{
     Reworded{"the snapshot does not match its file name", "the snapshot is not what its name says"},
-    Reworded{kOneEndOnly, ", got S0"},
 };
 
 template <class Words, class Enum>

@@ -136,8 +136,4 @@ inline constexpr const char* kLinkIsUp = "{0}->{1} is whole";
 inline constexpr const char* kPartitionedAlready = "the network is parted like this already";
 inline constexpr const char* kAllLinksAreUp = "every link is whole";
 
-// Today's end of the refusal of a set_link with one end. library_text() puts the old one back for the digest.
-inline constexpr std::string_view kOneEndOnly =
-    R"( in both "from" and "to"; one of them alone needs "raftarium": 7)";
-
 }  // namespace raftarium::sim::frozen

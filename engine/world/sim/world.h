@@ -219,7 +219,6 @@ class World : private Scene {
   static void fail_disk(Replica& replica, const Command& command);
   Command with_random_group(const Command& command);
   Command with_kept_values(const Command& command) const;
-  base::Status check_links(const Command& command) const;
   void damage(const Command& command);
   void jump(Replica& replica, TimeUs by_us);
   base::Status check_disk(const Command& command) const;

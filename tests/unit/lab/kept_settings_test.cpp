@@ -5,7 +5,6 @@
 #include <memory>
 #include <string>
 
-#include "base/encoding.h"
 #include "base/text.h"
 #include "kv/command.h"
 #include "lab/scenario/action.h"
@@ -84,15 +83,14 @@ TEST_CASE("an action without a version follows the version of its world") {
   }
 }
 
-TEST_CASE("before version 7, set_link with one end keeps its digest and says what it needs") {
-  const Played played =
-      play(*acting_in(6, R"({"at_ms": 0, "do": "set_link", "from": "S3", "latency_min_us": 1,
-      "latency_mean_us": 1, "loss_per_million": 0})"),
-           {});
-  EXPECT(base::hex(played.digest) == "60cb5580cc695742");
-  REQUIRE(played.undone.size() == 1);
-  EXPECT(played.undone.front().what.starts_with("set_link S3->all "));
-  EXPECT(played.undone.front().why.ends_with(R"(one of them alone needs "raftarium": 7)"));
+TEST_CASE("set_link may name one end in every version") {
+  for (const int version : {1, 6}) {
+    const sim::World world = world_after(version, R"({"at_ms": 0, "do": "set_link", "from": "S3",
+        "latency_min_us": 1, "latency_mean_us": 1, "loss_per_million": 77})");
+    EXPECT(world.network().link(NodeId(3), NodeId(1)).loss_per_million == 77);
+    EXPECT(world.network().link(NodeId(3), NodeId(2)).loss_per_million == 77);
+    EXPECT(world.network().link(NodeId(1), NodeId(3)).loss_per_million == 0);
+  }
 }
 
 TEST_CASE("actions that no world could carry out are refused when they are read") {
