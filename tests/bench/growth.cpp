@@ -22,10 +22,11 @@ std::string scenario_with(int duration_ms, const std::string& cluster, const std
 
 // Each write waits for the one before it. `when` has a # in place of that one's number.
 std::string chained_writes(int count, const std::string& when) {
-  std::string actions = R"({"at_ms": 600, "do": "put", "key": "k", "value": "0"})";
+  std::string actions = R"({"at_ms": 600, "do": "put", "key": "k1", "value": "v"})";
   for (int i = 1; i < count; ++i) {
     const std::string trigger = std::string(when).replace(when.find('#'), 1, std::to_string(i));
-    actions += R"(, {"when": )" + trigger + R"(, "do": "put", "key": "k", "value": "v"})";
+    actions +=
+        base::text(R"(, {"when": )", trigger, R"(, "do": "put", "value": "v", "key": "k)", i + 1, "\"}");
   }
   return scenario_with(1000 + count * 200, "", actions);
 }
@@ -57,7 +58,7 @@ struct Case {
   std::string (*scenario)(int size);
 };
 
-constexpr std::array<Case, 6> kCases{{
+constexpr std::array<Case, 8> kCases{{
     {"writes that wait for a request", 1000,
      [](int size) { return chained_writes(size, R"({"request_done": {"request": #}})"); }},
     {"writes that wait for the nth event", 1000,
@@ -66,6 +67,10 @@ constexpr std::array<Case, 6> kCases{{
      [](int size) { return chained_writes(size, R"("leaders == 1 and requests(committed) >= #")"); }},
     {"writes that wait for a state", 1000,
      [](int size) { return chained_writes(size, R"("request(#) == committed")"); }},
+    {"writes that wait for any server", 1000,
+     [](int size) { return chained_writes(size, R"x("any(role == leader and commit > #)")x"); }},
+    {"writes that wait for a key", 1000,
+     [](int size) { return chained_writes(size, R"("S1.value(\"k#\") == \"v\"")"); }},
     {"crashes and restarts", 100, restarts},
     {"requests without a leader", 1000, requests_without_a_leader},
 }};

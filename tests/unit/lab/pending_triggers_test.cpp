@@ -46,6 +46,11 @@ constexpr std::array kChainedTriggers{
     R"("request(#) != waiting")",
     R"("leaders == 1 and requests(committed) >= #")",
     R"("# < leader.commit")",
+    R"x("any(role == leader and commit >= #)")x",
+    R"("count(applied >= #) >= 3")",
+    R"x("all(last == #)")x",
+    R"("S2.value(\"k#\") != \"\"")",
+    R"x("any(value(\"k#\") == \"2\")")x",
 };
 
 TEST_CASE("queued triggers fire exactly when trying each of them would") {
@@ -59,7 +64,8 @@ TEST_CASE("queued triggers fire exactly when trying each of them would") {
        R"("S2.last == # and time > 1s")", R"("time > 2s and requests(waiting) <= #")",
        R"("# > count(role == follower) and time > 1s")", R"("max_term >= # or S1.commit > 50")",
        R"("not S4.applied < #")", R"("S3.value(\"x\") == \"#\"")",
-       R"("S1.role == leader and S1.term >= #")"});
+       R"("S1.role == leader and S1.term >= #")", R"("count(commit > #) <= 2 and time > 1s")",
+       R"x("time > 1s and any(commit <= #)")x", R"("S1.value(\"k#\") == \"\"")"});
   std::vector<std::string> triggers;
   base::Prng prng(1);
   for (int round = 0; round < 20; ++round) {

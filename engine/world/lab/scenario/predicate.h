@@ -79,6 +79,8 @@ class Predicate {
     Reading limit;
     std::shared_ptr<const Node> node{};  // null: the quantity is the number of requests
     bool by_text = false;
+    bool of_any_member = false;  // the quantity is the highest among the members, or the lowest for AtMost
+    std::optional<std::string> key{};  // the bound is reached only while a store has this key
 
     // The quantity now, or nullopt if its member does not exist.
     std::optional<Reading> read(const sim::World& world) const;

@@ -163,6 +163,9 @@ struct Predicate::Node {
   bool compares_texts() const { return left->type == Type::Text || left->type == Type::Word; }
   // A text that is equal for equal expressions.
   std::string signature() const;
+  // See Predicate::bounds(). `root` owns this node.
+  std::optional<Bound> bound(const std::shared_ptr<const Node>& root, bool of_any_member) const;
+  const Node* asked_of_a_member() const;
   // Explains why `a` can never equal `b` among `servers`, and suggests what could. Empty if they can be equal.
   static std::string why_never(const Node& a, const Node& b, const Servers& servers);
   bool is_literal() const { return kind == Kind::Literal; }

@@ -56,8 +56,7 @@ Placement place_event(const Trigger& trigger) {
 
 using BoundCounts = std::map<std::pair<std::string, Reading>, std::size_t>;
 
-// Of several bounds, the rarest one tells this trigger from the others. In "leaders == 1 and max_term >= 7" that is
-// likely the second.
+// The rarest bound tells this trigger from the others. In "leaders == 1 and max_term >= 7" that is likely the second.
 Placement place_predicate(const Predicate& predicate, const BoundCounts& counts) {
   const std::vector<Predicate::Bound> bounds = predicate.bounds();
   if (bounds.empty()) return {};
@@ -73,9 +72,10 @@ Placement place_predicate(const Predicate& predicate, const BoundCounts& counts)
 
 struct PendingTriggers::Index {
   const Scenario* scenario = nullptr;
-  std::vector<Watched> watched;       // by queue
-  std::vector<std::size_t> queue_of;  // by action
-  std::vector<Reading> limit_of;      // by action
+  std::vector<Watched> watched;                      // by queue
+  std::vector<std::size_t> queue_of;                 // by action
+  std::vector<Reading> limit_of;                     // by action
+  std::multimap<std::string, std::size_t> sleepers;  // queues by the key that wakes them
 
   // Whether a quantity that moves towards the queue's limits reaches `a` after `b`.
   bool is_later(std::size_t queue, const Reading& a, const Reading& b) const {
@@ -105,7 +105,12 @@ PendingTriggers::PendingTriggers(const Scenario& scenario) {
     Placement placement = when->predicate ? place_predicate(*when->predicate, counts) : place_event(*when);
     const auto [named, is_new] = queue_named.try_emplace(placement.queue, queues_.size());
     if (is_new) {
-      queues_.emplace_back();
+      const std::optional<Predicate::Bound>& bound = placement.watched.bound;
+      const bool sleeps =
+          bound && bound->key && scenario.cluster.logs.empty();  // initial logs write a key too
+      if (sleeps) index->sleepers.emplace(*bound->key, queues_.size());
+      if (!sleeps) awake_.push_back(queues_.size());
+      queues_.push_back({.sleeps = sleeps});
       index->watched.push_back(std::move(placement.watched));
     }
     queues_[named->second].actions.push_back(action);
@@ -156,14 +161,30 @@ void PendingTriggers::collect(std::size_t queue, const sim::World& world, std::v
   for (const std::uint32_t action : std::span(due).subspan(first)) left_[action] -= matches_before;
 }
 
-std::vector<FiredTrigger> PendingTriggers::pull(const sim::World& world) {
-  std::vector<std::uint32_t> due;
-  for (std::size_t queue = 0; queue < queues_.size(); ++queue) {
-    if (!queues_[queue].actions.empty()) collect(queue, world, due);
+void PendingTriggers::wake_queues(const sim::World& world) {
+  const auto& sleepers = index_->sleepers;
+  if (sleepers.empty()) return;
+  const auto wake = [&](auto from, auto to) {
+    for (; from != to; ++from) {
+      if (std::exchange(queues_[from->second].sleeps, false)) awake_.push_back(from->second);
+    }
+  };
+  // Real disks may hold any key from an earlier run.
+  if (world.disk(raft::NodeId(1)) == nullptr) return wake(sleepers.begin(), sleepers.end());
+  for (; seen_requests_ < world.requests().size(); ++seen_requests_) {
+    const auto [from, to] = sleepers.equal_range(world.requests()[seen_requests_].key());
+    wake(from, to);
   }
+}
+
+std::vector<FiredTrigger> PendingTriggers::pull(const sim::World& world) {
+  if (empty()) return {};
+  wake_queues(world);
+  std::vector<std::uint32_t> due;
+  for (const std::size_t queue : awake_) collect(queue, world, due);
   std::sort(due.begin(), due.end());
   due.erase(std::unique(due.begin(), due.end()), due.end());
-  tries_ += due.size();
+  tries_ += awake_.size() + due.size();
   std::vector<FiredTrigger> fired;
   for (const std::uint32_t action : due) {
     const std::optional<Trigger>& when = index_->scenario->actions[action].when;
@@ -174,6 +195,8 @@ std::vector<FiredTrigger> PendingTriggers::pull(const sim::World& world) {
     actions.erase(std::find(actions.rbegin(), actions.rend(), action).base() - 1);
     --pending_;
   }
+  if (!fired.empty())
+    std::erase_if(awake_, [&](std::size_t queue) { return queues_[queue].actions.empty(); });
   return fired;
 }
 

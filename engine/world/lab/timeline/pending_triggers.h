@@ -3,6 +3,7 @@
 //
 // Trying every trigger after every step would cost steps times triggers. So triggers are sorted into queues by the one
 // quantity that they wait for, such as the number of finished requests, and a step tries only the head of each queue.
+// A queue that waits for the value of a key sleeps until a client has named that key.
 
 #include <cstddef>
 #include <cstdint>
@@ -29,21 +30,25 @@ class PendingTriggers {
   std::vector<FiredTrigger> pull(const sim::World& world);
   // How often the action's event must still happen; 0 once it has fired. REQUIRES: the action has a trigger.
   std::uint32_t left(std::size_t action) const;
-  // How many triggers pull() has tried so far.
+  // How many queues and triggers pull() has tried so far.
   std::uint64_t tries() const { return tries_; }
 
  private:
   struct Index;  // never changes, so copies of a run share it
   struct Queue {
-    std::vector<std::uint32_t> actions;  // by limit; the first to be reached is last
-    std::uint32_t matches = 0;           // events so far, if the queue counts them
+    std::vector<std::uint32_t> actions{};  // by limit; the first to be reached is last
+    std::uint32_t matches = 0;             // events so far, if the queue counts them
+    bool sleeps = false;
   };
+  void wake_queues(const sim::World& world);
   void collect(std::size_t queue, const sim::World& world, std::vector<std::uint32_t>& due);
   void collect_reached(std::size_t queue, const Predicate::Reading& reading,
                        std::vector<std::uint32_t>& due) const;
 
   std::shared_ptr<const Index> index_;
   std::vector<Queue> queues_;
+  std::vector<std::size_t> awake_;  // queues that neither sleep nor are empty
+  std::size_t seen_requests_ = 0;
   std::vector<std::uint32_t> left_;  // by action
   std::size_t pending_ = 0;
   std::uint64_t tries_ = 0;
