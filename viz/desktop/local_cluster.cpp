@@ -19,6 +19,7 @@
 #include "cluster/http_text.h"
 #include "json/json_view.h"
 #include "logs/lines/scan.h"
+#include "output/files.h"
 
 namespace raftarium::viz {
 
@@ -165,9 +166,7 @@ base::Status LocalCluster::signal(std::uint64_t id, int signal) const {
 
 base::Status LocalCluster::crash(std::uint64_t id) const {
   // Create this file first, or the server would be restarted at once.
-  std::ofstream down(plan_.down_file(id));
-  down.close();
-  if (!down) return base::Error{plan_.down_file(id) + " cannot be written"};
+  if (auto marked = output::write_file(plan_.down_file(id), "", {.sync = false}); !marked) return marked;
   base::Status sent = signal(id, SIGKILL);
   std::error_code error;
   if (!sent) fs::remove(plan_.down_file(id), error);

@@ -2,13 +2,14 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <filesystem>
-#include <fstream>
 #include <optional>
 #include <ostream>
-#include <system_error>
+#include <sstream>
+#include <utility>
 
+#include "base/encoding.h"
+#include "base/escape.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "json/did_you_mean.h"
@@ -20,6 +21,7 @@
 #include "logs/tell/report.h"
 #include "logs/tell/reproduce.h"
 #include "logs/why/wording.h"
+#include "output/files.h"
 
 namespace raftarium::cli {
 
@@ -116,57 +118,48 @@ int status_of(const logs::Account& account, const LogsRequest& request) {
              : 0;
 }
 
-// The logs that are read, which must not be overwritten.
-struct Files {
-  const std::vector<std::string>& logs;
-  std::ostream& err;
-};
-
-template <class Writer>
-bool write_file(const fs::path& file, const Files& files, const Writer& writer) {
-  std::ostream& err = files.err;
-  const auto is_it = [&](const std::string& log) { return is_same_file(log, file.string()); };
-  if (std::any_of(files.logs.begin(), files.logs.end(), is_it)) {
-    err << "logs: " << file.string()
-        << " is one of the logs and would be overwritten; choose another file\n";
-    return false;
-  }
-  errno = 0;
-  std::ofstream out(file, std::ios::binary);
-  writer(out);
-  out.close();
-  if (out) return true;
-  err << "logs: " << file.string() << " cannot be written: " << std::generic_category().message(errno)
-      << '\n';
-  return false;
+// "incident.json" has the twin "incident_mended.json".
+std::string mended_twin_of(const fs::path& path) {
+  return fs::path(path)
+      .replace_filename(path.stem().string() + "_mended" + path.extension().string())
+      .string();
 }
 
-// Writes the page, and its diagram next to it.
-bool write_report(const logs::Account& account, const std::string& path, const Files& files) {
-  const fs::path picture = fs::path(path).replace_extension(".svg");
-  return write_file(picture, files, [&](std::ostream& out) { write_svg(account, out); }) &&
-         write_file(path, files,
-                    [&](std::ostream& out) { write_markdown(account, picture.filename().string(), out); });
-}
-
-// Writes "incident.json" and, if there is a remedy, "incident_mended.json".
-bool write_reproduction(const logs::Account& account, const std::string& path, std::ostream& out,
-                        const Files& files) {
-  const auto made = logs::reproduce(account);
-  if (!made) {
-    files.err << "logs: " << made.error().message << '\n';
-    return false;
+// Writes the report with its diagram, and the reproduction with its twin if there is a remedy: all of them or none.
+base::Status write_files(const logs::Account& account, const LogsRequest& request, std::ostream& out) {
+  std::vector<std::pair<std::string, std::string>> contents;  // by path
+  std::ostringstream told;
+  if (!request.report.empty()) {
+    const fs::path picture = fs::path(request.report).replace_extension(".svg");
+    std::ostringstream diagram;
+    std::ostringstream page;
+    write_svg(account, diagram);
+    write_markdown(account, picture.filename().string(), page);
+    contents = {{picture.string(), diagram.str()}, {request.report, page.str()}};
   }
-  const auto write = [&](const fs::path& file, const lab::Scenario& scenario) {
-    return write_file(file, files, [&](std::ostream& to) { to << lab::to_json(scenario, true) << '\n'; });
-  };
-  if (!write(path, made->scenario)) return false;
-  fs::path twin = fs::path(path);
-  twin.replace_filename(twin.stem().string() + "_mended" + twin.extension().string());
-  if (made->mended && !write(twin, *made->mended)) return false;
-  for (const std::string& line : in_words(account, *made)) out << line << '\n';
-  out << "To play it: raftarium run " << path << (made->mended ? ' ' + twin.string() : "") << '\n';
-  return true;
+  if (!request.reproduce.empty()) {
+    const auto made = logs::reproduce(account);
+    if (!made) return made.error();
+    for (const std::string& line : in_words(account, *made)) told << line << '\n';
+    contents.emplace_back(request.reproduce, lab::to_json(made->scenario, true) + '\n');
+    told << "To play it: raftarium run " << base::shell_path(request.reproduce);
+    if (made->mended) {
+      contents.emplace_back(mended_twin_of(request.reproduce), lab::to_json(*made->mended, true) + '\n');
+      told << ' ' << base::shell_path(contents.back().first);
+    }
+    told << '\n';
+  }
+  output::Files files;
+  for (const auto& content : contents) {
+    const auto is_it = [&](const std::string& log) { return is_same_file(log, content.first); };
+    if (std::any_of(request.paths.begin(), request.paths.end(), is_it))
+      return base::Error{base::printable(content.first) +
+                         " is one of the logs and would be overwritten; choose another file"};
+    files.add(content.first) << content.second;
+  }
+  base::Status written = files.commit();
+  if (written) out << told.str();
+  return written;
 }
 
 // Waits up to `most_us` for standard input, or just waits. Returns nullopt at the end of the input.
@@ -240,11 +233,10 @@ int answer(const logs::Account& account, const LogsRequest& request, std::ostrea
   const int status = status_of(account, request);
   const bool for_programs = request.events || request.json;
   if (!request.report.empty() || !request.reproduce.empty()) {
-    const Files files{request.paths, err};
-    const bool written = (request.report.empty() || write_report(account, request.report, files)) &&
-                         (request.reproduce.empty() ||
-                          write_reproduction(account, request.reproduce, for_programs ? err : out, files));
-    if (!written) return 2;
+    if (const auto written = write_files(account, request, for_programs ? err : out); !written) {
+      err << "logs: " << written.error().message << '\n';
+      return 2;
+    }
     if (!for_programs) return status;
   }
   if (request.events) {

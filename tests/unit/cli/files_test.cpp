@@ -231,12 +231,12 @@ TEST_CASE("logs --anonymise names no host and no file in its errors") {
   const test::Folder folder;
   LogsRequest request;
   request.anonymise = true;
-  const std::string unknown = "root@bank.example:/srv# cat etcd.log\n";
+  const std::string unknown = "root@bank.example:/srv# cat etcd.log\nbank.example ~~ ###\n";
   for (const char* rest : {"", "2026-03-01 10:00:00.100000 I | raft: aa11 became leader at term 2\n"}) {
     request.paths = {folder.write("bank.log", unknown + rest), folder.write("bank.pdf", "%PDF-1.4"),
                      folder.at("bank.gz")};
     const Said errors = told(request);
-    EXPECT(errors.err.find(".log:1") != std::string::npos);
+    EXPECT(errors.err.find(".log:2") != std::string::npos);
     EXPECT(errors.err.find("2 files cannot be read") != std::string::npos);
     EXPECT((errors.err + errors.out).find("bank") == std::string::npos);
   }
