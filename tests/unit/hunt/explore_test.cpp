@@ -167,6 +167,25 @@ TEST_CASE("cut links are healed, unless the exploration keeps them") {
     EXPECT(action.command.kind != sim::Command::Kind::HealAll);
 }
 
+TEST_CASE("a link that delivers nothing counts as cut") {
+  for (const char* dead : {R"("loss_per_million": 1000000)", R"("loss_per_million": 0, "clogged": true)"}) {
+    CAPTURE(dead);
+    const lab::Scenario scenario = scenario_with(
+        kPlain + R"("members": 3)",
+        std::string(
+            R"({"at_ms": 1, "do": "set_link", "from": "S1", "latency_min_us": 9, "latency_mean_us": 0, )") +
+            dead + "}");
+    const Target target{.goal = goal("S1.role == leader"), .from_us = 5000};
+    EXPECT(explore(scenario, {.target = target, .keeps_cuts = true})->searched.end == End::Finished);
+    const Explored healed = explore(scenario, {.target = target}).value();
+    REQUIRE(healed.scenario.has_value());
+    const std::vector<lab::StoryLine> story = story_of(healed);
+    EXPECT(std::any_of(story.begin(), story.end(), [](const lab::StoryLine& line) {
+      return line.why.find("--keep-cuts") != std::string::npos;
+    }));
+  }
+}
+
 TEST_CASE("the story of a counterexample has each move, and explains or leaves out everything else") {
   const lab::Scenario scenario = scenario_with(kPlain + R"("members": 2, "sync_min_us": 1000)", R"(
       {"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 500, "do": "cut", "from": "S1", "to": "S2"},

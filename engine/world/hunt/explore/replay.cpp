@@ -39,6 +39,15 @@ bool Director::set_up(const sim::Command& command, SetupAction::Kind kind) {
 }
 
 void Director::freeze_network(bool keeps_cuts) {
+  // The next action makes all links alike, so a link that delivers nothing is cut first.
+  for (const raft::NodeId from : world().members()) {
+    for (const raft::NodeId to : world().members()) {
+      if (from == to) continue;
+      const sim::Link& link = world().network().link(from, to);
+      if (!link.cut && (link.clogged || link.loss_per_million >= 1'000'000))
+        set_up({.kind = Order::Cut, .node = from, .peer = to});
+    }
+  }
   // Messages that are lost already are dropped now, so that all others can be delivered.
   std::vector<std::pair<std::uint64_t, bool>> flights;
   for (const auto& [id, flight] : world().flights()) {
