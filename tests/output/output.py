@@ -190,13 +190,15 @@ def test_read_only_files_and_folders_are_respected():
 def test_no_option_is_ignored():
     roster = "grade ada.json --roster canvas.csv"
     for line, option in (
-            (f"{roster} --column 'Week 3 Raft' --out g.json", "--column"), (f"{roster} --points 5 --out json", "--points"),
+            (f"{roster} --column 'Week 3 Raft' --out g.json", "--column"),
+            (f"{roster} --points 5 --out json", "--points"),
             (f"{roster} --column 'Week 3 Raft'", "--column"), (f"{roster} --points 5 --results r.json", "--points"),
             ("grade ada.json --points 5 --out g.csv", "--points"), ("grade --gradescope g --set x", "--set"),
             ("grade --programs --gradescope g --out csv", "--out"), ("grade ada.json --roster ''", "--roster"),
             ("grade --programs no_program --stage reads --stage reads", "--stage"),
             ("export s.json -f story --heartbeats", "--heartbeats"), ("export s.json -f story -o ''", "--output"),
-            ("export run.ndjson -f events --heartbeats", "--heartbeats"), ("export s.json -f svg --until 0s", "--until"),
+            ("export run.ndjson -f events --heartbeats", "--heartbeats"),
+            ("export s.json -f svg --until 0s", "--until"), ("share s.json --title T", "--title"),
             ("check run.ndjson --seed 3", "--seed"), ("check run.ndjson --out here", "--out"),
             (f"check s.json --shrink-time 5s {SKELETON}", "--shrink-time"),
             (f"check --seed 1 --shorten-seconds 5 {SKELETON}", "--shorten-seconds"),
@@ -286,7 +288,8 @@ def test_a_name_cannot_start_a_line():
                  "export @_cut.ndjson -f story", f"explore @.json {GOAL}", "explore @.json --out @.json",
                  "fuzz --profile @", f"fuzz {FAILING_SEED} --out @", "fuzz --merge @.bad", "bugs @", "@", "run --@",
                  "check @.ndjson --record @.ndjson", "check -- @", "check --stage @ -- x", f"check @.json {SKELETON}",
-                 "grade @_ada.json @.bad class.zip --roster @.csv", "grade ada.json --roster @.bad --column @ --out csv",
+                 "grade @_ada.json @.bad class.zip --roster @.csv",
+                 "grade ada.json --roster @.bad --column @ --out csv",
                  "grade ada.json --set @.bad", "grade ada.json --exercises @", "grade --programs class.zip",
                  "grade --programs @.bad", "logs @.none", "logs @.bad", "logs incident --report @.none/a.md"):
         done = call([word.replace("@", name) for word in words_of(line)])

@@ -108,7 +108,7 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
   if (!target) return refuse("explore: " + target.error().message);
   const std::string file = request.out.empty() ? scenario->name + "_found.json" : request.out;
   if (is_same_file(request.file, file))
-    return refuse("explore: --out: expected another file than the scenario, got " + file);
+    return refuse("explore: --out: expected another file than the scenario, got " + base::printable(file));
 
   const hunt::Exploration exploration{std::move(*target),
                                       request.budgets,

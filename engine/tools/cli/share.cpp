@@ -45,10 +45,11 @@ base::Result<std::string> link_to(const std::vector<std::string>& paths, const s
     files.push_back({json::given_name(path), std::move(*text)});
   }
   const Given& first = files.front();
-  if (files.size() > 1 || !title.empty() || classroom::is_own_task(first.text))
-    return link_to_tasks(files, title);
+  if (files.size() > 1 || classroom::is_own_task(first.text)) return link_to_tasks(files, title);
   const auto scenario = lab::open_given(first.name, first.text);
   if (!scenario) return scenario.error();
+  if (!title.empty())
+    return base::Error{"share: --title has no effect on a scenario; change \"title\" in " + first.name};
   const auto link = lab::to_link(*scenario);
   if (!link) return base::Error{first.name + ": " + link.error().message};
   return "#s=" + *link;

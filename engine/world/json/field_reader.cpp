@@ -22,6 +22,8 @@ std::string kind_of(const Json& value) {
     return "\"" + std::string(base::beginning(value.get_ref<const std::string&>(), 40)) + "\"";
   if (value.is_object()) return "an object";
   if (value.is_array()) return "an array";
+  // Integers are read as such however they are written, so this one has lost its fraction to rounding.
+  if (value.is_number_float() && value.dump().ends_with(".0")) return "a number with a tiny fraction";
   return value.dump();
 }
 

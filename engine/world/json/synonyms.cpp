@@ -225,6 +225,8 @@ const std::vector<Explanation>& explanations() {
       {"reconfigure", kWitnesses, kNoWitnesses},
       {"restart", "restore restoresnapshot snapshotrestore restorebackup backup rollback revert",
        "there are no backups: a member recovers from its own disk, or from the leader's snapshot"},
+      {"latency_min_us", "node member server",
+       R"(a link has two ends: name the sender in "from", or the receiver in "to")"},
       {"restart", "reload reconfigurenode upgrade", "a member's settings cannot change during a run"},
       {"pause", "sleep wait waitfor waituntil",
        R"(no action waits: give the next one a later "at", or "when")"},

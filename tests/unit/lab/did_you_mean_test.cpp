@@ -86,6 +86,10 @@ TEST_CASE("a word that means something else is not suggested") {
   EXPECT(json::meant_word("unisolate", {"isolate", "heal_all"}) == "heal_all");
   EXPECT(about_action(R"("at_ms": 1, "do": "restore")").find("\"restore\" (there are no backups") !=
          std::string::npos);
+  EXPECT(about_action(R"("at_ms": 1, "do": "set_link", "node": "S1")").find("a link has two ends") !=
+         std::string::npos);
+  EXPECT(about_action(R"("at_ms": 1.0000000000000000001, "do": "heal_all")").find("a tiny fraction") !=
+         std::string::npos);
   const auto cluster = parse_scenario(
       "s.json", R"({"raftarium": 1, "title": "T", "duration_ms": 1, "cluster": {"witnesses": 1}})");
   EXPECT(cluster.error().message.ends_with(
