@@ -16,9 +16,9 @@
 // Counts and sizes are equal on all machines and have goals themselves. So does the time to draw a picture, because
 // screens show 60 a second everywhere.
 //
-// Times are processor time of this process (user and system), which other programs do not disturb much. A goal may be ambitious,
-// so each has a floor, beyond which the figure is a regression. Exit status: 1 if a figure is beyond its floor, 2 if
-// the program could not start, otherwise 0.
+// Times are processor time of this process (user and system), which other programs do not disturb much. A goal may be
+// ambitious, so each has a floor, beyond which the figure is a regression. Exit status: 1 if a figure is beyond its
+// floor, 2 if the program could not start, otherwise 0.
 
 #include <cstdint>
 #include <functional>

@@ -39,6 +39,8 @@ SPARED = {
     ("second_change_waits", "at 511 reconfigure"),
     # The request goes to the leader, whose data equals that of the majority.
     ("applied_index_apart", "at 5000 read S1 mode"),
+    # S3's store lacks the write, so it gives the same wrong answer in every mode.
+    ("applied_index_apart", "at 5000 read S3 mode"),
     # All members have the same data, so it does not matter which one answers.
     ("applied_index_with_store", "at 5000 read S1 mode"),
     ("applied_index_with_store", "at 5000 read S3 mode"),

@@ -11,7 +11,7 @@ namespace raftarium::base {
 // pictures replace them.
 std::string xml_text(std::string_view text);
 
-// One cell of CSV (RFC 4180), quoted if needed. An apostrophe precedes text that a spreadsheet would take for a formula.
+// One cell of CSV (RFC 4180), quoted if needed. An apostrophe precedes text that spreadsheets take for a formula.
 // Pictures replace control characters other than tabs and line breaks. Marks of the writing direction stay, because
 // Arabic and Hebrew names contain them.
 std::string csv_cell(std::string_view text, char separator, bool always_quoted);

@@ -18,7 +18,7 @@ class History {
   using Value = std::shared_ptr<const KeyValue>;
   struct Key {
     base::Bytes key;
-    Revision end = 0;  // the revision that changed or deleted it
+    Revision end = 0;                 // the revision that changed or deleted it
     const KeyValue* value = nullptr;  // set in by_end(), so that a walk through it needs no look-ups
   };
   struct KeyView {

@@ -398,7 +398,7 @@ class BasicMember {
     base::Bytes snapshot;
     M machine;
   };
-  std::shared_ptr<const Cached> cached_;  // see SnapshotPolicy::cache_from_bytes; survives a crash
+  std::shared_ptr<const Cached> cached_;        // see SnapshotPolicy::cache_from_bytes; survives a crash
   std::vector<std::string> refused_snapshots_;  // for the next pump()
   Recorder recorder_;
   BasicRequests<M> requests_;

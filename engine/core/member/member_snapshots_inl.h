@@ -111,7 +111,8 @@ bool BasicMember<M>::save_snapshot(raft::Index applied, const M& machine, Output
 template <StateMachine M>
 void BasicMember<M>::cache_machine(const base::Bytes& snapshot, const M& machine) {
   const std::uint64_t least = options_.snapshot.cache_from_bytes;
-  if (least > 0 && snapshot.size() >= least) cached_ = std::make_shared<const Cached>(Cached{snapshot, machine});
+  if (least > 0 && snapshot.size() >= least)
+    cached_ = std::make_shared<const Cached>(Cached{snapshot, machine});
 }
 
 // The first entry to keep in the log after a snapshot.

@@ -97,7 +97,7 @@ TEST_CASE("Each exercise's solution is graded as solved, and each mistake gets i
 
 TEST_CASE("A mistake in a submission's recording has one position, which is in the file") {
   Json root = Json::parse(to_json(hand_in_of(kAda)));
-  root["exercises"][1]["recording"]["sede"] = 5;
+  root["exercises"][0]["recording"]["sede"] = 5;
   const std::string text = root.dump();
   EXPECT(read_hand_in("ada.json", text).error().message ==
          "ada.json:1:" + std::to_string(text.find("\"sede\"") + 1) +

@@ -78,12 +78,14 @@ TEST_CASE(
 
 TEST_CASE("two leaders in one term do not hide a write that is lost later") {
   WorldConfig config{.seed = 1, .members = 3};
+  config.check_quorum = false;  // so that S1 goes on leading
   World world = make(config);
   apply(world, act(Kind::Timeout, kS1));
   run_for(world, kSecond / 2);
   apply(world, put("x", "old"));
   run_for(world, kSecond / 2);
   lose(world, {kS2, kS3});
+  apply(world, act(Kind::Isolate, kS1));
   run_for(world, kSecond / 5);  // until no heartbeat in flight can tell them of term 1
   std::size_t told = 0;
   apply(world, act(Kind::Restart, kS2));

@@ -158,7 +158,7 @@ TEST_SUITE("panels") {
   }
 
   TEST_CASE("the story goes back to its beginning, and only visible lines are drawn") {
-    Lab lab("fifty_clients", 2'500'000);
+    Lab lab("nemesis", 13'000'000);
     const std::size_t count = lab.frame().story.size();
     REQUIRE(count > 200);
     const std::string newest = "story." + std::to_string(count - 1);
