@@ -15,6 +15,17 @@ class ByteWriter {
   void u8(std::uint8_t value) { out_ += static_cast<char>(value); }
   void u32(std::uint32_t value) { integer(value, 4); }
   void u64(std::uint64_t value) { integer(value, 8); }
+  // The same as u64() for each value, but faster.
+  template <class... Integers>
+  void u64s(Integers... values) {
+    std::array<char, 8 * sizeof...(values)> all{};
+    std::size_t at = 0;
+    for (const std::uint64_t value : {static_cast<std::uint64_t>(values)...}) {
+      store_bytes(value, &all[at]);
+      at += 8;
+    }
+    out_.append(all.data(), all.size());
+  }
   // The length in 4 bytes, then the text.
   void text(std::string_view value) {
     u32(static_cast<std::uint32_t>(value.size()));
@@ -28,8 +39,13 @@ class ByteWriter {
  private:
   void integer(std::uint64_t value, unsigned bytes) {
     std::array<char, 8> all{};
-    for (unsigned i = 0; i < all.size(); ++i) all[i] = static_cast<char>(value >> (8U * i) & 0xffU);
+    store_bytes(value, all.data());
     out_.append(all.data(), bytes);
+  }
+  static void store_bytes(std::uint64_t value, char* to) {
+    // Unrolled, so that compilers make one store of it.
+#pragma GCC unroll 8
+    for (unsigned i = 0; i < 8; ++i) to[i] = static_cast<char>(value >> (8U * i) & 0xffU);
   }
   std::string out_;
 };

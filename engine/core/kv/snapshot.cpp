@@ -28,9 +28,7 @@ constexpr Revision kMaxRevision = Revision{1} << 62U;
 void write(base::ByteWriter& out, const KeyValue& kv) {
   out.text(kv.key);
   out.text(kv.value);
-  out.u64(static_cast<std::uint64_t>(kv.create_revision));
-  out.u64(static_cast<std::uint64_t>(kv.mod_revision));
-  out.u64(static_cast<std::uint64_t>(kv.version));
+  out.u64s(kv.create_revision, kv.mod_revision, kv.version);
 }
 
 std::string text(Revision revision) { return std::to_string(revision); }
@@ -73,11 +71,8 @@ base::Status Store::save(base::PartSink& sink) const {
   }
   out.u64(sessions_.size());
   for (const auto& [client, session] : sessions_.by_client()) {
-    out.u64(client);
-    out.u64(session.sequence);
-    out.u64(session.last_used);
-    out.u64(static_cast<std::uint64_t>(session.outcome.revision));
-    out.u64(session.outcome.deleted);
+    out.u64s(client, session.sequence, session.last_used, session.outcome.revision,
+             session.outcome.deleted);
     out.u8(session.outcome.succeeded ? 1 : 0);
     out.u8(static_cast<std::uint8_t>(session.outcome.refusal));
   }

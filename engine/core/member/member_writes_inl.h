@@ -90,6 +90,7 @@ void BasicMember<M>::release_writes() {
       const bool newest = received_ && received_index_ == write.snapshot->index;
       auto machine = newest ? base::Result<M>(std::move(*received_)) : restore(*disk_, *write.snapshot);
       if (!machine) return fail(machine.error());
+      cache_machine(write.snapshot->data, *machine);
       machine_ = std::move(*machine);
       applied_ = write.snapshot->index;
       if (newest) received_.reset();

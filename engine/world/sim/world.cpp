@@ -80,8 +80,8 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   options.snapshot.keep_entries = static_cast<std::uint64_t>(config.snapshot_keep_entries);
   options.snapshot.keep_bytes = 0;
   options.snapshot.in_proportion = false;
-  options.snapshot.cache_from_bytes =
-      32U << 10U;                     // smaller ones are decoded, so that random runs test the decoder
+  // Smaller snapshots are decoded, so that random runs test the decoder.
+  options.snapshot.cache_from_bytes = 16U << 10U;
   options.request_timeout_ticks = 0;  // the world's clients have their own timeout
   options.life = run << 16U;
   options.fixes = raft::Fixes::of_version(config.version) & config.allowed_fixes;
