@@ -77,12 +77,6 @@ bool read_placeholder(std::string_view kind, const std::string& in, std::size_t&
     if (number) said.n.push_back(*number);
     return number.has_value();
   }
-  if (kind == "{n is}" || kind == "{n of n is}") {
-    if (!read_placeholder("{n}", in, at, said)) return false;
-    const char* verb = said.n.back() == 1 ? " is" : " are";
-    return (kind == "{n is}" || (skip(in, at, " of ") && read_placeholder("{n}", in, at, said))) &&
-           skip(in, at, verb);
-  }
   const auto value = read_millionths(in, at);
   if (!value) return false;
   if (kind == "{%}") {
@@ -122,9 +116,8 @@ bool read(std::string_view pattern, const std::string& in, std::size_t at, Words
 const std::vector<Sentence>& all_sentences() {
   static const std::vector<Sentence> kAll = [] {
     std::vector<Sentence> list;
-    for (const auto part :
-         {of_violations(), of_the_core(), of_clients(), of_messages(), of_the_world(), of_waiting(), of_mistakes(),
-          of_settings()})
+    for (const auto part : {of_violations(), of_the_core(), of_clients(), of_messages(), of_the_world(),
+                            of_waiting(), of_mistakes(), of_settings()})
       list.insert(list.end(), part.begin(), part.end());
     return list;
   }();
@@ -159,6 +152,8 @@ bool read_paragraph(const std::string& in, std::size_t from, const Said& context
 void note_votes(const sim::World& before, const sim::World& after, Past& past) {
   using Type = raft::MessageType;
   for (const sim::Event& event : after.events()) {
+    if (event.kind == sim::Event::Kind::Raft && event.raft.kind == raft::Event::Kind::BecameCandidate)
+      past.could_vote.emplace(event.node, event.node, event.raft.term.value());
     const Type type = event.message_type;
     const bool is_request = type == Type::MsgVote || type == Type::MsgPreVote;
     const bool is_reply = type == Type::MsgVoteResp || type == Type::MsgPreVoteResp;
@@ -171,6 +166,7 @@ void note_votes(const sim::World& before, const sim::World& after, Past& past) {
     Exchange& exchange = past.exchanges[{event.node, event.peer, type == Type::MsgPreVote}];
     exchange.asked_us = event.time_us;
     const raft::Message& request = before.flights().at(event.message_id).message;
+    if (type == Type::MsgVote) past.could_vote.emplace(event.node, event.peer, request.term.value());
     for (const sim::World* world : {&before, &after}) {
       const raft::Status voter = status(*world, event.node);
       if (std::pair(voter.last_term.value(), voter.last_index.value()) >
@@ -191,11 +187,16 @@ void note_configuration(const sim::World& world, Past& past) {
       past.newest = {};
       past.newest_at = {};
     }
+    if (event.kind == sim::Event::Kind::Acted && event.command->kind == sim::Command::Kind::Wipe) {
+      past.joining.erase(event.node);
+      if (event.command->joins) past.joining.insert(event.node);
+    }
     const bool changed =
         event.kind == sim::Event::Kind::Raft && event.raft.kind == raft::Event::Kind::ConfigurationChanged;
     if (!changed || !runs(world, event.node)) continue;
     const raft::Status now = status(world, event.node);
-    if (now.applied <= past.newest_at) continue;
+    if (now.conf_state.has(event.node)) past.joining.erase(event.node);
+    if (now.applied <= past.newest_at || past.joining.contains(event.node)) continue;
     past.newest = now.conf_state;
     past.newest_at = now.applied;
   }
@@ -204,6 +205,10 @@ void note_configuration(const sim::World& world, Past& past) {
 void note(const sim::World& world, Past& past) {
   const NodeId leader = world.leader();
   if (leader != raft::kNone) past.led_us = world.now_us();
+  for (const NodeId node : world.members()) {
+    if (world.process(node) == sim::ProcessState::Paused && role(world, node) == raft::Role::Leader)
+      past.paused_us = world.now_us();
+  }
   if (leader != raft::kNone && !is_outnumbered(world, leader)) past.backed_us = world.now_us();
   const raft::Index commit = leader == raft::kNone ? raft::Index() : world.member(leader).node().commit();
   if (leader == raft::kNone || commit != past.commit ||
@@ -216,6 +221,32 @@ void note(const sim::World& world, Past& past) {
       past.terms[event.node] = std::max(past.terms[event.node], term(world, event.node).value());
   }
 }
+
+// Finds long times without a leader about which the story says nothing.
+class Silence {
+ public:
+  explicit Silence(const sim::WorldConfig& cluster) {
+    // The story's patience is two of the longest timeouts, and four times that if actions keep coming.
+    for (std::size_t i = 1; i <= cluster.members; ++i)
+      limit_us_ = std::max(limit_us_, 8 * cluster.of(NodeId(i)).longest_election_us() + 1);
+  }
+  void hear(const StoryLine& line) { is_told_ = is_told_ || line.what.ends_with(" has led."); }
+  // Returns true once for each such time.
+  bool is_too_long(sim::TimeUs now_us) {
+    return !is_led_ && now_us - since_us_ > limit_us_ && !std::exchange(is_told_, true);
+  }
+  void note(const sim::World& world) {
+    if (is_led_) since_us_ = world.now_us();
+    is_led_ = world.leader() != raft::kNone && !is_outnumbered(world, world.leader());
+    is_told_ = is_told_ && !is_led_;
+  }
+
+ private:
+  sim::TimeUs limit_us_ = 400'001;
+  sim::TimeUs since_us_ = 0;
+  bool is_led_ = false;
+  bool is_told_ = false;
+};
 
 // Returns the errors of a line, or an empty text.
 std::string fault_of(const Said& context, std::map<std::string, std::size_t>& seen) {
@@ -243,23 +274,43 @@ std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_
   Past past;
   std::string wrong;
   std::size_t count = 0;
+  Silence silence(scenario.cluster);
+  const auto check = [&](const sim::World& world, const StoryLine& line) {
+    silence.hear(line);
+    std::string fault = fault_of({before.world(), world, line, past}, seen);
+    if ((line.what + line.why).find("ntry 0") != std::string::npos) fault += "there is no entry 0";
+    if (fault.empty()) return;
+    ++count;
+    wrong += text(scenario.name, " at ", line.time_us, " us, event ", line.event, ": ", line.what, " | ",
+                  line.why, "\n   ", fault, "\n");
+  };
+  // A wait comes due between two steps, so it describes the world before the later one.
+  sim::TimeUs checked_us = -1;
+  const auto check_waits = [&](const std::vector<StoryLine>& waits) {
+    for (const StoryLine& line : waits) {
+      if (line.time_us > checked_us) check(before.world(), line);
+      checked_us = std::max(checked_us, line.time_us);
+    }
+    if (silence.is_too_long(after.world().now_us()))
+      wrong +=
+          text(scenario.name, " at ", after.world().now_us(), " us: the story omits that nobody leads\n");
+  };
   while (after.has_due(scenario.end_us(), journal) && count < kMost) {
     after.step(journal);
-    if (!after.world().events().empty()) {
+    const bool is_moment = !after.world().events().empty();
+    check_waits(is_moment ? after.story_before_moment() : after.story_since_moment());
+    if (is_moment) {
       note_votes(before.world(), after.world(), past);
       note_configuration(after.world(), past);
-      for (const StoryLine& line : after.story()) {
-        std::string fault = fault_of({before.world(), after.world(), line, past}, seen);
-        if ((line.what + line.why).find("ntry 0") != std::string::npos) fault += "there is no entry 0";
-        if (fault.empty()) continue;
-        ++count;
-        wrong += text(scenario.name, " at ", line.time_us, " us, event ", line.event, ": ", line.what,
-                      " | ", line.why, "\n   ", fault, "\n");
-      }
+      for (const StoryLine& line : after.story()) check(after.world(), line);
       note(after.world(), past);
+      silence.note(after.world());
     }
     before.step(journal);
   }
+  if (count >= kMost) return wrong;
+  after.advance_to(scenario.end_us());
+  check_waits(after.story_since_moment());
   return wrong;
 }
 

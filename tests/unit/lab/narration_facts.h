@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <tuple>
@@ -29,7 +30,8 @@ struct Exchange {
 
 // Facts that no single world contains, recorded while it runs.
 struct Past {
-  sim::TimeUs led_us = 0;     // when there last was a leader
+  sim::TimeUs led_us = 0;                  // when there last was a leader that ran
+  std::optional<sim::TimeUs> paused_us{};  // when there last was a paused one
   sim::TimeUs backed_us = 0;  // when there last was a leader that a majority could still follow
   raft::Index commit;         // the leader's
   sim::TimeUs commit_us = 0;  // when it last advanced, or had reached the log's end
@@ -41,13 +43,16 @@ struct Past {
       exchanges{};  // by voter, candidate, and whether it is a pre-vote
   std::map<std::pair<NodeId, NodeId>, int>
       raised{};  // how often a candidate has raised a voter's term, by voter first
+  // Each member's candidacies, and the vote requests that have reached it: voter, candidate and term.
+  std::set<std::tuple<NodeId, NodeId, std::uint64_t>> could_vote{};
+  std::set<NodeId> joining{};  // wiped, and outside their own configuration since
 };
 
 // The values of a sentence's placeholders, in order.
 struct Words {
   Nodes who{};                       // {S}
   std::vector<Nodes> lists{};        // {Ss}: "S1, S2"; {S&}: "S1, S2 and S3"
-  std::vector<std::uint64_t> n{};    // {n}; {n is}: "1 is", "2 are"; {n of n is}: "1 of 1 is", "2 of 3 are"
+  std::vector<std::uint64_t> n{};    // {n}
   std::vector<sim::TimeUs> time{};   // {t}: "1.5 ms", "2 s"
   std::vector<std::int64_t> part{};  // {%}, per million
   std::vector<std::string> text{};   // {*}

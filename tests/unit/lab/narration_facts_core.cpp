@@ -193,6 +193,40 @@ bool has_newest(const Said& s) {
          status(s.after, s.line.node).conf_state == s.past.newest;
 }
 
+// True if the line's member has the cluster's configuration, not just a view of its own.
+bool shares_newest(const Said& s) {
+  return has_newest(s) && (s.past.newest.voters.empty() || !runs(s.after, s.line.node) ||
+                           status(s.after, s.line.node).conf_state == s.past.newest);
+}
+
+// True if the cluster's configuration has the line's member.
+bool is_counted(const Said& s) {
+  return s.past.newest.voters.empty() ? !raft::contains(s.after.config().spares, s.line.node)
+                                      : s.past.newest.has(s.line.node);
+}
+
+bool is_counted_as_voter(const Said& s) {
+  return is_counted(s) &&
+         (s.past.newest.voters.empty() ? !raft::contains(s.after.config().learners, s.line.node)
+                                       : s.past.newest.has_voter(s.line.node));
+}
+
+// True if the line's member has voted for the candidate, and did so in this term.
+bool voted_in(const Said& s, NodeId candidate, std::uint64_t in_term) {
+  const raft::HardState now = status(s.after, s.line.node).hard_state;
+  return now.vote == candidate && now.term.value() == in_term &&
+         s.past.could_vote.contains({s.line.node, candidate, in_term});
+}
+
+bool holds_old_vote(const Said& s, NodeId candidate) {
+  const raft::HardState now = status(s.after, s.line.node).hard_state;
+  const auto first = s.past.could_vote.lower_bound({s.line.node, candidate, 0});
+  return s.after.config().bugs.contains(raft::Bug::VoteKept) && now.vote == candidate &&
+         first != s.past.could_vote.lower_bound({s.line.node, candidate, now.term.value()});
+}
+
+bool can_raise_terms(const Said& s) { return s.after.config().bugs.contains(raft::Bug::PreVoteRaisesTerm); }
+
 bool overwrites_uncommitted(const Said& s) {
   const std::uint64_t from = number_after(s.line.what, "from entry ");
   return status(s.before, s.line.node).hard_state.commit.value() < from && s.line.term.value() == s.n();
@@ -213,7 +247,9 @@ constexpr Sentence kCore[] = {
     {"Its election timer was made to run out.",
      [](const Said& s) { return acted(s.after, Kind::Timeout, s.line.node); }},
     {"Asking first (PreVote) changes nobody's term.",
-     [](const Said& s) { return s.after.config().of(s.line.node).pre_vote; }},
+     [](const Said& s) { return s.after.config().of(s.line.node).pre_vote && !can_raise_terms(s); }},
+    {"With this bug switch, even asking first (PreVote) can raise the terms of others.",
+     [](const Said& s) { return s.after.config().of(s.line.node).pre_vote && can_raise_terms(s); }},
     {"{S} stands for election in term {n}.",
      [](const Said& s) {
        return term(s.before, s.who()).value() < s.n() &&
@@ -324,21 +360,27 @@ constexpr Sentence kCore[] = {
      }},
     {"It was a candidate in term {n} itself and has voted for itself.",
      [](const Said& s) {
-       const raft::Status now = status(s.after, s.line.node);
-       return now.hard_state.vote == s.line.node && now.hard_state.term.value() == s.n() &&
-              now.soft_state.role != raft::Role::Candidate;
+       return voted_in(s, s.line.node, s.n()) && role(s.after, s.line.node) != raft::Role::Candidate;
      }},
+    {"It still holds its vote for itself from an earlier term.",
+     [](const Said& s) { return holds_old_vote(s, s.line.node); }},
+    {"It still holds its vote for {S} from an earlier term.",
+     [](const Said& s) { return holds_old_vote(s, s.who()); }},
     {"It has given its vote of term {n}, or knows who leads it.",
      [](const Said& s) {
        return caught_up(s, s.line.node) && term(s.after, s.line.node).value() >= s.n();
      }},
-    {"It had a leader then, and its election timer had not run out.",
-     [](const Said& s) { return caught_up(s, s.line.node) || ended(s, s.line.node); }},
-    {"Each server has one vote per term, and it gave that of term {n} to {S}.",
+    {"It ignores such requests for an election timeout after it starts or hears from a leader.",
      [](const Said& s) {
-       const raft::HardState now = status(s.after, s.line.node).hard_state;
-       return now.vote == s.who() && now.term.value() == s.n();
+       return (caught_up(s, s.line.node) || ended(s, s.line.node)) &&
+              !leads(s.before, s.line.node, s.line.term.value());
      }},
+    {"It still led term {n} itself then.",
+     [](const Said& s) {
+       return leads(s.before, s.line.node, s.n()) && !leads(s.after, s.line.node, s.n());
+     }},
+    {"Each server has one vote per term, and it gave that of term {n} to {S}.",
+     [](const Said& s) { return voted_in(s, s.who(), s.n()); }},
     {"It still follows {S}: its election timer has not run out.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.line.node);
@@ -493,13 +535,20 @@ constexpr Sentence kCore[] = {
     {"The voters are {Ss} now.",
      [](const Said& s) {
        return status(s.after, s.line.node).conf_state.voters == s.words.lists.front() &&
-              s.words.lists.front().size() > 1 && has_newest(s);
+              s.words.lists.front().size() > 1 && shares_newest(s);
      }},
     {"The only voter is {S} now.",
      [](const Said& s) {
-       return status(s.after, s.line.node).conf_state.voters == s.words.who && has_newest(s);
+       return status(s.after, s.line.node).conf_state.voters == s.words.who && shares_newest(s);
      }},
     {"{S} catches up with an earlier configuration.", [](const Said& s) { return !has_newest(s); }},
+    {"{S} arrives at another configuration than the cluster's.",
+     [](const Said& s) { return has_newest(s) && !shares_newest(s); }},
+    {"{S} believes that it is outside the configuration.",
+     [](const Said& s) { return !status(s.after, s.who()).conf_state.has(s.who()) && is_counted(s); }},
+    {"The cluster still counts it as a voter.", is_counted_as_voter},
+    {"The cluster still counts it as a learner.",
+     [](const Said& s) { return is_counted(s) && !is_counted_as_voter(s); }},
     {"The newest one has the {*} {S&}.",
      [](const Said& s) {
        Nodes voters = s.after.members();
@@ -518,7 +567,7 @@ constexpr Sentence kCore[] = {
     {"The configuration is joint: {Ss} and {Ss}.",
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.line.node).conf_state;
-       return now.voters_outgoing == s.words.lists[0] && now.voters == s.words.lists[1] && has_newest(s);
+       return now.voters_outgoing == s.words.lists[0] && now.voters == s.words.lists[1] && shares_newest(s);
      }},
     {"Until it is left, elections and commits need a majority of both (§6).",
      [](const Said& s) { return !status(s.after, s.line.node).conf_state.voters_outgoing.empty(); }},
@@ -526,12 +575,13 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.who()).conf_state;
        return !now.has(s.who()) && now.voters == s.words.lists.front() && now.voters.size() > 1 &&
-              has_newest(s);
+              shares_newest(s) && (!is_counted(s) || ended(s, s.who()));
      }},
     {"{S} is outside the configuration: {S} votes.",
      [](const Said& s) {
        const raft::ConfState now = status(s.after, s.who()).conf_state;
-       return !now.has(s.who()) && now.voters == Nodes{s.who(1)} && has_newest(s);
+       return !now.has(s.who()) && now.voters == Nodes{s.who(1)} && shares_newest(s) &&
+              (!is_counted(s) || ended(s, s.who()));
      }},
     {"{S} refuses a change of the configuration.", [](const Said& s) { return runs(s.after, s.who()); }},
     {"No voter would be left.",

@@ -122,10 +122,11 @@ const Sentence kMistakeSentences[] = {
      BUG_CHECK(SecondVote, status(s.before, s.who()).soft_state.leader == s.who(2) &&
                                term(s.before, s.who()).value() == s.n())},
     {"A server supports one candidate per term (§5.2).", is_rule_of<Bug::SecondVote>},
-    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log is empty and its own ends at entry {n} of term {n}.",
-     BUG_CHECK(LogNotCompared, grants_to_older_log(s, {0, 0}, {s.n(1), s.n()}))},
-    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log ends at entry {n} of term {n} and its own ends at "
+    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log is empty and its own ends at "
      "entry {n} of term {n}.",
+     BUG_CHECK(LogNotCompared, grants_to_older_log(s, {0, 0}, {s.n(1), s.n()}))},
+    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log ends at entry {n} of term {n} "
+     "and its own ends at entry {n} of term {n}.",
      BUG_CHECK(LogNotCompared, grants_to_older_log(s, {s.n(1), s.n()}, {s.n(3), s.n(2)}))},
     {"A server must refuse a candidate whose log is less up to date than its own (§5.4.1).",
      is_rule_of<Bug::LogNotCompared>},
@@ -141,7 +142,8 @@ const Sentence kMistakeSentences[] = {
     {"BUG ack_before_sync: {S} sends {S} an acknowledgement of entry {n} before its sync has ended.",
      BUG_CHECK(AckBeforeSync, is_syncing(s) && has_sent_to_peer(s, Sent::MsgAppResp))},
     {"A reply must wait for the sync (§5.1).", is_rule_of<Bug::AckBeforeSync>},
-    {"BUG stale_append_truncates: {S} removes its entries after entry {n}, although {S}'s append does not conflict with them.",
+    {"BUG stale_append_truncates: {S} removes its entries after entry {n}, although {S}'s append does not conflict "
+     "with them.",
      BUG_CHECK(StaleAppendTruncates, log_end_of(s.before, s.who()).second > s.n() &&
                                          log_end_of(s.after, s.who()).second == s.n())},
     {"Only a conflict removes entries (§5.3).", is_rule_of<Bug::StaleAppendTruncates>},

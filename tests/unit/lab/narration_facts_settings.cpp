@@ -1,6 +1,10 @@
 // Checks of the sentences about actions that set the links of one member, or only some settings.
 
+#include <cmath>
 #include <cstdint>
+#include <cstdlib>
+#include <map>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -39,22 +43,66 @@ bool changes_only_links_of(const Said& s, NodeId sim::Command::*end) {
   return acted(s.after, sim::Command::Kind::SetLink) && setting_action(s).*end == s.who();
 }
 
+// The words that show which setting a clause is about.
+std::string keyword_of(const sim::Field& field) {
+  static const std::map<std::string, std::string> kKeywords{{"latency_min_us", "least latency"},
+                                                            {"latency_mean_us", "latency on top"},
+                                                            {"loss_per_million", " lost at "},
+                                                            {"duplicate_per_million", "twice"},
+                                                            {"replay_per_million", "again"},
+                                                            {"clogged", "clogged"},
+                                                            {"bytes_per_second", "bytes a second"},
+                                                            {"sync_min_us", "takes at least"},
+                                                            {"sync_mean_us", "on average on top"},
+                                                            {"full", "full"},
+                                                            {"syncs_lie", "sync"},
+                                                            {"step_us", "each step"},
+                                                            {"stall_per_million", " stall"},
+                                                            {"stall_us", "lasts"}};
+  for (const sim::DiskChance& chance : sim::kDiskChances) {
+    if (std::string(chance.field) == field.name) return chance.many;
+  }
+  return kKeywords.at(field.name);
+}
+
+// The value that a clause states, in the unit of its field. A clause without a number affirms or denies.
+std::int64_t value_in(const std::string& clause) {
+  const std::size_t digit = clause.find_first_of("0123456789");
+  if (digit == std::string::npos) {
+    const bool denies = clause.starts_with("no ") || clause.find(" not ") != std::string::npos ||
+                        clause.find(" any ") != std::string::npos;
+    return denies ? 0 : 1;
+  }
+  char* end = nullptr;
+  const double number = std::strtod(clause.c_str() + digit, &end);
+  const std::string unit = end;
+  return std::llround(number * (unit.starts_with(" ms")  ? 1e3
+                                : unit.starts_with(" s") ? 1e6
+                                : unit.starts_with(" %") ? 1e4
+                                                         : 1));
+}
+
+bool states(const std::string& list, const sim::Field& field, std::int64_t value) {
+  std::istringstream clauses(list);
+  for (std::string clause; std::getline(clauses >> std::ws, clause, ';');) {
+    if (clause.find(keyword_of(field)) != std::string::npos && value_in(clause) == value) return true;
+  }
+  return false;
+}
+
 bool changes_only_listed(const Said& s) {
   const sim::Command::Kind kind = setting_action(s).kind;
   const auto before = settings_in(s.before, kind);
   const auto after = settings_in(s.after, kind);
-  const std::string listed = " " + s.words.text.front() + ",";
+  const std::string& listed = s.words.text.front();
   for (std::size_t i = 0; i < after.size(); ++i) {
     for (const sim::ActionField& has : sim::fields_of(kind)) {
       const sim::Field& field = *has.field;
       if (field.get == nullptr || field.get(before[i]) == field.get(after[i])) continue;
-      const std::int64_t now = field.get(after[i]);
-      const std::string truth = now != 0 ? "true" : "false";
-      const std::string value = field.type == sim::FieldType::Truth ? truth : std::to_string(now);
-      if (listed.find(std::string(" ") + field.name + " " + value + ",") == std::string::npos) return false;
+      if (!states(listed, field, field.get(after[i]))) return false;
     }
   }
-  return true;
+  return listed.find('_') == std::string::npos;
 }
 
 const Sentence kSettingSentences[] = {
@@ -64,7 +112,7 @@ const Sentence kSettingSentences[] = {
      [](const Said& s) { return changes_only_links_of(s, &sim::Command::peer); }},
     {"Every process changes.",
      [](const Said& s) { return acted(s.after, sim::Command::Kind::SetProcess); }},
-    {"Only these settings change: {*}.", changes_only_listed},
+    {"Only this changes: {*}.", changes_only_listed},
 };
 
 }  // namespace

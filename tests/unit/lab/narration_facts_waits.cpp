@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <optional>
+#include <string>
 
 #include "narration_facts.h"
 
@@ -48,6 +50,50 @@ bool are_unheard(const Said& s) {
 
 bool wait_for_disks(const Said& s) {
   return all_of_them(s, [&](NodeId node) { return s.after.sync_ends_us(node).has_value(); });
+}
+
+bool are_slow(const Said& s) {
+  return all_of_them(s, [&](NodeId node) {
+    return s.after.process_settings(node).is_slow() && s.after.backlog(node) > 1;
+  });
+}
+
+bool have_stopped_clocks(const Said& s) {
+  return all_of_them(s, [&](NodeId node) { return s.after.drift_ppm(node) <= -1'000'000; });
+}
+
+// True if the sum of this setting over both directions between the line's member and each listed one is above `limit`.
+template <class Setting>
+bool links_exceed(const Said& s, Setting setting, std::int64_t limit) {
+  const sim::Network& network = s.after.network();
+  return s.who() == s.line.node && all_of_them(s, [&](NodeId node) {
+           return static_cast<std::int64_t>(network.link(s.who(), node).*setting +
+                                            network.link(node, s.who()).*setting) > limit;
+         });
+}
+
+// The request that has timed out in this step, or null.
+const sim::Request* timed_out(const Said& s) {
+  for (const sim::Event& event : s.after.events()) {
+    if (event.kind == sim::Event::Kind::RequestTimedOut) return &s.after.requests()[event.request - 1];
+  }
+  return nullptr;
+}
+
+// True if the line claims that this long has passed since `time_us`, and it has.
+bool has_passed(const Said& s, sim::TimeUs time_us) {
+  return s.line.time_us - time_us > s.words.time.front();
+}
+
+bool has_paused_leader_led(const Said& s) { return s.past.paused_us && !has_passed(s, *s.past.paused_us); }
+
+bool has_no_running_leader_led(const Said& s) {
+  return s.after.leader() == raft::kNone && has_passed(s, s.past.led_us);
+}
+
+bool has_no_backed_leader_led(const Said& s) {
+  const NodeId leader = s.after.leader();
+  return (leader == raft::kNone || is_outnumbered(s.after, leader)) && has_passed(s, s.past.backed_us);
 }
 
 bool do_not_stand(const Said& s) {
@@ -192,18 +238,47 @@ bool is_old_and_shared(const Said& s, std::uint64_t index, std::uint64_t of_term
          are_known_to_have(s, s.words.lists.front(), index);
 }
 
-bool lacks_votes(const Said& s) { return needs(s) && !is_majority(counted(s), nodes(s)); }
+// Reads "only its own vote and that of S5" as the members that it names, in order. Returns nothing if it is misworded.
+std::optional<Nodes> givers(const Said& s, const std::string& noun) {
+  const std::string& words = s.words.text.back();
+  Nodes named;
+  for (std::size_t at = words.find('S'); at != std::string::npos; at = words.find('S', at + 1))
+    named.emplace_back(std::strtoull(words.c_str() + at + 1, nullptr, 10));
+  const std::string lead = words.substr(0, words.find(" S"));
+  const std::string own = "only its own " + noun;
+  if (raft::contains(named, s.line.node)) return std::nullopt;
+  if (lead ==
+      (named.empty() ? "no " + noun + "s" : "only the " + noun + (named.size() == 1 ? " of" : "s of")))
+    return named;
+  if (lead != own + (named.empty() ? "" : named.size() == 1 ? " and that of" : " and those of"))
+    return std::nullopt;
+  named.insert(std::lower_bound(named.begin(), named.end(), s.line.node), s.line.node);
+  return named;
+}
 
-// True if the numbers of a joint configuration, which end the sentence, are those of `have`.
-bool counts_both_halves(const Said& s, const Nodes& have) {
+// True if the sentence's numbers are those of the configuration, in which `have` is no majority.
+bool falls_short(const Said& s, const Nodes& have) {
   const raft::ConfState now = counted(s);
+  if (is_majority(now, have) || s.who() != s.line.node) return false;
+  if (s.words.n.size() == 2) return needs(s);
   std::vector<std::uint64_t> numbers;
   for (const Nodes* half : {&now.voters_outgoing, &now.voters}) {
     const auto count =
         std::count_if(half->begin(), half->end(), [&](NodeId node) { return raft::contains(have, node); });
-    numbers.insert(numbers.end(), {static_cast<std::uint64_t>(count), half->size(), half->size() / 2 + 1});
+    numbers.insert(numbers.end(), {half->size() / 2 + 1, half->size(), static_cast<std::uint64_t>(count)});
   }
-  return numbers == s.words.n && !is_majority(now, have);
+  return numbers == s.words.n;
+}
+
+bool lacks_votes(const Said& s) {
+  const auto have = givers(s, "vote");
+  return have && falls_short(s, *have) && std::all_of(have->begin(), have->end(), [&](NodeId node) {
+           return node == s.line.node || exchange_with(s, node).replied_us.has_value();
+         });
+}
+
+bool lacks_acknowledgements(const Said& s) {
+  return givers(s, "acknowledgement") == acknowledgers(s) && falls_short(s, acknowledgers(s));
 }
 
 // True if these are the voters by the newest change, and the member still counts others.
@@ -220,14 +295,16 @@ bool misses_newest(const Said& s) {
 
 constexpr Sentence kWaiting[] = {
     {"For more than {t} nobody has led.",
-     [](const Said& s) {
-       return s.after.leader() == raft::kNone && s.after.now_us() - s.past.led_us >= s.words.time.front();
-     }},
+     [](const Said& s) { return has_no_running_leader_led(s) && !has_paused_leader_led(s); }},
     {"For more than {t} nobody but a deposed leader has led.",
+     [](const Said& s) { return has_no_backed_leader_led(s) && !has_paused_leader_led(s); }},
+    {"For more than {t} nobody but a paused leader has led.",
+     [](const Said& s) { return has_no_running_leader_led(s) && s.past.paused_us > s.past.backed_us - 1; }},
+    {"For more than {t} nobody but a paused or deposed leader has led.",
+     [](const Said& s) { return has_no_backed_leader_led(s) && s.past.paused_us > s.past.backed_us - 1; }},
+    {"{S} was paused as the leader of term {n}.",
      [](const Said& s) {
-       const NodeId leader = s.after.leader();
-       return (leader == raft::kNone || is_outnumbered(s.after, leader)) &&
-              s.after.now_us() - s.past.backed_us >= s.words.time.front();
+       return leads(s.after, s.who(), s.n()) && s.after.process(s.who()) == Process::Paused;
      }},
     {"{S} still acts as the leader of term {n}, but {S&} is in a later term.", one<is_deposed>},
     {"{S} still acts as the leader of term {n}, but {S&} are in a later term.", many<is_deposed>},
@@ -242,23 +319,11 @@ constexpr Sentence kWaiting[] = {
          return asks && s.after.process(node) == Process::Running && now.has_voter(node);
        });
      }},
-    {"{S} asked if it could win: {S&} said yes, {n of n is} needed.", lacks_votes},
-    {"{S} stood for election: {S&} said yes, {n of n is} needed.", lacks_votes},
-    {"{S} {*}: {S&} said yes, which is {n} of the {n} old voters, where {n is} needed, and {n} of the {n} new ones, "
-     "where {n is}: the configuration is joint.",
-     [](const Said& s) {
-       const raft::ConfState now = counted(s);
-       return now.voters_outgoing.size() == s.n(1) && now.voters.size() == s.n(4) &&
-              !is_majority(now, nodes(s));
-     }},
-    {"{S} {*}: nobody said yes, {n of n is} needed.", [](const Said& s) { return needs(s); }},
-    {"{S} {*}: nobody said yes, which is 0 of the {n} old voters, where {n is} needed, and 0 of the {n} new ones, "
-     "where {n is}: the configuration is joint.",
-     [](const Said& s) {
-       const raft::ConfState now = counted(s);
-       return now.voters_outgoing.size() == s.n(0) && s.n(1) == s.n(0) / 2 + 1 &&
-              now.voters.size() == s.n(2) && s.n(3) == s.n(2) / 2 + 1;
-     }},
+    {"{S} asked if it could win: it has {*}, and needs {n} of {n}.", lacks_votes},
+    {"{S} stood for election: it has {*}, and needs {n} of {n}.", lacks_votes},
+    {"{S} {*}: it has {*}, and needs {n} of the {n} old voters (it has {n}) and {n} of the {n} new ones (it has {n}): "
+     "the configuration is joint.",
+     lacks_votes},
     {"{S} does not know the newest configuration, in which {S&} vote.",
      [](const Said& s) { return nodes(s).size() > 1 && misses_newest(s); }},
     {"{S} does not know the newest configuration, in which {S&} votes.",
@@ -288,6 +353,16 @@ constexpr Sentence kWaiting[] = {
     {"{S&} are paused.", many<are_paused>},
     {"{S&} waits for its disk.", one<wait_for_disks>},
     {"{S&} wait for their disks.", many<wait_for_disks>},
+    {"{S&} is slow and has a backlog.", one<are_slow>},
+    {"{S&} are slow and have backlogs.", many<are_slow>},
+    {"The clock of {S&} stands still.", one<have_stopped_clocks>},
+    {"The clocks of {S&} stand still.", many<have_stopped_clocks>},
+    {"A round trip from {S} to {S&} takes longer than the client waits.",
+     [](const Said& s) {
+       return links_exceed(s, &sim::Link::latency_min_us, s.after.config().request_timeout_us);
+     }},
+    {"Messages between {S} and {S&} get lost.",
+     [](const Said& s) { return links_exceed(s, &sim::Link::loss_per_million, 0); }},
     {"{S&} cannot be reached.", are_out_of_reach},
     {"The replies of {S&} do not reach {S}.", are_unheard},
     {"{S&} has not answered.", one<have_not_answered>},
@@ -296,28 +371,35 @@ constexpr Sentence kWaiting[] = {
     {"{S&} do not stand.", many<do_not_stand>},
     {"{n} request waits.", [](const Said& s) { return s.n() == 1 && waiting(s.after) == 1; }},
     {"{n} requests wait.", [](const Said& s) { return s.n() > 1 && waiting(s.after) == s.n(); }},
+    // Requests.
+    {"For more than {t} the client has waited for {*}.",
+     [](const Said& s) {
+       const sim::Request* request = timed_out(s);
+       return request != nullptr && request->state != sim::RequestState::Committed &&
+              has_passed(s, request->sent_us) &&
+              sim::describe(*request).substr(0, 30) == s.words.text.front().substr(0, 30);
+     }},
+    {"{S} leads term {n}.",
+     [](const Said& s) { return leads(s.after, s.who(), s.n()) && !is_outnumbered(s.after, s.who()); }},
+    {"It must hear from a majority before the request is answered.",
+     [](const Said& s) {
+       return timed_out(s) != nullptr && timed_out(s)->is_linearizable() && !timed_out(s)->has_answer();
+     }},
     // Commits.
     {"For more than {t} {S} has committed nothing, and it has {n} {*} to commit.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.who());
        return now.last_index - now.hard_state.commit == s.n() && !is_outnumbered(s.after, s.who()) &&
-              s.words.text.front() == (s.n() == 1 ? "entry" : "entries") &&
-              s.after.now_us() - s.past.commit_us >= s.words.time.front();
+              s.words.text.front() == (s.n() == 1 ? "entry" : "entries") && has_passed(s, s.past.commit_us);
      }},
     {"Entry {n} of term {n} is on no disk.",
      [](const Said& s) { return names_awaited(s) && holders(s).empty(); }},
     {"Entry {n} of term {n} is on the disk of {S&}.", one<are_the_holders>},
     {"Entry {n} of term {n} is on the disks of {S&}.", many<are_the_holders>},
-    {"{S} has acknowledgements from {S&}, {n of n is} needed.",
-     [](const Said& s) { return lacks_votes(s) && nodes(s) == acknowledgers(s); }},
-    {"{S} has acknowledgements from nobody, {n of n is} needed.",
-     [](const Said& s) { return needs(s) && acknowledgers(s).empty(); }},
-    {"{S} has acknowledgements from {S&}, which is {n} of the {n} old voters, where {n is} needed, and {n} of the "
-     "{n} new ones, where {n is}: the configuration is joint.",
-     [](const Said& s) { return nodes(s) == acknowledgers(s) && counts_both_halves(s, nodes(s)); }},
-    {"{S} has acknowledgements from nobody, which is {n} of the {n} old voters, where {n is} needed, and {n} of the "
-     "{n} new ones, where {n is}: the configuration is joint.",
-     [](const Said& s) { return acknowledgers(s).empty() && counts_both_halves(s, {}); }},
+    {"{S} has {*}, and needs {n} of {n}.", lacks_acknowledgements},
+    {"{S} has {*}, and needs {n} of the {n} old voters (it has {n}) and {n} of the {n} new ones (it has {n}): the "
+     "configuration is joint.",
+     lacks_acknowledgements},
     {"{S&} is in a later term.", one<have_moved_on>},
     {"{S&} are in a later term.", many<have_moved_on>},
     {"{S&} has not saved it.", one<lack_it>},

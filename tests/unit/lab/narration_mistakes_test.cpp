@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <sstream>
 #include <string>
 
 #include "base/text.h"
@@ -17,17 +16,7 @@ namespace {
 
 using Seen = std::map<std::string, std::size_t>;
 
-// The faults of lines about bugs. Each fault has two lines of text.
-std::string faults_about_bugs(const Scenario& scenario, Seen& seen) {
-  std::istringstream all(faults_of(scenario, seen));
-  std::string wrong;
-  for (std::string line, fault; std::getline(all, line) && std::getline(all, fault);) {
-    if (line.find(": BUG ") != std::string::npos) wrong += base::text(line, "\n", fault, "\n");
-  }
-  return wrong;
-}
-
-TEST_CASE("what the story says about each bug switch is true") {
+TEST_CASE("the whole story is true with each bug switch") {
   for (std::size_t i = 0; i < raft::kBugCount; ++i) {
     const auto bug = static_cast<raft::Bug>(i);
     const std::string name = raft::describe(bug);
@@ -35,7 +24,7 @@ TEST_CASE("what the story says about each bug switch is true") {
     const auto file = embedded::bug_scenarios::find(name + ".json");
     Seen seen;
     std::string wrong =
-        faults_about_bugs(parse_scenario(name, std::string(file.begin(), file.end())).value(), seen);
+        faults_of(parse_scenario(name, std::string(file.begin(), file.end())).value(), seen);
     EXPECT(std::any_of(seen.begin(), seen.end(),
                        [&](const auto& one) { return one.first.starts_with("BUG " + name); }));
     const test::Seeds seeds = test::seeds_of("RAFTARIUM_BUG_STORMS", {1, 2});
@@ -44,7 +33,7 @@ TEST_CASE("what the story says about each bug switch is true") {
           parse_scenario(base::text("storm ", seed), Storm(100 * seed + i).json(kScenarioVersion)).value();
       storm.cluster.bugs.insert(bug);
       storm.cluster.max_messages_in_flight = 30;  // some bugs flood the network
-      wrong += faults_about_bugs(storm, seen);
+      wrong += faults_of(storm, seen);
     }
     EXPECT_MESSAGE(wrong.empty(), wrong);
   }
@@ -55,15 +44,17 @@ TEST_CASE("the story of actions that name one end, or only some settings, is tru
       parse_scenario("s.json", R"({"raftarium": 7, "title": "T", "duration": "100ms", "actions": [
       {"at": "1ms", "do": "set_link", "from": "S3", "latency_min": "120ms"},
       {"at": "2ms", "do": "set_link", "to": "S1", "loss_per_million": 5, "clogged": false},
-      {"at": "3ms", "do": "set_disk", "node": "S2", "sync_min": "1ms"}, {"at": "4ms", "do": "set_disk", "syncs_lie": true},
-      {"at": "5ms", "do": "set_process", "node": "S2", "step_time": "1ms"}, {"at": "6ms", "do": "set_process", "stall": "0s"}]})");
+      {"at": "3ms", "do": "set_disk", "node": "S2", "sync_min": "1ms"},
+      {"at": "4ms", "do": "set_disk", "syncs_lie": true},
+      {"at": "5ms", "do": "set_process", "node": "S2", "step_time": "1ms"},
+      {"at": "6ms", "do": "set_process", "stall": "0s"}]})");
   REQUIRE_MESSAGE(scenario.ok(), scenario.error().message);
   Seen seen;
   const std::string wrong = faults_of(*scenario, seen);
   EXPECT_MESSAGE(wrong.empty(), wrong);
   EXPECT(seen["Every link from {S} changes."] == 1);
   EXPECT(seen["Every link to {S} changes."] == 1);
-  EXPECT(seen["Only these settings change: {*}."] == 3);
+  EXPECT(seen["Only this changes: {*}."] == 3);
 }
 
 }  // namespace

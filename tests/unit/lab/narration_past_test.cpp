@@ -165,9 +165,10 @@ TEST_CASE(
   const Lines waits = told(story, " nobody has led.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(waits.front().find(
-             "S3 said yes, 2 of 2 are needed. S3 does not know the newest configuration, in which S1, "
-             "S2 and S3 vote. S2 is down.") != std::string::npos);
+  EXPECT(
+      waits.front().find(
+          "it has only its own vote, and needs 2 of 2. S3 does not know the newest configuration, in which S1, "
+          "S2 and S3 vote. S2 is down.") != std::string::npos);
 }
 
 }  // namespace

@@ -261,6 +261,7 @@ TEST_CASE("a refused vote is explained by the vote already given, or by the logs
         why.find("It leads term ") != std::string::npos ||
         why.find("'s log is too old: it ends at ") != std::string::npos ||
         why.find("'s log is too old: it is empty, ") != std::string::npos ||
+        why.find("'s log was too old when it asked: ") != std::string::npos ||
         why.find(": its election timer has not run out.") != std::string::npos ||
         why.find("It is in term") != std::string::npos;
     EXPECT(explains);

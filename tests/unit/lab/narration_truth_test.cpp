@@ -30,6 +30,17 @@ Scenario led_by_s1(const std::string& cluster, const std::string& actions) {
                        R"(}, "actions": [{"at_ms": 0, "do": "timeout", "node": "S1"}, )" + actions + "]");
 }
 
+// The same in the newest version, which has all of today's actions.
+Scenario newest_led_by_s1(const std::string& cluster, const std::string& actions) {
+  auto scenario = parse_scenario(
+      "s.json",
+      base::text(R"({"raftarium": )", kScenarioVersion, R"(, "title": "T", "seed": 1, "duration": "4s", )",
+                 R"("cluster": {"members": 3)", cluster,
+                 R"(}, "actions": [{"at": "0s", "do": "timeout", "node": "S1"}, )", actions, "]}"));
+  REQUIRE_MESSAGE(scenario.ok(), scenario.error().message);
+  return std::move(*scenario);
+}
+
 // Holds every sentence to the facts, and expects these parts.
 void expect_story(const Scenario& scenario, const std::vector<std::string>& parts) {
   std::map<std::string, std::size_t> seen;
@@ -44,7 +55,7 @@ void expect_story(const Scenario& scenario, const std::vector<std::string>& part
 TEST_CASE("a deposed leader's entries are not what the cluster waits for") {
   expect_story(
       reported("deposed_leader_hangs_in_sync"),
-      {" nobody but a deposed leader has led. S2 asked if it could win: S2 said yes, 2 of 3 are needed. "
+      {" nobody but a deposed leader has led. S2 asked if it could win: it has only its own vote, and needs 2 of 3. "
        "S3 is down. S1 waits for its disk. S1 still acts as the leader of term 1, but S2 and S3 are in a "
        "later term.\n"});
 }
@@ -52,8 +63,8 @@ TEST_CASE("a deposed leader's entries are not what the cluster waits for") {
 TEST_CASE("lost replies are told apart from servers that cannot be reached") {
   expect_story(
       reported("only_replies_are_lost"),
-      {"Entry 3 of term 1 is on the disks of S1, S2 and S3. S1 has acknowledgements from S1, 2 of 3 are "
-       "needed. The replies of S2 and S3 do not reach S1.\n"});
+      {"Entry 3 of term 1 is on the disks of S1, S2 and S3. S1 has only its own acknowledgement, and needs "
+       "2 of 3. The replies of S2 and S3 do not reach S1.\n"});
   const std::string link = R"("do": "set_link", "latency_min_us": 1000, "latency_mean_us": 0, )";
   expect_story(led_by_s1(R"(, "check_quorum": false)", R"({"at_ms": 500, "from": "S1", "to": "S2", )" +
                                                            link + R"("loss_per_million": 1000000},
@@ -85,7 +96,7 @@ TEST_CASE("rejections that come too late are not told as silence") {
 TEST_CASE("one long timer does not keep the story silent about a wait") {
   expect_story(
       reported("one_long_timer"),
-      {"For more than 600 ms nobody has led. S2 asked if it could win: S2 said yes, 2 of 3 are needed. S3 "
+      {"For more than 600 ms nobody has led. S2 asked if it could win: it has only its own vote, and needs 2 of 3. S3 "
        "ignored the request, ",
        "S1 is down. The election timeout of S3 is at least 5 s.\n"});
 }
@@ -97,6 +108,92 @@ TEST_CASE("frequent actions do not keep the story silent about a wait") {
     actions +=
         base::text(R"(, {"at_ms": )", at_ms, R"(, "do": "drift", "node": "S3", "drift_ppm": )", at_ms, "}");
   expect_story(led_by_s1("", actions), {" nobody has led. S3 asked if it could win: "});
+}
+
+TEST_CASE("a wait is told although nothing happens any more") {
+  const std::string crash = R"({"at": "1s", "do": "crash", "node": "S1"}, )";
+  expect_story(
+      newest_led_by_s1("", crash + R"({"at": "1s", "do": "drift", "node": "S2", "drift_ppm": -1000000},
+    {"at": "1s", "do": "drift", "node": "S3", "drift_ppm": -1000000})"),
+      {"For more than 600 ms nobody has led. No voter asks for votes. S1 is down. The clocks of S2 and S3 "
+       "stand still.\n"});
+  expect_story(
+      newest_led_by_s1(R"(, "learners": ["S3"])", crash + R"({"at": "1s", "do": "crash", "node": "S2"})"),
+      {" nobody has led. No voter asks for votes. S1 and S2 are down.\n"});
+  expect_story(newest_led_by_s1("", crash + R"({"at": "1s", "do": "pause", "node": "S2"},
+    {"at": "1s", "do": "pause", "node": "S3"})"),
+               {"S1 is down. S2 and S3 are paused.\n"});
+  expect_story(newest_led_by_s1("", crash + R"({"at": "1s", "do": "crash", "node": "S2"},
+    {"at": "1s", "do": "crash", "node": "S3"}, {"at": "3900ms", "do": "restart", "node": "S3"})"),
+               {" nobody has led. No server runs.\nS3 starts again"});
+}
+
+TEST_CASE(
+    "a timeline shows a silent wait once, from its time on, and not after an action that came first") {
+  Timeline timeline(newest_led_by_s1("", R"({"at": "1s", "do": "crash", "node": "S1"},
+    {"at": "1s", "do": "crash", "node": "S2"}, {"at": "1s", "do": "crash", "node": "S3"},
+    {"at": "3900ms", "do": "restart", "node": "S3"})"));
+  const auto waits_at = [&](sim::TimeUs time_us) {
+    timeline.seek_time(time_us);
+    const auto story = timeline.story(1000);
+    return told({story.begin(), story.end()}, "No server runs.").size();
+  };
+  EXPECT(waits_at(2'000'000) == 1);
+  EXPECT(waits_at(1'500'000) == 0);
+  EXPECT(waits_at(3'000'000) == 1);
+  EXPECT(waits_at(1'500'000) == 0);
+  REQUIRE(timeline.act({.kind = sim::Command::Kind::Restart, .node = raft::NodeId(1)}).ok());
+  EXPECT(waits_at(4'000'000) == 0);
+}
+
+TEST_CASE("a request that is stuck under a leader has a reason") {
+  expect_story(
+      newest_led_by_s1(R"(, "check_quorum": false)", R"({"at": "1s", "do": "crash", "node": "S2"},
+    {"at": "1s", "do": "crash", "node": "S3"}, {"at": "1100ms", "do": "read", "key": "x", "through": "S1"})"),
+      {" the client has waited for read x (linearizable). S1 leads term 1. It must hear from a majority "
+       "before the request is answered. S2 and S3 are down.\n"});
+  expect_story(newest_led_by_s1("", R"({"at": "1s", "do": "set_process", "step_time": "900ms"},
+    {"at": "1100ms", "do": "put", "key": "x", "value": "1"})"),
+               {" the client has waited for put x=1. S1 leads term 1.", " slow and ha"});
+  expect_story(newest_led_by_s1("", R"({"at": "1s", "do": "pause", "node": "S2"},
+    {"at": "1100ms", "do": "put", "key": "x", "value": "1", "through": "S2"})"),
+               {" the client has waited for put x=1. S1 leads term 1. S2 is paused.\n"});
+}
+
+TEST_CASE("a wiped server's view of the configuration is told as its own") {
+  expect_story(
+      newest_led_by_s1("", R"({"at": "1s", "do": "crash", "node": "S2"},
+    {"at": "1100ms", "do": "wipe", "node": "S2", "joins": true}, {"at": "1200ms", "do": "restart", "node": "S2"})"),
+      {"S2 believes that it is outside the configuration. The cluster still counts it as a voter.\n"});
+}
+
+TEST_CASE("a paused leader is told as a leader") {
+  expect_story(
+      newest_led_by_s1("", R"({"at": "1s", "do": "pause", "node": "S1"},
+    {"at": "1s", "do": "crash", "node": "S2"}, {"at": "2s", "do": "resume", "node": "S1"})"),
+      {" nobody but a paused leader has led.", "S1 was paused as the leader of term 1.\n",
+       "S1 goes on. It has no idea how long it was away.\nS1 gives S3 no pre-vote for term 2. It leads term 1 "
+       "itself.\n"});
+}
+
+TEST_CASE("the story does not promise what a bug switch breaks") {
+  expect_story(
+      newest_led_by_s1(R"(, "bugs": ["vote_kept"], "pre_vote": false, "check_quorum": false)",
+                       R"({"at": "500ms", "do": "timeout", "node": "S2"})"),
+      {"S1 does not vote for S2 in term 2. It still holds its vote for itself from an earlier term.\n",
+       "S3 does not vote for S2 in term 2. It still holds its vote for S1 from an earlier term.\n"});
+  expect_story(
+      newest_led_by_s1(R"(, "bugs": ["pre_vote_raises_term"])", R"({"at": "1s", "do": "heal_all"})"),
+      {"even asking first (PreVote) can raise the terms of others.\n"});
+}
+
+TEST_CASE("settings that change are told in words and units") {
+  expect_story(
+      newest_led_by_s1("",
+                       R"({"at": "1s", "do": "set_link", "from": "S1", "to": "S2", "latency_min": "9ms"},
+    {"at": "1s", "do": "set_link", "latency_mean": "1ms", "loss_per_million": 1000})"),
+      {"Only this changes: the latency on top of the least is 1 ms on average; 0.1 % of the messages are lost "
+       "at random.\n"});
 }
 
 TEST_CASE("a read that misses an acknowledged write is not called fresh") {

@@ -31,9 +31,8 @@ TEST_CASE("if no candidate can win, the votes are counted once") {
   const auto waits = told(story, " nobody has led.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(waits.front().find(
-             "S4 and S5 said yes, 3 of 5 are needed. S1, S2 and S3 are down. 1 request waits.") !=
-         std::string::npos);
+  EXPECT(waits.front().find(": it has only its own vote and that of S") != std::string::npos);
+  EXPECT(waits.front().ends_with(", and needs 3 of 5. S1, S2 and S3 are down. 1 request waits."));
 }
 
 TEST_CASE("an entry without a majority is explained by the members that have it and those that are away") {
@@ -45,9 +44,10 @@ TEST_CASE("an entry without a majority is explained by the members that have it 
   const auto waits = told(story, " S1 has committed nothing, and it has 2 entries to commit.");
   REQUIRE(waits.size() == 1);
   CAPTURE(waits.front());
-  EXPECT(waits.front().find(
-             "Entry 3 of term 1 is on the disk of S1. S1 has acknowledgements from S1, 2 of 3 are needed. "
-             "S2 is down. S3 is paused.") != std::string::npos);
+  EXPECT(
+      waits.front().find(
+          "Entry 3 of term 1 is on the disk of S1. S1 has only its own acknowledgement, and needs 2 of 3. "
+          "S2 is down. S3 is paused.") != std::string::npos);
 }
 
 TEST_CASE("a handover, a removal and a commit of an older term are each named correctly") {

@@ -20,12 +20,15 @@ inline Scenario scenario_with(const std::string& fields) {
 inline std::vector<StoryLine> story_of(const std::string& fields) {
   const auto scenario = std::make_shared<const Scenario>(scenario_with(fields));
   Run run(scenario);
+  MomentTeller teller;
   std::vector<StoryLine> story;
+  const auto keep = [&](const StoryLine& line) { story.push_back(line); };
   while (run.has_due(scenario->end_us(), {})) {
     run.step({});
-    if (run.world().events().empty()) continue;
-    for (StoryLine& line : run.story()) story.push_back(std::move(line));
+    if (!run.world().events().empty()) run.tell_step(teller, keep);
   }
+  run.advance_to(scenario->end_us());
+  run.tell_end(teller, keep);
   return story;
 }
 

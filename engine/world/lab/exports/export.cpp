@@ -45,11 +45,10 @@ void each_line(const Scenario& scenario, const ExportOptions& options, const Sto
     if (line.time_us >= options.from_us) fold.add(line);
   };
   const Run end = each_moment(scenario, options, [&](const Run& run) {
-    moments.tell_before(run.instant(), scenario, run.moments(), add);
-    for (const StoryLine& line : run.story()) fold.add(line);
+    run.tell_step(moments, add);
     fold.tell_settled(tell);
   });
-  moments.tell_rest(end.instant(), scenario, end.moments(), add);
+  end.tell_end(moments, add);
   fold.tell_rest(tell);
 }
 

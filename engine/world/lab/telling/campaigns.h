@@ -20,7 +20,7 @@ class Campaigns {
     bool pre_vote = false;
     std::vector<raft::NodeId> yes;
   };
-  // What a voter did with a candidate's requests.
+  // A voter's reaction to a candidate's requests.
   struct Reaction {
     enum class Kind : std::uint8_t { None, Granted, Rejected, Ignored };
     Kind last = Kind::None;

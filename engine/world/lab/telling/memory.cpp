@@ -8,8 +8,18 @@ using RaftKind = raft::Event::Kind;
 
 void Memory::note(const sim::World& world) {
   members_.resize(world.config().members);
+  for (const sim::Mistake& mistake : world.mistakes()) {
+    if (mistake.bug != raft::Bug::VoteKept) continue;
+    members_[mistake.node.value() - 1].kept_vote = mistake.other;
+    members_[mistake.node.value() - 1].kept_in = mistake.term;
+  }
   for (const sim::Event& event : world.events()) {
     if (event.kind == sim::Event::Kind::Raft) note_core(world, event.raft);
+    if (event.kind == sim::Event::Kind::Acted && event.command->kind == sim::Command::Kind::Wipe) {
+      Known& wiped = members_[event.node.value() - 1];
+      wiped.is_joining = event.command->joins;
+      wiped.kept_vote = raft::kNone;
+    }
     // A new cluster may change its configuration at lower indexes than the old one did.
     if (event.kind == sim::Event::Kind::Acted && event.command->force_new_cluster &&
         world.member(event.node).running()) {
@@ -66,7 +76,10 @@ void Memory::note_core(const sim::World& world, const raft::Event& event) {
       return;
     case RaftKind::ConfigurationChanged: {
       const member::Member& member = world.member(event.node);
-      if (!member.running() || member.node().applied() <= newest_index_) return;
+      if (!member.running()) return;
+      // A member that joins leaves itself out, even if nobody has removed it.
+      known.is_joining = known.is_joining && !member.node().conf_state().has(event.node);
+      if (known.is_joining || member.node().applied() <= newest_index_) return;
       newest_index_ = member.node().applied();
       newest_ = std::make_shared<const raft::ConfState>(member.node().conf_state());
       return;

@@ -33,6 +33,12 @@ class Memory {
   bool gave_up(raft::NodeId leader, raft::NodeId to) const { return contains(of(leader).gave_up, to); }
   // True if `node` was removed, but has not applied that change and still counts itself in.
   bool is_removed_unawares(const sim::World& world, raft::NodeId node) const;
+  // True if a bug switch made `node` keep its vote for `candidate` when it moved on to `term`.
+  bool has_kept_vote(raft::NodeId node, raft::NodeId candidate, raft::Term term) const {
+    return of(node).kept_vote == candidate && of(node).kept_in == term;
+  }
+  // The applied index of the member that had newest() first.
+  raft::Index newest_index() const { return newest_index_; }
   // The newest configuration that any member has applied. Returns null before the first change.
   const raft::ConfState* newest() const { return newest_.get(); }
 
@@ -43,6 +49,9 @@ class Memory {
     Saved saved;
     Discarded discarded;
     std::vector<raft::NodeId> gave_up;
+    raft::NodeId kept_vote;
+    raft::Term kept_in;
+    bool is_joining = false;  // wiped, and since then outside its own configuration
   };
   const Known& of(raft::NodeId node) const;
   void note_core(const sim::World& world, const raft::Event& event);

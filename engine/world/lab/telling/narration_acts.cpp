@@ -1,6 +1,7 @@
 // Describes commands and their effects on the servers.
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
 
 #include "base/text.h"
@@ -60,6 +61,56 @@ std::string value_text(const sim::Field& field, const sim::Command& command) {
   if (field.type == sim::FieldType::Chance)
     return percent_text(static_cast<std::uint64_t>(field.get(command)));
   return sim::value_of(field, command);
+}
+
+// A setting in the story's words. Its value stands between `before` and `after`.
+struct SettingWords {
+  std::string_view field;
+  const char* before;
+  const char* after;
+  const char* if_zero = nullptr;  // if that reads differently
+};
+
+constexpr SettingWords kSettingWords[] = {
+    {"latency_min_us", "the least latency is ", ""},
+    {"latency_mean_us", "the latency on top of the least is ", " on average"},
+    {"loss_per_million", "", " of the messages are lost at random", "no message is lost at random"},
+    {"duplicate_per_million", "", " of the messages arrive twice", "no message arrives twice"},
+    {"replay_per_million", "with ", " of the messages, an older one is delivered again",
+     "no older message is delivered again"},
+    {"clogged", "the links are clogged", "", "the links are not clogged"},
+    {"bytes_per_second", "a link carries ", " bytes a second",
+     "a link carries any number of bytes a second"},
+    {"sync_min_us", "a sync takes at least ", ""},
+    {"sync_mean_us", "a sync takes ", " on average on top of its least time"},
+    {"full", "the disks are full", "", "the disks are not full"},
+    {"syncs_lie", "every sync lies", "", "syncs do not always lie"},
+    {"step_us", "each step takes ", ""},
+    {"stall_per_million", "", " of the steps stall", "no step stalls"},
+    {"stall_us", "a stall lasts ", ""},
+};
+
+std::string setting_text(const sim::Field& field, const sim::Command& command) {
+  const std::string value = field.type == sim::FieldType::Truth ? "" : value_text(field, command);
+  for (const SettingWords& words : kSettingWords) {
+    if (words.field != field.name) continue;
+    return field.get(command) == 0 && words.if_zero != nullptr ? words.if_zero
+                                                               : text(words.before, value, words.after);
+  }
+  for (const sim::DiskChance& chance : sim::kDiskChances) {
+    if (std::string_view(chance.field) == field.name) return text(value, " of the ", chance.many);
+  }
+  return text(field.name, " is ", value);
+}
+
+// "the least latency is 5 ms; no message arrives twice"
+std::string changed_settings_text(const sim::Command& command) {
+  std::string list;
+  for (const sim::ActionField& has : sim::fields_of(command.kind)) {
+    if (sim::is_setting(command.kind, *has.field) && !sim::keeps(command, has))
+      list += text(list.empty() ? "" : "; ", setting_text(*has.field, command));
+  }
+  return list;
 }
 
 template <class Is>
@@ -219,7 +270,7 @@ Told about_act(const sim::World& world, const Memory& memory, const sim::Command
   // The world has filled in kept settings, unless they differ among the links, disks or processes.
   if (command.kept == 0) return told;
   if (command.kind == sim::Command::Kind::SetProcess) told.what = "Every process changes.";
-  told.why = text("Only these settings change: ", sim::changed_settings(command), ".");
+  told.why = text("Only this changes: ", changed_settings_text(command), ".");
   return told;
 }
 

@@ -21,7 +21,7 @@ std::size_t name_length(std::string_view text, const sim::Names& names) {
   return std::min(text.find_first_not_of("0123456789", 1), text.size());
 }
 
-// What lines that are alike have in common: "S1 commits entry # of term #".
+// The pattern that similar lines share: "S1 commits entry # of term #".
 std::string pattern_of(const StoryLine& line, bool keeps_servers) {
   std::string pattern = keeps_servers ? std::to_string(line.node.value()) : "";
   pattern.reserve(line.what.size() + line.why.size() + 4);

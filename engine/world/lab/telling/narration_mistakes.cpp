@@ -14,7 +14,7 @@ namespace {
 using base::text;
 using raft::Bug;
 
-// What a member did, and what a correct one does.
+// A member's mistake, and the rule that it breaks.
 struct MistakeWords {
   std::string what;
   const char* instead;

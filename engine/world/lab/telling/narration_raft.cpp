@@ -53,14 +53,25 @@ std::vector<raft::NodeId> miscounted(const sim::World& world, const raft::Status
   return nodes;
 }
 
-// A member that replays its log goes through configurations that the cluster has left long ago.
-Told about_earlier_configuration(const sim::World& world, raft::NodeId node,
-                                 const raft::ConfState& newest) {
+// A member that replays its log goes through configurations that the cluster has left long ago. One that was wiped may
+// even arrive at another configuration than the others did.
+Told about_other_configuration(const sim::World& world, raft::NodeId node, const raft::ConfState& newest,
+                               bool is_earlier) {
   std::vector<raft::NodeId> voters = world.members();
   std::erase_if(voters, [&](raft::NodeId member) { return !newest.has_voter(member); });
-  return {text(world.name(node), " catches up with an earlier configuration."),
+  return {text(world.name(node), is_earlier ? " catches up with an earlier configuration."
+                                            : " arrives at another configuration than the cluster's."),
           text("The newest one has the ", voters.size() == 1 ? "voter " : "voters ",
                listed_names(world.config().names, voters), ".")};
+}
+
+// For a member that is outside its own configuration. Returns nothing if the cluster agrees.
+Line about_own_view(const sim::World& world, const raft::ConfState* newest, raft::NodeId node) {
+  const sim::WorldConfig& first = world.config();
+  if (newest != nullptr ? !newest->has(node) : contains(first.spares, node)) return std::nullopt;
+  const bool votes = newest != nullptr ? newest->has_voter(node) : !contains(first.learners, node);
+  return Told{text(world.name(node), " believes that it is outside the configuration."),
+              text("The cluster still counts it as a ", votes ? "voter." : "learner.")};
 }
 
 // The other events of the last step at the same member.
@@ -96,6 +107,15 @@ class Around {
                           return e.kind == sim::Event::Kind::Delivered && e.node == events_[at_].node;
                         });
   }
+  // Whether the member steps down as the leader of `term` later in this step.
+  bool steps_down_later(raft::Term term) const {
+    for (std::size_t at = at_ + 1; at < events_.size(); ++at) {
+      const raft::Event* e = core(at);
+      if (e == nullptr || e->term != term) continue;
+      if (e->was_leader || e->kind == RaftKind::QuorumLost || e->kind == RaftKind::LeaderLeft) return true;
+    }
+    return false;
+  }
   bool anywhere(RaftKind kind) const { return from(0, kind); }
   bool later(RaftKind kind) const { return from(at_ + 1, kind); }
 
@@ -121,8 +141,13 @@ Line about_configuration(const sim::World& world, const Memory& memory, const ra
   const raft::ConfState& now = status.conf_state;
   if (now.has(e.node) && status.soft_state.role != raft::Role::Leader) return std::nullopt;
   const raft::ConfState* newest = memory.newest();
-  if (newest != nullptr && *newest != now && world.member(e.node).running())
-    return about_earlier_configuration(world, e.node, *newest);
+  const bool runs = world.member(e.node).running();
+  const bool differs = runs && newest != nullptr && *newest != now;
+  const bool is_earlier = differs && status.applied < memory.newest_index();
+  if (runs && !is_earlier && !now.has(e.node)) {
+    if (Line own_view = about_own_view(world, newest, e.node)) return own_view;
+  }
+  if (differs) return about_other_configuration(world, e.node, *newest, is_earlier);
   if (!now.has(e.node))
     return Told{text(world.name(e.node), " is outside the configuration: ", names(world, now.voters),
                      now.voters.size() == 1 ? " votes." : " vote."),
@@ -155,7 +180,8 @@ bool is_spent(const raft::Status& status, const raft::Event& e) {
 }
 
 // One vote per term (§5.2): says which member has it.
-std::string refusal_for_another(const sim::World& world, const raft::Status& status, const raft::Event& e) {
+std::string refusal_for_another(const sim::World& world, const Memory& memory, const raft::Status& status,
+                                const raft::Event& e) {
   const raft::NodeId leader = status.soft_state.leader;
   if (leader == e.node) return text("It leads term ", e.term, " itself.");
   if (leader != raft::kNone) {
@@ -164,6 +190,9 @@ std::string refusal_for_another(const sim::World& world, const raft::Status& sta
                : text("It still takes ", world.name(leader), " for the leader of term ", e.term, ".");
   }
   const raft::NodeId vote = status.hard_state.vote;
+  if (status.soft_state.role != raft::Role::Candidate && memory.has_kept_vote(e.node, vote, e.term))
+    return text("It still holds its vote for ", vote == e.node ? "itself" : world.name(vote),
+                " from an earlier term.");
   if (vote == e.node) {
     return status.soft_state.role == raft::Role::Candidate
                ? text("It is a candidate in term ", e.term, " too and has voted for itself.")
@@ -191,7 +220,7 @@ std::string refusal_for_log(const sim::World& world, const raft::Event& e, bool 
               ", ", who, was_empty ? "'s ends at " : "'s at ", log_end(e.last), ".");
 }
 
-Line refused_vote(const sim::World& world, const sim::Event& event) {
+Line refused_vote(const sim::World& world, const Memory& memory, const sim::Event& event) {
   const raft::Event& e = event.raft;
   const bool pre = e.message_type == raft::MessageType::MsgPreVote;
   const std::string who = world.name(e.node);
@@ -209,15 +238,20 @@ Line refused_vote(const sim::World& world, const sim::Event& event) {
     case raft::Refusal::LogBehind: {
       const bool decided = !pre && same_state && is_spent(status, e);
       const std::string logs = refusal_for_log(world, e, decided);
-      return Told{what, decided ? text(refusal_for_another(world, status, e), " ", logs) : logs};
+      return Told{what, decided ? text(refusal_for_another(world, memory, status, e), " ", logs) : logs};
     }
     case raft::Refusal::VotedForAnother:
       return Told{what, same_state
-                            ? refusal_for_another(world, status, e)
+                            ? refusal_for_another(world, memory, status, e)
                             : text("It has given its vote of term ", e.term, ", or knows who leads it.")};
     case raft::Refusal::LeaderLease:
-      if (!same_state) return Told{what, "It had a leader then, and its election timer had not run out."};
-      if (status.soft_state.leader == e.node) return Told{what, text("It leads term ", e.term, " itself.")};
+      if (leads_term(world, e.node, e.term)) return Told{what, text("It leads term ", e.term, " itself.")};
+      if (Around(world, event).steps_down_later(e.term))
+        return Told{what, text("It still led term ", e.term, " itself then.")};
+      if (!same_state)
+        return Told{
+            what,
+            "It ignores such requests for an election timeout after it starts or hears from a leader."};
       if (status.soft_state.leader == raft::kNone)
         return Told{what, "It has just started, and waits in case a leader's lease still relies on it."};
       return Told{what, text("It still follows ", world.name(status.soft_state.leader),
@@ -252,11 +286,14 @@ std::string why_it_stands(const sim::World& world, const Around& around, const M
   return "Its election timer ran out. It votes for itself first.";
 }
 
-std::string why_it_asks(const Around& around) {
+std::string why_it_asks(const sim::World& world, const Around& around) {
   const char* timer = around.follows(sim::Command::Kind::Timeout)
                           ? "Its election timer was made to run out."
                           : "It has not heard from a leader in time.";
-  return text(timer, " Asking first (PreVote) changes nobody's term.");
+  return text(timer,
+              world.config().bugs.contains(raft::Bug::PreVoteRaisesTerm)
+                  ? " With this bug switch, even asking first (PreVote) can raise the terms of others."
+                  : " Asking first (PreVote) changes nobody's term.");
 }
 
 Line about_commit(const sim::World& world, const sim::Event& event) {
@@ -395,7 +432,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
   switch (e.kind) {
     case RaftKind::BecamePreCandidate:
       return Told{text(who, " asks if it could win term ", e.term + 1, "."),
-                  why_it_asks(around) + unawares()};
+                  why_it_asks(world, around) + unawares()};
     case RaftKind::BecameCandidate:
       return Told{text(who, " stands for election in term ", e.term, "."),
                   why_it_stands(world, around, memory, e.node) + unawares()};
@@ -406,7 +443,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
                                    [&](raft::NodeId voter) { return contains(e.voters, voter); }),
                        "; its log ", extent_of_log(e.last), ".")};
     case RaftKind::VoteRefused:
-      return refused_vote(world, event);
+      return refused_vote(world, memory, event);
     case RaftKind::QuorumLost:
       return about_lost_quorum(world, e);
     case RaftKind::LeaderLeaves:

@@ -20,6 +20,9 @@ using raft::NodeId;
 using RaftKind = raft::Event::Kind;
 using Nodes = std::vector<NodeId>;
 
+// Shorter waits are ordinary latency.
+constexpr sim::TimeUs kLeastShortUs = 500'000;
+
 // How long a wait lasts before it is told: twice the longest election timeout that the quickest member can draw, and
 // the same for the slowest.
 struct Patience {
@@ -28,8 +31,6 @@ struct Patience {
 };
 
 Patience patience_of(const sim::WorldConfig& cluster) {
-  // Shorter waits are ordinary latency.
-  constexpr sim::TimeUs kLeastShortUs = 500'000;
   constexpr sim::TimeUs kLeastLongUs = 100'000;
   Patience patience{std::numeric_limits<sim::TimeUs>::max(), kLeastLongUs};
   for (std::size_t i = 1; i <= cluster.members; ++i) {
@@ -75,16 +76,28 @@ bool is_majority(const raft::ConfState& configuration, const Nodes& have) {
   return sim::is_quorum(configuration, [&](NodeId node) { return raft::contains(have, node); });
 }
 
-// "3 of 5 are needed". For a joint configuration, what each half lacks.
-std::string needed_text(const raft::ConfState& configuration, const Nodes& have) {
+// "only its own vote and that of S5"
+std::string gathered_text(const sim::World& world, NodeId node, Nodes have, const char* noun) {
+  if (have.empty()) return text("no ", noun, "s");
+  const bool has_own = std::erase(have, node) > 0;
+  if (have.empty()) return text("only its own ", noun);
+  const std::string others = listed_names(world.config().names, have);
+  if (has_own)
+    return text("only its own ", noun, have.size() == 1 ? " and that of " : " and those of ", others);
+  return text("only the ", noun, have.size() == 1 ? " of " : "s of ", others);
+}
+
+// "has only its own vote, and needs 2 of 3."
+std::string shortfall_text(const sim::World& world, NodeId node, const raft::ConfState& configuration,
+                           const Nodes& have, const char* noun) {
   const auto needs = [](const Nodes& voters) { return voters.size() / 2 + 1; };
-  const auto are = [&](const Nodes& voters) { return needs(voters) == 1 ? " is" : " are"; };
   const Nodes& now = configuration.voters;
   const Nodes& before = configuration.voters_outgoing;
-  if (before.empty()) return text(needs(now), " of ", now.size(), are(now), " needed");
-  return text("which is ", among(before, have), " of the ", before.size(), " old voters, where ",
-              needs(before), are(before), " needed, and ", among(now, have), " of the ", now.size(),
-              " new ones, where ", needs(now), are(now), ": the configuration is joint");
+  const std::string has = text("has ", gathered_text(world, node, have, noun), ", and needs ");
+  if (before.empty()) return text(has, needs(now), " of ", now.size(), ".");
+  return text(has, needs(before), " of the ", before.size(), " old voters (it has ", among(before, have),
+              ") and ", needs(now), " of the ", now.size(), " new ones (it has ", among(now, have),
+              "): the configuration is joint.");
 }
 
 // Why a voter has not given what a candidate or a leader waits for, in the order of the sentences.
@@ -96,10 +109,14 @@ enum class Obstacle : std::uint8_t {
   Down,
   Paused,
   Disk,
+  Slow,
   Unreachable,
   Unheard,
+  Far,
+  Lossy,
   Silent,
   NotStanding,
+  ClockStands,
   LaterTerm,
   NotSaved,
   NotCounted,
@@ -123,10 +140,14 @@ constexpr ObstacleWords kObstacles[] = {
     {Obstacle::Down, "{0} is down.", "{0} are down."},
     {Obstacle::Paused, "{0} is paused.", "{0} are paused."},
     {Obstacle::Disk, "{0} waits for its disk.", "{0} wait for their disks."},
+    {Obstacle::Slow, "{0} is slow and has a backlog.", "{0} are slow and have backlogs."},
     {Obstacle::Unreachable, "{0} cannot be reached."},
     {Obstacle::Unheard, "The replies of {0} do not reach {1}."},
+    {Obstacle::Far, "A round trip from {1} to {0} takes longer than the client waits."},
+    {Obstacle::Lossy, "Messages between {1} and {0} get lost."},
     {Obstacle::Silent, "{0} has not answered.", "{0} have not answered."},
     {Obstacle::NotStanding, "{0} does not stand.", "{0} do not stand."},
+    {Obstacle::ClockStands, "The clock of {0} stands still.", "The clocks of {0} stand still."},
     {Obstacle::LaterTerm, "{0} is in a later term.", "{0} are in a later term."},
     {Obstacle::NotSaved, "{0} has not saved it.", "{0} have not saved it."},
     {Obstacle::NotCounted, "The acknowledgement of {0} is missing.",
@@ -152,14 +173,28 @@ std::string obstacles_text(const sim::World& world, NodeId waiting, const Obstac
   return out;
 }
 
+bool is_behind_with_work(const sim::World& world, NodeId node) {
+  return world.process_settings(node).is_slow() && world.backlog(node) > 1;
+}
+
 // A fault of the voter's process, or of its links to `waiting`, which may be kNone.
 std::optional<Obstacle> fault_between(const sim::World& world, NodeId waiting, NodeId voter) {
-  if (voter == waiting) return world.sync_ends_us(voter) ? std::optional(Obstacle::OwnDisk) : std::nullopt;
+  const auto slow = is_behind_with_work(world, voter) ? std::optional(Obstacle::Slow) : std::nullopt;
+  if (voter == waiting) return world.sync_ends_us(voter) ? std::optional(Obstacle::OwnDisk) : slow;
   if (world.process(voter) == sim::ProcessState::Crashed) return Obstacle::Down;
   if (world.process(voter) == sim::ProcessState::Paused) return Obstacle::Paused;
   if (waiting != raft::kNone && !delivers(world, waiting, voter)) return Obstacle::Unreachable;
   if (waiting != raft::kNone && !delivers(world, voter, waiting)) return Obstacle::Unheard;
-  return is_blocked_on_disk(world, voter) ? std::optional(Obstacle::Disk) : std::nullopt;
+  return is_blocked_on_disk(world, voter) ? std::optional(Obstacle::Disk) : slow;
+}
+
+// The same, or links that are too slow or too lossy for a client's request.
+std::optional<Obstacle> obstacle_to_request(const sim::World& world, NodeId leader, NodeId node) {
+  if (const auto fault = fault_between(world, leader, node); fault || node == leader) return fault;
+  const sim::Link& there = world.network().link(leader, node);
+  const sim::Link& back = world.network().link(node, leader);
+  if (there.latency_min_us + back.latency_min_us > world.config().request_timeout_us) return Obstacle::Far;
+  return there.loss_per_million + back.loss_per_million > 0 ? std::optional(Obstacle::Lossy) : std::nullopt;
 }
 
 Obstacle obstacle_to_vote(const sim::World& world, NodeId voter, const Campaigns::Reaction& reaction) {
@@ -213,10 +248,31 @@ std::string no_candidate_text(const sim::World& world, const Nodes& voters) {
       is_any_asking = true;
       if (world.sync_ends_us(voter)) obstacles[Obstacle::Disk].push_back(voter);
     } else {
-      obstacles[fault_between(world, raft::kNone, voter).value_or(Obstacle::NotStanding)].push_back(voter);
+      const Obstacle idle =
+          world.drift_ppm(voter) <= -1'000'000 ? Obstacle::ClockStands : Obstacle::NotStanding;
+      obstacles[fault_between(world, raft::kNone, voter).value_or(idle)].push_back(voter);
     }
   }
   return (is_any_asking ? "" : " No voter asks for votes.") + obstacles_text(world, raft::kNone, obstacles);
+}
+
+Nodes paused_leaders(const sim::World& world) {
+  Nodes leaders;
+  for (std::size_t i = 1; i <= world.config().members; ++i) {
+    const NodeId node(i);
+    if (world.process(node) == sim::ProcessState::Paused &&
+        world.member(node).node().role() == raft::Role::Leader)
+      leaders.push_back(node);
+  }
+  return leaders;
+}
+
+std::string paused_text(const sim::World& world) {
+  std::string out;
+  for (const NodeId node : paused_leaders(world))
+    out += text(" ", world.name(node), " was paused as the leader of term ",
+                world.member(node).node().term(), ".");
+  return out;
 }
 
 std::string deposed_text(const sim::World& world) {
@@ -229,7 +285,7 @@ std::string deposed_text(const sim::World& world) {
               " in a later term.");
 }
 
-// Where the entry really is, which the leader does not know.
+// Names the disks that have the entry, which the leader cannot see.
 std::string disks_text(const sim::World& world, raft::EntryId entry) {
   Nodes holders = world.members();
   std::erase_if(holders, [&](NodeId node) { return !has_on_disk(world, node, entry); });
@@ -273,7 +329,7 @@ StoryLine line_of(const sim::World& world, NodeId node, raft::Term term, std::st
 
 }  // namespace
 
-std::vector<StoryLine> Waits::look(const sim::World& world, const Memory& memory) {
+std::vector<StoryLine> Waits::look(const sim::World& world) {
   std::vector<StoryLine> lines;
   const sim::TimeUs now = world.now_us();
   for (const sim::Event& event : world.events()) {
@@ -281,6 +337,7 @@ std::vector<StoryLine> Waits::look(const sim::World& world, const Memory& memory
     if (auto line = about_lost_log(world, event)) lines.push_back(std::move(*line));
     if (event.kind == sim::Event::Kind::Acted && is_turn(*event.command)) {
       acted_us_ = now;
+      request_reasons_.clear();
       if (std::exchange(still_.told, 0) > 0) still_.untold_since_us = now;
     }
   }
@@ -292,31 +349,93 @@ std::vector<StoryLine> Waits::look(const sim::World& world, const Memory& memory
   const raft::Term term = node == nullptr ? raft::Term() : node->term();
   const raft::Index commit = node == nullptr ? raft::Index() : node->commit();
   const bool waits = node == nullptr || node->last_index() > commit;
+  if (leader != leader_ || term != term_) request_reasons_.clear();
   if (leader != leader_ || term != term_ || commit != commit_ || !waits) {
     if (leader != raft::kNone) campaigns_.clear();
     leader_ = leader;
     term_ = term;
     commit_ = commit;
-    still_ = {now, now, 0, deposed};
-    return lines;
+    still_ = {now, now};
   }
   still_.has_deposed_leader = still_.has_deposed_leader || deposed;
-  if (is_due(world)) lines.push_back(node == nullptr ? about_election(world, memory) : about_commit(world));
+  still_.has_paused_leader =
+      still_.has_paused_leader || (node == nullptr && !paused_leaders(world).empty());
+  due_us_ = kNever;
+  if (waits) plan(world);
+  for (const sim::Event& event : world.events()) {
+    if (auto line = about_request(world, event)) lines.push_back(std::move(*line));
+  }
   return lines;
 }
 
-bool Waits::is_due(const sim::World& world) {
-  const sim::TimeUs now = world.now_us();
-  if (still_.told == 2 || now == acted_us_) return false;
+void Waits::plan(const sim::World& world) {
+  const Patience patience = patience_of(world.config());
+  if (still_.told == 2 || (still_.told == 1 && patience.short_us == patience.long_us)) {
+    due_us_ = kNever;
+    return;
+  }
   // An action may end the wait, so the count starts again. But frequent actions must not keep it untold for ever.
   constexpr sim::TimeUs kSlowerWithActions = 4;
-  const sim::TimeUs waited_us = std::max(now - std::max(still_.since_us, acted_us_),
-                                         (now - still_.untold_since_us) / kSlowerWithActions);
-  const Patience patience = patience_of(world.config());
-  const int stage = waited_us >= patience.long_us ? 2 : waited_us >= patience.short_us ? 1 : 0;
-  if (stage <= still_.told) return false;
-  still_.told = stage;
-  return true;
+  const sim::TimeUs patience_us = still_.told == 0 ? patience.short_us : patience.long_us;
+  const sim::TimeUs over_us = std::min(std::max(still_.since_us, acted_us_) + patience_us,
+                                       still_.untold_since_us + kSlowerWithActions * patience_us);
+  due_us_ = std::max(over_us, world.now_us()) + 1;
+}
+
+void Waits::pass_time(const sim::World& world, const Memory& memory, sim::TimeUs time_us,
+                      std::vector<StoryLine>& lines) {
+  if (due_us_ == 0) plan(world);
+  while (due_us_ < time_us) {
+    const sim::TimeUs told_us = due_us_;
+    lines.push_back(leader_ == raft::kNone ? about_election(world, memory) : about_commit(world));
+    lines.back().time_us = told_us;
+    ++still_.told;
+    plan(world);
+    if (due_us_ <= told_us) due_us_ = kNever;  // both kinds of patience ran out at once
+    if (!is_pending()) still_.told = 2;
+  }
+}
+
+// Without a leader, or once a wait for a commit has been told, the reasons are known.
+std::optional<StoryLine> Waits::about_request(const sim::World& world, const sim::Event& event) {
+  if (event.kind != sim::Event::Kind::RequestTimedOut || leader_ == raft::kNone) return std::nullopt;
+  const sim::Request& request = world.requests()[event.request - 1];
+  const sim::TimeUs waited_us = world.now_us() - request.sent_us;
+  if (waited_us <= kLeastShortUs) return std::nullopt;
+  Obstacles obstacles;
+  const auto add = [&](NodeId node) {
+    const auto obstacle = obstacle_to_request(world, leader_, node);
+    if (obstacle && !raft::contains(obstacles[*obstacle], node)) obstacles[*obstacle].push_back(node);
+  };
+  std::string why = text(world.name(leader_), " leads term ", term_, ".");
+  const raft::RawNode& leader = world.member(leader_).node();
+  const bool awaits_commit = leader.last_index() > leader.commit();
+  const bool needs_majority =
+      request.is_linearizable() && !request.has_answer() &&
+      !(request.is_read() && world.config().bugs.contains(raft::Bug::ReadWithoutQuorum));
+  if (needs_majority && (!awaits_commit || (request.is_read() && still_.told == 0))) {
+    const Nodes voters = voters_of(leader.conf_state());
+    Nodes ready = voters;
+    std::erase_if(ready, [&](NodeId node) {
+      return node != leader_ && obstacle_to_request(world, leader_, node).has_value();
+    });
+    if (!is_majority(leader.conf_state(), ready)) {
+      why += " It must hear from a majority before the request is answered.";
+      for (const NodeId node : without(voters, ready)) add(node);
+    }
+  }
+  const bool is_leader_busy = is_behind_with_work(world, leader_) || is_blocked_on_disk(world, leader_);
+  if (is_leader_busy && still_.told == 0) add(leader_);
+  // Other requests move on to the next member.
+  if (request.target != raft::kNone && request.target != leader_) add(request.target);
+  if (obstacles.empty()) return std::nullopt;
+  for (auto& [obstacle, nodes] : obstacles) std::sort(nodes.begin(), nodes.end());
+  why += obstacles_text(world, leader_, obstacles);
+  if (!request_reasons_.insert(why).second) return std::nullopt;
+  return line_of(
+      world, leader_, term_,
+      text(for_longer_than(waited_us - 1), " the client has waited for ", request_text(request), "."),
+      std::move(why), "");
 }
 
 // A leader never sends entries again that a member has acknowledged.
@@ -349,11 +468,13 @@ std::optional<StoryLine> Waits::about_lost_log(const sim::World& world, const si
 }
 
 StoryLine Waits::about_election(const sim::World& world, const Memory& memory) const {
-  const std::string what =
-      text(for_longer_than(world.now_us() - still_.since_us),
-           still_.has_deposed_leader ? " nobody but a deposed leader has led." : " nobody has led.");
+  const char* paused =
+      still_.has_deposed_leader ? " but a paused or deposed leader" : " but a paused leader";
+  const char* deposed = still_.has_deposed_leader ? " but a deposed leader" : "";
+  const std::string what = text(for_longer_than(due_us_ - 1 - still_.since_us), " nobody",
+                                still_.has_paused_leader ? paused : deposed, " has led.");
   const auto line = [&](NodeId candidate, const std::string& sentences) {
-    const std::string why = sentences + deposed_text(world) + waiting_text(world);
+    const std::string why = sentences + paused_text(world) + deposed_text(world) + waiting_text(world);
     return line_of(world, candidate, {}, what, why.empty() ? why : why.substr(1),
                    "A leader needs the votes of a majority (Raft paper §5.2).");
   };
@@ -379,9 +500,8 @@ StoryLine Waits::about_election(const sim::World& world, const Memory& memory) c
   std::erase_if(yes, [&](NodeId node) { return !raft::contains(voters, node); });
   std::sort(yes.begin(), yes.end());
   return line(candidate, text(" ", world.name(candidate),
-                              best->pre_vote ? " asked if it could win: " : " stood for election: ",
-                              yes.empty() ? "nobody" : listed_names(world.config().names, yes),
-                              " said yes, ", needed_text(configuration, yes), ".",
+                              best->pre_vote ? " asked if it could win: it " : " stood for election: it ",
+                              shortfall_text(world, candidate, configuration, yes, "vote"),
                               outdated_text(world, memory, candidate, configuration),
                               missing_votes_text(world, campaigns_, *best, without(voters, yes))));
 }
@@ -392,7 +512,7 @@ StoryLine Waits::about_commit(const sim::World& world) const {
   const auto line = [&](std::string why) {
     return line_of(
         world, leader_, term_,
-        text(for_longer_than(world.now_us() - still_.since_us), " ", world.name(leader_),
+        text(for_longer_than(due_us_ - 1 - still_.since_us), " ", world.name(leader_),
              " has committed nothing, and it has ",
              counted(leader.last_index() - leader.commit(), "entry", "entries"), " to commit."),
         std::move(why),
@@ -426,9 +546,11 @@ StoryLine Waits::about_commit(const sim::World& world) const {
     const auto fault = fault_between(world, leader_, voter);
     obstacles[fault ? *fault : obstacle_to_commit(world, leader_, voter, entry)].push_back(voter);
   }
-  return line(text(why, disks_text(world, entry), " ", world.name(leader_), " has acknowledgements from ",
-                   have.empty() ? "nobody" : listed_names(world.config().names, have), ", ",
-                   needed_text(status.conf_state, have), ".", obstacles_text(world, leader_, obstacles)));
+  if (raft::contains(have, leader_) && is_behind_with_work(world, leader_))
+    obstacles[Obstacle::Slow].push_back(leader_);
+  return line(text(why, disks_text(world, entry), " ", world.name(leader_), " ",
+                   shortfall_text(world, leader_, status.conf_state, have, "acknowledgement"),
+                   obstacles_text(world, leader_, obstacles)));
 }
 
 }  // namespace raftarium::lab

@@ -1,9 +1,11 @@
 #pragma once
 // Waits: if the cluster makes no progress, explains with numbers what the members wait for: missing votes, an entry
-// that no majority has, or a member that has lost acknowledged entries.
+// that no majority has, a request without an answer, or a member that has lost acknowledged entries.
 
+#include <limits>
 #include <optional>
 #include <set>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -12,24 +14,33 @@
 
 namespace raftarium::lab {
 
-// Observes a world after each of its steps. It is a value: copies that see the same steps say the same.
+// Observes a world after each of its steps, and while time passes. It is a value: copies that see the same steps say the same.
 class Waits {
  public:
-  // Returns the lines for the last step of `world`, usually none. Each situation is told once, after it has lasted for
-  // twice the longest election timeout. If some members have much shorter timeouts, it is also told after twice theirs.
-  // A member that has lost its log is told at once.
-  std::vector<StoryLine> look(const sim::World& world, const Memory& memory);
+  // Notes the last step of `world`, and returns its lines, usually none: a lost log, or a request that is stuck.
+  std::vector<StoryLine> look(const sim::World& world);
+  // Whether a wait will be told if nothing changes.
+  bool is_pending() const { return due_us_ != kNever; }
+  // Call this before the clock moves on to `time_us`. Appends the lines that are due before then. Each situation is
+  // told once, after it has lasted for twice the longest election timeout. If some members have much shorter timeouts,
+  // it is also told after twice theirs.
+  void pass_time(const sim::World& world, const Memory& memory, sim::TimeUs time_us,
+                 std::vector<StoryLine>& lines);
 
  private:
+  static constexpr sim::TimeUs kNever = std::numeric_limits<sim::TimeUs>::max();
+
   // A situation that has not changed since `since_us`.
   struct Still {
     sim::TimeUs since_us = 0;
     sim::TimeUs untold_since_us = 0;  // since then, or since the first action after it was told
     int told = 0;                     // 1: after the short patience; 2: after the long one
     bool has_deposed_leader = false;  // at any time
+    bool has_paused_leader = false;   // at any time
   };
 
-  bool is_due(const sim::World& world);
+  void plan(const sim::World& world);
+  std::optional<StoryLine> about_request(const sim::World& world, const sim::Event& event);
   std::optional<StoryLine> about_lost_log(const sim::World& world, const sim::Event& event);
   StoryLine about_election(const sim::World& world, const Memory& memory) const;
   StoryLine about_commit(const sim::World& world) const;
@@ -38,8 +49,10 @@ class Waits {
   raft::NodeId leader_;  // none if the only leaders are deposed
   raft::Term term_;
   raft::Index commit_;
-  Still still_;               // for the three above, while there is something to wait for
-  sim::TimeUs acted_us_ = 0;  // the last command from outside
+  Still still_;                            // for the three above, while there is something to wait for
+  sim::TimeUs acted_us_ = 0;               // the last command from outside
+  sim::TimeUs due_us_ = 0;                 // when `still_` is told next; 0: not planned yet
+  std::set<std::string> request_reasons_;  // told since the last action, under this leader
   std::set<std::pair<raft::Term, raft::NodeId>>
       lost_logs_;  // told already, with the term of the leader that noticed
 };

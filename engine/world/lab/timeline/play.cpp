@@ -285,15 +285,13 @@ Played play_to_the_end(Run run, const Scenario& scenario, const OnDisks* on_disk
       comparison.look(world);
       disks.look(world);
       second_opinion.look(world);
-      if (!tell) continue;
-      moments.tell_before(run.instant(), scenario, run.moments(), tell);
-      for (const StoryLine& line : run.story()) tell(line);
+      if (tell) run.tell_step(moments, tell);
     }
     run.advance_to(border);
     look();
     if (border == scenario.end_us()) recorded = comparison.verdict(world);
   }
-  if (tell) moments.tell_rest(run.instant(), scenario, run.moments(), tell);
+  if (tell) run.tell_end(moments, tell);
   Played played{
       world.digest(), world.moments(), world.now_us(), {}, world.violations(), {}, world.faults(), true};
   played.unlisted_violations = world.checkers().unlisted_violations();

@@ -74,17 +74,16 @@ bool Run::has_due(sim::TimeUs time_us, const Journal& journal) const {
 void Run::step(const Journal& journal) {
   const JournalItem* item = due(journal);
   if (item != nullptr && item->time_us <= world_.next_due_us()) {
-    world_.advance_to(item->time_us);
+    advance_to(item->time_us);
     // Refused only if the world differs from the recorded one, which the digest reveals.
     if (world_.apply(item->command, item->action).ok()) return look();
   }
-  world_.step();
-  look();
+  step();
 }
 
 void Run::run_until(sim::TimeUs time_us, const Journal& journal) {
   while (has_due(time_us, journal)) step(journal);
-  world_.advance_to(time_us);
+  advance_to(time_us);
 }
 
 base::Status Run::act(const sim::Command& command) {
@@ -95,13 +94,36 @@ base::Status Run::act(const sim::Command& command) {
 
 void Run::look() {
   waited_.clear();
+  before_moment_.clear();
   if (world_.events().empty()) return;
   if (!telling_) return pull_triggers();
   memory_.note(world_);
-  waited_ = waits_.look(world_, memory_);
+  before_moment_.swap(since_moment_);
+  waited_ = waits_.look(world_);
   pull_triggers();
   tracker_.look(world_);
   moments_.look(scenario_->moments, world_);
+}
+
+void Run::pass_time(sim::TimeUs time_us) {
+  if (telling_) waits_.pass_time(world_, memory_, time_us, since_moment_);
+}
+
+void Run::tell_step(MomentTeller& teller, const MomentTeller::Tell& tell) const {
+  for (const StoryLine& line : before_moment_) {
+    teller.tell_before({line.time_us, world_.moments()}, *scenario_, moments_, tell);
+    tell(line);
+  }
+  teller.tell_before(instant(), *scenario_, moments_, tell);
+  for (const StoryLine& line : story()) tell(line);
+}
+
+void Run::tell_end(MomentTeller& teller, const MomentTeller::Tell& tell) const {
+  for (const StoryLine& line : since_moment_) {
+    teller.tell_before({line.time_us, world_.moments() + 1}, *scenario_, moments_, tell);
+    tell(line);
+  }
+  teller.tell_rest(instant(), *scenario_, moments_, tell);
 }
 
 std::vector<StoryLine> Run::story() const {

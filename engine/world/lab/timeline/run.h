@@ -36,8 +36,16 @@ class Run {
   static base::Result<Run> on_disks(std::shared_ptr<const Scenario> scenario, const sim::RealDisks& disks);
 
   const sim::World& world() const { return world_; }
-  // The lines of the last step. If the cluster makes no progress, they also say what it waits for.
+  // The lines of the last step.
   std::vector<StoryLine> story() const;
+  // If the cluster makes no progress, these say what it waits for: between the last two moments, and since the last
+  // one. Such lines come due with time, and belong to the moment before them.
+  const std::vector<StoryLine>& story_before_moment() const { return before_moment_; }
+  const std::vector<StoryLine>& story_since_moment() const { return since_moment_; }
+  // Tells story_before_moment(), story() and the named moments, in the order of time. Call it after each moment.
+  void tell_step(MomentTeller& teller, const MomentTeller::Tell& tell) const;
+  // Tells what is left when the run ends.
+  void tell_end(MomentTeller& teller, const MomentTeller::Tell& tell) const;
   // When the next step along `journal` takes place.
   sim::TimeUs next_due_us(const Journal& journal) const;
   // Whether there is a step to take until `time_us`. A session may have been recorded between two events of the same
@@ -47,6 +55,7 @@ class Run {
   void step(const Journal& journal);
   // The same if no action of a journal is left, and quicker.
   void step() {
+    if (telling_ && waits_.is_pending()) pass_time(world_.next_due_us());
     world_.step();
     if (telling_ || !triggers_.empty()) look();
   }
@@ -67,13 +76,18 @@ class Run {
   const Moments& moments() const { return moments_; }
   Instant instant() const { return {world_.now_us(), world_.moments()}; }
   // REQUIRES: nothing is due before that time.
-  void advance_to(sim::TimeUs time_us) { world_.advance_to(time_us); }
+  void advance_to(sim::TimeUs time_us) {
+    pass_time(time_us);
+    world_.advance_to(time_us);
+  }
 
  private:
   Run(std::shared_ptr<const Scenario> scenario, sim::World world);
   const JournalItem* due(const Journal& journal) const;
   // Call this after each step and each command.
   void look();
+  // Call this before the clock moves on.
+  void pass_time(sim::TimeUs time_us);
   void pull_triggers();
 
   std::shared_ptr<const Scenario> scenario_;
@@ -84,6 +98,8 @@ class Run {
   Memory memory_;
   Waits waits_;
   std::vector<StoryLine> waited_;  // waiting lines of the last step
+  std::vector<StoryLine> before_moment_;
+  std::vector<StoryLine> since_moment_;
   bool telling_ = true;
 };
 

@@ -139,6 +139,7 @@ struct Timeline::Impl {
     b.view.end_us = world().now_us();
     if (!world().events().empty()) {
       b.moments = run.moments().places();
+      note_waits(run.story_before_moment());
       for (StoryLine& line : run.story()) b.story.push_back(std::move(line));
       for (Mark& mark : marks_of(world())) b.marks.push_back(std::move(mark));
       trace(world(), b.messages);
@@ -150,10 +151,27 @@ struct Timeline::Impl {
       forget_oldest(b.disk_work, kMaxDiskWork);
       forget_oldest(b.marks, kMaxMarks);
     }
+    note_waits(run.story_since_moment());
     if (world().steps() - b.checkpoints.back()->world().steps() >= b.spacing) {
       b.checkpoints.push_back(std::make_shared<const Run>(run));
       if (b.checkpoints.size() > kMaxCheckpoints) thin(b);
       while (b.checkpoints.size() > 2 && in_flight_of(b.checkpoints) > kMaxBytesInFlight) thin(b);
+    }
+  }
+
+  // Records the waits that are new on this branch. They are recorded as they come due, because no event may follow.
+  void note_waits(const std::vector<StoryLine>& waits) {
+    std::vector<StoryLine>& story = here().story;
+    for (const StoryLine& line : waits) {
+      if (story.empty() || story.back().time_us < line.time_us) story.push_back(line);
+    }
+  }
+
+  // Drops the waits that an action between two steps has overtaken.
+  void forget_later_waits() {
+    while (!here().story.empty() && here().story.back().time_us > world().now_us()) {
+      here().story.pop_back();
+      folded = {};
     }
   }
 
@@ -170,6 +188,7 @@ struct Timeline::Impl {
       if (most_steps-- == 0) return false;
     }
     run.advance_to(time_us);
+    note_waits(run.story_since_moment());
     Branch& b = here();
     if (world().steps() == b.end_step) b.view.end_us = std::max(b.view.end_us, world().now_us());
     return true;
@@ -240,7 +259,7 @@ struct Timeline::Impl {
       if (mark.event <= moments_before) child.marks.push_back(mark);
     }
     for (const StoryLine& line : parent.story) {
-      if (line.event <= moments_before) child.story.push_back(line);
+      if (line.event <= moments_before && line.time_us <= item.time_us) child.story.push_back(line);
     }
     for (const DiskWork& work : parent.disk_work) {
       if (work.event <= moments_before && work.time_us <= item.time_us) child.disk_work.push_back(work);
@@ -309,6 +328,7 @@ base::Status Timeline::act(const sim::Command& command) {
   const std::uint64_t moments_before = i.world().moments();
   if (auto status = i.run.act(command); !status) return status;
   if (item.step < i.here().end_step) i.fork(item, moments_before);
+  i.forget_later_waits();
   i.here().journal.push_back(item);
   i.note();
   return {};
@@ -503,9 +523,9 @@ void Timeline::seek_moment(const MomentPlace& moment) {
 
 std::span<const StoryLine> Timeline::story(std::size_t limit) const {
   const std::vector<StoryLine>& all = impl_->here().story;
-  const auto end =
-      std::upper_bound(all.begin(), all.end(), event_count(),
-                       [](std::uint64_t event, const StoryLine& line) { return event < line.event; });
+  const auto end = std::partition_point(all.begin(), all.end(), [&](const StoryLine& line) {
+    return line.event <= event_count() && line.time_us <= now_us();
+  });
   const auto past = static_cast<std::size_t>(end - all.begin());
   return std::span(all).first(past).last(std::min(limit, past));
 }
