@@ -184,6 +184,7 @@ void note_configuration(const sim::World& world, Past& past) {
     // A new cluster counts its entries anew.
     if (event.kind == sim::Event::Kind::Acted && event.command->force_new_cluster &&
         runs(world, event.node)) {
+      past.forced.emplace(event.node, term(world, event.node).value());
       past.newest = {};
       past.newest_at = {};
     }

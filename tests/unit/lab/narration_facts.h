@@ -45,7 +45,8 @@ struct Past {
       raised{};  // how often a candidate has raised a voter's term, by voter first
   // Each member's candidacies, and the vote requests that have reached it: voter, candidate and term.
   std::set<std::tuple<NodeId, NodeId, std::uint64_t>> could_vote{};
-  std::set<NodeId> joining{};  // wiped, and outside their own configuration since
+  std::set<std::pair<NodeId, std::uint64_t>> forced{};  // each start as a cluster of its own, with its term
+  std::set<NodeId> joining{};                           // wiped, and outside their own configuration since
 };
 
 // The values of a sentence's placeholders, in order.

@@ -227,6 +227,14 @@ bool holds_old_vote(const Said& s, NodeId candidate) {
 
 bool can_raise_terms(const Said& s) { return s.after.config().bugs.contains(raft::Bug::PreVoteRaisesTerm); }
 
+// True if the new leader's log ended at this entry. In the same step it appends one, unless a bug switch prevents it.
+bool won_with(const Said& s, std::uint64_t index) {
+  if (!runs(s.after, s.line.node) || caught_up(s, s.line.node)) return true;
+  return term_at(s.after, s.line.node, index + 1) == s.line.term ||
+         (s.after.config().bugs.contains(raft::Bug::NoOwnEntry) &&
+          status(s.after, s.line.node).last_index.value() == index);
+}
+
 bool overwrites_uncommitted(const Said& s) {
   const std::uint64_t from = number_after(s.line.what, "from entry ");
   return status(s.before, s.line.node).hard_state.commit.value() < from && s.line.term.value() == s.n();
@@ -303,18 +311,13 @@ constexpr Sentence kCore[] = {
      }},
     {"{*}; its log ends at entry {n} of term {n}.",
      [](const Said& s) {
-       // In the same step, the new leader appends an entry of its own.
        return s.words.text.front() == share(status(s.after, s.line.node).conf_state, named(s.line, 1)) &&
-              term_at(s.before, s.line.node, s.n(0)).value() == s.n(1) &&
-              (!runs(s.after, s.line.node) || caught_up(s, s.line.node) ||
-               term_at(s.after, s.line.node, s.n(0) + 1) == s.line.term);
+              term_at(s.before, s.line.node, s.n(0)).value() == s.n(1) && won_with(s, s.n(0));
      }},
     {"{*}; its log is empty.",
      [](const Said& s) {
        return s.words.text.front() == share(status(s.after, s.line.node).conf_state, named(s.line, 1)) &&
-              status(s.before, s.line.node).last_index.is_zero() &&
-              (!runs(s.after, s.line.node) || caught_up(s, s.line.node) ||
-               term_at(s.after, s.line.node, 1) == s.line.term);
+              status(s.before, s.line.node).last_index.is_zero() && won_with(s, 0);
      }},
     // Refused votes.
     {"{S} gives {S} no pre-vote for term {n}.",
@@ -361,6 +364,12 @@ constexpr Sentence kCore[] = {
     {"It was a candidate in term {n} itself and has voted for itself.",
      [](const Said& s) {
        return voted_in(s, s.line.node, s.n()) && role(s.after, s.line.node) != raft::Role::Candidate;
+     }},
+    {"It voted for itself in term {n} when it started as a cluster of its own.",
+     [](const Said& s) {
+       const raft::HardState now = status(s.after, s.line.node).hard_state;
+       return now.vote == s.line.node && now.term.value() == s.n() &&
+              s.past.forced.contains({s.line.node, s.n()});
      }},
     {"It still holds its vote for itself from an earlier term.",
      [](const Said& s) { return holds_old_vote(s, s.line.node); }},
@@ -512,6 +521,14 @@ constexpr Sentence kCore[] = {
               term_at(s.after, s.line.node, index) < now.hard_state.term &&
               now.hard_state.term.value() == s.n();
      }},
+    {"It is known to be on {*}, which is too few to commit it.",
+     [](const Said& s) {
+       const raft::Status now = status(s.after, s.line.node);
+       const Nodes have = known_holders(now, number_after(s.line.what, "entry "));
+       return s.words.text.front() == share(now.conf_state, have) && !is_majority(now.conf_state, have);
+     }},
+    {"It has counted enough acknowledgements; earlier entries follow.",
+     [](const Said& s) { return s.after.config().bugs.contains(raft::Bug::JointUnion); }},
     {"It has been acknowledged by {*}, but it is not on the {*} of {S&}.",
      [](const Said& s) {
        const raft::Status now = status(s.after, s.line.node);

@@ -19,10 +19,12 @@ void Memory::note(const sim::World& world) {
       Known& wiped = members_[event.node.value() - 1];
       wiped.is_joining = event.command->joins;
       wiped.kept_vote = raft::kNone;
+      wiped.forced_in = raft::Term();
     }
     // A new cluster may change its configuration at lower indexes than the old one did.
     if (event.kind == sim::Event::Kind::Acted && event.command->force_new_cluster &&
         world.member(event.node).running()) {
+      members_[event.node.value() - 1].forced_in = world.member(event.node).node().term();
       newest_.reset();
       newest_index_ = raft::Index();
     }

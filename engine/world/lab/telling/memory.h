@@ -37,6 +37,8 @@ class Memory {
   bool has_kept_vote(raft::NodeId node, raft::NodeId candidate, raft::Term term) const {
     return of(node).kept_vote == candidate && of(node).kept_in == term;
   }
+  // The term in which `node` last started as a cluster of its own, or 0.
+  raft::Term forced_in(raft::NodeId node) const { return of(node).forced_in; }
   // The applied index of the member that had newest() first.
   raft::Index newest_index() const { return newest_index_; }
   // The newest configuration that any member has applied. Returns null before the first change.
@@ -51,6 +53,7 @@ class Memory {
     std::vector<raft::NodeId> gave_up;
     raft::NodeId kept_vote;
     raft::Term kept_in;
+    raft::Term forced_in;
     bool is_joining = false;  // wiped, and since then outside its own configuration
   };
   const Known& of(raft::NodeId node) const;

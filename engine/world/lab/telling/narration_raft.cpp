@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
+#include "sim/quorum.h"
 
 namespace raftarium::lab {
 
@@ -33,12 +34,15 @@ std::string quorum_text(const raft::ConfState& configuration, const Among& among
               " of the new ones");
 }
 
-// Counts the voters that have the entry, as far as `leader` knows.
+// Whether the voter has the entry, as far as `leader` knows.
+bool is_known_to_hold(const raft::Status& leader, raft::NodeId voter, raft::Index index) {
+  return std::any_of(leader.progress.begin(), leader.progress.end(),
+                     [&](const auto& peer) { return peer.id == voter && peer.match >= index; });
+}
+
 std::string holders_text(const raft::Status& leader, raft::Index index) {
-  return quorum_text(leader.conf_state, [&](raft::NodeId voter) {
-    return std::any_of(leader.progress.begin(), leader.progress.end(),
-                       [&](const auto& peer) { return peer.id == voter && peer.match >= index; });
-  });
+  return quorum_text(leader.conf_state,
+                     [&](raft::NodeId voter) { return is_known_to_hold(leader, voter, index); });
 }
 
 // The voters that `leader` counts for the entry, although their disks do not have it.
@@ -193,6 +197,8 @@ std::string refusal_for_another(const sim::World& world, const Memory& memory, c
   if (status.soft_state.role != raft::Role::Candidate && memory.has_kept_vote(e.node, vote, e.term))
     return text("It still holds its vote for ", vote == e.node ? "itself" : world.name(vote),
                 " from an earlier term.");
+  if (vote == e.node && memory.forced_in(e.node) == e.term)
+    return text("It voted for itself in term ", e.term, " when it started as a cluster of its own.");
   if (vote == e.node) {
     return status.soft_state.role == raft::Role::Candidate
                ? text("It is a candidate in term ", e.term, " too and has voted for itself.")
@@ -307,7 +313,11 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
   const raft::Term term = own.error == raft::StorageError::None ? own.term : e.entry.term;
   const std::string what =
       text(world.name(e.node), " commits entry ", e.entry.index, " of term ", term, ".");
-  if (Around(world, event).later(RaftKind::ConfigurationChanged))
+  const bool miscounts = world.config().bugs.contains(raft::Bug::JointUnion);
+  const bool changes = Around(world, event).later(RaftKind::ConfigurationChanged);
+  if (changes && miscounts)
+    return Told{what, "It has counted enough acknowledgements; earlier entries follow."};
+  if (changes)
     return Told{what,
                 "A majority of those who voted until now has acknowledged it; earlier entries follow."};
   const raft::Status leader = world.member(e.node).status();
@@ -317,6 +327,11 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
                            lacking.size() == 1 ? "disk" : "disks", " of ",
                            listed_names(world.config().names, lacking), ".")};
   }
+  const bool has_quorum = sim::is_quorum(leader.conf_state, [&](raft::NodeId voter) {
+    return is_known_to_hold(leader, voter, e.entry.index);
+  });
+  if (miscounts && !has_quorum)
+    return Told{what, text("It is known to be on ", holders, ", which is too few to commit it.")};
   if (term < e.term)
     return Told{what,
                 text("It is known to be on ", holders, ", but it is of an older term than the leader's, ",

@@ -14,7 +14,8 @@
 
 namespace raftarium::lab {
 
-// Observes a world after each of its steps, and while time passes. It is a value: copies that see the same steps say the same.
+// Observes a world after each of its steps, and while time passes. It is a value: copies that see the same steps say
+// the same.
 class Waits {
  public:
   // Notes the last step of `world`, and returns its lines, usually none: a lost log, or a request that is stuck.
