@@ -121,6 +121,20 @@ def check_unexplained(program, folder):
         yield f"expected the error from --follow, got {followed.returncode}: {followed.stdout}"
 
 
+def check_other_products(program, folder):
+    """An export's own levels count, and no remark contradicts the answer."""
+    texts = {"export.csv": "Date,Host,Status,Message\n2027-03-01T08:00:01.000Z,n1,error,gear stuck\n",
+             "export.json": '[{"jsonPayload":{"message":"gear stuck"},"timestamp":"2027-03-01T08:00:01Z",'
+                            '"severity":"ERROR"}]\n',
+             "nats.log": "[7] 2027/03/01 08:00:00.000000 [INF] JetStream cluster no metadata leader\n"
+                         "[7] 2027/03/01 08:00:01.000000 [ERR] gear stuck\n"}
+    for name, text in texts.items():
+        (folder / name).write_text(text)
+        told = run(program, "logs", "--exit-code", folder / name)
+        if told.returncode != 1 or not has("1 error.*gear stuck", told.stdout) or has("cannot be read", told.stderr):
+            yield f"expected the error in {name}, got {told.returncode}: {told.stdout}{told.stderr}"
+
+
 def check_follow(program, _):
     """--follow does not say that a candidate lost while it waits for further lines."""
     lines = (INPUTS / "growing.log").read_bytes().splitlines(keepends=True)
@@ -145,7 +159,8 @@ def main():
     options = parser.parse_args()
     checks = {case.input: functools.partial(check_answer, case) for case in CASES}
     checks.update({f"reproduce {row[0]}": functools.partial(check_reproduction, row) for row in REPRODUCED})
-    checks.update({"many regions": check_many_regions, "follow": check_follow, "unexplained": check_unexplained})
+    checks.update({"many regions": check_many_regions, "follow": check_follow, "unexplained": check_unexplained,
+                   "other products": check_other_products})
     passed = failed = 0
     with tempfile.TemporaryDirectory(prefix="raftarium-logs-") as folder:
         for name, check in checks.items():

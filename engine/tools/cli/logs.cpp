@@ -59,7 +59,8 @@ void tell_left_out(const logs::Collection& found, std::ostream& err) {
     err << "logs: too many events or groups, so " << logs::counted(found.dropped, "event")
         << " had to be left out; read a shorter period\n";
   if (found.foreign != 0)
-    err << "logs: found a log of " << logs::products()[found.foreign].title << ", which cannot be read\n";
+    err << "logs: found a log of " << logs::products()[found.foreign].title
+        << ", of which only warnings and errors are shown\n";
 }
 
 // Explains why no events were found.

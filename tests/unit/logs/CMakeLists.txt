@@ -12,7 +12,7 @@ raftarium_test(
     hashicorp_test.cpp
     messages_test.cpp
     collectors_test.cpp copy_test.cpp groups_test.cpp prose_test.cpp
-    causes_test.cpp optional_fields_test.cpp span_index_test.cpp unexplained_test.cpp
+    causes_test.cpp misleading_test.cpp optional_fields_test.cpp span_index_test.cpp unexplained_test.cpp
     ${native}
   DEPENDS logs lab json zlib)
 target_compile_definitions(raftarium-test-logs PRIVATE

@@ -95,7 +95,7 @@ TEST_CASE("ordinary lines, settings, sentences and documents are no errors") {
         "2026/03/01 10:00:00 starting with LOG=ERROR", "I keep getting an ERROR in my logs",
         R"({"title":"ERROR: connection refused"})",
         R"(  "description": "A write failed: ERROR, connection refused",)"}) {
-    CAPTURE(line);
+    CAPTURE(std::string(line));
     EXPECT(unexplained_in({line}).empty());
   }
 }
@@ -175,7 +175,7 @@ TEST_CASE("the number of templates is bounded, and a flood of warnings leaves ro
   constexpr std::size_t kMost = logs::TemplateTable::kMostPerLevel;
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < kMost + 100; ++i) {
-    lines.push_back(hclog(1, "[WARN]  app: " + word_for(i) + " is odd"));
+    lines.push_back(hclog(1, "[WARN]  app: " + word_for(i) + " is " + word_for(i)));
     lines.push_back(hclog(1, "[ERROR] app: there is no user " + word_for(i)));
   }
   lines.push_back(hclog(2, "[ERROR] app: the last straw"));

@@ -65,7 +65,8 @@ std::optional<Reason> reason_named(std::string_view name) {
 }
 
 void Reading::clear() {
-  is_event = known = begins_copy = ends_copy = has_error_words = passes_on_error = false;
+  is_event = known = begins_copy = ends_copy = has_error_words = passes_on_error = has_unknown_error =
+      false;
   level_if_incomplete = Level::Unknown;
   product = 0;
   saying = Saying();

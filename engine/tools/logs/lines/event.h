@@ -185,6 +185,7 @@ struct Reading {
   bool ends_copy = false;
   bool has_error_words = false;  // the words of a known error occur in it, even if it was not understood
   bool passes_on_error = false;  // its message is known, but only introduces an error that can be anything
+  bool has_unknown_error = false;  // its event is a failed request, and no row knows the error
   // The level of an event that reports trouble, but lacks the field that a cause needs. Otherwise Unknown.
   Level level_if_incomplete = Level::Unknown;
   Saying saying;

@@ -12,15 +12,15 @@ namespace {
 constexpr std::size_t kMostBytesBeforeLevel = 200;
 
 constexpr std::pair<std::string_view, Level> kLevelWords[] = {
-    {"info", Level::Info},       {"warn", Level::Warning},   {"error", Level::Error},
-    {"debug", Level::Info},      {"trace", Level::Info},     {"notice", Level::Info},
-    {"inf", Level::Info},        {"dbg", Level::Info},       {"debu", Level::Info},
-    {"trc", Level::Info},        {"wrn", Level::Warning},    {"information", Level::Info},
-    {"warning", Level::Warning}, {"err", Level::Error},      {"erro", Level::Error},
-    {"eror", Level::Error},      {"severe", Level::Error},   {"dpanic", Level::Error},
-    {"fatal", Level::Fatal},     {"fata", Level::Fatal},     {"ftl", Level::Fatal},
-    {"panic", Level::Fatal},     {"crit", Level::Fatal},     {"critical", Level::Fatal},
-    {"emerg", Level::Fatal},     {"emergency", Level::Fatal}};
+    {"info", Level::Info},       {"warn", Level::Warning},    {"error", Level::Error},
+    {"debug", Level::Info},      {"trace", Level::Info},      {"notice", Level::Info},
+    {"inf", Level::Info},        {"dbg", Level::Info},        {"debu", Level::Info},
+    {"trc", Level::Info},        {"wrn", Level::Warning},     {"information", Level::Info},
+    {"warning", Level::Warning}, {"err", Level::Error},       {"erro", Level::Error},
+    {"eror", Level::Error},      {"severe", Level::Error},    {"dpanic", Level::Error},
+    {"fatal", Level::Fatal},     {"fata", Level::Fatal},      {"ftl", Level::Fatal},
+    {"panic", Level::Fatal},     {"crit", Level::Fatal},      {"critical", Level::Fatal},
+    {"emerg", Level::Fatal},     {"emergency", Level::Fatal}, {"alert", Level::Fatal}};
 
 bool is_word_char(char c) { return is_alnum(c) || c == '_'; }
 bool is_upper_case(std::string_view word) {
@@ -51,9 +51,29 @@ bool is_marked_as_level(std::string_view text, std::size_t at, std::size_t end) 
     return left.ends_with(opens) && right.starts_with(closes);
   };
   const bool begins_message = left.empty() || left.ends_with("]:") || left.ends_with("==>");
+  // "[proxy:error]" has a module, and "daemon.err" a facility of syslog.
+  const std::string_view prefix = before.substr(before.rfind(' ') + 1);
+  if ((prefix.starts_with('[') && prefix.ends_with(':') && after.starts_with(']')) ||
+      (is_one_of(prefix, "daemon.", "kern.", "user.") && after.starts_with(' ')))
+    return true;
   return is_upper_case(text.substr(at, end - at)) || is_between('[', ']') || is_between('<', '>') ||
          is_between('|', '|') || (before.ends_with('\t') && after.starts_with('\t')) ||
          (begins_message && after.starts_with(": "));
+}
+
+// Whether the word of failure from `at` to `end` reports none.
+bool is_harmless_mention(std::string_view text, std::size_t at, std::size_t end) {
+  static constexpr std::string_view kNoFailure[] = {"=0",    ": 0",    "=<nil>", ": <nil>",
+                                                    "=null", "=false", "=\"\""};
+  const std::string_view before = text.substr(0, at);
+  const std::string_view after = text.substr(end);
+  // A frame of a stack may name a package or a function "error".
+  const bool is_code = before.ends_with('.') || before.ends_with('/') || after.starts_with('(');
+  const std::string_view key = before.substr(before.rfind(' ') + 1);
+  const bool is_setting = before.ends_with("= ") || after.starts_with(" = ") || before.ends_with("no ") ||
+                          (key.ends_with('=') && (has_word(key, "log") || has_word(key, "level")));
+  return is_code || is_setting ||
+         any_of(kNoFailure, [&](std::string_view none) { return after.starts_with(none); });
 }
 
 bool is_crash(std::string_view text) {
@@ -96,6 +116,12 @@ Level level_in(const Fields& fields) {
   for (const std::string& name : names.words) {
     if (const std::string_view value = fields.get(name); !value.empty()) return level_of_value(value);
   }
+  static const WordList& others = word_list("level_word_fields");
+  for (const std::string& name : others.words) {
+    if (const std::string_view value = fields.get(name);
+        !value.empty() && level_named(value) != Level::Unknown)
+      return level_named(value);
+  }
   const auto priority = number_in(fields.get("PRIORITY"));
   return priority ? level_of_priority(*priority) : Level::Unknown;
 }
@@ -133,25 +159,22 @@ bool is_exception(std::string_view text) {
   return is_class && (name.size() == text.size() ? contains(name, ".") : text[name.size()] == ':');
 }
 
-bool mentions_failure(std::string_view text) {
+Level level_by_words(std::string_view text) {
   static const WordList& failures = word_list("failures");
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    const std::size_t end = end_of_run(text, at, [](char c) { return is_word_char(c) || c == '-'; });
-    const std::string_view word = text.substr(at, end - at);
-    const auto is_it = [&](std::string_view failure) {
-      return word.size() == failure.size() && begins_with(word, failure);
-    };
-    // "failed=0" and "error: <nil>" report none.
-    const std::string_view after = text.substr(end);
-    const auto denies = [&](std::string_view none) { return after.starts_with(none); };
-    static constexpr std::string_view kNoFailure[] = {"=0", ": 0", "=<nil>", ": <nil>", "=null", "=false"};
-    // A frame of a stack may name a package or a function "error".
-    const bool is_code = (at > 0 && is_one_of(text[at - 1], '.', '/')) || after.starts_with('(');
-    if (word.size() > 4 && !is_code && any_of(failures.words, is_it) && !any_of(kNoFailure, denies))
-      return true;
-    at = end;
+  const auto is_inside = [](char c) { return is_word_char(c) || c == '-'; };
+  Level level = Level::Unknown;
+  for (std::size_t at = 0; at < text.size() && level < Level::Error; ++at) {
+    const std::size_t word_end = end_of_run(text, at, is_inside);
+    for (std::size_t i = 0; word_end - at > 3 && is_letter(text[at]) && i < failures.words.size(); ++i) {
+      const std::string& words = failures.words[i];
+      if (words[0] != lower(text[at]) || !begins_with(text.substr(at), words)) continue;
+      const std::size_t end = at + words.size();
+      if (end_of_run(text, end, is_inside) == end && !is_harmless_mention(text, at, end))
+        level = std::max(level, level_named(failures.meanings[i]));
+    }
+    at = word_end;
   }
-  return false;
+  return level;
 }
 
 }  // namespace raftarium::logs

@@ -26,7 +26,7 @@ Level level_in(std::string_view text);
 bool begins_like_error(std::string_view text);
 // "java.io.IOException: …", "Caused by: …", "ValueError: …"
 bool is_exception(std::string_view text);
-// Whether a line without a level reports a failure: "failed to open store".
-bool mentions_failure(std::string_view text);
+// Guesses the level of a line that has none: "failed to open store" is a warning, and "I/O error" an error.
+Level level_by_words(std::string_view text);
 
 }  // namespace raftarium::logs

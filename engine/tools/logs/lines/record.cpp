@@ -315,12 +315,15 @@ bool read_object(std::string_view& text, Record& record) {
   if (is_hclog)
     return set_message(record, Dialect::Hashicorp, fields.get("@message"), fields.get("@module"));
   offer_label(record, source_in(fields));
+  // The level of the innermost object that has one counts.
+  if (const Level level = level_in(fields); level != Level::Unknown) record.outer_level = level;
   if (enter_record(fields)) return read_object(text, record);
   const std::string_view inner = line_in(fields);
   if (inner.empty()) return set_message(record, record.dialect, text);
   text = record.body = inner;
-  record.outer_level = level_in(fields);
-  if (record.outer_level >= Level::Warning) record.outer_error = fields.get("error", "err", "exception");
+  if (record.outer_level >= Level::Warning)
+    record.outer_error = fields.get("error", "err", "exception", "error.message", "err.message",
+                                    "exception.message", "cause", "reason");
   fields.forget();
   return false;
 }

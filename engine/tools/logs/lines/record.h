@@ -42,6 +42,12 @@ struct Record {
   std::string_view outer_error;
 };
 
+// Whether the line has a time in whole seconds. An exported event says so, because its fraction is an estimate.
+inline bool has_whole_seconds(const Record& record) {
+  return record.stamp && (record.stamp->precision_us >= kSecondUs ||
+                          (record.dialect == Dialect::Own && record.fields.get("whole_seconds") == "true"));
+}
+
 // Splits a line, which must outlive the record. Parts that are not recognised stay in the message.
 void take_apart(std::string_view line, Record& record);
 

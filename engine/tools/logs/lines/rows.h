@@ -33,6 +33,7 @@ enum class RowMark : std::uint8_t {
   Anywhere,
   BeginsCopy,
   EndsCopy,
+  NeedsTime,
 };
 
 struct MessageRow {

@@ -146,14 +146,30 @@ std::optional<Stamp> take_month_name(Scan& scan) {
 }
 
 // From glog: "I0608 15:03:22.114363". CockroachDB puts the year in front, and writes UTC: "I260608".
+// Newer versions of glog write the whole year and the local time: "I20260608".
 std::optional<Stamp> take_glog(Scan& scan) {
   scan.skip(1);
   const bool has_year = is_digit(scan.rest()[4]);
+  const bool has_century = has_year && is_digit(scan.rest()[6]);
+  if (has_century && scan.take_digits(2) != 20) return std::nullopt;
   const std::int64_t year = has_year ? 2000 + scan.take_digits(2).value_or(0) : kYearUnknown;
   const auto month = scan.take_digits(2);
   const auto day = month ? scan.take_digits(2) : std::nullopt;
   if (!day || !scan.take(' ')) return std::nullopt;
-  return take_clock_of({year, *month, *day}, scan, {.has_zone = has_year, .has_year = has_year});
+  return take_clock_of({year, *month, *day}, scan,
+                       {.has_zone = has_year && !has_century, .has_year = has_year});
+}
+
+// From Apache and dmesg: "Fri Mar 01 10:00:01.123456 2024".
+std::optional<Stamp> take_weekday_first(Scan& scan) {
+  scan.skip(4);
+  std::optional<Stamp> stamp = take_month_name(scan);
+  const auto year = stamp && !stamp->has_year && scan.take(' ') ? scan.take_digits(4) : std::nullopt;
+  if (!stamp || !year || *year < 1970) return std::nullopt;
+  const Day day = day_of(stamp->time_us);
+  stamp->time_us += (days_of(*year, day.month, day.day) - floor_div(stamp->time_us, kDayUs)) * kDayUs;
+  stamp->has_year = true;
+  return stamp;
 }
 
 std::optional<Stamp> take_time_alone(Scan& scan) {
@@ -187,7 +203,9 @@ std::optional<Stamp> take_any_form(Scan& scan, bool bare) {
   }
   if (is_digit(rest[1]))
     return is_one_of(rest[0], 'I', 'W', 'E', 'F', 'D') ? take_glog(scan) : std::nullopt;
-  return rest[3] == ' ' ? take_month_name(scan) : std::nullopt;
+  if (rest[3] != ' ') return std::nullopt;
+  const bool has_weekday = is_one_of(rest.substr(0, 3), "Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun");
+  return has_weekday ? take_weekday_first(scan) : take_month_name(scan);
 }
 
 // `moved(step)` is a time in the period of the other one, or in one of its neighbours.

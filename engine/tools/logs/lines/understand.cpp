@@ -91,7 +91,8 @@ Level level_if_incomplete(const Saying& saying) {
   if ((lacks_peer || lacks_reason) && saying.sign.empty()) return Level::Error;
   const bool lacks_duration = saying.is(Kind::SlowApply, Kind::LateHeartbeat) && saying.duration_us == 0;
   const bool lacks_sign = saying.is(Kind::Sign) && saying.sign.empty() && saying.reason == Reason::None;
-  return lacks_duration || lacks_sign ? Level::Warning : Level::Unknown;
+  const bool lacks_receiver = saying.is(Kind::Overloaded) && saying.peer.empty();
+  return lacks_duration || lacks_sign || lacks_receiver ? Level::Warning : Level::Unknown;
 }
 
 // Matches one record against the tables.
@@ -218,7 +219,8 @@ class LineMatcher {
   bool has(Slot slot) const { return !values_[slot].empty(); }
 
   void tell_event() {
-    if (row_of_event() == nullptr || !row_of_event()->event) return;
+    if (row_of_event() == nullptr || !row_of_event()->event || (is(RowMark::NeedsTime) && !record_.stamp))
+      return;
     const MessageRow& row = *row_of_event();
     Saying& saying = reading_.say(*row.event);
     saying.reason = row.reason;
@@ -229,6 +231,8 @@ class LineMatcher {
       if (says_more) saying.reason = error_->reason;
       if (!error_->sign.empty()) saying.sign = error_->sign;
     }
+    if (saying.is(Kind::PeerDown) && saying.reason == Reason::None && error_ == nullptr && has(Slot::Error))
+      tell_unknown_error(saying);
     // Only in hashicorp/raft can an address stand for an id.
     const bool by_address = !has(Slot::Peer) && record_.dialect == Dialect::Hashicorp;
     saying.peer = values_[by_address ? Slot::PeerAddress : Slot::Peer];
@@ -251,6 +255,15 @@ class LineMatcher {
                          std::pair(saying.log.term, saying.log.index);
       saying.reason = older ? Reason::OlderLog : Reason::AlreadyVoted;
     }
+  }
+
+  // A request has failed with an error that no row knows. If the answer could not be read, the peer is running.
+  void tell_unknown_error(Saying& saying) {
+    static const WordList& of_answers = word_list("of_answers");
+    reading_.has_unknown_error = true;
+    if (any_of(of_answers.words,
+               [&](std::string_view words) { return has_word(values_[Slot::Error], words); }))
+      saying.kind = Kind::PeerUp;
   }
 
   void tell_members() {

@@ -82,6 +82,11 @@ struct Event : Happening {
   }
 };
 
+// Consul, Nomad and Vault name no leader when they lose the lead themselves. In other programs, a follower may do that.
+inline bool loses_own_lead(const Event& event) {
+  return event.is(Kind::LostLeader) && event.peer_name == 0 && !is_generic(event.dialect);
+}
+
 struct Configuration {
   std::vector<Names::Id> voters;
   std::vector<Names::Id> outgoing;  // the previous voters, in a joint configuration

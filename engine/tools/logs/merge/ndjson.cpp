@@ -25,6 +25,7 @@ std::string to_ndjson(const History& history, const Event& event) {
   };
   number("term", event.term);
   if (event.peer_name != 0) json["peer"] = member(event.peer_name);
+  if (loses_own_lead(event)) json["peer"] = history.member(event.self).name;
   number("other_term", event.other_term);
   if (event.reason != Reason::None) json["reason"] = name_of(event.reason);
   if (event.leader_name != 0) json["known_leader"] = member(event.leader_name);
@@ -49,6 +50,7 @@ std::string to_ndjson(const History& history, const Event& event) {
     if (who.pre_vote) json["pre_vote"] = *who.pre_vote;
   }
   if (!found.has_times) json["time_unknown"] = true;
+  if (event.in_seconds) json["whole_seconds"] = true;
   if (event.times > 1) json["times"] = event.times;
   json["place"] = found.place(event.place);
   if (const std::string_view text = found.text(event); !text.empty()) json["text"] = std::string(text);

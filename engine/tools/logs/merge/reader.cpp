@@ -84,7 +84,10 @@ bool Reader::repeats_panic() {
 
 void Reader::keep_unread(const WholeLine& line) {
   // In the format for any program, an event may be misspelt or lack its member. Raftarium's own events are numbered.
-  const std::string_view event = record_.fields.get("event");
+  // Without a member, the object looks like a collector's, whose field "event" has the line.
+  constexpr std::size_t kMostNameBytes = 20;
+  const bool is_bare = record_.stamp && record_.body.size() < kMostNameBytes;
+  const std::string_view event = is_bare ? record_.body : record_.fields.get("event");
   const bool is_mistake =
       record_.dialect == Dialect::Own ? !number_in(event) : kind_named(event).has_value();
   const bool of_raft = is_mistake || record_.logger == "raft" || record_.logger.ends_with(".raft");
@@ -98,7 +101,7 @@ void Reader::keep_unread(const WholeLine& line) {
 // The logs have one zone if nine of ten lines agree, because a collector may date a few lines in its own zone.
 void Reader::note_zone(const Stamp& stamp) {
   found_.has_times = true;
-  found_.has_fractions = found_.has_fractions || stamp.precision_us < kSecondUs;
+  found_.has_fractions = found_.has_fractions || !has_whole_seconds(record_);
   if (!stamp.has_zone) return;
   ++zones_[kSecondUs * 60 * stamp.zone_minutes];
   std::uint64_t all = 0;

@@ -52,11 +52,10 @@ Event Source::add(Record& record, const Reading& reading, Place place) {
   Event line;
   line.place = place_ = place;
   line.has_time = record.stamp.has_value();
-  const bool in_seconds = line.has_time && record.stamp->precision_us >= kSecondUs;
+  line.in_seconds = has_whole_seconds(record);
   line.time_us = line.until_us =
       line.has_time ? time_of(*record.stamp) : (last_us_ += reading.is_event ? 1 : 0);
   if (line.has_time) line.precision_us = record.stamp->precision_us;
-  line.in_seconds = in_seconds;
   if (reading.known && is_built_on(reading.product, product_)) product_ = reading.product;
   // In the formats for any program, all lines contain the same words.
   const bool is_named = is_generic(record.dialect);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/encoding.h"
+#include "base/hash.h"
 #include "logs/lines/tables.h"
 
 namespace raftarium::logs {
@@ -13,13 +14,42 @@ namespace {
 
 constexpr int kOpeningWords = 4;
 constexpr std::size_t kFirstVariant = 2;
-constexpr std::size_t kOpeningBytes = 80;  // enough for the start of a panic or an exception
+constexpr std::size_t kFewestWords =
+    3;  // shorter messages that differ in one word have too little in common
+constexpr std::size_t kMostVaryingWords = 6;  // if a later word varies, the opening is the same
+constexpr std::size_t kOpeningBytes = 80;     // enough for the start of a panic or an exception
 
 bool is_token_char(char c) { return is_alnum(c) || is_one_of(c, '.', '-', '_', '/') || (c & 0x80) != 0; }
 
 bool is_error_field(std::string_view key) {
   static const WordList& names = word_list("error_fields");
+  if (key.ends_with(".message")) key = key.substr(0, key.rfind('.'));
   return is_in(names.words, key.substr(key.rfind('.') + 1));
+}
+
+// "errno", "status_code", "exitCode": the value that follows tells errors apart.
+bool names_code(std::string_view word) {
+  static const WordList& endings = word_list("code_words");
+  return any_of(endings.words, [&](std::string_view ending) {
+    return word.size() >= ending.size() && lower(word.back()) == ending.back() &&
+           begins_with(word.substr(word.size() - ending.size()), ending);
+  });
+}
+
+// Whether the token is the number of an error. `word` is the previous token, and `gap` the text between them.
+bool is_error_code(std::string_view word, std::string_view gap, std::string_view token) {
+  const std::size_t most_digits = word.ends_with("ode") ? 5 : 3;
+  if (token.starts_with('-')) token.remove_prefix(1);
+  if (token.ends_with('.')) token.remove_suffix(1);
+  return token.size() <= most_digits && all_of(token, is_digit) &&
+         gap.find_first_not_of(" :=\"(") == kNone && word != "ERROR" && names_code(word);
+}
+
+// "[yrzKKRBu - meta]": a random id need not have a digit.
+bool is_random_name(std::string_view gap, std::string_view token, std::string_view after) {
+  return gap.ends_with('[') && !after.starts_with('=') && !is_capitalised(token) &&
+         all_of(token, is_letter) && any_of(token, [](char c) { return c != lower(c); }) &&
+         any_of(token, [](char c) { return c == lower(c); });
 }
 
 // Whether the token is a number, an id, a path or a host with a port. `after` is the text that follows it.
@@ -69,7 +99,8 @@ std::string message_of(const Record& record) {
                               all_of(record.label, is_letter) && record.stamp && record.stamp->has_year &&
                               body.substr(position(record.program) + record.program.size(), 1) == ":";
     if (may_be_words) text.clear();
-    text += body.substr(position(may_be_words ? record.label : record.message));
+    const std::size_t from = position(may_be_words ? record.label : record.message);
+    text += body.substr(body.substr(0, from).ends_with('[') ? from - 1 : from);
   } else {
     static const WordList& headers = word_list("header_fields");
     text += record.message;
@@ -119,11 +150,18 @@ std::string_view without_container(std::string_view line) {
   return trimmed(line.substr(line.substr(bar, 1) == "|" ? bar + 1 : 0));
 }
 
-// For a line that follows another one and has no time in a known format.
-Level level_of_continuation(std::string_view text) {
+// "etcdserver: error applying entry". People begin with a capital.
+bool begins_with_logger(std::string_view text) {
+  const std::size_t end = end_of_run(text, 0, is_token_char);
+  return end > 0 && text[0] >= 'a' && text[0] <= 'z' && text.substr(end, 2) == ": ";
+}
+
+// For a line that follows another one and has no time in a known format. After a warning, it may be the rest of that.
+Level level_of_continuation(std::string_view text, Level before) {
   if (text.starts_with('"')) return Level::Unknown;  // a field of an object
-  const Level level = level_in(text);
-  return level == Level::Unknown && has_clock(text) && mentions_failure(text) ? Level::Warning : level;
+  if (const Level level = level_in(text); level != Level::Unknown) return level;
+  if (has_clock(text) || begins_with_logger(text)) return level_by_words(text);
+  return before < Level::Warning ? std::min(level_by_words(text), Level::Warning) : Level::Unknown;
 }
 
 Level level_of(const WholeLine& line, const Record& record, const Reading& reading) {
@@ -144,9 +182,11 @@ Level level_of(const WholeLine& line, const Record& record, const Reading& readi
   if (level == Level::Unknown) level = record.outer_level;
   if (level != Level::Unknown || is_document) return level;
   // Without a time, only the first words count, because a person may have written the line.
+  const bool has_logger = !record.stamp && begins_with_logger(record.body);
   const std::string_view words =
-      record.stamp || has_clock(record.body) ? record.body : up_to(record.body, " ");
-  if (!line.is_loose && !reading.is_event && mentions_failure(words)) return Level::Warning;
+      record.stamp || has_logger || has_clock(record.body) ? record.body : up_to(record.body, " ");
+  if ((has_logger || !line.is_loose) && !reading.is_event) level = level_by_words(words);
+  if (level != Level::Unknown) return level;
   return record.stamp || !line.is_loose ? Level::Info : Level::Unknown;
 }
 
@@ -170,16 +210,23 @@ void set_example(Template& all, Place place, std::string_view message) {
 std::string template_of(std::string_view message) {
   std::string text;
   text.reserve(message.size());
-  for (std::size_t at = 0; at < message.size();) {
+  std::string_view previous;
+  for (std::size_t at = 0, gap_at = 0; at < message.size();) {
     std::size_t end = end_of_run(message, at, is_token_char);
     if (end == at) {
       text += message[at++];
       continue;
     }
+    const std::string_view gap = message.substr(gap_at, at - gap_at);
     const std::string_view token = message.substr(at, end - at);
     const std::string_view after = message.substr(end);
-    text += is_variable(token, after) ? std::string_view("*") : token;
-    if (after.size() > 1 && after[0] == '=' && !is_error_field(token) && !is_among(token, "msg message")) {
+    const bool varies = is_variable(token, after) ? !is_error_code(previous, gap, token)
+                                                  : is_random_name(gap, token, after);
+    text += varies ? std::string_view("*") : token;
+    previous = token;
+    gap_at = end;
+    if (after.size() > 1 && after[0] == '=' && !is_error_field(token) && !names_code(token) &&
+        !is_one_of(token, "msg", "message")) {
       text += "=*";
       end = after[1] == '"' ? json::end_of_quoted(message, end + 1)
                             : end_of_run(message, end + 1, is_token_char);
@@ -193,19 +240,30 @@ bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record&
                         const Reading& reading, bool is_expected) {
   const Level level = level_of(line, record, reading);
   const bool is_understood = reading.known && reading.level_if_incomplete == Level::Unknown &&
-                             (reading.is_event || !reading.passes_on_error);
+                             !reading.has_unknown_error && (reading.is_event || !reading.passes_on_error);
   // The next lines may be a stack trace, or messages without a time. The last exception is the root cause.
   std::string_view exception;
   std::uint32_t number = line.number;
-  for (std::string_view rest = line.continuation; !rest.empty();) {
+  std::string_view rest = line.continuation;
+  const auto take_line = [&] {
     const auto [next, later] = split_at(rest, '\n');
-    const std::string_view piece = without_container(next);
     rest = later;
     ++number;
+    return without_container(next);
+  };
+  // A colon at the end announces the reason, as in a panic of Rust.
+  const bool announces =
+      !is_understood && level >= Level::Warning && !rest.empty() && trimmed(line.text).ends_with(':');
+  const std::string_view reason = announces ? take_line() : std::string_view();
+  while (!rest.empty()) {
+    const std::string_view piece = take_line();
     if (level >= Level::Warning && is_exception(piece)) {
       exception = piece;
-    } else if (const Level own = level_of_continuation(piece); own >= Level::Warning) {
-      add_message({own, {file, number}, std::nullopt, is_expected}, piece);
+    } else if (const Level own = level_of_continuation(piece, level); own >= Level::Warning) {
+      const Place place{file, number};
+      std::string message(piece);
+      if (piece.ends_with(':') && !rest.empty()) message.append(1, ' ').append(take_line());
+      add_message({own, place, std::nullopt, is_expected}, message);
     }
   }
   const Occurrence occurrence{level, {file, line.number}, record.stamp, is_understood || is_expected};
@@ -217,6 +275,7 @@ bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record&
   }
   if (!is_understood) {
     std::string message = message_of(record);
+    if (!reason.empty()) message.append(1, ' ').append(reason);
     if (!exception.empty())
       message = std::string(base::beginning(message, kMostTextBytes / 2)) + " | " + std::string(exception);
     add_message(occurrence, message);
@@ -242,13 +301,41 @@ void TemplateTable::add_message(const Occurrence& line, std::string_view message
       // An error of the system still makes a difference.
       key_ = opening + " ... " + std::string(guess_for(message));
     } else if (sizes_[static_cast<std::size_t>(line.level)] < kMostPerLevel) {
-      ++openings_[opening];
+      const std::size_t near_equals = count_near_equals(message);
+      if (near_equals < kMostPerOpening) ++openings_[opening];
+      similar = std::max(similar, near_equals);
     }
   }
   Template* all = find_or_add(line, key_);
   if (all == nullptr) return;
   if (all->count == 0) all->is_variant = similar >= kFirstVariant;
   if (count_line(*all, line.stamp)) set_example(*all, line.place, message);
+}
+
+// Notes the new template in `key_`, and returns how many earlier ones differ from it only in one of its first words.
+// If there are too many, `key_` becomes the key that all further ones share.
+std::size_t TemplateTable::count_near_equals(std::string_view message) {
+  const std::vector<std::string_view> words = split(key_, " ");
+  if (words.size() < kFewestWords) return 0;
+  const auto hash_of = [](std::string_view text, std::size_t position) {
+    base::Hasher hasher;
+    hasher.add(text);
+    return hasher.digest() * (2 * position + 1);
+  };
+  std::uint64_t whole = 0;
+  for (std::size_t i = 0; i < words.size(); ++i) whole += hash_of(words[i], i);
+  const std::size_t count = std::min(words.size(), kMostVaryingWords);
+  std::array<std::uint64_t, kMostVaryingWords> others{};
+  for (std::size_t i = 0; i < count; ++i) {
+    others[i] = whole - hash_of(words[i], i) + hash_of(std::string_view(key_).substr(0, 2), i);
+    const auto known = near_equals_.find(others[i]);
+    if (known == near_equals_.end() || known->second < kMostPerOpening) continue;
+    key_ = key_.substr(0, 2) + base::hex(others[i]) + std::string(guess_for(message));
+    return kMostPerOpening;
+  }
+  std::size_t most = 0;
+  for (std::size_t i = 0; i < count; ++i) most = std::max(most, near_equals_[others[i]]++);
+  return most;
 }
 
 // Returns null if there are too many templates of this level.

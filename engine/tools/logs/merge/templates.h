@@ -4,6 +4,7 @@
 
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
@@ -40,11 +41,13 @@ class TemplateTable {
   };
 
   void add_message(const Occurrence& line, std::string_view message);
+  std::size_t count_near_equals(std::string_view message);
   Template* find_or_add(const Occurrence& line, const std::string& key);
 
   Collection& found_;
   std::map<std::string, std::size_t, std::less<>> positions_;  // in Collection::templates
   std::map<std::string, std::size_t, std::less<>> openings_;   // how many templates begin with these words
+  std::map<std::uint64_t, std::size_t> near_equals_;           // how many have all words but one in common
   std::array<std::size_t, 5> sizes_{};                         // by level
   std::string key_;
 };

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "logs/tell/groups.h"
+#include "logs/why/facts.h"
 #include "logs/why/liveness_evidence.h"
 #include "logs/why/unexplained.h"
 #include "logs/why/wording.h"
@@ -46,7 +47,9 @@ class Storyteller {
     };
     std::string what = fill("{@story_" + phrase + '}', history_, phrases_, ask);
     if (what.starts_with("this ")) what[0] = 'T';
-    const bool coarse = event != nullptr && event->precision_us >= kSecondUs;
+    // A line without a time gets that of its neighbour.
+    const bool coarse = event != nullptr && (event->precision_us >= kSecondUs ||
+                                             (!event->has_time && history_.collection().has_times));
     story_.push_back({fact.from_us, about || coarse, std::move(what), event});
   }
 
@@ -176,7 +179,11 @@ class Storyteller {
 
   void tell_outage(const Outage& outage) {
     const bool about = outage.kind != Outage::Kind::Down;
+    const bool connected = outage.kind == Outage::Kind::Unknown && !outage.came_back &&
+                           fail_after_connecting(history_, outage.members, outage.from_us, outage.until_us);
     const Circumstances told = {{"sealed", was_sealed(outage.signs)},
+                                {"connected", connected},
+                                {"timed", history_.collection().has_times},
                                 {"only_witness", is_only_witness(history_, outage)}};
     if (about) say(name_of(outage.kind), fact_of(outage), outage.first_sign(), about, told);
     if (!about) tell_end(outage);

@@ -180,13 +180,15 @@ void write_text(const Account& account, std::ostream& out) {
   write_templates(account, out);
   if (history.events().empty()) return;
   if (has_templates(diagnosis)) out << '\n';
-  out << (account.story.empty() ? date_and_zone(history) : title_of_story(history))
-      << (account.story.empty() && !history.collection().has_times ? "" : "\n");
+  if (!account.story.empty()) out << title_of_story(history) << '\n';
   for (const Sentence& sentence : account.story) {
     out << (sentence.about ? " ~" : "  ") << when(history, sentence.time_us) << "  " << sentence.what
         << '\n';
   }
-  if (const std::string totals = heading(account); !totals.empty()) out << totals << '\n';
+  std::string totals = heading(account);
+  if (account.story.empty() && history.collection().has_times)
+    totals += (totals.empty() ? "" : "; ") + date_and_zone(history);
+  if (!totals.empty()) out << totals << '\n';
   if (const std::string clocks = clock_line(history); !clocks.empty())
     out << "\nClocks were corrected: " << clocks << ".\n";
   if (const std::string untold = untold_line(history); !untold.empty()) out << '\n' << untold << '\n';

@@ -354,6 +354,28 @@ Answer only_closed(In in) {
   return holds(closed);
 }
 
+Answer only_connected(In in) {
+  return holds(fail_after_connecting(in.history, in.about.members, in.about.from_us, in.about.until_us));
+}
+
+// Members missed the leader or stood for election in the middle of a reign. One that has just started does not count.
+Answer missed_leader(In in) {
+  const TimeUs margin_us = 2 * in.history.timeout_us();
+  Answer all;
+  MemberList led;  // the members that have known a leader
+  for (const Event& event : in.history.events()) {
+    if (knows_leader(event)) add_member(led, event.self);
+    if (!event.is(Kind::TimedOut, Kind::PreCandidate, Kind::Candidate, Kind::LostLeader)) continue;
+    const Reign* reign = leader_at(in.chronicle, event.time_us);
+    if (reign == nullptr || event.time_us < reign->from_us + margin_us ||
+        (reign->ending != Ending::GoesOn && event.time_us > reign->until_us - margin_us))
+      continue;
+    if (is_in(led, event.self) || !shows_start(in.history.process(event)))
+      join(all, fact_of(in.history, event));
+  }
+  return all;
+}
+
 // The case's line is about an attempt to connect, as Go reports it.
 Answer while_dialing(In in) {
   return holds(!in.about.lines.empty() &&
@@ -445,6 +467,8 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"was_alone", was_alone},
     {"pre_vote", [](In in) { return holds(in.chronicle.uses_pre_vote); }},
     {"only_closed", only_closed},
+    {"only_connected", only_connected},
+    {"missed_leader", missed_leader},
     {"while_dialing", while_dialing},
     {"peer_port", peer_port},
     {"lines_are_cut", [](In in) { return holds(in.history.collection().cut > 0); }},
@@ -506,6 +530,23 @@ Fact fact_of(const Outage& outage) {
 
 bool lists(std::string_view words, std::string_view word) {
   return any_item(words, [&](std::string_view item) { return item == word; });
+}
+
+bool fail_after_connecting(const History& history, const MemberList& members, TimeUs from_us,
+                           TimeUs until_us) {
+  static const WordList& phrases = word_list("after_connecting");
+  bool any = false;
+  for (const Event& event : history.between(from_us - kNearbyUs, until_us + kNearbyUs)) {
+    if (!event.is(Kind::PeerDown) || event.reason == Reason::None || !concerns(members, event)) continue;
+    const auto is_quoted = [&](std::string_view words) {
+      return has_word(history.collection().text(event), words);
+    };
+    if (event.reason != Reason::Closed &&
+        (event.reason != Reason::Timeout || !any_of(phrases.words, is_quoted)))
+      return false;
+    any = true;
+  }
+  return any;
 }
 
 bool tell_of_leaders(const History& history) {

@@ -96,9 +96,8 @@ class Reigns {
         if (has_peer(event)) led_before(event, peer);
         return;
       case Kind::LostLeader:
-        // hashicorp/raft writes this about the member itself.
-        led_before(event, event.peer_name == 0 ? event.self : peer);
-        lost_ = {event.peer_name == 0 ? event.self : peer, event.time_us};
+        led_before(event, loses_own_lead(event) ? event.self : peer);
+        lost_ = {loses_own_lead(event) ? event.self : peer, event.time_us};
         return;
       case Kind::NoQuorum:
         led_before(event, event.self);
