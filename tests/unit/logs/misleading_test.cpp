@@ -156,7 +156,7 @@ TEST_CASE("no start, time or certificate is invented") {
       {"cannot start"}, {"starts again", "0 ms"});
   expect_answer({etcd_leads(), "fatal error: stack overflow"}, {"~10:00:00.000  aa11 no longer leads"});
   expect_answer(probes_fail("remote error: tls: protocol version not supported"), {"no protocol version"},
-                {"certificate"});
+                {"certificate", "out of reach"});
   expect_answer(probes_fail("remote error: tls: internal error"), {"do not say why"},
                 {"other's certificate"});
 }

@@ -541,7 +541,8 @@ bool fail_after_connecting(const History& history, const MemberList& members, Ti
     const auto is_quoted = [&](std::string_view words) {
       return has_word(history.collection().text(event), words);
     };
-    if (event.reason != Reason::Closed &&
+    const bool is_of_tls = event.reason >= Reason::Certificate && event.reason <= Reason::NotTls;
+    if (!is_of_tls && event.reason != Reason::Closed &&
         (event.reason != Reason::Timeout || !any_of(phrases.words, is_quoted)))
       return false;
     any = true;

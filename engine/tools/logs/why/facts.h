@@ -100,7 +100,7 @@ Fact fact_of(const Outage& outage);
 bool lists(std::string_view words, std::string_view word);
 // Whether the logs would show an election that succeeded. Filtered logs may not.
 bool tell_of_leaders(const History& history);
-// Whether all failed connections of these members had been made, and were then closed or stalled.
+// Whether all failed connections of these members had been made, and then closed, stalled or failed in TLS.
 bool fail_after_connecting(const History& history, const MemberList& members, TimeUs from_us,
                            TimeUs until_us);
 
