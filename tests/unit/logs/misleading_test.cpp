@@ -94,7 +94,8 @@ TEST_CASE("a peer that accepts connections is not out of reach") {
   }
   expect_answer(probes_fail("dial tcp 10.0.0.2:2380: i/o timeout"), {"out of reach"});
   const std::string snapshot =
-      " [ERR] raft: Failed to send snapshot to {Nonvoter b 10.0.0.2:8300}: read tcp 10.0.0.1:50000->10.0.0.2:8300: i/o timeout";
+      " [ERR] raft: Failed to send snapshot to {Nonvoter b 10.0.0.2:8300}: "
+      "read tcp 10.0.0.1:50000->10.0.0.2:8300: i/o timeout";
   expect_answer({"2026/03/01 10:00:06" + snapshot, "2026/03/01 10:00:16" + snapshot}, {"does not complete"},
                 {"out of reach"});
   expect_answer(
