@@ -35,8 +35,8 @@ struct Registry {
 
 // Never destroyed, because a signal may arrive while the program exits.
 Registry& registry() {
-  static auto* const all = new Registry;
-  return *all;
+  static auto* const kAll = new Registry;
+  return *kAll;
 }
 
 // The signal handler uses only these.

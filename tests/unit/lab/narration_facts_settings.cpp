@@ -26,7 +26,7 @@ std::vector<sim::Command> settings_in(const sim::World& world, sim::Command::Kin
       all.push_back({.kind = kind,
                      .node = node,
                      .peer = peer,
-                     .link = world.network().link(node, peer),
+                     .link = static_cast<const sim::LinkSettings&>(world.network().link(node, peer)),
                      .disk = world.disk_settings(node),
                      .process = world.process_settings(node)});
     }

@@ -27,7 +27,7 @@ Scenario with_triggers(const std::vector<std::string>& triggers) {
 Run eventful_run() {
   auto parsed = parse_scenario("s.json", R"({"raftarium": 7, "title": "T", "seed": 4, "duration": "9s",
     "cluster": {"snapshot_entries": 7}, "actions": [
-      {"at": "500ms", "do": "load", "key": "k", "count": 100, "clients": 3, "every": "50ms"},
+      {"at": "500ms", "do": "load", "key": "k", "keys": 100, "count": 100, "clients": 3, "every": "50ms"},
       {"at": "600ms", "do": "put", "key": "x", "value": "3"},
       {"at": "1s", "do": "crash", "node": "leader"}, {"at": "2s", "do": "restart", "node": "crashed"},
       {"at": "3s", "do": "isolate", "node": "leader"}, {"at": "4s", "do": "heal_all"}]})");
@@ -98,7 +98,7 @@ TEST_CASE("queued triggers fire exactly when trying each of them would") {
 
 TEST_CASE("triggers that are far from firing are not tried") {
   for (const char* pattern : kChainedTriggers) {
-    CAPTURE(pattern);
+    CAPTURE(std::string(pattern));
     const auto tries_with = [&](int count) {
       std::vector<std::string> triggers;
       for (int i = 1; i <= count; ++i) triggers.push_back(with_number(pattern, i));

@@ -84,8 +84,10 @@ TEST_CASE("two leaders in one term do not hide a write that is lost later") {
   run_for(world, kSecond / 2);
   apply(world, put("x", "old"));
   run_for(world, kSecond / 2);
-  lose(world, {kS2, kS3});
   apply(world, act(Kind::Isolate, kS1));
+  for (const Kind kind : {Kind::Crash, Kind::Wipe}) {
+    for (const raft::NodeId node : {kS2, kS3}) apply(world, act(kind, node));
+  }
   run_for(world, kSecond / 5);  // until no heartbeat in flight can tell them of term 1
   std::size_t told = 0;
   apply(world, act(Kind::Restart, kS2));

@@ -54,14 +54,18 @@ Placement place_event(const Trigger& trigger) {
   return {std::move(queue), std::move(watched), as_reading(number == 0 ? trigger.nth : number)};
 }
 
-using BoundCounts = std::map<std::pair<std::string, Reading>, std::size_t>;
+// How many triggers have each limit, by quantity.
+using BoundCounts = std::map<std::string, std::map<Reading, std::size_t>>;
 
 // The rarest bound tells this trigger from the others. In "leaders == 1 and max_term >= 7" that is likely the second.
+// Among equals, the quantity with the most limits makes the fewest queues.
 Placement place_predicate(const Predicate& predicate, const BoundCounts& counts) {
   const std::vector<Predicate::Bound> bounds = predicate.bounds();
   if (bounds.empty()) return {};
   const auto rarest = std::min_element(bounds.begin(), bounds.end(), [&](const auto& a, const auto& b) {
-    return counts.at({a.quantity, a.limit}) < counts.at({b.quantity, b.limit});
+    const auto& of_a = counts.at(a.quantity);
+    const auto& of_b = counts.at(b.quantity);
+    return std::pair(of_a.at(a.limit), of_b.size()) < std::pair(of_b.at(b.limit), of_a.size());
   });
   return {rarest->quantity + std::to_string(static_cast<int>(rarest->relation)),
           {Watched::Kind::Bound, rarest->relation, *rarest},
@@ -90,7 +94,7 @@ PendingTriggers::PendingTriggers(const Scenario& scenario) {
     ++pending_;
     if (!action.when->predicate) continue;
     for (const Predicate::Bound& bound : action.when->predicate->bounds())
-      ++counts[{bound.quantity, bound.limit}];
+      ++counts[bound.quantity][bound.limit];
   }
   if (pending_ == 0) return;
   auto index = std::make_shared<Index>();
