@@ -107,10 +107,11 @@ class UnknownWriter {
       if (prng_.below(10) == 0) {
         for (char& c : word) c = static_cast<char>('g' + prng_.below(20));
       }
-      part_ += base::text(
-          logs::date_and_time(time_us_), " [worker-", prng_.below(64), "] ", kLevels[line_++ % 4],
-          " org.example.store.Replicator - The ", word, " of session ", line_,
-          " to 10.0.0.7:9000 was dropped, because its queue has no room for another entry\n");
+      ++line_;
+      part_ +=
+          base::text(logs::date_and_time(time_us_), " [worker-", prng_.below(64), "] ", kLevels[line_ % 4],
+                     " org.example.store.Replicator - The ", word, " of session ", line_,
+                     " to 10.0.0.7:9000 was dropped, because its queue has no room for another entry\n");
     }
     return part_;
   }

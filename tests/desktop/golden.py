@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
-"""Golden pictures: compares ten scenarios at fixed moments, wide and narrow, dark and light, with pictures that people
-have checked (golden/).
+"""Golden pictures: compares ten scenarios at fixed moments, wide and narrow, dark and light, with the pictures
+in golden/.
 
     golden.py path/to/raftarium-desktop [--make] [--only NAME]
 
