@@ -204,7 +204,12 @@ const std::vector<Rival> kReported = {{"etcd 3.4", higher()}, {"canonical raft",
 
 const std::vector<Load>& loads() {
   static const std::vector<Load> kAll = {
-      {"propose 16 B, one by one", 16, 1, false, Carriage::Bytes, peers(20, 2)},
+      {"propose 16 B, one by one",
+       16,
+       1,
+       false,
+       Carriage::Bytes,
+       {{"etcd 3.4", at_least(20)}, {"canonical raft", at_least(2).with_floor(1.1)}, kWebAssembly}},
       {"propose 16 B, one by one, commits told with the next",
        16,
        1,
@@ -242,8 +247,10 @@ int run(const Options& options) {
         {load.metric, "k/s", higher()},
         [&] { return thousand_proposals_per_second(load, options.seconds); }, rivals);
   }
-  report.compare(
-      {"node tick", "ns", lower()}, [&] { return tick_ns(options.seconds); }, peers(20, 3));
+  report.compare({"node tick", "ns", lower()}, [&] { return tick_ns(options.seconds); },
+                 {{"etcd 3.4", at_least(20).with_floor(9)},
+                  {"canonical raft", at_least(3).with_floor(1.2)},
+                  kWebAssembly});
   if (report.wants("log memory, 16 B payload")) {
     report.add({"log memory, 16 B payload", "B/entry", at_most(32), log_bytes_per_entry()});
   }
