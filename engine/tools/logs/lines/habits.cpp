@@ -80,8 +80,13 @@ bool Width::cuts(std::string_view line) const {
 void SearchWord::add(std::string_view message, bool of_raft) {
   message = message.substr(0, kMostSearchedBytes);
   of_raft_ = of_raft_ && (of_raft || has_word(message, "raft"));
-  for (std::string& word : words_) word = common_part(word, message);
-  std::erase_if(words_, is_no_search_word);
+  const std::string plain = words_.empty() ? std::string() : lowered(message);
+  const auto is_missing = [&](const std::string& word) { return plain.find(word) == kNone; };
+  // In a long log, nearly every line leaves the words as they are.
+  if (any_of(words_, is_missing)) {
+    for (std::string& word : words_) word = common_part(word, message);
+    std::erase_if(words_, is_no_search_word);
+  }
   if (lines_++ > 0) return;
   for (std::size_t at = 0; at < message.size() && words_.size() < kMostWords; ++at) {
     const std::string_view word = message.substr(at, end_of_run(message, at, is_letter) - at);

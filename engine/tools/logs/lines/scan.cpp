@@ -24,8 +24,8 @@ std::string_view trimmed(std::string_view text) {
 }
 
 std::string lowered(std::string_view text) {
-  std::string out;
-  for (const char c : text) out += lower(c);
+  std::string out(text);
+  for (char& c : out) c = lower(c);
   return out;
 }
 
