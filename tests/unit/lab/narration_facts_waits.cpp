@@ -67,8 +67,9 @@ template <class Setting>
 bool links_exceed(const Said& s, Setting setting, std::int64_t limit) {
   const sim::Network& network = s.after.network();
   return s.who() == s.line.node && all_of_them(s, [&](NodeId node) {
-           return static_cast<std::int64_t>(network.link(s.who(), node).*setting +
-                                            network.link(node, s.who()).*setting) > limit;
+           return static_cast<std::int64_t>(network.link(s.who(), node).*setting) +
+                      static_cast<std::int64_t>(network.link(node, s.who()).*setting) >
+                  limit;
          });
 }
 

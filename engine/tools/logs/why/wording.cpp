@@ -163,8 +163,8 @@ std::string times(std::uint64_t count) {
 std::string name(const History& history, MemberId member) {
   if (member == kNobody) return "a member";
   // Kafka's ids begin at 0, and "No writes through 0" is hard to read.
-  static const ProductId kafka = product_named("kafka");
-  if (history.product() == kafka && number_in(history.member(member).name))
+  static const ProductId kKafka = product_named("kafka");
+  if (history.product() == kKafka && number_in(history.member(member).name))
     return "node " + history.member(member).name;
   // The name of a single pasted file says nothing about its writer.
   const bool nameless = history.collection().files.size() == 1 && history.member(member).has_log() &&
