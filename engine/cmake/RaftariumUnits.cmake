@@ -12,7 +12,7 @@ set(RAFTARIUM_UNIT_SOURCES "" CACHE STRING "Unity builds: the most sources in on
 # tests (RAFTARIUM_ONCE_FLAGS). Each pattern matches the start of a path.
 set(_raftarium_cold
   engine/world/lab/exports/
-  "engine/world/lab/scenario/(lesson|link|predicate_|scenario_)"
+  "engine/world/lab/scenario/(lesson|link|predicate_|scenario_|settings)"
   engine/world/lab/telling/glossary
   engine/world/lab/timeline/kept_session
   engine/world/classroom/

@@ -30,8 +30,9 @@ struct Action {
   // When the action takes place: at a time, or some time after a trigger. In a recording, it also has the number of
   // steps taken before, so that it falls between the same events again.
   sim::TimeUs at_us = 0;
-  std::optional<Trigger> when;
-  std::optional<std::uint64_t> step;
+  std::optional<Trigger> when{};
+  std::optional<std::uint64_t> step{};
+  std::string skip{};  // not empty: the action is not performed, for this reason
 };
 
 struct Expectation {

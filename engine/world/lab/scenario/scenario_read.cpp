@@ -169,7 +169,7 @@ void check_message(json::FieldReader& reader, const std::string& path, const Act
 
 // All fields of all actions, to check one whose "do" is missing or wrong.
 json::Words fields_of_actions() {
-  json::Words fields = with_times({"do", "when", "step"}, {"at", "after"});
+  json::Words fields = with_times({"do", "when", "step", "skip"}, {"at", "after"});
   for (std::size_t i = 0; i < sim::kCommandKinds; ++i) add_fields_of(static_cast<Kind>(i), fields);
   return fields;
 }
@@ -185,13 +185,21 @@ void read_action(json::FieldReader& reader, const json::Json& action, const std:
     const auto kind = static_cast<Kind>(i);
     all.emplace_back(sim::describe(kind));
     if (wanted != all.back()) continue;
-    json::Words known = with_when({"do", "step"}, action);
+    json::Words known = with_when({"do", "step", "skip"}, action);
     add_fields_of(kind, known);
     if (!reader.is_object(action, path, known)) return;
     Action read;
-    read_moment(reader, action, path, scenario, read);
+    read.skip = reader.text(action, path, "skip", 2000, false);
+    // An action may be skipped because its server is missing.
+    Scenario largest;
+    if (!read.skip.empty()) {
+      largest = {.cluster = scenario.cluster, .duration_us = scenario.duration_us};
+      largest.cluster.members = sim::kMaxMembers;
+    }
+    const Scenario& frame = read.skip.empty() ? scenario : largest;
+    read_moment(reader, action, path, frame, read);
     read.command =
-        read_command(reader, action, path, kind, servers_of(scenario.cluster), scenario.cluster.version);
+        read_command(reader, action, path, kind, servers_of(frame.cluster), frame.cluster.version);
     if (reader.complaints() == before) check_message(reader, path, read);
     // Older files with such an action must still open. It is refused when its time comes.
     if (reader.complaints() == before && scenario.cluster.has("partial_settings"))

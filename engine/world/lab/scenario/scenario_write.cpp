@@ -153,6 +153,7 @@ OrderedJson action_json(const Action& action, const sim::WorldConfig& cluster) {
   for (const sim::ActionField& has : sim::fields_of(command.kind)) {
     if (is_written(command, has, cluster)) put_field(json, command, *has.field, cluster);
   }
+  if (!action.skip.empty()) json["skip"] = action.skip;
   return json;
 }
 

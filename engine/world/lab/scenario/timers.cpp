@@ -178,6 +178,22 @@ Timers read_timers(json::FieldReader& reader, const json::Json& object, const st
   return own;
 }
 
+base::Status change_timers(const TimerChange& change, sim::WorldConfig& config) {
+  const ElectionTimeout election = change.election.value_or(election_of(config));
+  const TimeUs heartbeat_us = change.heartbeat_us.value_or(heartbeat_of(config));
+  sim::WorldConfig kept = config;
+  if (!change.tick_us && config.tick_us > kTicksUs.front() &&
+      to_ticks({true, election, heartbeat_us}, kept).empty()) {
+    config = std::move(kept);
+    return {};
+  }
+  config.tick_us = change.tick_us.value_or(config.tick_us);
+  const std::vector<Mistake> mistakes =
+      to_ticks({change.tick_us.has_value(), election, heartbeat_us}, config);
+  if (mistakes.empty()) return {};
+  return base::Error{text(mistakes.front().field, ": ", mistakes.front().what)};
+}
+
 Timers timers_to_write(const sim::WorldConfig& config, const sim::WorldConfig& usual,
                        const Timers& inherited) {
   if (have_same_timers(config, usual)) return {};

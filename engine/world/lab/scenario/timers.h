@@ -35,6 +35,15 @@ bool is_timer_setting(std::string_view name);
 Timers read_timers(json::FieldReader& reader, const json::Json& object, const std::string& path,
                    const Timers& inherited, sim::WorldConfig& config);
 
+// Timers that are left out keep their length. The tick is chosen anew, unless it is given or a long one still fits.
+struct TimerChange {
+  std::optional<sim::TimeUs> tick_us{};
+  std::optional<ElectionTimeout> election{};
+  std::optional<sim::TimeUs> heartbeat_us{};
+};
+// The error names the timer, and what was expected and found.
+base::Status change_timers(const TimerChange& change, sim::WorldConfig& config);
+
 // The least that a file must say so that read_timers() turns the timers of `usual` into those of `config`.
 Timers timers_to_write(const sim::WorldConfig& config, const sim::WorldConfig& usual,
                        const Timers& inherited);

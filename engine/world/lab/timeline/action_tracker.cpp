@@ -105,7 +105,9 @@ std::vector<ActionOutcome> ActionTracker::undone(const sim::World& world,
       undone.push_back(senseless_.at(i + 1));
       continue;
     }
-    if (asked.when && triggers.left(i) > 0) {
+    if (!asked.skip.empty()) {
+      why = "it is skipped: " + asked.skip;
+    } else if (asked.when && triggers.left(i) > 0) {
       why = asked.when->why_not(triggers.left(i));
     } else if (asked.step) {
       why = "at its step there was nothing that it could be done to";

@@ -90,7 +90,7 @@ struct PendingTriggers::Index {
 PendingTriggers::PendingTriggers(const Scenario& scenario) {
   BoundCounts counts;
   for (const Action& action : scenario.actions) {
-    if (!action.when) continue;
+    if (!action.when || !action.skip.empty()) continue;
     ++pending_;
     if (!action.when->predicate) continue;
     for (const Predicate::Bound& bound : action.when->predicate->bounds())
@@ -105,7 +105,7 @@ PendingTriggers::PendingTriggers(const Scenario& scenario) {
   std::map<std::string, std::size_t> queue_named;
   for (std::uint32_t action = 0; action < scenario.actions.size(); ++action) {
     const std::optional<Trigger>& when = scenario.actions[action].when;
-    if (!when) continue;
+    if (!when || !scenario.actions[action].skip.empty()) continue;
     Placement placement = when->predicate ? place_predicate(*when->predicate, counts) : place_event(*when);
     const auto [named, is_new] = queue_named.try_emplace(placement.queue, queues_.size());
     if (is_new) {

@@ -23,7 +23,8 @@ Journal journal_of(const Scenario& scenario) {
   std::uint32_t number = 0;
   for (const Action& action : scenario.actions) {
     ++number;
-    if (action.step) journal.push_back({*action.step, action.at_us, action.command, number});
+    if (action.step && action.skip.empty())
+      journal.push_back({*action.step, action.at_us, action.command, number});
   }
   base::sort_stably(journal, [](const JournalItem& a, const JournalItem& b) { return a.step < b.step; });
   return journal;
@@ -46,7 +47,8 @@ Run::Run(std::shared_ptr<const Scenario> scenario, sim::World world)
   std::uint32_t number = 0;
   for (const Action& action : scenario_->actions) {
     ++number;
-    if (!action.when && !action.step) world_.schedule(action.at_us, action.command, number);
+    if (!action.when && !action.step && action.skip.empty())
+      world_.schedule(action.at_us, action.command, number);
   }
 }
 

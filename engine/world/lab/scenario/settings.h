@@ -1,0 +1,107 @@
+#pragma once
+// Settings: a scenario's cluster as people change it, on the screen, with --set and from JavaScript. The names are those
+// of a file's "cluster", and values are texts.
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "lab/scenario/scenario.h"
+#include "sim/fields.h"
+
+namespace raftarium::lab {
+
+struct SettingInfo {
+  enum class Kind : std::uint8_t {
+    Switch,     // "true" or "false"; "on" and "off" are accepted
+    Count,      // "5"
+    Bytes,      // "65536"; "64KiB" is accepted
+    Time,       // "50ms"
+    TimeRange,  // "150ms", which means once to twice that, or "150ms..155ms"
+    Chance,     // per million; "1.5%" is accepted
+    Word,       // one of `choices`
+    Words,      // any of `choices`, separated by commas
+    Servers,    // "S4,S5"
+    Logs,       // "1 1 2; 1 1; 1 3"
+  };
+  std::string name;        // "pre_vote", "election_timeout", "latency", "seed", "bugs"
+  std::string_view label;  // "PreVote"
+  std::string_view group;  // "Elections"
+  std::string_view help;   // one line
+  std::string_view words;  // other words that people search for
+  Kind kind = Kind::Count;
+  std::int64_t least = 0;  // of a count, size, time or chance
+  std::int64_t most = 0;
+  bool per_server = false;  // a single server may have its own value
+  std::vector<std::string> choices{};
+  const sim::Setting* field = nullptr;  // null if it is not exactly one row of sim::settings()
+};
+// Every setting, in the order of their groups.
+const std::vector<SettingInfo>& setting_infos();
+// Also finds the spellings of old files, such as "election_ticks" and "sync_min_us". Returns null if there is none.
+const SettingInfo* setting_named(std::string_view name);
+
+struct SettingChange {
+  std::string name;
+  std::string value;
+  raft::NodeId server{};  // kNone: the whole cluster, which also replaces the servers' own values
+  friend bool operator==(const SettingChange&, const SettingChange&) = default;
+};
+// Reads "pre_vote=false", or "S2.pre_vote=false" for one server of `cluster`. The value is not checked yet.
+base::Result<SettingChange> parse_setting_change(std::string_view text, const sim::WorldConfig& cluster);
+// The same for one change per line. "preset=etcd" stands for the changes of that preset.
+base::Result<std::vector<SettingChange>> parse_setting_changes(std::string_view lines,
+                                                               const sim::WorldConfig& cluster);
+
+// The value as a SettingChange takes it. REQUIRES for both: setting_named(name).
+std::string setting_value(const sim::WorldConfig& cluster, std::string_view name, raft::NodeId server = {});
+// The value for people: "on", "150–300 ms", "1.5 %", "64 KiB", "none".
+std::string setting_text(const sim::WorldConfig& cluster, std::string_view name, raft::NodeId server = {});
+// The cluster of a file that names no settings.
+const sim::WorldConfig& default_cluster();
+
+// The changes are checked together, so they may pass through combinations that are invalid. The error names the
+// setting, and what was expected and found.
+base::Result<sim::WorldConfig> with_settings(const sim::WorldConfig& cluster,
+                                             std::span<const SettingChange> changes);
+// The same for a scenario. Actions that name a server which no longer exists get Action::skip, and lose it again when
+// the server returns. Expectations and moments that name such a server are removed. Recorded actions become timed ones,
+// and the recording is removed.
+base::Result<Scenario> with_settings(const Scenario& scenario, std::span<const SettingChange> changes);
+
+// The timing of a real system.
+struct Preset {
+  const char* name;   // "etcd"
+  const char* label;  // "etcd", "The paper"
+  const char* note;   // its figures, and where they come from
+  bool is_approximate;
+  std::vector<SettingChange> changes;
+};
+const std::vector<Preset>& presets();
+// The error lists the known ones.
+base::Result<const Preset*> preset_named(std::string_view name);
+// Whether applying the preset would change nothing.
+bool follows(const sim::WorldConfig& cluster, const Preset& preset);
+
+// A setting that is legal but unwise.
+struct SettingWarning {
+  std::string name;  // of the setting to show it at
+  std::string text;
+};
+std::vector<SettingWarning> setting_warnings(const sim::WorldConfig& cluster);
+
+struct SettingDifference {
+  const SettingInfo* setting = nullptr;
+  raft::NodeId server;  // kNone: of the whole cluster
+  std::string a;        // as setting_text() gives it
+  std::string b;
+};
+// Leaves out what only follows from another difference, such as the two parts of a changed latency.
+std::vector<SettingDifference> setting_differences(const sim::WorldConfig& a, const sim::WorldConfig& b);
+// "PreVote off, 7 servers": how `cluster` differs from `other`. Empty if it does not.
+std::string describe_differences(const sim::WorldConfig& cluster, const sim::WorldConfig& other);
+
+}  // namespace raftarium::lab

@@ -1,0 +1,238 @@
+// The settings in words, and the presets. A row of sim::settings() without words here still appears, under its name.
+
+#include <algorithm>
+#include <array>
+
+#include "base/encoding.h"
+#include "json/did_you_mean.h"
+#include "json/field_reader.h"
+#include "lab/scenario/scenario_words.h"
+#include "lab/scenario/settings.h"
+#include "lab/scenario/timers.h"
+
+namespace raftarium::lab {
+
+namespace {
+
+using SettingKind = SettingInfo::Kind;
+
+struct SettingWords {
+  std::string_view name;
+  std::string_view label;
+  std::string_view help;
+  std::string_view words{};
+};
+
+// A row without a name begins a group.
+constexpr SettingWords kSettingWords[] = {
+    // NOLINT(modernize-avoid-c-arrays): a new row must need no new size
+    {"", "Cluster", ""},
+    {"members", "Servers", "A cluster needs a majority of its voters to work.",
+     "size members nodes replicas peers"},
+    {"learners", "Learners", "Servers that begin with a copy of the log, but without a vote.",
+     "nonvoters observers"},
+    {"spares", "Spares", "Servers that begin outside the cluster and wait to be added.", "standby"},
+    {"logs", "Initial logs", "The terms of each server's entries, with a semicolon between servers.",
+     "entries"},
+    {"seed", "Seed", "Another seed draws other timeouts and latencies.", "random luck"},
+    {"", "Elections", ""},
+    {"pre_vote", "PreVote", "A server asks whether it could win before it raises its term.",
+     "pre-vote pre vote"},
+    {"check_quorum", "CheckQuorum", "A leader steps down if it does not hear from a majority.",
+     "check quorum sticky leader"},
+    {"election_timeout", "Election timeout",
+     "A follower waits this long for a leader. One time means once to twice that.", "timer failover"},
+    {"heartbeat", "Heartbeat", "The time between a leader's heartbeats.", "interval keepalive"},
+    {"tick", "Tick", "Timers count in steps of this length.", "clock"},
+    {"", "Network", ""},
+    {"latency", "Latency", "The mean time that a message takes one way.", "delay rtt round trip ping lag"},
+    {"latency_min", "Fixed latency", "Every message takes at least this long.", "minimum delay"},
+    {"latency_mean", "Jitter", "The mean of the random time on top.", "random latency delay"},
+    {"loss_per_million", "Packet loss", "The share of messages that are lost.", "drop lossy"},
+    {"duplicate_per_million", "Duplicates", "The share of messages that arrive twice.", "duplication"},
+    {"replay_per_million", "Replays", "The share of messages that bring an older one back.", "stale"},
+    {"ordered_links", "Ordered links", "Messages arrive in order, as over TCP.", "fifo reordering tcp udp"},
+    {"max_messages_in_flight", "Network capacity", "Messages beyond this many in flight are lost.",
+     "queue"},
+    {"", "Replication", ""},
+    {"max_size_per_msg", "Append size", "The most bytes of entries in one append. 0: one entry.",
+     "batch batching"},
+    {"max_inflight_msgs", "Appends in flight", "The most unanswered appends to one follower.",
+     "pipeline pipelining window flow control inflight"},
+    {"max_inflight_bytes", "Bytes in flight", "The most bytes in those appends. 0: no limit.",
+     "window inflight"},
+    {"max_uncommitted_size", "Uncommitted bytes", "A leader refuses writes beyond this. 0: no limit.",
+     "backpressure"},
+    {"", "Clients", ""},
+    {"lease_reads", "Lease reads", "The leader answers reads without asking the others. Needs CheckQuorum.",
+     "readindex linearizable"},
+    {"request_timeout", "Retry after", "A client waits this long for an answer, then tries again.",
+     "request timeout"},
+    {"request_deadline", "Give up after", "A client stops trying after this long.", "request deadline"},
+    {"", "Disks", ""},
+    {"sync_min", "Sync time", "Every sync takes at least this long.", "fsync slow disk latency"},
+    {"sync_mean", "Sync jitter", "The mean of the random time on top.", "fsync disk"},
+    {"storage", "Storage", "Blocking: a server does nothing else during a sync, as in etcd.",
+     "async writes"},
+    {"wal_segment_bytes", "WAL segment", "The log begins a new file at this size.", "file size"},
+    {"", "Snapshots", ""},
+    {"snapshot_entries", "Snapshot after entries",
+     "A server takes a snapshot after this many entries. 0: never.", "compaction count threshold"},
+    {"snapshot_bytes", "Snapshot after bytes", "Or after this many bytes of entries. 0: never.",
+     "compaction"},
+    {"snapshot_keep_entries", "Entries kept", "This many entries stay in the log behind a snapshot.",
+     "trailing logs catchup"},
+    {"snapshot_part_bytes", "Snapshot chunk", "A snapshot is sent in parts of this size.", "part transfer"},
+    {"", "Processes", ""},
+    {"step_time", "Step time", "The time that a server needs for each message or tick.", "cpu slow"},
+    {"stall_per_million", "Stalls", "The share of steps at which a server stalls.",
+     "gc pause garbage collection"},
+    {"stall", "Stall time", "The length of one stall.", "gc pause"},
+    {"", "Bugs", ""},
+    {"bugs", "Bug switches", "Mistakes that real implementations have made. Each breaks one rule.",
+     "break rule"},
+};
+
+constexpr std::int64_t kMostSeed = (std::int64_t{1} << 53) - 1;
+constexpr std::int64_t kMostTimerUs = kMaxDurationUs;
+
+// `name` is the field's own, or its spelling with a unit.
+SettingInfo info_of(const sim::Setting& field, const std::string& name) {
+  SettingInfo info{.name = name,
+                   .least = field.least,
+                   .most = field.most,
+                   .per_server = field.of_member,
+                   .field = &field};
+  if (field.type == sim::FieldType::Truth) {
+    info.kind = SettingKind::Switch;
+  } else if (field.type == sim::FieldType::Word) {
+    info.kind = SettingKind::Word;
+    for (const sim::FieldWord& word : field.words) info.choices.emplace_back(word.name);
+  } else if (name != field.name) {
+    info.kind = SettingKind::Time;
+  } else if (name.ends_with("_per_million")) {
+    info.kind = SettingKind::Chance;
+  } else if (name.ends_with("_bytes") || name.find("_size") != std::string::npos) {
+    info.kind = SettingKind::Bytes;
+  }
+  return info;
+}
+
+std::vector<SettingInfo> unworded_settings() {
+  std::vector<std::string> bugs;
+  for (std::size_t i = 0; i < raft::kBugCount; ++i)
+    bugs.emplace_back(raft::describe(static_cast<raft::Bug>(i)));
+  const auto timer = [](const char* name, SettingKind kind) {
+    return SettingInfo{
+        .name = name, .kind = kind, .least = sim::kMinTickUs, .most = kMostTimerUs, .per_server = true};
+  };
+  std::vector<SettingInfo> all{{.name = "learners", .kind = SettingKind::Servers},
+                               {.name = "spares", .kind = SettingKind::Servers},
+                               {.name = "logs", .kind = SettingKind::Logs},
+                               {.name = "seed", .most = kMostSeed},
+                               {.name = "latency", .kind = SettingKind::Time, .most = sim::kMaxLatencyUs},
+                               {.name = "bugs", .kind = SettingKind::Words, .choices = std::move(bugs)},
+                               timer(kElectionTimeoutField, SettingKind::TimeRange),
+                               timer(kHeartbeatField, SettingKind::Time)};
+  for (const sim::Setting& field : sim::settings()) {
+    const std::string with_unit = name_with_unit(field.name);
+    if (with_unit.empty() && is_timer_setting(field.name)) continue;
+    all.push_back(info_of(field, with_unit.empty() ? field.name : with_unit));
+  }
+  return all;
+}
+
+std::vector<SettingInfo> worded_settings() {
+  std::vector<SettingInfo> left = unworded_settings();
+  std::vector<SettingInfo> all;
+  std::string_view group;
+  for (const SettingWords& row : kSettingWords) {
+    if (row.name.empty()) group = row.label;
+    const auto found = std::find_if(left.begin(), left.end(),
+                                    [&](const SettingInfo& info) { return info.name == row.name; });
+    if (found == left.end()) continue;
+    SettingInfo& info = all.emplace_back(std::move(*found));
+    left.erase(found);
+    info.label = row.label;
+    info.group = group;
+    info.help = row.help;
+    info.words = row.words;
+  }
+  for (SettingInfo& info : left) {
+    info.label = info.field != nullptr ? info.field->name : "";
+    info.group = "Other";
+    all.push_back(std::move(info));
+  }
+  return all;
+}
+
+// The rows of sim::settings() that people otherwise write with a unit.
+std::vector<SettingInfo> counted_settings() {
+  std::vector<SettingInfo> all;
+  for (const sim::Setting& field : sim::settings()) {
+    if (name_with_unit(field.name).empty() && !is_timer_setting(field.name)) continue;
+    all.push_back(info_of(field, field.name));
+    all.back().label = field.name;
+  }
+  return all;
+}
+
+}  // namespace
+
+const std::vector<SettingInfo>& setting_infos() {
+  static const std::vector<SettingInfo> kAll = worded_settings();
+  return kAll;
+}
+
+const SettingInfo* setting_named(std::string_view name) {
+  static const std::vector<SettingInfo> kCounted = counted_settings();
+  for (const std::vector<SettingInfo>* infos : {&setting_infos(), &kCounted}) {
+    for (const SettingInfo& info : *infos) {
+      if (info.name == name) return &info;
+    }
+  }
+  return nullptr;
+}
+
+const sim::WorldConfig& default_cluster() {
+  static const sim::WorldConfig kDefault{.ordered_links = true};
+  return kDefault;
+}
+
+const std::vector<Preset>& presets() {
+  const auto timing = [](const char* tick, const char* heartbeat, const char* election,
+                         const char* extensions) {
+    return std::vector<SettingChange>{{"tick", tick},
+                                      {kHeartbeatField, heartbeat},
+                                      {kElectionTimeoutField, election},
+                                      {"pre_vote", extensions},
+                                      {"check_quorum", extensions}};
+  };
+  static const std::vector<Preset> kAll{
+      {"paper", "The paper",
+       "Timeouts of 150–300 ms and a heartbeat of 75 ms (§9.3). No PreVote, no CheckQuorum.", false,
+       timing("5ms", "75ms", "150ms", "false")},
+      {"etcd", "etcd", "The defaults of etcd 3.5: a heartbeat of 100 ms and an election timeout of 1 s.",
+       false, timing("100ms", "100ms", "1s", "true")},
+      {"tikv", "TiKV", "The defaults of TiKV: a heartbeat of 2 s and an election timeout of 10 s.", false,
+       timing("1s", "2s", "10s", "true")},
+      {"consul", "Consul",
+       "Approximate, because Consul's library has other timers. With its default raft_multiplier of 5, followers wait "
+       "5–10 s.",
+       true, timing("100ms", "500ms", "5s", "true")},
+  };
+  return kAll;
+}
+
+base::Result<const Preset*> preset_named(std::string_view name) {
+  json::Words known;
+  for (const Preset& preset : presets()) {
+    if (name == preset.name || name == preset.label) return &preset;
+    known.emplace_back(preset.name);
+  }
+  return base::Error{"preset: expected one of " + json::list(known) + ", got \"" +
+                     base::printable(std::string(base::beginning(name, 40))) + '"' +
+                     json::did_you_mean(name, known)};
+}
+
+}  // namespace raftarium::lab

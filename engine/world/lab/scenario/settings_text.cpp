@@ -1,0 +1,209 @@
+// Settings as texts: their values, how two clusters differ, and warnings.
+
+#include <algorithm>
+
+#include "base/check.h"
+#include "base/duration.h"
+#include "base/text.h"
+#include "lab/scenario/settings.h"
+#include "lab/scenario/timers.h"
+
+namespace raftarium::lab {
+
+namespace {
+
+// 1500 / 1000 is "1.5". REQUIRES: `unit` is a power of ten.
+std::string as_decimal(std::int64_t number, std::int64_t unit) {
+  std::string fraction = std::to_string(unit + number % unit).substr(1);
+  fraction.erase(fraction.find_last_not_of('0') + 1);
+  return std::to_string(number / unit) + (fraction.empty() ? "" : '.' + fraction);
+}
+
+std::int64_t shown_unit_of(sim::TimeUs time_us) { return time_us >= 1'000'000 ? 1'000'000 : 1000; }
+
+std::string time_for_people(sim::TimeUs time_us) {
+  return as_decimal(time_us, shown_unit_of(time_us)) + (time_us >= 1'000'000 ? " s" : " ms");
+}
+
+std::string bytes_for_people(std::int64_t bytes) {
+  if (bytes > 0 && bytes % (1 << 20) == 0) return base::text(bytes >> 20, " MiB");
+  if (bytes > 0 && bytes % (1 << 10) == 0) return base::text(bytes >> 10, " KiB");
+  return base::text(bytes, " B");
+}
+
+// Of a setting that is a single number.
+std::int64_t number_of(const SettingInfo& info, const sim::WorldConfig& config) {
+  if (info.field != nullptr) return info.field->get(config);
+  if (info.name == "seed") return static_cast<std::int64_t>(config.seed);
+  if (info.name == "latency") return config.latency_min_us + config.latency_mean_us;
+  return config.heartbeat_ticks * config.tick_us;
+}
+
+std::string list_value_of(const SettingInfo& info, const sim::WorldConfig& cluster) {
+  std::string list;
+  const auto add = [&](const char* between, const std::string& item) {
+    list += (list.empty() ? "" : between) + item;
+  };
+  if (info.kind == SettingInfo::Kind::Servers) {
+    for (const raft::NodeId node : info.name == "learners" ? cluster.learners : cluster.spares)
+      add(", ", cluster.names.of(node));
+  } else if (info.kind == SettingInfo::Kind::Words) {
+    for (std::size_t i = 0; i < info.choices.size(); ++i) {
+      if (cluster.bugs.contains(static_cast<raft::Bug>(i))) add(", ", info.choices[i]);
+    }
+  } else {
+    for (const std::vector<raft::Term>& log : cluster.logs) {
+      for (const raft::Term term : log) add(" ", std::to_string(term.value()));
+      list += ';';
+    }
+    list.erase(list.find_last_not_of(';') + 1);
+  }
+  return list;
+}
+
+const SettingInfo& known_setting(std::string_view name) {
+  const SettingInfo* info = setting_named(name);
+  CHECK(info != nullptr, "no setting is called ", name);
+  return *info;
+}
+
+const sim::WorldConfig& config_for(const SettingInfo& info, const sim::WorldConfig& cluster,
+                                   raft::NodeId server) {
+  return server == raft::kNone || !info.per_server ? cluster : cluster.of(server);
+}
+
+// "PreVote off", "7 servers", "latency 5 ms"
+std::string describe_value(const SettingInfo& info, const std::string& text) {
+  if (info.name == "members") return text + (text == "1" ? " server" : " servers");
+  std::string label(info.label);
+  const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
+  if (std::count_if(label.begin(), label.end(), is_capital) == 1)
+    label[0] = static_cast<char>(label[0] - 'A' + 'a');
+  return label + ' ' + text;
+}
+
+void warn_of_timers(const sim::WorldConfig& cluster, const sim::WorldConfig& server,
+                    std::vector<SettingWarning>& warnings) {
+  const sim::TimeUs round_trip_us = 2 * (cluster.latency_min_us + cluster.latency_mean_us);
+  const sim::TimeUs vote_us = round_trip_us + server.sync_min_us + server.sync_mean_us;
+  const sim::TimeUs timeout_us = server.shortest_election_us();
+  const sim::TimeUs spread_us = server.longest_election_us() - server.tick_us - timeout_us;
+  const sim::TimeUs heartbeat_us = server.heartbeat_ticks * server.tick_us;
+  if (timeout_us <= vote_us) {
+    warnings.push_back(
+        {kElectionTimeoutField,
+         "A vote takes about " + time_for_people(vote_us) +
+             ", and timers may run out sooner. Elections will fail, and leaders will not last."});
+  } else if (cluster.members > 1 && spread_us < round_trip_us / 2) {
+    warnings.push_back({kElectionTimeoutField,
+                        "Timeouts differ by less than the latency, so servers will often split the vote."});
+  } else if (2 * heartbeat_us > timeout_us) {
+    warnings.push_back({kHeartbeatField, "One late heartbeat is enough to start an election."});
+  }
+}
+
+}  // namespace
+
+std::string setting_value(const sim::WorldConfig& cluster, std::string_view name, raft::NodeId server) {
+  using Kind = SettingInfo::Kind;
+  const SettingInfo& info = known_setting(name);
+  const sim::WorldConfig& config = config_for(info, cluster, server);
+  switch (info.kind) {
+    case Kind::Switch:
+      return number_of(info, config) != 0 ? "true" : "false";
+    case Kind::Count:
+    case Kind::Bytes:
+    case Kind::Chance:
+      return std::to_string(number_of(info, config));
+    case Kind::Time:
+      return base::format_duration(number_of(info, config));
+    case Kind::TimeRange: {
+      const std::string least = base::format_duration(config.shortest_election_us());
+      if (config.election_max_ticks == 0) return least;
+      return least + ".." + base::format_duration(config.election_max_ticks * config.tick_us);
+    }
+    case Kind::Word:
+      return info.choices.at(static_cast<std::size_t>(number_of(info, config)));
+    case Kind::Words:
+    case Kind::Servers:
+    case Kind::Logs:
+      break;
+  }
+  return list_value_of(info, cluster);
+}
+
+std::string setting_text(const sim::WorldConfig& cluster, std::string_view name, raft::NodeId server) {
+  using Kind = SettingInfo::Kind;
+  const SettingInfo& info = known_setting(name);
+  const sim::WorldConfig& config = config_for(info, cluster, server);
+  if (info.kind == Kind::Switch) return number_of(info, config) != 0 ? "on" : "off";
+  if (info.kind == Kind::Bytes) return bytes_for_people(number_of(info, config));
+  if (info.kind == Kind::Chance) return as_decimal(number_of(info, config), 10'000) + " %";
+  if (info.kind == Kind::Time) return time_for_people(number_of(info, config));
+  if (info.kind == Kind::TimeRange) {
+    const sim::TimeUs least_us = config.shortest_election_us();
+    const sim::TimeUs most_us =
+        config.election_max_ticks == 0 ? 2 * least_us : config.election_max_ticks * config.tick_us;
+    if (least_us == most_us) return time_for_people(least_us);
+    return as_decimal(least_us, shown_unit_of(most_us)) + "–" + time_for_people(most_us);
+  }
+  const std::string value = setting_value(cluster, name, server);
+  return value.empty() ? "none" : value;
+}
+
+std::vector<SettingDifference> setting_differences(const sim::WorldConfig& a, const sim::WorldConfig& b) {
+  std::vector<SettingDifference> all;
+  const auto has = [&](std::string_view name, raft::NodeId server) {
+    return std::any_of(all.begin(), all.end(), [&](const SettingDifference& one) {
+      return one.setting->name == name && one.server == server;
+    });
+  };
+  const auto compare = [&](const SettingInfo& info, raft::NodeId server) {
+    if (info.name.starts_with("latency_") && has("latency", server)) return;
+    if (info.name == "tick" && (has(kElectionTimeoutField, server) || has(kHeartbeatField, server))) return;
+    SettingDifference one{&info, server, setting_text(a, info.name, server),
+                          setting_text(b, info.name, server)};
+    const bool is_inherited =
+        server != raft::kNone && one.a == setting_text(a, info.name) && one.b == setting_text(b, info.name);
+    if (one.a != one.b && !is_inherited) all.push_back(std::move(one));
+  };
+  for (const SettingInfo& info : setting_infos()) {
+    compare(info, raft::kNone);
+    if (!info.per_server || (a.own.empty() && b.own.empty())) continue;
+    for (raft::NodeId server(1); server.value() <= std::min(a.members, b.members); ++server)
+      compare(info, server);
+  }
+  return all;
+}
+
+std::string describe_differences(const sim::WorldConfig& cluster, const sim::WorldConfig& other) {
+  std::string words;
+  for (const SettingDifference& one : setting_differences(cluster, other)) {
+    words += (words.empty() ? "" : ", ") + describe_value(*one.setting, one.a);
+    if (one.server != raft::kNone) words += " on " + cluster.names.of(one.server);
+  }
+  return words;
+}
+
+bool follows(const sim::WorldConfig& cluster, const Preset& preset) {
+  return std::all_of(preset.changes.begin(), preset.changes.end(), [&](const SettingChange& change) {
+    return setting_value(cluster, change.name) == change.value;
+  });
+}
+
+std::vector<SettingWarning> setting_warnings(const sim::WorldConfig& cluster) {
+  std::vector<SettingWarning> warnings;
+  for (raft::NodeId server(1); server.value() <= cluster.members && warnings.empty(); ++server)
+    warn_of_timers(cluster, cluster.of(server), warnings);
+  const std::size_t voters = cluster.members - cluster.learners.size() - cluster.spares.size();
+  if (voters % 2 == 0) {
+    warnings.push_back(
+        {"members", base::text("A cluster of ", voters, " voters survives no more failures than one of ",
+                               voters - 1, '.')});
+  }
+  if (cluster.request_timeout_us < 4 * (cluster.latency_min_us + cluster.latency_mean_us))
+    warnings.push_back({"request_timeout", "Clients will retry before an answer can arrive."});
+  return warnings;
+}
+
+}  // namespace raftarium::lab
