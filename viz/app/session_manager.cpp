@@ -42,7 +42,7 @@ lab::KeptSession SessionManager::session() const {
   session.name = bench_.chrome().scenario;
   session.built_in = bench_.is_built_in();
   session.playing = bench_.playback().playing();
-  session.scenario = bench_.timeline().scenario();
+  session.scenario = bench_.timeline().root_scenario();
   session.branches = bench_.timeline().kept();
   if (!bench_.is_led()) return session;
   auto brings = imported_.link_to({bench_.activity().task().name});

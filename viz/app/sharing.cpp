@@ -44,7 +44,7 @@ void Sharing::share() {
   const lab::Scenario session = bench_.timeline().recording(false);
   const bool touched = std::any_of(session.actions.begin(), session.actions.end(),
                                    [](const lab::Action& action) { return action.step.has_value(); });
-  if (bench_.is_built_in() && !touched) {
+  if (bench_.is_built_in() && bench_.timeline().plays_original() && !touched) {
     host_.share("?scenario=" + bench_.chrome().scenario + "&" + moment());
   } else {
     const std::string view = view_in_link(bench_.selection());

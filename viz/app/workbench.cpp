@@ -103,6 +103,18 @@ bool Workbench::carry_out(const sim::Command& command) {
   return true;
 }
 
+void Workbench::revise(lab::Scenario scenario, const std::string& name, bool replace) {
+  const std::int64_t time_us = source_.seek_target_us().value_or(timeline().now_us());
+  timeline().revise(std::move(scenario), name, replace);
+  is_finished_lesson_ = false;
+  // Ids of messages and requests mean others now.
+  selection().message = 0;
+  selection().request.reset();
+  selection().request_shown = false;
+  if (selection().member.value() > timeline().scenario().cluster.members) selection().clear();
+  seek(time_us);
+}
+
 void Workbench::seek(std::int64_t time_us) {
   if (!has_cluster()) return;
   source_.seek_gradually(time_us);

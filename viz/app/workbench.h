@@ -80,6 +80,8 @@ class Workbench {
 
   // Returns false if the command was refused. The user was told why. REQUIRES: has_cluster().
   bool carry_out(const sim::Command& command);
+  // Plays a changed scenario up to the present moment, on a new branch: see lab::Timeline::revise().
+  void revise(lab::Scenario scenario, const std::string& name, bool replace = false);
   // Goes to this moment. If it is far away, each picture goes a part of the way, until the user acts.
   void seek(std::int64_t time_us);
   bool is_seeking() const { return source_.seek_target_us().has_value(); }

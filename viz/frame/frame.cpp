@@ -364,6 +364,9 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   frame.version = next_frame_version();
   frame.scenario_title = timeline.scenario().title;
   frame.scenario_description = timeline.scenario().description;
+  frame.cluster = before.cluster ? std::move(before.cluster)
+                                 : std::make_shared<const sim::WorldConfig>(timeline.scenario().cluster);
+  frame.actions = timeline.action_marks();
   frame.names = world.config().names;
   frame.seed = world.config().seed;
   frame.first_index = world.config().first_index();

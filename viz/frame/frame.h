@@ -3,6 +3,7 @@
 // no reference into the world, so a panel cannot change what it shows.
 
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -152,6 +153,8 @@ struct Frame {
   sim::Names names;  // of the servers; read them with server_name() (find.h)
   bool read_only =
       false;  // nothing can be done to this cluster, so the stage has no clients, gestures or menus
+  // The settings that the branch began with. Null if the source has none.
+  std::shared_ptr<const sim::WorldConfig> cluster;
   std::uint64_t seed = 0;
   raft::Index first_index{1};  // of a new cluster's first entry: 2 in scenarios before version 7
   std::int64_t time_us = 0;
@@ -179,6 +182,7 @@ struct Frame {
   std::string next;                    // what the timers will trigger next, in words; may be empty
   std::optional<lab::Upcoming> ahead;  // the next event, if requested
   std::vector<lab::Mark> marks;
+  std::shared_ptr<const std::vector<lab::ActionMark>> actions;  // past and future; may be null
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;
   std::optional<DiskView> disk;  // of the member that was requested

@@ -15,10 +15,12 @@ raftarium_module(
     timeline/action_tracker.cpp timeline/causes.cpp timeline/compare.cpp timeline/kept_session.cpp timeline/moments.cpp
     timeline/pending_triggers.cpp timeline/play.cpp timeline/run.cpp timeline/timeline.cpp timeline/trace.cpp
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
+    scenario/settings.cpp scenario/settings_actions.cpp scenario/settings_table.cpp scenario/settings_text.cpp
+    timeline/action_marks.cpp timeline/branch.cpp
     scenario/action.cpp telling/narration_mistakes.cpp
   HEADERS
     scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h
-    scenario/scenario_json.h
+    scenario/scenario_json.h scenario/settings.h timeline/action_marks.h
     scenario/action.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/campaigns.h telling/narration_waits.h telling/rules.h

@@ -98,6 +98,7 @@ std::string entry_text(const sim::World& world, raft::NodeId node, raft::Index i
 
 void compare_logs(const sim::World& a, const sim::World& b, BranchComparison& out) {
   for (const raft::NodeId node : a.members()) {
+    if (node.value() > b.members().size()) return;
     const raft::Status in_a = a.member(node).status();
     const raft::Status in_b = b.member(node).status();
     const raft::Index last = std::max(in_a.last_index, in_b.last_index);
@@ -117,12 +118,10 @@ Upcoming look_ahead(Run run, const Journal& journal, sim::TimeUs end_us) {
   return {run.world().now_us(), told(run.world())};
 }
 
-BranchComparison compare_runs(const Run& start, const Journal& journal_a, sim::TimeUs end_a_us,
+BranchComparison compare_runs(Run a, const Journal& journal_a, sim::TimeUs end_a_us, Run b,
                               const Journal& journal_b, sim::TimeUs end_b_us) {
   BranchComparison out;
   out.compared_us = std::min(end_a_us, end_b_us);
-  Run a = start;
-  Run b = start;
   while (!out.diverge) {
     const bool more_a = to_next_moment(a, journal_a, out.compared_us);
     const bool more_b = to_next_moment(b, journal_b, out.compared_us);

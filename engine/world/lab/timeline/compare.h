@@ -1,5 +1,5 @@
 #pragma once
-// Compares two histories of one scenario, and looks ahead in one. Private to lab/. Use Timeline::compare() and
+// Compares two histories, and looks ahead in one. Private to lab/. Use Timeline::compare() and
 // Timeline::next().
 
 #include "lab/timeline/run.h"
@@ -7,8 +7,8 @@
 
 namespace raftarium::lab {
 
-// Both histories begin with `start`.
-BranchComparison compare_runs(const Run& start, const Journal& journal_a, sim::TimeUs end_a_us,
+// Each history continues its run.
+BranchComparison compare_runs(Run a, const Journal& journal_a, sim::TimeUs end_a_us, Run b,
                               const Journal& journal_b, sim::TimeUs end_b_us);
 
 // Returns the first moment after the position of `run` at which something happens. Its text is empty if there is none

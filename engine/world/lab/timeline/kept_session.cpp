@@ -6,6 +6,7 @@
 #include "base/encoding.h"
 #include "json/field_reader.h"
 #include "lab/scenario/link.h"
+#include "lab/scenario/nested.h"
 #include "lab/scenario/scenario_json.h"
 
 namespace raftarium::lab {
@@ -45,12 +46,33 @@ void read_lesson(json::FieldReader& fields, const json::Json& root, KeptSession&
   session.lesson.at = static_cast<std::size_t>(fields.integer(*found, "lesson", "at", 0, last).value_or(0));
 }
 
-// Reads the fields of one branch. Its acts are appended to `acts`, and their number to `counts`.
-void read_branch(json::FieldReader& fields, const json::Json& value, std::size_t number,
-                 KeptBranches& branches, json::Json& acts, std::vector<std::size_t>& counts) {
+// Reads acts like the actions of a scenario with this cluster.
+Journal read_acts(json::FieldReader& fields, const json::Json& branch, const std::string& path,
+                  const sim::WorldConfig& cluster) {
+  Journal acts;
+  const Scenario frame{.cluster = cluster, .duration_us = kMaxDurationUs};
+  for (const Action& action : read_nested_actions(fields, branch, path, "acts", frame)) {
+    if (!action.step) fields.complain(path, "an act without its step");
+    acts.push_back({action.step.value_or(0), action.at_us, action.command});
+  }
+  return acts;
+}
+
+// The scenario that a branch plays: its own, or that of its nearest revised ancestor.
+const Scenario& scenario_at(const KeptSession& session, std::size_t number) {
+  for (; number > 0; number = session.branches.all[number].parent) {
+    if (const auto& own = session.branches.all[number].scenario) return *own;
+  }
+  return session.scenario;
+}
+
+void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession& session) {
+  const std::size_t number = session.branches.all.size();
+  KeptBranches::Branch& branch = session.branches.all.emplace_back();
   const std::string path = json::FieldReader::item("branches", number);
-  if (!fields.is_object(value, path, {"parent", "name", "end_ms", "end_us", "end_event", "acts"})) return;
-  KeptBranches::Branch branch;
+  if (!fields.is_object(value, path,
+                        {"parent", "name", "end_ms", "end_us", "end_event", "acts", "scenario"}))
+    return;
   const std::int64_t before = number == 0 ? 0 : static_cast<std::int64_t>(number) - 1;
   branch.id = static_cast<std::uint32_t>(number);
   branch.parent = static_cast<std::size_t>(fields.integer(value, path, "parent", 0, before).value_or(0));
@@ -58,11 +80,11 @@ void read_branch(json::FieldReader& fields, const json::Json& value, std::size_t
   branch.end_us = fields.time(value, path, "end", kMaxDurationUs).value_or(0);
   branch.end_event =
       static_cast<std::uint64_t>(fields.integer(value, path, "end_event", 0, kMostEvents).value_or(0));
-  const json::Json* done = fields.array(value, path, "acts", kMaxActions);
-  counts.push_back(done == nullptr ? 0 : done->size());
-  if (number > 0 && counts.back() == 0) fields.complain(path, "expected acts: a branch begins with one");
-  for (std::size_t i = 0; i < counts.back(); ++i) acts.push_back((*done)[i]);
-  branches.all.push_back(std::move(branch));
+  if (number > 0 && value.contains("scenario"))
+    branch.scenario = read_nested_scenario(fields, value["scenario"], path + ".scenario", session.name);
+  branch.acts = read_acts(fields, value, path, scenario_at(session, number).cluster);
+  if (number > 0 && branch.acts.empty() && !value.contains("scenario"))
+    fields.complain(path, "expected acts: a branch begins with one");
 }
 
 }  // namespace
@@ -79,12 +101,14 @@ std::string to_json(const KeptSession& session) {
                      {"time_us", std::min(branches.time_us, kMaxDurationUs)},
                      {"event", branches.event},
                      {"digest", base::hex(branches.digest)}};
-  for (const KeptBranches::Branch& branch : branches.all) {
+  for (std::size_t number = 0; number < branches.all.size(); ++number) {
+    const KeptBranches::Branch& branch = branches.all[number];
     root["branches"].push_back({{"parent", branch.parent},
                                 {"name", branch.name},
                                 {"end_us", std::min(branch.end_us, kMaxDurationUs)},
                                 {"end_event", branch.end_event},
-                                {"acts", acts_json(session.scenario, branch.acts)}});
+                                {"acts", acts_json(scenario_at(session, number), branch.acts)}});
+    if (branch.scenario) root["branches"].back()["scenario"] = json_of(*branch.scenario);
   }
   if (!session.lesson.name.empty()) {
     json::Json lesson = {
@@ -117,13 +141,15 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   session.built_in = fields.truth(root, "", "built_in").value_or(false);
   session.playing = fields.truth(root, "", "playing").value_or(false);
 
-  json::Json acts = json::Json::array();
-  std::vector<std::size_t> counts;
   const json::Json* all = fields.array(root, "", "branches", kMostKeptBranches);
-  for (std::size_t i = 0; all != nullptr && i < all->size(); ++i)
-    read_branch(fields, (*all)[i], i, session.branches, acts, counts);
-  if (all == nullptr || all->empty() || !root.contains("scenario") || !root["scenario"].is_object())
+  if (all == nullptr || all->empty() || !root.contains("scenario") || !root["scenario"].is_object()) {
     fields.complain("", "expected a scenario and its branches");
+    return fields.error();
+  }
+  auto scenario = read_nested_scenario(fields, root["scenario"], "scenario", session.name);
+  if (!scenario) return fields.error();
+  session.scenario = std::move(*scenario);
+  for (const json::Json& branch : *all) read_branch(fields, branch, session);
   if (fields.complaints() > 0) return fields.error();
 
   KeptBranches& branches = session.branches;
@@ -137,27 +163,6 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   session.exercise = fields.text(root, "", "exercise", kMostName, false);
   session.brings = fields.text(root, "", "brings", kMaxLinkBytes + 3, false);
   if (fields.complaints() > 0) return fields.error();
-
-  auto scenario = parse_scenario(session.name, json::dumped(root["scenario"]));
-  if (!scenario) return scenario.error();
-  session.scenario = std::move(*scenario);
-  // The acts are read like the actions of a scenario with the same cluster.
-  Scenario frame;
-  frame.title = session.name;
-  frame.cluster = session.scenario.cluster;
-  frame.duration_us = kMaxDurationUs;
-  json::Json played = json_of(frame);
-  played["actions"] = std::move(acts);
-  const auto done = parse_scenario(session.name, json::dumped(played));
-  if (!done) return done.error();
-  std::size_t next = 0;
-  for (std::size_t i = 0; i < branches.all.size(); ++i) {
-    for (std::size_t k = 0; k < counts[i]; ++k, ++next) {
-      const Action& action = done->actions[next];
-      if (!action.step) return base::Error{file + ": an act without its step"};
-      branches.all[i].acts.push_back({*action.step, action.at_us, action.command});
-    }
-  }
   return session;
 }
 

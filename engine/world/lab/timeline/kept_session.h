@@ -3,6 +3,7 @@
 // they return. A recording, in contrast, is a single branch for others.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,9 +23,10 @@ struct KeptBranches {
     std::uint32_t id = 0;    // its id when it was kept
     std::size_t parent = 0;  // its position in `all`, before this one; the first branch is the root
     std::string name;
-    Journal acts;            // only those that the parent does not have; at least one, except in the root
+    Journal acts;            // only those that the parent does not have; at least one if it forked
     sim::TimeUs end_us = 0;  // how far it was played
     std::uint64_t end_event = 0;
+    std::optional<Scenario> scenario{};  // of a revised branch
   };
   std::vector<Branch> all;
   std::size_t at = 0;  // the current branch
@@ -50,7 +52,7 @@ struct KeptSession {
   std::string name;       // of what was opened
   bool built_in = false;  // the name is then enough to open it again
   bool playing = false;
-  Scenario scenario;  // as it was opened
+  Scenario scenario;  // of the first branch
   KeptBranches branches;
   KeptLesson lesson;
   std::string exercise{};  // the current one, or empty

@@ -46,6 +46,8 @@ class Run {
   void tell_step(MomentTeller& teller, const MomentTeller::Tell& tell) const;
   // Tells what is left when the run ends.
   void tell_end(MomentTeller& teller, const MomentTeller::Tell& tell) const;
+  // The item that the next step takes, or null.
+  const JournalItem* due(const Journal& journal) const;
   // When the next step along `journal` takes place.
   sim::TimeUs next_due_us(const Journal& journal) const;
   // Whether there is a step to take until `time_us`. A session may have been recorded between two events of the same
@@ -83,7 +85,6 @@ class Run {
 
  private:
   Run(std::shared_ptr<const Scenario> scenario, sim::World world);
-  const JournalItem* due(const Journal& journal) const;
   // Call this after each step and each command.
   void look();
   // Call this before the clock moves on.

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "lab/telling/narration_fold.h"
+#include "lab/timeline/branch.h"
 #include "lab/timeline/compare.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/run.h"
@@ -13,31 +14,6 @@ namespace raftarium::lab {
 
 namespace {
 
-using Checkpoint = std::shared_ptr<const Run>;
-
-struct Position {
-  std::uint64_t step = 0;
-  sim::TimeUs time_us = 0;
-};
-
-struct Branch {
-  BranchView view;
-  std::uint64_t end_step = 0;
-  Position fork;                        // where it left its parent
-  std::size_t inherited = 0;            // journal items that the parent had before the fork
-  std::vector<JournalItem> journal;     // from the start of the world
-  std::vector<Checkpoint> checkpoints;  // by step; the first one is the start
-  std::uint64_t spacing = 0;            // steps between checkpoints
-  std::vector<Mark> marks;
-  std::vector<MomentPlace> moments;
-  std::vector<StoryLine> story;
-  std::size_t story_forgotten = 0;  // lines dropped from the start of the story
-  std::vector<TracedMessage> messages;
-  std::vector<DiskWork> disk_work;
-  bool deleted = false;
-};
-
-constexpr std::uint64_t kFirstSpacing = 128;
 constexpr std::size_t kMaxCheckpoints = 64;
 // Worlds share nearly all of their memory, except the messages in flight in each.
 constexpr std::size_t kMaxBytesInFlight = 32U << 20U;
@@ -46,6 +22,14 @@ constexpr std::size_t kMaxMarks = 20'000;
 constexpr std::size_t kMaxMessages = 50'000;
 constexpr std::size_t kMaxDiskWork = 50'000;
 constexpr sim::TimeUs kLongestSilence = 10'000'000;
+
+void note_leader(const sim::World& world, std::vector<LeaderChange>& changes) {
+  const raft::NodeId leader = world.leader();
+  const raft::Term term = leader == raft::kNone ? raft::Term() : world.member(leader).node().term();
+  const LeaderChange last = changes.empty() ? LeaderChange() : changes.back();
+  if (last.leader != leader || last.term != term)
+    changes.push_back({world.now_us(), world.moments(), leader, term});
+}
 
 std::size_t in_flight_of(const std::vector<Checkpoint>& checkpoints) {
   std::size_t bytes = 0;
@@ -59,64 +43,11 @@ void forget_oldest(std::vector<T>& items, std::size_t most) {
   items.erase(items.begin(), items.begin() + static_cast<std::ptrdiff_t>(items.size() - most / 2));
 }
 
-// Messages that were sent by then. They are shown as in flight if they ended later.
-std::vector<TracedMessage> messages_until(const Branch& branch, std::uint64_t event, std::size_t limit,
-                                          std::vector<TracedMessage> found = {}) {
-  const std::vector<TracedMessage>& all = branch.messages;
-  const auto end = std::upper_bound(
-      all.begin(), all.end(), event,
-      [](std::uint64_t at, const TracedMessage& message) { return at < message.sent_event; });
-  const auto count = std::min(limit, static_cast<std::size_t>(end - all.begin()));
-  found.assign(end - static_cast<std::ptrdiff_t>(count), end);
-  for (TracedMessage& message : found) {
-    if (message.ended_event <= event) continue;
-    message.ended_us = -1;
-    message.ended_event = 0;
-    message.lost = false;
-  }
-  return found;
-}
-
-// Returns the first step at which two branches may differ.
-std::uint64_t parting_step(const Branch& a, const Branch& b) {
-  std::uint64_t step = std::min(a.end_step, b.end_step);
-  for (std::size_t i = 0; i < a.journal.size() || i < b.journal.size(); ++i) {
-    const bool both = i < a.journal.size() && i < b.journal.size();
-    if (both && a.journal[i] == b.journal[i]) continue;
-    if (i < a.journal.size()) step = std::min(step, a.journal[i].step);
-    if (i < b.journal.size()) step = std::min(step, b.journal[i].step);
-    break;
-  }
-  return step;
-}
-
-// Returns the latest checkpoint before the branches part, or the start.
-Checkpoint common_past(const Branch& a, const Branch& b) {
-  const std::uint64_t parting = parting_step(a, b);
-  Checkpoint latest = a.checkpoints.front();
-  for (const Branch* branch : {&a, &b}) {
-    for (const Checkpoint& checkpoint : branch->checkpoints) {
-      const std::uint64_t step = checkpoint->world().steps();
-      if (step <= parting && step > latest->world().steps()) latest = checkpoint;
-    }
-  }
-  return latest;
-}
-
 }  // namespace
 
 struct Timeline::Impl {
-  explicit Impl(Scenario from)
-      : scenario(std::make_shared<const Scenario>(std::move(from))), run(scenario) {
-    Branch root;
-    root.view.name = "main";
-    root.journal = journal_of(*scenario);
-    root.inherited = root.journal.size();
-    root.spacing = kFirstSpacing;
-    root.moments = run.moments().places();
-    root.checkpoints.push_back(std::make_shared<const Run>(run));
-    branches.push_back(std::move(root));
-  }
+  Impl(std::shared_ptr<BranchTree> shared, BranchId at)
+      : tree(std::move(shared)), branches(tree->branches), branch(at), run(*here().checkpoints.front()) {}
 
   Branch& here() { return branches[branch]; }
   const Branch& here() const { return branches[branch]; }
@@ -126,8 +57,44 @@ struct Timeline::Impl {
 
   // Takes one step along the branch: a command of its journal, or the world's next event.
   void advance_one() {
-    run.step(here().journal);
+    Branch& b = here();
+    if (world().steps() >= b.end_step) {
+      if (b.edition != edition) catch_up();
+      if (const JournalItem* item = run.due(b.journal)) b.actions.before(*item, world());
+    }
+    run.step(b.journal);
     note();
+  }
+
+  // Another cursor has changed the scenario's texts, which this run still has.
+  void catch_up() {
+    const Position position{world().steps(), world().now_us()};
+    edition = here().edition;
+    seek_step(position);
+  }
+
+  // Adds a branch that plays `scenario` from the beginning, and goes there.
+  void begin_revision(Scenario scenario, BranchId parent) {
+    Branch revision = new_branch(std::make_shared<const Scenario>(std::move(scenario)));
+    branch = static_cast<BranchId>(branches.size());
+    revision.view = {.id = branch, .parent = parent, .revised = true};
+    branches.push_back(std::move(revision));
+    run = *here().checkpoints.front();
+  }
+
+  // Plays the current branch again as far as it was simulated, with a scenario that differs only in its texts.
+  void replay_with(const std::shared_ptr<const Scenario>& scenario) {
+    Branch& b = here();
+    const Position end{b.end_step, b.view.end_us};
+    Branch fresh = new_branch(scenario);
+    fresh.view = b.view;
+    fresh.fork = b.fork;
+    fresh.inherited = b.inherited;
+    fresh.journal = std::move(b.journal);
+    fresh.edition = edition = b.edition + 1;
+    b = std::move(fresh);
+    seek_step(end);
+    b.view.end_us = end.time_us;
   }
 
   // Records the last step if it is new on this branch.
@@ -142,6 +109,8 @@ struct Timeline::Impl {
       note_waits(run.story_before_moment());
       for (StoryLine& line : run.story()) b.story.push_back(std::move(line));
       for (Mark& mark : marks_of(world())) b.marks.push_back(std::move(mark));
+      if (b.actions.note(world())) b.action_marks.reset();
+      note_leader(world(), b.leaders);
       trace(world(), b.messages);
       trace_disks(world(), b.disk_work);
       const std::size_t told = b.story.size();
@@ -201,6 +170,7 @@ struct Timeline::Impl {
     std::size_t at = b.checkpoints.size() - 1;
     while (at > 0 && !before(b.checkpoints[at]->world())) --at;
     run = *b.checkpoints[at];
+    edition = b.edition;
   }
 
   void seek_step(Position position) {
@@ -243,6 +213,12 @@ struct Timeline::Impl {
                   item.time_us,
                   moments_before,
                   describe_last(run.world(), item.command)};
+    child.scenario = parent.scenario;
+    child.edition = parent.edition;
+    child.actions = parent.actions.until(item.step);
+    for (const LeaderChange& change : parent.leaders) {
+      if (change.event <= moments_before) child.leaders.push_back(change);
+    }
     child.fork = {item.step, item.time_us};
     child.end_step = item.step;
     child.spacing = parent.spacing;
@@ -272,7 +248,7 @@ struct Timeline::Impl {
   // Returns the first action that the branch does not share with its parent. The parent may have changed, if the
   // original one was deleted.
   std::size_t first_own(const Branch& b) const {
-    if (b.view.id == b.view.parent) return b.inherited;
+    if (b.view.id == b.view.parent || b.view.revised) return journal_of(*b.scenario).size();
     const std::vector<JournalItem>& parent = branches[b.view.parent].journal;
     std::size_t shared = 0;
     while (shared < b.inherited && shared < parent.size() && b.journal[shared] == parent[shared]) ++shared;
@@ -286,10 +262,11 @@ struct Timeline::Impl {
     fork(first, world().moments());
   }
 
-  std::shared_ptr<const Scenario> scenario;
-  Run run;
-  std::vector<Branch> branches;
+  std::shared_ptr<BranchTree> tree;
+  std::vector<Branch>& branches;
   BranchId branch = 0;
+  Run run;
+  std::uint64_t edition = here().edition;  // of the scenario in `run`
   // The lines from `first` to `last` of that branch, folded for folded_story().
   struct Folded {
     StoryFold fold = StoryFold::live();
@@ -300,9 +277,67 @@ struct Timeline::Impl {
   Folded folded;
 };
 
-Timeline::Timeline(Scenario scenario) : impl_(std::make_shared<Impl>(std::move(scenario))) {}
+Timeline::Timeline(Scenario scenario) : impl_(std::make_shared<Impl>(new_tree(std::move(scenario)), 0)) {}
+Timeline::Timeline(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
-const Scenario& Timeline::scenario() const { return *impl_->scenario; }
+Timeline Timeline::cursor(BranchId branch) const {
+  return Timeline(std::make_shared<Impl>(impl_->tree, branch));
+}
+
+const Scenario& Timeline::scenario() const { return *impl_->here().scenario; }
+const Scenario& Timeline::root_scenario() const { return *impl_->branches.front().scenario; }
+bool Timeline::plays_original() const { return impl_->here().scenario == impl_->tree->original; }
+
+std::shared_ptr<const std::vector<ActionMark>> Timeline::action_marks() const {
+  Branch& b = impl_->here();
+  if (!b.action_marks)
+    b.action_marks = std::make_shared<const std::vector<ActionMark>>(
+        b.actions.marks(*b.scenario, b.journal, b.messages));
+  return b.action_marks;
+}
+
+Scenario Timeline::script() const {
+  Scenario out = scenario();
+  out.recording.reset();
+  out.actions.clear();
+  for (const ActionMark& mark : *action_marks()) {
+    out.actions.push_back(mark.action);
+    out.duration_us = std::max(out.duration_us, mark.time_us.value_or(0));
+  }
+  out.duration_us = std::min(std::max(out.duration_us, now_us()), kMaxDurationUs);
+  return out;
+}
+
+void Timeline::revise(Scenario scenario, const std::string& name, bool replace) {
+  Impl& i = *impl_;
+  const BranchId old = i.branch;
+  const bool is_parent = std::any_of(i.branches.begin(), i.branches.end(),
+                                     [&](const Branch& b) { return !b.deleted && b.view.parent == old; });
+  replace = replace && i.here().view.revised && i.here().journal.empty() && !is_parent;
+  i.begin_revision(std::move(scenario), replace ? i.here().view.parent : old);
+  rename_branch(i.branch, name);
+  if (!replace) return;
+  i.branches[old] = Branch{};
+  i.branches[old].deleted = true;
+}
+
+void Timeline::annotate(std::string title, std::string description, std::vector<NamedMoment> moments) {
+  Impl& i = *impl_;
+  const std::shared_ptr<const Scenario> old = i.here().scenario;
+  auto changed = std::make_shared<Scenario>(*old);
+  changed->title = std::move(title);
+  changed->description = std::move(description);
+  changed->moments = std::move(moments);
+  const BranchId current = i.branch;
+  const Position position{world().steps(), now_us()};
+  for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
+    if (i.here().scenario == old) i.replay_with(changed);
+  }
+  i.branch = current;
+  i.folded = {};
+  i.seek_step(position);
+}
+
 const sim::World& Timeline::world() const { return impl_->world(); }
 sim::TimeUs Timeline::now_us() const { return impl_->world().now_us(); }
 std::uint64_t Timeline::event_count() const { return impl_->world().moments(); }
@@ -326,8 +361,12 @@ base::Status Timeline::act(const sim::Command& command) {
   Impl& i = *impl_;
   const JournalItem item{i.world().steps(), i.world().now_us(), command};
   const std::uint64_t moments_before = i.world().moments();
+  if (i.edition != i.here().edition) i.catch_up();
+  ActionLog actions = i.here().actions.until(item.step);
+  actions.before(item, world());
   if (auto status = i.run.act(command); !status) return status;
   if (item.step < i.here().end_step) i.fork(item, moments_before);
+  i.here().actions = std::move(actions);
   i.forget_later_waits();
   i.here().journal.push_back(item);
   i.note();
@@ -351,9 +390,15 @@ bool Timeline::undo() {
   const Branch& b = i.here();
   std::size_t last = b.journal.size();
   while (last > 0 && b.journal[last - 1].step >= i.world().steps()) --last;
+  if (last == 0 && b.view.revised) {
+    const sim::TimeUs time_us = now_us();
+    switch_branch(b.view.parent);
+    i.seek_time(time_us);
+    return true;
+  }
   if (last == 0) return false;
   const JournalItem item = b.journal[last - 1];
-  const bool made_the_branch = b.view.id != b.view.parent && last - 1 == b.inherited;
+  const bool made_the_branch = b.view.id != b.view.parent && !b.view.revised && last - 1 == b.inherited;
   if (made_the_branch) i.branch = b.view.parent;
   i.seek_step({item.step, item.time_us});
   return true;
@@ -361,7 +406,7 @@ bool Timeline::undo() {
 
 Scenario Timeline::recording(bool trail) const {
   const Impl& i = *impl_;
-  Scenario out = *i.scenario;
+  Scenario out = scenario();
   out.expectations.clear();  // they are about the scenario, not about this session
   out.duration_us = std::max(out.duration_us, i.world().now_us());
   out.actions.erase(std::remove_if(out.actions.begin(), out.actions.end(),
@@ -375,7 +420,7 @@ Scenario Timeline::recording(bool trail) const {
   }
   Recording recording{i.world().now_us(), i.world().digest(), i.world().moments(), {}};
   if (trail) {
-    Run again(i.scenario);
+    Run again(i.here().scenario);
     constexpr std::size_t kAround = 10;  // for a line's quotes, comma and indentation
     std::size_t bytes = 0;
     while (again.world().steps() < i.world().steps()) {
@@ -401,8 +446,10 @@ KeptBranches Timeline::kept() const {
     for (std::size_t k = i.first_own(b); k < b.journal.size(); ++k) {
       if (b.journal[k].time_us <= kMaxDurationUs) one.acts.push_back(b.journal[k]);
     }
+    if (b.view.revised) one.scenario = *b.scenario;
     place[b.view.id] = one.parent;
-    if (b.view.id != 0 && one.acts.empty()) continue;  // it begins after the last time that can be kept
+    if (b.view.id != 0 && !b.view.revised && one.acts.empty())
+      continue;  // it begins after the last time that can be kept
     place[b.view.id] = kept.all.size();
     kept.all.push_back(std::move(one));
   }
@@ -419,7 +466,11 @@ void Timeline::restore(const KeptBranches& kept) {
     const KeptBranches::Branch& branch = kept.all[number];
     if (number > 0) {
       i.branch = static_cast<BranchId>(branch.parent);
-      i.fork_again(branch.acts.front());
+      if (branch.scenario) {
+        i.begin_revision(*branch.scenario, i.branch);
+      } else {
+        i.fork_again(branch.acts.front());
+      }
       i.here().view.name = branch.name;
     }
     Journal& journal = i.here().journal;
@@ -448,7 +499,12 @@ base::Status Timeline::delete_branch(BranchId branch) {
   if (branch == i.branch) return base::Error{"switch to another branch first: this one is being shown"};
   const BranchId parent = i.branches[branch].view.parent;
   for (Branch& b : i.branches) {
-    if (b.view.parent == branch) b.view.parent = parent;
+    if (b.view.parent != branch) continue;
+    b.view.parent = parent;
+    if (!i.branches[branch].view.revised) continue;
+    b.view.revised = true;
+    b.view.fork_us = 0;
+    b.view.fork_event = 0;
   }
   i.branches[branch] = Branch{};
   i.branches[branch].deleted = true;
@@ -459,8 +515,10 @@ BranchComparison Timeline::compare(BranchId a, BranchId b) const {
   if (!impl_->exists(a) || !impl_->exists(b)) return {};
   const Branch& in_a = impl_->branches[a];
   const Branch& in_b = impl_->branches[b];
-  return compare_runs(*common_past(in_a, in_b), in_a.journal, in_a.view.end_us, in_b.journal,
-                      in_b.view.end_us);
+  const bool is_same = in_a.scenario == in_b.scenario;
+  const Checkpoint start_a = is_same ? common_past(in_a, in_b) : in_a.checkpoints.front();
+  const Checkpoint start_b = is_same ? start_a : in_b.checkpoints.front();
+  return compare_runs(*start_a, in_a.journal, in_a.view.end_us, *start_b, in_b.journal, in_b.view.end_us);
 }
 
 std::vector<CausalStep> Timeline::causes(std::size_t which) const {
@@ -502,6 +560,8 @@ std::vector<ActionOutcome> Timeline::undone() const {
 }
 
 const std::vector<Mark>& Timeline::marks() const { return impl_->here().marks; }
+
+const std::vector<LeaderChange>& Timeline::leader_changes() const { return impl_->here().leaders; }
 
 const std::vector<MomentPlace>& Timeline::moments() const { return impl_->here().moments; }
 Instant Timeline::instant() const { return impl_->run.instant(); }

@@ -1,6 +1,7 @@
 #pragma once
 // Timeline: a world with its past and its alternative futures. It is a tree of branches. Each has a journal of what was
-// done when, and checkpoints to seek from. Acting in the past creates a new branch, so nothing is lost.
+// done when, and checkpoints to seek from. Acting in the past creates a new branch, so nothing is lost. So does a
+// change of the scenario, such as another setting: that branch plays its own scenario from the beginning.
 //
 // The position is between two events: `event_count()` events of the current branch have happened.
 
@@ -14,6 +15,7 @@
 #include "base/result.h"
 #include "lab/scenario/scenario.h"
 #include "lab/telling/narration.h"
+#include "lab/timeline/action_marks.h"
 #include "lab/timeline/action_tracker.h"
 #include "lab/timeline/causes.h"
 #include "lab/timeline/kept_session.h"
@@ -34,7 +36,16 @@ struct BranchView {
   std::uint64_t fork_event = 0;
   sim::TimeUs end_us = 0;  // how far it has been simulated
   std::uint64_t end_event = 0;
-  std::string name;  // "main", or a description of its first action
+  std::string name;      // "main", or a description of its first action
+  bool revised = false;  // it began with Timeline::revise(), so it shares nothing with its parent
+};
+
+// From this moment on, `leader` is the running leader of the highest term.
+struct LeaderChange {
+  sim::TimeUs time_us = 0;
+  std::uint64_t event = 0;
+  raft::NodeId leader;  // kNone: nobody leads
+  raft::Term term;
 };
 
 struct BranchComparison {
@@ -72,7 +83,26 @@ class Timeline {
   Timeline(Timeline&&) noexcept = default;
   Timeline& operator=(Timeline&&) noexcept = default;
 
+  // A second position in the same branches, at the start of `branch`. Each sees the other's changes.
+  // REQUIRES: the branch exists, and is not deleted while the cursor is on it.
+  Timeline cursor(BranchId branch) const;
+
+  // The scenario of the current branch, and that of the first one.
   const Scenario& scenario() const;
+  const Scenario& root_scenario() const;
+  // Whether the current branch plays the scenario that the timeline was made with, unchanged.
+  bool plays_original() const;
+  // The whole current branch as a plain scenario, in which actions by hand are timed like the others. An action on the
+  // leader of its moment names whoever leads then.
+  Scenario script() const;
+  // One for each action of script(), in its order. The list is shared until it changes.
+  std::shared_ptr<const std::vector<ActionMark>> action_marks() const;
+  // Starts a new branch that plays `scenario`, and goes to its beginning. With `replace`, it takes the place of the
+  // current branch if that is a revision on which nothing was done, as while a slider is dragged.
+  void revise(Scenario scenario, const std::string& name, bool replace = false);
+  // Changes the texts of the scenario on all branches that play it. The position stays.
+  void annotate(std::string title, std::string description, std::vector<NamedMoment> moments);
+
   // The world at the current position. Every call that changes the position changes it.
   const sim::World& world() const;
   sim::TimeUs now_us() const;
@@ -111,7 +141,7 @@ class Timeline {
   // and they were recorded on this branch, after its own.
   void branch_off(const Journal& acts);
   // Returns to just before the last command that precedes the position. That is on the parent branch if the command
-  // started this one.
+  // started this one. If there is no such command on a revised branch, returns to the same time on its parent.
   bool undo();
 
   // The current branch up to the position, as a scenario that repeats it. It contains the digest of what happened and,
@@ -139,6 +169,8 @@ class Timeline {
   std::size_t bytes_in_flight() const;
   // The marks of the current branch up to its end, in order of time.
   const std::vector<Mark>& marks() const;
+  // The same for its leaders.
+  const std::vector<LeaderChange>& leader_changes() const;
   // The newest lines, at most `limit`, of the current branch's story up to the position. They are valid until the
   // timeline changes.
   std::span<const StoryLine> story(std::size_t limit) const;
@@ -154,6 +186,8 @@ class Timeline {
 
  private:
   struct Impl;
+  explicit Timeline(std::shared_ptr<Impl> impl);
+
   std::shared_ptr<Impl> impl_;
 };
 

@@ -1,0 +1,53 @@
+#pragma once
+// Action marks: the actions of a branch as its timeline shows them, and as a scenario that can be changed and played
+// again.
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "lab/scenario/scenario.h"
+#include "lab/timeline/run.h"
+#include "lab/timeline/trace.h"
+
+namespace raftarium::lab {
+
+struct ActionMark {
+  enum class State : std::uint8_t { Planned, Done, Failed };
+  Action action;  // as in Timeline::script()
+  std::optional<sim::TimeUs>
+      time_us{};  // when it took place or is due; nullopt while it waits for its trigger
+  State state = State::Planned;
+  std::string why{};    // it failed
+  raft::NodeId node{};  // the server that it hit, even if the action names a stand-in; may be kNone
+};
+
+// What became of the actions on one branch, as far as it has been simulated.
+class ActionLog {
+ public:
+  // Call this before the world takes the step of an item of the journal.
+  void before(const JournalItem& item, const sim::World& world);
+  // Call this after each new step. Returns whether it had an action.
+  bool note(const sim::World& world);
+  // For a branch that begins after `step` steps.
+  ActionLog until(std::uint64_t step) const;
+
+  // First the scenario's own actions, then those of the journal. `messages`: all that the branch has sent.
+  std::vector<ActionMark> marks(const Scenario& scenario, const Journal& journal,
+                                const std::vector<TracedMessage>& messages) const;
+
+ private:
+  struct Result {
+    std::uint64_t step = 0;
+    sim::TimeUs time_us = 0;
+    raft::NodeId node;
+    std::string why;  // empty if it took place
+  };
+  std::map<std::uint32_t, Result> results_;  // by the action's number in the scenario
+  std::map<std::uint64_t, raft::NodeId>
+      stand_ins_;  // by step: what the item's server was then, such as the leader
+};
+
+}  // namespace raftarium::lab

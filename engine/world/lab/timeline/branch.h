@@ -1,0 +1,59 @@
+#pragma once
+// Branch: one history of a timeline, with what has been recorded of it. Private to lab/.
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "lab/timeline/run.h"
+#include "lab/timeline/timeline.h"
+
+namespace raftarium::lab {
+
+using Checkpoint = std::shared_ptr<const Run>;
+
+struct Position {
+  std::uint64_t step = 0;
+  sim::TimeUs time_us = 0;
+};
+
+struct Branch {
+  BranchView view;
+  std::shared_ptr<const Scenario> scenario;
+  std::uint64_t end_step = 0;
+  Position fork;                        // where it left its parent
+  std::size_t inherited = 0;            // journal items that the parent had before the fork
+  std::vector<JournalItem> journal;     // from the start of the world
+  std::vector<Checkpoint> checkpoints;  // by step; the first one is the start
+  std::uint64_t spacing = 0;            // steps between checkpoints
+  std::vector<Mark> marks;
+  std::vector<MomentPlace> moments;
+  std::vector<StoryLine> story;
+  std::size_t story_forgotten = 0;  // lines dropped from the start of the story
+  std::vector<TracedMessage> messages;
+  std::vector<DiskWork> disk_work;
+  std::vector<LeaderChange> leaders;
+  ActionLog actions;
+  std::shared_ptr<const std::vector<ActionMark>> action_marks;  // null if they are out of date
+  std::uint64_t edition = 0;  // counts the changes of its scenario's texts
+  bool deleted = false;
+};
+
+// What all cursors of a timeline share.
+struct BranchTree {
+  std::shared_ptr<const Scenario> original;
+  std::vector<Branch> branches;
+};
+
+// A branch on which nothing has been simulated.
+Branch new_branch(std::shared_ptr<const Scenario> scenario);
+std::shared_ptr<BranchTree> new_tree(Scenario scenario);
+
+// Messages that were sent by then. They are shown as in flight if they ended later.
+std::vector<TracedMessage> messages_until(const Branch& branch, std::uint64_t event, std::size_t limit,
+                                          std::vector<TracedMessage> found = {});
+// Returns the latest checkpoint before the branches part, or the start. REQUIRES: they play the same scenario.
+Checkpoint common_past(const Branch& a, const Branch& b);
+
+}  // namespace raftarium::lab
