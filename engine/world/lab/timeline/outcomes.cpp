@@ -1,0 +1,127 @@
+#include "lab/timeline/outcomes.h"
+
+#include <algorithm>
+#include <bitset>
+#include <limits>
+#include <optional>
+#include <utility>
+
+#include "base/text.h"
+
+namespace raftarium::lab {
+
+namespace {
+
+void count_leaders(const Timeline& timeline, Outcomes& outcomes) {
+  raft::Term highest;
+  // A paused leader returns without an election, and with a bug one term may have two winners.
+  std::bitset<sim::kMaxMembers + 1> winners;
+  std::optional<sim::TimeUs> leaderless_since_us;
+  for (const LeaderChange& change : timeline.leader_changes()) {
+    if (change.event > timeline.event_count()) break;
+    if (leaderless_since_us) outcomes.leaderless_us += change.time_us - *leaderless_since_us;
+    leaderless_since_us.reset();
+    if (change.leader == raft::kNone) {
+      leaderless_since_us = change.time_us;
+      continue;
+    }
+    if (change.term > highest) winners.reset();
+    highest = std::max(highest, change.term);
+    const auto server = static_cast<std::size_t>(change.leader.value());
+    if (change.term < highest || winners[server]) continue;
+    winners[server] = true;
+    ++outcomes.elections_won;
+  }
+  if (leaderless_since_us) outcomes.leaderless_us += timeline.now_us() - *leaderless_since_us;
+}
+
+// Reads from the disk if the server is down. Returns nullopt if the entry is compacted or beyond the log's end.
+std::optional<raft::Entry> log_entry_of(const member::Member& member, raft::Index index) {
+  const auto found = member.running() ? member.node().entries(index, index + 1, raft::kNoLimit)
+                                      : member.storage().entries(index, index + 1, raft::kNoLimit);
+  if (found.error != raft::StorageError::None || found.entries.empty()) return std::nullopt;
+  return *found.entries.begin();
+}
+
+// Compares logs as an election does (§5.4.1).
+raft::NodeId most_up_to_date(const sim::World& world) {
+  raft::NodeId best(1);
+  std::pair<raft::Term, raft::Index> best_end;
+  for (const raft::NodeId node : world.members()) {
+    const member::Member& member = world.member(node);
+    const raft::Status status = member.status();
+    const auto last =
+        status.last_index >= status.first_index ? log_entry_of(member, status.last_index) : std::nullopt;
+    const raft::Term term =
+        last ? last->term : world.checkers().committed_term(status.last_index).value_or(raft::Term());
+    if (std::pair(term, status.last_index) <= best_end) continue;
+    best = node;
+    best_end = {term, status.last_index};
+  }
+  return best;
+}
+
+std::uint64_t count_lost_writes(const sim::World& world) {
+  const member::Member& member = world.member(most_up_to_date(world));
+  const raft::Status status = member.status();
+  const auto is_lost = [&](const sim::Request& write) {
+    if (write.index < status.first_index) return false;
+    if (write.index > status.last_index) return true;
+    const auto entry = log_entry_of(member, write.index);
+    if (!entry) return false;
+    if (entry->type != raft::EntryType::Normal || entry->data.empty()) return true;
+    const auto command = kv::decode(entry->data);
+    return !command || command->client != write.command.client || command->key != write.command.key ||
+           command->value != write.command.value;
+  };
+  std::uint64_t lost = 0;
+  for (const sim::Request& request : world.requests()) {
+    if (!request.is_read() && request.state == sim::RequestState::Committed && is_lost(request)) ++lost;
+  }
+  return lost;
+}
+
+// "48 ms", "1.25 s"
+std::string outcome_time(sim::TimeUs time_us) {
+  const sim::TimeUs ms = (time_us + 500) / 1000;
+  if (ms < 1000) return base::text(ms, " ms");
+  const sim::TimeUs hundredths = (time_us + 5000) / 10'000;
+  return base::text(hundredths / 100, '.', hundredths / 10 % 10, hundredths % 10, " s");
+}
+
+OutcomeRow counted_row(const char* key, const char* label, std::uint64_t count) {
+  return {key, label, std::to_string(count), static_cast<std::int64_t>(count)};
+}
+
+}  // namespace
+
+Outcomes outcomes_of(const Timeline& timeline) {
+  const sim::World& world = timeline.world();
+  Outcomes outcomes;
+  count_leaders(timeline, outcomes);
+  for (const sim::Request& request : world.requests()) {
+    if (request.is_read()) continue;
+    const sim::TimeUs end_us =
+        request.state == sim::RequestState::Waiting ? world.now_us() : request.done_us;
+    outcomes.slowest_write_us = std::max(outcomes.slowest_write_us, end_us - request.sent_us);
+  }
+  outcomes.violations = world.violations().size();
+  // The checkers report every loss, so the logs need no reading while they are silent.
+  if (outcomes.violations > 0) outcomes.lost_writes = count_lost_writes(world);
+  return outcomes;
+}
+
+std::vector<OutcomeRow> rows_of(const Outcomes& outcomes) {
+  const bool had_leader = outcomes.elections_won > 0;
+  return {counted_row("elections_won", "Elections won", outcomes.elections_won),
+          {"leaderless_us", "Time without a leader",
+           had_leader ? outcome_time(outcomes.leaderless_us) : "no leader yet",
+           had_leader ? outcomes.leaderless_us : std::numeric_limits<std::int64_t>::max()},
+          {"slowest_write_us", "Slowest write",
+           outcomes.slowest_write_us > 0 ? outcome_time(outcomes.slowest_write_us) : "none",
+           outcomes.slowest_write_us},
+          counted_row("lost_writes", "Lost writes", outcomes.lost_writes),
+          counted_row("violations", "Violations", outcomes.violations)};
+}
+
+}  // namespace raftarium::lab
