@@ -26,6 +26,9 @@ struct TimeScale {
 // Draws a mark as on the rail, but without a time.
 void draw_mark_sign(Ui& ui, lab::Mark::Kind kind, Vec2 at);
 
+// An action in a few words: "write x=1", "partition", "crash S2", "crash whoever leads then (S2)".
+Words action_label(const lab::ActionMark& mark, const sim::Names& names);
+
 // The line of another branch, below the rail.
 struct BranchLine {
   const lab::BranchView* branch;
