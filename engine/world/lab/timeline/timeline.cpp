@@ -328,6 +328,9 @@ void Timeline::annotate(std::string title, std::string description, std::vector<
   changed->title = std::move(title);
   changed->description = std::move(description);
   changed->moments = std::move(moments);
+  for (const NamedMoment& moment : changed->moments) {
+    if (!moment.when) changed->duration_us = std::max(changed->duration_us, moment.at_us);
+  }
   const BranchId current = i.branch;
   const Position position{world().steps(), now_us()};
   for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
