@@ -28,6 +28,38 @@ std::string as_one_word(std::string name) {
   return name;
 }
 
+// Markdown that shows exactly this text, on one line.
+std::string as_markdown(const std::string& text) {
+  constexpr std::string_view kMarkup = "\\`*_[]()<>#+-.!~&=";
+  std::string markdown;
+  for (const char c : text) {
+    if (kMarkup.find(c) != std::string_view::npos) markdown += '\\';
+    markdown += static_cast<unsigned char>(c) < ' ' ? ' ' : c;
+  }
+  return markdown;
+}
+
+// A lesson of one step, which introduces the scenario and leaves the student in it.
+base::Result<OwnTask> lesson_around(const std::string& file, std::string_view bytes) {
+  const auto scenario = lab::parse_scenario(file, bytes);
+  if (!scenario) return scenario.error();
+  const std::string title = as_markdown(scenario->title);
+  const std::string about =
+      scenario->description.empty() ? "A scenario to explore." : as_markdown(scenario->description);
+  std::string markdown =
+      base::text("# ", title, "\n\n", about, "\n\n## ", title, "\n\n", about, "\n\n```json\n",
+                 lab::to_json(*scenario, false), "\n```\n\n```raftarium\n",
+                 R"({"button": "Explore", "show": ["story", "logs", "timeline"]})", "\n```\n");
+  if (const auto lesson = lab::parse_lesson(file, markdown); !lesson) return lesson.error();
+  // The ending keeps it apart from a built-in lesson of the same name.
+  return OwnTask{own_name(stem(file) + "_scenario"), true, std::move(markdown)};
+}
+
+bool is_scenario_file(std::string_view bytes) {
+  const auto given = json::GivenText::whole("", bytes, json::kMaxJsonBytes);
+  return given && json::has_field(given->text(), "raftarium") && !is_own_task(bytes);
+}
+
 }  // namespace
 
 std::string own_name(const std::string& file_name) {
@@ -38,6 +70,7 @@ std::string own_name(const std::string& file_name) {
 bool is_own_task(std::string_view bytes) { return lab::is_lesson(bytes) || is_exercise(bytes); }
 
 base::Result<OwnTask> read_own_task(const std::string& file, std::string_view bytes) {
+  if (is_scenario_file(bytes)) return lesson_around(file, bytes);
   if (!lab::is_lesson(bytes)) {
     auto exercise = read_exercise(file, bytes);
     if (!exercise) return exercise.error();
