@@ -137,7 +137,8 @@ def files_are_saved(desktop, memory):
         desktop.click("export")
         desktop.click(f"exports.{word}")
         path = desktop.folder / name
-        desktop.until(f"{name} is told of", lambda s: s["view"]["notice"] == f"Saved {path.resolve()}")
+        told = f"Saved {path.resolve()}"
+        desktop.until(f"{name} is told of", lambda s: s["view"]["notice"].split(". It has only this")[0] == told)
         return path
 
     diagram = saved("svg", "leader_crash.svg").read_text()

@@ -31,6 +31,18 @@ struct Steering {
     RenameBranch,  // number: the branch; text: its name
     Compare,       // number: the branch that the current one is compared with
     Undo,
+    // Edits of the scenario: see is_edit().
+    ListScript,    // lists its actions and moments
+    EditAction,    // number: index in Frame::actions
+    MoveAction,    // number as above; text: the new time in microseconds
+    EditMoment,    // number: index in the scenario's moments
+    AddMoment,     // at the present time
+    EditHeading,   // the title and the description
+    ApplyEdit,     // carries out Selection::script_form
+    DeleteEdited,  // deletes the action or moment of that form
+    AddToSet,      // adds the scenario to the set that a teacher is making
+    SaveScenario,
+    // The end of the edits.
     OpenScenario,  // text: its name
     OpenKept,      // text: the number of the session in the store (session_store.h)
     ChooseFiles,   // opens the file dialog
@@ -60,6 +72,10 @@ struct Steering {
   std::int64_t number = 0;
   std::string text;
 };
+
+inline bool is_edit(Steering::Kind kind) {
+  return kind >= Steering::Kind::ListScript && kind <= Steering::Kind::SaveScenario;
+}
 
 class CommandSink {
  public:

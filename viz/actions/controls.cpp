@@ -51,6 +51,18 @@ constexpr std::array kControls = {
     Control{"theme", "Dark or light colours", "", "", "D", "", Steer{Kind::ToggleTheme}},
     Control{"share", "Copy a link to this moment", "Copy a link", text::kShare, "", "", Steer{Kind::Share}},
 
+    Control{"edit.list", "Edit the scenario: move, change or delete its actions and moments",
+            "Edit scenario …", "List the actions and moments, to change or delete them.", "", "",
+            Steer{Kind::ListScript}},
+    Control{"edit.moment", "Give this moment a name and a text", "Name this moment …",
+            "Time will pause here and show your text.", "", "", Steer{Kind::AddMoment}},
+    Control{"edit.heading", "Edit the scenario's title and description", "Title, description …", "", "", "",
+            Steer{Kind::EditHeading}},
+    Control{"edit.save", "Save as a scenario file", "Save scenario",
+            "Save this branch with all its actions and moments.", "", "", Steer{Kind::SaveScenario}},
+    Control{"edit.assign", "Add this scenario to an assignment for students", "Add to a set …",
+            "Students open it from the set's link.", "", "", Steer{Kind::AddToSet}},
+
     Control{"message.last", "Select the previous message in flight", "", "", "Shift + N", "",
             Walk{Walk::Of::Messages, -1}},
     Control{"message.next", "Select the next message in flight", "", "", "N", "",

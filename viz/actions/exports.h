@@ -16,18 +16,23 @@ struct ExportChoice {
   const char* ending;  // the file's extension
 };
 
-inline constexpr std::array<ExportChoice, 4> kExports = {{
+inline constexpr std::array<ExportChoice, 5> kExports = {{
     {"svg", "Space-time diagram (SVG)", "Diagram (SVG)", ".svg"},
     {"markdown", "Story (Markdown)", "Story (Markdown)", ".md"},
     {"session", "Session, to open again (JSON)", "Session (JSON)", ".json"},
-    {"film", "Picture or film …", "Picture or film …", ""},  // Host::film
+    {"branches", "All branches (JSON)", "All branches (JSON)", ".branches.json"},  // a lab::KeptSession
+    {"film", "Picture or film …", "Picture or film …", ""},                        // Host::film
 }};
 
 // Exports the current branch up to the position; for a diagram, the visible stretch of time. Returns an empty text if
-// `word` is not in kExports.
+// `word` is not in kExports, or is not about one branch.
 std::string export_text(const lab::Timeline& timeline, const std::string& word, const SpaceTimeView& shown);
 // The current branch as a scenario file, with the acts after the position too. The position stays.
 std::string whole_branch(lab::Timeline& timeline);
+// Every branch, as a file that can be opened again. Refuses a session that is too large for that.
+base::Result<std::string> all_branches(const lab::Timeline& timeline, const std::string& name);
+// Continues the confirmation of a link or file that leaves other branches out: ". It has only ...". Otherwise empty.
+std::string other_branches_note(const lab::Timeline& timeline);
 // "split_brain.svg"
 std::string export_name(const std::string& scenario, const std::string& word);
 

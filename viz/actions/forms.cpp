@@ -294,6 +294,8 @@ base::Result<Command> command_of(const Form& form) {
   return command;
 }
 
+std::optional<std::int64_t> parse_decimal(std::string_view text, int digits) { return parse(text, digits); }
+
 void turn(FormField& field, int steps) {
   const auto count = static_cast<int>(field.choices.size());
   const auto found = std::find(field.choices.begin(), field.choices.end(), field.text);

@@ -1,7 +1,10 @@
 #pragma once
 // Forms: edit every detail of an act as text fields. Pure.
 
+#include <cstdint>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -32,6 +35,8 @@ Form form_for(std::string title, const sim::Command& command, std::size_t member
               const sim::Names& names = {});
 // Reads the command from the fields. An error names the field, what it accepts and what it contains.
 base::Result<sim::Command> command_of(const Form& form);
+// Parses "12.5" with three decimal places as 12'500. Returns nullopt if it is no such number.
+std::optional<std::int64_t> parse_decimal(std::string_view text, int digits);
 // Moves a field on by `steps` choices. REQUIRES: it has choices.
 void turn(FormField& field, int steps);
 

@@ -5,10 +5,12 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "classroom/task_set.h"
 #include "raft/types.h"
 #include "viz/actions/forms.h"
+#include "viz/actions/script_forms.h"
 #include "viz/actions/tabs.h"
 #include "viz/drawing/geometry.h"
 
@@ -165,7 +167,9 @@ struct Selection {
   };
   MakingSet making;
   std::optional<RenameState> renaming;
-  std::map<std::uint64_t, Vec2> placed;  // members moved by hand, as shares of the stage
+  std::vector<ScriptRow> script_rows;     // content of the pop-up "script"
+  std::optional<ScriptForm> script_form;  // content of the pop-up "script_form"
+  std::map<std::uint64_t, Vec2> placed;   // members moved by hand, as shares of the stage
   StageView stage;
   bool presenting =
       false;            // for a lecture hall: enlarged, and a presenter's remote goes from moment to moment

@@ -128,10 +128,11 @@ class App : public CommandSink {
   Catalog catalog_{chrome_, imported_, work_, sessions_};
   TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_};
   SubmissionDesk desk_{host_, bench_, work_};
+  ScenarioEditor editor_{host_, bench_, sessions_, catalog_};
   Opener opener_{host_, chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_};
   Sharing sharing_{host_, bench_, imported_};
   Dispatcher dispatcher_{
-      {host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, opener_, sharing_}};
+      {host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, opener_, sharing_}};
   LaboratoryPanels panels_{bench_, catalog_, work_};
 };
 

@@ -45,6 +45,7 @@ void Dispatcher::dispatch(const Steering& steering) {
   if (open_or_submit(steering) || !bench.has_cluster()) return;
   if (steering.kind == Steering::Kind::TogglePlay && bench.activity().waits_for_answer())
     return bench.say(text::kPredictFirst, false);
+  if (to_.editor.carry_out(steering)) return;
   if (move(steering) || bench.screen().control_playback(steering)) return;
   if (!edit_branches(steering) && !press_card(steering)) control_program(steering);
 }

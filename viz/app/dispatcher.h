@@ -3,6 +3,7 @@
 
 #include "viz/app/appearance.h"
 #include "viz/app/opener.h"
+#include "viz/app/scenario_editor.h"
 #include "viz/app/sharing.h"
 
 namespace raftarium::viz {
@@ -18,6 +19,7 @@ class Dispatcher {
     SessionManager& sessions;
     TaskRunner& tasks;
     SubmissionDesk& desk;
+    ScenarioEditor& editor;
     Opener& opener;
     Sharing& sharing;
   };

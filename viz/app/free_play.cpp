@@ -9,60 +9,73 @@
 namespace raftarium::viz {
 
 void FreePlay::play(std::int64_t to_us) {
-  lab::Timeline& cluster = timeline();
   const Chrome& chrome = bench().chrome();
-  const std::uint64_t before = cluster.event_count();
-  const lab::Instant from = cluster.instant();
+  const bool has_moments = !timeline().scenario().moments.empty();
+  const std::uint32_t breakpoints = has_moments ? chrome.breakpoints : chrome.breakpoints & ~kStopAtMoment;
   // If the world has more to do than fits into a picture, its clock runs slower than the user asked for.
-  cluster.run_until(to_us, kStepsForEachPicture);
-  const bool explains = (chrome.breakpoints & kStopAtMoment) != 0;
-  const auto moment = explains ? cluster.moment_since(from) : std::nullopt;
-  if (moment) cluster.seek_moment(*moment);
-  const std::uint64_t after = cluster.event_count();
-  if ((chrome.breakpoints & ~kStopAtMoment) != 0 && stop_between(before, after)) {
-    bench().playback().pause();
-  } else if (moment) {
-    stop_at(*moment);
-  } else if (chrome.slow_motion) {
-    slow_down_between(before, after);
+  if (breakpoints == 0 && !chrome.slow_motion) {
+    timeline().run_until(to_us, kStepsForEachPicture);
+  } else {
+    run_to_pause(to_us, breakpoints, chrome.slow_motion);
   }
 }
 
-// Goes back to the first moment that deserves a closer look, so that it is seen from its beginning.
-void FreePlay::slow_down_between(std::uint64_t before, std::uint64_t after) {
-  for (const lab::Mark& mark : timeline().marks()) {
-    if (mark.event <= before || mark.event > after || !stops_at(kSlowAt, mark.kind)) continue;
-    timeline().seek_event(std::uint64_t{mark.event});
-    bench().playback().linger();
-    return;
-  }
-}
-
-// Stops at the first breakpoint after event `before`. If there is none up to `after`, stays there and returns
-// false.
-bool FreePlay::stop_between(std::uint64_t before, std::uint64_t after) {
+// Goes one step at a time and simulates nothing beyond a pause. Otherwise the pause would lie in the past, and acting
+// there would start a branch.
+bool FreePlay::run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion) {
   lab::Timeline& cluster = timeline();
-  const std::uint32_t breakpoints = bench().chrome().breakpoints;
-  const std::int64_t to_us = cluster.now_us();
-  const std::vector<lab::Mark> marks = cluster.marks();
-  for (const lab::Mark& mark : marks) {
-    if (mark.event <= before || mark.event > after) continue;
-    const bool elected = mark.kind == lab::Mark::Kind::Leader;
-    if (elected && (breakpoints & kStopAtTwoLeaders) != 0) {
-      cluster.seek_event(mark.event);
-      const Frame there = build_frame(cluster);
-      if (std::count_if(there.members.begin(), there.members.end(), is_leader) > 1) {
-        bench().say("Stopped, two servers lead: " + mark.text, false);
-        return true;
-      }
+  const bool explains = (breakpoints & kStopAtMoment) != 0;
+  std::optional<lab::MomentPlace> moment;  // it has come, but may wait for more events of its time
+  bool is_held_back = false;               // a recording holds back the events that are due at its very end
+  for (std::uint64_t steps = 0; steps < kStepsForEachPicture || moment; ++steps) {
+    const lab::Instant before = cluster.instant();
+    const std::uint64_t steps_before = cluster.world().steps();
+    std::int64_t next_us =
+        std::min(to_us, std::max(cluster.world().next_due_us(), before.time_us + (is_held_back ? 1 : 0)));
+    for (const lab::MomentPlace& place : cluster.moments()) {
+      if (explains && place.time_us > before.time_us) next_us = std::min(next_us, place.time_us);
     }
-    if (!stops_at(breakpoints, mark.kind)) continue;
-    cluster.seek_event(mark.event);
-    bench().say("Stopped: " + mark.text, false);
-    return true;
+    const bool arrived = cluster.run_until(next_us, 1);
+    is_held_back = cluster.world().steps() == steps_before && cluster.now_us() == before.time_us;
+    if (explains && !moment) moment = cluster.moment_since(before);
+
+    const std::vector<lab::Mark>& marks = cluster.marks();
+    auto mark = std::partition_point(marks.begin(), marks.end(),
+                                     [&](const lab::Mark& one) { return one.event <= before.event; });
+    bool lingers = false;
+    for (; mark != marks.end() && mark->event <= cluster.event_count(); ++mark) {
+      if (stop_at_mark(*mark, breakpoints)) return true;
+      lingers = lingers || (slow_motion && stops_at(kSlowAt, mark->kind));
+    }
+    if (moment && (moment->event != 0 || arrived)) {
+      stop_at(*moment);
+      return true;
+    }
+    if (moment) {
+      to_us = cluster.now_us();
+    } else if (lingers) {
+      bench().playback().linger();
+      return true;
+    } else if (arrived && next_us >= to_us) {
+      break;
+    }
   }
-  cluster.run_until(to_us);
   return false;
+}
+
+// REQUIRES: the mark belongs to the last step.
+bool FreePlay::stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints) {
+  bool two_lead = false;
+  if (mark.kind == lab::Mark::Kind::Leader && (breakpoints & kStopAtTwoLeaders) != 0) {
+    const Frame here = build_frame(timeline());
+    two_lead = std::count_if(here.members.begin(), here.members.end(), is_leader) > 1;
+  }
+  if (!two_lead && !stops_at(breakpoints, mark.kind)) return false;
+  bench().say((two_lead ? "Stopped, two servers lead: " : "Stopped: ") + mark.text, false);
+  bench().playback().pause();
+  // After a recorded action, the clock may have moved on.
+  if (timeline().now_us() > mark.time_us) timeline().seek_time(mark.time_us);
+  return true;
 }
 
 void FreePlay::stop_at(const lab::MomentPlace& moment) {
@@ -94,14 +107,16 @@ void FreePlay::greet(const std::string& summary) {
 void FreePlay::hint() { navigator().open_next_lesson(""); }
 
 void FreePlay::next_moment() {
-  constexpr std::int64_t kPartUs = 100'000;
   lab::Timeline& cluster = timeline();
   const std::int64_t end_us = cluster.scenario().end_us();
   const lab::Instant here = cluster.instant();
-  while (cluster.now_us() < end_us) {
-    const lab::Instant before = cluster.instant();
-    cluster.run_until(std::min(end_us, before.time_us + kPartUs));
-    if (const auto moment = cluster.moment_since(before)) return stop_at(*moment);
+  const std::vector<lab::MomentPlace>& places = cluster.moments();
+  const bool is_past_all = places.size() == cluster.scenario().moments.size() &&
+                           (places.empty() || places.back().has_come(here));
+  if (is_past_all) return bench().say(text::kLastMoment, false);
+  const std::int64_t until_us = std::max(end_us, places.empty() ? 0 : places.back().time_us);
+  while (cluster.now_us() < until_us) {
+    if (run_to_pause(until_us, kStopAtMoment, false)) return;
   }
   cluster.seek_event(here.event);
   cluster.seek_time(here.time_us);

@@ -17,10 +17,12 @@ class FreePlay : public Activity {
   void next_moment() override;
   void previous_moment() override;
   void follow() override;
+  bool allows_edits() const override { return true; }
 
  private:
-  void slow_down_between(std::uint64_t before, std::uint64_t after);
-  bool stop_between(std::uint64_t before, std::uint64_t after);
+  // Both return true if time has stopped or slowed down.
+  bool run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion);
+  bool stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints);
   void stop_at(const lab::MomentPlace& moment);
 
   // The named moment at which time stopped last, and its card.

@@ -23,6 +23,7 @@ class HandInActivity : public FreePlay {
   void leave() override { navigator().leave_activity(false); }
   void choose(std::size_t submission) override;
   void ask() override {}
+  bool allows_edits() const override { return false; }
   bool shares_cluster() const override { return false; }
 
  private:

@@ -36,6 +36,7 @@ base::Status Opener::open_text(const std::string& name, const std::string& text)
     auto hand_in = classroom::read_hand_in(name, text);
     return hand_in ? tasks_.review(std::move(*hand_in)) : hand_in.error();
   }
+  if (lab::is_kept_session(text)) return open_session_text(name, text);
   auto scenario = lab::open_given(name, text);
   if (!scenario.ok()) return scenario.error();
   sessions_.open(name, std::move(scenario).value());
@@ -144,26 +145,42 @@ bool Opener::resume(std::size_t number) {
 base::Status Opener::open_stored(const SessionStore::Place& place) {
   auto kept = sessions_.store().take(place);
   if (!kept) return kept.error();
+  continue_session(std::move(*kept), place);
+  return {};
+}
+
+// A file may come from anyone, so it opens in free play and is not taken for a built-in scenario.
+base::Status Opener::open_session_text(const std::string& name, const std::string& json) {
+  auto kept = lab::read_session(name, json);
+  if (!kept) return kept.error();
+  continue_session({.name = kept->name,
+                    .scenario = std::move(kept->scenario),
+                    .branches = std::move(kept->branches),
+                    .lesson = {}},
+                   {});
+  return {};
+}
+
+void Opener::continue_session(lab::KeptSession session, const SessionStore::Place& place) {
   sessions_.leave();
-  if (!kept->brings.empty()) bench_.notices().report(catalog_.import_link(kept->brings));
-  const bool in_lesson = !kept->lesson.name.empty() &&
-                         tasks_.open_lesson(kept->lesson.name, kept->scenario.cluster.version).ok();
+  if (!session.brings.empty()) bench_.notices().report(catalog_.import_link(session.brings));
+  const bool in_lesson = !session.lesson.name.empty() &&
+                         tasks_.open_lesson(session.lesson.name, session.scenario.cluster.version).ok();
   const bool in_exercise =
-      !kept->exercise.empty() && tasks_.reopen_exercise(kept->exercise, kept->scenario);
-  if (!in_lesson && !in_exercise) bench_.load(kept->name, kept->scenario);
-  kept->scenario.cluster.hides_mistakes = !kept->exercise.empty();
-  lab::Timeline timeline(std::move(kept->scenario));
-  timeline.restore(kept->branches);
-  const bool same = timeline.digest() == kept->branches.digest;
+      !session.exercise.empty() && tasks_.reopen_exercise(session.exercise, session.scenario);
+  if (!in_lesson && !in_exercise) bench_.load(session.name, session.scenario);
+  session.scenario.cluster.hides_mistakes = !session.exercise.empty();
+  lab::Timeline timeline(std::move(session.scenario));
+  timeline.restore(session.branches);
+  const bool same = timeline.digest() == session.branches.digest;
   sessions_.set_place(place);
-  bench_.put({std::move(timeline), kept->name, kept->built_in});
-  bench_.playback().set_playing(kept->playing);
-  bench_.activity().restore(*kept);
+  bench_.put({std::move(timeline), session.name, session.built_in});
+  bench_.playback().set_playing(session.playing);
+  bench_.activity().restore(session);
   sessions_.announce();
   bench_.refresh();
   if (!same)
     bench_.say("This version replays your session differently, so it may not look as you left it.", true);
-  return {};
 }
 
 }  // namespace raftarium::viz

@@ -49,6 +49,8 @@ class Opener {
   base::Status open_lesson_text(const std::string& name, const std::string& markdown);
   base::Status open_task_set(const std::string& link);
   base::Status open_stored(const SessionStore::Place& place);
+  base::Status open_session_text(const std::string& name, const std::string& json);
+  void continue_session(lab::KeptSession session, const SessionStore::Place& place);
 
   const Host& host_;
   Chrome& chrome_;

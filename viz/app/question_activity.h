@@ -17,6 +17,7 @@ class QuestionActivity : public FreePlay {
   void hint() override;
   void choose(std::size_t answer) override;
   void follow() override;
+  bool allows_edits() const override { return false; }
 
  private:
   void show();

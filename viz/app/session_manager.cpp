@@ -40,7 +40,7 @@ void SessionManager::announce(bool stays) const {
 lab::KeptSession SessionManager::session() const {
   lab::KeptSession session;
   session.name = bench_.chrome().scenario;
-  session.built_in = bench_.is_built_in();
+  session.built_in = bench_.is_built_in() && bench_.timeline().cursor(0).plays_original();
   session.playing = bench_.playback().playing();
   session.scenario = bench_.timeline().root_scenario();
   session.branches = bench_.timeline().kept();
@@ -60,7 +60,7 @@ void SessionManager::put(bool is_over) {
   const Activity& activity = bench_.activity();
   const lab::KeptSession now = session();
   if (!activity.shares_cluster() && now.exercise.empty()) return;
-  if (!now.branches.has_acts() && now.lesson.at == 0) {
+  if (!now.branches.has_acts() && bench_.timeline().plays_original() && now.lesson.at == 0) {
     if (host_.unkept && !bench_.is_led())
       host_.unkept(moment_in_link(now.scenario.cluster.version, bench_.timeline().now_us(), now.playing,
                                   bench_.selection()));
@@ -81,8 +81,8 @@ bool SessionManager::leave() {
   bench_.begin_free_play();
   if (was_led || bench_.is_finished_lesson()) place_ = {};  // the cluster on its own is another session
   if (!shares_cluster) bench_.take();
-  if (!bench_.has_cluster() || bench_.is_finished_lesson() || !bench_.timeline().kept().has_acts())
-    return false;
+  if (!bench_.has_cluster() || bench_.is_finished_lesson()) return false;
+  if (!bench_.timeline().kept().has_acts() && bench_.timeline().plays_original()) return false;
   previous_.emplace(Previous{*bench_.take(), std::exchange(place_, {})});
   return true;
 }

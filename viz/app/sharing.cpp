@@ -52,7 +52,8 @@ void Sharing::share() {
     if (!link.ok()) return bench_.say(link.error().message, true);
     host_.share((view.empty() ? "" : "?" + view) + "#s=" + *link);
   }
-  bench_.say(text::kLinkCopied, false);
+  const std::string note = other_branches_note(bench_.timeline());
+  bench_.say(note.empty() ? text::kLinkCopied : "Link copied" + note, false);
 }
 
 void Sharing::export_file(const std::string& word) {
@@ -62,10 +63,15 @@ void Sharing::export_file(const std::string& word) {
     return host_.film(name, whole_branch(bench_.timeline()), moment());
   }
   if (!host_.save) return;
-  const std::string text = export_text(bench_.timeline(), word, bench_.selection().space_time);
-  if (text.empty()) return bench_.say("export: unknown kind \"" + word + "\"", true);
-  const auto saved = host_.save(export_name(name, word), text);
-  bench_.say(saved ? "Saved " + *saved : saved.error().message, !saved);
+  const lab::Timeline& timeline = bench_.timeline();
+  const bool has_all = word == "branches";
+  const base::Result<std::string> text =
+      has_all ? all_branches(timeline, name) : export_text(timeline, word, bench_.selection().space_time);
+  if (!text) return bench_.say(text.error().message, true);
+  if (text->empty()) return bench_.say("export: unknown kind \"" + word + "\"", true);
+  const auto saved = host_.save(export_name(name, word), *text);
+  if (!saved) return bench_.say(saved.error().message, true);
+  bench_.say("Saved " + *saved + (has_all ? "" : other_branches_note(timeline)), false);
 }
 
 }  // namespace raftarium::viz

@@ -183,6 +183,7 @@ struct Frame {
   std::optional<lab::Upcoming> ahead;  // the next event, if requested
   std::vector<lab::Mark> marks;
   std::shared_ptr<const std::vector<lab::ActionMark>> actions;  // past and future; may be null
+  bool editable = false;                                        // the user may change the actions
   std::vector<lab::BranchView> branches;
   lab::BranchId branch = 0;
   std::optional<DiskView> disk;  // of the member that was requested

@@ -134,6 +134,13 @@ void fill_list(MoreList& more) {
   more.put("theme", dark ? "Light colours" : "Dark colours", dark ? text::kToLight : text::kToDark);
   more.put("zoom_in");
   more.put("zoom_whole");
+
+  if (more.frame.editable) {
+    more.grid.heading("Make a scenario");
+    for (const char* name : {"edit.list", "edit.moment", "edit.heading"}) more.put(name);
+    if (chrome.can_export) more.put("edit.save");
+    if (chrome.can_share) more.put("edit.assign");
+  }
 }
 
 }  // namespace

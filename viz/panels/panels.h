@@ -84,7 +84,18 @@ float signs_height(const Ui&, float width);
 void draw_signs(Ui&, const Rect& area);
 // The same as a pop-up, for a stage without enough room.
 void draw_all_signs(Selection&, Ui&);
+struct FormLook {
+  const char* popup;
+  const char* accept;  // label of the main button
+  bool can_delete = false;
+  bool has_prose = false;  // its fields hold sentences, so they are wide
+};
+enum class FormAnswer : std::uint8_t { Closed, None, Accepted, Deleted };
+// Draws a form as a pop-up. Unless the answer is Closed, call Ui::close_popup() afterwards.
+FormAnswer begin_form(Form&, const FormLook&, bool asked, Ui&);
 void draw_form(Selection&, CommandSink&, Ui&);
+// The pop-ups that edit the scenario's actions, moments and heading.
+void draw_script_editor(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
 void draw_help(Selection&, Ui&);
 // The height that the card needs at this width.
 float card_height(const Card&, Ui&, bool narrow, float width);

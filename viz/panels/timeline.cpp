@@ -15,10 +15,13 @@ constexpr float kFullApart = 19;  // px between marks that are not just ticks
 constexpr float kMarkReach = 10;  // px from the middle of a mark
 constexpr float kTickReach = 5;
 
-// A rounded length that includes all branches, so that the scale rarely changes while time runs.
+// A rounded length that includes all branches and actions, so that the scale rarely changes while time runs.
 std::int64_t rounded_end(const Frame& frame) {
   std::int64_t end = std::max<std::int64_t>(frame.time_us, 400'000);
   for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
+  if (frame.actions != nullptr) {
+    for (const lab::ActionMark& action : *frame.actions) end = std::max(end, action.time_us.value_or(0));
+  }
   for (std::int64_t step = 500'000;; step *= 2) {
     if (end <= step) return step;
     if (end <= step + step / 2) return step + step / 2;
@@ -224,9 +227,10 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const lab::Mark* pointed = mark_at(frame, marks, ui, area, rail, vec(ImGui::GetIO().MousePos));
   const Rect grip{area.x + margin - 12, area.y + 2, area.w - 2 * margin + 24, area.h - 4};
   const Item it = ui.item("timeline", grip, false);
-  if (it.dragged) {
+  const bool holds_action = draw_actions(frame, scale, it, commands, ui, area, rail);
+  if (it.dragged && !holds_action) {
     commands.steer({Steering::Kind::SeekTime, scale.time(ImGui::GetIO().MousePos.x), {}});
-  } else if (it.clicked) {
+  } else if (it.clicked && !holds_action) {
     if (pointed != nullptr) {
       commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(pointed->event), {}});
     } else {

@@ -29,6 +29,11 @@ void draw_mark_sign(Ui& ui, lab::Mark::Kind kind, Vec2 at);
 // An action in a few words: "write x=1", "partition", "crash S2", "crash whoever leads then (S2)".
 Words action_label(const lab::ActionMark& mark, const sim::Names& names);
 
+// Draws the frame's actions above the rail. `grip` is the timeline's item. Returns true while a press belongs to an
+// action, and not to the playhead.
+bool draw_actions(const Frame& frame, const TimeScale& scale, const Item& grip, CommandSink& commands,
+                  Ui& ui, const Rect& area, float rail);
+
 // The line of another branch, below the rail.
 struct BranchLine {
   const lab::BranchView* branch;

@@ -40,7 +40,10 @@ const Frame& TimelineSource::frame(const Looking& looking) {
   // build_frame() extends the last frame, so that one must be complete.
   if (std::exchange(was_quiet_, is_quiet) || is_quiet) frame_ = {};
   frame_ = build_frame(*timeline_, looking, std::move(frame_));
-  if (filter_ != nullptr) filter_->trim(frame_);
+  if (filter_ == nullptr) return frame_;
+  filter_->trim(frame_);
+  frame_.editable = filter_->allows_edits();
+  if (!frame_.editable) frame_.actions.reset();
   return frame_;
 }
 

@@ -27,6 +27,8 @@ class FrameFilter {
   virtual bool is_quiet() const { return false; }
   virtual bool hides(const std::string& /*event*/) const { return false; }
   virtual void trim(Frame& /*frame*/) const {}
+  // If false, frames have no actions either, because those to come would give answers away.
+  virtual bool allows_edits() const { return false; }
 };
 
 class TimelineSource : public FrameSource {
@@ -41,6 +43,11 @@ class TimelineSource : public FrameSource {
   // Both are empty while no timeline is open.
   const Frame& frame(const Looking& looking) override;
   const Frame& last_frame() const { return frame_; }
+  // After a change of the past, such as the name of a moment: the next frame takes nothing from the last one.
+  void rebuild() {
+    frame_ = Frame();
+    invalidate();
+  }
   // Call it after a change that does not move the position, such as renaming a branch.
   void invalidate() { built_for_.reset(); }
 

@@ -89,6 +89,11 @@ void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession
 
 }  // namespace
 
+bool is_kept_session(std::string_view bytes) {
+  const auto given = json::GivenText::whole("", bytes, json::kMaxJsonBytes);
+  return given && json::has_field(given->text(), "session");
+}
+
 std::string to_json(const KeptSession& session) {
   const KeptBranches& branches = session.branches;
   json::Json root = {{"session", kKeptVersion},

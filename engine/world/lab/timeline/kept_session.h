@@ -59,6 +59,8 @@ struct KeptSession {
   std::string brings{};    // a link to that lesson or exercise, if a user made it
 };
 
+// Whether a file is meant as a stored session.
+bool is_kept_session(std::string_view bytes);
 std::string to_json(const KeptSession& session);
 // The error says what is wrong. Newer versions are refused.
 base::Result<KeptSession> read_session(const std::string& file, std::string_view json);

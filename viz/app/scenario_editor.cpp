@@ -1,0 +1,201 @@
+#include "viz/app/scenario_editor.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/sort.h"
+#include "viz/actions/exports.h"
+#include "viz/actions/link_view.h"
+#include "viz/app/activity.h"
+#include "viz/panels/timeline_parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+// "Split brain!" becomes "split_brain".
+std::string name_from_title(const std::string& title) {
+  constexpr std::size_t kMostBytes = 60;
+  std::string name;
+  for (const char c : base::beginning(title, kMostBytes)) {
+    if (c >= 'A' && c <= 'Z') {
+      name += static_cast<char>(c - 'A' + 'a');
+    } else if ((c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || static_cast<unsigned char>(c) >= 0x80) {
+      name += c;
+    } else if (!name.empty() && name.back() != '_') {
+      name += '_';
+    }
+  }
+  if (!name.empty() && name.back() == '_') name.pop_back();
+  return name.empty() ? "untitled" : name;
+}
+
+}  // namespace
+
+bool ScenarioEditor::carry_out(const Steering& steering) {
+  if (!is_edit(steering.kind)) return false;
+  if (bench_.activity().allows_edits()) {
+    edit(steering);
+  } else {
+    bench_.say("A scenario can be edited only in free play.", false);
+  }
+  return true;
+}
+
+void ScenarioEditor::edit(const Steering& steering) {
+  using Edit = Steering::Kind;
+  if (steering.kind == Edit::SaveScenario) return save();
+  bench_.playback().pause();
+  const lab::Timeline& timeline = bench_.timeline();
+  const lab::Scenario script = timeline.script();
+  const auto marks = timeline.action_marks();
+  const auto index = static_cast<std::size_t>(steering.number);
+  const std::optional<ScriptForm> form = bench_.selection().script_form;
+  // Other commands may have changed the scenario since the form was opened.
+  const bool is_current =
+      form &&
+      (!form->can_delete() ||
+       form->index < (form->part == ScriptForm::Part::Action ? marks->size() : script.moments.size()));
+  switch (steering.kind) {
+    case Edit::ListScript:
+      return show_list();
+    case Edit::EditAction:
+      if (index < marks->size())
+        show_form(action_form(script, index, (*marks)[index], timeline.world().members().size()));
+      return;
+    case Edit::MoveAction:
+      if (const auto time_us = number_in(steering.text); time_us && index < marks->size())
+        move_action(index, static_cast<sim::TimeUs>(*time_us));
+      return;
+    case Edit::EditMoment:
+      if (index < script.moments.size()) show_form(moment_form(script, index));
+      return;
+    case Edit::AddMoment:
+      return show_form(new_moment_form(timeline.now_us()));
+    case Edit::EditHeading:
+      return show_form(heading_form(script));
+    case Edit::ApplyEdit:
+      if (is_current) apply(*form);
+      return;
+    case Edit::DeleteEdited:
+      if (is_current && form->can_delete()) remove(*form);
+      return;
+    case Edit::AddToSet:
+      return add_to_set();
+    default:
+      return;
+  }
+}
+
+void ScenarioEditor::show_list() {
+  const lab::Timeline& timeline = bench_.timeline();
+  const lab::Scenario& scenario = timeline.scenario();
+  const auto when = [](const std::optional<sim::TimeUs>& time_us) {
+    return time_us ? base::seconds(*time_us) : std::string("on a trigger");
+  };
+  std::vector<ScriptRow> rows;
+  const auto marks = timeline.action_marks();
+  for (std::size_t i = 0; i < marks->size(); ++i) {
+    const lab::ActionMark& mark = (*marks)[i];
+    const std::string why = mark.why.empty() ? "" : ": " + mark.why;
+    rows.push_back({true, i, mark.time_us,
+                    when(mark.time_us) + "   " + kept(action_label(mark, scenario.cluster.names)) + why,
+                    !why.empty()});
+  }
+  for (std::size_t i = 0; i < scenario.moments.size(); ++i) {
+    std::optional<sim::TimeUs> time_us;
+    for (const lab::MomentPlace& place : timeline.moments()) {
+      if (place.number == i) time_us = place.time_us;
+    }
+    rows.push_back({false, i, time_us, when(time_us) + "   Moment: " + scenario.moments[i].name});
+  }
+  base::sort_stably(rows, [](const ScriptRow& a, const ScriptRow& b) {
+    return a.time_us.value_or(lab::kMaxDurationUs) < b.time_us.value_or(lab::kMaxDurationUs);
+  });
+  bench_.selection().script_rows = std::move(rows);
+  bench_.open_popup("script");
+}
+
+void ScenarioEditor::show_form(ScriptForm form) {
+  bench_.selection().script_form = std::move(form);
+  bench_.open_popup("script_form");
+}
+
+// The form stays open with the error, or closes because it is gone from the selection.
+void ScenarioEditor::apply(const ScriptForm& form) {
+  const lab::Scenario before = bench_.timeline().script();
+  auto changed = with_form(before, form);
+  if (!changed) {
+    if (auto& open = bench_.selection().script_form) open->form.error = changed.error().message;
+    return;
+  }
+  bench_.selection().script_form.reset();
+  if (lab::to_json(*changed, false) == lab::to_json(before, false)) return;
+  if (form.part == ScriptForm::Part::Action) return revise(std::move(*changed), "Edited", form.index);
+  annotate(std::move(*changed), form.part == ScriptForm::Part::Heading ? "Title and description changed."
+                                                                       : "Time will pause at this moment.");
+}
+
+void ScenarioEditor::remove(const ScriptForm& form) {
+  bench_.selection().script_form.reset();
+  lab::Scenario script = bench_.timeline().script();
+  const auto place = static_cast<std::ptrdiff_t>(form.index);
+  if (form.part == ScriptForm::Part::Action) {
+    script.actions.erase(script.actions.begin() + place);
+    revise(std::move(script), "Deleted", form.index);
+  } else {
+    script.moments.erase(script.moments.begin() + place);
+    annotate(std::move(script), "Moment deleted.");
+  }
+}
+
+void ScenarioEditor::move_action(std::size_t index, sim::TimeUs time_us) {
+  const lab::Timeline& timeline = bench_.timeline();
+  const lab::ActionMark mark = (*timeline.action_marks())[index];
+  if (mark.time_us == time_us) return;
+  auto changed = with_action_at(timeline.script(), index, mark, time_us);
+  if (!changed) return bench_.say(changed.error().message, true);
+  revise(std::move(*changed), "Moved", index);
+}
+
+// `index`: the action, before the change.
+void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::size_t index) {
+  const auto marks = bench_.timeline().action_marks();
+  const std::string label = kept(action_label((*marks)[index], script.cluster.names));
+  const std::string name = verb + ": " + std::string(base::beginning(label, RenameState::kLongest));
+  bench_.revise(std::move(script), name);
+  bench_.say(name + ". Undo goes back.", false);
+  sessions_.keep();
+}
+
+void ScenarioEditor::annotate(lab::Scenario script, const std::string& notice) {
+  bench_.timeline().annotate(std::move(script.title), std::move(script.description),
+                             std::move(script.moments));
+  bench_.set_finished_lesson(false);
+  bench_.begin_free_play();  // removes the card, which may show the old text
+  bench_.source().rebuild();
+  bench_.say(notice, false);
+  sessions_.keep();
+}
+
+void ScenarioEditor::save() {
+  if (!host_.save) return;
+  const lab::Scenario script = bench_.timeline().script();
+  const auto saved = host_.save(name_from_title(script.title) + ".json", lab::to_json(script, true));
+  bench_.say(saved ? "Saved " + *saved + other_branches_note(bench_.timeline()) : saved.error().message,
+             !saved);
+}
+
+void ScenarioEditor::add_to_set() {
+  const lab::Scenario script = bench_.timeline().script();
+  const auto name =
+      catalog_.import_file(name_from_title(script.title) + ".json", lab::to_json(script, false));
+  if (!name) return bench_.say(name.error().message, true);
+  Selection::MakingSet& making = bench_.selection().making;
+  if (making.set.place(*name) == 0) making.set.toggle(*name);
+  making.copied = false;
+  bench_.open_popup("make_set");
+}
+
+}  // namespace raftarium::viz
