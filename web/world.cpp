@@ -6,10 +6,13 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <string_view>
+#include <utility>
 
 #include "base/encoding.h"
 #include "lab/exports/export.h"
 #include "lab/scenario/action.h"
+#include "lab/scenario/given_settings.h"
 #include "lab/scenario/link.h"
 #include "lab/timeline/timeline.h"
 #include "viz/drawing/words.h"
@@ -27,6 +30,22 @@ std::map<unsigned, lab::Timeline>& worlds() {
 }
 
 lab::Timeline& timeline_of(unsigned world) { return worlds().at(world); }
+
+// Reads one NAME=VALUE per line. "preset" is one of the names.
+lab::GivenSettings settings_in(std::string_view lines) {
+  constexpr std::string_view kPreset = "preset=";
+  lab::GivenSettings given;
+  while (!lines.empty()) {
+    const std::string_view line = lines.substr(0, lines.find('\n'));
+    lines.remove_prefix(std::min(line.size() + 1, lines.size()));
+    if (line.starts_with(kPreset) && line != kPreset) {
+      given.preset = line.substr(kPreset.size());
+    } else {
+      given.assignments.emplace_back(line);
+    }
+  }
+  return given;
+}
 
 }  // namespace
 
@@ -76,6 +95,39 @@ EMSCRIPTEN_KEEPALIVE const char* world_act(unsigned world) {
                                          timeline.scenario().cluster.names);
   const raftarium::base::Status done = command ? timeline.act(*command) : command.error();
   return web::text_out(done ? "" : done.error().message);
+}
+
+// Plays the same actions with other settings, up to the same time. Returns "ok" and a line for each warning, or an
+// error message.
+EMSCRIPTEN_KEEPALIVE const char* world_set(unsigned world) {
+  lab::Timeline& timeline = timeline_of(world);
+  auto changed =
+      lab::with_given_settings(timeline.event_count() == 0 ? timeline.scenario() : timeline.script(),
+                               settings_in(web::surface().in));
+  if (!changed) return web::text_out(changed.error().message);
+  if (!lab::setting_differences(timeline.scenario().cluster, changed->scenario.cluster).empty()) {
+    const std::int64_t now_us = timeline.now_us();
+    const bool has_begun = now_us > 0 || timeline.event_count() > 0;
+    timeline = lab::Timeline(std::move(changed->scenario));
+    if (has_begun) timeline.run_until(now_us);
+  }
+  std::string answer = "ok";
+  for (const std::string& warning : changed->warnings) answer += '\n' + warning;
+  return web::text_out(std::move(answer));
+}
+// Returns one NAME=VALUE per line: every setting of the cluster, and those in which a server differs.
+EMSCRIPTEN_KEEPALIVE const char* world_settings(unsigned world) {
+  const raftarium::sim::WorldConfig& cluster = timeline_of(world).scenario().cluster;
+  std::string lines;
+  for (const lab::SettingInfo& info : lab::setting_infos()) {
+    const std::string usual = lab::setting_value(cluster, info.name);
+    lines += info.name + '=' + usual + '\n';
+    for (const raftarium::raft::NodeId node : timeline_of(world).world().members()) {
+      const std::string own = lab::setting_value(cluster, info.name, node);
+      if (own != usual) lines += cluster.names.of(node) + '.' + info.name + '=' + own + '\n';
+    }
+  }
+  return web::text_out(std::move(lines));
 }
 
 // Returns a line of JSON for each event, as `raftarium export --format events` does.

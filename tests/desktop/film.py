@@ -90,6 +90,16 @@ def each_panel_is_drawn_with_its_texts(studio):
         assert not any("drag a server" in one for one in texts), texts
 
 
+def settings_change_the_cluster(studio):
+    usual = [SPLIT_BRAIN, "--at", "0.5", "--panel", "stage"]
+    assert "S7" not in studio.texts(*usual) and "S7" in studio.texts(*usual, "--set", "members=7", "--preset", "etcd")
+    done = studio.call(*usual, "--set", "members=6", "-o", "a.svg")
+    assert done.returncode == 0 and "warning: members: " in done.stderr, done
+    for wrong in (["--set", "members=99"], ["--preset", "etdc"], ["--preset", ""]):
+        done = studio.call(*usual, *wrong, "-o", "b.svg")
+        assert done.returncode == 2 and "expected" in done.stderr and not (studio.folder / "b.svg").exists(), done
+
+
 def what_people_write_stays_text(studio):
     (studio.folder / "s.json").write_text("""{"raftarium": 2, "title": "T", "duration_ms": 2000,
         "cluster": {"members": 3}, "actions": [{"at_ms": 1500, "do": "put", "key": "<b>&", "value": "é"}]}""")
@@ -191,7 +201,8 @@ def main():
     checks = [a_picture_has_twice_the_pixels, a_film_ends_with_the_picture_of_its_last_moment,
               each_panel_is_drawn_with_its_texts, what_people_write_stays_text,
               mistakes_are_named_and_leave_the_old_file, no_part_of_a_film_is_left_behind, ffmpeg_makes_webm,
-              a_step_of_a_lesson_is_pictured, a_full_disk_and_ctrl_c_leave_the_old_file, the_window_opens_one_thing]
+              a_step_of_a_lesson_is_pictured, a_full_disk_and_ctrl_c_leave_the_old_file, the_window_opens_one_thing,
+              settings_change_the_cluster]
     if sys.argv[2:] == ["--long"]:
         checks.append(every_lesson_has_a_turning_point)
     elif len(sys.argv) != 2:

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""commands.py PROGRAM: uses `fuzz`, `explore` and `bugs` as people and batch systems do.
+"""commands.py PROGRAM: uses `fuzz`, `explore`, `bugs`, `compare` and `--set` as people and batch systems do.
 
 Prints "N passed, N failed" last.
 """
@@ -57,6 +57,61 @@ class Commands:
         self.call("fuzz --merge shard_1.json shard_3.json", 1, "Missing shards of 4: 2 and 4")
         self.call("fuzz --merge shard_1.json shard_1.json", 2, "shard_1.json: expected each shard once")
         self.call("fuzz --merge three.json", 2, "three.json:1:1", "expected the output of")
+
+    def settings(self):
+        returner = shlex.quote(str(ROOT / "assets/scenarios/disruptive_returner.json"))
+        seven = {**THREE, "cluster": {**THREE["cluster"], "members": 7, "pre_vote": True}}
+        (self.folder / "seven.json").write_text(json.dumps(seven), encoding="utf-8")
+        given = "--set members=7 three.json --set pre_vote=on"
+        digests = [json.loads(self.call(f"run --json {one}", 0))["digest"]
+                   for one in (given, "seven.json", "three.json")]
+        self.check(digests[0] == digests[1] != digests[2], "--set plays as the edited file does", digests)
+        events = [self.call(f"export -f events {one}", 0) for one in (given, "seven.json")]
+        self.check(events[0] == events[1], "--set exports as the edited file does")
+        self.call("run --json -", 0, digests[0], given=self.call(f"share {given}", 0))
+        self.call("open -", 0, '"1s"', given=self.call("share three.json --preset etcd --set heartbeat=50ms", 0))
+        self.call("run three.json --set latency=200ms", 0, "warning: three: election_timeout: ")
+        story = self.call(f"run {returner} --set pre_vote=true", 1, "NOT MET")
+        self.check("An election for nothing" not in story, "moments are left out", story)
+        self.call(f"run {returner} --set pre_vote=false", 0, "An election for nothing")
+        self.call(f"share {returner} --set members=3", 0, "action 3 is skipped", "expectations that name")
+        for wrong, words in (("--set prevote=on", '"pre_vote"'), ("--set members=16", "members: expected"),
+                             ("--set S9.pre_vote=on", "S9"), ("--set pre_vote", "NAME=VALUE"),
+                             ("--preset etdc", '"etcd"'), ("--set members=5 --set members=7", "expected one value")):
+            for command in ("run three.json", "compare three.json", "share three.json", "explore three.json",
+                            "export three.json -f story", "fuzz --seeds 1"):
+                self.call(f"{command} {wrong}", 2, words)
+
+    def settings_of_searches(self):
+        search = "fuzz --profile calm --seeds 1..3 --shrink-time 2s --json --set members=4 --set max_inflight_msgs=9"
+        for more in ("--bug vote_not_persisted", "--scenario three.json --set bugs=vote_not_persisted"):
+            self.call(f"{search} {more} --out kept", 1, "max_inflight_msgs=9")
+        saved = [json.loads(file.read_text(encoding="utf-8"))["cluster"] for file in self.folder.glob("kept/*.json")]
+        self.check(len(saved) >= 2 and all((one["members"], one["max_inflight_msgs"]) == (4, 9) for one in saved),
+                   "shortened counterexamples keep the settings", saved)
+        for setting in ("check_quorum=false", "lease_reads=true", "S5.pre_vote=false"):
+            self.call(f"fuzz --profile calm --seeds 1..8 --set {setting}", 0, "Storms: 8")
+        self.call("fuzz --set seed=3", 2, "--seeds")
+        self.call("explore three.json --set members=1 --goal 'leaders == 1' --timeouts 1 --out one.json", 1, "1 member")
+        self.call("run --json one.json", 0, '"members":["S1"]')
+
+    def comparison(self):
+        returner = shlex.quote(str(ROOT / "assets/scenarios/disruptive_returner.json"))
+        sentence = "At 0.050 s S1 starts an election in A, but only starts a pre-vote in B."
+        table = self.call(f"compare {returner} --set pre_vote=true", 0, sentence)
+        self.check(re.search(r"^PreVote +off +on\nElections won +\d+ +1$", table, re.MULTILINE), "two columns", table)
+        both = json.loads(self.call(f"compare {returner} --set pre_vote=true --json", 0))
+        a, b = both["a"]["outcomes"], both["b"]["outcomes"]
+        self.check(both["settings"] == [{"name": "pre_vote", "a": "false", "b": "true"}] and
+                   both["first_difference"] == {"time_us": 50_000, "sentence": sentence} and
+                   a["elections_won"] > b["elections_won"] and a["leaderless_us"] > b["leaderless_us"] == 0,
+                   "PreVote saves an election", both)
+        self.call(f"run --json {returner}", 0, both["a"]["digest"])
+        self.call("compare three.json -", 0, "settings are the same", "identical", given=json.dumps(THREE))
+        self.call(f"compare three.json {returner}", 0, "After 8.000 s", "Servers", "First difference: At ")
+        self.call("compare three.json", 2, "a second scenario")
+        self.call("compare three.json three.json three.json", 2, "one or two")
+        self.call("compare three.json none.json", 2, "none.json")
 
     def storms(self):
         self.call("fuzz --seeds 1..2", 0, "Storms: 2 (profile storm)", "Nothing was found.", "seeds a minute")
@@ -130,7 +185,8 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         commands = Commands(os.path.abspath(sys.argv[1]), pathlib.Path(folder))
         for part in (commands.shards, commands.storms, commands.interruption, commands.exploration,
-                     commands.memory_limit, commands.bugs):
+                     commands.memory_limit, commands.bugs, commands.settings, commands.settings_of_searches,
+                     commands.comparison):
             part()
     skipped = f", {commands.skipped} skipped" if commands.skipped else ""
     print(f"{commands.passed} passed, {commands.failed} failed{skipped}")

@@ -203,6 +203,9 @@ def test_no_option_is_ignored():
             (f"check s.json --shrink-time 5s {SKELETON}", "--shrink-time"),
             (f"check --seed 1 --shorten-seconds 5 {SKELETON}", "--shorten-seconds"),
             ("fuzz --merge a.json --jobs 2", "--jobs"), ("bugs --jobs 2", "--jobs"),
+            ("fuzz --merge a.json --set members=3", "--set"), ("export run.ndjson -f svg --preset etcd", "--preset"),
+            ("share s.json s.json --set members=3", "--set"), ("run s.json --preset ''", "--preset"),
+            ("fuzz --bug second_vote --set bugs=none", "--bug"),
             ("logs incident --json --events", "--json"), ("explore s.json --goal ''", "--goal")):
         refused(line, option)
 

@@ -13,6 +13,7 @@
 #include <system_error>
 
 #include "base/encoding.h"
+#include "lab/scenario/given_settings.h"
 #include "output/files.h"
 #include "output/temporary.h"
 #include "viz/desktop/film_files.h"
@@ -37,6 +38,7 @@ struct FilmOptions {
   bool light = false;
   bool quiet = false;
   CaptureOptions capture;
+  lab::GivenSettings settings;
 };
 
 base::Result<const FilmFormat*> film_format_of(const std::string& path) {
@@ -129,13 +131,17 @@ int make_film(const FilmOptions& options) {
   if (const auto writable = output::check_writable(options.out); !writable) return refuse(writable.error());
   auto source = read_film_source(options.file, options.step);
   if (!source) return refuse(source.error());
+  auto changed = lab::with_given_settings(std::move(source->scenario), options.settings);
+  if (!changed) return refuse(changed.error());
+  for (const std::string& warning : changed->warnings)
+    std::cerr << "warning: " << base::printable(warning) << '\n';
   const auto capture = capture_of(options, **format, *source);
   if (!capture) return refuse(capture.error());
   Offscreen screen;
   if (const auto opened = screen.open(capture->width * capture->scale, capture->height * capture->scale);
       !opened)
     return refuse(opened.error());
-  Camera camera(load_fonts(), std::move(source->scenario), *capture,
+  Camera camera(load_fonts(), std::move(changed->scenario), *capture,
                 [&](ImDrawData& data, Rgb ground, Pixels* pixels) { screen.render(data, ground, pixels); });
   if (const auto looked = camera.check_view(); !looked) return refuse(looked.error());
   if (const auto written = write_film(options, **format, camera); !written) return refuse(written.error());
@@ -175,6 +181,10 @@ int film_command(int count, char** words) {
   line.add_option("--speed", options.speed,
                   "Virtual seconds per second of film, 0.001 to 10 (default: 0.2)");
   line.add_option("--rate", options.rate, "Pictures per second, 1 to 50 (default: 20)");
+  line.add_option("--set", options.settings.assignments, lab::kSetHelp)
+      ->type_name("NAME=VALUE")
+      ->allow_extra_args(false);
+  line.add_option("--preset", options.settings.preset, lab::preset_help())->type_name("NAME");
   line.add_flag("-q,--quiet", options.quiet, "Show no progress");
   try {
     line.parse(count, words);
@@ -184,6 +194,10 @@ int film_command(int count, char** words) {
   for (const char* name : {"--at", "--from", "--to"}) {
     if (line.count(name) == 0 || !line[name]->results().back().empty()) continue;
     std::cerr << "raftarium film: " << name << ": expected a time, got an empty text\n";
+    return 2;
+  }
+  if (line.count("--preset") > 0 && options.settings.preset.empty()) {
+    std::cerr << "raftarium film: --preset: expected a value, got an empty text\n";
     return 2;
   }
   return make_film(options);

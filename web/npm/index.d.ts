@@ -10,6 +10,24 @@ export type Time = number | string;
 /** The name of a built-in scenario, a link to a scenario, a scenario file as text, or the same as an object. */
 export type Scenario = string | object;
 
+/**
+ * Fields of a scenario's `cluster`, as `--set` takes them. Times need a unit. "S2.pre_vote" changes a single server.
+ */
+export interface Settings {
+  /** The timers, PreVote and CheckQuorum of a real system. The other settings take precedence. */
+  preset?: 'paper' | 'etcd' | 'tikv' | 'consul';
+  members?: number | string;
+  seed?: number | string;
+  pre_vote?: boolean | string;
+  check_quorum?: boolean | string;
+  /** "150ms", which means once to twice that, or "150ms..155ms". */
+  election_timeout?: string;
+  heartbeat?: string;
+  /** The mean time that a message takes one way. */
+  latency?: string;
+  [name: string]: string | number | boolean | string[] | undefined;
+}
+
 /** As in `raftarium export --format events`. Further fields depend on `kind`. */
 export interface WorldEvent {
   event: number;
@@ -62,7 +80,7 @@ export interface State {
 export class World {
   private constructor();
   /** Rejects with the line and the field of each mistake. */
-  static create(scenario: Scenario): Promise<World>;
+  static create(scenario: Scenario, options?: { settings?: Settings }): Promise<World>;
   readonly nowUs: number;
   /** The end of the scenario. Time can go on after it, up to one hour. */
   readonly endUs: number;
@@ -74,6 +92,13 @@ export class World {
   runUntil(predicate: string, within?: Time): boolean;
   /** Acts now. Throws if the action has a mistake or makes no sense. */
   act(action: Action): void;
+  /**
+   * Plays the same actions again with these settings, up to the same time. Returns warnings about unwise settings and
+   * skipped actions. Throws if a setting is invalid, and then changes nothing.
+   */
+  set(settings: Settings): string[];
+  /** Every setting, with its value as `set` takes it. */
+  settings(): Record<string, string>;
   /** Everything that happened from this time on. Each call plays the world again from its start. */
   events(from?: Time): WorldEvent[];
   state(): State;

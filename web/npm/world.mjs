@@ -27,11 +27,23 @@ async function instanceWithRoom() {
 // "1.5s" or "1500", but not "1 == leaders" or "10.0.0.1.voter".
 const looksLikeTime = (text) => /^-?[\d.][^=<>]*$/.test(text) && !/\.\D| \D+ /.test(text);
 
+// One NAME=VALUE per line, as web/world.cpp reads them. An array becomes a list with commas.
+function linesOf(settings) {
+  if (typeof settings !== 'object' || settings === null || Array.isArray(settings)) {
+    throw new TypeError(`settings: expected an object such as { pre_vote: false }, got ${JSON.stringify(settings)}`);
+  }
+  const lines = Object.entries(settings).filter(([, value]) => value !== undefined)
+    .map(([name, value]) => `${name}=${value}`);
+  const broken = lines.find((line) => line.includes('\n'));
+  if (broken) throw new Error(`settings: expected one line, got ${JSON.stringify(broken)}`);
+  return lines.join('\n');
+}
+
 export class World {
   #instance; // undefined after dispose()
   #number;
 
-  static async create(scenario) {
+  static async create(scenario, { settings = {} } = {}) {
     const { text: given, name, query } = scenarioIn(scenario);
     const text = name === null ? given : await source.scenario(name, meansFormer(query));
     const instance = await instanceWithRoom();
@@ -42,6 +54,12 @@ export class World {
     world.#instance = instance;
     world.#number = worlds;
     forgotten.register(world, worlds, world);
+    try {
+      if (linesOf(settings)) world.set(settings);
+    } catch (error) {
+      world.dispose();
+      throw error;
+    }
     return world;
   }
 
@@ -85,6 +103,19 @@ export class World {
   act(action) {
     give(this.#module, JSON.stringify(action ?? null));
     demand(this.#module, this.#module._world_act(this.#number));
+  }
+
+  set(settings) {
+    give(this.#module, linesOf(settings));
+    const answer = this.#ask('_world_set');
+    const [first, ...warnings] = answer.split('\n');
+    if (first !== 'ok') throw new Error(answer);
+    return warnings;
+  }
+
+  settings() {
+    const lines = this.#ask('_world_settings').split('\n').filter(Boolean);
+    return Object.fromEntries(lines.map((line) => line.split(/=(.*)/, 2)));
   }
 
   events(from = 0) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "lab/scenario/given_settings.h"
 #include "lab/scenario/scenario.h"
 
 namespace raftarium::cli {
@@ -18,15 +19,24 @@ struct RunOptions {
   bool json = false;               // one JSON object per file
   std::string data;                // a directory for the members' real disks; allows only one file
   bool resume = false;             // with `data`: continue an earlier run
+  lab::GivenSettings settings{};
 };
 
 // Plays scenarios and prints the story (time, what, why), the expectations and the digest.
 int run(const RunOptions& options, std::ostream& out, std::ostream& err);
 
+struct CompareRequest {
+  std::vector<std::string> files;  // A and B, or one scenario for both
+  lab::GivenSettings settings{};   // of B
+  bool json = false;
+};
+// Plays both runs, and prints the settings that differ, the outcomes and the first difference. It judges neither run.
+int compare(const CompareRequest& request, std::ostream& out, std::ostream& err);
+
 // Prints a link to a scenario, or to the user's own lessons and exercises, without the page's address. Several of
 // them, or one with a title, make a set.
 int share(const std::vector<std::string>& files, const std::string& title, std::ostream& out,
-          std::ostream& err);
+          std::ostream& err, const lab::GivenSettings& settings = {});
 // Prints the scenario, or the lessons and exercises, in a link. "-" reads the link from standard input.
 int open(const std::string& link, std::ostream& out, std::ostream& err);
 
@@ -42,6 +52,7 @@ struct ExportRequest {
   std::int64_t from_us = 0;
   std::int64_t until_us = 0;  // 0: the scenario's end
   bool heartbeats = false;
+  lab::GivenSettings settings{};
 };
 // Plays a scenario and writes what happens, for other programs and for paper.
 int export_scenario(const ExportRequest& request, std::ostream& out, std::ostream& err);
@@ -96,5 +107,8 @@ base::Result<std::string> read_scenario_file(const std::string& path);
 bool is_same_file(const std::string& input, const std::string& target);
 // Reads a scenario from a file, or from a link in the file.
 base::Result<lab::Scenario> open_scenario(const std::string& path);
+// Applies --set and --preset, and prints their warnings. An error in `scenario` is passed on.
+base::Result<lab::Scenario> with_settings_of_options(base::Result<lab::Scenario> scenario,
+                                                     const lab::GivenSettings& settings, std::ostream& err);
 
 }  // namespace raftarium::cli

@@ -23,6 +23,9 @@ std::optional<int> export_recording(const ExportRequest& request, std::ostream& 
     err << "export: " << what << '\n';
     return 2;
   };
+  if (!request.settings.empty())
+    return fail(
+        "--set and --preset have no effect on the recording of a program, which is not played again");
   if (request.heartbeats && (*format == lab::ExportFormat::Events || *format == lab::ExportFormat::ShiViz))
     return fail("--heartbeats has no effect with --format " + request.format +
                 "; it is for story, markdown and svg");

@@ -62,7 +62,30 @@ base::Result<hunt::Seeds> read_seeds(const FuzzRequest& request) {
   return seeds;
 }
 
-base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request) {
+// Without a scenario, the settings must fit the default cluster.
+base::Status read_settings(const FuzzRequest& request, std::optional<lab::Scenario>& scenario,
+                           hunt::StormPlan& plan, std::ostream& err) {
+  if (request.settings.empty()) return {};
+  lab::Scenario usual;
+  usual.name = "random clusters";
+  usual.cluster = hunt::fallback_cluster(plan);
+  auto changes = lab::changes_of(request.settings, scenario.value_or(usual).cluster);
+  if (!changes) return changes.error();
+  for (const lab::SettingChange& change : *changes) {
+    if (change.name == "seed" && request.target.from_us == 0)
+      return base::Error{
+          "--set seed has no effect without --from, because each run has its own seed; use --seeds"};
+    if (change.name == "bugs" && !request.bugs.empty())
+      return base::Error{"--bug has no effect with --set bugs, which replaces all bugs"};
+  }
+  auto changed = with_settings_of_options(scenario.value_or(usual), request.settings, err);
+  if (!changed) return changed.error();
+  if (scenario) scenario = std::move(*changed);
+  plan.settings = std::move(*changes);
+  return {};
+}
+
+base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request, std::ostream& err) {
   hunt::StormPlan plan{.profile = hunt::profile_named(request.profile), .version = request.version};
   if (plan.profile == nullptr) {
     std::vector<std::string> known;
@@ -81,6 +104,7 @@ base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request) {
     if (!opened) return opened.error();
     scenario = std::move(*opened);
   }
+  if (const auto status = read_settings(request, scenario, plan, err); !status) return status.error();
   auto target = read_target(request.target, scenario ? &*scenario : nullptr);
   if (!target) return target.error();
   plan.target = std::move(*target);
@@ -99,6 +123,10 @@ std::string what_is_played(const hunt::StormPlan& plan) {
       what += base::text(", bug ", raft::describe(static_cast<raft::Bug>(i)));
   }
   if (plan.version != sim::kNewestVersion) what += base::text(", as version ", plan.version);
+  for (const lab::SettingChange& change : plan.settings) {
+    what += base::text(", ", change.server == raft::kNone ? "" : sim::name(change.server) + '.',
+                       change.name, '=', base::printable(change.value));
+  }
   if (plan.opening) {
     base::Hasher hasher;
     hasher.add(lab::to_json(*plan.opening, false));
@@ -286,7 +314,8 @@ class Fuzzing {
   bool shorten_and_save(hunt::Finding& finding) {
     const hunt::Storm storm = hunt::play_storm(plan_, finding.seed);
     const Stopwatch watch(request_.shorten_seconds);
-    const hunt::ShortenOptions options{plan_.target, plan_.opening ? plan_.opening->actions.size() : 0};
+    hunt::ShortenOptions options{plan_.target, plan_.opening ? plan_.opening->actions.size() : 0};
+    options.settings = plan_.settings;
     const hunt::Shortened shortened =
         hunt::shorten(storm.scenario, *storm.failure, options, [&](std::size_t actions) {
           if (progress_.is_due())
@@ -333,7 +362,7 @@ base::Result<std::pair<std::uint64_t, std::uint64_t>> read_seed_range(const std:
 int fuzz(const FuzzRequest& request, std::ostream& out, std::ostream& err) {
   if (!request.merge.empty()) return merge_shards(request, out, err);
   const auto seeds = read_seeds(request);
-  auto plan = seeds ? read_plan(request) : seeds.error();
+  auto plan = seeds ? read_plan(request, err) : seeds.error();
   if (!plan) {
     err << "fuzz: " << plan.error().message << '\n';
     return 2;

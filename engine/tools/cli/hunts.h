@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "hunt/explore/explore.h"
+#include "lab/scenario/given_settings.h"
 
 namespace raftarium::cli {
 
@@ -33,6 +34,7 @@ struct FuzzRequest {
   std::string out;  // a folder
   std::int64_t shorten_seconds = 60;
   std::vector<std::string> merge;  // files
+  lab::GivenSettings settings{};
 };
 // Exit code 1: a storm failed or met the goal, or shards are missing; 3: it was interrupted before either.
 int fuzz(const FuzzRequest& request, std::ostream& out, std::ostream& err);
@@ -45,6 +47,7 @@ struct ExploreRequest {
   std::uint64_t memory_mb = 2048;
   std::string out;  // a file
   bool keeps_cuts = false;
+  lab::GivenSettings settings{};
 };
 // Exit code 0: the search has finished without a find; 1: a find; 3: neither is certain.
 int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err);

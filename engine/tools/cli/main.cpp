@@ -72,6 +72,26 @@ void add_hunt_options(CLI::App& command, raftarium::cli::HuntOptions& options) {
   command.add_flag("--json", options.json, "Print the result as JSON");
 }
 
+void add_setting_options(CLI::App& command, raftarium::lab::GivenSettings& settings) {
+  command.add_option("--set", settings.assignments, raftarium::lab::kSetHelp)
+      ->type_name("NAME=VALUE")
+      ->allow_extra_args(false);
+  command.add_option("--preset", settings.preset, raftarium::lab::preset_help())->type_name("NAME");
+}
+
+CLI::App* add_compare(CLI::App& program, raftarium::cli::CompareRequest& request) {
+  CLI::App* compare = program.add_subcommand(
+      "compare", "Play two scenarios, or one with other settings, and print how the runs differ");
+  compare
+      ->add_option(
+          "files", request.files,
+          "Scenarios A and B, or one for both; --set and --preset change B; - reads standard input")
+      ->required();
+  add_setting_options(*compare, request.settings);
+  compare->add_flag("--json", request.json, "Print the result as JSON");
+  return compare;
+}
+
 void add_target_options(CLI::App& command, raftarium::cli::TargetOptions& options) {
   add_time_option(command,
                   {"--from", "--from-ms", TimeUnit::Milliseconds, TimeUnit::Microseconds, 0, kHourUs,
@@ -96,6 +116,7 @@ CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
   CLI::Option* scenario = fuzz->add_option("--scenario", request.scenario,
                                            "Use this scenario's cluster instead of random ones");
   add_target_options(*fuzz, request.target);
+  add_setting_options(*fuzz, request.settings);
   for (const char* from : {"--from", "--from-ms"}) fuzz->get_option(from)->needs(scenario);
   fuzz->add_option("--bug", request.bugs, "Switch this bug on; `raftarium bugs` lists them")
       ->excludes(scenario);
@@ -124,6 +145,7 @@ CLI::App* add_explore(CLI::App& program, raftarium::cli::ExploreRequest& request
       "explore", "Try every schedule within budgets; exit code 1 if one breaks a rule or meets the goal");
   explore->add_option("file", request.file, "Scenario file (JSON); - reads standard input")->required();
   add_target_options(*explore, request.target);
+  add_setting_options(*explore, request.settings);
   for (const hunt::BudgetName& budget : hunt::kBudgetNames) {
     std::uint32_t& amount = request.budgets.*budget.amount;
     explore
@@ -234,6 +256,7 @@ int main(int argc, char** argv) {
   run->add_option("files", options.files, "Scenario files (JSON); - reads standard input")->required();
   run->add_flag("-q,--quiet", options.quiet, "Print one line per file");
   run->add_flag("--json", options.json, "Print one JSON object per file");
+  add_setting_options(*run, options.settings);
 #ifndef __EMSCRIPTEN__
   CLI::Option* data =
       run->add_option("--data", options.data,
@@ -246,7 +269,11 @@ int main(int argc, char** argv) {
   run->add_flag("--resume", options.resume, "Continue the run stored in the --data directory")->needs(data);
 #endif
 
+  cli::CompareRequest to_compare;
+  const CLI::App* compare = add_compare(program, to_compare);
+
   std::vector<std::string> shared;
+  lab::GivenSettings shared_settings;
   std::string title;
   CLI::App* share = program.add_subcommand(
       "share", "Print a link that contains these files; add it to the page's address");
@@ -255,6 +282,7 @@ int main(int argc, char** argv) {
                    "One scenario, or your own lessons and exercises; - reads standard input")
       ->required();
   share->add_option("--title", title, "Title for this set of lessons and exercises (default: none)");
+  add_setting_options(*share, shared_settings);
 
   std::string link;
   CLI::App* open = program.add_subcommand("open", "Print the files that a link contains");
@@ -280,6 +308,7 @@ int main(int argc, char** argv) {
                   request.until_us);
   export_it->add_flag("--heartbeats", request.heartbeats,
                       "Also show heartbeats and their replies (svg, or the story of a recording)");
+  add_setting_options(*export_it, request.settings);
 
   cli::FuzzRequest to_fuzz;
   const CLI::App* fuzz = add_fuzz(program, to_fuzz);
@@ -430,7 +459,8 @@ int main(int argc, char** argv) {
   if (*bugs) return ended(out, cli::bugs(bugs_request, out, err));
   if (*check_lessons) return ended(out, cli::check_lessons(lessons, out, err));
   if (*check_exercises) return ended(out, cli::check_exercises(exercises, students, out, err));
-  if (*share) return ended(out, cli::share(shared, title, out, err));
+  if (*share) return ended(out, cli::share(shared, title, out, err, shared_settings));
+  if (*compare) return ended(out, cli::compare(to_compare, out, err));
   if (*open) return ended(out, cli::open(link, out, err));
   if (*export_it) return ended(out, cli::export_scenario(request, out, err));
   return ended(out, cli::run(options, out, err));

@@ -229,7 +229,8 @@ int run(const RunOptions& options, std::ostream& out, std::ostream& err) {
   int status = 0;
   for (const std::string& file : options.files) {
     const auto text = read_scenario_file(file);
-    const auto scenario = text ? lab::open_given(json::given_name(file), *text) : text.error();
+    const auto scenario = with_settings_of_options(
+        text ? lab::open_given(json::given_name(file), *text) : text.error(), options.settings, err);
     if (!scenario && text && is_schema(*text)) {
       if (!options.json) out << "skip " << json::given_name(file) << ": a schema, not a scenario\n";
       continue;

@@ -1,4 +1,5 @@
 #include <ostream>
+#include <utility>
 
 #include <nlohmann/json.hpp>
 
@@ -37,7 +38,8 @@ base::Result<std::string> link_to_tasks(const std::vector<Given>& files, const s
   return kind + base::query_encoded(tasks.front().name) + *brings;
 }
 
-base::Result<std::string> link_to(const std::vector<std::string>& paths, const std::string& title) {
+base::Result<std::string> link_to(const std::vector<std::string>& paths, const std::string& title,
+                                  const lab::GivenSettings& settings, std::ostream& err) {
   std::vector<Given> files;
   for (const std::string& path : paths) {
     auto text = read_scenario_file(path);
@@ -45,8 +47,12 @@ base::Result<std::string> link_to(const std::vector<std::string>& paths, const s
     files.push_back({json::given_name(path), std::move(*text)});
   }
   const Given& first = files.front();
-  if (files.size() > 1 || classroom::is_own_task(first.text)) return link_to_tasks(files, title);
-  const auto scenario = lab::open_given(first.name, first.text);
+  if (files.size() > 1 || classroom::is_own_task(first.text)) {
+    if (settings.empty()) return link_to_tasks(files, title);
+    return base::Error{
+        "share: --set and --preset have no effect on lessons and exercises; they are for one scenario"};
+  }
+  const auto scenario = with_settings_of_options(lab::open_given(first.name, first.text), settings, err);
   if (!scenario) return scenario.error();
   if (!title.empty())
     return base::Error{"share: --title has no effect on a scenario; change \"title\" in " + first.name};
@@ -75,9 +81,21 @@ base::Result<lab::Scenario> open_scenario(const std::string& path) {
   return text ? lab::open_given(json::given_name(path), *text) : text.error();
 }
 
+base::Result<lab::Scenario> with_settings_of_options(base::Result<lab::Scenario> scenario,
+                                                     const lab::GivenSettings& settings,
+                                                     std::ostream& err) {
+  if (!scenario || settings.empty()) return scenario;
+  const std::string name = base::printable(scenario->name);
+  auto changed = lab::with_given_settings(std::move(*scenario), settings);
+  if (!changed) return base::Error{"settings for " + name + ": " + changed.error().message};
+  for (const std::string& warning : changed->warnings)
+    err << "warning: " << name << ": " << warning << '\n';
+  return std::move(changed->scenario);
+}
+
 int share(const std::vector<std::string>& files, const std::string& title, std::ostream& out,
-          std::ostream& err) {
-  const auto link = link_to(files, title);
+          std::ostream& err, const lab::GivenSettings& settings) {
+  const auto link = link_to(files, title, settings, err);
   (link ? out << *link : err << link.error().message) << '\n';
   return link ? 0 : 2;
 }

@@ -172,7 +172,13 @@ class Shortener {
   bool attempt_with(const Change& change) {
     if (stopped_) return false;
     lab::Scenario candidate = best_.scenario;
-    return change(candidate) && attempt(std::move(candidate));
+    return change(candidate) && has_settings(candidate.cluster) && attempt(std::move(candidate));
+  }
+
+  bool has_settings(const sim::WorldConfig& cluster) const {
+    if (options_.settings.empty()) return true;
+    const auto wanted = lab::with_settings(cluster, options_.settings);
+    return wanted && lab::setting_differences(cluster, *wanted).empty();
   }
 
   void simplify_cluster() {

@@ -10,6 +10,7 @@
 
 #include "base/function_ref.h"
 #include "hunt/common/failure.h"
+#include "lab/scenario/settings.h"
 
 namespace raftarium::hunt {
 
@@ -36,6 +37,8 @@ struct ShortenOptions {
   std::uint64_t most_steps = 60'000'000;
   // Plays candidates in something else than a world of our engine. It decides which failures count. May be empty.
   base::FunctionRef<Tried(const lab::Scenario&)> play{};
+  // The user has asked for these, so the cluster keeps them.
+  std::vector<lab::SettingChange> settings{};
 };
 
 // `go_on` is asked before each try with the fewest actions so far, and may be empty. If it returns false, the best

@@ -1,6 +1,7 @@
 #include "hunt/storms/storm.h"
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "hunt/storms/fault_loop.h"
@@ -15,13 +16,33 @@ namespace {
 
 using Do = sim::Command::Kind;
 
+sim::WorldConfig with_version_and_bugs(sim::WorldConfig cluster, const StormPlan& plan) {
+  cluster.bugs = plan.bugs;
+  cluster.version = plan.version;
+  cluster.allowed_fixes = plan.allowed_fixes;
+  return cluster;
+}
+
+// Random choices give way to the plan's settings: lease reads need CheckQuorum, and a named server must exist.
+sim::WorldConfig cluster_of(const StormPlan& plan, std::uint64_t seed) {
+  sim::WorldConfig cluster = with_version_and_bugs(random_cluster(*plan.profile, seed), plan);
+  if (plan.settings.empty()) return cluster;
+  if (auto changed = lab::with_settings(cluster, plan.settings)) return std::move(*changed);
+  sim::WorldConfig fallback = fallback_cluster(plan);
+  fallback.seed = seed;
+  cluster.check_quorum = fallback.check_quorum;
+  cluster.lease_reads = fallback.lease_reads;
+  cluster.members = fallback.members;
+  cluster.learners.clear();
+  cluster.spares.clear();
+  if (auto changed = lab::with_settings(cluster, plan.settings)) return std::move(*changed);
+  return lab::with_settings(fallback, plan.settings).value();
+}
+
 lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
   if (!plan.opening) {
     lab::Scenario scenario;
-    scenario.cluster = random_cluster(*plan.profile, seed);
-    scenario.cluster.bugs = plan.bugs;
-    scenario.cluster.version = plan.version;
-    scenario.cluster.allowed_fixes = plan.allowed_fixes;
+    scenario.cluster = cluster_of(plan, seed);
     return scenario;
   }
   lab::Scenario scenario = *plan.opening;
@@ -146,6 +167,10 @@ std::uint32_t strike_until(const Profile& profile, FaultInjector& injector, sim:
 }
 
 }  // namespace
+
+sim::WorldConfig fallback_cluster(const StormPlan& plan) {
+  return with_version_and_bugs(lab::default_cluster(), plan);
+}
 
 Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   const Profile& profile = *plan.profile;

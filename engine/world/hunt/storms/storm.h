@@ -3,10 +3,12 @@
 
 #include <cstdint>
 #include <optional>
+#include <vector>
 
 #include "hunt/common/failure.h"
 #include "hunt/storms/coverage.h"
 #include "hunt/storms/profile.h"
+#include "lab/scenario/settings.h"
 
 namespace raftarium::hunt {
 
@@ -19,7 +21,11 @@ struct StormPlan {
   int version = sim::kNewestVersion;  // of random clusters, see raft/fixes.h
   Target target{};
   raft::Fixes allowed_fixes = raft::Fixes::all();  // of random clusters, see sim::WorldConfig
+  // Applied to each random cluster; an opening must have them already. REQUIRES: they fit fallback_cluster().
+  std::vector<lab::SettingChange> settings{};
 };
+// Takes the place of a random cluster that cannot have the plan's settings.
+sim::WorldConfig fallback_cluster(const StormPlan& plan);
 
 struct Storm {
   lab::Scenario scenario;  // plays the same storm, up to its failure

@@ -48,15 +48,10 @@ raft::NodeId most_up_to_date(const sim::World& world) {
   raft::NodeId best(1);
   std::pair<raft::Term, raft::Index> best_end;
   for (const raft::NodeId node : world.members()) {
-    const member::Member& member = world.member(node);
-    const raft::Status status = member.status();
-    const auto last =
-        status.last_index >= status.first_index ? log_entry_of(member, status.last_index) : std::nullopt;
-    const raft::Term term =
-        last ? last->term : world.checkers().committed_term(status.last_index).value_or(raft::Term());
-    if (std::pair(term, status.last_index) <= best_end) continue;
+    const raft::Status status = world.member(node).status();
+    if (std::pair(status.last_term, status.last_index) <= best_end) continue;
     best = node;
-    best_end = {term, status.last_index};
+    best_end = {status.last_term, status.last_index};
   }
   return best;
 }
