@@ -168,6 +168,15 @@ sim::WorldConfig inherited_from(sim::WorldConfig cluster) {
   return cluster;
 }
 
+// A server starts from its own copy of the configuration, so that copy needs the cluster's size, seed, logs and bugs.
+sim::WorldConfig with_shared_settings(const sim::WorldConfig& own, const sim::WorldConfig& cluster) {
+  sim::WorldConfig merged = inherited_from(cluster);
+  for (const sim::Setting& field : sim::settings()) {
+    if (field.of_member) field.set(merged, field.get(own));
+  }
+  return merged;
+}
+
 void resize_cluster(std::size_t members, sim::WorldConfig& cluster) {
   cluster.members = members;
   for (auto* nodes : {&cluster.learners, &cluster.spares})
@@ -221,6 +230,7 @@ class ClusterEditor {
       if (at > cluster_.own.size()) continue;
       if (auto status = change_timers(timers, config_at(at)); !status) return status.error();
     }
+    for (sim::WorldConfig& own : cluster_.own) own = with_shared_settings(own, cluster_);
     const auto is_inherited = [&](const sim::WorldConfig& own) {
       const auto all = sim::settings();
       return std::all_of(all.begin(), all.end(), [&](const sim::Setting& field) {
