@@ -115,6 +115,11 @@ ACTIONS = [
     {"do": "nemesis", "faults": ["crash", "pause", "partition", "cut", "clog", "delay", "drift", "jump"],
      "strikes": 10000, "between_us": 60000000, "lasts_us": 60000000},
     {"do": "leave_joint", "through": "S1"},
+    {"do": "add_server"},
+    {"do": "remove_server"},
+    {"do": "remove_server", "node": "leader"},
+    {"do": "configure", "pre_vote": True},
+    {"do": "configure", "pre_vote": False, "node": "S1", "heartbeat_us": 20000},
     {"do": "set_process"},
     {"do": "set_process", "node": "leader", "step_us": 60000000, "stall_per_million": 1000000, "stall_us": 1},
 ]

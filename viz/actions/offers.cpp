@@ -321,13 +321,18 @@ std::vector<Offer> membership_offers(const Frame& frame, const MemberView& membe
       break;
     case Standing::Learner:
       add("members.promote", "Promote to a voter", text::kPromote, Change::Promote, false);
-      add("members.remove", "Remove", text::kRemoveMember, Change::Remove, true);
+      add("members.remove", "Propose its removal", text::kRemoveMember, Change::Remove, true);
       break;
     default:
       add("members.demote", "Make it a learner", text::kDemote, Change::AddLearner, false);
-      add("members.remove", "Remove", text::kRemoveMember, Change::Remove, true);
+      add("members.remove", "Propose its removal", text::kRemoveMember, Change::Remove, true);
       add_replacements(frame, member.id, offers);
       break;
+  }
+  const raft::ConfState& now = frame.configuration;
+  if (now.has(member.id) && (now.voters.size() > 1 || !now.has_voter(member.id))) {
+    offers.push_back({"members.remove_server", "Remove " + frame.names.of(member.id),
+                      text::kRemoveServerTip, about(CommandKind::RemoveServer, member.id), true});
   }
   offers.push_back({"members.change", "Change …", text::kChangeMembers,
                     reconfigure({}, raft::ConfChangeTransition::Auto), false, true});

@@ -1,5 +1,6 @@
 // Offers for random faults, for faults of the next operation, and for settings of all links or disks at once.
 
+#include <algorithm>
 #include <array>
 
 #include "viz/actions/acts.h"
@@ -171,6 +172,12 @@ std::vector<Offer> network_offers(const Frame& frame) {
     offers.push_back({"partition.size", "Partition at random …", text::kPartSize, part, true, true});
   }
   offers.push_back({"nemesis.as", "Nemesis …", text::kNemesisAs, std::move(nemesis), true, true});
+  const bool has_spare =
+      std::any_of(frame.members.begin(), frame.members.end(),
+                  [&](const MemberView& member) { return !frame.configuration.has(member.id); });
+  if (has_spare || frame.members.size() < sim::kMaxMembers)
+    offers.push_back({"add_server", "Add server", text::kAddServerTip,
+                      about(sim::Command::Kind::AddServer, raft::kNone)});
   return offers;
 }
 

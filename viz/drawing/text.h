@@ -291,6 +291,10 @@ inline constexpr const char* kReplace =
     "In one step, through a joint configuration. Until that ends, decisions need a majority of the old "
     "half and one of the new half (§4.3).";
 inline constexpr const char* kStayJoint = "The same, but the joint configuration stays until you leave it.";
+inline constexpr const char* kAddServerTip =
+    "A spare or a new server joins as a learner, catches up and becomes a voter.";
+inline constexpr const char* kRemoveServerTip =
+    "Takes it out of the cluster as an operator would: a leader hands over first.";
 inline constexpr const char* kLeaveJoint =
     "Ends the joint configuration: from then on only the new half decides.";
 

@@ -407,7 +407,8 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   take_marks(timeline.marks(), frame.marks);
   frame.branches = timeline.branches();
   frame.branch = timeline.branch();
-  if (looking.disk_of != raft::kNone) {
+  // The server may be added only later.
+  if (looking.disk_of != raft::kNone && looking.disk_of.value() <= frame.members.size()) {
     frame.disk = look_at_disk(world, looking.disk_of, before.disk ? std::move(*before.disk) : DiskView{});
   }
   return frame;

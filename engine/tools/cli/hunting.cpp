@@ -12,6 +12,7 @@
 #include "cli/commands.h"
 #include "hunt/bugs/bug_hunt.h"
 #include "json/did_you_mean.h"
+#include "lab/scenario/rollout.h"
 #include "output/files.h"
 
 namespace raftarium::cli {
@@ -42,9 +43,9 @@ base::Result<hunt::Target> read_target(const TargetOptions& options, const lab::
                                   " (the scenario's end), got ", base::format_duration(options.from_us))};
   }
   if (options.goal.empty()) return target;
-  auto goal = scenario == nullptr
-                  ? lab::Predicate::parse(options.goal)
-                  : lab::Predicate::parse(options.goal, scenario->cluster.members, scenario->cluster.names);
+  auto goal = scenario == nullptr ? lab::Predicate::parse(options.goal)
+                                  : lab::Predicate::parse(options.goal, lab::most_servers(*scenario),
+                                                          scenario->cluster.names);
   if (!goal) return base::Error{"--goal: " + goal.error().message};
   target.goal = std::move(*goal);
   return target;

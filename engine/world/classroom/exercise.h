@@ -78,8 +78,9 @@ struct Exercise {
   std::vector<Answer> reasons;  // its answers
   std::string because;          // explains the right answer; empty: its `why` does
   std::vector<Goal> goals;
-  std::vector<Allowance> allowed;  // the only actions allowed; empty: any action, any number of times
-  std::uint32_t par = 0;           // number of actions that are enough; 0: nothing to do
+  // The only actions allowed. Empty: any action, any number of times, except those of sim::is_operation().
+  std::vector<Allowance> allowed;
+  std::uint32_t par = 0;  // number of actions that are enough; 0: nothing to do
   std::vector<Advice> advice;
   std::vector<Sample> samples;        // the first one is the solution
   std::vector<sim::Property> unsaid;  // see leaves_unsaid()

@@ -9,6 +9,7 @@
 #include "embedded/former_exercises.h"
 #include "json/field_reader.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/rollout.h"
 
 namespace raftarium::classroom {
 
@@ -127,7 +128,7 @@ class Reader {
     const std::string text = fields_.text(object, path, field, lab::kMaxPredicateBytes, true);
     if (text.empty()) return std::nullopt;
     std::vector<lab::PredicateMistake> mistakes;
-    auto read = lab::Predicate::read(text, exercise_.scenario.cluster.members, mistakes,
+    auto read = lab::Predicate::read(text, lab::most_servers(exercise_.scenario), mistakes,
                                      exercise_.scenario.cluster.names);
     for (const lab::PredicateMistake& mistake : mistakes)
       fields_.complain_inside(FieldReader::join(path, field), mistake.offset, mistake.what);

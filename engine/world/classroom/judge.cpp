@@ -188,9 +188,9 @@ std::vector<sim::Command::Kind> acts_of(const lab::Journal& journal) {
 }
 
 std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal) {
-  if (exercise.allowed.empty()) return {};
   const std::vector<sim::Command::Kind> acts = counted_by_link(journal);
   for (const sim::Command::Kind kind : acts) {
+    if (exercise.allowed.empty() && !sim::is_operation(kind)) continue;
     const auto used = static_cast<std::uint32_t>(std::count(acts.begin(), acts.end(), kind));
     const auto allowed = std::find_if(exercise.allowed.begin(), exercise.allowed.end(),
                                       [&](const Allowance& a) { return a.kind == kind; });

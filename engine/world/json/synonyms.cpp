@@ -11,7 +11,7 @@ const std::vector<Synonyms>& synonyms() {
       {"swap", "cas compareandswap compareandset compareswap txn transaction testandset"},
       {"load", "benchmark bench stress traffic workload client clients requests hammer"},
       {"reconfigure",
-       "add remove addmember removemember addnode removenode addserver removeserver addvoter removevoter addpeer "
+       "add remove addmember removemember addnode removenode addvoter removevoter addpeer "
        "removepeer addlearner addnonvoter promote demote demotevoter memberadd memberremove memberpromote confchange "
        "confchangev2 configchange changeconfig changeconfiguration changemembership membershipchange membership "
        "reconfig join leave scale scaleup scaledown evict replace"},
@@ -48,6 +48,9 @@ const std::vector<Synonyms>& synonyms() {
       {"damage", "corrupt corruption bitflip flipbit bitrot flip"},
       {"snapshot", "compact compaction takesnapshot savesnapshot makesnapshot checkpoint compactlog"},
       {"leave_joint", "leavejointconsensus endjoint finishjoint finalize autoleave"},
+      {"add_server", "newserver grow scaleout"},
+      {"remove_server", "decommission shrink scalein"},
+      {"configure", "reload reconfigurenode upgrade rollingrestart rollout"},
       {"set_process", "process slowprocess cpu slownode setcpu"},
 
       // Fields of actions and triggers.
@@ -227,7 +230,6 @@ const std::vector<Explanation>& explanations() {
        "there are no backups: a member recovers from its own disk, or from the leader's snapshot"},
       {"latency_min_us", "node member server",
        R"(a link has two ends: name the sender in "from", or the receiver in "to")"},
-      {"restart", "reload reconfigurenode upgrade", "a member's settings cannot change during a run"},
       {"pause", "sleep wait waitfor waituntil",
        R"(no action waits: give the next one a later "at", or "when")"},
       {"delete", "deleterange deleteprefix", R"("delete" takes one key; there are no ranges)"},

@@ -18,11 +18,11 @@ raftarium_module(
     exports/export.cpp exports/export_svg.cpp exports/export_tla.cpp
     scenario/settings.cpp scenario/settings_actions.cpp scenario/settings_table.cpp scenario/settings_text.cpp
     timeline/action_marks.cpp timeline/branch.cpp
-    scenario/action.cpp telling/narration_mistakes.cpp
+    scenario/action.cpp scenario/rollout.cpp telling/narration_mistakes.cpp
   HEADERS
     scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h
-    scenario/action.h scenario/trigger.h
+    scenario/action.h scenario/rollout.h scenario/trigger.h
     telling/glossary.h telling/leases.h telling/memory.h telling/narration.h telling/narration_fold.h
     telling/campaigns.h telling/narration_waits.h telling/rules.h
     timeline/action_tracker.h timeline/causes.h timeline/kept_session.h timeline/moments.h timeline/play.h

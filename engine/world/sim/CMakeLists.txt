@@ -6,10 +6,11 @@ raftarium_module(
     world.cpp
   SELDOM
     act_checks.cpp acts_in_vain.cpp command.cpp event.cpp faults.cpp fields.cpp names.cpp nemesis.cpp violations.cpp
-    frozen_texts.cpp kept_settings.cpp wording.cpp world_config.cpp
+    frozen_texts.cpp kept_settings.cpp new_settings.cpp operations.cpp operations_plan.cpp timers.cpp wording.cpp
+    world_config.cpp
   HEADERS
     agenda.h checkers.h command.h event.h faults.h fields.h kept_settings.h linearizability.h names.h nemesis.h
     network.h packet_network.h packet_network_inl.h quorum.h streams.h violations.h wording.h world.h
-    world_config.h
+    new_settings.h operations.h timers.h world_config.h
   DEPENDS member storage raft kv base)
 target_compile_options(raftarium_sim PRIVATE ${RAFTARIUM_STEP_FLAGS})

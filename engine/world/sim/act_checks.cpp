@@ -171,6 +171,15 @@ base::Status World::check_resolved(const Command& command) const {
         if (auto status = member_needed(change.node); !status) return status;
       }
       return check_changes(command);
+    case Kind::AddServer:
+    case Kind::RemoveServer:
+    case Kind::Configure:
+      if (command.kind != Kind::AddServer && command.node != raft::kNone) {
+        if (auto status = member_needed(command.node); !status) return status;
+      }
+      if (auto status = check_operation(command); !status)
+        return base::Error{what + status.error().message};
+      return {};
     default:  // makes sense if the members that it names exist
       for (const ActionField& has : fields_of(command.kind)) {
         if (has.field->member == nullptr || !(has.required || has.field->is_said(command))) continue;

@@ -93,6 +93,9 @@ base::Result<Command> World::resolve(const Command& command) const {
       if (is_member(node)) named[node.value()] = true;
     }
   }
+  if (command.kind == Command::Kind::AddServer) resolved.node = server_to_add();
+  if (command.kind == Command::Kind::RemoveServer && command.node == raft::kNone)
+    resolved.node = server_to_remove();
   if (!missing.empty()) return base::Error{std::string(describe(command.kind)) + ": " + missing};
   for (auto& group : resolved.groups) {
     const auto others = std::find(group.begin(), group.end(), kTheOthers);
@@ -146,7 +149,7 @@ void World::execute(const Command& asked, std::uint32_t action) {
       clients_.begin_load(*this, command);
       break;
     case Kind::Crash:
-      faults_.add(Fault::Crashed);
+      if (command.settings.empty()) faults_.add(Fault::Crashed);
       if (command.unsynced == member::Unsynced::Torn) faults_.add(Fault::TornCrash);
       stop(replica(command.node), command.unsynced);
       break;
@@ -220,6 +223,11 @@ void World::execute(const Command& asked, std::uint32_t action) {
         if (command.node == raft::kNone || command.node == r.member().id())
           use_process(r, settings_after(command, r.pace));
       }
+      break;
+    case Kind::AddServer:
+    case Kind::RemoveServer:
+    case Kind::Configure:
+      begin_operation(command);
       break;
   }
 }
@@ -340,6 +348,7 @@ void World::wipe(Replica& r, bool joins) {
     return;
   }
   use_disk(r, r.disk);
+  r.was_wiped_to_join = joins;
   r.stopped_by.clear();
   if (checking_) {
     checkers_.wiped(r.member().id(), now_us_, moment(), [this](NodeId node) { return durable_log(node); });
@@ -347,7 +356,15 @@ void World::wipe(Replica& r, bool joins) {
 }
 
 void World::restart(Replica& r, bool alone) {
-  if (auto status = alone ? r.machine.restart_alone() : r.machine.restart(); !status) {
+  const auto start = [&]() -> base::Status {
+    if (r.has_new_settings) {
+      if (auto status = take_new_settings(r); !status || !alone) return status;
+      base::Prng unused(0);
+      r.machine.crash(member::Unsynced::Kept, unused);
+    }
+    return alone ? r.machine.restart_alone() : r.machine.restart();
+  };
+  if (auto status = start(); !status) {
     faults_.add(Fault::StorageFailed);
     r.stopped_by = status.error().message;
     tell(Event::Kind::StorageFailed, r.member().id()).text = r.stopped_by;

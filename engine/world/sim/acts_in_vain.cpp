@@ -38,6 +38,10 @@ std::string why_same(const raft::ConfState& now, const Change& change, const Wor
 
 std::string World::in_vain(const Command& command) const {
   const auto resolved = resolve(command);
+  // A command may name a server that is added only later.
+  if (resolved.ok() && std::max(resolved->node, resolved->peer).value() > size()) {
+    if (const auto status = check_resolved(*resolved); !status) return status.error().message;
+  }
   return resolved.ok() ? why_in_vain(*resolved) : resolved.error().message;
 }
 

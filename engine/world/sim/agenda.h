@@ -25,11 +25,12 @@ struct Due {
     Report,
     Load,
     Strike,
-    Turn
+    Turn,
+    Operate
   };
   TimeUs time_us = 0;
   std::uint64_t sequence = 0;
-  std::uint64_t subject = 0;  // member, flight, scheduled command, request or load
+  std::uint64_t subject = 0;  // member, flight, scheduled command, request, load or queue of operations
   // Member: life, start or turn. Request: attempt. Flight: schedule. Report: what is reported.
   std::uint64_t number : 56 = 0;
   Kind kind : 8 = Kind::Tick;

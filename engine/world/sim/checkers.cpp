@@ -31,6 +31,13 @@ Checkers::Checkers(std::size_t members, raft::EntryId first, bool compares_confi
       compares_configurations_(compares_configurations),
       wording_(std::move(wording)) {}
 
+void Checkers::grow() {
+  seen_.emplace_back();
+  for (Seen& seen : seen_) {
+    if (!seen.matches.empty()) seen.matches.resize(seen_.size());
+  }
+}
+
 void Checkers::violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about,
                        std::string why, Fact earlier, Fact later, std::string corrected) {
   Violation violation{property,           now_us_,         event_, std::move(nodes), std::move(why),

@@ -42,6 +42,8 @@ class Checkers {
   bool is_as_seen(const member::Member& member) const;
   // A member restarted from what its disk kept. `durable`: needed to find out what a replaced disk took with it.
   void restarted(const member::Member& member, TimeUs now_us, std::uint64_t event, DurableLog durable = {});
+  // The world has one more member. Call restarted() for it next.
+  void grow();
   // A member's process has ended.
   void stopped(raft::NodeId node) { seen_[node.value()].leads = raft::Term(); }
   // A member lost its disk. One replaced disk breaks no promise by itself: an empty member does harm only if a leader

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
+#include "sim/new_settings.h"
 
 namespace raftarium::sim {
 
@@ -29,6 +30,11 @@ bool is_of_clients(Command::Kind kind) {
   using Kind = Command::Kind;
   return kind == Kind::Put || kind == Kind::Delete || kind == Kind::Read || kind == Kind::Swap ||
          kind == Kind::Load;
+}
+
+bool is_operation(Command::Kind kind) {
+  using Kind = Command::Kind;
+  return kind == Kind::AddServer || kind == Kind::RemoveServer || kind == Kind::Configure;
 }
 
 const char* describe(Command::Kind kind) { return row_of(kind).name; }
@@ -78,6 +84,11 @@ std::string main_part(const Command& command, const Names& names) {
       if (load.open) return text(what, ", one every ", load.every_us, " us");
       return text(what, " by ", load.clients, " clients, each after ", load.every_us, " us");
     }
+    case Kind::AddServer:
+    case Kind::RemoveServer:
+      return command.node == raft::kNone ? "" : who;
+    case Kind::Configure:
+      return target_of(command, names) + " " + describe(command.settings);
     case Kind::Crash:
       if (command.unsynced == member::Unsynced::Torn) return who + ", tearing what was not synced";
       if (command.unsynced == member::Unsynced::Kept) return who + ", keeping the page cache";

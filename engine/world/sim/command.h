@@ -143,6 +143,13 @@ struct Nemesis {
   friend bool operator==(const Nemesis&, const Nemesis&) = default;
 };
 
+// A new value for a setting of a server.
+struct NewSetting {
+  std::size_t field = 0;  // in new_setting_fields()
+  std::int64_t value = 0;
+  friend bool operator==(const NewSetting&, const NewSetting&) = default;
+};
+
 struct Command {
   enum class Kind : std::uint8_t {
     Put,      // a client writes key = value through `node` (kNone: through the leader, with retries)
@@ -177,8 +184,11 @@ struct Command {
     Damage,     // flips `bit` of byte `offset` of `file` on node's disk; if `zeroed`, loses its sector
     Snapshot,   // node makes a snapshot of its store and compacts its log
     Reconfigure,  // node (kNone: the leader) proposes `changes` of the configuration, joint as `transition` says
-    LeaveJoint,  // node (kNone: the leader) proposes to leave the joint configuration
-    SetProcess,  // sets the speed of node's process (kNone: every process)
+    LeaveJoint,    // node (kNone: the leader) proposes to leave the joint configuration
+    SetProcess,    // sets the speed of node's process (kNone: every process)
+    AddServer,     // a free or a new server becomes a learner, catches up and is promoted (operations.h)
+    RemoveServer,  // node (kNone: the last follower) hands over if it leads, and leaves the configuration
+    Configure,     // node is restarted with `settings`; kNone: every server, one after the other
   };
   Kind kind = Kind::HealAll;
   raft::NodeId node{};
@@ -216,10 +226,12 @@ struct Command {
   bool joins = false;
   // SetLink, SetDisk, SetProcess: the settings that keep their values, see kept_settings.h. 0: all are set.
   std::uint32_t kept = 0;
+  // Configure, and the Crash and Restart that carry it out. Sorted by `field`; see new_settings.h.
+  std::vector<NewSetting> settings{};
 
   friend bool operator==(const Command&, const Command&) = default;
 };
-inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::SetProcess) + 1;
+inline constexpr std::size_t kCommandKinds = static_cast<std::size_t>(Command::Kind::Configure) + 1;
 
 // The default name, "S3"; "the leader" for a stand-in. Texts for users take Names::of() instead.
 std::string name(raft::NodeId node);
@@ -227,6 +239,8 @@ std::string name(raft::NodeId node);
 bool can_fail(storage::DiskOp call, storage::DiskFault fault);
 // True for a write, a read or a load.
 bool is_of_clients(Command::Kind kind);
+// True for AddServer, RemoveServer and Configure, which take several steps.
+bool is_operation(Command::Kind kind);
 const char* describe(Command::Kind kind);  // the word in scenarios: "crash", "heal_all", ...
 // "add S4, remove S1"
 std::string describe(const std::vector<Change>& changes, const Names& names = {});

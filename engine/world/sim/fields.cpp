@@ -8,6 +8,7 @@
 #include "kv/command.h"
 #include "sim/frozen_texts.h"
 #include "sim/network.h"
+#include "sim/new_settings.h"
 
 namespace raftarium::sim {
 
@@ -396,6 +397,15 @@ ActionRow make_row(Kind kind) {
                 ". In {stall_per_million} of what it does it stalls for {stall_us}"},
                {&kStallTime, kFree, "for"}},
               " {node} step {step_us} us"};
+    case Kind::AddServer:
+      return {"add_server", {}};
+    case Kind::RemoveServer:
+      return {"remove_server", {{&kNode, kFree}}};
+    case Kind::Configure: {
+      ActionRow row{"configure", {{&kNode, kFree}}};
+      for (const Field& field : new_setting_fields()) row.fields.push_back({&field, kFree});
+      return row;
+    }
   }
   return {};
 }

@@ -46,7 +46,28 @@ void Network::change(const Command& command) {
   if (command.kind == Kind::Heal) link.clogged = false;
 }
 
+void Network::grow() {
+  const auto are_parted = [&](raft::NodeId a, raft::NodeId b) {
+    return !connected(a, b) && !connected(b, a);
+  };
+  raft::NodeId neighbour;
+  std::size_t most = 0;
+  for (raft::NodeId node(1); node.value() <= members_; ++node) {
+    std::size_t reached = 0;
+    for (raft::NodeId other(1); other.value() <= members_; ++other)
+      reached += are_parted(node, other) ? 0U : 1U;
+    if (reached <= most) continue;
+    most = reached;
+    neighbour = node;
+  }
+  grow_by_link(links_, members_, Link{usual_});
+  const raft::NodeId added(++members_);
+  for (raft::NodeId other(1); other < added; ++other)
+    link(added, other).cut = link(other, added).cut = are_parted(neighbour, other);
+}
+
 void Network::set_links(const Command& command) {
+  if (command.node == raft::kNone && command.peer == raft::kNone) usual_ = settings_after(command, usual_);
   for (raft::NodeId from(1); from.value() <= members_; ++from) {
     for (raft::NodeId to(1); to.value() <= members_; ++to) {
       LinkSettings& settings = link(from, to);
@@ -78,6 +99,7 @@ void Network::partition(const std::vector<std::vector<raft::NodeId>>& groups) {
 
 void Network::heal_all() {
   for (Link& link : links_) link.cut = link.clogged = false;
+  usual_.clogged = false;
 }
 
 bool Network::carries_like(const Network& other) const {

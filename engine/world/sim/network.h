@@ -47,7 +47,8 @@ LinkFaults draw_link_faults(const Link& link, Dice& dice, const LinkDraws& draws
 class Network {
  public:
   // Members 1 to `members`, with all links like `link`.
-  Network(std::size_t members, const Link& link) : members_(members), links_(members * members, link) {}
+  Network(std::size_t members, const Link& link)
+      : members_(members), links_(members * members, link), usual_(link) {}
 
   // REQUIRES: both are members.
   Link& link(raft::NodeId from, raft::NodeId to) { return links_[position(from, to)]; }
@@ -58,6 +59,10 @@ class Network {
   void isolate(raft::NodeId node);
   void partition(const std::vector<std::vector<raft::NodeId>>& groups);
   void heal_all();
+  // Adds a member. Its links have the settings that were last given to all links. In a partition, it is on the largest
+  // side.
+  void grow();
+  std::size_t members() const { return members_; }
   // True if the same links are cut and the same links are clogged.
   bool carries_like(const Network& other) const;
   // True if a message would arrive, apart from random loss.
@@ -74,6 +79,16 @@ class Network {
 
   std::size_t members_;
   std::vector<Link> links_;
+  LinkSettings usual_;
 };
+
+// Fits a table by link to one more member. An empty table stays empty.
+template <class Value>
+void grow_by_link(std::vector<Value>& table, std::size_t members_before, const Value& fresh = {}) {
+  if (table.empty()) return;
+  for (std::size_t from = members_before; from > 0; --from)
+    table.insert(table.begin() + static_cast<std::ptrdiff_t>(from * members_before), fresh);
+  table.insert(table.end(), members_before + 1, fresh);
+}
 
 }  // namespace raftarium::sim

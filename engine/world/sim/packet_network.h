@@ -21,6 +21,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "raft/types.h"
@@ -76,6 +77,22 @@ class PacketNetwork {
 
   const Network& links() const { return links_; }
   const Packets& packets() const { return packets_; }
+
+  // Adds a member, see Network::grow(). The other links keep their packets and their random streams.
+  void grow() {
+    const std::size_t before = links_.members();
+    links_.grow();
+    grow_by_link(streams_, before);
+    for (raft::NodeId other(1), added(before + 1); other <= added; ++other) {
+      streams_[links_.position(added, other)] = {StreamKind::Link, added.value(), other.value()};
+      streams_[links_.position(other, added)] = {StreamKind::Link, other.value(), added.value()};
+    }
+    grow_by_link(last_due_us_, before);
+    grow_by_link(last_planned_us_, before);
+    std::map<std::size_t, std::vector<Payload>> moved;
+    for (auto& [position, payloads] : carried_) moved[position + position / before] = std::move(payloads);
+    carried_ = std::move(moved);
+  }
 
   // Sends a packet. By chance, the link also sends a copy of it, or of an earlier one.
   template <class Host>

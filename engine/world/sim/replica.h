@@ -48,7 +48,9 @@ struct Replica {
   member::Member& member() { return machine.member(); }
   const member::Member& member() const { return machine.member(); }
   bool stands_still() const { return drift_ppm <= -1'000'000; }
-  bool blocks = false;  // it does nothing else while its disk syncs
+  bool blocks = false;            // it does nothing else while its disk syncs
+  bool has_new_settings = false;  // its next start must read them
+  bool was_wiped_to_join = false;
   bool waits_for_disk() const { return blocks && sync.has_value(); }
 };
 

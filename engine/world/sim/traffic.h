@@ -41,6 +41,12 @@ class Traffic {
     return network_.waits_at_clog(flight, scene.now_us());
   }
 
+  // Adds a member, see Network::grow().
+  void grow() {
+    grow_by_link(newest_arrived_, network().members());
+    network_.grow();
+  }
+
   // Sends a message; a long snapshot goes in parts. Ignores a message to an unknown member.
   void send(Scene& scene, raft::Message&& message);
 

@@ -130,23 +130,70 @@ World::World(const WorldConfig& config, std::vector<Replica> replicas, raft::Ent
              std::uint32_t run)
     : Scene(config, std::move(replicas), first), traffic_(config), clients_(run) {
   digest_.add(config.seed);
-  for (Replica& replica : replicas_) {
-    set_drift(replica, 0);
-    checkers_.restarted(replica.member(), now_us_, moment());
-    const std::uint64_t id = replica.member().id().value();
-    replica.streams = {{StreamKind::Clock, id},
-                       {StreamKind::Sync, id},
-                       {StreamKind::Crash, id},
-                       {StreamKind::Process, id}};
-    const WorldConfig& own = config_.of(replica.member().id());
-    use_disk(replica, {.sync_min_us = own.sync_min_us, .sync_mean_us = own.sync_mean_us});
-    use_process(replica, {own.step_us, own.stall_per_million, own.stall_us});
-    // Each clock has its own phase, so members do not tick in step.
-    schedule_tick(replica, random(replica.streams.clock).between(1, own.tick_us));
-    pump(replica);
-  }
+  for (Replica& replica : replicas_) switch_on(replica);
   digest_events();
   events_.clear();
+}
+
+void World::switch_on(Replica& replica) {
+  set_drift(replica, 0);
+  checkers_.restarted(replica.member(), now_us_, moment());
+  const std::uint64_t id = replica.member().id().value();
+  replica.streams = {
+      {StreamKind::Clock, id}, {StreamKind::Sync, id}, {StreamKind::Crash, id}, {StreamKind::Process, id}};
+  const WorldConfig& own = config_.of(replica.member().id());
+  use_disk(replica, {.sync_min_us = own.sync_min_us, .sync_mean_us = own.sync_mean_us});
+  use_process(replica, {own.step_us, own.stall_per_million, own.stall_us});
+  // Each clock has its own phase, so members do not tick in step.
+  schedule_tick(replica, random(replica.streams.clock).between(1, own.tick_us));
+  pump(replica);
+}
+
+member::Machine World::blank_machine(NodeId node, std::uint32_t life) const {
+  member::Options options = member_options(config_.of(node), node, 0);
+  options.first_term = raft::Term();
+  options.life = life;
+  options.wal.vote_file = config_.has("vote_file");
+  auto machine = member::Machine::start(core_config(config_.of(node), node), options);
+  CHECK(machine.ok(), "settings were checked, but ", machine.error().message);
+  return std::move(*machine);
+}
+
+// The new server is a spare, so the first configuration stays what it was.
+void World::grow() {
+  const NodeId added(++config_.members);
+  config_.spares.push_back(added);
+  if (!config_.own.empty()) {
+    WorldConfig inherited = config_;
+    inherited.own.clear();
+    config_.own.push_back(std::move(inherited));
+  }
+  traffic_.grow();
+  checkers_.grow();
+  replicas_.push_back({blank_machine(added, 0)});
+  // As at the start of a world, a server's first steps are not told.
+  const auto told = static_cast<std::ptrdiff_t>(events_.size());
+  switch_on(replicas_.back());
+  events_.erase(events_.begin() + told, events_.end());
+}
+
+// A machine keeps its settings for life, so the disk moves to a new one.
+base::Status World::take_new_settings(Replica& r) {
+  // Each start uses at most two lives, and read requests of earlier lives must not be taken for new ones.
+  member::Machine machine = blank_machine(r.member().id(), static_cast<std::uint32_t>(4 * (r.start + 1)));
+  base::Prng unused(0);
+  machine.crash(member::Unsynced::Kept, unused);
+  if (r.was_wiped_to_join) {
+    if (auto status = machine.wipe(true); !status) return status;
+  }
+  *machine.simulated() = *r.machine.simulated();
+  if (auto status = machine.restart(); !status) {
+    *r.machine.simulated() = *machine.simulated();  // a planned fault is used up
+    return status;
+  }
+  r.machine = std::move(machine);
+  r.has_new_settings = false;
+  return {};
 }
 
 std::vector<NodeId> World::members() const {
@@ -279,6 +326,9 @@ void World::step() {
       break;
     case Due::Kind::Turn:
       on_turn(due);
+      break;
+    case Due::Kind::Operate:
+      on_operate(static_cast<std::size_t>(due.subject));
       break;
   }
   end_step();

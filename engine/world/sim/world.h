@@ -22,6 +22,7 @@
 #include "sim/event.h"
 #include "sim/faults.h"
 #include "sim/nemesis.h"
+#include "sim/operations.h"
 #include "sim/replica.h"
 #include "sim/scene.h"
 #include "sim/spare.h"
@@ -124,7 +125,8 @@ class World : private Scene {
   // True if messages pass both ways between `node` and enough running members to make a majority of each part of its
   // configuration.
   bool reaches_quorum(raft::NodeId node) const;
-  // Reports every trace point of every member to `tracer`, which must outlive the world. Copies have no tracer.
+  // Reports every trace point of every member to `tracer`, which must outlive the world. Copies have no tracer, nor
+  // do servers that are added or get new settings later.
   void set_tracer(raft::Observer* tracer);
   // Turns all checks off, to measure what they cost. They cannot be turned on again.
   void stop_checking() { checking_ = false; }
@@ -148,6 +150,13 @@ class World : private Scene {
     ++moments_;
     digest_events();
   }
+  void switch_on(Replica& replica);
+  // A running machine with the settings of `node` and an empty simulated disk.
+  member::Machine blank_machine(raft::NodeId node, std::uint32_t life) const;
+  // Adds a server that is in no configuration.
+  void grow();
+  // Starts a crashed member with the settings that config() now has for it.
+  base::Status take_new_settings(Replica& replica);
   void tell_violations();
   const storage::DurableStorage* durable_log(raft::NodeId node) const {
     return is_member(node) ? &member(node).storage() : nullptr;
@@ -203,6 +212,30 @@ class World : private Scene {
   void begin_nemesis(const Nemesis& nemesis);
   void on_strike(std::uint64_t number);
 
+  // operations_plan.cpp: chooses the servers of operations, and checks whether they make sense
+  raft::ConfState newest_configuration() const;
+  // The configuration once all operations under way have ended.
+  raft::ConfState planned_configuration() const;
+  // A free server, or the one that grow() would make. Returns kNone if there is neither.
+  raft::NodeId server_to_add() const;
+  raft::NodeId server_to_remove() const;
+  base::Status check_operation(const Command& command) const;
+  base::Status check_new_settings(const Command& command) const;
+
+  // operations.cpp. The functions that return a bool take at most one step, and return true if the operation has ended.
+  void begin_operation(const Command& command);
+  void on_operate(std::size_t queue);
+  // The leader, if it would accept a change of the newest configuration now. Otherwise kNone.
+  raft::NodeId ready_leader() const;
+  void attempt(OperatorTask& operation, const Command& step);
+  // Returns false if no other voter could take over.
+  bool hand_leadership_on(OperatorTask& operation, raft::NodeId from);
+  bool go_on_adding(OperatorTask& operation);
+  bool go_on_removing(OperatorTask& operation);
+  bool go_on_configuring(OperatorTask& operation);
+  bool is_back(OperatorTask& operation) const;
+  bool stop_for_settings(OperatorTask& operation, raft::NodeId node);
+
   // acts.cpp: carries out commands; act_checks.cpp: checks whether they make sense
   void on_scheduled(std::uint64_t number);
   base::Result<Command> resolve(const Command& command) const;
@@ -238,6 +271,7 @@ class World : private Scene {
   };
   std::map<std::uint64_t, Scheduled> scheduled_;
   Nemeses nemeses_;
+  OperatorQueues operations_;
   std::uint64_t next_scheduled_ = 0;
   std::size_t violations_told_ = 0;
   std::vector<Mistake> mistakes_;

@@ -94,8 +94,10 @@ struct WorldConfig {
   raft::Fixes allowed_fixes = raft::Fixes::all();
   bool hides_mistakes = false;  // World::mistakes() stays empty, because a student has to find the bug
 
-  // The settings of `node`.
-  const WorldConfig& of(raft::NodeId node) const { return own.empty() ? *this : own.at(node.value() - 1); }
+  // The settings of `node`. A server that is added later has those of the cluster.
+  const WorldConfig& of(raft::NodeId node) const {
+    return own.empty() || node.value() > own.size() ? *this : own.at(node.value() - 1);
+  }
   bool has(raft::Fix fix) const {
     return version >= raft::kFixes[fix.row()].since && allowed_fixes.has(fix);
   }

@@ -345,4 +345,15 @@ TEST_CASE("the story of an exercise does not give away its bug") {
   EXPECT(with_bugs > 0);
 }
 
+TEST_CASE("servers are added, removed and configured only in an exercise that lists it") {
+  using Does = sim::Command::Kind;
+  for (const Does kind : {Does::AddServer, Does::RemoveServer, Does::Configure}) {
+    const lab::Journal journal{{0, 0, {.kind = kind}}};
+    Exercise open;
+    EXPECT(beyond_allowed(open, journal).ends_with("is not allowed in this exercise."));
+    open.allowed.push_back({kind, 1});
+    EXPECT(beyond_allowed(open, journal).empty());
+  }
+}
+
 }  // namespace raftarium::classroom

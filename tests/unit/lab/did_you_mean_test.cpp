@@ -36,7 +36,7 @@ TEST_CASE("names of etcd, Kubernetes, Consul and the paper lead to our actions")
                                                                {"start", "restart"},
                                                                {"add", "reconfigure"},
                                                                {"remove", "reconfigure"},
-                                                               {"removeServer", "reconfigure"},
+                                                               {"removeServer", "remove_server"},
                                                                {"disconnect", "isolate"},
                                                                {"compact", "snapshot"},
                                                                {"compareAndSwap", "swap"},

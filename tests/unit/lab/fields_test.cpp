@@ -140,8 +140,12 @@ void hold_property(const Json& schema, Json& properties, const std::string& name
 bool hold_unit(const Json& schema, Json& object, const std::string& field) {
   const std::string name = name_with_unit(field);
   if (name.empty()) return false;
-  hold_property(schema, object["properties"], name, {{"$ref", "#/$defs/time"}},
-                object["properties"][field].value("description", ""));
+  if (name == "election_timeout") {  // also takes a range
+    EXPECT(object["properties"][name]["$ref"] == "#/$defs/cluster/properties/election_timeout");
+  } else {
+    hold_property(schema, object["properties"], name, {{"$ref", "#/$defs/time"}},
+                  object["properties"][field].value("description", ""));
+  }
   object["dependentSchemas"][name] = {{"properties", {{field, false}}}};
   return true;
 }
@@ -157,7 +161,8 @@ void hold_action(Json& schema, Kind kind) {
     defs[place] = {{"properties", {{"do", {{"const", name}}}}},
                    {"required", Json::array()},
                    {"additionalProperties", false}};
-    for (const char* moment : {"at", "at_ms", "at_us", "step", "when", "after", "after_ms", "after_us"})
+    for (const char* moment :
+         {"at", "at_ms", "at_us", "step", "skip", "when", "after", "after_ms", "after_us"})
       defs[place]["properties"][moment] = true;
     defs["action"]["allOf"].push_back(
         {{"if", {{"properties", {{"do", {{"const", name}}}}}}}, {"then", {{"$ref", "#/$defs/" + place}}}});
@@ -187,7 +192,7 @@ void hold_action(Json& schema, Kind kind) {
   if (!std::is_permutation(old.begin(), old.end(), required.begin(), required.end()))
     action["required"] = required;
   if (required.empty()) action.erase("required");
-  constexpr std::size_t kMoments = 9;  // fields of every action: its moment, and "do"
+  constexpr std::size_t kMoments = 10;  // fields of every action: its moment, "skip" and "do"
   EXPECT_MESSAGE(action["properties"].size() == kMoments + row.fields.size() + times, place,
                  " has a field too many");
   defs[place] = action;

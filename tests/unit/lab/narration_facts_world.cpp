@@ -375,6 +375,29 @@ constexpr Sentence kWorld[] = {
     {"Until the last one is there it has nothing to restore.",
      [](const Said& s) { return told(s, sim::Event::Kind::SnapshotPart); }},
     {"{S} is told to change the configuration: {*}.", done<Kind::Reconfigure>},
+    {"{S} is to join the cluster.",
+     [](const Said& s) {
+       const NodeId leader = s.after.leader();
+       return acted(s.after, Kind::AddServer) && runs(s.after, s.who()) &&
+              (leader == raft::kNone || !status(s.after, leader).conf_state.has(s.who()));
+     }},
+    {"It becomes a learner first, and a voter once it has caught up.", done<Kind::AddServer>},
+    {"{S} is to leave the cluster.",
+     [](const Said& s) { return acted(s.after, Kind::RemoveServer) && command(s).node == s.who(); }},
+    {"It is the leader, so it hands over first.",
+     [](const Said& s) { return role(s.after, who(s)) == raft::Role::Leader; }},
+    {"A rolling restart is ordered, with new settings: {*}.",
+     [](const Said& s) { return acted(s.after, Kind::Configure) && command(s).node == raft::kNone; }},
+    {"Followers go first, one at a time, and each catches up before the next one stops.",
+     done<Kind::Configure>},
+    {"{S} is to get new settings: {*}.",
+     [](const Said& s) { return acted(s.after, Kind::Configure) && command(s).node == s.who(); }},
+    {"A server reads its settings when it starts.", done<Kind::Configure>},
+    {"{S} is shut down to get its new settings.",
+     [](const Said& s) {
+       return !command(s).settings.empty() && s.before.process(s.who()) != Process::Crashed &&
+              s.after.process(s.who()) == Process::Crashed;
+     }},
     {"{S} is told to leave the joint configuration.", done<Kind::LeaveJoint>},
     {"In between, the configuration is joint: old and new voters each need a majority.",
      [](const Said& s) {

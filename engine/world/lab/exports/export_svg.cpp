@@ -107,6 +107,10 @@ std::int64_t SpaceTimeDiagram::y(raft::NodeId node) const {
 }
 
 void SpaceTimeDiagram::add(const sim::World& world) {
+  // The lane of an added server begins now.
+  for (; members_ < world.config().members; ++members_)
+    lanes_.emplace_back().push_back(
+        {std::max(world.now_us(), options_.from_us), end_us_, raft::Term(), "running"});
   for (const sim::Event& event : world.events()) note(event);
   note_spans(world);
 }

@@ -194,6 +194,8 @@ base::Status check_tla(const Scenario& scenario) {
     const Command& command = action.command;
     restarts = restarts || command.kind == Command::Kind::Restart;
     if (command.kind == Command::Kind::LeaveJoint) return refuse("joint configurations (leave_joint)");
+    if (sim::is_operation(command.kind))
+      return refuse(std::string("an operator's steps (") + sim::describe(command.kind) + ")");
     if (command.force_new_cluster) return refuse("a restart as a new cluster (force_new_cluster)");
     if (command.kind != Command::Kind::Reconfigure) continue;
     changes = true;

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "lab/scenario/lesson_text.h"
+#include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario_parts.h"
 
 namespace raftarium::lab {
@@ -148,7 +149,8 @@ std::string read_block(const std::string& file, const std::string& block, Server
   if (has_scenario(block)) {
     auto scenario = parse_scenario(file, block);
     if (!scenario) return scenario.error().message;
-    servers = scenario->cluster.names.empty() ? Servers{sim::kMaxMembers} : servers_of(scenario->cluster);
+    servers = scenario->cluster.names.empty() ? Servers{sim::kMaxMembers}
+                                              : Servers{most_servers(*scenario), scenario->cluster.names};
     step.scenario = std::move(*scenario);
     return {};
   }

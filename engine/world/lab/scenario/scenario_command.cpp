@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -10,8 +11,10 @@
 #include "kv/command.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/scenario_words.h"
+#include "lab/scenario/timers.h"
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
+#include "sim/new_settings.h"
 
 namespace raftarium::lab {
 
@@ -126,6 +129,22 @@ void read_field(json::FieldReader& reader, const json::Json& action, const std::
   }
 }
 
+// Reads "election_timeout": ["150ms", "155ms"], as in a cluster. Returns false for any other field or spelling.
+bool read_timeout_range(json::FieldReader& reader, const json::Json& action, const std::string& path,
+                        const sim::Field& field, sim::Command& command) {
+  if (std::string_view(field.name) != sim::kNewElectionTimeout) return false;
+  const auto found = action.find(kElectionTimeoutField);
+  if (found == action.end() || !found->is_array()) return false;
+  if (action.contains(field.name) || has_field(action, sim::kNewElectionTimeoutMax))
+    reader.complain(path, "expected one election timeout, got a range and another time");
+  if (const auto range =
+          read_election_timeout(reader, *found, json::FieldReader::join(path, kElectionTimeoutField))) {
+    field.set(command, range->min_us);
+    sim::new_setting_field(sim::kNewElectionTimeoutMax).set(command, range->max_us);
+  }
+  return true;
+}
+
 // Settings that the action leaves out keep their values. A set_disk or set_process that names none clears them all.
 void keep_unnamed(json::FieldReader& reader, const json::Json& action, const std::string& path,
                   sim::Command& command) {
@@ -169,6 +188,16 @@ void check_together(json::FieldReader& reader, const json::Json& action, const s
       if (has("zeroed") == has("bit") || has("zeroed") != command.zeroed)
         reader.miss(path, {"bit", "zeroed"}, "\"damage\" needs a \"bit\", or \"zeroed\": true");
       break;
+    case Kind::Configure: {
+      const auto fields = sim::new_setting_fields();
+      if (std::any_of(fields.begin(), fields.end(),
+                      [&](const sim::Field& field) { return has_field(action, field.name); }))
+        break;
+      json::Words known;
+      for (const sim::Field& field : fields) known.push_back(spellings_of(field.name).front());
+      reader.miss(path, known, R"("configure" needs a setting, such as "pre_vote" or "election_timeout")");
+      break;
+    }
     case Kind::Reconfigure: {
       const auto& fields = sim::fields_of(command.kind);
       const bool tried = std::any_of(fields.begin(), fields.end(), [&](const sim::ActionField& one) {
@@ -230,6 +259,7 @@ sim::Command read_command(json::FieldReader& reader, const json::Json& action, c
   command.kind = kind;
   for (const sim::ActionField& has : sim::fields_of(kind)) {
     const sim::Field& field = *has.field;
+    if (read_timeout_range(reader, action, path, field, command)) continue;
     if (has_field(action, field.name)) {
       read_field(reader, action, path, servers, field, command);
     } else if (has.required || (!may_keep && sim::was_required(kind, has))) {

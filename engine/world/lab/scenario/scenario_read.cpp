@@ -5,6 +5,7 @@
 #include "base/encoding.h"
 #include "json/field_reader.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/scenario_words.h"
@@ -218,9 +219,18 @@ void read_action(json::FieldReader& reader, const json::Json& action, const std:
 void read_actions(json::FieldReader& reader, const json::Json& object, const std::string& path,
                   const char* field, Scenario& scenario) {
   const json::Json* actions = reader.array(object, path, field, kMaxActions);
+  if (actions == nullptr) return;
   const std::string inside = json::FieldReader::join(path, field);
-  for (std::size_t i = 0; actions != nullptr && i < actions->size(); ++i)
-    read_action(reader, (*actions)[i], json::FieldReader::item(inside, i), scenario);
+  // Actions need not be in the order of time, so each may name any server that the list adds.
+  const auto added = std::count_if(actions->begin(), actions->end(), [](const json::Json& action) {
+    return action.is_object() && action.contains("do") && action["do"] == sim::describe(Kind::AddServer);
+  });
+  Scenario grown{.cluster = scenario.cluster, .duration_us = scenario.duration_us};
+  grown.cluster.members =
+      std::min(sim::kMaxMembers, grown.cluster.members + static_cast<std::size_t>(added));
+  for (std::size_t i = 0; i < actions->size(); ++i)
+    read_action(reader, (*actions)[i], json::FieldReader::item(inside, i), grown);
+  scenario.actions = std::move(grown.actions);
 }
 
 // Expectations.
@@ -382,6 +392,8 @@ void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scen
       duration.value_or(kMaxDurationUs);  // if it is invalid, no moment is reported as too late
   read_cluster(reader, root, scenario.cluster);
   read_actions(reader, root, "", "actions", scenario);
+  // Expectations and moments may name added servers too.
+  const std::size_t members = std::exchange(scenario.cluster.members, most_servers(scenario));
   if (const json::Json* expectations = reader.array(root, "", "expect", kMaxExpectations)) {
     for (std::size_t i = 0; i < expectations->size(); ++i) {
       read_expectation(reader, (*expectations)[i], json::FieldReader::item("expect", i), scenario);
@@ -392,6 +404,7 @@ void read_root(json::FieldReader& reader, const json::Json& root, Scenario& scen
       read_named_moment(reader, (*moments)[i], json::FieldReader::item("moments", i), scenario);
     }
   }
+  scenario.cluster.members = members;
   read_recording(reader, root, scenario);
 }
 
@@ -452,6 +465,7 @@ std::vector<Action> read_nested_actions(json::FieldReader& reader, const json::J
                                         const Scenario& scenario) {
   Scenario frame;
   frame.cluster = scenario.cluster;
+  frame.cluster.members = most_servers(scenario);
   frame.duration_us = scenario.duration_us;
   read_actions(reader, object, path, field, frame);
   return std::move(frame.actions);

@@ -8,6 +8,7 @@
 #include "lab/scenario/timers.h"
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
+#include "sim/new_settings.h"
 
 namespace raftarium::lab {
 
@@ -152,6 +153,11 @@ OrderedJson action_json(const Action& action, const sim::WorldConfig& cluster) {
   json["do"] = sim::describe(command.kind);
   for (const sim::ActionField& has : sim::fields_of(command.kind)) {
     if (is_written(command, has, cluster)) put_field(json, command, *has.field, cluster);
+  }
+  const std::string longest = name_with_unit(sim::kNewElectionTimeoutMax);
+  if (json.contains(kElectionTimeoutField) && json.contains(longest)) {
+    json[kElectionTimeoutField] = OrderedJson::array({json[kElectionTimeoutField], json[longest]});
+    json.erase(longest);
   }
   if (!action.skip.empty()) json["skip"] = action.skip;
   return json;

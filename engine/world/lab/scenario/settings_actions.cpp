@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lab/scenario/rollout.h"
 #include "lab/scenario/settings.h"
 
 namespace raftarium::lab {
@@ -61,7 +62,8 @@ void resize_partition(std::vector<std::vector<raft::NodeId>>& groups, std::size_
 }
 
 void resize_scenario(Scenario& scenario, std::size_t members_before) {
-  const sim::WorldConfig& cluster = scenario.cluster;
+  sim::WorldConfig cluster = scenario.cluster;
+  cluster.members = most_servers(scenario);
   for (Action& action : scenario.actions) {
     if (!action.skip.empty() && !action.skip.starts_with(kNoSuchServer)) continue;
     resize_partition(action.command.groups, members_before, cluster);

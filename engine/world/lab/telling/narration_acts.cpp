@@ -9,6 +9,7 @@
 #include "lab/telling/narration_parts.h"
 #include "sim/fields.h"
 #include "sim/kept_settings.h"
+#include "sim/new_settings.h"
 
 namespace raftarium::lab {
 
@@ -192,7 +193,24 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
           text("One fault every ", duration_text(command.nemesis.between_us), " on average, undone after ",
                duration_text(command.nemesis.lasts_us),
                " on average. It leaves a majority running, so that what is committed survives.")};
+    case Kind::AddServer:
+      return {text(who, " is to join the cluster."),
+              "It becomes a learner first, and a voter once it has caught up."};
+    case Kind::RemoveServer:
+      return {text(who, " is to leave the cluster."),
+              command.node == world.leader() ? "It is the leader, so it hands over first." : ""};
+    case Kind::Configure:
+      if (command.node == raft::kNone) {
+        return {
+            text("A rolling restart is ordered, with new settings: ", sim::describe(command.settings), "."),
+            "Followers go first, one at a time, and each catches up before the next one stops."};
+      }
+      return {text(who, " is to get new settings: ", sim::describe(command.settings), "."),
+              "A server reads its settings when it starts."};
     case Kind::Crash:
+      if (!command.settings.empty())
+        return {text(who, " is shut down to get its new settings."),
+                "Its memory is gone; the machine keeps what was written."};
       if (command.unsynced == member::Unsynced::Torn)
         return {text(who, " loses power."), "Any part of the unfinished write may have reached the disk."};
       if (command.unsynced == member::Unsynced::Kept)

@@ -60,6 +60,7 @@ void ActionTracker::look(const sim::World& world) {
     }
     const raft::NodeId node = event.command->node;
     const bool was_asked = is_request_to_member(*event.command) && node != raft::kNone &&
+                           node.value() <= world.config().members &&
                            world.process(node) == sim::ProcessState::Running;
     state = was_asked ? State::Done : State::Senseless;
     if (was_asked) {

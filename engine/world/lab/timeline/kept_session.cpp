@@ -7,6 +7,7 @@
 #include "json/field_reader.h"
 #include "lab/scenario/link.h"
 #include "lab/scenario/nested.h"
+#include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario_json.h"
 
 namespace raftarium::lab {
@@ -66,6 +67,20 @@ const Scenario& scenario_at(const KeptSession& session, std::size_t number) {
   return session.scenario;
 }
 
+// The branch's cluster with room for the servers that its scenario and its ancestors add.
+sim::WorldConfig grown_cluster(const KeptSession& session, std::size_t number) {
+  sim::WorldConfig cluster = scenario_at(session, number).cluster;
+  cluster.members = most_servers(scenario_at(session, number));
+  while (number > 0) {
+    number = session.branches.all[number].parent;
+    for (const JournalItem& act : session.branches.all[number].acts) {
+      if (act.command.kind == sim::Command::Kind::AddServer && cluster.members < sim::kMaxMembers)
+        ++cluster.members;
+    }
+  }
+  return cluster;
+}
+
 void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession& session) {
   const std::size_t number = session.branches.all.size();
   KeptBranches::Branch& branch = session.branches.all.emplace_back();
@@ -82,7 +97,7 @@ void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession
       static_cast<std::uint64_t>(fields.integer(value, path, "end_event", 0, kMostEvents).value_or(0));
   if (number > 0 && value.contains("scenario"))
     branch.scenario = read_nested_scenario(fields, value["scenario"], path + ".scenario", session.name);
-  branch.acts = read_acts(fields, value, path, scenario_at(session, number).cluster);
+  branch.acts = read_acts(fields, value, path, grown_cluster(session, number));
   if (number > 0 && branch.acts.empty() && !value.contains("scenario"))
     fields.complain(path, "expected acts: a branch begins with one");
 }
