@@ -119,7 +119,7 @@ ACTIONS = [
     {"do": "remove_server"},
     {"do": "remove_server", "node": "leader"},
     {"do": "configure", "pre_vote": True},
-    {"do": "configure", "pre_vote": False, "node": "S1", "heartbeat_us": 20000},
+    {"do": "configure", "check_quorum": False, "node": "S1", "heartbeat_us": 20000},
     {"do": "set_process"},
     {"do": "set_process", "node": "leader", "step_us": 60000000, "stall_per_million": 1000000, "stall_us": 1},
 ]

@@ -22,10 +22,10 @@ const read = (path) => readFileSync(join(root, path), 'utf8');
 
 // The type of actions comes from the schema of scenarios, so it has every action and field that the engine has.
 function typeOfActions(definitions) {
-  const ofTime = /^((at|after)(_ms|_us)?|step|when)$/;
+  const ofTime = /^((at|after)(_ms|_us)?|step|when|skip)$/;
   const plain = { string: 'string', integer: 'number', number: 'number', boolean: 'boolean' };
   const typeOf = (schema) => {
-    if (schema.$ref) return typeOf(definitions[schema.$ref.split('/').pop()]);
+    if (schema.$ref) return typeOf(schema.$ref.split('/').slice(2).reduce((all, key) => all[key], definitions));
     if (schema.const) return JSON.stringify(schema.const);
     if (schema.enum) return schema.enum.map((one) => JSON.stringify(one)).join(' | ');
     if (schema.type === 'array') return `(${typeOf(schema.items ?? {})})[]`;

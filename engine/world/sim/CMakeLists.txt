@@ -6,7 +6,7 @@ raftarium_module(
     world.cpp
   SELDOM
     act_checks.cpp acts_in_vain.cpp command.cpp event.cpp faults.cpp fields.cpp names.cpp nemesis.cpp violations.cpp
-    frozen_texts.cpp kept_settings.cpp new_settings.cpp operations.cpp operations_plan.cpp timers.cpp wording.cpp
+    frozen_texts.cpp kept_settings.cpp new_settings.cpp operation_steps.cpp operations_plan.cpp timers.cpp wording.cpp
     world_config.cpp
   HEADERS
     agenda.h checkers.h command.h event.h faults.h fields.h kept_settings.h linearizability.h names.h nemesis.h

@@ -48,7 +48,9 @@ class Network {
  public:
   // Members 1 to `members`, with all links like `link`.
   Network(std::size_t members, const Link& link)
-      : members_(members), links_(members * members, link), usual_(link) {}
+      : members_(members),
+        links_(members * members, link),
+        usual_(link) {}  // NOLINT(cppcoreguidelines-slicing)
 
   // REQUIRES: both are members.
   Link& link(raft::NodeId from, raft::NodeId to) { return links_[position(from, to)]; }

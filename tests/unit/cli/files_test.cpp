@@ -114,7 +114,8 @@ TEST_CASE("the user's own lessons and exercises can be shared as a link, several
   EXPECT(set.rfind("?set=quiz_1+quiz_2&title=Week+3#t=", 0) == 0);
   EXPECT(opened(set).out == "==> quiz_1.json <==\n" + printed + "==> quiz_2.json <==\n" + printed);
   EXPECT(shared({one, one}, "").err == one + ": two tasks are called \"quiz_1\"\n");
-  EXPECT(shared({one, folder.write("s.json", kScenario)}, "").status == 2);
+  EXPECT(shared({one, folder.write("s.json", kScenario)}, "").out.starts_with("?set=quiz_1+s_scenario#t="));
+  EXPECT(shared({one, folder.write("other.json", "{}")}, "").status == 2);
   EXPECT(opened("#t=AAAA").status == 2);
 }
 

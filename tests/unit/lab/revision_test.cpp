@@ -26,7 +26,8 @@ std::uint64_t digest_at(const Scenario& scenario, sim::TimeUs time_us) {
 
 Timeline stored_and_restored(const Timeline& t) {
   const auto session = read_session(
-      "kept", to_json(KeptSession{.name = "s", .scenario = t.root_scenario(), .branches = t.kept()}));
+      "kept",
+      to_json(KeptSession{.name = "s", .scenario = t.root_scenario(), .branches = t.kept(), .lesson = {}}));
   REQUIRE_MESSAGE(session.ok(), session.error().message);
   Timeline restored(session->scenario);
   restored.restore(session->branches);

@@ -7,6 +7,7 @@
 #include "lab/scenario/lesson_text.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/scenario_parts.h"
+#include "lab/scenario/settings.h"
 
 namespace raftarium::lab {
 namespace {
@@ -113,10 +114,22 @@ std::vector<std::string> read_screen_parts(json::FieldReader& reader, const json
   return all;
 }
 
+std::vector<std::string> read_step_settings(json::FieldReader& reader, const json::Json& root) {
+  json::Words known;
+  for (const SettingInfo& info : setting_infos()) known.push_back(info.name);
+  std::vector<std::string> all;
+  const json::Json* names = reader.array(root, "", "settings", kMostNamedSettings);
+  for (std::size_t i = 0; names != nullptr && i < names->size(); ++i) {
+    if (const auto which = reader.choice((*names)[i], json::FieldReader::item("settings", i), known))
+      all.push_back(known[*which]);
+  }
+  return all;
+}
+
 void read_step(json::FieldReader& reader, const json::Json& root, Servers& servers, LessonStep& step) {
   if (!reader.is_object(root, "",
                         {"open", "button", "do", "try", "until", "show", "hints", "ask", "answers", "point",
-                         "hide", "stops", "version"}))
+                         "hide", "stops", "version", "settings"}))
     return;
   step.opens = reader.text(root, "", "open", 100, false);
   if (!step.opens.empty()) servers = {sim::kMaxMembers};
@@ -140,6 +153,7 @@ void read_step(json::FieldReader& reader, const json::Json& root, Servers& serve
   read_stops(reader, root, servers, step);
   step.shows = read_screen_parts(reader, root, "show");
   step.hides = read_screen_parts(reader, root, "hide");
+  step.settings = read_step_settings(reader, root);
 }
 
 // Reads one block of a step, and updates `servers` if it opens a scenario. Returns what is wrong with it, or an empty

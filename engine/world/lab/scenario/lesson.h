@@ -74,6 +74,7 @@ struct LessonStep {
   // Parts of the screen that appear or disappear with this step: words of lesson_parts().
   std::vector<std::string> shows;
   std::vector<std::string> hides;
+  std::vector<std::string> settings;  // that the reader may change: names of setting_infos()
 };
 
 struct Lesson {

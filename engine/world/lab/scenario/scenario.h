@@ -70,16 +70,16 @@ inline constexpr std::size_t kMaxTrailBytes =
     500'000;  // in recordings made here, which must be readable again
 
 struct Scenario {
-  std::string name;  // the file's name without folder and extension
-  std::string title;
-  std::string description;
-  std::vector<std::string> sources;  // where its facts come from
-  sim::WorldConfig cluster;          // includes the seed
+  std::string name{};  // the file's name without folder and extension
+  std::string title{};
+  std::string description{};
+  std::vector<std::string> sources{};  // where its facts come from
+  sim::WorldConfig cluster{};          // includes the seed
   sim::TimeUs duration_us = 0;
-  std::vector<Action> actions;
-  std::vector<Expectation> expectations;
-  std::vector<NamedMoment> moments;
-  std::optional<Recording> recording;
+  std::vector<Action> actions{};
+  std::vector<Expectation> expectations{};
+  std::vector<NamedMoment> moments{};
+  std::optional<Recording> recording{};
 
   // How long it runs without a screen: until the recording ends, or for the scenario's duration.
   sim::TimeUs end_us() const { return recording ? recording->at_us : duration_us; }

@@ -1,7 +1,8 @@
 #pragma once
-// Settings: a scenario's cluster as people change it, on the screen, with --set and from JavaScript. The names are those
-// of a file's "cluster", and values are texts.
+// Settings: a scenario's cluster as people change it, on the screen, with --set and from JavaScript. The names are
+// those of a file's "cluster", and values are texts.
 
+#include <cstddef>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -27,11 +28,11 @@ struct SettingInfo {
     Servers,    // "S4,S5"
     Logs,       // "1 1 2; 1 1; 1 3"
   };
-  std::string name;        // "pre_vote", "election_timeout", "latency", "seed", "bugs"
-  std::string_view label;  // "PreVote"
-  std::string_view group;  // "Elections"
-  std::string_view help;   // one line
-  std::string_view words;  // other words that people search for
+  std::string name{};        // "pre_vote", "election_timeout", "latency", "seed", "bugs"
+  std::string_view label{};  // "PreVote"
+  std::string_view group{};  // "Elections"
+  std::string_view help{};   // one line
+  std::string_view words{};  // other words that people search for
   Kind kind = Kind::Count;
   std::int64_t least = 0;  // of a count, size, time or chance
   std::int64_t most = 0;
@@ -43,6 +44,9 @@ struct SettingInfo {
 const std::vector<SettingInfo>& setting_infos();
 // Also finds the spellings of old files, such as "election_ticks" and "sync_min_us". Returns null if there is none.
 const SettingInfo* setting_named(std::string_view name);
+
+// A figure or a lesson may offer its reader this many settings.
+inline constexpr std::size_t kMostNamedSettings = 4;
 
 struct SettingChange {
   std::string name;

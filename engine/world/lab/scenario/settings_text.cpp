@@ -118,7 +118,7 @@ std::string setting_value(const sim::WorldConfig& cluster, std::string_view name
     case Kind::Time:
       return base::format_duration(number_of(info, config));
     case Kind::TimeRange: {
-      const std::string least = base::format_duration(config.shortest_election_us());
+      std::string least = base::format_duration(config.shortest_election_us());
       if (config.election_max_ticks == 0) return least;
       return least + ".." + base::format_duration(config.election_max_ticks * config.tick_us);
     }

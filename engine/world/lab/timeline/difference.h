@@ -1,6 +1,6 @@
 #pragma once
 // The first difference between two runs that matters to a person: an action, a step of an election, a commit, an answer
-// to a client or a violation. Single messages do not count. Timeline::compare() finds the first differing event instead.
+// to a client or a violation. Single messages do not count. Timeline::compare() finds the first differing event.
 
 #include <cstdint>
 #include <deque>

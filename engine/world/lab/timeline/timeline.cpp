@@ -15,6 +15,8 @@ namespace raftarium::lab {
 namespace {
 
 constexpr std::size_t kMaxCheckpoints = 64;
+// Steps between checkpoints. A revision is played in one go while the user waits, and may be replaced at once.
+constexpr std::uint64_t kRevisionSpacing = 2048;
 // Worlds share nearly all of their memory, except the messages in flight in each.
 constexpr std::size_t kMaxBytesInFlight = 32U << 20U;
 constexpr std::size_t kMaxStoryLines = 20'000;
@@ -78,6 +80,7 @@ struct Timeline::Impl {
     Branch revision = new_branch(std::make_shared<const Scenario>(std::move(scenario)));
     branch = static_cast<BranchId>(branches.size());
     revision.view = {.id = branch, .parent = parent, .revised = true};
+    revision.spacing = kRevisionSpacing;
     branches.push_back(std::move(revision));
     run = *here().checkpoints.front();
   }
@@ -345,6 +348,7 @@ const sim::World& Timeline::world() const { return impl_->world(); }
 sim::TimeUs Timeline::now_us() const { return impl_->world().now_us(); }
 std::uint64_t Timeline::event_count() const { return impl_->world().moments(); }
 std::uint64_t Timeline::digest() const { return impl_->world().digest(); }
+bool Timeline::has_more_now() const { return impl_->run.has_due(now_us(), impl_->here().journal); }
 
 Upcoming Timeline::next() const {
   return look_ahead(impl_->run, impl_->here().journal, now_us() + kLongestSilence);

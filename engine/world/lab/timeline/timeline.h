@@ -36,7 +36,7 @@ struct BranchView {
   std::uint64_t fork_event = 0;
   sim::TimeUs end_us = 0;  // how far it has been simulated
   std::uint64_t end_event = 0;
-  std::string name;      // "main", or a description of its first action
+  std::string name{};    // "main", or a description of its first action
   bool revised = false;  // it began with Timeline::revise(), so it shares nothing with its parent
 };
 
@@ -108,6 +108,8 @@ class Timeline {
   sim::TimeUs now_us() const;
   std::uint64_t event_count() const;
   std::uint64_t digest() const;
+  // Whether the next step takes place at the present time.
+  bool has_more_now() const;
 
   // From the scenario's end on, returns its actions that did not take place.
   std::vector<ActionOutcome> undone() const;
