@@ -33,6 +33,7 @@ raftarium_module(
     app/free_play.cpp app/hand_in_activity.cpp app/imported_tasks.cpp app/laboratory_panels.cpp app/lesson_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/search_activity.cpp app/session_manager.cpp
     app/session_store.cpp app/sharing.cpp app/student_work.cpp app/submission_desk.cpp app/task_runner.cpp
+    app/settings_editor.cpp screen/side_by_side.cpp
     app/view_json.cpp app/workbench.cpp
     screen/cluster_screen.cpp screen/full_screen_view.cpp screen/panel_set.cpp screen/timeline_source.cpp
     frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/find.cpp frame/frame.cpp frame/frame_json.cpp
@@ -56,6 +57,8 @@ raftarium_module(
     panels/timeline_labels.cpp panels/timeline_actions.cpp panels/script_editor.cpp actions/script_forms.cpp
     app/scenario_editor.cpp
     panels/topbar.cpp
+    panels/fields.cpp panels/settings_bar.cpp panels/settings_controls.cpp panels/settings_sheet.cpp
+    panels/side_by_side.cpp
     figure/figure.cpp figure/parts.cpp
     film/camera.cpp film/colour_table.cpp film/gif.cpp film/capture_renderer.cpp
     film/capture_options.cpp film/vectors.cpp

@@ -11,8 +11,11 @@
 #include <memory>
 #include <string>
 
+#include "base/check.h"
 #include "bench/bench.h"
 #include "bench/heap.h"
+#include "classroom/library.h"
+#include "lab/timeline/play.h"
 #include "viz/app/app.h"
 
 using namespace raftarium;  // NOLINT(google-build-using-namespace)
@@ -145,17 +148,36 @@ std::uint64_t longest_log(const viz::Frame& frame) {
   return longest;
 }
 
+// A context of Dear ImGui for a window of 1280×800.
+class Context {
+ public:
+  Context() : context_(ImGui::CreateContext()) {
+    ImGui::SetCurrentContext(context_);
+    ImGui::GetIO().BackendFlags |=
+        ImGuiBackendFlags_RendererHasTextures | ImGuiBackendFlags_RendererHasVtxOffset;
+    ImGui::GetIO().DisplaySize = {1280, 800};
+  }
+  Context(const Context&) = delete;
+  Context& operator=(const Context&) = delete;
+  ~Context() {
+    for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
+      texture->SetTexID(ImTextureID_Invalid);
+      texture->SetStatus(ImTextureStatus_Destroyed);
+    }
+    ImGui::DestroyContext(context_);
+  }
+
+ private:
+  ImGuiContext* context_;
+};
+
 // Measures at the last write, when all panels are full, with each tab of the dock.
 void measure(const Load& load, bench::Goal goal, bench::Report& report, int repeats) {
   const std::string what = std::to_string(load.members) + " members, " +
                            std::to_string(load.before + load.writes) + " entries: ";
   const auto wanted = [&](const char* tab) { return report.wants(what + tab); };
   if (std::none_of(kTabs.begin(), kTabs.end(), wanted) && !report.wants(what)) return;
-  ImGuiContext* context = ImGui::CreateContext();
-  ImGui::SetCurrentContext(context);
-  ImGui::GetIO().BackendFlags |=
-      ImGuiBackendFlags_RendererHasTextures | ImGuiBackendFlags_RendererHasVtxOffset;
-  ImGui::GetIO().DisplaySize = {1280, 800};
+  const Context context;
   {
     viz::App app(viz::Host{});
     if (auto status = app.open_text("load.json", scenario(load)); !status) {
@@ -179,11 +201,63 @@ void measure(const Load& load, bench::Goal goal, bench::Report& report, int repe
     report.add({what + "vertices", "", {}, static_cast<double>(ImGui::GetDrawData()->TotalVtxCount)});
     report.add({what + "pictures in 10 s at rest", "", bench::at_most(0), pictures_at_rest(app)});
   }
-  for (ImTextureData* texture : ImGui::GetPlatformIO().Textures) {
-    texture->SetTexID(ImTextureID_Invalid);
-    texture->SetStatus(ImTextureStatus_Destroyed);
-  }
-  ImGui::DestroyContext(context);
+}
+
+// Opens a built-in scenario, paused at this time.
+void open_at(viz::App& app, const char* name, std::int64_t time_us) {
+  CHECK(app.open(name).ok(), name);
+  app.set_nonstop();
+  app.set_playing(false);
+  app.seek(time_us);
+  for (int i = 0; i < 10 || app.seeking(); ++i) draw(app);
+}
+
+// From the click to the picture of the new run. Without a screen, the run tells its story too, as `run` does.
+void measure_change(const char* name, bench::Report& report) {
+  constexpr std::int64_t kAtUs = 10'000'000;
+  const std::string metric = std::string("a changed setting at 10 s, ") + name;
+  if (!report.wants(metric)) return;
+  const Context context;
+  viz::App app(viz::Host{});
+  open_at(app, name, kAtUs);
+  int seed = 100;
+  const auto on_screen = [&] {
+    const double start = bench::cpu_seconds();
+    app.steer({viz::Steering::Kind::ChangeSetting, 1, "seed=" + std::to_string(++seed)});
+    draw(app);
+    while (app.seeking()) draw(app);
+    draw(app);
+    return 1000 * (bench::cpu_seconds() - start);
+  };
+  const auto without_screen = [&] {
+    lab::Scenario scenario = classroom::built_in_scenario(name).value();
+    scenario.cluster.seed = static_cast<std::uint64_t>(seed);
+    scenario.duration_us = kAtUs;
+    scenario.expectations.clear();
+    const double start = bench::cpu_seconds();
+    lab::play(scenario, [](const lab::StoryLine&) {});
+    return 1000 * (bench::cpu_seconds() - start);
+  };
+  report.compare({metric, "ms", bench::at_most(100)}, on_screen,
+                 {{"playing without a screen", bench::at_least(1 / 1.5), without_screen}});
+}
+
+void measure_comparison(bench::Report& report) {
+  const std::string metric = "a picture of two runs";
+  if (!report.wants(metric)) return;
+  const Context context;
+  viz::App app(viz::Host{});
+  const auto playing_ms = [&](bool compares) {
+    constexpr int kPictures = 600;
+    open_at(app, "disruptive_returner", 0);
+    if (compares) app.steer({viz::Steering::Kind::SideBySide, 0, ""});
+    app.set_playing(true);
+    const double start = bench::cpu_seconds();
+    for (int i = 0; i < kPictures; ++i) draw(app);
+    return 1000 * (bench::cpu_seconds() - start) / kPictures;
+  };
+  report.compare({metric, "ms", bench::lower()}, [&] { return playing_ms(true); },
+                 {{"one run", bench::at_least(1 / 2.2), [&] { return playing_ms(false); }}});
 }
 
 }  // namespace
@@ -194,5 +268,7 @@ int main(int argc, char** argv) {
   bench::Report report("viz", *options);
   measure({5, 1'000, 9'000, 770}, bench::at_most(kWasm ? 5 : 2), report, options->repeats);
   measure({15, 91'000, 9'000, 232}, kWasm ? bench::Goal{} : bench::at_most(8), report, options->repeats);
+  for (const char* name : {"split_brain", "nemesis", "fifty_clients"}) measure_change(name, report);
+  measure_comparison(report);
   return report.finish();
 }

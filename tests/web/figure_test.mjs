@@ -108,6 +108,19 @@ export const tests = {
       ['fonts', 'wasm']);
   },
 
+  'shows two runs, and lets its reader change a named setting': async (tools) => {
+    const { frames: [frame], send } = await article(tools,
+      ['scenario=disruptive_returner&v=7&t=1s&compare=members%3D3&settings=pre_vote']);
+    await drawn(frame);
+    const { regions } = await inspect(frame);
+    assert.ok(regions['b.member.3'] && !regions['b.member.4'] && !regions['settings.latency']);
+    const [x, y, width, height] = regions['settings.pre_vote'];
+    await frame.locator('canvas').click({ position: { x: x + width / 2, y: y + height / 2 }, delay: 100 });
+    await until(frame, 'B has changed', (figure) => figure.state.touched);
+    const refused = await send({ raftarium: 'load', scenario: 'split_brain', settings: 'prevote' });
+    assert.match(JSON.stringify(refused), /settings: unknown setting/);
+  },
+
   'obeys messages, and says what is wrong with them': async (tools) => {
     const { frames: [frame], sent, send, told } = await article(tools, ['scenario=first_election&ground=fffdf8']);
     const ground = () => frame.locator('.figure').evaluate((figure) => getComputedStyle(figure).backgroundColor);

@@ -29,6 +29,7 @@ import * as release from './release_test.mjs';
 import * as search from './search_test.mjs';
 import * as session from './session_test.mjs';
 import * as server from './server_test.mjs';
+import * as settings from './settings_test.mjs';
 import * as share from './share_test.mjs';
 import * as single from './single_test.mjs';
 import * as take from './take_test.mjs';
@@ -37,7 +38,7 @@ import * as visit from './visit_test.mjs';
 
 const suites = [
   visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
-  search, beside, single, offline, building, figure, take, npm, release, firefox,
+  settings, search, beside, single, offline, building, figure, take, npm, release, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test

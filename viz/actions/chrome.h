@@ -15,7 +15,7 @@
 
 namespace raftarium::viz {
 
-// Two branches side by side.
+// The details in which two branches differ.
 struct Comparison {
   lab::BranchId a = 0;  // the current one at that time
   lab::BranchId b = 0;
@@ -66,6 +66,7 @@ struct Chrome {
   bool can_export = false;
   bool can_choose_files = false;
   bool can_search = false;  // "Break this"
+  bool compares = false;    // two runs are side by side
   bool can_ask = false;     // about the present moment
   bool slow_motion = true;  // at elections, crashes and violations
   std::uint32_t breakpoints = kStopAtMoment;
@@ -75,6 +76,7 @@ struct Chrome {
   bool notice_is_bad = false;
   std::string report;                    // a refusal of several lines, shown until it is closed
   std::optional<Comparison> comparison;  // the last comparison
+  SettingsAccess settings;
   std::optional<Card> card;
   std::string student;                // the id under which exercises are done; may be empty
   std::vector<std::string> done;      // names of solved exercises

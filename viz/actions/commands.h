@@ -26,10 +26,17 @@ struct Steering {
     SetSpeed,   // number: index in kSpeeds
     Faster,
     Slower,
-    SwitchBranch,  // number: the branch
-    DeleteBranch,  // number: the branch
-    RenameBranch,  // number: the branch; text: its name
-    Compare,       // number: the branch that the current one is compared with
+    SwitchBranch,     // number: the branch
+    DeleteBranch,     // number: the branch
+    RenameBranch,     // number: the branch; text: its name
+    Compare,          // number: the branch that is shown beside the current one
+    ShowDifferences,  // of the two runs that are side by side
+    SideBySide,       // shows the twin, the branch before this one or a copy beside this run
+    KeepSide,         // ends the comparison; number: 0 goes on with A, 1 with B
+    // Text: changes of settings, one per line (lab/scenario/settings.h). Number: 1 replaces the last change, in a drag.
+    ChangeSetting,
+    RollOutSetting,  // text as above; from now on
+    NewCluster,
     Undo,
     // Edits of the scenario: see is_edit().
     ListScript,    // lists its actions and moments

@@ -20,8 +20,8 @@ inline constexpr std::array<ExportChoice, 5> kExports = {{
     {"svg", "Space-time diagram (SVG)", "Diagram (SVG)", ".svg"},
     {"markdown", "Story (Markdown)", "Story (Markdown)", ".md"},
     {"session", "Session, to open again (JSON)", "Session (JSON)", ".json"},
-    {"branches", "All branches (JSON)", "All branches (JSON)", ".branches.json"},  // a lab::KeptSession
     {"film", "Picture or film …", "Picture or film …", ""},                        // Host::film
+    {"branches", "All branches (JSON)", "All branches (JSON)", ".branches.json"},  // a lab::KeptSession
 }};
 
 // Exports the current branch up to the position; for a diagram, the visible stretch of time. Returns an empty text if

@@ -80,6 +80,16 @@ Steering::Kind opening(ScenarioInfo::Kind kind) {
   return kind == ScenarioInfo::Kind::Exercise ? Steering::Kind::OpenExercise : Steering::Kind::OpenScenario;
 }
 
+std::string twin_of(std::string_view scenario) {
+  std::vector<ScenarioInfo> all;
+  read_index(embedded::viz_shelf::files().front().text(), ScenarioInfo::Kind::Scenario, all);
+  for (std::size_t i = 1; i < all.size(); ++i) {
+    if (all[i].twin && all[i].name == scenario) return all[i - 1].name;
+    if (all[i].twin && all[i - 1].name == scenario) return all[i].name;
+  }
+  return {};
+}
+
 std::vector<ScenarioInfo> library() {
   using Kind = ScenarioInfo::Kind;
   std::vector<ScenarioInfo> all;

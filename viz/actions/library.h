@@ -49,6 +49,9 @@ Steering::Kind opening(ScenarioInfo::Kind kind);
 // Lessons first, exercises last.
 std::vector<ScenarioInfo> library();
 
+// The name of the built-in scenario that tells the same story with or without a remedy. Empty if there is none.
+std::string twin_of(std::string_view scenario);
+
 // Shows the most eventful of its first named moments, or its end if it has none.
 Miniature miniature_of(const lab::Scenario& scenario);
 

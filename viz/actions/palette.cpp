@@ -54,6 +54,12 @@ void add_controls(const Frame& frame, const Chrome& chrome, const Selection& sel
     if (steer != nullptr && is_edit(steer->kind) && !frame.editable) continue;
     if (steer != nullptr && steer->kind == Kind::SaveScenario && !chrome.can_export) continue;
     if (steer != nullptr && steer->kind == Kind::AddToSet && !chrome.can_share) continue;
+    const bool is_free = chrome.settings.kind == SettingsAccess::Kind::All;
+    if (steer != nullptr && steer->kind == Kind::SideBySide && (chrome.compares || !is_free)) continue;
+    if (steer != nullptr && (steer->kind == Kind::KeepSide || steer->kind == Kind::ShowDifferences) &&
+        !chrome.compares)
+      continue;
+    if (control.name == std::string_view("settings") && !is_free) continue;
     if (control.name == std::string_view("make_set") && !chrome.can_share) continue;
     const auto* walk = std::get_if<Walk>(&control.does);
     if (walk != nullptr && !next_subject(*walk, frame, selection)) continue;
@@ -62,6 +68,25 @@ void add_controls(const Frame& frame, const Chrome& chrome, const Selection& sel
       continue;
     if (control.name == std::string_view("palette")) continue;  // already open
     lines.push_back({control.name, control.label, control.key, &control});
+  }
+}
+
+void add_settings(const Frame& frame, const Chrome& chrome, std::vector<PaletteLine>& lines) {
+  if (chrome.settings.kind != SettingsAccess::Kind::All || !frame.cluster) return;
+  for (const lab::SettingInfo& info : lab::setting_infos()) {
+    PaletteLine line{"setting." + info.name, base::text("Setting: ", info.label, " …"), "",
+                     OpenSetting{info.name}, search_words_of(info)};
+    // In a comparison, changes apply to B, which this frame does not show.
+    if (info.kind == lab::SettingInfo::Kind::Switch && !chrome.compares) {
+      const bool on = lab::setting_value(*frame.cluster, info.name) == "true";
+      line.label = base::text("Turn ", info.label, on ? " off" : " on");
+      line.what = Steering{Kind::ChangeSetting, 0, info.name + (on ? "=false" : "=true")};
+    }
+    lines.push_back(std::move(line));
+  }
+  for (const lab::Preset& preset : lab::presets()) {
+    lines.push_back({std::string("preset.") + preset.name, std::string("Preset: ") + preset.label, "",
+                     Steering{Kind::ChangeSetting, 0, std::string("preset=") + preset.name}});
   }
 }
 
@@ -168,6 +193,7 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
   for (const MemberView& member : frame.members) {
     if (&member != chosen) add_member_acts(frame, member, false, lines);
   }
+  add_settings(frame, chrome, lines);
   for (const lab::BranchView& branch : frame.branches) {
     if (branch.id == frame.branch) continue;
     lines.push_back({"branch." + std::to_string(branch.id), "Switch to branch " + branch.name, "",
@@ -187,16 +213,23 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
   return lines;
 }
 
-std::vector<PaletteLine> matching(const std::vector<PaletteLine>& lines, const std::string& filter) {
+bool has_words(const std::string& text, const std::string& filter) {
   const std::vector<std::string> wanted = words_of(filter);
+  const std::vector<std::string> words = words_of(text);
+  return std::all_of(wanted.begin(), wanted.end(), [&](const std::string& begins) {
+    return std::any_of(words.begin(), words.end(),
+                       [&](const std::string& word) { return word.starts_with(begins); });
+  });
+}
+
+std::string search_words_of(const lab::SettingInfo& info) {
+  return base::text(info.label, ' ', info.name, ' ', info.words, ' ', info.group, " settings");
+}
+
+std::vector<PaletteLine> matching(const std::vector<PaletteLine>& lines, const std::string& filter) {
   std::vector<PaletteLine> found;
   for (const PaletteLine& line : lines) {
-    const std::vector<std::string> words = words_of(line.label);
-    const bool all = std::all_of(wanted.begin(), wanted.end(), [&](const std::string& begins) {
-      return std::any_of(words.begin(), words.end(),
-                         [&](const std::string& word) { return word.rfind(begins, 0) == 0; });
-    });
-    if (all) found.push_back(line);
+    if (has_words(line.label + ' ' + line.words, filter)) found.push_back(line);
   }
   return found;
 }
@@ -208,6 +241,10 @@ void perform(const PaletteLine& line, const Frame& frame, Selection& selection, 
   if (const auto* steering = std::get_if<Steering>(&line.what)) commands.steer(*steering);
   if (const auto* tab = std::get_if<Tab>(&line.what)) selection.tab = *tab;
   if (const auto* node = std::get_if<raft::NodeId>(&line.what)) selection.select(*node);
+  if (const auto* setting = std::get_if<OpenSetting>(&line.what)) {
+    selection.settings.filter = setting->name;
+    selection.wanted_popup = "settings";
+  }
   if (const auto* asked = std::get_if<AskFor>(&line.what))
     selection.ask(line.label, asked->command, asked->members, asked->names);
 }

@@ -5,6 +5,7 @@
 #include <variant>
 #include <vector>
 
+#include "lab/scenario/settings.h"
 #include "viz/actions/chrome.h"
 #include "viz/actions/commands.h"
 #include "viz/actions/controls.h"
@@ -20,18 +21,26 @@ struct AskFor {
   sim::Names names{};
 };
 
+// Opens all settings, filtered for this one.
+struct OpenSetting {
+  std::string name;
+};
+
 // A control, or something that is possible in the current world.
 struct PaletteLine {
   std::string name;   // "crash": the region palette.crash
   std::string label;  // "Crash S3"
   std::string key;    // may be empty
-  std::variant<const Control*, sim::Command, Steering, Tab, raft::NodeId, AskFor> what;
+  std::variant<const Control*, sim::Command, Steering, Tab, raft::NodeId, AskFor, OpenSetting> what;
+  std::string words{};  // more words by which the filter finds it
 };
 
 // Lines for the selection come first.
 std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
                                        const Selection& selection);
-// Lines whose label has, for every word of the filter, a word that begins with it. An empty filter matches all.
+// Whether the text has, for every word of the filter, a word that begins with it. An empty filter matches all.
+bool has_words(const std::string& text, const std::string& filter);
+std::string search_words_of(const lab::SettingInfo& info);
 std::vector<PaletteLine> matching(const std::vector<PaletteLine>& lines, const std::string& filter);
 void perform(const PaletteLine& line, const Frame& frame, Selection& selection, CommandSink& commands);
 

@@ -7,6 +7,17 @@ namespace raftarium::viz {
 
 void Playback::set_speed(int speed) { speed_ = std::clamp(speed, 0, static_cast<int>(kSpeeds.size()) - 1); }
 
+void Playback::fit_to(std::int64_t election_timeout_us) {
+  constexpr double kUsualTimeoutUs = 150'000;
+  const double wanted =
+      kSpeeds[kDefaultSpeed].factor * static_cast<double>(election_timeout_us) / kUsualTimeoutUs;
+  const auto* nearest =
+      std::min_element(kSpeeds.begin(), kSpeeds.end(), [&](const Speed& a, const Speed& b) {
+        return std::abs(std::log(a.factor / wanted)) < std::abs(std::log(b.factor / wanted));
+      });
+  speed_ = static_cast<int>(nearest - kSpeeds.begin());
+}
+
 void Playback::hurry(std::int64_t left_us, double most_s) {
   const double needed = static_cast<double>(left_us) / 1e6 / most_s;
   while (speed_ + 1 < static_cast<int>(kSpeeds.size()) &&

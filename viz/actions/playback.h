@@ -38,6 +38,8 @@ class Playback {
   void set_playing(bool playing) { playing ? play() : pause(); }
   int speed() const { return speed_; }
   void set_speed(int speed);  // clamped to kSpeeds
+  // Takes the speed at which an election with this timeout lasts about as long as a usual one at the default speed.
+  void fit_to(std::int64_t election_timeout_us);
   // Increases the speed until `left_us` of virtual time take at most `most_s` real seconds.
   void hurry(std::int64_t left_us, double most_s);
 

@@ -11,6 +11,7 @@
 #include "raft/types.h"
 #include "viz/actions/forms.h"
 #include "viz/actions/script_forms.h"
+#include "viz/actions/settings_view.h"
 #include "viz/actions/tabs.h"
 #include "viz/drawing/geometry.h"
 
@@ -155,6 +156,7 @@ struct Selection {
   bool request_shown = false;             // the inspector shows the request instead of the member
   std::optional<std::size_t> annotation;  // index in Frame::annotations of the one that was just clicked
   PaletteState palette;
+  SettingsView settings;
   std::string student;         // text in the field for the student's id
   std::string for_whom;        // exercise to open when the student has entered an id
   std::string gallery_filter;  // text in the gallery's search field
@@ -190,7 +192,8 @@ struct Selection {
   LinkId menu_link;                // for MenuPage::Link
   std::uint64_t menu_message = 0;  // for MenuPage::Message
   // Name of the pop-up that opens in this picture: "menu", "gallery", "branches", "comparison", "exports", "palette",
-  // "more", "help", "signs", "properties", "hand_in", "form", "make_set" (the gallery, to choose a teacher's set) or
+  // "more", "help", "signs", "properties", "hand_in", "form", "setting", "settings",
+  // "make_set" (the gallery, to choose a teacher's set) or
   // "rename" (the branches, with the current one's name in a text field).
   std::string open_popup;
   std::string wanted_popup;   // opens in the next picture, because another pop-up is still open

@@ -50,6 +50,7 @@ class Activity : public FrameFilter {
   // While true, the user cannot go to other moments: they would show the answer.
   virtual bool waits_for_answer() const { return false; }
 
+  virtual SettingsAccess settings() const { return {}; }
   // Returns why the command is not allowed here, or an empty text.
   virtual std::string refusal(const sim::Command& /*command*/) const { return {}; }
   virtual void acted(const sim::Command& command, bool on_new_branch);

@@ -129,10 +129,11 @@ class App : public CommandSink {
   TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_};
   SubmissionDesk desk_{host_, bench_, work_};
   ScenarioEditor editor_{host_, bench_, sessions_, catalog_};
-  Opener opener_{host_, chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_};
+  SettingsEditor settings_{bench_};
+  Opener opener_{host_, chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_, settings_};
   Sharing sharing_{host_, bench_, imported_};
-  Dispatcher dispatcher_{
-      {host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, opener_, sharing_}};
+  Dispatcher dispatcher_{{host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, settings_,
+                          opener_, sharing_}};
   LaboratoryPanels panels_{bench_, catalog_, work_};
 };
 

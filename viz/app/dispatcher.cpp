@@ -15,8 +15,9 @@ namespace {
 // The buttons of a card may act on the world.
 bool changes_branches(const Steering& steering) {
   using Kind = Steering::Kind;
-  static constexpr std::array kThese = {Kind::SwitchBranch, Kind::DeleteBranch, Kind::RenameBranch,
-                                        Kind::CardNext,     Kind::CardChoose,   Kind::CardHint};
+  static constexpr std::array kThese = {Kind::SwitchBranch,  Kind::DeleteBranch,   Kind::RenameBranch,
+                                        Kind::CardNext,      Kind::CardChoose,     Kind::CardHint,
+                                        Kind::ChangeSetting, Kind::RollOutSetting, Kind::KeepSide};
   return std::find(kThese.begin(), kThese.end(), steering.kind) != kThese.end();
 }
 
@@ -27,10 +28,17 @@ void Dispatcher::run() {
   const CommandQueue::Batch batch = bench.screen().commands().take();
   if (batch.empty()) return;
   const bool had_cluster = bench.has_cluster();
-  bench.source().cancel_seek();
+  // The next change of a drag replays up to the same moment.
+  const auto is_setting = [](const Steering& steering) {
+    return steering.kind == Steering::Kind::ChangeSetting;
+  };
+  if (!batch.acts.empty() || !std::all_of(batch.steerings.begin(), batch.steerings.end(), is_setting))
+    bench.source().cancel_seek();
   for (const Steering& steering : batch.steerings) dispatch(steering);
   const bool acts = !batch.acts.empty() && had_cluster && bench.has_cluster();
-  if (acts) {
+  if (acts && bench.side_by_side() != nullptr) {
+    to_.settings.act_on_both(batch.acts);
+  } else if (acts) {
     std::size_t done = 0;
     for (const sim::Command& command : batch.acts) done += bench.carry_out(command) ? 1 : 0;
     bench.source().group_acts(done);
@@ -42,7 +50,7 @@ void Dispatcher::run() {
 
 void Dispatcher::dispatch(const Steering& steering) {
   Workbench& bench = to_.bench;
-  if (open_or_submit(steering) || !bench.has_cluster()) return;
+  if (open_or_submit(steering) || !bench.has_cluster() || to_.settings.steer(steering)) return;
   if (steering.kind == Steering::Kind::TogglePlay && bench.activity().waits_for_answer())
     return bench.say(text::kPredictFirst, false);
   if (to_.editor.carry_out(steering)) return;
@@ -56,6 +64,9 @@ bool Dispatcher::open_or_submit(const Steering& steering) {
   switch (steering.kind) {
     case Kind::OpenScenario:
       notices.report(to_.opener.open_built_in(steering.text));
+      return true;
+    case Kind::NewCluster:
+      to_.sessions.open(new_cluster().name, new_cluster());
       return true;
     case Kind::OpenLesson:
       notices.report(to_.tasks.open_lesson(steering.text));
@@ -97,6 +108,7 @@ bool Dispatcher::move(const Steering& steering) {
     return true;
   }
   bench.playback().pause();
+  if (to_moment && bench.side_by_side() != nullptr) return true;
   if (steering.kind == Kind::NextMoment) {
     bench.activity().next_moment();
   } else if (steering.kind == Kind::PreviousMoment) {
@@ -127,8 +139,8 @@ bool Dispatcher::edit_branches(const Steering& steering) {
     case Kind::RenameBranch:
       timeline.rename_branch(branch, steering.text);
       break;
-    case Kind::Compare:
-      compare(branch);
+    case Kind::ShowDifferences:
+      show_differences();
       break;
     default:
       return false;
@@ -137,7 +149,9 @@ bool Dispatcher::edit_branches(const Steering& steering) {
   return true;
 }
 
-void Dispatcher::compare(lab::BranchId with) {
+void Dispatcher::show_differences() {
+  if (to_.bench.side_by_side() == nullptr) return;
+  const lab::BranchId with = to_.bench.side_by_side()->b().branch();
   const lab::Timeline& timeline = to_.bench.timeline();
   Comparison comparison{timeline.branch(), with, "", "", timeline.compare(timeline.branch(), with)};
   for (const lab::BranchView& branch : timeline.branches()) {
@@ -145,7 +159,7 @@ void Dispatcher::compare(lab::BranchId with) {
     if (branch.id == comparison.b) comparison.name_b = branch.name;
   }
   to_.chrome.comparison = std::move(comparison);
-  to_.bench.selection().open_popup = "comparison";
+  to_.bench.selection().wanted_popup = "comparison";
 }
 
 bool Dispatcher::press_card(const Steering& steering) {

@@ -20,6 +20,7 @@ class Dispatcher {
     TaskRunner& tasks;
     SubmissionDesk& desk;
     ScenarioEditor& editor;
+    SettingsEditor& settings;
     Opener& opener;
     Sharing& sharing;
   };
@@ -36,7 +37,7 @@ class Dispatcher {
   bool edit_branches(const Steering& steering);
   bool press_card(const Steering& steering);
   void control_program(const Steering& steering);
-  void compare(lab::BranchId with);
+  void show_differences();
 
   Parts to_;
 };

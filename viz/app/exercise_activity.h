@@ -40,6 +40,7 @@ class ExerciseActivity : public FreePlay {
   void student_changed() override;
   // Restores the student's answer to an exercise that they have solved before.
   void show_solved();
+  bool allows_edits() const override { return false; }
 
  private:
   const classroom::Exercise& own() const { return progress_.exercise(); }

@@ -18,6 +18,9 @@ class FreePlay : public Activity {
   void previous_moment() override;
   void follow() override;
   bool allows_edits() const override { return true; }
+  SettingsAccess settings() const override {
+    return {allows_edits() ? SettingsAccess::Kind::All : SettingsAccess::Kind::Locked};
+  }
 
  private:
   // Both return true if time has stopped or slowed down.

@@ -1,11 +1,18 @@
 #include "viz/app/laboratory_panels.h"
 
 #include "viz/actions/controls.h"
+#include "viz/panels/side_by_side.h"
 
 namespace raftarium::viz {
 
 // In a lecture hall the stage gets all the room until a server is selected.
-void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& /*ui*/) {
+void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
+  const SettingsAccess::Kind access = bench_.chrome().settings.kind;
+  // A phone has no room for settings that cannot be changed.
+  sight.settings =
+      access != SettingsAccess::Kind::Hidden && (access != SettingsAccess::Kind::Locked || !ui.narrow());
+  sight.compares = bench_.side_by_side() != nullptr;
+  if (sight.compares) sight.timeline_height = kLanesHeight;
   const Selection& selection = bench_.selection();
   sight.hall = selection.presenting;
   if (!sight.hall) return;
@@ -15,6 +22,32 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& /*ui*
 
 void LaboratoryPanels::top_bar(const PanelRoom& room) {
   draw_top_bar(room.frame, room.chrome, room.selection, room.commands, room.ui, room.layout);
+}
+
+SettingsRoom LaboratoryPanels::settings_room(const PanelRoom& room) {
+  const SideBySide* runs = bench_.side_by_side();
+  return {runs != nullptr ? *runs->sides().runs[1].frame : room.frame,
+          runs != nullptr ? &room.frame : nullptr,
+          room.chrome.settings,
+          room.selection,
+          room.commands,
+          room.ui};
+}
+
+void LaboratoryPanels::settings(const PanelRoom& room) {
+  draw_settings_bar(settings_room(room), room.layout.settings);
+}
+
+void LaboratoryPanels::stage(const PanelRoom& room) {
+  SideBySide* runs = bench_.side_by_side();
+  if (runs == nullptr) return PanelSet::stage(room);
+  draw_sides(runs->sides(), room.selection, runs->selection(), room.commands, room.ui, room.layout.stage);
+}
+
+void LaboratoryPanels::timeline(const PanelRoom& room) {
+  const SideBySide* runs = bench_.side_by_side();
+  if (runs == nullptr) return PanelSet::timeline(room);
+  draw_lanes(runs->sides(), room.commands, room.ui, room.layout.timeline);
 }
 
 void LaboratoryPanels::tabs(const PanelRoom& room) {
@@ -34,6 +67,10 @@ void LaboratoryPanels::popups(const PanelRoom& room) {
     if (selection.open_popup == name) catalog_.refresh();
   }
   if (selection.open_popup == "hand_in") work_.recall();
+  draw_setting_popup(settings_room(room));
+  draw_all_settings(settings_room(room));
+  if (SideBySide* runs = bench_.side_by_side())
+    draw_menu_of_b(runs->sides(), runs->selection(), commands, ui);
   draw_gallery(chrome, selection, commands, ui);
   draw_comparison(frame, chrome, selection, ui);
   draw_hand_in(chrome, selection, commands, ui);

@@ -1,9 +1,10 @@
 #pragma once
-// LaboratoryPanels: what the laboratory adds to the common screen: its top bar, the gallery and its other pop-ups.
+// LaboratoryPanels: what the laboratory adds to the common screen: its bars, comparisons and pop-ups.
 
 #include "viz/app/catalog.h"
 #include "viz/app/student_work.h"
 #include "viz/app/workbench.h"
+#include "viz/panels/settings_parts.h"
 #include "viz/screen/panel_set.h"
 
 namespace raftarium::viz {
@@ -16,12 +17,17 @@ class LaboratoryPanels : public PanelSet {
 
   void arrange(Sight& sight, const Frame& frame, const Ui& ui) override;
   void top_bar(const PanelRoom& room) override;
+  void settings(const PanelRoom& room) override;
+  void stage(const PanelRoom& room) override;
+  void timeline(const PanelRoom& room) override;
   void tabs(const PanelRoom& room) override;
   void popups(const PanelRoom& room) override;
   // Fills the window with the gallery, while no cluster is open.
   void gallery(Ui& ui);
 
  private:
+  SettingsRoom settings_room(const PanelRoom& room);
+
   Workbench& bench_;
   Catalog& catalog_;
   StudentWork& work_;

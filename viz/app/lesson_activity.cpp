@@ -162,6 +162,7 @@ void LessonActivity::show_step() {
   if (at_ > 0) card.back = text::kCardBack;
   card.leave = text::kLeaveLesson;
   if (phase_ == Phase::Detour) {
+    if (!step.settings.empty()) card.text = step.text;  // it tells what to try
     card.text.push_back(lab::paragraph(text::kDetour));
   } else if (stops_ > 0 && (phase_ == Phase::Stopped || phase_ == Phase::Running)) {
     card.text.push_back(lab::paragraph(step.stops[stops_ - 1].says, lab::Phrase::Face::Strong));
@@ -383,6 +384,11 @@ void LessonActivity::follow() {
   if (!now().points.empty() && phase_ == Phase::Ready) selection.pointed = now().points.front();
   const std::optional<Card>& card = bench().chrome().card;
   if (phase_ == Phase::Running && card && card->busy != playing) show_step();
+}
+
+SettingsAccess LessonActivity::settings() const {
+  if (now().settings.empty()) return {};
+  return {SettingsAccess::Kind::Named, now().settings};
 }
 
 // The card describes the cluster.

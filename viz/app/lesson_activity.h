@@ -53,6 +53,7 @@ class LessonActivity : public Activity {
   void restore(const lab::KeptSession& session) override;
   std::size_t step() const override { return at_; }
   void skip_to(std::size_t step) override;
+  SettingsAccess settings() const override;
 
  private:
   enum class Phase : std::uint8_t {

@@ -78,6 +78,7 @@ base::Status Opener::open_link(const std::string& link) {
 
 void Opener::look_as(const std::string& query) {
   if (!bench_.has_cluster()) return;
+  bench_.notices().report(settings_.follow_link(query));
   bench_.notices().report(look_as_linked(query, bench_.screen().frame(), bench_.selection()));
   bench_.refresh();
 }

@@ -9,6 +9,7 @@
 #include "viz/app/catalog.h"
 #include "viz/app/host.h"
 #include "viz/app/session_manager.h"
+#include "viz/app/settings_editor.h"
 #include "viz/app/submission_desk.h"
 #include "viz/app/task_runner.h"
 
@@ -18,7 +19,7 @@ class Opener {
  public:
   // REQUIRES: all of them outlive this.
   Opener(const Host& host, Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog,
-         StudentWork& work, TaskRunner& tasks, SubmissionDesk& desk)
+         StudentWork& work, TaskRunner& tasks, SubmissionDesk& desk, SettingsEditor& settings)
       : host_(host),
         chrome_(chrome),
         bench_(bench),
@@ -26,7 +27,8 @@ class Opener {
         catalog_(catalog),
         work_(work),
         tasks_(tasks),
-        desk_(desk) {}
+        desk_(desk),
+        settings_(settings) {}
 
   base::Status open_built_in(const std::string& name);
   // The built-in scenario that a link's query names, or its former copy (classroom/former.h).
@@ -42,7 +44,8 @@ class Opener {
   base::Status reopen_lesson(const std::string& name, const std::string& markdown);
   // Continues the stored session with this number, or the newest one if it is 0. Returns false if there is none.
   bool resume(std::size_t number);
-  // Applies the part of a link's query that describes the view (link_view.h). The user is told what is wrong with it.
+  // Applies the part of a link's query that describes the view (link_view.h), the settings and the comparison. The user
+  // is told what is wrong with it.
   void look_as(const std::string& query);
 
  private:
@@ -60,6 +63,7 @@ class Opener {
   StudentWork& work_;
   TaskRunner& tasks_;
   SubmissionDesk& desk_;
+  SettingsEditor& settings_;
 };
 
 }  // namespace raftarium::viz

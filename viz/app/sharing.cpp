@@ -17,6 +17,15 @@ std::string Sharing::moment() const {
                         bench_.selection());
 }
 
+// The part of a query that opens the second run, or an empty text if there is none.
+base::Result<std::string> Sharing::comparison() const {
+  const SideBySide* runs = bench_.side_by_side();
+  if (runs == nullptr) return std::string();
+  const auto value = runs->link_value(bench_.timeline());
+  if (!value) return value.error();
+  return "&compare=" + base::query_encoded(*value);
+}
+
 // Links to a lesson or exercise lead to its beginning. They include the set in which it was opened.
 void Sharing::share_task() {
   const Activity::Task task = bench_.activity().task();
@@ -41,18 +50,24 @@ void Sharing::share_task_set() {
 void Sharing::share() {
   if (!host_.share) return;
   if (bench_.is_led()) return share_task();
+  const auto compared = comparison();
+  if (!compared) return bench_.say(compared.error().message, true);
   const lab::Scenario session = bench_.timeline().recording(false);
   const bool touched = std::any_of(session.actions.begin(), session.actions.end(),
                                    [](const lab::Action& action) { return action.step.has_value(); });
   if (bench_.is_built_in() && bench_.timeline().plays_original() && !touched) {
-    host_.share("?scenario=" + bench_.chrome().scenario + "&" + moment());
+    host_.share("?scenario=" + bench_.chrome().scenario + "&" + moment() + *compared);
   } else {
-    const std::string view = view_in_link(bench_.selection());
+    std::string view = view_in_link(bench_.selection()) + *compared;
+    if (view.starts_with('&')) view.erase(0, 1);
     const auto link = lab::to_link(session);
     if (!link.ok()) return bench_.say(link.error().message, true);
     host_.share((view.empty() ? "" : "?" + view) + "#s=" + *link);
   }
-  const std::string note = other_branches_note(bench_.timeline());
+  const bool has_all = !compared->empty() && bench_.timeline().branches().size() == 2;
+  const std::string note = has_all             ? ""
+                           : compared->empty() ? other_branches_note(bench_.timeline())
+                                               : ". It has A and B, but not the other branches.";
   bench_.say(note.empty() ? text::kLinkCopied : "Link copied" + note, false);
 }
 
@@ -60,7 +75,9 @@ void Sharing::export_file(const std::string& word) {
   const std::string& name = bench_.chrome().scenario;
   if (word == "film" && host_.film) {
     bench_.playback().pause();
-    return host_.film(name, whole_branch(bench_.timeline()), moment());
+    const auto compared = comparison();
+    if (!compared) return bench_.say(compared.error().message, true);
+    return host_.film(name, whole_branch(bench_.timeline()), moment() + *compared);
   }
   if (!host_.save) return;
   const lab::Timeline& timeline = bench_.timeline();

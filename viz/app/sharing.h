@@ -27,6 +27,7 @@ class Sharing {
  private:
   void share_task();
   std::string moment() const;
+  base::Result<std::string> comparison() const;
 
   const Host& host_;
   Workbench& bench_;

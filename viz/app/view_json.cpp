@@ -38,6 +38,7 @@ std::string view_json(const Workbench& bench, const Appearance& appearance, cons
   json.field("span_us", selection.space_time.span_us).field("from_us", selection.space_time.from_us);
   json.key("led_to").value(selection.causes.past).key("follow").value(selection.causes.future);
   json.key("pan").open('[').value(selection.stage.pan.x).value(selection.stage.pan.y).close(']');
+  json.field("compares", chrome.compares);
   if (chrome.comparison) {
     const lab::BranchComparison& what = chrome.comparison->what;
     json.key("comparison").open('{').field("a", chrome.comparison->a).field("b", chrome.comparison->b);

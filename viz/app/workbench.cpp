@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "classroom/library.h"
+#include "lab/scenario/rollout.h"
 #include "lab/telling/leases.h"
 #include "lab/timeline/play.h"
 #include "viz/app/free_play.h"
@@ -24,6 +25,8 @@ Workbench::~Workbench() = default;
 
 void Workbench::clear() {
   cleared_();
+  end_comparison();
+  if (std::exchange(has_fitted_speed_, false)) playback().set_speed(kDefaultSpeed);
   source_.close();
   screen_.commands().clear();
   built_in_ = greets_ = is_finished_lesson_ = false;
@@ -56,6 +59,7 @@ void Workbench::load(const std::string& name, lab::Scenario scenario, bool built
 }
 
 void Workbench::put(Cluster cluster) {
+  end_comparison();
   source_.open(std::move(cluster.timeline));
   chrome_.scenario = std::move(cluster.name);
   chrome_.card.reset();
@@ -64,13 +68,34 @@ void Workbench::put(Cluster cluster) {
 }
 
 std::optional<Workbench::Cluster> Workbench::take() {
+  end_comparison();
   std::optional<lab::Timeline> timeline = source_.close();
   if (!timeline) return std::nullopt;
   return Cluster{std::move(*timeline), chrome_.scenario, built_in_};
 }
 
+void Workbench::begin_comparison(SideBySide runs) {
+  side_by_side_.emplace(std::move(runs));
+  chrome_.compares = true;
+  show(std::nullopt);
+  source_.invalidate();
+  follow_with_b();
+}
+
+void Workbench::end_comparison() {
+  side_by_side_.reset();
+  chrome_.compares = false;
+}
+
+void Workbench::follow_with_b() {
+  if (!side_by_side_) return;
+  side_by_side_->follow(timeline(), screen_.frame(), kStepsForEachPicture);
+  if (side_by_side_->is_behind()) pacer_.invalidate();
+}
+
 // The activity before may be the caller, so it is deleted later.
 void Workbench::begin(std::unique_ptr<Activity> activity) {
+  end_comparison();
   activity_->end();
   show(std::nullopt);
   ended_.push_back(std::exchange(activity_, std::move(activity)));
@@ -105,13 +130,18 @@ bool Workbench::carry_out(const sim::Command& command) {
 
 void Workbench::revise(lab::Scenario scenario, const std::string& name, bool replace) {
   const std::int64_t time_us = source_.seek_target_us().value_or(timeline().now_us());
+  const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
+  if (timeout_us != timeline().scenario().cluster.shortest_election_us()) {
+    playback().fit_to(timeout_us);
+    has_fitted_speed_ = true;
+  }
   timeline().revise(std::move(scenario), name, replace);
   is_finished_lesson_ = false;
   // Ids of messages and requests mean others now.
   selection().message = 0;
   selection().request.reset();
   selection().request_shown = false;
-  if (selection().member.value() > timeline().scenario().cluster.members) selection().clear();
+  if (selection().member.value() > lab::most_servers(timeline().scenario())) selection().clear();
   seek(time_us);
 }
 
@@ -157,12 +187,19 @@ void Workbench::advance(double real_s) {
   if (is_seeking()) {
     continue_seek();
   } else if (const std::int64_t forward_us = playback().advance(real_s); forward_us > 0 && !greets_) {
-    activity_->play(timeline().now_us() + forward_us);
+    // Stops and their cards tell of a single run.
+    if (side_by_side_) {
+      timeline().run_until(timeline().now_us() + forward_us, kStepsForEachPicture);
+    } else {
+      activity_->play(timeline().now_us() + forward_us);
+    }
   }
-  if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
+  if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card && !side_by_side_ &&
       (chrome_.breakpoints & kStopAtMoment) != 0)
     activity_->greet(kept(summary_of(screen_.frame())));
   activity_->follow();
+  chrome_.settings = activity_->settings();
+  follow_with_b();
 }
 
 }  // namespace raftarium::viz

@@ -14,6 +14,7 @@
 #include "viz/app/notices.h"
 #include "viz/app/pacer.h"
 #include "viz/screen/cluster_screen.h"
+#include "viz/screen/side_by_side.h"
 #include "viz/screen/timeline_source.h"
 
 namespace raftarium::viz {
@@ -66,6 +67,11 @@ class Workbench {
   bool is_finished_lesson() const { return is_finished_lesson_; }
   void set_finished_lesson(bool finished) { is_finished_lesson_ = finished; }
 
+  // A second run beside the cluster, or null. It ends with the cluster and with the activity.
+  SideBySide* side_by_side() { return side_by_side_ ? &*side_by_side_ : nullptr; }
+  void begin_comparison(SideBySide runs);
+  void end_comparison();
+
   // The activity.
   Activity& activity() const { return *activity_; }
   void begin(std::unique_ptr<Activity> activity);
@@ -94,6 +100,7 @@ class Workbench {
 
  private:
   void continue_seek();
+  void follow_with_b();
   void compare_with_recording();
 
   Chrome& chrome_;
@@ -105,7 +112,9 @@ class Workbench {
   Navigator* navigator_ = nullptr;
   std::unique_ptr<Activity> activity_;            // never null
   std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
+  std::optional<SideBySide> side_by_side_;
   std::uint64_t cards_ = 0;
+  bool has_fitted_speed_ = false;  // to a changed election timeout
   bool built_in_ = false;
   bool greets_ = false;
   bool is_finished_lesson_ = false;

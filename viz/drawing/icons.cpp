@@ -92,6 +92,13 @@ void draw_icon(ImDrawList* list, Icon icon, Vec2 c, float s, ImU32 color) {
       list->AddCircleFilled({c.x + s * 0.6F, c.y - s * 0.5F}, 2, color);
       list->AddCircleFilled({c.x - s * 0.5F, c.y - s}, 2, color);
       break;
+    case Icon::Sliders:
+      for (const float way : {-1.0F, 1.0F}) {
+        const float y = c.y + way * s * 0.6F;
+        line(list, {c.x - s * 1.2F, y}, {c.x + s * 1.2F, y}, color, 1.5F);
+        list->AddCircleFilled({c.x + way * s * 0.5F, y}, s * 0.42F, color, 16);
+      }
+      break;
     case Icon::Pencil: {
       const Vec2 along = normalised({1, -1});
       const Vec2 side = normalised({1, 1}) * (s * 0.32F);

@@ -7,6 +7,9 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kLeastTransport = 320;
+constexpr float kSettingsBar = 44;
+constexpr float kHallSettingsBar = 32;
+constexpr float kNarrowSettingsBar = kTouchTarget + 6;
 constexpr float kLeastStage = 260;  // px of height, under an enlarged dock
 
 // Height of the properties: one line while all of them hold, because the story needs the room, and more if one is
@@ -46,6 +49,7 @@ Layout wide(Vec2 window, bool dock_high, bool broken, float card, const Sight& s
   window.y = std::max(window.y, 400.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
+  if (sight.settings) out.settings = rest.cut_top(sight.hall ? kHallSettingsBar : kSettingsBar);
   const float timeline = sight.timeline ? timeline_height(sight, 64, window) : 0;
   if (sight.timeline && !sight.slide) out.timeline = rest.cut_bottom(timeline);
   Rect side;
@@ -151,18 +155,35 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
   window.y = std::max(window.y, 480.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(56);
+  // In a low window, a card needs the room.
+  if (sight.settings && (card <= 0 || rest.h >= kLowHeight + kNarrowSettingsBar))
+    out.settings = rest.cut_top(kNarrowSettingsBar);
   if (card > 0) {
     place_card(out, rest, card, sight);
     if (rest.h <= 0) return out;
   } else {
-    const float stage = std::max(200.0F, window.y * 0.42F);
-    out.stage = rest.cut_top(dock_high ? std::min(stage, kLeastStage) : stage);
+    const float given = out.settings.h * 0.4F;  // the stage's share of the room for the bar
+    const float stage = std::max(200.0F, window.y * 0.42F - given);
+    out.stage = rest.cut_top(dock_high ? std::min(stage, kLeastStage - given) : stage);
     out.transport = rest.cut_top(kTransport);
     out.timeline = rest.cut_top(52);
   }
   out.tabs = rest.cut_top(kTouchTarget);
   out.dock = rest;
   out.inspector = out.story = out.properties = out.dock;
+  return out;
+}
+
+// The two runs share `stage`.
+Layout comparing(Vec2 window, const Sight& sight) {
+  Layout out;
+  out.narrow = window.x < kNarrowBelow;
+  Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, 300.0F)};
+  out.top_bar = rest.cut_top(out.narrow ? 56 : 48);
+  if (sight.settings) out.settings = rest.cut_top(out.narrow ? kNarrowSettingsBar : kSettingsBar);
+  if (!lies(window)) out.timeline = rest.cut_bottom(sight.timeline_height);
+  if (out.narrow) out.transport = rest.cut_bottom(kTransport);
+  out.stage = rest;
   return out;
 }
 
@@ -178,6 +199,7 @@ float side_width(Vec2 window) {
 }
 
 Layout compute_layout(Vec2 window, bool dock_high, bool broken, float card, const Sight& sight) {
+  if (sight.compares) return comparing(window, sight);
   return window.x < kNarrowBelow ? narrow(window, dock_high, card, sight)
                                  : wide(window, dock_high, broken, card, sight);
 }

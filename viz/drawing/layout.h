@@ -22,6 +22,8 @@ struct Sight {
   bool steady = false;        // the card's buttons have to stay in place when its text changes
   bool slide = false;         // the card has the same height for every text
   bool hall = false;          // the stage gets most of the room
+  bool settings = false;      // the settings bar
+  bool compares = false;      // two runs take the place of the stage and of all panels
   float timeline_height = 0;  // px that the timeline asks for; 0: its usual height
   // Where a narrow window shows the stage. If it is a tab, either the stage or the dock is shown below the tabs.
   enum class NarrowStage : unsigned char { Above, OpenTab, ClosedTab } narrow_stage = NarrowStage::Above;
@@ -33,6 +35,7 @@ struct Sight {
 struct Layout {
   bool narrow = false;  // everything that can be touched is as large as a finger
   Rect top_bar;
+  Rect settings;
   Rect transport;  // narrow only: a row of its own; otherwise part of the top bar
   Rect stage;
   Rect tabs;       // of the dock; in a narrow window, of all panels

@@ -16,7 +16,7 @@ Listed& Listing::add(Listed::Role role, Area area, std::string_view id, const Re
   one.place = place;
   one.role = role;
   one.area = area;
-  one.stop = one.disabled = one.on = one.current = one.named = false;
+  one.stop = one.disabled = one.on = one.is_switch = one.current = one.named = false;
   return one;
 }
 
@@ -45,16 +45,17 @@ std::string Listing::json(std::string_view focus) const {
     json.open('[').value(std::string_view(one.id));
     json.value(static_cast<int>(one.role)).value(static_cast<int>(one.area));
     json.value(std::string_view(one.name)).value(std::string_view(one.more));
-    json.value((one.stop ? 1 : 0) + (one.disabled ? 2 : 0) + (one.on ? 4 : 0) + (focused ? 8 : 0));
+    json.value((one.stop ? 1 : 0) + (one.disabled ? 2 : 0) + (one.on ? 4 : 0) + (focused ? 8 : 0) +
+               (one.is_switch ? 16 : 0));
     json.close(']');
   }
   return json.close(']').text();
 }
 
 void Listing::sort() {
-  // The top bar is drawn from both ends, so its stops are sorted by their left edge.
+  // The bars are drawn from both ends, so their stops are sorted by their left edge.
   const auto before = [](const Listed& a, const Listed& b) {
-    return a.area != b.area ? a.area < b.area : a.area == Area::TopBar && a.place.x < b.place.x;
+    return a.area != b.area ? a.area < b.area : a.area <= Area::Settings && a.place.x < b.place.x;
   };
   stops_.clear();
   for (std::size_t i = 0; i < size_; ++i) {

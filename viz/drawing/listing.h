@@ -15,6 +15,7 @@ namespace raftarium::viz {
 // The panels in Tab order.
 enum class Area : unsigned char {
   TopBar,
+  Settings,
   Card,
   Stage,
   Transport,
@@ -37,7 +38,8 @@ struct Listed {
   Area area = Area::Stage;
   bool stop = false;  // of the Tab key
   bool disabled = false;
-  bool on = false;       // chosen, or switched on
+  bool on = false;  // chosen, or switched on
+  bool is_switch = false;
   bool current = false;  // its list has the focus, and the arrow keys are at it
   bool named = false;    // false: texts that are drawn on it make its name
 };
@@ -55,7 +57,7 @@ class Listing {
   const Listed& operator[](std::size_t i) const { return all_[i]; }
   Listed& last() { return all_[size_ - 1]; }  // REQUIRES: not empty.
   // [[id, role, area, name, more, flags], ...] with numbers for role and area. Flags: 1 stop, 2 disabled, 4 on,
-  // 8 has the focus.
+  // 8 has the focus, 16 is a switch.
   std::string json(std::string_view focus) const;
 
   // Puts the Tab stops in order. The functions below need it.

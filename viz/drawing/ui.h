@@ -106,7 +106,8 @@ enum class Icon : unsigned char {
   Undo,
   Close,
   Branch,
-  Pencil
+  Pencil,
+  Sliders
 };
 
 struct Button {

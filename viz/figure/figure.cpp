@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/duration.h"
+#include "base/text.h"
 #include "json/json_writer.h"
 #include "lab/scenario/action.h"
 #include "lab/scenario/link.h"
@@ -15,6 +16,8 @@
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/settings_parts.h"
+#include "viz/panels/side_by_side.h"
 #include "viz/screen/full_screen_view.h"
 #include "viz/screen/timeline_source.h"
 
@@ -54,6 +57,20 @@ base::Status seek_named_moment(lab::Timeline& timeline, const std::string& numbe
                      " moments, got \"" + number.substr(0, 40) + "\""};
 }
 
+base::Result<SettingsAccess> named_settings(std::string names) {
+  std::replace(names.begin(), names.end(), ',', ' ');
+  SettingsAccess access{SettingsAccess::Kind::Named, base::words_in(names)};
+  if (access.names.empty()) return SettingsAccess();
+  if (access.names.size() > lab::kMostNamedSettings)
+    return base::Error{
+        base::text("settings: expected at most ", lab::kMostNamedSettings, ", got ", access.names.size())};
+  for (const std::string& name : access.names) {
+    if (const auto known = lab::parse_setting_change(name + '=', {}); !known)
+      return base::Error{"settings: " + known.error().message};
+  }
+  return access;
+}
+
 bool has_letters(ImFont& font, const std::string& text) {
   for (const char* at = text.c_str(); *at != '\0';) {
     unsigned letter = 0;
@@ -76,7 +93,11 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   for (const auto* time_us : {&at_us, &from_us, &until_us}) {
     if (!time_us->ok()) return time_us->error();
   }
+  auto settings = named_settings(parts.value("settings"));
+  if (!settings) return settings.error();
   lab::Timeline timeline(std::move(scenario).value());
+  std::optional<SideBySide> runs;
+  if (base::Status linked = follow_settings_link(query, timeline, runs, {}); !linked) return linked;
   if (!parts.has("moment")) {
     timeline.seek_time(parts.has("t") ? *at_us : std::max(*at_us, *from_us));
   } else if (base::Status found = seek_named_moment(timeline, parts.value("moment")); !found) {
@@ -87,13 +108,16 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   if (base::Status looked = look_as_linked(query, build_frame(timeline), selection); !looked) return looked;
 
   timeline_ = std::move(timeline);
+  side_by_side_ = std::move(runs);
+  settings_ = std::move(*settings);
   selection_ = std::move(selection);
   opened_us_ = timeline_->now_us();
   from_us_ = std::min(*from_us, opened_us_);
   const bool goes_on = *until_us > opened_us_ || parts.has("until");
   until_us_ = std::max(opened_us_, goes_on ? *until_us : std::min(opened_us_ + kAftermathUs, kLatestUs));
   logs_ = parts.has("logs");
-  touched_ = offers_network_ = false;
+  touched_ = parts.has("with");
+  offers_network_ = false;
   notice_s_ = 0;
   playback_.pause();
   frame_ = {};
@@ -146,6 +170,8 @@ base::Status Figure::perform(std::string_view action) {
 
 base::Status Figure::carry_out(const sim::Command& command) {
   if (base::Status done = timeline_->act(command); !done) return done;
+  if (side_by_side_ && command.message == 0 && !side_by_side_->change_b().act(command))
+    say("This was possible only in A.");
   touched_ = true;
   until_us_ = std::max(until_us_, std::min(timeline_->now_us() + kAftermathUs, kLatestUs));
   refresh();
@@ -180,6 +206,19 @@ void Figure::choose(std::size_t offer) {
 
 void Figure::steer(Steering steering) {
   if (steering.kind == Steering::Kind::Say) say(steering.text);
+  if (steering.kind == Steering::Kind::ChangeSetting) changes_.push_back(std::move(steering));
+}
+
+// A figure has no way back to other branches, so each change replaces the last one.
+base::Status Figure::change_setting(const Steering& steering) {
+  lab::Timeline& changed = side_by_side_ ? side_by_side_->change_b() : *timeline_;
+  auto scenario = replay_with_settings(changed, steering.text);
+  if (!scenario) return scenario.error();
+  const std::int64_t time_us = timeline_->now_us();
+  changed.revise(std::move(*scenario), "B", true);
+  touched_ = true;
+  seek(time_us);
+  return {};
 }
 
 base::Result<std::string> Figure::link() const { return lab::to_link(timeline_->recording(false)); }
@@ -210,6 +249,7 @@ void Figure::refresh() {
   from_us_ = std::min(from_us_, timeline_->now_us());
   until_us_ = std::max(until_us_, timeline_->now_us());
   frame_ = build_frame(*timeline_, {raft::kNone, selection_.log_from, false, false}, std::move(frame_));
+  if (side_by_side_) side_by_side_->follow(*timeline_, frame_);
   wake();
 }
 
@@ -223,10 +263,27 @@ void Figure::play_on(double real_s) {
 
 void Figure::draw_panels(const Rect& window) {
   Rect stage = window;
-  const Rect logs = stage.cut_bottom(logs_ ? logs_height(frame_, window.h) : 0);
-  draw_stage(frame_, selection_, *this, ui_, stage);
+  const bool has_bar = !settings_.names.empty();
+  const Rect bar = stage.cut_top(!has_bar ? 0 : ui_.narrow() ? kTouchTarget + 6 : kTouchTarget);
   const raft::Index first = selection_.log_from;
-  if (logs_) draw_logs(frame_, selection_, *this, ui_, logs);
+  if (side_by_side_) {
+    draw_sides(side_by_side_->sides(), selection_, side_by_side_->selection(), *this, ui_, stage);
+    side_by_side_->selection().open_popup.clear();
+  } else {
+    const Rect logs = stage.cut_bottom(logs_ ? logs_height(frame_, window.h) : 0);
+    draw_stage(frame_, selection_, *this, ui_, stage);
+    if (logs_) draw_logs(frame_, selection_, *this, ui_, logs);
+  }
+  if (has_bar) {
+    const SettingsRoom room{side_by_side_ ? *side_by_side_->sides().runs[1].frame : frame_,
+                            side_by_side_ ? &frame_ : nullptr,
+                            settings_,
+                            selection_,
+                            *this,
+                            ui_};
+    draw_settings_bar(room, bar);
+    draw_setting_popup(room);
+  }
   draw_all_signs(selection_, ui_);
   if (selection_.log_from != first) refresh();
   // The offers take the place of the laboratory's menu.
@@ -256,6 +313,9 @@ void Figure::draw(double real_s) {
     lacks_letters_ = lacks_letters_ || !has_letters(*ui_.regular(1, 0).font, noted.text);
   ImGui::End();
   ui_.end();
+  for (const Steering& change : std::exchange(changes_, {})) {
+    if (const base::Status done = change_setting(change); !done) say(done.error().message);
+  }
   for (const sim::Command& command : std::exchange(acts_, {})) {
     const std::string why = refusal_of(frame_, command);
     const base::Status done = why.empty() ? carry_out(command) : base::Error{why};

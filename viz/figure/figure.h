@@ -17,6 +17,7 @@
 #include "viz/actions/selection.h"
 #include "viz/drawing/ui.h"
 #include "viz/frame/frame.h"
+#include "viz/screen/side_by_side.h"
 
 namespace raftarium::viz {
 
@@ -27,8 +28,8 @@ class Figure : private CommandSink {
   // REQUIRES: a current ImGui context, as for App.
   Figure() : ui_(load_fonts()) {}
 
-  // `text`: a scenario or a link that contains one. `query`: t, moment, from, until, logs, and the selection
-  // (link_view.h). After an error the figure shows what it showed before.
+  // `text`: a scenario or a link that contains one. `query`: t, moment, from, until, logs, with, compare, settings, and
+  // the selection (link_view.h). After an error the figure shows what it showed before.
   base::Status open(const std::string& name, std::string_view text, const std::string& query);
   bool is_open() const { return timeline_.has_value(); }
 
@@ -78,6 +79,7 @@ class Figure : private CommandSink {
   base::Status carry_out(const sim::Command& command);
   std::vector<Offered> offers() const;
   double speed() const { return kSpeeds[static_cast<std::size_t>(playback_.speed())].factor; }
+  base::Status change_setting(const Steering& steering);
   void play_on(double real_s);
   void draw_panels(const Rect& window);
   void refresh();
@@ -86,6 +88,9 @@ class Figure : private CommandSink {
   Theme theme_ = dark_theme();
   bool reduced_motion_ = false;
   std::optional<lab::Timeline> timeline_;
+  std::optional<SideBySide> side_by_side_;
+  SettingsAccess settings_;
+  std::vector<Steering> changes_;  // of settings, since the last picture
   std::int64_t from_us_ = 0;
   std::int64_t opened_us_ = 0;
   std::int64_t until_us_ = 0;

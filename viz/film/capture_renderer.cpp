@@ -3,16 +3,24 @@
 #include <algorithm>
 #include <utility>
 
+#include "classroom/library.h"
 #include "viz/actions/link_view.h"
 #include "viz/drawing/text.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/panels/panels.h"
+#include "viz/panels/side_by_side.h"
 
 namespace raftarium::viz {
 
+base::Status CaptureRenderer::follow_link(const std::string& view) {
+  return follow_settings_link(view, timeline_, side_by_side_,
+                              [](const std::string& name) { return classroom::built_in_scenario(name); });
+}
+
 base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t time_us) {
   capture_ = capture;
+  if (!linked_) linked_ = follow_link(capture.view);
   timeline_.seek_time(time_us);
   const CaptureTarget& target = *capture_target_named(capture.target);
   const DockTab::Needs needs = dock_tab(target.tab).needs;
@@ -32,7 +40,8 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
     looking.disk_of = selection_.member;
     frame_ = build_frame(timeline_, looking, std::move(frame_));
   }
-  return looked;
+  if (side_by_side_) side_by_side_->follow(timeline_, frame_);
+  return *linked_ ? looked : *linked_;
 }
 
 void CaptureRenderer::draw_caption(Ui& ui, const Rect& area) const {
@@ -58,6 +67,10 @@ void CaptureRenderer::draw(Ui& ui, Rect area) {
   constexpr float kCaption = 54;
   const Ui::Scope scope(ui, "capture.");  // a preview shares its Ui with the laboratory
   const CaptureTarget& target = *capture_target_named(capture_.target);
+  if (side_by_side_ && target.stage) {
+    if (capture_.captions) draw_lanes(side_by_side_->sides(), *this, ui, area.cut_bottom(kLanesHeight));
+    return draw_sides(side_by_side_->sides(), selection_, side_by_side_->selection(), *this, ui, area);
+  }
   if (capture_.captions) draw_caption(ui, area.cut_bottom(kCaption));
   const Rect panel = area.cut_bottom(!target.panel  ? 0
                                      : target.stage ? logs_height(frame_, area.h)

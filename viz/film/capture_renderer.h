@@ -12,6 +12,7 @@
 #include "viz/drawing/ui.h"
 #include "viz/film/capture_options.h"
 #include "viz/frame/frame.h"
+#include "viz/screen/side_by_side.h"
 
 namespace raftarium::viz {
 
@@ -28,12 +29,15 @@ class CaptureRenderer : private CommandSink {
  private:
   void act(sim::Command) override {}
   void steer(Steering) override {}
+  base::Status follow_link(const std::string& view);
   void draw_caption(Ui& ui, const Rect& area) const;
 
   lab::Timeline timeline_;
   CaptureOptions capture_;
   Selection selection_;
   Frame frame_;
+  std::optional<base::Status> linked_;  // the result of follow_link()
+  std::optional<SideBySide> side_by_side_;
 };
 
 }  // namespace raftarium::viz

@@ -366,6 +366,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   frame.scenario_description = timeline.scenario().description;
   frame.cluster = before.cluster ? std::move(before.cluster)
                                  : std::make_shared<const sim::WorldConfig>(timeline.scenario().cluster);
+  if (looking.settings) frame.running_cluster = std::make_shared<const sim::WorldConfig>(world.config());
   frame.actions = timeline.action_marks();
   frame.names = world.config().names;
   frame.seed = world.config().seed;

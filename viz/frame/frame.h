@@ -155,6 +155,7 @@ struct Frame {
       false;  // nothing can be done to this cluster, so the stage has no clients, gestures or menus
   // The settings that the branch began with. Null if the source has none.
   std::shared_ptr<const sim::WorldConfig> cluster;
+  std::shared_ptr<const sim::WorldConfig> running_cluster;  // those of this moment, if requested
   std::uint64_t seed = 0;
   raft::Index first_index{1};  // of a new cluster's first entry: 2 in scenarios before version 7
   std::int64_t time_us = 0;
@@ -192,10 +193,11 @@ struct Frame {
 
 // Selects the parts of a world that a frame contains, because all of it would be too much.
 struct Looking {
-  raft::NodeId disk_of;  // member whose disk is included; none: no disk
-  raft::Index entry;     // first visible entry; zero: the end of the longest log
-  bool trace = true;     // includes recent messages and disk work
-  bool ahead = false;    // includes the next event, which takes a look ahead
+  raft::NodeId disk_of;   // member whose disk is included; none: no disk
+  raft::Index entry;      // first visible entry; zero: the end of the longest log
+  bool trace = true;      // includes recent messages and disk work
+  bool ahead = false;     // includes the next event, which takes a look ahead
+  bool settings = false;  // includes Frame::running_cluster
   friend bool operator==(const Looking&, const Looking&) = default;
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log

@@ -2,11 +2,11 @@
 // Enter carries the act out.
 
 #include <imgui.h>
-#include <imgui_internal.h>
 
 #include <algorithm>
 
 #include "viz/drawing/text.h"
+#include "viz/panels/fields.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
@@ -21,32 +21,6 @@ constexpr float kFormHead = 40;
 // Ignores a key that is still held down: the Enter that opened the form must not submit it.
 bool either_enter() {
   return ImGui::IsKeyPressed(ImGuiKey_Enter, false) || ImGui::IsKeyPressed(ImGuiKey_KeypadEnter, false);
-}
-
-// Otherwise the text field used before would keep the keys of the field that has the focus now.
-void end_writing() {
-  if (ImGui::GetIO().WantTextInput) ImGui::ClearActiveID();
-}
-
-// The program's own keys are off while a text field has the keyboard, so handle these here.
-void walk_fields(Ui& ui) {
-  if (!ImGui::GetIO().WantTextInput) return;
-  const bool back = ImGui::GetIO().KeyShift;
-  if (ImGui::IsKeyPressed(ImGuiKey_Tab)) ui.move_focus(back ? -1 : 1);
-  if (ImGui::IsKeyPressed(ImGuiKey_DownArrow)) ui.move_focus(1);
-  if (ImGui::IsKeyPressed(ImGuiKey_UpArrow)) ui.move_focus(-1);
-}
-
-void write_field(FormField& field, std::string_view name, Ui& ui, const Rect& area) {
-  const Theme& theme = ui.theme();
-  const List keys = ui.list(name);
-  const Written written = ui.text_field(
-      area, {name, ui.mono(type::kBody, theme.text), theme.ground, "", keys.arrived, field.label},
-      field.text);
-  outline(ui.list(), area, ink(written.active ? theme.accent : theme.line), kCorner,
-          written.active ? 2.0F : 1.0F);
-  if (written.begun && !keys.focused) ui.focus_on(name);  // after a click, the focus follows the keyboard
-  ui.mark(keys, area);
 }
 
 void choose_field(FormField& field, std::string_view name, Ui& ui, const Rect& area) {
@@ -77,7 +51,9 @@ void draw_field(FormField& field, Ui& ui, Rect row, float label_width) {
   draw_text(ui.list(), label, {unit.x + 8, unit.center().y}, field.unit);
   const Words name = Words("form.") + field.name;
   if (field.choices.empty()) {
-    write_field(field, name, ui, row.inset(0, 2));
+    keyboard_field(ui, row.inset(0, 2),
+                   {name, ui.mono(type::kBody, theme.text), theme.ground, "", false, field.label},
+                   field.text);
   } else {
     choose_field(field, name, ui, row.inset(0, 2));
   }

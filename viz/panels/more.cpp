@@ -137,7 +137,7 @@ void fill_list(MoreList& more) {
 
   if (more.frame.editable) {
     more.grid.heading("Make a scenario");
-    for (const char* name : {"edit.list", "edit.moment", "edit.heading"}) more.put(name);
+    for (const char* name : {"settings", "edit.list", "edit.moment", "edit.heading"}) more.put(name);
     if (chrome.can_export) more.put("edit.save");
     if (chrome.can_share) more.put("edit.assign");
   }

@@ -15,19 +15,6 @@ constexpr float kFullApart = 19;  // px between marks that are not just ticks
 constexpr float kMarkReach = 10;  // px from the middle of a mark
 constexpr float kTickReach = 5;
 
-// A rounded length that includes all branches and actions, so that the scale rarely changes while time runs.
-std::int64_t rounded_end(const Frame& frame) {
-  std::int64_t end = std::max<std::int64_t>(frame.time_us, 400'000);
-  for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
-  if (frame.actions != nullptr) {
-    for (const lab::ActionMark& action : *frame.actions) end = std::max(end, action.time_us.value_or(0));
-  }
-  for (std::int64_t step = 500'000;; step *= 2) {
-    if (end <= step) return step;
-    if (end <= step + step / 2) return step + step / 2;
-  }
-}
-
 struct MarkLook {
   Rgb color;
   char letter;  // 0: a hexagon, 'x': a cross, '|': a tick only
@@ -189,6 +176,18 @@ void draw_marks(const Frame& frame, const PlacedMarks& marks, const lab::Mark* p
 }
 
 }  // namespace
+
+std::int64_t rounded_end(const Frame& frame) {
+  std::int64_t end = std::max<std::int64_t>(frame.time_us, 400'000);
+  for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
+  if (frame.actions != nullptr) {
+    for (const lab::ActionMark& action : *frame.actions) end = std::max(end, action.time_us.value_or(0));
+  }
+  for (std::int64_t step = 500'000;; step *= 2) {
+    if (end <= step) return step;
+    if (end <= step + step / 2) return step + step / 2;
+  }
+}
 
 void draw_mark_sign(Ui& ui, lab::Mark::Kind kind, Vec2 at) {
   lab::Mark sample;

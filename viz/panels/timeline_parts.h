@@ -23,6 +23,9 @@ struct TimeScale {
   }
 };
 
+// A rounded length that includes all branches and actions, so that the scale rarely changes while time runs.
+std::int64_t rounded_end(const Frame& frame);
+
 // Draws a mark as on the rail, but without a time.
 void draw_mark_sign(Ui& ui, lab::Mark::Kind kind, Vec2 at);
 

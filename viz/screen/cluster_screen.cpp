@@ -13,7 +13,7 @@ const Frame& ClusterScreen::frame() {
   const DockTab::Needs needs = dock_tab(selection_.tab).needs;
   const bool trace = needs == DockTab::Needs::Trace || selection_.message != 0;
   return source_.frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
-                        selection_.log_from, trace, !playback_.playing()});
+                        selection_.log_from, trace, !playback_.playing(), selection_.settings.from_now_on});
 }
 
 void ClusterScreen::handle_keys(Ui& ui) {

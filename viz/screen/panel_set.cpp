@@ -34,11 +34,15 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   ui.region("panel.timeline", layout.timeline);
   if (!layout.stage.empty()) {
     ui.begin_area(Area::Stage);
-    draw_stage(frame, selection, commands, ui, layout.stage);
+    panels.stage(room);
     draw_notice(chrome, ui, layout.stage);
   }
   ui.begin_area(Area::TopBar);
   panels.top_bar(room);
+  if (layout.settings.h > 0) {
+    ui.begin_area(Area::Settings);
+    panels.settings(room);
+  }
   if (layout.transport.h > 0) {
     ui.begin_area(Area::Transport);
     fill(ui.list(), layout.transport, ink(ui.theme().panel));
@@ -54,7 +58,7 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
     panels.tabs(room);
     if (layout.dock.h > 0) panels.dock(room);
   }
-  if (!layout.narrow) draw_side(panels, room, sight);
+  if (!layout.narrow && !sight.compares) draw_side(panels, room, sight);
   if (layout.timeline.h > 0) {
     ui.begin_area(Area::Timeline);
     panels.timeline(room);
@@ -74,6 +78,10 @@ void draw_popups(PanelSet& panels, const PanelRoom& room) {
 }
 
 }  // namespace
+
+void PanelSet::stage(const PanelRoom& room) {
+  draw_stage(room.frame, room.selection, room.commands, room.ui, room.layout.stage);
+}
 
 void PanelSet::transport(const PanelRoom& room) {
   draw_transport(room.frame, room.chrome, room.selection, room.commands, room.ui,

@@ -1,6 +1,6 @@
 #pragma once
 // PanelSet: what fills each area of the layout. The defaults need only the frame. A screen overrides the areas in which
-// it shows more, such as a program's own messages or the lines of a log. The stage is the same for all.
+// it shows more, such as a program's own messages or the lines of a log.
 
 #include "viz/panels/panels.h"
 
@@ -27,6 +27,8 @@ class PanelSet {
 
   // Each draws into the area of room.layout that has its name, and is called only if that area is shown.
   virtual void top_bar(const PanelRoom& room) = 0;
+  virtual void settings(const PanelRoom& /*room*/) {}
+  virtual void stage(const PanelRoom& room);
   virtual void transport(const PanelRoom& room);
   virtual void tabs(const PanelRoom& room);
   virtual void dock(const PanelRoom& room);

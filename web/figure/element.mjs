@@ -6,7 +6,7 @@ import { Stage } from './stage.mjs';
 import { demand, give, meansFormer, microsecondsOf, scenarioIn } from './start.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
-const ofQuery = ['v', 't', 'moment', 'from', 'until', 'logs', 'server', 'entry'];
+const ofQuery = ['v', 't', 'moment', 'from', 'until', 'logs', 'server', 'entry', 'with', 'compare', 'settings'];
 export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
 export const eventNames = ['ready', 'state', 'story', 'moment', 'end', 'failed'];
@@ -42,6 +42,7 @@ export function elementClass(source) {
     #stale = true; // the attributes have not been read since they changed
     #tried = false; // to open a scene
     #scene; // what load() has opened
+    #compare; // the value of that attribute, or null
     #link; // a link to it: [query, fragment]; undefined if only the program can make one
     #colours = {};
     #told = {};
@@ -188,6 +189,7 @@ export function elementClass(source) {
       await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link || former);
       this.#scene = scene;
       this.#link = link;
+      this.#compare = new URLSearchParams(query).get('compare');
       this.#offerLink();
       this.#send('ready', this.state);
     }
@@ -209,7 +211,8 @@ export function elementClass(source) {
         this.#failed(new Error(fragment));
         return false;
       }
-      this.#controls.link.href = `${this.#laboratory}?${query}t=${timeUs}&paused${fragment}`;
+      const compare = this.#compare === null ? '' : `&compare=${encodeURIComponent(this.#compare)}`;
+      this.#controls.link.href = `${this.#laboratory}?${query}t=${timeUs}&paused${compare}${fragment}`;
       return true;
     }
 

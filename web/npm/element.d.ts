@@ -20,6 +20,12 @@ export interface Scene {
   speed?: number;
   /** Shows the logs below the stage. */
   logs?: boolean;
+  /** Changed settings, with semicolons between them: "pre_vote=false;latency=5ms". */
+  with?: string;
+  /** Shows a second run beside the first, with these changed settings. */
+  compare?: string;
+  /** Settings that the reader may change: "pre_vote,latency". */
+  settings?: string;
   /** Selects a server, "S3", and an entry of the logs. */
   server?: string;
   entry?: number;

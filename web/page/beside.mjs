@@ -3,11 +3,12 @@
 
 const delayMs = 250; // between two updates while pictures are drawn
 // Indexed by viz::Area and viz::Listed::Role.
-const areas = ['Toolbar', 'Card', 'Cluster', 'Time', 'Selection', 'Story', 'Rules', 'Details', 'Timeline', 'Dialog'];
+const areas = ['Toolbar', 'Settings', 'Card', 'Cluster', 'Time', 'Selection', 'Story', 'Rules', 'Details', 'Timeline',
+  'Dialog'];
 const tags = ['', 'p', 'h2', 'button', 'input'];
-const [cardArea, popupArea] = [1, 9];
-const order = [cardArea, 2, 4, 3, 0, 5, 6, 7, 8, popupArea];
-const [stop, disabled, on, focused] = [1, 2, 4, 8];
+const [cardArea, popupArea] = [2, 10];
+const order = [cardArea, 3, 5, 4, 1, 0, 6, 7, 8, 9, popupArea];
+const [stop, disabled, on, focused, isSwitch] = [1, 2, 4, 8, 16];
 const [focus, press, write] = [0, 1, 2]; // for use() in web/surface.cpp
 
 export class Beside {
@@ -72,7 +73,9 @@ export class Beside {
         title: !isInput && name && more,
         'aria-label': isInput && words,
         'aria-disabled': flags & disabled && 'true',
-        'aria-current': flags & on && 'true',
+        role: flags & isSwitch && 'switch',
+        'aria-checked': flags & isSwitch && String(Boolean(flags & on)),
+        'aria-current': !(flags & isSwitch) && flags & on && 'true',
       });
       if (isInput && element !== document.activeElement) element.value = more;
       if (!isInput && element.textContent !== words) element.textContent = words;

@@ -88,10 +88,10 @@ TEST_SUITE("health") {
     EXPECT(stage.has("legend.full disk"));
     EXPECT(stage.has("legend.slow clock"));
     EXPECT_FALSE(stage.has("legend.slow disk"));
-    const int before = stage.vertices();
+    EXPECT_FALSE(stage.tooltip().has_value());
     stage.move(stage.region("badge.disk.2").center());
     stage.draw(2);
-    EXPECT(stage.vertices() > before);  // a tooltip is shown
+    EXPECT(stage.tooltip().has_value());
     stage.set_disk(2, {});
     stage.drift(4, 0);
     for (const std::string& name : stage.regions()) EXPECT_FALSE(is_badge_or_legend(name));

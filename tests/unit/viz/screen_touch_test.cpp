@@ -131,7 +131,15 @@ TEST_SUITE("touch") {
     }
     telephone.click("branches");
     telephone.click("branch.compare.0");
+    telephone.app().steer({Steering::Kind::ShowDifferences, 0, ""});
+    telephone.draw(3);
     walk.popup();
+    telephone.click("settings.all");
+    telephone.click("settings.keep_a");
+    for (const char* opener : {"settings.all", "settings.members", "settings.latency"}) {
+      telephone.click(opener);
+      walk.popup();
+    }
     for (const char* list : {"more.palette", "more.help", "more.branches", "more.gallery"}) {
       telephone.click("more");
       telephone.click(list);
@@ -168,11 +176,11 @@ TEST_SUITE("touch") {
       EXPECT_MESSAGE(size.y >= kTouchTarget - 0.1F, name, " is ", size.y, " high");
     }
     for (const char* kind :
-         {"act",   "branch",   "branches",  "client",     "clients", "comparison", "cut",
-          "disk",  "form",     "help",      "line",       "link",    "log",        "member",
-          "menu",  "message",  "more",      "overview",   "palette", "properties", "request",
-          "row",   "scenario", "scenarios", "space_time", "speed",   "stage",      "store",
-          "story", "tab",      "timeline",  "transport"}) {
+         {"act",   "branch",   "branches",  "client",     "clients",  "comparison", "cut",
+          "disk",  "form",     "help",      "line",       "link",     "log",        "member",
+          "menu",  "message",  "more",      "overview",   "palette",  "properties", "request",
+          "row",   "scenario", "scenarios", "space_time", "speed",    "stage",      "store",
+          "story", "setting",  "settings",  "tab",        "timeline", "transport"}) {
       EXPECT_MESSAGE(kinds.count(kind) == 1, kind, " was not seen");
     }
   }

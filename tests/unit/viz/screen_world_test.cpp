@@ -191,6 +191,10 @@ TEST_SUITE("the world through the interface") {
     cluster.run(800'000);
     cluster.key(ImGuiKey_B);
     cluster.click("branch.compare.0");
+    EXPECT(cluster.words_in("first_difference").find("crash S2") != std::string::npos);
+    cluster.key(ImGuiKey_K, ImGuiMod_Ctrl);
+    cluster.type("entries differ");
+    cluster.key(ImGuiKey_Enter);
     EXPECT(cluster.view("comparison").find("\"diverge\":true") != std::string::npos);
     // Each branch describes its first different event, with its time.
     EXPECT(cluster.view("comparison").find("\"told_a\":\"S2 crashes") != std::string::npos);

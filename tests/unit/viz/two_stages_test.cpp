@@ -45,9 +45,9 @@ struct Side : CommandSink {
   std::vector<sim::Command> acts;
 };
 
-class SideBySide : public FullScreenView {
+class PairedPanels : public FullScreenView {
  public:
-  SideBySide(Side& left, Side& right) : left_(left), right_(right) {}
+  PairedPanels(Side& left, Side& right) : left_(left), right_(right) {}
   DrawResult draw(Ui& ui, const Rect&) override {
     left_.draw(ui, "a.");
     right_.draw(ui, "b.");
@@ -67,7 +67,7 @@ struct TwoStages : Screen {
     isolate.node = NodeId(1);
     REQUIRE(right.timeline.act(isolate).ok());
     right.seek(1'000'000);
-    app().receive(std::make_unique<SideBySide>(left, right));
+    app().receive(std::make_unique<PairedPanels>(left, right));
     draw(30);
   }
 

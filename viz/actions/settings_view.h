@@ -1,0 +1,45 @@
+#pragma once
+// The settings as the user looks at them, and which of them may be changed.
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "raft/types.h"
+#include "viz/drawing/geometry.h"
+
+namespace raftarium::viz {
+
+struct SettingsAccess {
+  enum class Kind : std::uint8_t {
+    Hidden,
+    Locked,  // the bar can be read
+    Named,   // the bar has only `names`, and those can be changed
+    All,
+  };
+  Kind kind = Kind::Hidden;
+  std::vector<std::string> names{};
+
+  bool allows(std::string_view name) const {
+    return kind == Kind::All || std::find(names.begin(), names.end(), name) != names.end();
+  }
+};
+
+struct SettingsView {
+  std::string name{};  // of the setting in the pop-up "setting"
+  Rect chip{};         // that opened it
+  // In the pop-up "settings".
+  std::string filter{};
+  raft::NodeId server{};  // kNone: the whole cluster
+  bool from_now_on = false;
+  // The last text that was typed and not accepted yet, and the last refusal.
+  std::string draft_of{};
+  std::string draft{};
+  std::string error_of{};
+  std::string error{};
+  bool has_slid = false;  // the slider has changed the setting since it was gripped
+};
+
+}  // namespace raftarium::viz

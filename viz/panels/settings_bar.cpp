@@ -1,0 +1,304 @@
+// The settings bar: the settings that matter most, each changed in place. Others follow if they differ from the
+// defaults or from the compared run.
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <vector>
+
+#include "viz/actions/controls.h"
+#include "viz/panels/settings_parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+struct MainSetting {
+  const char* name;
+  const char* brief;  // its label in a narrow window
+};
+constexpr std::array<MainSetting, 5> kMainSettings{{{"members", "Servers"},
+                                                    {"pre_vote", "PreVote"},
+                                                    {"check_quorum", "CheckQuorum"},
+                                                    {"election_timeout", "Timeout"},
+                                                    {"latency", "Latency"}}};
+constexpr float kChipPadding = 12;
+constexpr float kChipGap = 8;
+
+struct Chip {
+  const lab::SettingInfo* info = nullptr;
+  std::string_view brief;
+  std::string text;
+  std::string warning;
+  bool on = false;
+  bool differs = false;  // between the compared runs, or between servers: the text then tells how
+  bool is_switch() const { return info->kind == lab::SettingInfo::Kind::Switch; }
+  bool shows_switch() const { return is_switch() && !differs; }
+};
+
+// The chips, and what they were made from.
+struct Chips {
+  std::shared_ptr<const sim::WorldConfig> cluster;
+  std::shared_ptr<const sim::WorldConfig> other;
+  SettingsAccess access;
+  bool narrow = false;
+  std::vector<Chip> all;
+  std::size_t main = 0;  // the first ones are always shown
+};
+
+Chip chip_of(const lab::SettingInfo& info, std::string_view brief, const Chips& chips) {
+  const sim::WorldConfig& cluster = *chips.cluster;
+  Chip chip{&info, brief, lab::setting_text(cluster, info.name), "",
+            lab::setting_value(cluster, info.name) == "true"};
+  for (const lab::SettingWarning& warning : lab::setting_warnings(cluster)) {
+    if (warning.name == info.name) chip.warning = warning.text;
+  }
+  if (const std::string in_a = chips.other ? lab::setting_text(*chips.other, info.name) : chip.text;
+      in_a != chip.text) {
+    chip.text = (chips.narrow ? "B " : "A " + in_a + " · B ") + chip.text;
+    chip.differs = true;
+  }
+  for (raft::NodeId server(1); server.value() <= cluster.own.size() && !chip.differs; ++server) {
+    chip.differs = lab::setting_text(cluster, info.name, server) != chip.text;
+    if (chip.differs) chip.text = "mixed";
+  }
+  if (info.kind == lab::SettingInfo::Kind::Logs && !chip.differs) chip.text = "set";
+  return chip;
+}
+
+const Chips& chips_of(const SettingsRoom& room) {
+  Chips& chips = room.ui.kept<Chips>();
+  const std::shared_ptr<const sim::WorldConfig> other =
+      room.other != nullptr ? room.other->cluster : nullptr;
+  if (chips.cluster == room.frame.cluster && chips.other == other &&
+      chips.access.kind == room.access.kind && chips.access.names == room.access.names &&
+      chips.narrow == room.ui.narrow())
+    return chips;
+  chips = {room.frame.cluster, other, room.access, room.ui.narrow(), {}};
+  for (const std::string& name : room.access.names) {
+    if (const lab::SettingInfo* info = lab::setting_named(name))
+      chips.all.push_back(chip_of(*info, info->label, chips));
+  }
+  if (room.access.kind != SettingsAccess::Kind::Named) {
+    for (const MainSetting& main : kMainSettings)
+      chips.all.push_back(chip_of(*lab::setting_named(main.name), main.brief, chips));
+  }
+  chips.main = chips.all.size();
+  if (room.access.kind != SettingsAccess::Kind::All) return chips;  // an exercise must not show its bugs
+  for (const sim::WorldConfig* usual : {other.get(), &lab::default_cluster()}) {
+    if (usual == nullptr) continue;
+    for (const lab::SettingDifference& one : lab::setting_differences(*chips.cluster, *usual)) {
+      const auto is_it = [&](const Chip& chip) { return chip.info == one.setting; };
+      const bool is_luck = one.setting->name == "seed" && usual != other.get();
+      if (!is_luck && std::none_of(chips.all.begin(), chips.all.end(), is_it))
+        chips.all.push_back(chip_of(*one.setting, one.setting->label, chips));
+    }
+  }
+  return chips;
+}
+
+Pen chip_value_pen(const Chip& chip, const Ui& ui, float size) {
+  const Theme& theme = ui.theme();
+  return ui.semibold(size, !chip.warning.empty() ? theme.warning
+                           : chip.differs        ? theme.accent
+                                                 : theme.text);
+}
+
+void draw_chip_ground(const Chip& chip, Ui& ui, const Rect& area, bool hovered) {
+  const Theme& theme = ui.theme();
+  const float corner = ui.narrow() ? kCorner : area.h / 2;
+  const bool is_marked = chip.differs || !chip.warning.empty();
+  fill(ui.list(), area, ink(hovered ? theme.hover : theme.raised), corner);
+  outline(ui.list(), area,
+          ink(!chip.warning.empty() ? theme.warning
+              : chip.differs        ? theme.accent
+                                    : theme.line),
+          corner, is_marked ? 1.5F : 1.0F);
+}
+
+// Flips a switch, or opens the setting's pop-up. Returns whether the pointer is on it.
+bool take_chip(const SettingsRoom& room, const Chip& chip, const Rect& area, const Rect& whole) {
+  Ui& ui = room.ui;
+  const lab::SettingInfo& info = *chip.info;
+  const bool may_change = room.access.allows(info.name);
+  const Item it = ui.item(Words("settings.") + info.name, area, may_change);
+  ui.call(chip.is_switch() ? Words(info.label) : Words(info.label) + ": " + chip.text, chip.on);
+  ui.listed().is_switch = chip.is_switch();
+  ui.listed().disabled = !may_change;
+  ui.tooltip(chip.warning.empty() ? info.help : std::string_view(chip.warning),
+             !may_change             ? "Fixed for this task"
+             : room.other != nullptr ? "Changes B alone"
+                                     : "");
+  if (!may_change) return false;
+  if (it.clicked && chip.is_switch()) {
+    room.commands.steer({Steering::Kind::ChangeSetting, 0, info.name + (chip.on ? "=false" : "=true")});
+  } else if (it.clicked) {
+    const bool is_list =
+        info.kind == lab::SettingInfo::Kind::Words && room.access.kind == SettingsAccess::Kind::All;
+    room.selection.settings = {.name = info.name, .chip = whole, .filter = is_list ? info.name : ""};
+    room.selection.open_popup = is_list ? "settings" : "setting";
+  }
+  return it.hovered;
+}
+
+bool has_size_buttons(const SettingsRoom& room, const Chip& chip) {
+  return chip.info->name == "members" && room.access.allows("members");
+}
+
+Words size_in_words(const Chip& chip) {
+  return Words(chip.text) + (chip.text == "1" ? " server" : " servers");
+}
+
+constexpr float kLongestChipValue = 190;
+
+float chip_width(const SettingsRoom& room, const Chip& chip, bool is_brief) {
+  const Ui& ui = room.ui;
+  const Pen value = chip_value_pen(chip, ui, type::kBody);
+  if (chip.info->name == "members")
+    return text_width(value, size_in_words(chip)) + (has_size_buttons(room, chip) ? 68 : 2 * kChipPadding);
+  return text_width(ui.medium(type::kBody, 0), is_brief ? chip.brief : chip.info->label) +
+         2 * kChipPadding +
+         (chip.shows_switch() ? kSwitchSize.x + 6
+                              : std::min(text_width(value, chip.text), kLongestChipValue) + 8);
+}
+
+void draw_size_chip(const SettingsRoom& room, const Chip& chip, const Rect& area) {
+  Ui& ui = room.ui;
+  const std::size_t members = room.frame.cluster->members;
+  draw_chip_ground(chip, ui, area, false);
+  Rect middle = area;
+  const auto step = [&](const Rect& at, const char* name, const char* label, Icon icon, std::size_t to) {
+    const bool is_possible = to >= 1 && to <= sim::kMaxMembers;
+    const Item it = ui.item(name, at);
+    ui.call(label);
+    ui.listed().disabled = !is_possible;
+    ui.tooltip(Words(label) + ", from the beginning.");
+    if (it.hovered && is_possible) fill(ui.list(), at.inset(3, 3), ink(ui.theme().hover), at.h / 2);
+    draw_icon(ui.list(), icon, at.center(), 5.5F, ink(ui.theme().text, is_possible ? 1.0F : 0.4F));
+    if (it.clicked && is_possible)
+      room.commands.steer({Steering::Kind::ChangeSetting, 0, "members=" + std::to_string(to)});
+  };
+  const float button = has_size_buttons(room, chip) ? area.h : 0;
+  const Rect more = middle.cut_right(button);
+  if (button > 0)
+    step(middle.cut_left(button), "settings.fewer", "One server fewer", Icon::Minus, members - 1);
+  if (take_chip(room, chip, middle, area))
+    fill(ui.list(), middle.inset(0, 3), ink(ui.theme().hover), kCorner);
+  draw_text(ui.list(), chip_value_pen(chip, ui, type::kBody), middle.center(), size_in_words(chip),
+            Align::Center);
+  if (button > 0) step(more, "settings.more", "One server more", Icon::Plus, members + 1);
+}
+
+void draw_chip(const SettingsRoom& room, const Chip& chip, const Rect& area, bool is_brief) {
+  if (chip.info->name == "members") return draw_size_chip(room, chip, area);
+  Ui& ui = room.ui;
+  draw_chip_ground(chip, ui, area, take_chip(room, chip, area, area));
+  const float y = area.center().y;
+  draw_text(ui.list(), ui.medium(type::kBody, chip.is_switch() ? ui.theme().text : ui.theme().muted),
+            {area.x + kChipPadding, y}, is_brief ? chip.brief : chip.info->label);
+  if (chip.shows_switch()) {
+    return draw_switch(ui, chip.info->name, {area.right() - 7 - kSwitchSize.x / 2, y}, chip.on,
+                       room.access.allows(chip.info->name) ? 1.0F : 0.5F);
+  }
+  const Pen value = chip_value_pen(chip, ui, type::kBody);
+  draw_text(ui.list(), value, {area.right() - kChipPadding, y},
+            fitted(value, chip.text, kLongestChipValue + 1), Align::Right);
+}
+
+// From the right end of `row`.
+void draw_comparison_buttons(const SettingsRoom& room, Rect& row) {
+  Ui& ui = room.ui;
+  const auto press = [&](const char* name, const char* label, std::string_view tip) {
+    const Rect at = row.cut_right(ui.button_width(label) + 8);
+    row.cut_right(kChipGap);
+    return ui.button(at, {name, label, tip, ""});
+  };
+  if (room.other == nullptr) {
+    const Control& compare = control_named("side_by_side");
+    if (press("settings.compare", compare.words(), compare.tooltip))
+      perform(compare, room.frame, room.selection, room.commands);
+    return;
+  }
+  if (press("settings.keep_b", "Keep B", "Go on with B alone. A stays as a branch."))
+    room.commands.steer({Steering::Kind::KeepSide, 1, {}});
+  if (press("settings.keep_a", "Keep A", "Go on with A alone. B stays as a branch."))
+    room.commands.steer({Steering::Kind::KeepSide, 0, {}});
+}
+
+void open_all_settings(Selection& selection) {
+  selection.settings = {};
+  selection.open_popup = "settings";
+}
+
+void draw_wide_bar(const SettingsRoom& room, const Chips& chips, Rect row) {
+  Ui& ui = room.ui;
+  const bool is_free = room.access.kind == SettingsAccess::Kind::All;
+  const Pen link = ui.medium(type::kBody, ui.theme().accent);
+  if (is_free) draw_comparison_buttons(room, row);
+  const float reserved = is_free ? text_width(link, "All settings …  +99") + 8 : 0;
+  float needed = reserved;
+  for (std::size_t i = 0; i < chips.main; ++i) needed += chip_width(room, chips.all[i], false) + kChipGap;
+  const bool is_brief = needed > row.w;
+  std::size_t shown = 0;
+  for (; shown < chips.all.size(); ++shown) {
+    const float width = chip_width(room, chips.all[shown], is_brief);
+    if (width + (shown < chips.main ? 44 : reserved + kChipGap) > row.w) break;
+    draw_chip(room, chips.all[shown], row.cut_left(width), is_brief);
+    row.cut_left(kChipGap);
+  }
+  if (!is_free) return;
+  const Words rest = shown < chips.all.size() ? "  +" + digits(chips.all.size() - shown) : Words();
+  const Words words = row.w < reserved ? Words("All …") : "All settings …" + rest;
+  const Rect at = row.cut_left(text_width(link, words) + 12);
+  const Item it = ui.item("settings.all", at);
+  ui.call("All settings");
+  ui.tooltip(rest.empty() ? "Every setting, presets and bug switches."
+                          : "More settings differ from the defaults.");
+  if (it.hovered) fill(ui.list(), at, ink(ui.theme().hover), kCorner);
+  draw_text(ui.list(), link, at.center(), words, Align::Center);
+  if (it.clicked) open_all_settings(room.selection);
+}
+
+// Each label is above its value, so that five settings fit a phone.
+void draw_narrow_bar(const SettingsRoom& room, const Chips& chips, Rect row) {
+  constexpr float kWidest = 150;
+  Ui& ui = room.ui;
+  const Pen label = ui.regular(type::kTiny, ui.theme().muted);
+  const Rect all = row.cut_right(room.access.kind == SettingsAccess::Kind::All ? kTouchTarget : 0);
+  const auto wanted = [&](const Chip& chip) {
+    const float value = text_width(chip_value_pen(chip, ui, type::kSmall), chip.text);
+    return std::max({0.0F, text_width(label, chip.brief) + 10 - kTouchTarget, value + 10 - kTouchTarget}) +
+           1;
+  };
+  float total = 0;
+  for (std::size_t i = 0; i < chips.main; ++i) total += wanted(chips.all[i]);
+  const float spare = std::max(0.0F, row.w - kTouchTarget * static_cast<float>(chips.main));
+  for (std::size_t i = 0; i < chips.main; ++i) {
+    const Chip& chip = chips.all[i];
+    const Rect cell = row.cut_left(std::min(kTouchTarget + spare * wanted(chip) / total, kWidest));
+    draw_chip_ground(chip, ui, cell.inset(1.5F, 1), take_chip(room, chip, cell, cell));
+    const Vec2 middle = cell.center();
+    draw_text(ui.list(), label, middle - Vec2{0, 10}, fitted(label, chip.brief, cell.w - 4), Align::Center);
+    const Pen value = chip_value_pen(chip, ui, type::kSmall);
+    if (chip.shows_switch()) {
+      draw_switch(ui, chip.info->name, middle + Vec2{0, 8}, chip.on);
+    } else {
+      draw_text(ui.list(), value, middle + Vec2{0, 8}, fitted(value, chip.text, cell.w - 4), Align::Center);
+    }
+  }
+  if (all.empty()) return;
+  if (ui.button(all, {"settings.all", "", "", "", Icon::Sliders, Button::Style::Ghost}))
+    open_all_settings(room.selection);
+  ui.call("All settings");
+}
+
+}  // namespace
+
+void draw_settings_bar(const SettingsRoom& room, const Rect& area) {
+  draw_top_bar_ground(room.ui, area);
+  room.ui.region("panel.settings", area);
+  const Chips& chips = chips_of(room);
+  if (room.ui.narrow()) return draw_narrow_bar(room, chips, area.inset(4, (area.h - kTouchTarget) / 2));
+  draw_wide_bar(room, chips, area.inset(12, (area.h - 28) / 2));
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,47 @@
+#pragma once
+// Shared by the settings bar and its pop-ups: the control of one setting.
+
+#include <string>
+#include <string_view>
+
+#include "lab/scenario/settings.h"
+#include "viz/panels/fields.h"
+#include "viz/panels/panels.h"
+
+namespace raftarium::viz {
+
+struct SettingsRoom {
+  const Frame& frame;  // of the run that a change applies to
+  const Frame* other;  // the run that it is compared with, or null
+  const SettingsAccess& access;
+  Selection& selection;
+  CommandSink& commands;
+  Ui& ui;
+};
+
+// REQUIRES for all: the frame's cluster is not null.
+void draw_settings_bar(const SettingsRoom& room, const Rect& area);
+// The pop-ups of one setting, and of all.
+void draw_setting_popup(const SettingsRoom& room);
+void draw_all_settings(const SettingsRoom& whole);
+
+inline constexpr Vec2 kSwitchSize{30, 16};
+void draw_switch(Ui& ui, std::string_view name, Vec2 centre, bool on, float alpha = 1);
+// A switch with its item, which covers `area`. Returns true if it was pressed.
+bool switch_item(Ui& ui, const Rect& area, std::string_view name, std::string_view label, bool on);
+
+// Sends the changes, one per line, or notes why they are refused under the name `of`.
+bool submit_settings(const SettingsRoom& room, std::string_view of, const std::string& changes,
+                     bool continues_drag = false);
+// The switch, choice or text field of a setting, for the server that the view names.
+void draw_setting_control(const SettingsRoom& room, const lab::SettingInfo& info, const Rect& area);
+// Why the last change of this setting was refused, or else its warning. Empty if there is neither.
+struct SettingRemark {
+  std::string text;
+  Rgb color = 0;
+};
+SettingRemark remark_on(const SettingsRoom& room, const lab::SettingInfo& info);
+// Buttons for real membership changes. Returns true if one was pressed.
+bool draw_membership_buttons(const SettingsRoom& room, Rect area);
+
+}  // namespace raftarium::viz

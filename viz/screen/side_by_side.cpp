@@ -1,0 +1,162 @@
+#include "viz/screen/side_by_side.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "lab/scenario/link.h"
+#include "lab/scenario/settings.h"
+#include "viz/actions/link_view.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr std::string_view kWholeScenario = "s.";  // begins the value of "compare" that contains one
+
+const lab::BranchView& current_of(const Frame& frame) {
+  return *std::find_if(frame.branches.begin(), frame.branches.end(),
+                       [&](const lab::BranchView& branch) { return branch.id == frame.branch; });
+}
+
+void update_side(const lab::Timeline& timeline, const Frame& frame, SideView& side) {
+  side.frame = &frame;
+  side.outcomes = lab::rows_of(lab::outcomes_of(timeline));
+  side.leaders = timeline.leader_changes();
+  side.end_us = std::max(frame.time_us, current_of(frame).end_us);
+}
+
+// The text of a scenario without anything that has no effect on its run.
+std::string run_of(const lab::Scenario& scenario) {
+  return lab::to_json({.cluster = scenario.cluster, .actions = scenario.actions}, false);
+}
+
+}  // namespace
+
+base::Result<lab::Scenario> replay_with_settings(
+    const lab::Timeline& timeline, std::string_view changes,
+    const std::function<bool(const lab::NamedMoment&)>& keeps) {
+  const auto parsed = lab::parse_setting_changes(changes, timeline.scenario().cluster);
+  if (!parsed) return parsed.error();
+  auto scenario = lab::with_settings(timeline.script(), *parsed);
+  if (!scenario) return scenario;
+  scenario->expectations.clear();
+  std::erase_if(scenario->moments,
+                [&](const lab::NamedMoment& moment) { return !keeps || !keeps(moment); });
+  return scenario;
+}
+
+std::string name_of_revision(const lab::Timeline& timeline, const lab::Scenario& revised) {
+  const std::string name = lab::describe_differences(revised.cluster, timeline.root_scenario().cluster);
+  return name.empty() ? "first settings" : name;
+}
+
+// The value of "logs" has semicolons too, but no equals sign follows those.
+std::string changes_in_link(std::string_view value) {
+  std::string lines(value);
+  for (std::size_t at = lines.find(';'); at != std::string::npos; at = lines.find(';', at + 1)) {
+    if (lines.find('=', at) < lines.find(';', at + 1)) lines[at] = '\n';
+  }
+  return lines;
+}
+
+SideBySide::SideBySide(const lab::Timeline& a, lab::BranchId b) : b_(a.cursor(b)) {
+  selection_.chosen = true;
+}
+
+SideBySide::SideBySide(const lab::Timeline& a, lab::Scenario b, const std::string& name)
+    : SideBySide(a, a.branch()) {
+  b_.revise(std::move(b), name);
+}
+
+base::Result<lab::Scenario> SideBySide::linked(const lab::Timeline& a, const std::string& value,
+                                               const BuiltIn& built_in) {
+  const bool is_name = !value.empty() && value.find('=') == std::string::npos && built_in;
+  auto scenario = value.starts_with(kWholeScenario)
+                      ? lab::from_link("#s=" + value.substr(kWholeScenario.size()))
+                  : is_name ? built_in(value)
+                            : replay_with_settings(a, changes_in_link(value));
+  if (!scenario) return base::Error{"compare: " + scenario.error().message};
+  scenario->recording.reset();
+  return scenario;
+}
+
+base::Result<std::string> SideBySide::link_value(const lab::Timeline& a) const {
+  std::string changes;
+  for (const lab::SettingDifference& one :
+       lab::setting_differences(a.scenario().cluster, b_.scenario().cluster)) {
+    changes +=
+        (changes.empty() ? "" : ";") + (one.server == raft::kNone ? "" : sim::name(one.server) + '.');
+    changes +=
+        one.setting->name + '=' + lab::setting_value(b_.scenario().cluster, one.setting->name, one.server);
+  }
+  const auto replayed = replay_with_settings(a, changes_in_link(changes));
+  if (replayed && run_of(*replayed) == run_of(b_.script())) return changes;
+  lab::Scenario whole = b_.recording(false);
+  whole.moments.clear();
+  const auto link = lab::to_link(whole);
+  if (!link) return link.error();
+  return std::string(kWholeScenario) + *link;
+}
+
+lab::Timeline& SideBySide::change_b() {
+  search_.reset();  // its cursor may be on a branch that is about to go
+  is_behind_ = true;
+  return b_;
+}
+
+void SideBySide::update_titles(const lab::Timeline& a) {
+  const std::array<const lab::Scenario*, 2> scenarios{&a.scenario(), &b_.scenario()};
+  const bool is_copy = run_of(a.script()) == run_of(b_.script());
+  for (std::size_t which = 0; which < 2; ++which) {
+    SideView& side = sides_.runs.at(which);
+    const lab::Scenario& own = *scenarios.at(which);
+    const lab::Scenario& other = *scenarios.at(1 - which);
+    side.title = lab::describe_differences(own.cluster, other.cluster);
+    if (!side.title.empty() || is_copy) continue;
+    side.title = own.title != other.title ? own.title : current_of(*side.frame).name;
+  }
+}
+
+// While A has more to do at its time, as after Undo, B stays just before that time. Otherwise B would be ahead.
+bool SideBySide::keep_up(const lab::Timeline& a, std::uint64_t most_steps) {
+  const std::int64_t time_us = std::max<std::int64_t>(0, a.now_us() - (a.has_more_now() ? 1 : 0));
+  if (time_us < b_.now_us()) b_.seek_time(time_us);
+  return b_.run_until(time_us, most_steps);
+}
+
+void SideBySide::follow(const lab::Timeline& a, const Frame& frame, std::uint64_t most_steps) {
+  const bool is_current =
+      !is_behind_ && followed_version_ == frame.version && followed_entry_ == selection_.log_from;
+  if (is_current) return;
+  followed_version_ = frame.version;
+  followed_entry_ = selection_.log_from;
+  is_behind_ = !keep_up(a, most_steps);
+  frame_ = build_frame(b_, {raft::kNone, selection_.log_from, false, false}, std::move(frame_));
+  update_side(a, frame, sides_.runs[0]);
+  update_side(b_, frame_, sides_.runs[1]);
+  if (!search_ || searched_a_ != a.branch()) {
+    search_.emplace(a, b_);
+    searched_a_ = a.branch();
+    update_titles(a);
+  }
+  // Stays before the end of both, because an action there must not start a new branch.
+  const std::int64_t until_us = std::min(sides_.runs[0].end_us, sides_.runs[1].end_us) - 1;
+  if (!is_behind_ && !search_->found()) is_behind_ = !search_->advance(until_us, most_steps);
+  sides_.difference = search_->found();
+}
+
+base::Status follow_settings_link(const std::string& query, lab::Timeline& a,
+                                  std::optional<SideBySide>& runs, const SideBySide::BuiltIn& built_in) {
+  const LinkParts parts{query, {}};
+  if (parts.has("with")) {
+    auto scenario = replay_with_settings(a, changes_in_link(parts.value("with")));
+    if (!scenario) return base::Error{"with: " + scenario.error().message};
+    a.revise(std::move(*scenario), "A");
+  }
+  if (!parts.has("compare")) return {};
+  auto scenario = SideBySide::linked(a, parts.value("compare"), built_in);
+  if (!scenario) return scenario.error();
+  runs.emplace(a, std::move(*scenario), "B");
+  return {};
+}
+
+}  // namespace raftarium::viz
