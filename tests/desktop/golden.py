@@ -109,10 +109,10 @@ def finds_changes(folder):
     good = GOLDEN / "split_brain_wide_dark.png"
     changed = Path(folder) / "changed.png"
     mistakes = {
-        "a panel moved by four pixels": ["(", "-clone", "0", "-crop", "200x240+427+24", "+repage", ")", "-geometry",
-                                         "+423+24", "-composite"],
+        "a panel moved by four pixels": ["(", "-clone", "0", "-crop", "200x240+427+46", "+repage", ")", "-geometry",
+                                         "+423+46", "-composite"],
         "a button in another colour": ["-fill", "#F0645A", "-draw", "rectangle 304,5 320,19"],
-        "a missing label": ["-fill", "#151B23", "-draw", "rectangle 430,26 520,46"],
+        "a missing label": ["-fill", "#151B23", "-draw", "rectangle 430,48 520,68"],
     }
     for what, change in mistakes.items():
         subprocess.run(["convert", str(good), *change, str(changed)], check=True)

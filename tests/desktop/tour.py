@@ -35,8 +35,8 @@ PICTURES = [
     ("timeline", "leader_crash", 3.0, WIDE, ["key Home", "key e", "key 3", "key c", "key e"], ["panel.timeline"]),
     ("menu", "split_brain", 2.8, WIDE, ["right-click member.4"], []),
     ("palette", "first_election", 1.0, WIDE, ["key ctrl+k", "type cut"], []),
-    ("comparison", "first_election", 1.2, WIDE,
-     ["key Home", "key e", "key 5", "key c", "key e", "key b", "click branch.compare.0"], []),
+    ("settings", "first_election", 1.0, WIDE, ["click settings.all", "away"], []),
+    ("comparison", "disruptive_returner", 5.1, WIDE, ["click settings.compare", "away"], []),
     ("gallery", "first_election", 1.0, WIDE, ["key g"], []),
     ("telephone", "split_brain", 2.8, TELEPHONE, ["click tab.story"], []),
 ]
