@@ -222,7 +222,8 @@ class World : private Scene {
   base::Status check_operation(const Command& command) const;
   base::Status check_new_settings(const Command& command) const;
 
-  // operation_steps.cpp. The functions that return a bool take at most one step, and return true if the operation has ended.
+  // operation_steps.cpp. The functions that return a bool take at most one step, and return true if the operation has
+  // ended.
   void begin_operation(const Command& command);
   void on_operate(std::size_t queue);
   // The leader, if it would accept a change of the newest configuration now. Otherwise kNone.
