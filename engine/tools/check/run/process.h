@@ -28,6 +28,8 @@ struct Program {
   std::int64_t memory_mb = 2048;     // of each process; 0: no limit
   // For a stranger's program: no network, few processes, small files, a bare environment, and not as root.
   bool confined = false;
+  // Its interface shows roles and applied entries, but no appends or votes. So no stage demands those.
+  bool hides_log = false;
 
   std::string command_line() const;  // as a shell takes it
 };
