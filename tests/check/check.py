@@ -15,6 +15,7 @@ import xml.dom.minidom
 import zipfile
 
 import one_network
+import verdicts
 
 HERE = pathlib.Path(__file__).resolve().parent
 KIT = HERE.parents[1] / "assets/kit"
@@ -144,6 +145,9 @@ class Checks:
         (self.folder / "cut.ndjson").write_text("".join(self.text(recording).splitlines(True)[:20]), encoding="utf-8")
         self.call("export cut.ndjson -f story", [], 2, "cut.ndjson: expected", "got 19")
 
+    def test_verdicts(self):
+        verdicts.run(self)
+
     def test_same_bytes(self):
         """More runs than cores at once are each other's load."""
         count = 2 + (os.cpu_count() or 1) if self.long else 3
@@ -152,7 +156,8 @@ class Checks:
                 for i in range(count)]
         statuses = {run.wait() for run in runs}
         self.check(statuses == {0} and len({self.text(f"same{i}.ndjson") for i in range(count)}) == 1, "the same bytes")
-        self.call("check --seed 1", [*ODD, "chance"], 1, "the same seed gives the same run", "differ at line", "hello")
+        self.call("check --seed 1 --profile calm", [*ODD, "chance"], 0, "does not repeat exactly", "differ at line",
+                  "hello")
 
     def test_odd_programs(self):
         self.scenario("quiet", {"at_ms": 200, "do": "put", "key": "1", "value": "7", "through": "S3"})

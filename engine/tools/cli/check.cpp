@@ -16,6 +16,7 @@
 #include "cli/programs.h"
 #include "cli/stopwatch.h"
 #include "json/json_writer.h"
+#include "logs/why/wording.h"
 #include "output/files.h"
 
 namespace raftarium::cli {
@@ -161,18 +162,27 @@ class Checking {
   check::Played shortened(check::Played played) {
     const check::Rule rule = played.recording.finding->rule;
     const bool takes_long = rule == check::Rule::Silence || rule == check::Rule::Flood;
-    if (plan_.real_time || request_.shorten_seconds == 0 || takes_long || rule == check::Rule::Repeatable)
-      return played;
+    if (plan_.real_time || request_.shorten_seconds == 0 || takes_long) return played;
+    // The first seed may repeat although this one does not. Shrinking would then follow chance.
+    if (searched_.difference.empty() && searched_.passed > 0) {
+      const check::Played second = check::play_storm(setup_, plan_, *failed_seed_);
+      if (second.error.empty())
+        searched_.difference = check::difference_between(played.recording, second.recording);
+    }
+    if (!searched_.difference.empty()) return played;
     const std::size_t before = check::scenario_of(played).actions.size();
+    if (before == 0) return played;
     const Stopwatch stopwatch(request_.shorten_seconds);
     ProgressLine progress(err_);
     played = check::shorten(setup_, std::move(played), [&](std::size_t actions) {
-      if (progress.is_due()) progress.show(base::text("shrinking: ", actions, " of ", before, " actions"));
+      if (progress.is_due())
+        progress.show(base::text("shrinking: ", actions, " of ", logs::counted(before, "action")));
       return !stopwatch.is_over();
     });
     progress.clear();
-    say(base::text("Shrunk from ", before, " to ", check::scenario_of(played).actions.size(),
-                   " actions.\n"));
+    const std::size_t after = check::scenario_of(played).actions.size();
+    say(after < before ? base::text("Shrunk from ", before, " to ", logs::counted(after, "action"), ".\n")
+                       : base::text("The run stays at ", logs::counted(after, "action"), ".\n"));
     return played;
   }
 
@@ -208,6 +218,8 @@ class Checking {
   void tell_failure(const check::Recording& recording) {
     say("\n" + check::verdict_of(recording));
     if (recording.real_time) say("A run in real time does not repeat exactly.\n");
+    if (!searched_.difference.empty())
+      say("The program does not repeat exactly, so this run is not shrunk, and may pass next time.\n");
     if (failed_seed_ || !replayed_file_.empty() || !recording_file_.empty()) say("\n");
     if (failed_seed_)
       say("Repeat the whole run: " + again(base::text("--seed ", *failed_seed_), true) + "\n");
@@ -220,9 +232,12 @@ class Checking {
   void tell_success() {
     const check::Outcomes& all = searched_.outcomes;
     if (searched_.passed == 0) return say("ok: the recording has no finding.\n");
-    say(base::text("ok: ", grouped(searched_.passed), searched_.passed == 1 ? " run, " : " runs, ",
-                   base::seconds(searched_.played_us), ", ", grouped(all.messages), " messages, ",
-                   grouped(all.answered), " of ", grouped(all.requests), " requests completed.\n"));
+    const auto many = [](std::uint64_t count, const char* one) {
+      return base::text(grouped(count), " ", one, count == 1 ? "" : "s");
+    };
+    say(base::text("ok: ", many(searched_.passed, "run"), ", ", base::seconds(searched_.played_us), ", ",
+                   many(all.messages, "message"), ", ", grouped(all.answered), " of ",
+                   many(all.requests, "request"), " completed.\n"));
     if (all.reported == 0)
       say("The program reports no events to lab, so only the clients' results were checked.\n");
   }
@@ -234,6 +249,7 @@ class Checking {
     json.field("passed", searched_.passed + scenarios_passed_)
         .field("messages", searched_.outcomes.messages);
     json.field("requests", searched_.outcomes.requests).field("completed", searched_.outcomes.answered);
+    if (!searched_.difference.empty()) json.field("difference", searched_.difference);
     if (failed_seed_) json.field("seed", *failed_seed_);
     if (const auto& finding = recording.finding) {
       json.field("rule", check::row_of(finding->rule).name).field("why", finding->why);
@@ -248,11 +264,15 @@ class Checking {
 
   int conclude(const check::Played& played) {
     if (!played.error.empty() && Interruption::has_come()) {
-      err_ << "interrupted after " << searched_.passed << " runs that passed\n";
+      err_ << "interrupted after " << logs::counted(searched_.passed, "run") << " that passed\n";
       return 3;
     }
     if (!played.error.empty()) return refuse(played.error);
     for (const std::string& remark : remarks_) err_ << "note: " << base::one_line(remark) << '\n';
+    if (!searched_.difference.empty()) {
+      err_ << "warning: the program does not repeat exactly: " << base::printable(searched_.difference)
+           << ".\nUsual causes: " << check::row_of(check::Rule::Repeatable).usually << ".\n";
+    }
     const base::Status saved = save(played);
     if (!saved) scenario_file_ = replayed_file_ = recording_file_ = "";
     if (request_.story) {

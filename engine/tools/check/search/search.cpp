@@ -23,6 +23,13 @@ constexpr std::uint64_t kIdleTriesForEachAction = 5;
 
 bool has_failed(const Played& played) { return played.recording.finding || !played.error.empty(); }
 
+// A run that the program or a limit has cut short may end at a line that depends on the machine.
+bool can_be_compared(const Played& played) {
+  const auto& finding = played.recording.finding;
+  const bool is_cut_short = finding && row_of(finding->rule).kind == RuleRow::Kind::Program;
+  return !played.recording.real_time && played.error.empty() && !is_cut_short;
+}
+
 std::size_t next_judged_line(const std::vector<Line>& lines, std::size_t at) {
   while (at < lines.size() && lines[at].kind == Line::Kind::Said) ++at;
   return at;
@@ -71,26 +78,20 @@ Played greet(const Setup& setup) {
   return {run.recording(), run.error()};
 }
 
-void compare_runs(Played& first, const Played& second) {
-  if (first.error.empty()) first.error = second.error;
-  const std::vector<Line>& ours = first.recording.lines;
-  const std::vector<Line>& theirs = second.recording.lines;
+std::string difference_between(const Recording& first, const Recording& second) {
+  const std::vector<Line>& ours = first.lines;
+  const std::vector<Line>& theirs = second.lines;
   std::size_t a = next_judged_line(ours, 0);
   std::size_t b = next_judged_line(theirs, 0);
   while (a < ours.size() && b < theirs.size() && ours[a] == theirs[b]) {
     a = next_judged_line(ours, a + 1);
     b = next_judged_line(theirs, b + 1);
   }
-  if ((a == ours.size() && b == theirs.size()) || !first.error.empty()) return;
-  const bool look_alike = shown_line(first.recording, a, false) == shown_line(second.recording, b, false);
-  Finding finding{
-      Rule::Repeatable,
-      base::text("two runs with the same input differ at line ", a + 2, " of the recording: the first has ",
-                 shown_line(first.recording, a, look_alike), ", the second ",
-                 shown_line(second.recording, b, look_alike)),
-      std::min(a + 1, ours.size())};
-  if (a < ours.size()) finding.facts = {a};
-  first.recording.finding = std::move(finding);
+  if (a == ours.size() && b == theirs.size()) return {};
+  const bool look_alike = shown_line(first, a, false) == shown_line(second, b, false);
+  return base::text("two runs with the same input differ at line ", a + 2,
+                    " of the recording: the first has ", shown_line(first, a, look_alike), ", the second ",
+                    shown_line(second, b, look_alike));
 }
 
 Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(std::uint64_t)> play,
@@ -121,10 +122,12 @@ Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(
       const std::uint64_t mine = next++;
       lock.unlock();
       Played played = play(mine);
-      const auto& finding = played.recording.finding;
-      const bool is_cut_short = finding && row_of(finding->rule).kind == RuleRow::Kind::Program;
-      if (mine == 0 && !played.recording.real_time && played.error.empty() && !is_cut_short)
-        compare_runs(played, play(0));
+      if (mine == 0 && can_be_compared(played)) {
+        Played second = play(0);
+        if (can_be_compared(second))
+          searched.difference = difference_between(played.recording, second.recording);
+        if (!has_failed(played) && has_failed(second)) played = std::move(second);
+      }
       if (mine > 0 && !has_failed(played)) played.recording.lines = std::vector<Line>();
       lock.lock();
       if (has_failed(played)) next = count;

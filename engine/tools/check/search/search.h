@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "base/function_ref.h"
 #include "check/search/storm.h"
@@ -12,8 +13,8 @@ namespace raftarium::check {
 // Starts the program and stops it again. The recording tells whether it runs in real time, or why it does not run.
 Played greet(const Setup& setup);
 
-// Gives `first` a finding if the second run of the same seed has other lines. Standard error may differ.
-void compare_runs(Played& first, const Played& second);
+// Names the first line in which two runs of the same seed differ. Empty if only their standard error does.
+std::string difference_between(const Recording& first, const Recording& second);
 
 struct Searched {
   std::uint64_t passed = 0;  // runs before the first that failed
@@ -23,9 +24,11 @@ struct Searched {
   // The first run with a finding or an error. Otherwise the first of all.
   std::optional<Played> shown{};
   bool has_failed = false;
+  std::string difference{};  // between the two plays of run 0; empty if it repeats
 };
 // Calls `play` for 0, 1, … below `count` on `jobs` threads, until a run fails. The result does not depend on `jobs`.
-// Run 0 is played twice if it is in virtual time. `tell` gets the runs so far, from one thread at a time.
+// Run 0 is played twice if it is in virtual time, and fails if either play does.
+// `tell` gets the runs so far, from one thread at a time.
 Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(std::uint64_t)> play,
                 base::FunctionRef<void(std::uint64_t)> tell = {});
 
