@@ -57,7 +57,7 @@ std::string History::call(Operation operation, std::size_t line) {
     body.key("from").raw(json_value(operation.expected)).key("to").raw(json_value(operation.value));
   keys_.insert(operation.key);
   operation.called = line;
-  calls_.push_back({std::move(operation)});
+  calls_.push_back({operation, std::move(operation)});
   return body.close('}').take();
 }
 
@@ -69,11 +69,18 @@ base::Result<std::optional<Outcome>> History::take(std::uint64_t client, const j
                        "; expected the msg_id of its request in \"in_reply_to\""};
   Call& call = calls_[id - 1];
   Operation& operation = call.operation;
-  if (call.outcome == Outcome::Done || call.outcome == Outcome::Refused) return std::optional<Outcome>();
+  if (call.outcome == Outcome::Done || call.outcome == Outcome::Refused) {
+    // A program may repeat a reply, for example when it applies its log again after a restart.
+    const bool took_effect = call.asked.kind != Operation::Kind::Read &&
+                             answer["type"].text() == base::text(type_of(call.asked.kind), "_ok");
+    if (took_effect && call.code != 0 && call.second_line == 0) call.second_line = line;
+    return std::optional<Outcome>();
+  }
   const auto outcome = outcome_of(type_of(operation.kind), answer);
   if (!outcome) return outcome.error();
   call.outcome = *outcome;
   call.answer_line = line;
+  call.code = answer["type"].text() == "error" ? answer["code"].number().value_or(0) : 0;
   if (*outcome != Outcome::Done) return std::optional(*outcome);
   operation.returned = line;
   const bool is_error = answer["type"].text() == "error";
@@ -86,17 +93,49 @@ base::Result<std::optional<Outcome>> History::take(std::uint64_t client, const j
   return std::optional(Outcome::Done);
 }
 
+Finding History::two_replies(const Call& call) {
+  return {
+      Rule::Linearizability,
+      base::text("request ", call.operation.number, " (", sim::describe(call.asked),
+                 ") gets two replies: error ", call.code,
+                 ", which means that it never takes effect, and then ", type_of(call.asked.kind), "_ok"),
+      call.second_line + 1,
+      {call.answer_line, call.second_line}};
+}
+
+// The refused write whose value a read has returned, or null if there is none or another write explains the value.
+const History::Call* History::refused_source_of(const Operation& read) const {
+  if (read.kind != Operation::Kind::Read || !read.found) return nullptr;
+  const Call* source = nullptr;
+  for (const Call& call : calls_) {
+    const Operation& write = call.asked;
+    if (write.kind == Operation::Kind::Read || write.key != read.key || write.value != read.value ||
+        write.called > read.returned)
+      continue;
+    if (call.code == 0 || call.outcome == Outcome::Open) return nullptr;
+    source = &call;
+  }
+  return source;
+}
+
 std::optional<Finding> History::judge(std::string& remark) const {
   std::vector<Operation> operations;
+  std::optional<Finding> contradiction;
   for (const Call& call : calls_) {
+    if (call.second_line != 0) {
+      if (!contradiction || call.second_line < contradiction->line) contradiction = two_replies(call);
+      operations.push_back(call.asked);  // so that a read of its value is not blamed instead
+      continue;
+    }
     const bool may_write = call.operation.kind != Operation::Kind::Read && call.outcome != Outcome::Refused;
     if (may_write || call.outcome == Outcome::Done) operations.push_back(call.operation);
   }
   const sim::LinearizabilityVerdict verdict = sim::check_linearizability(operations, kMostSearchedStates);
   if (verdict.kind == sim::LinearizabilityVerdict::Kind::Unknown)
     remark = "linearizability is not decided: " + verdict.why;
-  if (verdict.kind != sim::LinearizabilityVerdict::Kind::Broken) return std::nullopt;
-  return finding_of(verdict);
+  if (verdict.kind != sim::LinearizabilityVerdict::Kind::Broken) return contradiction;
+  const Finding finding = finding_of(verdict);
+  return contradiction && contradiction->line <= finding.line ? *contradiction : finding;
 }
 
 Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
@@ -112,8 +151,21 @@ Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
     finding.line = finding.facts.back() + 1;
     last = &call;
   }
+  for (const Call& call : calls_) {
+    const Operation& read = call.operation;
+    const bool is_named = call.outcome == Outcome::Done &&
+                          std::count(verdict.numbers.begin(), verdict.numbers.end(), read.number) > 0;
+    const Call* const source = is_named ? refused_source_of(read) : nullptr;
+    if (source == nullptr) continue;
+    return {Rule::Linearizability,
+            base::text("request ", read.number, " (", sim::describe(read),
+                       ") returned the value of request ", source->asked.number, ", although its error ",
+                       source->code, " means that it never takes effect"),
+            std::max(source->answer_line, call.answer_line) + 1,
+            {source->answer_line, call.answer_line}};
+  }
   if (verdict.numbers.size() > 1 || last == nullptr) return finding;
-  // A single operation contradicts the state of its key, so show what last changed that or was said not to.
+  // A single operation contradicts the state of its key, so show what last changed that.
   const Operation& stuck = last->operation;
   std::size_t wanted = 2;
   for (auto call = calls_.rbegin(); call != calls_.rend(); ++call) {
@@ -121,10 +173,9 @@ Finding History::finding_of(const sim::LinearizabilityVerdict& verdict) const {
     if (&*call == last || other.key != stuck.key || other.kind == Operation::Kind::Read ||
         !other.succeeded || call->answer_line >= finding.line)
       continue;
-    const bool came_true = call->outcome == Outcome::Refused && stuck.found && other.value == stuck.value;
-    if (!came_true && (call->outcome != Outcome::Done || wanted == 0)) continue;
+    if (call->outcome != Outcome::Done || wanted == 0) continue;
     finding.facts.push_back(call->answer_line);
-    wanted -= came_true ? 0 : 1;
+    --wanted;
   }
   return finding;
 }

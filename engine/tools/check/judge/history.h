@@ -39,10 +39,15 @@ class History {
 
  private:
   struct Call {
-    sim::Operation operation;
+    sim::Operation asked;
+    sim::Operation operation;  // with its result
     std::optional<Outcome> outcome{};
     std::size_t answer_line = 0;
+    std::int64_t code = 0;        // of its error
+    std::size_t second_line = 0;  // of a later reply that says that it took effect after all; 0: none
   };
+  static Finding two_replies(const Call& call);
+  const Call* refused_source_of(const sim::Operation& read) const;
   Finding finding_of(const sim::LinearizabilityVerdict& verdict) const;
 
   std::vector<Call> calls_;  // msg_id is the position, from 1
