@@ -7,6 +7,17 @@ sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../
 from raft import Node  # noqa: E402
 
 HOW = sys.argv[1]
+ASKED = (
+    ("lin-kv", r'"type":"write","key":{"a":1,"b":"é"},"value":{"x":[1500,0.5,null],"y":"/"}'),
+    ("lin-kv", r'"type":"cas","key":{"b":"\u00e9", "a":1},"from":{"y":"\/", "\u0078":[1.5e3, 5E-1, null]},"to":[1,2]'),
+    ("lin-kv", r'"type":"cas","key":{"a":1,"b":"é"},"from":[2,1],"to":0'),
+    ("lin-kv", r'"type":"read","key":{"a":"1","b":"é"}'),
+    ("lin-kv", r'"type":"cas","key":1,"from":0,"to":9007199254740993,"create_if_not_exists":true'),
+    ("lin-kv", r'"type":"cas","key":1,"from":9007199254740992,"to":0'),
+    ("lin-tso", r'"type":"ts"'),
+    ("lin-tso", r'"type":"ts"'),
+    ("lin-tso", r'"type":"read","key":1'),
+)
 
 
 class Store(Node):
@@ -14,8 +25,15 @@ class Store(Node):
         self.store = {}
         if HOW == "random_and_forgetful":
             self.send("n1", {"type": "hello", "number": os.urandom(8).hex()})
+        if HOW == "services" and self.id == "n1":
+            for number, (service, body) in enumerate(ASKED, 1):
+                print(f'{{"src":"n1","dest":"{service}","body":{{"msg_id":{number},{body}}}}}')
 
     def on_write(self, message):
+        if HOW == "two_replies" and message["body"]["value"] == 7:
+            self.reply(message, {"type": "error", "code": 11})
+        if HOW == "repeats_replies":
+            self.reply(message, {"type": "write_ok"})
         if HOW != "random_and_forgetful":
             self.store[message["body"]["key"]] = message["body"]["value"]
         self.reply(message, {"type": "write_ok"})
@@ -29,6 +47,8 @@ class Store(Node):
         kind = message["body"]["type"]
         if message["src"].startswith("c") and (self.id != "n1" or kind == "cas"):
             self.reply(message, {"type": "error", "code": 11})
+        elif message["src"].startswith("lin-"):
+            self.log("reply", message["body"].pop("in_reply_to"), *message["body"].values())
         elif kind != "hello":
             getattr(self, "on_" + kind)(message)
 

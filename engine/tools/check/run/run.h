@@ -18,6 +18,7 @@
 #include "check/judge/history.h"
 #include "check/run/randomness.h"
 #include "check/run/server.h"
+#include "check/run/services.h"
 #include "sim/agenda.h"
 #include "sim/nemesis.h"
 #include "sim/packet_network.h"
@@ -159,7 +160,6 @@ class Run {
   void lose(std::uint64_t message, const std::string& why);
   void begin_save(Server& server, Line line);
   void end_save(std::uint64_t message);
-  void serve(const Line& request);
   void reply(const Line& request, const std::string& fields);
   // run_clients.cpp
   std::size_t open_request(const sim::Command& command, std::size_t load = 0, std::uint32_t client = 0);
@@ -206,7 +206,7 @@ class Run {
   // Numbers of the messages in flight that bypass the network: those of clients, disks, services, and of a server to
   // itself.
   std::set<std::uint64_t> local_messages_;
-  std::map<std::string, std::string> services_;  // values by service and key, as JSON
+  Services services_;
 
   History history_;
   std::vector<Request> requests_;  // the number of its client is the position, from 1

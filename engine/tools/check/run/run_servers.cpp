@@ -11,6 +11,7 @@
 #include "check/run/run.h"
 #include "json/json_view.h"
 #include "json/json_writer.h"
+#include "logs/why/wording.h"
 
 namespace raftarium::check {
 
@@ -22,7 +23,6 @@ constexpr std::size_t kMostSaidBytes = 32U << 20U;
 constexpr std::size_t kMostBytesOfASaidLine = 2000;
 constexpr std::int64_t kLookUpUs = 100'000;  // waits are this short, so that an interruption is seen
 constexpr TimeUs kClientLatencyUs = 1000;
-constexpr std::string_view kServices[] = {"lin-kv", "seq-kv", "lww-kv"};
 
 std::string excerpt(std::string_view line) {
   constexpr std::size_t kMost = 100;
@@ -150,7 +150,7 @@ std::optional<Run::Printed> Run::read_printed(Server& server, std::string_view l
   const bool is_known = server_named(printed.dest, servers_.size()) != raft::kNone ||
                         (client != 0 && client <= requests_.size()) || printed.dest == "lab" ||
                         printed.dest == "disk" || printed.type == "init_ok" || printed.type == "tick_ok" ||
-                        std::count(std::begin(kServices), std::end(kServices), printed.dest) > 0;
+                        Services::has(printed.dest);
   if (printed.dest == "c0" && !is_known) return refuse("answers init with something other than init_ok");
   if (!is_known)
     return refuse("has an unknown destination; expected a server, a client, lab or disk in \"dest\"");
@@ -285,7 +285,7 @@ void Run::take_reported(Server& server, std::string body) {
   if (reported.event != "leader" || led || 2 * (server.heard.size() + 1) > servers_.size()) return;
   fail(Rule::MajorityElects,
        base::text(server.name, " leads term ", reported.term, " after hearing from ", server.heard.size(),
-                  " of the ", servers_.size() - 1, " other servers"),
+                  " of ", logs::counted(servers_.size() - 1, "other server")),
        {line});
 }
 

@@ -1,4 +1,4 @@
-// Messages on their way: between servers, to the disks, and to Maelstrom's key-value services.
+// Messages on their way: between servers, to the disks, and to Maelstrom's services.
 
 #include <algorithm>
 #include <utility>
@@ -122,7 +122,8 @@ void Run::arrive_locally(std::uint64_t message) {
     return hand_over(at(to), message);
   add({Line::Kind::Arrived, 0, message});
   const Line sent = recording_.message(message);
-  return client_named(sent.to) != 0 ? take_answer(sent) : serve(sent);
+  if (client_named(sent.to) != 0) return take_answer(sent);
+  reply(sent, services_.serve(sent.to, json::view_of(sent.text)));
 }
 
 void Run::hand_over(Server& receiver, std::uint64_t message) {
@@ -170,24 +171,6 @@ void Run::end_save(std::uint64_t message) {
                 {recording_.sent[message - 1]});
   }
   if (owner.state != Server::State::Crashed) reply(request, R"("type":"save_ok")");
-}
-
-// All three services are linearizable, which their weaker promises allow.
-void Run::serve(const Line& request) {
-  const json::JsonView body = json::view_of(request.text);
-  const std::string type = body["type"].text();
-  const std::string key = base::text(request.to, " ", body["key"].raw());
-  const auto stored = services_.find(key);
-  const bool exists = stored != services_.end();
-  const auto refuse = [&](int code) { reply(request, base::text(R"("type":"error","code":)", code)); };
-  if (type != "read" && type != "write" && type != "cas") return refuse(10);
-  if (!exists && type != "write" && !body["create_if_not_exists"].is_true()) return refuse(20);
-  if (type == "read")
-    return exists ? reply(request, R"("type":"read_ok","value":)" + stored->second) : refuse(20);
-  if (type == "cas" && exists && stored->second != body["from"].raw()) return refuse(22);
-  const json::JsonView value = body[type == "cas" ? "to" : "value"];
-  services_[key] = value.is_missing() ? "null" : value.raw();
-  reply(request, R"("type":")" + type + "_ok\"");
 }
 
 void Run::reply(const Line& request, const std::string& fields) {
