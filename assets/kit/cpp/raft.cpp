@@ -26,6 +26,10 @@ void tell(const std::string& event, Json fields) {
   fields["type"] = event;
   send("lab", fields);
 }
+// `event` is snapshot_taken or snapshot_restored. Equal states give equal texts, because keys are sorted.
+void tell_snapshot(const std::string& event, long index, long log_term, const Json& state) {
+  tell(event, {{"index", index}, {"log_term", log_term}, {"state", state.dump()}});
+}
 // Calls `then` when the value is durable. After a restart it is in init["saved"][key].
 void save(const std::string& key, const Json& value, const Then& then) {
   saves[++last_id] = then;
@@ -34,7 +38,7 @@ void save(const std::string& key, const Json& value, const Then& then) {
 // Replaces the timer of this name.
 void set_timer(const std::string& name, long ms, const Then& then) { timers[name] = {now + ms, then}; }
 
-// `init` has election_timeout_ms, heartbeat_ms and saved.
+// `init` has election_timeout_ms, heartbeat_ms and saved. If it has snapshot_entries, take snapshots.
 void start(const Json& init) { std::cerr << "started with " << init["saved"] << '\n'; }
 
 // Gets read, write and cas from clients, and your own messages from peers.

@@ -13,7 +13,7 @@ var (
 	timers []timer; saves = map[int]func(){}; out = bufio.NewWriter(os.Stdout)
 )
 
-// init has election_timeout_ms, heartbeat_ms and saved.
+// init has election_timeout_ms, heartbeat_ms and saved. If it has snapshot_entries, take snapshots.
 func start(init Body) { log.Println("started with", init["saved"]) }
 
 // Gets read, write and cas from clients, and your own messages from peers.
@@ -26,6 +26,12 @@ func receive(m Message) {
 func send(dest string, body Body) { json.NewEncoder(out).Encode(Body{"src": id, "dest": dest, "body": body}) }
 func reply(to Message, body Body) { body["in_reply_to"] = to.Body["msg_id"]; send(to.Src, body) }
 func tell(event string, fields Body) { fields["type"] = event; send("lab", fields) }
+
+// The event is snapshot_taken or snapshot_restored. Equal states give equal texts, because Marshal sorts a map's keys.
+func tellSnapshot(event string, index, logTerm int, state any) {
+	text, _ := json.Marshal(state)
+	tell(event, Body{"index": index, "log_term": logTerm, "state": string(text)})
+}
 
 // Calls then when the value is durable. After a restart it is in init["saved"].
 func save(key string, value any, then func()) {

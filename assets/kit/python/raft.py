@@ -20,6 +20,11 @@ class Node:
     def tell(self, event, **fields):
         self.send("lab", {"type": event, **fields})
 
+    def tell_snapshot(self, event, index, log_term, state):
+        """`event` is snapshot_taken or snapshot_restored. Equal states give equal texts, also after a save."""
+        text = json.dumps(json.loads(json.dumps(state)), sort_keys=True)
+        self.tell(event, index=index, log_term=log_term, state=text)
+
     def log(self, *words):
         print(*words, file=sys.stderr, flush=True)
 
@@ -61,7 +66,7 @@ class Node:
 
 class Server(Node):
     def start(self, init):
-        """`init` has election_timeout_ms, heartbeat_ms and saved."""
+        """`init` has election_timeout_ms, heartbeat_ms and saved. If it has snapshot_entries, take snapshots."""
         self.log("started with", init["saved"])
 
     def receive(self, message):

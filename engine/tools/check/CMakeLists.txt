@@ -6,7 +6,7 @@ if(NOT EMSCRIPTEN)
   file(GLOB stage_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/stages/*.json)
   raftarium_embed(NAME stage_scenarios FILES ${stage_scenarios})
   set(native
-    judge/event_judge.cpp
+    judge/event_audit.cpp judge/event_judge.cpp judge/log_judge.cpp
     run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
     run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp run/services.cpp
     search/search.cpp search/stages.cpp search/storm.cpp)

@@ -75,7 +75,7 @@ class Checking {
       if (!stage) return stage.error();
       stage_ = *stage;
       plan_.profile = stage->profile;
-      setup_.elections_only = stage->elections_only;
+      setup_ = check::setup_for(setup_, *stage);
     }
     if (!request_.record.empty() && !request_.file.empty() && is_same_file(request_.file, request_.record))
       return base::Error{"--record: " + base::printable(request_.record) +

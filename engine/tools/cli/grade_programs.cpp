@@ -43,7 +43,7 @@ struct ProgramGrade {
 };
 
 void grade_stage(const check::Program& program, const check::Stage& stage, StageGrade& grade) {
-  const check::Setup setup{program, stage.elections_only};
+  const check::Setup setup = check::setup_for({program}, stage);
   const std::size_t jobs = jobs_of({});
   std::string verdict;
   const auto count = [&](const std::string& title, const check::Played& played, std::size_t points) {
@@ -171,7 +171,7 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
       return fail(copied.error());
     if (request.paths.empty()) return 0;
   }
-  if (stages.empty()) stages.assign(check::stages().begin(), check::stages().end());
+  if (stages.empty()) stages.assign(check::default_stages().begin(), check::default_stages().end());
   const auto scratch = check::Scratch::make();
   if (!scratch) return fail(scratch.error());
   const auto programs = programs_to_grade(request, **scratch);

@@ -304,8 +304,9 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
                           ->check(number("a seed", 0, (std::int64_t{1} << 53) - 1));
   check->add_option("--seeds", request.seeds, "FIRST..LAST (default: 1..20; in real time: 1)")
       ->excludes(seed);
-  CLI::Option* stage = check->add_option(
-      "--stage", request.stage, "Stage of the course kit: election, replication, persistence or reads");
+  CLI::Option* stage =
+      check->add_option("--stage", request.stage,
+                        "Stage of the course kit: election, replication, persistence, reads or snapshots");
   check
       ->add_option(
           "--profile", request.profile,

@@ -24,7 +24,9 @@ std::uint64_t content_of(const std::string& text) {
 
 }  // namespace
 
-bool is_known_event(const std::string& event) { return logs::kind_named(event).has_value(); }
+bool is_known_event(const std::string& event) {
+  return event == "snapshot_taken" || logs::kind_named(event).has_value();
+}
 
 void EventJudge::take(std::size_t line, NodeId node, const ReportedEvent& reported,
                       const ObservedState& before) {
@@ -47,7 +49,16 @@ void EventJudge::take(std::size_t line, NodeId node, const ReportedEvent& report
     saying.index = before.log.rbegin()->first;
     saying.log_term = before.log.rbegin()->second.term;
   }
+  if (reported.event == "cast_vote") count_own_vote(saying);
+  if (reported.event == "candidate") known.candidacy = sayings_.size();
   sayings_.push_back(std::move(saying));
+}
+
+// A candidate has voted for itself, whether it reports that or not. After a restart, that vote may never have left it.
+void EventJudge::count_own_vote(const Saying& cast) {
+  const std::optional<std::size_t> candidacy = servers_[cast.node.value() - 1].candidacy;
+  if (!candidacy || sayings_[*candidacy].term != cast.term) return;
+  sayings_.push_back({sayings_[*candidacy].line, cast.node, "got_vote", cast.term, cast.node});
 }
 
 // A commit index commits all entries before it too.
@@ -68,6 +79,7 @@ void EventJudge::take_commit(Saying saying, const ReportedEvent& reported, const
 void EventJudge::restarted(std::size_t line, NodeId node) {
   Known& known = servers_[node.value() - 1];
   const bool is_new = std::exchange(known.wiped, false);
+  known.candidacy.reset();
   known.start = is_new ? std::nullopt : std::optional(sayings_.size());
   sayings_.push_back({line, node, "started", is_new ? 0 : std::max<std::uint64_t>(known.highest_term, 1)});
 }

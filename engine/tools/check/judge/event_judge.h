@@ -11,7 +11,7 @@
 
 namespace raftarium::check {
 
-// Whether assets/docs/operators/log_format.md has this event.
+// Whether assets/docs/operators/log_format.md has this event, or the protocol adds it.
 bool is_known_event(const std::string& event);
 
 class EventJudge {
@@ -42,10 +42,12 @@ class EventJudge {
   struct Known {
     std::uint64_t highest_term = 0;
     bool wiped = false;
-    std::optional<std::size_t> start;  // the saying of a restart whose term is not reported yet
+    std::optional<std::size_t> start;        // the saying of a restart whose term is not reported yet
+    std::optional<std::size_t> candidacy{};  // the saying of this process's last candidate event
   };
 
   void take_commit(Saying saying, const ReportedEvent& reported, const ObservedState& before);
+  void count_own_vote(const Saying& cast);
   static std::string log_line(const Saying& saying, std::size_t number);
 
   std::vector<Known> servers_;

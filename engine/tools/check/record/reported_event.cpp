@@ -28,6 +28,15 @@ void take_entries(const ReportedEvent& reported, std::map<std::uint64_t, Reporte
     log[index--] = *entry;
 }
 
+// The entries after a snapshot stay unless the log contradicts it (Raft paper, Figure 13). A log that was read from
+// the disk begins after its snapshot.
+void take_snapshot(const ReportedEvent& reported, std::map<std::uint64_t, ReportedEntry>& log) {
+  const auto last = log.find(reported.index);
+  const bool conflicts = last != log.end() && last->second.term != reported.entry.term;
+  log.erase(log.begin(), conflicts ? log.end() : log.lower_bound(reported.index));
+  if (reported.index > 0 && reported.entry.term > 0) log.emplace(reported.index, reported.entry);
+}
+
 }  // namespace
 
 ReportedEvent read_reported_event(const Line& line, std::size_t servers) {
@@ -42,6 +51,7 @@ ReportedEvent read_reported_event(const Line& line, std::size_t servers) {
     if (name == "granted") reported.refused = !value.is_true();
     if (name == "index") reported.index = value.count();
     if (name == "log_term") reported.entry.term = value.count();
+    if (name == "state") reported.state = value.text();
     if (name == "entry") reported.entry.text = value.text();
     if (std::find(std::begin(kPeerFields), std::end(kPeerFields), name) != std::end(kPeerFields))
       reported.peer = server_named(value.text(), servers);
@@ -72,7 +82,8 @@ void ObservedState::take(NodeId self, const ReportedEvent& reported) {
   if (reported.event == "leader") leader = self;
   if (reported.event == "follows" || reported.event == "follower") leader = reported.peer;
   if (reported.event == "lost_leader") leader = raft::kNone;
-  if (reported.event == "snapshot_restored") log.clear();
+  if (reported.event == "snapshot_restored") take_snapshot(reported, log);
+  if (reported.is_snapshot()) snapshot = std::max(snapshot, reported.index);
   if (reported.event == "appended" || reported.is_start()) take_entries(reported, log);
   if (reported.event == "committed" || reported.event == "snapshot_restored")
     commit = std::max(commit, reported.index);

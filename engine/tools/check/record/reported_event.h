@@ -28,8 +28,10 @@ struct ReportedEvent {
   std::uint64_t index = 0;
   ReportedEntry entry;                 // at `index`
   std::vector<ReportedEntry> entries;  // the last one is at `index`
+  std::string state;                   // of a snapshot
 
   bool is_start() const { return event == "started" || event == "restored"; }
+  bool is_snapshot() const { return event == "snapshot_taken" || event == "snapshot_restored"; }
 };
 ReportedEvent read_reported_event(const Line& line, std::size_t servers);
 
@@ -41,6 +43,7 @@ struct ObservedState {
   NodeId leader;
   std::vector<NodeId> voters;  // of its candidacy
   std::uint64_t commit = 0;
+  std::uint64_t snapshot = 0;                  // the last index of its newest snapshot
   std::map<std::uint64_t, ReportedEntry> log;  // by index; entries that were not reported are missing
 
   void take(NodeId self, const ReportedEvent& reported);

@@ -71,6 +71,38 @@ std::span<const RuleRow> rules() {
        "In virtual time, the output depends only on the input.",
        "threads; the real clock instead of now_ms; random numbers without the seed of init; the order of a hash "
        "table or a set; files outside RAFTARIUM_DIR"},
+      {Rule::CommittedEntriesStay, Kind::Reported, "committed entries stay",
+       "A log is never cut below its commit index (Raft paper §5.3).",
+       "a follower truncates its log on every AppendEntries, not only at a conflict; a stale AppendEntries "
+       "truncates the log; the commit index has passed the last entry of an AppendEntries"},
+      {Rule::MajorityCommits, Kind::Reported, "commit by a majority",
+       "A leader commits only entries that a majority holds (Raft paper §5.3).",
+       "matchIndex is set from nextIndex or from the leader's log, not from what the follower acknowledged; a "
+       "reply of an older term counts; matchIndex is kept from an earlier term; half of the servers suffice"},
+      {Rule::IndexesFromOne, Kind::Reported, "indexes start at 1",
+       "The first entry of a log has index 1, and an empty log ends at index 0 (Raft paper, Figure 2).",
+       "an event has a position in an array as its index, so add 1; index names the first of the entries, not "
+       "the last"},
+      {Rule::Reports, Kind::Ending, "events are reported",
+       "A program reports the events that its stage is judged by, on every server and in their order.",
+       "an event is not sent to lab, or only by the leader; it lacks a field; it comes after the event that "
+       "follows from it"},
+      {Rule::SnapshotOfCommitted, Kind::Reported, "snapshots hold committed entries",
+       "A snapshot replaces only committed entries (Raft paper §7).",
+       "the snapshot ends at the last entry of the log, not at the last applied one; committed is reported after "
+       "the snapshot"},
+      {Rule::SnapshotsForward, Kind::Reported, "snapshots only move forward",
+       "A snapshot never takes a state machine back to an earlier index (Raft paper §7).",
+       "a late or repeated InstallSnapshot is installed, although its entries are already committed; commitIndex "
+       "and lastApplied are not moved to the end of the snapshot"},
+      {Rule::SnapshotsAgree, Kind::Reported, "snapshots agree",
+       "A snapshot has the state after its last entry, and that entry's term (Raft paper §7).",
+       "the snapshot shares its data with the state machine instead of copying it; the state is not persisted "
+       "with the snapshot; an installed snapshot does not replace the state; it has the current term instead of "
+       "its last entry's"},
+      {Rule::LogIsCompacted, Kind::Ending, "logs are compacted",
+       "A server takes a snapshot after snapshot_entries applied entries (Raft paper §7).",
+       "snapshot_entries of init is ignored; only the leader takes snapshots; snapshot_taken is not reported"},
   };
   return kRows;
 }

@@ -28,6 +28,14 @@ enum class Rule : std::uint8_t {
   Death,
   Flood,
   Repeatable,
+  CommittedEntriesStay,
+  MajorityCommits,
+  IndexesFromOne,
+  Reports,
+  SnapshotOfCommitted,
+  SnapshotsForward,
+  SnapshotsAgree,
+  LogIsCompacted,
 };
 
 struct RuleRow {

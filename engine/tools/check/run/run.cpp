@@ -33,7 +33,9 @@ Run::Run(const Setup& setup, const lab::Scenario& scenario)
                                                    : sim::Nemeses::Policy::AsFirstCheck),
       network_(scenario.cluster, network_policy(scenario.cluster)),
       rates_(links().size()),
-      judge_(scenario.cluster.members) {
+      judge_(scenario.cluster.members),
+      log_judge_(scenario.cluster.members),
+      audit_(scenario.cluster.members, setup.demands, setup.program.hides_log) {
   recording_.scenario = without_events(scenario);
   recording_.program = setup.program.command_line();
   for (NodeId node(1); node.value() <= cluster().members; ++node) {

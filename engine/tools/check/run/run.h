@@ -14,8 +14,10 @@
 #include <vector>
 
 #include "base/function_ref.h"
+#include "check/judge/event_audit.h"
 #include "check/judge/event_judge.h"
 #include "check/judge/history.h"
+#include "check/judge/log_judge.h"
 #include "check/run/randomness.h"
 #include "check/run/server.h"
 #include "check/run/services.h"
@@ -29,6 +31,7 @@ struct Setup {
   Program program{};
   bool elections_only = false;           // the ending asks for a leader, not for answers
   std::function<bool()> is_cancelled{};  // may be empty; called from the thread of the run
+  unsigned demands = 0;                  // the events that the program must report; see Demand
 };
 
 struct Outcomes {
@@ -185,6 +188,8 @@ class Run {
   void demand_leader(const std::vector<NodeId>& group);
   void demand_answer(const std::vector<NodeId>& group, sim::Command command);
   void demand_catching_up();
+  void demand_events();
+  void demand_compaction();
   std::vector<std::size_t> last_arrivals(const std::string& of) const;
 
   const Setup& setup_;
@@ -215,6 +220,8 @@ class Run {
   NodeId last_appender_;
 
   EventJudge judge_;
+  LogJudge log_judge_;
+  EventAudit audit_;
   std::size_t judged_ = 0;  // sayings
   TimeUs judged_us_ = 0;
   bool tells_roles_ = false;

@@ -156,6 +156,8 @@ void Run::execute(const sim::Command& command) {
       return stop(at(command.node), command.unsynced);
     case Act::Restart:
       judge_.restarted(recording_.lines.size() - 1, command.node);
+      log_judge_.restarted(command.node);
+      audit_.restarted(command.node);
       start(at(command.node));
       if (!recording_.real_time) return await_start(at(command.node));
       return agenda_.add(now_us_ + setup_.program.answer_seconds * 1'000'000, sim::Due::Kind::Turn,

@@ -66,13 +66,16 @@ void Run::play_ending() {
   if (cluster().has("one_network")) network_.forget_queues();
   std::vector<NodeId> all;
   for (const Server& one : servers_) all.push_back(one.id);
+  audit_.expect_commit();
   demand(all);
-  if (setup_.elections_only) return;
+  if (setup_.elections_only) return demand_events();
   const std::set<std::string> keys = history_.keys();
   std::size_t read = 0;
   for (auto key = keys.begin(); key != keys.end() && read++ < kMostKeysRead; ++key)
     demand_answer(all, {.kind = sim::Command::Kind::Read, .key = *key});
-  if (followers_tell_commits_) demand_catching_up();
+  if (followers_tell_commits_ || (setup_.demands & kDemandLog) != 0) demand_catching_up();
+  demand_events();
+  if ((setup_.demands & kDemandSnapshots) != 0) demand_compaction();
 }
 
 // A majority whose links are sound, and which no other server can disturb. Empty if there is none.
@@ -206,10 +209,33 @@ void Run::demand_catching_up() {
   const auto slowest = [&] { return std::min_element(servers_.begin(), servers_.end(), by_commit); };
   const std::uint64_t goal = std::max_element(servers_.begin(), servers_.end(), by_commit)->observed.commit;
   if (wait_for(now_us_ + patience_us(), [&] { return slowest()->observed.commit >= goal; })) return;
+  if (!followers_tell_commits_ && slowest()->observed.commit == 0)
+    return fail(Rule::Reports, slowest()->name + " never reports committed; followers must report it too");
   fail(Rule::StaysBehind,
        base::text(slowest()->name, " has committed only ", slowest()->observed.commit, " of ", goal,
                   " entries after ", base::seconds(patience_us())),
        last_arrivals(slowest()->name));
+}
+
+// This comes last, because a broken rule of Raft says more than the events that are missing because of it.
+void Run::demand_events() {
+  if (auto gap = audit_.first_gap()) fail(Rule::Reports, std::move(gap->why), std::move(gap->facts));
+}
+
+// Twice the setting leaves room for a program that counts differently, or that takes snapshots on a timer.
+void Run::demand_compaction() {
+  const auto lags = [&](const Server& one) {
+    const auto every = static_cast<std::uint64_t>(cluster().of(one.id).snapshot_entries);
+    return every > 0 && one.observed.commit > one.observed.snapshot + 2 * every;
+  };
+  const auto laggard = [&] { return std::find_if(servers_.begin(), servers_.end(), lags); };
+  const TimeUs until_us = now_us_ + std::min(kSteadyTimeouts * timeout_us(), kMostPatienceUs);
+  if (wait_for(until_us, [&] { return laggard() == servers_.end(); }) || is_over()) return;
+  const Server& one = *laggard();
+  fail(Rule::LogIsCompacted,
+       base::text(one.name, " has committed ", one.observed.commit - one.observed.snapshot,
+                  " entries that are in no snapshot, and snapshot_entries is ",
+                  cluster().of(one.id).snapshot_entries));
 }
 
 // The last messages from or to a server, or of all if `of` is empty. They show what the cluster is busy with.

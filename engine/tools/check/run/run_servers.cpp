@@ -52,6 +52,7 @@ void Run::start(Server& server) {
        << ",\"election_timeout_ms\":" << own.shortest_election_us() / 1000;
   if (own.election_max_ticks > 0)
     body << ",\"election_timeout_max_ms\":" << own.election_max_ticks * own.tick_us / 1000;
+  if (own.snapshot_entries > 0) body << ",\"snapshot_entries\":" << own.snapshot_entries;
   body << ",\"heartbeat_ms\":" << own.heartbeat_ticks * own.tick_us / 1000 << ",\"saved\":{";
   const char* comma = "";
   for (const auto& [key, value] : server.saved)
@@ -275,6 +276,11 @@ void Run::take_reported(Server& server, std::string body) {
   if (!is_known_event(reported.event))
     return remark("\"" + excerpt(reported.event) +
                   "\" is reported to lab, but is not an event of log_format.md");
+  auto broken = log_judge_.take(line, server.id, reported, server.observed);
+  // In real time, the lines of different processes are not read in the order in which they were printed.
+  if (broken && !is_over() && !(recording_.real_time && broken->rule == Rule::MajorityCommits))
+    recording_.finding = std::move(broken);
+  audit_.take(line, server.id, reported, server.observed);
   judge_.take(line, server.id, reported, server.observed);
   const bool led = server.observed.leads() && server.observed.term >= reported.term;
   server.observed.take(server.id, reported);

@@ -16,10 +16,15 @@ namespace {
 
 constexpr unsigned kElections = kLinksAndPauses | hunt::kTimers;
 constexpr unsigned kReplication = kElections | hunt::kWrites;
-constexpr Stage kStages[] = {{{"election", kElections}, true},
-                             {{"replication", kReplication}, false},
-                             {{"persistence", kReplication | hunt::kCrashes | hunt::kSlowDisks}, false},
-                             {{"reads", kReplication | hunt::kReads}, false}};
+constexpr unsigned kPersistence = kReplication | hunt::kCrashes | hunt::kSlowDisks;
+constexpr unsigned kVotesAndLog = kDemandVotes | kDemandLog;
+constexpr Stage kStages[] = {
+    {{"election", kElections}, true, kDemandVotes},
+    {{"replication", kReplication}, false, kVotesAndLog},
+    {{"persistence", kPersistence}, false, kVotesAndLog | kDemandStarts},
+    {{"reads", kReplication | hunt::kReads}, false, kVotesAndLog},
+    {{"snapshots", kPersistence, false, true}, false, kVotesAndLog | kDemandStarts | kDemandSnapshots}};
+constexpr std::size_t kDefaultStages = 4;
 
 base::Error unknown_name(const char* option, const std::string& name,
                          const std::vector<std::string>& known) {
@@ -30,6 +35,14 @@ base::Error unknown_name(const char* option, const std::string& name,
 }  // namespace
 
 std::span<const Stage> stages() { return kStages; }
+
+std::span<const Stage> default_stages() { return stages().first(kDefaultStages); }
+
+Setup setup_for(Setup setup, const Stage& stage) {
+  setup.elections_only = stage.elections_only;
+  setup.demands = stage.demands;
+  return setup;
+}
 
 base::Result<Stage> stage_named(const std::string& name) {
   std::vector<std::string> known;

@@ -13,10 +13,15 @@ namespace raftarium::check {
 struct Stage {
   Profile profile;  // has the stage's name
   bool elections_only;
+  unsigned demands;  // see Demand
 };
 inline constexpr std::uint64_t kStageStorms = 50;
 
 std::span<const Stage> stages();
+// Those that count if a teacher names none. A new stage must not change the grades of a running course.
+std::span<const Stage> default_stages();
+// `setup`, with what the stage demands.
+Setup setup_for(Setup setup, const Stage& stage);
 // The errors list the known names.
 base::Result<Stage> stage_named(const std::string& name);
 base::Result<Profile> profile_named(const std::string& name);

@@ -86,6 +86,7 @@ lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed) {
   cluster.latency_min_us = 1000 * prng.between(2, 6);
   cluster.latency_mean_us = 1000 * prng.between(0, 5);
   if ((plan.profile.abilities & hunt::kSlowDisks) != 0) cluster.sync_mean_us = 1000 * prng.between(0, 3);
+  if (plan.profile.snapshots) cluster.snapshot_entries = prng.between(1, 8);
   return scenario;
 }
 

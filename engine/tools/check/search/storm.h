@@ -17,6 +17,7 @@ struct Profile {
   const char* name;
   unsigned abilities;          // see hunt::Ability
   bool leaves_broken = false;  // the last faults always stay for the ending; otherwise only sometimes
+  bool snapshots = false;      // init asks for them
 };
 std::span<const Profile> profiles();
 
