@@ -15,6 +15,7 @@ import xml.dom.minidom
 import zipfile
 
 import one_network
+import stage_grades
 import verdicts
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -24,7 +25,8 @@ PAPER = [sys.executable, "-S", str(HERE / "paper_raft.py")]
 ODD = [sys.executable, "-S", str(HERE / "odd_node.py")]
 
 VOTES = {"one vote a term", "election safety"}
-LOGS = {"leader completeness", "state machine safety", "linearizability"}
+LOGS = {"leader completeness", "state machine safety", "linearizability", "committed entries stay",
+        "commit by a majority"}
 STUCK = {"a leader is elected", "requests are answered", "followers catch up", "exchanges end"}
 # The rules that each bug switch breaks first. assets/docs/students/checking.md says why the other switches are missing.
 BUGS = {
@@ -112,6 +114,9 @@ class Checks:
         for mistake, (rules, name) in MISTAKES.items():
             found = self.result(f"{KIT}/stages/{name}.json", [*PAPER, mistake])
             self.check(found.get("rule") in rules, f"{name} shows {mistake}", found.get("verdict"))
+
+    def test_stage_grades(self):
+        stage_grades.run(self)
 
     def test_hunts(self):
         hunted = [([*PAPER, mistake], rules) for mistake, (rules, _) in MISTAKES.items() if self.long]
