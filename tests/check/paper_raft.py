@@ -155,7 +155,7 @@ class Raft(Node):
                               "round": body["round"]})
 
     def retry_index(self, index):
-        """Where the leader should go on after a mismatch at `index`. It skips a whole term (§5.3)."""
+        """The leader's nextIndex after a mismatch at `index`. It skips a whole term (§5.3)."""
         if index > self.last():
             return self.last() + 1
         while index > self.base() + 1 and self.term_at(index - 1) == self.term_at(index):

@@ -35,7 +35,7 @@ SWITCHES = {
     "stale_answer_counts": "stale_reply_counts", "commit_not_clamped": "commit_past_new_entries",
     "read_before_commit": "read_before_commit",
 }
-# What a correct program leaves out, a scenario, and what the verdict says.
+# The events or fields that a correct program leaves out, a scenario, and words of the verdict.
 OMISSIONS = (
     ("cast_vote", "election_01_first", "no majority has reported cast_vote"),
     ("got_vote", "election_01_first", "has not reported got_vote"),

@@ -10,7 +10,7 @@ import tempfile
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
 THIRD = HERE / "third"
-PAPER_RAFT = [sys.executable, "-B", "-S", str(ROOT / "tests/check/paper_raft.py")]
+PAPER_RAFT = [sys.executable, "-B", "-S", str(HERE / "third_paper_raft.py")]
 # The lines of a `check` recording that make up its run. The other lines have texts that may be reworded.
 RUN_LINES = ("sent", "arrived", "lost", "tick", "told")
 
