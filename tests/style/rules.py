@@ -79,6 +79,7 @@ EMBEDDING = {"check", "hunt", "measure", "lab", "classroom", "gradebook", "logs"
 MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desktop/main.cpp",
          "viz/desktop/film_command.cpp", "tests/bench/", "tests/datadriven/main.cpp")
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
+CONFINEMENT = "engine/tools/check/run/confinement."  # separates them from the system
 OUTPUT = "engine/tools/output/"  # writes the files of all commands
 LIBRARIES = {
     "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
@@ -108,16 +109,16 @@ LIBRARIES = {
     # POSIX, for the real disk and for programs.
     "spawn.h": ("viz/desktop/",),
     "pthread.h": (OUTPUT,),
-    "fcntl.h": ("engine/core/storage/", PROCESS, OUTPUT, "viz/desktop/", "tests/"),
+    "fcntl.h": ("engine/core/storage/", PROCESS, CONFINEMENT, OUTPUT, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
-                 OUTPUT, "tests/"),
-    "grp.h": (PROCESS,),
+                 CONFINEMENT, OUTPUT, "tests/"),
+    "grp.h": (CONFINEMENT,),
     "poll.h": (PROCESS,),
-    "sched.h": (PROCESS,),
+    "sched.h": (CONFINEMENT, "engine/tools/cli/available_cores.cpp"),
     "dirent.h": ("engine/core/storage/", "tests/"),
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
     "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", OUTPUT,
-             "tests/"),
+             CONFINEMENT, "tests/"),
     "netinet/": ("engine/tools/cluster/", "tests/bench/"),
 }
 _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")

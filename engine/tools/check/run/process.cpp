@@ -1,9 +1,7 @@
 #include "check/run/process.h"
 
 #include <fcntl.h>
-#include <grp.h>
 #include <poll.h>
-#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
@@ -18,21 +16,20 @@
 #include <csignal>
 #include <cstring>
 #include <filesystem>
+#include <iterator>
+#include <sstream>
 #include <system_error>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/escape.h"
 #include "base/text.h"
+#include "check/run/confinement.h"
 
 namespace raftarium::check {
 
 namespace {
 
-constexpr uid_t kNobodyUser = 65534;
-constexpr rlim_t kMostProcesses = 512;         // threads count too
-constexpr rlim_t kMostSharedProcesses = 4096;  // if all other processes of the user count too
-constexpr rlim_t kMostFileBytes = 256U << 20U;
 constexpr std::size_t kMostErrorBytes = 1U << 20U;
 constexpr std::size_t kPieceBytes = 1U << 16U;
 
@@ -49,45 +46,15 @@ void set_limit(int resource, rlim_t most) {
 
 // The functions down to become() run between fork and exec, so they must not allocate.
 
-struct Confinement {
-  bool isolated = false;  // has its own network, and its next child begins its own tree of processes
-  bool counted_alone = false;
-  bool is_root = false;
-};
-
-Confinement leave_the_system() {
-  constexpr int kSpaces = CLONE_NEWNET | CLONE_NEWPID | CLONE_NEWIPC;
-  Confinement confinement;
-  if (::geteuid() == 0) {
-    confinement.isolated = ::unshare(kSpaces) == 0;
-    confinement.counted_alone =
-        ::setgroups(0, nullptr) == 0 && ::setgid(kNobodyUser) == 0 && ::setuid(kNobodyUser) == 0;
-    confinement.is_root = !confinement.counted_alone;
-  }
-  if (!confinement.isolated && ::unshare(CLONE_NEWUSER | kSpaces) == 0)
-    confinement.isolated = confinement.counted_alone = true;
-  return confinement;
-}
-
 void close_from(unsigned first) {
   if (::syscall(SYS_close_range, first, ~0U, 0) == 0) return;
   for (int fd = static_cast<int>(first); fd < 4096; ++fd) ::close(fd);
 }
 
-// Returns only in the child. The parent ends as the child does.
-void continue_in_child() {
-  const pid_t child = ::fork();
-  if (child == 0) return void(::prctl(PR_SET_PDEATHSIG, SIGKILL));
-  close_from(0);
-  int status = 0;
-  if (child < 0 || ::waitpid(child, &status, 0) < 0) ::_exit(126);
-  if (WIFSIGNALED(status)) ::kill(::getpid(), WTERMSIG(status));
-  ::_exit(WEXITSTATUS(status));
-}
-
-// `fds`: the three streams, and a pipe for errno if the program cannot be started.
+// `fds`: the three streams, and a pipe for errno if the program cannot be started. `confinement` may be null.
 [[noreturn]] void become(const Program& program, const std::string& own_folder, char* const* words,
-                         char* const* environment, const std::array<int, 4>& fds) {
+                         char* const* environment, const std::array<int, 4>& fds,
+                         Confinement* confinement) {
   constexpr int kReport = 3;
   const auto give_up = [] {
     const int error = errno;
@@ -102,17 +69,10 @@ void continue_in_child() {
   std::signal(SIGPIPE, SIG_DFL);
   set_limit(RLIMIT_CORE, 0);
   if (!program.folder.empty() && ::chdir(program.folder.c_str()) != 0) give_up();
-  Confinement confinement;
-  if (program.confined) {
-    confinement = leave_the_system();
-    if (confinement.is_root) give_up();
-    ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);
-    set_limit(RLIMIT_NPROC, confinement.counted_alone ? kMostProcesses : kMostSharedProcesses);
-    set_limit(RLIMIT_FSIZE, kMostFileBytes);
-  }
+  if (confinement != nullptr && !confinement->enter()) give_up();
   ::mkdir(own_folder.c_str(), 0700);   // as the user of the program; it exists after a restart
   ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // a change of the user clears it
-  if (confinement.isolated) continue_in_child();
+  if (confinement != nullptr && confinement->is_isolated()) Confinement::continue_in_own_tree(kReport);
   if (program.memory_mb > 0) set_limit(RLIMIT_DATA, static_cast<rlim_t>(program.memory_mb) << 20U);
   ::execvpe(words[0], words, environment);
   give_up();
@@ -123,12 +83,29 @@ std::vector<std::string> environment_of(const Program& program, const std::strin
   std::vector<std::string> all{"RAFTARIUM_DIR=" + own_folder};
   if (program.confined)
     all.insert(all.end(), {"HOME=" + own_folder, "TMPDIR=" + own_folder, "LANG=C.UTF-8"});
+  // The JVM sizes its heap by the machine's memory, which on a large machine exceeds the limit from the start. Its
+  // performance data would collide on a system that allows namespaces, but no mounts.
+  if (program.confined && program.memory_mb > 0)
+    all.push_back(base::text("JAVA_TOOL_OPTIONS=-XX:MaxRAM=", program.memory_mb, "m -XX:-UsePerfData"));
   for (char** one = environ; *one != nullptr; ++one) {
     const std::string_view variable = *one;
     if (program.confined ? variable.starts_with("PATH=") : !variable.starts_with("RAFTARIUM_DIR="))
       all.emplace_back(variable);
   }
   return all;
+}
+
+// The paths that a confined program must still reach if they are in /tmp.
+std::vector<std::string> paths_needed(const Program& program, const std::string& own_folder) {
+  std::vector<std::string> paths{program.folder, own_folder};
+  std::copy_if(program.words.begin(), program.words.end(), std::back_inserter(paths),
+               [](const std::string& word) { return word.starts_with('/'); });
+  for (char** one = environ; *one != nullptr; ++one) {
+    if (!std::string_view(*one).starts_with("PATH=")) continue;
+    std::istringstream folders(std::strchr(*one, '=') + 1);
+    for (std::string folder; std::getline(folders, folder, ':');) paths.push_back(folder);
+  }
+  return paths;
 }
 
 std::vector<char*> pointers_to(std::vector<std::string>& texts) {
@@ -179,8 +156,12 @@ std::int64_t real_now_us() {
 }
 
 bool can_take_network_away() {
+  Confinement confinement({}, 1);
   const pid_t child = ::fork();
-  if (child == 0) ::_exit(leave_the_system().isolated ? 0 : 1);
+  if (child == 0) {
+    confinement.enter();
+    ::_exit(confinement.is_isolated() ? 0 : 1);
+  }
   int status = 1;
   return child > 0 && ::waitpid(child, &status, 0) == child && status == 0;
 }
@@ -213,6 +194,8 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
   std::vector<std::string> environment = environment_of(program, own_folder);
   const std::vector<char*> word_pointers = pointers_to(words);
   const std::vector<char*> environment_pointers = pointers_to(environment);
+  std::optional<Confinement> confinement;
+  if (program.confined) confinement.emplace(paths_needed(program, own_folder), program.jobs);
   Pipe input;
   Pipe printed;
   Pipe errors;
@@ -224,7 +207,9 @@ base::Result<std::unique_ptr<Process>> Process::start(const Program& program,
     const output::CriticalSection critical;
     const pid_t pid = ::fork();
     if (pid < 0) return refuse(errno);
-    if (pid == 0) become(program, own_folder, word_pointers.data(), environment_pointers.data(), fds);
+    if (pid == 0)
+      become(program, own_folder, word_pointers.data(), environment_pointers.data(), fds,
+             confinement ? &*confinement : nullptr);
     process.reset(new Process(pid));
   }
   process->input_fd_ = input.keep(1);
@@ -321,6 +306,11 @@ void Process::set_paused(bool paused) const { ::kill(-pid_, paused ? SIGSTOP : S
 
 std::string end_in_words(std::optional<int> status) {
   if (!status) return "closed its standard output";
+  // A shell that has started the program without `exec` reports its signal in this way.
+  if (const int signal = *status - 128; signal > 0 && signal < 32) {
+    return base::text("ended with exit status ", *status, ", a shell's status for signal ", signal, " (",
+                      ::strsignal(signal), ")");
+  }
   if (*status >= 0) return base::text("ended with exit status ", *status);
   return base::text("was killed by signal ", -*status, " (", ::strsignal(-*status), ")");
 }

@@ -26,10 +26,12 @@ struct Program {
   std::int64_t answer_seconds = 10;  // real time for init_ok, and for each tick_ok
   std::int64_t run_seconds = 300;    // real time for one run in virtual time; 0: no limit
   std::int64_t memory_mb = 2048;     // of each process; 0: no limit
-  // For a stranger's program: no network, few processes, small files, a bare environment, and not as root.
+  // For a stranger's program: no network, its own /tmp, few processes, small files, a bare environment, not root.
   bool confined = false;
   // Its interface shows roles and applied entries, but no appends or votes. So no stage demands those.
   bool hides_log = false;
+  // Runs at once. Where processes cannot be counted apart, their limits add up.
+  std::size_t jobs = 1;
 
   std::string command_line() const;  // as a shell takes it
 };
