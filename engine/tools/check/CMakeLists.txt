@@ -9,9 +9,10 @@ if(NOT EMSCRIPTEN)
     judge/event_audit.cpp judge/event_judge.cpp judge/log_judge.cpp
     run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
     run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp run/services.cpp
-    run/confinement.cpp
+    run/confinement.cpp run/time_limit.cpp
     search/search.cpp search/stages.cpp search/storm.cpp)
   set(native_headers
+    run/time_limit.h
     run/fit.h run/process.h run/recording_file.h run/run.h search/search.h search/stages.h search/storm.h)
   set(native_modules hunt logs output stage_scenarios)
 endif()

@@ -28,6 +28,7 @@ lab::Scenario without_events(const lab::Scenario& scenario) {
 Run::Run(const Setup& setup, const lab::Scenario& scenario)
     : setup_(setup),
       began_us_(real_now_us()),
+      time_limit_(setup.program.run_seconds),
       randomness_(scenario.cluster),
       nemeses_(scenario.cluster.has("one_network") ? sim::Nemeses::Policy::Current
                                                    : sim::Nemeses::Policy::AsFirstCheck),
@@ -108,7 +109,7 @@ bool Run::goes_on() {
   if (is_over()) return false;
   if (setup_.is_cancelled && setup_.is_cancelled()) played_.error = "interrupted";
   const std::int64_t most_seconds = setup_.program.run_seconds;
-  if (!recording_.real_time && most_seconds > 0 && real_now_us() - began_us_ > most_seconds * 1'000'000) {
+  if (!recording_.real_time && time_limit_.is_over()) {
     fail(Rule::Silence, base::text("the run has reached only ", base::seconds(now_us_), " after ",
                                    most_seconds, " real seconds (--run-seconds)"));
   }

@@ -21,6 +21,7 @@
 #include "check/run/randomness.h"
 #include "check/run/server.h"
 #include "check/run/services.h"
+#include "check/run/time_limit.h"
 #include "sim/agenda.h"
 #include "sim/nemesis.h"
 #include "sim/packet_network.h"
@@ -199,6 +200,7 @@ class Run {
   std::vector<Server> servers_;
   TimeUs now_us_ = 0;
   std::int64_t began_us_ = 0;  // by the real clock
+  TimeLimit time_limit_;
   sim::Agenda agenda_;
   std::multimap<TimeUs, Planned> plan_;
   std::vector<Waiting> waiting_;

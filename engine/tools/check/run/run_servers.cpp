@@ -83,7 +83,7 @@ void Run::started(Server& server, const Printed& init_ok) {
 // Reads up to a line of this type. The standard error is recorded first, because its order with the standard output
 // cannot be known.
 std::optional<Run::Printed> Run::await(Server& server, const std::string& type) {
-  const std::int64_t until_us = real_now_us() + setup_.program.answer_seconds * 1'000'000;
+  TimeLimit limit(setup_.program.answer_seconds);
   const std::array<Process*, 1> process{server.process.get()};
   std::vector<Printed> before;
   std::size_t bytes = 0;
@@ -106,9 +106,8 @@ std::optional<Run::Printed> Run::await(Server& server, const std::string& type) 
     }
     check_health(server);
     if (!goes_on()) break;
-    const std::int64_t left_us = until_us - real_now_us();
-    Process::wait(process, std::min(left_us, kLookUpUs));
-    if (left_us > 0) continue;
+    Process::wait(process, kLookUpUs);
+    if (!limit.is_over()) continue;
     take_errors(server, true);
     const std::string_view rest = server.process->unfinished_line();
     fail(Rule::Silence,

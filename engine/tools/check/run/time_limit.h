@@ -1,0 +1,28 @@
+#pragma once
+// TimeLimit: a limit of real time that is fair on a slow or shared core. It counts the seconds of a whole core of
+// ordinary speed: with half a core, a limit of 10 s lasts 20 s. It is never shorter than stated, and never more than
+// about kMostSlowdown times as long.
+//
+// The speed is measured, because no file tells the combined effect of quotas, other jobs and other containers.
+
+#include <cstdint>
+
+namespace raftarium::check {
+
+inline constexpr std::int64_t kMostSlowdown = 30;
+
+class TimeLimit {
+ public:
+  // Starts now. 0: no limit.
+  explicit TimeLimit(std::int64_t seconds);
+
+  // Takes 0.2 s to measure the speed after each tenth of the limit, but never within the first second.
+  bool is_over();
+
+ private:
+  std::int64_t limit_us_;
+  std::int64_t counted_until_us_;  // by the real clock
+  std::int64_t used_us_ = 0;
+};
+
+}  // namespace raftarium::check
