@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <ostream>
-#include <thread>
 #include <vector>
 
 #include "base/duration.h"
 #include "base/encoding.h"
 #include "base/escape.h"
 #include "base/text.h"
+#include "cli/available_cores.h"
 #include "cli/commands.h"
 #include "hunt/bugs/bug_hunt.h"
 #include "json/did_you_mean.h"
@@ -18,7 +18,7 @@
 namespace raftarium::cli {
 
 std::size_t jobs_of(const HuntOptions& options) {
-  return options.jobs > 0 ? options.jobs : std::max(1U, std::thread::hardware_concurrency());
+  return options.jobs > 0 ? options.jobs : available_cores();
 }
 
 base::Result<raft::Bug> read_bug(const std::string& name) {

@@ -12,7 +12,7 @@
 namespace raftarium::cli {
 
 struct HuntOptions {
-  std::size_t jobs = 0;  // 0: one for each core
+  std::size_t jobs = 0;  // 0: one for each available core
   bool json = false;
 };
 
