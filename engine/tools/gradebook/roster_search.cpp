@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "classroom/exercise.h"
 #include "gradebook/ids.h"
+#include "gradebook/lms_names.h"
 
 namespace raftarium::gradebook {
 
@@ -139,27 +140,22 @@ Rows RosterSearch::described(const std::string& text) const {
   return rows;
 }
 
-// "Ada Lovelace_4471124_assignsubmission_file". The number is in the grading worksheet, not in the gradebook. Some
-// schools leave it out, or put the login first.
+// The number is in the grading worksheet, not in the gradebook.
 Rows RosterSearch::in_moodle(const std::string& part) const {
-  const std::size_t end = part.find("_assignsubmission_");
-  if (end == std::string::npos) return {};
-  std::vector<std::string> fields = split_at(part.substr(0, end), "_");
-  if (has_only(fields.back(), kDigits)) {
-    if (Rows rows = rows_at(participants_, plain_id(fields.back())); !rows.empty()) return rows;
-    fields.pop_back();
-  }
-  std::string text;
-  for (const std::string& field : fields) text += field + " ";
-  return described(text);
+  auto name = moodle_name(part);
+  if (!name) return {};
+  if (Rows rows = rows_at(participants_, plain_id(name->number)); !rows.empty()) return rows;
+  std::replace(name->student.begin(), name->student.end(), '_', ' ');
+  return described(name->student);
 }
 
-// "Week 3_ada_attempt_2026-12-20-14-05-10_exercises.json". The title and the login may contain underscores too.
+// The title and the login may both contain underscores.
 Rows RosterSearch::in_blackboard(const std::string& part) const {
-  const std::size_t end = part.find("_attempt_");
-  if (end == std::string::npos) return {};
-  for (std::size_t at = part.find('_'); at < end; at = part.find('_', at + 1)) {
-    Rows rows = rows_at(plain_, plain_id(part.substr(at + 1, end - at - 1)));
+  const auto name = blackboard_name(part);
+  if (!name) return {};
+  const std::string& both = name->student;
+  for (std::size_t at = both.find('_'); at != std::string::npos; at = both.find('_', at + 1)) {
+    Rows rows = rows_at(plain_, plain_id(both.substr(at + 1)));
     if (!rows.empty()) return rows;
   }
   return {};
@@ -178,12 +174,9 @@ Rows RosterSearch::in_brightspace(const std::string& part) const {
   return rows;
 }
 
-// "lovelaceada_8813_1234567_exercises.json", or "lovelaceada_LATE_8813_…". The number is Canvas's own.
 Rows RosterSearch::in_canvas(const std::string& part) const {
-  std::vector<std::string> fields = split_at(part, "_");
-  std::erase_if(fields, [](const std::string& field) { return classroom::normal_id(field) == "late"; });
-  if (fields.size() < 3 || !has_only(fields[1], kDigits)) return {};
-  return narrowed(named(fields[0]), rows_at(inner_, plain_id(fields[1])));
+  const auto name = canvas_name(part);
+  return name ? narrowed(named(name->student), rows_at(inner_, plain_id(name->number))) : Rows();
 }
 
 // Classroom 50 clones "cs440-week3-ada" into "cs440-week3_submissions_2026_12_20_T_14_05_10".
