@@ -384,8 +384,9 @@ _WRITES = re.compile(
     r"|tmpfile|temp_directory_path|\w+_write_to_file)\b(?!>)|\b(?:fs|filesystem)::copy\b"
     r"|\bfopen\s*\((?![^;]*\"rb?\")")
 # A member's storage and the real cluster, which is the library's example, have their own rules for durability.
-_MAY_WRITE = (OUTPUT, "engine/core/storage/", "engine/tools/cluster/")
-_MAY_COPY = "engine/tools/cli/program_files.cpp"  # into a new temporary folder, with the files' permissions
+_MAY_WRITE = (OUTPUT, "engine/core/storage/", "engine/tools/cluster/",
+              CONFINEMENT)  # sets its user namespace up through /proc
+_MAY_COPY = "engine/tools/cli/program_archives.cpp"  # into a new temporary folder, with the files' permissions
 
 
 @rule("files and temporary folders are made only by the module output")

@@ -3,6 +3,7 @@ set(native)
 if(NOT EMSCRIPTEN)
   set(native data_directory.cpp grade.cpp grade_output.cpp hand_in_files.cpp logs.cpp wal.cpp)
   list(APPEND native check.cpp export_recording.cpp grade_programs.cpp program_files.cpp)
+  list(APPEND native program_archives.cpp)
 endif()
 raftarium_module(
   NAME cli

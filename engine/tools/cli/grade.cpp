@@ -205,7 +205,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     return 2;
   };
   if (!request.gradescope.empty()) {
-    if (const auto copied = copy_autograder("autograder.zip", request.gradescope, out); !copied)
+    if (const auto copied = copy_autograder("autograder.zip", request.gradescope, out, err); !copied)
       return fail(copied.error());
     if (request.paths.empty()) return 0;
   }

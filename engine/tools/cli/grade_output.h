@@ -19,6 +19,8 @@ struct GradeOutput {
 GradeOutput grade_output_of(const std::string& out);
 
 // Copies the archive `name`, which the build puts next to this program, to autograder.zip in `folder`. Prints its path.
-base::Status copy_autograder(const std::string& name, const std::string& folder, std::ostream& out);
+// Warns if it was built for a processor that Gradescope does not have.
+base::Status copy_autograder(const std::string& name, const std::string& folder, std::ostream& out,
+                             std::ostream& err);
 
 }  // namespace raftarium::cli

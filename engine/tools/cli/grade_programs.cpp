@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <ostream>
+#include <span>
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/function_ref.h"
 #include "base/text.h"
 #include "check/record/verdict.h"
 #include "check/search/search.h"
@@ -22,6 +24,7 @@ namespace raftarium::cli {
 namespace {
 
 constexpr std::size_t kStormPoints = 4;  // each directed scenario has 1
+constexpr const char* kNotGraded = "not graded yet";
 
 struct StageGrade {
   std::string stage;
@@ -34,6 +37,7 @@ struct ProgramGrade {
   std::string name;
   std::string problem{};  // why the program could not run
   std::vector<StageGrade> stages{};
+  bool is_done = false;
 
   std::size_t sum(std::size_t StageGrade::*part) const {
     std::size_t all = 0;
@@ -44,7 +48,7 @@ struct ProgramGrade {
 
 void grade_stage(const check::Program& program, const check::Stage& stage, StageGrade& grade) {
   const check::Setup setup = check::setup_for({program}, stage);
-  const std::size_t jobs = jobs_of({});
+  const std::size_t jobs = program.jobs;
   std::string verdict;
   const auto count = [&](const std::string& title, const check::Played& played, std::size_t points) {
     const auto& finding = played.recording.finding;
@@ -72,20 +76,35 @@ std::string problem_of(const check::Program& program) {
   return "the stages need virtual time: say \"tick\": true in init_ok";
 }
 
-ProgramGrade grade_program(const ProgramFiles& files, const std::vector<check::Stage>& stages) {
-  const auto built = build_program(files);
-  ProgramGrade grade{files.name, built ? problem_of(built->program) : built.error().message};
-  for (const check::Stage& stage : stages) {
+ProgramGrade pending_grade(const std::string& name, const std::vector<check::Stage>& stages) {
+  ProgramGrade grade{name};
+  grade.stages.reserve(stages.size());
+  for (const check::Stage& stage : stages)
     grade.stages.push_back(
-        {stage.profile.name, 0, check::scenarios_of(stage).size() + kStormPoints, grade.problem});
-    if (grade.problem.empty()) grade_stage(built->program, stage, grade.stages.back());
-  }
+        {stage.profile.name, 0, check::scenarios_of(stage).size() + kStormPoints, kNotGraded});
   return grade;
+}
+
+// Fills in `grade`, which is pending. Calls `save` after each stage, and stops if it fails.
+base::Status grade_program(const ProgramFiles& files, const std::vector<check::Stage>& stages,
+                           std::size_t jobs, ProgramGrade& grade, base::FunctionRef<base::Status()> save) {
+  auto built = build_program(files);
+  if (built) built->program.jobs = jobs;
+  grade.problem = built ? problem_of(built->program) : built.error().message;
+  for (std::size_t i = 0; i < stages.size(); ++i) {
+    grade.stages[i].feedback = grade.problem;
+    if (!grade.problem.empty()) continue;
+    grade_stage(built->program, stages[i], grade.stages[i]);
+    if (i + 1 == stages.size()) break;
+    if (base::Status saved = save(); !saved) return saved;
+  }
+  grade.is_done = true;
+  return save();
 }
 
 std::string first_line_of(const std::string& text) { return text.substr(0, text.find('\n')); }
 
-std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades, char separator) {
+std::string program_grades_as_csv(std::span<const ProgramGrade> grades, char separator) {
   gradebook::Table table;
   table.separator = separator;
   table.header = {"hand-in"};
@@ -93,9 +112,11 @@ std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades, char 
   table.header.insert(table.header.end(), {"points", "of", "problem"});
   for (const ProgramGrade& grade : grades) {
     gradebook::Row& row = table.rows.emplace_back(gradebook::Row{grade.name});
-    for (const StageGrade& stage : grade.stages) row.push_back(base::text(stage.points));
-    row.insert(row.end(), {base::text(grade.sum(&StageGrade::points)),
-                           base::text(grade.sum(&StageGrade::most)), first_line_of(grade.problem)});
+    // An empty cell cannot be mistaken for a grade of 0.
+    const auto cell = [&](std::size_t points) { return grade.is_done ? base::text(points) : ""; };
+    for (const StageGrade& stage : grade.stages) row.push_back(cell(stage.points));
+    row.insert(row.end(), {cell(grade.sum(&StageGrade::points)), base::text(grade.sum(&StageGrade::most)),
+                           grade.is_done ? first_line_of(grade.problem) : kNotGraded});
   }
   return gradebook::to_csv(table);
 }
@@ -104,6 +125,7 @@ std::string program_grades_as_csv(const std::vector<ProgramGrade>& grades, char 
 std::string program_grade_as_json(const ProgramGrade& grade) {
   json::JsonWriter json;
   json.open('{').field("name", grade.name).field("score", grade.sum(&StageGrade::points));
+  if (!grade.is_done) json.field("output", "Grading was stopped before it had finished.");
   json.key("tests").open('[');
   for (const StageGrade& stage : grade.stages) {
     json.open('{').field("name", stage.stage).field("score", stage.points).field("max_score", stage.most);
@@ -112,11 +134,27 @@ std::string program_grade_as_json(const ProgramGrade& grade) {
   return json.close(']').close('}').take();
 }
 
-std::string program_grades_as_json(const std::vector<ProgramGrade>& grades) {
+// The text for more grades begins with the text for fewer, so that it can be printed in parts. JSON lacks its end.
+std::string open_table_of(std::span<const ProgramGrade> grades, const GradeOutput& target) {
+  if (!target.is_json) return program_grades_as_csv(grades, target.has_tabs ? '\t' : ',');
   std::string json;
   for (const ProgramGrade& grade : grades)
     json += (json.empty() ? "[" : ",\n") + program_grade_as_json(grade);
-  return json + "]\n";
+  return json;
+}
+
+// Replaces the files with the grades so far, so that an interruption or Gradescope's timeout loses only the rest. A
+// pipe cannot be replaced, and gets only the final grades.
+base::Status save_program_grades(const std::vector<ProgramGrade>& grades, const GradeOutput& target,
+                                 const std::string& results) {
+  const auto is_due = [&](const std::string& file) {
+    return !file.empty() && (grades.back().is_done || !output::is_stream(file));
+  };
+  output::Files files({.make_folders = true});
+  if (is_due(target.file))
+    files.add(target.file) << open_table_of(grades, target) << (target.is_json ? "]\n" : "");
+  if (is_due(results)) files.add(results) << program_grade_as_json(grades.front()) << '\n';
+  return files.commit();
 }
 
 void tell_program_grade(const ProgramGrade& grade, bool explain, std::ostream& out) {
@@ -138,7 +176,7 @@ base::Result<std::vector<ProgramFiles>> programs_to_grade(const GradeRequest& re
   if (!request.results.empty() && request.paths.size() > 1)
     return base::Error{base::text("--results: expected one submission, got ", request.paths.size())};
   if (!request.results.empty())
-    return std::vector<ProgramFiles>{{request.paths.front(), request.paths.front()}};
+    return std::vector<ProgramFiles>{{request.paths.front(), {{request.paths.front()}}}};
   std::vector<ProgramFiles> all;
   for (const std::string& path : request.paths) {
     const auto found = programs_in(path, scratch);
@@ -167,7 +205,8 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
   if (!request.gradescope.empty()) {
     if (!stages.empty())
       return fail({"--stage: an autograder reads its stages from the file \"stages\" in its zip"});
-    if (const auto copied = copy_autograder("autograder_programs.zip", request.gradescope, out); !copied)
+    if (const auto copied = copy_autograder("autograder_programs.zip", request.gradescope, out, err);
+        !copied)
       return fail(copied.error());
     if (request.paths.empty()) return 0;
   }
@@ -180,21 +219,24 @@ int grade_programs(const GradeRequest& request, const ProgramGrading& grading, s
     err << "warning: this system does not allow running programs without network access\n";
 
   const GradeOutput target = grade_output_of(request.out);
-  std::vector<ProgramGrade> grades;
+  const std::size_t jobs = jobs_of({.jobs = grading.jobs});
+  err << "submissions: " << programs->size() << ", jobs: " << jobs << '\n';
+  std::vector<ProgramGrade> grades(programs->size(), pending_grade("", stages));
+  for (std::size_t i = 0; i < grades.size(); ++i) grades[i].name = (*programs)[i].name;
+  const auto save = [&] { return save_program_grades(grades, target, request.results); };
+  std::size_t printed_bytes = 0;
   bool all_run = true;
-  for (const ProgramFiles& files : *programs) {
-    grades.push_back(grade_program(files, stages));
-    all_run = all_run && grades.back().problem.empty();
-    tell_program_grade(grades.back(), request.explain, target.is_printed ? err : out);
+  for (std::size_t i = 0; i < grades.size(); ++i) {
+    const base::Status saved = grade_program((*programs)[i], stages, jobs, grades[i], save);
+    if (grades[i].is_done) tell_program_grade(grades[i], request.explain, target.is_printed ? err : out);
+    if (!saved) return fail(saved.error());
+    all_run = all_run && grades[i].problem.empty();
+    if (!target.is_printed) continue;
+    const std::string table = open_table_of(std::span(grades).first(i + 1), target);
+    out << table.substr(std::exchange(printed_bytes, table.size())) << std::flush;
   }
-  const std::string table = target.is_json ? program_grades_as_json(grades)
-                                           : program_grades_as_csv(grades, target.has_tabs ? '\t' : ',');
-  if (target.is_printed) out << table;
-  output::Files files({.make_folders = true});
-  if (!target.file.empty()) files.add(target.file) << table;
-  if (!request.results.empty()) files.add(request.results) << program_grade_as_json(grades.front()) << '\n';
-  const base::Status written = files.commit();
-  return !written ? fail(written.error()) : all_run ? 0 : 1;
+  if (target.is_printed && target.is_json) out << "]\n";
+  return all_run ? 0 : 1;
 }
 
 }  // namespace raftarium::cli

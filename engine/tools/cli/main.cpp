@@ -71,7 +71,7 @@ constexpr std::int64_t kHourUs = 3'600'000'000;
 constexpr std::int64_t kDaySeconds = 86'400;
 
 void add_hunt_options(CLI::App& command, raftarium::cli::HuntOptions& options) {
-  command.add_option("--jobs", options.jobs, "Threads to use (default: one for each core)")
+  command.add_option("--jobs", options.jobs, "Threads to use (default: one for each available core)")
       ->check(number("threads", 1, 1024));
   command.add_flag("--json", options.json, "Print the result as JSON");
 }
@@ -353,6 +353,11 @@ void add_program_grading(CLI::App& grade, raftarium::cli::ProgramGrading& gradin
     programs->excludes(other);
   grade.add_option("--stage", grading.stages, "With --programs: grade only this stage; may be repeated")
       ->allow_extra_args(false)
+      ->needs(programs);
+  grade
+      .add_option("--jobs", grading.jobs,
+                  "With --programs: runs at once (default: one for each available core)")
+      ->check(number("jobs", 1, 1024))
       ->needs(programs);
 }
 #endif

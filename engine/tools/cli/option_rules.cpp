@@ -47,7 +47,7 @@ struct IgnoredOptions {
   const char* when;  // continues "--x has no effect "
 };
 constexpr std::array<IgnoredOptions, 14> kIgnoredOptions{{
-    {"grade", "--roster --set --column --points --out --explain --exercises --results --metadata",
+    {"grade", "--roster --set --column --points --out --explain --exercises --results --metadata --jobs",
      [](const CommandLine& line) { return line.has("--gradescope") && !line.has("paths"); },
      "on the autograder that --gradescope writes; add set.txt, roster.csv or a folder \"exercises\" to its zip"},
     {"grade", "--column --points", grades_as_json,

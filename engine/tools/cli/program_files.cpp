@@ -3,14 +3,15 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
-#include <fstream>
+#include <map>
+#include <optional>
 #include <utility>
 
-#include "archive/zip_archive.h"
 #include "base/encoding.h"
 #include "base/text.h"
-#include "output/files.h"
-#include "output/temporary.h"
+#include "check/run/time_limit.h"
+#include "cli/program_archives.h"
+#include "gradebook/lms_names.h"
 
 namespace raftarium::cli {
 
@@ -20,7 +21,7 @@ namespace fs = std::filesystem;
 
 constexpr std::uint64_t kMostProgramBytes = 64U << 20U;
 constexpr std::uint64_t kMostClassBytes = 1U << 30U;
-constexpr std::size_t kMostProgramFiles = 20'000;
+constexpr int kMostNestedArchives = 3;
 constexpr std::int64_t kBuildSeconds = 300;
 
 // The first row whose file exists decides. The commands are for sh.
@@ -32,7 +33,8 @@ struct Language {
 constexpr Language kLanguages[] = {
     {"run.sh", "if [ -f build.sh ]; then sh build.sh; fi", "exec sh run.sh"},
     {"raft.py", "", "exec python3 raft.py"},
-    {"raft.go", "go build -o raft $(ls *.go | grep -v _test.go)", "exec ./raft"},
+    // With one compiler for each of many cores, the build would exceed the limit on threads.
+    {"raft.go", "GOMAXPROCS=4 go build -o raft $(ls *.go | grep -v _test.go)", "exec ./raft"},
     {"raft.cpp", "g++ -std=c++20 -O1 -o raft *.cpp", "exec ./raft"}};
 
 const Language* language_in(const fs::path& folder) {
@@ -43,71 +45,105 @@ const Language* language_in(const fs::path& folder) {
   return nullptr;
 }
 
-bool is_left_out(const fs::path& name) { return name == "__MACOSX" || name.string().starts_with('.'); }
-
-// Sorted, without hidden files and symbolic links.
-std::vector<fs::path> children_of(const fs::path& folder) {
-  std::vector<fs::path> children;
-  std::error_code error;
-  for (fs::directory_iterator at(folder, error), end; !error && at != end; at.increment(error)) {
-    if (!is_left_out(at->path().filename()) && !at->is_symlink(error)) children.push_back(at->path());
+// `top` and everything below it, the nearest first.
+std::vector<fs::path> tree_of(const fs::path& top) {
+  std::vector<fs::path> all{top};
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    for (fs::path& child : children_of(all[i])) all.push_back(std::move(child));
   }
-  std::sort(children.begin(), children.end());
-  return children;
-}
-
-base::Error too_large(const fs::path& path, std::uint64_t most_bytes) {
-  return {base::text(base::printable(path.filename().string()), ": expected at most ", kMostProgramFiles,
-                     " files and ", most_bytes >> 20U, " MiB")};
-}
-
-// Leaves out entries whose paths lead out of `to`.
-base::Status unpack_zip(const fs::path& file, const fs::path& to, std::uint64_t most_bytes) {
-  std::ifstream in(file, std::ios::binary);
-  auto zip = archive::ZipArchive::open(in, base::printable(file.filename().string()));
-  if (!zip) return zip.error();
-  if (zip->entries().size() > kMostProgramFiles) return too_large(file, most_bytes);
-  for (const archive::ZipEntry& entry : zip->entries()) {
-    const fs::path path = fs::path(entry.path).lexically_normal();
-    if (entry.is_folder() || path.is_absolute() || std::any_of(path.begin(), path.end(), is_left_out))
-      continue;
-    const auto bytes = zip->read(entry, kMostProgramBytes);
-    if (!bytes) return bytes.error();
-    if (zip->handled_bytes() > most_bytes) return too_large(file, most_bytes);
-    auto written = output::write_file((to / path).string(), *bytes, {.make_folders = true, .sync = false});
-    if (!written) return written;
-  }
-  return {};
-}
-
-base::Status copy_folder(const fs::path& folder, const fs::path& to) {
-  std::vector<fs::path> left = children_of(folder);
-  std::uint64_t bytes = 0;
-  for (std::size_t i = 0; i < left.size(); ++i) {
-    const fs::path path = left[i];
-    std::error_code error;
-    for (fs::path& child : children_of(path)) left.push_back(std::move(child));
-    const bool is_file = fs::is_regular_file(path, error);
-    if (is_file) bytes += fs::file_size(path, error);
-    if (bytes > kMostProgramBytes || left.size() > kMostProgramFiles)
-      return too_large(folder, kMostProgramBytes);
-    if (!is_file) continue;
-    const fs::path copy = to / path.lexically_relative(folder);
-    const output::CriticalSection critical;
-    fs::create_directories(copy.parent_path(), error);
-    if (!fs::copy_file(path, copy, error))
-      return base::Error{base::printable(path.filename().string()) +
-                         " cannot be copied: " + error.message()};
-  }
-  return {};
+  return all;
 }
 
 // The folder with a program that is nearest to the top. Empty if there is none.
 fs::path program_folder(const fs::path& top) {
-  std::vector<fs::path> left{top};
-  for (std::size_t i = 0; i < left.size(); ++i) {
-    if (language_in(left[i]) != nullptr) return left[i];
-    for (fs::path& child : children_of(left[i])) left.push_back(std::move(child));
+  for (const fs::path& path : tree_of(top)) {
+    if (language_in(path) != nullptr) return path;
+  }
+  return {};
+}
+
+bool is_archive_file(const fs::path& path) {
+  std::error_code error;
+  return !archive_stem(path.filename().string()).empty() && fs::is_regular_file(path, error);
+}
+
+// Canvas turns "raft.py" into "raft-1.py" if the student has uploaded that name before.
+std::string without_upload_count(const std::string& file) {
+  const std::size_t dot = std::min(file.find('.'), file.size());
+  const std::size_t dash = file.rfind('-', dot);
+  const bool has_count = dash != std::string::npos && dash > 0 && dash + 1 < dot &&
+                         std::min(file.find_first_not_of("0123456789", dash + 1), file.size()) == dot;
+  return has_count ? file.substr(0, dash) + file.substr(dot) : file;
+}
+
+// Returns nullopt if no LMS has named this file or folder. Only Moodle names folders.
+std::optional<gradebook::LmsName> lms_name_of(const fs::path& path) {
+  const std::string name = path.filename().string();
+  if (auto moodle = gradebook::moodle_name(name)) return moodle;
+  std::error_code error;
+  if (fs::is_directory(path, error)) return std::nullopt;
+  if (auto blackboard = gradebook::blackboard_name(name)) return blackboard;
+  auto canvas = gradebook::canvas_name(name);
+  if (!canvas || !canvas->is_certain) return std::nullopt;
+  canvas->file = without_upload_count(canvas->file);
+  return canvas;
+}
+
+std::vector<ProgramFiles> submissions_in(const fs::path& folder) {
+  std::vector<ProgramFiles> all;
+  std::map<std::string, std::vector<fs::path>> by_student;
+  const auto add_alone = [&](const fs::path& path) {
+    std::error_code error;
+    const std::string name = path.filename().string();
+    if (fs::is_directory(path, error)) all.push_back({name, {{path.string()}}});
+    if (is_archive_file(path)) all.push_back({archive_stem(name), {{path.string()}}});
+  };
+  for (const fs::path& child : children_of(folder)) {
+    if (const auto name = lms_name_of(child)) {
+      by_student[name->student + (name->number.empty() ? "" : "_") + name->number].push_back(child);
+    } else {
+      add_alone(child);
+    }
+  }
+  for (const auto& [student, paths] : by_student) {
+    // "lab_3_1_ada.zip" and "lab_3_2_ben.zip" only look like two files from Canvas, and must not be merged.
+    const bool has_rivals = std::count_if(paths.begin(), paths.end(), is_archive_file) > 1;
+    ProgramFiles files{student, {}};
+    for (const fs::path& path : paths) {
+      if (has_rivals && is_archive_file(path)) {
+        add_alone(path);
+      } else if (const auto name = lms_name_of(path)) {
+        const bool has_name = !name->file.empty() && name->file != "." && name->file != "..";
+        std::error_code error;
+        const bool is_whole = fs::is_directory(path, error) || is_archive_file(path);
+        files.parts.push_back({path.string(), is_whole   ? ""
+                                              : has_name ? name->file
+                                                         : path.filename().string()});
+      }
+    }
+    if (!files.parts.empty()) all.push_back(std::move(files));
+  }
+  std::stable_sort(all.begin(), all.end(),
+                   [](const ProgramFiles& a, const ProgramFiles& b) { return a.name < b.name; });
+  return all;
+}
+
+// Copies the submission to `top`. Until a program turns up, archives in it are replaced by their contents.
+base::Status gather_files(const ProgramFiles& files, const fs::path& top) {
+  ProgramCopier copier(kMostProgramBytes);
+  std::error_code error;
+  for (const ProgramFiles::Part& part : files.parts) {
+    const bool is_packed = part.name.empty() && !fs::is_directory(part.path, error);
+    auto copied = is_packed ? copier.unpack(part.path, top) : copier.copy(part.path, top / part.name);
+    if (!copied) return copied;
+  }
+  for (int layer = 0; layer < kMostNestedArchives && program_folder(top).empty(); ++layer) {
+    for (const fs::path& path : tree_of(top)) {
+      if (!is_archive_file(path)) continue;
+      const fs::path folder = path.parent_path() / (path.filename().string() + ".files");
+      if (auto unpacked = copier.unpack(path, folder); !unpacked) return unpacked;
+      fs::remove(path, error);
+    }
   }
   return {};
 }
@@ -118,18 +154,17 @@ base::Status run_build(check::Program program, const std::string& command, const
   const auto started = check::Process::start(program, home);
   if (!started) return started.error();
   const std::array<check::Process*, 1> build{started->get()};
-  const std::int64_t until_us = check::real_now_us() + kBuildSeconds * 1'000'000;
+  check::TimeLimit limit(kBuildSeconds);
   std::string output;
   while (!build[0]->has_closed_output()) {
-    if (check::real_now_us() > until_us)
-      return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
+    if (limit.is_over()) return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
     check::Process::wait(build, 1'000'000);
     while (const auto line = build[0]->next_line()) {
       if (output.size() < kMostShown) output += base::text("\n", line->substr(0, kMostShown));
     }
   }
   auto status = build[0]->end_status();
-  while (!status && check::real_now_us() < until_us) status = build[0]->end_status();
+  while (!status && !limit.is_over()) status = build[0]->end_status();
   return status == 0 ? base::Status() : base::Error{"the build " + check::end_in_words(status) + output};
 }
 
@@ -140,18 +175,23 @@ base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path,
   std::error_code error;
   fs::path top = fs::canonical(path, error);
   if (error) return base::Error{base::printable(path) + ": " + error.message()};
-  const std::string name = top.extension() == ".zip" ? top.stem().string() : top.filename().string();
+  const std::string name =
+      is_archive_file(top) ? archive_stem(top.filename().string()) : top.filename().string();
   if (!fs::is_directory(top, error)) {
     const fs::path unpacked = fs::path(scratch.path()) / base::text(children_of(scratch.path()).size());
-    if (const auto status = unpack_zip(top, unpacked, kMostClassBytes); !status) return status.error();
+    if (const auto status = ProgramCopier(kMostClassBytes).unpack(top, unpacked); !status)
+      return status.error();
     top = unpacked;
   }
-  std::vector<ProgramFiles> all;
-  for (const fs::path& child : language_in(top) == nullptr ? children_of(top) : std::vector<fs::path>()) {
-    if (fs::is_directory(child, error)) all.push_back({child.filename().string(), child.string()});
-    if (child.extension() == ".zip") all.push_back({child.stem().string(), child.string()});
+  // A download that was unpacked and packed again has one more folder around it.
+  if (const auto only = children_of(top); only.size() == 1 && !lms_name_of(only.front())) {
+    const std::vector<fs::path> inner = children_of(only.front());
+    const auto is_of_lms = [](const fs::path& child) { return lms_name_of(child).has_value(); };
+    if (!inner.empty() && std::all_of(inner.begin(), inner.end(), is_of_lms)) top = only.front();
   }
-  if (all.empty()) all.push_back({name, top.string()});
+  std::vector<ProgramFiles> all;
+  if (language_in(top) == nullptr) all = submissions_in(top);
+  if (all.empty()) all.push_back({name, {{top.string()}}});
   return all;
 }
 
@@ -160,11 +200,7 @@ base::Result<BuiltProgram> build_program(const ProgramFiles& files) {
   if (!scratch) return scratch.error();
   BuiltProgram built{std::move(*scratch), {}};
   const fs::path top = fs::path(built.folder->path()) / "hand_in";
-  std::error_code error;
-  const base::Status copied = fs::is_directory(files.path, error)
-                                  ? copy_folder(files.path, top)
-                                  : unpack_zip(files.path, top, kMostProgramBytes);
-  if (!copied) return copied.error();
+  if (const base::Status copied = gather_files(files, top); !copied) return copied.error();
   const fs::path folder = program_folder(top);
   if (folder.empty()) {
     std::vector<std::string> known;

@@ -1,5 +1,6 @@
 #pragma once
-// Hand-ins that are programs: finds them in folders and zip archives, and builds each in a folder of its own.
+// Submissions that are programs: finds them in folders, archives and the downloads of an LMS, and builds each in a
+// folder of its own.
 
 #include <memory>
 #include <string>
@@ -11,11 +12,15 @@
 namespace raftarium::cli {
 
 struct ProgramFiles {
-  std::string name;  // of its folder or archive
-  std::string path;
+  struct Part {
+    std::string path;    // a file, a folder or an archive
+    std::string name{};  // in the submission; empty: the part's contents are at the submission's top
+  };
+  std::string name;  // of its folder or archive, or of the student whom an LMS names
+  std::vector<Part> parts;
 };
-// `path` is one hand-in if it has a program at its top. Otherwise each folder and archive in it is one. An archive is
-// unpacked in `scratch`.
+// `path` is one submission if it has a program at its top. Otherwise each folder and archive in it is one, and so are
+// the files that an LMS has named after one student. If `path` is an archive, it is unpacked in `scratch`.
 base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path, const check::Scratch& scratch);
 
 struct BuiltProgram {

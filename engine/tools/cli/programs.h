@@ -36,6 +36,7 @@ int check_program(const CheckRequest& request, std::ostream& out, std::ostream& 
 struct ProgramGrading {
   bool is_wanted = false;
   std::vector<std::string> stages;  // empty: all
+  std::size_t jobs = 0;             // 0: one for each available core
 };
 // Builds and runs every hand-in. Exit code 1: a hand-in has no program that starts.
 int grade_programs(const GradeRequest& request, const ProgramGrading& grading, std::ostream& out,
