@@ -1,3 +1,18 @@
 #!/bin/sh
-# Gradescope calls this once. It installs what the three skeletons of the course kit need.
-apt-get update && apt-get install -y python3 golang-go g++ nlohmann-json3-dev
+# Gradescope calls this once. It installs what the three skeletons of the course kit, and 6.5840 solutions, need.
+set -e
+# Virtual time for 6.5840 needs Go 1.25 or newer, and Ubuntu 22.04 has 1.18. assets/kit/README.md states this version.
+go_version=1.26.3
+
+cd "${AUTOGRADER:-/autograder}"
+chmod +x source/raftarium
+if ! source/raftarium --version; then
+  echo "This autograder does not run on $(uname -m). Write it again on an x86-64 machine." >&2
+  exit 1
+fi
+apt-get update
+apt-get install -y python3 g++ nlohmann-json3-dev curl ca-certificates
+curl -fsSL --retry 3 -o go.tar.gz "https://go.dev/dl/go$go_version.linux-amd64.tar.gz"
+tar -xzf go.tar.gz
+rm go.tar.gz
+go/bin/go version
