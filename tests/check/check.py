@@ -14,6 +14,7 @@ import tempfile
 import xml.dom.minidom
 import zipfile
 
+import fair_grades
 import one_network
 import stage_grades
 import verdicts
@@ -229,6 +230,9 @@ class Checks:
         self.call("check range.json --record range.ndjson", [*ODD, "plain"], 0, "ok: 1 run")
         self.check('"election_timeout_ms":200,"election_timeout_max_ms":260' in self.text("range.ndjson"),
                    "init suggests the range of election timeouts", self.text("range.ndjson")[:1000])
+
+    def test_fair_grades(self):
+        fair_grades.run_all(self)
 
     def test_skeletons(self):
         programs = {"python/raft.py": [sys.executable, str(KIT / "python/raft.py")]}
