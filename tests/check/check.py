@@ -15,6 +15,7 @@ import xml.dom.minidom
 import zipfile
 
 import fair_grades
+import go_lab
 import one_network
 import stage_grades
 import verdicts
@@ -220,6 +221,9 @@ class Checks:
         self.scenario("hung", {"at_ms": 0, "do": "set_disk", "sync_min": "1m"}, {"at_ms": 500, "do": "set_disk"},
                       raftarium=7)
         self.call("check hung.json", PAPER, 0, "ok: 1 run")
+
+    def test_go_lab(self):
+        go_lab.run(self)
 
     def test_one_network(self):
         for ok, what, shown in one_network.results(self, [*ODD, "chatter"]):

@@ -5,16 +5,20 @@ set(native_modules)
 if(NOT EMSCRIPTEN)
   file(GLOB stage_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/stages/*.json)
   raftarium_embed(NAME stage_scenarios FILES ${stage_scenarios})
+  file(GLOB_RECURSE lab_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/6.5840/*.go)
+  raftarium_embed(NAME lab_sources FILES ${lab_sources})
   set(native
     judge/event_audit.cpp judge/event_judge.cpp judge/log_judge.cpp
+    course/go_source.cpp course/go_toolchain.cpp course/lab_module.cpp course/lab_solution.cpp run/command.cpp
     run/fit.cpp run/process.cpp run/recording_file.cpp run/run.cpp run/run_acts.cpp run/run_clients.cpp
     run/run_ending.cpp run/run_servers.cpp run/run_traffic.cpp run/services.cpp
     run/confinement.cpp run/time_limit.cpp
     search/search.cpp search/stages.cpp search/storm.cpp)
   set(native_headers
     run/time_limit.h
+    course/lab_solution.h run/command.h
     run/fit.h run/process.h run/recording_file.h run/run.h search/search.h search/stages.h search/storm.h)
-  set(native_modules hunt logs output stage_scenarios)
+  set(native_modules hunt logs output lab_sources stage_scenarios)
 endif()
 
 raftarium_module(

@@ -1,12 +1,14 @@
 // `raftarium check`: plays scenarios and storms with a foreign program, and prints the verdict.
 
 #include <filesystem>
+#include <memory>
 #include <ostream>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/escape.h"
 #include "base/text.h"
+#include "check/course/lab_solution.h"
 #include "check/record/exports.h"
 #include "check/record/verdict.h"
 #include "check/run/recording_file.h"
@@ -32,6 +34,8 @@ class Checking {
 
   int run() {
     if (const base::Status status = prepare(); !status) return refuse(status.error().message);
+    if (const base::Status status = has_lab() ? build_lab() : base::Status(); !status)
+      return Interruption::has_come() ? 3 : refuse(status.error().message);
     if (!request_.file.empty()) return play_file();
     check::Played greeted = check::greet(setup_);
     if (!greeted.error.empty() || greeted.recording.finding) return conclude(greeted);
@@ -54,6 +58,32 @@ class Checking {
   }
   void say(const std::string& text) {
     if (!request_.options.json) out_ << text << std::flush;
+  }
+
+  bool has_lab() const { return !request_.lab.first.empty(); }
+
+  base::Status build_lab() {
+    const auto& [course, folder] = request_.lab;
+    if (course != "6.5840" && course != "6.824")
+      return base::Error{"--lab: expected 6.5840, got \"" + base::printable(course) + "\""};
+    if (!request_.program.words.empty())
+      return base::Error{"--lab: expected no program after --, because the solution is the program"};
+    const auto announce = [&](const std::string& sentence) { say(sentence + "\n"); };
+    auto built =
+        check::build_lab_solution(folder, request_.program, {!stage_, announce, Interruption::has_come});
+    if (!built) return built.error();
+    solution_folder_ = std::move(built->folder);
+    setup_.program = std::move(built->program);
+    setup_.program.title = base::text("--lab ", course, " ", base::shell_path(folder));
+    if (plan_.profile.name == nullptr) plan_.profile = *check::profile_named(check::kLabProfile);
+    // Another profile or a scenario file asks for its faults.
+    setup_.program.has_lab_faults_only =
+        stage_ || (request_.file.empty() && plan_.profile.name == std::string_view(check::kLabProfile));
+    if (built->note.empty()) return {};
+    if (stage_) return base::Error{"--stage needs virtual time, but " + built->note};
+    err_ << "note: " << built->note
+         << ".\nThe solution is judged in real time, so runs are slow and not shrunk.\n";
+    return {};
   }
 
   base::Status prepare() {
@@ -80,7 +110,7 @@ class Checking {
     if (!request_.record.empty() && !request_.file.empty() && is_same_file(request_.file, request_.record))
       return base::Error{"--record: " + base::printable(request_.record) +
                          " is the input and would be overwritten"};
-    if (request_.program.words.empty() && !check::is_recording_file(request_.file))
+    if (request_.program.words.empty() && !has_lab() && !check::is_recording_file(request_.file))
       return base::Error{"check: expected a program after --, as in: raftarium check -- python3 raft.py"};
     return {};
   }
@@ -90,7 +120,7 @@ class Checking {
     if (check::is_recording_file(request_.file)) {
       auto recording = check::read_recording_file(request_.file);
       if (!recording) return refuse(recording.error().message);
-      if (request_.program.words.empty()) return conclude({std::move(*recording)});
+      if (setup_.program.words.empty()) return conclude({std::move(*recording)});
       scenario = recording->replayable();
     } else {
       auto opened = open_scenario(request_.file);
@@ -193,7 +223,7 @@ class Checking {
     if (is_storm && !request_.profile.empty()) line += " --profile " + request_.profile;
     if (is_storm && request_.servers != 0) line += base::text(" --servers ", request_.servers);
     if (is_storm && request_.election_ms != 0) line += base::text(" --election-ms ", request_.election_ms);
-    return line + " -- " + request_.program.command_line();
+    return line + (has_lab() ? " " : " -- ") + setup_.program.command_line();
   }
 
   base::Status save(const check::Played& played) {
@@ -296,6 +326,7 @@ class Checking {
   std::ostream& out_;
   std::ostream& err_;
   Interruption interruption_;
+  std::unique_ptr<check::Scratch> solution_folder_;
   check::Setup setup_;
   check::StormPlan plan_;
   std::optional<check::Stage> stage_;

@@ -300,6 +300,10 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
       "check", "Test your own Raft, in any language: check [OPTIONS] -- PROGRAM; exit code 1 if it fails");
   CLI::Option* file =
       check->add_option("file", request.file, "Scenario or recording to play instead of random runs");
+  check
+      ->add_option("--lab", request.lab,
+                   "Build and check a solution of MIT's Raft lab, instead of a PROGRAM")
+      ->type_name("6.5840 DIR");
   CLI::Option* seed = check->add_option("--seed", request.seed, "Play only this seed, without shrinking it")
                           ->check(number("a seed", 0, (std::int64_t{1} << 53) - 1));
   check->add_option("--seeds", request.seeds, "FIRST..LAST (default: 1..20; in real time: 1)")
@@ -310,8 +314,8 @@ CLI::App* add_check(CLI::App& program, raftarium::cli::CheckRequest& request) {
   check
       ->add_option(
           "--profile", request.profile,
-          "Fault profile: calm, network, clocks, disks, storm or liveness (default: storm; in real "
-          "time: network)")
+          "Fault profile: calm, network, clocks, disks, storm, liveness or labrpc (default: storm; in real "
+          "time: network; with --lab: labrpc)")
       ->excludes(stage, file);
   check->add_option("--servers", request.servers, "Servers in a random run (default: 3 to 5, by the seed)")
       ->check(number("servers", 1, raftarium::sim::kMaxMembers))

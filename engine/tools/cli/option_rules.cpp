@@ -60,7 +60,7 @@ constexpr std::array<IgnoredOptions, 14> kIgnoredOptions{{
     {"check",
      "--seed --seeds --stage --election-timeout --election-ms --out --shrink-time --shorten-seconds "
      "--answer-timeout --answer-seconds --run-timeout --run-seconds --memory-mb --jobs",
-     [](const CommandLine& line) { return line.has("file") && !line.has_program; },
+     [](const CommandLine& line) { return line.has("file") && !line.has_program && !line.has("--lab"); },
      "without a program after --, because nothing is run"},
     {"check", "--shrink-time --shorten-seconds",
      [](const CommandLine& line) { return line.has("file") && asks_for_shrinking(line); },

@@ -5,6 +5,7 @@
 #include <iosfwd>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
@@ -17,6 +18,8 @@ namespace raftarium::cli {
 
 struct CheckRequest {
   check::Program program;
+  std::pair<std::string, std::string>
+      lab;  // a course and the folder of a solution, instead of the program's words
   HuntOptions options;
   std::string file;  // a scenario or a recording
   std::optional<std::uint64_t> seed;

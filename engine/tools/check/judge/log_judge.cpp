@@ -87,6 +87,14 @@ std::optional<Finding> LogJudge::judge_commit(const Step& step) const {
                                 " after it has restored a snapshot up to entry ", restored.index),
                      {restored.line, step.line}, index);
   }
+  if (const std::uint64_t last = step.before.commit; hides_log_ && index != last + 1) {
+    std::vector<std::size_t> facts{step.line};
+    if (last > 0) facts.insert(facts.begin(), servers_[step.node.value() - 1].commit_line);
+    return broken_at(Rule::AppliedInOrder,
+                     base::text(server_name(step.node), " applies entry ", index,
+                                ", but its state machine needs entry ", last + 1, " next"),
+                     std::move(facts), index);
+  }
   // If only leaders report their appends, nothing is known about the majority.
   if (!step.before.leads() || index <= highest_commit_ || !followers_tell_appends_) return std::nullopt;
   const std::uint64_t term = committed_term(step.reported, step.before);

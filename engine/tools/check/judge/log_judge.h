@@ -14,7 +14,8 @@ namespace raftarium::check {
 
 class LogJudge {
  public:
-  explicit LogJudge(std::size_t servers) : servers_(servers) {}
+  // With `hides_log`, each committed event stands for one applied entry.
+  LogJudge(std::size_t servers, bool hides_log) : servers_(servers), hides_log_(hides_log) {}
 
   // `line` is the index in the recording. `before` is the server's observed state before this event.
   // Returns the rule that the event breaks, or nullopt.
@@ -53,6 +54,7 @@ class LogJudge {
   void remember(const Step& step);
 
   std::vector<Known> servers_;
+  bool hides_log_;
   bool followers_tell_appends_ = false;
   std::uint64_t highest_commit_ = 0;
   std::map<std::uint64_t, Witness> commits_;    // by index, the first with a term

@@ -103,6 +103,10 @@ std::span<const RuleRow> rules() {
       {Rule::LogIsCompacted, Kind::Ending, "logs are compacted",
        "A server takes a snapshot after snapshot_entries applied entries (Raft paper §7).",
        "snapshot_entries of init is ignored; only the leader takes snapshots; snapshot_taken is not reported"},
+      {Rule::AppliedInOrder, Kind::Reported, "entries are applied in order",
+       "A server applies each entry once, in the order of the log (Raft paper §5.3).",
+       "Save is called without the current snapshot, which erases it; lastApplied is not set to the snapshot's index "
+       "after a restart or an InstallSnapshot; more than one goroutine sends on applyCh"},
   };
   return kRows;
 }

@@ -36,6 +36,7 @@ enum class Rule : std::uint8_t {
   SnapshotsForward,
   SnapshotsAgree,
   LogIsCompacted,
+  AppliedInOrder,
 };
 
 struct RuleRow {

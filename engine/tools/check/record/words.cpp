@@ -200,7 +200,7 @@ std::string body_in_words(std::string_view body) {
   for (const auto& [name, value] : json::view_of(body).fields()) {
     if (name == "type" || name == "event") {
       type = cut_to(value.text(), kMostOfAValue);
-    } else if (name != "msg_id" && name != "in_reply_to" && fields.size() <= kMostOfAll) {
+    } else if (name != "msg_id" && name != "in_reply_to" && name != "gob" && fields.size() <= kMostOfAll) {
       fields += base::text(fields.empty() ? "" : ", ", name, " ",
                            value.is_missing() ? "null" : cut_to(value.text(), kMostOfAValue));
     }

@@ -145,6 +145,7 @@ bool read_piece(int& fd, std::string& to, std::size_t most_bytes) {
 }  // namespace
 
 std::string Program::command_line() const {
+  if (!title.empty()) return title;
   std::string line;
   for (const std::string& word : words) line += (line.empty() ? "" : " ") + base::shell_word(word);
   return line;

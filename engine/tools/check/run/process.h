@@ -32,8 +32,12 @@ struct Program {
   bool hides_log = false;
   // Runs at once. Where processes cannot be counted apart, their limits add up.
   std::size_t jobs = 1;
+  // It is written for the labrpc of MIT 6.5840. So no message is duplicated, and random runs have only kLabFaults.
+  bool has_lab_faults_only = false;
+  std::int64_t election_ms = 0;  // its shortest election timeout, if that was measured
+  std::string title{};           // stands for `words` if those are temporary
 
-  std::string command_line() const;  // as a shell takes it
+  std::string command_line() const;  // as a shell takes it, or the title
 };
 
 // Microseconds of a clock that never goes back.

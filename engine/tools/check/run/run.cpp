@@ -35,7 +35,7 @@ Run::Run(const Setup& setup, const lab::Scenario& scenario)
       network_(scenario.cluster, network_policy(scenario.cluster)),
       rates_(links().size()),
       judge_(scenario.cluster.members),
-      log_judge_(scenario.cluster.members),
+      log_judge_(scenario.cluster.members, setup.program.hides_log),
       audit_(scenario.cluster.members, setup.demands, setup.program.hides_log) {
   recording_.scenario = without_events(scenario);
   recording_.program = setup.program.command_line();

@@ -27,7 +27,8 @@ class Run::NetworkHost {
     return static_cast<std::int64_t>(message.line.text.size());
   }
   // Repeating a request that a server passes on would make it take effect twice. Maelstrom's network does not.
-  static bool may_repeat(const PeerMessage& message) {
+  bool may_repeat(const PeerMessage& message) const {
+    if (run_.setup_.program.has_lab_faults_only) return false;
     const std::string type = json::view_of(message.line.text)["type"].text();
     return message.line.src.empty() && type != "read" && type != "write" && type != "cas";
   }

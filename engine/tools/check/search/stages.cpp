@@ -78,6 +78,7 @@ std::vector<lab::Scenario> scenarios_of(const Stage& stage) {
 std::vector<Played> play_scenarios(const Setup& setup, const Stage& stage, std::int64_t election_ms,
                                    std::size_t jobs) {
   const std::vector<lab::Scenario> scenarios = scenarios_of(stage);
+  if (election_ms == 0) election_ms = setup.program.election_ms;
   std::vector<Played> all(scenarios.size());
   std::mutex mutex;
   hunt::in_parallel(scenarios.size(), jobs, [&](std::size_t i) {

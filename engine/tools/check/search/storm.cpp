@@ -20,7 +20,8 @@ constexpr Profile kProfiles[] = {{"calm", kRequests},
                                  {"clocks", kRequests | kLinksAndPauses | hunt::kTimers},
                                  {"disks", kRequests | kCrashesAndDisks},
                                  {"storm", kEverything},
-                                 {"liveness", kEverything, true}};
+                                 {"liveness", kEverything, true},
+                                 {kLabProfile, kRequests | kLabFaults}};
 constexpr TimeUs kStormTimeouts = 40;
 constexpr TimeUs kStormTimeoutsInRealTime = 20;
 
@@ -90,10 +91,15 @@ lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed) {
   return scenario;
 }
 
-Played play_storm(const Setup& setup, const StormPlan& plan, std::uint64_t seed) {
+Played play_storm(const Setup& setup, const StormPlan& wanted, std::uint64_t seed) {
+  StormPlan plan = wanted;
+  if (plan.election_ms == 0) plan.election_ms = setup.program.election_ms;
+  if (setup.program.has_lab_faults_only) plan.profile.abilities &= kRequests | kLabFaults;
   Run run(setup, cluster_of(plan, seed));
   ProgramTarget target(run);
-  hunt::FaultInjector injector(target, traits_of(plan, seed), seed);
+  hunt::FaultTarget::Traits traits = traits_of(plan, seed);
+  if (setup.program.has_lab_faults_only) traits.max_repeat_percent = 0;
+  hunt::FaultInjector injector(target, traits, seed);
   const TimeUs timeouts = plan.real_time ? kStormTimeoutsInRealTime : kStormTimeouts;
   hunt::run_faults(injector, {.end_us = timeouts * run.timeout_us() / 1000 * 1000});
   if (!plan.profile.leaves_broken && injector.one_in(2)) injector.undo_all();

@@ -12,6 +12,9 @@
 namespace raftarium::check {
 
 inline constexpr unsigned kLinksAndPauses = hunt::kLinks | hunt::kPauses;
+// What the tester of MIT 6.5840 can do, and the profile that has just that.
+inline constexpr unsigned kLabFaults = hunt::kLinks | hunt::kCrashes;
+inline constexpr const char* kLabProfile = "labrpc";
 
 struct Profile {
   const char* name;
@@ -24,12 +27,13 @@ std::span<const Profile> profiles();
 struct StormPlan {
   Profile profile{};
   bool real_time = false;
-  std::size_t servers = 0;       // 0: 3 to 5, by the seed
-  std::int64_t election_ms = 0;  // the shortest election timeout; 0: 150, or 1000 in real time
+  std::size_t servers = 0;  // 0: 3 to 5, by the seed
+  std::int64_t election_ms =
+      0;  // the shortest election timeout; 0: the program's, or else 150, or 1000 in real time
 };
 
 // The cluster of a storm, without actions.
 lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed);
-Played play_storm(const Setup& setup, const StormPlan& plan, std::uint64_t seed);
+Played play_storm(const Setup& setup, const StormPlan& wanted, std::uint64_t seed);
 
 }  // namespace raftarium::check

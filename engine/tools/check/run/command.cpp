@@ -1,0 +1,34 @@
+#include "check/run/command.h"
+
+#include <array>
+#include <cstdint>
+
+#include "base/text.h"
+
+namespace raftarium::check {
+
+base::Result<std::string> run_command(Program program, const std::string& command,
+                                      const std::string& home) {
+  constexpr std::int64_t kBuildSeconds = 300;
+  constexpr std::size_t kMostShown = 2000;
+  program.words = {"sh", "-c", "exec 2>&1; " + command};
+  const auto started = Process::start(program, home);
+  if (!started) return started.error();
+  const std::array<Process*, 1> build{started->get()};
+  const std::int64_t until_us = real_now_us() + kBuildSeconds * 1'000'000;
+  std::string output;
+  while (!build[0]->has_closed_output()) {
+    if (real_now_us() > until_us)
+      return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
+    Process::wait(build, 1'000'000);
+    while (const auto line = build[0]->next_line()) {
+      if (output.size() < kMostShown) output += base::text("\n", line->substr(0, kMostShown));
+    }
+  }
+  auto status = build[0]->end_status();
+  while (!status && real_now_us() < until_us) status = build[0]->end_status();
+  if (status != 0) return base::Error{"the build " + end_in_words(status) + output};
+  return output.empty() ? output : output.substr(1);
+}
+
+}  // namespace raftarium::check
