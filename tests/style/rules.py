@@ -67,7 +67,7 @@ WINGS = {
     "engine/world/lab": ("scenario", "telling", "timeline", "exports"),
     "engine/world/hunt": ("common", "storms", "explore", "bugs", "goals"),
     "engine/tools/logs": ("lines", "files", "merge", "why", "tell"),
-    "engine/tools/check": ("record", "judge", "run", "search"),
+    "engine/tools/check": ("record", "judge", "run", "search", "course"),
     "viz": ("drawing", "frame", "actions", "panels", "screen", "app", "figure", "film", "incident", "watch",
             "experiment", "log_editor", "desktop"),
 }
