@@ -14,13 +14,14 @@ VIRTUAL_TIME_GO = ("go1.25", "go1.26")
 DRAW = "rand.Intn(300)"
 
 LOGS = {"state machine safety", "linearizability"}
-# Mistake: the rules that it may break first, and a pattern for the line of the verdict where it shows.
+# Mistake: the rules that it may break first, and a pattern for the line where it shows and its suggested cause.
 MISTAKES = {
-    "logs_not_compared": (LOGS, r"RequestVote \("),
-    "entries_not_saved": (LOGS, r"restart n\d"),
-    "conflict_kept": (LOGS, r"AppendEntries \("),
-    "next_never_lowered": ({"requests are answered", "followers catch up"}, r"AppendEntriesReply \(.*Success false"),
-    "snapshot_erased": ({"entries are applied in order"}, r"restart n\d"),
+    "logs_not_compared": (LOGS, r"(?s)RequestVote \(.*compare logs"),
+    "entries_not_saved": (LOGS, r"(?s)restart n\d.*before they are persisted"),
+    "conflict_kept": (LOGS, r"(?s)AppendEntries \(.*keeps a conflicting entry"),
+    "next_never_lowered": ({"requests are answered", "followers catch up"},
+                           r"(?s)Success false.*does not decrement nextIndex"),
+    "snapshot_erased": ({"entries are applied in order"}, r"(?s)restart n\d.*without the current snapshot"),
 }
 
 

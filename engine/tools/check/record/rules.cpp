@@ -36,7 +36,8 @@ std::span<const RuleRow> rules() {
       raft(
           Rule::StateMachineSafety, Property::StateMachineSafety,
           "an entry of an older term is committed by counting (Figure 8); a follower keeps a conflicting entry; "
-          "it commits beyond the last entry of the leader's AppendEntries"),
+          "it commits beyond the last entry of the leader's AppendEntries; voters do not compare logs; entries are "
+          "acknowledged before they are persisted"),
       raft(
           Rule::Linearizability, Property::Linearizability,
           "the leader replies before the entry is committed; it serves reads without hearing from a majority; a write "
