@@ -120,7 +120,8 @@ def layouts(checks):
     runs = 500 if checks.long else 4
     checks.call(f"check {lab} --seeds 1..{runs}", [], 0, "Building src/raft1", "in virtual time", f"ok: {runs} runs")
     checks.check(contents(checks.folder / "new") == before, "the student's folder is not changed")
-    checks.call(f"check {lab_before_2025(checks, 'old', '6.5840')} --seeds 1..2", [], 0, "in virtual time", "ok: 2 runs")
+    old = lab_before_2025(checks, "old", "6.5840")
+    checks.call(f"check {old} --seeds 1..2", [], 0, "in virtual time", "ok: 2 runs")
     if checks.long:
         checks.call(f"check {lab_before_2025(checks, 'older', '6.824')}/src/raft --seed 1", [], 0, "ok: 1 run")
     broken = lab_of_2025(checks, "broken", edited(SOLUTION, (DRAW, "draw()")))
@@ -172,7 +173,8 @@ func draw() (sum int) {
 	return (sum + early.Intn(300) + v2.IntN(300) + int(secure.Int64())) % 300
 }
 """
-    solution = with_imports(edited(SOLUTION, (DRAW, "draw()")), 'crand "crypto/rand"', '"math/big"', 'v2 "math/rand/v2"')
+    imports = 'crand "crypto/rand"', '"math/big"', 'v2 "math/rand/v2"'
+    solution = with_imports(edited(SOLUTION, (DRAW, "draw()")), *imports)
     lab = lab_of_2025(checks, "chance", solution + helpers)
     for name in "first", "second":
         checks.call(f"check {lab} --seed 3 --record {name}.ndjson", [], 0, "in virtual time")
