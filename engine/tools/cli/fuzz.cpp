@@ -24,6 +24,7 @@
 #include "hunt/storms/shorten.h"
 #include "json/did_you_mean.h"
 #include "json/json_reader.h"
+#include "logs/why/wording.h"
 
 namespace raftarium::cli {
 
@@ -281,7 +282,8 @@ class Fuzzing {
     const hunt::Shortened shortened =
         hunt::shorten(storm.scenario, *storm.failure, options, [&](std::size_t actions) {
           if (progress_.is_due())
-            progress_.show(base::text("shrinking seed ", finding.seed, ": ", actions, " actions"));
+            progress_.show(
+                base::text("shrinking seed ", finding.seed, ": ", logs::counted(actions, "action")));
           return request_.shorten_seconds > 0 && !watch.is_over();
         });
     progress_.clear();
@@ -296,7 +298,7 @@ class Fuzzing {
     if (request_.options.json) return true;
     out_ << "Seed " << finding.seed << ", " << finding.reason << ": shrunk from "
          << shortened.actions_before << " to "
-         << shortened.scenario.actions.size() - options.opening_actions << " actions in "
+         << logs::counted(shortened.scenario.actions.size() - options.opening_actions, "action") << " in "
          << base::seconds(watch.elapsed_ms() * 1000) << ", saved as " << base::printable(file) << '\n';
     narrate_saved(shortened.scenario, file, out_, err_);
     out_ << '\n';

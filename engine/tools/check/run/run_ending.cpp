@@ -169,9 +169,9 @@ void Run::demand_leader(const std::vector<NodeId>& group) {
   }
   const std::string within = " within " + base::seconds(patience_us());
   fail(Rule::NoLeader,
-       was_led        ? base::text("no leader of ", names_of(group), " stays for ", kSteadyTimeouts,
-                                   " election timeouts")
-       : tells_roles_ ? names_of(group) + " do not have exactly one leader" + within
+       was_led ? base::text("no leader among ", names_of(group), " keeps its role for ", kSteadyTimeouts,
+                            " election timeouts")
+       : tells_roles_ ? "no single leader emerges among " + names_of(group) + within
                       : "no server reports to lab that it is a candidate or the leader" + within,
        last_arrivals(""));
 }
@@ -197,8 +197,9 @@ void Run::demand_answer(const std::vector<NodeId>& group, sim::Command command) 
   if (is_over()) return;
   const bool lacks_leader = tells_roles_ && !contains(group, leader());
   fail(lacks_leader ? Rule::NoLeader : Rule::NoProgress,
-       base::text(names_of(group), " are connected, but ", lacks_leader ? "have no leader and " : "",
-                  "complete no ", writes ? "write" : "read", " within ", base::seconds(patience_us())),
+       base::text(names_of(group), group.size() == 1 ? " is running" : " are connected", ", but ",
+                  lacks_leader ? "there is no leader, and " : "", "no ", writes ? "write" : "read",
+                  " completes within ", base::seconds(patience_us())),
        last_arrivals(""));
 }
 
@@ -213,7 +214,7 @@ void Run::demand_catching_up() {
     return fail(Rule::Reports, slowest()->name + " never reports committed; followers must report it too");
   fail(Rule::StaysBehind,
        base::text(slowest()->name, " has committed only ", slowest()->observed.commit, " of ", goal,
-                  " entries after ", base::seconds(patience_us())),
+                  goal == 1 ? " entry" : " entries", " after ", base::seconds(patience_us())),
        last_arrivals(slowest()->name));
 }
 
