@@ -16,6 +16,7 @@ import zipfile
 
 import fair_grades
 import go_lab
+import guilty_steps
 import one_network
 import stage_grades
 import verdicts
@@ -154,6 +155,9 @@ class Checks:
 
     def test_verdicts(self):
         verdicts.run(self)
+
+    def test_guilty_steps(self):
+        guilty_steps.run(self, {mistake: name for mistake, (_, name) in MISTAKES.items()})
 
     def test_same_bytes(self):
         """More runs than cores at once are each other's load."""

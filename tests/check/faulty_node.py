@@ -1,6 +1,7 @@
 """faulty_node.py HOW: a store on n1 without Raft, on the skeleton of the course kit, with one fault for verdicts.py."""
 import os
 import sys
+import threading
 
 sys.dont_write_bytecode = True
 sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../assets/kit/python"))
@@ -43,7 +44,27 @@ class Store(Node):
         self.reply(message, {"type": "read_ok", "value": self.store[key]} if key in self.store
                    else {"type": "error", "code": 20})
 
+    def work(self, message):
+        """The loop for requests ends at the first one. The process goes on, and so does its other output."""
+        if self.store:
+            self.log("still alive")
+        elif HOW == "worker_ends":
+            self.log("giving up on", message["body"]["type"])
+        else:
+            worker = threading.Thread(target=lambda: message["no such field"])
+            worker.start()
+            worker.join()
+        self.store["ended"] = True
+
     def receive(self, message):
+        if HOW == "dies_in_depth":
+            self.log("panic: index out of range")
+            for number in range(100):
+                self.log("frame", number)
+            sys.exit(2)
+        if HOW in ("worker_raises", "worker_ends"):
+            self.work(message)
+            return
         kind = message["body"]["type"]
         if message["src"].startswith("c") and (self.id != "n1" or kind == "cas"):
             self.reply(message, {"type": "error", "code": 11})

@@ -1,7 +1,7 @@
 """odd_node.py HOW: a program for `raftarium check` that is odd in one way.
 
 n1 is the store, and the others pass requests on to it.
-It runs in virtual time, except for "real" and "real_stale", which are plain Maelstrom nodes with a thread.
+It runs in virtual time, except for those that begin with "real", which are plain Maelstrom nodes with a thread.
 """
 import json
 import os
@@ -81,6 +81,9 @@ for line in sys.stdin:
         send(src, {"type": "tick_ok", "next_ms": 100 if asked["now_ms"] < 100 else asked["now_ms"] + 10000})
     elif asked["type"] in ("hello", "save_ok"):
         pass
+    elif HOW == "real_raises":
+        threading.Timer(1000, print).start()  # keeps the process alive
+        raise KeyError("no such request")
     elif HOW == "service" and src == "lin-kv":
         client, number = store.pop(asked["in_reply_to"])
         send(client, {**asked, "in_reply_to": number})

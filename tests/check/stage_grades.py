@@ -1,4 +1,5 @@
 """Tests that the stages of the course kit fail the programs that they should, and only those."""
+import functools
 import json
 import pathlib
 import shutil
@@ -53,6 +54,12 @@ OMISSIONS = (
 
 
 def play(checks, name, program):
+    return play_once(checks, name, tuple(program))
+
+
+@functools.cache
+def play_once(checks, name, program):
+    """guilty_steps.py reads the verdicts of the same runs."""
     return checks.result(f"{SCENARIOS}/{name}.json --stage {name.split('_')[0]}", program)
 
 

@@ -4,6 +4,7 @@ import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 FAULTY = [sys.executable, "-S", str(HERE / "faulty_node.py")]
+ODD = [sys.executable, "-S", str(HERE / "odd_node.py")]
 
 
 def program_that_does_not_repeat(checks):
@@ -21,7 +22,7 @@ def two_replies(checks):
     checks.call("check twice.json", [*FAULTY, "two_replies"], 1, "request 1 (write 1=7) gets two replies: error 11",
                 "c1 gets from n1: error (code 11)", "c1 gets from n1: write_ok")
     checks.call("check twice.json", [*FAULTY, "repeats_replies"], 0, "ok: 1 run")
-    checks.call("check twice.json", [sys.executable, "-S", str(HERE / "odd_node.py"), "definite"], 1,
+    checks.call("check twice.json", [*ODD, "definite"], 1,
                 "returned the value of request 1, although its error 14 means that it never takes effect")
 
 
@@ -32,7 +33,30 @@ def services(checks):
                 *(f"n1 | reply {number} {reply}\n" for number, reply in enumerate(replies, 1)))
 
 
+def last_words(checks):
+    checks.scenario("one", {"at_ms": 10, "do": "put", "key": "1", "value": "7", "through": "S1"})
+    checks.call("check one.json", [*FAULTY, "dies_in_depth"], 1, "n1 ended with exit status 2",
+                "n1 | panic: index out of range", "--story has the rest", "n1 | frame 99")
+    for how, words in (("worker_raises", "n1 | KeyError: 'no such field'"), ("worker_ends", "n1 | giving up on write")):
+        checks.call("check one.json", [*FAULTY, how], 1, "Broken: requests are answered", words,
+                    "n1 replies to nothing from here on", "Likely cause: the loop that handles messages has ended")
+    if checks.long:  # a run in real time waits for 20 s
+        checks.call("check one.json", [*ODD, "real_raises"], 1, "Broken: requests are answered",
+                    "n1 | KeyError: 'no such request'")
+
+
+def partition_among_many_faults(checks):
+    jumps = ({"at_ms": 100 + number, "do": "jump", "node": "S3", "delay_us": 1000} for number in range(30))
+    checks.scenario("split", {"at_ms": 1, "do": "cut", "from": "S1", "to": "S2"}, {"at_ms": 2, "do": "heal_all"},
+                    {"at_ms": 5, "do": "partition", "groups": [["S1"], ["S2", "S3"]]}, *jumps,
+                    {"at_ms": 200, "do": "put", "key": "1", "value": "7", "through": "S1"})
+    told = checks.call("check split.json", [*FAULTY, "two_replies"], 1, "partition {n1} | {n2,n3}")
+    checks.check("jump" not in told and "cut n1" not in told, "faults without a bearing are left out", told)
+
+
 def run(checks):
+    last_words(checks)
+    partition_among_many_faults(checks)
     two_replies(checks)
     services(checks)
     program_that_does_not_repeat(checks)

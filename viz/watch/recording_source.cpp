@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "check/record/verdict.h"
 #include "viz/actions/breakpoints.h"
 
 namespace raftarium::viz {
@@ -31,7 +30,7 @@ void RecordingSource::play(std::int64_t forward_us) {
 
 bool RecordingSource::seek_new_finding() {
   if (!recording().finding || std::exchange(has_shown_finding_, true)) return false;
-  evidence_ = check::evidence_of(recording());
+  evidence_ = check::gather_evidence(recording());
   cursor_->seek_line(recording().finding->line);
   return true;
 }
@@ -75,7 +74,7 @@ base::Status RecordingSource::step_to_mark(Direction direction, std::uint32_t ki
 base::Status RecordingSource::restart_cursor(base::Status changed, std::int64_t before_us) {
   cursor_.emplace(recording());
   cursor_->seek_time(changed ? cursor_->end_us() : before_us);
-  if (recording().finding) evidence_ = check::evidence_of(recording());
+  if (recording().finding) evidence_ = check::gather_evidence(recording());
   has_shown_finding_ = !changed && recording().finding;
   return changed;
 }

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <vector>
 
+#include "check/record/evidence.h"
 #include "viz/screen/frame_source.h"
 #include "viz/watch/replay_cursor.h"
 #include "viz/watch/run_source.h"
@@ -39,8 +39,8 @@ class RecordingSource : public FrameSource {
   bool takes_acts() const { return run_->takes_acts(); }
   // Valid until act() or undo() is called.
   const ReplayCursor& cursor() const { return *cursor_; }
-  // The lines that prove the finding.
-  const std::vector<std::size_t>& evidence() const { return evidence_; }
+  // The lines that explain the finding.
+  const check::Evidence& evidence() const { return evidence_; }
 
  private:
   template <class Find>
@@ -50,7 +50,7 @@ class RecordingSource : public FrameSource {
 
   std::unique_ptr<RunSource> run_;
   std::optional<ReplayCursor> cursor_;  // never empty
-  std::vector<std::size_t> evidence_;
+  check::Evidence evidence_;
   bool has_shown_finding_ = false;
 };
 

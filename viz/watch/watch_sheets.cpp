@@ -101,13 +101,14 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
   const check::Finding& finding = *recording.finding;
   draw_paragraph(sheet, ui.medium(type::kSmall, theme.bad),
                  with_screen_names(recording, base::printable(finding.why)) + ".");
-  for (const std::size_t at : room.evidence) {
+  for (const auto& [at, note] : room.evidence.lines) {
     const check::Line& line = recording.lines[at];
     const bool is_fact = std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end();
     const Pen pen = ui.regular(type::kSmall, is_fact                   ? theme.bad
                                              : at < room.cursor.line() ? theme.text
                                                                        : theme.muted);
-    const std::string words = words_on_screen(recording, line);
+    std::string words = words_on_screen(recording, line);
+    if (!note.empty()) words += " (" + with_screen_names(recording, base::printable(note)) + ")";
     constexpr float kTime = 48;
     const Rect row{sheet.area.x, sheet.y, sheet.area.w,
                    wrapped_height(pen, sheet.area.w - kTime, words) + 6};
@@ -121,6 +122,8 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
       room.asked.commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(at + 1), {}});
     sheet.y += row.h;
   }
+  for (const std::string& cause : room.evidence.causes)
+    draw_paragraph(sheet, ui.medium(type::kSmall, theme.text), "Likely cause: " + cause + ".");
   draw_paragraph(sheet, ui.regular(type::kSmall, theme.muted),
                  Words("Usual causes: ") + check::row_of(finding.rule).usually + ".");
 }

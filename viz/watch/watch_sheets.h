@@ -1,8 +1,7 @@
 #pragma once
 // The inspector for a foreign program: its own lines instead of the state of our engine.
 
-#include <vector>
-
+#include "check/record/evidence.h"
 #include "viz/panels/offer_row.h"
 #include "viz/watch/replay_cursor.h"
 
@@ -10,7 +9,7 @@ namespace raftarium::viz {
 
 struct WatchRoom {
   const ReplayCursor& cursor;
-  const std::vector<std::size_t>& evidence;  // of the finding
+  const check::Evidence& evidence;  // of the finding
   bool can_act;
   Asked asked;
   Ui& ui;

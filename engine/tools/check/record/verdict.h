@@ -1,16 +1,13 @@
 #pragma once
-// The verdict: the broken rule, and the few lines that led there, with the program's standard error beside them.
+// The verdict: the broken rule, and the few lines that led there (evidence.h), and the mistakes that they suggest.
 
 #include <string>
-#include <vector>
 
 #include "check/record/recording.h"
 
 namespace raftarium::check {
 
-// Indexes of the lines that matter, in order. REQUIRES: the recording has a finding.
-std::vector<std::size_t> evidence_of(const Recording& recording);
-// "Broken: one vote a term. n3 votes in term 2 for n1 and for n2." REQUIRES: the same.
+// "Broken: one vote a term. n3 votes in term 2 for n1 and for n2." REQUIRES: the recording has a finding.
 std::string headline_of(const Recording& recording);
 // Several lines, each with its end. REQUIRES: the same.
 std::string verdict_of(const Recording& recording);

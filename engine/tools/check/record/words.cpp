@@ -41,7 +41,9 @@ constexpr EventSentence kEventSentences[] = {{"started", "starts in term T"},
                                              {"refused_vote", "denies P its vote in term T"},
                                              {"got_vote", "counts the vote of P in term T"},
                                              {"appended", "ends its log at entry I"},
-                                             {"committed", "commits entry I"}};
+                                             {"committed", "commits entry I"},
+                                             {"snapshot_taken", "takes a snapshot up to entry I"},
+                                             {"snapshot_restored", "restores a snapshot up to entry I"}};
 
 std::string letters_of(std::string_view text) {
   std::string letters;
@@ -71,7 +73,7 @@ std::string reported_in_words(const Line& line, std::size_t servers) {
   };
   if (known == std::end(kEventSentences) || reported.pre_vote || reported.refused ||
       lacks('T', reported.has_term) || lacks('P', reported.peer != raft::kNone))
-    return line.from + " tells " + body_in_words(line.text);
+    return line.from + " reports " + body_in_words(line.text);
   std::string words = line.from + " ";
   for (const char c : known->says) {
     words += c == 'T'   ? base::text(reported.term)
@@ -83,6 +85,7 @@ std::string reported_in_words(const Line& line, std::size_t servers) {
   if (reported.index == 0) return words;
   if (!known->says.ends_with('I')) words += base::text(", with a log up to entry ", reported.index);
   if (last.term > 0) words += base::text(" of term ", last.term);
+  if (!reported.state.empty()) return words + ", with state " + cut_to(reported.state, 60);
   return last.text.empty() ? words : words + ": " + cut_to(last.text, 60);
 }
 
@@ -182,6 +185,7 @@ Likeness likeness_of(const Line& sent) {
   }
   answers = answers || type.ends_with("ok") || type.ends_with("res") ||
             has_any(type, {"resp", "reply", "result", "ack"});
+  likeness.is_reply = answers;
   for (const TypeWord& row : kTypeWords) {
     if (!has_any(type, {row.word})) continue;
     likeness.type = answers ? row.answer : row.request;
@@ -211,6 +215,12 @@ std::string body_in_words(std::string_view body) {
 
 std::string act_in_words(const sim::Command& command) {
   std::string words = sim::describe(command);
+  if (command.kind == sim::Command::Kind::Load) {
+    for (const std::string_view one : {" 1 requests ", " 1 clients,"}) {
+      if (const std::size_t at = words.find(one); at != std::string::npos)
+        words.erase(at + one.size() - 2, 1);
+    }
+  }
   // Keys and values come first, and stay as they are.
   const std::size_t from = sim::is_of_clients(command.kind) ? words.rfind(' ') : 0;
   if (sim::is_of_clients(command.kind) && command.node == raft::kNone) return words;

@@ -10,12 +10,22 @@
 namespace raftarium::check {
 
 // The probable kind of a message between servers, by the usual words in its type and fields. It chooses shapes and
-// colours, and fits the triggers of scenarios. No rule is judged by it.
+// colours, fits the triggers of scenarios, and guides verdicts. No rule is judged by it.
 struct Likeness {
   raft::MessageType type = raft::MessageType::MsgProp;  // also for anything unknown
   std::uint64_t term = 0;
   std::uint64_t entries = 0;
   bool refuses = false;
+  bool is_reply = false;
+
+  // These are false for a message of an unknown kind.
+  bool is_request() const { return !is_reply && type != raft::MessageType::MsgProp; }
+  bool is_append() const {
+    return type == raft::MessageType::MsgApp || type == raft::MessageType::MsgHeartbeat;
+  }
+  bool is_append_reply() const {
+    return type == raft::MessageType::MsgAppResp || type == raft::MessageType::MsgHeartbeatResp;
+  }
 };
 Likeness likeness_of(const Line& sent);
 
