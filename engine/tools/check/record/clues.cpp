@@ -109,7 +109,7 @@ class ClueFinder {
     EntryPosition entry{};
     bool finds_deposed = false;  // a later term had a leader when the request arrived
   };
-  // What a server has had from one peer.
+  // A server's record of one peer's messages.
   struct Peer {
     std::uint64_t newest_message = 0;
     std::vector<std::size_t> stale_replies{};  // successes of older terms that have arrived in this one
@@ -124,7 +124,7 @@ class ClueFinder {
     NodeId voted_for{};
     bool has_restarted = false;  // since that vote
     std::size_t rejected_candidates = 0;
-    // Of the current step:
+    // These describe the current step.
     std::optional<Delivery> delivery{};
     std::string client{};
     std::vector<std::size_t> early_replies{};

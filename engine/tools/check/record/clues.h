@@ -1,6 +1,6 @@
 #pragma once
-// Clues: what the lines of a recording mean for the servers' terms and logs, and which steps depart from Figure 2 of the
-// Raft paper. A clue only explains a finding. It never is one, because it rests on guesses about the program's messages.
+// Clues: what the lines of a recording mean for the servers' terms and logs, and which steps depart from Figure 2 of
+// the Raft paper. A clue only explains a finding. It never is one, because it rests on guesses about the messages.
 
 #include <cstdint>
 #include <map>

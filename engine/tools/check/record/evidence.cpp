@@ -155,7 +155,7 @@ class EvidenceGatherer {
       explain_entry(entry->second, finding_.line);
   }
 
-  // Where a server's state has come from, if not only from its own log.
+  // Shows where a server's state has come from, if not only from its own log.
   void explain_state(NodeId server, std::size_t before) {
     const Change* const source = latest(server, before, {"started", "restored", "snapshot_restored"});
     if (source == nullptr || (source->term == 0 && source->removed.first == 0)) return;  // a new server
@@ -198,7 +198,7 @@ class EvidenceGatherer {
     }
   }
 
-  // What the voter has done in the term of a vote.
+  // Shows what the voter has done in the term of a vote.
   void explain_vote(NodeId voter, const Change& vote) {
     for (const Change* change : changes(vote.line, 2 * kMostOfAKind, [&](const Change& one) {
            return one.server == voter && one.term == vote.term &&
@@ -260,7 +260,7 @@ class EvidenceGatherer {
     if (!commit.lacking.empty()) explain_entry(commit.index, commit.line);
   }
 
-  // Which leaders have created an entry at this index, and who has removed or lost one.
+  // Shows which leaders have created an entry at this index, and who has removed or lost one.
   void explain_entry(std::uint64_t index, std::size_t before) {
     for (const Change* created : changes(before, kMostOfAKind, [&](const Change& one) {
            return one.leads && one.written.has(index);
@@ -282,7 +282,7 @@ class EvidenceGatherer {
       show(change);
   }
 
-  // Where each server has stopped, and the parts of the recovery phase.
+  // Shows where each server has stopped, and the parts of the recovery phase.
   void explain_standstill() {
     show_latest({"leader", "candidate", "follower"});
     if (finding_.rule == Rule::StaysBehind || finding_.rule == Rule::LogIsCompacted) {

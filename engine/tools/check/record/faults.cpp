@@ -15,7 +15,7 @@ using Fault = sim::Command::Kind;
 constexpr std::size_t kFewFaults = 12;
 constexpr std::size_t kMostFaults = 20;
 
-// What a lasting fault keeps from working. A server is the link to itself.
+// The effect of a lasting fault. A server is the link to itself.
 enum class Outage : std::uint8_t { Cut, Held, Down };
 
 // Whether the command begins or ends this outage. Returns nullopt if it leaves it as it is.

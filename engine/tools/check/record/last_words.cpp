@@ -18,7 +18,7 @@ constexpr std::size_t kMostSpeakers = 2;
 constexpr std::size_t kManyIgnoredRequests = 5;
 constexpr TimeUs kTraceUs = 100'000;  // in real time, the lines of one trace may be read in several goes
 
-// How the runtimes of common languages begin to report a failure.
+// The runtimes of common languages begin to report a failure with these words.
 constexpr std::string_view kFailureMarks[] = {"Traceback (most recent call last)",
                                               "Exception in thread",
                                               "Unhandled exception",
