@@ -25,11 +25,11 @@ raftarium_module(
   NAME check
   SOURCES
     record/clues.cpp record/evidence.cpp record/faults.cpp record/last_words.cpp record/steps.cpp
-    record/exports.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp
+    record/outcome.cpp record/exports.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp
     record/saved_objects.cpp record/verdict.cpp record/words.cpp judge/history.cpp ${native}
   HEADERS
     record/evidence.h record/exports.h record/recording.h record/rules.h record/reported_event.h record/verdict.h
-    record/words.h judge/history.h ${native_headers}
+    record/outcome.h record/words.h judge/history.h ${native_headers}
   DEPENDS lab json sim raft base ${native_modules}
   PRECOMPILE [["lab/scenario/scenario.h"]])
 target_compile_options(raftarium_check PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -14,9 +14,6 @@ namespace {
 
 using sim::Operation;
 
-constexpr std::int64_t kNoSuchKey = 20;
-constexpr std::int64_t kPreconditionFailed = 22;
-constexpr std::int64_t kDefiniteCodes[] = {1, 10, 11, 12, 14, 20, 21, 22, 30};
 constexpr std::uint64_t kMostSearchedStates = 300'000;
 
 std::string_view type_of(Operation::Kind kind) {
@@ -28,24 +25,6 @@ std::string_view type_of(Operation::Kind kind) {
 std::string json_value(const std::string& text) {
   const auto number = json::view_of(text).number();
   return number && std::to_string(*number) == text ? text : json::quoted(text);
-}
-
-base::Result<Outcome> outcome_of(std::string_view asked, const json::JsonView& answer) {
-  const std::string type = answer["type"].text();
-  if (type == base::text(asked, "_ok")) {
-    if (asked != "read" || !answer["value"].raw().empty()) return Outcome::Done;
-    return base::Error{"read_ok; expected the field \"value\" in it"};
-  }
-  if (type != "error")
-    return base::Error{base::text(body_in_words(answer.raw()), "; expected ", asked, "_ok or error")};
-  // Maelstrom's library for Go leaves out the code 0, which means a timeout.
-  if (answer["code"].is_missing()) return Outcome::Open;
-  const auto code = answer["code"].number();
-  if (!code) return base::Error{"an error; expected a number in its field \"code\""};
-  if ((*code == kNoSuchKey && asked != "write") || (*code == kPreconditionFailed && asked == "cas"))
-    return Outcome::Done;
-  const bool is_definite = std::count(std::begin(kDefiniteCodes), std::end(kDefiniteCodes), *code) > 0;
-  return is_definite ? Outcome::Refused : Outcome::Open;
 }
 
 std::string History::call(Operation operation, std::size_t line) {

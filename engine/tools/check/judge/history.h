@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "check/record/outcome.h"
 #include "check/record/recording.h"
 #include "json/json_view.h"
 #include "sim/linearizability.h"
@@ -15,15 +16,6 @@ namespace raftarium::check {
 
 // Keys and values that are written like integers are sent as numbers, as in Maelstrom.
 std::string json_value(const std::string& text);
-
-// The fate of an operation, by its answer.
-enum class Outcome : std::uint8_t {
-  Done,     // also a missing key, and a cas that did not fit
-  Refused,  // a definite error: it never takes effect
-  Open,     // an indefinite error
-};
-// `asked` is the type of the request. The error completes "n1 answers c5 with ...".
-base::Result<Outcome> outcome_of(std::string_view asked, const json::JsonView& answer);
 
 class History {
  public:

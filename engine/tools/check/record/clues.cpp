@@ -6,7 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/judge/history.h"
+#include "check/record/outcome.h"
 #include "check/record/reported_event.h"
 #include "json/json_view.h"
 
