@@ -158,19 +158,19 @@ def sources_of_chance(checks):
 var early = rand.New(rand.NewSource(time.Now().UnixNano()))
 
 func draw() (sum int) {
-	secure, _ := crand.Int(crand.Reader, big.NewInt(300))
-	for key := range map[int]bool{1: true, 20: true, 40: true} {
-		sum = key
-	}
-	ready := make(chan int)
-	close(ready)
-	select {
-	case <-ready:
-		sum += 7
-	case <-ready:
-	}
-	time.Sleep(time.Millisecond)
-	return (sum + early.Intn(300) + v2.IntN(300) + int(secure.Int64())) % 300
+    secure, _ := crand.Int(crand.Reader, big.NewInt(300))
+    for key := range map[int]bool{1: true, 20: true, 40: true} {
+        sum = key
+    }
+    ready := make(chan int)
+    close(ready)
+    select {
+    case <-ready:
+        sum += 7
+    case <-ready:
+    }
+    time.Sleep(time.Millisecond)
+    return (sum + early.Intn(300) + v2.IntN(300) + int(secure.Int64())) % 300
 }
 """
     imports = 'crand "crypto/rand"', '"math/big"', 'v2 "math/rand/v2"'

@@ -53,7 +53,7 @@ SourceFiles sources_of_package(const std::filesystem::path& folder) {
   return files;
 }
 
-// What precedes "/labrpc" in the imports of the file with Make, such as "6.824". Empty if this is no solution.
+// The text before "/labrpc" in the imports of the file with Make, such as "6.824". Empty if this is no solution.
 std::string module_name_in(const SourceFiles& files) {
   constexpr std::string_view kRpc = "/labrpc";
   for (const auto& file : files) {

@@ -8,7 +8,7 @@
 
 namespace raftarium::check {
 
-// Runs `command` with sh, in the folder and with the limits of `program`. `home` is as `own_folder` of Process::start().
+// Runs `command` with sh, in the folder and with the limits of `program`. `home` becomes its own folder.
 // Returns the beginning of what the command has printed. The error calls it "the build", and includes that output.
 base::Result<std::string> run_command(Program program, const std::string& command, const std::string& home);
 

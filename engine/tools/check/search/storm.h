@@ -12,7 +12,7 @@
 namespace raftarium::check {
 
 inline constexpr unsigned kLinksAndPauses = hunt::kLinks | hunt::kPauses;
-// What the tester of MIT 6.5840 can do, and the profile that has just that.
+// The faults that the tester of MIT 6.5840 has, and the profile with only those.
 inline constexpr unsigned kLabFaults = hunt::kLinks | hunt::kCrashes;
 inline constexpr const char* kLabProfile = "labrpc";
 
