@@ -11,6 +11,8 @@ import tarfile
 import time
 import zipfile
 
+import go_lab
+
 HERE = pathlib.Path(__file__).resolve().parent
 REPOSITORY = HERE.parents[1]
 SCRIPTS = REPOSITORY / "engine/tools/cli/autograder/programs"
@@ -243,8 +245,31 @@ def autograder(checks):
     checks.check(setup.returncode == 1 and "does not run on" in setup.stderr, "and its setup says why it fails", setup)
 
 
+def lab_solutions(checks):
+    place = checks.folder / "labs"
+    checks.folder.chmod(0o755)  # the build may run as another user
+    checkout = {"src/raft1/raft.go": go_lab.SOLUTION, "src/raft1/run.sh": "go test", "notes/todo.txt": "3D"}
+    write(place, {**{f"class/ada/{name}": text for name, text in checkout.items()},
+                  "class/Ben_42_assignsubmission_file/lab3a-handin.tar.gz": tarred(checkout),
+                  "class/cy_883_505_raft-1.go": go_lab.SOLUTION, "old/go": "#!/bin/sh\necho go1.17.2; echo /\n"})
+    (place / "old/go").chmod(0o755)
+    for path, names in (("class", {"ada", "Ben_42", "cy_883"}), ("class/ada", {"ada"})):
+        told, _, errors = grade(checks, f"labs/{path} --stage election", env={"PATH": f"{place}/old:/usr/bin:/bin"})
+        checks.check(told.keys() == names and all("expected Go 1.18 or newer" in one for one in told.values()),
+                     f"{path} has 6.5840 solutions, which need a newer Go", f"{told}\n{errors}")
+    if not checks.long:  # a confined build has no cache, so it compiles the standard library
+        return
+    go = go_lab.recent_go(checks)
+    if not go:
+        checks.skip("grading a 6.5840 solution: there is no Go 1.25 or 1.26")
+        return
+    told, scores, errors = grade(checks, "labs/class --stage election", env={"PATH": f"{go}:/usr/bin:/bin"})
+    checks.check(scores == {"ada": 16, "Ben_42": 16, "cy_883": 16}, "6.5840 solutions get their points",
+                 f"{told}\n{errors}")
+
+
 def run_all(checks):
-    for test in (downloads, shared_core, results_as_they_come, autograder):
+    for test in (downloads, shared_core, results_as_they_come, autograder, lab_solutions):
         test(checks)
     for test in (servers_apart, signals, java, jobs):
         if os.path.exists(PYTHON):

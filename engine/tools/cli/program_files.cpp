@@ -1,7 +1,6 @@
 #include "cli/program_files.h"
 
 #include <algorithm>
-#include <array>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -9,7 +8,8 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "check/run/time_limit.h"
+#include "check/course/lab_solution.h"
+#include "check/run/command.h"
 #include "cli/program_archives.h"
 #include "gradebook/lms_names.h"
 
@@ -22,7 +22,7 @@ namespace fs = std::filesystem;
 constexpr std::uint64_t kMostProgramBytes = 64U << 20U;
 constexpr std::uint64_t kMostClassBytes = 1U << 30U;
 constexpr int kMostNestedArchives = 3;
-constexpr std::int64_t kBuildSeconds = 300;
+constexpr std::int64_t kGradedRunSeconds = 60;
 
 // The first row whose file exists decides. The commands are for sh.
 struct Language {
@@ -60,6 +60,19 @@ fs::path program_folder(const fs::path& top) {
     if (language_in(path) != nullptr) return path;
   }
   return {};
+}
+
+bool has_program(const fs::path& top) {
+  return !program_folder(top).empty() || check::has_lab_solution(top.string());
+}
+
+// A checkout of the 6.5840 labs has several folders too, which are not students.
+bool is_one_submission(const fs::path& top) {
+  const auto has_solution = [&](const char* package) {
+    return check::has_lab_solution((top / package).string());
+  };
+  const auto packages = {"src/raft1", "src/raft", "raft1", "raft"};
+  return language_in(top) != nullptr || std::any_of(packages.begin(), packages.end(), has_solution);
 }
 
 bool is_archive_file(const fs::path& path) {
@@ -137,7 +150,7 @@ base::Status gather_files(const ProgramFiles& files, const fs::path& top) {
     auto copied = is_packed ? copier.unpack(part.path, top) : copier.copy(part.path, top / part.name);
     if (!copied) return copied;
   }
-  for (int layer = 0; layer < kMostNestedArchives && program_folder(top).empty(); ++layer) {
+  for (int layer = 0; layer < kMostNestedArchives && !has_program(top); ++layer) {
     for (const fs::path& path : tree_of(top)) {
       if (!is_archive_file(path)) continue;
       const fs::path folder = path.parent_path() / (path.filename().string() + ".files");
@@ -148,24 +161,11 @@ base::Status gather_files(const ProgramFiles& files, const fs::path& top) {
   return {};
 }
 
-base::Status run_build(check::Program program, const std::string& command, const std::string& home) {
-  constexpr std::size_t kMostShown = 2000;
-  program.words = {"sh", "-c", "exec 2>&1; " + command};
-  const auto started = check::Process::start(program, home);
-  if (!started) return started.error();
-  const std::array<check::Process*, 1> build{started->get()};
-  check::TimeLimit limit(kBuildSeconds);
-  std::string output;
-  while (!build[0]->has_closed_output()) {
-    if (limit.is_over()) return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
-    check::Process::wait(build, 1'000'000);
-    while (const auto line = build[0]->next_line()) {
-      if (output.size() < kMostShown) output += base::text("\n", line->substr(0, kMostShown));
-    }
-  }
-  auto status = build[0]->end_status();
-  while (!status && !limit.is_over()) status = build[0]->end_status();
-  return status == 0 ? base::Status() : base::Error{"the build " + check::end_in_words(status) + output};
+base::Result<BuiltProgram> build_graded_solution(const fs::path& top, const check::Program& limits) {
+  auto solution = check::build_lab_solution(top.string(), limits);
+  if (!solution) return solution.error();
+  if (!solution->note.empty()) return base::Error{"the stages need virtual time, but " + solution->note};
+  return BuiltProgram{std::move(solution->folder), std::move(solution->program)};
 }
 
 }  // namespace
@@ -190,7 +190,7 @@ base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path,
     if (!inner.empty() && std::all_of(inner.begin(), inner.end(), is_of_lms)) top = only.front();
   }
   std::vector<ProgramFiles> all;
-  if (language_in(top) == nullptr) all = submissions_in(top);
+  if (!is_one_submission(top)) all = submissions_in(top);
   if (all.empty()) all.push_back({name, {{top.string()}}});
   return all;
 }
@@ -201,18 +201,21 @@ base::Result<BuiltProgram> build_program(const ProgramFiles& files) {
   BuiltProgram built{std::move(*scratch), {}};
   const fs::path top = fs::path(built.folder->path()) / "hand_in";
   if (const base::Status copied = gather_files(files, top); !copied) return copied.error();
+  built.program = {.run_seconds = kGradedRunSeconds, .confined = true};
+  // A solution has a raft.go too, and often a run.sh that repeats the lab's tests.
+  if (check::has_lab_solution(top.string())) return build_graded_solution(top, built.program);
   const fs::path folder = program_folder(top);
   if (folder.empty()) {
     std::vector<std::string> known;
     for (const Language& language : kLanguages) known.emplace_back(language.file);
-    return base::Error{"expected one of the files " + base::listed(known, "or")};
+    return base::Error{"expected one of the files " + base::listed(known, "or") + ", or a 6.5840 solution"};
   }
   const Language& language = *language_in(folder);
   built.folder->hand_over();
-  built.program = {
-      .words = {"sh", "-c", language.run}, .folder = folder.string(), .run_seconds = 60, .confined = true};
-  if (const auto status = run_build(built.program, language.build, built.folder->path() + "/home"); !status)
-    return status.error();
+  built.program.words = {"sh", "-c", language.run};
+  built.program.folder = folder.string();
+  const auto output = check::run_command(built.program, language.build, built.folder->path() + "/home");
+  if (!output) return output.error();
   return built;
 }
 

@@ -4,6 +4,7 @@
 #include <cstdint>
 
 #include "base/text.h"
+#include "check/run/time_limit.h"
 
 namespace raftarium::check {
 
@@ -15,18 +16,17 @@ base::Result<std::string> run_command(Program program, const std::string& comman
   const auto started = Process::start(program, home);
   if (!started) return started.error();
   const std::array<Process*, 1> build{started->get()};
-  const std::int64_t until_us = real_now_us() + kBuildSeconds * 1'000'000;
+  TimeLimit limit(kBuildSeconds);
   std::string output;
   while (!build[0]->has_closed_output()) {
-    if (real_now_us() > until_us)
-      return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
+    if (limit.is_over()) return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
     Process::wait(build, 1'000'000);
     while (const auto line = build[0]->next_line()) {
       if (output.size() < kMostShown) output += base::text("\n", line->substr(0, kMostShown));
     }
   }
   auto status = build[0]->end_status();
-  while (!status && real_now_us() < until_us) status = build[0]->end_status();
+  while (!status && !limit.is_over()) status = build[0]->end_status();
   if (status != 0) return base::Error{"the build " + end_in_words(status) + output};
   return output.empty() ? output : output.substr(1);
 }
