@@ -189,7 +189,8 @@ def shared_core(checks):
     done = subprocess.run([checks.cli, "check", "five.json", "--answer-timeout", "1s", "--", sys.executable, "-S", "-c",
                            slow, HERE / "odd_node.py", "dies"], cwd=checks.folder, preexec_fn=on_one_core,
                           capture_output=True, text=True, check=False)
-    checks.check("n2 | about to dies" in done.stdout, "a fifth of a core gets more time", done.stdout + done.stderr)
+    checks.check("n2 | KeyError: 'no such peer'" in done.stdout, "a fifth of a core gets more time",
+                 done.stdout + done.stderr)
 
 
 def results_as_they_come(checks):
