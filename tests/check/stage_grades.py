@@ -34,7 +34,7 @@ MISTAKES = {
 # The same mistakes in Raftarium's engine, which has no-op entries and heartbeats of their own.
 SWITCHES = {
     "stale_answer_counts": "stale_reply_counts", "commit_not_clamped": "commit_past_new_entries",
-    "read_before_commit": "read_before_commit",
+    "read_before_commit": "read_before_commit", "vote_forgotten": "vote_reset_in_term",
 }
 # The events or fields that a correct program leaves out, a scenario, and words of the verdict.
 OMISSIONS = (
