@@ -182,14 +182,14 @@ def jobs(checks):
 
 
 def shared_core(checks):
-    """Five servers on one core need 0.4 s each to start, so that none has started when the limit of 1 s is over."""
-    checks.scenario("five", cluster={"members": 5})
-    slow = ("import runpy, sys, time\nwhile time.process_time() < 0.4: pass\n"
+    """Nine servers on one core need 0.2 s each to start, so that none has started when the limit of 1 s is over."""
+    checks.scenario("nine", cluster={"members": 9})
+    slow = ("import runpy, sys, time\nwhile time.process_time() < 0.2: pass\n"
             "sys.argv.pop(0)\nrunpy.run_path(sys.argv[0])")
-    done = subprocess.run([checks.cli, "check", "five.json", "--answer-timeout", "1s", "--", sys.executable, "-S", "-c",
+    done = subprocess.run([checks.cli, "check", "nine.json", "--answer-timeout", "1s", "--", sys.executable, "-S", "-c",
                            slow, HERE / "odd_node.py", "dies"], cwd=checks.folder, preexec_fn=on_one_core,
                           capture_output=True, text=True, check=False)
-    checks.check("n2 | KeyError: 'no such peer'" in done.stdout, "a fifth of a core gets more time",
+    checks.check("n2 | KeyError: 'no such peer'" in done.stdout, "a ninth of a core gets more time",
                  done.stdout + done.stderr)
 
 
@@ -270,8 +270,10 @@ def lab_solutions(checks):
 
 
 def run_all(checks):
-    for test in (downloads, shared_core, results_as_they_come, autograder, lab_solutions):
+    for test in (downloads, results_as_they_come, autograder, lab_solutions):
         test(checks)
+    if checks.long:  # depends on the real speed; tests/unit/cli/time_limit_test.cpp does not
+        shared_core(checks)
     for test in (servers_apart, signals, java, jobs):
         if os.path.exists(PYTHON):
             test(checks)

@@ -31,21 +31,22 @@ std::int64_t measure_speed() {
     steps += kStepsPerRound;
     taken_us = real_now_us() - began_us;
   }
-  return std::clamp<std::int64_t>(steps * 1000 / kOrdinaryStepsPerUs / taken_us, 1000 / kMostSlowdown,
-                                  1000);
+  return steps * 1000 / kOrdinaryStepsPerUs / taken_us;
 }
 
 }  // namespace
 
-TimeLimit::TimeLimit(std::int64_t seconds)
-    : limit_us_(seconds * kSecondUs), counted_until_us_(real_now_us()) {}
+Meter real_meter() { return {real_now_us, measure_speed}; }
+
+TimeLimit::TimeLimit(std::int64_t seconds, Meter meter)
+    : meter_(meter), limit_us_(seconds * kSecondUs), counted_until_us_(meter.now_us()) {}
 
 bool TimeLimit::is_over() {
   if (limit_us_ == 0) return false;
   // The load changes as other jobs begin and end, so each part counts at its own speed.
-  if (used_us_ < limit_us_ && real_now_us() - counted_until_us_ >= std::max(kSecondUs, limit_us_ / 10)) {
-    const std::int64_t speed = measure_speed();
-    const std::int64_t now_us = real_now_us();
+  if (used_us_ < limit_us_ && meter_.now_us() - counted_until_us_ >= std::max(kSecondUs, limit_us_ / 10)) {
+    const std::int64_t speed = std::clamp<std::int64_t>(meter_.speed(), 1000 / kMostSlowdown, 1000);
+    const std::int64_t now_us = meter_.now_us();
     used_us_ += (now_us - counted_until_us_) * speed / 1000;
     counted_until_us_ = now_us;
   }

@@ -11,15 +11,23 @@ namespace raftarium::check {
 
 inline constexpr std::int64_t kMostSlowdown = 30;
 
+// The real clock and core, unless a test replaces them.
+struct Meter {
+  std::int64_t (*now_us)();
+  std::int64_t (*speed)();  // in thousandths of a whole, ordinary core
+};
+Meter real_meter();
+
 class TimeLimit {
  public:
   // Starts now. 0: no limit.
-  explicit TimeLimit(std::int64_t seconds);
+  explicit TimeLimit(std::int64_t seconds, Meter meter = real_meter());
 
   // Takes 0.2 s to measure the speed after each tenth of the limit, but never within the first second.
   bool is_over();
 
  private:
+  Meter meter_;
   std::int64_t limit_us_;
   std::int64_t counted_until_us_;  // by the real clock
   std::int64_t used_us_ = 0;
