@@ -1,4 +1,5 @@
 """Tests that a program's grade depends neither on the LMS that delivers it nor on the machine that runs it."""
+import hashlib
 import io
 import json
 import os
@@ -214,10 +215,13 @@ def results_as_they_come(checks):
 
 def autograder(checks):
     place = checks.folder / "gradescope"
-    write(place, {"go_release/go/bin/go": "#!/bin/sh\necho the chosen Go\n", "mocks/apt-get": "#!/bin/sh\n",
-                  "mocks/curl": '#!/bin/sh\necho "$@"; tar -C go_release -czf go.tar.gz go\n',
+    write(place, {"go/bin/go": "#!/bin/sh\necho the chosen Go\n"})
+    (place / "go/bin/go").chmod(0o755)
+    release = subprocess.run(["tar", "-cz", "--remove-files", "go"], capture_output=True, check=True, cwd=place).stdout
+    write(place, {"go_release.tar.gz": release, "mocks/apt-get": "#!/bin/sh\n",
+                  "mocks/curl": '#!/bin/sh\necho "$@"; cp go_release.tar.gz go.tar.gz\n',
                   "source/raftarium": "#!/bin/sh\ngo version > results/results.json || true\n", "results/.keep": ""})
-    for script in ("go_release/go/bin/go", "mocks/apt-get", "mocks/curl"):
+    for script in ("mocks/apt-get", "mocks/curl"):
         (place / script).chmod(0o755)
 
     def call(script):
@@ -225,6 +229,11 @@ def autograder(checks):
                               env={"AUTOGRADER": str(place), "PATH": f"{place}/mocks:{SYSTEM['PATH']}"})
 
     setup = call("setup.sh")
+    checks.check(setup.returncode == 1 and "expected the SHA-256 sum" in setup.stderr and not (place / "go").exists(),
+                 "the autograder refuses a Go with another checksum", setup)
+    script = (SCRIPTS / "setup.sh").read_text(encoding="utf-8")
+    write(place, {"setup.sh": re.sub("(?<=go_sha256=).*", hashlib.sha256(release).hexdigest(), script)})
+    setup = call(place / "setup.sh")
     version = re.search(r"/go(1\.(\d+)\.\d+)\.linux-amd64", setup.stdout)
     guide = (REPOSITORY / "assets/kit/README.md").read_text(encoding="utf-8")
     checks.check(setup.returncode == 0 and version and int(version[2]) >= 25 and f"Go {version[1]}" in guide,
