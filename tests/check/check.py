@@ -173,7 +173,7 @@ class Checks:
     def test_odd_programs(self):
         self.scenario("quiet", {"at_ms": 200, "do": "put", "key": "1", "value": "7", "through": "S3"})
         for how, options, *said in (
-                ("prints", "", "line 3 of the standard output of n2 is not JSON", "n2 | about to prints"),
+                ("prints", "", "Line 3 of the standard output of n2 is not JSON", "n2 | about to prints"),
                 ("hangs", "--answer-seconds 3", "n2 has not printed tick_ok within 3 s", "n2 | about to hangs"),
                 ("dies", "", "n2 ended with exit status 1", "KeyError: 'no such peer'"),
                 ("eats", "--memory-mb 200", "n2 ended with exit status 1", "MemoryError"),

@@ -19,7 +19,7 @@ def program_that_does_not_repeat(checks):
 def two_replies(checks):
     checks.scenario("twice", {"at_ms": 10, "do": "put", "key": "1", "value": "7", "through": "S1"},
                     {"at_ms": 50, "do": "read", "key": "1", "through": "S1"})
-    checks.call("check twice.json", [*FAULTY, "two_replies"], 1, "request 1 (write 1=7) gets two replies: error 11",
+    checks.call("check twice.json", [*FAULTY, "two_replies"], 1, "Request 1 (write 1=7) gets two replies: error 11",
                 "c1 gets from n1: error (code 11)", "c1 gets from n1: write_ok")
     checks.call("check twice.json", [*FAULTY, "repeats_replies"], 0, "ok: 1 run")
     checks.call("check twice.json", [*ODD, "definite"], 1,
