@@ -2,10 +2,11 @@
 import json
 import os
 import pathlib
-import re
 import shutil
 import subprocess
 from unittest import mock
+
+from guilty_steps import check_verdict
 
 HERE = pathlib.Path(__file__).resolve().parent
 STAND_INS = HERE.parents[1] / "assets/kit/6.5840"
@@ -14,14 +15,36 @@ VIRTUAL_TIME_GO = ("go1.25", "go1.26")
 DRAW = "rand.Intn(300)"
 
 LOGS = {"state machine safety", "linearizability"}
-# Mistake: the rules that it may break first, and a pattern for the line where it shows and its suggested cause.
+# Mistake: the rules that it may break first, its guilty lines as patterns in their order, and its cause.
 MISTAKES = {
-    "logs_not_compared": (LOGS, r"(?s)RequestVote \(.*compare logs"),
-    "entries_not_saved": (LOGS, r"(?s)restart n\d.*before they are persisted"),
-    "conflict_kept": (LOGS, r"(?s)AppendEntries \(.*keeps a conflicting entry"),
+    "logs_not_compared": (LOGS, [r"RequestVote \(", "<- a vote for a log that .* has acknowledged entry"],
+                          "Likely cause: a voter does not compare logs"),
+    "entries_not_saved": (LOGS, [r"AppendEntriesReply .*<- entry \d+ is not saved", r"restart n\d", "<- .*has acknow"],
+                          "Likely cause: entries are acknowledged or counted before they are persisted"),
+    "conflict_kept": (LOGS, [r"AppendEntries \(.*<- has entry .* keeps its own"],
+                      "Likely cause: a follower keeps a conflicting entry"),
     "next_never_lowered": ({"requests are answered", "followers catch up"},
-                           r"(?s)Success false.*does not decrement nextIndex"),
-    "snapshot_erased": ({"entries are applied in order"}, r"(?s)restart n\d.*without the current snapshot"),
+                           ["Success false", r"AppendEntries \(.*<- begins at the same index"],
+                           "Likely cause: the leader does not decrement nextIndex"),
+    "snapshot_erased": ({"entries are applied in order"}, ["Save is called without the snapshot", r"restart n\d"],
+                        "Likely cause: Save is called without the current snapshot"),
+}
+# Further mistakes that the messages reveal: the edits that plant them, the guilty lines and the cause.
+EDITED_MISTAKES = {
+    "always_truncates": ([("\tindex, isChanged := args.PrevIndex, false\n",
+                           "index, isChanged := args.PrevIndex, true\n"
+                           "if index >= rf.commit {\nrf.Log = rf.Log[:index-rf.Base+1]\n}\n")],
+                         ["<- late", "<- .*has acknowledged entry"],
+                         "Likely cause: a follower truncates its log without a conflict"),
+    "previous_not_compared": ([(" || args.PrevIndex > rf.Base && rf.termAt(args.PrevIndex) != args.PrevTerm", "")],
+                              [r"AppendEntries \(.*<- accepted, although the logs differ"],
+                              "Likely cause: a follower accepts an AppendEntries without comparing"),
+    "commit_too_far": ([("prev, end := rf.next[peer]-1, rf.last()\n",
+                         "prev, end := rf.next[peer]-1, rf.last()\nif rand.Intn(2) == 0 {\nend = prev\n}\n"),
+                        ("rf.Log[prev-rf.Base+1:]", "rf.Log[prev-rf.Base+1:end-rf.Base+1]"),
+                        ("if args.Commit < index {", "if index = rf.last(); args.Commit < index {")],
+                       ["commits entry .*<- the AppendEntries reaches only"],
+                       "Likely cause: a follower commits beyond the last entry"),
 }
 
 
@@ -130,14 +153,21 @@ def layouts(checks):
 
 def mistakes(checks):
     lab = lab_of_2025(checks, "lab")
-    for mistake, (rules, shows) in MISTAKES.items():
+    for mistake, (rules, *shown) in MISTAKES.items():
         with mock.patch.dict(os.environ, MISTAKE=mistake):
             found = checks.result(f"{lab} --seeds 1..500 --shrink-time 1h", [])
-            checks.check(found.get("rule") in rules and found["actions"] <= 12 and re.search(shows, found["verdict"]),
+            checks.check(found.get("rule") in rules and found["actions"] <= 12,
                          f"{mistake}: {found.get('rule')}, seed {found.get('seed')}, {found.get('actions')} actions",
                          found.get("verdict"))
+            check_verdict(checks, mistake, found.get("verdict", ""), *shown)
             checks.call(f"check {found.get('scenario')} {lab}", [], 1, f"Broken: {found.get('rule')}.", lab)
         checks.call(f"check {found.get('recording')}", [], 1, f"Broken: {found.get('rule')}.")
+
+
+def edited_mistakes(checks):
+    for mistake, (changes, *shown) in EDITED_MISTAKES.items():
+        found = checks.result(f"{lab_of_2025(checks, mistake, edited(SOLUTION, *changes))} --seeds 1..500", [])
+        check_verdict(checks, mistake, found.get("verdict", ""), *shown)
 
 
 def duplicates(checks):
@@ -226,5 +256,6 @@ def run(checks):
     with first_on_path(go):
         go_tools(checks)
         layouts(checks)
-        for test in (mistakes, duplicates, sources_of_chance, real_time, stages) if checks.long else ():
+        long_tests = mistakes, edited_mistakes, duplicates, sources_of_chance, real_time, stages
+        for test in long_tests if checks.long else ():
             test(checks)

@@ -24,7 +24,8 @@ endif()
 raftarium_module(
   NAME check
   SOURCES
-    record/clues.cpp record/evidence.cpp record/faults.cpp record/last_words.cpp record/steps.cpp
+    record/clues.cpp record/evidence.cpp record/faults.cpp record/hidden_logs.cpp record/last_words.cpp
+    record/steps.cpp
     record/outcome.cpp record/exports.cpp record/recording.cpp record/rules.cpp record/reported_event.cpp
     record/saved_objects.cpp record/verdict.cpp record/words.cpp judge/history.cpp ${native}
   HEADERS

@@ -6,6 +6,8 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "check/record/causes.h"
+#include "check/record/hidden_logs.h"
 #include "check/record/outcome.h"
 #include "check/record/reported_event.h"
 #include "json/json_view.h"
@@ -14,46 +16,12 @@ namespace raftarium::check {
 
 namespace {
 
-namespace cause {
-constexpr const char* kNeedlessTruncation =
-    "a follower truncates its log without a conflict, for example for a late AppendEntries";
-constexpr const char* kLogsNotCompared =
-    "a voter does not compare logs by their last term first, and then by their length";
-constexpr const char* kOldEntryCounted = "an entry of an older term is committed by counting (Figure 8)";
-constexpr const char* kStaleVoteCounted = "a vote of an older term counts";
-constexpr const char* kStaleReplyCounted = "a reply of an older term counts";
-constexpr const char* kCommitTooFar =
-    "a follower commits beyond the last entry of the leader's AppendEntries";
-constexpr const char* kVoteNotPersisted = "the vote is not persisted before it is sent";
-constexpr const char* kEntryNotPersisted = "entries are acknowledged or counted before they are persisted";
-constexpr const char* kVoteCleared = "the vote is cleared within a term, or is not checked";
-constexpr const char* kEarlyReply = "the leader replies before the entry is committed";
-constexpr const char* kFalseError = "a write gets a definite error although it may still commit";
-constexpr const char* kEarlyRead =
-    "a new leader serves reads before it has committed an entry of its own term";
-constexpr const char* kUnconfirmedRead = "the leader serves reads without hearing from a majority";
-constexpr const char* kNextIndexStays = "the leader does not decrement nextIndex after a rejection";
-constexpr const char* kSnapshotNotSent =
-    "the leader does not send its snapshot to a follower that needs compacted entries";
-constexpr const char* kSnapshotNotCompared =
-    "a voter whose log is empty does not compare with the last index and term of its snapshot";
-constexpr const char* kTimerReset =
-    "the election timer is reset by every message, not only by the leader and by a granted vote";
-}  // namespace cause
-
 // A server that has rejected this many candidates without hearing of a leader should have timed out itself.
 constexpr std::size_t kManyRejectedCandidates = 10;
-
-using EntryPosition =
-    std::pair<std::uint64_t, std::uint64_t>;  // term and index, ordered as voters order logs
 
 std::string entries_in_words(const IndexRange& range) {
   return range.first == range.last ? base::text("entry ", range.first)
                                    : base::text("entries ", range.first, " to ", range.last);
-}
-
-std::string position_in_words(const EntryPosition& end) {
-  return end.second == 0 ? "is empty" : base::text("ends at entry ", end.second, " of term ", end.first);
 }
 
 // 0 if it is unknown.
@@ -97,6 +65,7 @@ class ClueFinder {
       if (line.kind == Line::Kind::Reported) take_event(server, read_reported_event(line, servers_.size()));
       if (line.kind == Line::Kind::Sent) take_sent(server, line);
     }
+    if (!clues_.knows_logs) add_clues_of_hidden_logs(recording_, steps_, clues_);
     // Conclusions from events that are missing or misnumbered would blame correct steps.
     const Rule rule = recording_.finding->rule;
     if (rule == Rule::Reports || rule == Rule::IndexesFromOne) clues_.by_line.clear();
@@ -133,9 +102,7 @@ class ClueFinder {
   Tracked& tracked(NodeId server) { return servers_[server.value() - 1]; }
 
   void note(std::size_t line, const std::string& text, const char* mistake = nullptr) {
-    Clue& clue = clues_.by_line[line];
-    if (!text.empty()) clue.note += (clue.note.empty() ? "" : "; ") + text;
-    if (mistake != nullptr) clue.cause = mistake;
+    clues_.by_line[line].add(text, mistake);
   }
 
   // The log stays until `started` says what is left of it.
@@ -431,6 +398,15 @@ class ClueFinder {
 void IndexRange::include(std::uint64_t index) {
   first = first == 0 ? index : std::min(first, index);
   last = std::max(last, index);
+}
+
+std::string position_in_words(const EntryPosition& end) {
+  return end.second == 0 ? "is empty" : base::text("ends at entry ", end.second, " of term ", end.first);
+}
+
+void Clue::add(const std::string& text, const char* mistake) {
+  if (!text.empty()) note += (note.empty() ? "" : "; ") + text;
+  if (mistake != nullptr) cause = mistake;
 }
 
 Clues clues_of(const Recording& recording, const Steps& steps) {

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "check/record/steps.h"
@@ -20,6 +21,11 @@ struct IndexRange {
   bool has(std::uint64_t index) const { return first != 0 && first <= index && index <= last; }
   void include(std::uint64_t index);
 };
+
+// A term and an index, ordered as voters order logs.
+using EntryPosition = std::pair<std::uint64_t, std::uint64_t>;
+// "ends at entry 4 of term 2", for the end of a log.
+std::string position_in_words(const EntryPosition& end);
 
 // A reported event, and what it has changed.
 struct Change {
@@ -48,6 +54,9 @@ struct Delivery {
 struct Clue {
   std::string note{};           // "removes entries 2 to 3"
   const char* cause = nullptr;  // the mistake that the step shows; null if a correct server may take it too
+  std::vector<std::size_t> grounds{};  // earlier lines without which the note cannot be understood
+
+  void add(const std::string& text, const char* mistake = nullptr);
 };
 
 struct Clues {

@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 
+#include "check/record/causes.h"
 #include "check/record/clues.h"
 #include "check/record/faults.h"
 #include "check/record/last_words.h"
@@ -50,7 +51,7 @@ class EvidenceGatherer {
       explain_entry(finding_.about, finding_.line);
     }
     if (kind == RuleRow::Kind::Ending) explain_standstill();
-    if (kind != RuleRow::Kind::Program) add_mistakes();
+    add_mistakes();
     Evidence evidence = last_words_of(recording_, steps_);
     for (const std::size_t at : faults_behind(recording_, chosen_)) evidence.lines[at];
     for (const std::size_t at : chosen_) {
@@ -314,17 +315,24 @@ class EvidenceGatherer {
       const Line& line = recording_.lines[origin_of(fact)];
       if (row_of(finding_.rule).kind == RuleRow::Kind::Clients) clients.insert({line.from, line.to});
     }
+    // Of all mistakes, only a missing snapshot is known to end a program.
+    const bool blames_program = row_of(finding_.rule).kind == RuleRow::Kind::Program;
     std::map<std::string_view, std::size_t> instances;  // by cause
     std::set<std::string_view> settled;
     for (const auto& [line, clue] : clues_.by_line) {
       if (clue.cause == nullptr || settled.contains(clue.cause)) continue;
+      if (blames_program && std::string_view(clue.cause) != cause::kSnapshotErased) continue;
       const std::string& to = recording_.lines[line].to;
       if (client_named(to) != 0 && !clients.contains(to)) continue;
       const auto shown = shown_as(line);
       if (shown) settled.insert(clue.cause);
       if (shown || past[line]) instances[clue.cause] = shown.value_or(line);
     }
-    for (const auto& [cause, line] : instances) explain(line);
+    for (const auto& [mistake, line] : instances) {
+      explain(line);
+      const auto clue = clues_.by_line.find(clues_.by_line.contains(line) ? line : origin_of(line));
+      for (const std::size_t ground : clue->second.grounds) follow(ground);
+    }
   }
 
   void add_with_clue(std::size_t at, Evidence& evidence) const {
@@ -334,9 +342,9 @@ class EvidenceGatherer {
       clue = clues_.by_line.find(origin_of(at));
     if (clue == clues_.by_line.end()) return;
     if (note.empty()) note = clue->second.note;
-    const char* const cause = clue->second.cause;
-    if (cause != nullptr && std::count(evidence.causes.begin(), evidence.causes.end(), cause) == 0)
-      evidence.causes.emplace_back(cause);
+    const char* const mistake = clue->second.cause;
+    if (mistake != nullptr && std::count(evidence.causes.begin(), evidence.causes.end(), mistake) == 0)
+      evidence.causes.emplace_back(mistake);
   }
 
   // Adds what the server wrote to standard error in the step of this line.

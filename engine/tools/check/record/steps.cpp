@@ -83,7 +83,8 @@ std::optional<std::size_t> Steps::cause_of(std::size_t at) const {
   }
   // Several replies may wait for one save, and a thread may reply after further inputs.
   const bool is_reply = lines[at].kind == Line::Kind::Sent && likeness_of(lines[at]).is_reply;
-  if (is_reply && sender_of(input) != lines[at].to) {
+  if (is_reply &&
+      (sender_of(input) != lines[at].to || json::view_of(lines[at].text)["in_reply_to"].count() > 0)) {
     if (const auto request = request_of(at)) return request;
   }
   return input == at ? std::nullopt : input;

@@ -45,15 +45,6 @@ constexpr EventSentence kEventSentences[] = {{"started", "starts in term T"},
                                              {"snapshot_taken", "takes a snapshot up to entry I"},
                                              {"snapshot_restored", "restores a snapshot up to entry I"}};
 
-std::string letters_of(std::string_view text) {
-  std::string letters;
-  for (const char c : text) {
-    if (c >= 'a' && c <= 'z') letters += c;
-    if (c >= 'A' && c <= 'Z') letters += static_cast<char>(c - 'A' + 'a');
-  }
-  return letters;
-}
-
 bool has_any(const std::string& text, std::initializer_list<std::string_view> words) {
   return std::any_of(words.begin(), words.end(),
                      [&](std::string_view word) { return text.find(word) != std::string::npos; });
@@ -165,6 +156,15 @@ std::optional<sim::Event> message_event_of(const Recording& recording, const Lin
 }
 
 }  // namespace
+
+std::string letters_of(std::string_view text) {
+  std::string letters;
+  for (const char c : text) {
+    if (c >= 'a' && c <= 'z') letters += c;
+    if (c >= 'A' && c <= 'Z') letters += static_cast<char>(c - 'A' + 'a');
+  }
+  return letters;
+}
 
 Likeness likeness_of(const Line& sent) {
   Likeness likeness;

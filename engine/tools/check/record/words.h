@@ -3,11 +3,15 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "check/record/recording.h"
 #include "sim/event.h"
 
 namespace raftarium::check {
+
+// "prevlogindex" for prev_log_index and for PrevLogIndex.
+std::string letters_of(std::string_view text);
 
 // The probable kind of a message between servers, by the usual words in its type and fields. It chooses shapes and
 // colours, fits the triggers of scenarios, and guides verdicts. No rule is judged by it.
