@@ -315,7 +315,7 @@ class EvidenceGatherer {
       const Line& line = recording_.lines[origin_of(fact)];
       if (row_of(finding_.rule).kind == RuleRow::Kind::Clients) clients.insert({line.from, line.to});
     }
-    // Of all mistakes, only a missing snapshot is known to end a program.
+    // A missing snapshot is the only mistake that is known to end a program.
     const bool blames_program = row_of(finding_.rule).kind == RuleRow::Kind::Program;
     std::map<std::string_view, std::size_t> instances;  // by cause
     std::set<std::string_view> settled;

@@ -1,5 +1,5 @@
 #pragma once
-// Clues for servers that do not report their logs, such as solutions of the 6.5840 labs. What a log holds is inferred
+// Clues for servers that do not report their logs, such as solutions of the 6.5840 labs. The logs are inferred
 // from the messages, whose fields are recognized by the names in Figure 2 of the Raft paper.
 
 #include "check/record/clues.h"
