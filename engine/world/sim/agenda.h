@@ -14,7 +14,8 @@
 namespace raftarium::sim {
 
 struct Due {
-  enum class Kind : std::uint8_t {
+  // As wide as `number`, because compilers for Windows pack only bit fields whose types have the same size.
+  enum class Kind : std::uint64_t {
     Tick,
     Delivery,
     Command,
