@@ -409,7 +409,7 @@ void World::resume(Replica& r) {
   // Handling one of them can stop the process, if its disk fails.
   for (const std::uint64_t id : held) {
     if (r.takes_turns) {
-      wait_turn(r, {.time_us = now_us_, .subject = id, .kind = Due::Kind::Delivery});
+      wait_turn(r, Due{.time_us = now_us_, .subject = id, .kind = Due::Kind::Delivery});
     } else {
       hand_over(id);
     }
