@@ -16,7 +16,7 @@ namespace {
 class Plain {
  public:
   void add(TimeUs time_us, Due::Kind kind, std::uint64_t subject, std::uint64_t number) {
-    list_.push_back({time_us, next_++, subject, number, kind});
+    list_.push_back(Due{time_us, next_++, subject, number, kind});
   }
   Due take() {
     const auto first = std::min_element(list_.begin(), list_.end(),
