@@ -116,6 +116,7 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
     return std::exchange(surface().in, {});
   };
   host.copy = [](const std::string& text) { page_copy(text.c_str()); };
+  if (page_has_manual()) host.open_manual = raftarium::web::open_manual;
   surface().picture = std::make_unique<Laboratory>(std::move(host));
   raftarium::web::watch_for_missing_characters();
   return true;

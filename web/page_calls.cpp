@@ -32,6 +32,8 @@ EM_JS(void, page_measure, (const char* name, const char* text, size_t size, cons
       [UTF8ToString(name), HEAPU8.slice(text, text + size), UTF8ToString(scenario), UTF8ToString(task)]);
 })
 EM_JS(void, page_edit_logs, (const char* table), { Module["page"]["editLogs"](UTF8ToString(table)); })
+EM_JS(bool, page_has_manual, (void), { return !!Module["page"]["manual"]; })
+EM_JS(void, page_manual, (const char* page), { Module["page"]["manual"](UTF8ToString(page)); })
 EM_JS(void, page_cursor, (int cursor), { Module["page"]["cursor"](cursor); })
 EM_JS(void, page_tell, (const char* news), { Module["page"]["tell"](UTF8ToString(news)); })
 EM_JS(void, page_mark, (const char* name), { Module["page"]["mark"](UTF8ToString(name)); })

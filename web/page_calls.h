@@ -27,9 +27,11 @@ void page_search(const char* request);               // viz::Host
 // A viz::ExperimentRequest. Its text may be in any encoding.
 void page_measure(const char* name, const char* text, size_t size, const char* scenario, const char* task);
 void page_edit_logs(const char* table);  // viz::Host
-void page_cursor(int cursor);            // an ImGuiMouseCursor
-void page_tell(const char* news);        // for screen readers: one sentence per line
-void page_mark(const char* name);        // sets a performance mark
+bool page_has_manual(void);
+void page_manual(const char* page);  // viz::Host::open_manual
+void page_cursor(int cursor);        // an ImGuiMouseCursor
+void page_tell(const char* news);    // for screen readers: one sentence per line
+void page_mark(const char* name);    // sets a performance mark
 
 }  // extern "C"
 
@@ -40,5 +42,8 @@ inline base::Result<std::string> save_to_downloads(const std::string& name, cons
   page_save(name.c_str(), text.c_str());
   return name + " to the downloads";
 }
+
+// For viz::Host::open_manual.
+inline void open_manual(const std::string& page) { page_manual(page.c_str()); }
 
 }  // namespace raftarium::web

@@ -21,6 +21,7 @@ namespace raftarium::web {
 ViewPicture::ViewPicture(std::unique_ptr<viz::FullScreenView> view, const char* kind, std::string story)
     : view_(std::move(view)), kind_(kind), story_(std::move(story)), told_(story_), ui_(viz::load_fonts()) {
   ImGui::GetIO().IniFilename = nullptr;
+  if (page_has_manual()) ui_.open_manual = open_manual;
 }
 
 float ViewPicture::fit(viz::Vec2 size, viz::Vec2 pixels) {

@@ -118,7 +118,7 @@ struct SearchWords {
   std::string_view name;
   const char* words;
 };
-constexpr std::array<SearchWords, 19> kSearchWords = {{
+constexpr std::array<SearchWords, 20> kSearchWords = {{
     {"put", "put propose client"},
     {"disk.snapshot", "make compact compaction log"},
     {"snapshot.", "make compaction"},
@@ -138,6 +138,7 @@ constexpr std::array<SearchWords, 19> kSearchWords = {{
     {"settings", "preferences configuration options"},
     {"present", "lecture hall projector"},
     {"signs", "legend help"},
+    {"help", "manual documentation glossary"},
 }};
 
 void add_search_words(std::vector<PaletteLine>& lines) {

@@ -17,6 +17,7 @@ App::App(Host host) : host_(std::move(host)), ui_(load_fonts()) {
   chrome_.can_copy = static_cast<bool>(host_.copy);
   chrome_.can_export = static_cast<bool>(host_.save);
   chrome_.can_choose_files = static_cast<bool>(host_.choose_files);
+  ui_.open_manual = host_.open_manual;
 }
 
 void App::close() {

@@ -50,6 +50,9 @@ struct Host {
   std::function<base::Status(const ExperimentRequest& request)> measure;
   // Shows a table of logs (viz/log_editor) in place of the laboratory. `table` is its text or its link.
   std::function<void(const std::string& table)> edit_logs;
+  // Shows a page of the manual in the browser, such as "students/screen.html#keys". If it is empty, the screen has no
+  // links to the manual.
+  std::function<void(const std::string& page)> open_manual;
   bool reduced_motion = false;
   bool dark = true;
 };

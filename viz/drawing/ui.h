@@ -5,6 +5,7 @@
 #include <imgui.h>
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -323,6 +324,9 @@ class Ui {
   double lag(double now_us);
   void set_live(bool live) { live_ = live; }
   bool live() const { return live_; }
+
+  // Host::open_manual, for the laboratory and for every full-screen view. Empty if there is no manual.
+  std::function<void(const std::string& page)> open_manual;
 
  private:
   static constexpr float kInter = 1.21F;  // (ascent + descent) / em of the face

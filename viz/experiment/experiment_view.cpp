@@ -8,6 +8,7 @@
 #include "lab/scenario/settings.h"
 #include "measure/result_files.h"
 #include "viz/experiment/experiment_parts.h"
+#include "viz/panels/manual_links.h"
 #include "viz/screen/cluster_screen.h"
 #include "viz/screen/run_view.h"
 #include "viz/screen/timeline_source.h"
@@ -161,6 +162,7 @@ class ExperimentView : public FullScreenView {
     draw_brand(ui, {row.x + 2, row.center().y}, Align::Left);
     row.cut_left(128);
     draw_title(ui, row.cut_left(std::min(340.0F, row.w * 0.36F)));
+    draw_manual_button(ui, row, topic::kExperiments);
     Rect buttons = row.cut_right(216);
     row.cut_left(16);
     if (study_.results().runs() < study_.plan().runs) {

@@ -162,6 +162,7 @@ class Incident : public GrowingIncident, private PanelSet {
     row.cut_right(8);
     row.cut_left(6);
     if (!ui.narrow()) {
+      draw_manual_button(ui, row, topic::kIncidents);
       draw_actions(ui, row);
       draw_step_buttons(ui, row);
     }

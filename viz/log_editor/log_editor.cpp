@@ -13,6 +13,7 @@
 #include "tables/table_link.h"
 #include "viz/actions/link_view.h"
 #include "viz/log_editor/editor_parts.h"
+#include "viz/panels/manual_links.h"
 #include "viz/screen/run_view.h"
 
 namespace raftarium::viz {
@@ -288,6 +289,7 @@ class LogEditor : public LogEditorView {
       draw_brand(ui, {row.x + 2, row.center().y}, Align::Left);
       draw_text(ui.list(), ui.medium(type::kLarge, ui.theme().muted), {row.x + 128, row.center().y},
                 "Edit logs");
+      draw_manual_button(ui, row, topic::kTables);
       float width = -6;
       for (const char* label : {"Close", "Undo", "Share", "Play from here"})
         width += ui.button_width(label) + 6;

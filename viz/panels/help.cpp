@@ -178,12 +178,11 @@ float draw_help_signs(Ui& ui, Vec2 top, float width) {
 
 }  // namespace
 
-void draw_help(Selection& selection, Ui& ui) {
+void draw_help(Selection& selection, Ui& ui, const ManualTopic& current) {
   const bool asked = selection.open_popup == "help";
   if (!asked && !ImGui::IsPopupOpen("help")) return;
   constexpr float kMargin = 22;
   constexpr float kGap = 36;
-  constexpr float kTop = 62;
   constexpr float kTwoColumns = 1000;
   const std::vector<KeyRow> first = rows_of(kFirst);
   std::vector<KeyRow> second = rows_of(kSecond);
@@ -195,16 +194,23 @@ void draw_help(Selection& selection, Ui& ui) {
   const float half = (inside - kGap) / 2;
   const float keys = two ? std::max(rows_height(first, ui, half), rows_height(second, ui, half))
                          : rows_height(first, ui, inside) + rows_height(second, ui, inside);
-  const float height = kTop + keys + kSignsHead + signs_height(ui, inside) + 24;
+  const float target = ui.narrow() ? kTouchTarget : 30;
+  // The links to the manual stand beside the title, or on a phone below it.
+  const float links_down = ui.open_manual && ui.narrow() ? target + 6 : 0;
+  const float head = 62 + links_down + (links_down > 0 ? 8.0F : 0);
+  const float height = head + keys + kSignsHead + signs_height(ui, inside) + 24;
   if (!ui.open_popup("help", asked, {}, {width, height}, true)) return;
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   draw_text(ui.list(), ui.semibold(type::kTitle - 2, ui.theme().text), origin + Vec2{kMargin, 30}, "Help");
-  const float target = ui.narrow() ? kTouchTarget : 30;
   const Rect close{origin.x + width - target - 12, origin.y + 14, target, target};
   if (ui.button(close, {"help.close", "", "Close.", "Esc", Icon::Close, Button::Style::Ghost, true})) {
     ImGui::CloseCurrentPopup();
   }
-  Vec2 top = origin + Vec2{kMargin, kTop};
+  if (ui.open_manual) {
+    const float left = kMargin + (links_down > 0 ? 0 : 64.0F);
+    draw_manual_links(ui, {origin.x + left, close.y + links_down, width - left, target}, current);
+  }
+  Vec2 top = origin + Vec2{kMargin, head};
   if (two) {
     draw_rows(first, ui, top, half);
     draw_rows(second, ui, top + Vec2{half + kGap, 0}, half);

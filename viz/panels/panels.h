@@ -13,6 +13,7 @@
 #include "viz/drawing/layout.h"
 #include "viz/drawing/ui.h"
 #include "viz/frame/frame.h"
+#include "viz/panels/manual_links.h"
 
 namespace raftarium::viz {
 
@@ -112,7 +113,8 @@ FormAnswer begin_form(Form&, const FormLook&, bool asked, Ui&);
 void draw_form(Selection&, CommandSink&, Ui&);
 // The pop-ups that edit the scenario's actions, moments and heading.
 void draw_script_editor(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
-void draw_help(Selection&, Ui&);
+// `current`: the page of the manual about what the user is doing.
+void draw_help(Selection&, Ui&, const ManualTopic& current);
 // The height that the card needs at this width.
 float card_height(const Card&, Ui&, bool narrow, float width);
 void draw_card(const Card&, CommandSink&, Ui&, const Rect& area);

@@ -90,7 +90,7 @@ void draw_popups(PanelSet& panels, const PanelRoom& room) {
   draw_stage_menu(frame, selection, commands, ui);
   panels.popups(room);
   draw_form(selection, commands, ui);
-  draw_help(selection, ui);
+  draw_help(selection, ui, panels.manual_topic(room));
   draw_all_signs(selection, ui);
   draw_property_list(frame, selection, commands, ui);
   draw_report(chrome, selection, ui);

@@ -38,6 +38,10 @@ class PanelSet {
   virtual void timeline(const PanelRoom& room);
   // Pop-ups besides those that every screen has: the stage's menu, forms and help.
   virtual void popups(const PanelRoom& /*room*/) {}
+  // The page of the manual that the help dialog offers.
+  virtual const ManualTopic& manual_topic(const PanelRoom& room) const {
+    return laboratory_topic(room.chrome, room.selection);
+  }
 };
 
 // Draws all areas of the layout, and then the pop-ups.

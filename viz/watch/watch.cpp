@@ -99,6 +99,8 @@ class Watch : public FullScreenView, private PanelSet {
 
   void popups(const PanelRoom& room) override { refuse_other_popups(room.selection, result_); }
 
+  const ManualTopic& manual_topic(const PanelRoom& /*room*/) const override { return topic::kRecordings; }
+
   RecordingSource source_;
   Chrome chrome_;
   ClusterScreen screen_;

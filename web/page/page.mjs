@@ -81,7 +81,10 @@ async function run() {
     toldUnkept = obstacle !== '';
     if (obstacle.endsWith('full') || name.startsWith('work of ')) warn(obstacle || threat());
   };
+  // manual.mjs adds this link to a page that has the manual beside it.
+  const manual = document.querySelector('link[rel=help]')?.getAttribute('href');
   const calls = {
+    manual: manual && ((page) => open(manual + page, '_blank', 'noopener')),
     cursor: (shape) => (canvas.style.cursor = cursorNames[shape] ?? 'default'),
     tell: (news) => teller.tell(news),
     share: (query) => sharing.share(query),
