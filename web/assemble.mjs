@@ -10,7 +10,7 @@ import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
+import { writeCompressed } from './compress.mjs';
 import { compact, minify } from './esbuild.mjs';
 import { builtInScenarios, bundleOf, fontsOf, scriptOf } from './figure_files.mjs';
 import { licences } from './licences.mjs';
@@ -123,7 +123,7 @@ versioned.set('page.js', minify(bundleOf('page/page.mjs', {
     [name, versioned.get(`${name}.wasm`)?.length ?? 0])),
   isPartial: Boolean(options.partial),
 })));
-versioned.set('style.css', compact(page('style.css'), 'css'));
+versioned.set('style.css', compact(page('colours.css') + page('style.css'), 'css'));
 
 // The fixed files contain the version, and index.html the hashes of its scripts, so the version has to cover their
 // text too.
@@ -201,14 +201,7 @@ function write(name, data) {
     writeFileSync(join(aside, name), bytes);
     return;
   }
-  const gzip = gzipSync(bytes, { level: 9 });
-  const brotli = brotliCompressSync(bytes, {
-    params: { [constants.BROTLI_PARAM_QUALITY]: 11, [constants.BROTLI_PARAM_SIZE_HINT]: bytes.length },
-  });
-  writeFileSync(join(aside, name), bytes);
-  if (gzip.length < bytes.length) writeFileSync(join(aside, `${name}.gz`), gzip);
-  if (brotli.length < bytes.length) writeFileSync(join(aside, `${name}.br`), brotli);
-  sizes[name] = { raw: bytes.length, gzip: gzip.length, brotli: brotli.length };
+  sizes[name] = writeCompressed(join(aside, name), bytes);
 }
 for (const [name, data] of [...versioned, ...ofFigure]) write(`${version}/${name}`, data);
 for (const [name, data] of fixed) write(name, data);

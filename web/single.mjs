@@ -72,7 +72,7 @@ html = replaced(html, /<script data-program=[^]*?<\/script>/,
 html = replaced(html, /<link rel="stylesheet"[^>]*>/, `<style>\n${read('style.css')}</style>`);
 html = replaced(html, /<link rel="icon"[^>]*>/, `<link rel="icon" href="data:image/svg+xml;base64,${icon}">`);
 html = replaced(html, /<link rel="manifest"[^>]*>\n/, '');
-html = html.replace(/<link rel="modulepreload"[^>]*>\n/g, '');
+html = html.replace(/<link rel="(modulepreload|help)"[^>]*>\n/g, '');
 html = replaced(html, /<script type="module" src=[^>]*><\/script>/,
   `<script type="module">\n${script.replaceAll('</script', '<\\/script')}</script>`);
 

@@ -11,7 +11,7 @@ import ts from 'typescript';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const folders = ['web', 'web/page', 'web/figure', 'web/take', 'web/experiments', 'web/editor', 'web/npm',
-  'assets/article', 'tests/web', 'tests/web/fixtures'];
+  'web/manual/theme', 'assets/article', 'tests/web', 'tests/web/fixtures'];
 
 const scripts = folders.flatMap((folder) => readdirSync(join(root, folder)).sort()
   .filter((name) => /\.m?js$/.test(name)).map((name) => `${folder}/${name}`));
