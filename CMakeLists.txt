@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-# The launcher has the version too, because it prints it before anything is built.
+# The only place of the version: the launcher reads it from this line.
 project(Raftarium VERSION 0.1.0 DESCRIPTION "A Raft laboratory" LANGUAGES CXX)
 
 # Other projects (add_subdirectory, FetchContent) get only the library.
@@ -20,17 +20,20 @@ option(RAFTARIUM_FUZZ "Instrument the engine for libFuzzer, and build the fuzzer
 set(RAFTARIUM_IMGUI_DIR "" CACHE PATH "A Dear ImGui source tree, 1.92 or newer; found or fetched when empty")
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/engine/cmake ${PROJECT_SOURCE_DIR}/viz/cmake)
+include(RaftariumPlatform)
 include(RaftariumOptions)
 include(RaftariumCache)
 include(RaftariumPrecompiled)
 include(RaftariumUnits)
 include(RaftariumEmbed)
 include(RaftariumModule)
+include(RaftariumWindows)
 include(RaftariumDependencies)
 if(RAFTARIUM_LAB AND RAFTARIUM_VIZ)
   include(RaftariumImgui)
   include(RaftariumFonts)
   include(RaftariumGif)
+  include(RaftariumPng)
 endif()
 
 # Modules. A folder without a CMakeLists.txt is skipped.
@@ -49,7 +52,7 @@ endif()
 foreach(module json sim lab hunt measure tables classroom)
   raftarium_add_folder(engine/world/${module})
 endforeach()
-foreach(module archive formats output logs check gradebook cli cluster)
+foreach(module archive formats platform output logs check gradebook cli cluster)
   raftarium_add_folder(engine/tools/${module})
 endforeach()
 

@@ -1,5 +1,5 @@
 # Header-only libraries from the system: nlohmann_json, CLI11, pcg, Asio, doctest. Natively the compiler finds
-# them by itself. em++ must not see /usr/include, whose C library is another one, so it reaches them
+# them by itself. em++ and MinGW must not see /usr/include, whose C library is another one, so they reach them
 # through a folder of links in the build tree.
 
 include_guard(GLOBAL)
@@ -14,7 +14,7 @@ function(_raftarium_headers package probe)
     message(FATAL_ERROR "${probe} was not found: install ${package} (Debian's name for it), or say where "
                         "it is with -D${variable}=FOLDER")
   endif()
-  if(EMSCRIPTEN)
+  if(RAFTARIUM_FROM_SOURCES)
     set(links ${CMAKE_BINARY_DIR}/host-headers)
     file(MAKE_DIRECTORY ${links})
     foreach(link IN LISTS ARGN)
@@ -32,7 +32,7 @@ if(NOT RAFTARIUM_LAB)
 endif()
 _raftarium_headers(nlohmann-json3-dev nlohmann/json.hpp nlohmann)
 _raftarium_headers(libcli11-dev CLI/CLI.hpp CLI)
-if(NOT EMSCRIPTEN)
+if(RAFTARIUM_HAS_PROCESSES)
   _raftarium_headers(libasio-dev asio.hpp)
 endif()
 if(RAFTARIUM_TESTS)

@@ -1,11 +1,11 @@
 # raftarium::md4c: reads Markdown, of which lessons are made.
 #
-# Natively the system's. em++ has none, so there it is compiled from sources: RAFTARIUM_MD4C_DIR or, when that is
+# The system's. For WebAssembly and Windows it is compiled from sources: RAFTARIUM_MD4C_DIR or, when that is
 # empty, where RaftariumSources.cmake puts them.
 
 include_guard(GLOBAL)
 
-if(NOT EMSCRIPTEN)
+if(NOT RAFTARIUM_FROM_SOURCES)
   find_path(MD4C_INCLUDE_DIR md4c.h)
   find_library(MD4C_LIBRARY md4c)
   if(NOT MD4C_INCLUDE_DIR OR NOT MD4C_LIBRARY)
@@ -20,7 +20,7 @@ if(NOT EMSCRIPTEN)
   return()
 endif()
 
-set(RAFTARIUM_MD4C_DIR "" CACHE PATH "An md4c source tree, for WebAssembly; fetched when empty")
+set(RAFTARIUM_MD4C_DIR "" CACHE PATH "An md4c source tree, for WebAssembly and Windows; fetched when empty")
 set(_md4c ${RAFTARIUM_MD4C_DIR})
 if(NOT _md4c)
   include(RaftariumSources)

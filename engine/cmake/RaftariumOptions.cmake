@@ -119,3 +119,10 @@ if(EMSCRIPTEN)
       "${CMAKE_COMMAND} -E env NODE_PATH=/usr/share/nodejs")
   endif()
 endif()
+
+if(MINGW)
+  # A unit of many sources has more sections than the ordinary object format can count.
+  add_compile_options($<$<COMPILE_LANGUAGE:C,CXX>:-Wa,-mbig-obj>)
+  # No DLL to install, and the stack that Linux gives each thread: deep scenarios need more than MinGW's 2 MiB.
+  add_link_options(-static LINKER:--stack,8388608)
+endif()

@@ -1,11 +1,11 @@
 # raftarium::zlib: compression for links.
 #
-# Natively the system's. em++ has none of its own, so there it is compiled from sources: RAFTARIUM_ZLIB_DIR or, when
-# that is empty, where RaftariumSources.cmake puts them.
+# The system's. For WebAssembly and Windows it is compiled from sources: RAFTARIUM_ZLIB_DIR or, when that is
+# empty, where RaftariumSources.cmake puts them.
 
 include_guard(GLOBAL)
 
-if(NOT EMSCRIPTEN)
+if(NOT RAFTARIUM_FROM_SOURCES)
   find_package(ZLIB)
   if(NOT ZLIB_FOUND)
     message(FATAL_ERROR "zlib was not found: install zlib1g-dev (Debian's name for it)")
@@ -18,7 +18,7 @@ if(NOT EMSCRIPTEN)
   return()
 endif()
 
-set(RAFTARIUM_ZLIB_DIR "" CACHE PATH "A zlib source tree, for WebAssembly; fetched when empty")
+set(RAFTARIUM_ZLIB_DIR "" CACHE PATH "A zlib source tree, for WebAssembly and Windows; fetched when empty")
 set(_zlib ${RAFTARIUM_ZLIB_DIR})
 if(NOT _zlib)
   include(RaftariumSources)

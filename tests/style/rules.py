@@ -20,7 +20,7 @@ def rule(title):
 LAYERS = {
     "core": ("base", "raft", "storage", "kv", "member"),
     "world": ("json", "sim", "lab", "hunt", "measure", "tables", "classroom"),
-    "tools": ("archive", "formats", "output", "logs", "check", "gradebook", "cluster", "cli"),
+    "tools": ("archive", "formats", "platform", "output", "logs", "check", "gradebook", "cluster", "cli"),
 }
 FOLDERS = {module: f"engine/{layer}/{module}" for layer, modules in LAYERS.items() for module in modules}
 # Module -> modules that it may include.
@@ -33,7 +33,8 @@ ENGINE_ARROWS = {
     "sim": {"member", "raft", "storage", "kv", "base"},
     "archive": {"base"},
     "formats": {"base"},
-    "output": {"base"},
+    "platform": {"base"},
+    "output": {"platform", "base"},
     "json": {"base"},
     "lab": {"json", "sim", "member", "raft", "storage", "kv", "base"},
     "hunt": {"lab", "json", "sim", "member", "raft", "storage", "kv", "base"},
@@ -46,7 +47,7 @@ ENGINE_ARROWS = {
                   "base"},
     "cluster": {"member", "storage", "raft", "kv", "base"},
     "cli": {"archive", "formats", "check", "classroom", "gradebook", "hunt", "logs", "lab", "json", "sim", "member",
-            "measure", "output", "tables", "raft", "storage", "kv", "base"},
+            "measure", "output", "platform", "tables", "raft", "storage", "kv", "base"},
 }
 ARROWS = {
     **ENGINE_ARROWS,
@@ -56,7 +57,8 @@ ARROWS = {
     "experiment": {"viz", "measure", "lab", "json", "sim", "raft", "base"},
     "log_editor": {"viz", "tables", "classroom", "lab", "json", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
-                                             "experiment", "log_editor", "measure", "hunt", "output", "fonts"},
+                                             "experiment", "log_editor", "measure", "hunt", "output", "platform",
+                                             "fonts"},
     "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs",
             "experiment", "log_editor", "measure", "tables", "base", "fonts"},
 }
@@ -81,6 +83,7 @@ MAINS = ("engine/tools/cli/main.cpp", "engine/tools/cluster/main.cpp", "viz/desk
 PROCESS = "engine/tools/check/run/process.cpp"  # starts foreign programs
 CONFINEMENT = "engine/tools/check/run/confinement."  # separates them from the system
 OUTPUT = "engine/tools/output/"  # writes the files of all commands
+PLATFORM = "engine/tools/platform/"  # has a source for each system
 LIBRARIES = {
     "nlohmann/": ("engine/world/json/", "engine/world/lab/", "engine/world/hunt/", "engine/world/classroom/",
                   "engine/world/measure/", "engine/world/tables/", "engine/tools/logs/", "engine/tools/gradebook/",
@@ -108,17 +111,19 @@ LIBRARIES = {
     "raft/fixture.h": ("tests/bench/",),
     # POSIX, for the real disk and for programs.
     "spawn.h": ("viz/desktop/",),
-    "pthread.h": (OUTPUT,),
-    "fcntl.h": ("engine/core/storage/", PROCESS, CONFINEMENT, OUTPUT, "viz/desktop/", "tests/"),
+    "pthread.h": (PLATFORM,),
+    "fcntl.h": ("engine/core/storage/", PROCESS, CONFINEMENT, PLATFORM, "viz/desktop/", "tests/"),
     "unistd.h": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/",
-                 CONFINEMENT, OUTPUT, "tests/"),
+                 CONFINEMENT, PLATFORM, "tests/"),
     "grp.h": (CONFINEMENT,),
     "poll.h": (PROCESS,),
-    "sched.h": (CONFINEMENT, "engine/tools/cli/available_cores.cpp"),
+    "sched.h": (CONFINEMENT, PLATFORM),
     "dirent.h": ("engine/core/storage/", "tests/"),
     "dlfcn.h": ("tests/cluster/",),    # to make syncs slow
-    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", OUTPUT,
+    "sys/": ("engine/core/storage/", PROCESS, "engine/tools/cli/", "engine/tools/cluster/", "viz/desktop/", PLATFORM,
              CONFINEMENT, "tests/"),
+    "windows.h": (PLATFORM, "viz/desktop/"),
+    "io.h": (PLATFORM,),
     "netinet/": ("engine/tools/cluster/", "tests/bench/"),
 }
 _IMGUI = re.compile(r"imgui(_[a-z0-9_]+)?\.h$")
@@ -354,7 +359,7 @@ _OUTPUT = [
 # check.cpp prints before it ends the program. The modules in _MAY_CATCH use libraries that throw.
 _MAY_PRINT = ("engine/tools/cli/", "engine/core/base/check.cpp")
 # A program on real machines has clocks, threads and a log of its own. Searches are told when their time is over.
-_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS, OUTPUT + "temporary.cpp")
+_REAL = ("engine/tools/cluster/", "engine/tools/cli/stopwatch.cpp", PROCESS, PLATFORM, OUTPUT + "temporary.cpp")
 _MAY_CATCH = ("engine/world/json/", "engine/world/lab/", "engine/world/classroom/", "engine/tools/gradebook/",
               "engine/tools/cli/")
 # The JSON writer prints the screen's coordinates. It computes nothing with them.
@@ -384,7 +389,7 @@ _WRITES = re.compile(
     r"|tmpfile|temp_directory_path|\w+_write_to_file)\b(?!>)|\b(?:fs|filesystem)::copy\b"
     r"|\bfopen\s*\((?![^;]*\"rb?\")")
 # A member's storage and the real cluster, which is the library's example, have their own rules for durability.
-_MAY_WRITE = (OUTPUT, "engine/core/storage/", "engine/tools/cluster/",
+_MAY_WRITE = (OUTPUT, PLATFORM, "engine/core/storage/", "engine/tools/cluster/",
               CONFINEMENT)  # sets its user namespace up through /proc
 _MAY_COPY = "engine/tools/cli/program_archives.cpp"  # into a new temporary folder, with the files' permissions
 

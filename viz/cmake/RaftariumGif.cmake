@@ -1,11 +1,11 @@
 # raftarium::cgif: encodes GIF.
 #
-# Natively the system's. em++ has none, so there it is compiled from sources: RAFTARIUM_CGIF_DIR or, when that is
+# The system's. For WebAssembly and Windows it is compiled from sources: RAFTARIUM_CGIF_DIR or, when that is
 # empty, where RaftariumSources.cmake puts them.
 
 include_guard(GLOBAL)
 
-if(NOT EMSCRIPTEN)
+if(NOT RAFTARIUM_FROM_SOURCES)
   find_path(CGIF_INCLUDE_DIR cgif.h)
   find_library(CGIF_LIBRARY cgif)
   if(NOT CGIF_INCLUDE_DIR OR NOT CGIF_LIBRARY)
@@ -19,7 +19,7 @@ if(NOT EMSCRIPTEN)
   return()
 endif()
 
-set(RAFTARIUM_CGIF_DIR "" CACHE PATH "A cgif source tree, for WebAssembly; fetched when empty")
+set(RAFTARIUM_CGIF_DIR "" CACHE PATH "A cgif source tree, for WebAssembly and Windows; fetched when empty")
 set(_cgif ${RAFTARIUM_CGIF_DIR})
 if(NOT _cgif)
   include(RaftariumSources)

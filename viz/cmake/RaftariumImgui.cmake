@@ -39,10 +39,14 @@ if(_version LESS _imgui_minimum)
                       "with -DRAFTARIUM_VIZ=OFF.")
 endif()
 
-# imgui_demo.cpp holds a few small functions that the core calls; its windows are compiled out. no_tables.cpp comes
-# before imgui_tables.cpp, so that the linker finds its functions first.
-add_library(raftarium_imgui STATIC ${CMAKE_CURRENT_LIST_DIR}/imgui/no_tables.cpp
-  ${CMAKE_CURRENT_LIST_DIR}/imgui/no_widgets.cpp
+# imgui_demo.cpp holds a few small functions that the core calls; its windows are compiled out. In the page,
+# no_tables.cpp comes before imgui_tables.cpp, so that the linker finds its functions first. The window does without
+# that saving, because linkers for Windows and macOS treat weak functions differently.
+set(_no_tables)
+if(EMSCRIPTEN)
+  set(_no_tables ${CMAKE_CURRENT_LIST_DIR}/imgui/no_tables.cpp)
+endif()
+add_library(raftarium_imgui STATIC ${_no_tables} ${CMAKE_CURRENT_LIST_DIR}/imgui/no_widgets.cpp
   ${_imgui}/imgui.cpp ${_imgui}/imgui_demo.cpp ${_imgui}/imgui_draw.cpp ${_imgui}/imgui_tables.cpp
   ${_imgui}/imgui_widgets.cpp ${_imgui}/misc/cpp/imgui_stdlib.cpp)
 add_library(raftarium::imgui ALIAS raftarium_imgui)
@@ -61,9 +65,9 @@ set(_imgui_targets raftarium_imgui)
 
 # The window. The page needs none of this: it has a renderer and input of its own (web/).
 if(NOT EMSCRIPTEN)
-  find_package(glfw3 3.3)
+  include(RaftariumGlfw)
   find_package(OpenGL)
-  if(NOT glfw3_FOUND OR NOT OPENGL_FOUND)
+  if(NOT TARGET glfw OR NOT OPENGL_FOUND)
     message(FATAL_ERROR "The window needs GLFW and OpenGL: install libglfw3-dev and libgl1-mesa-dev (Debian's "
                         "names), or leave the front end out with -DRAFTARIUM_VIZ=OFF.")
   endif()

@@ -7,6 +7,6 @@ raftarium_module(
     refcount.h result.h text.h
   INNER_HEADERS check.h duration.h encoding.h function_ref.h sort.h)
 # Public headers include pcg_random.hpp.
-if(NOT RAFTARIUM_libpcg_cpp_dev_INCLUDE STREQUAL "/usr/include" AND NOT EMSCRIPTEN)
+if(NOT RAFTARIUM_libpcg_cpp_dev_INCLUDE STREQUAL "/usr/include" AND NOT RAFTARIUM_FROM_SOURCES)
   target_include_directories(raftarium_base SYSTEM PUBLIC $<BUILD_INTERFACE:${RAFTARIUM_libpcg_cpp_dev_INCLUDE}>)
 endif()

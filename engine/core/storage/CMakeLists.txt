@@ -1,7 +1,7 @@
-# The page has no durable disk, so its members use a MemoryDisk.
+# The page and Windows have no PosixDisk, so their members use a MemoryDisk.
 set(posix)
 set(posix_header)
-if(NOT EMSCRIPTEN)
+if(RAFTARIUM_HAS_REAL_DISK)
   set(posix posix_disk.cpp)
   set(posix_header posix_disk.h)
 endif()

@@ -1,8 +1,8 @@
-# Recordings can be read everywhere. Only native programs can start processes.
+# Recordings can be read everywhere. Only Linux can run the programs.
 set(native)
 set(native_headers)
 set(native_modules)
-if(NOT EMSCRIPTEN)
+if(RAFTARIUM_HAS_PROCESSES)
   file(GLOB stage_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/stages/*.json)
   raftarium_embed(NAME stage_scenarios FILES ${stage_scenarios})
   file(GLOB_RECURSE lab_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/kit/6.5840/*.go)
@@ -19,6 +19,9 @@ if(NOT EMSCRIPTEN)
     course/lab_solution.h run/command.h
     run/fit.h run/process.h run/recording_file.h run/run.h search/search.h search/stages.h search/storm.h)
   set(native_modules hunt logs output lab_sources stage_scenarios)
+elseif(NOT EMSCRIPTEN)
+  set(native run/recording_file.cpp)
+  set(native_headers run/recording_file.h)
 endif()
 
 raftarium_module(

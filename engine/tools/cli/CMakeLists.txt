@@ -1,23 +1,30 @@
-# Real disks exist only in native builds.
+# left_out.cpp names the commands and options that a system lacks.
 set(native)
 if(NOT EMSCRIPTEN)
-  set(native data_directory.cpp grade.cpp grade_output.cpp hand_in_files.cpp logs.cpp wal.cpp)
-  list(APPEND native check.cpp export_recording.cpp grade_programs.cpp program_files.cpp)
-  list(APPEND native program_archives.cpp)
+  set(native export_recording.cpp grade.cpp grade_output.cpp hand_in_files.cpp logs.cpp)
+endif()
+if(RAFTARIUM_HAS_REAL_DISK)
+  list(APPEND native data_directory.cpp wal.cpp)
+endif()
+if(RAFTARIUM_HAS_PROCESSES)
+  list(APPEND native check.cpp grade_programs.cpp program_archives.cpp program_files.cpp)
 endif()
 raftarium_module(
   NAME cli
   SOURCES
     bugs.cpp compare.cpp exercise.cpp explore.cpp export.cpp extensions.cpp fuzz.cpp hunting.cpp measure.cpp
     measure_plan.cpp measure_runs.cpp measure_text.cpp option_rules.cpp printable_stream.cpp run.cpp shards.cpp
-    share.cpp stopwatch.cpp usage.cpp ask.cpp available_cores.cpp ${native}
+    share.cpp stopwatch.cpp usage.cpp ask.cpp available_cores.cpp left_out.cpp ${native}
   HEADERS ask.h commands.h hunts.h measure.h measure_runs.h option_rules.h printable_stream.h programs.h usage.h
-    available_cores.h
-  DEPENDS archive check classroom gradebook hunt logs lab measure output sim storage tables
+    available_cores.h left_out.h
+  DEPENDS archive check classroom gradebook hunt logs lab measure output platform sim storage tables
   EXCEPTIONS)
+target_compile_definitions(raftarium_cli PUBLIC
+  RAFTARIUM_HAS_PROCESSES=$<BOOL:${RAFTARIUM_HAS_PROCESSES}> RAFTARIUM_HAS_REAL_DISK=$<BOOL:${RAFTARIUM_HAS_REAL_DISK}>)
 
 raftarium_executable(NAME raftarium-cli SOURCES main.cpp DEPENDS cli EXCEPTIONS)
 target_compile_definitions(raftarium-cli PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
+raftarium_windows_program(raftarium-cli NAME raftarium DESCRIPTION "Raftarium on the command line")
 
 target_compile_options(raftarium_cli PRIVATE ${RAFTARIUM_ONCE_FLAGS})
 target_compile_options(raftarium-cli PRIVATE ${RAFTARIUM_ONCE_FLAGS})
@@ -26,7 +33,7 @@ if(EMSCRIPTEN)
 endif()
 
 # The autograder for Gradescope: the same program, linked statically to run on any Linux, and two scripts.
-if(NOT EMSCRIPTEN AND NOT RAFTARIUM_SANITIZE)
+if(RAFTARIUM_HAS_PROCESSES AND NOT RAFTARIUM_SANITIZE)
   raftarium_executable(
     NAME raftarium-autograder SOURCES main.cpp autograder/no_markdown.cpp DEPENDS cli EXCEPTIONS)
   target_compile_definitions(raftarium-autograder PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")

@@ -1,11 +1,10 @@
 #include "cli/available_cores.h"
 
-#include <sched.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
-#include <thread>
+
+#include "platform/cores.h"
 
 namespace raftarium::cli {
 
@@ -24,14 +23,6 @@ std::optional<std::int64_t> quota_of_cgroup(const std::filesystem::path& folder)
   // The kernel's periods last at least a millisecond.
   if (quota_us <= 0 || period_us < 1000) return std::nullopt;
   return std::max<std::int64_t>(quota_us / (period_us / 1000), 1);
-}
-
-std::size_t cores_in_affinity_mask() {
-#ifndef __EMSCRIPTEN__
-  cpu_set_t mask;
-  if (::sched_getaffinity(0, sizeof mask, &mask) == 0) return static_cast<std::size_t>(CPU_COUNT(&mask));
-#endif
-  return std::max(1U, std::thread::hardware_concurrency());
 }
 
 }  // namespace
@@ -57,7 +48,7 @@ std::optional<std::int64_t> cpu_quota(const std::string& root) {
 }
 
 std::size_t available_cores(const std::string& root) {
-  const std::size_t cores = cores_in_affinity_mask();
+  const std::size_t cores = platform::cores_in_affinity_mask();
   const auto quota = cpu_quota(root);
   if (!quota || *quota / 1000 >= static_cast<std::int64_t>(cores)) return cores;
   return static_cast<std::size_t>((*quota + 999) / 1000);

@@ -2,8 +2,6 @@
 
 #include "hunt/storms/fuzz.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -23,8 +21,10 @@
 #include "cli/stopwatch.h"
 #include "hunt/storms/shorten.h"
 #include "json/did_you_mean.h"
+#include "json/given_file.h"
 #include "json/json_reader.h"
 #include "logs/why/wording.h"
+#include "platform/console.h"
 
 namespace raftarium::cli {
 
@@ -209,7 +209,7 @@ int merge_shards(const FuzzRequest& request, std::ostream& out, std::ostream& er
   return status_of_merge(*all, exit_status_of(*all), err);
 }
 
-// A failed CHECK of the engine is a finding too. Only write() may be called here.
+// A failed CHECK of the engine is a finding too. This is a signal handler, so it must not allocate.
 void tell_seed_of_abort(int /*signal*/) {
   const auto seed = hunt::seed_in_play();
   if (!seed) return;
@@ -218,8 +218,7 @@ void tell_seed_of_abort(int /*signal*/) {
   char* end = std::copy(kWords.begin(), kWords.end(), line.data());
   end = std::to_chars(end, line.data() + line.size() - 1, *seed).ptr;
   *end++ = '\n';
-  [[maybe_unused]] const auto written =
-      write(STDERR_FILENO, line.data(), static_cast<std::size_t>(end - line.data()));
+  platform::write_error_unbuffered({line.data(), static_cast<std::size_t>(end - line.data())});
 }
 
 class Fuzzing {
@@ -289,7 +288,7 @@ class Fuzzing {
     progress_.clear();
     const std::string name = base::text(plan_.opening ? plan_.opening->name + "_" : "", plan_.profile->name,
                                         "_", finding.seed, ".json");
-    const std::string file = (std::filesystem::path(request_.out) / name).string();
+    const std::string file = json::with_slashes((std::filesystem::path(request_.out) / name).string());
     if (const auto status = save_scenario(shortened.scenario, file); !status) {
       err_ << "fuzz: " << status.error().message << '\n';
       return false;

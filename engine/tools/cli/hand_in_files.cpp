@@ -46,7 +46,7 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
       if (gradebook::is_hidden_file(at->path().filename().string())) {
         if (at->is_directory()) at.disable_recursion_pending();
       } else if (at->is_regular_file()) {
-        found.push_back(at->path().string());
+        found.push_back(json::with_slashes(at->path().string()));
       }
       if (found.size() > kMostFiles)
         return base::Error{base::printable(path) + ": expected at most " + std::to_string(kMostFiles) +

@@ -1,6 +1,3 @@
-#include <sys/select.h>
-#include <unistd.h>
-
 #include <algorithm>
 #include <filesystem>
 #include <optional>
@@ -12,6 +9,7 @@
 #include "base/escape.h"
 #include "base/text.h"
 #include "cli/commands.h"
+#include "cli/stopwatch.h"
 #include "json/did_you_mean.h"
 #include "logs/lines/tables.h"
 #include "logs/merge/files.h"
@@ -22,6 +20,7 @@
 #include "logs/tell/reproduce.h"
 #include "logs/why/wording.h"
 #include "output/files.h"
+#include "platform/console.h"
 
 namespace raftarium::cli {
 
@@ -165,16 +164,9 @@ base::Status write_files(const logs::Account& account, const LogsRequest& reques
 
 // Waits up to `most_us` for standard input, or just waits. Returns nullopt at the end of the input.
 std::optional<std::string> wait(bool for_input, std::int64_t most_us) {
-  fd_set inputs;
-  FD_ZERO(&inputs);
-  if (for_input) FD_SET(STDIN_FILENO, &inputs);
-  timeval left{most_us / 1'000'000, most_us % 1'000'000};
-  if (::select(for_input ? STDIN_FILENO + 1 : 0, &inputs, nullptr, nullptr, &left) <= 0) return "";
-  std::string bytes(std::size_t{1} << 20U, '\0');
-  const ssize_t size = ::read(STDIN_FILENO, bytes.data(), bytes.size());
-  if (size <= 0) return std::nullopt;
-  bytes.resize(static_cast<std::size_t>(size));
-  return bytes;
+  if (for_input) return platform::wait_for_input(most_us);
+  sleep_us(most_us);
+  return "";
 }
 
 // Runs until it is interrupted, or the input ends and no files are watched.

@@ -13,12 +13,14 @@
 #include "cli/ask.h"
 #include "cli/commands.h"
 #include "cli/hunts.h"
+#include "cli/left_out.h"
 #include "cli/measure.h"
 #include "cli/option_rules.h"
 #include "cli/printable_stream.h"
 #include "cli/usage.h"
 #include "measure/experiment.h"
 #include "output/temporary.h"
+#include "platform/console.h"
 #ifndef __EMSCRIPTEN__
 #include "cli/programs.h"
 #endif
@@ -370,6 +372,7 @@ void add_program_grading(CLI::App& grade, raftarium::cli::ProgramGrading& gradin
 
 int main(int argc, char** argv) {
   using namespace raftarium;  // NOLINT(google-build-using-namespace): this is the whole program
+  platform::set_up_console();
   std::set_new_handler(out_of_memory);
   CLI::App program{"Raftarium on the command line: plays scenarios, reads cluster logs, grades exercises."};
   program.name("raftarium");
@@ -498,7 +501,7 @@ int main(int argc, char** argv) {
   cli::ProgramGrading program_grading;
   add_program_grading(*grade, program_grading);
   cli::CheckRequest to_check;
-  const CLI::App* check = add_check(program, to_check);
+  [[maybe_unused]] const CLI::App* check = add_check(program, to_check);
   // Everything after "--" is the command line of the program to check.
   char** const dashes = std::find(argv, argv + argc, std::string_view("--"));
   if (dashes != argv + argc && argv[1] == std::string_view("check")) {
@@ -559,6 +562,11 @@ int main(int argc, char** argv) {
 
   cli::PrintableStream out(std::cout);
   cli::PrintableStream err(std::cerr);
+  cli::mark_left_out(program);
+  if (const auto refusal = cli::refuse_left_out({argv + 1, argv + argc})) {
+    err << *refusal << '\n';
+    return 2;
+  }
   try {
     program.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
@@ -575,14 +583,18 @@ int main(int argc, char** argv) {
     if (program.got_subcommand(advice.command)) memory_advice = advice.text;
   }
 #ifndef __EMSCRIPTEN__
-  if (*check) return ended(out, cli::check_program(to_check, out, err));
-  if (program_grading.is_wanted)
-    return ended(out, cli::grade_programs(to_grade, program_grading, out, err));
+  if constexpr (cli::kHasProcesses) {
+    if (*check) return ended(out, cli::check_program(to_check, out, err));
+    if (program_grading.is_wanted)
+      return ended(out, cli::grade_programs(to_grade, program_grading, out, err));
+  }
   if (const auto status = *export_it ? cli::export_recording(request, out, err) : std::nullopt)
     return ended(out, *status);
   if (*grade) return ended(out, cli::grade(to_grade, out, err));
   if (*logs) return ended(out, cli::read_logs(logs_request, out, err));
-  if (*wal) return ended(out, cli::wal(log, out, err));
+  if constexpr (cli::kHasRealDisk) {
+    if (*wal) return ended(out, cli::wal(log, out, err));
+  }
 #endif
   if (*fuzz) return ended(out, cli::fuzz(to_fuzz, out, err));
   if (*measure_it) return ended(out, cli::measure_experiment(to_measure, out, err));

@@ -11,7 +11,7 @@
 #include "lab/telling/leases.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/play.h"
-#ifndef __EMSCRIPTEN__
+#if RAFTARIUM_HAS_REAL_DISK
 #include "cli/data_directory.h"
 #endif
 
@@ -156,7 +156,7 @@ bool is_schema(const std::string& text) {
 
 using Tell = std::function<void(const lab::StoryLine&)>;
 
-#ifndef __EMSCRIPTEN__
+#if RAFTARIUM_HAS_REAL_DISK
 
 // Describes what a member found on its disk.
 std::string describe(const storage::DurableStorage& storage) {
@@ -214,7 +214,7 @@ base::Result<lab::Played> play_on_disks(const RunOptions& options, const lab::Sc
 base::Result<lab::Played> play([[maybe_unused]] const RunOptions& options, const lab::Scenario& scenario,
                                [[maybe_unused]] std::ostream& out, [[maybe_unused]] std::ostream& err,
                                const Tell& tell) {
-#ifndef __EMSCRIPTEN__
+#if RAFTARIUM_HAS_REAL_DISK
   if (!options.data.empty()) return play_on_disks(options, scenario, out, err, tell);
 #endif
   return lab::play(scenario, tell);

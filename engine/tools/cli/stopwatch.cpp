@@ -1,11 +1,11 @@
 #include "cli/stopwatch.h"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <chrono>
-#include <cstdio>
 #include <ostream>
+#include <thread>
+
+#include "platform/console.h"
 
 namespace raftarium::cli {
 
@@ -26,7 +26,9 @@ bool Stopwatch::is_over() const {
   return Interruption::has_come() || (limit_ms_ > 0 && elapsed_ms() >= limit_ms_);
 }
 
-ProgressLine::ProgressLine(std::ostream& err) : err_(err), on_terminal_(isatty(STDERR_FILENO) != 0) {}
+void sleep_us(std::int64_t time_us) { std::this_thread::sleep_for(std::chrono::microseconds(time_us)); }
+
+ProgressLine::ProgressLine(std::ostream& err) : err_(err), on_terminal_(platform::error_is_terminal()) {}
 
 bool ProgressLine::is_due() const { return since_last_.elapsed_ms() >= (on_terminal_ ? 250 : 30'000); }
 
@@ -40,7 +42,7 @@ void ProgressLine::show(const std::string& line) {
 
 // `err_` would escape the control characters.
 void ProgressLine::clear() {
-  if (is_shown_) std::fputs("\r\033[K", stderr);
+  if (is_shown_) platform::write_error_unbuffered("\r\033[K");
   is_shown_ = false;
 }
 

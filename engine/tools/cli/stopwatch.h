@@ -24,6 +24,8 @@ class Stopwatch {
   std::int64_t limit_ms_;
 };
 
+void sleep_us(std::int64_t time_us);
+
 // A line of progress that replaces itself on a terminal. Elsewhere there is a new line every 30 seconds.
 class ProgressLine {
  public:

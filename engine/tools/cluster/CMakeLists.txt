@@ -1,5 +1,5 @@
 # `raftarium cluster`, which is also the library's example: it uses only public headers, and Asio for networking.
-if(EMSCRIPTEN)
+if(NOT RAFTARIUM_HAS_PROCESSES)
   return()
 endif()
 # For other programs that watch a cluster: its plan, and a client for its members.

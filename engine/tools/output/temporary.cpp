@@ -1,23 +1,17 @@
 #include "output/temporary.h"
 
-#include <fcntl.h>
-#include <pthread.h>
-#include <sys/wait.h>
-#include <unistd.h>
-
-#include <array>
 #include <atomic>
-#include <cerrno>
-#include <csignal>
-#include <cstdlib>
+#include <chrono>
 #include <filesystem>
 #include <map>
 #include <mutex>
 #include <set>
 #include <system_error>
+#include <thread>
 #include <utility>
 
-#include "base/encoding.h"
+#include "platform/files.h"
+#include "platform/signals.h"
 
 namespace raftarium::output {
 
@@ -25,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr unsigned kRetryUs = 10'000;
+constexpr std::chrono::milliseconds kRetryPause{10};
 
 struct Registry {
   std::mutex mutex;
@@ -59,102 +53,37 @@ void make_removable(const fs::path& folder) {
 // Tries again, because a process that was just killed may still add a file.
 void remove_path(const std::string& path) {
   constexpr int kTries = 20;
-  if (::unlink(path.c_str()) == 0 || errno == ENOENT) return;
+  if (platform::remove_file(path.c_str())) return;
   for (int i = 0; i < kTries; ++i) {
     std::error_code error;
     fs::remove_all(path, error);
     if (!error) return;
     make_removable(path);
-    if (i > 0) ::usleep(kRetryUs);
+    if (i > 0) std::this_thread::sleep_for(kRetryPause);
   }
 }
 
-#ifndef __EMSCRIPTEN__
-
-pid_t handling_process = 0;
-std::array<int, 2> signal_pipe{-1, -1};  // from the handler to the thread that cleans up
-
-void end_by_signal(int number) {
-  std::signal(number, SIG_DFL);
-  std::raise(number);
-}
-
-void on_ending_signal(int number) {
-  // A forked child has this handler until it executes its program.
-  if (::getpid() != handling_process) return end_by_signal(number);
-  if (number != SIGPIPE && number != SIGQUIT && stops_gracefully.exchange(false)) {
+platform::Reaction react_to_signal(bool can_wait) {
+  if (can_wait && stops_gracefully.exchange(false)) {
     is_interrupted = true;
-    return;
+    return platform::Reaction::Continue;
   }
-  if (is_ending.exchange(true)) return;
-  const int saved = errno;
-  const auto byte = static_cast<char>(number);
-  if (open_items == 0 || ::write(signal_pipe[1], &byte, 1) != 1) end_by_signal(number);
-  errno = saved;
+  if (is_ending.exchange(true)) return platform::Reaction::Continue;
+  return open_items == 0 ? platform::Reaction::EndNow : platform::Reaction::CleanUpAndEnd;
 }
 
-// A handler may neither lock nor allocate, so this thread does the work. It keeps the lock until the program ends.
-void* clean_up_after_signal(void* /*unused*/) {
-  char number = 0;
-  while (::read(signal_pipe[0], &number, 1) != 1) {
-    if (errno != EINTR) return nullptr;
-  }
+// Keeps the lock until the program ends.
+void clean_up() {
   Registry& all = registry();
   all.mutex.lock();
-  for (const auto& [pid, signal] : all.children) {
-    ::kill(-pid, signal);
-    ::kill(pid, signal);
-  }
-  int tries_left = 200;
-  for (const auto& child : all.children) {
-    while (::waitpid(child.first, nullptr, WNOHANG) == 0 && tries_left-- > 0) ::usleep(kRetryUs);
-  }
+  platform::stop_children(all.children);
   for (const std::string& path : all.paths) remove_path(path);
-  end_by_signal(number);
-  ::_exit(128 + number);  // process 1 of a container is immune to its own signals
-}
-
-void set_handler(int number, void (*handler)(int), bool only_if_default) {
-  struct sigaction action {};
-  ::sigaction(number, nullptr, &action);
-  if (only_if_default && action.sa_handler != SIG_DFL) return;
-  action.sa_handler = handler;
-  action.sa_flags = SA_RESTART;
-  ::sigaction(number, &action, nullptr);
-}
-
-// Returns false if the system has no room for the thread. Signals then end the program at once.
-bool install_handlers() {
-  // Not SIG_IGN, which the programs that we start would inherit.
-  set_handler(
-      SIGXFSZ, [](int) {}, /*only_if_default=*/true);
-  handling_process = ::getpid();
-  pthread_t thread{};
-  if (::pipe2(signal_pipe.data(), O_CLOEXEC) != 0 ||
-      ::pthread_create(&thread, nullptr, clean_up_after_signal, nullptr) != 0)
-    return false;
-  ::pthread_detach(thread);
-  for (const int number : {SIGINT, SIGTERM, SIGHUP, SIGQUIT, SIGPIPE})
-    set_handler(number, on_ending_signal, /*only_if_default=*/true);
-  return true;
 }
 
 bool has_handlers() {
-  static const bool kInstalled = install_handlers();
+  static const bool kInstalled = platform::handle_endings({react_to_signal, clean_up});
   return kInstalled;
 }
-
-// A script's background jobs start with SIGINT ignored, but `kill -INT` shall still stop their searches.
-void listen_for_interrupt() {
-  if (has_handlers()) set_handler(SIGINT, on_ending_signal, /*only_if_default=*/false);
-}
-
-#else  // WebAssembly receives no signals
-
-bool has_handlers() { return false; }
-void listen_for_interrupt() {}
-
-#endif
 
 }  // namespace
 
@@ -165,7 +94,7 @@ CriticalSection::CriticalSection() {
   handle_signals();
   // The handler sets is_ending before it reads open_items, so at least one of the two sees the other.
   ++open_items;
-  while (is_ending) ::usleep(kRetryUs);
+  while (is_ending) std::this_thread::sleep_for(kRetryPause);
   registry().mutex.lock();
 }
 
@@ -176,14 +105,10 @@ CriticalSection::~CriticalSection() {
 }
 
 base::Result<std::unique_ptr<TemporaryPath>> TemporaryPath::make_folder(const std::string& prefix) {
-  const char* const given = std::getenv("TMPDIR");
-  std::error_code error;
-  const std::string parent = fs::absolute(given != nullptr && *given != 0 ? given : "/tmp", error);
-  std::string path = parent + "/" + prefix + std::string(6, 'X');
   const CriticalSection critical;
-  if (::mkdtemp(path.data()) != nullptr) return std::make_unique<TemporaryPath>(std::move(path));
-  const std::string reason = std::generic_category().message(errno);
-  return base::Error{"no folder can be made in " + base::printable(parent) + ": " + reason};
+  auto path = platform::make_temporary_folder(prefix);
+  if (!path) return path.error();
+  return std::make_unique<TemporaryPath>(std::move(*path));
 }
 
 TemporaryPath::TemporaryPath(std::string path) : path_(std::move(path)) {
@@ -214,7 +139,8 @@ ChildGuard::~ChildGuard() {
 Interruption::Interruption() {
   is_interrupted = false;
   stops_gracefully = true;
-  listen_for_interrupt();
+  // A script's background jobs start with SIGINT ignored, but `kill -INT` shall still stop their searches.
+  if (has_handlers()) platform::handle_ignored_interrupt();
 }
 
 Interruption::~Interruption() { stops_gracefully = false; }
@@ -224,7 +150,7 @@ bool Interruption::has_come() { return is_interrupted; }
 void remove_temporary_files() {
   if (open_items == 0) return;
   const CriticalSection critical;
-  for (const std::string& path : registry().paths) ::unlink(path.c_str());
+  for (const std::string& path : registry().paths) platform::remove_file(path.c_str());
 }
 
 }  // namespace raftarium::output

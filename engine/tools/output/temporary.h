@@ -27,7 +27,7 @@ class CriticalSection {
 // Removes a file, or a folder with all that it contains, when this object or the program ends.
 class TemporaryPath {
  public:
-  // Creates a folder in TMPDIR or /tmp whose name begins with `prefix`.
+  // Creates a folder in TMPDIR, /tmp or %TEMP% whose name begins with `prefix`.
   static base::Result<std::unique_ptr<TemporaryPath>> make_folder(const std::string& prefix);
 
   explicit TemporaryPath(std::string path);

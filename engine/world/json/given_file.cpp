@@ -1,7 +1,9 @@
 #include "json/given_file.h"
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
+#include <filesystem>
 #include <memory>
 #include <system_error>
 
@@ -41,8 +43,15 @@ base::Result<std::string> read_given_file(const std::string& path, std::size_t m
                 (size > 0 ? std::to_string(size) : "more than " + std::to_string(most)));
 }
 
+// path::generic_string() would turn a network path's two leading backslashes into one slash.
+std::string with_slashes(std::string path) {
+  if constexpr (std::filesystem::path::preferred_separator != '/')
+    std::replace(path.begin(), path.end(), '\\', '/');
+  return path;
+}
+
 std::string given_name(const std::string& path) {
-  return path == "-" ? "standard input" : base::printable(path);
+  return path == "-" ? "standard input" : base::printable(with_slashes(path));
 }
 
 }  // namespace raftarium::json

@@ -14,6 +14,10 @@ base::Result<std::string> read_given_file(const std::string& path);
 // The same for files that may have up to `most_bytes`.
 base::Result<std::string> read_given_file(const std::string& path, std::size_t most_bytes);
 
+// Replaces the backslashes of a path on Windows. Logs and submissions get their names from the folders in their paths,
+// which are split at slashes.
+std::string with_slashes(std::string path);
+
 // The file's name in messages: one printable line, and "standard input" for "-".
 std::string given_name(const std::string& path);
 

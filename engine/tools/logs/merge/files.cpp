@@ -25,8 +25,8 @@ std::vector<std::string> files_of(const std::string& path, std::vector<std::stri
   fs::recursive_directory_iterator at(path, fs::directory_options::skip_permission_denied, error);
   for (; !error && at != fs::recursive_directory_iterator(); at.increment(error)) {
     std::error_code ignored;
-    if (at->is_regular_file(ignored) && !is_of_macos(at->path().string()))
-      files.push_back(at->path().string());
+    const std::string file = json::with_slashes(at->path().string());
+    if (at->is_regular_file(ignored) && !is_of_macos(file)) files.push_back(file);
     if (files.size() >= kMostFiles) {
       complaints.push_back(path + ": has more than " + std::to_string(kMostFiles) +
                            " files; the others are skipped");

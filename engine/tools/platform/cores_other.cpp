@@ -1,0 +1,11 @@
+#include <algorithm>
+#include <thread>
+
+#include "platform/cores.h"
+
+namespace raftarium::platform {
+
+// MinGW's library counts the cores in the affinity mask. macOS has no such mask.
+std::size_t cores_in_affinity_mask() { return std::max(1U, std::thread::hardware_concurrency()); }
+
+}  // namespace raftarium::platform
