@@ -2,17 +2,40 @@ if(NOT TARGET raftarium_viz)
   return()
 endif()
 
+# One header for each concern that differs between systems. This chooses the sources behind it.
+find_package(Threads REQUIRED)
+if(NOT TARGET PNG::PNG)
+  find_package(PNG REQUIRED)
+endif()
+set(libraries Threads::Threads PNG::PNG)
+# offscreen.h
+if(WIN32 OR APPLE)
+  set(sources offscreen_glfw.cpp)
+else()
+  find_package(OpenGL REQUIRED COMPONENTS EGL)
+  set(sources offscreen_egl.cpp)
+  list(APPEND libraries OpenGL::EGL)
+endif()
+# processes.h
+if(RAFTARIUM_HAS_PROCESSES)
+  list(APPEND sources helper_process.cpp live_program.cpp local_cluster.cpp servers.cpp webm.cpp)
+  set(modules cluster)
+else()
+  list(APPEND sources processes_absent.cpp)
+  set(modules)
+endif()
+
 raftarium_executable(
   NAME raftarium-desktop
   SOURCES
-    film_command.cpp film_dialog.cpp film_files.cpp film_source.cpp follower.cpp helper_process.cpp live_program.cpp
-    local_cluster.cpp main.cpp offscreen.cpp searcher.cpp servers.cpp thread_runner.cpp
-  DEPENDS cluster experiment hunt incident log_editor watch viz measure check logs output imgui_glfw
+    canvas.cpp desktop.cpp film_command.cpp film_dialog.cpp film_files.cpp film_maker.cpp film_source.cpp follower.cpp
+    main.cpp opengl.cpp opening.cpp searcher.cpp state_folder.cpp thread_runner.cpp window.cpp ${sources}
+  DEPENDS ${modules} experiment hunt incident log_editor watch viz measure check logs output platform imgui_glfw
   EXCEPTIONS)
-find_package(Threads REQUIRED)
-find_package(OpenGL REQUIRED COMPONENTS EGL)
-find_package(PNG REQUIRED)
-target_link_libraries(raftarium-desktop PRIVATE Threads::Threads OpenGL::EGL PNG::PNG)
+target_link_libraries(raftarium-desktop PRIVATE ${libraries})
 set_target_properties(raftarium-desktop PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # CLI11 is read once
-target_compile_definitions(raftarium-desktop PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}")
+target_compile_definitions(raftarium-desktop PRIVATE RAFTARIUM_VERSION="${PROJECT_VERSION}"
+  GL_SILENCE_DEPRECATION)  # macOS marks all of OpenGL as deprecated
 target_compile_options(raftarium-desktop PRIVATE ${RAFTARIUM_ONCE_FLAGS})
+raftarium_windows_program(raftarium-desktop NAME raftarium-desktop DESCRIPTION "Raftarium, a Raft laboratory"
+  ICON ${CMAKE_CURRENT_SOURCE_DIR}/icon/raftarium.ico WINDOWED)

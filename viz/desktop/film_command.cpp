@@ -1,11 +1,9 @@
 #include "viz/desktop/film_command.h"
 
-#include <unistd.h>
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
 #include <cerrno>
-#include <csignal>
 #include <cstdio>
 #include <filesystem>
 #include <iostream>
@@ -16,9 +14,12 @@
 #include "lab/scenario/given_settings.h"
 #include "output/files.h"
 #include "output/temporary.h"
-#include "viz/desktop/film_files.h"
+#include "platform/console.h"
+#include "platform/signals.h"
+#include "viz/desktop/film_maker.h"
 #include "viz/desktop/film_source.h"
 #include "viz/desktop/offscreen.h"
+#include "viz/desktop/processes.h"
 
 namespace raftarium::viz {
 namespace {
@@ -101,23 +102,27 @@ base::Result<CaptureOptions> capture_of(const FilmOptions& options, const FilmFo
   return capture;
 }
 
-// The dialog of the window reads these lines (film_dialog.cpp).
-FilmProgress film_progress(bool quiet) {
-  const bool is_terminal = isatty(STDERR_FILENO) != 0;
-  return [=, told = 0](int done, int all) mutable {
-    const int percent = done * 100 / all;
-    if (!quiet && (percent >= told + (is_terminal ? 1 : 5) || done == all)) {
-      told = percent;
-      std::cerr << "film: " + std::to_string(percent) + (is_terminal && done < all ? " %\r" : " %\n");
-    }
-    return !output::Interruption::has_come();
-  };
+base::Result<std::string> draw_film(FilmMaker& maker, bool quiet) {
+  const bool is_terminal = platform::error_is_terminal();
+  int told = 0;
+  while (!maker.is_drawn() && !output::Interruption::has_come()) {
+    if (const base::Status done = maker.advance(); !done) return done.error();
+    if (quiet || (maker.percent() < told + (is_terminal ? 1 : 5) && !maker.is_drawn())) continue;
+    told = maker.percent();
+    std::cerr << "film: " + std::to_string(told) + (is_terminal && !maker.is_drawn() ? " %\r" : " %\n");
+  }
+  return maker.is_drawn() ? maker.finish() : base::Error{"interrupted"};
 }
 
-base::Status write_film(const FilmOptions& options, const FilmFormat& format, Camera& camera) {
-  std::signal(SIGPIPE, SIG_IGN);  // the film is made even if its progress is no longer read
+base::Status write_film(const FilmOptions& options, lab::Scenario scenario, const CaptureOptions& capture,
+                        const FilmFormat& format) {
+  const auto screen = Offscreen::open();
+  if (!screen) return screen.error();
+  platform::ignore_broken_pipes();  // the film is made even if its progress is no longer read
   const output::Interruption interruption;
-  const auto bytes = format.encode(camera, film_progress(options.quiet));
+  const auto maker = FilmMaker::begin((*screen)->loader(), std::move(scenario), capture, format);
+  if (!maker) return maker.error();
+  const auto bytes = draw_film(**maker, options.quiet);
   if (output::Interruption::has_come()) return base::Error{"interrupted"};
   return bytes ? output::write_file(options.out, *bytes) : bytes.error();
 }
@@ -138,16 +143,10 @@ int make_film(const FilmOptions& options) {
     std::cerr << "warning: " << base::printable(warning) << '\n';
   const auto capture = capture_of(options, **format, *source);
   if (!capture) return refuse(capture.error());
-  Offscreen screen;
-  if (const auto opened = screen.open(capture->width * capture->scale, capture->height * capture->scale);
-      !opened)
-    return refuse(opened.error());
-  Camera camera(load_fonts(), std::move(changed->scenario), *capture,
-                [&](ImDrawData& data, Rgb ground, Pixels* pixels) { screen.render(data, ground, pixels); });
-  if (const auto looked = camera.check_view(); !looked) return refuse(looked.error());
-  if (const auto written = write_film(options, **format, camera); !written) return refuse(written.error());
-  std::cout << base::printable(options.out) << ": " << camera.pixel_width() << "x" << camera.pixel_height()
-            << ", ";
+  if (const auto written = write_film(options, std::move(changed->scenario), *capture, **format); !written)
+    return refuse(written.error());
+  std::cout << base::printable(options.out) << ": " << capture->width * capture->scale << "x"
+            << capture->height * capture->scale << ", ";
   if ((*format)->moves)
     std::cout << capture->pictures() << " frames from " << base::seconds(capture->from_us) << " to ";
   std::cout << base::seconds(capture->to_us) << std::endl;
@@ -165,7 +164,9 @@ int film_command(int count, char** words) {
   CLI::App line{"Renders a scenario as an image or a video, without a display.", "raftarium film"};
   line.add_option("file", options.file, "Scenario or session (JSON), lesson (Markdown), a link, or -")
       ->required();
-  line.add_option("-o,--out", options.out, "File to write: .png, .svg, .gif or .webm (needs ffmpeg)")
+  line.add_option("-o,--out", options.out,
+                  processes_note().empty() ? "File to write: .png, .svg, .gif or .webm (needs ffmpeg)"
+                                           : "File to write: .png, .svg or .gif")
       ->required();
   line.add_option("--at", options.at, "Simulated time of an image, such as 2.8s (default: the end)");
   line.add_option("--from", options.from, "Simulated time at which a video starts (default: 0)");

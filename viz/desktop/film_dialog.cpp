@@ -1,13 +1,14 @@
 #include "viz/desktop/film_dialog.h"
 
 #include <algorithm>
-#include <cstdio>
+#include <chrono>
 #include <utility>
 
+#include "output/files.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
-#include "viz/desktop/film_files.h"
-#include "viz/desktop/helper_process.h"
+#include "viz/desktop/film_maker.h"
+#include "viz/desktop/processes.h"
 #include "viz/drawing/text.h"
 #include "viz/film/capture_renderer.h"
 
@@ -16,8 +17,8 @@ namespace {
 
 class FilmDialog : public FullScreenView {
  public:
-  FilmDialog(FilmOrder order, lab::Scenario scenario)
-      : order_(std::move(order)), renderer_(std::move(scenario)) {
+  FilmDialog(Window& window, FilmOrder order, const lab::Scenario& scenario)
+      : window_(window), order_(std::move(order)), scenario_(scenario), renderer_(scenario) {
     constexpr std::int64_t kUsualUs = 1'000'000;
     const LinkParts parts{order_.moment, {}};
     const auto now_us = static_cast<std::int64_t>(number_in(parts.value("t")).value_or(0));
@@ -31,7 +32,6 @@ class FilmDialog : public FullScreenView {
   bool take_keys(Ui&) override { return ImGui::GetIO().WantTextInput; }
 
   DrawResult draw(Ui& ui, const Rect& window) override {
-    listen();
     DrawResult result;
     Rect rest = window.inset(16, 12);
     Rect head = rest.cut_top(44);
@@ -88,6 +88,7 @@ class FilmDialog : public FullScreenView {
     }
     row = next_row(ui, rest, "Format");
     for (const FilmFormat& format : kFilmFormats) {
+      if (format.begin == begin_webm && !processes_note().empty()) continue;
       if (option(ui, rest, row, format.ending + 1, format.label, format_ == &format)) format_ = &format;
     }
     const char* captions = capture_.captions ? "Captions: on" : "Captions: off";
@@ -118,8 +119,8 @@ class FilmDialog : public FullScreenView {
     if (maker_ != nullptr) {
       const Rect bar = row.cut_left(std::min(row.w, 300.0F)).inset(0, 12);
       fill(ui.list(), bar, ink(theme.line), 3);
-      fill(ui.list(), {bar.x, bar.y, bar.w * static_cast<float>(percent_) / 100, bar.h}, ink(theme.accent),
-           3);
+      fill(ui.list(), {bar.x, bar.y, bar.w * static_cast<float>(maker_->percent()) / 100, bar.h},
+           ink(theme.accent), 3);
       ui.region("film.progress", bar);
       if (ui.button(button, {"film.cancel", "Cancel", "", ""})) maker_.reset();
       return;
@@ -151,45 +152,45 @@ class FilmDialog : public FullScreenView {
   }
 
   void begin() {
-    const auto seconds = [](std::int64_t time_us) { return kept(text::seconds(time_us, 6)); };
-    path_ = order_.path_for(order_.name + format_->ending);
-    std::vector<std::string> words{"/proc/self/exe", "film",         "-", "--out", path_,
-                                   "--panel",        capture_.target};
-    words.insert(words.end(), {"--select", capture_.view});
-    words.insert(words.end(), {format_->moves ? "--from" : "--at", seconds(capture_.from_us)});
-    if (format_->moves)
-      words.insert(words.end(),
-                   {"--to", seconds(capture_.to_us), "--speed", std::to_string(capture_.speed)});
-    words.insert(words.end(),
-                 {"--size", std::to_string(capture_.width) + "x" + std::to_string(capture_.height)});
-    if (capture_.captions) words.emplace_back("--captions");
-    if (!capture_.dark) words.emplace_back("--light");
-    auto started = HelperProcess::start(std::move(words), true);
-    failed_ = !started;
-    told_ = started ? "" : started.error().message;
-    if (!started) return;
-    maker_ = std::move(started).value();
-    maker_->give(order_.session);
-    maker_->end_input();
-    percent_ = 0;
-    last_line_.clear();
+    CaptureOptions capture = capture_;
+    capture.scale = format_->scale;
+    // Before the user chooses a name, because a missing ffmpeg would make that pointless.
+    auto maker = FilmMaker::begin(Window::loader(), scenario_, capture, *format_);
+    if (!maker) return end(maker.error());
+    const auto path = order_.path_for(order_.name + format_->ending);
+    if (!path) return;
+    path_ = *path;
+    if (const auto writable = output::check_writable(path_); !writable) return end(writable);
+    maker_ = std::move(maker).value();
+    told_.clear();
+    // The maker expires with this view, and when the user cancels.
+    window_.between_pictures([this, alive = std::weak_ptr(maker_)] { return !alive.expired() && work(); });
   }
 
-  void listen() {
-    if (maker_ == nullptr) return;
-    const std::optional<bool> succeeded = maker_->succeeded(false);
-    for (const char letter : maker_->said()) {
-      if (letter == '\n') last_line_ = std::exchange(line_, {});
-      if (letter != '\n' && line_.size() < 500) line_ += letter;
+  // Returns true if work is left.
+  bool work() {
+    const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds(60);
+    while (!maker_->is_drawn()) {
+      if (const base::Status done = maker_->advance(); !done) {
+        end(done);
+        return false;
+      }
+      if (std::chrono::steady_clock::now() >= until) return true;
     }
-    std::sscanf(last_line_.c_str(), "film: %3d", &percent_);
-    if (!succeeded.has_value()) return;
-    maker_.reset();
-    failed_ = !*succeeded;
-    told_ = failed_ ? "Not saved. " + last_line_ : "Saved " + path_;
+    const auto bytes = maker_->finish();
+    end(bytes ? output::write_file(path_, *bytes) : bytes.error());
+    return false;
   }
 
+  void end(const base::Status& status) {
+    maker_.reset();
+    failed_ = !status;
+    told_ = failed_ ? "Not saved. " + status.error().message : "Saved " + path_;
+  }
+
+  Window& window_;
   FilmOrder order_;
+  lab::Scenario scenario_;
   CaptureRenderer renderer_;
   CaptureOptions capture_;
   const FilmFormat* format_ = &kFilmFormats.front();
@@ -197,22 +198,18 @@ class FilmDialog : public FullScreenView {
   std::string from_;
   std::string to_;
   std::string previewed_;
-  std::unique_ptr<HelperProcess> maker_;  // null unless a file is being made
+  std::shared_ptr<FilmMaker> maker_;  // null unless a file is being made
   std::string path_;
-  std::string line_;  // that it is writing
-  std::string last_line_;
-  int percent_ = 0;
   std::string told_;
   bool failed_ = false;
 };
 
 }  // namespace
 
-base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(FilmOrder order) {
-  auto scenario = lab::parse_scenario(order.name, order.session);
+base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(Window& window, FilmOrder order) {
+  const auto scenario = lab::parse_scenario(order.name, order.session);
   if (!scenario) return scenario.error();
-  return std::unique_ptr<FullScreenView>(
-      std::make_unique<FilmDialog>(std::move(order), std::move(scenario).value()));
+  return std::unique_ptr<FullScreenView>(std::make_unique<FilmDialog>(window, std::move(order), *scenario));
 }
 
 }  // namespace raftarium::viz

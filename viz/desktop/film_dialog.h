@@ -1,12 +1,14 @@
 #pragma once
-// The window's view for pictures and films: choices, a preview, and progress. `raftarium film` makes the file in a
-// process of its own, so the window stays responsive.
+// The window's view for pictures and films: choices, a preview, and progress. The file is made in short steps
+// between the window's pictures, so the window stays responsive.
 
 #include <functional>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "base/result.h"
+#include "viz/desktop/window.h"
 #include "viz/screen/full_screen_view.h"
 
 namespace raftarium::viz {
@@ -16,9 +18,11 @@ struct FilmOrder {
   std::string name;
   std::string session;
   std::string moment;
-  std::function<std::string(const std::string& file)> path_for;
+  // Asks where to save a file of this name. Returns nullopt if the user cancels.
+  std::function<std::optional<std::string>(const std::string& file)> path_for;
 };
 
-base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(FilmOrder order);
+// The window must outlive the view.
+base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(Window& window, FilmOrder order);
 
 }  // namespace raftarium::viz

@@ -2,19 +2,13 @@
 
 #include <png.h>
 
-#include <fstream>
-#include <iterator>
-
-#include "output/temporary.h"
-#include "viz/desktop/helper_process.h"
+#include "viz/desktop/processes.h"
 #include "viz/film/gif.h"
 
 namespace raftarium::viz {
 namespace {
 
-base::Error film_given_up() { return {"interrupted"}; }
-
-base::Result<std::string> encode_png(Camera& camera, const FilmProgress&) {
+base::Result<std::string> encode_png(Camera& camera) {
   const Pixels& pixels = camera.shoot(0);
   Pixels colours;
   for (std::size_t i = 0; i < pixels.size(); i += 4)
@@ -34,56 +28,41 @@ base::Result<std::string> encode_png(Camera& camera, const FilmProgress&) {
   return bytes;
 }
 
-base::Result<std::string> encode_svg(Camera& camera, const FilmProgress&) { return camera.svg(0); }
+base::Result<std::string> encode_svg(Camera& camera) { return camera.svg(0); }
 
-base::Result<std::string> encode_gif(Camera& camera, const FilmProgress& progress) {
-  GifFilm film(camera);
-  for (int step = 1; step <= film.steps(); ++step) {
-    if (base::Status done = film.advance(); !done) return done.error();
-    if (!progress(step, film.steps())) return film_given_up();
-  }
-  return film.bytes();
-}
+template <base::Result<std::string> (*Encode)(Camera&)>
+class ImageEncoder : public FilmEncoder {
+ public:
+  explicit ImageEncoder(Camera& camera) : camera_(camera) {}
+  base::Result<std::string> finish() override { return Encode(camera_); }
 
-base::Result<std::string> encode_webm(Camera& camera, const FilmProgress& progress) {
-  // ffmpeg needs a file in which it can seek, to fill in the duration and the index.
-  const auto folder = output::TemporaryPath::make_folder("raftarium-film-");
-  if (!folder) return folder.error();
-  const std::string path = (*folder)->path() + "/film.webm";
-  const CaptureOptions& capture = camera.capture();
-  const std::string size =
-      std::to_string(camera.pixel_width()) + "x" + std::to_string(camera.pixel_height());
-  std::vector<std::string> words{"ffmpeg", "-loglevel", "error",    "-xerror", "-y",
-                                 "-f",     "rawvideo",  "-pix_fmt", "rgb0"};
-  words.insert(words.end(), {"-s", size, "-r", std::to_string(capture.rate), "-i", "-", "-vf", "vflip"});
-  words.insert(words.end(), {"-c:v", "libvpx", "-pix_fmt", "yuv420p", "-crf", "6", "-b:v", "4M"});
-  words.insert(words.end(), {"-deadline", "realtime", "-cpu-used", "-6", "-f", "webm", "file:" + path});
-  const auto started = HelperProcess::start(std::move(words), false);
-  if (!started)
-    return base::Error{"WebM needs ffmpeg: install it, or write a GIF (" + started.error().message + ")"};
-  HelperProcess& ffmpeg = **started;
-  bool reads = true;
-  for (int picture = 0; reads && picture < capture.pictures(); ++picture) {
-    const Pixels& pixels = camera.shoot(picture);
-    reads = ffmpeg.give({reinterpret_cast<const char*>(pixels.data()), pixels.size()});
-    if (!progress(picture + 1, capture.pictures())) return film_given_up();
-  }
-  ffmpeg.end_input();
-  const bool succeeded = ffmpeg.succeeded(true) == true && reads;
-  std::ifstream file(path, std::ios::binary);
-  if (!succeeded || !file)
-    return base::Error{
-        "ffmpeg failed; it needs the encoder libvpx, and free space in the temporary folder"};
-  return std::string(std::istreambuf_iterator<char>(file), {});
+ private:
+  Camera& camera_;
+};
+
+class GifEncoder : public FilmEncoder {
+ public:
+  explicit GifEncoder(Camera& camera) : film_(camera) {}
+  int steps() const override { return film_.steps(); }
+  base::Status advance() override { return film_.advance(); }
+  base::Result<std::string> finish() override { return film_.bytes(); }
+
+ private:
+  GifFilm film_;
+};
+
+template <class Encoder>
+base::Result<std::unique_ptr<FilmEncoder>> begin_with(Camera& camera) {
+  return std::unique_ptr<FilmEncoder>(std::make_unique<Encoder>(camera));
 }
 
 }  // namespace
 
 const std::array<FilmFormat, 4> kFilmFormats = {{
-    {".png", "Image (PNG)", false, 2, encode_png},
-    {".svg", "Image (SVG)", false, 1, encode_svg},
-    {".gif", "Video (GIF)", true, 1, encode_gif},
-    {".webm", "Video (WebM)", true, 1, encode_webm},
+    {".png", "Image (PNG)", false, 2, begin_with<ImageEncoder<encode_png>>},
+    {".svg", "Image (SVG)", false, 1, begin_with<ImageEncoder<encode_svg>>},
+    {".gif", "Video (GIF)", true, 1, begin_with<GifEncoder>},
+    {".webm", "Video (WebM)", true, 1, begin_webm},
 }};
 
 }  // namespace raftarium::viz

@@ -2,7 +2,7 @@
 // The kinds of files that `raftarium film` writes. libpng, cgif and ffmpeg encode them.
 
 #include <array>
-#include <functional>
+#include <memory>
 #include <string>
 
 #include "base/result.h"
@@ -10,16 +10,27 @@
 
 namespace raftarium::viz {
 
-// Is told how many of all steps are done. Returns false to give up.
-using FilmProgress = std::function<bool(int done, int all)>;
+// Turns a camera's pictures into a file. An image needs no steps.
+class FilmEncoder {
+ public:
+  FilmEncoder() = default;
+  FilmEncoder(const FilmEncoder&) = delete;
+  FilmEncoder& operator=(const FilmEncoder&) = delete;
+  virtual ~FilmEncoder() = default;
+
+  // Call advance() this many times, and then finish(), which returns the file's bytes.
+  virtual int steps() const { return 0; }
+  virtual base::Status advance() { return {}; }
+  virtual base::Result<std::string> finish() = 0;
+};
 
 struct FilmFormat {
   const char* ending;
   const char* label;
   bool moves;
   int scale;  // unless the user says otherwise
-  base::Result<std::string> (*encode)(Camera& camera,
-                                      const FilmProgress& progress);  // returns the file's bytes
+  base::Result<std::unique_ptr<FilmEncoder>> (*begin)(
+      Camera& camera);  // the camera must outlive the encoder
 };
 extern const std::array<FilmFormat, 4> kFilmFormats;
 

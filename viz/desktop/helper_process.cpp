@@ -13,16 +13,14 @@
 
 namespace raftarium::viz {
 
-base::Result<std::unique_ptr<HelperProcess>> HelperProcess::start(std::vector<std::string> words,
-                                                                  bool listen) {
+base::Result<std::unique_ptr<HelperProcess>> HelperProcess::start(std::vector<std::string> words) {
   // Not a pipe, because writing to a broken one raises a signal.
   std::array<int, 2> ends{};
   if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
     return base::Error{words.front() + ": " + std::strerror(errno)};
   posix_spawn_file_actions_t files;
   posix_spawn_file_actions_init(&files);
-  for (int file = STDIN_FILENO; file <= (listen ? STDERR_FILENO : STDIN_FILENO); ++file)
-    posix_spawn_file_actions_adddup2(&files, ends[1], file);
+  posix_spawn_file_actions_adddup2(&files, ends[1], STDIN_FILENO);
   std::vector<char*> arguments(words.size() + 1);
   for (std::size_t i = 0; i < words.size(); ++i) arguments[i] = words[i].data();
   const output::CriticalSection critical;
@@ -55,12 +53,6 @@ bool HelperProcess::give(std::string_view bytes) const {
 }
 
 void HelperProcess::end_input() const { shutdown(socket_, SHUT_WR); }
-
-std::string HelperProcess::said() const {
-  std::array<char, 16384> buffer{};
-  const ssize_t got = recv(socket_, buffer.data(), buffer.size(), MSG_DONTWAIT);
-  return {buffer.data(), got > 0 ? static_cast<std::size_t>(got) : 0};
-}
 
 std::optional<bool> HelperProcess::succeeded(bool wait) {
   while (!succeeded_.has_value()) {

@@ -16,9 +16,8 @@ namespace raftarium::viz {
 
 class HelperProcess {
  public:
-  // `words`: the program, which is looked for in PATH, and its arguments. With `listen` its output goes to said(),
-  // otherwise where ours goes.
-  static base::Result<std::unique_ptr<HelperProcess>> start(std::vector<std::string> words, bool listen);
+  // `words`: the program, which is looked for in PATH, and its arguments. Its output goes where ours goes.
+  static base::Result<std::unique_ptr<HelperProcess>> start(std::vector<std::string> words);
   HelperProcess(pid_t id, int socket);
   HelperProcess(const HelperProcess&) = delete;
   HelperProcess& operator=(const HelperProcess&) = delete;
@@ -27,8 +26,6 @@ class HelperProcess {
   // Writes to its standard input. Returns false if it no longer reads.
   bool give(std::string_view bytes) const;
   void end_input() const;
-  // Returns its output since the last call. Never waits.
-  std::string said() const;
   // Whether it has ended with 0, or nullopt if it still runs.
   std::optional<bool> succeeded(bool wait);
 

@@ -1,4 +1,4 @@
-#include "viz/desktop/live_program.h"
+// A foreign program that runs while it is watched.
 
 #include <algorithm>
 #include <utility>
@@ -8,6 +8,7 @@
 #include "check/run/run.h"
 #include "json/given_file.h"
 #include "lab/scenario/link.h"
+#include "viz/desktop/processes.h"
 
 namespace raftarium::viz {
 namespace {
@@ -128,8 +129,12 @@ base::Result<lab::Scenario> scenario_to_watch(const std::string& file) {
 
 }  // namespace
 
+std::string processes_note() { return {}; }
+
 base::Result<std::unique_ptr<RunSource>> start_live_program(const std::vector<std::string>& words,
                                                             const std::string& file) {
+  if (words.empty())
+    return base::Error{"--check: expected a program after --, as in: --check -- python3 raft.py"};
   auto scenario = scenario_to_watch(file);
   if (!scenario) return scenario.error();
   auto live = std::make_unique<LiveProgram>(words, std::move(*scenario));

@@ -1,29 +1,24 @@
 #pragma once
-// Offscreen: OpenGL and Dear ImGui without a screen. Mesa draws with the processor if there is no graphics card.
+// Offscreen: an OpenGL context without a visible window, for a Canvas. On Linux it needs no display either.
+
+#include <memory>
 
 #include "base/result.h"
-#include "viz/film/camera.h"
+#include "viz/desktop/opengl.h"
 
 namespace raftarium::viz {
 
 class Offscreen {
  public:
+  // The context is current until it is destroyed. REQUIRES: the program has no window.
+  static base::Result<std::unique_ptr<Offscreen>> open();
+
   Offscreen() = default;
   Offscreen(const Offscreen&) = delete;
   Offscreen& operator=(const Offscreen&) = delete;
-  ~Offscreen();
+  virtual ~Offscreen() = default;
 
-  // Makes both contexts current, for pictures of this many pixels. Call it once.
-  base::Status open(int width, int height);
-  // See Camera::Render.
-  void render(ImDrawData& data, Rgb ground, Pixels* pixels) const;
-
- private:
-  bool open_on(void* display);
-
-  void* display_ = nullptr;  // an EGLDisplay
-  int width_ = 0;
-  int height_ = 0;
+  virtual GlLoader loader() const = 0;
 };
 
 }  // namespace raftarium::viz

@@ -1,4 +1,5 @@
-#include "viz/desktop/servers.h"
+// Servers: a row with the state and process of each server in a running cluster, and buttons to act on it. The timeline
+// of their logs is below it.
 
 #include <algorithm>
 #include <chrono>
@@ -9,6 +10,9 @@
 #include <utility>
 #include <vector>
 
+#include "viz/desktop/follower.h"
+#include "viz/desktop/local_cluster.h"
+#include "viz/desktop/processes.h"
 #include "viz/drawing/layout.h"
 
 namespace raftarium::viz {
@@ -240,8 +244,14 @@ class Servers : public StatusPanel {
 
 }  // namespace
 
-std::unique_ptr<StatusPanel> make_servers(LocalCluster cluster, std::function<void()> news) {
-  return std::make_unique<Servers>(std::move(cluster), std::move(news));
+base::Result<std::unique_ptr<FullScreenView>> attach_to_cluster(const std::string& directory,
+                                                                const std::function<void()>& news) {
+  auto cluster = LocalCluster::open(directory);
+  if (!cluster) return cluster.error();
+  auto follower =
+      std::make_unique<Follower>(std::vector<std::string>{cluster->directory() + "/logs"}, news, true);
+  return make_followed(std::move(follower), "The cluster in " + directory,
+                       std::make_unique<Servers>(std::move(*cluster), news));
 }
 
 }  // namespace raftarium::viz

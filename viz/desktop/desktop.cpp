@@ -1,0 +1,217 @@
+#include "viz/desktop/desktop.h"
+
+#include <cstdio>
+#include <filesystem>
+#include <iostream>
+#include <utility>
+
+#include "base/encoding.h"
+#include "classroom/former.h"
+#include "lab/telling/rule_files.h"
+#include "output/files.h"
+#include "platform/folders.h"
+#include "viz/actions/link_view.h"
+#include "viz/actions/playback.h"
+#include "viz/desktop/film_dialog.h"
+#include "viz/desktop/opening.h"
+#include "viz/desktop/processes.h"
+#include "viz/desktop/searcher.h"
+#include "viz/desktop/state_folder.h"
+#include "viz/desktop/thread_runner.h"
+#include "viz/desktop/window.h"
+#include "viz/experiment/experiment_view.h"
+#include "viz/film/capture_options.h"
+#include "viz/log_editor/log_editor.h"
+#include "viz/watch/watch.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr const char* kTourIsDone = "met";  // stored once the tour was finished or skipped
+
+// A path in the working folder, with a new name if the file exists.
+std::string free_path(const std::string& name) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path folder = fs::current_path(error);
+  const fs::path wanted = folder / name;
+  fs::path path = wanted;
+  for (int i = 2; fs::exists(path, error); ++i) {
+    path = folder / (wanted.stem().string() + "_" + std::to_string(i) + wanted.extension().string());
+  }
+  return path.string();
+}
+
+base::Result<std::string> save_here(const std::string& name, const std::string& text) {
+  const std::string path = free_path(name);
+  if (const auto written = output::write_file(path, text); !written) return written.error();
+  return path;
+}
+
+std::int64_t nearest_speed(double factor) {
+  std::int64_t speed = 0;
+  for (std::size_t i = 0; i < kSpeeds.size(); ++i) {
+    if (kSpeeds[i].factor <= factor * 1.0001) speed = static_cast<std::int64_t>(i);
+  }
+  return speed;
+}
+
+class Desktop {
+ public:
+  Desktop(const DesktopOptions& options, const StateFolder& state, Window& window)
+      : options_(options), state_(state), window_(window) {}
+
+  base::Status run(std::int64_t at_us) {
+    has_app_ = true;
+    if (const base::Status opened = open_at_start(); !opened) return opened;
+    if (options_.nonstop) app_.set_nonstop();
+    if (options_.present) app_.present();
+    // Links and saved sessions contain whether time runs.
+    const bool says = options_.file.empty() || is_any_link(options_.file);
+    if (!app_.is_led() && (options_.paused || !says)) app_.set_playing(!options_.paused);
+    if (at_us > 0) app_.seek(at_us);
+    if (options_.speed > 0) app_.steer({Steering::Kind::SetSpeed, nearest_speed(options_.speed), {}});
+    window_.run(app_, hooks());
+    app_.keep_session();
+    return {};
+  }
+
+ private:
+  Host host() {
+    Host host;
+    host.dark = !options_.light;
+    host.reduced_motion = options_.still;
+    host.save = save_;
+    host.share = copy_;  // only the part after a page's address, which is not known here
+    host.copy = copy_;
+    host.opened = [this](const Opened& now) { window_.set_title("Raftarium: " + now.name); };
+    host.film = [this](const std::string& name, const std::string& session, const std::string& moment) {
+      report(show(make_film_dialog(window_, {name, session, moment, free_path})));
+    };
+    host.lesson_left = [this] { keep(kTourIsDone, ""); };
+    host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };
+    host.kept = [this](const std::string& name) { return state_.read(name); };
+    host.former_copies = classroom::former_copies;
+    host.rule_files = lab::rule_files;
+    host.search = [this](const std::string& request) { searcher_.search(request); };
+    host.measure = [this](const ExperimentRequest& request) { return show_experiment(request); };
+    host.edit_logs = [this](const std::string& table) {
+      const auto remember = [this](const std::string& link) { last_table_ = link; };
+      app_.receive(make_log_editor(table, {last_table_, remember, save_}));
+    };
+    return host;
+  }
+
+  Window::Hooks hooks() {
+    Window::Hooks hooks;
+    hooks.dropped = [this](const std::vector<std::string>& paths) {
+      report(open_files(app_, paths, news_));
+    };
+    hooks.pasted = [this] { paste_table(app_); };
+    hooks.each_round = [this] {
+      if (const auto found = searcher_.take()) app_.searched(found->text, found->done);
+    };
+    if (EditedLesson::is_lesson(options_.file))
+      hooks.when_idle = [this, lesson = EditedLesson(options_.file)]() mutable {
+        lesson.reload_if_saved(app_);
+      };
+    if (!options_.automation.empty()) hooks.tell_state = [this] { write_automation(); };
+    return hooks;
+  }
+
+  base::Status open_at_start() {
+    if (options_.gallery) return {};
+    if (options_.check) return watch_program();
+    if (!options_.lesson.empty()) return app_.open_lesson(options_.lesson);
+    if (!options_.exercise.empty()) return app_.open_exercise(options_.exercise);
+    if (!options_.experiment.empty()) return show_experiment({.text = options_.experiment});
+    if (!options_.logs.empty()) return app_.open_link("?logs=" + base::query_encoded(options_.logs));
+    if (!options_.attach.empty()) return show(attach_to_cluster(options_.attach, news_));
+    if (!options_.follow.empty()) return follow_files(app_, options_.follow, news_);
+    if (!options_.file.empty()) return open_files(app_, {options_.file}, news_);
+    // New users are welcomed; others continue their last session.
+    if (!state_.lacks(kTourIsDone)) return app_.resume(0) ? base::Status{} : app_.open("first_election");
+    app_.welcome();
+    return {};
+  }
+
+  base::Status watch_program() {
+    auto live = start_live_program(options_.program, options_.file);
+    if (!live) return live.error();
+    return show(make_watch(std::move(*live), save_));
+  }
+
+  base::Status show_experiment(const ExperimentRequest& request) {
+    return show(make_experiment_view(request, {std::make_unique<ThreadRunner>(news_), save_, copy_}));
+  }
+
+  base::Status show(base::Result<std::unique_ptr<FullScreenView>> view) {
+    if (!view) return view.error();
+    app_.receive(std::move(view).value());
+    return {};
+  }
+
+  void report(const base::Status& status) {
+    if (!status) app_.say(status.error().message, true);
+  }
+
+  // Shows the first of a series of failures, because a full disk would fail every later call too.
+  void keep(const std::string& name, const std::string& text) {
+    if (name.starts_with("visit ")) return;  // kept in memory only
+    const base::Status written = state_.write(name, text);
+    if (std::exchange(keeping_fails_, !written) || written) return;
+    const std::string message = "Your work is not stored: " + written.error().message;
+    std::cerr << "raftarium-desktop: " << message << '\n';
+    if (has_app_) app_.say(message, true);
+  }
+
+  // Writes {"frame": ..., "view": ..., "regions": ..., "scale": ..., "handled": ...}. A reader never sees half of it.
+  void write_automation() const {
+    std::string state = app_.frame_json();
+    state.pop_back();
+    state += ",\"regions\":" + app_.regions_json() + ",\"scale\":" + std::to_string(window_.scale()) +
+             ",\"handled\":" + std::to_string(window_.handled()) + "}\n";
+    const auto written = output::write_file(options_.automation, state, {.sync = false});
+    if (!written) std::cerr << "raftarium-desktop: " << written.error().message << '\n';
+  }
+
+  const DesktopOptions& options_;
+  const StateFolder& state_;
+  Window& window_;
+  std::function<void()> news_ = [this] { window_.tell_news(); };
+  std::function<void(const std::string&)> copy_ = [this](const std::string& text) { window_.copy(text); };
+  decltype(Host::save) save_ = save_here;
+  std::string last_table_;      // the link of the table of logs that was edited last
+  bool keeping_fails_ = false;  // the last session or submission could not be stored
+  bool has_app_ = false;        // App's constructor may already store something
+  Searcher searcher_{news_};
+  App app_{host()};
+};
+
+base::Result<WindowSize> parse_window_size(const std::string& text) {
+  WindowSize size;
+  if (std::sscanf(text.c_str(), "%dx%d", &size.width, &size.height) == 2 && size.width >= 200 &&
+      size.height >= 200)
+    return size;
+  return base::Error{"--size takes WIDTHxHEIGHT of at least 200x200, got \"" + base::printable(text) +
+                     "\""};
+}
+
+}  // namespace
+
+base::Status run_desktop(const DesktopOptions& options) {
+  const auto size = parse_window_size(options.size);
+  if (!size) return size.error();
+  const auto at_us = parse_seconds("--at", options.at);
+  if (!at_us) return at_us.error();
+  if (!options.automation.empty()) {
+    const auto writable = output::check_writable(options.automation);
+    if (!writable) return base::Error{"--automation: " + writable.error().message};
+  }
+  const StateFolder state(platform::state_folder());
+  const auto window = Window::open(*size, options.scale);
+  if (!window) return window.error();
+  return std::make_unique<Desktop>(options, state, **window)->run(*at_us);
+}
+
+}  // namespace raftarium::viz

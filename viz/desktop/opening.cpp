@@ -1,0 +1,76 @@
+#include "viz/desktop/opening.h"
+
+#include <imgui.h>
+
+#include <utility>
+
+#include "check/run/recording_file.h"
+#include "json/given_file.h"
+#include "viz/actions/link_view.h"
+#include "viz/actions/log_table.h"
+#include "viz/desktop/follower.h"
+#include "viz/watch/watch.h"
+
+namespace raftarium::viz {
+namespace {
+
+base::Status open_file_or_link(App& app, const std::string& name) {
+  if (is_any_link(name)) return app.open_link(name);
+  const auto bytes = json::read_given_file(name);
+  if (!bytes) return bytes.error();
+  return app.open_text(json::given_name(name), *bytes);
+}
+
+}  // namespace
+
+base::Status open_files(App& app, const std::vector<std::string>& names,
+                        const std::function<void()>& news) {
+  if (names.size() == 1 && check::is_recording_file(names.front())) {
+    auto recording = check::read_recording_file(names.front());
+    if (!recording) return recording.error();
+    app.receive(make_watch(std::move(*recording)));
+    return {};
+  }
+  std::error_code error;
+  const bool several = names.size() > 1 || std::filesystem::is_directory(names.front(), error);
+  base::Status opened =
+      several ? base::Error{"no logs of Raft are in these files"} : open_file_or_link(app, names.front());
+  if (opened || names.front() == "-" || is_any_link(names.front())) return opened;
+  auto follower = std::make_unique<Follower>(names, news);
+  if (several && !follower->complaints().empty()) opened = base::Error{follower->complaints().back()};
+  if (follower->is_empty()) return opened;
+  app.receive(make_followed(std::move(follower)));
+  return {};
+}
+
+base::Status follow_files(App& app, const std::vector<std::string>& names,
+                          const std::function<void()>& news) {
+  auto follower = std::make_unique<Follower>(names, news);
+  if (!follower->complaints().empty()) return base::Error{follower->complaints().front()};
+  app.receive(make_followed(std::move(follower)));
+  return {};
+}
+
+void paste_table(App& app) {
+  if (app.shows_view() || ImGui::GetIO().WantTextInput) return;
+  const char* const text = ImGui::GetClipboardText();
+  if (text == nullptr || !is_log_table(text)) return;
+  if (const auto opened = app.open_text("pasted", text); !opened) app.say(opened.error().message, true);
+}
+
+EditedLesson::EditedLesson(std::string file) : file_(std::move(file)), saved_(time()) {}
+
+void EditedLesson::reload_if_saved(App& app) {
+  const auto now = time();
+  if (std::exchange(saved_, now) == now) return;
+  const auto text = json::read_given_file(file_);
+  const auto opened = text ? app.reopen_lesson(file_, *text) : base::Status(text.error());
+  if (!opened) app.say(opened.error().message, true);
+}
+
+std::filesystem::file_time_type EditedLesson::time() const {
+  std::error_code error;
+  return std::filesystem::last_write_time(file_, error);
+}
+
+}  // namespace raftarium::viz

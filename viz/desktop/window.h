@@ -1,0 +1,80 @@
+#pragma once
+// Window: GLFW, OpenGL and Dear ImGui around an App. It passes input on, shows the pictures, and sleeps while nothing
+// moves. It knows nothing of files.
+
+#include <atomic>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "viz/app/app.h"
+#include "viz/desktop/opengl.h"
+
+struct GLFWwindow;
+
+namespace raftarium::viz {
+
+struct WindowSize {
+  int width = 1280;
+  int height = 800;
+};
+
+class Window {
+ public:
+  // What the window's owner does while it runs. Every function may be empty.
+  struct Hooks {
+    std::function<void(const std::vector<std::string>& paths)> dropped;
+    std::function<void()> pasted;      // Ctrl + V
+    std::function<void()> each_round;  // before the window decides whether to draw
+    std::function<void()> when_idle;   // twice a second while nothing moves
+    std::function<void()> tell_state;  // when the last picture is drawn, and ten times a second until then
+  };
+
+  // `scale`: of the interface; 0 follows the monitor. The window stays hidden until run().
+  static base::Result<std::unique_ptr<Window>> open(WindowSize size, double scale);
+  Window(GLFWwindow* handle, double scale);
+  Window(const Window&) = delete;
+  Window& operator=(const Window&) = delete;
+  ~Window();
+
+  // Returns when the user closes the window.
+  void run(App& app, Hooks hooks);
+
+  // Wakes the App. May be called from any thread.
+  void tell_news();
+  // Calls `job` between two pictures, again and again, until it returns false. Replaces the job before it.
+  void between_pictures(std::function<bool()> job) { job_ = std::move(job); }
+
+  void set_title(const std::string& title);
+  void copy(const std::string& text);
+
+  // Framebuffer pixels for each pixel of the interface.
+  double scale() const { return scale_ * enlarged_; }
+  // Number of key and button presses that a picture has taken into account.
+  std::uint64_t handled() const { return handled_; }
+  static GlLoader loader();
+
+ private:
+  static Window& of(GLFWwindow* handle);
+  void listen_to_input();
+  void listen_to_system();
+  void came_in(int action);
+  double pointer_scale() const;
+  void draw(double real_s);
+
+  GLFWwindow* handle_;
+  bool follows_monitor_;
+  double scale_;
+  double enlarged_ = 1;  // by the presentation mode
+  App* app_ = nullptr;   // during run()
+  Hooks hooks_;
+  std::function<bool()> job_;
+  std::uint64_t presses_ = 0;
+  std::uint64_t handled_ = 0;
+  std::atomic<bool> has_news_ = false;
+};
+
+}  // namespace raftarium::viz
