@@ -125,14 +125,14 @@ constexpr std::array kControls = {
 std::span<const Control> controls() { return kControls; }
 
 const Control& control_named(std::string_view name) {
-  const auto* found = std::find_if(kControls.begin(), kControls.end(),
-                                   [&](const Control& control) { return name == control.name; });
+  const auto found = std::find_if(kControls.begin(), kControls.end(),
+                                  [&](const Control& control) { return name == control.name; });
   CHECK(found != kControls.end(), "no control is called ", name);
   return *found;
 }
 
 const Control& control_of(Act act) {
-  const auto* found = std::find_if(kControls.begin(), kControls.end(), [&](const Control& control) {
+  const auto found = std::find_if(kControls.begin(), kControls.end(), [&](const Control& control) {
     const Act* does = std::get_if<Act>(&control.does);
     return does != nullptr && *does == act;
   });

@@ -11,7 +11,7 @@ void Playback::fit_to(std::int64_t election_timeout_us) {
   constexpr double kUsualTimeoutUs = 150'000;
   const double wanted =
       kSpeeds[kDefaultSpeed].factor * static_cast<double>(election_timeout_us) / kUsualTimeoutUs;
-  const auto* nearest =
+  const auto nearest =
       std::min_element(kSpeeds.begin(), kSpeeds.end(), [&](const Speed& a, const Speed& b) {
         return std::abs(std::log(a.factor / wanted)) < std::abs(std::log(b.factor / wanted));
       });

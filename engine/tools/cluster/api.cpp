@@ -26,11 +26,11 @@ constexpr std::array<Resource, 4> kResources{{{kKeys, "GET, HEAD, PUT, DELETE"},
 
 // Returns null if there is no such resource.
 const Resource* resource_at(std::string_view path) {
-  const auto* at = std::find_if(kResources.begin(), kResources.end(), [path](const Resource& known) {
+  const auto at = std::find_if(kResources.begin(), kResources.end(), [path](const Resource& known) {
     const bool is_named = known.path.ends_with('/');
     return is_named ? path.starts_with(known.path) && path.size() > known.path.size() : path == known.path;
   });
-  return at == kResources.end() ? nullptr : at;
+  return at == kResources.end() ? nullptr : &*at;
 }
 
 // Whether `methods`, such as "GET, HEAD", has this one.
@@ -75,7 +75,7 @@ std::uint64_t number(const Request& request, std::string_view name) {
 // Returns an empty text if all are valid.
 std::string wrong_query(const Request& request) {
   for (const auto& [name, value] : request.query) {
-    const auto* known =
+    const auto known =
         std::find_if(kParameters.begin(), kParameters.end(), [&, &its = name](const Parameter& parameter) {
           return parameter.name == its && request.path.starts_with(parameter.path) &&
                  accepts(parameter.methods, request.method);

@@ -65,8 +65,8 @@ constexpr std::array<std::pair<int, const char*>, 16> kReasons{{{200, "OK"},
                                                                 {507, "Insufficient Storage"}}};
 
 const char* reason(int status) {
-  const auto* at = std::find_if(kReasons.begin(), kReasons.end(),
-                                [status](const auto& known) { return known.first == status; });
+  const auto at = std::find_if(kReasons.begin(), kReasons.end(),
+                               [status](const auto& known) { return known.first == status; });
   return at == kReasons.end() ? "Status" : at->second;
 }
 

@@ -163,9 +163,9 @@ class PlanParser {
 
  private:
   static const Keyword* find_keyword(std::string_view word) {
-    const auto* at = std::find_if(kKeywords.begin(), kKeywords.end(),
-                                  [&](const Keyword& known) { return known.word == word; });
-    return at == kKeywords.end() ? nullptr : at;
+    const auto at = std::find_if(kKeywords.begin(), kKeywords.end(),
+                                 [&](const Keyword& known) { return known.word == word; });
+    return at == kKeywords.end() ? nullptr : &*at;
   }
 
   base::Status read_line(const std::vector<std::string>& words) {

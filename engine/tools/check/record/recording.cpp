@@ -133,7 +133,7 @@ const char* mistake_in(const Line& line, const Recording& recording) {
 }
 
 base::Status read_line(const json::JsonView& json, Recording& recording) {
-  const auto* const kind = std::find(kLineKinds.begin(), kLineKinds.end(), json["is"].text());
+  const auto kind = std::find(kLineKinds.begin(), kLineKinds.end(), json["is"].text());
   if (kind == kLineKinds.end()) return base::Error{"expected a known kind of line in \"is\""};
   Line line{static_cast<Line::Kind>(kind - kLineKinds.begin()), json["time_us"].number().value_or(-1),
             json["number"].count(), json["from"].text(), json["to"].text()};

@@ -73,7 +73,8 @@ std::size_t end_of_speaker(std::string_view line) {
   const std::size_t close = line[0] == '[' ? line.find_first_not_of("0123456789:/-., APM", 1) : kNone;
   if (close == kNone || !line.substr(close).starts_with("] ")) return 0;
   const std::string_view nick = up_to(line.substr(close + 2), " ");
-  const bool in_minutes = std::count(line.begin(), line.begin() + close, ':') == 1;
+  const bool in_minutes =
+      std::count(line.begin(), line.begin() + static_cast<std::ptrdiff_t>(close), ':') == 1;
   const bool is_nick =
       (nick.starts_with('<') && nick.ends_with('>')) || (in_minutes && nick.ends_with(':'));
   return is_nick ? close + 2 + nick.size() : 0;
