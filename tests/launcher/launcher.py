@@ -4,7 +4,8 @@
     tests/launcher/launcher.py PROGRAM
 
 PROGRAM is raftarium-cli. The test runs a copy of the launcher. cmake and apt are stand-ins, so that nothing is built,
-installed or downloaded. The last line is "N passed, N failed".
+installed or downloaded. RAFTARIUM_BASH names another bash to run it, such as macOS's 3.2. The last line is "N passed,
+N failed".
 """
 
 import os
@@ -13,51 +14,13 @@ import re
 import shutil
 import subprocess
 import sys
-import tempfile
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-SCENARIO = '{"raftarium":1,"title":"T","duration_ms":1000,"cluster":{"members":3}}'
+sys.dont_write_bytecode = True
+
+import other_systems  # noqa: E402
+from place import ROOT, Place, run_checks  # noqa: E402
+
 HELD = "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 41 (apt-get)"
-
-
-class Place:
-    """A repository with a built program, another folder to call from, and stand-ins for cmake and apt."""
-
-    def __init__(self, folder, program):
-        self.program = program
-        self.repository = folder / "repository"
-        self.elsewhere = folder / "elsewhere"
-        self.tools = folder / "tools"
-        built = self.repository / "build/release"
-        for each in (built / "bin", self.elsewhere, self.tools):
-            each.mkdir(parents=True)
-        shutil.copy(ROOT / "raftarium", self.repository)
-        (built / "build.ninja").touch()
-        (built / "bin/raftarium-cli").symlink_to(program)
-        (self.elsewhere / "s.json").write_text(SCENARIO)
-        self.tool("cmake", "echo built >>$0.log")
-        self.tool("apt-get", "")
-        self.tool("apt-cache", 'shift 2; printf "Package: %s\\n" "$@"')  # knows every package
-        self.tool("dpkg-query", "")  # nothing is installed
-        self.tool("sudo", '[ "$1" = -v ] || exec "$@"')
-
-    def tool(self, name, script):
-        path = self.tools / name
-        path.write_text(f"#!/bin/sh\n{script}\n")
-        path.chmod(0o755)
-
-    def called(self, name):
-        log = self.tools / f"{name}.log"
-        return log.read_text().splitlines() if log.exists() else []
-
-    def call(self, *words):
-        environment = {**os.environ, "PATH": f"{self.tools}:{os.environ['PATH']}"}
-        return subprocess.run(["../repository/raftarium", *words], cwd=self.elsewhere, env=environment,
-                              capture_output=True, text=True, timeout=600)
-
-    def files(self):
-        """Files in the folder of the caller, and in the repository."""
-        return [sorted(path.name for path in folder.iterdir()) for folder in (self.elsewhere, self.repository)]
 
 
 def files_are_written_to_the_callers_folder(place):
@@ -67,7 +30,7 @@ def files_are_written_to_the_callers_folder(place):
         assert done.returncode == 0, (words, done.stderr)
     there, repository = place.files()
     assert there == ["four.svg", "one", "s.json", "three.svg", "two"], there
-    assert repository == ["build", "raftarium"], repository
+    assert repository == ["CMakeLists.txt", "build", "engine", "raftarium"], repository
 
 
 def only_results_go_to_the_standard_output(place):
@@ -94,6 +57,7 @@ def the_page_is_served_before_its_other_programs_are_built(place):
 
 def a_whole_run_ends_with_one_total_and_skips_are_no_passes(place):
     """The suites are stand-ins, but the code that runs them and adds them up is the real one."""
+    (place.tools / "bash").unlink(missing_ok=True)  # the suites run only on Linux, with its bash
     (place.repository / "tests").mkdir()
     (place.repository / "tests/suites.sh").write_text((ROOT / "tests/suites.sh").read_text() + """
 verdict_suites=first full_suites=second
@@ -113,6 +77,56 @@ def publishing_calls_the_scripts_with_the_callers_paths(place):
                           (["package", "--npm"], "npm/pack.mjs --program build/wasm/bin --version")):
         done = place.call(*words)
         assert done.returncode == 0 and called in done.stdout and done.stdout.count("\n") == 1, done
+
+
+def the_manual_is_added_before_the_page_is_published(place):
+    place.tool("node", 'echo "$*" >>$0.log')
+    place.tool("cpack", 'echo cpack >>${0%/*}/node.log; mkdir -p build/packages')
+    manual = "web/manual.mjs --page build/wasm/page"
+    release = f"web/release.mjs --page build/wasm/page --out {place.elsewhere}/site --previous http://localhost/a b/"
+    for words, called in ((["web", "--release", "site", "--previous", "http://localhost/a b/"], [manual, release]),
+                          (["package"], [manual, "cpack"]),
+                          (["web", "--single", "/a.html"], ["web/single.mjs --page build/wasm/page --out /a.html"])):
+        done = place.call(*words)
+        assert done.returncode == 0 and place.called("node") == called, (done, place.called("node"))
+        (place.tools / "node.log").unlink()
+    for words, error in ((["--previous", "http://localhost/"], "expected --release DIR"),
+                         (["--release", "site", "--previous"], "expected the URL")):
+        done = place.call("web", *words)
+        assert done.returncode == 2 and error in done.stderr and not place.called("node"), done
+
+
+def the_zip_for_windows_is_built_and_named(place):
+    version = place.call("--version").stdout.split()[1]
+    made = f"build/packages/raftarium-{version}-windows.zip"
+    place.tool("cmake", f'echo "$*" >>$0.log; mkdir -p build/packages; touch {made}')
+    place.tool("apt-get", 'echo "$*" >>$0.log')
+    done = place.call("package", "--windows")
+    assert done.returncode == 0 and done.stdout.endswith(f"  {place.repository / made}\n"), done
+    assert "g++-mingw-w64-x86-64-posix" in place.called("apt-get")[1].split(), place.called("apt-get")
+    assert place.call("build", "windows").returncode == 0
+    assert [line for line in place.called("cmake") if "--build" in line] == [
+        "--build build/windows --target raftarium-zip", "--build build/windows --target all"], place.called("cmake")
+    assert place.call("package", "--windows", "--npm").returncode == 2
+
+
+def a_link_to_the_launcher_works(place):
+    (place.elsewhere / "my bin").mkdir()
+    (place.elsewhere / "my bin/first").symlink_to("../../repository/raftarium")
+    (place.tools / "second").symlink_to(place.elsewhere / "my bin/first")
+    done = place.call("run", "s.json", "-q", launcher="second")
+    assert done.returncode == 0 and done.stdout.startswith("ok "), done
+
+
+def the_version_stands_in_one_place(place):
+    """A new number in CMakeLists.txt is all that a release needs."""
+    version = place.call("--version").stdout.split()[1]
+    found = subprocess.run(["git", "grep", "-lIE", rf"(^|[^0-9.]){re.escape(version)}([^0-9.]|\.[^0-9]|$)", "--",
+                            ":!tests", ":!assets/logs"], cwd=ROOT, capture_output=True, text=True)
+    assert found.stdout.split() == ["CMakeLists.txt"], found
+    lists = place.repository / "CMakeLists.txt"
+    lists.write_text(lists.read_text().replace(f"VERSION {version}", "VERSION 12.34.5"))
+    assert place.call("--version").stdout == "raftarium 12.34.5\n"
 
 
 def the_version_is_printed_without_a_build(place):
@@ -238,30 +252,22 @@ def the_installed_program_has_the_same_commands(place):
     assert web.returncode == 0 and "raftarium web [--port N]" in web.stdout, web
 
 
+CHECKS = (files_are_written_to_the_callers_folder, only_results_go_to_the_standard_output,
+          the_version_is_printed_without_a_build, the_version_stands_in_one_place,
+          a_lock_of_another_package_manager_is_waited_for, available_packages_replace_missing_ones,
+          every_command_has_help_without_side_effects, publishing_calls_the_scripts_with_the_callers_paths,
+          the_manual_is_added_before_the_page_is_published, the_zip_for_windows_is_built_and_named,
+          a_link_to_the_launcher_works, an_optional_package_that_does_not_exist_is_skipped,
+          newly_installed_tools_are_found, the_page_is_served_before_its_other_programs_are_built,
+          a_whole_run_ends_with_one_total_and_skips_are_no_passes, other_failures_of_apt_are_reported_at_once,
+          the_installed_program_has_the_same_commands)
+
+
 def main():
     if len(sys.argv) != 2:
         sys.exit("usage: launcher.py PROGRAM")
     program = pathlib.Path(sys.argv[1]).resolve()
-    passed = failed = 0
-    for check in (files_are_written_to_the_callers_folder, only_results_go_to_the_standard_output,
-                  the_version_is_printed_without_a_build, a_lock_of_another_package_manager_is_waited_for,
-                  available_packages_replace_missing_ones, every_command_has_help_without_side_effects,
-                  publishing_calls_the_scripts_with_the_callers_paths,
-                  an_optional_package_that_does_not_exist_is_skipped, newly_installed_tools_are_found,
-                  the_page_is_served_before_its_other_programs_are_built,
-                  a_whole_run_ends_with_one_total_and_skips_are_no_passes, other_failures_of_apt_are_reported_at_once,
-                  the_installed_program_has_the_same_commands):
-        title = check.__name__.replace("_", " ")
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                check(Place(pathlib.Path(folder), program))
-                passed += 1
-                print(f"ok   {title}")
-            except (AssertionError, subprocess.TimeoutExpired) as error:
-                failed += 1
-                print(f"FAIL {title}: {error}")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return run_checks(CHECKS + other_systems.CHECKS, lambda folder: Place(folder, program))
 
 
 if __name__ == "__main__":

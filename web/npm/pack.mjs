@@ -1,4 +1,4 @@
-// Makes the npm package: node pack.mjs --program build/wasm/bin --version 0.1.0 --out build/packages
+// Makes the npm package: node pack.mjs --program build/wasm/bin --version X.Y.Z --out build/packages
 // Prints the path of the packed file.
 
 import { execFileSync } from 'node:child_process';

@@ -1,0 +1,47 @@
+# shellcheck shell=bash
+# Configures and builds the presets of CMakePresets.json.
+
+# Files that change when Debian, Fedora, Arch or Homebrew install a package.
+installed_packages="/var/lib/dpkg/status /var/lib/rpm/rpmdb.sqlite /var/lib/pacman/local /opt/homebrew/Cellar
+  /usr/local/Cellar"
+
+# looked PRESET: true if it was configured after the last package was installed.
+looked() {
+  local list
+  [ -f "build/$1/build.ninja" ] || return 1
+  for list in $installed_packages; do
+    if [ "$list" -nt "build/logs/$1.looked" ]; then return 1; fi
+  done
+}
+
+# configure PRESET
+configure() {
+  local packages status=0
+  mkdir -p build/logs
+  if looked "$1"; then return 0; fi
+  read -ra packages <<<"$(packages_of "$1")"
+  # Only the first time: a configured build keeps its compiler, whatever CXX says later.
+  if [ ! -f "build/$1/build.ninja" ]; then
+    check_programs "${packages[@]}"
+    check_versions "${packages[@]}"
+  fi
+  step "configure $1" cmake --preset "$1" || status=$?
+  if ((status != 0)); then
+    has_apt || name_packages "${packages[@]}"
+    return "$status"
+  fi
+  touch "build/logs/$1.looked"
+}
+
+# Compilers run faster if malloc uses huge pages.
+huge_pages=GLIBC_TUNABLES=${GLIBC_TUNABLES:-glibc.malloc.hugetlb=1}
+
+# build PRESET TARGET...
+build() {
+  local preset=$1 runner=(env "$huge_pages")
+  shift
+  configure "$preset" || return
+  # `web` builds in the background, so another command may want the same folder meanwhile.
+  if command -v flock >/dev/null; then runner=(flock "build/logs/$preset.lock" "${runner[@]}"); fi
+  step "build $preset: $*" "${runner[@]}" cmake --build "build/$preset" --target "$@"
+}

@@ -1,0 +1,172 @@
+"""Checks of the launcher on systems other than Debian 12, for launcher.py. The systems are made of stand-ins."""
+
+import re
+import shutil
+
+from place import ROOT
+
+# The only tools that the launcher may call on every system.
+PORTABLE = "bash cat cut dirname env find grep id mkdir nice rm sleep sort tail tee touch tr".split()
+# What bash 3.2 or BSD's tools lack.
+NOT_ON_MACOS = {
+    r"\$\{\w+(,|\^|@[A-Za-z])": "case conversion and ${name@...} need bash 4",
+    r"\b(mapfile|readarray|coproc)\b|\bwait -n|\b(declare|local) -\w*[Anglu]|\[\[ -v |&>>|\|&|;;?&": "needs bash 4",
+    r"\$\{\w+\[-\d|\$\{\w+:\d+:-\d": "negative indexes need bash 4",
+    r"\b(nproc|tac|realpath|timeout|sha256sum|stat)\b": "a GNU tool",
+    r"\b(readlink -[fme]|sed -[irz]|sort -V|grep -\w*P|xargs -[rd]|date -d|(tail|head|cp|mktemp) --|paste )": "GNU's",
+}
+OLD = {"cmake": "3.22.1-1ubuntu1.22.04.2", "g++": "4:11.2.0-1ubuntu1", "emscripten": "3.1.5~dfsg-3ubuntu1",
+       "nodejs": "12.22.9~dfsg-1ubuntu3"}
+
+
+def become(place, kernel, *programs):
+    """Leaves only stand-ins and portable tools on PATH, and no configured build."""
+    place.environment["PATH"] = str(place.tools)
+    for name in PORTABLE:
+        if not (place.tools / name).exists():
+            (place.tools / name).symlink_to(shutil.which(name))
+    (place.tools / "awk").symlink_to(shutil.which("original-awk") or shutil.which("awk"))  # the first is macOS's
+    place.tool("sed", f'exec {shutil.which("sed")} --posix "$@"')
+    place.tool("uname", f"echo {kernel}")
+    place.remove("apt-get", "dpkg-query")
+    for name in programs:
+        place.tool(name, 'echo "$*" >>$0.log')
+    place.tool("cmake", 'echo "$*" >>$0.log')
+    (place.repository / "build/release/build.ninja").unlink()
+
+
+def become_a_mac(place):
+    become(place, "Darwin", "brew", "xcode-select")
+    place.tool("c++", "", "Apple clang version 15.0.0 (clang-1500.3.9.4)")
+
+
+def become_ubuntu_22_04(place, needs_update):
+    become(place, "Linux", "apt-get", "dpkg-query")
+    place.remove("cmake", "c++", "em++", "node")
+    versions = "".join(f"{name}) echo 'Version: {version}';; " for name, version in OLD.items())
+    place.tool("apt-cache", ("[ -f ${0%/*}/apt-get.log ] || exit 100\n" if needs_update else "") +
+               f'shift 2; for name; do echo "Package: $name"; case $name in {versions}esac; done')
+
+
+def the_scripts_use_nothing_that_macos_lacks(place):
+    def findings(text):
+        code = re.sub(r"(?m)(^|\s)#.*$", "", text)
+        return [(match[0], why) for pattern, why in NOT_ON_MACOS.items() for match in re.finditer(pattern, code)]
+
+    for mistake in ("${title,,}", "local -A a", "readlink -f x", "${a[-1]}", "$(nproc)"):
+        assert findings(mistake), mistake
+    for script in (ROOT / "raftarium", *(ROOT / "engine/launcher").iterdir()):
+        assert not findings(script.read_text()), (script.name, findings(script.read_text()))
+
+
+def a_mac_builds_and_runs_the_page_and_the_programs(place):
+    become_a_mac(place)
+    place.tool("node", 'echo "$*" >>$0.log')
+    desktop = place.repository / "build/release/bin/raftarium-desktop"
+    desktop.write_text('#!/bin/sh\necho "window with $#"\n')
+    desktop.chmod(0o755)
+    for words, said in ((["run", "s.json", "-q"], "ok "), (["desktop"], "window with 0"), (["web"], ""),
+                        (["film", "a b"], "window with 2"), (["web", "--release", "site"], ""), (["build"], ""),
+                        (["package", "--npm"], ""), (["help", "web"], "Usage"), ([], "Raftarium")):
+        done = place.call(*words)
+        assert done.returncode == 0 and done.stdout.startswith(said), done
+        assert not re.search(r"line \d+:|^(awk|sed|tr):", done.stderr, re.M), done
+    assert place.called("node")[0].startswith("web/serve_first.mjs 8080 "), place.called("node")
+    assert "--build build/release --target raftarium-desktop" in place.called("cmake"), place.called("cmake")
+    assert (place.repository / "build/logs/build-release--raftarium-cli.log").exists()
+    assert place.called("brew") == []
+
+
+def a_bare_mac_is_told_homebrews_packages(place):
+    become_a_mac(place)
+    place.remove("cmake", "ninja", "em++", "node", "esbuild")
+    common = "  brew install cmake ninja nlohmann-json cli11 font-inter font-jetbrains-mono"
+    for words, more, missing in ((["web"], "emscripten node esbuild", "cmake, ninja, em++, node, esbuild"),
+                                 (["desktop"], "md4c doctest glfw libpng cgif", "cmake, ninja")) * 2:
+        done = place.call(*words)
+        lines = done.stderr.splitlines()
+        assert done.returncode == 2 and lines.count(f"{common} {more}") == 1, done
+        assert lines[-1] == f"raftarium: not installed, or not on PATH: {missing}", done
+        assert "brew.sh" not in done.stderr and "xcode-select" not in done.stderr, done
+    place.remove("brew", "xcode-select", "mkdocs")
+    said = place.call("web", "--release", "site").stderr
+    assert all(part in said for part in ("xcode-select --install", "https://brew.sh", "pip install mkdocs")), said
+
+
+def commands_that_need_linux_say_so_before_building(place):
+    become_a_mac(place)
+    for words, name in ((["check", "--", "node"], "check"), (["cluster"], "cluster"), (["test", "--quick"], "test"),
+                        (["desktop", "--attach=data"], "desktop --attach"), (["bench"], "bench"),
+                        (["grade", "x", "--programs"], "grade --programs"), (["package"], "package"),
+                        (["grade", "--gradescope", "x"], "grade --gradescope"),
+                        (["package", "--windows"], "package --windows"), (["build", "windows"], "build windows")):
+        done = place.call(*words)
+        assert done.returncode == 2 and done.stderr.startswith(f"raftarium: {name} works only on Linux, because"), done
+    place.tool("uname", "echo MINGW64_NT-10.0-22631")
+    done = place.call("web")
+    assert done.returncode == 2 and "WSL" in done.stderr, done
+    assert place.called("cmake") == []
+
+
+def fedora_and_arch_are_told_their_packages(place):
+    become(place, "Linux")
+    for manager, start, names in (("dnf", "dnf install", {"gcc-c++", "json-devel", "rsms-inter-fonts"}),
+                                  ("pacman", "pacman -S --needed", {"gcc", "nlohmann-json", "ttf-jetbrains-mono"})):
+        place.tool(manager, "")
+        place.tool("cmake", "")
+        first, second = place.call("run", "s.json", "-q"), place.call("run", "s.json", "-q")
+        told = re.search(f"^  {start} (.*)$", first.stderr, re.M)
+        assert first.returncode == 0 and told and names <= set(told[1].split()), first
+        assert not [name for name in told[1].split() if name == "-" or name.endswith("-dev")], told[1]
+        assert second.returncode == 0 and second.stderr == "", second
+        place.tool("cmake", "echo md4c was not found; exit 1")
+        failed = place.call("run", "s.json", "-q")
+        assert failed.returncode == 1 and "md4c was not found" in failed.stderr and told[0] in failed.stderr, failed
+        place.remove(manager)
+        (place.repository / "build/told-packages").unlink()
+
+
+def old_versions_in_apt_are_named_before_anything_is_installed(place):
+    become_ubuntu_22_04(place, needs_update=False)
+    cmake = "CMake 3.25 or newer is needed, but apt would install version 3.22.1.\n  Get it from https://cmake.org"
+    for words, parts in ((["desktop"], [cmake, "g++ 12 or newer is needed, but apt would install version 11.2.0."]),
+                         (["film"], [cmake, "CXX=g++-12"]), (["grade", "--gradescope", "x"], [cmake]),
+                         (["web"], [cmake, "Emscripten 3.1.6 or newer", "Node.js 18 or newer"])):
+        done = place.call(*words)
+        assert done.returncode == 2 and all(part in done.stderr for part in parts), done
+    assert place.called("apt-get") == [], place.called("apt-get")
+    # The remedies work.
+    place.tool("cmake", "", "cmake version 4.1.0")
+    place.tool("g++-12", "", "g++-12 (Ubuntu 12.3.0-1ubuntu1~22.04) 12.3.0")
+    place.environment["CXX"] = "g++-12"
+    done = place.call("run", "s.json", "-q")
+    assert done.returncode == 0 and not {"cmake", "g++"} & set(place.called("apt-get")[1].split()), done
+
+
+def old_versions_are_also_named_if_apt_has_no_lists_yet(place):
+    become_ubuntu_22_04(place, needs_update=True)
+    done = place.call("desktop")
+    assert done.returncode == 2 and "apt would install version 3.22.1" in done.stderr, done
+    assert [line.split()[-1] for line in place.called("apt-get")] == ["update"], place.called("apt-get")
+
+
+def old_programs_on_the_path_are_named(place):
+    become(place, "Linux")
+    for name, banner, needed, version in (
+            ("c++", "c++ (GCC) 9.5.0 20220527", "g++ 12", "9.5.0"),
+            ("c++", "Ubuntu clang version 13.0.1-2ubuntu2", "clang 14", "13.0.1"),
+            ("c++", "Apple clang version 14.0.3 (clang-1403.0.22.14.1)", "Apple clang 15", "14.0.3"),
+            ("cmake", "cmake version 3.9.6", "CMake 3.25", "3.9.6")):
+        place.tool(name, "", banner)
+        done = place.call("build")
+        said = f"{needed} or newer is needed, but {place.tools / name} is version {version}."
+        assert done.returncode == 2 and said in done.stderr, done
+    place.tool("cmake", "", "cmake version 4.0.0-rc1")
+    place.tool("c++", "", "a compiler that names no version")
+    assert place.call("build").returncode == 0
+
+
+CHECKS = (the_scripts_use_nothing_that_macos_lacks, a_mac_builds_and_runs_the_page_and_the_programs,
+          a_bare_mac_is_told_homebrews_packages, commands_that_need_linux_say_so_before_building,
+          fedora_and_arch_are_told_their_packages, old_versions_in_apt_are_named_before_anything_is_installed,
+          old_versions_are_also_named_if_apt_has_no_lists_yet, old_programs_on_the_path_are_named)

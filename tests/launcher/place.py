@@ -1,0 +1,90 @@
+"""A copy of the launcher among stand-ins for the tools that it calls."""
+
+import os
+import pathlib
+import shutil
+import subprocess
+import tempfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+SCENARIO = '{"raftarium":1,"title":"T","duration_ms":1000,"cluster":{"members":3}}'
+# Program -> what its stand-in prints for --version: the oldest that the launcher accepts.
+BANNERS = {
+    "cmake": "cmake version 3.25.0",
+    "c++": "c++ (Debian 12.2.0-14) 12.2.0",
+    "em++": "emcc (Emscripten gcc/clang-like replacement + linker emulating GNU ld) 3.1.6 ()",
+    "node": "v18.0.0",
+    "x86_64-w64-mingw32-g++-posix": "x86_64-w64-mingw32-g++-posix (GCC) 12-posix",
+}
+
+
+class Place:
+    """A repository with a built program, another folder to call from, and stand-ins for the compilers and apt."""
+
+    def __init__(self, folder, program):
+        self.program = program
+        self.repository = folder / "repository"
+        self.elsewhere = folder / "elsewhere"
+        self.tools = folder / "tools"
+        self.environment = {**os.environ, "PATH": f"{self.tools}:{os.environ['PATH']}"}
+        for name in ("CXX", "EMSDK"):
+            self.environment.pop(name, None)
+        built = self.repository / "build/release"
+        for each in (built / "bin", self.elsewhere, self.tools):
+            each.mkdir(parents=True)
+        for file in ("raftarium", "CMakeLists.txt"):
+            shutil.copy(ROOT / file, self.repository)
+        shutil.copytree(ROOT / "engine/launcher", self.repository / "engine/launcher")
+        (built / "build.ninja").touch()
+        (built / "bin/raftarium-cli").symlink_to(program)
+        (self.elsewhere / "s.json").write_text(SCENARIO)
+        if os.environ.get("RAFTARIUM_BASH"):
+            (self.tools / "bash").symlink_to(os.path.abspath(os.environ["RAFTARIUM_BASH"]))
+        for name in (*BANNERS, "ninja", "esbuild", "mkdocs"):
+            self.tool(name, "")
+        self.tool("cmake", "echo built >>$0.log")
+        self.tool("apt-get", "")
+        self.tool("apt-cache", 'shift 2; printf "Package: %s\\n" "$@"')  # knows every package
+        self.tool("dpkg-query", "")  # nothing is installed
+        self.tool("sudo", '[ "$1" = -v ] || exec "$@"')
+
+    def tool(self, name, script, banner=None):
+        banner = banner or BANNERS.get(name)
+        version = f"""[ "$1" != --version ] || {{ echo '{banner}'; exit; }}\n""" if banner else ""
+        path = self.tools / name
+        path.unlink(missing_ok=True)  # it may be a link to a real tool
+        path.write_text(f"#!/bin/sh\n{version}{script}\n")
+        path.chmod(0o755)
+
+    def remove(self, *names):
+        for name in names:
+            (self.tools / name).unlink()
+
+    def called(self, name):
+        log = self.tools / f"{name}.log"
+        return log.read_text().splitlines() if log.exists() else []
+
+    def call(self, *words, launcher="../repository/raftarium"):
+        return subprocess.run([launcher, *words], cwd=self.elsewhere, env=self.environment,
+                              capture_output=True, text=True, timeout=600)
+
+    def files(self):
+        """Files in the folder of the caller, and in the repository."""
+        return [sorted(path.name for path in folder.iterdir()) for folder in (self.elsewhere, self.repository)]
+
+
+def run_checks(checks, prepare):
+    """Calls each check with what `prepare` makes of a new folder. Prints the totals and returns the exit status."""
+    passed = failed = 0
+    for check in checks:
+        title = check.__name__.replace("_", " ")
+        with tempfile.TemporaryDirectory() as folder:
+            try:
+                check(prepare(pathlib.Path(folder).resolve()))
+                passed += 1
+                print(f"ok   {title}", flush=True)
+            except (AssertionError, subprocess.TimeoutExpired) as error:
+                failed += 1
+                print(f"FAIL {title}: {error}", flush=True)
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed else 0
