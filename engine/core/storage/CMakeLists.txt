@@ -2,7 +2,7 @@
 set(posix)
 set(posix_header)
 if(RAFTARIUM_HAS_REAL_DISK)
-  set(posix posix_disk.cpp)
+  set(posix posix_disk.cpp file_system_${RAFTARIUM_PLATFORM}.cpp)
   set(posix_header posix_disk.h)
 endif()
 raftarium_module(

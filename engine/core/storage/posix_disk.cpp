@@ -4,7 +4,6 @@
 #include <fcntl.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include <charconv>
 #include <system_error>
 
+#include "storage/file_system.h"
 #include "storage/without_signals.h"
 
 namespace raftarium::storage {
@@ -29,8 +29,6 @@ constexpr mode_t kParentMode = 0777;  // reduced by the user's umask
 constexpr std::uint64_t kZerosAhead = 256U << 10U;
 constexpr std::uint64_t kSmallWrite = 32U << 10U;
 constexpr std::uint64_t kBlock = 4096;
-constexpr auto kExt4 = 0xef53;  // numbers from statfs(2)
-constexpr auto kXfs = 0x58465342;
 constexpr int kFileFlags = O_CLOEXEC | O_NOFOLLOW;
 
 int fd_of(File file) { return static_cast<int>(file); }
@@ -53,12 +51,6 @@ std::string warning_about(const std::string& directory) {
          "after a power failure, new or renamed files may be missing";
 }
 
-bool prepares_room(int directory) {
-  struct statfs system {};
-  if (::fstatfs(directory, &system) != 0) return false;
-  return system.f_type == kExt4 || system.f_type == kXfs;
-}
-
 std::string parent_of(std::string directory) {
   while (directory.size() > 1 && directory.back() == '/') directory.pop_back();
   const std::size_t slash = directory.rfind('/');
@@ -73,7 +65,7 @@ base::Status sync_names(const std::string& directory, bool ours, std::string& wa
   const int fd = ::open(directory.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
   if (fd < 0 && !ours && errno == EACCES) return {};
   if (fd < 0) return disk_error(DiskOp::Open, directory, errno_text());
-  const int error = sync_without_signals([fd] { return ::fsync(fd); }) == 0 ? 0 : errno;
+  const int error = sync_without_signals([fd] { return file_system::sync_directory(fd); }) == 0 ? 0 : errno;
   ::close(fd);
   if (error == 0) return {};
   if (!cannot_sync_directories(error))
@@ -114,7 +106,9 @@ base::Result<std::unique_ptr<PosixDisk>> PosixDisk::open_directory(const std::st
 }
 
 PosixDisk::PosixDisk(std::string directory, int fd)
-    : directory_(std::move(directory)), directory_fd_(fd), prepares_(prepares_room(fd)) {}
+    : directory_(std::move(directory)),
+      directory_fd_(fd),
+      prepares_(file_system::overwrites_in_place(fd)) {}
 
 PosixDisk::~PosixDisk() {
   for (std::size_t fd = 0; fd < names_.size(); ++fd) {
@@ -186,12 +180,10 @@ base::Result<std::uint64_t> PosixDisk::size(File file) {
 }
 
 base::Result<std::uint64_t> PosixDisk::next_data(File file, std::uint64_t offset) {
-#ifdef SEEK_DATA
-  const off_t found = ::lseek(fd_of(file), static_cast<off_t>(offset), SEEK_DATA);
+  const off_t found = file_system::seek_data(fd_of(file), static_cast<off_t>(offset));
   if (found >= 0) return static_cast<std::uint64_t>(found);
   if (errno == ENXIO) return size(file);
   if (errno != EINVAL && errno != EOPNOTSUPP) return file_error(DiskOp::Read, file);
-#endif
   return offset;
 }
 
@@ -240,7 +232,7 @@ base::Status PosixDisk::preallocate(File file, std::uint64_t size) {
   if (size == 0) return {};
   int result = 0;
   do {
-    result = ::fallocate(fd_of(file), 0, 0, static_cast<off_t>(size));
+    result = file_system::reserve(fd_of(file), static_cast<off_t>(size));
   } while (result != 0 && errno == EINTR);
   note_room(result == 0);
   if (result != 0 && errno != EOPNOTSUPP && errno != ENOSYS) return file_error(DiskOp::Preallocate, file);
@@ -263,7 +255,7 @@ base::Status PosixDisk::sync(File file) {
   if (!unsynced_.contains(file)) {
     syncing_.insert(file);
     guard.unlock();
-    const int result = sync_without_signals([&] { return ::fdatasync(fd_of(file)); });
+    const int result = sync_without_signals([&] { return file_system::sync_data(fd_of(file)); });
     why = errno;
     guard.lock();
     syncing_.erase(file);
@@ -290,7 +282,7 @@ base::Status PosixDisk::remove(const std::string& name) {
 }
 
 base::Status PosixDisk::sync_directory() {
-  if (sync_without_signals([&] { return ::fsync(directory_fd_); }) == 0) return {};
+  if (sync_without_signals([&] { return file_system::sync_directory(directory_fd_); }) == 0) return {};
   if (!cannot_sync_directories(errno)) return error(DiskOp::SyncDirectory, {});
   const std::lock_guard guard(syncs_mutex_);
   warning_ = warning_about(directory_);

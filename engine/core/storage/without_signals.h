@@ -15,7 +15,7 @@ template <class Sync>
 int sync_without_signals(const Sync& sync) {
   sigset_t all;
   sigset_t before;
-  ::sigfillset(&all);
+  sigfillset(&all);  // a macro on macOS
   const bool blocked = ::pthread_sigmask(SIG_SETMASK, &all, &before) == 0;
   const int result = sync();
   const int error = errno;
