@@ -3,17 +3,15 @@
 # through a folder of links in the build tree.
 
 include_guard(GLOBAL)
+include(RaftariumPackages)
 
 # _raftarium_headers(package probe link...): `probe` is a header to look for, each `link` what to make
 # visible of the folder that holds it.
 function(_raftarium_headers package probe)
   string(MAKE_C_IDENTIFIER RAFTARIUM_${package}_INCLUDE variable)
-  find_path(${variable} ${probe} PATHS /usr/include /usr/local/include NO_CMAKE_FIND_ROOT_PATH)
-  mark_as_advanced(${variable})
-  if(NOT ${variable})
-    message(FATAL_ERROR "${probe} was not found: install ${package} (Debian's name for it), or say where "
-                        "it is with -D${variable}=FOLDER")
-  endif()
+  # A cross build does not search the host's folders by itself.
+  raftarium_find_or_fetch(${variable} PACKAGE ${package} FOLDER usr/include FILES ${probe}
+    PATHS /usr/local/include /opt/homebrew/include $ENV{HOMEBREW_PREFIX}/include $ENV{CONDA_PREFIX}/include)
   if(RAFTARIUM_FROM_SOURCES)
     set(links ${CMAKE_BINARY_DIR}/host-headers)
     file(MAKE_DIRECTORY ${links})

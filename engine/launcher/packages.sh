@@ -40,7 +40,7 @@ other_names="
   ninja-build                 ninja-build                  ninja               ninja
   nlohmann-json3-dev          json-devel                   nlohmann-json       nlohmann-json
   libcli11-dev                cli11-devel                  cli11               cli11
-  libpcg-cpp-dev              pcg-cpp-devel                -                   -
+  libpcg-cpp-dev              -                            -                   -
   zlib1g-dev                  zlib-devel                   zlib                -
   libasio-dev                 asio-devel                   asio                -
   libmd4c-dev                 md4c-devel                   md4c                md4c
@@ -52,8 +52,8 @@ other_names="
   libegl-mesa0                mesa-libEGL                  mesa                -
   libpng-dev                  libpng-devel                 libpng              libpng
   libcgif-dev                 cgif-devel                   libcgif             cgif
-  fonts-inter                 rsms-inter-fonts             -                   font-inter
-  fonts-jetbrains-mono        jetbrains-mono-fonts         ttf-jetbrains-mono  font-jetbrains-mono
+  fonts-inter                 -                            -                   -
+  fonts-jetbrains-mono        -                            -                   -
   python3                     python3                      python              -
   python3-fonttools           fonttools                    python-fonttools    fonttools
   emscripten                  -                            emscripten          emscripten

@@ -7,6 +7,7 @@ linux_only="
   check    *             it starts and confines child processes
   cluster  *             it uses Linux's sockets and signals
   desktop  --attach      it watches the processes of a cluster
+  desktop  --check       it starts and confines child processes
   grade    --programs    it starts and confines child processes
   grade    --gradescope  the autograder is a Linux program
   test     *             the suites use Linux's tools

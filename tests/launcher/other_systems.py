@@ -80,7 +80,7 @@ def a_mac_builds_and_runs_the_page_and_the_programs(place):
 def a_bare_mac_is_told_homebrews_packages(place):
     become_a_mac(place)
     place.remove("cmake", "ninja", "em++", "node", "esbuild")
-    common = "  brew install cmake ninja nlohmann-json cli11 font-inter font-jetbrains-mono"
+    common = "  brew install cmake ninja nlohmann-json cli11"
     for words, more, missing in ((["web"], "emscripten node esbuild", "cmake, ninja, em++, node, esbuild"),
                                  (["desktop"], "md4c doctest glfw libpng cgif", "cmake, ninja")) * 2:
         done = place.call(*words)
@@ -110,8 +110,8 @@ def commands_that_need_linux_say_so_before_building(place):
 
 def fedora_and_arch_are_told_their_packages(place):
     become(place, "Linux")
-    for manager, start, names in (("dnf", "dnf install", {"gcc-c++", "json-devel", "rsms-inter-fonts"}),
-                                  ("pacman", "pacman -S --needed", {"gcc", "nlohmann-json", "ttf-jetbrains-mono"})):
+    for manager, start, names in (("dnf", "dnf install", {"gcc-c++", "json-devel", "glfw-devel"}),
+                                  ("pacman", "pacman -S --needed", {"gcc", "nlohmann-json", "glfw"})):
         place.tool(manager, "")
         place.tool("cmake", "")
         first, second = place.call("run", "s.json", "-q"), place.call("run", "s.json", "-q")

@@ -15,16 +15,16 @@ endfunction()
 if(NOT RAFTARIUM_QUICK)
   find_program(RAFTARIUM_FONT_PYTHON NAMES python3 VALIDATOR _has_fonttools)
 endif()
-find_path(RAFTARIUM_INTER_DIR Inter-Regular.otf NO_CMAKE_FIND_ROOT_PATH
-  PATHS /usr/share/fonts/opentype/inter /usr/share/fonts/inter)
-find_path(RAFTARIUM_JETBRAINS_MONO_DIR JetBrainsMono-Regular.ttf NO_CMAKE_FIND_ROOT_PATH
-  PATHS /usr/share/fonts/truetype/jetbrains-mono /usr/share/fonts/jetbrains-mono)
-mark_as_advanced(RAFTARIUM_FONT_PYTHON RAFTARIUM_INTER_DIR RAFTARIUM_JETBRAINS_MONO_DIR)
-if(NOT RAFTARIUM_INTER_DIR OR NOT RAFTARIUM_JETBRAINS_MONO_DIR)
-  message(FATAL_ERROR "The fonts Inter and JetBrains Mono were not found: install fonts-inter and fonts-jetbrains-mono "
-                      "(Debian's names), say where they are with -DRAFTARIUM_INTER_DIR=FOLDER and "
-                      "-DRAFTARIUM_JETBRAINS_MONO_DIR=FOLDER, or leave the front end out with -DRAFTARIUM_VIZ=OFF.")
-endif()
+mark_as_advanced(RAFTARIUM_FONT_PYTHON)
+
+# FOLDER is where Debian has a font, and PATHS are where other systems may have it.
+include(RaftariumPackages)
+raftarium_find_or_fetch(RAFTARIUM_INTER_DIR PACKAGE fonts-inter FOLDER usr/share/fonts/opentype/inter
+  FILES Inter-Regular.otf Inter-Medium.otf Inter-SemiBold.otf
+  PATHS /usr/share/fonts/inter /usr/share/fonts/rsms-inter-fonts)
+raftarium_find_or_fetch(RAFTARIUM_JETBRAINS_MONO_DIR PACKAGE fonts-jetbrains-mono
+  FOLDER usr/share/fonts/truetype/jetbrains-mono FILES JetBrainsMono-Regular.ttf
+  PATHS /usr/share/fonts/jetbrains-mono /usr/share/fonts/jetbrains-mono-fonts /usr/share/fonts/TTF)
 
 # Latin-1 and the commonest letters beyond; dashes, quotes, bullets, ellipsis, primes; super- and subscript
 # digits; arrows; operators and relations; brackets and keys; single-line boxes; shapes; stars, ticks, crosses.
