@@ -9,8 +9,8 @@ failures=()
 # both.
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
-full_suites="tidy-new tools hunt check desktop cluster incidents golden consumer wasm web asan fuzz"
-long_suites="bugs etcd o3 tsan"
+full_suites="tidy-new tools systems hunt check desktop cluster incidents golden consumer wasm web asan fuzz"
+long_suites="bugs etcd o3 tsan macos conda"
 named_suites="debug tidy"  # run only by their names
 # These mostly wait, so the next suite starts beside them. Programs that draw use a core even while they wait, so only
 # work of the lowest priority runs beside those.
@@ -260,6 +260,51 @@ suite_o3() {
   digests o3 build/o3/bin/raftarium-cli
   storms o3 build/o3/bin/raftarium-cli
   experiments o3 build/o3/bin/raftarium-cli
+}
+
+suite_systems() {
+  count "other systems" python3 tests/systems/systems.py ${longest:+--long}
+}
+
+# from_conda SUITE NAME PACKAGE...: sets `environment` to a folder with these packages of conda-forge, and installs them
+# the first time. If that is impossible, the caller skips its suite. RAFTARIUM_CONDA_DIR holds the environments.
+from_conda() {
+  local suite=$1
+  environment=${RAFTARIUM_CONDA_DIR:-$root/build/_deps/conda}/$2
+  shift 2
+  if [ -s "$environment/conda-meta/history" ]; then return 0; fi
+  if ! command -v micromamba >/dev/null; then
+    skip "$suite" "micromamba is not installed"
+    return 1
+  fi
+  if step "micromamba: $suite" micromamba create -y -p "$environment" --override-channels -c conda-forge "$@"; then
+    return 0
+  fi
+  rm -rf "$environment"
+  failed=$((failed + 1))
+  failures+=("$suite")
+  return 1
+}
+
+suite_macos() {
+  local environment
+  from_conda macos zig zig=0.15 cli11 nlohmann_json || return 0
+  count "compiling for macOS" python3 tests/systems/macos.py "$environment" build/macos
+}
+
+# The published page with recent tools, as other systems have them.
+suite_conda() {
+  local environment
+  from_conda conda emsdk emscripten=4 cmake=4 ninja || return 0
+  count "Emscripten 4 and CMake 4" as_test env PATH="$environment/bin:$PATH" sh -c \
+    'cmake --preset wasm -B build/conda && cmake --build build/conda --target raftarium-page raftarium-cli'
+  local before=$failed
+  finish
+  ((failed == before)) || return 0
+  digests conda node build/conda/bin/raftarium-cli.js
+  storms conda node build/conda/bin/raftarium-cli.js
+  experiments conda node build/conda/bin/raftarium-cli.js
+  count "a visit to the page: conda" bash tests/web/run.sh --only "visit: " build/conda/page
 }
 
 # The searches, the real cluster and the window. A data race ends its program.

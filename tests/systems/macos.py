@@ -1,0 +1,114 @@
+#!/usr/bin/env python3
+"""Compiles both programs for macOS, on Linux. Nothing runs.
+
+    tests/systems/macos.py ENVIRONMENT BUILD
+
+ENVIRONMENT is a conda environment with zig, which has macOS's C headers and a recent libc++, and with recent versions
+of CLI11 and nlohmann/json, as Homebrew has them. zig lacks Apple's frameworks. So the window is compiled against Mesa's
+OpenGL headers, and its link must miss only the functions of libraries that need a framework. The last line is
+"N passed, N failed".
+"""
+
+import pathlib
+import re
+import shlex
+import struct
+import subprocess
+import sys
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+OLDEST_MACOS = "13.3"
+# As in Apple's SDK: using a part of libc++ that the oldest macOS lacks is an error.
+AVAILABILITY = "-U_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS -D_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS=1"
+NEEDS_A_FRAMEWORK = re.compile(r"glfw|nfd", re.I)  # names of libraries
+FROM_A_FRAMEWORK = re.compile(r"_(glfw|gl[A-Z]|NFD_|_Z\d+ImGui_Impl)")  # names of their functions
+MACH_O_64, ARM64, EXECUTABLE = 0xfeedfacf, 0x0100000c, 2
+
+
+def run(*words, check=True, **options):
+    done = subprocess.run(words, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, **options)
+    errors = "\n".join(line[:300] for line in done.stdout.splitlines() if "error" in line.lower())
+    assert not check or done.returncode == 0, errors or done.stdout[-3000:]
+    return done.stdout
+
+
+class Build:
+    def __init__(self, environment, folder):
+        self.environment = environment
+        self.folder = folder
+        self.tools = folder / "toolchain"
+
+    def write(self, name, text):
+        path = self.tools / name
+        path.parent.mkdir(parents=True, exist_ok=True)
+        if not path.exists() or path.read_text() != text:  # a new date would rebuild everything
+            path.write_text(text)
+        return path
+
+    def tool(self, name, arguments=""):
+        zig = shlex.quote(str(self.environment / "bin/zig"))
+        path = self.write(name, f'#!/bin/sh\nexec {zig} {name} {arguments} "$@"\n')
+        path.chmod(0o755)
+        return path
+
+    def ninja(self, *words):
+        return run("ninja", "-C", self.folder, *words)
+
+
+def the_project_configures(build):
+    target = f"-target aarch64-macos.{OLDEST_MACOS} -fno-sanitize=undefined"
+    build.write("include/OpenGL/gl.h", "#include <GL/gl.h>\n")
+    build.write("include/OpenGL/gl3.h", "#define GL_GLEXT_PROTOTYPES\n#include <GL/glcorearb.h>\n")
+    for name in ("GL", "KHR"):
+        if not (build.tools / "include" / name).exists():
+            (build.tools / "include" / name).symlink_to(f"/usr/include/{name}")
+    settings = {
+        "CMAKE_SYSTEM_NAME": "Darwin", "CMAKE_SYSTEM_PROCESSOR": "arm64",
+        "CMAKE_C_COMPILER": build.tool("cc", target), "CMAKE_CXX_COMPILER": build.tool("c++", target),
+        "CMAKE_AR": build.tool("ar"), "CMAKE_RANLIB": build.tool("ranlib"), "CMAKE_INSTALL_NAME_TOOL": "/bin/true",
+        "CMAKE_BUILD_TYPE": "Check", "CMAKE_C_FLAGS_CHECK": "-O0 -g0", "CMAKE_CXX_FLAGS_CHECK": "-O0 -g0",
+        "CMAKE_CXX_FLAGS": AVAILABILITY, "CMAKE_CXX_COMPILER_LAUNCHER": "env",  # zig has its own cache
+        "OPENGL_INCLUDE_DIR": build.tools / "include", "OPENGL_gl_LIBRARY": build.write("libGL.a", "!<arch>\n"),
+        "RAFTARIUM_libcli11_dev_INCLUDE": build.environment / "include",
+        "RAFTARIUM_nlohmann_json3_dev_INCLUDE": build.environment / "include", "RAFTARIUM_TESTS": "OFF",
+    }
+    run("cmake", "--preset", "release", "-B", build.folder, *(f"-D{key}={value}" for key, value in settings.items()),
+        cwd=ROOT)
+
+
+def the_command_line_links_with_a_real_disk(build):
+    build.ninja("-k", "0", "raftarium-cli")
+    program = (build.folder / "bin/raftarium-cli").read_bytes()
+    magic, processor, _, kind = struct.unpack_from("<4I", program)
+    assert (magic, processor, kind) == (MACH_O_64, ARM64, EXECUTABLE), program[:16]
+    assert b"11file_system9sync_data" in program and b"fdatasync" not in program
+
+
+def the_window_misses_only_the_frameworks(build):
+    inputs = build.ninja("-t", "query", "bin/raftarium-desktop").split("  outputs:")[0]
+    parts = re.findall(r"^ +(?:\| )?([^/\s]\S*\.[oa])$", inputs, re.M)
+    parts = [part for part in parts if part.endswith(".o") or not NEEDS_A_FRAMEWORK.search(part)]
+    assert any("viz/desktop" in part for part in parts), inputs
+    build.ninja("-k", "0", *parts)
+    said = run(build.tools / "c++", "-o", "bin/incomplete-window", *parts, cwd=build.folder, check=False)
+    missing = re.findall(r"undefined symbol: (\S+)", said)
+    assert "_glfwInit" in missing and len(missing) == said.count("error:"), said[-3000:]
+    ours = [name for name in missing if not FROM_A_FRAMEWORK.match(name)]
+    assert not ours, ours
+
+
+CHECKS = (the_project_configures, the_command_line_links_with_a_real_disk, the_window_misses_only_the_frameworks)
+
+
+def main():
+    if len(sys.argv) != 3:
+        sys.exit("usage: macos.py ENVIRONMENT BUILD")
+    sys.dont_write_bytecode = True
+    sys.path.insert(0, str(ROOT / "tests/launcher"))
+    from place import run_checks
+    build = Build(*(pathlib.Path(argument).resolve() for argument in sys.argv[1:]))
+    return run_checks(CHECKS, lambda folder: build)
+
+
+if __name__ == "__main__":
+    sys.exit(main())
