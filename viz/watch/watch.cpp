@@ -16,6 +16,8 @@ class Watch : public FullScreenView, private PanelSet {
       : source_(std::move(run)), screen_(source_, chrome_), save_(std::move(save)) {
     screen_.selection().inspect();  // so that the inspector begins with the verdict
     screen_.keep_side_panel();
+    // A narrow window has no side panel, so the verdict needs its tab. A wide one goes back to the logs.
+    if (source_.recording().finding) screen_.selection().tab = Tab::Member;
     stop_at_finding();
   }
 
@@ -41,6 +43,7 @@ class Watch : public FullScreenView, private PanelSet {
     screen_.playback().pause();
     screen_.selection().clear();
     screen_.selection().inspect();  // with nothing selected, the inspector shows the verdict
+    screen_.selection().open(Tab::Member);
   }
 
   void save() {
@@ -90,7 +93,8 @@ class Watch : public FullScreenView, private PanelSet {
     if (tab == Tab::Logs && !source_.cursor().tells_logs())
       return draw_unknown(
           room.ui, area,
-          "The logs are unknown: the program has not reported an \"appended\" event to lab.");
+          "The logs are unknown, because the program has reported no \"appended\" event. A solution of MIT 6.5840 "
+          "cannot report one: select an AppendEntries message to see its entries.");
     if (std::exchange(room.selection.stores, false)) result_.refuse("The stores of a program are unknown.");
     PanelSet::dock(room);
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/encoding.h"
+#include "check/record/verdict.h"
 #include "check/record/words.h"
 #include "json/json_view.h"
 #include "lab/scenario/predicate.h"
@@ -100,30 +101,35 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
   }
   const check::Finding& finding = *recording.finding;
   draw_paragraph(sheet, ui.medium(type::kSmall, theme.bad),
-                 with_screen_names(recording, base::printable(finding.why)) + ".");
+                 with_screen_names(recording, check::sentence_of(finding)));
+  for (const std::string& cause : room.evidence.causes)
+    draw_paragraph(sheet, ui.medium(type::kSmall, theme.text), "Likely cause: " + cause + ".");
   for (const auto& [at, note] : room.evidence.lines) {
     const check::Line& line = recording.lines[at];
     const bool is_fact = std::find(finding.facts.begin(), finding.facts.end(), at) != finding.facts.end();
     const Pen pen = ui.regular(type::kSmall, is_fact                   ? theme.bad
                                              : at < room.cursor.line() ? theme.text
                                                                        : theme.muted);
-    std::string words = words_on_screen(recording, line);
-    if (!note.empty()) words += " (" + with_screen_names(recording, base::printable(note)) + ")";
+    const Pen note_pen = ui.regular(type::kSmall, theme.warning);
+    const std::string words = words_on_screen(recording, line);
+    const std::string remark = with_screen_names(recording, base::printable(note));
     constexpr float kTime = 48;
-    const Rect row{sheet.area.x, sheet.y, sheet.area.w,
-                   wrapped_height(pen, sheet.area.w - kTime, words) + 6};
+    const float width = sheet.area.w - kTime;
+    const float words_height = wrapped_height(pen, width, words);
+    const float remark_height = remark.empty() ? 0 : wrapped_height(note_pen, width, remark);
+    const Rect row{sheet.area.x, sheet.y, sheet.area.w, words_height + remark_height + 6};
     const Item it = ui.item("evidence." + digits(at), row);
     if (it.hovered || at + 1 == room.cursor.line())
       fill(ui.list(), row.inset(-6, 0), ink(theme.hover), kCorner);
     draw_text(ui.list(), ui.mono(type::kSmall, theme.muted), {row.x, row.y + 10},
               text::seconds(line.time_us));
-    draw_wrapped(ui.list(), pen, {row.x + kTime, row.y + 3}, row.w - kTime, words);
+    draw_wrapped(ui.list(), pen, {row.x + kTime, row.y + 3}, width, words);
+    if (!remark.empty())
+      draw_wrapped(ui.list(), note_pen, {row.x + kTime, row.y + 3 + words_height}, width, remark);
     if (it.clicked)
       room.asked.commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(at + 1), {}});
     sheet.y += row.h;
   }
-  for (const std::string& cause : room.evidence.causes)
-    draw_paragraph(sheet, ui.medium(type::kSmall, theme.text), "Likely cause: " + cause + ".");
   draw_paragraph(sheet, ui.regular(type::kSmall, theme.muted),
                  Words("Usual causes: ") + check::row_of(finding.rule).usually + ".");
 }

@@ -9,13 +9,18 @@
 
 namespace raftarium::check {
 
-std::string headline_of(const Recording& recording) {
-  std::string why = base::printable(recording.finding->why);
+std::string sentence_of(const Finding& finding) {
+  std::string why = base::printable(finding.why);
   // A name such as n3 keeps its case.
   const std::size_t letters = why.find_first_not_of("abcdefghijklmnopqrstuvwxyz");
   if (letters > 0 && letters < why.size() && why[letters] == ' ')
     why[0] = static_cast<char>(why[0] - 'a' + 'A');
-  return base::text("Broken: ", row_of(recording.finding->rule).name, ". ", why, ".");
+  return why + ".";
+}
+
+std::string headline_of(const Recording& recording) {
+  return base::text("Broken: ", row_of(recording.finding->rule).name, ". ",
+                    sentence_of(*recording.finding));
 }
 
 std::string timed_words(const Recording& recording, const Line& line) {

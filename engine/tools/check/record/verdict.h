@@ -7,6 +7,8 @@
 
 namespace raftarium::check {
 
+// Returns the finding's reason as a printable sentence, with its capital and its full stop.
+std::string sentence_of(const Finding& finding);
 // "Broken: one vote a term. n3 votes in term 2 for n1 and for n2." REQUIRES: the recording has a finding.
 std::string headline_of(const Recording& recording);
 // Several lines, each with its end. REQUIRES: the same.
