@@ -9,6 +9,11 @@ endif()
 if(RAFTARIUM_HAS_PROCESSES)
   list(APPEND native check.cpp grade_programs.cpp program_archives.cpp program_files.cpp)
 endif()
+if(WIN32)
+  list(APPEND native launcher_windows.cpp)
+else()
+  list(APPEND native launcher_script.cpp)
+endif()
 raftarium_module(
   NAME cli
   SOURCES
@@ -16,7 +21,7 @@ raftarium_module(
     measure_plan.cpp measure_runs.cpp measure_text.cpp option_rules.cpp printable_stream.cpp run.cpp shards.cpp
     share.cpp stopwatch.cpp usage.cpp ask.cpp available_cores.cpp left_out.cpp ${native}
   HEADERS ask.h commands.h hunts.h measure.h measure_runs.h option_rules.h printable_stream.h programs.h usage.h
-    available_cores.h left_out.h
+    available_cores.h launcher.h left_out.h
   DEPENDS archive check classroom gradebook hunt logs lab measure output platform sim storage tables
   EXCEPTIONS)
 target_compile_definitions(raftarium_cli PUBLIC

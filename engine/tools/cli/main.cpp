@@ -13,6 +13,7 @@
 #include "cli/ask.h"
 #include "cli/commands.h"
 #include "cli/hunts.h"
+#include "cli/launcher.h"
 #include "cli/left_out.h"
 #include "cli/measure.h"
 #include "cli/option_rules.h"
@@ -563,6 +564,8 @@ int main(int argc, char** argv) {
   cli::PrintableStream out(std::cout);
   cli::PrintableStream err(std::cerr);
   cli::mark_left_out(program);
+  if (const auto status = cli::act_as_launcher(program, {argv + 1, argv + argc}, out, err))
+    return ended(out, *status);
   if (const auto refusal = cli::refuse_left_out({argv + 1, argv + argc})) {
     err << *refusal << '\n';
     return 2;

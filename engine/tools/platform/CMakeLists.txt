@@ -4,7 +4,7 @@ set(macos   console_posix.cpp   cores_other.cpp files_posix.cpp   folders_macos.
 set(unix    console_posix.cpp   cores_other.cpp files_posix.cpp   folders_xdg.cpp     signals_posix.cpp)
 set(wasm    console_posix.cpp   cores_other.cpp files_posix.cpp   folders_xdg.cpp     signals_absent.cpp)
 set(windows console_windows.cpp cores_other.cpp files_windows.cpp folders_windows.cpp signals_windows.cpp
-  utf8_windows.cpp)
+  programs_windows.cpp utf8_windows.cpp)
 
 # For messages: the system's name, and where its users find what it lacks.
 set(name_windows "Windows")
@@ -23,7 +23,7 @@ endif()
 raftarium_module(
   NAME platform
   SOURCES left_out.cpp ${${RAFTARIUM_PLATFORM}}
-  HEADERS console.h cores.h files.h folders.h left_out.h signals.h
+  HEADERS console.h cores.h files.h folders.h left_out.h programs.h signals.h
   DEPENDS base)
 target_compile_definitions(raftarium_platform PRIVATE RAFTARIUM_SYSTEM="${name}" RAFTARIUM_INSTEAD="${instead}")
 target_compile_options(raftarium_platform PRIVATE ${RAFTARIUM_SMALL_FLAGS})

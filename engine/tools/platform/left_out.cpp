@@ -7,6 +7,7 @@ namespace {
 const char* words_for(Need need) {
   if (need == Need::Processes) return "Linux's child processes and sockets";
   if (need == Need::RealDisk) return "the write-ahead log on a POSIX file system";
+  if (need == Need::Checkout) return "a checkout of the sources";
   return "the Linux build of this program";
 }
 

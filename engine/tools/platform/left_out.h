@@ -12,6 +12,7 @@ enum class Need : std::uint8_t {
   Processes,     // RAFTARIUM_HAS_PROCESSES
   RealDisk,      // RAFTARIUM_HAS_REAL_DISK
   LinuxProgram,  // a copy of this program that runs on Linux
+  Checkout,      // the sources, and the tools that build them
 };
 
 // "check is not available on Windows: it needs Linux's child processes and sockets. Use Linux or WSL instead."
