@@ -9,8 +9,8 @@ failures=()
 # both.
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
-full_suites="tidy-new tools systems hunt check desktop cluster incidents golden consumer wasm web asan fuzz"
-long_suites="bugs etcd o3 tsan macos conda"
+full_suites="tidy-new tools systems windows hunt check desktop cluster incidents golden consumer wasm web asan fuzz"
+long_suites="bugs etcd o3 tsan wine macos conda"
 named_suites="debug tidy"  # run only by their names
 # These mostly wait, so the next suite starts beside them. Programs that draw use a core even while they wait, so only
 # work of the lowest priority runs beside those.
@@ -266,6 +266,21 @@ suite_systems() {
   count "other systems" python3 tests/systems/systems.py ${longest:+--long}
 }
 
+suite_windows() {
+  built "sources for Windows" windows raftarium-generated || return 0
+  count "sources for Windows" python3 tests/windows/compiles.py build/windows
+}
+
+# The zip for Windows, as its users get it.
+suite_wine() {
+  built "zip for Windows" windows raftarium-zip || return 0
+  built "programs to compare the zip with" release raftarium-cli raftarium-desktop || return 0
+  local zip=build/packages/raftarium-$version-windows.zip
+  count "Windows: the zip" python3 tests/windows/contents.py "$zip"
+  count "Windows: the command line" python3 tests/windows/commands.py build/release/bin/raftarium-cli "$zip"
+  count "Windows: the window" python3 tests/windows/window.py build/release/bin/raftarium-desktop "$zip"
+}
+
 # from_conda SUITE NAME PACKAGE...: sets `environment` to a folder with these packages of conda-forge, and installs them
 # the first time. If that is impossible, the caller skips its suite. RAFTARIUM_CONDA_DIR holds the environments.
 from_conda() {
@@ -465,6 +480,7 @@ run_suites() {
     read -ra suites <<<"${everything:-$verdict_suites}"
     [ -n "$everything" ] || packages=$packages_verdict
   fi
+  if [[ " ${suites[*]} " == *" wine "* ]]; then packages+=" $packages_wine"; fi
   # shellcheck disable=SC2086
   need $packages_native $packages_page $packages
   if [ -z "${CCACHE_DISABLE:-}" ] && command -v ccache >/dev/null; then

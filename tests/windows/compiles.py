@@ -1,0 +1,77 @@
+#!/usr/bin/env python3
+"""compiles.py BUILD: checks with MinGW-w64 that our sources compile for Windows, without generating code.
+
+BUILD is the configured preset `windows`, with the target raftarium-generated. Prints "N passed, N failed" last, in the
+build's units.
+
+Most of the time goes into headers, so many units are read as one file. Two units may define the same local name. So if
+such a file fails, its units are read one by one, as the build reads them, and only those results count.
+"""
+import json
+import os
+import pathlib
+import re
+import shlex
+import subprocess
+import sys
+from concurrent.futures import ThreadPoolExecutor
+
+# A unit joins the first group whose pattern matches its path in BUILD. The macros of windows.h must not reach sources
+# that the build compiles without them, so the users of that header stay apart.
+GROUPS = {
+    "platform": "engine/tools/platform/",
+    "window": "viz/desktop/",
+    "cold parts of the engine": r"engine/tools/cli/|engine/.*_Og_",
+    "engine": "engine/",
+    "screen": "viz/",
+}
+
+
+def options(unit):
+    """The unit's compiler, and its options with their values, without input and output."""
+    words = iter(shlex.split(unit["command"]))
+    compiler = next(words)
+    pairs = [(word, next(words)) if word in ("-isystem", "-o", "-c") else (word,) for word in words]
+    return compiler, [pair for pair in pairs if pair[0] not in ("-o", "-c")]
+
+
+def errors_of(units):
+    """Reads the units as one file. Returns the compiler's messages if it fails."""
+    merged = dict.fromkeys(pair for unit in units for pair in options(unit)[1])
+    if len(units) > 1:
+        merged.pop(("-fno-exceptions",), None)
+    done = subprocess.run(
+        [options(units[0])[0], *(word for pair in merged for word in pair), "-fsyntax-only", "-xc++", "-"],
+        input="".join(f'#include "{unit["file"]}"\n' for unit in units), cwd=units[0]["directory"],
+        env=dict(os.environ, GLIBC_TUNABLES="glibc.malloc.hugetlb=1"), capture_output=True, text=True, check=False)
+    return done.returncode != 0 and (done.stderr or f"the compiler ended with {done.returncode}")
+
+
+def check(name, units):
+    """Returns the number of units that fail."""
+    together = errors_of(units)
+    alone = [errors_of([unit]) for unit in units] if together and len(units) > 1 else [together]
+    failures = [errors for errors in alone if errors]
+    if together and not failures:
+        print(f"     {name}: this would take less time without a clash of local names:\n{together[:1000]}")
+    print("FAIL" if failures else "ok  ", f"{name}: {len(units)} units", *failures, sep="\n" if failures else " ")
+    return len(failures)
+
+
+def main():
+    build = pathlib.Path(sys.argv[1]).resolve()
+    groups = {name: [] for name in GROUPS}
+    for unit in json.loads((build / "compile_commands.json").read_text()):
+        if re.search(r"/Unity/unity_\w+_cxx\.cxx$", unit["file"]):
+            path = str(pathlib.Path(unit["file"]).resolve().relative_to(build))
+            groups[next(name for name, pattern in GROUPS.items() if re.match(pattern, path))].append(unit)
+    assert all(groups.values()), f"no units in {build} for {[name for name in groups if not groups[name]]}"
+    longest_first = sorted(groups, key=lambda name: -len(groups[name]))
+    with ThreadPoolExecutor(os.cpu_count()) as pool:
+        failed = sum(pool.map(lambda name: check(name, groups[name]), longest_first))
+    print(f"{sum(map(len, groups.values())) - failed} passed, {failed} failed")
+    return 1 if failed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

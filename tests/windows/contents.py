@@ -1,0 +1,75 @@
+#!/usr/bin/env python3
+"""contents.py ZIP: the files in the zip for Windows, and what its programs ask of the system. Needs no Wine."""
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+
+import wine
+
+# Every Windows 10 has these.
+SYSTEM_LIBRARIES = {"advapi32.dll", "gdi32.dll", "imm32.dll", "kernel32.dll", "msvcrt.dll", "ole32.dll", "opengl32.dll",
+                    "shell32.dll", "user32.dll"}
+# A part of the programs, and words that only its licence has.
+LICENCES = {"Dear ImGui": "Omar Cornut", "cgif": "Daniel Löbl", "MD4C": "Martin Mitáš", "zlib": "Mark Adler",
+            "nlohmann/json": "Niels Lohmann", "PCG": "Melissa O'Neill", "Inter": "Open Font License",
+            "JetBrains Mono": "JetBrains", "CLI11": "University of Cincinnati", "GLFW": "Marcus Geelnard",
+            "libpng": "PNG Reference Library", "MinGW-w64, with winpthreads": "Lockless Inc",
+            "libgcc and libstdc++": "GCC RUNTIME LIBRARY EXCEPTION"}
+
+
+def headers(program):
+    return subprocess.check_output(["x86_64-w64-mingw32-objdump", "-p", program], text=True)
+
+
+def test_it_has_two_programs_and_no_libraries(installation):
+    assert sorted(path.name for path in installation.folder.iterdir()) == [
+        "LICENSE.txt", "README.txt", "assets", "licences.txt", "manual", "raftarium-desktop.exe", "raftarium.exe"]
+    assert not list(installation.folder.rglob("*.dll"))
+
+
+def test_the_programs_import_only_libraries_of_windows(installation):
+    for program in (installation.cli, installation.window):
+        imported = {name.lower() for name in re.findall(r"DLL Name: (\S+)", headers(program))}
+        assert "kernel32.dll" in imported and imported <= SYSTEM_LIBRARIES, (program, imported - SYSTEM_LIBRARIES)
+
+
+def test_only_the_command_line_opens_a_console(installation):
+    assert "(Windows CUI)" in headers(installation.cli) and "(Windows GUI)" in headers(installation.window)
+
+
+def test_the_window_has_an_icon_and_both_have_the_manifest(installation):
+    manifest = (wine.ROOT / "engine/cmake/windows/program.manifest").read_bytes()
+    assert all(manifest in program.read_bytes() for program in (installation.cli, installation.window))
+    assert "GLFW_ICON" in headers(installation.window)
+
+
+def test_each_part_has_its_licence(installation):
+    sections = re.split(r"^==== (.*)\n", (installation.folder / "licences.txt").read_text("utf-8"), flags=re.MULTILINE)
+    texts = dict(zip(sections[1::2], sections[2::2]))
+    for part, words in LICENCES.items():
+        assert words.lower() in texts[part].lower(), part
+    assert (installation.folder / "LICENSE.txt").read_bytes() == (wine.ROOT / "LICENSE").read_bytes()
+
+
+def test_the_files_that_the_readme_names_exist(installation):
+    named = re.findall(r"\b(?:assets|manual)\\\S+", (installation.folder / "README.txt").read_text())
+    assert len(named) >= 2 and all((installation.folder / path.replace("\\", "/")).is_file() for path in named), named
+
+
+def test_every_name_is_allowed_on_windows(installation):
+    paths = [str(path.relative_to(installation.top)) for path in installation.top.rglob("*")]
+    assert len({path.lower() for path in paths}) == len(paths)
+    # Explorer unpacks no path of more than 260 characters, and the user's own folders come first.
+    assert not [path for path in paths if len(path) > 150 or not re.fullmatch(r"[\w./-]+", path, re.ASCII)]
+
+
+def main():
+    with tempfile.TemporaryDirectory() as temporary:
+        installation = wine.Installation(sys.argv[1], pathlib.Path(temporary))
+        return wine.run_tests(wine.named_tests(globals()), lambda test: test(installation), "")
+
+
+if __name__ == "__main__":
+    sys.exit(main())

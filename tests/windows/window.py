@@ -1,0 +1,210 @@
+#!/usr/bin/env python3
+"""window.py LINUX_WINDOW ZIP [TEXT]: raftarium-desktop.exe under Wine and Xvfb, with a real pointer and real keys.
+
+Runs the tests whose names contain TEXT. Each has a new screen and no stored sessions. Screenshots for people to look at
+go to build/pictures/windows_*.png. Prints "N passed, N failed" last.
+"""
+import contextlib
+import json
+import os
+import shutil
+import subprocess
+import sys
+import tempfile
+
+import wine
+
+sys.path.insert(0, str(wine.ROOT / "tests/desktop"))
+import desktop as steps  # noqa: E402
+import driver  # noqa: E402
+import film  # noqa: E402
+
+PICTURES = wine.ROOT / "build/pictures"
+LAPTOP = (1280, 800)
+SPLIT_BRAIN = r"assets\scenarios\split_brain.json"
+
+
+class Screen(driver.Desktop):
+    """A screen with the Windows program on it."""
+
+    def __init__(self, installation, arguments, folder, percent):
+        self.installation = installation
+        super().__init__(installation.window, arguments, [side * percent // 100 for side in LAPTOP], folder)
+
+    def start(self, program, arguments):
+        self.environment.update(self.installation.variables)
+        size = self.options.index("--size") + 1
+        self.options[size] = "{}x{}".format(*LAPTOP)  # the monitor's scale enlarges it
+        return subprocess.Popen(["wine", self.installation.window, *self.options, *arguments], env=self.environment,
+                                cwd=self.folder)
+
+    def call(self, *words, cwd=None):
+        """Runs raftarium.exe on this screen."""
+        return subprocess.run(["wine", self.installation.cli, *words], env=self.environment, cwd=cwd or self.folder,
+                              stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600, check=False)
+
+    def look(self, name):
+        self.xdotool("mousemove", 2, 2)
+        if not self.state()["view"]["playing"]:
+            self.settled()
+        self.picture(PICTURES, f"windows_{name}")
+
+    def card(self):
+        return self.state()["view"].get("card", {})
+
+
+@contextlib.contextmanager
+def opened(installation, *arguments, percent=100, is_new_user=False):
+    """`percent` is the scale in the display settings of Windows."""
+    installation.quietly("wine", "reg", "add", r"HKCU\Control Panel\Desktop", "/v", "LogPixels", "/t", "REG_DWORD",
+                         "/d", str(96 * percent // 100), "/f")
+    installation.shut_down()  # Wine reads the scale and chooses its X display when it starts
+    installation.boot()
+    shutil.rmtree(installation.state, ignore_errors=True)
+    if not is_new_user:
+        installation.state.mkdir()
+        (installation.state / "met").touch()
+    with tempfile.TemporaryDirectory(prefix="Aufgabe ä ", dir=installation.top) as folder:
+        shutil.copytree(installation.folder / "assets", f"{folder}/assets")
+        screen = Screen(installation, arguments, folder, percent)
+        try:
+            screen.until("a first picture", lambda s: s["view"]["pictures"] > 0)
+            screen.focus()
+            yield screen
+        except Exception:
+            screen.picture(PICTURES, "windows_failed")
+            raise
+        finally:
+            screen.close()
+
+
+def on_linux(*words, cwd):
+    return subprocess.run([os.path.abspath(sys.argv[1]), *words], cwd=cwd, capture_output=True, text=True, check=True)
+
+
+def test_a_new_user_takes_the_first_lesson(installation):
+    with opened(installation, "--still", is_new_user=True) as screen:
+        screen.until("the welcome screen", lambda s: "welcome.purpose" in s["regions"])
+        screen.look("welcome")
+        screen.click("card.next")
+        screen.until("the lesson", lambda s: s["view"]["scenario"] == "first_steps")
+        titles = []
+        while "That is the core of Raft" not in titles:
+            assert len(titles) < 30, titles
+            state = screen.until("a card that waits", lambda s: not s["view"]["playing"] and s["view"]["settled"])
+            titles.append(screen.card()["title"])
+            if titles[-1] == "The write is committed":
+                screen.look("lesson")
+            screen.click("card.next" if "card.next" in state["regions"] else "card.choice.1")
+        assert {"S2 is the leader", "The write survived", "x = 2 is overwritten"} <= set(titles), titles
+        screen.until("the lesson is marked as done", lambda _: (installation.state / "met").exists())
+
+
+def test_a_flipped_setting_survives_the_end_of_the_program(installation):
+    with opened(installation, SPLIT_BRAIN, "--at", "2.8", "--paused") as screen:
+        before = screen.settled()["frame"]
+        screen.click("settings.pre_vote")
+        after = screen.until("another run", lambda s: s["frame"]["digest"] != before["digest"])["frame"]
+        assert after["time_us"] == before["time_us"] == 2_800_000
+        screen.look("setting")
+        screen.start_again()
+        again = screen.until("the session", lambda s: s["frame"])["frame"]
+        assert (again["digest"], again["time_us"]) == (after["digest"], after["time_us"]), (again, after)
+        screen.look("reopened")
+
+
+def test_two_runs_are_compared(installation):
+    with opened(installation, r"assets\scenarios\disruptive_returner.json", "--at", "5.1", "--paused") as screen:
+        screen.click("settings.compare")
+        screen.until("two runs", lambda s: "b.stage" in s["regions"] and "first_difference" in s["regions"])
+        screen.look("comparison")
+
+
+def test_an_exercise_opens(installation):
+    with opened(installation, "--exercise", "split_vote") as screen:
+        title = json.loads((wine.ROOT / "assets/exercises/split_vote.json").read_text())["title"]
+        screen.until("its card", lambda s: s["view"].get("card", {}).get("title") == title)
+        screen.look("exercise")
+
+
+def test_the_steps_of_the_linux_tests_work(installation):
+    """Keys, menus, threads for searches and experiments, the clipboard, and a GIF from the dialog."""
+    sessions = {title: (arguments, own) for title, arguments, own in steps.SESSIONS}
+    chosen = [sessions[title] for title in ("a first session", "a search", "an experiment", "a table of logs")]
+    chosen.append((sessions["the window"][0],
+                   [steps.begins_with_the_gallery, steps.a_film_is_saved, steps.the_link_goes_to_the_clipboard]))
+    for arguments, own in chosen:
+        with opened(installation, *arguments) as screen:
+            memory = {"pictures": PICTURES / "windows"}
+            for step in own:
+                step(screen, memory)
+
+
+def test_files_with_any_name_are_opened_and_saved(installation):
+    with tempfile.TemporaryDirectory(dir=installation.top) as folder:
+        given = shutil.copy(wine.ROOT / "assets/scenarios/leader_crash.json", f"{folder}/Wahl ä 日本 😀.json")
+        with opened(installation, "Z:" + given.replace("/", "\\"), "--at", "2", "--paused") as screen:
+            screen.click("export")
+            screen.click("exports.svg")
+            notice = screen.until("a notice", lambda s: s["view"]["notice"].startswith("Saved"))["view"]["notice"]
+            (saved,) = screen.folder.glob("*.svg")
+            assert "Z:" + str(saved).replace("/", "\\") in notice and "leads term" in saved.read_text(), notice
+            screen.look("saved")
+
+
+def test_high_dpi_enlarges_everything(installation):
+    for percent in (150, 200):
+        with opened(installation, SPLIT_BRAIN, "--at", "2.82", "--paused", percent=percent) as screen:
+            state = screen.settled()
+            assert state["scale"] == percent / 100 and state["regions"]["panel.top_bar"][2] == LAPTOP[0], state["scale"]
+            screen.look(f"{percent}_percent")
+            screen.click("member.4")
+            screen.until("the click has hit S4", lambda s: s["view"]["selected"] == 4)
+
+
+def test_images_and_gifs_look_as_on_linux(installation):
+    with opened(installation, "--gallery") as screen:
+        usual = ["film", "assets/scenarios/split_brain.json", "--size", "480x320"]
+        for ending, times in (("png", ["--at", "2.8"]), ("svg", ["--at", "2.8"]),
+                              ("gif", ["--from", "2.6", "--to", "2.7"])):
+            ours, theirs = f'Bild ß 😀.{ending}', f"linux.{ending}"
+            done = screen.call(*usual, *times, "--out", ours)
+            expected = on_linux(*usual, *times, "--out", theirs, cwd=screen.folder).stdout
+            assert (done.returncode, done.stdout) == (0, expected.replace(theirs, ours)), done
+            files = screen.folder / ours, screen.folder / theirs
+            if ending == "svg":
+                assert files[0].read_bytes() == files[1].read_bytes()
+                continue
+            last = [["(", file, "-coalesce", "-delete", "0--2", ")"] if ending == "gif" else [file] for file in files]
+            apart = float(film.magick(*last[0], *last[1], "-compose", "difference", "-composite", "-format",
+                                      "%[fx:mean]", "info:"))
+            assert apart < 0.001, (ending, apart)
+
+
+def test_left_out_options_say_so(installation):
+    with opened(installation, "--gallery") as screen:
+        for name, words in (("--attach", ["desktop", "--attach", "d"]), ("--check", ["desktop", "--check", "--", "x"]),
+                            ("WebM", ["film", SPLIT_BRAIN, "--out", "a.webm"])):
+            done = screen.call(*words)
+            assert done.returncode in (1, 2) and f"{name} is not available on Windows: " in done.stderr, done
+        assert not list(screen.folder.glob("*.webm"))
+
+
+def test_a_double_click_on_the_command_line_opens_the_window(installation):
+    with opened(installation, "--gallery") as screen:
+        def windows():
+            return set(subprocess.run(["xdotool", "search", "--onlyvisible", "--name", "^Raftarium: first"],
+                                      env=screen.environment, capture_output=True, text=True).stdout.split())
+
+        assert not windows()
+        subprocess.run(["wine", "start", "/unix", installation.cli], env=screen.environment, check=True)
+        screen.until("a second window", lambda _: windows())
+
+
+def main():
+    with wine.installed(sys.argv[2]) as installation:
+        return wine.run_tests(wine.named_tests(globals()), lambda test: test(installation), "".join(sys.argv[3:]))
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,74 @@
+"""Unpacks the zip for Windows, and runs its programs under Wine, in a prefix of their own."""
+import contextlib
+import os
+import pathlib
+import subprocess
+import tempfile
+import traceback
+import zipfile
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+USER = "Jürgen Groß"  # Wine names the profile's folder after it
+
+
+class Installation:
+    """The unpacked zip in a folder with a space and an umlaut, and a Wine prefix beside it."""
+
+    def __init__(self, archive, temporary):
+        self.top = temporary / "Übung 1"
+        with zipfile.ZipFile(archive) as files:
+            files.extractall(self.top)
+        (self.folder,) = self.top.iterdir()
+        self.cli, self.window = self.folder / "raftarium.exe", self.folder / "raftarium-desktop.exe"
+        prefix = temporary / "wine"
+        prefix.mkdir()
+        self.state = prefix / "drive_c/users" / USER / "AppData/Local/Raftarium"
+        self.variables = {"WINEPREFIX": str(prefix), "WINEDEBUG": "-all", "LC_ALL": "C.UTF-8", "USER": USER,
+                          # Otherwise Wine offers to download the first two, and adds entries to the user's menus.
+                          "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe="}
+        self.environment = {name: value for name, value in os.environ.items() if "DISPLAY" not in name}
+        self.environment.update(self.variables)
+
+    def quietly(self, *command, check=True):
+        subprocess.run(command, check=check, timeout=600, env=self.environment, stdin=subprocess.DEVNULL,
+                       stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+
+    def boot(self):
+        """Wine's services must outlive each command. Otherwise each starts them again, and they hold its pipes open."""
+        self.quietly("wineserver", "--persistent")
+        self.quietly("wine", "wineboot")
+
+    def shut_down(self):
+        """Stops everything that runs in this prefix."""
+        self.quietly("wineserver", "--kill", check=False)
+        self.quietly("wineserver", "--wait", check=False)
+
+
+@contextlib.contextmanager
+def installed(archive):
+    with tempfile.TemporaryDirectory() as temporary:
+        installation = Installation(archive, pathlib.Path(temporary))
+        try:
+            installation.boot()
+            yield installation
+        finally:
+            installation.shut_down()
+
+
+def named_tests(module):
+    return {name[5:].replace("_", " "): test for name, test in module.items() if name.startswith("test_")}
+
+
+def run_tests(tests, call, only):
+    """Passes each test whose name contains `only` to `call`. Prints "N passed, N failed"; returns the exit code."""
+    tests = {name: test for name, test in tests.items() if only in name}
+    failed = 0
+    for name, test in tests.items():
+        try:
+            call(test)
+            print("ok  ", name, flush=True)
+        except Exception:  # an error in a test counts as its failure
+            failed += 1
+            print(f"FAIL {name}\n{traceback.format_exc()}", flush=True)
+    print(f"{len(tests) - failed} passed, {failed} failed")
+    return 1 if failed or not tests else 0
