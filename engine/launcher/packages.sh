@@ -16,7 +16,7 @@ packages_clang="clang-14|clang libclang-rt-14-dev|libclang-rt-dev"
 packages_verdict="clang-format-14| flake8 mypy shellcheck python3-jsonschema chromium|chromium-browser npm"
 packages_full="$packages_verdict $packages_web $packages_manual $packages_windows $packages_clang
   clang-tidy-14|clang-tidy xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
-  apache2-bin iproute2 parallel ccache libclang-14-dev| llvm-14-dev|"
+  apache2-bin iproute2 parallel rsync ccache libclang-14-dev| llvm-14-dev|"
 
 # packages_of PRESET: prints them in one line.
 packages_of() {

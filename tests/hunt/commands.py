@@ -58,6 +58,28 @@ class Commands:
         self.call("fuzz --merge shard_1.json shard_1.json", 2, "shard_1.json: expected each shard once")
         self.call("fuzz --merge three.json", 2, "three.json:1:1", "expected the output of")
 
+    def remote_shards(self):
+        """The manual's line for other machines. In place of ssh, a script runs the command in the machine's folder."""
+        if not (shutil.which("parallel") and shutil.which("rsync")):
+            print("skipped shards on other machines: GNU parallel or rsync is not installed")
+            self.skipped += 1
+            return
+        manual = (ROOT / "assets/docs/engineers/hunting.md").read_text(encoding="utf-8")
+        line = re.search(r"parallel --sshlogin .*\n.*", manual)[0].replace("1..40000", "1..4 --profile calm")
+        for name in ("here", "one", "two", "bin"):
+            (self.folder / name).mkdir()
+        (self.folder / "bin/raftarium").symlink_to(self.program)
+        ssh = self.folder / "bin/ssh"
+        ssh.write_text('#!/bin/sh\nexport SHELL=/bin/sh\ncd "$HOME/$1" || exit 255\n'
+                       'shift\n[ "$1" != -- ] || shift\nexec sh -c "$*"\n')
+        ssh.chmod(0o755)
+        env = {"HOME": str(self.folder), "PARALLEL_SSH": str(ssh), "PATH": f"{ssh.parent}:{os.environ['PATH']}"}
+        done = subprocess.run(line, shell=True, cwd=self.folder / "here", check=False, capture_output=True, text=True,
+                              env=env)
+        shards = sorted(str(path.relative_to(self.folder)) for path in self.folder.glob("*/shard_*"))
+        self.check(shards == [f"here/shard_{number}.json" for number in "1234"], "the shards come back", done.stderr)
+        self.call(f"fuzz --merge {' '.join(shards)}", 0)
+
     def settings(self):
         returner = shlex.quote(str(ROOT / "assets/scenarios/disruptive_returner.json"))
         seven = {**THREE, "cluster": {**THREE["cluster"], "members": 7, "pre_vote": True}}
@@ -205,9 +227,9 @@ class Commands:
 def main():
     with tempfile.TemporaryDirectory() as folder:
         commands = Commands(os.path.abspath(sys.argv[1]), pathlib.Path(folder))
-        for part in (commands.shards, commands.storms, commands.interruption, commands.exploration,
-                     commands.memory_limit, commands.bugs, commands.settings, commands.settings_of_searches,
-                     commands.comparison, commands.tables):
+        for part in (commands.shards, commands.remote_shards, commands.storms, commands.interruption,
+                     commands.exploration, commands.memory_limit, commands.bugs, commands.settings,
+                     commands.settings_of_searches, commands.comparison, commands.tables):
             part()
     skipped = f", {commands.skipped} skipped" if commands.skipped else ""
     print(f"{commands.passed} passed, {commands.failed} failed{skipped}")
