@@ -108,6 +108,32 @@ export const tests = {
       ['fonts', 'wasm']);
   },
 
+  'in the sandbox that the manual gives, the laboratory that it opens can save files': async (tools) => {
+    const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
+    const sandbox = /`(allow-scripts [^`]*)`/.exec(manual)[1];
+    const site = await host(tools.folder, (path, response) => path === '/mine' &&
+      Boolean(response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="icon.svg">
+        <div id="one"><iframe src="./?embed=1&scenario=leader_crash&v=7&t=900ms" width="600" height="400"
+          sandbox="${sandbox}"></iframe></div>`)));
+    try {
+      const watched = await tools.context({}, site.url);
+      const page = await watched.context.newPage();
+      await page.goto(`${site.url}mine`);
+      const link = (await figureOf(page, 'one')).getByRole('link', { name: 'Open in Raftarium' });
+      const [opened] = await Promise.all([watched.context.waitForEvent('page'), link.click()]);
+      await opened.waitForURL(/scenario=/);
+      const lab = await tools.lab({ page: opened }, site.url);
+      await lab.ready();
+      await lab.click('export');
+      const [file] = await Promise.all([opened.waitForEvent('download'), lab.click('exports.svg')]);
+      assert.match(readFileSync(await file.path(), 'utf8'), /^<svg/);
+      // Chromium warns that such a frame can remove its sandbox, which holds only for a frame of the page's own site.
+      watched.complaints = watched.complaints.filter((line) => !line.includes('can escape its sandboxing'));
+    } finally {
+      await site.stop();
+    }
+  },
+
   'shows two runs, and lets its reader change a named setting': async (tools) => {
     const { frames: [frame], send } = await article(tools,
       ['scenario=disruptive_returner&v=7&t=1s&compare=members%3D3&settings=pre_vote']);
