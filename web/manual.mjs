@@ -8,18 +8,10 @@ import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { writeCompressed } from './compress.mjs';
+import { filesIn } from './files_in.mjs';
 
 const settings = fileURLToPath(new URL('manual/mkdocs.yml', import.meta.url));
 const helpLink = '<link rel="help" href="manual/">\n'; // page/page.mjs looks for it
-
-/**
- * @param {string} folder
- * @returns {string[]}
- */
-function filesIn(folder) {
-  return readdirSync(folder, { withFileTypes: true })
-    .flatMap((entry) => (entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)]));
-}
 
 /**
  * Builds beside `out` and then renames, so that a failed build leaves the previous manual in place.
@@ -36,7 +28,7 @@ function build(out, compress) {
       { stdio: ['ignore', 'inherit', 'inherit'], env: { ...process.env, PYTHONDONTWRITEBYTECODE: '1' } });
     if (error) throw new Error(`MkDocs could not be started; is it installed? ${error.message}`);
     if (status !== 0) throw new Error('MkDocs failed. It needs version 1.4 or newer, markdown-it-py and Pygments');
-    for (const file of compress ? filesIn(aside) : []) {
+    for (const file of compress ? filesIn(aside).map((path) => join(aside, path)) : []) {
       if (/\.(html|js|css|svg)$/.test(file)) writeCompressed(file, readFileSync(file), 9);
     }
     rmSync(out, { recursive: true, force: true });

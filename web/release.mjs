@@ -1,127 +1,80 @@
 // Writes the assembled page to a folder that can be published, with settings for servers:
-//     node release.mjs --page build/wasm/page --out DIR
+//     node release.mjs --page build/wasm/page --out DIR [--previous URL]
 //
-// It deletes nothing, so open pages of the version before can still load their files.
+// It deletes nothing, so open pages of the version before can still load their files. --previous is for hosts that
+// replace the whole site: it copies those files from the published page.
 
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { describeVersion, keepFormerVersions, listName, siteAddress, versionName } from './former_versions.mjs';
+import { serverSettings } from './server_settings.mjs';
 
 const mark = '# Written by `./raftarium web --release`, and replaced by the next one.';
-const forGood = 'public, max-age=31536000, immutable';
-
-// One policy that allows what any of these pages allows itself. Each still obeys its own, too.
-function policyOf(pages) {
-  const directives = new Map();
-  for (const html of pages) {
-    for (const directive of /Content-Security-Policy"\s+content="([^"]*)/.exec(html)[1].split('; ')) {
-      const [name, ...sources] = directive.split(' ');
-      directives.set(name, new Set([...directives.get(name) ?? [], ...sources]));
-    }
-  }
-  return [...directives].map(([name, sources]) => [name, ...sources].join(' ')).join('; ');
-}
-
-// File -> its lines.
-function settings(policy, version) {
-  const headers = Object.entries({
-    'Content-Security-Policy': policy,
-    'X-Content-Type-Options': 'nosniff',
-    'Referrer-Policy': 'no-referrer',
-  });
-  const types = Object.entries({ html: 'text/html', js: 'text/javascript', css: 'text/css', wasm: 'application/wasm',
-    json: 'application/json', svg: 'image/svg+xml', txt: 'text/plain', webmanifest: 'application/manifest+json',
-    fonts: 'font/otf' });
-  return {
-    'nginx.conf': [
-      'gzip_static on;',
-      'gzip_vary on;',
-      `types { ${types.map(([ending, type]) => `${type} ${ending};`).join(' ')} }`,
-      ...headers.map(([name, value]) => `add_header ${name} "${value}" always;`),
-      'expires -1;',
-      'location ~ "/[0-9a-f]{16}/" { expires max; }',
-      'location ~ /nginx\\.conf$ { return 404; }',
-    ],
-    '.htaccess': [
-      'RemoveType .gz .br',
-      'RemoveLanguage .br',
-      'AddEncoding gzip .gz',
-      'AddEncoding br .br',
-      ...types.map(([ending, type]) => `AddType ${type} .${ending}`),
-      '<IfModule mod_headers.c>',
-      ...headers.map(([name, value]) => `  Header always set ${name} "${value}"`),
-      '  Header merge Vary Accept-Encoding',
-      '  Header set Cache-Control no-cache',
-      `  Header set Cache-Control "${forGood}" "expr=%{REQUEST_URI} =~ m#/[0-9a-f]{16}/#"`,
-      '</IfModule>',
-      '<IfModule mod_rewrite.c>',
-      '  RewriteEngine on',
-      ...[['br', 'br'], ['gzip', 'gz']].flatMap(([encoding, ending]) => [
-        `  RewriteCond %{HTTP:Accept-Encoding} \\b${encoding}\\b`,
-        `  RewriteCond %{REQUEST_FILENAME}.${ending} -f`,
-        `  RewriteRule . %{REQUEST_URI}.${ending} [L]`,
-      ]),
-      '</IfModule>',
-    ],
-    _headers: [
-      '/*',
-      ...headers.map(([name, value]) => `  ${name}: ${value}`),
-      `/${version}/*`,
-      `  Cache-Control: ${forGood}`,
-      '/*.fonts', // Cloudflare compresses by type
-      '  Content-Type: font/otf',
-    ],
-  };
-}
 
 const advice = (out) => `The page is in ${out}. Any static web server will do. For compression and the policy:
 
 nginx       in a server block, and reload it after each release:
               location ^~ /raft/ { alias "${out}/"; include "${out}/nginx.conf"; }
               brotli_static on;  # with libnginx-mod-http-brotli-static: a fifth fewer bytes
-Apache      it reads .htaccess there, after a2enmod headers rewrite:
+Apache      after a2enmod headers rewrite, and reload it after each release:
               Alias /raft "${out}"
               <Directory "${out}">
-                AllowOverride FileInfo
+                Include "${out}/apache.conf"
                 Require all granted
               </Directory>
-GitHub      it compresses by itself and sets no headers; each page carries its policy. In a workflow with the
-            permissions "pages: write" and "id-token: write", such as assets/hosting/github_pages.yml:
-              - run: ./raftarium web --release site
-              - { uses: actions/upload-pages-artifact@v3, with: { path: site } }
-              - uses: actions/deploy-pages@v4
-GitLab      it sends the compressed files. In .gitlab-ci.yml:
-              pages: { image: "debian:12", script: [./raftarium web --release public], artifacts: { paths: [public] } }
+            On a shared host, rename htaccess.txt to .htaccess instead. If Apache then answers 500, delete it.
+GitHub      .github/workflows/publish.yml publishes the page. Under Settings, Pages, choose "GitHub Actions".
+GitLab      save assets/hosting/gitlab_pages.yml as .gitlab-ci.yml.
 Cloudflare  it reads _headers, and compresses by itself:
               npx wrangler pages deploy "${out}"`;
 
-function release(page, out) {
+/**
+ * @param {string} page
+ * @param {string} out
+ * @param {URL} [previous]
+ */
+async function release(page, out, previous) {
   const names = readdirSync(page);
-  const version = names.find((name) => /^[0-9a-f]{16}$/.test(name));
+  const version = names.find((name) => versionName.test(name));
   if (!version) throw new Error(`${page}: expected the assembled page, with a folder of its version`);
-  const policy = policyOf(names.filter((name) => name.endsWith('.html'))
-    .map((name) => readFileSync(join(page, name), 'utf8')));
-  const files = settings(policy, version);
-  const signs = [['index.html', 'raftarium.wasm'], ...Object.keys(files).map((name) => [name, mark])];
+  const files = serverSettings(names.filter((name) => name.endsWith('.html'))
+    .map((name) => readFileSync(join(page, name), 'utf8')), version);
+  const has = (name, sign) =>
+    sign && existsSync(join(out, name)) && readFileSync(join(out, name), 'utf8').includes(sign);
+  const signs = [['index.html', 'raftarium.wasm'], [listName, '"raftarium.wasm"'],
+    ...Object.keys(files).map((name) => [name, mark])];
+  if (names.includes('manual')) signs.push(['manual/index.html', 'Raftarium manual']);
   // Without our index.html beside them, the other files are not ours either.
   const others = existsSync(join(out, 'index.html')) ? [] : names.filter((name) => name !== version);
   signs.push(...others.map((name) => [name]));
   for (const [name, sign] of signs) {
-    if (!existsSync(join(out, name)) || (sign && readFileSync(join(out, name), 'utf8').includes(sign))) continue;
+    if (!existsSync(join(out, name)) || has(name, sign)) continue;
     throw new Error(`${join(out, name)} belongs to another site and would be replaced: choose a folder of its own`);
   }
+  // The policy names the page's scripts by their hashes, so an outdated .htaccess could block them.
+  if (has('.htaccess', mark)) files['.htaccess'] = files['htaccess.txt'];
   mkdirSync(out, { recursive: true });
+  const current = describeVersion(page, version);
+  const former = previous ? await keepFormerVersions(previous, current, out) : [];
   // The version first, because the pages name it.
   for (const name of new Set([version, ...names])) cpSync(join(page, name), join(out, name), { recursive: true });
   for (const [name, lines] of Object.entries(files)) writeFileSync(join(out, name), [mark, ...lines, ''].join('\n'));
+  writeFileSync(join(out, listName), `${JSON.stringify({ versions: [current, ...former] }, null, 1)}\n`);
   writeFileSync(join(out, '.nojekyll'), ''); // GitHub then publishes a branch as it is
+  if (former.length > 0) console.log(`Kept from ${previous}: ${former.map((one) => one.version).join(', ')}.`);
   console.log(advice(out));
 }
 
 try {
-  const { values } = parseArgs({ options: { page: { type: 'string' }, out: { type: 'string' } } });
-  if (!values.page || !values.out) throw new Error('usage: node release.mjs --page FOLDER --out FOLDER');
-  release(values.page, resolve(values.out));
+  const { values } = parseArgs({
+    options: { page: { type: 'string' }, out: { type: 'string' }, previous: { type: 'string' } },
+  });
+  if (!values.page || !values.out) {
+    throw new Error('usage: node release.mjs --page FOLDER --out FOLDER [--previous URL]');
+  }
+  await release(values.page, resolve(values.out),
+    values.previous === undefined ? undefined : siteAddress(values.previous));
 } catch (error) {
   console.error(`release.mjs: ${error.message}`);
   process.exitCode = 2;

@@ -1,8 +1,10 @@
 # Publishes the page on GitLab Pages. Save this as .gitlab-ci.yml. The address is under Deploy, Pages.
+# It has not yet been run on GitLab.
 pages:
   image: debian:12
   script:
-    - ./raftarium web --release public
+    - ./raftarium web --release public --previous "$CI_PAGES_URL"
+  resource_group: pages  # one run at a time, so that --previous finds what the run before has published
   artifacts:
     paths: [public]
   rules:

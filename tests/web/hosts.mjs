@@ -1,4 +1,4 @@
-// Common web servers: nginx with its default types, and hosts that answer in their own way.
+// Common web servers: nginx with its default types, Apache, and hosts that answer in their own way.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -35,14 +35,50 @@ export async function nginx(folder, lines = '') {
       ${temporary.join(' ')}
       server { listen 127.0.0.1:${port}; root "${folder}"; ${lines} }
     }`);
-  const child = spawn(program, ['-e', 'stderr', '-c', join(own, 'nginx.conf')],
-    { stdio: ['ignore', 'ignore', 'pipe'] });
+  return started(program, ['-e', 'stderr', '-c', join(own, 'nginx.conf')], port, own);
+}
+
+/**
+ * Starts Debian's Apache with the modules that hosts usually have. As root, it reads files as nobody.
+ * @param {string} lines of its configuration
+ */
+export async function apache(lines) {
+  const httpd = '/usr/sbin/apache2';
+  if (!existsSync(httpd)) throw new Error(`there is no ${httpd}: install apache2-bin`);
+  const own = await mkdtemp(join(tmpdir(), 'raftarium-apache-'));
+  const port = await freePort();
+  const modules = ['mpm_event', 'authz_core', 'alias', 'dir', 'mime', 'headers', 'rewrite', 'filter', 'deflate',
+    'brotli'];
+  await writeFile(join(own, 'mime.types'), 'text/html html\ntext/css css\ntext/javascript js\napplication/gzip gz\n');
+  await writeFile(join(own, 'apache.conf'), `
+    ${modules.map((name) => `LoadModule ${name}_module /usr/lib/apache2/modules/mod_${name}.so`).join('\n')}
+    ${process.getuid() === 0 ? 'User nobody\nGroup nogroup' : ''}
+    ServerName localhost
+    Listen 127.0.0.1:${port}
+    PidFile pid
+    ErrorLog errors
+    DocumentRoot "${own}"
+    TypesConfig mime.types
+    AddLanguage br .br
+    ${lines}`);
+  return started(httpd, ['-X', '-d', own, '-f', 'apache.conf'], port, own);
+}
+
+/**
+ * Starts a server and waits until it answers.
+ * @param {string} server
+ * @param {string[]} words
+ * @param {number} port
+ * @param {string} own its folder, which `stop` removes
+ */
+async function started(server, words, port, own) {
+  const child = spawn(server, words, { stdio: ['ignore', 'ignore', 'pipe'] });
   let said = '';
   child.stderr.on('data', (text) => (said += text));
   const ended = new Promise((resolve) => child.on('close', resolve));
   const url = `http://localhost:${port}/`;
   const stop = async () => {
-    child.kill();
+    child.kill('SIGKILL'); // both run as one process, and Apache would wait for open connections
     await ended;
     await rm(own, { recursive: true });
   };
@@ -52,7 +88,7 @@ export async function nginx(folder, lines = '') {
     await new Promise((later) => setTimeout(later, 50));
   }
   await stop();
-  throw new Error(`nginx did not start: ${said}`);
+  throw new Error(`${server} did not start: ${said}`);
 }
 
 /**
@@ -84,7 +120,7 @@ export function sendsIndexOn(path, response) {
 
 async function answers(url) {
   try {
-    return (await fetch(url)).ok;
+    return Boolean(await fetch(url, { method: 'HEAD' }));
   } catch {
     return false;
   }

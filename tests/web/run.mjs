@@ -16,6 +16,7 @@ import * as exercise from './exercise_test.mjs';
 import * as experiment from './experiment_test.mjs';
 import * as figure from './figure_test.mjs';
 import * as firefox from './firefox_test.mjs';
+import * as formerVersions from './former_versions_test.mjs';
 import * as fonts from './fonts_test.mjs';
 import * as grading from './grading_test.mjs';
 import * as history from './history_test.mjs';
@@ -23,6 +24,7 @@ import * as hosts from './hosts_test.mjs';
 import * as input from './input_test.mjs';
 import * as logs from './logs_test.mjs';
 import * as lesson from './lesson_test.mjs';
+import * as manual from './manual_test.mjs';
 import * as npm from './package_test.mjs';
 import * as page from './page_test.mjs';
 import * as offline from './offline_test.mjs';
@@ -39,11 +41,12 @@ import * as table from './table_test.mjs';
 import * as take from './take_test.mjs';
 import * as touch from './touch_test.mjs';
 import * as visit from './visit_test.mjs';
+import * as workflow from './workflow_test.mjs';
 
 const suites = [
   visit, queue, server, cluster, input, touch, lesson, exercise, grading, logs, share, session, history, page, hosts,
-  settings, rules, search, experiment, table, beside, single, offline, building, figure, take, npm, release, fonts,
-  firefox,
+  settings, rules, search, experiment, table, beside, single, offline, building, figure, take, npm, release,
+  formerVersions, manual, workflow, fonts, firefox,
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test

@@ -19,7 +19,7 @@
       { src: new URL(path, root), onload, onerror }));
   });
 
-  // Returns a function that finds the sections with all of these words, the best first.
+  // Returns a function that finds the sections with all of these words, the best first. The last may be unfinished.
   async function loadIndex() {
     await Promise.all([load('search/lunr.js'), load('search/sections.js')]);
     const { lunr, manualSections: sections } = /** @type {any} */ (window);
@@ -30,14 +30,13 @@
       builder.field('text');
       sections.forEach((section, id) => builder.add({ ...section, id }));
     });
-    // The word may be unfinished.
-    const scoresOf = (/** @type {string} */ word) => new Map(index.query((query) => {
+    const scoresOf = (/** @type {string} */ word, /** @type {boolean} */ unfinished) => new Map(index.query((query) => {
       query.term(word, { boost: 10 });
-      query.term(word, { usePipeline: false, wildcard: lunr.Query.wildcard.TRAILING });
+      if (unfinished) query.term(word, { usePipeline: false, wildcard: lunr.Query.wildcard.TRAILING });
     }).map(({ ref, score }) => [ref, score]));
     return (/** @type {string[]} */ words) => {
       const indexed = words.filter((word) => lunr.stopWordFilter(word));
-      const scores = (indexed.length > 0 ? indexed : words).map(scoresOf);
+      const scores = (indexed.length > 0 ? indexed : words).map((word) => scoresOf(word, word === words.at(-1)));
       const total = (/** @type {string} */ id) => scores.reduce((sum, ofWord) => sum + ofWord.get(id), 0);
       return [...scores[0].keys()].filter((id) => scores.every((ofWord) => ofWord.has(id)))
         .sort((a, b) => total(b) - total(a)).map((id) => sections[id]);

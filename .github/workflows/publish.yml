@@ -1,0 +1,88 @@
+# Tests the project, builds its packages, and publishes the page with the manual on GitHub Pages.
+# Under Settings, Pages, choose the source "GitHub Actions". The packages are an artifact of each run.
+#
+# This workflow has not yet been run on GitHub. tests/web/workflow_test.mjs checks it with actionlint.
+name: Publish
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+permissions:
+  contents: read
+# One run at a time, so that --previous finds what the run before has published.
+concurrency: publish-${{ github.ref }}
+# In a container, the checkout belongs to another user, and git would refuse to read it.
+env:
+  GIT_CONFIG_COUNT: 1
+  GIT_CONFIG_KEY_0: safe.directory
+  GIT_CONFIG_VALUE_0: '*'
+
+jobs:
+  test:
+    runs-on: ubuntu-latest
+    # Debian 12 with git; the launcher installs the rest. --init reaps the processes that tests kill.
+    container: { image: 'buildpack-deps:bookworm-scm', options: --init }
+    steps:
+      - uses: actions/checkout@v7
+        with: { fetch-depth: 0, persist-credentials: false }  # the linters compare with earlier releases
+      - run: ./raftarium test
+
+  # Publishing does not wait for these suites. They take longer, and some depend on the machine's timing.
+  full-test:
+    runs-on: ubuntu-latest
+    container: { image: 'buildpack-deps:bookworm-scm', options: --init }
+    steps:
+      - uses: actions/checkout@v7
+        with: { fetch-depth: 0, persist-credentials: false }
+      - run: ./raftarium test --full
+        env: { HOME: /root }  # Firefox does not start as root in another user's home
+
+  packages:
+    runs-on: ubuntu-latest
+    container: buildpack-deps:bookworm-scm
+    steps:
+      - uses: actions/checkout@v7
+        with: { persist-credentials: false }
+      - run: ./raftarium package
+      - run: ./raftarium package --windows
+      - run: ./raftarium package --npm
+      - uses: actions/upload-artifact@v7
+        with:
+          name: packages
+          path: |
+            build/packages/*.deb
+            build/packages/*.zip
+            build/packages/*.tgz
+          if-no-files-found: error
+
+  page:
+    if: github.ref == 'refs/heads/main'
+    runs-on: ubuntu-latest
+    container: buildpack-deps:bookworm-scm
+    permissions:
+      contents: read
+      pages: read
+    steps:
+      - uses: actions/checkout@v7
+        with: { persist-credentials: false }
+      - id: pages
+        uses: actions/configure-pages@v6
+      - run: ./raftarium web --release site --previous "$PAGE_URL"
+        env:
+          PAGE_URL: ${{ steps.pages.outputs.base_url }}
+      - uses: actions/upload-pages-artifact@v5
+        with: { path: site }
+
+  deploy:
+    needs: [test, page]
+    runs-on: ubuntu-latest
+    permissions:
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ steps.deployment.outputs.page_url }}
+    steps:
+      - id: deployment
+        uses: actions/deploy-pages@v5
