@@ -38,6 +38,10 @@ endif()
 if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)  # newer versions export HEAPU8 only on request
   set(memory ,HEAPU8)
 endif()
+set(worker worker)
+if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4)  # 4.0.17 and newer refuse "worker" alone
+  set(worker web,worker)
+endif()
 foreach(program raftarium-web raftarium-web-logs)
   target_link_libraries(${program} PRIVATE raftarium_surface)
   target_link_options(${program} PRIVATE
@@ -62,8 +66,8 @@ function(late_program name factory environment library)
     -sEXPORTED_RUNTIME_METHODS=UTF8ToString${memory})
 endfunction()
 late_program(grader createGrader web raftarium::gradebook)
-late_program(hunt createHunt worker raftarium::hunt)
-late_program(runs createRuns worker raftarium::measure)
+late_program(hunt createHunt ${worker} raftarium::hunt)
+late_program(runs createRuns ${worker} raftarium::measure)
 
 # A program that draws on the page's canvas, or on one that its script names in specialHTMLTargets. Its link is quick
 # too. It also starts in node, where it does not draw.
