@@ -68,6 +68,8 @@ def the_project_configures(build):
         "CMAKE_AR": build.tool("ar"), "CMAKE_RANLIB": build.tool("ranlib"), "CMAKE_INSTALL_NAME_TOOL": "/bin/true",
         "CMAKE_BUILD_TYPE": "Check", "CMAKE_C_FLAGS_CHECK": "-O0 -g0", "CMAKE_CXX_FLAGS_CHECK": "-O0 -g0",
         "CMAKE_CXX_FLAGS": AVAILABILITY, "CMAKE_CXX_COMPILER_LAUNCHER": "env",  # zig has its own cache
+        # Old sources of zlib and libpng take TARGET_OS_MAC for the classic Mac OS. A Mac does not compile them.
+        "CMAKE_C_FLAGS": "-fno-define-target-os-macros",
         "OPENGL_INCLUDE_DIR": build.tools / "include", "OPENGL_gl_LIBRARY": build.write("libGL.a", "!<arch>\n"),
         "RAFTARIUM_libcli11_dev_INCLUDE": build.environment / "include",
         "RAFTARIUM_nlohmann_json3_dev_INCLUDE": build.environment / "include", "RAFTARIUM_TESTS": "OFF",
