@@ -10,26 +10,42 @@ import { fileURLToPath } from 'node:url';
  */
 const debian = (name) => [`${name}/usr/share/doc/${name}/copyright`, `/usr/share/doc/${name}/copyright`];
 
-// A part's name, and the places of its text: in the fetched sources, in Debian's package, or in this checkout. A part
-// with `only` is in that build alone.
-/** @type {{name: string, places: string[], only?: 'page' | 'windows'}[]} */
+/**
+ * The same file in packages of Fedora, Arch and Homebrew.
+ * @param {string} file
+ * @param {string[]} names
+ */
+const elsewhere = (file, ...names) => ['/usr/share/licenses', '/opt/homebrew/opt', '/usr/local/opt']
+  .flatMap((folder) => names.map((name) => `${folder}/${name}/${file}`));
+
+// Debian removes these from Emscripten's folder. The last one contains the Apache License.
+const emscripten = ['LICENSE', 'system/lib/libc/musl/COPYRIGHT', 'system/lib/libcxx/LICENSE.TXT']
+  .map((file) => `EMSCRIPTEN/${file}`);
+
+// A part's name, and the places of its text: in the fetched sources, in a package, or in this checkout. The first that
+// exists is taken; a list stands for all its files. A part with `only` is in that build alone.
+/** @type {{name: string, places: (string | string[])[], only?: 'page' | 'windows'}[]} */
 const parts = [
   { name: 'Dear ImGui', places: ['imgui/LICENSE.txt'] },
   { name: 'cgif', places: ['cgif/LICENSE'] },
   { name: 'MD4C', places: ['md4c/LICENSE.md'] },
   { name: 'zlib', places: ['zlib/LICENSE'] },
-  { name: 'nlohmann/json', places: debian('nlohmann-json3-dev') },
+  { name: 'nlohmann/json',
+    places: [...debian('nlohmann-json3-dev'), ...elsewhere('LICENSE.MIT', 'json-devel', 'nlohmann-json')] },
   { name: 'PCG', places: debian('libpcg-cpp-dev') },
-  { name: 'Inter', places: debian('fonts-inter') },
-  { name: 'JetBrains Mono', places: debian('fonts-jetbrains-mono') },
-  { name: 'Emscripten, with musl and libc++', places: debian('emscripten'), only: 'page' },
+  { name: 'Inter', places: [...debian('fonts-inter'), ...elsewhere('LICENSE.txt', 'rsms-inter-fonts', 'inter-font')] },
+  { name: 'JetBrains Mono',
+    places: [...debian('fonts-jetbrains-mono'), ...elsewhere('OFL.txt', 'jetbrains-mono-fonts',
+      'ttf-jetbrains-mono')] },
+  { name: 'Emscripten, with musl and libc++', places: [emscripten, ...debian('emscripten')], only: 'page' },
   { name: 'CLI11', places: debian('libcli11-dev'), only: 'windows' },
   { name: 'GLFW', places: ['glfw3/LICENSE.md'], only: 'windows' },
   { name: 'libpng', places: ['libpng1.6/LICENSE'], only: 'windows' },
   { name: 'MinGW-w64, with winpthreads', places: debian('mingw-w64-common'), only: 'windows' },
   { name: 'libgcc and libstdc++', places: debian('gcc-mingw-w64-base'), only: 'windows' },
   { name: 'Round trips between cloud regions', places: [fileURLToPath(new URL('../assets/NOTICE', import.meta.url))] },
-  { name: 'The Apache License, which some of the above name', places: ['/usr/share/common-licenses/Apache-2.0'] },
+  { name: 'The Apache License, which some of the above name',
+    places: ['/usr/share/common-licenses/Apache-2.0', emscripten[2]] },
 ];
 
 /**
@@ -38,11 +54,15 @@ const parts = [
  * @param {'page' | 'windows'} build
  */
 export function licences(program, build = 'page') {
+  const cache = resolve(program, '../CMakeCache.txt');
+  const settings = existsSync(cache) ? readFileSync(cache, 'utf8') : '';
+  const folder = /^RAFTARIUM_EMSCRIPTEN_DIR:\w+=(.+)$/m.exec(settings)?.[1] ?? 'emscripten';
+  /** @param {string} place */
+  const path = (place) => resolve(program, '../../_deps', place.replace(/^EMSCRIPTEN/, () => folder));
   return parts.filter(({ only = build }) => only === build).map(({ name, places }) => {
-    const files = places.map((place) => resolve(program, '../../_deps', place));
-    const file = files.find((one) => existsSync(one));
-    if (file) return `==== ${name}\n\n${readFileSync(file, 'utf8')}\n`;
-    console.error(`There is no ${files.at(-1)}. Add the licence of ${name} to licences.txt before you publish.`);
+    const files = places.map((place) => [place].flat().map(path)).find((all) => all.every((one) => existsSync(one)));
+    if (files) return `==== ${name}\n\n${files.map((file) => readFileSync(file, 'utf8')).join('\n')}\n`;
+    console.error(`The licence of ${name} was not found. Add it to licences.txt before you publish.`);
     return '';
   }).join('');
 }

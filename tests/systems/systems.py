@@ -124,6 +124,20 @@ def sources_come_from_upstream_without_apt(project):
     assert status == 0 and (project.folder / "build/_deps/lib/lib.h").read_text() == "pinned", said
 
 
+def the_licences_are_those_of_the_fetched_fonts_and_the_used_emscripten(project):
+    build, emscripten = project.folder / "build", project.folder / "emsdk"
+    write(build / "page/CMakeCache.txt", f"RAFTARIUM_EMSCRIPTEN_DIR:INTERNAL={emscripten}\n")
+    files = [build / "_deps/fonts-inter/usr/share/doc/fonts-inter/copyright", emscripten / "LICENSE",
+             emscripten / "system/lib/libc/musl/COPYRIGHT", emscripten / "system/lib/libcxx/LICENSE.TXT"]
+    for file in files:
+        write(file, f"the text of {file}")
+    done = subprocess.run(["node", "--input-type=module", "-e", "import { licences } from './web/licences.mjs';"
+                           "console.log(licences(process.argv[1]))", build / "page/bin"],
+                          cwd=ROOT, capture_output=True, text=True)
+    assert all(f"the text of {file}\n" in done.stdout for file in files), done.stderr
+    assert "The licence of Dear ImGui was not found" in done.stderr, done.stderr
+
+
 def macos_flushes_the_drive_and_hides_no_failure(project):
     program = project.folder / "macos_disk"
     run("g++", "-std=c++20", "-I", ROOT / "engine/core", ROOT / "tests/systems/macos_disk.cpp", "-o", program)
@@ -162,7 +176,8 @@ def the_pins_are_debians_packages(project):
 
 CHECKS = (installed_fonts_are_taken, missing_fonts_are_fetched_once,
           a_changed_package_is_refused_and_the_snapshot_is_taken, the_library_alone_fetches_nothing,
-          sources_come_from_upstream_without_apt, macos_flushes_the_drive_and_hides_no_failure)
+          sources_come_from_upstream_without_apt, the_licences_are_those_of_the_fetched_fonts_and_the_used_emscripten,
+          macos_flushes_the_drive_and_hides_no_failure)
 
 
 def main():
