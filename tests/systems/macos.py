@@ -69,7 +69,7 @@ def the_project_configures(build):
         "CMAKE_BUILD_TYPE": "Check", "CMAKE_C_FLAGS_CHECK": "-O0 -g0", "CMAKE_CXX_FLAGS_CHECK": "-O0 -g0",
         "CMAKE_CXX_FLAGS": AVAILABILITY, "CMAKE_CXX_COMPILER_LAUNCHER": "env",  # zig has its own cache
         # Old sources of zlib and libpng take TARGET_OS_MAC for the classic Mac OS. A Mac does not compile them.
-        "CMAKE_C_FLAGS": "-fno-define-target-os-macros",
+        "CMAKE_C_FLAGS": "-fno-define-target-os-macros -DPNG_ARM_NEON_OPT=0",
         "OPENGL_INCLUDE_DIR": build.tools / "include", "OPENGL_gl_LIBRARY": build.write("libGL.a", "!<arch>\n"),
         "RAFTARIUM_libcli11_dev_INCLUDE": build.environment / "include",
         "RAFTARIUM_nlohmann_json3_dev_INCLUDE": build.environment / "include", "RAFTARIUM_TESTS": "OFF",
@@ -83,7 +83,7 @@ def the_command_line_links_with_a_real_disk(build):
     program = (build.folder / "bin/raftarium-cli").read_bytes()
     magic, processor, _, kind = struct.unpack_from("<4I", program)
     assert (magic, processor, kind) == (MACH_O_64, ARM64, EXECUTABLE), program[:16]
-    assert b"11file_system9sync_data" in program and b"fdatasync" not in program
+    assert b"11file_system9sync_data" in program and b"\0_fdatasync\0" not in program, "not macOS's calls"
 
 
 def the_window_misses_only_the_frameworks(build):
