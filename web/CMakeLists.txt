@@ -119,6 +119,7 @@ add_custom_command(
   OUTPUT ${CMAKE_BINARY_DIR}/page/index.html
   COMMAND ${assemble} --out ${CMAKE_BINARY_DIR}/page
   DEPENDS raftarium-web-figure raftarium-web-grader raftarium-web-hunt raftarium-web-take figure_files.mjs
+  DEPENDS compress.mjs
   DEPENDS raftarium-web-experiments raftarium-web-runs raftarium-web-editor
   DEPENDS raftarium-web raftarium-web-logs assemble.mjs esbuild.mjs licences.mjs split.mjs warm_up.mjs ${page_files}
     ${PROJECT_SOURCE_DIR}/assets/NOTICE raftarium_rule_sources raftarium_counterexamples

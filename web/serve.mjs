@@ -6,7 +6,7 @@
 import { createHash } from 'node:crypto';
 import { readFile, realpath, stat } from 'node:fs/promises';
 import { createServer } from 'node:http';
-import { extname, join, resolve, sep } from 'node:path';
+import { basename, extname, join, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 const types = {
@@ -67,6 +67,12 @@ async function answer(root, files, request, response) {
   const file = path && (await find(root, path));
   if (!file) {
     finish(response, path ? 404 : 400, path ? 'There is no such file.\n' : 'This path is invalid.\n');
+    return;
+  }
+  // A folder's page has relative links, which need the slash.
+  if (!path.endsWith('/') && basename(file) === 'index.html' && basename(path) !== 'index.html') {
+    const query = /\?.*/.exec(request.url)?.[0] ?? '';
+    response.writeHead(302, { Location: `./${encodeURIComponent(basename(path))}/${query}` }).end();
     return;
   }
   const [name, encoding] = await choose(file, request.headers['accept-encoding'] ?? '');

@@ -11,7 +11,7 @@ import { fileURLToPath } from 'node:url';
 export function script(name, ...words) {
   const path = fileURLToPath(new URL(`../../web/${name}`, import.meta.url));
   return new Promise((ended) => {
-    execFile(process.execPath, [path, ...words], (error, stdout, stderr) =>
+    execFile(process.execPath, ['--dns-result-order=ipv4first', path, ...words], (error, stdout, stderr) =>
       ended({ status: error?.code ?? 0, stdout, stderr }));
   });
 }

@@ -3,6 +3,7 @@
 // PAGE is the folder of the site (build/wasm/page), which is served on a free port. Screenshots go to build/pictures.
 // The last line is "N passed, N failed", with ", N skipped" if a suite exports `skipped`, the reason why it cannot run.
 
+import { setDefaultResultOrder } from 'node:dns';
 import { mkdir } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -50,6 +51,9 @@ const suites = [
 ];
 const pictures = fileURLToPath(new URL('../../build/pictures/', import.meta.url));
 const patienceMs = 120_000; // for one test
+
+// The tests' servers listen on 127.0.0.1, and node 18 tries only the first address of "localhost".
+setDefaultResultOrder('ipv4first');
 
 const args = process.argv.slice(2);
 const only = args[0] === '--only' ? args.splice(0, 2)[1] : '';

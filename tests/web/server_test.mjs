@@ -54,6 +54,23 @@ export const tests = {
     assert.equal(refused.headers['content-encoding'], undefined);
   },
 
+  'the address of a folder gets its slash': async () => {
+    await withFolder(async (folder) => {
+      await mkdir(join(folder, 'manual'));
+      await writeFile(join(folder, 'manual/index.html'), 'contents');
+      const server = await serve(folder, 0);
+      try {
+        const { status, headers } = await get(server.url, '/manual?theme=light');
+        assert.deepEqual([status, headers.location], [302, './manual/?theme=light']);
+        for (const path of ['/manual/', '/manual/index.html']) {
+          assert.equal(String((await get(server.url, path)).body), 'contents');
+        }
+      } finally {
+        server.close();
+      }
+    });
+  },
+
   'unchanged files are not sent again': async () => {
     await withFolder(async (folder) => {
       await writeFile(join(folder, 'index.html'), 'one');
