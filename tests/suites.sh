@@ -307,19 +307,29 @@ suite_macos() {
   count "compiling for macOS" python3 tests/systems/macos.py "$environment" build/macos
 }
 
-# The published page with recent tools, as other systems have them.
-suite_conda() {
-  local environment
-  from_conda conda emsdk emscripten=4 cmake=4 ninja || return 0
-  count "Emscripten 4 and CMake 4" as_test env PATH="$environment/bin:$PATH" sh -c \
+# conda_page NAME VARIABLE=VALUE...: builds the published page with these variables, and visits it.
+conda_page() {
+  local name=$1 before=$failed
+  shift
+  count "build: $name" as_test env "$@" sh -c \
     'cmake --preset wasm -B build/conda && cmake --build build/conda --target raftarium-page raftarium-cli'
-  local before=$failed
   finish
-  ((failed == before)) || return 0
+  ((failed == before)) || return 1
+  count "a visit to the page: $name" bash tests/web/run.sh --only "visit: " build/conda/page
+  finish
+}
+
+# Recent tools, as other systems have them. Only the newer Binaryen can link for size.
+suite_conda() {
+  local environment path
+  from_conda conda emsdk emscripten=4 cmake=4 ninja || return 0
+  path=$environment/bin:$PATH
+  from_conda conda binaryen "binaryen>=121" || return 0
+  conda_page "Emscripten 4" PATH="$path" || return 0
+  conda_page "Emscripten 4, newer Binaryen" PATH="$path" EM_BINARYEN_ROOT="$environment" || return 0
   digests conda node build/conda/bin/raftarium-cli.js
   storms conda node build/conda/bin/raftarium-cli.js
   experiments conda node build/conda/bin/raftarium-cli.js
-  count "a visit to the page: conda" bash tests/web/run.sh --only "visit: " build/conda/page
 }
 
 # The searches, the real cluster and the window. A data race ends its program.
