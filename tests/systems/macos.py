@@ -72,7 +72,7 @@ def the_project_configures(build):
         "CMAKE_C_FLAGS": "-fno-define-target-os-macros -DPNG_ARM_NEON_OPT=0",
         "OPENGL_INCLUDE_DIR": build.tools / "include", "OPENGL_gl_LIBRARY": build.write("libGL.a", "!<arch>\n"),
         "RAFTARIUM_libcli11_dev_INCLUDE": build.environment / "include",
-        "RAFTARIUM_nlohmann_json3_dev_INCLUDE": build.environment / "include", "RAFTARIUM_TESTS": "OFF",
+        "RAFTARIUM_nlohmann_json3_dev_INCLUDE": build.environment / "include",
     }
     run("cmake", "--preset", "release", "-B", build.folder, *(f"-D{key}={value}" for key, value in settings.items()),
         cwd=ROOT)
