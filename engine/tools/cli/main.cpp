@@ -377,6 +377,7 @@ int main(int argc, char** argv) {
   std::set_new_handler(out_of_memory);
   CLI::App program{"Raftarium on the command line: plays scenarios, reads cluster logs, grades exercises."};
   program.name("raftarium");
+  program.allow_windows_style_options(false);  // "/data/a.json" is a file on Windows too
   program.set_version_flag("-V,--version", "raftarium " RAFTARIUM_VERSION);
   program.require_subcommand(1);
 

@@ -73,9 +73,11 @@ void attach_to_parent() {
   HANDLE error = ::GetStdHandle(STD_ERROR_HANDLE);
   const bool has_out = is_open(out);
   const bool has_error = is_open(error);
-  if (::AttachConsole(ATTACH_PARENT_PROCESS) == 0) return;
+  // This also fails if the program has a console already, so only CONOUT$ tells whether there is one.
+  ::AttachConsole(ATTACH_PARENT_PROCESS);
   HANDLE console = ::CreateFileW(L"CONOUT$", GENERIC_READ | GENERIC_WRITE,
                                  FILE_SHARE_READ | FILE_SHARE_WRITE, nullptr, OPEN_EXISTING, 0, nullptr);
+  if (console == INVALID_HANDLE_VALUE) return;
   ::SetStdHandle(STD_OUTPUT_HANDLE, has_out ? out : console);
   ::SetStdHandle(STD_ERROR_HANDLE, has_error ? error : console);
   if (!has_out) std::freopen("CONOUT$", "w", stdout);
