@@ -278,7 +278,7 @@ suite_wine() {
   local zip=build/packages/raftarium-$version-windows.zip
   count "Windows: the zip" python3 tests/windows/contents.py "$zip"
   count "Windows: the command line" python3 tests/windows/commands.py build/release/bin/raftarium-cli "$zip"
-  count "Windows: the window" python3 tests/windows/window.py build/release/bin/raftarium-desktop "$zip"
+  count "Windows: the window" python3 tests/windows/window.py build/release/bin "$zip"
 }
 
 # from_conda SUITE NAME PACKAGE...: sets `environment` to a folder with these packages of conda-forge, and installs them

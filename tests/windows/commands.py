@@ -8,6 +8,7 @@ import functools
 import os
 import pty
 import re
+import select
 import shlex
 import shutil
 import signal
@@ -111,8 +112,17 @@ def test_every_scenario_has_the_digest_of_linux(programs):
 
 
 def test_backslashes_separate_folders(programs):
-    line = "grade 'Abgaben ü/Ben Ö' --out json"
-    assert programs.run("windows", line.replace("/", "\\")) == programs.run("linux", line)
+    logs = " ".join(f"Störung/{file.name}" for file in sorted((programs.top / "linux/Störung").iterdir()))
+    for line in ("grade 'Abgaben ü/Ben Ö' --out json", "grade 'Abgaben ü/Ben Ö/ben.json' --out json",
+                 f"logs {logs} --json", "share ./exercise.json"):
+        words = shlex.join(word.replace("/", "\\") for word in shlex.split(line))
+        expected = programs.run("linux", line)
+        assert expected[0] == 0 and programs.run("windows", words) == expected, line
+
+
+def test_a_path_may_begin_with_a_slash(programs):
+    line = f"run -q '{programs.top}/linux/{SCENARIO}'"
+    assert programs.run("windows", line) == programs.run("linux", line)
 
 
 def test_wildcards_are_expanded(programs):
@@ -139,15 +149,17 @@ def test_left_out_commands_say_so(programs):
 
 
 def test_the_console_shows_utf8(programs):
-    ours, theirs = pty.openpty()
-    process = programs.start("windows", "run 'größe.json'", stdin=theirs, stdout=theirs, stderr=theirs,
-                             start_new_session=True)
-    assert process.wait(60) == 2
-    os.set_blocking(ours, False)
-    shown = os.read(ours, 65536).decode()
-    os.close(ours)
-    os.close(theirs)
-    assert "größe.json" in shown, shown
+    """The window is no console program, so it has to connect to the console itself."""
+    for line, status in (("run größe.json", 2), ("desktop --size größe.json", 1)):
+        ours, theirs = pty.openpty()
+        process = programs.start("windows", line, stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True)
+        assert process.wait(60) == status
+        shown = b""
+        while "größe.json".encode() not in shown:
+            assert select.select([ours], [], [], 30)[0], shown
+            shown += os.read(ours, 65536)
+        os.close(ours)
+        os.close(theirs)
 
 
 def test_ctrl_c_ends_a_search_with_its_report(programs):

@@ -16,23 +16,23 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
-# A unit joins the first group whose pattern matches its path in BUILD. The macros of windows.h must not reach sources
-# that the build compiles without them, so the users of that header stay apart.
+# A unit joins the first group whose pattern matches its path in BUILD. The longest group comes first.
 GROUPS = {
-    "platform": "engine/tools/platform/",
-    "window": "viz/desktop/",
-    "cold parts of the engine": r"engine/tools/cli/|engine/.*_Og_",
-    "engine": "engine/",
-    "screen": "viz/",
+    "engine": r"engine/(?!tools/cli/|.*_Og_)",
+    "cold parts of the engine": "engine/",
+    "screen": "viz/CMakeFiles/",
+    "views and window": "viz/",
 }
+# These include windows.h, whose macros must not reach other sources. So they come last in their groups.
+LAST = ("/engine/tools/platform/", "/viz/desktop/")
 
 
 def options(unit):
-    """The unit's compiler, and its options with their values, without input and output."""
+    """The unit's compiler, and its options with their values, without input, output and optimisation."""
     words = iter(shlex.split(unit["command"]))
     compiler = next(words)
     pairs = [(word, next(words)) if word in ("-isystem", "-o", "-c") else (word,) for word in words]
-    return compiler, [pair for pair in pairs if pair[0] not in ("-o", "-c")]
+    return compiler, [pair for pair in pairs if pair[0] not in ("-o", "-c") and not pair[0].startswith("-O")]
 
 
 def errors_of(units):
@@ -49,7 +49,7 @@ def errors_of(units):
 
 def check(name, units):
     """Returns the number of units that fail."""
-    together = errors_of(units)
+    together = errors_of(sorted(units, key=lambda unit: any(folder in unit["file"] for folder in LAST)))
     alone = [errors_of([unit]) for unit in units] if together and len(units) > 1 else [together]
     failures = [errors for errors in alone if errors]
     if together and not failures:
@@ -66,9 +66,8 @@ def main():
             path = str(pathlib.Path(unit["file"]).resolve().relative_to(build))
             groups[next(name for name, pattern in GROUPS.items() if re.match(pattern, path))].append(unit)
     assert all(groups.values()), f"no units in {build} for {[name for name in groups if not groups[name]]}"
-    longest_first = sorted(groups, key=lambda name: -len(groups[name]))
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        failed = sum(pool.map(lambda name: check(name, groups[name]), longest_first))
+        failed = sum(pool.map(check, groups, groups.values()))
     print(f"{sum(map(len, groups.values())) - failed} passed, {failed} failed")
     return 1 if failed else 0
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""window.py LINUX_WINDOW ZIP [TEXT]: raftarium-desktop.exe under Wine and Xvfb, with a real pointer and real keys.
+"""window.py LINUX_BIN ZIP [TEXT]: raftarium-desktop.exe under Wine and Xvfb, with a real pointer and real keys.
 
 Runs the tests whose names contain TEXT. Each has a new screen and no stored sessions. Screenshots for people to look at
 go to build/pictures/windows_*.png. Prints "N passed, N failed" last.
@@ -38,9 +38,13 @@ class Screen(driver.Desktop):
         return subprocess.Popen(["wine", self.installation.window, *self.options, *arguments], env=self.environment,
                                 cwd=self.folder)
 
-    def call(self, *words, cwd=None):
+    def close(self):
+        self.installation.shut_down()  # or Wine's services complain that their display is gone
+        super().close()
+
+    def call(self, *words):
         """Runs raftarium.exe on this screen."""
-        return subprocess.run(["wine", self.installation.cli, *words], env=self.environment, cwd=cwd or self.folder,
+        return subprocess.run(["wine", self.installation.cli, *words], env=self.environment, cwd=self.folder,
                               stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=600, check=False)
 
     def look(self, name):
@@ -78,8 +82,9 @@ def opened(installation, *arguments, percent=100, is_new_user=False):
             screen.close()
 
 
-def on_linux(*words, cwd):
-    return subprocess.run([os.path.abspath(sys.argv[1]), *words], cwd=cwd, capture_output=True, text=True, check=True)
+def on_linux(program, *words, cwd):
+    return subprocess.check_output([os.path.abspath(f"{sys.argv[1]}/raftarium-{program}"), *words], cwd=cwd, text=True,
+                                   stderr=subprocess.DEVNULL)
 
 
 def test_a_new_user_takes_the_first_lesson(installation):
@@ -120,11 +125,27 @@ def test_two_runs_are_compared(installation):
         screen.look("comparison")
 
 
-def test_an_exercise_opens(installation):
-    with opened(installation, "--exercise", "split_vote") as screen:
-        title = json.loads((wine.ROOT / "assets/exercises/split_vote.json").read_text())["title"]
-        screen.until("its card", lambda s: s["view"].get("card", {}).get("title") == title)
+def test_an_exercise_is_solved_submitted_and_graded_on_linux(installation):
+    with opened(installation, "--exercise", "returning_server") as screen:
+        screen.until("the exercise", lambda s: "card" in s["view"])
+        screen.key("space")
+        state = screen.until("a leader", driver.leader_of)
+        follower = next(member["id"] for member in state["frame"]["members"] if member["role"] == "follower")
+        screen.click(f"member.{follower}")
+        screen.click("act.isolate")
+        screen.until("its term has grown", lambda s: driver.member_of(s, follower)["term"] >= 2)
+        screen.key("h")
+        screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next exercise")
         screen.look("exercise")
+        screen.click("card.hint")
+        screen.click("hand_in.student")
+        screen.xdotool("type", "--delay", 50, "ada@example.org")
+        screen.click("hand_in.me")
+        screen.click("hand_in.file")
+        file = screen.folder / "exercises_of_ada_example_org.json"
+        screen.until("the submission", lambda _: file.exists())
+        (grade,) = json.loads(on_linux("cli", "grade", file, "--out", "json", cwd=screen.folder))["grades"]
+        assert (grade["student"], grade["exercise"], grade["solved"]) == ("ada@example.org", "returning_server", True)
 
 
 def test_the_steps_of_the_linux_tests_work(installation):
@@ -167,9 +188,9 @@ def test_images_and_gifs_look_as_on_linux(installation):
         usual = ["film", "assets/scenarios/split_brain.json", "--size", "480x320"]
         for ending, times in (("png", ["--at", "2.8"]), ("svg", ["--at", "2.8"]),
                               ("gif", ["--from", "2.6", "--to", "2.7"])):
-            ours, theirs = f'Bild ß 😀.{ending}', f"linux.{ending}"
+            ours, theirs = f"Bild ß 😀.{ending}", f"linux.{ending}"
             done = screen.call(*usual, *times, "--out", ours)
-            expected = on_linux(*usual, *times, "--out", theirs, cwd=screen.folder).stdout
+            expected = on_linux("desktop", *usual, *times, "--out", theirs, cwd=screen.folder)
             assert (done.returncode, done.stdout) == (0, expected.replace(theirs, ours)), done
             files = screen.folder / ours, screen.folder / theirs
             if ending == "svg":
