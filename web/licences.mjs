@@ -40,6 +40,7 @@ const parts = [
   { name: 'Emscripten, with musl and libc++', places: [emscripten, ...debian('emscripten')], only: 'page' },
   { name: 'CLI11', places: debian('libcli11-dev'), only: 'windows' },
   { name: 'GLFW', places: ['glfw3/LICENSE.md'], only: 'windows' },
+  { name: 'SDL', places: ['libsdl3/LICENSE.txt'], only: 'windows' },
   { name: 'libpng', places: ['libpng1.6/LICENSE'], only: 'windows' },
   { name: 'MinGW-w64, with winpthreads', places: debian('mingw-w64-common'), only: 'windows' },
   { name: 'libgcc and libstdc++', places: debian('gcc-mingw-w64-base'), only: 'windows' },

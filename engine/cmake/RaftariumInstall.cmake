@@ -106,7 +106,9 @@ function(raftarium_packages)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_SECTION education)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_SHLIBDEPS ON)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_DEPENDS nodejs)  # serves the page
-  set(CPACK_DEBIAN_PROGRAM_PACKAGE_RECOMMENDS "libgl1-mesa-dri, libegl-mesa0")
+  set(CPACK_DEBIAN_PROGRAM_PACKAGE_RECOMMENDS
+    "libgl1-mesa-dri, libegl-mesa0, libdbus-1-3, xdg-utils,\
+ xdg-desktop-portal-gtk | xdg-desktop-portal-backend | zenity")
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_SUGGESTS ffmpeg)  # films as WebM
   set(CPACK_COMPONENT_PROGRAM_DESCRIPTION "A Raft laboratory\n\
  A complete Raft engine runs inside a simulated world of networks, disks, clocks and clients, and a screen shows that\n\

@@ -6,7 +6,7 @@
 packages_common="cmake ninja-build nlohmann-json3-dev libcli11-dev libpcg-cpp-dev fonts-inter fonts-jetbrains-mono
   ca-certificates git"
 packages_native="$packages_common g++ libasio-dev zlib1g-dev libmd4c-dev doctest-dev libglfw3-dev libgl1-mesa-dev
-  libegl-dev libpng-dev libcgif-dev python3"
+  libegl-dev libpng-dev libcgif-dev libdbus-1-dev pkg-config python3"
 packages_page="$packages_common emscripten nodejs esbuild"
 packages_web="$packages_page doctest-dev python3-fonttools"
 packages_manual="mkdocs python3-markdown-it python3-pygments"
@@ -16,6 +16,7 @@ packages_clang="clang-14|clang libclang-rt-14-dev|libclang-rt-dev"
 packages_verdict="clang-format-14| flake8 mypy shellcheck python3-jsonschema chromium|chromium-browser npm"
 packages_full="$packages_verdict $packages_web $packages_manual $packages_windows $packages_clang
   clang-tidy-14|clang-tidy xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
+  dbus-daemon|dbus python3-jeepney x11-utils desktop-file-utils
   apache2-bin iproute2 parallel rsync ccache libclang-14-dev| llvm-14-dev|"
 
 # packages_of PRESET: prints them in one line.
@@ -31,6 +32,7 @@ packages_of() {
 
 # Packages whose names differ. "-" means that there is nothing to install: the system has it already, the build fetches
 # it, it is not needed there, or it comes from elsewhere (Emscripten on Fedora, MkDocs).
+# The file dialogs need D-Bus on Linux, where the build can fetch SDL, and Homebrew's SDL on a Mac.
 other_names="
   Debian                      Fedora                       Arch                Homebrew
   ca-certificates             ca-certificates              ca-certificates     -
@@ -51,6 +53,11 @@ other_names="
   libegl-dev                  mesa-libEGL-devel            libglvnd            -
   libegl-mesa0                mesa-libEGL                  mesa                -
   libpng-dev                  libpng-devel                 libpng              libpng
+  libdbus-1-dev               dbus-devel                   dbus                sdl3
+  pkg-config                  pkgconf-pkg-config           pkgconf             -
+  dbus-daemon                 dbus-daemon                  dbus                -
+  python3-jeepney             python3-jeepney              python-jeepney      -
+  x11-utils                   xprop                        xorg-xprop          -
   libcgif-dev                 cgif-devel                   libcgif             cgif
   fonts-inter                 -                            -                   -
   fonts-jetbrains-mono        -                            -                   -

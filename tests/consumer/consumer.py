@@ -63,6 +63,9 @@ class Consumer:
         for path in ("share/man/man1/raftarium.1", "share/applications/raftarium.desktop",
                      "share/icons/hicolor/scalable/apps/raftarium.svg"):
             self.check((self.prefix / path).is_file(), path)
+        told = self.call("the menu entry is valid", "desktop-file-validate",
+                         self.prefix / "share/applications/raftarium.desktop")
+        self.check(not told.strip(), "without a warning or a hint", told)
 
     def runs_a_cluster(self):
         with subprocess.Popen([self.prefix / "bin/raftarium", "cluster", "--data", self.folder / "cluster"],

@@ -18,6 +18,7 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import incident
+import native
 import programs
 from driver import NEEDED, ROOT, Desktop, Failed, leader_of, member_of, pause
 
@@ -270,6 +271,7 @@ def types_a_table_of_logs(desktop, memory):
 SESSIONS = [
     *incident.SESSIONS,
     *programs.SESSIONS,
+    *native.SESSIONS,
     ("a first session", ["--speed", "1"],
      [elects_a_leader, crashes_the_leader_with_the_right_button, elects_another_leader_in_a_higher_term, undoes_it,
       partitions_with_a_stroke, understands_every_kind_of_key, finds_an_action_by_its_words]),

@@ -52,6 +52,10 @@ class Desktop:
         (kept / "met").touch()
         self.environment = dict(os.environ, DISPLAY=":" + display, LIBGL_ALWAYS_SOFTWARE="1", LP_NUM_THREADS="1",
                                 XDG_STATE_HOME=str(kept.parent))
+        # The program reaches only the services and helper programs that a test puts into this folder.
+        self.environment.update(DBUS_SESSION_BUS_ADDRESS=f"unix:path={self.folder}/bus",
+                                DBUS_SYSTEM_BUS_ADDRESS=f"unix:path={self.folder}/no_bus",
+                                PATH=f"{self.folder}/bin:{os.environ['PATH']}")
         self.options = [*([] if stops else ["--nonstop"]), "--size", f"{size[0]}x{size[1]}",
                         "--automation", str(self.state_file)]
         self.program = self.start(program, arguments)
@@ -59,14 +63,22 @@ class Desktop:
     def start(self, program, arguments):
         return subprocess.Popen([program, *self.options, *arguments], env=self.environment, cwd=self.folder)
 
-    def start_again(self):
-        """Kills the program and starts it again without a file."""
+    def start_again(self, arguments=(), program=None):
+        """Kills the program and starts it again, by default without a file."""
         self.program.kill()
         self.program.wait()
         self.state_file.unlink(missing_ok=True)
-        self.program = self.start(self.program.args[0], [])
+        self.program = self.start(program or self.program.args[0], arguments)
         self.until("a first picture", lambda s: s["view"]["drawn"])
         self.focus()
+
+    def quit(self):
+        """Closes the window as its close button does, and waits for the program to end."""
+        source = drop.Source(self.environment["DISPLAY"], self.folder)
+        source.ask_to_close(int(self.window))
+        source.close()
+        if self.program.wait(PATIENCE_S) != 0:
+            raise Failed(f"the program ended with status {self.program.returncode}")
 
     def close(self):
         for process in (self.program, self.server):

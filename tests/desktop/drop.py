@@ -61,10 +61,17 @@ class Source:
         self.x.XFlush(self.display)
 
     def tell(self, target, what, *data):
+        self.send_message(target, what, self.window, *data)
+
+    def ask_to_close(self, target):
+        """What a window manager sends for the close button."""
+        self.send_message(target, "WM_PROTOCOLS", self.atom("WM_DELETE_WINDOW"))
+
+    def send_message(self, target, what, *data):
         event = Event()
         event.message.type, event.message.window, event.message.format = CLIENT_MESSAGE, target, 32
         event.message.kind = self.atom(what)
-        for at, value in enumerate([self.window, *data]):
+        for at, value in enumerate(data):
             event.message.data[at] = value
         self.send(target, event)
 

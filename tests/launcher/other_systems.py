@@ -82,7 +82,7 @@ def a_bare_mac_is_told_homebrews_packages(place):
     place.remove("cmake", "ninja", "em++", "node", "esbuild")
     common = "  brew install cmake ninja nlohmann-json cli11"
     for words, more, missing in ((["web"], "emscripten node esbuild", "cmake, ninja, em++, node, esbuild"),
-                                 (["desktop"], "md4c doctest glfw libpng cgif", "cmake, ninja")) * 2:
+                                 (["desktop"], "md4c doctest glfw libpng cgif sdl3", "cmake, ninja")) * 2:
         done = place.call(*words)
         lines = done.stderr.splitlines()
         assert done.returncode == 2 and lines.count(f"{common} {more}") == 1, done

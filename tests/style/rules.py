@@ -97,6 +97,7 @@ LIBRARIES = {
     "GLES3/": ("viz/desktop/", "web/"),
     "EGL/": ("viz/desktop/",),
     "cgif.h": ("viz/film/",),
+    "SDL3/": ("viz/desktop/system_services.cpp",),
     "png.h": ("viz/desktop/",),
     "emscripten": ("web/", "tests/bench/"),
     "clang/": ("tests/style/",),       # a plugin for clang-tidy

@@ -20,8 +20,8 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDEST_MACOS = "13.3"
 # As in Apple's SDK: using a part of libc++ that the oldest macOS lacks is an error.
 AVAILABILITY = "-U_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS -D_LIBCPP_HAS_VENDOR_AVAILABILITY_ANNOTATIONS=1"
-NEEDS_A_FRAMEWORK = re.compile(r"glfw|nfd", re.I)  # names of libraries
-FROM_A_FRAMEWORK = re.compile(r"_(glfw|gl[A-Z]|NFD_|_Z\d+ImGui_Impl)")  # names of their functions
+NEEDS_A_FRAMEWORK = re.compile(r"glfw|sdl", re.I)  # names of libraries
+FROM_A_FRAMEWORK = re.compile(r"_(glfw|gl[A-Z]|SDL_|_Z\d+ImGui_Impl)")  # names of their functions
 MACH_O_64, ARM64, EXECUTABLE = 0xfeedfacf, 0x0100000c, 2
 
 

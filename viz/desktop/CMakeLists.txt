@@ -2,12 +2,15 @@ if(NOT TARGET raftarium_viz)
   return()
 endif()
 
-# One header for each concern that differs between systems. This chooses the sources behind it.
 find_package(Threads REQUIRED)
 if(NOT TARGET PNG::PNG)
   find_package(PNG REQUIRED)
 endif()
-set(libraries Threads::Threads PNG::PNG)
+include(RaftariumSdl)
+set(libraries Threads::Threads PNG::PNG SDL3::SDL3)
+raftarium_embed(NAME desktop_icon FILES icon/raftarium.ico)
+
+# One header for each concern that differs between systems. This chooses the sources behind it.
 # offscreen.h
 if(WIN32 OR APPLE)
   set(sources offscreen_glfw.cpp)
@@ -29,8 +32,10 @@ raftarium_executable(
   NAME raftarium-desktop
   SOURCES
     canvas.cpp desktop.cpp film_command.cpp film_dialog.cpp film_files.cpp film_maker.cpp film_source.cpp follower.cpp
-    main.cpp opengl.cpp opening.cpp searcher.cpp state_folder.cpp thread_runner.cpp window.cpp ${sources}
+    icon.cpp main.cpp manual.cpp open_view.cpp opengl.cpp opening.cpp preferences.cpp searcher.cpp state_folder.cpp
+    system_services.cpp thread_runner.cpp user_files.cpp window.cpp ${sources}
   DEPENDS ${modules} experiment hunt incident log_editor watch viz measure check logs output platform imgui_glfw
+    desktop_icon
   EXCEPTIONS)
 target_link_libraries(raftarium-desktop PRIVATE ${libraries})
 set_target_properties(raftarium-desktop PROPERTIES UNITY_BUILD_BATCH_SIZE 0)  # CLI11 is read once

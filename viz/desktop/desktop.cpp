@@ -1,6 +1,6 @@
 #include "viz/desktop/desktop.h"
 
-#include <cstdio>
+#include <algorithm>
 #include <filesystem>
 #include <iostream>
 #include <utility>
@@ -13,11 +13,14 @@
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
 #include "viz/desktop/film_dialog.h"
+#include "viz/desktop/manual.h"
+#include "viz/desktop/open_view.h"
 #include "viz/desktop/opening.h"
 #include "viz/desktop/processes.h"
 #include "viz/desktop/searcher.h"
 #include "viz/desktop/state_folder.h"
 #include "viz/desktop/thread_runner.h"
+#include "viz/desktop/user_files.h"
 #include "viz/desktop/window.h"
 #include "viz/experiment/experiment_view.h"
 #include "viz/film/capture_options.h"
@@ -28,25 +31,6 @@ namespace raftarium::viz {
 namespace {
 
 constexpr const char* kTourIsDone = "met";  // stored once the tour was finished or skipped
-
-// A path in the working folder, with a new name if the file exists.
-std::string free_path(const std::string& name) {
-  namespace fs = std::filesystem;
-  std::error_code error;
-  const fs::path folder = fs::current_path(error);
-  const fs::path wanted = folder / name;
-  fs::path path = wanted;
-  for (int i = 2; fs::exists(path, error); ++i) {
-    path = folder / (wanted.stem().string() + "_" + std::to_string(i) + wanted.extension().string());
-  }
-  return path.string();
-}
-
-base::Result<std::string> save_here(const std::string& name, const std::string& text) {
-  const std::string path = free_path(name);
-  if (const auto written = output::write_file(path, text); !written) return written.error();
-  return path;
-}
 
 std::int64_t nearest_speed(double factor) {
   std::int64_t speed = 0;
@@ -86,8 +70,17 @@ class Desktop {
     host.copy = copy_;
     host.opened = [this](const Opened& now) { window_.set_title("Raftarium: " + now.name); };
     host.film = [this](const std::string& name, const std::string& session, const std::string& moment) {
-      report(show(make_film_dialog(window_, {name, session, moment, free_path})));
+      const auto path_for = [this](const std::string& file) { return files_.path_for(file); };
+      report(show(make_film_dialog(window_, {name, session, moment, path_for})));
     };
+    host.choose_files = [this] {
+      const bool has_choice = !files_.has_dialogs() || !files_.recent().empty();
+      has_choice ? show_open_view() : browse(FileDialog::Kind::OpenFiles);
+    };
+    if (const std::filesystem::path manual = find_manual(program_folder()); !manual.empty())
+      host.open_manual = [this, manual](const std::string& page) {
+        report(open_in_browser(manual_url(manual, page)));
+      };
     host.lesson_left = [this] { keep(kTourIsDone, ""); };
     host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };
     host.kept = [this](const std::string& name) { return state_.read(name); };
@@ -104,10 +97,9 @@ class Desktop {
 
   Window::Hooks hooks() {
     Window::Hooks hooks;
-    hooks.dropped = [this](const std::vector<std::string>& paths) {
-      report(open_files(app_, paths, news_));
-    };
+    hooks.dropped = [this](const std::vector<std::string>& paths) { report(open(paths)); };
     hooks.pasted = [this] { paste_table(app_); };
+    hooks.opens = [this] { browse(FileDialog::Kind::OpenFiles); };
     hooks.each_round = [this] {
       if (const auto found = searcher_.take()) app_.searched(found->text, found->done);
     };
@@ -128,11 +120,41 @@ class Desktop {
     if (!options_.logs.empty()) return app_.open_link("?logs=" + base::query_encoded(options_.logs));
     if (!options_.attach.empty()) return show(attach_to_cluster(options_.attach, news_));
     if (!options_.follow.empty()) return follow_files(app_, options_.follow, news_);
-    if (!options_.file.empty()) return open_files(app_, {options_.file}, news_);
+    if (!options_.file.empty()) return open({options_.file});
     // New users are welcomed; others continue their last session.
     if (!state_.lacks(kTourIsDone)) return app_.resume(0) ? base::Status{} : app_.open("first_election");
     app_.welcome();
     return {};
+  }
+
+  base::Status open(const std::vector<std::string>& names) {
+    base::Status opened = open_files(app_, names, news_);
+    if (opened && names.size() == 1 && !is_any_link(names.front())) files_.add_recent(names.front());
+    return opened;
+  }
+
+  // Opening replaces the view, which must not happen while that draws.
+  void after_picture(std::function<void()> work) {
+    window_.between_pictures([work = std::move(work)] {
+      work();
+      return false;
+    });
+  }
+
+  void browse(FileDialog::Kind kind) {
+    after_picture([this, kind] {
+      const FileDialog::Answer chosen = files_.ask(kind);
+      if (!chosen) return show_open_view();
+      if (!chosen->empty()) report(open(*chosen));
+    });
+  }
+
+  void show_open_view() {
+    OpenViewHost host;
+    host.open = [this](const std::string& path) { after_picture([this, path] { report(open({path})); }); };
+    if (files_.has_dialogs()) host.browse = [this](FileDialog::Kind kind) { browse(kind); };
+    host.clear_recent = [this] { files_.clear_recent(); };
+    app_.receive(make_open_view(files_.recent(), std::move(host)));
   }
 
   base::Status watch_program() {
@@ -180,7 +202,10 @@ class Desktop {
   Window& window_;
   std::function<void()> news_ = [this] { window_.tell_news(); };
   std::function<void(const std::string&)> copy_ = [this](const std::string& text) { window_.copy(text); };
-  decltype(Host::save) save_ = save_here;
+  UserFiles files_{window_, state_, options_.dialogs.value_or(options_.automation.empty())};
+  decltype(Host::save) save_ = [this](const std::string& name, const std::string& text) {
+    return files_.save(name, text);
+  };
   std::string last_table_;      // the link of the table of logs that was edited last
   bool keeping_fails_ = false;  // the last session or submission could not be stored
   bool has_app_ = false;        // App's constructor may already store something
@@ -188,30 +213,35 @@ class Desktop {
   App app_{host()};
 };
 
-base::Result<WindowSize> parse_window_size(const std::string& text) {
-  WindowSize size;
-  if (std::sscanf(text.c_str(), "%dx%d", &size.width, &size.height) == 2 && size.width >= 200 &&
-      size.height >= 200)
-    return size;
-  return base::Error{"--size takes WIDTHxHEIGHT of at least 200x200, got \"" + base::printable(text) +
-                     "\""};
-}
-
 }  // namespace
 
 base::Status run_desktop(const DesktopOptions& options) {
-  const auto size = parse_window_size(options.size);
-  if (!size) return size.error();
+  const StateFolder state(platform::state_folder());
+  const Preferences remembered = state.preferences();
+  const auto size = options.size ? parse_window_size(*options.size) : remembered.size;
+  if (!size) {
+    return base::Error{"--size takes WIDTHxHEIGHT of at least 200x200, got \"" +
+                       base::printable(*options.size) + "\""};
+  }
   const auto at_us = parse_seconds("--at", options.at);
   if (!at_us) return at_us.error();
   if (!options.automation.empty()) {
     const auto writable = output::check_writable(options.automation);
     if (!writable) return base::Error{"--automation: " + writable.error().message};
   }
-  const StateFolder state(platform::state_folder());
-  const auto window = Window::open(*size, options.scale);
-  if (!window) return window.error();
-  return std::make_unique<Desktop>(options, state, **window)->run(*at_us);
+  const auto opened = Window::open(*size, options.scale);
+  if (!opened) return opened.error();
+  Window& window = **opened;
+  if (!options.size) window.fit_monitor(remembered.maximized);
+  base::Status ended = std::make_unique<Desktop>(options, state, window)->run(*at_us);
+  if (!ended || options.size) return ended;
+  state.change_preferences([&](Preferences& preferences) {
+    preferences.maximized = window.is_maximized();
+    const WindowSize last = window.size();
+    if (!preferences.maximized && std::min(last.width, last.height) >= WindowSize::kLeast)
+      preferences.size = last;
+  });
+  return ended;
 }
 
 }  // namespace raftarium::viz

@@ -162,6 +162,7 @@ int film_command(int count, char** words) {
   for (const CaptureTarget& target : kCaptureTargets)
     targets += (targets.empty() ? "" : ", ") + std::string(target.name);
   CLI::App line{"Renders a scenario as an image or a video, without a display.", "raftarium film"};
+  line.allow_windows_style_options(false);  // "/dir/a.json" is a file
   line.add_option("file", options.file, "Scenario or session (JSON), lesson (Markdown), a link, or -")
       ->required();
   line.add_option("-o,--out", options.out,

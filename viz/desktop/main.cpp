@@ -16,6 +16,7 @@ int main(int argc, char** argv) {
     return raftarium::viz::film_command(argc - 1, argv + 1);
   raftarium::viz::DesktopOptions options;
   CLI::App line{"A Raft laboratory in a window."};
+  line.allow_windows_style_options(false);  // "/dir/a.json" is a file
   line.set_version_flag("-V,--version", "raftarium " RAFTARIUM_VERSION);
   line.add_option(
       "file", options.file,
@@ -34,7 +35,12 @@ int main(int argc, char** argv) {
   line.add_option("--experiment", options.experiment, "Start with this experiment, such as three_sites");
   line.add_option("--logs", options.logs,
                   "Edit this table of logs, such as \"1 1 2; 1 1; 1 3\" or figure_7");
-  line.add_option("--size", options.size, "Window size, WIDTHxHEIGHT")->capture_default_str();
+  line.add_option(
+      "--size", options.size,
+      "Window size, WIDTHxHEIGHT (default: the last one, or 1280x800, as far as the monitor allows)");
+  line.add_flag(
+      "--dialogs,!--no-dialogs", options.dialogs,
+      "Use the system's Open and Save dialogs (default, except with --automation), or save in the working folder");
   line.add_option("--scale", options.scale, "Scale of the interface (default: the monitor's)")
       ->check(CLI::PositiveNumber);
   line.add_option("--automation", options.automation,

@@ -1,6 +1,7 @@
 #pragma once
 // DesktopOptions: the window's command line. main.cpp parses it.
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,7 +17,8 @@ struct DesktopOptions {
   std::string exercise;
   std::string experiment;
   std::string logs;
-  std::string size = "1280x800";
+  std::optional<std::string> size;  // nullopt: the remembered one
+  std::optional<bool> dialogs;      // nullopt: only without automation
   std::string automation;
   double scale = 0;      // 0: the monitor's scale
   double speed = 0;      // virtual seconds per real second; 0: the default

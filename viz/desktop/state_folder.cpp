@@ -2,11 +2,17 @@
 
 #include <cctype>
 #include <fstream>
+#include <iostream>
 #include <iterator>
 
 #include "output/files.h"
 
 namespace raftarium::viz {
+namespace {
+
+constexpr const char* kPreferences = "window";
+
+}  // namespace
 
 std::filesystem::path StateFolder::file_of(const std::string& name) const {
   std::string file;
@@ -32,6 +38,17 @@ std::string StateFolder::read(const std::string& name) const {
 bool StateFolder::lacks(const std::string& name) const {
   std::error_code error;
   return !folder_.empty() && !std::filesystem::exists(file_of(name), error);
+}
+
+Preferences StateFolder::preferences() const { return parse_preferences(read(kPreferences)); }
+
+void StateFolder::change_preferences(const std::function<void(Preferences&)>& change) const {
+  const Preferences before = preferences();
+  Preferences after = before;
+  change(after);
+  if (after == before) return;
+  const base::Status written = write(kPreferences, to_text(after));
+  if (!written) std::cerr << "raftarium-desktop: " << written.error().message << '\n';
 }
 
 }  // namespace raftarium::viz

@@ -2,10 +2,12 @@
 // StateFolder: what the window stores between runs, one file for each name. See Host::keep.
 
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <utility>
 
 #include "base/result.h"
+#include "viz/desktop/preferences.h"
 
 namespace raftarium::viz {
 
@@ -19,6 +21,10 @@ class StateFolder {
   std::string read(const std::string& name) const;
   // Whether the name could be stored, and is not.
   bool lacks(const std::string& name) const;
+
+  Preferences preferences() const;
+  // Reads them anew, because another window may have changed them. A failure is only printed: no work is lost.
+  void change_preferences(const std::function<void(Preferences&)>& change) const;
 
  private:
   std::filesystem::path file_of(const std::string& name) const;

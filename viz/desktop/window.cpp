@@ -6,8 +6,11 @@
 #include <imgui_impl_opengl3.h>
 
 #include <algorithm>
+#include <cmath>
 #include <iostream>
 #include <utility>
+
+#include "viz/desktop/icon.h"
 
 namespace raftarium::viz {
 namespace {
@@ -31,6 +34,27 @@ double monitor_scale_of(GLFWwindow* handle) {
   return static_cast<double>(scale);
 }
 
+// For requests that some systems refuse: under Wayland, a window can choose neither its icon nor its position.
+void if_supported(const std::function<void()>& request) {
+  const GLFWerrorfun report = glfwSetErrorCallback(nullptr);
+  request();
+  glfwSetErrorCallback(report);
+}
+
+// The unit of GLFW's sizes and positions is a pixel of the monitor on Windows and X11, and of the interface elsewhere.
+double units_per_interface_pixel(GLFWwindow* handle) {
+  int units = 0;
+  int pixels = 0;
+  glfwGetWindowSize(handle, &units, nullptr);
+  glfwGetFramebufferSize(handle, &pixels, nullptr);
+  return pixels > 0 ? monitor_scale_of(handle) * units / pixels : 1;
+}
+
+WindowSize times(WindowSize size, double factor) {
+  return {static_cast<int>(std::lround(size.width * factor)),
+          static_cast<int>(std::lround(size.height * factor))};
+}
+
 }  // namespace
 
 base::Result<std::unique_ptr<Window>> Window::open(WindowSize size, double scale) {
@@ -40,7 +64,11 @@ base::Result<std::unique_ptr<Window>> Window::open(WindowSize size, double scale
   if (glfwInit() == GLFW_FALSE) return base::Error{"no window system (is DISPLAY set?)"};
   hint_hidden_opengl_window();
   glfwWindowHint(GLFW_SCALE_TO_MONITOR, GLFW_TRUE);
-  GLFWwindow* const handle = glfwCreateWindow(size.width, size.height, "Raftarium", nullptr, nullptr);
+  glfwWindowHintString(GLFW_X11_CLASS_NAME, "raftarium");  // the name of the .desktop file
+  glfwWindowHintString(GLFW_X11_INSTANCE_NAME, "raftarium");
+  constexpr int kMost = 8192;  // beyond any monitor, and within what window systems accept
+  GLFWwindow* const handle = glfwCreateWindow(std::min(size.width, kMost), std::min(size.height, kMost),
+                                              "Raftarium", nullptr, nullptr);
   if (handle != nullptr) return std::make_unique<Window>(handle, scale);
   glfwTerminate();
   return base::Error{"no window with OpenGL 3.2: update the graphics driver"};
@@ -51,6 +79,7 @@ Window::Window(GLFWwindow* handle, double scale)
       follows_monitor_(scale <= 0),
       scale_(follows_monitor_ ? monitor_scale_of(handle) : scale) {
   glfwSetWindowUserPointer(handle_, this);
+  if_supported([this] { give_icon(handle_); });
   glfwMakeContextCurrent(handle_);
   glfwSwapInterval(1);
   IMGUI_CHECKVERSION();
@@ -71,7 +100,47 @@ void Window::tell_news() {
   glfwPostEmptyEvent();
 }
 
-void Window::set_title(const std::string& title) { glfwSetWindowTitle(handle_, title.c_str()); }
+WindowSize Window::size() const {
+  WindowSize units;
+  glfwGetWindowSize(handle_, &units.width, &units.height);
+  return times(units, 1 / units_per_interface_pixel(handle_));
+}
+
+bool Window::is_maximized() const { return glfwGetWindowAttrib(handle_, GLFW_MAXIMIZED) == GLFW_TRUE; }
+
+void Window::fit_monitor(bool maximized) {
+  GLFWmonitor* const monitor = glfwGetPrimaryMonitor();
+  int x = 0;
+  int y = 0;
+  WindowSize room{0, 0};
+  if (monitor != nullptr) glfwGetMonitorWorkarea(monitor, &x, &y, &room.width, &room.height);
+  if (room.width > 0 && room.height > 0) {
+    const double unit = units_per_interface_pixel(handle_);
+    const WindowSize fitting = times(fitted_into(size(), times(room, 1 / unit)), unit);
+    glfwSetWindowSize(handle_, fitting.width, fitting.height);
+    const int half_title_bar = static_cast<int>(16 * unit);
+    if_supported([&] {
+      glfwSetWindowPos(handle_, x + (room.width - fitting.width) / 2,
+                       y + (room.height - fitting.height) / 2 + half_title_bar);
+    });
+  }
+  if (maximized) glfwMaximizeWindow(handle_);
+}
+
+void Window::block_while(const std::function<bool()>& waits) {
+  is_blocked_ = true;
+  glfwSetWindowTitle(handle_,
+                     (title_ + " (a dialog is open)").c_str());  // the dialog may be behind the window
+  while (waits() && glfwWindowShouldClose(handle_) == GLFW_FALSE) glfwWaitEventsTimeout(0.03);
+  glfwSetWindowTitle(handle_, title_.c_str());
+  is_blocked_ = false;
+  last_s_ = glfwGetTime();
+}
+
+void Window::set_title(const std::string& title) {
+  title_ = title;
+  glfwSetWindowTitle(handle_, title_.c_str());
+}
 
 void Window::copy(const std::string& text) { glfwSetClipboardString(handle_, text.c_str()); }
 
@@ -79,9 +148,10 @@ GlLoader Window::loader() { return glfwGetProcAddress; }
 
 Window& Window::of(GLFWwindow* handle) { return *static_cast<Window*>(glfwGetWindowUserPointer(handle)); }
 
-void Window::came_in(int action) {
+bool Window::came_in(int action) {
   if (action == GLFW_PRESS) ++presses_;
   app_->wake();
+  return !is_blocked_ || action == GLFW_RELEASE;
 }
 
 // The interface has its own pixels: pointer positions are divided by the scale, and drawn pixels multiplied.
@@ -100,22 +170,24 @@ void Window::listen_to_input() {
     of(w).app_->wake();
   });
   glfwSetMouseButtonCallback(handle_, [](GLFWwindow* w, int button, int action, int mods) {
-    ImGui_ImplGlfw_MouseButtonCallback(w, button, action, mods);
-    of(w).came_in(action);
+    if (of(w).came_in(action)) ImGui_ImplGlfw_MouseButtonCallback(w, button, action, mods);
   });
   glfwSetScrollCallback(handle_, [](GLFWwindow* w, double x, double y) {
-    ImGui_ImplGlfw_ScrollCallback(w, x, y);
+    if (!of(w).is_blocked_) ImGui_ImplGlfw_ScrollCallback(w, x, y);
     of(w).app_->wake();
   });
   glfwSetKeyCallback(handle_, [](GLFWwindow* w, int key, int scancode, int action, int mods) {
+    if (!of(w).came_in(action)) return;
     ImGui_ImplGlfw_KeyCallback(w, key, scancode, action, mods);
     const int command = ImGui::GetIO().ConfigMacOSXBehaviors ? GLFW_MOD_SUPER : GLFW_MOD_CONTROL;
-    const bool pastes = key == GLFW_KEY_V && action == GLFW_PRESS && (mods & command) != 0;
-    if (pastes && of(w).hooks_.pasted) of(w).hooks_.pasted();
-    of(w).came_in(action);
+    if (action != GLFW_PRESS || (mods & command) == 0 || (mods & GLFW_MOD_ALT) != 0)
+      return;  // AltGr is Ctrl + Alt
+    const Hooks& hooks = of(w).hooks_;
+    if (key == GLFW_KEY_V && hooks.pasted) hooks.pasted();
+    if (key == GLFW_KEY_O && hooks.opens) hooks.opens();
   });
   glfwSetCharCallback(handle_, [](GLFWwindow* w, unsigned int c) {
-    ImGui_ImplGlfw_CharCallback(w, c);
+    if (!of(w).is_blocked_) ImGui_ImplGlfw_CharCallback(w, c);
     of(w).app_->wake();
   });
   glfwSetCursorEnterCallback(handle_, [](GLFWwindow* w, int entered) {
@@ -123,7 +195,8 @@ void Window::listen_to_input() {
     of(w).app_->wake();
   });
   glfwSetDropCallback(handle_, [](GLFWwindow* w, int count, const char** paths) {
-    if (count > 0 && of(w).hooks_.dropped) of(w).hooks_.dropped({paths, paths + count});
+    if (count > 0 && !of(w).is_blocked_ && of(w).hooks_.dropped)
+      of(w).hooks_.dropped({paths, paths + count});
   });
 }
 
@@ -138,6 +211,20 @@ void Window::listen_to_system() {
     if (of(w).follows_monitor_) of(w).scale_ = static_cast<double>(scale);
     of(w).app_->wake();
   });
+}
+
+bool Window::is_picture_due() const {
+  int width = 0;
+  int height = 0;
+  glfwGetFramebufferSize(handle_, &width, &height);
+  return app_->wants_frame() && width > 0 && height > 0;  // on Windows, a minimized window has no pixels
+}
+
+void Window::run_jobs() {
+  for (std::function<bool()>& job : std::exchange(jobs_, {})) {
+    if (job()) jobs_.push_back(std::move(job));
+    app_->wake();
+  }
 }
 
 void Window::draw(double real_s) {
@@ -164,7 +251,7 @@ void Window::run(App& app, Hooks hooks) {
   glfwShowWindow(handle_);
   const double least_between_s =
       hooks_.tell_state ? 0.05 : shortest_refresh_s();  // automation needs fewer pictures
-  double last_s = glfwGetTime();
+  last_s_ = glfwGetTime();
   std::uint64_t told = ~std::uint64_t{0};  // number of the last picture whose state was told
   double told_s = 0;
   const auto tell_state = [&] {
@@ -173,19 +260,9 @@ void Window::run(App& app, Hooks hooks) {
   while (glfwWindowShouldClose(handle_) == GLFW_FALSE) {
     if (has_news_.exchange(false)) app.wake();
     if (hooks_.each_round) hooks_.each_round();
-    if (job_) {
-      if (!job_()) job_ = nullptr;
-      app.wake();
-    }
-    // On Windows a minimised window has no pixels to lay anything out in.
-    const auto is_due = [&] {
-      int width = 0;
-      int height = 0;
-      glfwGetFramebufferSize(handle_, &width, &height);
-      return app.wants_frame() && width > 0 && height > 0;
-    };
-    if (is_due() || job_) {
-      const double rest_s = last_s + least_between_s - glfwGetTime();
+    run_jobs();
+    if (is_picture_due() || !jobs_.empty()) {
+      const double rest_s = last_s_ + least_between_s - glfwGetTime();
       if (rest_s > 0) {
         glfwWaitEventsTimeout(rest_s);  // returns early on any input
       } else {
@@ -199,11 +276,11 @@ void Window::run(App& app, Hooks hooks) {
       } else {
         glfwWaitEvents();
       }
-      last_s = glfwGetTime();
+      last_s_ = glfwGetTime();
     }
-    if (!is_due()) continue;
+    if (!is_picture_due()) continue;
     const double now_s = glfwGetTime();
-    draw(now_s - std::exchange(last_s, now_s));
+    draw(now_s - std::exchange(last_s_, now_s));
     if (now_s - told_s < 0.1) continue;
     tell_state();
     told_s = now_s;

@@ -12,15 +12,11 @@
 #include "base/result.h"
 #include "viz/app/app.h"
 #include "viz/desktop/opengl.h"
+#include "viz/desktop/preferences.h"
 
 struct GLFWwindow;
 
 namespace raftarium::viz {
-
-struct WindowSize {
-  int width = 1280;
-  int height = 800;
-};
 
 class Window {
  public:
@@ -28,6 +24,7 @@ class Window {
   struct Hooks {
     std::function<void(const std::vector<std::string>& paths)> dropped;
     std::function<void()> pasted;      // Ctrl + V
+    std::function<void()> opens;       // Ctrl + O
     std::function<void()> each_round;  // before the window decides whether to draw
     std::function<void()> when_idle;   // twice a second while nothing moves
     std::function<void()> tell_state;  // when the last picture is drawn, and ten times a second until then
@@ -40,13 +37,21 @@ class Window {
   Window& operator=(const Window&) = delete;
   ~Window();
 
+  // Shrinks the window if the monitor is too small for it, and puts it in the middle. Call it before run().
+  void fit_monitor(bool maximized);
+  WindowSize size() const;
+  bool is_maximized() const;
+
   // Returns when the user closes the window.
   void run(App& app, Hooks hooks);
 
   // Wakes the App. May be called from any thread.
   void tell_news();
-  // Calls `job` between two pictures, again and again, until it returns false. Replaces the job before it.
-  void between_pictures(std::function<bool()> job) { job_ = std::move(job); }
+  // Calls `job` between two pictures, again and again, until it returns false.
+  void between_pictures(std::function<bool()> job) { jobs_.push_back(std::move(job)); }
+  // For a dialog of the system: draws nothing and ignores input, until `waits` returns false or the user closes the
+  // window. May be called during a picture, but not from a hook for input.
+  void block_while(const std::function<bool()>& waits);
 
   void set_title(const std::string& title);
   void copy(const std::string& text);
@@ -61,8 +66,11 @@ class Window {
   static Window& of(GLFWwindow* handle);
   void listen_to_input();
   void listen_to_system();
-  void came_in(int action);
+  // Returns false for input that is to be ignored.
+  bool came_in(int action);
   double pointer_scale() const;
+  bool is_picture_due() const;
+  void run_jobs();
   void draw(double real_s);
 
   GLFWwindow* handle_;
@@ -71,7 +79,10 @@ class Window {
   double enlarged_ = 1;  // by the presentation mode
   App* app_ = nullptr;   // during run()
   Hooks hooks_;
-  std::function<bool()> job_;
+  std::vector<std::function<bool()>> jobs_;
+  std::string title_ = "Raftarium";
+  bool is_blocked_ = false;
+  double last_s_ = 0;  // time of the last picture
   std::uint64_t presses_ = 0;
   std::uint64_t handled_ = 0;
   std::atomic<bool> has_news_ = false;

@@ -1,0 +1,12 @@
+if(NOT TARGET raftarium-desktop)
+  return()
+endif()
+
+# The parts of the window that need no screen. tests/desktop has the rest.
+raftarium_test(
+  NAME desktop
+  GROUP screen
+  SOURCES manual_test.cpp preferences_test.cpp
+    ${PROJECT_SOURCE_DIR}/viz/desktop/manual.cpp ${PROJECT_SOURCE_DIR}/viz/desktop/preferences.cpp
+  DEPENDS output base)
+target_include_directories(raftarium-test-desktop PRIVATE ${PROJECT_SOURCE_DIR})

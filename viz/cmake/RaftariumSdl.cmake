@@ -1,0 +1,92 @@
+# SDL3::SDL3, for the system's Open and Save dialogs and for links that open in the browser. GLFW has neither.
+#
+# The system's SDL, from version 3.4 on. Otherwise it is compiled from sources, without the parts that games need, when
+# the window is linked. The sources come from where RaftariumSources.cmake puts them.
+
+include_guard(GLOBAL)
+
+if(NOT RAFTARIUM_FROM_SOURCES)
+  find_package(SDL3 3.4 CONFIG QUIET)
+  if(SDL3_FOUND)
+    return()
+  elseif(APPLE)
+    message(FATAL_ERROR "The window needs SDL 3.4 or newer: brew install sdl3")
+  endif()
+endif()
+
+include(ExternalProject)
+include(RaftariumSources)
+set(_sdl ${PROJECT_SOURCE_DIR}/build/_deps/libsdl3)
+raftarium_sources(NAME libsdl3 PROBE include/SDL3/SDL_dialog.h DEBIAN 3.2.10 trixie forky sid
+  UPSTREAM https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)  # release-3.2.10
+
+# Debian 13 has SDL 3.2, which lacks three things that 3.4 has. This adds one of them, unless `file` contains `sign`.
+function(_sdl_backport file sign old new)
+  file(LOCK ${PROJECT_SOURCE_DIR}/build/_deps DIRECTORY GUARD FUNCTION TIMEOUT 600)
+  file(READ ${_sdl}/src/${file} text)
+  string(FIND "${text}" "${sign}" has_it)
+  string(FIND "${text}" "${old}" place)
+  if(has_it GREATER_EQUAL 0)
+    return()
+  elseif(place LESS 0)
+    message(FATAL_ERROR "SDL: expected \"${old}\" in ${_sdl}/src/${file}. Install SDL 3.4 or newer instead.")
+  endif()
+  string(REPLACE "${old}" "${new}" text "${text}")
+  file(WRITE ${_sdl}/src/${file} "${text}")
+endfunction()
+
+# Windows asks before it replaces a file.
+_sdl_backport(dialog/windows/SDL_windowsdialog.c OFN_OVERWRITEPROMPT
+  [[OFN_EXPLORER | OFN_HIDEREADONLY]]
+  [[OFN_EXPLORER | OFN_HIDEREADONLY | (is_save ? OFN_OVERWRITEPROMPT : 0)]])
+# The portal's Save dialog suggests a name.
+_sdl_backport(dialog/unix/SDL_portaldialog.c current_name
+  [[DBus_AppendByteArray(dbus, &options, "current_folder", default_location);]]
+  [[const char *slash = SDL_strrchr(default_location, '/');
+        const char *name = slash ? slash + 1 : default_location;
+        char *folder = SDL_strndup(default_location, name - default_location);
+        if (*name) DBus_AppendStringOption(dbus, &options, "current_name", name);
+        if (folder) DBus_AppendByteArray(dbus, &options, "current_folder", folder);
+        SDL_free(folder);]])
+# The portal's answer arrives although SDL has no window.
+_sdl_backport(events/SDL_events.c SDL_DBus_PumpEvents
+  "void SDL_PumpEvents(void)\n{"
+  [[void SDL_PumpEvents(void)
+{
+#ifdef HAVE_DBUS_DBUS_H
+    extern void SDL_DBus_PumpEvents(void);
+    SDL_DBus_PumpEvents();
+#endif]])
+
+# Without joysticks, SDL 3.2.10 still refers to the driver of virtual ones.
+set(_sdl_options "-DCMAKE_C_FLAGS=-w -DSDL_VIRTUAL_JoystickDriver=SDL_DUMMY_JoystickDriver"
+  -DCMAKE_BUILD_TYPE=None -DSDL_STATIC=ON -DSDL_UNIX_CONSOLE_BUILD=ON
+  -DCMAKE_POSITION_INDEPENDENT_CODE=ON -DCMAKE_DISABLE_PRECOMPILE_HEADERS=ON)
+foreach(_part SHARED TEST_LIBRARY INSTALL ASSEMBLY AUDIO CAMERA DIRECTX GPU HAPTIC HIDAPI IBUS JOYSTICK KMSDRM LIBUDEV
+    LIBURING OFFSCREEN OPENGL OPENGLES PIPEWIRE POWER RENDER SENSOR VULKAN WAYLAND X11 XINPUT)
+  list(APPEND _sdl_options -DSDL_${_part}=OFF)
+endforeach()
+if(CMAKE_TOOLCHAIN_FILE)
+  list(APPEND _sdl_options -DCMAKE_TOOLCHAIN_FILE=${CMAKE_TOOLCHAIN_FILE})
+endif()
+string(REPLACE ";" "|" _sdl_launcher "${CMAKE_C_COMPILER_LAUNCHER}")
+
+# A project of its own, so that only a build of the window waits for SDL's many configuration checks.
+set(_sdl_library ${CMAKE_BINARY_DIR}/sdl/libSDL3.a)
+ExternalProject_Add(raftarium_sdl
+  SOURCE_DIR ${_sdl} BINARY_DIR ${CMAKE_BINARY_DIR}/sdl
+  LIST_SEPARATOR | CMAKE_ARGS ${_sdl_options} -DCMAKE_C_COMPILER_LAUNCHER=${_sdl_launcher}
+  BUILD_BYPRODUCTS ${_sdl_library} INSTALL_COMMAND "" EXCLUDE_FROM_ALL ON
+  LOG_CONFIGURE ON LOG_BUILD ON LOG_OUTPUT_ON_FAILURE ON)
+
+add_library(SDL3::SDL3 STATIC IMPORTED)
+set_target_properties(SDL3::SDL3 PROPERTIES
+  IMPORTED_LOCATION ${_sdl_library} INTERFACE_INCLUDE_DIRECTORIES ${_sdl}/include)
+if(WIN32)
+  target_link_libraries(SDL3::SDL3 INTERFACE imm32 ole32 oleaut32 setupapi uuid version winmm)
+else()
+  target_link_libraries(SDL3::SDL3 INTERFACE m ${CMAKE_DL_LIBS})
+endif()
+if(NOT CMAKE_GENERATOR MATCHES Ninja)  # Ninja knows the byproduct, and compiles the window in the meantime
+  add_dependencies(SDL3::SDL3 raftarium_sdl)
+endif()

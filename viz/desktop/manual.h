@@ -1,0 +1,15 @@
+#pragma once
+// The manual's site on this computer, for Host::open_manual.
+
+#include <filesystem>
+#include <string>
+
+namespace raftarium::viz {
+
+// The manual's folder for a program in `program_folder`. Empty if there is none.
+std::filesystem::path find_manual(const std::filesystem::path& program_folder);
+
+// The file URL of a page such as "students/screen.html#keys". REQUIRES: `manual` is absolute.
+std::string manual_url(const std::filesystem::path& manual, const std::string& page);
+
+}  // namespace raftarium::viz

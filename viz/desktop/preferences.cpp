@@ -1,0 +1,111 @@
+#include "viz/desktop/preferences.h"
+
+#include <algorithm>
+#include <charconv>
+#include <filesystem>
+
+namespace raftarium::viz {
+namespace {
+
+std::string_view without_blanks(std::string_view text) {
+  constexpr std::string_view kBlanks = " \t";
+  text.remove_prefix(std::min(text.size(), text.find_first_not_of(kBlanks)));
+  return text.substr(0, text.find_last_not_of(kBlanks) + 1);
+}
+
+// Returns nullopt unless all of `text` is a number.
+std::optional<int> whole_number(std::string_view text, int base = 10) {
+  int number = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
+  if (error != std::errc() || end != text.data() + text.size() || number < 0) return std::nullopt;
+  return number;
+}
+
+std::string escaped_path(std::string_view path) {
+  constexpr std::string_view kDigits = "0123456789ABCDEF";
+  std::string text;
+  for (std::size_t i = 0; i < path.size(); ++i) {
+    const auto byte = static_cast<unsigned char>(path[i]);
+    if (byte < ' ' || byte == '%' || (byte == ' ' && i + 1 == path.size())) {
+      text += {'%', kDigits[byte / 16U], kDigits[byte % 16U]};
+    } else {
+      text += path[i];
+    }
+  }
+  return text;
+}
+
+// Returns an empty text unless `text` is an absolute path.
+std::string unescaped_path(std::string_view text) {
+  std::string path;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const auto byte =
+        text[i] == '%' && i + 2 < text.size() ? whole_number(text.substr(i + 1, 2), 16) : std::nullopt;
+    path += byte ? static_cast<char>(*byte) : text[i];
+    if (byte) i += 2;
+  }
+  try {
+    if (path.find('\0') == std::string::npos && std::filesystem::path(path).is_absolute()) return path;
+  } catch (
+      const std::filesystem::filesystem_error&) {  // NOLINT(bugprone-empty-catch): not UTF-8, on Windows
+  }
+  return {};
+}
+
+}  // namespace
+
+std::optional<WindowSize> parse_window_size(std::string_view text) {
+  const std::size_t x = text.find('x');
+  if (x == std::string_view::npos) return std::nullopt;
+  const WindowSize size{whole_number(text.substr(0, x)).value_or(0),
+                        whole_number(text.substr(x + 1)).value_or(0)};
+  if (std::min(size.width, size.height) < WindowSize::kLeast) return std::nullopt;
+  return size;
+}
+
+WindowSize fitted_into(WindowSize wanted, WindowSize room) {
+  // The borders and the title bar. X11 tells their size only after the window has appeared.
+  constexpr WindowSize kFrame{16, 48};
+  return {std::max(WindowSize::kLeast, std::min(wanted.width, room.width - kFrame.width)),
+          std::max(WindowSize::kLeast, std::min(wanted.height, room.height - kFrame.height))};
+}
+
+void Preferences::add_recent(const std::string& path) {
+  std::vector<std::string> paths{path};
+  for (const std::string& older : recent) {
+    if (older != path && paths.size() < kMostRecent) paths.push_back(older);
+  }
+  recent = std::move(paths);
+}
+
+Preferences parse_preferences(std::string_view text) {
+  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
+  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+  Preferences preferences;
+  while (!text.empty()) {
+    const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
+    const std::string_view line = without_blanks(text.substr(0, end));
+    text.remove_prefix(std::min(end + 1, text.size()));
+    const std::string_view key = line.substr(0, line.find_first_of(" \t"));
+    const std::string_view value = without_blanks(line.substr(key.size()));
+    if (key == "size") preferences.size = parse_window_size(value).value_or(preferences.size);
+    if (key == "maximized") preferences.maximized = true;
+    if (key == "folder") preferences.folder = unescaped_path(value);
+    if (key != "recent" || preferences.recent.size() == Preferences::kMostRecent) continue;
+    const std::string path = unescaped_path(value);
+    if (!path.empty() && std::count(preferences.recent.begin(), preferences.recent.end(), path) == 0)
+      preferences.recent.push_back(path);
+  }
+  return preferences;
+}
+
+std::string to_text(const Preferences& preferences) {
+  std::string text = "size " + std::to_string(preferences.size.width) + 'x' +
+                     std::to_string(preferences.size.height) + '\n';
+  if (preferences.maximized) text += "maximized\n";
+  if (!preferences.folder.empty()) text += "folder " + escaped_path(preferences.folder) + '\n';
+  for (const std::string& path : preferences.recent) text += "recent " + escaped_path(path) + '\n';
+  return text;
+}
+
+}  // namespace raftarium::viz
