@@ -16,7 +16,7 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::uint64_t kMostTries = 400;
+constexpr std::uint64_t kMostTries = 2000;
 // Once a scenario is short, more tries would mostly try other seeds, which seldom helps.
 constexpr std::size_t kFewActions = 8;
 constexpr std::uint64_t kIdleTriesForEachAction = 5;
@@ -145,7 +145,7 @@ Played shorten(const Setup& setup, Played failed, base::FunctionRef<bool(std::si
   const TimeUs timeout_us = whole.cluster.shortest_election_us();
   std::uint64_t idle = 0;
   const auto try_one = [&](const lab::Scenario& given) {
-    hunt::Tried tried{std::nullopt, {}, 1};
+    hunt::Tried tried{std::nullopt, {}, 0};
     // The timeouts belong to the program, and two servers cannot show most mistakes.
     const sim::WorldConfig& cluster = given.cluster;
     if (cluster.members < std::min<std::size_t>(3, whole.cluster.members) ||
@@ -159,6 +159,7 @@ Played shorten(const Setup& setup, Played failed, base::FunctionRef<bool(std::si
     candidate.duration_us = std::clamp(candidate.duration_us, last_us + 1000, last_us + 10 * timeout_us);
     Played played = play(setup, candidate);
     ++idle;
+    tried.steps = 1;
     if (!played.error.empty() || !played.recording.finding || played.recording.finding->rule != rule)
       return tried;
     const lab::Scenario kept = cut_at_finding(played.recording);
