@@ -14,7 +14,7 @@ const gitlab = readFileSync(join(root, 'assets/hosting/gitlab_pages.yml'), 'utf8
 const run = (program, words, input) => spawnSync(program, words, { cwd: root, encoding: 'utf8', input });
 const works = (program) => run(program, ['--version']).status === 0;
 
-const prefix = join(root, 'build/conda/actionlint');
+const prefix = join(process.env.RAFTARIUM_CONDA_DIR || join(root, 'build/_deps/conda'), 'actionlint');
 const findActionlint = () => ['actionlint', join(prefix, 'bin/actionlint')].find(works);
 export const skipped = !findActionlint() && !works('micromamba') &&
   'there is no actionlint, and no micromamba to install it from conda-forge';
