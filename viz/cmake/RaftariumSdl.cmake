@@ -20,8 +20,8 @@ set(_sdl ${PROJECT_SOURCE_DIR}/build/_deps/libsdl3)
 raftarium_sources(NAME libsdl3 PROBE include/SDL3/SDL_dialog.h DEBIAN 3.2.10 trixie forky sid
   UPSTREAM https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)  # release-3.2.10
 
-# Debian 13 has SDL 3.2, which lacks three things that 3.4 has. This adds one of them, unless `file` contains `sign`.
-function(_sdl_backport file sign old new)
+# Debian 13 has SDL 3.2, whose dialogs need a few fixes. This applies one, unless `file` contains `sign`.
+function(_sdl_fix file sign old new)
   file(LOCK ${PROJECT_SOURCE_DIR}/build/_deps DIRECTORY GUARD FUNCTION TIMEOUT 600)
   file(READ ${_sdl}/src/${file} text)
   string(FIND "${text}" "${sign}" has_it)
@@ -36,11 +36,16 @@ function(_sdl_backport file sign old new)
 endfunction()
 
 # Windows asks before it replaces a file.
-_sdl_backport(dialog/windows/SDL_windowsdialog.c OFN_OVERWRITEPROMPT
+_sdl_fix(dialog/windows/SDL_windowsdialog.c OFN_OVERWRITEPROMPT
   [[OFN_EXPLORER | OFN_HIDEREADONLY]]
   [[OFN_EXPLORER | OFN_HIDEREADONLY | (is_save ? OFN_OVERWRITEPROMPT : 0)]])
+# Windows returns several files in UTF-16, which SDL steps through by their lengths in UTF-8.
+_sdl_fix(dialog/windows/SDL_windowsdialog.c "SDL_wcslen(file_ptr) + 1;\n\n            while"
+  [[SDL_strlen(chosen_folder) + 1;]] [[SDL_wcslen(file_ptr) + 1;]])
+_sdl_fix(dialog/windows/SDL_windowsdialog.c "SDL_wcslen(file_ptr) + 1;\n\n                chosen_files_list"
+  [[SDL_strlen(chosen_file) + 1 - diff;]] [[SDL_wcslen(file_ptr) + 1;]])
 # The portal's Save dialog suggests a name.
-_sdl_backport(dialog/unix/SDL_portaldialog.c current_name
+_sdl_fix(dialog/unix/SDL_portaldialog.c current_name
   [[DBus_AppendByteArray(dbus, &options, "current_folder", default_location);]]
   [[const char *slash = SDL_strrchr(default_location, '/');
         const char *name = slash ? slash + 1 : default_location;
@@ -49,7 +54,7 @@ _sdl_backport(dialog/unix/SDL_portaldialog.c current_name
         if (folder) DBus_AppendByteArray(dbus, &options, "current_folder", folder);
         SDL_free(folder);]])
 # The portal's answer arrives although SDL has no window.
-_sdl_backport(events/SDL_events.c SDL_DBus_PumpEvents
+_sdl_fix(events/SDL_events.c SDL_DBus_PumpEvents
   "void SDL_PumpEvents(void)\n{"
   [[void SDL_PumpEvents(void)
 {
@@ -78,6 +83,7 @@ ExternalProject_Add(raftarium_sdl
   LIST_SEPARATOR | CMAKE_ARGS ${_sdl_options} -DCMAKE_C_COMPILER_LAUNCHER=${_sdl_launcher}
   BUILD_BYPRODUCTS ${_sdl_library} INSTALL_COMMAND "" EXCLUDE_FROM_ALL ON
   LOG_CONFIGURE ON LOG_BUILD ON LOG_OUTPUT_ON_FAILURE ON)
+ExternalProject_Add_StepDependencies(raftarium_sdl build ${CMAKE_CURRENT_LIST_FILE})
 
 add_library(SDL3::SDL3 STATIC IMPORTED)
 set_target_properties(SDL3::SDL3 PROPERTIES

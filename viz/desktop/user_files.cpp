@@ -33,7 +33,7 @@ bool can_be_opened(const std::string& name, const std::string& text) {
 }  // namespace
 
 FileDialog::Answer UserFiles::ask(FileDialog::Kind kind, const std::string& name) {
-  if (!has_dialogs_) return base::Error{"there are no file dialogs"};
+  if (!uses_dialogs_) return base::Error{"there are no file dialogs"};
   std::error_code error;
   const fs::path last = state_.preferences().folder;
   const fs::path folder = fs::is_directory(last, error) ? last : working_folder();
@@ -45,8 +45,8 @@ FileDialog::Answer UserFiles::ask(FileDialog::Kind kind, const std::string& name
     return !answer;
   });
   if (!answer) return std::vector<std::string>{};  // the window was closed
-  has_dialogs_ = answer->ok();
-  if (has_dialogs_ && !(*answer)->empty()) {
+  has_failed_ = !answer->ok();
+  if (!has_failed_ && !(*answer)->empty()) {
     const std::string chosen = fs::path((*answer)->front()).parent_path().string();
     state_.change_preferences([&](Preferences& preferences) { preferences.folder = chosen; });
   }

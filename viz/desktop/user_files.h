@@ -14,9 +14,9 @@ namespace raftarium::viz {
 
 class UserFiles {
  public:
-  // `has_dialogs`: false acts as if the system had none.
-  UserFiles(Window& window, const StateFolder& state, bool has_dialogs)
-      : window_(window), state_(state), has_dialogs_(has_dialogs) {}
+  // `uses_dialogs`: false acts as if the system had none.
+  UserFiles(Window& window, const StateFolder& state, bool uses_dialogs)
+      : window_(window), state_(state), uses_dialogs_(uses_dialogs) {}
 
   // The path for a new file, or nullopt if the user cancels. Without dialogs it is a free name in the working folder.
   std::optional<std::string> path_for(const std::string& name);
@@ -24,8 +24,8 @@ class UserFiles {
   base::Result<std::string> save(const std::string& name, const std::string& text);
   // Blocks the window until the user has answered.
   FileDialog::Answer ask(FileDialog::Kind kind, const std::string& name = {});
-  // False once a dialog has failed to appear.
-  bool has_dialogs() const { return has_dialogs_; }
+  // False if the last dialog has failed. The next one is tried all the same.
+  bool has_dialogs() const { return uses_dialogs_ && !has_failed_; }
 
   std::vector<std::string> recent() const { return state_.preferences().recent; }
   // Ignores anything but a file or a folder, such as a link or a pipe.
@@ -35,7 +35,8 @@ class UserFiles {
  private:
   Window& window_;
   const StateFolder& state_;
-  bool has_dialogs_;
+  bool uses_dialogs_;
+  bool has_failed_ = false;
 };
 
 }  // namespace raftarium::viz
