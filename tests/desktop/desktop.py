@@ -164,6 +164,19 @@ def a_film_is_saved(desktop, memory):
     desktop.until("the cluster", lambda s: "export" in s["regions"])
 
 
+def a_cancelled_film_leaves_no_file(desktop, memory):
+    before = sorted(desktop.folder.glob("*.gif"))
+    desktop.click("export")
+    desktop.click("exports.film")
+    for region in ("film.gif", "film.1/100×", "film.save", "film.cancel"):
+        desktop.click(region)
+    desktop.until("the button Save", lambda s: "film.save" in s["regions"] and "film.saved" not in s["regions"])
+    desktop.click("film.back")
+    desktop.until("the cluster", lambda s: "export" in s["regions"])
+    if sorted(desktop.folder.glob("*.gif")) != before:
+        raise Failed("the cancelled film was saved")
+
+
 def files_are_dropped_in(desktop, memory):
     path, digest = memory["session"], desktop.state()["frame"]["digest"]
     desktop.key("Home")
@@ -277,7 +290,7 @@ SESSIONS = [
       partitions_with_a_stroke, understands_every_kind_of_key, finds_an_action_by_its_words]),
     ("the window", ["--gallery", "--still"],
      [begins_with_the_gallery, the_wheel_enlarges_and_shift_with_a_drag_moves, files_are_saved, a_film_is_saved,
-      files_are_dropped_in, the_link_goes_to_the_clipboard]),
+      a_cancelled_film_leaves_no_file, files_are_dropped_in, the_link_goes_to_the_clipboard]),
     ("a search", [scenario("first_election"), "--at", "0.6", "--paused"], [searches_for_two_leaders]),
     ("an experiment", [scenario("three_sites"), "--paused"], [runs_an_experiment]),
     ("a table of logs", ["--logs", "figure_8"], [types_a_table_of_logs]),

@@ -47,7 +47,7 @@ class Desktop {
 
   base::Status run(std::int64_t at_us) {
     has_app_ = true;
-    if (const base::Status opened = open_at_start(); !opened) return opened;
+    if (base::Status opened = open_at_start(); !opened) return opened;
     if (options_.nonstop) app_.set_nonstop();
     if (options_.present) app_.present();
     // Links and saved sessions contain whether time runs.

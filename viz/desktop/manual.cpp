@@ -8,7 +8,7 @@ std::filesystem::path find_manual(const std::filesystem::path& program_folder) {
   if (program_folder.empty()) return {};
   // In the zip for Windows, in an installation, and in a checkout.
   for (const char* place : {"manual", "../../share/raftarium/page/manual", "../../wasm/page/manual"}) {
-    const std::filesystem::path folder = (program_folder / place).lexically_normal();
+    std::filesystem::path folder = (program_folder / place).lexically_normal();
     std::error_code error;
     if (std::filesystem::is_regular_file(folder / "index.html", error)) return folder;
   }
