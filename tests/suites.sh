@@ -327,6 +327,8 @@ suite_conda() {
   from_conda conda binaryen "binaryen>=121" || return 0
   conda_page "Emscripten 4" PATH="$path" || return 0
   conda_page "Emscripten 4, newer Binaryen" PATH="$path" EM_BINARYEN_ROOT="$environment" || return 0
+  # The build only warns if it cannot split a program.
+  count "the page is split: conda" as_test compgen -G 'build/conda/page/*/raftarium.rest.wasm'
   digests conda node build/conda/bin/raftarium-cli.js
   storms conda node build/conda/bin/raftarium-cli.js
   experiments conda node build/conda/bin/raftarium-cli.js

@@ -26,7 +26,7 @@ export function withWarmUp(text, profile) {
     const result = /\(result (\w+)\)/.exec(signature)?.[1];
     const call = `(call ${name} ${types.map(zero).join(' ')})`;
     calls.push({ time, call: result ? `(drop ${call})` : call });
-    return `${head}  (if (global.get $warming) (return ${result ? zero(result) : ''}))\n`;
+    return `${head}  (if (global.get $warming) (then (return ${result ? zero(result) : ''})))\n`;
   });
   if (count !== times.length) throw new Error(`the profile has ${times.length} functions, and the module ${count}`);
   const body = calls.sort((a, b) => b.time - a.time).map(({ call }) => `  ${call}\n`).join('');
