@@ -86,6 +86,7 @@ def a_bare_mac_is_told_homebrews_packages(place):
         done = place.call(*words)
         lines = done.stderr.splitlines()
         assert done.returncode == 2 and lines.count(f"{common} {more}") == 1, done
+        assert f"{common} {more}\n" in (ROOT / "assets/docs/systems.md").read_text(), "the manual has other packages"
         assert lines[-1] == f"raftarium: not installed, or not on PATH: {missing}", done
         assert "brew.sh" not in done.stderr and "xcode-select" not in done.stderr, done
     place.remove("brew", "xcode-select", "mkdocs")
