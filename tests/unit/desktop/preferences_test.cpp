@@ -1,5 +1,8 @@
 #include "viz/desktop/preferences.h"
 
+#include <algorithm>
+
+#include "base/prng.h"
 #include "support/test.h"
 
 namespace raftarium::viz {
@@ -30,6 +33,27 @@ TEST_CASE("damaged lines of the preferences are skipped, and the others are kept
       "size 10x10\nsize 99999999999x800\nsize 900\nfolder here\ncolour red\nrecent\nrecent relative.json\n"
       "recent /a%00b\nrecent /kept\nrecent /kept\n");
   EXPECT(read == Preferences{{}, false, "", {"/kept"}});
+}
+
+TEST_CASE("randomly damaged preferences are usable, and are read back as they were written") {
+  const std::string whole =
+      to_text({{1000, 600}, true, "/Übung 1", {"/a/100%.json", "/a/two\nlines ", "/b"}});
+  constexpr std::string_view kSignificant = "%0Ax-/ \t\r\n";
+  base::Prng prng(1);
+  const auto below = [&](std::size_t bound) { return prng.below(static_cast<std::uint32_t>(bound)); };
+  for (int round = 0; round < 20'000; ++round) {
+    std::string text = whole;
+    for (std::uint32_t edits = 1 + below(8); edits > 0; --edits) {
+      const char byte =
+          below(2) == 0 ? kSignificant[below(kSignificant.size())] : static_cast<char>(below(256));
+      const std::size_t at = below(text.size());
+      text.replace(at, below(3), 1, byte);
+    }
+    CAPTURE(text);
+    const Preferences read = parse_preferences(text);
+    REQUIRE(std::min(read.size.width, read.size.height) >= WindowSize::kLeast);
+    REQUIRE(parse_preferences(to_text(read)) == read);
+  }
 }
 
 TEST_CASE("the newest of ten recent files comes first, and none is listed twice") {
