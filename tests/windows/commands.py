@@ -155,7 +155,7 @@ def test_the_console_shows_utf8(programs):
         process = programs.start("windows", line, stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True)
         assert process.wait(60) == status
         shown = b""
-        while "größe.json".encode() not in shown:
+        while "größe.json".encode() not in re.sub(rb"[\r\n]", b"", shown):  # the console wraps long lines
             assert select.select([ours], [], [], 30)[0], shown
             shown += os.read(ours, 65536)
         os.close(ours)

@@ -11,6 +11,7 @@ import shutil
 import subprocess
 import sys
 import tempfile
+import urllib.parse
 
 import wine
 
@@ -18,6 +19,8 @@ sys.path.insert(0, str(wine.ROOT / "tests/desktop"))
 import desktop as steps  # noqa: E402
 import driver  # noqa: E402
 import film  # noqa: E402
+import incident  # noqa: E402
+import native  # noqa: E402
 
 PICTURES = wine.ROOT / "build/pictures"
 LAPTOP = (1280, 800)
@@ -33,8 +36,8 @@ class Screen(driver.Desktop):
 
     def start(self, program, arguments):
         self.environment.update(self.installation.variables)
-        size = self.options.index("--size") + 1
-        self.options[size] = "{}x{}".format(*LAPTOP)  # the monitor's scale enlarges it
+        if "--size" in self.options:
+            self.options[self.options.index("--size") + 1] = "{}x{}".format(*LAPTOP)  # the monitor's scale enlarges it
         return subprocess.Popen(["wine", self.installation.window, *self.options, *arguments], env=self.environment,
                                 cwd=self.folder)
 
@@ -52,6 +55,19 @@ class Screen(driver.Desktop):
         if not self.state()["view"]["playing"]:
             self.settled()
         self.picture(PICTURES, f"windows_{name}")
+
+    def windows(self, title):
+        return subprocess.run(["xdotool", "search", "--onlyvisible", "--name", title], env=self.environment,
+                              capture_output=True, text=True, check=False).stdout.split()
+
+    def answer_dialog(self, title, name):
+        """Types a file name into a dialog of Windows."""
+        self.until(f"the dialog {title}", lambda _: self.windows(title))
+        self.xdotool("windowfocus", "--sync", self.windows(title)[0], "sleep", 1, "type", "--delay", 50, name)
+        self.picture(PICTURES, f"windows_dialog_{title.strip('^$').split()[0].lower()}")
+        self.xdotool("key", "Return")
+        self.until("the dialog is gone", lambda _: not self.windows(title))
+        self.focus()
 
     def card(self):
         return self.state()["view"].get("card", {})
@@ -126,8 +142,11 @@ def test_two_runs_are_compared(installation):
 
 
 def test_an_exercise_is_solved_submitted_and_graded_on_linux(installation):
-    with opened(installation, "--exercise", "returning_server") as screen:
-        screen.until("the exercise", lambda s: "card" in s["view"])
+    with opened(installation, "?exercise=returning_server") as screen:
+        screen.click("hand_in.student")
+        screen.xdotool("type", "--delay", 50, "ada@example.org")
+        screen.click("hand_in.me")
+        screen.until("the exercise", lambda s: "card" in s["view"] and not s["view"]["popup"])
         screen.key("space")
         state = screen.until("a leader", driver.leader_of)
         follower = next(member["id"] for member in state["frame"]["members"] if member["role"] == "follower")
@@ -138,9 +157,6 @@ def test_an_exercise_is_solved_submitted_and_graded_on_linux(installation):
         screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next exercise")
         screen.look("exercise")
         screen.click("card.hint")
-        screen.click("hand_in.student")
-        screen.xdotool("type", "--delay", 50, "ada@example.org")
-        screen.click("hand_in.me")
         screen.click("hand_in.file")
         file = screen.folder / "exercises_of_ada_example_org.json"
         screen.until("the submission", lambda _: file.exists())
@@ -148,12 +164,21 @@ def test_an_exercise_is_solved_submitted_and_graded_on_linux(installation):
         assert (grade["student"], grade["exercise"], grade["solved"]) == ("ada@example.org", "returning_server", True)
 
 
+def a_link_is_copied_and_pasted(screen, _memory):
+    screen.click("share")
+    screen.until("it is copied", lambda s: "copied" in s["view"]["notice"])
+    screen.key("g")
+    screen.click("gallery.field")
+    screen.key("ctrl+v")
+    screen.until("it is pasted", lambda s: s["view"]["search"].startswith("?scenario=leader_crash&"))
+
+
 def test_the_steps_of_the_linux_tests_work(installation):
     """Keys, menus, threads for searches and experiments, the clipboard, and a GIF from the dialog."""
     sessions = {title: (arguments, own) for title, arguments, own in steps.SESSIONS}
     chosen = [sessions[title] for title in ("a first session", "a search", "an experiment", "a table of logs")]
     chosen.append((sessions["the window"][0],
-                   [steps.begins_with_the_gallery, steps.a_film_is_saved, steps.the_link_goes_to_the_clipboard]))
+                   [steps.begins_with_the_gallery, steps.a_film_is_saved, a_link_is_copied_and_pasted]))
     for arguments, own in chosen:
         with opened(installation, *arguments) as screen:
             memory = {"pictures": PICTURES / "windows"}
@@ -171,6 +196,59 @@ def test_files_with_any_name_are_opened_and_saved(installation):
             (saved,) = screen.folder.glob("*.svg")
             assert "Z:" + str(saved).replace("/", "\\") in notice and "leads term" in saved.read_text(), notice
             screen.look("saved")
+
+
+def test_the_dialogs_of_windows_save_and_open(installation):
+    with opened(installation, SPLIT_BRAIN, "--at", "2.8", "--paused", "--dialogs") as screen:
+        digest = screen.settled()["frame"]["digest"]
+        native.export(screen, "session")
+        screen.answer_dialog("^Save", "my run.json")
+        native.tells(screen, "Saved Z:" + str(screen.folder / "my run.json").replace("/", "\\"))
+        screen.start_again(["--dialogs", "--lesson", "elections"])
+        screen.xdotool("key", "ctrl+o")
+        screen.answer_dialog("^Open", "my run.json")
+        screen.until("the saved moment", lambda s: s["frame"]["digest"] == digest)
+        screen.start_again(["--dialogs", "--gallery"])
+        screen.click("gallery.open")
+        screen.place("open.recent.1")
+        screen.look("recent")
+        screen.click("open.recent.1")
+        screen.until("the recent file", lambda s: s["frame"] and s["frame"]["digest"] == digest)
+
+        # Several files, in a folder whose name is longer in UTF-8 than in UTF-16.
+        (screen.folder / "a.log").write_text("\n".join(incident.lines_of_a_crash()))
+        (screen.folder / "b.log").touch()
+        screen.xdotool("key", "ctrl+o")
+        screen.answer_dialog("^Open", '"a.log" "b.log"')
+        screen.until("the story of the logs", lambda s: "incident.story.3" in s["regions"])
+
+
+def test_help_opens_the_manual_of_the_zip(installation):
+    for key, value in ((r"HKCR\.html", "htmlfile"), (r"HKCR\htmlfile\shell\open\command", 'winebrowser.exe "%1"')):
+        installation.quietly("wine", "reg", "add", key, "/ve", "/d", value, "/f")  # winebrowser calls xdg-open
+    with opened(installation, SPLIT_BRAIN, "--paused") as screen:
+        told = screen.folder / "address"
+        native.script(screen.folder, "xdg-open", f"echo \"$1\" >'{told}.part' && mv '{told}.part' '{told}'")
+        screen.click("help")
+        screen.click("help.manual")
+        screen.until("Wine's browser", lambda _: told.exists())
+        page = urllib.parse.unquote(told.read_text().strip()).removeprefix("file://")
+        assert os.path.samefile(page, installation.folder / "manual/index.html"), page
+
+
+def test_the_size_fits_the_monitor_and_is_remembered(installation):
+    with opened(installation, "--gallery", percent=150) as screen:
+        at = screen.options.index("--size")
+        del screen.options[at:at + 2]
+        screen.start_again(["--gallery"])
+        width, height = map(int, native.size_of(screen).split("x"))
+        assert 1800 < width < screen.size[0] and 1000 < height < screen.size[1] - 30, (width, height)
+        screen.xdotool("windowsize", "--sync", screen.window, 1500, 900)
+        screen.settled()
+        screen.xdotool("key", "alt+F4")
+        assert screen.program.wait(driver.PATIENCE_S) == 0
+        screen.start_again(["--gallery"])
+        assert native.size_of(screen) == "1500x900", native.size_of(screen)
 
 
 def test_high_dpi_enlarges_everything(installation):
@@ -213,13 +291,9 @@ def test_left_out_options_say_so(installation):
 
 def test_a_double_click_on_the_command_line_opens_the_window(installation):
     with opened(installation, "--gallery") as screen:
-        def windows():
-            return set(subprocess.run(["xdotool", "search", "--onlyvisible", "--name", "^Raftarium: first"],
-                                      env=screen.environment, capture_output=True, text=True).stdout.split())
-
-        assert not windows()
+        assert not screen.windows("^Raftarium: first")
         subprocess.run(["wine", "start", "/unix", installation.cli], env=screen.environment, check=True)
-        screen.until("a second window", lambda _: windows())
+        screen.until("a second window", lambda _: screen.windows("^Raftarium: first"))
 
 
 def main():

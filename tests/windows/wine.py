@@ -9,6 +9,12 @@ import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 USER = "Jürgen Groß"  # Wine names the profile's folder after it
+TURNED_OFF = (
+    "mscoree", "mshtml",  # Wine would offer to download them
+    "winemenubuilder.exe",  # adds entries to the user's menus
+    "winedbg.exe",  # waits for a click after a crash
+    # GLFW looks for gamepads. A thread of Wine 8's XInput may then crash when GLFW unloads that library.
+    "xinput1_4", "xinput1_3", "xinput9_1_0", "xinput1_2", "xinput1_1")
 
 
 class Installation:
@@ -24,8 +30,7 @@ class Installation:
         prefix.mkdir()
         self.state = prefix / "drive_c/users" / USER / "AppData/Local/Raftarium"
         self.variables = {"WINEPREFIX": str(prefix), "WINEDEBUG": "-all", "LC_ALL": "C.UTF-8", "USER": USER,
-                          # Otherwise Wine offers to download the first two, and adds entries to the user's menus.
-                          "WINEDLLOVERRIDES": "mscoree,mshtml,winemenubuilder.exe="}
+                          "WINEDLLOVERRIDES": ",".join(TURNED_OFF) + "="}
         self.environment = {name: value for name, value in os.environ.items() if "DISPLAY" not in name}
         self.environment.update(self.variables)
 
