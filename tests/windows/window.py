@@ -67,7 +67,8 @@ class Screen(driver.Desktop):
         self.picture(PICTURES, f"windows_dialog_{title.strip('^$').split()[0].lower()}")
         self.xdotool("key", "Return")
         self.until("the dialog is gone", lambda _: not self.windows(title))
-        self.focus()
+        # focus() would search all windows, and xdotool fails if one of the dialog's vanishes meanwhile.
+        self.xdotool("windowfocus", "--sync", self.window)
 
     def card(self):
         return self.state()["view"].get("card", {})
