@@ -23,8 +23,9 @@ const emscripten = ['LICENSE', 'system/lib/libc/musl/COPYRIGHT', 'system/lib/lib
   .map((file) => `EMSCRIPTEN/${file}`);
 
 // A part's name, and the places of its text: in the fetched sources, in a package, or in this checkout. The first that
-// exists is taken; a list stands for all its files. A part with `only` is in that build alone.
-/** @type {{name: string, places: (string | string[])[], only?: 'page' | 'windows'}[]} */
+// exists is taken; a list stands for all its files. A part with `only` is in that build alone. A `notice` comes
+// before the text.
+/** @type {{name: string, notice?: string, places: (string | string[])[], only?: 'page' | 'windows'}[]} */
 const parts = [
   { name: 'Dear ImGui', places: ['imgui/LICENSE.txt'] },
   { name: 'cgif', places: ['cgif/LICENSE'] },
@@ -34,7 +35,10 @@ const parts = [
     places: [...debian('nlohmann-json3-dev'), ...elsewhere('LICENSE.MIT', 'json-devel', 'nlohmann-json')] },
   { name: 'PCG', places: debian('libpcg-cpp-dev') },
   { name: 'Inter', places: [...debian('fonts-inter'), ...elsewhere('LICENSE.txt', 'rsms-inter-fonts', 'inter-font')] },
+  // Debian's text names only the Apache License. The notice has what the font file says.
   { name: 'JetBrains Mono',
+    notice: 'Copyright 2020 The JetBrains Mono Project Authors. The font is under the SIL Open Font License,\n' +
+      'Version 1.1, whose text is above, under Inter.\n\n',
     places: [...debian('fonts-jetbrains-mono'), ...elsewhere('OFL.txt', 'jetbrains-mono-fonts',
       'ttf-jetbrains-mono')] },
   { name: 'Emscripten, with musl and libc++', places: [emscripten, ...debian('emscripten')], only: 'page' },
@@ -60,9 +64,9 @@ export function licences(program, build = 'page') {
   const folder = /^RAFTARIUM_EMSCRIPTEN_DIR:\w+=(.+)$/m.exec(settings)?.[1] ?? 'emscripten';
   /** @param {string} place */
   const path = (place) => resolve(program, '../../_deps', place.replace(/^EMSCRIPTEN/, () => folder));
-  return parts.filter(({ only = build }) => only === build).map(({ name, places }) => {
+  return parts.filter(({ only = build }) => only === build).map(({ name, notice = '', places }) => {
     const files = places.map((place) => [place].flat().map(path)).find((all) => all.every((one) => existsSync(one)));
-    if (files) return `==== ${name}\n\n${files.map((file) => readFileSync(file, 'utf8')).join('\n')}\n`;
+    if (files) return `==== ${name}\n\n${notice}${files.map((file) => readFileSync(file, 'utf8')).join('\n')}\n`;
     console.error(`The licence of ${name} was not found. Add it to licences.txt before you publish.`);
     return '';
   }).join('');

@@ -14,7 +14,7 @@ SYSTEM_LIBRARIES = {"advapi32.dll", "gdi32.dll", "imm32.dll", "kernel32.dll", "m
 # A part of the programs, and words that only its licence has.
 LICENCES = {"Dear ImGui": "Omar Cornut", "cgif": "Daniel Löbl", "MD4C": "Martin Mitáš", "zlib": "Mark Adler",
             "nlohmann/json": "Niels Lohmann", "PCG": "Melissa O'Neill", "Inter": "Open Font License",
-            "JetBrains Mono": "JetBrains", "CLI11": "University of Cincinnati", "GLFW": "Marcus Geelnard",
+            "JetBrains Mono": "Open Font License", "CLI11": "University of Cincinnati", "GLFW": "Marcus Geelnard",
             "libpng": "PNG Reference Library", "MinGW-w64, with winpthreads": "Lockless Inc",
             "libgcc and libstdc++": "GCC RUNTIME LIBRARY EXCEPTION", "SDL": "Sam Lantinga"}
 
