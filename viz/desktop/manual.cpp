@@ -2,6 +2,8 @@
 
 #include <string_view>
 
+#include "viz/desktop/percent_escape.h"
+
 namespace raftarium::viz {
 
 std::filesystem::path find_manual(const std::filesystem::path& program_folder) {
@@ -16,7 +18,6 @@ std::filesystem::path find_manual(const std::filesystem::path& program_folder) {
 }
 
 std::string manual_url(const std::filesystem::path& manual, const std::string& page) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
   constexpr std::string_view kReserved = "\"#%<>?[\\]^`{|}";
   const std::string path = manual.generic_string();
   // "//server/share" names a host, and "C:/" needs an empty one.
@@ -27,7 +28,7 @@ std::string manual_url(const std::filesystem::path& manual, const std::string& p
     if (byte > ' ' && kReserved.find(c) == std::string_view::npos) {
       url += c;
     } else {
-      url += {'%', kDigits[byte / 16U], kDigits[byte % 16U]};
+      url += percent_escape(byte);
     }
   }
   return url + '/' + page;

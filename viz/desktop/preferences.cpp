@@ -4,6 +4,8 @@
 #include <charconv>
 #include <filesystem>
 
+#include "viz/desktop/percent_escape.h"
+
 namespace raftarium::viz {
 namespace {
 
@@ -22,12 +24,11 @@ std::optional<int> whole_number(std::string_view text, int base = 10) {
 }
 
 std::string escaped_path(std::string_view path) {
-  constexpr std::string_view kDigits = "0123456789ABCDEF";
   std::string text;
   for (std::size_t i = 0; i < path.size(); ++i) {
     const auto byte = static_cast<unsigned char>(path[i]);
     if (byte < ' ' || byte == '%' || (byte == ' ' && i + 1 == path.size())) {
-      text += {'%', kDigits[byte / 16U], kDigits[byte % 16U]};
+      text += percent_escape(byte);
     } else {
       text += path[i];
     }
