@@ -25,8 +25,12 @@ class OpenView : public FullScreenView {
   DrawResult draw(Ui& ui, const Rect& window) override {
     constexpr float kWidest = 680;
     DrawResult result;
-    Rect rest = window.inset(16, 12);
-    Rect head = rest.cut_top(44);
+    Rect rest = window;
+    const Rect bar = rest.cut_top(48);
+    fill(ui.list(), bar, ink(ui.theme().panel));
+    line(ui.list(), {bar.x, bar.bottom()}, {bar.right(), bar.bottom()}, ink(ui.theme().line));
+    rest = rest.inset(16, 12);
+    Rect head = bar.inset(16, 2);
     result.leaves = ui.button(head.cut_left(80).inset(0, 6), {"open.back", "Back", "", "Esc"});
     draw_text(ui.list(), ui.semibold(type::kTitle, ui.theme().text), {head.x + 16, head.center().y},
               "Open");
@@ -110,10 +114,10 @@ class OpenView : public FullScreenView {
   void draw_row(Ui& ui, std::size_t index, Rect area) const {
     const Row& row = rows_[index];
     const Theme& theme = ui.theme();
-    if (ui.button(area, {Words("open.recent.") + std::to_string(index + 1), "", "", "", Icon::None,
-                         Button::Style::Row}))
+    // The highlight reaches beyond the column, so that the names line up with the heading.
+    if (ui.button(area.inset(-12, 0), {Words("open.recent.") + std::to_string(index + 1), "", "", "",
+                                       Icon::None, Button::Style::Row}))
       host_.open(row.path);
-    area = area.inset(12, 0);
     const Pen pen = ui.medium(type::kBody, row.exists ? theme.text : theme.muted);
     const Rect name = area.cut_left(area.w * 0.45F);
     draw_text(ui.list(), pen, {name.x, name.center().y}, fitted_in_middle(pen, row.name, name.w - 8));
