@@ -3,6 +3,7 @@
 import json
 import logging
 import os
+import re
 import sys
 from pathlib import Path
 from typing import Any, Optional
@@ -79,7 +80,9 @@ def _section(entry: dict[str, str]) -> Optional[dict[str, str]]:
     path, page = pages[address]
     if not anchor or not path.endswith(".md") or laboratory_address(path):
         return None
-    return {**entry, "page": page.title}
+    # MkDocs puts a space for each tag, also between `code` and the comma after it.
+    text = re.sub(r"(?<=\() | (?=[,.:;)](?:\s|$))", "", entry["text"])
+    return {**entry, "text": text, "page": page.title}
 
 
 def on_post_build(config: Any) -> None:
