@@ -11,7 +11,7 @@ a reason, and only if they do differ. Prints "N passed, N failed" last.
 second/ has what the second release wrote: links of every kind, hand-ins, and recordings of scenarios.
 The recordings have many faults of disks, because the words of their errors are part of the digest.
 Other tests open the rest of it: a device's store (unit/viz), a cluster (cluster/costs.py) and a library user's files
-(consumer). --make leaves that folder alone, and third/ too, which third_release.py opens.
+(consumer). --make leaves that folder alone, and also third/ and fourth/, which release_files.py opens.
 
     released.py PROGRAM --make    writes all these files again with PROGRAM, for a release
 """
@@ -26,7 +26,7 @@ import tempfile
 import time
 
 sys.dont_write_bytecode = True
-from third_release import check_third_release  # noqa: E402
+from release_files import check_release_files  # noqa: E402
 
 HERE = pathlib.Path(__file__).resolve().parent
 SCENARIOS = HERE / "scenarios"
@@ -208,7 +208,7 @@ def main():
         released.fields_are_there(copy)
         released.clusters_go_on(copy)
         released.second_release(pathlib.Path(folder))
-    check_third_release(program, released.check)
+    check_release_files(program, released.check)
     print(f"{released.passed} passed, {released.failed} failed")
     return 1 if released.failed else 0
 

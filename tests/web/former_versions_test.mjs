@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { filesIn } from '../../web/files_in.mjs';
 import { host } from './hosts.mjs';
@@ -61,6 +62,16 @@ export const tests = {
     assert.ok(kept.equals(original));
     await tab.click('settings.measure');
     await tab.page.locator('#figures').waitFor({ state: 'attached' });
+  }),
+
+  'the versions that the fourth release has listed are kept': hosted(async ({ site, publish }) => {
+    const released = fileURLToPath(new URL('../released/fourth/site', import.meta.url));
+    cpSync(released, site, { recursive: true });
+    assert.doesNotMatch((await publish(tinyPage(3))).stderr, /warning:/);
+    assert.deepEqual(versionsIn(site), [1, 2, 3].map(versionOf));
+    for (const file of filesIn(released).filter((path) => path !== 'versions.json')) {
+      assert.deepEqual(readFileSync(join(site, file)), readFileSync(join(released, file)), file);
+    }
   }),
 
   'the five newest are kept': hosted(async ({ site, url, publish }) => {

@@ -1,6 +1,8 @@
 #include "viz/desktop/preferences.h"
 
 #include <algorithm>
+#include <fstream>
+#include <sstream>
 
 #include "base/prng.h"
 #include "support/test.h"
@@ -18,6 +20,16 @@ TEST_CASE("preferences are read as they were written, whatever the names of the 
       {"/a/100%.json", "/a/%41", "/a/two\nrecent /lines", "/a/space ", "/a/\xFF\t", "/a/b+c"}};
   EXPECT(parse_preferences(to_text(written)) == written);
   EXPECT(parse_preferences(to_text({})) == Preferences{});
+}
+
+TEST_CASE("the preferences of the fourth release are read whole") {
+  std::ostringstream text;
+  text << std::ifstream("tests/released/fourth/preferences").rdbuf();
+  const Preferences read = parse_preferences(text.str());
+  EXPECT(read.size == WindowSize{1000, 600});
+  EXPECT(read.maximized);
+  EXPECT(read.folder == "/home/me/Übung 1");
+  EXPECT(read.recent == Paths{"/home/me/100%.json", "/home/me/two\nlines", "/home/me/space "});
 }
 
 TEST_CASE("preferences survive an editor's byte order mark, line ends and blanks") {

@@ -1,27 +1,30 @@
-// A device's store and links, as the second and third release wrote them (tests/released), still open.
+// A device's store and links, as earlier releases wrote them (tests/released), still open.
 
+#include <array>
 #include <fstream>
 #include <map>
+#include <memory>
 
 #include <nlohmann/json.hpp>
 
 #include "base/encoding.h"
+#include "classroom/former.h"
+#include "lab/timeline/run.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/frame/find.h"
+#include "viz/log_editor/log_editor.h"
 
 namespace raftarium::viz {
 namespace {
 
 using Texts = std::map<std::string, std::string>;
 
-Texts released(const std::string& file) {
-  std::ifstream stream(RAFTARIUM_RELEASED "/second/" + file);
-  return nlohmann::json::parse(stream).get<Texts>();
-}
+// The folders of these releases have the same layout.
+constexpr std::array kSinceThird{"third", "fourth"};
 
-nlohmann::json third(const std::string& file) {
-  std::ifstream stream(RAFTARIUM_RELEASED "/third/" + file);
+nlohmann::json released(const std::string& release, const std::string& file) {
+  std::ifstream stream(RAFTARIUM_RELEASED "/" + release + "/" + file);
   return nlohmann::json::parse(stream);
 }
 
@@ -46,10 +49,42 @@ Host device_with(Texts& kept, std::string& saved) {
   return host;
 }
 
+void expect_session(Texts kept, std::size_t place, const nlohmann::json& then) {
+  CAPTURE(then["scenario"].get<std::string>());
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved));
+  REQUIRE(screen.app().resume(place));
+  expect_run(screen, then);
+  EXPECT(screen.app().notice() == "");
+  EXPECT(screen.app().is_led() == then["led"].get<bool>());
+  EXPECT(screen.frame().branches.size() == then["branches"].get<std::size_t>());
+  if (then.contains("step")) EXPECT(nlohmann::json::parse(screen.view("card"))["progress"] == then["step"]);
+}
+
+// Opens the link, and then the link that is shared from there. "b" is the second run of a comparison.
+void expect_linked_run(const nlohmann::json& then) {
+  std::string link = "https://example.org/" + then["link"].get<std::string>();
+  Host host;
+  host.share = [&link](const std::string& shared) { link = shared; };
+  for (int round = 0; round < 2; ++round) {
+    const std::string opened = link;
+    CAPTURE(opened);
+    Screen screen({1280, 800}, host);
+    REQUIRE(screen.app().open_link(opened).ok());
+    expect_run(screen, then);
+    EXPECT(screen.app().notice() == "");
+    screen.app().steer({Steering::Kind::Share, 0, ""});
+    screen.draw(1, kNoTimeS);
+    if (!then.contains("b")) continue;
+    screen.app().steer({Steering::Kind::KeepSide, 1, ""});
+    expect_run(screen, then["b"]);
+  }
+}
+
 }  // namespace
 
 TEST_CASE("sessions and work that the second release has kept open whole") {
-  Texts kept = released("device.json");
+  Texts kept = released("second", "device.json").get<Texts>();
   std::string saved;
   Screen screen({1280, 800}, device_with(kept, saved));
   const auto resume = [&](const std::string& name) {
@@ -80,7 +115,7 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
 }
 
 TEST_CASE("links with contents that the second release has made open on the screen") {
-  const Texts links = released("links.json");
+  const Texts links = released("second", "links.json").get<Texts>();
   for (const auto& each : Texts{{"session", "S2"},
                                 {"own_tasks", "cut_in_half"},
                                 {"set", "Week 3"},
@@ -95,68 +130,126 @@ TEST_CASE("links with contents that the second release has made open on the scre
   }
 }
 
-TEST_CASE("links of the third release open the same run, and so do the links that are shared from there") {
-  const nlohmann::json links = third("links.json");
-  for (const char* name :
-       {"moment", "moment_with_view", "moment_in_figure_8", "start", "session", "file"}) {
-    CAPTURE(name);
-    std::string link = "https://example.org/" + links[name]["link"].get<std::string>();
-    Host host;
-    host.share = [&link](const std::string& shared) { link = shared; };
-    for (int round = 0; round < 2; ++round) {
-      CAPTURE(link);
-      Screen screen({1280, 800}, host);
-      REQUIRE(screen.app().open_link(link).ok());
-      expect_run(screen, links[name]);
-      EXPECT(screen.app().notice() == "");
-      screen.app().steer({Steering::Kind::Share, 0, ""});
-      screen.draw(1, kNoTimeS);
+TEST_CASE("links of earlier releases open the same run, and so do the links that are shared from there") {
+  for (const std::string release : kSinceThird) {
+    CAPTURE(release);
+    const nlohmann::json links = released(release, "links.json");
+    for (const char* name :
+         {"moment", "moment_with_view", "moment_in_figure_8", "start", "session", "file"})
+      expect_linked_run(links[name]);
+  }
+}
+
+TEST_CASE("links of the fourth release with changed settings and comparisons open the same runs") {
+  for (const nlohmann::json& then : released("fourth", "comparisons.json")) expect_linked_run(then);
+}
+
+TEST_CASE(
+    "a link with the version of an earlier release plays each built-in scenario as that release did") {
+  const std::string copies = classroom::former_copies();
+  for (const auto& release : Texts{{"third", "6"}, {"fourth", "7"}}) {
+    for (const auto& then : released(release.first, "built_in.json").get<Texts>()) {
+      const std::string query = "scenario=" + then.first + "&v=" + release.second;
+      CAPTURE(query);
+      const auto scenario = classroom::linked_scenario(query, [&copies] { return std::string(copies); });
+      REQUIRE(scenario.ok());
+      lab::Run run(std::make_shared<const lab::Scenario>(*scenario));
+      run.stop_telling();
+      run.run_until(scenario->end_us(), lab::journal_of(*scenario));
+      EXPECT(base::hex(run.world().digest()) == then.second);
     }
   }
 }
 
-TEST_CASE("a teacher's own lesson from the third release plays the scenario that it was written for") {
-  const nlohmann::json then = third("links.json")["own_lesson"];
-  Screen screen;
-  REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
-  screen.draw(3);
-  screen.click("card.next");
-  screen.play_on();
-  expect_run(screen, then);
-}
-
-TEST_CASE("links of the third release to tasks and to a submission open") {
-  const nlohmann::json links = third("links.json");
-  for (const auto& each : Texts{{"lesson", "elections"},
-                                {"exercise", "missing_write"},
-                                {"own_exercise", "first_leader"},
-                                {"set", "Week 4"},
-                                {"hand_in", "cy@example.org"}}) {
-    CAPTURE(each.first);
-    Screen screen;
-    REQUIRE(screen.app().open_link(links[each.first]["link"].get<std::string>()).ok());
+TEST_CASE("links of the fourth release to tables open the same table and question") {
+  for (const std::string& link : released("fourth", "table_links.json").get<std::vector<std::string>>()) {
+    std::string table;
+    std::string shared;
+    Host host;
+    host.edit_logs = [&table](const std::string& given) { table = given; };
+    Screen screen({1280, 800}, host);
+    REQUIRE(screen.app().open_link("https://example.org/" + link).ok());
+    LogEditorHost editor;
+    editor.keep = [](const std::string&) {};
+    editor.save = [](const std::string& name, const std::string&) {
+      return base::Result<std::string>(name);
+    };
+    editor.share = [&shared](const std::string& given) { shared = given; };
+    screen.app().receive(make_log_editor(table, editor));
     screen.draw(3);
-    if (each.first == "set") screen.key(ImGuiKey_G);  // the link opens a lesson; the gallery shows its set
-    std::string all = screen.app().view_json();
-    for (const NotedText& text : screen.written()) all += text.text;
-    EXPECT(all.find(each.second) != std::string::npos);
+    screen.click("table.share");
+    EXPECT(shared == link);
   }
 }
 
-TEST_CASE("sessions of the third release reopen the same run, also in lessons and exercises") {
-  std::size_t place = 0;
-  for (const nlohmann::json& then : third("sessions.json")) {
-    CAPTURE(then.dump());
-    Texts kept = third("device.json").get<Texts>();
-    std::string saved;
-    Screen screen({1280, 800}, device_with(kept, saved));
-    REQUIRE(screen.app().resume(++place));
+TEST_CASE("a teacher's own lesson from an earlier release plays the scenario that it was written for") {
+  for (const std::string release : kSinceThird) {
+    CAPTURE(release);
+    const nlohmann::json then = released(release, "links.json")["own_lesson"];
+    Screen screen;
+    REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
+    screen.draw(3);
+    screen.click("card.next");
+    screen.play_on();
     expect_run(screen, then);
-    EXPECT(screen.app().notice() == "");
-    EXPECT(screen.app().is_led() == then["led"].get<bool>());
-    EXPECT(screen.frame().branches.size() == then["branches"].get<std::size_t>());
   }
-  EXPECT(place == 9);
+}
+
+TEST_CASE("links of earlier releases to tasks and to a submission open") {
+  for (const std::string release : kSinceThird) {
+    CAPTURE(release);
+    const nlohmann::json links = released(release, "links.json");
+    for (const auto& each : Texts{{"lesson", "elections"},
+                                  {"exercise", "missing_write"},
+                                  {"own_exercise", "first_leader"},
+                                  {"set", "Week 4"},
+                                  {"hand_in", "cy@example.org"}}) {
+      CAPTURE(each.first);
+      Screen screen;
+      REQUIRE(screen.app().open_link(links[each.first]["link"].get<std::string>()).ok());
+      screen.draw(3);
+      if (each.first == "set")
+        screen.key(ImGuiKey_G);  // the link opens a lesson; the gallery shows its set
+      std::string all = screen.app().view_json();
+      for (const NotedText& text : screen.written()) all += text.text;
+      EXPECT(all.find(each.second) != std::string::npos);
+    }
+  }
+}
+
+TEST_CASE("sessions of earlier releases reopen the same run, also in lessons and exercises") {
+  for (const std::string release : kSinceThird) {
+    CAPTURE(release);
+    const Texts kept = released(release, "device.json").get<Texts>();
+    std::size_t place = 0;
+    for (const nlohmann::json& then : released(release, "sessions.json"))
+      expect_session(kept, ++place, then);
+    EXPECT(place == 9);
+  }
+}
+
+TEST_CASE("sessions of the fourth release continue in the middle of each lesson and exercise") {
+  for (const nlohmann::json& then : released("fourth", "task_sessions.json"))
+    expect_session(then["device"].get<Texts>(), then["place"].get<std::size_t>(), then);
+}
+
+TEST_CASE("a file of the fourth release with all branches opens whole") {
+  const nlohmann::json then = released("fourth", "sessions.json").front();
+  Screen screen;
+  REQUIRE(screen.app().open_text("branches.json", released("fourth", "branches.json").dump()).ok());
+  expect_run(screen, then);
+  EXPECT(screen.frame().branches.size() == then["branches"].get<std::size_t>());
+}
+
+TEST_CASE("work that the fourth release has stored is submitted with the revision that it solves") {
+  Texts kept = released("fourth", "device.json").get<Texts>();
+  const nlohmann::json then = nlohmann::json::parse(kept.at("work of ada@example.org"));
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved));
+  REQUIRE(screen.app().open_exercise("split_vote").ok());
+  screen.app().steer({Steering::Kind::HandIn, 0, ""});
+  screen.draw(3);
+  EXPECT(nlohmann::json::parse(saved)["exercises"] == then["exercises"]);
 }
 
 TEST_CASE("names and new links open today's content without loading the former copies") {
