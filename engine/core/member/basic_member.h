@@ -112,7 +112,7 @@ struct SnapshotPolicy {
 
 struct Options {
   // The start of a member with an empty disk: the configuration, and optionally a state machine. With index 0 and term
-  // 0, the log starts empty. REQUIRES: not null.
+  // 0, the log starts empty. Every start needs it, also from an existing disk.
   std::shared_ptr<const raft::Snapshot> first{};
   // Further entries of the initial log, in order and not committed, and the member's initial term. If the term is 0,
   // there are none.
@@ -202,6 +202,7 @@ class BasicMember {
   // on a Disk of its own on this member's directory and under identity(), and calls finish(). The sender reads them
   // with a storage::SnapshotFile.
   raft::Refusal step(const raft::Message& message);
+  // Like a clock that jumps: a leader's lease may no longer hold. Prefer transfer_leadership().
   raft::Refusal campaign() { return node_->campaign(); }
   void transfer_leadership(raft::NodeId to) { node_->transfer_leadership(to); }
   // Adds, promotes, demotes or removes members. Several changes at once use a joint configuration. The change takes
@@ -221,7 +222,7 @@ class BasicMember {
   void report_reconnected(raft::NodeId peer);
 
   // Proposes a write. The caller must look for it in Output::applied. Returns TooLarge or NotUnderstood if the state
-  // machine rejects the command.
+  // machine rejects the command, and NotUnderstood if it encodes to no bytes.
   raft::Refusal propose(const Command& command) {
     std::string why;
     return propose(command, why);
@@ -292,7 +293,7 @@ class BasicMember {
   // The members' addresses in the current configuration, sorted by member.
   const std::vector<raft::Address>& addresses() const { return addresses_; }
   const BasicRequests<M>& requests() const { return requests_; }
-  // Calls `visit` with each reply that waits for a sync, oldest first. Some are addressed to this member itself.
+  // Calls `visit` with each reply or vote request that waits for a sync, oldest first. Some are for this member itself.
   template <class Visit>
   void visit_held_replies(const Visit& visit) const {
     for (const Write& write : writes_) {
@@ -344,8 +345,8 @@ class BasicMember {
 
   BasicMember(const raft::Config& config, storage::Disk& disk, storage::DurableStorage storage,
               const Options& options);
-  // Loads the machine of a snapshot. Returns a new one if the snapshot has no data, like a cluster's first.
-  static base::Result<M> restore(storage::Disk& disk, const raft::Snapshot& snapshot);
+  // Loads the machine of a snapshot. Returns a new one for a cluster's first snapshot, if that has no data.
+  base::Result<M> restore(const raft::Snapshot& snapshot) const;
   base::Status start_core();
   void cache_machine(const base::Bytes& snapshot, const M& machine);
   // `why`: set if the command itself is refused.

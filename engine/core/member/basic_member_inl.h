@@ -79,6 +79,10 @@ BasicMember<M>::BasicMember(const raft::Config& config, storage::Disk& disk,
 template <StateMachine M>
 base::Result<BasicMember<M>> BasicMember<M>::start(const raft::Config& config, storage::Disk& disk,
                                                    const Options& options) {
+  if (options.first == nullptr) {
+    return base::Error{"member " + std::to_string(config.id.value()) +
+                       ": Options::first: expected the cluster's first snapshot at every start, got null"};
+  }
   const auto exists = storage::DurableStorage::exists(disk);
   if (!exists) return exists.error();
   if (!*exists && options.must_exist) {
@@ -226,9 +230,11 @@ void BasicMember<M>::crash() {
 }
 
 template <StateMachine M>
-base::Result<M> BasicMember<M>::restore(storage::Disk& disk, const raft::Snapshot& snapshot) {
+base::Result<M> BasicMember<M>::restore(const raft::Snapshot& snapshot) const {
   const std::uint64_t index = snapshot.index.value();
-  if (snapshot.data.empty() && snapshot.stored_bytes == 0) {
+  // Entry 1 is never a command, and older data directories begin there. A later state may really have no bytes.
+  const bool is_first = snapshot.index <= std::max(options_.first->index, raft::Index(1));
+  if (is_first && snapshot.data.empty() && snapshot.stored_bytes == 0) {
     M first;
     member::skip_to(first, index);
     return first;
@@ -245,7 +251,7 @@ base::Result<M> BasicMember<M>::restore(storage::Disk& disk, const raft::Snapsho
       base::WholePart source(snapshot.data);
       return load(source);
     }
-    auto file = storage::SnapshotFile::open(disk, {snapshot.term, snapshot.index}, std::nullopt);
+    auto file = storage::SnapshotFile::open(*disk_, {snapshot.term, snapshot.index}, std::nullopt);
     if (!file) return file.error();
     return load(*file);
   }();
@@ -271,7 +277,9 @@ base::Status BasicMember<M>::restart() {
 template <StateMachine M>
 base::Status BasicMember<M>::force_alone() {
   Output known;  // apply all committed entries first, because they may change the voters
-  pump(known);
+  for (pump(known); wants_sync(); pump(known)) sync_now();
+  if (applied_ < node_->commit() && config_.fixes.has("sync_before_change"))
+    return failure_.value_or(base::Error{"force_alone: committed entries still wait for the disk"});
   const raft::Status now = node_->status();
   const raft::ConfState& configuration = now.conf_state;
   std::vector<raft::ConfChange> changes;
@@ -305,7 +313,7 @@ base::Status BasicMember<M>::start_core() {
   requests_.begin_life(static_cast<std::uint32_t>(*life));
   const raft::Snapshot& snapshot = *storage_.snapshot().snapshot;
   const bool is_cached = cached_ && cached_->snapshot.view() == snapshot.data.view();
-  auto machine = is_cached ? base::Result<M>(cached_->machine) : restore(*disk_, snapshot);
+  auto machine = is_cached ? base::Result<M>(cached_->machine) : restore(snapshot);
   if (!machine) return machine.error();
   if (!is_cached) cache_machine(snapshot.data, *machine);
   machine_ = std::move(*machine);
@@ -330,6 +338,10 @@ raft::Refusal BasicMember<M>::propose(const Command& command, std::string& why) 
     return raft::Refusal::TooLarge;
   }
   base::Bytes data = M::encode(command);
+  if (data.empty()) {
+    why = "expected a command of at least one byte, got none: an empty entry is a leader's no-op";
+    return raft::Refusal::NotUnderstood;
+  }
   if (data.size() > storage::kMaxEntryBytes) {  // the log could not keep it
     why = "the command is too large: expected at most " + std::to_string(storage::kMaxEntryBytes) +
           " bytes, got " + std::to_string(data.size());
@@ -381,7 +393,7 @@ raft::Refusal BasicMember<M>::step(const raft::Message& message) {
   const auto own = node_->term_of(snapshot->index);
   const bool in_log = own.error == raft::StorageError::None && own.term == snapshot->term;
   if (in_log) return node_->step(message);
-  auto machine = restore(*disk_, *snapshot);
+  auto machine = restore(*snapshot);
   if (!machine) return refuse_snapshot(message, machine.error());
   const raft::Refusal refusal = node_->step(message);
   if (node_->commit() == snapshot->index) {
@@ -495,8 +507,7 @@ void BasicMember<M>::apply_change(const raft::Entry& entry, Output& output) {
   configuration.addresses = addresses_;
   output.configurations.push_back({entry.index, std::move(configuration)});
   note_joiners(output.configurations.back().configuration);
-  // Sync the change now. After a crash, a member that forgot it could need the vote of a member that has left.
-  want_sync();
+  if (!config_.fixes.has("sync_before_change")) want_sync();
   skip_to(entry.index);
 }
 
@@ -587,6 +598,7 @@ void BasicMember<M>::pump(Output& output) {
   if (owes_snapshot() && !failure_) make_snapshot(output);
   while (!failure_) {
     if (requests_.has_unasked() && may_ask()) {
+      if (config_.fixes.has("reads_carry_epoch")) requests_.use_epoch(node_->epoch());
       requests_.ask_reads([this](ReadMode mode, std::uint64_t context) { return ask(mode, context); });
     }
     if (!node_->has_ready()) break;

@@ -110,7 +110,7 @@ base::Status Machine::restart_alone() {
   return forced ? restart() : forced;
 }
 
-base::Status Machine::wipe(bool joins) {
+base::Status Machine::wipe(bool joins, raft::Epoch incarnation) {
   CHECK(!member_->running(), "member ", member_->id(), " runs");
   if (auto status = open_disk(); !status) return status;
   if (simulated_ != nullptr) {
@@ -128,7 +128,9 @@ base::Status Machine::wipe(bool joins) {
   if (joins && options.effective_fixes().has("recall_former_self"))
     options.former_self = place_in(options.first->conf_state, member_->id());
   if (joins) options.first = without(*options.first, member_->id());
-  auto blank = Member::start(member_->config(), disk(), options);
+  raft::Config config = member_->config();
+  config.incarnation = incarnation;
+  auto blank = Member::start(config, disk(), options);
   if (!blank) return blank.error();
   *member_ = std::move(*blank);
   member_->crash();

@@ -51,8 +51,9 @@ class Machine {
   // Same, but as the only voter (Member::force_alone()).
   base::Status restart_alone();
   // Replaces the disk with an empty one, so that the member starts from its first snapshot. `joins`: that snapshot's
-  // configuration lacks it, because it will be added later. REQUIRES: the member is not running.
-  base::Status wipe(bool joins = false);
+  // configuration lacks it, because it will be added later. `incarnation`: as in raft::Config.
+  // REQUIRES: the member is not running.
+  base::Status wipe(bool joins = false, raft::Epoch incarnation = {});
 
  private:
   Machine(const Options& options, OpenDisk open) : options_(options), open_(std::move(open)) {}

@@ -15,6 +15,7 @@ inline void add_response(const raft::Message& response, base::Hasher& hasher) {
   hasher.add(response.index.value(), response.log_term.value());
   hasher.add(response.commit.value(), response.commit_term.value());
   hasher.add(response.reject_hint.value(), response.context);
+  hasher.add(response.epoch.value());
 }
 
 inline void add_snapshot(const raft::Snapshot& snapshot, base::Hasher& hasher) {

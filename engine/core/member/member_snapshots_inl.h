@@ -84,6 +84,8 @@ bool BasicMember<M>::make_snapshot(Output& output) {
 template <StateMachine M>
 bool BasicMember<M>::save_snapshot(raft::Index applied, const M& machine, Output& output) {
   if (failure_ || applied <= storage_.snapshot().snapshot->index) return false;
+  // The configuration is already that of the leader's snapshot.
+  if (received_ && config_.fixes.has("snapshot_fences_changes")) return false;
   // Reset the counters also if this fails, so that a full disk is not tried again at once.
   applied_bytes_ = 0;
   snapshot_tried_ = applied;

@@ -49,7 +49,10 @@ void BasicMember<M>::spoil(storage::Save& save, raft::Message& work) {
               .message_type = response.type,
               .entry = {raft::Term(), response.index}});
     }
-    (response.to == id() ? own : answers_).push_back(std::move(response));
+    constexpr raft::MessageTypes kUnaffected{raft::MessageType::MsgVote,
+                                             raft::MessageType::MsgHeartbeatResp};
+    (response.to == id() || kUnaffected.contains(response.type) ? own : answers_)
+        .push_back(std::move(response));
   }
   work.responses = std::move(own);
 }
@@ -97,7 +100,7 @@ void BasicMember<M>::release_writes() {
     if (write.must_sync && write.save > storage_.wal().durable_save()) break;
     if (write.snapshot != nullptr) {
       const bool newest = received_ && received_index_ == write.snapshot->index;
-      auto machine = newest ? base::Result<M>(std::move(*received_)) : restore(*disk_, *write.snapshot);
+      auto machine = newest ? base::Result<M>(std::move(*received_)) : restore(*write.snapshot);
       if (!machine) return fail(machine.error());
       cache_machine(write.snapshot->data, *machine);
       machine_ = std::move(*machine);

@@ -49,7 +49,7 @@ using Finished = BasicFinished<kv::Outcome>;
 enum class ReadMode : std::uint8_t {
   Linearizable,  // includes every write acknowledged before; needs a round of heartbeats (§6.4)
   // The same if all clocks run at the same speed, because the leader relies on its lease. Read as Linearizable if there
-  // is no lease: not the leader, no check_quorum, or handing over.
+  // is no lease: not the leader, no raft::Config::wait_after_restart, or handing over.
   Lease,
   Serializable,  // this member's state, at once; possibly outdated
 };
@@ -86,6 +86,13 @@ class BasicRequests {
   void begin_life() { begin_life(life_ + 1); }
   void begin_life(std::uint32_t life) { *this = BasicRequests(life, timeout_ticks_, shares_answers_); }
   std::uint32_t life() const { return life_; }
+  // A new machine counts its lives from the start, so its contexts also depend on raft::RawNode::epoch(). Waiting
+  // reads ask again if that has changed.
+  void use_epoch(raft::Epoch epoch) {
+    base::Hasher hasher;
+    hasher.add(epoch.value());
+    if (std::exchange(epoch_mask_, hasher.digest()) != hasher.digest()) ask_again();
+  }
 
   Ticket refuse_write(raft::Refusal refusal, std::string why = {});
   // Call after proposing a write. `entry`: its entry, if this member leads. `keep`: store the command for
@@ -113,16 +120,16 @@ class BasicRequests {
   template <class Ask>
   void ask_reads(Ask ask) {
     if (std::exchange(repeats_, false) && !by_context_.empty())
-      ask(ReadMode::Linearizable, context(next_context_++));
+      ask(ReadMode::Linearizable, context(next_context_++) ^ epoch_mask_);
     for (auto at = reads_.lower_bound(first_unasked_); unasked_ > 0 && at != reads_.end(); ++at) {
       Read& read = at->second;
       if (read.asked) continue;
       read.asked = true;
       --unasked_;
       read.context = context(next_context_++);
-      read.index = ask(read.mode, read.context);
+      read.index = ask(read.mode, read.context ^ epoch_mask_);
       if (read.answerable()) {
-        ++answerable_;
+        answerable_.emplace(read.index, at->first);
       } else {
         by_context_.emplace(read.context, at->first);
       }
@@ -151,7 +158,7 @@ class BasicRequests {
   bool has_unasked() const { return unasked_ > 0 || (repeats_ && !by_context_.empty()); }
   // Whether there is nothing to ask, answer or report.
   bool is_quiet() const {
-    return !has_unasked() && answerable_ == 0 && finished_.empty() && answers_.empty();
+    return !has_unasked() && answerable_.empty() && finished_.empty() && answers_.empty();
   }
   // Moves out the results of finished requests.
   void take(std::vector<Finished>& finished, std::vector<Answer>& answers);
@@ -160,7 +167,7 @@ class BasicRequests {
   void add_to(base::Hasher& hasher) const {
     hasher.add(life_, next_context_);
     hasher.add(last_, writes_.size());
-    hasher.add(has_unasked() ? 1 : 0);
+    hasher.add(has_unasked() ? 1 : 0, epoch_mask_);
     for (const auto& [ticket, write] : writes_) hasher.add(ticket, write.entry.index.value());
     for (const auto& [ticket, read] : reads_) {
       hasher.add(ticket, read.asked ? read.context : 0);
@@ -209,6 +216,7 @@ class BasicRequests {
   std::uint64_t now_ = 0;  // in ticks
   Ticket last_ = 0;
   std::uint64_t next_context_ = 1;
+  std::uint64_t epoch_mask_ = 0;  // flips bits of contexts on their way out and back
   std::map<Ticket, Write> writes_;
   std::set<std::pair<raft::Index, Ticket>> by_index_;
   std::set<std::pair<SessionKey, Ticket>> by_session_;
@@ -216,7 +224,8 @@ class BasicRequests {
   std::map<std::uint64_t, Ticket> by_context_;  // reads that wait for their read index
   Ticket first_unasked_ = 0;                    // all earlier reads have been asked
   std::size_t unasked_ = 0;                     // number of reads that are not asked yet
-  std::size_t answerable_ = 0;                  // reads that can be answered once their index is applied
+  std::set<std::pair<raft::Index, Ticket>>
+      answerable_;  // reads that can be answered once their index is applied
   std::vector<Finished> finished_;
   std::vector<Answer> answers_;
 };
@@ -260,7 +269,11 @@ Ticket BasicRequests<M>::wait_for_read(ReadMode mode, Query query) {
   const Ticket ticket = next();
   Read read{mode, std::move(query), now_, 0, mode == ReadMode::Serializable, {}};
   if (unasked_ == 0) first_unasked_ = ticket;
-  ++(read.asked ? answerable_ : unasked_);
+  if (read.asked) {
+    answerable_.emplace(read.index, ticket);
+  } else {
+    ++unasked_;
+  }
   reads_.emplace(ticket, std::move(read));
   return ticket;
 }
@@ -322,7 +335,7 @@ template <StateMachine M>
 auto BasicRequests<M>::erase(typename std::map<Ticket, Read>::iterator at) ->
     typename std::map<Ticket, Read>::iterator {
   if (!at->second.asked) --unasked_;
-  if (at->second.answerable()) --answerable_;
+  answerable_.erase({at->second.index, at->first});
   by_context_.erase(at->second.context);
   return reads_.erase(at);
 }
@@ -352,32 +365,32 @@ void BasicRequests<M>::ask_again() {
 
 template <StateMachine M>
 void BasicRequests<M>::answered(std::uint64_t context, raft::Index read_index) {
+  context ^= epoch_mask_;
   const bool is_of_this_life = context > this->context(0) && context < this->context(next_context_);
   if (!is_of_this_life || read_index.is_zero()) return;
   const auto end = by_context_.upper_bound(context);
   auto asked = shares_answers_ ? by_context_.begin() : by_context_.lower_bound(context);
   for (; asked != end; asked = by_context_.erase(asked)) {
     reads_.find(asked->second)->second.index = read_index;
-    ++answerable_;
+    answerable_.emplace(read_index, asked->second);
   }
 }
 
 template <StateMachine M>
 void BasicRequests<M>::read_from(const M& machine, raft::Index applied) {
-  std::size_t left = answerable_;
-  for (auto at = reads_.begin(); left > 0 && at != reads_.end();) {
+  std::vector<Ticket> due;
+  for (auto at = answerable_.begin(); at != answerable_.end() && at->first <= applied; ++at)
+    due.push_back(at->second);
+  std::sort(due.begin(), due.end());
+  for (const Ticket ticket : due) {
+    const auto at = reads_.find(ticket);
     const Read& read = at->second;
-    if (read.answerable()) --left;
-    if (!read.answerable() || read.index > applied) {
-      ++at;
-      continue;
-    }
     answers_.push_back({.ticket = at->first,
                         .mode = read.mode,
                         .read_index = read.index,
                         .applied = applied,
                         .result = machine.read(read.query)});
-    at = erase(at);
+    erase(at);
   }
 }
 

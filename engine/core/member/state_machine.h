@@ -7,7 +7,7 @@
 //     using Outcome = std::int64_t;   // the result of a change, returned to the client
 //     using Query = Nothing;          // a read
 //     using Reply = std::int64_t;
-//     static base::Bytes encode(const Command& command);
+//     static base::Bytes encode(const Command& command);               // at least one byte
 //     static base::Result<Command> decode(const base::Bytes& bytes);   // total: any bytes, or an error
 //     Outcome apply(std::uint64_t index, const Command& command);      // the same everywhere: no clock, no chance
 //     Reply read(const Query& query) const;

@@ -17,7 +17,7 @@ const char* describe(Bug bug) {
       "conf_changes_in_flight", "applied_index_apart", "vote_kept",           "equal_log_refused",
       "own_not_durable",        "conflict_kept",       "commit_not_clamped",  "match_from_hint",
       "stale_answer_counts",    "probe_stays_put",     "window_not_freed",    "pre_vote_raises_term",
-      "pre_vote_not_told",      "vote_inside_lease",   "no_own_entry"};
+      "pre_vote_not_told",      "vote_inside_lease",   "no_own_entry",        "campaign_before_sync"};
   return kWords.at(static_cast<std::size_t>(bug));
 }
 

@@ -40,18 +40,19 @@ enum class Bug : std::uint8_t {
   VoteKept,              // a vote stays in force in later terms, so no other candidate gets it (§5.2)
   EqualLogRefused,       // a candidate with an equally new log gets no vote (§5.4.1)
   OwnNotDurable,         // a leader counts itself before its entries are durable (dissertation §10.2.1)
-  ConflictKept,       // a follower keeps conflicting entries and appends only those beyond its log (§5.3)
-  CommitNotClamped,   // a follower also commits entries that may differ from the leader's (§5.3)
-  MatchFromHint,      // a leader takes the hint in a rejection for the follower's match (§5.3)
-  StaleAnswerCounts,  // an answer to an append counts in a later term (§5.1)
-  ProbeStaysPut,      // a leader does not step back after a rejection (§5.3)
-  WindowNotFreed,     // answered appends stay in the in-flight window
-  PreVoteRaisesTerm,  // a pre-vote request raises the receiver's term (dissertation §9.6)
-  PreVoteNotTold,     // a pre-candidate of an older term is not told of the newer one (etcd 8501)
-  VoteInsideLease,    // a member votes for a candidate although it hears a leader (dissertation §4.2.3)
-  NoOwnEntry,         // a new leader appends no entry of its own term (§5.4.2, §8)
+  ConflictKept,        // a follower keeps conflicting entries and appends only those beyond its log (§5.3)
+  CommitNotClamped,    // a follower also commits entries that may differ from the leader's (§5.3)
+  MatchFromHint,       // a leader takes the hint in a rejection for the follower's match (§5.3)
+  StaleAnswerCounts,   // an answer to an append counts in a later term (§5.1)
+  ProbeStaysPut,       // a leader does not step back after a rejection (§5.3)
+  WindowNotFreed,      // answered appends stay in the in-flight window
+  PreVoteRaisesTerm,   // a pre-vote request raises the receiver's term (dissertation §9.6)
+  PreVoteNotTold,      // a pre-candidate of an older term is not told of the newer one (etcd 8501)
+  VoteInsideLease,     // a member votes for a candidate although it hears a leader (dissertation §4.2.3)
+  NoOwnEntry,          // a new leader appends no entry of its own term (§5.4.2, §8)
+  CampaignBeforeSync,  // a candidate requests votes before its term and its own vote are durable (§5.1)
 };
-inline constexpr std::size_t kBugCount = 27;
+inline constexpr std::size_t kBugCount = 28;
 const char* describe(Bug bug);  // "old_term_commits", as scenarios name it
 
 // A set of bugs.

@@ -1,13 +1,33 @@
 // Presets of raft::Config.
 
+#include <array>
+
 #include "raft/raw_node.h"
 
 namespace raftarium::raft {
 
+namespace {
+
+// Only the fixes that were released as flags have one. The core reads all others from `fixes`.
+struct FixFlag {
+  Fix fix;
+  bool Config::*flag;
+};
+constexpr std::array<FixFlag, 7> kFlags{{
+    {"see_successors_through", &Config::see_successors_through},
+    {"answer_older_leaders", &Config::answer_older_leaders},
+    {"number_stays", &Config::number_stays},
+    {"patient_probes", &Config::patient_probes},
+    {"number_setbacks", &Config::number_setbacks},
+    {"join_caught_up", &Config::join_caught_up},
+    {"merge_held_reads", &Config::merge_held_reads},
+}};
+
+}  // namespace
+
 Config Config::recommended(NodeId id) {
   Config config;
   config.id = id;
-  config.use_fixes(Fixes::all());
   config.pre_vote = true;
   config.check_quorum = true;
   config.wait_after_restart = true;
@@ -18,16 +38,16 @@ Config Config::recommended(NodeId id) {
   return config;
 }
 
-// Only the fixes that were released as flags have one. The core reads all others from `fixes`.
 void Config::use_fixes(Fixes chosen) {
-  fixes = chosen;
-  see_successors_through = chosen.has("see_successors_through");
-  answer_older_leaders = chosen.has("answer_older_leaders");
-  number_stays = chosen.has("number_stays");
-  patient_probes = chosen.has("patient_probes");
-  number_setbacks = chosen.has("number_setbacks");
-  join_caught_up = chosen.has("join_caught_up");
-  merge_held_reads = chosen.has("merge_held_reads");
+  fixes = fixes_in_flags = chosen;
+  for (const auto& [fix, flag] : kFlags) this->*flag = chosen.has(fix);
+}
+
+void Config::update_flags() {
+  for (const auto& [fix, flag] : kFlags) {
+    if (fixes.has(fix) != fixes_in_flags.has(fix)) this->*flag = fixes.has(fix);
+  }
+  fixes_in_flags = fixes;
 }
 
 }  // namespace raftarium::raft

@@ -14,6 +14,15 @@ MessageType vote_response(MessageType request) {
   return request == MessageType::MsgVote ? MessageType::MsgVoteResp : MessageType::MsgPreVoteResp;
 }
 
+bool is_vote_request(MessageType type) {
+  return type == MessageType::MsgVote || type == MessageType::MsgPreVote;
+}
+
+bool is_transfer(const Message& message) {
+  return is_vote_request(message.type) &&
+         message.context == static_cast<std::uint64_t>(CampaignType::Transfer);
+}
+
 base::Status check_config(const Config& config) {
   const auto refuse = [](const std::string& what) { return base::Error{"raft configuration: " + what}; };
   if (config.id == kNone) return refuse("id: expected a member from 1, got 0");
@@ -50,6 +59,8 @@ base::Status check_config(const Config& config) {
 }
 
 Config with_defaults(Config config) {
+  config.update_flags();
+  if (!config.fixes.has("incarnations")) config.incarnation = Epoch();
   if (config.max_committed_size_per_ready == 0) {
     config.max_committed_size_per_ready = std::max<std::uint64_t>(config.max_size_per_msg, 1);
   }
@@ -84,7 +95,7 @@ base::Result<std::unique_ptr<Core>> Core::create(const Config& config, const Sto
     return base::Error{"raft storage: configuration " + describe(initial.conf_state) + ": " +
                        configured.error().message};
   }
-  raft->switch_to(std::move(*configured));
+  raft->switch_to(std::move(*configured), std::max(config.applied, raft->log_.applied()));
   if (!initial.hard_state.is_empty()) {
     if (auto status = raft->load_state(initial.hard_state); !status) return status.error();
   }
@@ -120,6 +131,8 @@ base::Status Core::load_state(const HardState& state) {
   log_.commit_to(state.commit);
   term_ = state.term;
   vote_ = state.vote;
+  has_durable_term_ = !state.term.is_zero();
+  durable_commit_ = state.commit;
   return {};
 }
 
@@ -135,6 +148,7 @@ void Core::reset(Term term) {
   if (term_ != term) {
     term_ = term;
     if (!makes(Bug::VoteKept)) vote_ = kNone;
+    if (config_.fixes.has("incarnations")) join_at_ = Index();  // the next leader may know of fewer commits
   } else if (makes(Bug::VoteForgotten) && !makes(Bug::VoteKept) && vote_ != kNone) {
     report({.bug = Bug::VoteForgotten, .other = vote_});
     vote_ = kNone;
@@ -240,6 +254,10 @@ bool Core::tick() {
 }
 
 bool Core::tick_election() {
+  // The timer starts when the requests leave. Otherwise two syncs in a row would have to fit into one timeout.
+  if (role_ == Role::Candidate && waits_for_sync(MessageType::MsgVote) && !tracker_.vote_of(id()))
+      [[unlikely]]
+    return false;
   // A learner never resets this counter by campaigning, so it must not overflow.
   if (election_elapsed_ < std::numeric_limits<int>::max()) ++election_elapsed_;
   if (!past_election_timeout() || !promotable()) return false;
@@ -276,7 +294,8 @@ bool Core::tick_heartbeat() {
 
 bool Core::promotable() const {
   const Progress* self = tracker_.find(id());
-  return self != nullptr && !self->is_learner && !log_.tail().has_snapshot();
+  const bool is_predecessor = epoch_ < config_.incarnation;
+  return self != nullptr && !self->is_learner && !is_predecessor && !log_.tail().has_snapshot();
 }
 
 bool Core::has_conf_changes(Index after, Index last) const {
@@ -318,6 +337,8 @@ void Core::campaign(CampaignType type) {
   } else {
     become_candidate();
     term = term_;
+    if (makes(Bug::CampaignBeforeSync) && !tracker_.is_singleton())
+      report({.bug = Bug::CampaignBeforeSync});
   }
   const EntryId last = log_.last_id();
   for (const NodeId voter : tracker_.config.voters.ids()) {
@@ -348,6 +369,9 @@ void Core::tell_committed(Message& message) const {
 void Core::hear_committed(const Message& message) {
   const EntryId told{message.commit_term, message.commit};
   if (role_ == Role::Leader || told.index <= log_.committed() || !log_.matches(told)) return;
+  // Only a leader knows how far a joiner has to catch up.
+  const bool is_caught_up = !join_at_.is_zero() && told.index >= join_at_;
+  if (is_joining() && !is_caught_up && config_.fixes.has("incarnations")) return;
   if (!has_conf_changes(log_.committed(), told.index)) return;
   if (explains()) decide(Rule::CommitFromVotes, message.from, {log_.committed(), told.index});
   log_.commit_to(told.index);
@@ -379,8 +403,9 @@ Tracker::Tally Core::poll(NodeId voter, MessageType type, bool granted) {
 // Incoming messages.
 
 void Core::ignore(const Message& message, Refusal refusal) const {
+  const bool is_stranger = refusal == Refusal::UnknownPeer || refusal == Refusal::OtherIncarnation;
   if (explains() && refusal != Refusal::StaleTerm)
-    decide(refusal == Refusal::UnknownPeer ? Rule::UnknownPeer : Rule::ImpossibleMessage, message.from, {});
+    decide(is_stranger ? Rule::UnknownPeer : Rule::ImpossibleMessage, message.from, {});
   observe([&] {
     return Event{.kind = Event::Kind::MessageIgnored,
                  .peer = message.from,
@@ -400,6 +425,8 @@ Refusal Core::step(const Message& message) {
 
 Refusal Core::handle(const Message& message) {
   if (!message.commit_term.is_zero()) hear_committed(message);
+  if (is_vote_request(message.type) && hold_off(message)) [[unlikely]]
+    return Refusal::LeaderLease;
   if (message.term != term_ && !message.term.is_zero()) [[unlikely]] {
     const auto done = message.term > term_ ? on_higher_term(message) : on_lower_term(message);
     if (done) return *done;
@@ -408,8 +435,7 @@ Refusal Core::handle(const Message& message) {
     case MessageType::MsgHup:
       return stand_for_election();
     case MessageType::MsgStorageAppendResp:
-      entries_durable(message.term, {message.log_term, message.index});
-      if (message.snapshot) snapshot_durable(*message.snapshot);
+      on_storage_response(message);
       return Refusal::None;
     case MessageType::MsgStorageApplyResp:
       if (!message.entries.empty()) {
@@ -439,16 +465,21 @@ Refusal Core::handle(const Message& message) {
 // Whether to ignore a vote request because a leader's lease may still last. A leader that transfers its leadership
 // gives up its lease.
 bool Core::is_inside_lease(const Message& message) const {
-  if (message.type != MessageType::MsgVote && message.type != MessageType::MsgPreVote) return false;
-  const bool transfer = message.context == static_cast<std::uint64_t>(CampaignType::Transfer);
-  const bool hears_leader = leader_ != kNone && election_elapsed_ < config_.election_ticks;
-  const bool in_lease = config_.check_quorum && (hears_leader || forgetful_ticks_ > 0);
-  return message.term > term_ && in_lease && !transfer;
+  if (!is_vote_request(message.type) || is_transfer(message) || !config_.check_quorum) return false;
+  if (message.term > term_) return hears_leader() || forgetful_ticks_ > 0;
+  return message.term == term_ && forgetful_ticks_ > 0 && config_.fixes.has("keep_lease_promise");
 }
 
-// A higher term makes this member a follower (§5.1), unless a lease or PreVote protects the cluster from a disruptive
-// candidate (dissertation §4.2.3, §9.6).
-std::optional<Refusal> Core::on_higher_term(const Message& message) {
+// Any message can bring a higher term, such as a late rejection of a pre-vote. The leader knows nothing of it, and
+// still relies on this member.
+void Core::keep_lease_promise(const Message& message) {
+  if (!config_.wait_after_restart || !config_.fixes.has("keep_lease_promise")) return;
+  if (role_ != Role::Follower || !hears_leader() || is_transfer(message)) return;
+  forgetful_ticks_ = std::max(forgetful_ticks_, config_.election_ticks - election_elapsed_);
+}
+
+// A lease protects the cluster from a disruptive candidate (dissertation §4.2.3).
+bool Core::hold_off(const Message& message) {
   const MessageType type = message.type;
   if (explains() && is_inside_lease(message)) {
     decide(Rule::LeaderStickiness, is_held_off(message), message.from, {true},
@@ -464,10 +495,16 @@ std::optional<Refusal> Core::on_higher_term(const Message& message) {
                    .seen_term = message.term,
                    .refusal = Refusal::LeaderLease};
     });
-    return Refusal::LeaderLease;
+    return true;
   }
   if (makes(Bug::VoteInsideLease) && is_inside_lease(message))
     report({.bug = Bug::VoteInsideLease, .peer = message.from, .other = leader_, .message_type = type});
+  return false;
+}
+
+// A higher term makes this member a follower (§5.1), unless it is the term of a pre-vote (dissertation §9.6).
+std::optional<Refusal> Core::on_higher_term(const Message& message) {
+  const MessageType type = message.type;
   if (makes(Bug::PreVoteRaisesTerm) && type == MessageType::MsgPreVote)
     report({.bug = Bug::PreVoteRaisesTerm, .peer = message.from, .seen_term = message.term});
   const bool pre_vote = type == MessageType::MsgPreVote && !makes(Bug::PreVoteRaisesTerm);
@@ -484,15 +521,16 @@ std::optional<Refusal> Core::on_higher_term(const Message& message) {
   });
   const bool from_leader =
       type == MessageType::MsgApp || type == MessageType::MsgHeartbeat || type == MessageType::MsgSnap;
+  keep_lease_promise(message);
   become_follower(message.term, from_leader ? message.from : kNone);
   return std::nullopt;
 }
 
-// Whether `node` will learn this member's term from its vote requests. With an outdated configuration they may not
-// reach `node`, and two members that need each other's votes could keep raising their terms forever.
-bool Core::will_ask(NodeId node) const {
+// Whether a candidate will learn this member's term from its vote requests. With an outdated configuration they may not
+// reach the candidate, and two members that need each other's votes could keep raising their terms forever.
+bool Core::will_ask(const Message& request) const {
   if (!config_.see_successors_through) return true;  // etcd assumes it
-  return promotable() && tracker_.config.voters.contains(node);
+  return promotable() && tracker_.config.voters.contains(request.from) && request.epoch <= epoch_;
 }
 
 std::optional<Refusal> Core::on_lower_term(const Message& message) {
@@ -515,7 +553,7 @@ std::optional<Refusal> Core::on_lower_term(const Message& message) {
     // (etcd 8243).
     compose(MessageType::MsgAppResp, message.from).reject = config_.answer_older_leaders;
   } else if ((type == MessageType::MsgPreVote && !makes(Bug::PreVoteNotTold)) ||
-             (type == MessageType::MsgVote && !will_ask(message.from))) {
+             (type == MessageType::MsgVote && !will_ask(message))) {
     // The refusal tells the candidate or pre-candidate about the newer term (etcd 8501).
     observe([&] {
       return Event{.kind = Event::Kind::VoteRefused,
@@ -528,8 +566,7 @@ std::optional<Refusal> Core::on_lower_term(const Message& message) {
     });
     answer_vote(message, term_, true);
   } else if (type == MessageType::MsgStorageAppendResp) {
-    // The entries may have been overwritten since; the snapshot cannot have been.
-    if (message.snapshot) snapshot_durable(*message.snapshot);
+    on_storage_response(message);
   } else if (type == MessageType::MsgVoteResp && makes(Bug::LateVotesCount)) {
     if (role_ == Role::Candidate && !tracker_.vote_of(message.from))
       report({.bug = Bug::LateVotesCount, .peer = message.from, .seen_term = message.term});
@@ -593,10 +630,21 @@ void Core::answer_vote(const Message& request, Term term, bool reject) {
   Message& answer = compose(vote_response(request.type), request.from);
   answer.term = term;
   answer.reject = reject;
+  answer.epoch = request.epoch;
   tell_committed(answer);
 }
 
 // Progress of storage.
+
+void Core::on_storage_response(const Message& response) {
+  has_durable_term_ = !response.term.is_zero();
+  if (!response.commit.is_zero()) {
+    durable_commit_ = response.commit;
+    log_.limit_applying(kMaxIndex);
+  }
+  entries_durable(response.term, {response.log_term, response.index});
+  if (response.snapshot) snapshot_durable(*response.snapshot);
+}
 
 void Core::entries_durable(Term term, EntryId last) {
   // Entries written in an older term may have been overwritten since, and their replacements may not be durable yet.

@@ -10,6 +10,7 @@
 //   fingerprint.cpp  the state as one number, for searches
 //   trace.cpp        trace points for etcd's TLA+ specification
 
+#include <algorithm>
 #include <initializer_list>
 #include <optional>
 #include <span>
@@ -40,6 +41,13 @@ class Core {
   bool tick();
   ConfState apply_conf_change(const ConfChange& change, Index at = {});
   Index added_at(NodeId peer) const;
+  Epoch epoch() const { return epoch_; }
+  Epoch newest_epoch() const { return std::max(epoch_, leaders_epoch_); }
+  Epoch incarnation_for(NodeId peer) const;
+  bool is_for_predecessor(const Message& message) const {
+    return message.epoch < config_.incarnation && !message.epoch.is_zero() &&
+           message.type != MessageType::MsgProp;
+  }
   void rebind(const Storage& storage, Observer* observer);
 
   const Config& config() const { return config_; }
@@ -63,6 +71,10 @@ class Core {
   bool has_lease() const;
   // Ticks until the lease ends, unless a quorum renews it; 0 without a lease.
   int lease_ticks_left() const;
+  // Whether this member ignores the vote request, because a leader's lease may still last.
+  bool is_held_off(const Message& message) const {
+    return is_inside_lease(message) && !makes(Bug::VoteInsideLease);
+  }
   const ReadOnly& read_only() const { return read_only_; }
   int election_elapsed() const { return election_elapsed_; }
   int heartbeat_elapsed() const { return heartbeat_elapsed_; }
@@ -76,6 +88,7 @@ class Core {
     if (observer_ != nullptr) [[unlikely]]
       notify_made(make);
   }
+  [[gnu::cold]] void ignore(const Message& message, Refusal refusal) const;
   Observer* observer() const { return observer_; }
   // Reports a decision (decision.cpp). Call it only if explains(), so that its arguments cost nothing otherwise.
   using Conditions = std::initializer_list<bool>;
@@ -100,6 +113,13 @@ class Core {
     log_.tail().stable_in_progress();
     count_durable();
   }
+  // Only with asynchronous writes: whether heartbeats' replies still wait for the first term to become durable, and
+  // a commit index that is known to be durable.
+  bool awaits_term_sync() const {
+    return config_.async_storage_writes && !has_durable_term_ && config_.wait_after_restart &&
+           config_.fixes.has("sync_before_heartbeat_reply");
+  }
+  Index durable_commit() const { return durable_commit_; }
   [[gnu::cold]] void snapshot_durable(const Snapshot& snapshot);
   void entries_applied(Index last, std::uint64_t size, std::uint64_t uncommitted_size);
   // Bytes that these entries add to the uncommitted size until they are applied. 0 if that size has no limit.
@@ -181,6 +201,8 @@ class Core {
   Tracker::Tally poll(NodeId voter, MessageType type, bool granted);
   // Queues a message for the next Ready and returns it, so that the caller can fill in the rest.
   Message& compose(MessageType type, NodeId to);
+  bool waits_for_sync(MessageType type) const;
+  void on_storage_response(const Message& response);
   void answer_vote(const Message& request, Term term, bool reject);
   void tell_committed(Message& message) const;
   [[gnu::cold]] void hear_committed(const Message& message);
@@ -193,18 +215,19 @@ class Core {
   [[gnu::cold]] std::optional<Refusal> on_higher_term(const Message& message);
   [[gnu::cold]] std::optional<Refusal> on_lower_term(const Message& message);
   bool is_inside_lease(const Message& message) const;
-  bool is_held_off(const Message& message) const {
-    return is_inside_lease(message) && !makes(Bug::VoteInsideLease);
-  }
+  bool hears_leader() const { return leader_ != kNone && election_elapsed_ < config_.election_ticks; }
+  // Returns whether it has ignored the vote request because of a lease.
+  [[gnu::cold]] bool hold_off(const Message& message);
+  void keep_lease_promise(const Message& message);
   bool can_vote_for(const Message& request) const;
-  bool will_ask(NodeId node) const;
+  bool will_ask(const Message& request) const;
   Refusal handle(const Message& message);
   void on_vote_request(const Message& message);
-  [[gnu::cold]] void ignore(const Message& message, Refusal refusal) const;
 
   // leader.cpp
   Refusal step_leader(const Message& message);
   Refusal leader_propose(const Message& message);
+  bool is_outdated(const Message& proposal) const;
   Refusal may_propose() const;
   [[gnu::cold]] void decide_write(Refusal refusal, Index index) const;
   void push_own(std::span<base::Bytes> payloads);
@@ -263,12 +286,13 @@ class Core {
   void tell_appended(NodeId leader, const RaftLog::Appended& done, Index commit_before) const;
   Refusal handle_heartbeat(const Message& message);
   bool is_joining() const { return config_.join_caught_up && tracker_.find(id()) == nullptr; }
-  [[gnu::cold]] Index commit_while_joining(Index leader_commit, Index matched);
+  [[gnu::cold]] Index commit_while_joining(Epoch epoch, Index leader_commit, Index matched);
   Refusal handle_snapshot(const Message& message);
 
   // membership.cpp
   bool restore(const std::shared_ptr<const Snapshot>& snapshot);
-  ConfState switch_to(Configured configured);
+  // `at`: the index of the change or of the snapshot.
+  ConfState switch_to(Configured configured, Index at);
   // Never 0 or kNeedsNoAnswer. Grows with each change of the configuration in a leader's term.
   std::uint64_t new_stay() const { return kNeedsNoAnswer + 1 + log_.last_index().value(); }
   void applied_to(Index index, std::uint64_t size);
@@ -295,6 +319,10 @@ class Core {
   // On a leader that lost its vote: the entry that a majority must hold before it steps down. Otherwise 0.
   Index farewell_;
   Index join_at_;  // while is_joining(): the commit index to reach first; 0 if no leader has named one
+  Epoch epoch_;    // of the configuration in force; 0 without the fix "incarnations"
+  Epoch leaders_epoch_;  // the newest that a leader has sent
+  bool has_durable_term_ = false;
+  Index durable_commit_;
   std::uint64_t uncommitted_size_ = 0;  // bytes of payload; 0 if there is no limit
   bool append_due_ = false;
   bool round_due_ = false;  // a round of heartbeats, for waiting reads
@@ -304,7 +332,7 @@ class Core {
   int election_elapsed_ = 0;
   int heartbeat_elapsed_ = 0;
   int randomized_election_timeout_ = 0;
-  // Ticks after a restart during which it grants no vote. A leader heard before the restart may rely on that.
+  // Ticks after a restart or a change of term during which it grants no vote. A leader heard before may rely on that.
   int forgetful_ticks_ = 0;
 
   std::vector<Message> messages_;
@@ -314,17 +342,34 @@ class Core {
   std::size_t traced_after_append_ = 0;
 };
 
+// A message that promises something must wait until the promise is durable. With synchronous writes all messages wait.
+inline bool Core::waits_for_sync(MessageType type) const {
+  switch (type) {
+    case MessageType::MsgAppResp:
+    case MessageType::MsgVoteResp:
+    case MessageType::MsgPreVoteResp:
+      return true;
+    case MessageType::MsgVote:
+      // Otherwise the others' votes can elect a candidate whose disk knows nothing of the term. After a power failure
+      // it wins the same term again, and appends different entries with the same indexes and terms.
+      return config_.async_storage_writes && config_.fixes.has("sync_before_campaign") &&
+             !makes(Bug::CampaignBeforeSync);
+    case MessageType::MsgHeartbeatResp:
+      return awaits_term_sync();
+    default:
+      return false;
+  }
+}
+
 inline Message& Core::compose(MessageType type, NodeId to) {
-  // An answer that promises something (a vote, an append) must wait until the promise is durable.
-  constexpr MessageTypes kPromises{MessageType::MsgAppResp, MessageType::MsgVoteResp,
-                                   MessageType::MsgPreVoteResp};
-  const bool promises = kPromises.contains(type);
+  const bool promises = waits_for_sync(type);
   CHECK(promises || to != id(), describe(type), " to itself");
   Message& message = (promises ? messages_after_append_ : messages_).emplace_back();
   message.type = type;
   message.to = to;
   message.from = id();
   message.term = term_;
+  if (is_request(type)) message.epoch = epoch_;
   return message;
 }
 

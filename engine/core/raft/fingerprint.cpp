@@ -26,8 +26,8 @@ void Inflights::add_to(base::Hasher& hasher) const {
 void ReadOnly::add_to(base::Hasher& hasher) const {
   hasher.add(last_);
   for (const auto* reads : {&rounds_, &held_}) {
-    hasher.add(reads->size());
-    for (const Round& round : *reads) {
+    hasher.add(reads->all().size());
+    for (const auto& [position, round] : reads->all()) {
       hasher.add(round.number, round.read_index.value());
       hasher.add(round.read.from.value(), round.read.context);
     }
@@ -39,7 +39,9 @@ void Core::add_to(base::Hasher& hasher) const {
   hasher.add(term_.value(), vote_.value());
   hasher.add(leader_.value(), forgetful_ticks_ > 0 ? 1 : 0);
   hasher.add(describe(tracker_.config));
-  hasher.add(join_at_.value());
+  hasher.add(join_at_.value(), awaits_term_sync() ? 1 : 0);
+  hasher.add(epoch_.value(), newest_epoch().value());
+  hasher.add(std::max(durable_commit_, log_.applied()).value());
   read_only_.add_to(hasher);
 
   hasher.add(log_.first_index().value(), log_.tail().offset().value());

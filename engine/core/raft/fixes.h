@@ -1,7 +1,7 @@
 #pragma once
-// Fixes: every change of behaviour since the first release, in one table. Programs want all of them
-// (Config::recommended(), and the default of member::Options). A simulation has those of its scenario's version, so
-// that a recorded run replays with the same digest for ever.
+// Fixes: every change of behaviour since the first release, in one table. Config and member::Options have all of them
+// by default. A simulation has those of its scenario's version, so that a recorded run replays with the same digest for
+// ever.
 //
 // To add a fix, add its row, and guard its code with `fixes.has("its_name")`. The name is checked at compile time.
 
@@ -28,6 +28,20 @@ inline constexpr FixRow kFixes[] = {
     {"join_caught_up", 4},
     {"merge_held_reads", 4},
 
+    // The core, without a flag.
+    // RequestVote, and the candidate's timer, wait until its term, vote and log are durable.
+    {"sync_before_campaign", 8},
+    // With leases, heartbeats' replies wait for the first durable term. So term 0 proves that nothing was promised.
+    {"sync_before_heartbeat_reply", 8},
+    // A membership change is applied only once the commit index that covers it is durable.
+    {"sync_before_change", 8},
+    {"incarnations", 8},  // a new machine is not mistaken for its predecessor, see raft::Epoch
+    {"change_once", 8},   // a forwarded membership change is refused after any later change
+    {"snapshot_fences_changes",
+     8},                        // older changes and snapshots stop while a leader's snapshot is installed
+    {"lease_needs_wait", 8},    // there is no lease without Config::wait_after_restart
+    {"keep_lease_promise", 8},  // a follower withholds its vote for the whole lease, even in a newer term
+
     // The member.
     {"vote_file", 3},  // a simulated disk keeps term and vote in a second file, as a real one does
     {"repeat_reads_together", 5},  // one request repeats all waiting reads
@@ -36,6 +50,7 @@ inline constexpr FixRow kFixes[] = {
     {"snapshot_after_joining",
      6},                           // a joiner gets no snapshot from the time of a former member with its id
     {"retry_joiner_snapshot", 7},  // a snapshot that a new member needs is tried again after a disk error
+    {"reads_carry_epoch", 8},      // a reply to a predecessor's read fits no read of a new machine
 
     // The simulator.
     {"ordered_links", 2},  // links deliver in order by default
@@ -50,6 +65,9 @@ inline constexpr FixRow kFixes[] = {
     {"one_network", 7},          // `check` times packets and draws random faults as a world does
     // set_link, set_disk and set_process keep the settings that they leave out
     {"partial_settings", 7},
+    {"sessions_expire",
+     8},                  // clients set kv::Command::since, so the retry of an expired session is refused
+    {"check_causes", 8},  // the safety checks of sim/checkers_causes.cpp, and all of sim::kDurableFirst
 };
 
 // One row of kFixes.

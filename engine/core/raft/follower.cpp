@@ -9,6 +9,7 @@ namespace raftarium::raft {
 void Core::hear_leader(const Message& message) {
   election_elapsed_ = 0;
   leader_ = message.from;
+  leaders_epoch_ = std::max(leaders_epoch_, message.epoch);
 }
 
 // Passes a proposal or a read on to the leader, without a term, as if it had been made there.
@@ -111,11 +112,15 @@ Refusal Core::step_candidate(const Message& message) {
   return Refusal::None;
 }
 
-// A leader sends only to members of its configuration, so its commit index is beyond the entry that added this one.
-// Going there in one step skips all earlier configurations in which a former member had this id. The first index that
-// it hears stays the aim, because a busy leader may always be ahead.
-Index Core::commit_while_joining(Index leader_commit, Index matched) {
-  if (join_at_.is_zero()) join_at_ = leader_commit;
+// A leader sends only to members of its configuration, so its epoch is beyond the entry that added this one. Going
+// there in one step skips all earlier configurations in which a former member had this id. Without an epoch, the first
+// commit index that it hears stays the aim, because a busy leader may always be ahead.
+Index Core::commit_while_joining(Epoch epoch, Index leader_commit, Index matched) {
+  if (!epoch.is_zero()) {
+    join_at_ = std::max(join_at_, Index(epoch.value() - 1));
+  } else if (join_at_.is_zero()) {
+    join_at_ = leader_commit;
+  }
   const Index commit = std::min(leader_commit, matched);
   if (commit < join_at_) return Index();
   join_at_ = Index();
@@ -131,7 +136,7 @@ Refusal Core::handle_append(const Message& message) {
     if (makes(Bug::StaleAppendTruncates)) cut_after(message);
     Index commit = message.commit;
     if (is_joining() && log_.matches(prev))
-      commit = commit_while_joining(commit, prev.index + message.entries.size());
+      commit = commit_while_joining(message.epoch, commit, prev.index + message.entries.size());
     const Index last_before = log_.last_index();
     const auto done = makes(Bug::ConflictKept) ? append_beyond(message)
                                                : log_.maybe_append(prev, commit, message.entries);
@@ -208,7 +213,13 @@ Refusal Core::handle_heartbeat(const Message& message) {
     return Refusal::None;
   }
   Index commit = message.commit;
-  if (is_joining()) commit = commit_while_joining(std::max(commit, message.reject_hint), commit);
+  if (is_joining()) {
+    // Without Config::incarnation, a predecessor may have acknowledged these entries. But a log that ends in the
+    // leader's term is a prefix of the leader's.
+    const bool matches = log_.last_id().term == term_ || !config_.fixes.has("incarnations");
+    commit = commit_while_joining(message.epoch, std::max(commit, message.reject_hint),
+                                  matches ? commit : Index());
+  }
   const bool news = commit > log_.committed();
   if (explains()) decide(Rule::HeartbeatCommit, news, message.from, {news}, {commit, log_.committed()});
   log_.commit_to(commit);

@@ -1,5 +1,7 @@
 #include "raft/inspection.h"
 
+#include <algorithm>
+
 #include "raft/core.h"
 
 namespace raftarium::raft {
@@ -7,7 +9,7 @@ namespace raftarium::raft {
 std::optional<OpenReadRound> oldest_read_round(const RawNode& node) {
   const Core& core = node.core();
   if (core.read_only().empty()) return std::nullopt;
-  const ReadOnly::Round& oldest = core.read_only().rounds().front();
+  const ReadOnly::Round& oldest = core.read_only().oldest();
   OpenReadRound round{oldest.read_index, oldest.number, {}};
   for (const Progress& peer : core.tracker().progress) {
     if (peer.id == core.id() || peer.heard >= oldest.number) round.confirmed.push_back(peer.id);
@@ -16,6 +18,14 @@ std::optional<OpenReadRound> oldest_read_round(const RawNode& node) {
 }
 
 int lease_ticks_left(const RawNode& node) { return node.core().lease_ticks_left(); }
+
+bool upholds_lease(const RawNode& voter, const RawNode& leader) {
+  const Message request{.type = MessageType::MsgVote,
+                        .term = std::max(voter.term(), leader.term() + 1),
+                        .context = static_cast<std::uint64_t>(CampaignType::Election),
+                        .epoch = leader.core().epoch()};
+  return voter.core().is_held_off(request) || voter.core().is_for_predecessor(request);
+}
 
 bool is_installing_snapshot(const RawNode& node) { return node.core().log().tail().has_snapshot(); }
 

@@ -21,6 +21,9 @@ std::optional<OpenReadRound> oldest_read_round(const RawNode& node);
 // Ticks until the leader's lease ends, unless a quorum renews it. Returns 0 if there is no lease.
 int lease_ticks_left(const RawNode& node);
 
+// Whether `voter` would ignore a request to vote for a successor of `leader`.
+bool upholds_lease(const RawNode& voter, const RawNode& leader);
+
 // Whether the member has accepted a leader's snapshot that is not durable yet.
 bool is_installing_snapshot(const RawNode& node);
 

@@ -136,6 +136,11 @@ void Core::push_own(std::span<base::Bytes> payloads) {
   }
 }
 
+// A late copy of a change must not undo later ones, such as a removal after the member was added again.
+bool Core::is_outdated(const Message& proposal) const {
+  return !proposal.epoch.is_zero() && proposal.epoch < epoch_;
+}
+
 // A proposal that came as a message, possibly from a follower. It may contain configuration changes.
 Refusal Core::leader_propose(const Message& message) {
   CHECK(!message.entries.empty(), "a proposal without entries");
@@ -152,6 +157,7 @@ Refusal Core::leader_propose(const Message& message) {
     Refusal refusal = Refusal::BadConfChange;
     if (change)
       refusal = pending > log_.applied() ? Refusal::ConfChangePending : check_conf_change(*change);
+    if (refusal == Refusal::None && is_outdated(message)) refusal = Refusal::ConfChangeOutdated;
     if (explains()) {
       decide(Rule::OneChange,
              refusal == Refusal::None || (change && config_.disable_conf_change_validation), kNone,
@@ -553,6 +559,7 @@ void Core::on_read_index(const Message& message) {
 // message arrives, so there is no lease after sending one (etcd-io/raft 99).
 bool Core::has_lease() const {
   if (role_ != Role::Leader || !config_.check_quorum) return false;
+  if (!config_.wait_after_restart && config_.fixes.has("lease_needs_wait")) return false;
   if (lead_transferee_ != kNone || has_given_way_) return false;
   if (!committed_in_term() && !makes(Bug::ReadBeforeCommit)) return false;
   return read_only_.is_recent(heard_by_quorum(), config_.election_ticks - 1);
@@ -607,7 +614,7 @@ void Core::answer_read(const PendingRead& read, Index read_index) {
 
 void Core::answer_confirmed_reads() {
   if (explains() && !read_only_.empty()) {
-    const ReadOnly::Round& oldest = read_only_.rounds().front();
+    const ReadOnly::Round& oldest = read_only_.oldest();
     const bool confirmed = heard_by_quorum() >= oldest.number;
     decide_quorum(Rule::ReadConfirm, confirmed, {confirmed}, {oldest.read_index},
                   heard_heartbeat(oldest.number));

@@ -225,6 +225,8 @@ class RaftLog {
   }
   void accept_applying(std::size_t count, std::uint64_t size, bool allow_unstable);
   void applied_to(Index index, std::uint64_t size);
+  // Without `allow_unstable`, hands out no committed entry after `last`. kMaxIndex lifts the limit.
+  void limit_applying(Index last) { apply_limit_ = last; }
 
   void restore(std::shared_ptr<const Snapshot> snapshot);
   Storage::SnapshotResult snapshot() const;
@@ -238,7 +240,7 @@ class RaftLog {
   // Appends the entries that the log lacks, and returns their number.
   std::size_t add_missing(const Entries& entries);
   Index max_appliable(bool allow_unstable) const {
-    return allow_unstable ? committed_ : std::min(committed_, tail_.offset() - 1);
+    return allow_unstable ? committed_ : std::min({committed_, tail_.offset() - 1, apply_limit_});
   }
 
   const Storage* storage_;
@@ -246,6 +248,7 @@ class RaftLog {
   Index committed_;
   Index applying_;
   Index applied_;
+  Index apply_limit_ = kMaxIndex;
   std::uint64_t max_applying_size_;
   std::uint64_t applying_size_ = 0;
   bool applying_paused_ = false;

@@ -8,6 +8,9 @@
 namespace raftarium::raft {
 
 ConfState Core::apply_conf_change(const ConfChange& change, Index at) {
+  // With asynchronous writes, a snapshot can overtake the changes that it covers.
+  const bool is_covered = log_.tail().has_snapshot() || (!at.is_zero() && at < log_.first_index());
+  if (is_covered && config_.fixes.has("snapshot_fences_changes")) return tracker_.config.conf_state();
   const Changer changer(tracker_, log_.last_index());
   auto next = [&] {
     if (change.leave_joint()) return changer.leave_joint();
@@ -27,7 +30,7 @@ ConfState Core::apply_conf_change(const ConfChange& change, Index at) {
   for (Progress& peer : next->progress) {
     if (tracker_.find(peer.id) == nullptr) peer.added_at = at;
   }
-  ConfState state = switch_to(std::move(*next));
+  ConfState state = switch_to(std::move(*next), at.is_zero() ? log_.applying() : at);
   trace_sent();
   return state;
 }
@@ -37,7 +40,14 @@ Index Core::added_at(NodeId peer) const {
   return progress == nullptr ? Index() : progress->added_at;
 }
 
-ConfState Core::switch_to(Configured configured) {
+Epoch Core::incarnation_for(NodeId peer) const {
+  const Progress* progress = tracker_.find(peer);
+  if (progress == nullptr) return epoch_;
+  return progress->added_at.is_zero() ? Epoch() : epoch_at(progress->added_at);
+}
+
+ConfState Core::switch_to(Configured configured, Index at) {
+  if (config_.fixes.has("incarnations")) epoch_ = epoch_at(at);
   if (traces()) trace_configuration(configured.config.conf_state());
   for (Progress& peer : configured.progress) {
     if (tracker_.find(peer.id) != nullptr) continue;
@@ -147,7 +157,7 @@ bool Core::restore(const std::shared_ptr<const Snapshot>& snapshot) {
   }
   if (explains()) decide(Rule::SnapshotInstall, true, leader_, {true}, {snapshot->index, snapshot->term});
   log_.restore(snapshot);
-  switch_to(std::move(*configured));
+  switch_to(std::move(*configured), snapshot->index);
   observe([&] {
     return Event{.kind = Event::Kind::SnapshotRestored, .entry = {snapshot->term, snapshot->index}};
   });

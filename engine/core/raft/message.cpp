@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace raftarium::raft {
@@ -45,6 +46,14 @@ const char* mistake_in_snapshot(const Message& message) {
   if (snapshot->term > message.term) return "a snapshot with a term up to the sender's";
   if (snapshot->conf_state.voters.empty()) return "a snapshot with a voter";
   return nullptr;
+}
+
+// The field whose place the epoch takes in the encoding. Null if this type has no epoch.
+Index Message::*place_of_epoch(MessageType type) {
+  constexpr MessageTypes kOthers{MessageType::MsgProp, MessageType::MsgVoteResp,
+                                 MessageType::MsgPreVoteResp};
+  if (type == MessageType::MsgHeartbeat) return &Message::index;
+  return is_request(type) || kOthers.contains(type) ? &Message::reject_hint : nullptr;
 }
 
 void put(std::string& out, std::uint64_t value) {
@@ -170,9 +179,12 @@ void encode(const Message& message, std::string& out) {
   out += static_cast<char>(kMessageVersion);
   out += static_cast<char>(message.type);
   out += static_cast<char>((message.reject ? kReject : 0) | (has_snapshot ? kHasSnapshot : 0));
+  const auto or_epoch = [&](Index Message::*field) {
+    return field == place_of_epoch(message.type) ? message.epoch.value() : (message.*field).value();
+  };
   for (const std::uint64_t number :
        {message.to.value(), message.from.value(), message.term.value(), message.log_term.value(),
-        message.index.value(), message.commit.value(), message.reject_hint.value(), message.context,
+        or_epoch(&Message::index), message.commit.value(), or_epoch(&Message::reject_hint), message.context,
         message.commit_term.value(), std::uint64_t{message.entries.size()}}) {
     put(out, number);
   }
@@ -233,6 +245,8 @@ base::Result<Message> decode_message(const base::Bytes& bytes) {
   message.reject_hint = Index(in.number("an index"));
   message.context = in.number("a context");
   message.commit_term = Term(in.number("a term"));
+  if (const auto place = place_of_epoch(message.type))
+    message.epoch = Epoch(std::exchange(message.*place, Index()).value());
   if (message.index > kMaxIndex) in.fail("an index of at most 2^62");
   const bool follow = message.type == MessageType::MsgApp;
   message.entries = read_entries(in, follow ? std::optional(message.index) : std::nullopt);

@@ -6,6 +6,9 @@
 // entry has its term, its type in one byte, the size of its payload, and the payload. Indexes are left out, because
 // the entries of an append follow `index`. A snapshot comes last, if the flags announce one.
 //
+// The epoch takes the place of a number that its type of message does not use, and that older releases ignore: `index`
+// in a heartbeat, otherwise `reject_hint`.
+//
 // Two transports exchange their kMessageVersion when they connect, and both write the lower one.
 
 #include <cstdint>

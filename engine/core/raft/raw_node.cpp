@@ -58,6 +58,8 @@ const char* describe(Refusal refusal) {
       "only the leader accepts a command without a session",
       "the snapshot's file is missing or incomplete",
       "the command is too large",
+      "it was meant for an earlier machine with this id",
+      "the configuration has changed since this change was proposed",
   };
   return kTexts.at(static_cast<std::size_t>(refusal));
 }
@@ -162,13 +164,18 @@ Refusal RawNode::propose_conf_change(const ConfChange& change) {
   Entry entry;
   entry.type = change.v1 ? EntryType::ConfChange : EntryType::ConfChangeV2;
   entry.data = encode(change);
-  return raft_->step({.type = MessageType::MsgProp, .from = id(), .entries = std::vector<Entry>{entry}});
+  return raft_->step({.type = MessageType::MsgProp,
+                      .from = id(),
+                      .entries = std::vector<Entry>{entry},
+                      .epoch = raft_->config().fixes.has("change_once") ? epoch_at(commit()) : Epoch()});
 }
 
 ConfState RawNode::apply_conf_change(const ConfChange& change, Index at) {
   return raft_->apply_conf_change(change, at);
 }
 Index RawNode::added_at(NodeId peer) const { return raft_->added_at(peer); }
+Epoch RawNode::epoch() const { return raft_->newest_epoch(); }
+Epoch RawNode::incarnation_for(NodeId peer) const { return raft_->incarnation_for(peer); }
 
 Refusal RawNode::step(const Message& message) {
   if (is_storage_thread(message.from)) return raft_->step(message);
@@ -188,6 +195,10 @@ Refusal RawNode::step(const Message& message) {
   // Members do not send these to themselves, so such a message was misrouted.
   constexpr MessageTypes kFromLeader{MessageType::MsgApp, MessageType::MsgHeartbeat, MessageType::MsgSnap};
   if (message.from == id() && kFromLeader.contains(message.type)) return Refusal::UnknownPeer;
+  if (raft_->is_for_predecessor(message)) [[unlikely]] {
+    raft_->ignore(message, Refusal::OtherIncarnation);
+    return Refusal::OtherIncarnation;
+  }
   if (is_response(message.type) && raft_->tracker().find(message.from) == nullptr) {
     if (raft_->explains()) raft_->decide(Rule::UnknownPeer, message.from, {});
     return Refusal::UnknownPeer;
@@ -277,13 +288,18 @@ void RawNode::ready(Ready& ready) {
   }
   // Sync the commit index of a configuration change before it is applied. After a crash, a member that forgot the
   // change could need the vote of a member that has left.
-  if (!async && raft_->config().see_successors_through && changes_configuration(ready.committed_entries)) {
+  const bool syncs_commit =
+      async ? hold_back_change(ready)
+            : raft_->config().see_successors_through && changes_configuration(ready.committed_entries);
+  if (syncs_commit) [[unlikely]] {
     ready.must_sync = true;
+    // An earlier Ready may have written this commit index without a sync, and storage skips an empty write.
+    ready.hard_state = previous_hard_;
   }
   // Only asynchronous writes need this size, because otherwise all is applied before the next Ready.
   const std::uint64_t committed_size = async ? ready.committed_entries.total_size() : 0;
   if (async) {
-    add_storage_messages(ready, committed_size);
+    add_storage_messages(ready, committed_size, syncs_commit);
   } else {
     plan_advance(ready);
   }
@@ -296,6 +312,18 @@ void RawNode::ready(Ready& ready) {
   }
 }
 
+bool RawNode::hold_back_change(Ready& ready) {
+  if (!raft_->config().fixes.has("sync_before_change")) return false;
+  Entries& entries = ready.committed_entries;
+  const Entry* change = std::find_if(entries.begin(), entries.end(), [&](const Entry& entry) {
+    return entry.type != EntryType::Normal && entry.index > raft_->durable_commit();
+  });
+  if (change == entries.end()) return false;
+  raft_->log().limit_applying(change->index - 1);
+  entries = entries.sub(0, static_cast<std::size_t>(change - entries.begin()));
+  return true;
+}
+
 void RawNode::tell_sent(const Message& message) const {
   if (is_storage_thread(message.to)) {
     for (const Message& response : message.responses) tell_sent(response);
@@ -306,7 +334,7 @@ void RawNode::tell_sent(const Message& message) const {
 
 // Whether the core must be told when this Ready is durable.
 bool RawNode::append_response_needed(const Ready& ready) const {
-  return raft_->log().tail().has_entries() || ready.snapshot;
+  return raft_->log().tail().has_entries() || ready.snapshot || raft_->awaits_term_sync();
 }
 
 // Tells the core what has become durable. If the term has changed by then, the core ignores this, because the entries
@@ -332,7 +360,7 @@ Message RawNode::apply_response(const Ready& ready, std::uint64_t size) const {
 }
 
 // Asynchronous storage writes: adds the work as messages, each with the responses to deliver when it is done.
-void RawNode::add_storage_messages(Ready& ready, std::uint64_t committed_size) {
+void RawNode::add_storage_messages(Ready& ready, std::uint64_t committed_size, bool syncs_commit) {
   std::vector<Message>& promises = raft_->messages_after_append();
   if (!ready.entries.empty() || !ready.hard_state.is_empty() || ready.snapshot || !promises.empty()) {
     Message message{.type = MessageType::MsgStorageAppend, .to = kAppendThread, .from = id()};
@@ -342,7 +370,8 @@ void RawNode::add_storage_messages(Ready& ready, std::uint64_t committed_size) {
     message.commit = ready.hard_state.commit;
     message.snapshot = ready.snapshot;
     std::vector<Message> responses = std::exchange(promises, {});
-    if (append_response_needed(ready)) responses.push_back(append_response(ready));
+    if (syncs_commit || append_response_needed(ready)) responses.push_back(append_response(ready));
+    if (syncs_commit) responses.back().commit = message.commit;
     message.responses = std::move(responses);
     ready.messages.push_back(std::move(message));
   }

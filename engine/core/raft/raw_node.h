@@ -60,7 +60,7 @@ struct Config {
   bool pre_vote = false;      // ask before raising the term (dissertation §9.6)
   ReadOnlyMode read_only = ReadOnlyMode::Safe;
   // After a restart, grant no vote for one election timeout: a leader that this member heard just before may rely on
-  // its lease. Always on with LeaseBased. Also needed for reads with RawNode::has_lease().
+  // its lease. Always on with LeaseBased. Without it, RawNode::has_lease() is never true.
   bool wait_after_restart = false;
   bool async_storage_writes = false;
   // Send what is proposed or committed between two Readies in one append to each peer, and confirm all reads with one
@@ -75,39 +75,48 @@ struct Config {
   // committed, and then hand over. Votes also tell what is committed. Without both, healthy members could wait
   // forever for the vote of a member that has left. False: as in etcd, such a leader steps down at once with
   // step_down_on_removal, and otherwise not at all.
-  bool see_successors_through = false;
+  bool see_successors_through = true;
   bool step_down_on_removal = false;
   // Answer the leader of an older term, so that it steps down (Figure 2, AppendEntries, rule 1). False: as in etcd,
   // only with check_quorum or pre_vote. Otherwise the next vote request tells the leader, but a learner never sends
   // one.
-  bool answer_older_leaders = false;
+  bool answer_older_leaders = true;
   // Number each stay of a member in the configuration, and ignore answers to appends of an earlier stay. False: as in
   // etcd, a late answer can make the leader believe that a new member has the entries of a removed one with the same id
   // (etcd-io/raft 349).
-  bool number_stays = false;
+  bool number_stays = true;
   // If a follower rejects an entry that it had confirmed, ask again after its next heartbeat. False: as in etcd, ask at
   // once, which never ends if the follower has lost its log.
-  bool patient_probes = false;
+  bool patient_probes = true;
   // After a rejection, answers to earlier appends neither end the probing nor begin it again. Needs number_stays.
   // False: as in etcd, late answers do both, and each time the whole window is sent again. On links that reorder, that
   // floods the network.
-  bool number_setbacks = false;
+  bool number_setbacks = true;
   // A member outside its own configuration commits nothing until it has caught up with its leader. False: as in etcd, a
   // new machine with an old id applies the old configurations one by one, and can elect itself in one of them.
-  bool join_caught_up = false;
+  bool join_caught_up = true;
   // Reads that wait for the leader's first commit are kept once, however often they are asked, and share one round of
   // heartbeats. False: as in etcd, each copy is kept and gets a round, so a long wait ends in a burst.
-  bool merge_held_reads = false;
+  bool merge_held_reads = true;
   std::uint64_t seed = 0;  // for the randomised election timeout
   Bugs bugs{};             // deliberate mistakes for lessons and tests
   // The longest election timeout, inclusive; >= election_ticks. 0: 2 * election_ticks - 1, as in etcd.
   int election_max_ticks = 0;
-  Fixes fixes{};  // set by use_fixes()
+  // Only replays of older behaviour, and tests, want fewer. Fixes() is etcd's behaviour.
+  Fixes fixes = Fixes::all();
+  // For a new machine with an id that was used before: the highest RawNode::incarnation_for() of the other members.
+  // Give the same value at each restart. The machine then neither helps a member that still counts on its predecessor,
+  // nor takes that one's place. 0: the id is new.
+  Epoch incarnation{};
+  // Internal: the fixes that the flags above were last set from. Where `fixes` differs, it overrides the flag.
+  Fixes fixes_in_flags = Fixes::all();
 
-  // Every fix, and the settings that most programs want. The defaults above are etcd's behaviour instead.
+  // The settings that most programs want.
   static Config recommended(NodeId id = {});
   // Turns exactly these fixes on, including those that have a flag above.
   void use_fixes(Fixes chosen);
+  // Updates the flags after an assignment to `fixes`. The core does this with its own copy.
+  void update_flags();
 };
 
 enum class Refusal : std::uint8_t {
@@ -138,6 +147,8 @@ enum class Refusal : std::uint8_t {
   NeedsSession,        // a command without a session on a member that does not lead (member/requests.h)
   SnapshotNotHere,     // a snapshot with stored_bytes arrived before its file
   TooLarge,            // a command with more bytes than the state machine or the log accepts
+  OtherIncarnation,    // the message was meant for an earlier machine with this id
+  ConfChangeOutdated,  // a forwarded change that was proposed before the last change took effect
 };
 const char* describe(Refusal refusal);
 
@@ -373,6 +384,12 @@ class RawNode {
   ConfState apply_conf_change(const ConfChange& change, Index at = {});
   // Returns the `at` of the change that added this member, or 0. Make a snapshot that is at least as new.
   Index added_at(NodeId peer) const;
+  // The newest epoch that this member has reached, or heard from a leader. Once a leader has added this machine, that
+  // is beyond all epochs of its predecessors. Put it into whatever a successor must not repeat, such as read contexts.
+  Epoch epoch() const;
+  // Config::incarnation for a new machine with this id, as far as this member knows. Ask after the old machine's
+  // removal, and before the id is added again: snapshots do not record when that was.
+  Epoch incarnation_for(NodeId peer) const;
   // Handles a message from a peer or a storage thread. Peers may send anything: messages that no correct member sends
   // are refused.
   Refusal step(const Message& message);
@@ -433,7 +450,9 @@ class RawNode {
   };
 
   explicit RawNode(std::unique_ptr<Core> raft);
-  void add_storage_messages(Ready& ready, std::uint64_t committed_size);
+  // Returns true if it has held a change back, for which this Ready must sync the commit index.
+  bool hold_back_change(Ready& ready);
+  void add_storage_messages(Ready& ready, std::uint64_t committed_size, bool syncs_commit);
   inline void plan_advance(Ready& ready);
   void hand_out_promises(Ready& ready);
   bool append_response_needed(const Ready& ready) const;

@@ -49,6 +49,15 @@ using Term = Ordinal<struct TermTag>;      // 0: before any election (§5.1)
 using Index = Ordinal<struct IndexTag>;    // position in the log, from 1; 0: before the first entry
 using NodeId = Ordinal<struct NodeIdTag>;  // a member, from 1; 0: none
 
+// Names a configuration by its place in the committed log: one more than the index of the change or the snapshot that
+// it comes from. 0: unknown.
+//
+// An id can be removed and given to a new machine, but within one epoch it means one machine. So an id and an epoch
+// are a machine's identity. Requests carry the epoch in which their sender found the receiver, and a new machine knows
+// its own first epoch (Config::incarnation). Whatever is older was meant for a predecessor.
+using Epoch = Ordinal<struct EpochTag>;
+constexpr Epoch epoch_at(Index index) { return Epoch(index.value() + 1); }
+
 inline constexpr NodeId kNone{0};
 // No log grows this long. A larger index comes from damage or malice, and arithmetic on it could wrap.
 inline constexpr Index kMaxIndex{std::uint64_t{1} << 62U};
@@ -408,6 +417,9 @@ struct Message {
   std::shared_ptr<const Snapshot> snapshot{};
   // MsgStorageAppend, MsgStorageApply: messages to deliver once the entries are durable or applied.
   Responses responses{};
+  // Requests of leaders and candidates: the sender's epoch, which votes repeat. A forwarded membership change: the
+  // epoch at its proposer's commit index. Members of older releases leave it 0.
+  Epoch epoch{};
 };
 
 // Sets of message types.
@@ -435,6 +447,13 @@ constexpr bool is_local(MessageType type) {
                                 MessageType::MsgStorageApply,
                                 MessageType::MsgStorageApplyResp};
   return kLocal.contains(type);
+}
+// Messages that their sender addresses to a member of its configuration.
+constexpr bool is_request(MessageType type) {
+  constexpr MessageTypes kRequests{MessageType::MsgApp,     MessageType::MsgHeartbeat,
+                                   MessageType::MsgSnap,    MessageType::MsgVote,
+                                   MessageType::MsgPreVote, MessageType::MsgTimeoutNow};
+  return kRequests.contains(type);
 }
 constexpr bool is_response(MessageType type) {
   constexpr MessageTypes kResponses{MessageType::MsgAppResp,           MessageType::MsgVoteResp,

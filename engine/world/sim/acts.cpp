@@ -16,6 +16,10 @@ namespace {
 
 using raft::NodeId;
 
+bool is_leading(const Replica& r) {
+  return r.member().running() && r.member().node().role() == raft::Role::Leader;
+}
+
 }  // namespace
 
 void World::schedule(TimeUs time_us, const Command& command, std::uint32_t action) {
@@ -158,12 +162,15 @@ void World::execute(const Command& asked, std::uint32_t action) {
       break;
     case Kind::Pause:
       faults_.add(Fault::Paused);
+      checkers_.clocks_disagree();
       replica(command.node).process = ProcessState::Paused;
       break;
     case Kind::Resume:
       resume(replica(command.node));
       break;
     case Kind::Timeout:
+      // A timer that runs out early is like a clock that jumps, but only a lease that has begun can notice it.
+      if (std::any_of(replicas_.begin(), replicas_.end(), is_leading)) checkers_.clocks_disagree();
       replica(command.node).member().campaign();
       pump(replica(command.node));
       break;
@@ -187,6 +194,7 @@ void World::execute(const Command& asked, std::uint32_t action) {
       break;
     case Kind::Drift: {
       faults_.add(Fault::ClockDrift);
+      checkers_.clocks_disagree();
       Replica& r = replica(command.node);
       set_drift(r, command.drift_ppm);
       ++r.life;  // invalidates the tick that was scheduled at the old rate
@@ -269,6 +277,7 @@ Command World::with_kept_values(const Command& command) const {
 }
 
 void World::damage(const Command& command) {
+  checkers_.note_other_cause();
   storage::MemoryDisk& disk = *replica(command.node).machine.simulated();
   if (command.zeroed) {
     faults_.add(Fault::Zeroed);
@@ -303,6 +312,7 @@ void World::reconfigure(Replica& r, const Command& command) {
     change.changes.push_back({type, single.node});
   }
   const raft::Refusal refusal = r.member().propose_conf_change(change);
+  if (refusal == raft::Refusal::None) checkers_.change_proposed(change);
   pump(r);
   const bool told = refusal == raft::Refusal::None || refusal == raft::Refusal::ConfChangePending ||
                     refusal == raft::Refusal::MustLeaveJointFirst || refusal == raft::Refusal::NotInJoint ||
@@ -316,6 +326,7 @@ void World::reconfigure(Replica& r, const Command& command) {
 // All ticks in the skipped time happen at once.
 void World::jump(Replica& r, TimeUs by_us) {
   faults_.add(Fault::ClockJump);
+  checkers_.clocks_disagree();
   if (r.stands_still()) return;
   for (TimeUs ticks = by_us / r.tick_period_us; ticks > 0; --ticks) r.member().tick();
   ++r.life;
@@ -326,7 +337,7 @@ void World::jump(Replica& r, TimeUs by_us) {
 void World::stop(Replica& r, member::Unsynced unsynced) {
   r.machine.crash(unsynced, random(r.streams.crash).generator());
   r.process = ProcessState::Crashed;
-  if (checking_) checkers_.stopped(r.member().id());
+  if (checking_) checkers_.stopped(r.member());
   r.stopped_by.clear();
   r.sync.reset();
   clients_.forget_work(r.member().id(), now_us_);
@@ -343,7 +354,7 @@ void World::stop(Replica& r, member::Unsynced unsynced) {
 // The member becomes a new machine with the old name, without its votes and entries. `joins`: it waits to be added.
 void World::wipe(Replica& r, bool joins) {
   faults_.add(Fault::Wiped);
-  if (auto status = r.machine.wipe(joins); !status) {
+  if (auto status = r.machine.wipe(joins, joins ? r.next_incarnation : raft::Epoch()); !status) {
     tell(Event::Kind::StorageFailed, r.member().id()).text = status.error().message;
     return;
   }
@@ -351,7 +362,8 @@ void World::wipe(Replica& r, bool joins) {
   r.was_wiped_to_join = joins;
   r.stopped_by.clear();
   if (checking_) {
-    checkers_.wiped(r.member().id(), now_us_, moment(), [this](NodeId node) { return durable_log(node); });
+    checkers_.wiped(
+        r.member().id(), now_us_, moment(), [this](NodeId node) { return durable_log(node); }, joins);
   }
 }
 
@@ -371,6 +383,11 @@ void World::restart(Replica& r, bool alone) {
     return;
   }
   r.stopped_by.clear();
+  if (alone) {
+    // The new cluster's log may be shorter than the old one's.
+    for (Replica& other : replicas_) other.next_incarnation = raft::Epoch();
+    checkers_.forced_alone();
+  }
   if (checking_) {
     checkers_.restarted(r.member(), now_us_, moment(), [this](NodeId node) { return durable_log(node); });
   }

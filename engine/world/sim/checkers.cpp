@@ -25,11 +25,8 @@ std::uint64_t link(std::uint64_t before, const raft::Entry& entry) {
 
 }  // namespace
 
-Checkers::Checkers(std::size_t members, raft::EntryId first, bool compares_configurations, Wording wording)
-    : first_(first),
-      seen_(members + 1),
-      compares_configurations_(compares_configurations),
-      wording_(std::move(wording)) {}
+Checkers::Checkers(std::size_t members, raft::EntryId first, raft::Fixes fixes, Wording wording)
+    : first_(first), seen_(members + 1), fixes_(fixes), wording_(std::move(wording)) {}
 
 void Checkers::grow() {
   seen_.emplace_back();
@@ -40,6 +37,11 @@ void Checkers::grow() {
 
 void Checkers::violate(Property property, std::vector<raft::NodeId> nodes, std::uint64_t about,
                        std::string why, Fact earlier, Fact later, std::string corrected) {
+  // The other properties only warn that a new machine lacks what its predecessor had.
+  const bool is_harm = property != Property::MonotonicTerm && property != Property::Durability &&
+                       property != Property::OneVote;
+  if (is_harm && is_unexplained() && known_bugs_.empty() && seen_[later.node.value()].is_successor)
+    hit(KnownBug::MistakenIdentity, later.node);
   Violation violation{property,           now_us_,         event_, std::move(nodes), std::move(why),
                       std::move(earlier), std::move(later)};
   violation.about = about;
@@ -69,6 +71,7 @@ void Checkers::restarted(const member::Member& member, TimeUs now_us, std::uint6
   }
   if (seen.replaced && durable) check_replaced(node, durable);
   seen.replaced = false;
+  note_forgotten(member);
   if (seen.term < seen.promised) {
     violate(Property::MonotonicTerm, {node}, seen.promised.value(),
             wording_.say(frozen::kTermForgotten, "{0} replied in term {1} but restarts in term {2}", node,
@@ -123,8 +126,9 @@ void Checkers::observe(const member::Member& member, const member::Output& outpu
   event_ = event;
   const raft::NodeId id = member.id();
   Seen& seen = seen_[id.value()];
+  note_lease(member);
   if (output.is_only_messages() && is_as_seen(member)) {
-    if (!output.messages.empty()) check_promises(member, output.messages);
+    if (!output.messages.empty()) check_promises(member, output);
     check_matches(member, output);
     return;
   }
@@ -140,6 +144,7 @@ void Checkers::observe(const member::Member& member, const member::Output& outpu
   check_appended(id, output.appended);
   for (const raft::Event& e : output.events) {
     if (e.kind == Kind::BecameLeader) {
+      check_won_once(id, e.term);
       check_leader(id, e.term);
       check_complete(id, e.term);
       check_acknowledged(id, e.term);
@@ -155,7 +160,7 @@ void Checkers::observe(const member::Member& member, const member::Output& outpu
   check_applied(member, output.committed);
   check_effects(member, output.applied);
   check_store(member, output.committed);
-  check_promises(member, output.messages);
+  check_promises(member, output);
   check_matches(member, output);
 
   const raft::Term term = member.node().term();
@@ -207,7 +212,8 @@ void Checkers::check_truncated(raft::NodeId node, const member::Output& output) 
   for (const raft::Event& e : output.events) {
     if (e.kind == Kind::BecameFollower) still_leads = false;
     if (e.kind != Kind::LogTruncated) continue;
-    if (const auto led = leaders_.find(e.term); led != leaders_.end() && led->second.node == node) {
+    if (const auto led = elections_.leaders.find(e.term);
+        led != elections_.leaders.end() && led->second.node == node) {
       term = e.term;
       overwritten = e.entry.index;
     }
@@ -294,12 +300,11 @@ void Checkers::check_appended(raft::NodeId node, const std::vector<raft::Entry>&
 }
 
 void Checkers::check_leader(raft::NodeId node, raft::Term term) {
-  const auto [led, fresh] = leaders_.insert({term, {node, event_}});
-  const First& first = led->second;
+  const First first = elections_.win(term, {node, event_}).value_or(First{node, event_});
   Seen& seen = seen_[node.value()];
   const bool both_lead = seen_[first.node.value()].leads == term;
   // The violation is seen again only while both lead.
-  if (fresh || first.node == node || (!both_lead && seen.leads == term)) {
+  if (first.node == node || (!both_lead && seen.leads == term)) {
     seen.unrivalled = term;
     return;
   }
@@ -312,13 +317,12 @@ void Checkers::check_leader(raft::NodeId node, raft::Term term) {
               : text(name(node), " leads term ", term, ", which ", name(first.node), " had led before"));
 }
 
-// A new leader's log must contain everything that was committed before its election. A leader hears of its term
-// before anything is committed in that term. Only a leader of an older term may learn of its election late.
+// A new leader's log must contain everything that was committed before its election.
 void Checkers::check_complete(raft::NodeId node, raft::Term term) {
   const Seen& seen = seen_[node.value()];
   for (std::size_t at = committed_.size(); at-- > 0;) {
     const Committed& committed = committed_[at];
-    if (committed.in_term > term) continue;
+    if (!must_have_entry(term, committed.in_term)) continue;
     if (at >= seen.size() || link_at(seen, at) != committed.chain) {
       violate(Property::LeaderCompleteness, {node, committed.by}, term.value(),
               wording_.say(frozen::kLeaderLacksEntry,
@@ -414,11 +418,12 @@ void Checkers::commit(const member::Member& member, const raft::Entry& entry, Ch
   Committed committed{chain, entry.term, in_term, member.id()};
   committed.event = event_;
   apply(entry, committed);
+  if (entry.type != raft::EntryType::Normal) check_change_once(entry, member.id());
   committed_.append(committed);
   const auto open = chains_.find({entry.index, entry.term});
   if (open != chains_.end() && open->second.chain == chain) chains_.erase(open);
   // Leaders of later terms must have the entry already.
-  for (auto later = leaders_.upper_bound(in_term); later != leaders_.end(); ++later) {
+  for (auto later = elections_.leaders.upper_bound(in_term); later != elections_.leaders.end(); ++later) {
     const First& led = later->second;
     const Seen& leader = seen_[led.node.value()];
     if (at < leader.size() && link_at(leader, at) == chain) continue;

@@ -18,7 +18,9 @@
 #include "base/persistent_vector.h"
 #include "member/member.h"
 #include "sim/command.h"
+#include "sim/known_bugs.h"
 #include "sim/requests.h"
+#include "sim/safety_rules.h"
 #include "sim/violations.h"
 #include "sim/wording.h"
 
@@ -26,9 +28,8 @@ namespace raftarium::sim {
 
 class Checkers {
  public:
-  // `first` is the entry that every log starts from. `compares_configurations`: the same entry must lead all members to
-  // the same configuration.
-  Checkers(std::size_t members, raft::EntryId first, bool compares_configurations = true,
+  // `first` is the entry that every log starts from. Older versions lack some checks, which `fixes` names.
+  Checkers(std::size_t members, raft::EntryId first, raft::Fixes fixes = raft::Fixes::all(),
            Wording wording = {});
 
   // The durable log of a member. Returns null if it is not known.
@@ -45,11 +46,27 @@ class Checkers {
   // The world has one more member. Call restarted() for it next.
   void grow();
   // A member's process has ended.
-  void stopped(raft::NodeId node) { seen_[node.value()].leads = raft::Term(); }
+  void stopped(const member::Member& member);
   // A member lost its disk. One replaced disk breaks no promise by itself: an empty member does harm only if a leader
   // comes of it, which is reported then. The votes that it gave still bind it. Once a majority has lost promises with
   // their disks, the next restart of one of them is reported, harm or not.
-  void wiped(raft::NodeId node, TimeUs now_us = 0, std::uint64_t event = 0, DurableLog durable = {});
+  // None of that holds for a machine that `joins` in the place of a removed one, because it is another member.
+  void wiped(raft::NodeId node, TimeUs now_us = 0, std::uint64_t event = 0, DurableLog durable = {},
+             bool joins = false);
+  // A member has made itself the only voter, with changes that nobody proposed.
+  void forced_alone();
+  // An operator has proposed this change, so it may be committed once more.
+  void change_proposed(const raft::ConfChange& change);
+
+  // Call check_leases() after every step in which there may be a lease. `member_of` returns null for an unknown id.
+  using MemberOf = base::FunctionRef<const member::Member*(raft::NodeId)>;
+  bool may_have_lease() const { return !lease_holders_.empty(); }
+  void check_leases(MemberOf member_of, TimeUs now_us, std::uint64_t event);
+  // Members no longer measure time alike. Leases promise nothing from now on, so only the reads themselves are checked.
+  void clocks_disagree() { clocks_agree_ = false; }
+  // The world has a fault that Raft does not survive, so violations say nothing about known bugs.
+  void note_other_cause() { has_other_cause_ = true; }
+  const std::vector<KnownBugHit>& known_bugs() const { return known_bugs_; }
 
   // A client sends a request: notes in `request` what has been acknowledged by then.
   void asked(Request& request) const;
@@ -60,6 +77,10 @@ class Checkers {
   // Leader `leader` knows that `peer` has its log up to `match`. observe() calls this by itself.
   void matched(raft::NodeId leader, raft::Term term, raft::NodeId peer, raft::Index match);
 
+  // Whether `node` is outside the newest configuration that any member has reached.
+  bool is_outside(raft::NodeId node) const {
+    return configuration_ != nullptr && !configuration_->has(node);
+  }
   const std::vector<Violation>& violations() const { return violations_.all(); }
   std::uint64_t unlisted_violations() const { return violations_.unlisted(); }
   // Term of the committed entry at `index`, whichever member knows of it. Returns nullopt if no member has applied it
@@ -79,11 +100,7 @@ class Checkers {
     std::uint64_t client = 0;   // client of its command; 0: no command, or one without a session
     bool repeats = false;       // its session's request had taken effect before
   };
-  // The first member that did something, and when.
-  struct First {
-    raft::NodeId node;
-    std::uint64_t event = 0;
-  };
+  using First = Elections::First;
   struct Known {
     Chain chain = 0;
     First first;
@@ -93,10 +110,15 @@ class Checkers {
     raft::Term promised;  // the highest term in which it has answered
     raft::Index commit;
     raft::Index applied;
-    raft::Term leads;       // 0: none
-    raft::Term unrivalled;  // the term that it leads as the first known leader
-    bool behind = false;    // its log ends before the first entry that is checked
-    bool replaced = false;  // its disk was replaced since it last ran
+    raft::Term leads;           // 0: none
+    raft::Term unrivalled;      // the term that it leads as the first known leader
+    bool behind = false;        // its log ends before the first entry that is checked
+    bool replaced = false;      // its disk was replaced since it last ran
+    bool is_successor = false;  // it is a new machine in the place of a removed one
+    // The newest term and change that left it before they were durable, and such a term that a crash has undone.
+    raft::Term unsynced_term;
+    raft::Index unsynced_change;
+    raft::Term forgotten_term;
     // Last committed entry that was lost with its previous disk, and that entry's term.
     raft::Index lost;
     raft::Term lost_term;
@@ -136,19 +158,32 @@ class Checkers {
   void check_store(const member::Member& member, const std::vector<raft::Entry>& entries);
   void commit(const member::Member& member, const raft::Entry& entry, Chain chain);
   void apply(const raft::Entry& entry, Committed& committed);
-  bool took_effect(const kv::Command& command, std::uint64_t index);
+  bool took_effect(const kv::Command& command, std::uint64_t index, raft::NodeId node);
   void check_effects(const member::Member& member, const std::vector<member::Applied>& applied);
   void check_acknowledged(raft::NodeId node, raft::Term term);
   void check_written(const Request& request);
   void check_told(const Request& request);
   void follow_snapshot(raft::NodeId node, raft::EntryId last);
-  void check_promises(const member::Member& member, const std::vector<raft::Message>& messages);
+  void check_promises(const member::Member& member, const member::Output& output);
+  void check_reply(const member::Member& member, const Departure& reply);
   void check_durable(const member::Member& member, raft::Index commit, DurableLog durable);
   void check_replaced(raft::NodeId node, DurableLog durable);
   void check_last_copy(raft::NodeId node, DurableLog durable);
   void check_matches(const member::Member& member, const member::Output& output);
   void compare_configurations(raft::NodeId node, const raft::ConfState& configuration);
   void follow_configurations(const member::Member& member, const member::Output& output);
+
+  // checkers_causes.cpp
+  bool checks_causes() const { return fixes_.has("check_causes"); }
+  void hit(KnownBug bug, raft::NodeId node);
+  bool is_unexplained() const;
+  void report_early(raft::NodeId node, const Departure& departure);
+  void note_forgotten(const member::Member& member);
+  void check_won_once(raft::NodeId node, raft::Term term);
+  void note_lease(const member::Member& member);
+  void check_change_once(const raft::Entry& entry, raft::NodeId node);
+  void report_repeated(KnownBug bug, const std::string& what, raft::Index first, raft::Index again,
+                       raft::NodeId node);
 
   // REQUIRES: at < size(), at <= size().
   Chain link_at(const Seen& seen, std::size_t at) const;
@@ -166,14 +201,21 @@ class Checkers {
   std::shared_ptr<const raft::ConfState> configuration_;
   raft::Index configuration_index_;
   First configured_by_;
-  bool compares_configurations_;
+  raft::Fixes fixes_;
   Wording wording_;
-  std::map<raft::Term, First> leaders_;
-  // By voter and term: the candidate that it voted for, as others have seen.
-  std::map<std::pair<raft::NodeId, raft::Term>, First> votes_;
+  Elections elections_;
+  std::vector<raft::NodeId> lease_holders_;
+  bool clocks_agree_ = true;
+  bool has_other_cause_ = false;
+  std::vector<KnownBugHit> known_bugs_;
+  struct ProposedChange {
+    std::uint64_t open = 0;    // proposals that no committed entry stands for yet
+    raft::Index committed_as;  // the last such entry
+  };
+  std::map<std::string, ProposedChange> proposed_changes_;      // by encoding
   std::map<std::pair<raft::Index, raft::Term>, Known> chains_;  // of entries that are not committed yet
   base::PersistentVector<Committed> committed_;                 // by position after the first entry
-  // By client: the last request that took effect. Leaves out sessions that the store may have forgotten.
+  // By client: the last request that took effect. There are at most as many as committed entries.
   struct Effect {
     std::uint64_t sequence = 0;
     std::uint64_t index = 0;

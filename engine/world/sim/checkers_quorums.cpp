@@ -45,13 +45,6 @@ std::vector<raft::NodeId> disjoint_quorums(const raft::ConfState& a, const raft:
   return {};
 }
 
-// True if the log contains the entry, or a snapshot covers it.
-bool holds(const storage::DurableStorage& storage, raft::EntryId entry) {
-  if (storage.snapshot().snapshot->index >= entry.index) return true;
-  const auto found = storage.term(entry.index);
-  return found.error == raft::StorageError::None && found.term == entry.term;
-}
-
 std::string names(const std::vector<raft::NodeId>& nodes, const Wording& wording) {
   std::string all;
   for (const raft::NodeId node : nodes) all += (all.empty() ? "" : ", ") + wording.name(node);
@@ -60,84 +53,73 @@ std::string names(const std::vector<raft::NodeId>& nodes, const Wording& wording
 
 }  // namespace
 
+void Checkers::check_promises(const member::Member& member, const member::Output& output) {
+  visit_departures(member, output, [&](const Departure& departure) {
+    if (!departure.rule.is_cause) {
+      check_reply(member, departure);
+    } else if (departure.missing != 0) {
+      report_early(member.id(), departure);
+    }
+  });
+}
+
 // An answer is a promise: what it says must survive a crash.
-void Checkers::check_promises(const member::Member& member, const std::vector<raft::Message>& messages) {
-  using Type = raft::MessageType;
+void Checkers::check_reply(const member::Member& member, const Departure& reply) {
+  const raft::Message& message = *reply.message;
   const raft::NodeId node = member.id();
   Seen& seen = seen_[node.value()];
   const storage::DurableStorage& storage = member.storage();
-  for (const raft::Message& message : messages) {
-    const bool vote = message.type == Type::MsgVoteResp;
-    if (!vote && message.type != Type::MsgAppResp) continue;
-    if (message.term > seen.promised) {
-      seen.promised = message.term;
-      seen.promised_event = event_;
-    }
-    const raft::HardState& durable = storage.hard_state();
-    if (durable.term < message.term) {
-      violate(vote ? Property::OneVote : Property::Durability, {node, message.to}, message.term.value(),
-              wording_.say(frozen::kTermNotDurable,
-                           "{0} replies to {1} in term {2}, but a crash would take it back to term {3}",
-                           node, message.to, message.term, durable.term),
-              {node, event_, text("the disk of ", name(node), " is in term ", durable.term)},
-              {node, event_, text(name(node), " answers ", name(message.to), " in term ", message.term)});
-    }
-    if (message.reject) continue;
-    if (!vote) {
-      if (message.index <= storage.last_index()) continue;
-      // An answer is a promise for its own term. This one left late: the disk is already in a newer term, whose
-      // leader has removed the entry. Logs are written in order, so the entry was on disk before the newer term was,
-      // and no crash could have removed it alone. It is as if the answer had been in flight for long. The old leader
-      // may count it, because any leader elected since without the entry got its votes from a majority that had not
-      // taken it (§5.4.3).
-      if (durable.term > message.term) continue;
-      violate(Property::Durability, {node, message.to}, message.term.value(),
-              wording_.say(frozen::kEntryNotDurable,
-                           "{0} acknowledges entry {1} to {2}, but after a crash its log would end at {3}",
-                           node, message.index, message.to, storage.last_index()),
-              {node, event_, text("the disk of ", name(node), " holds a log up to ", storage.last_index())},
-              {node, event_,
-               text(name(node), " acknowledges entry ", message.index, " to ", name(message.to))});
-      continue;
-    }
-    const auto [given, fresh] = votes_.insert({{node, message.term}, {message.to, event_}});
-    const First& first = given->second;
-    const std::string vote_for_it =
-        text(name(node), " votes in term ", message.term, " for ", name(message.to));
-    if (!fresh && first.node != message.to) {
-      violate(
-          Property::OneVote, {node, first.node, message.to}, message.term.value(),
-          wording_.say(frozen::kSecondVote, "{0} votes in term {1} for {2} after voting for {3}", node,
-                       message.term, message.to, first.node),
-          {node, first.event, text(name(node), " votes in term ", message.term, " for ", name(first.node))},
-          {node, event_, vote_for_it});
-    } else if (durable.term == message.term && durable.vote != message.to) {
-      violate(Property::OneVote, {node, message.to}, message.term.value(),
-              wording_.say(frozen::kVoteNotDurable,
-                           "{0} votes in term {1} for {2}, but that vote is not durable", node,
-                           message.term, message.to),
-              {node, event_, text("the disk of ", name(node), " does not have that vote")},
-              {node, event_, vote_for_it});
-    }
+  if (message.term > seen.promised) {
+    seen.promised = message.term;
+    seen.promised_event = event_;
+  }
+  if ((reply.missing & kDurableTerm) != 0) {
+    const raft::Term durable = storage.hard_state().term;
+    violate(reply.rule.property, {node, message.to}, message.term.value(),
+            wording_.say(frozen::kTermNotDurable,
+                         "{0} replies to {1} in term {2}, but a crash would take it back to term {3}", node,
+                         message.to, message.term, durable),
+            {node, event_, text("the disk of ", name(node), " is in term ", durable)},
+            {node, event_, text(name(node), " answers ", name(message.to), " in term ", message.term)});
+  }
+  if ((reply.missing & kDurableEntries) != 0) {
+    violate(
+        reply.rule.property, {node, message.to}, message.term.value(),
+        wording_.say(frozen::kEntryNotDurable,
+                     "{0} acknowledges entry {1} to {2}, but after a crash its log would end at {3}", node,
+                     message.index, message.to, storage.last_index()),
+        {node, event_, text("the disk of ", name(node), " holds a log up to ", storage.last_index())},
+        {node, event_, text(name(node), " acknowledges entry ", message.index, " to ", name(message.to))});
+  }
+  if (!grants_vote(message)) return;
+  const std::string vote_for_it =
+      text(name(node), " votes in term ", message.term, " for ", name(message.to));
+  if (const auto first = elections_.vote(node, message.term, {message.to, event_})) {
+    violate(
+        Property::OneVote, {node, first->node, message.to}, message.term.value(),
+        wording_.say(frozen::kSecondVote, "{0} votes in term {1} for {2} after voting for {3}", node,
+                     message.term, message.to, first->node),
+        {node, first->event, text(name(node), " votes in term ", message.term, " for ", name(first->node))},
+        {node, event_, vote_for_it});
+  } else if ((reply.missing & kDurableVote) != 0) {
+    violate(
+        reply.rule.property, {node, message.to}, message.term.value(),
+        wording_.say(frozen::kVoteNotDurable, "{0} votes in term {1} for {2}, but that vote is not durable",
+                     node, message.term, message.to),
+        {node, event_, text("the disk of ", name(node), " does not have that vote")},
+        {node, event_, vote_for_it});
   }
 }
 
-// An entry that a leader has just committed must be on the disks of a quorum, either of the previous configuration or
-// of the one that became active with it.
 void Checkers::check_durable(const member::Member& member, raft::Index commit, DurableLog durable) {
   const raft::Term term = member.node().term_of(commit).term;
   bool all_known = true;
-  const auto has = [&](raft::NodeId node) {
+  const auto has = [&](raft::NodeId node, raft::EntryId entry) {
     const storage::DurableStorage* storage = durable(node);
-    if (storage == nullptr) {
-      all_known = false;
-      return false;
-    }
-    return holds(*storage, {term, commit});
+    all_known = all_known && storage != nullptr;
+    return storage != nullptr && is_on_disk(*storage, entry);
   };
-  const Seen& seen = seen_[member.id().value()];
-  if (seen.configuration != nullptr && is_quorum(*seen.configuration, has)) return;
-  if (is_quorum(*configuration_of(member), has) || !all_known) return;
+  if (is_on_quorum(*seen_[member.id().value()].configuration, member.node(), has) || !all_known) return;
   violate(Property::Durability, {member.id()}, term.value(),
           wording_.say(frozen::kCommitNotDurable,
                        "{0} commits entry {1} of term {2}, which is not on the disks of a quorum",
@@ -146,16 +128,23 @@ void Checkers::check_durable(const member::Member& member, raft::Index commit, D
           {member.id(), event_, text(name(member.id()), " commits entry ", commit, " of term ", term)});
 }
 
-void Checkers::wiped(raft::NodeId node, TimeUs now_us, std::uint64_t event, DurableLog durable) {
+void Checkers::wiped(raft::NodeId node, TimeUs now_us, std::uint64_t event, DurableLog durable,
+                     bool joins) {
   now_us_ = now_us;
   event_ = event;
   const Seen before = std::exchange(seen_[node.value()], Seen{});
   Seen& seen = seen_[node.value()];
   seen.behind = true;
-  seen.replaced = true;
-  // Entries it lost earlier and has not received again are still lost.
-  seen.lost = std::max(before.lost, first_.index + before.settled);
-  seen.lost_term = std::max(before.lost_term, before.term);
+  seen.is_successor = joins && is_outside(node);
+  if (!seen.is_successor) note_other_cause();
+  if (seen.is_successor && checks_causes()) {
+    std::erase_if(elections_.votes, [&](const auto& vote) { return vote.first.first == node; });
+  } else {
+    seen.replaced = true;
+    // Entries it lost earlier and has not received again are still lost.
+    seen.lost = std::max(before.lost, first_.index + before.settled);
+    seen.lost_term = std::max(before.lost_term, before.term);
+  }
   if (durable) check_last_copy(node, durable);
 }
 
@@ -165,7 +154,7 @@ void Checkers::check_last_copy(raft::NodeId node, DurableLog durable) {
   const raft::EntryId last{committed_[position(acknowledged_)].term, acknowledged_};
   for (std::size_t i = 1; i < seen_.size(); ++i) {
     const storage::DurableStorage* storage = durable(raft::NodeId(i));
-    if (storage == nullptr || holds(*storage, last)) return;
+    if (storage == nullptr || is_on_disk(*storage, last)) return;
   }
   violate(Property::AcknowledgedWrite, {acknowledged_by_.node}, last.index.value(),
           wording_.say(
@@ -194,7 +183,8 @@ void Checkers::check_replaced(raft::NodeId node, DurableLog durable) {
   const Fact starts{node, event_, text(name(node), " restarts with an empty disk")};
 
   const auto without_entry = majority_that([&](const Seen& seen, const auto& storage) {
-    return seen.lost > first_.index && !holds(storage, {committed_[position(seen.lost)].term, seen.lost});
+    return seen.lost > first_.index &&
+           !is_on_disk(storage, {committed_[position(seen.lost)].term, seen.lost});
   });
   if (!without_entry.empty()) {
     raft::Index entry = raft::kMaxIndex;  // all members in `without_entry` had it
@@ -213,14 +203,14 @@ void Checkers::check_replaced(raft::NodeId node, DurableLog durable) {
   if (without_term.empty()) return;
   raft::Term term = seen_[without_term.front().value()].lost_term;
   for (const raft::NodeId voter : without_term) term = std::min(term, seen_[voter.value()].lost_term);
-  const auto led = leaders_.find(term);
+  const auto led = elections_.leaders.find(term);
   violate(
       Property::MonotonicTerm, without_term, term.value(),
       wording_.say(
           frozen::kMajorityLostTerm,
           "{0} were in term {1}, but lost that with their disks: they are a majority, and can repeat earlier terms",
           names(without_term, wording_), term),
-      led == leaders_.end()
+      led == elections_.leaders.end()
           ? Fact{without_term.front(), 0, text(name(without_term.front()), " is in term ", term)}
           : Fact{led->second.node, led->second.event, text(name(led->second.node), " leads term ", term)},
       starts);
@@ -263,7 +253,9 @@ void Checkers::matched(raft::NodeId leader, raft::Term term, raft::NodeId peer, 
 
 // `configuration` is what `node` made of the newest change. After another violation, the entries themselves may differ.
 void Checkers::compare_configurations(raft::NodeId node, const raft::ConfState& configuration) {
-  if (!compares_configurations_ || configuration_index_ == first_.index || !violations().empty()) return;
+  if (!fixes_.has("compare_configurations") || configuration_index_ == first_.index ||
+      !violations().empty())
+    return;
   const std::string theirs = raft::describe(*configuration_);
   const std::string own = raft::describe(configuration);
   if (own == theirs) return;

@@ -18,7 +18,7 @@ void Checkers::apply(const raft::Entry& entry, Committed& committed) {
   const auto command = normal ? kv::decode(entry.data) : base::Result<kv::Command>(base::Error{});
   if (command.ok()) {
     committed.client = command->client;
-    committed.repeats = !took_effect(*command, entry.index.value());
+    committed.repeats = !took_effect(*command, entry.index.value(), committed.by);
   }
   if (!store_known_) return;
   if (command.ok()) {
@@ -31,18 +31,17 @@ void Checkers::apply(const raft::Entry& entry, Committed& committed) {
 
 // Counts requests independently of the store that is being checked. Only a session's expiry is taken from the store,
 // since nothing else knows of it.
-bool Checkers::took_effect(const kv::Command& command, std::uint64_t index) {
+bool Checkers::took_effect(const kv::Command& command, std::uint64_t index, raft::NodeId node) {
   if (command.client == 0) return true;
   const auto* const before = effects_.find(command.client);
   const bool expired = store_known_ && !store_.sessions().by_client().contains(command.client);
-  if (before != nullptr && before->value.sequence >= command.sequence && !expired) return false;
-  if (store_known_ && effects_.size() >= 4 * kv::kMaxSessions) {
-    // Bounds memory: sessions that the store has forgotten are no longer needed.
-    base::PersistentMap<std::uint64_t, Effect> kept;
-    for (const auto& session : store_.sessions().by_client()) {
-      if (const auto* const effect = effects_.find(session.key)) kept.set(session.key, effect->value);
-    }
-    effects_ = std::move(kept);
+  if (expired && command.since != 0 && command.since < store_.sessions().expired_to())
+    return false;  // refused
+  if (before != nullptr && before->value.sequence >= command.sequence) {
+    if (!expired) return false;
+    report_repeated(KnownBug::ExpiredSession,
+                    text("request ", command.sequence, " of session ", command.client),
+                    raft::Index(before->value.index), raft::Index(index), node);
   }
   effects_.set(command.client, {command.sequence, index});
   return true;
@@ -101,9 +100,9 @@ void Checkers::answered(const Request& request, TimeUs now_us, std::uint64_t eve
     check_written(request);
   }
   if (!request.is_linearizable()) return;
-  // A read may be as of the acknowledged entry itself; a write must come after it.
-  const bool late = request.is_read() ? request.index >= request.floor : request.index > request.floor;
-  if (!late) {
+  if (!is_in_order(request.is_read(), request.index, request.floor)) {
+    if (request.by_lease && !clocks_agree_) note_other_cause();
+    if (request.by_lease && is_unexplained()) hit(KnownBug::BrokenLease, request.answered_by);
     violate(Property::Linearizability, {request.answered_by},
             seen_[request.answered_by.value()].term.value(),
             wording_.say(frozen::kStaleReply,
@@ -151,12 +150,11 @@ void Checkers::check_written(const Request& request) {
       std::move(corrected));
 }
 
-// A new leader's log must contain everything that was acknowledged. Exempt is a leader of an older term that learns
-// of its election late.
+// A new leader's log must contain everything that was acknowledged.
 void Checkers::check_acknowledged(raft::NodeId node, raft::Term term) {
   if (acknowledged_ <= first_.index) return;
   const std::size_t at = position(acknowledged_);
-  if (at >= committed_.size() || committed_[at].in_term > term) return;
+  if (at >= committed_.size() || !must_have_entry(term, committed_[at].in_term)) return;
   const Seen& seen = seen_[node.value()];
   if (at < seen.size() && link_at(seen, at) == committed_[at].chain) return;
   violate(Property::AcknowledgedWrite, {node, acknowledged_by_.node}, term.value(),

@@ -48,6 +48,11 @@ bool rests_on_lease(const Scene& scene, raft::NodeId node, member::ReadMode mode
 
 }  // namespace
 
+std::uint64_t session_start(const member::Member& member) {
+  if (!member.config().fixes.has("sessions_expire")) return 0;
+  return std::max<std::uint64_t>(member.node().commit().value(), 1);
+}
+
 base::Status Clients::check(const Command& command, const Wording& wording) const {
   const bool load = command.kind == Command::Kind::Load;
   kv::Command wanted{.key = command.key, .value = command.value};
@@ -196,8 +201,12 @@ void Clients::take(Scene& scene, const Due& due, Replica& replica) {
   }
   kv::Command command = request.command;
   if (request.no_session) command.client = client_of(request.id) + bits_of_attempt(request.attempts);
+  if (command.since == 0 || request.no_session) command.since = session_start(replica.member());
   const raft::Refusal refusal = replica.member().propose(command);
-  if (refusal == raft::Refusal::None) return;
+  if (refusal == raft::Refusal::None) {
+    request.command.since = command.since;
+    return;
+  }
   request.refusal = refusal;
   send_answer(scene, request);
 }
@@ -211,6 +220,7 @@ void Clients::on_answer(Scene& scene, const Due& due) {
     finish(scene, request, RequestState::Committed);
     return;
   }
+  if (request.has_expired) return finish(scene, request, RequestState::Unknown);
   if (request.attempts != due.number) return;
   Event& event = scene.tell(Event::Kind::RequestRefused, request.at);
   event.request = request.id;
@@ -317,6 +327,11 @@ void Clients::note_applied(Scene& scene, raft::NodeId node, const std::vector<me
     Request& request = requests_.edit(position);
     // The member that received the request answers once it has applied it, unless it restarted before reading it.
     if (request.at != node || request.read_in_start != scene.replica(node).start) continue;
+    if (done.outcome.refusal == kv::Refusal::SessionExpired) {
+      request.has_expired = true;
+      send_answer(scene, request);
+      continue;
+    }
     request.command.client = done.command.client;  // the attempt that was taken
     request.index = done.id.index;
     request.revision = done.outcome.revision;

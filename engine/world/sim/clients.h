@@ -17,6 +17,9 @@
 
 namespace raftarium::sim {
 
+// kv::Command::since for a write that `member` is the first to accept.
+std::uint64_t session_start(const member::Member& member);
+
 class Clients {
  public:
   // `run`: as in RealDisks.

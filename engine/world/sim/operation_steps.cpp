@@ -234,6 +234,7 @@ bool World::stop_for_settings(OperatorTask& operation, NodeId node) {
   take_if_named(command, "sync_mean_us", own.sync_mean_us, r.disk.sync_mean_us);
   choose_sync_tail(r);
   watch_priorities(node);
+  compare_lease_settings(node);
   ProcessSettings pace = r.pace;
   take_if_named(command, "step_us", own.step_us, pace.step_us);
   take_if_named(command, "stall_per_million", own.stall_per_million, pace.stall_per_million);

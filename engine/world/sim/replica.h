@@ -53,6 +53,7 @@ struct Replica {
   bool blocks = false;            // it does nothing else while its disk syncs
   bool has_new_settings = false;  // its next start must read them
   bool was_wiped_to_join = false;
+  raft::Epoch next_incarnation{};  // for a machine that replaces this one
   bool waits_for_disk() const { return blocks && sync.has_value(); }
 };
 

@@ -49,6 +49,8 @@ struct Request {
   member::Ticket ticket = 0;  // Read: that process's name for it
   bool no_session = false;    // each attempt takes effect on its own
   bool in_doubt = false;      // an attempt was never answered, so it may have taken effect
+  bool has_expired =
+      false;  // the store has dropped its session, and no longer knows whether it took effect
   // Latest write that had been acknowledged when this request was sent: its index, request, member and event.
   raft::Index floor;
   std::uint64_t floor_by = 0;

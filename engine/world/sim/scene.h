@@ -59,7 +59,7 @@ class Scene {
         wording_(config),
         randomness_(config.seed, config.has("separate_streams")),
         replicas_(std::move(replicas)),
-        checkers_(config.members, first, config.has("compare_configurations"), wording_) {}
+        checkers_(config.members, first, config.fixes(), wording_) {}
 
   WorldConfig config_;
   Wording wording_;

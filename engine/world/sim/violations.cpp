@@ -25,7 +25,7 @@ const char* describe(Property property) {
                                      "leader completeness", "state machine safety", "monotonic term",
                                      "monotonic commit",    "one vote a term",      "durability",
                                      "linearizability",     "monotonic match",      "overlapping quorums",
-                                     "applied once",        "acknowledged write"};
+                                     "applied once",        "acknowledged write",   "lease"};
   return kNames.at(static_cast<std::size_t>(property));
 }
 

@@ -15,7 +15,7 @@
 namespace raftarium::sim {
 
 enum class Property : std::uint8_t {
-  ElectionSafety,      // at most one leader per term (§5.2)
+  ElectionSafety,      // a term is won at most once (§5.2)
   LeaderAppendOnly,    // a leader never overwrites or deletes entries in its log (§5.3)
   LogMatching,         // entries with equal index and term: equal logs up to there (§5.3)
   LeaderCompleteness,  // committed entries are in the log of every later leader (§5.4)
@@ -29,8 +29,9 @@ enum class Property : std::uint8_t {
   QuorumOverlap,    // successive configurations have no disjoint quorums (dissertation §4.1)
   AppliedOnce,  // a session's request takes effect once, even if it commits several times (dissertation §6.3)
   AcknowledgedWrite,  // acknowledged writes are in the log of every later leader (§8)
+  Lease,  // no leader holds a lease while a majority could vote for another (dissertation §6.4.1)
 };
-inline constexpr std::size_t kPropertyCount = 14;
+inline constexpr std::size_t kPropertyCount = 15;
 const char* describe(Property property);
 
 // Half of a contradiction: two facts make a violation.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <tuple>
 #include <utility>
 
 #include "base/check.h"
@@ -92,7 +93,7 @@ member::Options member_options(const WorldConfig& config, NodeId id, std::uint32
   options.snapshot.cache_from_bytes = 16U << 10U;
   options.request_timeout_ticks = 0;  // the world's clients have their own timeout
   options.life = run << 16U;
-  options.fixes = raft::Fixes::of_version(config.version) & config.allowed_fixes;
+  options.fixes = config.fixes();
   return options;
 }
 
@@ -166,6 +167,7 @@ World::World(const WorldConfig& config, std::vector<Replica> replicas, raft::Ent
              std::uint32_t run)
     : Scene(config, std::move(replicas), first), traffic_(config), clients_(run) {
   digest_.add(config.seed);
+  if (config.bugs.any()) checkers_.note_other_cause();
   for (Replica& replica : replicas_) switch_on(replica);
   digest_events();
   events_.clear();
@@ -183,6 +185,7 @@ void World::switch_on(Replica& replica) {
   // Each clock has its own phase, so members do not tick in step.
   schedule_tick(replica, random(replica.streams.clock).between(1, own.tick_us));
   watch_priorities(replica.member().id());
+  compare_lease_settings(replica.member().id());
   pump(replica);
 }
 
@@ -221,7 +224,7 @@ base::Status World::take_new_settings(Replica& r) {
   base::Prng unused(0);
   machine.crash(member::Unsynced::Kept, unused);
   if (r.was_wiped_to_join) {
-    if (auto status = machine.wipe(true); !status) return status;
+    if (auto status = machine.wipe(true, r.member().config().incarnation); !status) return status;
   }
   *machine.simulated() = *r.machine.simulated();
   if (auto status = machine.restart(); !status) {
@@ -284,6 +287,21 @@ void World::tell_violations() {
   }
 }
 
+void World::check_leases() {
+  if (!checking_) return;
+  checkers_.check_leases([this](NodeId node) { return is_member(node) ? &member(node) : nullptr; }, now_us_,
+                         moment());
+}
+
+void World::compare_lease_settings(NodeId node) {
+  const auto timing = [](const WorldConfig& own) {
+    return std::tuple(own.tick_us, own.election_ticks, own.check_quorum, own.lease_reads);
+  };
+  for (const WorldConfig& other : config_.own) {
+    if (timing(other) != timing(config_.of(node))) checkers_.clocks_disagree();
+  }
+}
+
 void World::digest_events() {
   for (const Event& event : events_) {
     if (!wording_.is_frozen()) {
@@ -300,6 +318,7 @@ inline bool World::on_tick(const Due& due) {
   Replica& r = replica(NodeId(due.subject));
   if (r.process != ProcessState::Running || r.life != due.number) return false;
   if (r.takes_turns) {
+    checkers_.clocks_disagree();
     wait_turn(r, due);
     return false;
   }
@@ -326,7 +345,7 @@ void World::step() {
   if (agenda_.tick_is_next()) {
     const Due due = agenda_.take_tick();
     now_us_ = due.time_us;
-    if (on_tick(due)) end_step();
+    if (on_tick(due) || checkers_.may_have_lease()) end_step();
     return;
   }
   const Due due = agenda_.take();
@@ -425,6 +444,7 @@ void World::use_disk(Replica& r, const DiskSettings& settings) {
   if (disk == nullptr) return;
   disk->set_full(settings.full);
   disk->set_syncs_lie(settings.syncs_lie);
+  if (settings.syncs_lie || settings.lying_sync_per_million > 0) checkers_.note_other_cause();
   storage::DiskFaultRates rates;
   for (const DiskChance& chance : kDiskChances) rates.*chance.rate = settings.*chance.per_million;
   const std::uint64_t id = r.member().id().value();
@@ -474,8 +494,9 @@ void World::note_mistakes(const Replica& r, const std::vector<raft::Mistake>& mi
   const bool is_synced = !r.sync && !r.member().failure();
   for (const raft::Mistake& mistake : mistakes) {
     if (mistake.bug == raft::Bug::NoOwnEntry && !config_.no_op_entry) continue;  // a setting, not a bug
-    const bool skips_sync =
-        mistake.bug == raft::Bug::AckBeforeSync || mistake.bug == raft::Bug::OwnNotDurable;
+    const bool skips_sync = mistake.bug == raft::Bug::AckBeforeSync ||
+                            mistake.bug == raft::Bug::OwnNotDurable ||
+                            mistake.bug == raft::Bug::CampaignBeforeSync;
     if (!skips_sync || !is_synced) mistakes_.push_back({mistake, now_us_});
   }
 }
@@ -493,6 +514,12 @@ void World::publish(NodeId node, member::Output& output) {
   if (!output.configurations.empty() && config_.has("streams_end")) {
     for (const NodeId other : members()) {
       if (!output.configurations.back().configuration.has(other)) traffic_.end_streams(*this, node, other);
+    }
+  }
+  if (!output.configurations.empty()) {
+    for (Replica& other : replicas_) {
+      other.next_incarnation =
+          std::max(other.next_incarnation, member(node).node().incarnation_for(other.member().id()));
     }
   }
   for (raft::Message& message : output.messages) traffic_.send(*this, std::move(message));

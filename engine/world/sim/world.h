@@ -121,6 +121,8 @@ class World : private Scene {
   // In the order in which they were first seen. Use gravest_first() to show them to people.
   const std::vector<Violation>& violations() const { return checkers_.violations(); }
   const Checkers& checkers() const { return checkers_; }
+  // The bugs of earlier releases that this run has hit. Empty at the newest version.
+  const std::vector<KnownBugHit>& known_bugs() const { return checkers_.known_bugs(); }
   // The running leader of the highest term. Returns kNone if there is none.
   raft::NodeId leader() const;
   std::vector<raft::NodeId> members() const;
@@ -147,6 +149,7 @@ class World : private Scene {
     ++steps_;
   }
   void end_step() {
+    if (checkers_.may_have_lease()) check_leases();
     if (violations_told_ < checkers_.violations().size()) tell_violations();
     if (events_.empty()) return;
     ++moments_;
@@ -160,6 +163,9 @@ class World : private Scene {
   // Starts a crashed member with the settings that config() now has for it.
   base::Status take_new_settings(Replica& replica);
   void tell_violations();
+  void check_leases();
+  // Tells the checkers if `node` has other settings for leases than another server.
+  void compare_lease_settings(raft::NodeId node);
   const storage::DurableStorage* durable_log(raft::NodeId node) const {
     return is_member(node) ? &member(node).storage() : nullptr;
   }

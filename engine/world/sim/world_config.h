@@ -35,7 +35,7 @@ inline constexpr std::int64_t kMaxDriftPpm = 9'000'000;  // ten times as fast
 
 // The newest version of the scenario format. A world has the fixes of its version (raft/fixes.h), so that older
 // scenarios, links and recordings play as before, to the last digest.
-inline constexpr int kNewestVersion = 7;
+inline constexpr int kNewestVersion = 8;
 
 struct WorldConfig {
   std::uint64_t seed = 1;
@@ -118,6 +118,7 @@ struct WorldConfig {
   bool has(raft::Fix fix) const {
     return version >= raft::kFixes[fix.row()].since && allowed_fixes.has(fix);
   }
+  raft::Fixes fixes() const { return raft::Fixes::of_version(version) & allowed_fixes; }
   // An election starts between these two times after a member last heard from a leader, give or take a tick.
   TimeUs shortest_election_us() const { return election_ticks * tick_us; }
   TimeUs longest_election_us() const {

@@ -107,6 +107,7 @@ constexpr BugSearch kSearches[] = {
      {.timeouts = 1, .heartbeats = 1, .writes = 0},
      kPrevents,
      "S1.commit >= 1"},
+    {Bug::CampaignBeforeSync, kTwoSlowDisks, "", 0, kOneElection},
 };
 static_assert(std::size(kSearches) == raft::kBugCount);
 

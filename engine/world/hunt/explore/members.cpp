@@ -3,6 +3,7 @@
 #include <string>
 
 #include "raft/message.h"
+#include "sim/safety_rules.h"
 
 namespace raftarium::hunt {
 
@@ -17,11 +18,12 @@ constexpr std::uint64_t kBytesOfAStep = sizeof(Step) + 100;
 constexpr std::uint64_t kBytesOfAMessage = sizeof(raft::Message) + 1000;
 
 // As sim::Clients makes it of request_of(), so that a world's members get the same entries.
-kv::Command write_of(Input input) {
+kv::Command write_of(Input input, const member::Member& leader) {
   const sim::Command request = request_of(input, raft::kNone);
   kv::Command command{.key = request.key, .value = request.value};
   command.client = 1 + input.number;
   command.sequence = 1;
+  command.since = sim::session_start(leader);
   return command;
 }
 
@@ -35,21 +37,16 @@ void finish_sync(MemberState& state) {
   state.sync.reset();
 }
 
-// As sim::Checkers::check_promises(): an answer must survive a crash.
-void note_promise(const member::Member& member, const raft::Message& message, News& news) {
-  const bool is_vote = message.type == raft::MessageType::MsgVoteResp;
-  if (!is_vote && message.type != raft::MessageType::MsgAppResp) return;
-  const raft::HardState& durable = member.storage().hard_state();
-  const bool is_kept =
-      is_vote ? durable.vote == message.to : message.index <= member.storage().last_index();
-  if (durable.term < message.term || (durable.term == message.term && !message.reject && !is_kept))
-    news.broken = is_vote ? sim::Property::OneVote : sim::Property::Durability;
-  if (is_vote && !message.reject) news.votes.emplace_back(message.term, message.to);
-}
-
 void note_news(const MemberState& before, const member::Member& member, const member::Output& output,
                Input input, News& news) {
-  for (const raft::Message& message : output.messages) note_promise(member, message, news);
+  const bool checks_causes = member.config().fixes.has("check_causes");
+  sim::visit_departures(member, output, [&](const sim::Departure& departure) {
+    if (departure.missing != 0 && (checks_causes || !departure.rule.is_cause))
+      news.broken = departure.rule.property;
+    const raft::Message* message = departure.message;
+    if (message != nullptr && sim::grants_vote(*message))
+      news.votes.emplace_back(message->term, message->to);
+  });
   for (const raft::Event& event : output.events) {
     news.elected = news.elected || event.kind == raft::Event::Kind::BecameLeader;
   }
@@ -160,7 +157,7 @@ bool Members::feed(MemberState& state, Input input, News& news) const {
       for (int ticks = ticks_to_heartbeat(member); ticks > 0; --ticks) member.tick();
       return true;
     case InputKind::Write:
-      return member.propose(write_of(input)) == raft::Refusal::None;
+      return member.propose(write_of(input, member)) == raft::Refusal::None;
     case InputKind::Read:
       news.asked = member.read(member::ReadMode::Linearizable, {.from = "x", .to = kv::key_end("x")});
       return true;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "sim/quorum.h"
-
 namespace raftarium::hunt {
 
 using sim::Property;
@@ -12,9 +10,9 @@ Past::Past(const sim::World& world) : settled_(raft::kMaxIndex) {
   for (const raft::NodeId id : world.members()) {
     const raft::Status status = world.member(id).status();
     settled_ = std::min(settled_, status.hard_state.commit);
-    if (status.soft_state.role == raft::Role::Leader) leaders_[status.hard_state.term] = id;
+    if (status.soft_state.role == raft::Role::Leader) elections_.win(status.hard_state.term, {id});
     const raft::NodeId vote = status.hard_state.vote;
-    if (vote != raft::kNone && vote != id) votes_[{id, status.hard_state.term}] = vote;
+    if (vote != raft::kNone && vote != id) elections_.vote(id, status.hard_state.term, {vote});
   }
   for (const raft::NodeId id : world.members()) {
     if (!world.member(id).running()) continue;
@@ -40,10 +38,11 @@ Past::Past(const sim::World& world) : settled_(raft::kMaxIndex) {
 void Past::note(const MemberState& state, Input input, const News& news) {
   const raft::NodeId id = state.member().id();
   if (news.broken) note_broken(*news.broken);
-  if (news.elected && leaders_.insert({state.term, id}).first->second != id)
+  const auto winner = news.elected ? elections_.win(state.term, {id}) : std::nullopt;
+  if (winner && (winner->node != id || state.member().config().fixes.has("check_causes")))
     note_broken(Property::ElectionSafety);
   for (const auto& [term, candidate] : news.votes) {
-    if (votes_.insert({{id, term}, candidate}).first->second != candidate) note_broken(Property::OneVote);
+    if (elections_.vote(id, term, {candidate})) note_broken(Property::OneVote);
   }
   note_applied(state, news);
   note_requests(state, input, news);
@@ -78,7 +77,7 @@ void Past::note_requests(const MemberState& state, Input input, const News& news
   for (const auto& [ticket, as_of] : news.reads) {
     const auto read = open_reads_.find({id, ticket});
     if (read == open_reads_.end()) continue;  // it was asked before the search began
-    if (as_of && *as_of < read->second) note_broken(Property::Linearizability);
+    if (as_of && !sim::is_in_order(true, *as_of, read->second)) note_broken(Property::Linearizability);
     acknowledged_ = std::max(acknowledged_, as_of.value_or(raft::Index()));
     open_reads_.erase(read);
   }
@@ -87,21 +86,18 @@ void Past::note_requests(const MemberState& state, Input input, const News& news
 bool Past::is_durable(const MemberState& before, const MemberState& leader,
                       std::span<const MemberState* const> all) {
   const raft::RawNode& node = leader.member().node();
-  const raft::Index index = node.commit();
-  const raft::Term term = node.term_of(index).term;
-  const auto holds = [&](raft::NodeId id) {
-    const MemberState& state = id == node.id() ? leader : *all[static_cast<std::size_t>(id.value() - 1)];
-    const storage::DurableStorage& disk = state.member().storage();
-    return index < disk.first_index() || (index <= disk.last_index() && disk.term(index).term == term);
-  };
-  return sim::is_quorum(node.conf_state(), holds) ||
-         sim::is_quorum(before.member().node().conf_state(), holds);
+  return sim::is_on_quorum(before.member().node().conf_state(), node,
+                           [&](raft::NodeId id, raft::EntryId entry) {
+                             const MemberState& state =
+                                 id == node.id() ? leader : *all[static_cast<std::size_t>(id.value() - 1)];
+                             return sim::is_on_disk(state.member().storage(), entry);
+                           });
 }
 
 bool Past::lacks_committed(const MemberState& leader) const {
   return std::any_of(committed_.begin(), committed_.end(), [&](const auto& item) {
     const auto& [index, committed] = item;
-    if (committed.in_term > leader.term || index < leader.first) return false;
+    if (!sim::must_have_entry(leader.term, committed.in_term) || index < leader.first) return false;
     const Mark* own = leader.entry(index);
     return own == nullptr || *own != committed.mark;
   });
@@ -133,12 +129,12 @@ std::optional<Property> Past::broken(std::span<const MemberState* const> all) co
 std::uint64_t Past::fingerprint() const {
   base::Hasher hasher;
   hasher.add(broken_ ? 1 + static_cast<std::uint64_t>(*broken_) : 0, acknowledged_.value());
-  hasher.add(leaders_.size(), votes_.size());
+  hasher.add(elections_.leaders.size(), elections_.votes.size());
   hasher.add(committed_.size(), open_writes_.size());
-  for (const auto& [term, leader] : leaders_) hasher.add(term.value(), leader.value());
-  for (const auto& [voter, candidate] : votes_) {
+  for (const auto& [term, leader] : elections_.leaders) hasher.add(term.value(), leader.node.value());
+  for (const auto& [voter, candidate] : elections_.votes) {
     hasher.add(voter.first.value(), voter.second.value());
-    hasher.add(candidate.value());
+    hasher.add(candidate.node.value());
   }
   for (const auto& [index, entry] : committed_) {
     hasher.add(index.value(), entry.mark.hash);
@@ -154,8 +150,8 @@ std::uint64_t Past::fingerprint() const {
 
 std::uint64_t Past::bytes() const {
   constexpr std::uint64_t kOfANode = 100;  // of a map
-  return sizeof(Past) + kOfANode * (leaders_.size() + votes_.size() + committed_.size() +
-                                    open_writes_.size() + open_reads_.size());
+  return sizeof(Past) + kOfANode * (elections_.leaders.size() + elections_.votes.size() +
+                                    committed_.size() + open_writes_.size() + open_reads_.size());
 }
 
 }  // namespace raftarium::hunt

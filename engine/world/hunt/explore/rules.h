@@ -1,6 +1,6 @@
 #pragma once
-// The rules of Raft for explored states. sim::Checkers has the same, and more; but it remembers when each thing
-// happened, so no two schedules would lead to the same state.
+// The history that sim/safety_rules.h needs of an explored schedule. sim::Checkers also remembers when each thing
+// happened, so with it no two schedules would lead to the same state.
 
 #include <compare>
 #include <cstdint>
@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "hunt/explore/members.h"
+#include "sim/safety_rules.h"
 
 namespace raftarium::hunt {
 
@@ -45,8 +46,7 @@ class Past {
 
   std::optional<sim::Property> broken_;
   raft::Index settled_;  // entries up to here were the same everywhere when the search began
-  std::map<raft::Term, raft::NodeId> leaders_;
-  std::map<std::pair<raft::NodeId, raft::Term>, raft::NodeId> votes_;
+  sim::Elections elections_;
   std::map<raft::Index, Committed> committed_;
   // For reads: the newest entry as of which a client was answered, and what it was when each open read began.
   raft::Index acknowledged_;

@@ -142,6 +142,9 @@ MistakeWords words_of(const sim::World& world, const raft::Mistake& m) {
     case Bug::NoOwnEntry:
       return {text("becomes the leader of term ", m.term, " without appending a no-op entry"),
               "Entries of older terms commit only with an entry of the leader's own term (§5.4.2)."};
+    case Bug::CampaignBeforeSync:
+      return {text("requests votes in term ", m.term, " before that term is on its disk"),
+              "After a power failure, it could win the same term again (§5.1)."};
   }
   return {"", ""};
 }

@@ -349,6 +349,7 @@ constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
 constexpr std::array<RuleSwitch, raft::kBugCount> kRuleSwitches{{
     {Rule::Persist, Bug::AckBeforeSync, "Reply before the sync has finished"},
     {Rule::Persist, Bug::VoteNotPersisted, "Do not write the vote to disk"},
+    {Rule::Persist, Bug::CampaignBeforeSync, "Request votes before the sync has finished"},
     {Rule::Vote, Bug::LogNotCompared, "Do not compare the logs"},
     {Rule::Vote, Bug::SecondVote, "Vote for every candidate that asks"},
     {Rule::Vote, Bug::EqualLogRefused, "Reject an equally up-to-date log"},

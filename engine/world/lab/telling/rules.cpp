@@ -146,6 +146,8 @@ const char* rule_of(sim::Property property) {
       return "A request with a session takes effect only once, however often it is committed (dissertation §6.3).";
     case Property::AcknowledgedWrite:
       return "An acknowledged write is in the log of every later leader (Raft paper §8).";
+    case Property::Lease:
+      return "While a leader holds a lease, no majority can vote for another server (dissertation §6.4.1).";
   }
   return "";
 }

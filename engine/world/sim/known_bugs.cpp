@@ -1,0 +1,37 @@
+#include "sim/known_bugs.h"
+
+#include <array>
+#include <cstddef>
+
+namespace raftarium::sim {
+
+namespace {
+
+struct KnownBugRow {
+  const char* name;
+  raft::Fix fix;
+  const char* explanation;
+};
+
+// In the order of KnownBug.
+constexpr std::array<KnownBugRow, 6> kKnownBugs{{
+    {"campaign_before_sync", "sync_before_campaign",
+     "a candidate sends RequestVote before its term is on disk"},
+    {"change_before_sync", "sync_before_change",
+     "a membership change takes effect before its commit index is on disk"},
+    {"mistaken_identity", "incarnations", "a new machine is mistaken for the one that it replaces"},
+    {"broken_lease", "lease_needs_wait", "a follower votes although the leader's lease relies on it"},
+    {"expired_session", "sessions_expire",
+     "a retried write is applied again after its session has expired"},
+    {"repeated_change", "change_once", "a duplicate of a forwarded membership change is applied again"},
+}};
+
+const KnownBugRow& known_bug_row(KnownBug bug) { return kKnownBugs.at(static_cast<std::size_t>(bug)); }
+
+}  // namespace
+
+const char* describe(KnownBug bug) { return known_bug_row(bug).name; }
+const char* explain(KnownBug bug) { return known_bug_row(bug).explanation; }
+bool is_fixed(KnownBug bug, raft::Fixes fixes) { return fixes.has(known_bug_row(bug).fix); }
+
+}  // namespace raftarium::sim

@@ -1,0 +1,32 @@
+#pragma once
+// Known bugs: safety bugs of earlier releases. An old scenario replays with them, so a run that hits one must say that
+// the engine of that time is at fault, and not Raft.
+
+#include <cstdint>
+
+#include "raft/fixes.h"
+#include "raft/types.h"
+#include "sim/command.h"
+
+namespace raftarium::sim {
+
+enum class KnownBug : std::uint8_t {
+  CampaignBeforeSync,
+  ChangeBeforeSync,
+  MistakenIdentity,
+  BrokenLease,
+  ExpiredSession,
+  RepeatedChange,
+};
+const char* describe(KnownBug bug);  // "campaign_before_sync"
+const char* explain(KnownBug bug);   // "a candidate sends RequestVote before its term is on disk"
+bool is_fixed(KnownBug bug, raft::Fixes fixes);
+
+// The first time that a run has hit a bug.
+struct KnownBugHit {
+  KnownBug bug;
+  TimeUs time_us;
+  raft::NodeId node;
+};
+
+}  // namespace raftarium::sim
