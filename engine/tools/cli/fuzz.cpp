@@ -23,6 +23,7 @@
 #include "json/did_you_mean.h"
 #include "json/given_file.h"
 #include "json/json_reader.h"
+#include "lab/telling/rulebook.h"
 #include "logs/why/wording.h"
 #include "platform/console.h"
 
@@ -63,8 +64,17 @@ base::Status read_settings(const FuzzRequest& request, std::optional<lab::Scenar
   return {};
 }
 
+// A scenario has its own timing, a goal may name any of five servers, and the shards of older versions are storms.
+std::string profile_of(const FuzzRequest& request) {
+  if (!request.profile.empty()) return request.profile;
+  const bool is_plain = request.scenario.empty() && request.target.goal.empty();
+  return is_plain && request.version == sim::kNewestVersion ? "swarm" : "storm";
+}
+
 base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request, std::ostream& err) {
-  hunt::StormPlan plan{.profile = hunt::profile_named(request.profile), .version = request.version};
+  hunt::StormPlan plan{.profile = hunt::profile_named(profile_of(request)),
+                       .version = request.version,
+                       .counts_rules = true};
   if (plan.profile == nullptr) {
     std::vector<std::string> known;
     for (const hunt::Profile& profile : hunt::profiles()) known.emplace_back(profile.name);
@@ -152,6 +162,26 @@ void print_items(std::ostream& out, const std::string& title, const std::vector<
   if (!items.empty()) out << line << '\n';
 }
 
+// A rule that fires in only one direction is a blind spot, unless it has no other.
+void print_rules(std::ostream& out, hunt::Counts fired) {
+  if (fired.empty()) return;
+  std::vector<std::string> items;
+  std::vector<std::string> never;
+  for (std::size_t i = 0; i < raft::kRuleCount; ++i) {
+    const lab::RuleText& text = lab::rule_text(static_cast<raft::Rule>(i));
+    const auto count = [&](bool taken) {
+      const std::string key = hunt::rule_key(text.rule, taken);
+      if (fired[key] == 0) never.push_back(key);
+      return grouped(fired[key]);
+    };
+    items.push_back(base::text(text.name, ": ", count(true)));
+    if (*text.not_taken != '\0' || fired[hunt::rule_key(text.rule, false)] > 0)
+      items.back() += " / " + count(false);
+  }
+  print_items(out, "rules, yes / no", items);
+  print_items(out, "never fired", never);
+}
+
 void print_tally(std::ostream& out, const hunt::Tally& tally) {
   const auto total = [&](const char* name) { return grouped(total_of(tally, name)); };
   out << "Random runs: " << grouped(tally.storms) << " (" << tally.what << "), digest "
@@ -171,12 +201,13 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
                  "histories also searched to the end in " + total("histories_searched")});
   }
   for (const hunt::CoveragePart& part : hunt::kCoverageParts) {
-    if (part.counts == &hunt::Coverage::totals) continue;
+    if (part.counts == &hunt::Coverage::totals || part.counts == &hunt::Coverage::rules) continue;
     std::vector<std::string> items;
     for (const auto& [name, count] : tally.coverage.*part.counts)
       items.push_back(name + ": " + grouped(count));
     print_items(out, part.name, items);
   }
+  print_rules(out, tally.coverage.rules);
   print_items(out, "WARNING, never", tally.coverage.missing());
   if (total_of(tally, "given_up") > 0)
     print_items(out, "WARNING",

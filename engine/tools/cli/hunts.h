@@ -25,9 +25,9 @@ struct TargetOptions {
 struct FuzzRequest {
   HuntOptions options;
   TargetOptions target;
-  std::string seeds;  // "7" or "1..1000"
-  std::string profile = "storm";
-  std::string shard;  // "2/4"
+  std::string seeds;    // "7" or "1..1000"
+  std::string profile;  // empty: the default
+  std::string shard;    // "2/4"
   std::string scenario;
   std::vector<std::string> bugs;
   int version = sim::kNewestVersion;

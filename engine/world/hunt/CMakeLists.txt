@@ -7,7 +7,7 @@ raftarium_module(
     common/failure.cpp common/shards.cpp common/workers.cpp
     storms/coverage.cpp storms/fault_loop.cpp storms/fuzz.cpp storms/generators.cpp storms/health.cpp
     storms/injector.cpp storms/profile.cpp storms/sequences.cpp storms/shorten.cpp storms/simpler.cpp storms/storm.cpp
-    storms/tally.cpp storms/trial.cpp
+    storms/swarm.cpp storms/tally.cpp storms/trial.cpp
     explore/cluster_space.cpp explore/explore.cpp explore/members.cpp explore/replay.cpp explore/rules.cpp
     explore/counterexample.cpp explore/search.cpp
     bugs/bug_hunt.cpp bugs/bug_searches.cpp

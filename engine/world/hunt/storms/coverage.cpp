@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/text.h"
+#include "lab/telling/rulebook.h"
 
 namespace raftarium::hunt {
 
@@ -54,6 +55,21 @@ std::vector<std::string> Coverage::missing() const {
   for (const Type type : kTravelling) expect(messages, raft::describe(type));
   for (const char* role : kRoleNames) expect(roles, role);
   return names;
+}
+
+std::string rule_key(raft::Rule rule, bool taken) {
+  return base::text(lab::rule_text(rule).name, taken ? " yes" : " no");
+}
+
+Counts RuleCounter::counts() const {
+  Counts all;
+  for (std::size_t rule = 0; rule < raft::kRuleCount; ++rule) {
+    for (const bool taken : {false, true}) {
+      if (const std::uint64_t count = fired_[rule][taken ? 1 : 0]; count > 0)
+        all[rule_key(static_cast<raft::Rule>(rule), taken)] = count;
+    }
+  }
+  return all;
 }
 
 void Census::note_core(const sim::World& world, const sim::Event& event) {

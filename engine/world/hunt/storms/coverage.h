@@ -1,11 +1,13 @@
 #pragma once
 // Coverage: what runs have really exercised. A fault that never happens tests nothing.
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <string>
 #include <vector>
 
+#include "raft/decision.h"
 #include "sim/world.h"
 
 namespace raftarium::hunt {
@@ -19,6 +21,7 @@ struct Coverage {
   Counts messages;        // "MsgApp"
   Counts roles;           // "leader"
   Counts configurations;  // "3 voters, 1 learner"
+  Counts rules;           // by rule_key()
 
   void add(const Coverage& other);
   // The faults, messages and roles that storms can have and these runs had not.
@@ -34,7 +37,25 @@ inline constexpr CoveragePart kCoverageParts[] = {{"totals", &Coverage::totals},
                                                   {"faults", &Coverage::faults},
                                                   {"messages", &Coverage::messages},
                                                   {"roles", &Coverage::roles},
-                                                  {"configurations", &Coverage::configurations}};
+                                                  {"configurations", &Coverage::configurations},
+                                                  {"rules", &Coverage::rules}};
+
+// "vote yes" if a member did what the rule says, otherwise "vote no".
+std::string rule_key(raft::Rule rule, bool taken);
+
+// Counts the decisions of all members.
+class RuleCounter final : public raft::Observer {
+ public:
+  RuleCounter() { want_decisions(true); }
+  void observe(const raft::Event& /*event*/) override {}
+  void decided(const raft::Decision& decision) override {
+    ++fired_[static_cast<std::size_t>(decision.rule)][decision.taken ? 1 : 0];
+  }
+  Counts counts() const;
+
+ private:
+  std::array<std::array<std::uint64_t, 2>, raft::kRuleCount> fired_{};
+};
 
 // Counts the events of one run, without looking up a name for each.
 class Census {

@@ -217,14 +217,6 @@ bool slow_process(FaultInjector& s) {
 
 using ChangeKind = sim::Change::Kind;
 
-// Gives `node` another place than it has.
-sim::Change change_of(FaultInjector& s, NodeId node) {
-  const raft::ConfState now = newest_configuration(s.world());
-  if (!now.has(node)) return {s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Add, node};
-  if (!now.has_voter(node)) return {s.one_in(3) ? ChangeKind::Remove : ChangeKind::Add, node};
-  return {s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Remove, node};
-}
-
 bool propose_change(FaultInjector& s, ChangeKind step, NodeId node) {
   return s.act({.kind = Act::Reconfigure, .changes = {{step, node}}});
 }
@@ -247,12 +239,6 @@ bool change_jointly(FaultInjector& s) {
   command.transition = static_cast<raft::ConfChangeTransition>(s.below(3));
   if (command.transition != raft::ConfChangeTransition::JointExplicit) return s.act(command);
   return s.act(command, {.kind = Act::LeaveJoint});
-}
-
-bool wipe_and_restart(FaultInjector& s, NodeId node) {
-  s.act({.kind = Act::Crash, .node = node});
-  return s.act({.kind = Act::Wipe, .node = node, .joins = true}) &&
-         s.act({.kind = Act::Restart, .node = node});
 }
 
 // A new machine takes the name of a member. The last messages of the old one may come late.
@@ -351,6 +337,19 @@ bool join_on_failing_disk(FaultInjector& s) {
     if (one != leader && one != node) fail_next_call(one);
   }
   return true;
+}
+
+sim::Change change_of(FaultInjector& s, NodeId node) {
+  const raft::ConfState now = newest_configuration(s.world());
+  if (!now.has(node)) return {s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Add, node};
+  if (!now.has_voter(node)) return {s.one_in(3) ? ChangeKind::Remove : ChangeKind::Add, node};
+  return {s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Remove, node};
+}
+
+bool wipe_and_restart(FaultInjector& s, NodeId node) {
+  s.act({.kind = Act::Crash, .node = node});
+  return s.act({.kind = Act::Wipe, .node = node, .joins = true}) &&
+         s.act({.kind = Act::Restart, .node = node});
 }
 
 sim::Command clogged(const FaultInjector& injector, NodeId from, NodeId to) {

@@ -23,6 +23,10 @@ std::span<const FaultGenerator> fault_sequences();
 // A member joins after the others have compacted their logs, and a call to their disks fails as they apply the change.
 // REQUIRES: can(kInternals).
 bool join_on_failing_disk(FaultInjector& s);
+// Gives `node` another place in the configuration than it has. REQUIRES: can(kInternals), as does the next.
+sim::Change change_of(FaultInjector& s, raft::NodeId node);
+// A new machine takes the name of `node`, and waits to be added.
+bool wipe_and_restart(FaultInjector& s, raft::NodeId node);
 // Waits for another leader than `old`. Returns kNone if there is none in time.
 raft::NodeId await_leader(FaultInjector& injector, raft::NodeId old = raft::kNone);
 // The command that makes a link hold its messages.

@@ -169,6 +169,7 @@ raft::ConfState newest_configuration(const sim::World& world) {
 }
 
 bool may_be_replaced(const sim::World& world, NodeId node) {
+  if (world.config().has("check_causes")) return world.checkers().is_outside(node);
   if (newest_configuration(world).has(node)) return false;
   for (const NodeId other : world.members()) {
     if (other == node) continue;
@@ -200,8 +201,12 @@ ProgressJudge::ProgressJudge(const sim::World& earlier, Nodes blank)
 
 // A configuration is in force only for members that know that it is committed. The others may need outsiders.
 bool ProgressJudge::can_elect(const sim::World& later) const {
-  const auto counts = [&](NodeId voter) { return contains(core_, voter) && !contains(blank_, voter); };
   return std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
+    // This member may count on a voter's predecessor.
+    const auto counts = [&](NodeId voter) {
+      return contains(core_, voter) && !contains(blank_, voter) &&
+             raft::epoch_at(later.member(node).applied()) >= later.member(voter).config().incarnation;
+    };
     const raft::ConfState known = later.member(node).node().conf_state();
     return known.has_voter(node) == configuration_.has_voter(node) && sim::is_quorum(known, counts);
   });

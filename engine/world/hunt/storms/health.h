@@ -30,7 +30,8 @@ inline constexpr sim::TimeUs kUnhinderedTimeouts = 10;
 // The configuration of the running member that has applied the most. Empty if no member runs.
 raft::ConfState newest_configuration(const sim::World& world);
 
-// Whether a new machine may take the name of `node`: no member still counts on its vote, or is about to get it.
+// Whether a new machine may take the name of `node`: it has been removed. Older versions also need that no member still
+// counts on its vote, or is about to get it.
 bool may_be_replaced(const sim::World& world, raft::NodeId node);
 
 // Compares two moments of a calm world.

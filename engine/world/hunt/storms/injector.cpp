@@ -150,6 +150,7 @@ raft::NodeId FaultInjector::any_but(raft::NodeId node) {
 }
 
 raft::NodeId FaultInjector::victim() {
+  if (focus_ != raft::kNone && !one_in(4)) return focus_;
   const raft::NodeId the_leader = leader();
   return the_leader != raft::kNone && one_in(2) ? the_leader : any();
 }

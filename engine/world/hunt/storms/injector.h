@@ -68,6 +68,11 @@ class FaultInjector {
   raft::NodeId any_but(raft::NodeId node);
   // The leader in half of all cases, because its faults matter most.
   raft::NodeId victim();
+  // From now on, faults last `mean_us` on average, and the victim is usually `focus`, unless that is kNone.
+  void aim(raft::NodeId focus, sim::TimeUs mean_us) {
+    focus_ = focus;
+    lasts_us_ = mean_us;
+  }
 
  private:
   void send_random_request();
@@ -82,6 +87,7 @@ class FaultInjector {
   sim::TimeUs min_timeout_us_;
   sim::TimeUs lasts_us_;  // mean duration of a fault
   sim::TimeUs limit_us_ = 0;
+  raft::NodeId focus_;
   std::multimap<sim::TimeUs, sim::Command> later_;
   std::vector<sim::Command>* postponed_ = nullptr;   // within without_undoing()
   std::map<std::string, std::string> last_written_;  // by key

@@ -10,7 +10,7 @@ namespace {
 
 constexpr unsigned kUsualAreas = kClients | kNetwork | kProcesses;
 
-constexpr std::array<Profile, 6> kProfiles{{
+constexpr std::array<Profile, 7> kProfiles{{
     {"calm", "no faults: clients, and links that lose, duplicate and reorder", kClients, 1, 7, 40, 100, 0,
      200, false},
     {"storm", "everything at once, for 60 s", kAllAreas, 5, 7, 200, 200, 30, 500, false},
@@ -22,6 +22,8 @@ constexpr std::array<Profile, 6> kProfiles{{
      kUsualAreas | kMembers, 3, 6, 30, 70, 4, 2, false},
     {"liveness", "faults, after which only a majority is repaired", kUsualAreas | kDisks | kClocks, 3, 7,
      26, 60, 5, 2, true},
+    {"swarm", "short runs, each with its own choice of faults and its own scales of time", kAllAreas, 1, 5,
+     26, 56, 0, 5, false, true},
 }};
 
 }  // namespace

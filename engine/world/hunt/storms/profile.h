@@ -32,6 +32,7 @@ struct Profile {
   std::uint32_t least_faults;    // that strike
   std::uint32_t least_requests;  // of the steady load
   bool leaves_broken;            // at the end only a majority is repaired
+  bool is_swarm = false;         // see swarm.h
 };
 std::span<const Profile> profiles();
 // Returns null if there is none.

@@ -7,6 +7,7 @@
 #include "hunt/storms/fault_loop.h"
 #include "hunt/storms/generators.h"
 #include "hunt/storms/health.h"
+#include "hunt/storms/swarm.h"
 #include "hunt/storms/trial.h"
 #include "sim/quorum.h"
 
@@ -25,7 +26,8 @@ sim::WorldConfig with_version_and_bugs(sim::WorldConfig cluster, const StormPlan
 
 // Random choices give way to the plan's settings: lease reads need CheckQuorum, and a named server must exist.
 sim::WorldConfig cluster_of(const StormPlan& plan, std::uint64_t seed) {
-  sim::WorldConfig cluster = with_version_and_bugs(random_cluster(*plan.profile, seed), plan);
+  const auto draw = plan.profile->is_swarm ? swarm_cluster : random_cluster;
+  sim::WorldConfig cluster = with_version_and_bugs(draw(*plan.profile, seed), plan);
   if (plan.settings.empty()) return cluster;
   if (auto changed = lab::with_settings(cluster, plan.settings)) return std::move(*changed);
   sim::WorldConfig fallback = fallback_cluster(plan);
@@ -87,6 +89,8 @@ unsigned abilities_for(const StormPlan& plan, const sim::WorldConfig& cluster) {
   const bool wants_stale_read =
       plan.target.only == Reason{Reason::Kind::Violation, sim::Property::Linearizability};
   if (!reads_by_lease(cluster) || wants_stale_read) return kAllAbilities;
+  const bool disks_stall = cluster.blocking_storage || !cluster.own.empty();
+  if (plan.profile->is_swarm && !disks_stall) return kAllAbilities & ~unsigned{kTimers | kPauses};
   return kAllAbilities & ~unsigned{kTimers | kPauses | kSlowDisks};
 }
 
@@ -133,7 +137,7 @@ void calm_down(const Profile& profile, FaultInjector& injector) {
   injector.undo_all();
   injector.act({.kind = Do::HealAll});
   sim::LinkSettings link = sim::usual_link(world.config());
-  if (link.loss_per_million + link.replay_per_million > 0) {
+  if (link.loss_per_million + link.replay_per_million > 0 && !profile.is_swarm) {
     link.loss_per_million = link.replay_per_million = 0;
     injector.act({.kind = Do::SetLink, .link = link});
   }
@@ -149,6 +153,7 @@ void calm_down(const Profile& profile, FaultInjector& injector) {
 
 // A later restart or change repairs a joiner that a disk error has left behind. So some storms end with that fault.
 std::uint32_t strike_until(const Profile& profile, FaultInjector& injector, sim::TimeUs calm_us) {
+  if (profile.is_swarm) return run_swarm(injector, calm_us);
   const sim::TimeUs join_us = (4 * injector.timeout_us() + 999) / 1000 * 1000;
   const bool may_join = (profile.areas & kMembers) != 0 && injector.cluster().version >= 7 &&
                         injector.cluster().members > 1 && calm_us - injector.world().now_us() > 2 * join_us;
@@ -176,7 +181,9 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   const Profile& profile = *plan.profile;
   Storm storm{beginning_of(plan, seed), std::nullopt, {}};
   lab::Scenario& scenario = storm.scenario;
+  RuleCounter rules;
   Trial trial(scenario, plan.target);
+  if (plan.counts_rules) trial.set_tracer(&rules);
   // Everything of the opening's last moment comes first.
   const sim::TimeUs begin_us = scenario.duration_us == 0 ? 0 : scenario.duration_us + 1;
   trial.run_before(begin_us);
@@ -200,6 +207,7 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   storm.failure = trial.failure();
   scenario.duration_us = storm.failure ? std::max<sim::TimeUs>(storm.failure->time_us, 1000) : end_us;
   storm.coverage = trial.coverage();
+  storm.coverage.rules = rules.counts();
   storm.coverage.totals["faults"] = faults;
   storm.digest = trial.world().digest();
   return storm;

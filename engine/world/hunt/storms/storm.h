@@ -23,6 +23,7 @@ struct StormPlan {
   raft::Fixes allowed_fixes = raft::Fixes::all();  // of random clusters, see sim::WorldConfig
   // Applied to each random cluster; an opening must have them already. REQUIRES: they fit fallback_cluster().
   std::vector<lab::SettingChange> settings{};
+  bool counts_rules = false;  // fills Coverage::rules, which takes time
 };
 // Takes the place of a random cluster that cannot have the plan's settings.
 sim::WorldConfig fallback_cluster(const StormPlan& plan);

@@ -61,8 +61,11 @@ class TallyReader {
     const auto digest = base::parse_hex(fields_.text(root, "", "digest", kMostText, true));
     if (!digest) fields_.complain("digest", "expected 16 hexadecimal digits");
     tally.digest = digest.value_or(0);
-    for (const CoveragePart& part : kCoverageParts)
-      read_counts(root, part.name, tally.coverage.*part.counts);
+    for (const CoveragePart& part : kCoverageParts) {
+      // Shards of earlier releases do not count rules.
+      if (part.counts != &Coverage::rules || root.contains(part.name))
+        read_counts(root, part.name, tally.coverage.*part.counts);
+    }
     read_findings(root, tally);
     if (fields_.complaints() > 0) return fields_.error();
     return tally;

@@ -20,6 +20,7 @@ class Trial {
   Trial(const lab::Scenario& scenario, Target target, Excuses excuses = Excuses::LostDisks);
 
   const sim::World& world() const { return run_.world(); }
+  void set_tracer(raft::Observer* tracer) { run_.set_tracer(tracer); }
   const std::optional<Failure>& failure() const { return failure_; }
   // True after a failure, and after so many steps that the run is given up.
   bool is_over() const { return failure_ || world().steps() >= last_step_; }
