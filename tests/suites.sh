@@ -10,7 +10,7 @@ failures=()
 quick_suites="style launcher unit transcripts scenarios kill"
 verdict_suites="$quick_suites visit"
 full_suites="tidy-new tools systems windows hunt check desktop cluster incidents golden consumer wasm web asan fuzz"
-long_suites="bugs etcd o3 tsan wine macos conda"
+long_suites="safety bugs etcd o3 tsan wine macos conda"
 named_suites="debug tidy"  # run only by their names
 # These mostly wait, so the next suite starts beside them. Programs that draw use a core even while they wait, so only
 # work of the lowest priority runs beside those.
@@ -241,6 +241,13 @@ suite_check() {
 # as_test COMMAND...: a command that passes if it ends with 0.
 as_test() {
   if "$@"; then echo "1 passed, 0 failed"; else echo "0 passed, 1 failed"; fi
+}
+
+# Searches the correct engine for counterexamples.
+suite_safety() {
+  built "safety" release raftarium-cli || return 0
+  count "random runs" as_test build/release/bin/raftarium-cli fuzz --seeds 1..200000 --out build/logs
+  count "grid of explorations" python3 tests/hunt/grid.py build/release/bin/raftarium-cli
 }
 
 suite_bugs() {

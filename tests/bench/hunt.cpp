@@ -15,22 +15,22 @@ namespace raftarium::bench {
 namespace {
 
 // The rival is a bare world with all checkers, as in `bench world`, that gets the same actions.
-void measure_storms(Report& report) {
-  const std::string metric = "storms";
+void measure_storms(Report& report, const std::string& metric, const char* profile, std::uint64_t runs,
+                    double goal) {
   if (!report.wants(metric)) return;
-  constexpr std::uint64_t kStorms = 100;
-  const hunt::StormPlan plan{hunt::profile_named("storm")};
-  std::vector<hunt::Storm> storms(kStorms);
-  for (std::uint64_t i = 0; i < kStorms; ++i) storms[i] = hunt::play_storm(plan, i + 1);
+  const hunt::StormPlan plan{hunt::profile_named(profile)};
+  std::vector<hunt::Storm> storms(runs);
+  for (std::uint64_t i = 0; i < runs; ++i) storms[i] = hunt::play_storm(plan, i + 1);
   cli::FuzzRequest request;
+  request.profile = profile;
   request.options.jobs = 1;
-  request.seeds = "1.." + std::to_string(kStorms);
+  request.seeds = "1.." + std::to_string(runs);
   const auto command = [&] {
     std::ostringstream out;
     const double began = cpu_seconds();
     const int status = cli::fuzz(request, out, out);
     CHECK(status == 0, out.str());
-    return kStorms * 60 / (cpu_seconds() - began);
+    return static_cast<double>(runs) * 60 / (cpu_seconds() - began);
   };
   const auto bare = [&] {
     const double began = cpu_seconds();
@@ -40,9 +40,9 @@ void measure_storms(Report& report) {
       world.run_until(storm.scenario.duration_us - 1);
       CHECK(world.digest() == storm.digest, "the world has played something else");
     }
-    return kStorms * 60 / (cpu_seconds() - began);
+    return static_cast<double>(runs) * 60 / (cpu_seconds() - began);
   };
-  report.compare({metric, "a minute", at_least(750).with_floor(300)}, command,
+  report.compare({metric, "a minute", at_least(goal).with_floor(0.4 * goal)}, command,
                  {{"their bare worlds", at_least(1 / 1.3), bare}});
 }
 
@@ -83,7 +83,8 @@ int main(int argc, char** argv) {
   const auto options = parse_options(argc, argv);
   if (!options) return 2;
   Report report("hunt", *options);
-  measure_storms(report);
+  measure_storms(report, "swarm runs", "swarm", 500, 3000);
+  measure_storms(report, "storms", "storm", 100, 750);
   measure_exploration(report);
   return report.finish();
 }

@@ -114,6 +114,7 @@ Outcome InteractionGrammar::add_nodes(const Args& args) {
   if (*count > 1000) return malformed("at most 1000 at a time");
 
   NewMembers made;
+  made.config.fixes = raft::Fixes();  // transcripts record etcd's behaviour
   made.config.election_ticks = 3;
   made.config.heartbeat_ticks = 1;
   made.config.max_size_per_msg = raft::kNoLimit;

@@ -136,7 +136,9 @@ class Commands:
         self.call("compare three.json none.json", 2, "none.json")
 
     def storms(self):
-        self.call("fuzz --seeds 1..2", 0, "Random runs: 2 (profile storm)", "Nothing was found.", "seeds a minute")
+        self.call("fuzz --seeds 1..2", 0, "Random runs: 2 (profile swarm)", "Nothing was found.", "seeds a minute",
+                  "rules, yes / no", "count_votes: ", "never fired")
+        self.call("fuzz --seeds 1 --as-version 7", 0, "(profile storm, as version 7)")
         self.call("fuzz --profile calm --seeds 1", 0, "WARNING, never", "torn crash")
         said = self.call("fuzz --profile calm --seeds 2 --bug vote_not_persisted --out found/here", 1,
                          "seed 2: one vote a term", "VIOLATED", "raftarium desktop found/here/calm_2.json")

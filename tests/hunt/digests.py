@@ -10,7 +10,7 @@ import subprocess
 import sys
 import tempfile
 
-PROFILES = ("members", "liveness")  # between them, they have every kind of fault
+PROFILES = ("members", "liveness", "swarm")  # between them, they have every kind of fault
 
 
 def main():
@@ -18,7 +18,7 @@ def main():
     failed = 0
     for profile in PROFILES:
         with tempfile.TemporaryDirectory() as found:
-            words = ["fuzz", "--profile", profile, "--seeds", f"1..{seeds // len(PROFILES)}", "--json",
+            words = ["fuzz", "--profile", profile, "--seeds", f"1..{seeds // 2}", "--json",
                      "--shorten-seconds", "0", "--out", found]
             done = subprocess.run(command + words, capture_output=True, text=True, check=False)
         reference = folder / f"storms_{profile}_{seeds}.json"

@@ -67,12 +67,22 @@ bool RaftLog::maybe_commit(EntryId at) {
   return true;
 }
 
+namespace {
+
+// No more entries than these can fit. Gathering a long tail for each small append would take quadratic time.
+Entries limited_slice(const Tail& tail, Index low, Index high, std::uint64_t max_size) {
+  const std::uint64_t max_count = max_size / Entry::header_size(Term(), Index()) + 1;
+  return limit_size(tail.slice(low, low + std::min(high - low, max_count)), max_size);
+}
+
+}  // namespace
+
 Storage::EntriesResult RaftLog::slice(Index low, Index high, std::uint64_t max_size) const {
   CHECK(low <= high, low, " > ", high);
   if (low < tail_.offset() && low < first_index()) return {{}, StorageError::Compacted};
   if (high > last_index() + 1) return {{}, StorageError::Unavailable};
   if (low == high) return {};
-  if (low >= tail_.start()) return {limit_size(tail_.slice(low, high), max_size)};
+  if (low >= tail_.start()) return {limited_slice(tail_, low, high, max_size)};
   const Index cut = std::min(high, tail_.offset());
 
   auto stable = storage_->entries(low, cut, max_size);
@@ -91,7 +101,7 @@ Storage::EntriesResult RaftLog::slice(Index low, Index high, std::uint64_t max_s
 
 Storage::EntriesResult RaftLog::entries_from(Index low, std::uint64_t max_size) const {
   if (low > last_index()) return {};
-  if (low >= tail_.offset()) return {limit_size(tail_.slice(low, tail_.end()), max_size)};
+  if (low >= tail_.offset()) return {limited_slice(tail_, low, tail_.end(), max_size)};
   return slice(low, last_index() + 1, max_size);
 }
 

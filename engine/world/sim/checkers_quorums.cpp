@@ -114,12 +114,18 @@ void Checkers::check_reply(const member::Member& member, const Departure& reply)
 void Checkers::check_durable(const member::Member& member, raft::Index commit, DurableLog durable) {
   const raft::Term term = member.node().term_of(commit).term;
   bool all_known = true;
+  const raft::ConfState& before = *seen_[member.id().value()].configuration;
   const auto has = [&](raft::NodeId node, raft::EntryId entry) {
+    // A leader that has not applied a removal yet may count a disk that has been replaced since. The rest of its quorum
+    // still overlaps every quorum of the next configuration.
+    const bool is_gone = checks_causes() && node.value() < seen_.size() &&
+                         seen_[node.value()].is_successor && before.has(node) && is_outside(node);
+    if (is_gone) return true;
     const storage::DurableStorage* storage = durable(node);
     all_known = all_known && storage != nullptr;
     return storage != nullptr && is_on_disk(*storage, entry);
   };
-  if (is_on_quorum(*seen_[member.id().value()].configuration, member.node(), has) || !all_known) return;
+  if (is_on_quorum(before, member.node(), has) || !all_known) return;
   violate(Property::Durability, {member.id()}, term.value(),
           wording_.say(frozen::kCommitNotDurable,
                        "{0} commits entry {1} of term {2}, which is not on the disks of a quorum",

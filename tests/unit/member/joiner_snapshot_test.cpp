@@ -21,12 +21,14 @@ bool snapshot_has(const Member& member, NodeId node) {
   return member.storage().snapshot().snapshot->conf_state.has(node);
 }
 
-// Proposes the change, and fails the first sync after its entry is durable.
+// Proposes the change, and fails the first sync after its entry and its commit index are durable.
 void change_with_failing_snapshot(Machine& machine, const raft::ConfChange& change, Output& output) {
   Member& member = machine.member();
   REQUIRE(member.propose_conf_change(change) == raft::Refusal::None);
-  member.pump(output);
-  member.sync_now();
+  for (int syncs = 0; syncs < 2; ++syncs) {
+    member.pump(output);
+    member.sync_now();
+  }
   machine.simulated()->fail_next(storage::DiskOp::Sync, {storage::DiskFault::Error});
   pump(member, output);
   REQUIRE_FALSE(member.failure());
@@ -102,7 +104,7 @@ TEST_CASE("a new member that is being removed again still gets its snapshot") {
   }
 }
 
-TEST_CASE("a change that was applied on a full disk is synced once there is room") {
+TEST_CASE("a change that is committed on a full disk is synced and applied once there is room") {
   Options options;
   options.wal.waits_for_room = true;
   Machine machine = alone(options);
@@ -113,10 +115,11 @@ TEST_CASE("a change that was applied on a full disk is synced once there is room
   member.sync_now();
   machine.simulated()->set_full(true);
   pump(member, output);
-  REQUIRE(output.configurations.size() == 1);
+  EXPECT(output.configurations.empty());
   REQUIRE(member.no_room());
   machine.simulated()->set_full(false);
   tick_for_a_timeout(member, output);
+  REQUIRE(output.configurations.size() == 1);
   EXPECT(member.storage().hard_state().commit == output.configurations.front().index);
 }
 

@@ -381,7 +381,7 @@ TEST_CASE("without a leader a linearizable read is refused, a serializable one i
 TEST_CASE("a lease read is answered at once if there is a lease") {
   raft::Config config = config_of(kOne);
   for (const bool check_quorum : {true, false}) {
-    config.check_quorum = check_quorum;
+    config.check_quorum = config.wait_after_restart = check_quorum;
     Trio trio;
     auto leader = Machine::start(config, options_for({kOne, kTwo, kThree}));
     REQUIRE(leader.ok());

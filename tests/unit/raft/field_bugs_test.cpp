@@ -320,6 +320,7 @@ TEST_CASE("LogCabin 44: an entry of an older term does not commit because a majo
 
 TEST_CASE("a removed leader does not answer reads as if it were the sole voter") {
   Options options;
+  options.configure = [](Config& c) { c.see_successors_through = false; };  // so that it keeps leading
   options.voters = {1, 2};
   Cluster cluster(options);
   cluster.elect(1);

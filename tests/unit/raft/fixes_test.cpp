@@ -44,7 +44,7 @@ TEST_CASE("a version has its own fixes and those of all earlier versions") {
   EXPECT(Fixes::all().without("patient_probes").has("number_stays"));
 }
 
-TEST_CASE("the recommended configuration is valid and has every fix, and the plain one has none") {
+TEST_CASE("the recommended configuration is valid, and it has every fix, as the plain one does") {
   const auto flags = [](const Config& c) {
     return std::multiset<bool>{c.see_successors_through,
                                c.answer_older_leaders,
@@ -61,8 +61,82 @@ TEST_CASE("the recommended configuration is valid and has every fix, and the pla
   EXPECT(config.fixes == Fixes::all());
   EXPECT(flags(config).count(false) == 0);
   EXPECT(timeouts_drawn(config).size() == 10);
-  EXPECT(flags(Config()).count(true) == 0);
-  EXPECT(Config().fixes == Fixes());
+  EXPECT(flags(Config()).count(false) == 2);  // PreVote and CheckQuorum are settings
+  EXPECT(Config().fixes == Fixes::all());
+}
+
+TEST_CASE("a fix is switched by its flag, by use_fixes(), or by assigning to fixes") {
+  Config config;
+  config.id = id(1);
+  const auto answers_older_leader = [&] {
+    MemoryStorage storage;
+    storage.set_hard_state({.term = Term(5)});
+    RawNode node = RawNode::create(config, storage).value();
+    node.step({.type = MessageType::MsgHeartbeat, .to = id(1), .from = id(2), .term = Term(2)});
+    return node.has_ready();
+  };
+  EXPECT(answers_older_leader());
+  config.fixes = Fixes();
+  EXPECT_FALSE(answers_older_leader());
+  config.use_fixes(Fixes());
+  EXPECT_FALSE(answers_older_leader());
+  config.fixes = Fixes::all();
+  EXPECT(answers_older_leader());
+  config.use_fixes(Fixes::all());
+  config.answer_older_leaders = false;
+  EXPECT_FALSE(answers_older_leader());
+  config.use_fixes(Fixes());
+  config.answer_older_leaders = true;
+  EXPECT(answers_older_leader());
+}
+
+TEST_CASE("a change that a snapshot has overtaken is not applied on top of it") {
+  testing::Cluster cluster;
+  Snapshot snapshot{.index = Index(9), .term = Term(1), .conf_state = {.voters = {id(1), id(2), id(3)}}};
+  cluster[1].step({.type = MessageType::MsgSnap,
+                   .to = id(1),
+                   .from = id(2),
+                   .term = Term(1),
+                   .snapshot = std::make_shared<const Snapshot>(snapshot)});
+  const ConfChange add{.changes = {{ConfChangeType::AddNode, id(4)}}};
+  EXPECT(cluster[1].apply_conf_change(add) == snapshot.conf_state);
+  cluster.pump(1);
+  EXPECT(cluster[1].apply_conf_change(add, Index(2)) == snapshot.conf_state);
+}
+
+TEST_CASE("a joiner commits nothing before its leader's epoch, whatever votes and heartbeats say") {
+  MemoryStorage storage;
+  RawNode joiner = RawNode::create(Config::recommended(id(4)), storage).value();
+  const auto append = [&](std::uint64_t term, std::uint64_t index, std::uint64_t commit) {
+    const Entry entry{Term(term), Index(index), EntryType::ConfChangeV2};
+    joiner.step({.type = MessageType::MsgApp,
+                 .to = id(4),
+                 .from = id(term),
+                 .term = Term(term),
+                 .log_term = joiner.term_of(Index(index - 1)).term,
+                 .index = Index(index - 1),
+                 .commit = Index(commit),
+                 .entries = std::vector{entry},
+                 .epoch = epoch_at(Index(2))});
+  };
+  append(1, 1, 3);
+  joiner.step({.type = MessageType::MsgPreVote,
+               .to = id(4),
+               .from = id(3),
+               .term = Term(2),
+               .commit = Index(1),
+               .commit_term = Term(1)});
+  EXPECT(joiner.commit().is_zero());
+  joiner.step({.type = MessageType::MsgHeartbeat,
+               .to = id(4),
+               .from = id(2),
+               .term = Term(2),
+               .commit = Index(1),
+               .epoch = epoch_at(Index())});
+  EXPECT(joiner.commit().is_zero());
+  // The next leader knows of fewer commits than the first.
+  append(2, 2, 2);
+  EXPECT(joiner.commit() == Index(2));
 }
 
 TEST_CASE("the election timeout is drawn from its whole range, and from nothing else") {

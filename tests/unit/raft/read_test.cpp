@@ -194,7 +194,7 @@ TEST_CASE("after a restart, a member grants no vote until old leases have ended"
 
 TEST_CASE("a new leader has no lease before it knows what is committed") {
   Options options;
-  options.configure = [](Config& c) { c.check_quorum = true; };
+  options.configure = [](Config& c) { c.check_quorum = c.wait_after_restart = true; };
   Cluster cluster(options);
   cluster.elect(2);
   // Let member 3 forget the leader, so that it may vote.
@@ -227,7 +227,7 @@ TEST_CASE("reads with has_lease() need voters that wait after a restart") {
     cluster.cut(1, 3);
     cluster[2].campaign();
     cluster.settle();
-    EXPECT(cluster[1].has_lease());
+    EXPECT(cluster[1].has_lease() == waits);
     EXPECT((cluster[2].role() == Role::Leader) == !waits);
   }
 }

@@ -161,7 +161,9 @@ TEST_CASE("a voter that asks others for votes tells its term to who needs its ow
 }
 
 TEST_CASE("etcd's way stays as it is: votes tell nothing") {
-  Cluster cluster;
+  Options options;
+  options.configure = [](Config& c) { c.fixes = Fixes(); };
+  Cluster cluster(options);
   cluster.elect(1);
   bool told = false;
   cluster.filter = [&](const Message& m) {

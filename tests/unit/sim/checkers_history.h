@@ -114,6 +114,7 @@ class History {
     member::Configured configured{Index(5 + changes_[node]++), {}};
     for (const std::uint64_t voter : voters) configured.configuration.voters.emplace_back(voter);
     for (const std::uint64_t voter : outgoing) configured.configuration.voters_outgoing.emplace_back(voter);
+    states_[node].commit = configured.index;
     output.configurations.push_back(std::move(configured));
     return observe(node, output);
   }
@@ -245,7 +246,8 @@ class History {
       known.resize(std::min<std::size_t>(known.size(), e.index - kFirst.index - 1));
       known.push_back(e);
     }
-    const member::Machine looked_at = machine(node, log(std::vector<std::uint64_t>(kDurable - 1, 1)));
+    const std::size_t durable = std::max<std::size_t>(kDurable - 1, known.size());
+    const member::Machine looked_at = machine(node, log(std::vector<std::uint64_t>(durable, 1)));
     checkers_.observe(looked_at.member(), output, now_us(), steps_);
     return *this;
   }

@@ -35,9 +35,13 @@ TEST_CASE("election safety: two leaders of one term") {
          "election safety: S1 and S3 both lead term 2");
 }
 
-TEST_CASE("election safety holds: two leaders at once, of two terms; one leader twice") {
+TEST_CASE("election safety holds: two leaders at once, of two terms") {
   // S1 does not know yet that S2 was elected.
-  EXPECT(History().leads(1, 2).leads(2, 3).term(1, 2).leads(1, 2).violations().empty());
+  EXPECT(History().leads(1, 2).leads(2, 3).violations().empty());
+}
+
+TEST_CASE("election safety: one server wins a term twice") {
+  EXPECT(History().leads(1, 2).leads(1, 2).violations() == "election safety: S1 wins term 2 a second time");
 }
 
 TEST_CASE("leader append-only: a leader overwrites its own entry") {

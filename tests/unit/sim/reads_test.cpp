@@ -75,8 +75,7 @@ TEST_CASE("each kind of read returns acknowledged writes, at the leader and else
       EXPECT(last_request(world).found);
       EXPECT(last_request(world).value == "5");
       EXPECT(last_request(world).version == 1);
-      EXPECT(last_request(world).by_lease ==
-             (mode == ReadMode::Lease && last_request(world).answered_by == world.leader()));
+      EXPECT_FALSE(last_request(world).by_lease);  // there is no lease without lease_reads
     }
   }
   REQUIRE(answered(world, read("nobody wrote this", ReadMode::Linearizable)));
@@ -86,16 +85,16 @@ TEST_CASE("each kind of read returns acknowledged writes, at the leader and else
 }
 
 TEST_CASE("a read writes nothing to the log, and with a lease it sends no messages") {
-  World world = elected(std::size_t{3});
-  run_for(world, kSecond);
-  const raft::Index last = world.member(world.leader()).node().last_index();
-  const TimeUs asked_us = world.now_us();
-  REQUIRE(answered(world, read("x", ReadMode::Lease, world.leader())));
-  const TimeUs lease_us = world.now_us() - asked_us;
-  REQUIRE(answered(world, read("x", ReadMode::Linearizable, world.leader())));
-  EXPECT(last_request(world).done_us - last_request(world).sent_us > lease_us);
-  EXPECT(lease_us == 2 * world.config().latency_min_us);
-  EXPECT(world.member(world.leader()).node().last_index() == last);
+  for (const bool lease_reads : {false, true}) {
+    World world = elected(WorldConfig{.members = 3, .lease_reads = lease_reads});
+    run_for(world, kSecond);
+    const raft::Index last = world.member(world.leader()).node().last_index();
+    REQUIRE(answered(world, read("x", ReadMode::Lease, world.leader())));
+    const Request& request = last_request(world);
+    EXPECT(request.by_lease == lease_reads);
+    EXPECT((request.done_us - request.sent_us == 2 * world.config().latency_min_us) == lease_reads);
+    EXPECT(world.member(world.leader()).node().last_index() == last);
+  }
 }
 
 TEST_CASE("with lease reads enabled, a linearizable read sends no messages") {

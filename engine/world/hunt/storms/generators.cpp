@@ -274,6 +274,28 @@ bool retire(FaultInjector& s) {
 // Any change, while a disk fails at random.
 bool change_on_failing_disk(FaultInjector& s) { return failing_disk(s) && change_member(s); }
 
+// Fails each member's first write after it has committed the leader's last entry. If that is a membership change, the
+// member is then syncing its commit index, and writes a snapshot next.
+bool fail_after_commit(FaultInjector& s, NodeId leader) {
+  if (!s.world().member(leader).running()) return true;
+  const raft::Index entry = s.world().member(leader).node().last_index();
+  s.act({.kind = Act::SetDisk, .disk = {.sync_min_us = 1000}},
+        {.kind = Act::SetDisk, .disk = usual_disk(s.cluster())});
+  std::vector<NodeId> struck;
+  const auto commits = [&](const sim::Event& event) {
+    const bool is_it = event.kind == sim::Event::Kind::Raft &&
+                       event.raft.kind == Happened::CommitAdvanced && event.raft.entry.index >= entry &&
+                       !contains(struck, event.node);
+    if (is_it) struck.push_back(event.node);
+    return is_it;
+  };
+  while (s.wait(s.timeout_us(), commits)) {
+    s.act({.kind = Act::FailDisk, .node = struck.back(), .disk_op = storage::DiskOp::Write},
+          {.kind = Act::Restart, .node = struck.back()});
+  }
+  return true;
+}
+
 constexpr FaultGenerator kGenerators[] = {
     {"write_once", kClients, kInternals, write_once},
     {"read_everywhere", kClients, kInternals, read_everywhere},
@@ -325,6 +347,7 @@ bool join_on_failing_disk(FaultInjector& s) {
   if (s.act(s.request(Act::Put, leader))) s.wait(s.timeout_us() / 3);
   for (const NodeId one : s.members()) s.act({.kind = Act::Snapshot, .node = one});
   if (!propose_change(s, s.one_in(3) ? ChangeKind::AddLearner : ChangeKind::Add, node)) return false;
+  if (s.cluster().has("sync_before_change") && !s.one_in(4)) return fail_after_commit(s, leader);
   const storage::DiskOp call = s.one_in(4) ? storage::DiskOp::Write : storage::DiskOp::Sync;
   const auto fail_next_call = [&](NodeId one) {
     s.act({.kind = Act::FailDisk, .node = one, .disk_op = call}, {.kind = Act::Restart, .node = one});

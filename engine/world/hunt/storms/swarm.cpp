@@ -17,6 +17,8 @@ namespace {
 using Act = sim::Command::Kind;
 using raft::NodeId;
 
+constexpr std::uint64_t kMaxSwarmRequests = 150;  // many short runs find more than a few busy ones
+
 // A number from `low` to `high`, with the same chance for each power of two. REQUIRES: 0 < low <= high.
 std::int64_t log_uniform(base::Prng& prng, std::int64_t low, std::int64_t high) {
   const auto doublings = static_cast<std::uint32_t>(std::bit_width(static_cast<std::uint64_t>(high / low)));
@@ -68,6 +70,27 @@ bool late_message(FaultInjector& s) {
   return message && s.act({.kind = Act::Delay, .message = *message, .delay_us = any_duration_us(s)});
 }
 
+// The same for everything that one server sends or receives for a moment.
+bool latency_spike(FaultInjector& s) {
+  sim::Command undo{.kind = Act::SetLink, .link = sim::usual_link(s.cluster())};
+  const NodeId node = s.victim();
+  (s.one_in(2) ? undo.node : undo.peer) = node;
+  sim::Command spike = undo;
+  spike.link.latency_mean_us = any_duration_us(s);
+  if (!s.act(spike)) return false;
+  s.wait(s.about(s.min_timeout_us()));
+  return s.act(undo);
+}
+
+// Two servers lose each other, and both still reach the rest.
+bool cut_pair(FaultInjector& s) {
+  const NodeId one = s.victim();
+  const NodeId other = s.any_but(one);
+  s.act({.kind = Act::Cut, .node = other, .peer = one}, {.kind = Act::Heal, .node = other, .peer = one});
+  return s.act({.kind = Act::Cut, .node = one, .peer = other},
+               {.kind = Act::Heal, .node = one, .peer = other});
+}
+
 bool forward_change(FaultInjector& s) {
   const NodeId through = s.any();
   return s.act({.kind = Act::Reconfigure, .node = through, .changes = {change_of(s, s.victim())}});
@@ -93,12 +116,14 @@ bool local_client(FaultInjector& s) {
   return s.act(command);
 }
 
-constexpr std::array<FaultGenerator, 8> kSwarmGenerators{{
+constexpr std::array<FaultGenerator, 10> kSwarmGenerators{{
     {"crash_unsynced", kProcesses, kCrashes, crash_unsynced},
     {"reboot", kProcesses, kCrashes, reboot},
     {"redraw_disk", kDisks, kSlowDisks, redraw_disk},
     {"redraw_link", kNetwork, kLinks, redraw_link},
     {"late_message", kNetwork, kLinks, late_message},
+    {"latency_spike", kNetwork, kLinks, latency_spike},
+    {"cut_pair", kNetwork, kLinks, cut_pair},
     {"forward_change", kMembers, kInternals, forward_change},
     {"replace_machine", kMembers, kInternals, replace_machine},
     {"local_client", kClients, kInternals, local_client},
@@ -179,6 +204,7 @@ std::uint32_t run_swarm(FaultInjector& injector, sim::TimeUs end_us) {
     // Sometimes several faults strike at once.
     for (bool again = !chosen.empty(); again && goes_on(); again = injector.one_in(3)) {
       const FaultGenerator& generator = *chosen[injector.below(chosen.size())];
+      if (generator.area == kClients && injector.target().requests() > kMaxSwarmRequests) continue;
       injector.aim(focus, any_duration_us(injector) / 4);
       if (generator.inject(injector) && generator.area != kClients) ++injected;
     }

@@ -1,0 +1,63 @@
+#!/usr/bin/env python3
+"""grid.py PROGRAM: explores the correct engine with slow disks, over a grid of clusters, openings and budgets.
+
+Every search must finish without a counterexample. Prints "N passed, N failed" last.
+"""
+import itertools
+import json
+import subprocess
+import sys
+import tempfile
+
+LED = {"at": "1ms", "do": "timeout", "node": "S1"}
+# The search begins at 500 ms, when a change has just been proposed. "last" is the server with the highest number.
+OPENINGS = {
+    "no leader": None,
+    "a leader": {},
+    "a follower is removed": {"remove": "last"},
+    "the leader is removed": {"remove": "S1"},
+    "a server is added": {"add": "last"},
+    "a server takes the leader's place": {"add": "last", "remove": "S1"},
+}
+BUDGETS = ("timeouts", "writes", "reads", "crashes")
+# The total of all budgets, by the number of servers and of changed ones. Every way to divide it is tried.
+TOTALS = {(2, 0): 4, (2, 1): 3, (2, 2): 3, (3, 0): 3, (3, 1): 2, (3, 2): 1}
+
+
+def scenario_of(members, pre_vote, change):
+    last = f"S{members}"
+    cluster = {"members": members, "pre_vote": pre_vote, "check_quorum": False, "sync_min": "1ms",
+               "election_ticks": 200, "heartbeat_ticks": 100}
+    actions = [] if change is None else [LED]
+    if change:
+        servers = {kind: [last if server == "last" else server] for kind, server in change.items()}
+        actions.append({"at": "500ms", "do": "reconfigure", **servers})
+        cluster["spares"] = servers.get("add", [])
+    return {"raftarium": 8, "title": "Grid", "duration": "1s", "cluster": cluster, "actions": actions}
+
+
+def budgets_of(total):
+    for amounts in itertools.product(range(3), repeat=len(BUDGETS)):
+        if sum(amounts) == total:
+            yield [f"--{name}={amount}" for name, amount in zip(BUDGETS, amounts)]
+
+
+def main():
+    results = []
+    with tempfile.TemporaryDirectory() as folder:
+        for members, pre_vote, (opening, change) in itertools.product((2, 3), (False, True), OPENINGS.items()):
+            scenario = json.dumps(scenario_of(members, pre_vote, change))
+            for budgets in budgets_of(TOTALS[members, len(change or {})]):
+                words = ["explore", "-", "--from", "500ms", "--json", "--out", f"{folder}/found.json", *budgets]
+                done = subprocess.run([sys.argv[1], *words], input=scenario, capture_output=True, text=True,
+                                      check=False)
+                results.append(done.returncode == 0)
+                name = f"{members} servers, PreVote {'on' if pre_vote else 'off'}, {opening}, {' '.join(budgets)}"
+                print(f"ok   {name}: {json.loads(done.stdout)['distinct']} states" if results[-1] else
+                      f"FAIL {name}: exit {done.returncode}\n{scenario}\n{done.stdout}{done.stderr}", flush=True)
+    print(f"{results.count(True)} passed, {results.count(False)} failed")
+    return 0 if all(results) else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())
