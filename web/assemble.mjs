@@ -12,7 +12,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeCompressed } from './compress.mjs';
 import { compact, minify } from './esbuild.mjs';
-import { builtInScenarios, bundleOf, fontsOf, scriptOf } from './figure_files.mjs';
+import { builtInScenarios, bundleOf, fontsOf, formerScenarios, scriptOf } from './figure_files.mjs';
 import { licences } from './licences.mjs';
 import { split } from './split.mjs';
 
@@ -101,10 +101,8 @@ if (!options.partial) {
   ofFigure.set('figure.wasm', figureWasm);
   if (figureRest) ofFigure.set('figure.rest.wasm', figureRest);
   if (fonts.plain) ofFigure.set('plain.fonts', fonts.plain);
-  for (const [name, text] of scenarios) ofFigure.set(`scenarios/${name}.json`, text);
-  // A scenario that has no former copy stands in for it, so that a figure needs only one request.
-  for (const [name, text] of [...scenarios, ...builtInScenarios(join(options.former, 'scenarios'))]) {
-    ofFigure.set(`scenarios/${name}.former.json`, text);
+  for (const [name, text] of [...scenarios, ...formerScenarios(scenarios, join(options.former, 'scenarios'))]) {
+    ofFigure.set(`scenarios/${name}.json`, text);
   }
 }
 

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { bundle, compact } from './esbuild.mjs';
+import { releases } from './figure/releases.mjs';
 
 const web = fileURLToPath(new URL('.', import.meta.url));
 const read = (path) => readFileSync(join(web, path), 'utf8');
@@ -43,4 +44,22 @@ export function fontsOf(folder) {
 export function builtInScenarios(folder) {
   const names = readdirSync(folder).sort().filter((name) => name.endsWith('.json') && name !== 'schema.json');
   return new Map(names.map((name) => [name.replace('.json', ''), readFileSync(join(folder, name), 'utf8')]));
+}
+
+// "NAME.vVERSION" -> text: each scenario as each earlier release plays it, so that a figure needs only one request. The
+// rule is that of classroom::built_in_scenario() (engine/world/classroom/former.h).
+/** @param {Map<string, string>} scenarios today's */
+export function formerScenarios(scenarios, folder) {
+  const copies = builtInScenarios(folder);
+  const names = new Set([...scenarios.keys(), ...copies.keys()].map((name) => name.split('.')[0]));
+  const all = new Map();
+  for (const name of names) {
+    let text = scenarios.get(name);
+    for (const { version, mark } of [...releases].reverse()) {
+      const played = `"raftarium": ${Math.max(version, releases[1].version)}`;
+      text = copies.get(name + mark) ?? text?.replace(/"raftarium": *\d+/, played);
+      if (text) all.set(`${name}.v${version}`, text);
+    }
+  }
+  return all;
 }

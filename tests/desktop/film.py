@@ -85,7 +85,7 @@ def each_panel_is_drawn_with_its_texts(studio):
     listed = re.search(r"one of (.*); got", studio.call(SPLIT_BRAIN, "--panel", "?", "-o", "a.svg").stderr)[1]
     assert listed.split(", ") == list(expected), listed
     for panel, text in expected.items():
-        texts = studio.texts("?scenario=split_brain&v=7&t=2800000", "--panel", panel)
+        texts = studio.texts("?scenario=split_brain&v=8&t=2800000", "--panel", panel)
         assert any(text in one for one in texts), (panel, texts)
         assert not any("drag a server" in one for one in texts), texts
 

@@ -14,7 +14,7 @@ import { drop, logs } from './logs_test.mjs';
 export const name = 'building';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const paused = '?scenario=first_election&v=7&t=600000&paused';
+const paused = '?scenario=first_election&v=8&t=600000&paused';
 
 /**
  * Assembles a partial page from the laboratory's program alone, as before the others are built. Returns its version.

@@ -7,7 +7,7 @@ export const name = 'cluster';
 
 export const tests = {
   'clicks, the wheel, and a step back to the old leader': async ({ open, picture }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused');
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused');
     const before = await lab.frame();
     const leader = before.members.find((m) => m.role === 'leader');
     assert.ok(leader, 'the first election is over at 600 ms');
@@ -55,7 +55,7 @@ export const tests = {
   },
 
   'a second click at the same place goes to what is there now': async ({ open }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused', small);
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused', small);
     await lab.press('2');
     await lab.click('act.crash');
     await lab.until('it has crashed', ({ frame }) => frame.members[1].process === 'crashed');

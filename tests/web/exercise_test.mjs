@@ -64,7 +64,7 @@ export const tests = {
   },
 
   'a teacher\'s set is one link, and is there again after a reload': async ({ open, picture }) => {
-    const teacher = await open('?scenario=first_election&v=7&t=600000&paused');
+    const teacher = await open('?scenario=first_election&v=8&t=600000&paused');
     await teacher.press('g');
     await teacher.click('gallery.make_set');
     await teacher.until('the set', ({ view, regions }) => view.settled && regions['set.copy']);
@@ -95,7 +95,7 @@ export const tests = {
   },
 
   'a teacher\'s own exercise is dropped, and its link opens it anywhere': async ({ open, picture }) => {
-    const teacher = await open('?scenario=first_election&v=7&t=600000&paused');
+    const teacher = await open('?scenario=first_election&v=8&t=600000&paused');
     const built = JSON.parse(ours('votes_in_figure_7.json'));
     await drop(teacher, [['quiz 1.json', JSON.stringify({ ...built, title: 'Who can count to four?' })]]);
     await teacher.click('hand_in.nobody');
@@ -132,7 +132,7 @@ export const tests = {
   },
 
   'several tasks are opened at once, and a link inside a text': async ({ open }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused');
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused');
     await drop(lab, [
       ['four_servers.json', ours('four_servers.json')],
       ['longest_log.json', ours('longest_log.json')],

@@ -79,7 +79,7 @@ async function article({ context, folder }, queries, settings, answer) {
 export const tests = {
   'is calm, small, shares its files, and costs nothing out of sight': async (tools) => {
     const { page, frames, sent, send, told } = await article(tools,
-      ['scenario=split_brain&v=7&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&v=7&t=2000000']);
+      ['scenario=split_brain&v=8&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&v=8&t=2000000']);
     const { time_us: timeUs, playing } = await drawn(frames[0]);
     assert.deepEqual([timeUs, playing], [2_700_000, false]);
     await send({ raftarium: 'play' });
@@ -113,7 +113,7 @@ export const tests = {
     const sandbox = /`(allow-scripts [^`]*)`/.exec(manual)[1];
     const site = await host(tools.folder, (path, response) => path === '/mine' &&
       Boolean(response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="icon.svg">
-        <div id="one"><iframe src="./?embed=1&scenario=leader_crash&v=7&t=900ms" width="600" height="400"
+        <div id="one"><iframe src="./?embed=1&scenario=leader_crash&v=8&t=900ms" width="600" height="400"
           sandbox="${sandbox}"></iframe></div>`)));
     try {
       const watched = await tools.context({}, site.url);
@@ -136,7 +136,7 @@ export const tests = {
 
   'shows two runs, and lets its reader change a named setting': async (tools) => {
     const { frames: [frame], send } = await article(tools,
-      ['scenario=disruptive_returner&v=7&t=1s&compare=members%3D3&settings=pre_vote']);
+      ['scenario=disruptive_returner&v=8&t=1s&compare=members%3D3&settings=pre_vote']);
     await drawn(frame);
     const { regions } = await inspect(frame);
     assert.ok(regions['b.member.3'] && !regions['b.member.4'] && !regions['settings.latency']);
@@ -186,7 +186,7 @@ export const tests = {
     await told("said.id === 'rewind'");
     assert.deepEqual(await page.evaluate('told.filter((one) => one.id).map((one) => [one.id, one.time_us])'),
       [['seek', 435_000], ['colours', 435_000], ['rewind', undefined]]);
-    const scenario = 'https://example.org/raft/?scenario=split_brain&v=7&t=2800000&paused';
+    const scenario = 'https://example.org/raft/?scenario=split_brain&v=8&t=2800000&paused';
     const { title, time_us: timeUs } = await send({ raftarium: 'load', scenario });
     assert.deepEqual([title, timeUs], ['Split brain', 2_800_000]);
     assert.equal((await send({ raftarium: 'load', scenario, t: 1.1 * 1e6 })).time_us, 1_100_000);
@@ -203,6 +203,13 @@ export const tests = {
       await send({ raftarium: 'load', scenario: 'split_brain', ...parts });
       assert.equal(await isFormer(), former, JSON.stringify(parts));
     }
+  },
+
+  'shows the same run as in the fourth release': async (tools) => {
+    const { moment } = JSON.parse(readFileSync(new URL('../released/fourth/links.json', import.meta.url), 'utf8'));
+    const { frames: [frame] } = await article(tools, [moment.link.slice(1)]);
+    await drawn(frame);
+    assert.equal(BigInt((await inspect(frame)).frame.digest), BigInt(`0x${moment.digest}`));
   },
 
   'opens its scenario after a failure': async (tools) => {
@@ -224,7 +231,7 @@ export const tests = {
   },
 
   'is broken with a finger, survives the loss of its graphics, and goes on in the laboratory': async (tools) => {
-    const { page, frames: [frame] } = await article(tools, ['scenario=first_election&v=7&t=900000'], narrow);
+    const { page, frames: [frame] } = await article(tools, ['scenario=first_election&v=8&t=900000'], narrow);
     await drawn(frame);
     await frame.locator('canvas').evaluate((canvas) => canvas.dispatchEvent(new Event('webglcontextlost')));
     const { pictures } = await until(frame, 'it draws', (figure) => ({ pictures: figure.pictures }));

@@ -63,7 +63,7 @@ export const tests = {
     await lab.page.goBack();
     await lab.until('the tasks', ({ frame, regions }) => !frame && regions['exercise.votes_in_figure_7']);
 
-    await lab.open('?scenario=split_brain&v=7&paused&t=900000');
+    await lab.open('?scenario=split_brain&v=8&paused&t=900000');
     await lab.press('ArrowRight');
     await lab.click('tab.disk');
     const { time_us: time } = await lab.until('it is one event on', ({ frame, view }) =>
@@ -84,7 +84,7 @@ export const tests = {
   },
 
   'files and logs have history entries too': async ({ open }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused', small);
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused', small);
     const scenario = { raftarium: 1, title: 'Mine', seed: 3, duration_ms: 1000, cluster: { members: 4 } };
     await drop(lab, [['mine.json', JSON.stringify(scenario)]]);
     await lab.until('the file', ({ frame }) => frame.title === 'Mine');
@@ -112,7 +112,7 @@ export const tests = {
   },
 
   'going back while the page is loading loses nothing': async ({ open }) => {
-    const lab = await open('?scenario=split_brain&v=7&paused&t=900000', small);
+    const lab = await open('?scenario=split_brain&v=8&paused&t=900000', small);
     await lab.press('1');
     await lab.press('c');
     await lab.until('S1 is down', ({ frame }) => frame.members[0].process === 'crashed');

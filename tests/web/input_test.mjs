@@ -133,14 +133,14 @@ export const tests = {
 
   'a link is copied with its moment and its actions, and opens there': async ({ open }) => {
     const permissions = ['clipboard-read', 'clipboard-write'];
-    const lab = await open('?scenario=first_election&v=7&t=1000000&paused&theme=light', { ...small, permissions });
+    const lab = await open('?scenario=first_election&v=8&t=1000000&paused&theme=light', { ...small, permissions });
     const share = async () => {
       await lab.page.evaluate(() => navigator.clipboard.writeText(''));
       await lab.click('share');
       return lab.until('it is copied', () => navigator.clipboard.readText());
     };
     const moment = await share();
-    assert.equal(moment, `${lab.origin}?scenario=first_election&v=7&t=1000000&paused&theme=light`);
+    assert.equal(moment, `${lab.origin}?scenario=first_election&v=8&t=1000000&paused&theme=light`);
     assert.equal(lab.page.url(), moment);
     const leader = await lab.leader();
     await lab.page.keyboard.press(`${leader.id}`);
@@ -186,7 +186,7 @@ export const tests = {
   },
 
   'files are downloaded, and a session goes on when it is dropped': async ({ open }) => {
-    const lab = await open('?scenario=leader_crash&v=7&t=900000&paused');
+    const lab = await open('?scenario=leader_crash&v=8&t=900000&paused');
     const download = async (choice) => {
       const coming = lab.page.waitForEvent('download');
       await lab.click('export');

@@ -39,7 +39,7 @@ export const tests = {
 
   'a link to a moment says where that is, and leads to the first lesson': async ({ context, origin, lab }) => {
     const page = await lab(await context(small), origin);
-    await page.open('?scenario=first_election&v=7&t=900000', { stops: true });
+    await page.open('?scenario=first_election&v=8&t=900000', { stops: true });
     await page.until('the card', ({ view }) => view.card?.button === 'Play' && !view.playing);
     await page.told('leads. What happens next?');
     await page.click('card.hint');

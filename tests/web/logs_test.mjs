@@ -35,7 +35,7 @@ const loaded = (lab) => lab.page.evaluate(() => performance.getEntriesByType('re
 
 export const tests = {
   'three files show the leaders and the reasons, and the incident is reproduced': async ({ open, picture }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused');
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused');
     const { digest } = await lab.frame();
     assert.ok(!(await loaded(lab)).includes('logs.wasm'), 'nobody needs it who has no logs');
     await drop(lab, logs);
@@ -55,7 +55,7 @@ export const tests = {
   },
 
   'a recording of a program opens at its verdict, and steps back': async ({ open, picture }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused');
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused');
     const recording = new URL('../fuzz/corpus/recording/vote_not_saved.ndjson', import.meta.url);
     await drop(lab, [['run.ndjson', readFileSync(recording, 'utf8')]]);
     const story = await lab.until('the stage', ({ view, regions }) =>

@@ -27,7 +27,7 @@ export const tests = {
       await page.page.reload();
       await page.ready();
       assert.equal((await page.view()).scenario, 'leader_crash');
-      await page.open('?scenario=split_brain&v=7&t=3000000&paused');
+      await page.open('?scenario=split_brain&v=8&t=3000000&paused');
       assert.equal((await page.frame()).islands.length, 2);
       await picture(page, 'page-offline');
 

@@ -54,7 +54,7 @@ const stored = (out, encodings) => (existsSync(join(out, 'index.html.gz')) ? enc
 
 async function visit({ context, lab }, url) {
   const { page } = await lab(await context(small, new URL(url).origin), url, '?scenario=first_election&paused');
-  await page.goto(`${url}?embed=1&scenario=first_election&v=7&t=900000`);
+  await page.goto(`${url}?embed=1&scenario=first_election&v=8&t=900000`);
   await until(page, 'it is drawn', (figure) => figure.pictures > 0);
   await page.goto(`${url}article.html`);
   await figureOf(page, 'one');

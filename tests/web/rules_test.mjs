@@ -7,7 +7,7 @@ import { small } from './browser.mjs';
 
 export const name = 'rules';
 
-export const query = '?scenario=first_election&v=7&tab=rules&paused';
+export const query = '?scenario=first_election&v=8&tab=rules&paused';
 const hasLoaded = (lab) => lab.page.evaluate(() =>
   performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('/rules.txt')));
 

@@ -9,7 +9,7 @@ const card = (lab, what, pattern) => lab.until(what, ({ view, wanted }) =>
 
 export const tests = {
   'a search is cancelled, and the next one finds two leaders on a new branch': async ({ open, picture }) => {
-    const lab = await open('?scenario=first_election&v=7&t=600000&paused');
+    const lab = await open('?scenario=first_election&v=8&t=600000&paused');
     const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
       .some((entry) => entry.name.includes('/hunt.')));
     await lab.click('more');

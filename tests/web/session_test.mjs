@@ -25,7 +25,7 @@ const seen = ({ branches, branch, time_us: time, digest, members }) =>
 export const tests = {
   'a reload keeps all branches, and so does another visit': async ({ origin, context, lab }) => {
     const watched = await context(small);
-    const page = await lab(watched, origin, '?scenario=first_election&v=7&t=900000&paused');
+    const page = await lab(watched, origin, '?scenario=first_election&v=8&t=900000&paused');
     await makeBranches(page);
     const before = seen(await page.frame());
     await page.page.reload();
@@ -33,7 +33,7 @@ export const tests = {
     assert.deepEqual(seen(await page.frame()), before);
 
     // A link opens its own scenario; the session is in the list.
-    await page.open('?scenario=split_brain&v=7&t=100000&paused&tab=disk&server=S3');
+    await page.open('?scenario=split_brain&v=8&t=100000&paused&tab=disk&server=S3');
     const { scenario, tab, selected } = await page.view();
     assert.deepEqual([scenario, tab, selected], ['split_brain', 'disk', 3]);
     await page.press('g');
@@ -48,7 +48,7 @@ export const tests = {
   },
 
   'a full storage is reported at once, and again only after something was kept': async ({ origin, context, lab }) => {
-    const page = await lab(await context(small), origin, '?scenario=first_election&v=7&t=900000&paused');
+    const page = await lab(await context(small), origin, '?scenario=first_election&v=8&t=900000&paused');
     const fill = () => {
       for (let size = 4_000_000; size > 0; size = Math.floor(size / 2)) {
         for (let full = false; !full;) {

@@ -15,7 +15,7 @@ async function keepPicture(page, file) {
 
 export const tests = {
   'seven servers, PreVote off, a new server and a short timeout take two clicks each': async (tools) => {
-    const page = await tools.lab(await tools.context(laptop), tools.origin, '?scenario=first_election&v=7&t=1s&paused');
+    const page = await tools.lab(await tools.context(laptop), tools.origin, '?scenario=first_election&v=8&t=1s&paused');
     for (const count of [6, 7]) {
       await page.click('settings.more');
       await page.until(`${count} servers`, ({ frame, wanted }) => frame.members.length === wanted, count);
@@ -40,7 +40,7 @@ export const tests = {
   },
 
   'the returning server with and without PreVote, on a laptop and on a phone': async ({ origin, context, lab }) => {
-    const query = '?scenario=disruptive_returner&v=7&t=5.1s&paused';
+    const query = '?scenario=disruptive_returner&v=8&t=5.1s&paused';
     const wide = await lab(await context(laptop), origin, query);
     await wide.click('settings.compare');
     await wide.until('two runs', ({ regions }) => regions['b.stage'] && regions.first_difference);

@@ -57,7 +57,7 @@ const within = ([way, [settings, ask]]) => [`copied within the event: ${way}`, a
   const page = await lab(watched, origin, '?scenario=first_election');
   await page.until('it plays', ({ view }) => view.playing);
   await ask(page);
-  assert.match(await copied(page), /\?scenario=first_election&v=7&t=\d+$/);
+  assert.match(await copied(page), /\?scenario=first_election&v=8&t=\d+$/);
   assert.equal(await sheet(page).isVisible(), false);
 }];
 
@@ -88,7 +88,7 @@ export const tests = {
     const links = JSON.parse(await readFile(new URL('../released/third/links.json', import.meta.url), 'utf8'));
     const loadsCopies = (lab) => lab.page.evaluate(() =>
       performance.getEntriesByType('resource').some(({ name: address }) => address.endsWith('/former.txt')));
-    const lab = await tools.open('?scenario=split_brain&v=7&t=2800000&paused', small);
+    const lab = await tools.open('?scenario=split_brain&v=8&t=2800000&paused', small);
     assert.equal(await loadsCopies(lab), false);
     for (const { link, digest, time_us: timeUs } of [links.moment, links.moment_in_figure_8]) {
       await lab.open(link);
@@ -105,7 +105,7 @@ export const tests = {
     await page.click('share');
     await sheet(page).getByText('did not allow copying').waitFor();
     const shown = await page.page.getByRole('textbox', { name: 'Link' }).inputValue();
-    assert.equal(shown, `${origin}?scenario=first_election&v=7&t=900000&paused`);
+    assert.equal(shown, `${origin}?scenario=first_election&v=8&t=900000&paused`);
     await picture(page, 'page-share');
     const { event, digest } = await page.frame();
     await page.press('ArrowRight'); // in the text, not in the cluster

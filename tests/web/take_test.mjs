@@ -37,7 +37,7 @@ async function blank(page, origin, html = '') {
 
 export const tests = {
   'a picture, a drawing and two films are saved': async ({ open, picture }) => {
-    const lab = await open('?scenario=split_brain&v=7&t=2800000&paused');
+    const lab = await open('?scenario=split_brain&v=8&t=2800000&paused');
     const { page } = lab;
     await lab.click('export');
     await lab.click('exports.film');
@@ -82,7 +82,7 @@ export const tests = {
   },
 
   'sharing offers the lines for an article, which show the same moment': async ({ open, picture }) => {
-    const lab = await open('?scenario=first_election&v=7&t=900000&paused', { permissions: ['clipboard-write'] });
+    const lab = await open('?scenario=first_election&v=8&t=900000&paused', { permissions: ['clipboard-write'] });
     const { page } = lab;
     await lab.click('member.2', { button: 'right' });
     await lab.click('menu.crash');

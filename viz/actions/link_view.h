@@ -14,7 +14,7 @@
 namespace raftarium::viz {
 
 std::string view_in_link(const Selection& selection);
-// The same after the scenario version and the time: "v=7&t=1200000&paused&tab=disk".
+// The same after the scenario version and the time: "v=8&t=1200000&paused&tab=disk".
 std::string moment_in_link(int version, std::int64_t time_us, bool playing, const Selection& selection);
 
 // Applies the parts that describe the view, and ignores others. Invalid values change nothing; the error names them.

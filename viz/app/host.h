@@ -21,7 +21,7 @@ struct Opened {
 
 // Every function may be empty.
 struct Host {
-  std::function<void(const std::string& query)> share;  // "?scenario=split_brain&v=7&t=1200000"
+  std::function<void(const std::string& query)> share;  // "?scenario=split_brain&v=8&t=1200000"
   // Saves a file of this name for the user. Returns its place, in words for the user.
   std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
   // Lets the user make a picture or a film of a session. `moment` is the present view, as a link's query.

@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "classroom/former.h"
 #include "classroom/library.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/settings.h"
@@ -156,7 +157,8 @@ void SettingsEditor::compare() {
   }
   const bool is_untouched = timeline.action_marks()->size() == timeline.scenario().actions.size();
   const std::string twin = is_untouched && open_built_in(bench_) ? twin_of(bench_.chrome().scenario) : "";
-  auto other = twin.empty() ? replay_with_settings(timeline, "") : classroom::built_in_scenario(twin);
+  auto other = twin.empty() ? replay_with_settings(timeline, "")
+                            : classroom::scenario_beside(timeline.scenario(), twin, host_.former_copies);
   if (!other) return bench_.say(other.error().message, true);
   const std::string name = twin.empty() ? "copy" : other->title;
   begin_comparison({timeline, std::move(*other), name});
@@ -229,8 +231,8 @@ base::Status SettingsEditor::follow_link(const std::string& query) {
   }
   if (!parts.has("compare") || !may_compare()) return {};
   const lab::Timeline& timeline = bench_.timeline();
-  auto other = SideBySide::linked(timeline, parts.value("compare"), [](const std::string& name) {
-    return classroom::built_in_scenario(name);
+  auto other = SideBySide::linked(timeline, parts.value("compare"), [&](const std::string& name) {
+    return classroom::scenario_beside(timeline.scenario(), name, host_.former_copies);
   });
   if (!other) return base::Error{"link: " + other.error().message};
   const std::string name =

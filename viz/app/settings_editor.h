@@ -6,14 +6,15 @@
 #include <vector>
 
 #include "base/result.h"
+#include "viz/app/host.h"
 #include "viz/app/workbench.h"
 
 namespace raftarium::viz {
 
 class SettingsEditor {
  public:
-  // REQUIRES: the workbench outlives this.
-  explicit SettingsEditor(Workbench& bench) : bench_(bench) {}
+  // REQUIRES: both outlive this.
+  SettingsEditor(const Host& host, Workbench& bench) : host_(host), bench_(bench) {}
 
   // REQUIRES for all: a cluster is open.
   //
@@ -42,6 +43,7 @@ class SettingsEditor {
     std::size_t in_b = 0;
   };
 
+  const Host& host_;
   Workbench& bench_;
   std::vector<Done> done_;
   bool is_b_copy_ = false;  // B was made for the comparison, and nothing was changed yet

@@ -34,14 +34,15 @@ base::Status TaskRunner::open_lesson(const std::string& name, int version) {
   if (const auto text = classroom::former_lesson(name, version, host_.former_copies)) {
     auto former = lab::parse_lesson(name + ".md", *text);
     if (!former) return former.error();
-    begin_lesson(std::move(*former));
+    begin_lesson(classroom::at_version(std::move(*former), version));
     return {};
   }
   std::string known;
   for (const embedded::File& file : embedded::viz_lessons::files()) {
     const std::string_view stem = file.name.substr(0, file.name.find('.'));
     if (stem == name) {
-      begin_lesson(lab::parse_lesson(std::string(file.name), file.text()).value());
+      begin_lesson(
+          classroom::at_version(lab::parse_lesson(std::string(file.name), file.text()).value(), version));
       return {};
     }
     known += (known.empty() ? "" : ", ") + std::string(stem);
@@ -84,10 +85,23 @@ base::Status TaskRunner::open_exercise(const std::string& name, bool anew) {
       known += (known.empty() ? "" : ", ") + one.name;
     return base::Error{"unknown exercise \"" + name + "\"; expected one of: " + known};
   }
-  ExerciseActivity& begun = start_exercise(*exercise, false);
+  ExerciseActivity& begun = start_exercise(as_begun(*exercise), false);
   if (!anew && !bench_.selection().presenting && bench_.chrome().is_done(exercise->name))
     begun.show_solved();
   return {};
+}
+
+// A student who has worked on the exercise at an earlier scenario version stays with it, so that their answers count.
+classroom::Exercise TaskRunner::as_begun(const classroom::Exercise& exercise) {
+  work_.recall();
+  const classroom::Submission* before = work_.find(exercise.name);
+  if (before == nullptr || before->revision == exercise.revision ||
+      catalog_.imported().find(exercise.name) != nullptr)
+    return exercise;
+  for (classroom::Exercise& earlier : classroom::at_earlier_versions(exercise)) {
+    if (earlier.revision == before->revision) return std::move(earlier);
+  }
+  return exercise;
 }
 
 ExerciseActivity& TaskRunner::start_exercise(const classroom::Exercise& exercise, bool stays) {

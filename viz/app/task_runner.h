@@ -37,6 +37,7 @@ class TaskRunner final : private Navigator {
   base::Status review(classroom::HandIn hand_in);
 
  private:
+  classroom::Exercise as_begun(const classroom::Exercise& exercise);
   void keep_session() override { sessions_.keep(); }
   void leave_activity(bool own_session) override;
   void ask_question() override;

@@ -12,7 +12,7 @@ namespace {
 
 // The links are slow enough for the labels of messages to be read. With this seed no election is split.
 constexpr const char* kWelcomeCluster =
-    R"({"raftarium": 7, "title": "Five servers", "seed": 1, "duration": "10s",
+    R"({"raftarium": 8, "title": "Five servers", "seed": 1, "duration": "10s",
 "cluster": {"pre_vote": false, "latency_min": "80ms", "latency_mean": "0s", "election_timeout": ["400ms", "900ms"],
 "heartbeat": "200ms", "request_timeout": "1s"}})";
 constexpr int kWelcomeSpeed = 6;              // index in kSpeeds

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "classroom/library.h"
+#include "classroom/former.h"
 #include "viz/actions/link_view.h"
 #include "viz/drawing/text.h"
 #include "viz/figure/parts.h"
@@ -16,8 +16,9 @@
 namespace raftarium::viz {
 
 base::Status CaptureRenderer::follow_link(const std::string& view) {
-  return follow_settings_link(view, timeline_, side_by_side_,
-                              [](const std::string& name) { return classroom::built_in_scenario(name); });
+  return follow_settings_link(view, timeline_, side_by_side_, [this](const std::string& name) {
+    return classroom::scenario_beside(timeline_.scenario(), name, capture_.former_copies);
+  });
 }
 
 base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t time_us) {

@@ -3,7 +3,7 @@
 
 import { Controls } from './controls.mjs';
 import { Stage } from './stage.mjs';
-import { demand, give, meansFormer, microsecondsOf, scenarioIn } from './start.mjs';
+import { demand, formerVersion, give, microsecondsOf, scenarioIn } from './start.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
 const ofQuery = ['v', 't', 'moment', 'from', 'until', 'logs', 'server', 'entry', 'with', 'compare', 'settings'];
@@ -180,13 +180,13 @@ export function elementClass(source) {
         .filter(([, value]) => value !== false)
         .map(([key, value]) => `${key}=${encodeURIComponent(typeof value === 'number' ? Math.round(value) : value)}`)
         .join('&');
-      const former = name !== null && meansFormer(new URLSearchParams(query));
+      const former = name === null ? undefined : formerVersion(new URLSearchParams(query));
       const loading = src ? fetched(src) : name === null ? given : source.scenario(name, former);
       const [text] = await Promise.all([loading, this.colours(this.#colours), this.#stage.call(() => {})]);
       if (text.length > mostLetters) throw new Error(`scenario: expected at most ${mostLetters} characters`);
       const fragment = /^[^{]*(#s=[\w-]+)$/.exec(text)?.[1];
       const link = name ? [`scenario=${name}&v=${JSON.parse(text).raftarium}&`, ''] : fragment && ['', fragment];
-      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link || former);
+      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link || !!former);
       this.#scene = scene;
       this.#link = link;
       this.#compare = new URLSearchParams(query).get('compare');

@@ -27,7 +27,7 @@ customElements.define('raft-lab', elementClass({
   fonts: fonts(hasPlainFonts ? 'plain.fonts' : 'all.fonts'),
   allFonts: hasPlainFonts ? fonts('all.fonts') : undefined,
   async scenario(name, former) {
-    const file = `scenarios/${encodeURIComponent(name)}${former ? '.former' : ''}.json`;
+    const file = `scenarios/${encodeURIComponent(name)}${former ? `.v${former}` : ''}.json`;
     return (await fetched(file, `unknown scenario "${name.slice(0, 40)}"`)).text();
   },
   laboratory: new URL('./', location.href).href,

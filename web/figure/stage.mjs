@@ -16,7 +16,7 @@ import { demand, give, giveFonts, startProgram } from './start.mjs';
  * @property {() => Promise<WebAssembly.Module>} [rest] missing if the program has one part
  * @property {() => Promise<Uint8Array>} fonts
  * @property {() => Promise<Uint8Array>} [allFonts] missing if `fonts` has all characters
- * @property {(name: string, former: boolean) => Promise<string>} scenario a built-in one, or its former copy
+ * @property {(name: string, former?: number) => Promise<string>} scenario a built-in one, at a formerVersion()
  * @property {string} [laboratory] the address of the page
  */
 

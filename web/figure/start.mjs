@@ -1,5 +1,7 @@
 // Starts an instance of a program that em++ has made.
 
+import { releases } from './releases.mjs';
+
 /**
  * @param {(settings: object) => Promise<any>} create em++'s function
  * @param {WebAssembly.Module} binary
@@ -61,18 +63,18 @@ export function scenarioIn(scenario) {
   return { text, query, name: isName ? text : text.includes('#s=') ? null : query.get('scenario') };
 }
 
-// Whether a link or a figure means the former copy of a built-in scenario. The rule is that of
-// classroom::version_in_link() (engine/world/classroom/former.h).
+// The scenario version of the earlier release that a link or a figure means, or undefined for today's. The rule is that
+// of classroom::version_in_link() (engine/world/classroom/former.h).
 /** @param {URLSearchParams} query */
-export function meansFormer(query) {
-  const formerVersion = 6;
+export function formerVersion(query) {
   const version = query.get('v');
   if (version === null) {
     const given = ['t', 'from', 'until', 'moment', 'entry', 'message', 'request'].filter((part) => query.has(part));
-    return given.length > 0 && given.every((part) => /^\d+$/.test(query.get(part)));
+    return given.length > 0 && given.every((part) => /^\d+$/.test(query.get(part))) ? releases[0].version : undefined;
   }
-  if (/^0*[1-9]\d{0,8}$/.test(version)) return Number(version) <= formerVersion;
-  throw new Error(`v: expected a scenario version, such as ${formerVersion + 1}, got "${version.slice(0, 40)}"`);
+  if (/^0*[1-9]\d{0,8}$/.test(version)) return releases.find((one) => Number(version) <= one.version)?.version;
+  const newest = releases[releases.length - 1].version + 1;
+  throw new Error(`v: expected a scenario version, such as ${newest}, got "${version.slice(0, 40)}"`);
 }
 
 // Returns a function that calls `load` once and shares its result. After a failure it tries again.

@@ -7,7 +7,7 @@ export interface Scene {
   scenario?: Scenario;
   /** The address of a scenario file, instead of `scenario`. */
   src?: string;
-  /** The version of a built-in scenario: 7. Without it, a moment or a time in microseconds means the former copy. */
+  /** The version of a built-in scenario: 8. Without it, a moment or a time in microseconds means the former copy. */
   v?: number;
   /** The time at which it opens. */
   t?: Time;

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { builtInScenarios, bundleOf, fontsOf, scriptOf } from '../figure_files.mjs';
+import { builtInScenarios, bundleOf, fontsOf, formerScenarios, scriptOf } from '../figure_files.mjs';
 import { licences } from '../licences.mjs';
 
 const { values: options } = parseArgs({
@@ -43,7 +43,7 @@ function typeOfActions(definitions) {
 
 const binary = readFileSync(join(options.program, 'figure.wasm')).toString('base64');
 const scenarios = builtInScenarios(join(root, 'assets/scenarios'));
-const former = builtInScenarios(join(root, 'assets/former/scenarios'));
+const former = formerScenarios(scenarios, join(root, 'assets/former/scenarios'));
 const manifest = {
   name: 'raftarium',
   version: options.version,

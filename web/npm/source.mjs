@@ -16,7 +16,7 @@ export const source = {
   first: once(async () => WebAssembly.compile(bytesOf((await import('./program.js')).binary))),
   fonts: once(async () => bytesOf((await import('./fonts.js')).default)),
   async scenario(name, former) {
-    const copy = former && (await import('./former.js')).default.get(name);
+    const copy = former && (await import('./former.js')).default.get(`${name}.v${former}`);
     if (copy) return copy;
     const { default: all } = await import('./scenarios.js');
     if (all.has(name)) return all.get(name);

@@ -1,6 +1,6 @@
 // "raftarium": worlds without a screen (web/world.cpp). index.d.ts describes them.
 
-import { demand, give, meansFormer, microsecondsOf, once, scenarioIn, startProgram } from '../figure/start.mjs';
+import { demand, formerVersion, give, microsecondsOf, once, scenarioIn, startProgram } from '../figure/start.mjs';
 import { source } from './source.mjs';
 
 const latestUs = 3600e6; // lab::kMaxDurationUs
@@ -45,7 +45,7 @@ export class World {
 
   static async create(scenario, { settings = {} } = {}) {
     const { text: given, name, query } = scenarioIn(scenario);
-    const text = name === null ? given : await source.scenario(name, meansFormer(query));
+    const text = name === null ? given : await source.scenario(name, formerVersion(query));
     const instance = await instanceWithRoom();
     const { module, forgotten } = instance;
     give(module, text);

@@ -4,7 +4,7 @@
 //   nothing                 the welcome screen for new visitors; later the last session, or the first scenario
 //   ?lesson=first_steps     a built-in lesson
 //   ?scenario=split_brain   a built-in scenario
-//   &v=7                    at this scenario version; links of earlier releases have none (classroom/former.h)
+//   &v=8                    at this scenario version; links of earlier releases have none (classroom/former.h)
 //   &t=1.2s                 at this virtual time; without a unit, in microseconds
 //   &paused                 not playing
 //   ?exercise=split_vote    a built-in exercise

@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "classroom/exercise.h"
+#include "classroom/former.h"
 #include "classroom/generated_case.h"
 #include "embedded/exercises.h"
 #include "embedded/former_exercises.h"
@@ -317,6 +318,17 @@ std::vector<Exercise> read_all(std::span<const embedded::File> files) {
   return read;
 }
 
+std::vector<Exercise> all_former_exercises() {
+  const std::vector<Exercise> copies = read_all(embedded::former_exercises::files());
+  std::vector<Exercise> all = copies;
+  for (const auto* files : {&copies, &exercises()}) {
+    for (const Exercise& file : *files) {
+      for (Exercise& earlier : at_earlier_versions(file)) all.push_back(std::move(earlier));
+    }
+  }
+  return all;
+}
+
 }  // namespace
 
 const char* describe(ExerciseKind kind) {
@@ -385,9 +397,9 @@ std::string present_name(const std::string& name) {
 }
 
 const Exercise* find_exercise(std::string_view name, std::uint64_t revision) {
-  static const std::vector<Exercise> kFormer = read_all(embedded::former_exercises::files());
   const Exercise* present = find_exercise(name);
   if (present != nullptr && present->revision == revision) return present;
+  static const std::vector<Exercise> kFormer = all_former_exercises();
   for (const Exercise& former : kFormer) {
     if (former.name == name && former.revision == revision) return &former;
   }

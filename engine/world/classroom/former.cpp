@@ -12,6 +12,7 @@
 #include "classroom/library.h"
 #include "embedded/former_exercises.h"
 #include "embedded/former_lessons.h"
+#include "embedded/former_paths.h"
 #include "embedded/former_scenarios.h"
 #include "json/field_reader.h"
 #include "json/json_text.h"
@@ -22,6 +23,13 @@ namespace {
 
 // Parts of a link that point into a run.
 constexpr std::array kRunParts{"t", "from", "until", "moment", "entry", "message", "request"};
+
+// An earlier release, by its newest scenario version. web/figure/releases.mjs has the same table.
+struct Release {
+  int version;
+  const char* mark;  // in the names of its scenarios and lessons: "split_brain.4.json"
+};
+constexpr std::array kReleases{Release{kFormerVersion, ""}, Release{7, ".4"}};
 
 struct Copy {
   std::string_view file;  // "split_vote.3.json"
@@ -45,6 +53,40 @@ std::vector<Copy> copies_in(std::string_view all, std::string_view folder) {
 
 std::string text_of(const FormerCopies& copies) { return copies ? copies() : std::string(); }
 
+// The file of the oldest copy that is not older than `version`. Returns an empty text if today's file is meant.
+std::string file_of_copy(const char* folder, const std::string& name, const char* ending, int version) {
+  if (name.find_first_of(".\n") != std::string::npos) return {};
+  const std::string_view paths = embedded::former_paths::files().front().text();
+  for (const Release& release : kReleases) {
+    std::string file = name + release.mark + ending;
+    if (version <= release.version && paths.find(folder + file + '\n') != std::string_view::npos)
+      return file;
+  }
+  return {};
+}
+
+// A file that is newer than the third release has never had a version of that release.
+int played_version(int of_file, int of_reference) {
+  return std::min(of_file, std::max(of_reference, kFormerVersion + 1));
+}
+
+void play_at(int version, sim::WorldConfig& cluster) {
+  cluster.version = played_version(cluster.version, version);
+  for (sim::WorldConfig& own : cluster.own) own.version = cluster.version;
+}
+
+base::Result<lab::Scenario> scenario_or_copy(const std::string& name, int version,
+                                             const FormerCopies& copies) {
+  const std::string file = file_of_copy("scenarios/", name, ".json", version);
+  if (file.empty()) return built_in_scenario(name);
+  const std::string all = text_of(copies);
+  for (const Copy& copy : copies_in(all, "scenarios/")) {
+    if (copy.file == file) return lab::parse_scenario(name + ".json", copy.json);
+  }
+  return base::Error{"The scenario \"" + name +
+                     "\" of an earlier release could not be loaded. Check your network."};
+}
+
 }  // namespace
 
 std::string former_copies() {
@@ -64,16 +106,14 @@ std::string former_copies() {
 
 base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version,
                                               const FormerCopies& copies) {
-  if (version > kFormerVersion) return built_in_scenario(name);
-  const std::string all = text_of(copies);
-  const std::vector<Copy> scenarios = copies_in(all, "scenarios/");
-  for (const Copy& copy : scenarios) {
-    if (copy.name() == name) return lab::parse_scenario(std::string(copy.file), copy.json);
-  }
-  auto todays = built_in_scenario(name);
-  if (!todays || !scenarios.empty()) return todays;
-  return base::Error{"The scenario \"" + name +
-                     "\" of an earlier release could not be loaded. Check your network."};
+  auto scenario = scenario_or_copy(name, version, copies);
+  if (scenario) play_at(version, scenario->cluster);
+  return scenario;
+}
+
+base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name,
+                                            const FormerCopies& copies) {
+  return built_in_scenario(name, played_version(lab::kScenarioVersion, open.cluster.version), copies);
 }
 
 base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step, const FormerCopies& copies) {
@@ -111,14 +151,35 @@ base::Result<lab::Scenario> linked_scenario(std::string_view query, const Former
 }
 
 std::optional<std::string> former_lesson(const std::string& name, int version, const FormerCopies& copies) {
-  if (version > kFormerVersion) return std::nullopt;
+  const std::string file = file_of_copy("lessons/", name, ".md", version);
+  if (file.empty()) return std::nullopt;
   const std::string all = text_of(copies);
   for (const Copy& copy : copies_in(all, "lessons/")) {
-    if (copy.name() != name) continue;
+    if (copy.file != file) continue;
     const auto text = json::JsonText::parse(std::string(copy.file), copy.json);
     if (text && text->root().is_string()) return text->root().get<std::string>();
   }
   return std::nullopt;
+}
+
+lab::Lesson at_version(lab::Lesson lesson, int version) {
+  for (lab::LessonStep& step : lesson.steps) {
+    if (step.scenario) play_at(version, step.scenario->cluster);
+    if (step.version) step.version = played_version(*step.version, version);
+  }
+  return lesson;
+}
+
+std::vector<Exercise> at_earlier_versions(const Exercise& exercise) {
+  std::vector<Exercise> versions;
+  for (int version = kFormerVersion + 1; version < exercise.scenario.cluster.version; ++version) {
+    json::Json root = json::JsonText::read(exercise.name, exercise.text)->root();
+    root["scenario"]["raftarium"] = version;
+    // It fails if the exercise needs a later version, and then no release had it.
+    if (auto read = read_exercise(exercise.name + ".json", json::dumped(root)))
+      versions.push_back(std::move(*read));
+  }
+  return versions;
 }
 
 std::vector<Exercise> former_versions(const std::string& exercise, const FormerCopies& copies) {
@@ -128,10 +189,17 @@ std::vector<Exercise> former_versions(const std::string& exercise, const FormerC
   const auto ending = [](const Copy& copy) { return copy.file.substr(copy.name().size()); };
   base::sort_stably(files, [&](const Copy& a, const Copy& b) { return ending(a) < ending(b); });
   std::vector<Exercise> versions;
+  const auto add_earlier = [&](const Exercise& later) {
+    for (Exercise& earlier : at_earlier_versions(later)) versions.push_back(std::move(earlier));
+  };
   for (const Copy& copy : files) {
     if (present_name(copy.name()) != present_name(exercise)) continue;
-    if (auto read = read_exercise(copy.name() + ".json", copy.json)) versions.push_back(std::move(*read));
+    auto read = read_exercise(copy.name() + ".json", copy.json);
+    if (!read) continue;
+    add_earlier(*read);
+    versions.push_back(std::move(*read));
   }
+  if (const Exercise* present = find_exercise(exercise)) add_earlier(*present);
   return versions;
 }
 

@@ -1,6 +1,9 @@
 #pragma once
 // Former copies: built-in scenarios, lessons and exercises as earlier releases had them (assets/former). Links, stored
 // sessions and submissions name built-in content instead of containing it, and must keep showing the same run.
+//
+// A file that differs from its successor only in its scenario version has no copy. A reference to it means that
+// successor, played at the reference's version.
 
 #include <functional>
 #include <optional>
@@ -15,8 +18,8 @@
 
 namespace raftarium::classroom {
 
-// The newest scenario version of the release that the former scenarios and lessons are from. A reference with this
-// version or an older one means the former copy.
+// The scenario version of the third release, whose links and lessons name no version. A reference with this version or
+// an older one means that release's copy.
 inline constexpr int kFormerVersion = 6;
 
 // All former copies, one in each line: "scenarios/split_brain.json JSON". A lesson is a JSON string.
@@ -25,10 +28,13 @@ std::string former_copies();
 // so this is called only when a copy is needed. May be empty.
 using FormerCopies = std::function<std::string()>;
 
-// The built-in scenario that a reference with this scenario version means. A scenario without a former copy is newer
-// than all such references, so it is today's.
+// The built-in scenario that a reference with this scenario version means.
 base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version,
                                               const FormerCopies& copies);
+
+// The built-in scenario to compare `open` with. It plays the same engine, so that only the scenarios differ.
+base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name,
+                                            const FormerCopies& copies);
 
 // The built-in scenario that a lesson's step opens. Lessons of earlier releases name no version.
 base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step, const FormerCopies& copies);
@@ -43,6 +49,13 @@ base::Result<lab::Scenario> linked_scenario(std::string_view query, const Former
 
 // The Markdown of a built-in lesson for a session of this scenario version. Returns nullopt if that is today's lesson.
 std::optional<std::string> former_lesson(const std::string& name, int version, const FormerCopies& copies);
+
+// Makes a built-in lesson play its scenarios as a session of this scenario version did.
+lab::Lesson at_version(lab::Lesson lesson, int version);
+
+// The exercise with each earlier scenario version after kFormerVersion, oldest first. Each has the revision of a file
+// with that version.
+std::vector<Exercise> at_earlier_versions(const Exercise& exercise);
 
 // The former versions of a built-in exercise, oldest first, with their names of that time.
 std::vector<Exercise> former_versions(const std::string& exercise, const FormerCopies& copies);

@@ -36,9 +36,30 @@ TEST_CASE("A link without a version means the former copy only if it points into
 }
 
 TEST_CASE("Today's content does not load the former copies") {
-  EXPECT(to_json(built_in_scenario("split_brain", kFormerVersion + 1, unused_copies).value(), false) ==
+  EXPECT(to_json(built_in_scenario("split_brain", lab::kScenarioVersion, unused_copies).value(), false) ==
          to_json(built_in_scenario("split_brain").value(), false));
-  EXPECT_FALSE(former_lesson("elections", kFormerVersion + 1, unused_copies));
+  EXPECT_FALSE(former_lesson("elections", lab::kScenarioVersion, unused_copies));
+}
+
+TEST_CASE("A scenario without a copy is today's at the version of the reference, and needs no download") {
+  lab::Scenario expected = built_in_scenario("split_brain").value();
+  expected.cluster.version = 7;
+  EXPECT(to_json(built_in_scenario("split_brain", 7, unused_copies).value(), false) ==
+         to_json(expected, false));
+  EXPECT(scenario_beside(expected, "first_election", unused_copies)->cluster.version == 7);
+  EXPECT(built_in_scenario("split_brain", 99, unused_copies)->cluster.version == lab::kScenarioVersion);
+}
+
+TEST_CASE("Each release has its own copy of a scenario that has changed since") {
+  const auto at = [](int version) {
+    return built_in_scenario("lease_read_slow_clock", version, former_copies).value();
+  };
+  EXPECT(at(6).cluster.version <= 6);
+  EXPECT(at(7).cluster.version == 7);
+  EXPECT(at(7).name == "lease_read_slow_clock");
+  EXPECT_FALSE(at(7).cluster.lease_reads);
+  EXPECT(at(8).cluster.lease_reads);
+  EXPECT_FALSE(built_in_scenario("lease_read_slow_clock.4", 6, former_copies).ok());
 }
 
 TEST_CASE("A former scenario that cannot be loaded is an error, not another run") {
@@ -48,8 +69,8 @@ TEST_CASE("A former scenario that cannot be loaded is an error, not another run"
   }
   EXPECT(
       built_in_scenario("brain_split", 2, former_copies).error().message.starts_with("unknown scenario"));
-  const auto others = [] { return "scenarios/other.json {}\n"; };
-  EXPECT(built_in_scenario("split_brain", 2, others).ok());  // as if it were newer than the copies
+  EXPECT(built_in_scenario("three_sites", 2, unused_copies)->cluster.version ==
+         7);  // newer than the third release
 }
 
 TEST_CASE("A lesson opens the former copy of a scenario unless it names a newer version") {
@@ -61,7 +82,9 @@ TEST_CASE("A lesson opens the former copy of a scenario unless it names a newer 
     return to_json(scenario_of(lesson->steps.front(), former_copies).value(), false);
   };
   EXPECT(opened("") == to_json(built_in_scenario("split_brain", 2, former_copies).value(), false));
-  EXPECT(opened("\"version\": 7, ") == to_json(built_in_scenario("split_brain").value(), false));
+  EXPECT(opened("\"version\": 7, ") ==
+         to_json(built_in_scenario("split_brain", 7, former_copies).value(), false));
+  EXPECT(opened("\"version\": 8, ") == to_json(built_in_scenario("split_brain").value(), false));
 }
 
 TEST_CASE("Every former lesson can still be followed to its end") {
@@ -80,7 +103,7 @@ TEST_CASE("Every former lesson can still be followed to its end") {
 TEST_CASE("The former versions of a renamed exercise are in the order of their releases") {
   std::string names;
   for (const Exercise& one : former_versions("confirmed_and_gone", former_copies)) names += one.name + " ";
-  EXPECT(names == "early_answer early_answer confirmed_and_gone ");
+  EXPECT(names == "early_answer early_answer confirmed_and_gone confirmed_and_gone ");
 }
 
 }  // namespace raftarium::classroom

@@ -15,7 +15,7 @@ namespace {
 
 struct NewUser : Screen {
   explicit NewUser(Host host = {}) : Screen({1280, 800}, std::move(host)) {
-    REQUIRE(app().open_link("?scenario=first_election&v=7&paused&t=900000").ok());
+    REQUIRE(app().open_link("?scenario=first_election&v=8&paused&t=900000").ok());
     draw(3);
   }
   void wait(std::int64_t us) {

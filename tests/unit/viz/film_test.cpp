@@ -69,14 +69,14 @@ TEST_SUITE("film") {
       moment = view;
     };
     Screen screen({1280, 800}, host);
-    REQUIRE(screen.app().open_link("?scenario=first_election&v=7&t=900000&paused").ok());
+    REQUIRE(screen.app().open_link("?scenario=first_election&v=8&t=900000&paused").ok());
     screen.app().act(*lab::parse_action(R"({"do": "crash", "node": "S2"})", 3));
     screen.draw();
     screen.app().seek(500'000);
     const std::uint64_t digest = screen.frame().digest;
     screen.app().steer({Steering::Kind::Export, 0, "film"});
     screen.draw(2);
-    EXPECT(moment.starts_with("v=7&t=500000&paused"));
+    EXPECT(moment.starts_with("v=8&t=500000&paused"));
     EXPECT(screen.frame().digest == digest);
     lab::Timeline filmed(*lab::parse_scenario("film", session));
     filmed.seek_time(1'000'000);

@@ -27,7 +27,7 @@ std::string mentions_as_text(std::string_view text, const sim::Names& names = {}
 struct PointingScreen : Screen {
   explicit PointingScreen(Vec2 size = {1280, 800}) : Screen(size) {}
   void open_at(const std::string& scenario, std::int64_t time_us) {
-    REQUIRE(app().open_link("?scenario=" + scenario + "&v=7&paused&t=" + std::to_string(time_us)).ok());
+    REQUIRE(app().open_link("?scenario=" + scenario + "&v=8&paused&t=" + std::to_string(time_us)).ok());
     draw(3);
   }
   void open_card(const std::string& words) {

@@ -250,8 +250,8 @@ TEST_SUITE("editing") {
       CAPTURE(pause);
       Screen screen;
       REQUIRE(screen.app()
-                  .open_link(pause == "greeting" ? "?scenario=leader_crash&v=7&t=900000"
-                                                 : "?scenario=leader_crash&v=7")
+                  .open_link(pause == "greeting" ? "?scenario=leader_crash&v=8&t=900000"
+                                                 : "?scenario=leader_crash&v=8")
                   .ok());
       if (pause == "next moment") screen.app().steer({Steering::Kind::NextMoment, 0, {}});
       if (pause == "breakpoint") screen.app().steer({Steering::Kind::ToggleBreakpoint, kStopAtLeader, {}});

@@ -51,7 +51,7 @@ TEST_SUITE("links") {
     REQUIRE(screen.app().open("first_election").ok());
     screen.play_until(900'000);
     screen.share();
-    EXPECT(link == "?scenario=first_election&v=7&t=" + std::to_string(screen.frame().time_us) + "&paused");
+    EXPECT(link == "?scenario=first_election&v=8&t=" + std::to_string(screen.frame().time_us) + "&paused");
 
     const auto opens_alike = [&](const std::string& query) {
       screen.share();
@@ -114,7 +114,7 @@ TEST_SUITE("links") {
 
   TEST_CASE("a link to a time pauses at exactly that time") {
     Screen screen;
-    REQUIRE(screen.app().open_link("?scenario=split_brain&v=7&t=2800000").ok());
+    REQUIRE(screen.app().open_link("?scenario=split_brain&v=8&t=2800000").ok());
     screen.draw(3);
     EXPECT(screen.view("playing") == "false");
     EXPECT(screen.frame().time_us == 2'800'000);
@@ -160,7 +160,7 @@ TEST_SUITE("links") {
   TEST_CASE("a whole address opens: errors in it are reported, and the valid parts apply") {
     Screen screen;
     const std::string address =
-        "https://example.org/lab/?theme=light&scenario=first_election&v=7&t=400000&paused";
+        "https://example.org/lab/?theme=light&scenario=first_election&v=8&t=400000&paused";
     REQUIRE(screen.app().open_link(address + "&tab=metrics").ok());
     EXPECT(screen.view("tab") == "metrics");
     EXPECT(screen.frame().time_us == 400'000);

@@ -216,7 +216,7 @@ About dials.
 Try the dial.
 
 ```raftarium
-{ "open": "first_election", "version": 7, "button": "Go", "until": "leaders == 1", "settings": ["pre_vote"] }
+{ "open": "first_election", "version": 8, "button": "Go", "until": "leaders == 1", "settings": ["pre_vote"] }
 ```
 
 ## The end
@@ -319,7 +319,7 @@ TEST_SUITE("side by side") {
     Dials lab;
     REQUIRE(lab.app()
                 .open_link(
-                    "?scenario=first_election&v=7&t=1s&paused&with=members=3;latency=5ms&compare=members=7")
+                    "?scenario=first_election&v=8&t=1s&paused&with=members=3;latency=5ms&compare=members=7")
                 .ok());
     lab.draw(3);
     EXPECT(lab.frame().members.size() == 3);

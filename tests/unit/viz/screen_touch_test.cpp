@@ -266,7 +266,7 @@ TEST_SUITE("touch") {
       more("share");
       // Time is paused, and the link says so.
       EXPECT(screen.link ==
-             "?scenario=split_brain&v=7&t=" + std::to_string(screen.frame().time_us) + "&paused");
+             "?scenario=split_brain&v=8&t=" + std::to_string(screen.frame().time_us) + "&paused");
       more("start");
       EXPECT(screen.frame().event == 0);
       more("next");

@@ -8,7 +8,7 @@
 //   The server whose **timer** runs out first asks the others for their votes.
 //
 //   ```raftarium
-//   { "open": "first_steps", "version": 7, "button": "Play", "until": "leaders == 1" }
+//   { "open": "first_steps", "version": 8, "button": "Play", "until": "leaders == 1" }
 //   ```
 //
 // assets/lessons/README.md has the block's fields.
