@@ -8,7 +8,7 @@ import { host } from './hosts.mjs';
 
 export const name = 'figure';
 
-const mostBytes = 950_000 / 2;
+const mostBytes = 475_000;
 const patienceMs = 60_000;
 const narrow = { viewport: { width: 390, height: 640 }, hasTouch: true, isMobile: true };
 

@@ -15,8 +15,8 @@ import { Lab } from './lab.mjs';
 
 const network = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
 const slower = 4;
-// In ms; bytes as sent, compressed.
-const goals = { 'first picture': 1500, 'bytes in all': 950_000, 'first dots': 500, '1,000 failovers': 2000 };
+// In ms.
+const goals = { 'first picture': 1500, 'first dots': 500, '1,000 failovers': 2000 };
 const marks = {
   'first paint': 'first-paint',
   'program there': 'raftarium:program',
