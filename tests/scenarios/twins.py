@@ -22,7 +22,7 @@ TWINS = [
     ("two_deleted_at_once", "two_deleted_in_order", ["actions"]),
     ("figure_8_overwritten", "figure_8_committed", ["actions"]),
     ("leader_without_quorum", "leader_checks_quorum", ["check_quorum"]),
-    ("lease_read_slow_clock", "read_index_slow_clock", ["actions", "request_deadline_us"]),
+    ("lease_read_slow_clock", "read_index_slow_clock", ["actions", "lease_reads", "request_deadline_us"]),
     ("lock_without_fence", "lock_with_fence", ["actions"]),
     ("long_log_catch_up", "snapshot_catch_up", ["snapshot_entries", "snapshot_part_bytes"]),
     ("lying_sync", "honest_sync", ["actions"]),

@@ -204,12 +204,18 @@ std::vector<Offer> client_offers(const Frame& frame, raft::NodeId through) {
   storm.load.every_us = kStormUs;
   Command bare = put;
   bare.no_session = true;
+  const MemberView* leader = current_leader(frame);
+  const bool has_leases = leader != nullptr
+                              ? leader->may_hold_lease
+                              : std::any_of(frame.members.begin(), frame.members.end(),
+                                            [](const MemberView& member) { return member.may_hold_lease; });
   std::vector<Offer> offers = {
       {"client.put", "Write " + put.key + "=" + put.value,
        through == raft::kNone ? text::kClient : text::kPropose, put},
       {"client.put_bare", "Write without a session", text::kPutBare, bare},
       {"client.read", "Linearizable read of " + key, text::kRead, read(ReadMode::Linearizable)},
-      {"client.read_lease", "Lease read of " + key, text::kReadLease, read(ReadMode::Lease)},
+      {"client.read_lease", "Lease read of " + key + (has_leases ? "" : " (leases are off)"),
+       has_leases ? text::kReadLease : text::kReadLeaseOff, read(ReadMode::Lease)},
       {"client.read_local", "Local read of " + key + " (may be stale)", text::kReadLocal,
        read(ReadMode::Serializable)},
       {"client.swap", "Compare-and-swap " + key, text::kSwap, swap},

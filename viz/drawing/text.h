@@ -238,6 +238,8 @@ inline constexpr const char* kRead =
     "§6.4).";
 inline constexpr const char* kReadLease =
     "The leader replies at once while its lease lasts. This is safe only if clock drift is bounded.";
+inline constexpr const char* kReadLeaseOff =
+    "The leader has no lease, so it uses ReadIndex. Switch Lease reads on in the settings.";
 inline constexpr const char* kPutBare =
     "A retry looks like a new write, so a request that is sent twice may be applied twice.";
 inline constexpr const char* kReadLocal =

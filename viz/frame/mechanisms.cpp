@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "lab/telling/leases.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -35,7 +36,7 @@ LeaseView lease_of(const sim::World& world, raft::NodeId leader) {
           (world.config().of(leader).election_ticks - 1) * period_us};
 }
 
-// Every leader with CheckQuorum has a lease, but it matters only if reads use it.
+// Before scenario version 8, every leader with CheckQuorum has a lease. It matters only if reads use it.
 bool uses_leases(const lab::Timeline& timeline, const Frame& frame, raft::NodeId leader) {
   const sim::World& world = timeline.world();
   const auto was_by_lease = [&](const RequestView& request) {
@@ -47,7 +48,7 @@ bool uses_leases(const lab::Timeline& timeline, const Frame& frame, raft::NodeId
   };
   const sim::WorldConfig& own = world.config().of(leader);
   const std::vector<lab::Action>& actions = timeline.scenario().actions;
-  return own.check_quorum &&
+  return lab::may_hold_lease(world.config(), leader) &&
          (own.lease_reads || std::any_of(frame.requests.begin(), frame.requests.end(), was_by_lease) ||
           std::any_of(actions.begin(), actions.end(), will_be_by_lease));
 }
@@ -112,6 +113,7 @@ void add_mechanisms(const lab::Timeline& timeline, Frame& frame) {
   }
   for (MemberView& view : frame.members) {
     const member::Member& member = world.member(view.id);
+    view.may_hold_lease = lab::may_hold_lease(world.config(), view.id);
     if (!member.running()) continue;
     member.visit_held_replies([&](const raft::Message& reply) {
       if (reply.to != view.id) view.held_replies.push_back(reply);

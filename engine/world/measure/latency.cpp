@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <utility>
 
 #include "base/text.h"
+#include "lab/telling/leases.h"
 #include "measure/driver.h"
 #include "measure/numbers.h"
 
@@ -98,9 +100,7 @@ std::string story_of(const RequestParts& parts) {
   return story.empty() ? "It took no time." : story + '.';
 }
 
-}  // namespace
-
-Sample run_latency(const RunRequest& request) {
+Sample send_each_request(const RunRequest& request) {
   using member::ReadMode;
   constexpr std::array kModes{ReadMode::Linearizable, ReadMode::Linearizable, ReadMode::Lease,
                               ReadMode::Serializable};
@@ -135,6 +135,38 @@ Sample run_latency(const RunRequest& request) {
         done.attempts > 1 ? base::text("The client needed ", done.attempts, " attempts.") : story_of(parts),
         done.sent_us);
   }
+  return sample;
+}
+
+// Returns false if that gives no server a lease that had none.
+bool switch_leases_on(sim::WorldConfig& cluster) {
+  const std::vector<raft::NodeId> voters = voters_of(cluster);
+  const bool changes = std::any_of(voters.begin(), voters.end(), [&](raft::NodeId voter) {
+    return cluster.of(voter).check_quorum && !lab::may_hold_lease(cluster, voter);
+  });
+  cluster.lease_reads = cluster.check_quorum;
+  for (sim::WorldConfig& own : cluster.own) own.lease_reads = own.check_quorum;
+  return changes;
+}
+
+}  // namespace
+
+// A leader has a lease only with `lease_reads`, and then it never uses ReadIndex. So the lease read of a cluster without
+// that setting is measured in a second run, which has it.
+Sample run_latency(const RunRequest& request) {
+  constexpr std::size_t kLeaseRead = 2;  // index of the metric
+  Row leased = request.row;
+  if (!switch_leases_on(leased.scenario.cluster)) return send_each_request(request);
+  RunRequest without = request;
+  RunRequest with{request.plan, leased, request.seed, nullptr, request.metric};
+  if (request.detail != nullptr && request.metric == kLeaseRead) {
+    std::swap(with.detail, without.detail);
+    switch_leases_on(with.detail->scenario.cluster);
+  }
+  Sample sample = send_each_request(without);
+  const Sample by_lease = send_each_request(with);
+  sample.values[kLeaseRead] = by_lease.values[kLeaseRead];
+  sample.causes[kLeaseRead] = by_lease.causes[kLeaseRead];
   return sample;
 }
 

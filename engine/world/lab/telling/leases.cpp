@@ -27,9 +27,14 @@ std::vector<raft::NodeId> first_voters(const sim::WorldConfig& cluster) {
 
 }  // namespace
 
+bool may_hold_lease(const sim::WorldConfig& cluster, raft::NodeId node) {
+  const sim::WorldConfig& own = cluster.of(node);
+  return own.check_quorum && (own.lease_reads || !cluster.has("lease_needs_wait"));
+}
+
 std::optional<UnsafeLease> unsafe_lease(const sim::WorldConfig& cluster, raft::NodeId leader,
                                         const std::vector<raft::NodeId>& voters) {
-  if (!cluster.of(leader).check_quorum) return std::nullopt;  // it has no lease
+  if (!may_hold_lease(cluster, leader)) return std::nullopt;
   UnsafeLease lease{leader, sure_us(cluster.of(leader)), {}, 0};
   lease.patience_us = lease.lease_us;
   for (const raft::NodeId voter : voters) {

@@ -9,6 +9,9 @@
 
 namespace raftarium::lab {
 
+// Whether the member has a lease when it leads. If not, it serves a read in the mode `lease` by ReadIndex.
+bool may_hold_lease(const sim::WorldConfig& cluster, raft::NodeId node);
+
 // A leader with a lease answers reads without asking the others. That is safe only if no voter helps to elect another
 // leader before the lease ends.
 struct UnsafeLease {
