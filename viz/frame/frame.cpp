@@ -90,7 +90,11 @@ void set_timer(const sim::World& world, MemberView& view) {
   const std::int64_t to_tick = std::max<std::int64_t>(0, world.next_tick_us(view.id) - world.now_us());
   const std::int64_t whole = std::max(0, limit - view.status.election_elapsed_ticks - 1);
   const std::int64_t period_us = world.tick_period_us(view.id);
-  view.timer_left_us = whole * period_us + to_tick;
+  world.member(view.id).visit_held_replies([&](const raft::Message& held) {
+    if (held.type == raft::MessageType::MsgVote && view.status.soft_state.role == raft::Role::Candidate)
+      view.timer_waits = true;
+  });
+  view.timer_left_us = whole * period_us + (view.timer_waits ? period_us : to_tick);
   const double total = static_cast<double>(limit) * static_cast<double>(period_us);
   view.election_elapsed = std::clamp(1.0 - static_cast<double>(view.timer_left_us) / total, 0.0, 1.0);
 }

@@ -55,6 +55,7 @@ struct MemberView {
   raft::Index snapshot_index;      // the log up to here is compacted away
   std::vector<EntryView> entries;  // the part that is looked at, at most kEntriesShown
   double election_elapsed = 0;     // share of the randomised election timeout that has passed, 0..1
+  bool timer_waits = false;        // a candidate's timer starts only when its sync has ended
   std::int64_t timer_left_us = 0;  // until the election timeout or, for a leader, the next quorum check
   bool leads_minority = false;  // this leader cannot reach a quorum over the links as they are (quorum.h)
   bool checks_quorum = true;    // as a leader, steps down after an election timeout without a quorum

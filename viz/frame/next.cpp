@@ -19,6 +19,8 @@ Words when_in_words(const MemberView& member, std::int64_t left_us) {
 }
 
 std::string campaign_in_words(const Frame& frame, const MemberView& candidate) {
+  if (candidate.timer_waits)
+    return kept(server_name(frame, candidate.id) + " sends RequestVote once its term is on disk.");
   const bool pre = candidate.status.soft_state.role == raft::Role::PreCandidate;
   const Share votes = votes_for(candidate);
   const Share reached = reached_by(frame, candidate);

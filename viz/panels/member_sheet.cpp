@@ -60,6 +60,7 @@ Words timer_words(const MemberView& member) {
   if (leads && !member.checks_quorum) return "CheckQuorum off";
   if (member.process == Process::Paused || clock_state(member.drift_ppm) == ClockState::Still)
     return leads ? "CheckQuorum timer stopped" : "Election timer stopped";
+  if (member.timer_waits) return "Election timer waits for fsync";
   // Rounded up to a millisecond, as on the stage.
   Words left = text::duration((std::max<std::int64_t>(0, member.timer_left_us) + 999) / 1000 * 1000);
   if (member.pace.is_slow()) left += " or more";  // it may be busy until later

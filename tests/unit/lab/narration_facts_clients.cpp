@@ -245,6 +245,15 @@ constexpr Sentence kClients[] = {
                 said.after.now_us() - r.sent_us >= said.after.config().request_deadline_us;
        });
      }},
+    {"The session of {*} has expired.",
+     [](const Said& s) {
+       return about(s, [](const Said&, const sim::Request& r) { return r.has_expired; });
+     }},
+    {"The store rejects it, because it no longer knows whether an earlier attempt took effect.",
+     [](const Said& s) {
+       return about(
+           s, [](const Said&, const sim::Request& r) { return r.state == State::Unknown && !r.is_read(); });
+     }},
     {"Every attempt was rejected, so it had no effect.",
      [](const Said& s) {
        return about(s, [](const Said&, const sim::Request& r) { return !r.in_doubt && r.index.is_zero(); });

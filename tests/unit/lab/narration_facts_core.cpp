@@ -281,7 +281,7 @@ constexpr Sentence kCore[] = {
      }},
     {"Its election timer expired.",
      [](const Said& s) { return timer_ran_out(s) && !s.after.config().of(s.line.node).pre_vote; }},
-    {"{S} is transferring leadership to it, so it requests votes immediately.",
+    {"{S} is transferring leadership to it, so it does not wait for its timer.",
      [](const Said& s) {
        return was_coming(s.before, Type::MsgTimeoutNow, s.who(), s.line.node) && !leads_without_handover(s);
      }},
@@ -289,6 +289,16 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        return was_coming(s.before, Type::MsgTimeoutNow, s.who(), s.line.node) &&
               status(s.before, s.who()).lead_transferee != s.line.node;
+     }},
+    {"Its RequestVote waits for the sync.",
+     [](const Said& s) {
+       const auto is_request = [&](const auto& flight) {
+         const raft::Message& message = flight.second.message;
+         return message.type == raft::MessageType::MsgVote && message.from == s.line.node &&
+                message.term == term(s.after, s.line.node) && !s.before.flights().contains(flight.first);
+       };
+       return s.after.sync_ends_us(s.line.node).has_value() &&
+              std::none_of(s.after.flights().begin(), s.after.flights().end(), is_request);
      }},
     {"It does not know that it was removed.",
      [](const Said& s) {
@@ -399,7 +409,7 @@ constexpr Sentence kCore[] = {
        return s.who() != raft::kNone && now.soft_state.leader == s.who() &&
               now.election_elapsed_ticks < now.randomized_election_timeout_ticks;
      }},
-    {"It has just started, and waits in case a leader's lease still relies on it.",
+    {"It has just started or changed its term, and waits in case a leader's lease still relies on it.",
      [](const Said& s) {
        return status(s.after, s.line.node).soft_state.leader == raft::kNone &&
               s.after.config().of(s.line.node).check_quorum;

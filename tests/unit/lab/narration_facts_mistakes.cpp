@@ -248,7 +248,7 @@ const Sentence kMistakeSentences[] = {
                    has_received(s, Sent::MsgPreVote,
                                 [&](const raft::Message& m) { return m.term.value() < s.n(); }))},
     {"A pre-candidate with an older term must learn the newer one.", is_rule_of<Bug::PreVoteNotTold>},
-    {"BUG vote_inside_lease: {S} considers {S}'s vote request, although it has just restarted.",
+    {"BUG vote_inside_lease: {S} considers {S}'s vote request, although it has just restarted or changed its term.",
      BUG_CHECK(VoteInsideLease,
                is_inside_lease(s) && status(s.before, s.who()).soft_state.leader == raft::kNone)},
     {"BUG vote_inside_lease: {S} considers {S}'s vote request, although it believes that {S} leads.",
@@ -261,6 +261,11 @@ const Sentence kMistakeSentences[] = {
                term(s.after, s.who()).value() == s.n() && log_end_of(s.after, s.who()).first < s.n())},
     {"Entries of older terms commit only with an entry of the leader's own term (§5.4.2).",
      is_rule_of<Bug::NoOwnEntry>},
+    {"BUG campaign_before_sync: {S} requests votes in term {n} before that term is on its disk.",
+     BUG_CHECK(CampaignBeforeSync, is_syncing(s) && term(s.before, s.who()).value() < s.n() &&
+                                       term(s.after, s.who()).value() >= s.n())},
+    {"After a power failure, it could win the same term again (§5.1).",
+     is_rule_of<Bug::CampaignBeforeSync>},
 };
 
 #undef BUG_CHECK

@@ -366,6 +366,8 @@ constexpr Sentence kWaiting[] = {
      [](const Said& s) { return links_exceed(s, &sim::Link::loss_per_million, 0); }},
     {"{S&} cannot be reached.", are_out_of_reach},
     {"Replies from {S&} do not reach {S}.", are_unheard},
+    {"The RequestVote to {S&} waits for the disk of {S}.",
+     [](const Said& s) { return s.who() == s.line.node && s.after.sync_ends_us(s.who()).has_value(); }},
     {"{S&} has not replied.", one<have_not_answered>},
     {"{S&} have not replied.", many<have_not_answered>},
     {"{S&} does not start an election.", one<do_not_stand>},

@@ -38,6 +38,16 @@ bool is_blocked_on_disk(const sim::World& world, raft::NodeId node) {
   return world.config().of(node).blocking_storage && world.sync_ends_us(node).has_value();
 }
 
+bool holds_vote_request(const sim::World& world, raft::NodeId candidate) {
+  const member::Member& member = world.member(candidate);
+  if (!member.running()) return false;
+  bool holds = false;
+  member.visit_held_replies([&](const raft::Message& message) {
+    holds = holds || (message.type == raft::MessageType::MsgVote && message.term == member.node().term());
+  });
+  return holds;
+}
+
 bool delivers(const sim::World& world, raft::NodeId from, raft::NodeId to) {
   constexpr std::uint32_t kAll = 1'000'000;
   const sim::Link& link = world.network().link(from, to);

@@ -19,6 +19,8 @@ bool is_deposed(const sim::World& world, raft::NodeId leader);
 bool has_on_disk(const sim::World& world, raft::NodeId node, raft::EntryId entry);
 // True if the member handles nothing until its disk has finished a sync.
 bool is_blocked_on_disk(const sim::World& world, raft::NodeId node);
+// True if the candidate's RequestVote of its current term still waits for its disk.
+bool holds_vote_request(const sim::World& world, raft::NodeId candidate);
 
 // False if no message gets through: the link is cut, clogged, or loses everything.
 bool delivers(const sim::World& world, raft::NodeId from, raft::NodeId to);

@@ -106,6 +106,11 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
                          " has applied it, and the client has the reply after ",
                          about_text(request.done_us - request.sent_us), ".")};
       }
+      if (request.has_expired) {
+        return Told{
+            text("The session of ", request_text(request), " has expired."),
+            "The store rejects it, because it no longer knows whether an earlier attempt took effect."};
+      }
       if (event.request_state == sim::RequestState::Refused) {
         return Told{text("The client gives up on ", request_text(request), "."),
                     "Every attempt was rejected, so it had no effect."};

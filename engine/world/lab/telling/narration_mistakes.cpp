@@ -137,7 +137,8 @@ MistakeWords words_of(const sim::World& world, const raft::Mistake& m) {
               "A pre-candidate with an older term must learn the newer one."};
     case Bug::VoteInsideLease:
       return {text("considers ", peer, "'s vote request, although ",
-                   other.empty() ? "it has just restarted" : "it believes that " + other + " leads"),
+                   other.empty() ? "it has just restarted or changed its term"
+                                 : "it believes that " + other + " leads"),
               "While a leader's lease may last, vote requests must be ignored (dissertation §4.2.3)."};
     case Bug::NoOwnEntry:
       return {text("becomes the leader of term ", m.term, " without appending a no-op entry"),

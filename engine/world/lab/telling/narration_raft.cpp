@@ -264,7 +264,9 @@ Line refused_vote(const sim::World& world, const Memory& memory, const sim::Even
             what,
             "It ignores such requests for an election timeout after it starts or hears from a leader."};
       if (status.soft_state.leader == raft::kNone)
-        return Told{what, "It has just started, and waits in case a leader's lease still relies on it."};
+        return Told{
+            what,
+            "It has just started or changed its term, and waits in case a leader's lease still relies on it."};
       return Told{what, text("It still follows ", world.name(status.soft_state.leader),
                              ": its election timer has not expired.")};
     case raft::Refusal::StaleTerm:
@@ -290,7 +292,8 @@ std::string why_it_stands(const sim::World& world, const Around& around, const M
     if (memory.gave_up(leader, node))
       return text(world.name(leader),
                   " sent it TimeoutNow, but aborted the leadership transfer before the message arrived.");
-    return text(world.name(leader), " is transferring leadership to it, so it requests votes immediately.");
+    return text(world.name(leader),
+                " is transferring leadership to it, so it does not wait for its timer.");
   }
   if (around.follows(sim::Command::Kind::Timeout)) return "It was forced to time out. It votes for itself.";
   return "Its election timer expired. It votes for itself.";
@@ -460,7 +463,9 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
                   why_it_asks(world, around) + unawares()};
     case RaftKind::BecameCandidate:
       return Told{text(who, " starts an election for term ", e.term, "."),
-                  why_it_stands(world, around, memory, e.node) + unawares()};
+                  why_it_stands(world, around, memory, e.node) +
+                      (holds_vote_request(world, e.node) ? " Its RequestVote waits for the sync." : "") +
+                      unawares()};
     case RaftKind::BecameLeader:
       return Told{text(who, " wins term ", e.term, " with ", e.voters.size() == 1 ? "the vote" : "votes",
                        " from ", names(world, e.voters), "."),

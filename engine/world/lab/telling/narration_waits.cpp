@@ -116,6 +116,7 @@ enum class Obstacle : std::uint8_t {
   Far,
   Lossy,
   Silent,
+  NotAsked,
   NotStanding,
   ClockStands,
   LaterTerm,
@@ -147,6 +148,7 @@ constexpr ObstacleWords kObstacles[] = {
     {Obstacle::Far, "A round trip from {1} to {0} takes longer than the client waits."},
     {Obstacle::Lossy, "Messages between {1} and {0} get lost."},
     {Obstacle::Silent, "{0} has not replied.", "{0} have not replied."},
+    {Obstacle::NotAsked, "The RequestVote to {0} waits for the disk of {1}."},
     {Obstacle::NotStanding, "{0} does not start an election.", "{0} do not start an election."},
     {Obstacle::ClockStands, "The clock of {0} has stopped.", "The clocks of {0} have stopped."},
     {Obstacle::LaterTerm, "{0} is in a later term.", "{0} are in a later term."},
@@ -231,7 +233,9 @@ std::string missing_votes_text(const sim::World& world, const Campaigns& campaig
     const Campaigns::Reaction reaction = campaigns.reaction(voter, round);
     const auto fault = fault_between(world, round.candidate, voter);
     if (!fault && voter == round.candidate) continue;
-    const Obstacle obstacle = fault ? *fault : obstacle_to_vote(world, voter, reaction);
+    Obstacle obstacle = fault ? *fault : obstacle_to_vote(world, voter, reaction);
+    if (obstacle == Obstacle::Silent && holds_vote_request(world, round.candidate))
+      obstacle = Obstacle::NotAsked;
     obstacles[obstacle].push_back(voter);
     if (!fault && reaction.terms_adopted > 1) obstacles[Obstacle::TimerRestarted].push_back(voter);
     const sim::TimeUs timeout_us = world.config().of(voter).shortest_election_us();

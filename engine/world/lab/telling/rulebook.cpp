@@ -45,12 +45,12 @@ constexpr std::array<RuleSection, 12> kRuleSections{{
 // In the order of raft::Rule.
 constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
     {Rule::Persist, "persist",
-     "Write currentTerm, votedFor and the log to disk before sending any reply that depends on them.",
+     "Write currentTerm, votedFor and the log to disk before sending a RequestVote, or a reply that depends on them.",
      "§5.1", "BasicMember<M>::release_writes", "", "Write a value.",
      "currentTerm\t{0}\n"
      "last index\t{1}\n"
      "?the sync has finished",
-     "The waiting replies are sent.", "", RuleWeight::Routine, RuleWeight::Routine},
+     "The waiting messages are sent.", "", RuleWeight::Routine, RuleWeight::Routine},
     {Rule::VoteStaleTerm, "vote_stale_term", "Refuse a candidate whose term is below currentTerm.", "§5.1",
      "Core::on_lower_term",
      "As in etcd, there is usually no reply. The candidate learns the term from other messages.",
@@ -164,7 +164,8 @@ constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
      "Forwards the request.", "", RuleWeight::Notable, RuleWeight::Notable},
     {Rule::StartElection, "start_election",
      "Increment currentTerm, vote for itself, reset the election timer and send RequestVote to all voters.",
-     "§5.2", "Core::become_candidate", "Its own vote counts once it is on disk.", "Crash the leader.",
+     "§5.2", "Core::become_candidate",
+     "The requests leave and the timer starts once term, vote and log are on disk.", "Crash the leader.",
      "currentTerm\t{0}\n"
      "lastLogIndex\t{1}\n"
      "lastLogTerm\t{2}",
@@ -273,8 +274,8 @@ constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
      "?heard from {q}\t{c}",
      "Stays the leader.", "Steps down.", RuleWeight::Routine, RuleWeight::Decisive},
     {Rule::LeaderStickiness, "leader_stickiness",
-     "Ignore vote requests for one election timeout after hearing from a leader.", "§6",
-     "Core::on_higher_term", "As in etcd, only with CheckQuorum. A leadership transfer is exempt.",
+     "Ignore vote requests for one election timeout after hearing from a leader.", "§6", "Core::hold_off",
+     "As in etcd, only with CheckQuorum. A leadership transfer is exempt.",
      "With CheckQuorum on, make a follower time out.",
      "leader\t{@0}\n"
      "?a leader may be alive\t{t1} of {t2}",
@@ -300,13 +301,15 @@ constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
      "lastApplied\t{1}",
      "Replies once index {0} is applied.", "", RuleWeight::Decisive, RuleWeight::Decisive},
     {Rule::OneChange, "one_change", "Accept a configuration change only if the previous one is applied.",
-     "dissertation §4.1", "Core::leader_propose", "", "Add a server.",
+     "dissertation §4.1", "Core::leader_propose",
+     "A forwarded change is invalid if the configuration has changed since.", "Add a server.",
      "?no change is pending\tindex {0}\n"
      "?the change is valid\n"
      "lastApplied\t{1}",
      "Appends the change.", "Refuses the change.", RuleWeight::Decisive, RuleWeight::Decisive},
     {Rule::ApplyChange, "apply_change", "A configuration takes effect when its entry is applied.", "§6",
-     "Core::apply_conf_change", "As in etcd. In the paper, it takes effect as soon as it is in the log.",
+     "Core::apply_conf_change",
+     "Its commit index must be on disk first. In the paper, it takes effect as soon as it is in the log.",
      "Add a server.",
      "commitIndex\t{0}\n"
      "?the change is valid",
@@ -329,8 +332,9 @@ constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
      "Remove the leader.", "?index {0} is committed", "Steps down.", "Keeps leading.", RuleWeight::Decisive,
      RuleWeight::Decisive},
     {Rule::UnknownPeer, "unknown_peer",
-     "Ignore replies from a server that is no longer in the configuration.", "§6", "Core::ignore", "",
-     "Remove a follower.", "", "Ignores {p}.", "", RuleWeight::Normal, RuleWeight::Normal},
+     "Ignore replies from a removed server, and requests for a machine that this one replaces.", "§6",
+     "Core::ignore", "", "Remove a follower.", "", "Ignores {p}.", "", RuleWeight::Normal,
+     RuleWeight::Normal},
     {Rule::Transfer, "transfer",
      "To hand over, stop accepting writes, complete the successor's log, and tell it to start an election.",
      "dissertation §3.10", "Core::on_transfer", "", "Transfer the leadership.",

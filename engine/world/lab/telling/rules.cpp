@@ -114,7 +114,7 @@ const char* rule_of(sim::Property property) {
   using sim::Property;
   switch (property) {
     case Property::ElectionSafety:
-      return "Each term has at most one leader (Raft paper §5.2).";
+      return "Each term has at most one leader, who wins it only once (Raft paper §5.2).";
     case Property::LeaderAppendOnly:
       return "A leader only appends to its log. It never changes or removes entries (Raft paper §5.3).";
     case Property::LogMatching:
@@ -143,7 +143,8 @@ const char* rule_of(sim::Property property) {
       return "When servers are added or removed, old and new majorities always share a server, so they "
              "cannot decide differently (dissertation §4.1).";
     case Property::AppliedOnce:
-      return "A request with a session takes effect only once, however often it is committed (dissertation §6.3).";
+      return "A membership change, or a request with a session, takes effect only once, however often it is "
+             "sent (dissertation §6.3).";
     case Property::AcknowledgedWrite:
       return "An acknowledged write is in the log of every later leader (Raft paper §8).";
     case Property::Lease:
