@@ -30,7 +30,8 @@ raftarium_module(
   NAME viz
   SOURCES
     app/activity.cpp app/app.cpp app/catalog.cpp app/dispatcher.cpp app/exercise_activity.cpp app/exercising.cpp
-    app/free_play.cpp app/hand_in_activity.cpp app/imported_tasks.cpp app/laboratory_panels.cpp app/lesson_activity.cpp
+    app/free_play.cpp app/hand_in_activity.cpp app/imported_tasks.cpp app/known_bugs.cpp
+    app/laboratory_panels.cpp app/lesson_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/search_activity.cpp app/session_manager.cpp
     app/session_store.cpp app/sharing.cpp app/student_work.cpp app/submission_desk.cpp app/task_runner.cpp
     app/settings_editor.cpp screen/side_by_side.cpp

@@ -14,6 +14,13 @@ import sys
 import tempfile
 
 LEADERS = [{"eventually": "leaders == 1"}]
+# Scenarios in `reported`, and the bug that each of them hits at version 7.
+KNOWN_BUGS = {
+    "leads_twice": "campaign_before_sync", "removal_forgotten": "change_before_sync",
+    "joiner_hears_old_commit": "mistaken_identity", "read_context_after_wipe": "mistaken_identity",
+    "old_messages_after_wipe": "mistaken_identity", "lease_after_restart": "broken_lease",
+    "lease_term_zero": "broken_lease", "session_expires": "expired_session", "change_applied_twice": "repeated_change",
+}
 
 
 def scenario(*actions, **fields):
@@ -133,10 +140,25 @@ class Results:
 
     def old_versions(self):
         """A fault that a later version fixes must not look like a fault of today's engine."""
-        for version, noted in ((6, True), (7, False)):
+        for version, noted in ((6, True), (7, True), (8, False)):
             done = self.run(scenario(raftarium=version, expect=[{"never": "leaders == 1"}]))
             self.check(done.returncode == 1 and ("without the engine's later fixes" in done.stdout) == noted,
                        f"a failed run of version {version} says whether fixes are missing", done.stdout)
+
+    def known_bugs(self):
+        def load(name):
+            return json.loads((pathlib.Path(__file__).parent / "reported" / f"{name}.json").read_text())
+
+        for name, bug in KNOWN_BUGS.items():
+            for version, bugs in ((7, [bug]), (8, [])):
+                told = json.loads(self.run({**load(name), "raftarium": version}, "--json").stdout)
+                self.check([hit["bug"] for hit in told["known_bugs"]] == bugs and told["ok"] == (not bugs),
+                           f"{name} at version {version} hits {bugs}", told["known_bugs"])
+        old = {**load("removal_forgotten"), "raftarium": 7}
+        for content, options, status in ((old, [], 1), (old, ["--quiet"], 1), ({**old, "expect": []}, [], 0)):
+            done = self.run(content, *options)
+            self.check(done.returncode == status and "S1 hit the known bug change_before_sync" in done.stdout
+                       and 'set "raftarium": 8' in done.stdout, f"a note with {options}, exit {status}", done.stdout)
 
     def snapshots(self):
         """A store too large for one message: its snapshot is copied from disk to disk."""
@@ -156,7 +178,7 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         results = Results(program, pathlib.Path(folder))
         for group in (results.actions, results.schemas, results.data, results.full_disk, results.memory,
-                      results.old_versions, results.snapshots, results.reported):
+                      results.old_versions, results.known_bugs, results.snapshots, results.reported):
             group()
     print(f"{results.passed} passed, {results.failed} failed")
     return 1 if results.failed else 0

@@ -158,7 +158,7 @@ TAILS = {"sync_median": "1ms", "sync_p99_us": 2000, "apply_median_us": 1, "apply
 def good_in_version_7():
     yield without(scenario(raftarium=7, duration="1m30s"), "duration_ms")
     yield scenario(raftarium=7, cluster={**TIMES, "latency_min": ".5ms", "own": {"S1": TIMES}})
-    yield scenario(raftarium=7, cluster={"election_timeout": "1s"})
+    yield scenario(raftarium=8, cluster={"election_timeout": "1s"})
     yield scenario(raftarium=7, cluster={"sites": ["home", "london"], "client_site": "london",
                                          "round_trips": {"home/london": "3ms"}, "latency_median": "1ms",
                                          "latency_p99": "2ms", "own": {"S1": {**TAILS, "priority": 100}}, **TAILS})
@@ -260,7 +260,7 @@ def bad():
         yield value
     for field in ("raftarium", "title", "duration_ms"):
         yield without(scenario(), field)
-    yield scenario(raftarium=8)
+    yield scenario(raftarium=9)
     yield scenario(raftarium="1")
     yield scenario(duration_us=5)
     for field, values in {"title": ["", 5, "x" * 101], "description": [5, "x" * 4001], "seed": [-1, 1 << 53, "1", 1.5],

@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { serve } from '../../web/serve.mjs';
 import { small } from './browser.mjs';
+import { drop } from './logs_test.mjs';
 
 export const name = 'rules';
 
@@ -45,6 +46,28 @@ export const tests = {
     await lab.click('rules.breaks.second_vote');
     await lab.until('two runs side by side', ({ view, regions }) => view.compares && regions['b.stage']);
     await picture(lab, 'page-rules-counterexample');
+  },
+
+  'no server leads a term twice, and a scenario of version 7 names that bug': async ({ open, picture }) => {
+    const file = readFileSync(new URL('../scenarios/reported/leads_twice.json', import.meta.url), 'utf8');
+    const play = async (raftarium) => {
+      const lab = await open('?scenario=first_election&paused');
+      await drop(lab, [['leads_twice.json', JSON.stringify({ ...JSON.parse(file), raftarium })]]);
+      await lab.until('the file', ({ view }) => view.scenario === 'leads_twice');
+      for (let faster = 0; faster < 4; faster += 1) await lab.press(']');
+      await lab.until('its last read', ({ frame }) => frame.time_us > 2_100_000);
+      return lab;
+    };
+    const current = await play(8);
+    await current.until('safe, without a card', ({ frame, view }) => frame.broken.length === 0 && !view.card);
+    await current.press('Space');
+
+    const old = await play(7);
+    await old.until('the notice', ({ frame, view }) => frame.broken.length > 0 && /known bug/.test(view.card?.title));
+    await picture(old, 'page-known-bug');
+    await old.click('card.next');
+    await old.until('safe with the current engine', ({ frame, view }) =>
+      frame.time_us > 2_100_000 && frame.broken.length === 0 && !view.card);
   },
 
   'the source is kept for offline use once it was shown': async ({ folder, context, lab }) => {

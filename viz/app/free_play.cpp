@@ -3,10 +3,20 @@
 #include <algorithm>
 #include <utility>
 
+#include "viz/app/known_bugs.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
+
+void FreePlay::next() {
+  if (shows_known_bugs()) return bench().notices().report(use_current_engine(bench()));
+  bench().playback().play();
+}
+
+void FreePlay::leave() {
+  if (shows_known_bugs()) dismissed_bugs_ = named_bugs_;
+}
 
 void FreePlay::play(std::int64_t to_us) {
   const Chrome& chrome = bench().chrome();
@@ -94,6 +104,7 @@ void FreePlay::stop_at(const lab::MomentPlace& moment) {
 
 void FreePlay::greet(const std::string& summary) {
   bench().playback().pause();
+  if (has_known_bug_to_name()) return;
   Card card;
   card.title = text::kWhereThisIs;
   card.text.push_back(lab::paragraph(summary + " What happens next?"));
@@ -135,8 +146,33 @@ void FreePlay::previous_moment() {
   timeline().seek_event(0);
 }
 
-// Removes the card of a moment as soon as time goes on.
 void FreePlay::follow() {
+  follow_stop();
+  follow_known_bugs();
+}
+
+bool FreePlay::has_known_bug_to_name() const {
+  return allows_edits() && !bench().is_seeking() && bench().side_by_side() == nullptr &&
+         timeline().world().known_bugs().size() > dismissed_bugs_;
+}
+
+bool FreePlay::shows_known_bugs() const {
+  const std::optional<Card>& card = bench().chrome().card;
+  return card && card->id == known_bugs_card_;
+}
+
+// The card gives way to any other, and returns afterwards.
+void FreePlay::follow_known_bugs() {
+  const std::size_t count = has_known_bug_to_name() ? timeline().world().known_bugs().size() : 0;
+  if (shows_known_bugs() && count != named_bugs_) bench().show(std::nullopt);
+  if (count == 0 || bench().chrome().card) return;
+  bench().show(known_bugs_card(timeline().world()));
+  known_bugs_card_ = bench().chrome().card->id;
+  named_bugs_ = count;
+}
+
+// Removes the card of a moment as soon as time goes on.
+void FreePlay::follow_stop() {
   if (!stop_) return;
   const lab::Instant now = timeline().instant();
   if (now.event == stop_->at.event && now.time_us == stop_->at.time_us) return;

@@ -1,5 +1,6 @@
 #pragma once
 // FreePlay: the user plays with a scenario. Time stops at breakpoints, and cards explain the scenario's named moments.
+// Another card names the known bugs that a scenario of an earlier version hits.
 
 #include "viz/app/activity.h"
 
@@ -9,7 +10,8 @@ class FreePlay : public Activity {
  public:
   using Activity::Activity;
 
-  void next() override { bench().playback().play(); }
+  void next() override;
+  void leave() override;
   void ask() override { navigator().ask_question(); }
   void greet(const std::string& summary) override;
   void hint() override;
@@ -27,6 +29,10 @@ class FreePlay : public Activity {
   bool run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion);
   bool stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints);
   void stop_at(const lab::MomentPlace& moment);
+  void follow_stop();
+  void follow_known_bugs();
+  bool has_known_bug_to_name() const;
+  bool shows_known_bugs() const;
 
   // The named moment at which time stopped last, and its card.
   struct Stop {
@@ -34,6 +40,9 @@ class FreePlay : public Activity {
     std::uint64_t card = 0;
   };
   std::optional<Stop> stop_;
+  std::uint64_t known_bugs_card_ = 0;  // id of the last card that named known bugs; 0: none
+  std::size_t named_bugs_ = 0;         // number of bugs on that card
+  std::size_t dismissed_bugs_ = 0;     // number of bugs on the card that the user has closed
 };
 
 }  // namespace raftarium::viz

@@ -34,6 +34,17 @@ nlohmann::json as_json(const std::vector<lab::ActionOutcome>& outcomes) {
   return all;
 }
 
+nlohmann::json as_json(const std::vector<sim::KnownBugHit>& hits) {
+  nlohmann::json all = nlohmann::json::array();
+  for (const sim::KnownBugHit& hit : hits) {
+    all.push_back({{"bug", sim::describe(hit.bug)},
+                   {"what", sim::explain(hit.bug)},
+                   {"time_us", hit.time_us},
+                   {"node", hit.node.value()}});
+  }
+  return all;
+}
+
 nlohmann::json as_json(const std::string& file, const lab::Scenario& scenario, const lab::Played& played) {
   nlohmann::json verdicts = nlohmann::json::array();
   for (const lab::Verdict& v : played.verdicts) {
@@ -97,6 +108,7 @@ nlohmann::json as_json(const std::string& file, const lab::Scenario& scenario, c
           {"unjudged", unjudged},
           {"undone", as_json(played.undone)},
           {"refused", as_json(played.refused)},
+          {"known_bugs", as_json(played.known_bugs)},
           {"unlisted_violations", played.unlisted_violations},
           {"violations", violations}};
 }
@@ -135,6 +147,17 @@ void report(std::ostream& out, const lab::Played& played) {
   if (played.unlisted_violations > 0) {
     out << "  more violations are not listed; they were seen " << played.unlisted_violations << " times\n";
   }
+}
+
+// A fault that a later version fixes must not look like a fault of today's engine.
+void note_old_version(std::ostream& out, const sim::WorldConfig& cluster, const lab::Played& played) {
+  for (const sim::KnownBugHit& hit : played.known_bugs) {
+    out << "  note  " << cluster.names.of(hit.node) << " hit the known bug " << sim::describe(hit.bug)
+        << " at " << base::seconds(hit.time_us) << ": " << sim::explain(hit.bug) << '\n';
+  }
+  out << "  note  a file of version " << cluster.version
+      << " replays without the engine's later fixes; set \"raftarium\": " << sim::kNewestVersion
+      << " in it to play the current engine\n";
 }
 
 // For the last line: how many actions and checks did not work out.
@@ -268,11 +291,9 @@ int run(const RunOptions& options, std::ostream& out, std::ostream& err) {
       continue;
     }
     if (story || !played.ok) report(out, played);
-    if (story && !played.ok && scenario->cluster.version < sim::kNewestVersion) {
-      out << "  note  a file of version " << scenario->cluster.version
-          << " replays without the engine's later fixes; \"raftarium\": " << sim::kNewestVersion
-          << " has them\n";
-    }
+    const bool is_old = scenario->cluster.version < sim::kNewestVersion;
+    if (played.known_bugs.empty() ? story && !played.ok && is_old : story || !played.ok)
+      note_old_version(out, scenario->cluster, played);
     if (story) out << "  ";
     out << (played.ok ? "ok" : "FAILED") << ' ' << scenario->name << " digest " << base::hex(played.digest)
         << " events " << played.events << remarks(played) << '\n';

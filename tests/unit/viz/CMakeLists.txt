@@ -18,7 +18,7 @@ raftarium_test(
     screen_released_test.cpp screen_search_test.cpp course.cpp impatient_test.cpp listing_test.cpp
     film_test.cpp screen_logs_test.cpp two_stages_test.cpp frame_source_test.cpp names_test.cpp screen_settings_test.cpp
     mechanisms_test.cpp screen_sites_test.cpp screen_experiment_test.cpp screen_rules_test.cpp
-    log_editor_test.cpp manual_links_test.cpp table_exercise_test.cpp
+    log_editor_test.cpp manual_links_test.cpp table_exercise_test.cpp known_bugs_test.cpp
   DEPENDS gradebook experiment hunt incident log_editor watch viz measure check logs bench_heap)
 set_source_files_properties(screen_released_test.cpp PROPERTIES
   COMPILE_DEFINITIONS RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released")

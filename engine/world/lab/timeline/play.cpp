@@ -294,6 +294,7 @@ Played play_to_the_end(Run run, const Scenario& scenario, const OnDisks* on_disk
   if (tell) run.tell_end(moments, tell);
   Played played{
       world.digest(), world.moments(), world.now_us(), {}, world.violations(), {}, world.faults(), true};
+  played.known_bugs = world.known_bugs();
   played.unlisted_violations = world.checkers().unlisted_violations();
   const bool violations_expected =
       std::any_of(scenario.expectations.begin(), scenario.expectations.end(),

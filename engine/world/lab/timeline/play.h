@@ -12,6 +12,7 @@
 #include "lab/timeline/action_tracker.h"
 #include "lab/timeline/causes.h"
 #include "lab/timeline/moments.h"
+#include "sim/known_bugs.h"
 
 namespace raftarium::lab {
 
@@ -53,8 +54,9 @@ struct Played {
   // Actions that took place but were refused by Raft's rules, which is a valid outcome.
   std::vector<ActionOutcome> refused{};
   std::vector<Unjudged> unjudged{};
-  std::vector<MomentOutcome> moments{};   // in the order of the scenario
-  std::uint64_t unlisted_violations = 0;  // see sim::Violations::unlisted()
+  std::vector<MomentOutcome> moments{};        // in the order of the scenario
+  std::uint64_t unlisted_violations = 0;       // see sim::Violations::unlisted()
+  std::vector<sim::KnownBugHit> known_bugs{};  // bugs of an earlier version's engine that the run has hit
 };
 
 // `tell` receives every line of the story as it happens, including the named moments. It may be empty.
