@@ -450,7 +450,7 @@ suite_fuzz() {
 # clang-tidy on the C++ files that the first release did not have, and each source compiled by itself. Both take only
 # files whose code has changed since the commit below, so move it to each release. Without --long, only the sources
 # that changed last are compiled by themselves. The suite tidy takes all files.
-linted_up_to=e25f666d
+linted_up_to=f408af23
 
 suite_tidy-new() {
   built "clang-tidy" clang raftarium-generated || return 0
