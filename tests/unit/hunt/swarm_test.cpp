@@ -33,8 +33,9 @@ TEST_CASE("swarm runs find each safety bug when its fix is taken out") {
   if (test::kSanitized) return;
   EXPECT(first_failure_without("sync_before_heartbeat_reply", kFiveMinutes) == "durability");
   EXPECT_FALSE(first_failure_without("incarnations", kFiveMinutes).empty());
-  EXPECT(first_failure_without("lease_needs_wait", kFiveMinutes) == "lease");
   if (test::sized(0, 0, 1) == 0) return;
+  EXPECT(first_failure_without("lease_needs_wait", kFiveMinutes) == "lease");
+  EXPECT(first_failure_without("keep_lease_promise", kFiveMinutes) == "lease");
   EXPECT(first_failure_without("change_once", kFiveMinutes) == "applied once");
 }
 
