@@ -105,7 +105,7 @@ def main():
         if options.seconds > 0:
             kills_pauses_and_slow_syncs(programs, folder, checks, options.seconds)
         one_large_value(programs, folder, checks, options.overwrites)
-        for release in ("second", "third"):
+        for release in ("second", "third", "fourth"):
             a_released_cluster(programs, RELEASED / release, folder / release, checks)
     print(f"{checks.passed} passed, {checks.failed} failed")
     sys.exit(checks.failed > 0)

@@ -3,9 +3,12 @@
 
 All addresses are on the loopback interface. Prints "N passed, N failed" last.
 """
+import contextlib
+import http.client
 import os
 import pathlib
 import resource
+import shutil
 import signal
 import subprocess
 import sys
@@ -116,6 +119,59 @@ def a_removed_member(program, data, checks):
         cluster.stop()
 
 
+def a_replaced_member(program, data, checks):
+    """Member 4 runs in a folder of its own, as on another machine. A fresh folder then takes its place."""
+    for members in ("3", "4"):
+        run(program, data, "--members", members, "--plan", *(["--port", Operated.port] if members == "3" else []))
+    plan = [line.split() for line in (data / "cluster").read_text(encoding="utf-8").splitlines()]
+    places = {int(words[1]): words[3] for words in plan if words[:1] == ["member"]}
+    running = []
+
+    def start(member, folder):
+        running.append(subprocess.Popen([program, "--data", folder, "--member", str(member)],
+                                        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
+        eventually(lambda: ask(member, "GET", "/status")[0] == 200)
+
+    def ask(member, method, path, body=None):
+        try:
+            with contextlib.closing(http.client.HTTPConnection(places[member], timeout=8)) as link:
+                link.request(method, path, body)
+                reply = link.getresponse()
+                return reply.status, reply.read().decode()
+        except OSError:
+            return 0, ""
+
+    def change(method, voters, seen_by):
+        def is_done():
+            if f'"voters":{voters}' not in ask(1, "GET", "/members")[1]:
+                ask(1, method, "/members?id=4")
+            return f'"voters":{voters}' in ask(seen_by, "GET", "/members")[1]
+        checks.check(eventually(is_done), f"the voters become {voters}")
+
+    try:
+        for member in (1, 2, 3):
+            start(member, data)
+        incarnations = []
+        for machine in ("old", "new"):
+            (data / machine).mkdir()
+            shutil.copy(data / "cluster", data / machine)
+            start(4, data / machine)
+            incarnations.append(int((data / machine / "S4.starts").read_text(encoding="utf-8").split()[1]))
+            change("POST", "[1,2,3,4]", 4)
+            for key in (f"/kv/{machine}{number}" for number in range(3)):
+                checks.check(eventually(lambda key=key: ask(4, "PUT", key, "1")[0] not in (503, 504)) and
+                             eventually(lambda key=key: ask(1, "GET", key) == (200, "1")),
+                             f"{key} is written through the {machine} member 4")
+            change("DELETE", "[1,2,3]", 1)
+            running[-1].kill()
+            running[-1].wait()
+        checks.check(incarnations[0] < incarnations[1], "the new machine has a later incarnation", incarnations)
+    finally:
+        for process in running:
+            process.kill()
+            process.wait()
+
+
 def a_token(program, data, checks):
     cluster = Operated(program, data, "--members", "1", "--token", "Tok")
     cluster.headers = {"Authorization": "Bearer Tok"}
@@ -136,7 +192,7 @@ def main():
     program = pathlib.Path(sys.argv[1]).resolve() / "raftarium-cluster"
     checks = Checks()
     with tempfile.TemporaryDirectory(prefix="raftarium-operations-") as folder:
-        for test in (a_wrong_plan, a_failed_write, an_edited_plan, a_removed_member, a_token):
+        for test in (a_wrong_plan, a_failed_write, an_edited_plan, a_removed_member, a_replaced_member, a_token):
             try:
                 test(program, pathlib.Path(folder) / test.__name__, checks)
             except (OSError, subprocess.TimeoutExpired) as error:

@@ -54,7 +54,7 @@ constexpr std::array<Parameter, 9> kParameters{{{"read", "GET, HEAD", kKeys, fal
                                                 {"version", "PUT, DELETE", kKeys, true},
                                                 {"client", "PUT, DELETE", kKeys, true},
                                                 {"sequence", "PUT, DELETE", kKeys, true},
-                                                {"id", "POST, DELETE", "/members", true},
+                                                {"id", "GET, HEAD, POST, DELETE", "/members", true},
                                                 {"learner", "POST", "/members", true},
                                                 {"to", "POST", "/transfer", true}}};
 
@@ -192,7 +192,7 @@ asio::awaitable<Response> Api::handle(Request& request) {
   }
   if (path == "/transfer") return at_once(transfer(request));
   if (path == "/status") return at_once(status());
-  return at_once(reads ? members() : change_members(request));
+  return at_once(reads ? members(request) : change_members(request));
 }
 
 asio::awaitable<Response> Api::write(Request& request, std::string key) {
@@ -224,7 +224,7 @@ raft::Refusal Api::reason(raft::Refusal why) const {
   return outside ? raft::Refusal::NotMember : why;
 }
 
-Response Api::members() const {
+Response Api::members(const Request& request) const {
   const raft::ConfState now = server_.member().node().conf_state();
   std::string out =
       "{\"voters\":" + ids(now.voters) + ",\"learners\":" + ids(now.learners) + ",\"addresses\":{";
@@ -232,7 +232,10 @@ Response Api::members() const {
     if (out.back() != '{') out += ',';
     out += "\"" + std::to_string(address.node.value()) + "\":" + quoted(address.text);
   }
-  return {200, out + "}}\n"};
+  out += '}';
+  if (const raft::NodeId id(number(request, "id")); id != raft::kNone)
+    out += ",\"incarnation\":" + std::to_string(server_.member().node().incarnation_for(id).value());
+  return {200, out + "}\n"};
 }
 
 Response Api::change_members(const Request& request) {

@@ -30,7 +30,7 @@ class Api {
   asio::awaitable<Response> write(Request& request, std::string key);
   asio::awaitable<Response> read(const Request& request, std::string key);
   raft::Refusal reason(raft::Refusal why) const;
-  Response members() const;
+  Response members(const Request& request) const;
   Response change_members(const Request& request);
   Response transfer(const Request& request);
   Response status() const;

@@ -101,7 +101,7 @@ int run_member(const std::string& directory, std::uint64_t id, const std::string
   asio::io_context context(1);
   asio::signal_set stop(context);
   for (const int signal : stop_signals()) stop.add(signal);
-  auto server = Server::start(context, *plan, id);
+  auto server = Server::start(context, *plan, id, token);
   if (!server) return fail("member " + std::to_string(id) + ": " + server.error().message);
   asio::co_spawn(context, stop_when_told(context, stop, **server), asio::detached);
   Api api(**server, *plan);

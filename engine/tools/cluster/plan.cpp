@@ -224,8 +224,17 @@ std::uint32_t starts_of(const Plan& plan, std::uint64_t id) {
   return starts;
 }
 
-base::Status count_start(const Plan& plan, std::uint64_t id) {
-  return write_whole(plan.directory, starts_file(id), std::to_string(starts_of(plan, id) + 1) + "\n");
+raft::Epoch incarnation_of(const Plan& plan, std::uint64_t id) {
+  std::uint32_t starts = 0;
+  std::uint64_t incarnation = 0;
+  std::ifstream(plan.directory + "/" + starts_file(id)) >> starts >> incarnation;
+  return raft::Epoch(incarnation);
+}
+
+base::Status count_start(const Plan& plan, std::uint64_t id, raft::Epoch incarnation) {
+  return write_whole(
+      plan.directory, starts_file(id),
+      std::to_string(starts_of(plan, id) + 1) + " " + std::to_string(incarnation.value()) + "\n");
 }
 
 }  // namespace cluster

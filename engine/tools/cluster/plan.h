@@ -3,7 +3,7 @@
 //
 //   DIR/cluster       the plan, readable for people and for all processes of the cluster
 //   DIR/S1 ...        a member's log and snapshots
-//   DIR/S1.starts     how often its process has started
+//   DIR/S1.starts     how often its process has started, and its incarnation
 //   DIR/S1.process    the id of its process, while that runs
 //   DIR/S1.down       while this file exists, the member is not restarted (supervisor.h)
 //   DIR/S1.removed    the member was removed from the cluster, and is not started (removals.h)
@@ -74,8 +74,10 @@ bool is_secret(const std::string& word, const std::string& secret);
 
 // How often the member's process has started before. 0: never.
 std::uint32_t starts_of(const Plan& plan, std::uint64_t id);
+// The machine's raft::Config::incarnation, as count_start() has recorded it. 0 in folders of earlier releases.
+raft::Epoch incarnation_of(const Plan& plan, std::uint64_t id);
 // Counts a start durably. Call it before other members hear from this one, but only once its log exists: a member that
 // has started before is refused if its log is missing.
-base::Status count_start(const Plan& plan, std::uint64_t id);
+base::Status count_start(const Plan& plan, std::uint64_t id, raft::Epoch incarnation);
 
 }  // namespace cluster

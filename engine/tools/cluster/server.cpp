@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <iostream>
+#include <random>
 #include <sstream>
 #include <utility>
 
@@ -13,6 +14,8 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 
+#include "cluster/client.h"
+
 namespace cluster {
 
 namespace {
@@ -22,12 +25,29 @@ constexpr int kElectionTicks = 10;
 constexpr std::chrono::milliseconds kSlowSync{100};  // syncs that take longer are logged
 constexpr int kLongTicks = 10 * kElectionTicks;      // after which a missing leader is a problem
 
-raft::Config config_of(std::uint64_t id, std::uint32_t life) {
+raft::Config config_of(std::uint64_t id, std::uint32_t life, raft::Epoch incarnation) {
   raft::Config config = raft::Config::recommended(raft::NodeId(id));
   config.seed = id << 32U | life;
   config.election_ticks = kElectionTicks;
   config.heartbeat_ticks = 1;
+  config.incarnation = incarnation;
   return config;
+}
+
+// Asks the other members whether this id has had a machine before.
+raft::Epoch ask_for_incarnation(const Plan& plan, std::uint64_t id, const std::string& token) {
+  const std::string request = "GET /members?id=" + std::to_string(id);
+  const std::string key = "\"incarnation\":";
+  std::uint64_t newest = 0;
+  for (const Place& other : plan.members) {
+    if (other.id == id) continue;
+    const std::string body = ask({other.http, request, "", token}, kElectionTicks * kTick).body;
+    std::uint64_t told = 0;
+    if (const std::size_t at = body.find(key); at != std::string::npos)
+      std::istringstream(body.substr(at + key.size())) >> told;
+    newest = std::max(newest, told);
+  }
+  return raft::Epoch(newest);
 }
 
 member::Options options_of(const Plan& plan, std::uint32_t life) {
@@ -88,7 +108,7 @@ base::Status force_alone(const Plan& plan, std::uint64_t id) {
   const std::uint32_t life = starts_of(plan, id);
   member::Options options = options_of(plan, life);
   options.must_exist = true;
-  auto member = member::Member::start(config_of(id, life), **disk, options);
+  auto member = member::Member::start(config_of(id, life, incarnation_of(plan, id)), **disk, options);
   return member ? member->force_alone() : base::Status(member.error());
 }
 
@@ -130,18 +150,24 @@ Server::~Server() {
 }
 
 base::Result<std::unique_ptr<Server>> Server::start(asio::io_context& context, const Plan& plan,
-                                                    std::uint64_t id) {
+                                                    std::uint64_t id, const std::string& token) {
   std::unique_ptr<Server> server(new Server(context, plan, id));
   auto disk = raftarium::storage::PosixDisk::open_directory(plan.directory_of(id));
   if (!disk) return disk.error();
   if (auto status = (*disk)->lock(); !status) return status.error();  // must come before counting the start
   server->disk_ = std::move(*disk);
   const std::uint32_t life = starts_of(plan, id);
-  server->life_ = life;
-  auto member = member::Member::start(config_of(id, life), *server->disk_, options_of(plan, life));
+  const raft::Epoch incarnation =
+      life == 0 ? ask_for_incarnation(plan, id, token) : incarnation_of(plan, id);
+  // A write in a session that any earlier process has used would be acknowledged as a repetition, and dropped. A random
+  // start prevents that even if a folder was emptied or restored without the cluster's knowledge.
+  std::random_device random;
+  server->last_session_ = std::uniform_int_distribution<std::uint64_t>()(random);
+  auto member =
+      member::Member::start(config_of(id, life, incarnation), *server->disk_, options_of(plan, life));
   if (!member) return member.error();
   report(server->id_, life == 0, *server->disk_, member->storage());
-  if (auto status = count_start(plan, id); !status) return status.error();
+  if (auto status = count_start(plan, id, incarnation); !status) return status.error();
   server->member_ = std::make_unique<member::Member>(std::move(*member));
   server->event_log_.started(server->member_->config(), kTick,
                              life > 0 ? server->member_->node().term() : raft::Term());
@@ -326,8 +352,7 @@ void Server::tell(const raft::Event& event) {
 // There are as many sessions as concurrent writes. That keeps them few, because the store remembers only the last
 // 10,000 clients.
 Server::Session Server::take_session() {
-  if (idle_.empty())
-    idle_.push_back({id_.value() * kOwnSessions | std::uint64_t{life_ & 0xfffffffU} << 32U | ++sessions_});
+  if (idle_.empty()) idle_.push_back({id_.value() * kOwnSessions | ++last_session_ % kOwnSessions});
   Session session = idle_.back();
   idle_.pop_back();
   ++session.sequence;

@@ -36,9 +36,9 @@ base::Status force_alone(const Plan& plan, std::uint64_t id);
 
 class Server {
  public:
-  // Starts a member, or continues with its data.
+  // Starts a member, or continues with its data. `token`: for asking the others at its first start.
   static base::Result<std::unique_ptr<Server>> start(asio::io_context& context, const Plan& plan,
-                                                     std::uint64_t id);
+                                                     std::uint64_t id, const std::string& token);
   ~Server();
 
   // Complete when the write or read has ended. Any member accepts them.
@@ -97,9 +97,8 @@ class Server {
   asio::io_context& context_;
   const Plan& plan_;
   raft::NodeId id_;
-  std::uint32_t life_ = 0;
-  std::uint32_t sessions_ = 0;  // created by this process
-  std::vector<Session> idle_;   // sessions without a write in progress
+  std::uint64_t last_session_ = 0;
+  std::vector<Session> idle_;  // sessions without a write in progress
   std::unique_ptr<raftarium::storage::PosixDisk> disk_;
   std::unique_ptr<member::Member> member_;
   member::Output output_;
