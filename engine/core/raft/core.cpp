@@ -425,8 +425,6 @@ Refusal Core::step(const Message& message) {
 
 Refusal Core::handle(const Message& message) {
   if (!message.commit_term.is_zero()) hear_committed(message);
-  if (is_vote_request(message.type) && hold_off(message)) [[unlikely]]
-    return Refusal::LeaderLease;
   if (message.term != term_ && !message.term.is_zero()) [[unlikely]] {
     const auto done = message.term > term_ ? on_higher_term(message) : on_lower_term(message);
     if (done) return *done;
@@ -445,6 +443,7 @@ Refusal Core::handle(const Message& message) {
       return Refusal::None;
     case MessageType::MsgVote:
     case MessageType::MsgPreVote:
+      if (is_held_off(message) && hold_off(message)) return Refusal::LeaderLease;
       on_vote_request(message);
       return Refusal::None;
     default:
@@ -502,8 +501,9 @@ bool Core::hold_off(const Message& message) {
   return false;
 }
 
-// A higher term makes this member a follower (§5.1), unless it is the term of a pre-vote (dissertation §9.6).
+// A higher term makes this member a follower (§5.1), unless a lease holds it off or it is a pre-vote's (dissertation §9.6).
 std::optional<Refusal> Core::on_higher_term(const Message& message) {
+  if (hold_off(message)) return Refusal::LeaderLease;
   const MessageType type = message.type;
   if (makes(Bug::PreVoteRaisesTerm) && type == MessageType::MsgPreVote)
     report({.bug = Bug::PreVoteRaisesTerm, .peer = message.from, .seen_term = message.term});

@@ -44,10 +44,7 @@ class Core {
   Epoch epoch() const { return epoch_; }
   Epoch newest_epoch() const { return std::max(epoch_, leaders_epoch_); }
   Epoch incarnation_for(NodeId peer) const;
-  bool is_for_predecessor(const Message& message) const {
-    return message.epoch < config_.incarnation && !message.epoch.is_zero() &&
-           message.type != MessageType::MsgProp;
-  }
+  [[gnu::cold, gnu::noinline]] bool is_for_predecessor(const Message& message) const;
   void rebind(const Storage& storage, Observer* observer);
 
   const Config& config() const { return config_; }
@@ -221,7 +218,7 @@ class Core {
   void keep_lease_promise(const Message& message);
   bool can_vote_for(const Message& request) const;
   bool will_ask(const Message& request) const;
-  Refusal handle(const Message& message);
+  [[gnu::noinline]] Refusal handle(const Message& message);
   void on_vote_request(const Message& message);
 
   // leader.cpp
@@ -285,7 +282,7 @@ class Core {
   [[gnu::cold]] Refusal reject_append(const Message& message);
   void tell_appended(NodeId leader, const RaftLog::Appended& done, Index commit_before) const;
   Refusal handle_heartbeat(const Message& message);
-  bool is_joining() const { return config_.join_caught_up && tracker_.find(id()) == nullptr; }
+  bool is_joining() const { return is_joining_; }
   [[gnu::cold]] Index commit_while_joining(Epoch epoch, Index leader_commit, Index matched);
   Refusal handle_snapshot(const Message& message);
 
@@ -311,6 +308,7 @@ class Core {
   Tracker tracker_;
   Role role_ = Role::Follower;
   bool is_learner_ = false;
+  bool is_joining_ = false;  // outside its own configuration, with Config::join_caught_up
   NodeId leader_;
   NodeId lead_transferee_;
   bool has_given_way_ = false;  // sent MsgTimeoutNow in this term; the receiver may still campaign

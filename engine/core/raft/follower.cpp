@@ -9,7 +9,8 @@ namespace raftarium::raft {
 void Core::hear_leader(const Message& message) {
   election_elapsed_ = 0;
   leader_ = message.from;
-  leaders_epoch_ = std::max(leaders_epoch_, message.epoch);
+  if (message.epoch > leaders_epoch_) [[unlikely]]
+    leaders_epoch_ = message.epoch;
 }
 
 // Passes a proposal or a read on to the leader, without a term, as if it had been made there.
@@ -135,7 +136,7 @@ Refusal Core::handle_append(const Message& message) {
     const Index commit_before = match;
     if (makes(Bug::StaleAppendTruncates)) cut_after(message);
     Index commit = message.commit;
-    if (is_joining() && log_.matches(prev))
+    if (is_joining() && log_.matches(prev)) [[unlikely]]
       commit = commit_while_joining(message.epoch, commit, prev.index + message.entries.size());
     const Index last_before = log_.last_index();
     const auto done = makes(Bug::ConflictKept) ? append_beyond(message)

@@ -70,7 +70,9 @@ bool RaftLog::maybe_commit(EntryId at) {
 namespace {
 
 // No more entries than these can fit. Gathering a long tail for each small append would take quadratic time.
-Entries limited_slice(const Tail& tail, Index low, Index high, std::uint64_t max_size) {
+[[gnu::always_inline]] inline Entries limited_slice(const Tail& tail, Index low, Index high,
+                                                    std::uint64_t max_size) {
+  if (high - low == 1) return tail.slice(low, high);
   const std::uint64_t max_count = max_size / Entry::header_size(Term(), Index()) + 1;
   return limit_size(tail.slice(low, low + std::min(high - low, max_count)), max_size);
 }
@@ -110,7 +112,7 @@ Entries RaftLog::next_committed(bool allow_unstable) const {
   const std::uint64_t max_size = max_applying_size_ - applying_size_;
   const Index low = applying_ + 1;
   const Index high = max_appliable(allow_unstable) + 1;
-  if (low >= tail_.start()) return limit_size(tail_.slice(low, high), max_size);
+  if (low >= tail_.start()) return limited_slice(tail_, low, high, max_size);
   return read_committed(low, high, max_size);
 }
 

@@ -40,6 +40,11 @@ Index Core::added_at(NodeId peer) const {
   return progress == nullptr ? Index() : progress->added_at;
 }
 
+bool Core::is_for_predecessor(const Message& message) const {
+  return message.epoch < config_.incarnation && !message.epoch.is_zero() &&
+         message.type != MessageType::MsgProp;
+}
+
 Epoch Core::incarnation_for(NodeId peer) const {
   const Progress* progress = tracker_.find(peer);
   if (progress == nullptr) return epoch_;
@@ -61,6 +66,7 @@ ConfState Core::switch_to(Configured configured, Index at) {
 
   const Progress* self = tracker_.find(id());
   is_learner_ = self != nullptr && self->is_learner;
+  is_joining_ = self == nullptr && config_.join_caught_up;
   farewell_ = Index();
   if ((self == nullptr || is_learner_) && role_ == Role::Leader) {
     // A leader that was removed or demoted may lead until others can replace it, or step down now (dissertation

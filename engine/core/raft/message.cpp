@@ -161,10 +161,15 @@ std::shared_ptr<const Snapshot> read_snapshot(MessageReader& in) {
 }  // namespace
 
 const char* mistake_in(const Message& message) {
-  if (message.term > kMaxTerm || message.log_term > kMaxTerm || message.commit_term > kMaxTerm) {
-    return "a term of at most 2^62";
+  const std::uint64_t all_bits = message.term.value() | message.log_term.value() |
+                                 message.commit_term.value() | message.index.value() |
+                                 message.commit.value();
+  if (all_bits > kMaxIndex.value()) [[unlikely]] {
+    if (message.term > kMaxTerm || message.log_term > kMaxTerm || message.commit_term > kMaxTerm) {
+      return "a term of at most 2^62";
+    }
+    if (message.index > kMaxIndex || message.commit > kMaxIndex) return "an index of at most 2^62";
   }
-  if (message.index > kMaxIndex || message.commit > kMaxIndex) return "an index of at most 2^62";
   // Without a term they would pass as local messages, whose term is not checked (Core::handle).
   if (message.term.is_zero() && !kWithoutTerm.contains(message.type)) return "the term of its sender";
   if (message.type == MessageType::MsgApp) return mistake_in_append(message);

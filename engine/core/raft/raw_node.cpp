@@ -195,7 +195,7 @@ Refusal RawNode::step(const Message& message) {
   // Members do not send these to themselves, so such a message was misrouted.
   constexpr MessageTypes kFromLeader{MessageType::MsgApp, MessageType::MsgHeartbeat, MessageType::MsgSnap};
   if (message.from == id() && kFromLeader.contains(message.type)) return Refusal::UnknownPeer;
-  if (raft_->is_for_predecessor(message)) [[unlikely]] {
+  if (!raft_->config().incarnation.is_zero() && raft_->is_for_predecessor(message)) [[unlikely]] {
     raft_->ignore(message, Refusal::OtherIncarnation);
     return Refusal::OtherIncarnation;
   }
