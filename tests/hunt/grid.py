@@ -19,9 +19,10 @@ OPENINGS = {
     "a server is added": {"add": "last"},
     "a server takes the leader's place": {"add": "last", "remove": "S1"},
 }
-BUDGETS = ("timeouts", "writes", "reads", "crashes")
-# The total of all budgets, by the number of servers and of changed ones. Every way to divide it is tried.
-TOTALS = {(2, 0): 4, (2, 1): 3, (2, 2): 3, (3, 0): 3, (3, 1): 2, (3, 2): 1}
+# What one unit of each budget costs. A read has its own round of messages, and multiplies the states most.
+COSTS = {"timeouts": 1, "writes": 1, "reads": 2, "crashes": 1}
+# What a search may spend, by the number of servers and of changed ones. Every way to spend it is tried.
+TOTALS = {(2, 0): 5, (2, 1): 3, (2, 2): 3, (3, 0): 3, (3, 1): 2, (3, 2): 1}
 
 
 def scenario_of(members, pre_vote, change):
@@ -36,10 +37,10 @@ def scenario_of(members, pre_vote, change):
     return {"raftarium": 8, "title": "Grid", "duration": "1s", "cluster": cluster, "actions": actions}
 
 
-def budgets_of(total):
-    for amounts in itertools.product(range(3), repeat=len(BUDGETS)):
-        if sum(amounts) == total:
-            yield [f"--{name}={amount}" for name, amount in zip(BUDGETS, amounts)]
+def budgets_of(total, timeouts):
+    for amounts in itertools.product(timeouts, range(3), range(2), range(3)):
+        if sum(amount * cost for amount, cost in zip(amounts, COSTS.values())) == total:
+            yield [f"--{name}={amount}" for name, amount in zip(COSTS, amounts)]
 
 
 def main():
@@ -47,7 +48,9 @@ def main():
     with tempfile.TemporaryDirectory() as folder:
         for members, pre_vote, (opening, change) in itertools.product((2, 3), (False, True), OPENINGS.items()):
             scenario = json.dumps(scenario_of(members, pre_vote, change))
-            for budgets in budgets_of(TOTALS[members, len(change or {})]):
+            # Among three servers, two elections fit into memory only without pre-votes and changes.
+            timeouts = range(1 if change is None else 0, 2 if members == 3 and (pre_vote or change) else 3)
+            for budgets in budgets_of(TOTALS[members, len(change or {})], timeouts):
                 words = ["explore", "-", "--from", "500ms", "--json", "--out", f"{folder}/found.json", *budgets]
                 done = subprocess.run([sys.argv[1], *words], input=scenario, capture_output=True, text=True,
                                       check=False)
