@@ -95,6 +95,7 @@ void SessionManager::return_to_previous() {
   Previous previous = *std::exchange(previous_, std::nullopt);
   place_ = previous.place;
   bench_.put(std::move(previous.cluster));
+  if (bench_.selection().shows_rules()) bench_.screen().mark_violations_seen();
   announce();
 }
 

@@ -31,6 +31,8 @@ class ClusterScreen {
   CommandQueue& commands() { return commands_; }
   // For a screen whose inspector explains violations: they do not take the side panel by themselves.
   void keep_side_panel() { keeps_side_panel_ = true; }
+  // The user knows the violations of the next frame, so they do not take the side panel.
+  void mark_violations_seen() { was_broken_ = true; }
 
   // The source's frame, with the parts that the open tab and the selection need.
   const Frame& frame();
