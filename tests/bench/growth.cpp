@@ -16,7 +16,7 @@ namespace raftarium::bench {
 namespace {
 
 std::string scenario_with(int duration_ms, const std::string& cluster, const std::string& actions) {
-  return base::text(R"({"raftarium": 7, "title": "Growth", "seed": 1, "duration_ms": )", duration_ms,
+  return base::text(R"({"raftarium": 8, "title": "Growth", "seed": 1, "duration_ms": )", duration_ms,
                     R"(, "cluster": {)", cluster, R"(}, "actions": [)", actions, "]}");
 }
 

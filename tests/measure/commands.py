@@ -21,7 +21,7 @@ import xml.etree.ElementTree as xml
 
 PROGRAM = os.path.abspath(sys.argv[1])
 SWEEP = "measure failover --set members=3 --vary election_timeout=150ms,300ms --seeds 5..54"
-THREE = {"raftarium": 7, "title": "Three", "duration": "2s", "cluster": {"members": 3}}
+THREE = {"raftarium": 8, "title": "Three", "duration": "2s", "cluster": {"members": 3}}
 CRASH = {**THREE, "actions": [{"at": "1s", "do": "crash", "node": "S1"}]}
 
 

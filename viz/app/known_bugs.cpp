@@ -13,13 +13,12 @@ Card known_bugs_card(const sim::World& world) {
   Card card;
   card.title = is_one ? "This run hit a known bug" : "This run hit known bugs";
   for (const sim::KnownBugHit& hit : world.known_bugs()) {
-    card.text.push_back(
-        lab::paragraph(base::text(world.name(hit.node), " at ", kept(text::seconds(hit.time_us)),
-                                  " s: ", sim::explain(hit.bug), ".")));
+    card.text.push_back(lab::paragraph(base::text(
+        "In scenario version ", world.config().version, ", ", sim::explain(hit.bug), ". This affected ",
+        world.name(hit.node), " at ", kept(text::seconds(hit.time_us)), " s.")));
   }
-  card.text.push_back(
-      lab::paragraph(base::text("The scenario plays the engine of version ", world.config().version,
-                                ". The current engine fixes ", is_one ? "this bug." : "these bugs.")));
+  card.text.push_back(lab::paragraph(is_one ? "The current engine fixes this bug."
+                                            : "The current engine fixes these bugs."));
   card.button = "Use the current engine";
   card.leave = text::kEnough;
   return card;

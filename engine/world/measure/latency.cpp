@@ -151,8 +151,8 @@ bool switch_leases_on(sim::WorldConfig& cluster) {
 
 }  // namespace
 
-// A leader has a lease only with `lease_reads`, and then it never uses ReadIndex. So the lease read of a cluster without
-// that setting is measured in a second run, which has it.
+// A leader has a lease only with `lease_reads`, and then it never uses ReadIndex. So the lease read of a cluster
+// without that setting is measured in a second run, which has it.
 Sample run_latency(const RunRequest& request) {
   constexpr std::size_t kLeaseRead = 2;  // index of the metric
   Row leased = request.row;

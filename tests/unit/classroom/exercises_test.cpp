@@ -150,7 +150,7 @@ TEST_CASE("In a student's variant, a name and its S-number still mean the same s
     "exercise": 1, "title": "T", "misconception": "M", "task": "Make ams lead.", "par": 1, "allowed": {"timeout": 1},
     "goals": [{"when": "ams.role == leader and S2.role == leader", "says": "ams leads"}],
     "solution": {"do": [{"at": "10ms", "do": "timeout", "node": "ams"}]},
-    "scenario": {"raftarium": 7, "title": "T", "duration": "0.9s",
+    "scenario": {"raftarium": 8, "title": "T", "duration": "0.9s",
                  "cluster": {"members": ["fra", "ams", "iad"], "election_timeout": "1s"}}})");
   REQUIRE_MESSAGE(exercise.ok(), exercise.error().message);
   bool moved = false;

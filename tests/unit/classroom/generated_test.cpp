@@ -34,7 +34,7 @@ bool holds_at_end(const lab::Scenario& scenario, const std::string& text) {
 std::string complaint_about_table(const std::string& fields) {
   const auto read =
       read_exercise("t.json", R"({"exercise": 1, "title": "T", "misconception": "M", "task": "T",
-    "question": "Q", "scenario": {"raftarium": 7, "title": "T", "duration": "1s", "cluster": {"members": 2}},
+    "question": "Q", "scenario": {"raftarium": 8, "title": "T", "duration": "1s", "cluster": {"members": 2}},
     "solution": {"answer": "A"}, )" +
                                   fields + "}");
   return read ? "" : read.error().message;

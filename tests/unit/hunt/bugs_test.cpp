@@ -68,6 +68,7 @@ TEST_CASE("every bug's scenario shows what it breaks, and passes without the bug
                                        {Bug::ConfChangesInFlight, Property::LeaderCompleteness},
                                        {Bug::AppliedIndexApart, Property::StateMachineSafety},
                                        {Bug::OwnNotDurable, Property::Durability},
+                                       {Bug::CampaignBeforeSync, Property::ElectionSafety},
                                        {Bug::ConflictKept, Property::LogMatching},
                                        {Bug::CommitNotClamped, Property::StateMachineSafety},
                                        {Bug::StaleAnswerCounts, Property::Durability}};

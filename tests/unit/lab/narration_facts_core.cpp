@@ -388,6 +388,11 @@ constexpr Sentence kCore[] = {
      [](const Said& s) { return holds_old_vote(s, s.line.node); }},
     {"It still holds its vote for {S} from an earlier term.",
      [](const Said& s) { return holds_old_vote(s, s.who()); }},
+    {"It believes that it has no vote left in term {n}.",
+     [](const Said& s) {
+       return (caught_up(s, s.line.node) || ended(s, s.line.node)) &&
+              s.after.config().bugs.contains(raft::Bug::VoteKept);
+     }},
     {"It has already voted in term {n}, or knows that term's leader.",
      [](const Said& s) {
        return caught_up(s, s.line.node) && term(s.after, s.line.node).value() >= s.n();
@@ -623,6 +628,16 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        const raft::Status was = status(s.before, s.line.node);
        return was.applied < was.last_index;
+     }},
+    {"The configuration has changed since this change was proposed.",
+     [](const Said& s) {
+       return caught_up(s, s.line.node) ||
+              std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& event) {
+                return event.kind == sim::Event::Kind::Delivered &&
+                       event.message_type == raft::MessageType::MsgProp &&
+                       s.before.flights().at(event.message_id).message.epoch <
+                           s.before.member(s.line.node).node().epoch();
+              });
      }},
     {"The joint configuration must be left first.",
      [](const Said& s) { return !status(s.before, s.line.node).conf_state.voters_outgoing.empty(); }},

@@ -41,7 +41,7 @@ TEST_CASE("the whole story is true with each bug switch") {
 
 TEST_CASE("the story of actions that name one end, or only some settings, is true") {
   const auto scenario =
-      parse_scenario("s.json", R"({"raftarium": 7, "title": "T", "duration": "100ms", "actions": [
+      parse_scenario("s.json", R"({"raftarium": 8, "title": "T", "duration": "100ms", "actions": [
       {"at": "1ms", "do": "set_link", "from": "S3", "latency_min": "120ms"},
       {"at": "2ms", "do": "set_link", "to": "S1", "loss_per_million": 5, "clogged": false},
       {"at": "3ms", "do": "set_disk", "node": "S2", "sync_min": "1ms"},

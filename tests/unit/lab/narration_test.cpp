@@ -192,7 +192,7 @@ TEST_CASE("a read's answer names its basis: a majority, the leader's lease, or n
     const char* majority = "A majority confirmed the leader after the read arrived";
     const char* lease = "The leader relies on its lease";
     EXPECT(told(ReadMode::Linearizable).find(lease_reads ? lease : majority) == 0);
-    EXPECT(told(ReadMode::Lease).find(lease) == 0);
+    EXPECT(told(ReadMode::Lease).find(lease_reads ? lease : majority) == 0);
     EXPECT(told(ReadMode::Serializable).find("This is S") == 0);
   }
 }

@@ -18,14 +18,14 @@ Scenario with_triggers(const std::vector<std::string>& triggers) {
     actions += (actions.empty() ? "" : ",") + (R"({"do": "heal_all", "when": )" + when + "}");
   auto parsed = parse_scenario(
       "s.json",
-      R"({"raftarium": 7, "title": "T", "seed": 1, "duration": "9s", "actions": [)" + actions + "]}");
+      R"({"raftarium": 8, "title": "T", "seed": 1, "duration": "9s", "actions": [)" + actions + "]}");
   REQUIRE_MESSAGE(parsed.ok(), parsed.error().message);
   return std::move(*parsed);
 }
 
 // Requests, snapshots and two more elections.
 Run eventful_run() {
-  auto parsed = parse_scenario("s.json", R"({"raftarium": 7, "title": "T", "seed": 4, "duration": "9s",
+  auto parsed = parse_scenario("s.json", R"({"raftarium": 8, "title": "T", "seed": 4, "duration": "9s",
     "cluster": {"snapshot_entries": 7}, "actions": [
       {"at": "500ms", "do": "load", "key": "k", "keys": 100, "count": 100, "clients": 3, "every": "50ms"},
       {"at": "600ms", "do": "put", "key": "x", "value": "3"},

@@ -57,7 +57,7 @@ Voters voters_now(const sim::World& world) {
 base::Result<Scenario> three_servers_with(const std::string& rest) {
   return parse_scenario(
       "r.json",
-      R"({"raftarium": 7, "title": "T", "duration": "5s", "cluster": {"members": 3}, )" + rest + "}");
+      R"({"raftarium": 8, "title": "T", "duration": "5s", "cluster": {"members": 3}, )" + rest + "}");
 }
 
 TEST_CASE("a new server becomes a learner and then a voter, in every version") {

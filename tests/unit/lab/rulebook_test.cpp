@@ -26,7 +26,7 @@ Scenario embedded_scenario(const embedded::File& file) {
 }
 
 Scenario with_one_write() {
-  auto scenario = parse_scenario("write.json", R"({"raftarium": 7, "title": "A write", "duration": "2s",
+  auto scenario = parse_scenario("write.json", R"({"raftarium": 8, "title": "A write", "duration": "2s",
     "cluster": {"members": 5, "pre_vote": false},
     "actions": [{"at": "10ms", "do": "timeout", "node": "S4"}, {"at": "1s", "do": "put", "key": "x", "value": "1"}]})");
   REQUIRE(scenario);
@@ -152,7 +152,7 @@ std::vector<Scenario> scenarios_for_all_rules() {
     all.push_back(embedded_scenario(file));
   for (const char* actions : kDirected) {
     auto scenario = parse_scenario("directed.json",
-                                   std::string(R"({"raftarium": 7, "title": "Directed", "duration": "3s",
+                                   std::string(R"({"raftarium": 8, "title": "Directed", "duration": "3s",
       "cluster": {"members": 4, "spares": ["S4"], "pre_vote": false, "check_quorum": false, "ordered_links": false,
                   "snapshot_keep_entries": 0},
       "actions": [{"at": "10ms", "do": "timeout", "node": "S1"}, )") +

@@ -288,8 +288,8 @@ TEST_CASE("a scenario lasts at most a virtual hour") {
 }
 
 TEST_CASE("file versions") {
-  EXPECT(complaint("{}").find("expected \"raftarium\": 7") != std::string::npos);
-  EXPECT(complaint("{\"raftarium\": 8}").find("raftarium: expected version 7, got 8; a newer one") !=
+  EXPECT(complaint("{}").find("expected \"raftarium\": 8") != std::string::npos);
+  EXPECT(complaint("{\"raftarium\": 9}").find("raftarium: expected version 8, got 9; a newer one") !=
          std::string::npos);
   EXPECT(complaint("[]").find("expected an object, got an array") != std::string::npos);
   EXPECT(complaint("{\"raftarium\": 1}").find("\"title\" is missing") != std::string::npos);

@@ -105,7 +105,7 @@ TEST_CASE("a file's mistakes about sites and tails name the field") {
             "expected at least the median, 5ms, got 4ms"},
            {R"("own": {"S1": {"priority": 101}})", "priority: expected"}}) {
     const auto read = parse_scenario(
-        "s.json", R"({"raftarium": 7, "title": "T", "duration": "1s", "cluster": {)" + row.first + "}}");
+        "s.json", R"({"raftarium": 8, "title": "T", "duration": "1s", "cluster": {)" + row.first + "}}");
     REQUIRE_MESSAGE(!read.ok(), row.first);
     EXPECT_MESSAGE(read.error().message.find(row.second) != std::string::npos, read.error().message);
   }

@@ -18,7 +18,7 @@ inline Scenario valid_scenario(const std::string& json) {
 
 // `cluster` and `actions` are JSON without the outer brackets.
 inline Scenario small_scenario(const std::string& cluster, const std::string& actions = "") {
-  return valid_scenario(R"({"raftarium": 7, "title": "T", "seed": 3, "duration": "4s", "cluster": {)" +
+  return valid_scenario(R"({"raftarium": 8, "title": "T", "seed": 3, "duration": "4s", "cluster": {)" +
                         cluster + R"(}, "actions": [)" + actions + "]}");
 }
 

@@ -16,7 +16,7 @@ inline std::string experiment_text(const std::string& fields,
                                    const std::string& cluster = R"("members": 3)",
                                    const std::string& actions = "") {
   return R"({"experiment": 1, )" + fields +
-         R"(, "scenario": {"raftarium": 7, "title": "T", "duration": "3s", "cluster": {)" + cluster +
+         R"(, "scenario": {"raftarium": 8, "title": "T", "duration": "3s", "cluster": {)" + cluster +
          R"(}, "actions": [)" + actions + "]}}";
 }
 

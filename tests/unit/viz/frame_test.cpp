@@ -121,7 +121,7 @@ TEST_SUITE("frame") {
 
   TEST_CASE("a read before the first entry has an answer and a moment at which it took effect") {
     lab::Timeline timeline = timeline_of(R"({
-      "raftarium": 7, "title": "Early", "duration_ms": 1000, "cluster": { "members": 3 },
+      "raftarium": 8, "title": "Early", "duration_ms": 1000, "cluster": { "members": 3 },
       "actions": [ { "at_ms": 1, "do": "read", "key": "x", "mode": "serializable", "through": "S1" } ] })");
     timeline.run_until(140'000);
     const Frame frame = build_frame(timeline);

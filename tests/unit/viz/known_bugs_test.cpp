@@ -32,6 +32,7 @@ void open_leads_twice(Screen& screen, int version) {
 TEST_CASE("a card names the known bug, and its button replays everything with the current engine") {
   for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
     Screen screen(size);
+    screen.app().ui().set_reads(true);
     open_leads_twice(screen, 8);
     EXPECT_FALSE(screen.has("panel.card"));
     const std::uint64_t digest = screen.frame().digest;

@@ -5,6 +5,7 @@
 
 #include "screen.h"
 #include "support/test.h"
+#include "viz/actions/offers.h"
 #include "viz/frame/callouts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
@@ -54,7 +55,7 @@ class MechanismScreen : public Screen {
 bool has_role(const MemberView& member, raft::Role role) { return member.status.soft_state.role == role; }
 
 std::string five_servers(const std::string& cluster, const std::string& actions) {
-  return R"({"raftarium": 7, "title": "Test", "seed": 1, "duration": "5s", "cluster": {"members": 5, )"
+  return R"({"raftarium": 8, "title": "Test", "seed": 1, "duration": "5s", "cluster": {"members": 5, )"
          R"("latency_min": "20ms", "latency_mean": "10ms")" +
          cluster + R"(}, "actions": [)" + actions + "]}";
 }
@@ -187,6 +188,32 @@ TEST_SUITE("mechanisms") {
     });
     const std::string index = std::to_string(follower.held_replies.back().index.value());
     EXPECT(screen.row("sync", follower).starts_with("ok, " + index + "\nwaits for fsync"));
+  }
+
+  TEST_CASE("a RequestVote waits for the sync beside its candidate, whose timer stands still") {
+    MechanismScreen screen(five_servers(R"(, "pre_vote": false, "sync_min": "50ms")",
+                                        R"({"at": "1ms", "do": "timeout", "node": "S1"})"));
+    const MemberView& candidate = screen.find_server([](const MemberView& m) { return m.timer_waits; });
+    const std::int64_t left_us = candidate.timer_left_us;
+    EXPECT(screen.row("sync", candidate).starts_with("vote?\nwaits for fsync"));
+    EXPECT(screen.frame().story.back().why.ends_with("Its RequestVote waits for the sync."));
+    screen.app().seek(45'000);
+    EXPECT(screen.frame().messages.empty());
+    EXPECT(screen.frame().members.front().timer_left_us == left_us);
+    EXPECT(screen.frame().next == "S1 sends RequestVote once its term is on disk.");
+  }
+
+  TEST_CASE("without lease_reads, neither the stage nor the menu promises a lease") {
+    for (const bool is_on : {false, true}) {
+      MechanismScreen screen(five_servers(is_on ? R"(, "lease_reads": true)" : "",
+                                          R"({"at": "2s", "do": "read", "key": "x", "mode": "lease"})"));
+      screen.app().seek(2'010'000);
+      EXPECT(current_leader(screen.frame())->lease.has_value() == is_on);
+      const auto offers = client_offers(screen.frame(), raft::kNone);
+      EXPECT(std::none_of(offers.begin(), offers.end(), [](const Offer& offer) {
+               return offer.label.ends_with("(leases are off)");
+             }) == is_on);
+    }
   }
 
   TEST_CASE("a snapshot's progress only grows until it is installed") {

@@ -11,7 +11,7 @@ namespace {
 struct NamedCluster : Screen {
   explicit NamedCluster(const std::string& names = R"("fra", "ams", "iad")", Vec2 size = {1280, 800})
       : Screen(size) {
-    scenario = R"({"raftarium": 7, "title": "Sites", "seed": 1, "duration_ms": 5000,
+    scenario = R"({"raftarium": 8, "title": "Sites", "seed": 1, "duration_ms": 5000,
         "actions": [{"at_ms": 1200, "do": "put", "key": "x", "value": "1"}], "cluster": {"members": [)" +
                names + "]}}";
     const base::Status opened = app().open_text("sites.json", scenario);

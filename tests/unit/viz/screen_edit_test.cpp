@@ -14,7 +14,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr const char* kDraft = R"({"raftarium": 7, "title": "Draft", "duration_ms": 2000,
+constexpr const char* kDraft = R"({"raftarium": 8, "title": "Draft", "duration_ms": 2000,
   "cluster": {"members": 3},
   "actions": [{"at_ms": 600, "do": "put", "key": "x", "value": "1"},
               {"at_ms": 1200, "do": "crash", "node": "leader"},

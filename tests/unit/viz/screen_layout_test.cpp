@@ -19,7 +19,7 @@ void open_paused(Screen& screen, const std::string& name, std::int64_t time_us) 
 
 void open_servers(Screen& screen, int count) {
   const std::string text =
-      R"({"raftarium": 7, "title": "Many", "seed": 3, "duration": "2s", "cluster": {"members": )" +
+      R"({"raftarium": 8, "title": "Many", "seed": 3, "duration": "2s", "cluster": {"members": )" +
       std::to_string(count) + "}}";
   REQUIRE(screen.app().open_text("many.json", text).ok());
   screen.app().set_playing(false);

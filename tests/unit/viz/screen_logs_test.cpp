@@ -40,7 +40,7 @@ struct LogScreen : Screen {
 };
 
 std::string log_scenario(const std::string& cluster, const std::string& actions) {
-  return R"({"raftarium": 7, "title": "Logs", "seed": 1, "duration": "9s", "cluster": {)" + cluster +
+  return R"({"raftarium": 8, "title": "Logs", "seed": 1, "duration": "9s", "cluster": {)" + cluster +
          R"(}, "actions": [{"at": "20ms", "do": "timeout", "node": "S1"})" + actions + "]}";
 }
 

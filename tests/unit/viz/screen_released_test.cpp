@@ -252,6 +252,18 @@ TEST_CASE("work that the fourth release has stored is submitted with the revisio
   EXPECT(nlohmann::json::parse(saved)["exercises"] == then["exercises"]);
 }
 
+TEST_CASE("an exercise that a student has begun in the fourth release stays at its version") {
+  Texts kept = released("fourth", "device.json").get<Texts>();
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved));
+  REQUIRE(screen.app().open_exercise("longest_log").ok());
+  screen.draw(3);
+  EXPECT(screen.frame().cluster->version == 7);
+  REQUIRE(screen.app().open_exercise("four_servers").ok());
+  screen.draw(3);
+  EXPECT(screen.frame().cluster->version == lab::kScenarioVersion);
+}
+
 TEST_CASE("names and new links open today's content without loading the former copies") {
   std::string link;
   int loads = 0;

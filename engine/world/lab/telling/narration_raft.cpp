@@ -251,6 +251,8 @@ Line refused_vote(const sim::World& world, const Memory& memory, const sim::Even
       return Told{what, decided ? text(refusal_for_another(world, memory, status, e), " ", logs) : logs};
     }
     case raft::Refusal::VotedForAnother:
+      if (!same_state && world.config().bugs.contains(raft::Bug::VoteKept))
+        return Told{what, text("It believes that it has no vote left in term ", e.term, ".")};
       return Told{what, same_state ? refusal_for_another(world, memory, status, e)
                                    : text("It has already voted in term ", e.term,
                                           ", or knows that term's leader.")};
