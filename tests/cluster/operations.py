@@ -166,6 +166,17 @@ def a_replaced_member(program, data, checks):
             running[-1].kill()
             running[-1].wait()
         checks.check(incarnations[0] < incarnations[1], "the new machine has a later incarnation", incarnations)
+        for process in running[:2]:
+            process.kill()
+            process.wait()
+        (data / "third").mkdir()
+        shutil.copy(data / "cluster", data / "third")
+        with open(data / "said", "w", encoding="utf-8") as said:
+            running.append(subprocess.Popen([program, "--data", data / "third", "--member", "4"], stderr=said))
+        checks.check(eventually(lambda: "waits until" in (data / "said").read_text(encoding="utf-8")) and
+                     ask(4, "GET", "/status")[0] == 0, "a new machine does not trust a member without a majority")
+        start(1, data)
+        checks.check(eventually(lambda: ask(4, "GET", "/status")[0] == 200), "and starts once there is one")
     finally:
         for process in running:
             process.kill()

@@ -23,6 +23,7 @@
 #include "cluster/addresses.h"
 #include "cluster/api.h"
 #include "cluster/http.h"
+#include "cluster/incarnation.h"
 #include "cluster/plan.h"
 #include "cluster/plan_text.h"
 #include "cluster/server.h"
@@ -98,10 +99,11 @@ int run_member(const std::string& directory, std::uint64_t id, const std::string
                 "To start this one anyway, delete " + plan->removed_file(id));
   }
   const std::string& place = plan->find(id)->http;
+  const raft::Epoch incarnation = find_incarnation(*plan, id, token);
   asio::io_context context(1);
   asio::signal_set stop(context);
   for (const int signal : stop_signals()) stop.add(signal);
-  auto server = Server::start(context, *plan, id, token);
+  auto server = Server::start(context, *plan, id, incarnation);
   if (!server) return fail("member " + std::to_string(id) + ": " + server.error().message);
   asio::co_spawn(context, stop_when_told(context, stop, **server), asio::detached);
   Api api(**server, *plan);

@@ -224,10 +224,12 @@ std::uint32_t starts_of(const Plan& plan, std::uint64_t id) {
   return starts;
 }
 
-raft::Epoch incarnation_of(const Plan& plan, std::uint64_t id) {
+std::optional<raft::Epoch> incarnation_of(const Plan& plan, std::uint64_t id) {
   std::uint32_t starts = 0;
   std::uint64_t incarnation = 0;
-  std::ifstream(plan.directory + "/" + starts_file(id)) >> starts >> incarnation;
+  std::ifstream file(plan.directory + "/" + starts_file(id));
+  if (!(file >> starts)) return std::nullopt;
+  file >> incarnation;
   return raft::Epoch(incarnation);
 }
 

@@ -11,6 +11,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -75,7 +76,8 @@ bool is_secret(const std::string& word, const std::string& secret);
 // How often the member's process has started before. 0: never.
 std::uint32_t starts_of(const Plan& plan, std::uint64_t id);
 // The machine's raft::Config::incarnation, as count_start() has recorded it. 0 in folders of earlier releases.
-raft::Epoch incarnation_of(const Plan& plan, std::uint64_t id);
+// Returns nullopt if there is no record.
+std::optional<raft::Epoch> incarnation_of(const Plan& plan, std::uint64_t id);
 // Counts a start durably. Call it before other members hear from this one, but only once its log exists: a member that
 // has started before is refused if its log is missing.
 base::Status count_start(const Plan& plan, std::uint64_t id, raft::Epoch incarnation);

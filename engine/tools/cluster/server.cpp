@@ -14,13 +14,12 @@
 #include <asio/steady_timer.hpp>
 #include <asio/use_awaitable.hpp>
 
-#include "cluster/client.h"
-
 namespace cluster {
 
 namespace {
 
 constexpr std::chrono::milliseconds kTick{50};
+constexpr std::chrono::milliseconds kLateTick{60};  // after the previous one
 constexpr int kElectionTicks = 10;
 constexpr std::chrono::milliseconds kSlowSync{100};  // syncs that take longer are logged
 constexpr int kLongTicks = 10 * kElectionTicks;      // after which a missing leader is a problem
@@ -32,22 +31,6 @@ raft::Config config_of(std::uint64_t id, std::uint32_t life, raft::Epoch incarna
   config.heartbeat_ticks = 1;
   config.incarnation = incarnation;
   return config;
-}
-
-// Asks the other members whether this id has had a machine before.
-raft::Epoch ask_for_incarnation(const Plan& plan, std::uint64_t id, const std::string& token) {
-  const std::string request = "GET /members?id=" + std::to_string(id);
-  const std::string key = "\"incarnation\":";
-  std::uint64_t newest = 0;
-  for (const Place& other : plan.members) {
-    if (other.id == id) continue;
-    const std::string body = ask({other.http, request, "", token}, kElectionTicks * kTick).body;
-    std::uint64_t told = 0;
-    if (const std::size_t at = body.find(key); at != std::string::npos)
-      std::istringstream(body.substr(at + key.size())) >> told;
-    newest = std::max(newest, told);
-  }
-  return raft::Epoch(newest);
 }
 
 member::Options options_of(const Plan& plan, std::uint32_t life) {
@@ -108,7 +91,8 @@ base::Status force_alone(const Plan& plan, std::uint64_t id) {
   const std::uint32_t life = starts_of(plan, id);
   member::Options options = options_of(plan, life);
   options.must_exist = true;
-  auto member = member::Member::start(config_of(id, life, incarnation_of(plan, id)), **disk, options);
+  auto member = member::Member::start(config_of(id, life, incarnation_of(plan, id).value_or(raft::Epoch())),
+                                      **disk, options);
   return member ? member->force_alone() : base::Status(member.error());
 }
 
@@ -150,15 +134,13 @@ Server::~Server() {
 }
 
 base::Result<std::unique_ptr<Server>> Server::start(asio::io_context& context, const Plan& plan,
-                                                    std::uint64_t id, const std::string& token) {
+                                                    std::uint64_t id, raft::Epoch incarnation) {
   std::unique_ptr<Server> server(new Server(context, plan, id));
   auto disk = raftarium::storage::PosixDisk::open_directory(plan.directory_of(id));
   if (!disk) return disk.error();
   if (auto status = (*disk)->lock(); !status) return status.error();  // must come before counting the start
   server->disk_ = std::move(*disk);
   const std::uint32_t life = starts_of(plan, id);
-  const raft::Epoch incarnation =
-      life == 0 ? ask_for_incarnation(plan, id, token) : incarnation_of(plan, id);
   // A write in a session that any earlier process has used would be acknowledged as a repetition, and dropped. A random
   // start prevents that even if a folder was emptied or restored without the cluster's knowledge.
   std::random_device random;
@@ -190,6 +172,8 @@ asio::awaitable<void> Server::keep_time() {
     if (late > (led ? 2 : kElectionTicks) * kTick) {
       event_log_.late_heartbeat(std::chrono::duration_cast<std::chrono::microseconds>(late));
     }
+    const auto now = std::chrono::steady_clock::now();
+    punctual_ticks_ = now - std::exchange(ticked_at_, now) > kLateTick ? 0 : punctual_ticks_ + 1;
     if (member_->tick()) wake();
     look_for_problems();
     if (tick % kElectionTicks == 0) note_removals();
@@ -375,6 +359,9 @@ asio::awaitable<member::Finished> Server::write(kv::Command command) {
 }
 
 asio::awaitable<member::Answer> Server::read(member::ReadMode mode, const kv::Range& range) {
+  if (mode == member::ReadMode::Lease &&
+      (punctual_ticks_ < kElectionTicks || std::chrono::steady_clock::now() - ticked_at_ > kLateTick))
+    mode = member::ReadMode::Linearizable;
   const member::Ticket ticket = member_->read(mode, range);
   wake();
   return end_of(ticket, reads_, [](const member::Answer&) {});

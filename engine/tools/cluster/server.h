@@ -4,6 +4,7 @@
 // Everything runs on one thread, except syncs and snapshots, which wait for the disk on threads of their own. Each
 // input calls wake(). work() then handles all inputs at once, so that many requests share one sync and one message.
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -36,9 +37,9 @@ base::Status force_alone(const Plan& plan, std::uint64_t id);
 
 class Server {
  public:
-  // Starts a member, or continues with its data. `token`: for asking the others at its first start.
+  // Starts a member, or continues with its data.
   static base::Result<std::unique_ptr<Server>> start(asio::io_context& context, const Plan& plan,
-                                                     std::uint64_t id, const std::string& token);
+                                                     std::uint64_t id, raft::Epoch incarnation);
   ~Server();
 
   // Complete when the write or read has ended. Any member accepts them.
@@ -98,7 +99,10 @@ class Server {
   const Plan& plan_;
   raft::NodeId id_;
   std::uint64_t last_session_ = 0;
-  std::vector<Session> idle_;  // sessions without a write in progress
+  // The member measures its lease in ticks, so the lease is too long after ticks were missed.
+  std::chrono::steady_clock::time_point ticked_at_;
+  std::uint64_t punctual_ticks_ = 0;  // since the last late one
+  std::vector<Session> idle_;         // sessions without a write in progress
   std::unique_ptr<raftarium::storage::PosixDisk> disk_;
   std::unique_ptr<member::Member> member_;
   member::Output output_;
