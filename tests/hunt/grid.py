@@ -19,9 +19,9 @@ OPENINGS = {
     "a server is added": {"add": "last"},
     "a server takes the leader's place": {"add": "last", "remove": "S1"},
 }
-# What one unit of each budget costs. A read has its own round of messages, and multiplies the states most.
+# The cost of one unit of each budget. A read has its own round of messages, and multiplies the states most.
 COSTS = {"timeouts": 1, "writes": 1, "reads": 2, "crashes": 1}
-# What a search may spend, by the number of servers and of changed ones. Every way to spend it is tried.
+# The total cost of a search, by the number of servers and of changed ones. Every way to spend it is tried.
 TOTALS = {(2, 0): 5, (2, 1): 3, (2, 2): 3, (3, 0): 3, (3, 1): 2, (3, 2): 1}
 
 

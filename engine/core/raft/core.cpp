@@ -501,7 +501,7 @@ bool Core::hold_off(const Message& message) {
   return false;
 }
 
-// A higher term makes this member a follower (§5.1), unless a lease holds it off or it is a pre-vote's (dissertation §9.6).
+// A higher term makes this member a follower (§5.1), except in a lease or in a pre-vote (dissertation §9.6).
 std::optional<Refusal> Core::on_higher_term(const Message& message) {
   if (hold_off(message)) return Refusal::LeaderLease;
   const MessageType type = message.type;

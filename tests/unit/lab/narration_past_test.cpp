@@ -103,6 +103,13 @@ TEST_CASE("a scenario that reads by an unsafe lease causes a warning, others do 
   EXPECT(warning(R"({"members": 3, )" + patient + "}") == expected);
   EXPECT(warning(R"({"members": 3, )" + patient + "}", "linearizable").empty());
   EXPECT(warning(R"({"members": 3, "lease_reads": true})").empty());
+  EXPECT(warning(R"({"members": 3, "lease_reads": true, "storage": "blocking"})")
+             .ends_with("can last too long."));
+  EXPECT(warning(R"({"members": 3, "own": {"S1": {"lease_reads": true}}})")
+             .ends_with("lease_reads for all members."));
+  EXPECT(warning_about(scenario_with(R"("duration_ms": 1000, "cluster": {"lease_reads": true},
+      "actions": [{"at_ms": 10, "do": "configure", "election_timeout": "1s"}])"))
+             .ends_with("after a restart."));
   // Learners do not vote.
   EXPECT(warning(R"({"members": 3, "learners": ["S2", "S3"], )" + patient + "}").empty());
   EXPECT(warning(R"({"members": 3, "own": {"S2": {"check_quorum": false}}})") ==

@@ -28,7 +28,7 @@ std::int64_t log_uniform(base::Prng& prng, std::int64_t low, std::int64_t high) 
 
 sim::TimeUs any_latency_us(base::Prng& prng) { return log_uniform(prng, 50, 200'000); }
 sim::TimeUs any_sync_us(base::Prng& prng) { return log_uniform(prng, 50, 1'000'000); }
-// Of a downtime, a fault or a message's delay.
+// The length of a downtime, a fault or a message's delay.
 sim::TimeUs any_duration_us(FaultInjector& s) {
   const sim::TimeUs max_us = std::min(16 * s.timeout_us(), sim::kMaxJumpUs);
   return log_uniform(s.prng(), s.one_in(2) ? 1000 : std::max<sim::TimeUs>(max_us / 63, 1000), max_us);

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "lab/telling/narration_parts.h"
+#include "sim/new_settings.h"
 
 namespace raftarium::lab {
 
@@ -23,6 +24,32 @@ std::vector<raft::NodeId> first_voters(const sim::WorldConfig& cluster) {
     if (!contains(cluster.learners, node) && !contains(cluster.spares, node)) voters.push_back(node);
   }
   return voters;
+}
+
+// Settings that break a lease only if a restart or a stall comes at the wrong moment. Empty if there are none.
+std::string other_lease_risk(const Scenario& scenario, const std::vector<raft::NodeId>& voters) {
+  const sim::WorldConfig& cluster = scenario.cluster;
+  const auto has_leases = [&](raft::NodeId node) { return cluster.of(node).lease_reads; };
+  const bool has_any = std::any_of(voters.begin(), voters.end(), has_leases);
+  for (const Action& action : scenario.actions) {
+    const auto changes = [&](const char* setting) {
+      return sim::new_setting_field(setting).is_said(action.command);
+    };
+    const bool changes_timing =
+        changes("election_timeout_us") || changes("election_ticks") || changes("tick_us");
+    if (changes("lease_reads") || (has_any && changes_timing))
+      return "during `configure`, members disagree on how long to wait after a restart.";
+  }
+  if (!has_any || voters.size() < 3) return "";  // among fewer, no election succeeds without the leader
+  for (const raft::NodeId voter : voters) {
+    const sim::WorldConfig& own = cluster.of(voter);
+    const std::string name = cluster.names.of(voter);
+    if (!own.lease_reads)
+      return name + " may vote right after a restart. Turn on lease_reads for all members.";
+    if (own.blocking_storage || own.step_us > 0 || own.stall_per_million > 0)
+      return name + " misses ticks while its disk or its process stalls, so its lease can last too long.";
+  }
+  return "";
 }
 
 }  // namespace
@@ -66,7 +93,10 @@ std::string warning_about(const Scenario& scenario) {
     const auto lease = unsafe_lease(cluster, leader, voters);
     if (lease && (!worst || lease->lease_us > worst->lease_us)) worst = lease;
   }
-  if (!worst) return "";
+  if (!worst) {
+    const std::string risk = other_lease_risk(scenario, voters);
+    return risk.empty() ? risk : "Lease reads are not safe here: " + risk;
+  }
   return text("Lease reads are not safe here: the lease of ", cluster.names.of(worst->leader), " ",
               describe(*worst, cluster.names),
               worst->patience_us == 0 ? ". Turn on check_quorum for all members."
