@@ -290,16 +290,6 @@ constexpr Sentence kCore[] = {
        return was_coming(s.before, Type::MsgTimeoutNow, s.who(), s.line.node) &&
               status(s.before, s.who()).lead_transferee != s.line.node;
      }},
-    {"Its RequestVote waits for the sync.",
-     [](const Said& s) {
-       const auto is_request = [&](const auto& flight) {
-         const raft::Message& message = flight.second.message;
-         return message.type == raft::MessageType::MsgVote && message.from == s.line.node &&
-                message.term == term(s.after, s.line.node) && !s.before.flights().contains(flight.first);
-       };
-       return s.after.sync_ends_us(s.line.node).has_value() &&
-              std::none_of(s.after.flights().begin(), s.after.flights().end(), is_request);
-     }},
     {"It does not know that it was removed.",
      [](const Said& s) {
        const raft::ConfState& newest = s.past.newest;
@@ -388,11 +378,6 @@ constexpr Sentence kCore[] = {
      [](const Said& s) { return holds_old_vote(s, s.line.node); }},
     {"It still holds its vote for {S} from an earlier term.",
      [](const Said& s) { return holds_old_vote(s, s.who()); }},
-    {"It believes that it has no vote left in term {n}.",
-     [](const Said& s) {
-       return (caught_up(s, s.line.node) || ended(s, s.line.node)) &&
-              s.after.config().bugs.contains(raft::Bug::VoteKept);
-     }},
     {"It has already voted in term {n}, or knows that term's leader.",
      [](const Said& s) {
        return caught_up(s, s.line.node) && term(s.after, s.line.node).value() >= s.n();

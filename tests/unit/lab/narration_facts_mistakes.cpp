@@ -184,6 +184,11 @@ const Sentence kMistakeSentences[] = {
      BUG_CHECK(VoteKept, term(s.before, s.who()).value() < s.n() &&
                              status(s.before, s.who()).hard_state.vote == s.who(1))},
     {"Each new term begins without a vote (§5.2).", is_rule_of<Bug::VoteKept>},
+    {"It believes that it has no vote left in term {n}.",
+     [](const Said& s) {
+       return (caught_up(s, s.line.node) || ended(s, s.line.node)) &&
+              s.after.config().bugs.contains(raft::Bug::VoteKept);
+     }},
     {"BUG equal_log_refused: {S} denies {S} its {*}, although their logs are equally up to date.",
      BUG_CHECK(EqualLogRefused, was_asked_for_vote(s,
                                                    [&](const raft::Message& m) {

@@ -366,6 +366,16 @@ constexpr Sentence kWaiting[] = {
      [](const Said& s) { return links_exceed(s, &sim::Link::loss_per_million, 0); }},
     {"{S&} cannot be reached.", are_out_of_reach},
     {"Replies from {S&} do not reach {S}.", are_unheard},
+    {"Its RequestVote waits for the sync.",
+     [](const Said& s) {
+       const auto is_request = [&](const auto& flight) {
+         const raft::Message& message = flight.second.message;
+         return message.type == raft::MessageType::MsgVote && message.from == s.line.node &&
+                message.term == term(s.after, s.line.node) && !s.before.flights().contains(flight.first);
+       };
+       return s.after.sync_ends_us(s.line.node).has_value() &&
+              std::none_of(s.after.flights().begin(), s.after.flights().end(), is_request);
+     }},
     {"The RequestVote to {S&} waits for the disk of {S}.",
      [](const Said& s) { return s.who() == s.line.node && s.after.sync_ends_us(s.who()).has_value(); }},
     {"{S&} has not replied.", one<have_not_answered>},
