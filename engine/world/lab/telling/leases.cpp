@@ -36,7 +36,7 @@ std::string other_lease_risk(const Scenario& scenario, const std::vector<raft::N
       return sim::new_setting_field(setting).is_said(action.command);
     };
     const bool changes_timing =
-        changes("election_timeout_us") || changes("election_ticks") || changes("tick_us");
+        changes(sim::kNewElectionTimeout) || changes("election_ticks") || changes("tick_us");
     if (changes("lease_reads") || (has_any && changes_timing))
       return "during `configure`, members disagree on how long to wait after a restart.";
   }
