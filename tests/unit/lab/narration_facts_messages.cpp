@@ -77,7 +77,14 @@ enum class Fate : std::uint8_t { Arrives, Waits, Lost };
 Fate fate_of(const Said& s) {
   const std::uint64_t id = action(s).message;
   sim::World world = s.after;
-  while (world.flights().count(id) > 0 && world.next_due_us() <= s.after.now_us()) world.step();
+  while (world.flights().count(id) > 0 && world.next_due_us() <= s.after.now_us()) {
+    const sim::Flight due = world.flights().at(id);
+    world.step();
+    // The next action may hold back a message that was about to arrive.
+    const bool is_delayed = acted(world, Kind::Delay) && world.events().front().command->message == id;
+    if (is_delayed && due.deliver_us <= world.now_us())
+      return due.fate == sim::LossReason::None ? Fate::Arrives : Fate::Lost;
+  }
   if (const auto flight = world.flights().find(id); flight != world.flights().end()) {
     const NodeId to = flight->second.message.to;
     const bool is_queued = flight->second.deliver_us <= world.now_us() && world.backlog(to) > 0 &&
