@@ -65,9 +65,10 @@ base::Status read_settings(const FuzzRequest& request, std::optional<lab::Scenar
 }
 
 // A scenario has its own timing, a goal may name any of five servers, and the shards of older versions are storms.
+// Storms also need fewer seeds for the bug switches, at which their sequences aim.
 std::string profile_of(const FuzzRequest& request) {
   if (!request.profile.empty()) return request.profile;
-  const bool is_plain = request.scenario.empty() && request.target.goal.empty();
+  const bool is_plain = request.scenario.empty() && request.target.goal.empty() && request.bugs.empty();
   return is_plain && request.version == sim::kNewestVersion ? "swarm" : "storm";
 }
 

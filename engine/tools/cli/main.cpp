@@ -156,7 +156,7 @@ CLI::App* add_fuzz(CLI::App& program, raftarium::cli::FuzzRequest& request) {
                    "One seed, or FIRST..LAST (default: 1..1000; with --time-limit: all)");
   fuzz->add_option("--profile", request.profile,
                    "Fault profile: swarm, calm, storm, disks, clocks, members or liveness (default: swarm; "
-                   "storm with --scenario, --goal or an older --as-version)");
+                   "storm with --bug, --scenario, --goal or an older --as-version)");
   CLI::Option* scenario = fuzz->add_option("--scenario", request.scenario,
                                            "Use this scenario's cluster instead of random ones");
   add_target_options(*fuzz, request.target);
