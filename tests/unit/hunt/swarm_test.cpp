@@ -51,6 +51,12 @@ TEST_CASE("swarm clusters have latency, sync time and election timeout in every 
   EXPECT(orders.size() == 6);
 }
 
+TEST_CASE("a leader that a burst of writes blocks for an election timeout may be deposed") {
+  const Storm storm = play_storm({profile_named("swarm")}, 103'191);
+  REQUIRE(storm.scenario.cluster.blocking_storage);
+  EXPECT_FALSE(storm.failure);
+}
+
 TEST_CASE("counting rules changes no run, and agrees with the elections that were won") {
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
     Storm counted = play_storm({.profile = profile_named("swarm"), .counts_rules = true}, seed);
