@@ -234,6 +234,7 @@ base::Result<Message> decode_message(const base::Bytes& bytes) {
   message.type = static_cast<MessageType>(type);
   if (type > static_cast<std::uint8_t>(MessageType::MsgForgetLeader) || !kTravel.contains(message.type)) {
     in.fail("a type that members send");
+    message.type = {};  // sets of types have no bit for other values
   }
   const std::uint8_t flags = in.byte("flags");
   if (flags > (kReject | kHasSnapshot)) in.fail("flags of 0 to 3");
