@@ -28,7 +28,7 @@ namespace viz = raftarium::viz;
 using raftarium::web::surface;
 using raftarium::web::text_out;
 
-constexpr std::size_t kMostRecordingBytes = 100'000'000;
+constexpr std::size_t kMaxRecordingBytes = 100'000'000;
 
 // The logs while they are being read.
 struct Reading {
@@ -48,7 +48,7 @@ Reading& reading() {
 
 // Text for the screen reader: the beginning of the picture.
 std::string in_words(const logs::Account& account) {
-  constexpr std::size_t kMostSentences = 38;
+  constexpr std::size_t kMaxSentences = 38;
   std::string words = account.diagnosis.summary;
   if (const std::string totals = heading(account); !totals.empty()) words += "\n" + totals + ".";
   for (const logs::TemplateList& list : template_lists(account)) {
@@ -56,7 +56,7 @@ std::string in_words(const logs::Account& account) {
     for (const logs::TemplateRow& row : list.rows)
       words += "\n" + row.label + ": " + row.text + " " + row.guess;
   }
-  for (std::size_t i = 0; i < std::min(kMostSentences, account.story.size()); ++i)
+  for (std::size_t i = 0; i < std::min(kMaxSentences, account.story.size()); ++i)
     words += "\n" + logs::when(account.history, account.story[i].time_us) + " " + account.story[i].what;
   return words;
 }
@@ -65,7 +65,7 @@ raftarium::base::Status take_bytes(const std::string& bytes) {
   Reading& now = reading();
   if (std::exchange(now.is_at_start, false) && check::is_recording(bytes)) now.recording.emplace();
   if (!now.recording) return now.file->add(bytes);
-  if (now.recording->size() + bytes.size() > kMostRecordingBytes) {
+  if (now.recording->size() + bytes.size() > kMaxRecordingBytes) {
     now.recording.reset();
     return raftarium::base::Error{now.name +
                                   ": the page opens recordings of up to 100 MB; use ./raftarium desktop"};

@@ -31,7 +31,7 @@ constexpr unsigned kPort = 24500;
 constexpr std::size_t kMembers = 3;
 constexpr std::size_t kValueBytes = 32U << 10U;
 constexpr std::uint64_t kGigabyte = 1'000'000'000;
-constexpr double kMostSeconds = 600;
+constexpr double kMaxSeconds = 600;
 
 struct Span {
   Clock::time_point begun;
@@ -131,7 +131,7 @@ int main(int argc, char** argv) {
   load.keys = bytes / kValueBytes;
   load.clients = 64;
   load.warm_up_seconds = 0;
-  load.seconds = kMostSeconds;
+  load.seconds = kMaxSeconds;
   std::uint64_t written = 0;
   load.told = [&](Clock::time_point, Clock::time_point) { return ++written < load.keys; };
   const Clock::time_point begun = Clock::now();

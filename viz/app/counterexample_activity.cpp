@@ -46,11 +46,11 @@ void CounterexampleActivity::begin() {
 void CounterexampleActivity::next() {
   if (bench().side_by_side() == nullptr) return;
   constexpr std::int64_t kLeadUs = 30'000;
-  constexpr double kMostS = 8;
+  constexpr double kMaxS = 8;
   const std::int64_t from_us = std::max<std::int64_t>(0, mistake_us_ - kLeadUs);
   bench().seek(from_us);
   bench().playback().set_speed(0);
-  bench().playback().hurry(damage_us_ - from_us, kMostS);
+  bench().playback().hurry(damage_us_ - from_us, kMaxS);
   bench().playback().play();
   replays_ = true;
 }

@@ -108,8 +108,8 @@ void ExerciseActivity::choose(std::size_t answer) {
   if (!predicts || progress_.waits_for_answer() || timeline().now_us() >= timeline().scenario().end_us())
     return;
   // The user waits for the result now, so the rest takes 12 s if the fastest speed allows it.
-  constexpr double kMostS = 12;
-  bench().playback().hurry(timeline().scenario().end_us() - timeline().now_us(), kMostS);
+  constexpr double kMaxS = 12;
+  bench().playback().hurry(timeline().scenario().end_us() - timeline().now_us(), kMaxS);
   bench().playback().play();
 }
 

@@ -3,11 +3,11 @@
 namespace raftarium::viz {
 
 void Notices::say(const std::string& notice, bool bad) {
-  constexpr double kLeastS = 2.5;
+  constexpr double kMinS = 2.5;
   constexpr double kSecondsPerByte = 0.04;  // long notices take longer to read
   chrome_.notice = notice;
   chrome_.notice_is_bad = bad;
-  left_s_ = kLeastS + static_cast<double>(notice.size()) * kSecondsPerByte;
+  left_s_ = kMinS + static_cast<double>(notice.size()) * kSecondsPerByte;
   pacer_.stay_awake(left_s_);
   if (!bad || notice.find('\n') == std::string::npos) return;
   chrome_.report = notice;

@@ -74,7 +74,7 @@ WindowSize fitted_into(WindowSize wanted, WindowSize room) {
 void Preferences::add_recent(const std::string& path) {
   std::vector<std::string> paths{path};
   for (const std::string& older : recent) {
-    if (older != path && paths.size() < kMostRecent) paths.push_back(older);
+    if (older != path && paths.size() < kMaxRecent) paths.push_back(older);
   }
   recent = std::move(paths);
 }
@@ -92,7 +92,7 @@ Preferences parse_preferences(std::string_view text) {
     if (key == "size") preferences.size = parse_window_size(value).value_or(preferences.size);
     if (key == "maximized") preferences.maximized = true;
     if (key == "folder") preferences.folder = unescaped_path(value);
-    if (key != "recent" || preferences.recent.size() == Preferences::kMostRecent) continue;
+    if (key != "recent" || preferences.recent.size() == Preferences::kMaxRecent) continue;
     const std::string path = unescaped_path(value);
     if (!path.empty() && std::count(preferences.recent.begin(), preferences.recent.end(), path) == 0)
       preferences.recent.push_back(path);

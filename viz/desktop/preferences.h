@@ -33,7 +33,7 @@ std::optional<WindowSize> parse_window_size(std::string_view text);
 WindowSize fitted_into(WindowSize wanted, WindowSize room);
 
 struct Preferences {
-  static constexpr std::size_t kMostRecent = 10;
+  static constexpr std::size_t kMaxRecent = 10;
 
   WindowSize size;  // while it is not maximized
   bool maximized = false;

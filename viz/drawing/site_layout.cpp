@@ -8,7 +8,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kLeastSiteRadius = 7;
+constexpr float kMinSiteRadius = 7;
 
 // One way to arrange the boxes and what is in them.
 struct SiteArrangement {
@@ -136,16 +136,16 @@ SiteLayout lay_out_sites(const SitePlan& plan, const Rect& area) {
   layout.boxes.resize(static_cast<std::size_t>(count));
   layout.cluster.at.resize(plan.of_servers.size());
   const float wanted = std::max(member_radius(servers, area), kRadiusForRole + 7);
-  SiteArrangement best{(count + 1) / 2, 3, false, kLeastSiteRadius};
+  SiteArrangement best{(count + 1) / 2, 3, false, kMinSiteRadius};
   float best_score = 0;
   for (int way = count > 2 ? 0 : 10; way < 10 * (count + 1); ++way) {
     SiteArrangement how{way / 10, way / 2 % 5 + 1, way % 2 == 1, wanted};
     // In a ring, no box is in the way of the messages between two others.
     const float weight = how.in_a_row == 0 ? 1.45F : 1;
-    while (how.radius >= kLeastSiteRadius && how.radius * weight > best_score &&
+    while (how.radius >= kMinSiteRadius && how.radius * weight > best_score &&
            !arrange_sites(plan, how, area, gap_between_sites(how.radius), layout.boxes))
       how.radius -= std::ceil(how.radius / 24);
-    if (how.radius < kLeastSiteRadius || how.radius * weight <= best_score) continue;
+    if (how.radius < kMinSiteRadius || how.radius * weight <= best_score) continue;
     best = how;
     best_score = how.radius * weight;
   }

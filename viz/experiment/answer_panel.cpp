@@ -38,8 +38,8 @@ void draw_heading(const StudyRoom& room, Rect& rest) {
                  "experiment.sentence");
   std::string caption = caption_of(study.plan(), study.shown_runs(), study.metric());
   if (has_dots)
-    caption += study.shown_runs() > measure::kMostDots
-                   ? " The first " + base::grouped(measure::kMostDots) + " are dots."
+    caption += study.shown_runs() > measure::kMaxDots
+                   ? " The first " + base::grouped(measure::kMaxDots) + " are dots."
                    : " One dot is one run.";
   if (has_dots) caption += ui.narrow() ? " Tap one to watch it." : " Click one to watch it.";
   ui.read(caption);

@@ -17,14 +17,14 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kExperimentBar = 48;
-constexpr float kLeastPreview = 200;  // px of height; a lower window has no stage
+constexpr float kMinPreview = 200;  // px of height; a lower window has no stage
 
 // The cluster some time after its first election.
 lab::Timeline settled_cluster(const lab::Scenario& scenario) {
-  constexpr int kMostEvents = 5000;
+  constexpr int kMaxEvents = 5000;
   lab::Timeline timeline(
       {.name = scenario.name, .cluster = scenario.cluster, .duration_us = scenario.duration_us});
-  for (int i = 0; i < kMostEvents && timeline.world().leader() == raft::kNone; ++i) timeline.step_event();
+  for (int i = 0; i < kMaxEvents && timeline.world().leader() == raft::kNone; ++i) timeline.step_event();
   timeline.run_until(timeline.now_us() + scenario.cluster.shortest_election_us(), kStepsForEachPicture);
   return timeline;
 }
@@ -227,14 +227,14 @@ class ExperimentView : public FullScreenView {
     const std::vector<std::string>& warnings = study_.plan().warnings;
     if (!description.empty() || !warnings.empty()) {
       const Pen pen = ui.regular(type::kSmall, description.empty() ? theme.warning : theme.muted);
-      const int lines = static_cast<int>(std::clamp(area.h - kLeastPreview, 40.0F, 220.0F) /
+      const int lines = static_cast<int>(std::clamp(area.h - kMinPreview, 40.0F, 220.0F) /
                                          wrapped_height(pen, area.w, "x"));
       const Words words =
           fitted_lines(pen, description.empty() ? warnings.front() : description, area.w - 48, lines);
       const Rect place = area.cut_bottom(wrapped_height(pen, area.w - 48, words) + 12).inset(24, 0);
       draw_wrapped(ui.list(), pen, place.min(), place.w, words);
     }
-    if (area.h < kLeastPreview - 20) return;
+    if (area.h < kMinPreview - 20) return;
     ui.begin_area(Area::Stage);
     // It is a picture: this item keeps the pointer from the stage's own.
     ui.item("experiment.cluster", area, false);

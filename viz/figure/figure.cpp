@@ -62,9 +62,9 @@ base::Result<SettingsAccess> named_settings(std::string names) {
   std::replace(names.begin(), names.end(), ',', ' ');
   SettingsAccess access{SettingsAccess::Kind::Named, base::words_in(names)};
   if (access.names.empty()) return SettingsAccess();
-  if (access.names.size() > lab::kMostNamedSettings)
+  if (access.names.size() > lab::kMaxNamedSettings)
     return base::Error{
-        base::text("settings: expected at most ", lab::kMostNamedSettings, ", got ", access.names.size())};
+        base::text("settings: expected at most ", lab::kMaxNamedSettings, ", got ", access.names.size())};
   for (const std::string& name : access.names) {
     if (const auto known = lab::parse_setting_change(name + '=', {}); !known)
       return base::Error{"settings: " + known.error().message};

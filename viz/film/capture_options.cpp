@@ -49,7 +49,7 @@ base::Status check(const CaptureOptions& capture) {
     const char* name;
     double value, least, most;
   };
-  const int side = kMostPixels / std::clamp(capture.scale, 1, 4);
+  const int side = kMaxPixels / std::clamp(capture.scale, 1, 4);
   const double latest_s = static_cast<double>(lab::kMaxDurationUs) / 1e6;
   const double from_s = static_cast<double>(capture.from_us) / 1e6;
   for (const Range& range : {Range{"scale", 1.0 * capture.scale, 1, 4},

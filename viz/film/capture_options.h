@@ -37,7 +37,7 @@ const CaptureTarget* capture_target_named(std::string_view name);
 
 // A film has at most this many pictures, and a picture at most this many pixels on each side.
 inline constexpr int kMostPictures = 6000;
-inline constexpr int kMostPixels = 4096;
+inline constexpr int kMaxPixels = 4096;
 
 struct CaptureOptions {
   std::string target = "stage";

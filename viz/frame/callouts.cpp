@@ -215,7 +215,7 @@ class CalloutList {
   }
 
   void add_check_quorum() {
-    constexpr std::size_t kMostNames = 4;
+    constexpr std::size_t kMaxNames = 4;
     const bool matters = member_.leads_minority || !choice_.basics;
     if (!member_.checks_quorum || !member_.known.timer || status_.progress.size() < 2 || !matters) return;
     const auto heard = [&](raft::NodeId id) {
@@ -237,7 +237,7 @@ class CalloutList {
         names += (count++ == 0 ? "" : ", ") + server_name(frame_, peer.id);
     }
     const Words number = count == 0 ? Words("nobody") : digits(count) + (count == 1 ? " other" : " others");
-    rows_.push_back({"heard", "heard this period: " + (count == 0 || count > kMostNames ? number : names),
+    rows_.push_back({"heard", "heard this period: " + (count == 0 || count > kMaxNames ? number : names),
                      "heard " + number, tone});
   }
 

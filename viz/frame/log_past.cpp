@@ -40,7 +40,7 @@ bool has_caught_up(const Frame& frame, const MemberView& member, raft::Index rej
 void add_log_past(const lab::History& history, Frame& frame) {
   using Kind = lab::LogChange::Kind;
   constexpr std::ptrdiff_t kLookedBack = 400;
-  constexpr std::size_t kMostProbes = 12;
+  constexpr std::size_t kMaxProbes = 12;
   const std::vector<lab::LogChange>& all = history.log_changes;
   auto at = std::partition_point(all.begin(), all.end(),
                                  [&](const lab::LogChange& change) { return change.event <= frame.event; });
@@ -54,7 +54,7 @@ void add_log_past(const lab::History& history, Frame& frame) {
       if (past.lost_us < 0 && (age_us < kGhostUs || waits_for_restart))
         add_ghosts(change, frame.names, member);
     } else if (change.kind == Kind::ProbeRejected) {
-      if (age_us < kRejectedProbeUs && past.probes.size() < kMostProbes &&
+      if (age_us < kRejectedProbeUs && past.probes.size() < kMaxProbes &&
           !has_caught_up(frame, member, change.last))
         past.probes.push_back({change.last, change.first});
     } else if (age_us < kNewSnapshotUs && !past.snapshot) {

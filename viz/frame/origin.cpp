@@ -88,8 +88,8 @@ std::string in_words(const ServerValue& value, const sim::Names& names) {
   static_assert(kValueNames.size() == static_cast<std::size_t>(ValueKind::Key) + 1);
   std::string words = names.of(value.server) + "'s " + kValueNames.at(static_cast<std::size_t>(value.kind));
   if (value.peer != raft::kNone) words += " for " + names.of(value.peer);
-  constexpr std::size_t kMostKeyBytes = 40;
-  return words.append(base::beginning(value.key, kMostKeyBytes));
+  constexpr std::size_t kMaxKeyBytes = 40;
+  return words.append(base::beginning(value.key, kMaxKeyBytes));
 }
 
 void seek_origin(lab::Timeline& timeline, const ServerValue& value) {

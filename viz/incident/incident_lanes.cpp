@@ -14,8 +14,8 @@ namespace {
 
 constexpr float kHours = 26;  // px above the lanes
 constexpr float kPadding = 4;
-constexpr float kLeastLane = 15;
-constexpr float kMostLane = 30;
+constexpr float kMinLane = 15;
+constexpr float kMaxLane = 30;
 constexpr float kNames = 132;     // px beside the lanes
 constexpr float kLeaderBar = 15;  // px, height of a leader's bar
 constexpr float kHatch = 8;       // px between the lines that mark unknown times
@@ -36,7 +36,7 @@ IncidentLanes::IncidentLanes(IncidentSource& source, bool grows, bool briefly)
 float IncidentLanes::wanted_height() const {
   constexpr float kAllLanes = 120;  // px, if that leaves each lane a height between the two limits
   const auto count = static_cast<float>(std::max<std::size_t>(history().members().size(), 1));
-  return kHours + 2 * kPadding + count * std::clamp(kAllLanes / count, kLeastLane, kMostLane);
+  return kHours + 2 * kPadding + count * std::clamp(kAllLanes / count, kMinLane, kMaxLane);
 }
 
 void IncidentLanes::show_newest() {
@@ -123,7 +123,7 @@ void IncidentLanes::draw(Ui& ui, Rect area) {
   const bool chosen = move(area);
   const Rect hours = area.cut_top(kHours);
   names.cut_top(kHours);
-  const float lane = std::min(kMostLane, area.h / static_cast<float>(members));
+  const float lane = std::min(kMaxLane, area.h / static_cast<float>(members));
   draw_hours(hours, area);
   const auto middle = [&](std::uint32_t member) {
     return area.y + (static_cast<float>(member) + 0.5F) * lane;

@@ -25,8 +25,8 @@ namespace {
 using json::Json;
 
 // Limits of the format of exercises.
-constexpr std::size_t kMostFeedback = 2000;
-constexpr std::size_t kMostExerciseCases = 10;
+constexpr std::size_t kMaxFeedback = 2000;
+constexpr std::size_t kMaxExerciseCases = 10;
 
 constexpr sim::TimeUs kIdleUs = 100'000;  // ends before any election timer
 
@@ -40,7 +40,7 @@ struct ExerciseDraft {
 
 // Cuts between words, which keeps UTF-8 valid.
 std::string as_feedback(const std::string& text) {
-  constexpr std::size_t kRoom = kMostFeedback - 200;  // for the invitation to watch
+  constexpr std::size_t kRoom = kMaxFeedback - 200;  // for the invitation to watch
   return text.size() <= kRoom ? text : text.substr(0, text.rfind(' ', kRoom)) + " …";
 }
 
@@ -188,7 +188,7 @@ base::Result<ExerciseDraft> draft_repair(const tables::Table& table, std::size_t
   std::vector<Json> cases;
   for (const tables::FollowerRepair& follower : found->followers) {
     const std::size_t length = table.rows[follower.row].log.size();
-    if (length == 0 || cases.size() > kMostExerciseCases) continue;
+    if (length == 0 || cases.size() > kMaxExerciseCases) continue;
     const std::string name = table.name(follower.row);
     const std::size_t kept = follower.truncated_from.is_zero()
                                  ? length

@@ -98,7 +98,7 @@ Rect LogMatrix::cells(const Rect& in, raft::Index from, raft::Index to) const {
 }
 
 LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui& ui, const Rect& area) {
-  constexpr float kLeastRow = 12;
+  constexpr float kMinRow = 12;
   const bool is_wide = area.w >= kWideLogs;
   LogMatrix matrix;
   matrix.first = raft::Index(selection.plain && hides_setup(frame) ? 3 : 1);
@@ -135,7 +135,7 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
   matrix.header = is_low ? 17 : kLogHeader;
   const float height = whole - matrix.header - (is_wide || is_low ? 4 : kLogFooter);
   // Showing all rows matters more than rows as high as a finger. A tap selects the nearest row.
-  matrix.row = std::clamp(std::floor(height / rows), std::max(kLeastRow, std::ceil(kTouchTarget / rows)),
+  matrix.row = std::clamp(std::floor(height / rows), std::max(kMinRow, std::ceil(kTouchTarget / rows)),
                           ui.narrow() ? kTouchTarget : 36);
   return matrix;
 }

@@ -101,11 +101,11 @@ Words abbreviated_change(std::string_view text) {
 
 // The term, and the entry's text if there is room. A cell that is partly scrolled out has no text.
 void write_cell(const LogRow& row, const EntryView& entry, const Rect& cell, Rgb color, Ui& ui) {
-  constexpr float kLeastForText = 40;
+  constexpr float kMinForText = 40;
   if (cell.x < row.area.x || cell.right() > row.area.right()) return;
   const Pen bold = ui.semibold(row.matrix.text_size(), color);
   const Words term = digits(entry.term.value());
-  const std::string_view text = cell.w < kLeastForText ? std::string_view() : cell_text(row.frame, entry);
+  const std::string_view text = cell.w < kMinForText ? std::string_view() : cell_text(row.frame, entry);
   const float margin = cell.w < 64 ? 5 : 8;
   const Pen pen = ui.medium(row.matrix.text_size(), color);
   const float room = cell.w - 2 * margin - text_width(bold, term) - 4;
@@ -243,11 +243,11 @@ void draw_snapshot(const LogRow& row, Ui& ui) {
 
 // The leader's snapshot on its way, as a bar over the entries that this server lacks. Returns its right edge.
 float draw_transfer(const LogRow& row, const SnapshotTransfer& transfer, Ui& ui) {
-  constexpr float kLeastBar = 72;
+  constexpr float kMinBar = 72;
   const Theme& theme = ui.theme();
   Rect bar = row.matrix.cells(row.area, row.member.status.last_index + 1, transfer.index);
   const float from = std::max(bar.x, row.area.x + 4);
-  bar = {from, bar.y, std::max(kLeastBar, bar.right() - from), bar.h};
+  bar = {from, bar.y, std::max(kMinBar, bar.right() - from), bar.h};
   const auto share = static_cast<float>(transfer.share);
   fill(ui.list(), {bar.x, bar.y, bar.w * share, bar.h}, ink(blend(theme.panel, theme.good, 0.42F)),
        kCellCorner);

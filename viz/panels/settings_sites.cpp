@@ -101,7 +101,7 @@ float draw_region_choices(const SettingsRoom& room, const Rect& first_row) {
 }
 
 void draw_sites_popup(const SettingsRoom& room, const lab::SettingInfo& info, bool asked) {
-  constexpr std::size_t kMostPairsShown = 6;
+  constexpr std::size_t kMaxPairsShown = 6;
   Ui& ui = room.ui;
   const Theme& theme = ui.theme();
   const SettingsView& view = room.selection.settings;
@@ -120,7 +120,7 @@ void draw_sites_popup(const SettingsRoom& room, const lab::SettingInfo& info, bo
   const std::size_t pairs = count * (count - 1) / 2;
   const float step = row + kSitesGap;
   // Half a row shows that there are more.
-  const float list = step * (pairs > kMostPairsShown ? kMostPairsShown - 0.5F : static_cast<float>(pairs));
+  const float list = step * (pairs > kMaxPairsShown ? kMaxPairsShown - 0.5F : static_cast<float>(pairs));
   const float height =
       std::min(window.y - 16, 42 + step + note_height + height_of_regions(width - 28, row) +
                                   (count > 0 ? step + 4 : 0) + (pairs > 0 ? 24 + list : 0));

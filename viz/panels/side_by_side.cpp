@@ -125,11 +125,11 @@ void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect are
 
 void draw_run(const Sides& sides, std::size_t which, Selection& selection, CommandSink& commands, Ui& ui,
               Rect area) {
-  constexpr float kLeastForLogs = 400;  // px of width and of height
+  constexpr float kMinForLogs = 400;  // px of width and of height
   constexpr float kOutcomesWidth = 268;
   const SideView& side = sides.runs.at(which);
   const SideView& other = sides.runs.at(1 - which);
-  const bool has_logs = area.h >= kLeastForLogs && area.w >= kLeastForLogs;
+  const bool has_logs = area.h >= kMinForLogs && area.w >= kMinForLogs;
   const auto servers =
       static_cast<float>(std::max(side.frame->members.size(), other.frame->members.size()));
   const float least = kOutcomeRow * static_cast<float>(side.outcomes.size()) + 16;

@@ -8,7 +8,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kMostHealButtons = 2;
+constexpr std::size_t kMaxHealButtons = 2;
 
 bool is_small_region(const Rect& region) { return region.w < 230 || region.h < 290; }
 
@@ -44,7 +44,7 @@ void place_region_label(Stage& stage, const Rect& region, const RegionLabel& lab
 Rect heal_button(const Stage& stage, const Border& cut) {
   const bool offered = has_pointer() && !stage.frame.read_only && !stage.selection.asked &&
                        stage.selection.offers(sim::Command::Kind::HealAll);
-  if (!offered || stage.cuts.size() > kMostHealButtons) return {};
+  if (!offered || stage.cuts.size() > kMaxHealButtons) return {};
   const Vec2 at = cut.line.back() - normalised(cut.line.back() - cut.line.front()) * 28;
   const Rect box{at.x - 26, at.y - 12, 52, 24};
   const bool covers = std::any_of(stage.at.begin(), stage.at.end(),

@@ -12,7 +12,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kMostMeshed = 4;  // sites; if there are more, only neighbours get a line
+constexpr std::size_t kMaxMeshed = 4;  // sites; if there are more, only neighbours get a line
 constexpr float kSiteCorner = 12;
 
 Words site_name(const Stage& stage, const SiteBox& site) {
@@ -150,7 +150,7 @@ void place_sites(Stage& stage) {
   }
   for (SiteBox& site : stage.sites) place_side_of(stage, site);
   const std::size_t count = stage.sites.size();
-  for (std::size_t apart = 1; apart <= (count <= kMostMeshed ? count / 2 : 1); ++apart) {
+  for (std::size_t apart = 1; apart <= (count <= kMaxMeshed ? count / 2 : 1); ++apart) {
     for (std::size_t i = 0; i < (2 * apart == count ? apart : count); ++i)
       place_site_line(stage, stage.sites[i], stage.sites[(i + apart) % count], apart > 1);
   }

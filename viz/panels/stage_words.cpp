@@ -11,7 +11,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kMostSpoken = 20;  // messages, requests, and entries of each log
+constexpr std::size_t kMaxSpoken = 20;  // messages, requests, and entries of each log
 
 Words from_to(const Frame& frame, raft::NodeId from, raft::NodeId to) {
   return server_name(frame, from) + " to " + server_name(frame, to);
@@ -33,7 +33,7 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     separator = "; ";
   }
   const std::size_t count = member.entries.size();
-  for (std::size_t i = count - std::min(count, kMostSpoken); i < count; ++i) {
+  for (std::size_t i = count - std::min(count, kMaxSpoken); i < count; ++i) {
     const EntryView& entry = member.entries[i];
     words += separator + digits(entry.index.value()) + ": ";
     separator = "; ";
@@ -83,12 +83,12 @@ void list_stage(const Stage& stage) {
     ui.read("Partition " + server_set(frame, frame.islands[i]) + ". " +
             label_of_region(frame, frame.islands[i]).title);
   const std::size_t asked = frame.requests.size();
-  for (std::size_t i = asked - std::min(asked, kMostSpoken); i < asked; ++i)
+  for (std::size_t i = asked - std::min(asked, kMaxSpoken); i < asked; ++i)
     ui.read(Words("Request ") + frame.requests[i].text + ": " + frame.requests[i].state +
             (frame.requests[i].stale ? ", stale" : ""));
   if (ui.unseen_item("network", "The network").clicked)
     selection.ask_for_menu(MenuPage::Acts, raft::kNone, stage.area.center());
-  for (std::size_t i = 0; i < std::min(frame.messages.size(), kMostSpoken); ++i) {
+  for (std::size_t i = 0; i < std::min(frame.messages.size(), kMaxSpoken); ++i) {
     const MessageView& view = frame.messages[i];
     const raft::Message& m = view.message;
     const Words name =

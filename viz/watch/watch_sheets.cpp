@@ -19,8 +19,8 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kMostOfAField = 600;  // bytes
-constexpr std::size_t kMostFields = 30;
+constexpr std::size_t kMaxOfAField = 600;  // bytes
+constexpr std::size_t kMaxFields = 30;
 
 // A child window that scrolls. `fill_in` draws into its sheet.
 template <class FillIn>
@@ -42,9 +42,7 @@ void draw_paragraph(Sheet& sheet, const Pen& pen, std::string_view words) {
   sheet.y += draw_wrapped(sheet.ui.list(), pen, {sheet.area.x, sheet.y + 6}, sheet.area.w, words) + 8;
 }
 
-std::string field_text(std::string_view raw) {
-  return base::printable(base::beginning(raw, kMostOfAField));
-}
+std::string field_text(std::string_view raw) { return base::printable(base::beginning(raw, kMaxOfAField)); }
 
 void draw_body_sheet(const WatchRoom& room, const check::Line& sent, Sheet& sheet) {
   const json::JsonView body = json::view_of(sent.text);
@@ -53,7 +51,7 @@ void draw_body_sheet(const WatchRoom& room, const check::Line& sent, Sheet& shee
   sheet.pair("sent", text::seconds(sent.time_us) + " s");
   std::size_t shown = 0;
   for (const auto& [name, value] : body.fields()) {
-    if (name != "type" && shown++ < kMostFields)
+    if (name != "type" && shown++ < kMaxFields)
       sheet.pair(field_text(base::beginning(name, 18)), field_text(value.raw()));
   }
   for (const MessageView& message : room.asked.frame.messages) {

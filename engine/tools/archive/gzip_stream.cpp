@@ -8,7 +8,7 @@ namespace raftarium::archive {
 
 namespace {
 
-constexpr std::size_t kMostGzipHeaderBytes = 70'000;
+constexpr std::size_t kMaxGzipHeaderBytes = 70'000;
 constexpr std::size_t kGzipTrailerBytes = 8;
 
 // The result exceeds the size of `bytes` if the header is incomplete.
@@ -60,13 +60,13 @@ base::Status GzipStream::add_to_header(std::string_view& bytes) {
   // Some archives are padded with zeros.
   if (header_.empty()) bytes.remove_prefix(std::min(bytes.find_first_not_of('\0'), bytes.size()));
   const std::size_t before = header_.size();
-  header_ += bytes.substr(0, kMostGzipHeaderBytes);
+  header_ += bytes.substr(0, kMaxGzipHeaderBytes);
   if (header_.size() >= 3 && !header_.starts_with("\x1f\x8b\x08"))
     return base::Error{"other data follows its end"};
   const std::size_t size = gzip_header_size(header_);
   if (size > header_.size()) {
     bytes = {};
-    if (header_.size() >= kMostGzipHeaderBytes) return base::Error{"its header does not end"};
+    if (header_.size() >= kMaxGzipHeaderBytes) return base::Error{"its header does not end"};
     return {};
   }
   bytes.remove_prefix(size - before);

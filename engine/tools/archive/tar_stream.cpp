@@ -12,7 +12,7 @@ namespace {
 // Types of entries that describe the next entry.
 constexpr char kGnuLongName = 'L';
 constexpr char kPaxRecords = 'x';
-constexpr std::size_t kMostExtensionBytes = 64 * 1024;
+constexpr std::size_t kMaxExtensionBytes = 64 * 1024;
 
 // Removes up to `most` bytes from the front, and returns them.
 std::string_view take_front(std::string_view& bytes, std::uint64_t most) {
@@ -84,7 +84,7 @@ base::Status TarStream::read_header(std::string_view header) {
 
 void TarStream::add_to_entry(std::string_view bytes) {
   if (type_ == kGnuLongName || type_ == kPaxRecords)
-    extension_ += bytes.substr(0, kMostExtensionBytes - extension_.size());
+    extension_ += bytes.substr(0, kMaxExtensionBytes - extension_.size());
   if (in_file_) sink_.add_to_file(bytes);
   left_ -= bytes.size();
   if (left_ == 0) end_entry();

@@ -13,13 +13,13 @@ namespace raftarium::archive {
 namespace {
 
 constexpr std::size_t kEndBytes = 22;
-constexpr std::size_t kMostComment = 0xffff;
+constexpr std::size_t kMaxComment = 0xffff;
 // Zip64 adds two records before the end, for numbers that need more than four bytes (4.3.14, 4.3.15).
 constexpr std::string_view kLocatorSign = "PK\6\7";
 constexpr std::size_t kLocatorBytes = 20;
 constexpr std::string_view kZip64EndSign = "PK\6\6";
 constexpr std::size_t kZip64EndBytes = 56;
-constexpr std::uint64_t kMostDirectoryBytes = 16U << 20U;  // a hundred thousand files with long names
+constexpr std::uint64_t kMaxDirectoryBytes = 16U << 20U;  // a hundred thousand files with long names
 
 }  // namespace
 
@@ -43,7 +43,7 @@ base::Status ZipArchive::read_directory() {
   in_->clear();
   in_->seekg(0, std::ios::end);
   const auto size = static_cast<std::uint64_t>(std::max<std::streamoff>(in_->tellg(), 0));
-  const std::uint64_t from = size - std::min<std::uint64_t>(size, kLocatorBytes + kEndBytes + kMostComment);
+  const std::uint64_t from = size - std::min<std::uint64_t>(size, kLocatorBytes + kEndBytes + kMaxComment);
   const std::string tail = bytes_at(from, static_cast<std::size_t>(size - from));
   const std::size_t end = tail.rfind(kZipEndSign);
   if (end == std::string::npos || tail.size() - end < kEndBytes)
@@ -59,7 +59,7 @@ base::Status ZipArchive::read_directory() {
   }
   if (directory_at > size || directory_bytes > size - directory_at)
     return refuse("its list of files is damaged");
-  if (directory_bytes > kMostDirectoryBytes) return refuse("it contains too many files");
+  if (directory_bytes > kMaxDirectoryBytes) return refuse("it contains too many files");
   const std::string directory = bytes_at(directory_at, static_cast<std::size_t>(directory_bytes));
   for (std::string_view rest = directory; !rest.empty();) {
     const bool begins = rest.substr(0, kZipDirectorySign.size()) == kZipDirectorySign;

@@ -11,7 +11,7 @@ constexpr std::size_t kNone = std::string_view::npos;
 constexpr std::size_t kSignBytes = kZipHeaderSign.size();
 // The sizes of a file may follow its data, after a checksum. The signature before them is optional (4.3.9).
 constexpr std::string_view kSizesSign = "PK\7\x8";
-constexpr std::size_t kMostSizesBytes = 24;
+constexpr std::size_t kMaxSizesBytes = 24;
 
 // Returns the position of the next header, or of the directory.
 std::size_t next_record(std::string_view text, std::size_t from) {
@@ -124,7 +124,7 @@ base::Result<bool> ZipStream::copy_to_sizes(std::string_view& bytes) {
     sizes = sizes_before(bytes, record, copied_);
     if (sizes > 0) break;
   }
-  constexpr std::size_t kKept = kMostSizesBytes + kSignBytes - 1;
+  constexpr std::size_t kKept = kMaxSizesBytes + kSignBytes - 1;
   const std::size_t part = sizes > 0 ? record - sizes : bytes.size() - std::min(bytes.size(), kKept);
   sink_.add_to_file(bytes.substr(0, part));
   copied_ += part;

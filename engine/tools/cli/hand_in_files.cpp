@@ -15,7 +15,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kMostFiles = 20'000;
+constexpr std::size_t kMaxFiles = 20'000;
 
 void collect(const std::string& path, gradebook::Collector& collector) {
   const std::string name = json::given_name(path);
@@ -48,8 +48,8 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
       } else if (at->is_regular_file()) {
         found.push_back(json::with_slashes(at->path().string()));
       }
-      if (found.size() > kMostFiles)
-        return base::Error{base::printable(path) + ": expected at most " + std::to_string(kMostFiles) +
+      if (found.size() > kMaxFiles)
+        return base::Error{base::printable(path) + ": expected at most " + std::to_string(kMaxFiles) +
                            " files"};
     }
     if (error) return base::Error{base::printable(path) + ": " + error.message()};

@@ -51,12 +51,12 @@ base::Status save_scenario(const lab::Scenario& scenario, const std::string& fil
 
 void narrate_saved(const lab::Scenario& scenario, const std::string& file, std::ostream& out,
                    std::ostream& err) {
-  constexpr std::size_t kMostActions = 100;
+  constexpr std::size_t kMaxActions = 100;
   constexpr sim::TimeUs kLongestUs = 15'000'000;
   if (output::is_stream(file)) return;
   RunOptions options;
   options.files = {file};
-  if (scenario.actions.size() <= kMostActions && scenario.duration_us <= kLongestUs) {
+  if (scenario.actions.size() <= kMaxActions && scenario.duration_us <= kLongestUs) {
     out << '\n';
     (void)run(options, out, err);
   } else {

@@ -90,19 +90,19 @@ void tell_nothing(const logs::Collection& found, const std::string& format, std:
 
 // If the logs contain several clusters and the busiest has no trouble, reports on another one that has.
 logs::Account account_of(logs::Collection found, const LogsRequest& request) {
-  constexpr std::size_t kMostCopied = 300'000;  // events
-  constexpr std::size_t kMostClusters = 10;
+  constexpr std::size_t kMaxCopied = 300'000;  // events
+  constexpr std::size_t kMaxClusters = 10;
   const auto tell = [&](logs::Collection all, const std::string& group) {
     logs::History history(std::move(all), group);
     if (request.anonymise) history.anonymise();
     return logs::Account(std::move(history));
   };
-  if (!request.group.empty() || found.events.size() > kMostCopied)
+  if (!request.group.empty() || found.events.size() > kMaxCopied)
     return tell(std::move(found), request.group);
   logs::Account busiest = tell(found, {});
   const std::size_t clusters = busiest.history.survey().groups > 0 ? 1 : busiest.history.groups();
   for (std::size_t i = 0;
-       clusters > 1 && !busiest.diagnosis.found_trouble && i < std::min(clusters, kMostClusters); ++i) {
+       clusters > 1 && !busiest.diagnosis.found_trouble && i < std::min(clusters, kMaxClusters); ++i) {
     if (logs::Account other = tell(found, logs::alias_of_group(i)); other.diagnosis.found_trouble)
       return other;
   }

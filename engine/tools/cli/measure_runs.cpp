@@ -23,7 +23,7 @@ namespace {
 using measure::Plan;
 using Samples = std::vector<measure::Sample>;
 
-constexpr std::size_t kMostShardBytes = 256U << 20U;
+constexpr std::size_t kMaxShardBytes = 256U << 20U;
 constexpr char kShardSeparator = '.';  // not a character of measure::packed()
 
 // Shards must agree in all of this. Their seeds are compared separately.
@@ -75,7 +75,7 @@ bool unpack_samples(std::string_view text, ShardsOfExperiment& into) {
 }
 
 base::Result<ShardsOfExperiment> read_shard_file(const std::string& file, const std::string& bytes) {
-  const auto decoded = json::GivenText::decode(file, bytes, kMostShardBytes);
+  const auto decoded = json::GivenText::decode(file, bytes, kMaxShardBytes);
   if (!decoded) return decoded.error();
   std::string rest = decoded->text();
   const std::string samples = cut_samples(rest);
@@ -166,7 +166,7 @@ std::string to_json(const Measured& measured, bool as_shard) {
 }
 
 base::Result<Measured> merge_experiments(const std::vector<std::string>& files) {
-  auto all = merge_files<ShardsOfExperiment>(files, kMostShardBytes, read_shard_file);
+  auto all = merge_files<ShardsOfExperiment>(files, kMaxShardBytes, read_shard_file);
   if (!all) return all.error();
   const std::size_t rows = all->plan.rows.size();
   std::vector<std::uint64_t> seeds;

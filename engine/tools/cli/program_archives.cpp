@@ -21,8 +21,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kMostProgramFiles = 20'000;
-constexpr std::size_t kMostEntryBytes = 64U << 20U;
+constexpr std::size_t kMaxProgramFiles = 20'000;
+constexpr std::size_t kMaxEntryBytes = 64U << 20U;
 
 std::string shown_name(const fs::path& path) { return base::printable(path.filename().string()); }
 
@@ -62,8 +62,8 @@ std::string archive_stem(const std::string& name) {
 base::Status ProgramCopier::count(const fs::path& source, std::size_t files, std::uint64_t bytes) {
   files_ += files;
   bytes_ += bytes;
-  if (files_ <= kMostProgramFiles && bytes_ <= most_bytes_) return {};
-  return base::Error{base::text(shown_name(source), ": expected at most ", kMostProgramFiles, " files and ",
+  if (files_ <= kMaxProgramFiles && bytes_ <= most_bytes_) return {};
+  return base::Error{base::text(shown_name(source), ": expected at most ", kMaxProgramFiles, " files and ",
                                 most_bytes_ >> 20U, " MiB")};
 }
 
@@ -100,7 +100,7 @@ base::Status ProgramCopier::unpack_zip(const fs::path& file, const fs::path& to)
     const fs::path target = target_of_entry(entry.path, to);
     if (entry.is_folder() || target.empty()) continue;
     const std::uint64_t before = zip->handled_bytes();
-    const auto bytes = zip->read(entry, kMostEntryBytes);
+    const auto bytes = zip->read(entry, kMaxEntryBytes);
     if (!bytes) return bytes.error();
     if (auto counted = count(file, 1, zip->handled_bytes() - before); !counted) return counted;
     if (auto written = write_entry(target, *bytes); !written) return written;

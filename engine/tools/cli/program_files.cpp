@@ -19,9 +19,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uint64_t kMostProgramBytes = 64U << 20U;
-constexpr std::uint64_t kMostClassBytes = 1U << 30U;
-constexpr int kMostNestedArchives = 3;
+constexpr std::uint64_t kMaxProgramBytes = 64U << 20U;
+constexpr std::uint64_t kMaxClassBytes = 1U << 30U;
+constexpr int kMaxNestedArchives = 3;
 constexpr std::int64_t kGradedRunSeconds = 60;
 
 // The first row whose file exists decides. The commands are for sh.
@@ -143,14 +143,14 @@ std::vector<ProgramFiles> submissions_in(const fs::path& folder) {
 
 // Copies the submission to `top`. Until a program turns up, archives in it are replaced by their contents.
 base::Status gather_files(const ProgramFiles& files, const fs::path& top) {
-  ProgramCopier copier(kMostProgramBytes);
+  ProgramCopier copier(kMaxProgramBytes);
   std::error_code error;
   for (const ProgramFiles::Part& part : files.parts) {
     const bool is_packed = part.name.empty() && !fs::is_directory(part.path, error);
     auto copied = is_packed ? copier.unpack(part.path, top) : copier.copy(part.path, top / part.name);
     if (!copied) return copied;
   }
-  for (int layer = 0; layer < kMostNestedArchives && !has_program(top); ++layer) {
+  for (int layer = 0; layer < kMaxNestedArchives && !has_program(top); ++layer) {
     for (const fs::path& path : tree_of(top)) {
       if (!is_archive_file(path)) continue;
       const fs::path folder = path.parent_path() / (path.filename().string() + ".files");
@@ -179,7 +179,7 @@ base::Result<std::vector<ProgramFiles>> programs_in(const std::string& path,
       is_archive_file(top) ? archive_stem(top.filename().string()) : top.filename().string();
   if (!fs::is_directory(top, error)) {
     const fs::path unpacked = fs::path(scratch.path()) / base::text(children_of(scratch.path()).size());
-    if (const auto status = ProgramCopier(kMostClassBytes).unpack(top, unpacked); !status)
+    if (const auto status = ProgramCopier(kMaxClassBytes).unpack(top, unpacked); !status)
       return status.error();
     top = unpacked;
   }

@@ -21,8 +21,8 @@ namespace {
 
 using raftarium::storage::PosixDisk;
 
-constexpr std::size_t kMostMembers = 9;
-constexpr std::size_t kMostPlanBytes = 1U << 20U;
+constexpr std::size_t kMaxMembers = 9;
+constexpr std::size_t kMaxPlanBytes = 1U << 20U;
 constexpr unsigned kToMembers = 100;
 
 std::string starts_file(std::uint64_t id) { return "S" + std::to_string(id) + ".starts"; }
@@ -130,14 +130,14 @@ base::Result<Plan> read_plan(const std::string& directory) {
     return base::Error{directory + ": expected a cluster, found no file \"cluster\" there"};
   if (file == nullptr)
     return base::Error{plan.file() + ": cannot be opened: " + std::generic_category().message(errno)};
-  std::string bytes(kMostPlanBytes + 1, '\0');
+  std::string bytes(kMaxPlanBytes + 1, '\0');
   bytes.resize(std::fread(bytes.data(), 1, bytes.size(), file));
   const int error = std::ferror(file) == 0 ? 0 : errno;
   std::fclose(file);
   if (error != 0)
     return base::Error{plan.file() + ": cannot be read: " + std::generic_category().message(error)};
-  if (bytes.size() > kMostPlanBytes)
-    return base::Error{base::text(plan.file(), ": expected at most ", kMostPlanBytes, " bytes")};
+  if (bytes.size() > kMaxPlanBytes)
+    return base::Error{base::text(plan.file(), ": expected at most ", kMaxPlanBytes, " bytes")};
   return parse_plan(directory, bytes);
 }
 
@@ -156,9 +156,9 @@ base::Result<Plan> open_plan(const std::string& directory, std::size_t members, 
   }
   const std::size_t before = plan.members.size();
   if (members == 0) members = is_new ? 3 : before;
-  if (members < before || members > kMostMembers) {
+  if (members < before || members > kMaxMembers) {
     return base::Error{"--members: expected " + std::to_string(std::max<std::size_t>(1, before)) + " to " +
-                       std::to_string(kMostMembers) + (is_new ? "" : " for the cluster in " + directory) +
+                       std::to_string(kMaxMembers) + (is_new ? "" : " for the cluster in " + directory) +
                        ", got " + std::to_string(members)};
   }
   if (members == before) return plan;

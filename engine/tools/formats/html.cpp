@@ -13,7 +13,7 @@ namespace raftarium::formats {
 
 namespace {
 
-constexpr std::size_t kMostReference = 9;  // bytes between & and ;
+constexpr std::size_t kMaxReference = 9;  // bytes between & and ;
 constexpr std::array<std::pair<std::string_view, char32_t>, 6> kNamedCharacters{
     {{"quot", U'"'}, {"amp", U'&'}, {"lt", U'<'}, {"gt", U'>'}, {"apos", U'\''}, {"nbsp", U' '}}};
 constexpr std::array<std::string_view, 3> kHiddenElements{"script", "style", "title"};
@@ -48,8 +48,7 @@ HtmlTag tag_of(std::string_view written) {
 std::string unescape_html(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size(); ++at) {
-    const std::size_t size =
-        text[at] == '&' ? text.substr(at + 1, kMostReference + 1).find(';') : text.npos;
+    const std::size_t size = text[at] == '&' ? text.substr(at + 1, kMaxReference + 1).find(';') : text.npos;
     const auto code = size != text.npos ? referenced_character(text.substr(at + 1, size)) : std::nullopt;
     if (code) {
       base::append_utf8(out, *code);
@@ -127,7 +126,7 @@ void HtmlReader::end_tag() {
 
 // Returns false if the reference has ended without including `c`.
 bool HtmlReader::add_to_reference(char c) {
-  if (reference_.size() <= kMostReference && (is_letter(c) || (c >= '0' && c <= '9') || c == '#')) {
+  if (reference_.size() <= kMaxReference && (is_letter(c) || (c >= '0' && c <= '9') || c == '#')) {
     reference_ += c;
     return true;
   }

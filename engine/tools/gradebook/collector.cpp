@@ -18,11 +18,11 @@ namespace {
 
 using namespace std::string_view_literals;  // NOLINT(google-build-using-namespace): zeros in texts
 
-constexpr std::size_t kMostFiles = 20'000;
-constexpr int kMostLayers = 4;  // of nested archives
+constexpr std::size_t kMaxFiles = 20'000;
+constexpr int kMaxLayers = 4;  // of nested archives
 // The longest encoding needs four bytes per character.
-constexpr std::size_t kMostOfOne = 4 * json::kMaxJsonBytes;
-constexpr std::uint64_t kMostUnfolded = 512U << 20U;  // of all archives together
+constexpr std::size_t kMaxOfOne = 4 * json::kMaxJsonBytes;
+constexpr std::uint64_t kMaxUnfolded = 512U << 20U;  // of all archives together
 constexpr const char* kIsDocument = ": is a document, not a submission";
 
 // Binary files that students submit by mistake, such as archives and office documents. Returns an empty text for
@@ -95,7 +95,7 @@ void Collector::note_submitters(const std::string& folder, const std::string& ya
   std::size_t submitters = 0;
   bool is_list = false;
   const std::vector<std::string> words = base::words_in(yaml);
-  for (std::size_t i = 0; i + 1 < words.size() && senders_.size() < kMostFiles; ++i) {
+  for (std::size_t i = 0; i + 1 < words.size() && senders_.size() < kMaxFiles; ++i) {
     const std::string& word = words[i];
     if (word.rfind("submission_", 0) == 0 && word.back() == ':') {
       submission = folder + word.substr(0, word.size() - 1) + "/";
@@ -138,7 +138,7 @@ void Collector::add_document(archive::ZipArchive& zip, const std::string& name) 
     const auto entry = std::find_if(zip.entries().begin(), zip.entries().end(),
                                     [&](const archive::ZipEntry& one) { return one.path == part; });
     if (entry == zip.entries().end()) continue;
-    if (const auto markup = zip.read(*entry, kMostOfOne)) text += text_of_markup(*markup) + "\n";
+    if (const auto markup = zip.read(*entry, kMaxOfOne)) text += text_of_markup(*markup) + "\n";
   }
   unfolded_ += zip.handled_bytes();
   std::string work = hand_in_within(text);
@@ -147,8 +147,8 @@ void Collector::add_document(archive::ZipArchive& zip, const std::string& name) 
 }
 
 void Collector::add_archive(std::istream& in, const std::string& name, int layer) {
-  if (layer > kMostLayers)
-    return complain(name, name + ": expected at most " + std::to_string(kMostLayers) + " nested archives");
+  if (layer > kMaxLayers)
+    return complain(name, name + ": expected at most " + std::to_string(kMaxLayers) + " nested archives");
   auto zip = archive::ZipArchive::open(in, name);
   if (!zip) return complain(name, zip.error().message);
   std::vector<archive::ZipEntry> entries = zip->entries();
@@ -162,11 +162,11 @@ void Collector::add_archive(std::istream& in, const std::string& name, int layer
   for (const archive::ZipEntry& entry : entries) {
     if (has_hidden_part(entry.path)) continue;
     has_file = true;
-    if (found_.files.size() + found_.unread.size() >= kMostFiles || unfolded_ >= kMostUnfolded)
+    if (found_.files.size() + found_.unread.size() >= kMaxFiles || unfolded_ >= kMaxUnfolded)
       return complain(name,
                       name + ": too many or too large files: skipped " + entry.path + " and all after it");
     const std::uint64_t before = zip->handled_bytes();
-    auto bytes = zip->read(entry, kMostOfOne);
+    auto bytes = zip->read(entry, kMaxOfOne);
     unfolded_ += zip->handled_bytes() - before;
     if (bytes) {
       add(name + '/' + entry.path, std::move(*bytes), layer);

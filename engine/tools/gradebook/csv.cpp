@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kMostBytes = 16U << 20U;
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-constexpr std::size_t kMostCells = 2'000'000;
+constexpr std::size_t kMaxCells = 2'000'000;
 
 // True for the marks of UTF-8 and of both forms of UTF-16.
 bool begins_with_mark(std::string_view bytes) {
@@ -51,14 +51,14 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   const std::string& text = given->text();
   const bool names_separator = text.size() > 5 && text.rfind("sep=", 0) == 0;  // a first line for Excel
   const char separator = names_separator ? text[4] : formats::guess_csv_separator(text);
-  const base::Error too_large{file + ": expected at most " + std::to_string(kMostCells) + " cells"};
+  const base::Error too_large{file + ": expected at most " + std::to_string(kMaxCells) + " cells"};
   const std::size_t begin = names_separator ? 5 : 0;
   formats::CsvReader reader(std::string_view(text).substr(begin), separator,
                             formats::CsvReader::Rows::Many);
   std::size_t cells = 0;
   std::vector<Row> rows(1);
   while (std::optional<formats::CsvCell> cell = reader.next()) {
-    if (cells++ > kMostCells) return too_large;
+    if (cells++ > kMaxCells) return too_large;
     if (cell->unclosed_quote) {
       return base::Error{file + ":" + describe(given->place(begin + *cell->unclosed_quote)) +
                          ": expected a quotation mark at the end of this cell, got the end of the file"};
@@ -78,7 +78,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
   for (const Row& row : rows) {
     for (std::size_t i = width; i < row.size(); ++i) width = row[i].empty() ? width : i + 1;
   }
-  if (rows.size() > kMostCells / width) return too_large;
+  if (rows.size() > kMaxCells / width) return too_large;
   for (Row& row : rows) row.resize(width);
   // With the mark, Excel shows the accents that it wrote itself.
   return Table{std::move(rows.front()),

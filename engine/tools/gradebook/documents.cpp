@@ -111,7 +111,7 @@ std::string hand_in_within(const std::string& text) {
   std::set<std::string> seen;
   std::string links;
   std::size_t tried = 0;
-  for (std::size_t at = plain.find("#h="); at != kNowhere && tried++ < 4 * classroom::kMostSubmissions;
+  for (std::size_t at = plain.find("#h="); at != kNowhere && tried++ < 4 * classroom::kMaxSubmissions;
        at = plain.find("#h=", at + 1)) {
     const auto json = lab::unfold_first(std::string_view(plain).substr(at + 3));
     if (!json || !seen.insert(*json).second) continue;

@@ -49,7 +49,7 @@ constexpr std::array kLastNames{"last name", "surname",        "lastname",    "f
                                 "nom",       "nom de famille", "apellido(s)", "apellidos",   "achternaam"};
 // Canvas adds this student to every course.
 constexpr std::array kOtherRows{"student, test", "test student"};
-constexpr std::size_t kMostAboveHeader = 20;  // rows
+constexpr std::size_t kMaxAboveHeader = 20;  // rows
 
 // Ignores capitals, accents, blanks and underscores.
 std::string heading_of(const std::string& cell) {
@@ -88,7 +88,7 @@ std::size_t filled_cells(const Row& row) {
 void find_header(Table& table, const std::set<std::string>& handed_in) {
   std::vector<Row>& rows = table.rows;
   rows.insert(rows.begin(), table.header);
-  const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::min(rows.size(), kMostAboveHeader));
+  const auto end = rows.begin() + static_cast<std::ptrdiff_t>(std::min(rows.size(), kMaxAboveHeader));
   const auto has = [](const Row& row, const auto& test) {
     return std::any_of(row.begin(), row.end(), test);
   };
@@ -155,13 +155,13 @@ std::size_t Roster::first_row(std::size_t row) const {
 
 base::Result<Roster> read_roster(const std::string& file, std::string_view bytes,
                                  const std::vector<std::string>& handed_in) {
-  constexpr std::size_t kMostRows = 20'000;
+  constexpr std::size_t kMaxRows = 20'000;
   constexpr std::size_t kMostColumns = 1000;
   auto table = read_table(file, bytes);
   if (!table) return table.error();
-  if (table->rows.size() > kMostRows)
+  if (table->rows.size() > kMaxRows)
     return base::Error{
-        base::text(file, ": expected at most ", kMostRows, " rows, got ", table->rows.size())};
+        base::text(file, ": expected at most ", kMaxRows, " rows, got ", table->rows.size())};
   if (table->header.size() > kMostColumns)
     return base::Error{
         base::text(file, ": expected at most ", kMostColumns, " columns, got ", table->header.size())};

@@ -12,9 +12,8 @@ namespace raftarium::gradebook {
 
 namespace {
 
-constexpr std::size_t kMostRemarks = 10;  // in a row
-constexpr std::size_t kMostLikely =
-    3;  // with more similar ids, as consecutive numbers have, none is likely
+constexpr std::size_t kMaxRemarks = 10;  // in a row
+constexpr std::size_t kMaxLikely = 3;  // with more similar ids, as consecutive numbers have, none is likely
 
 std::string last_part(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
@@ -34,7 +33,7 @@ Seating::Seating(const Roster* roster, Remarks& remarks) : roster_(roster), rema
 
 void Seating::remark(std::size_t row, const std::string& text) {
   std::vector<std::string>& all = remarks_[row];
-  if (all.size() < kMostRemarks && std::count(all.begin(), all.end(), text) == 0) all.push_back(text);
+  if (all.size() < kMaxRemarks && std::count(all.begin(), all.end(), text) == 0) all.push_back(text);
 }
 
 void Seating::remark(const Rows& rows, const std::string& text) {
@@ -43,9 +42,9 @@ void Seating::remark(const Rows& rows, const std::string& text) {
 
 std::string Seating::called(const Rows& rows) const {
   std::vector<std::string> names;
-  for (std::size_t i = 0; i < std::min(rows.size(), kMostLikely); ++i)
+  for (std::size_t i = 0; i < std::min(rows.size(), kMaxLikely); ++i)
     names.push_back(roster_->students[rows[i]].called());
-  if (rows.size() > kMostLikely) names.emplace_back("others");
+  if (rows.size() > kMaxLikely) names.emplace_back("others");
   return base::listed(names, "or");
 }
 
@@ -114,7 +113,7 @@ Seat Seating::place_unknown(const HandedIn& file, const std::string& id, const R
   remark(senders, is_shared
                       ? why
                       : "submitted work for " + id + ", which is not on the roster, so it is not counted");
-  if (likely.empty() || likely.size() > kMostLikely) return {std::nullopt, why};
+  if (likely.empty() || likely.size() > kMaxLikely) return {std::nullopt, why};
   remark(likely,
          "not counted: " + last_part(file.file) + " was made for " + id + ", which may be this student");
   return {std::nullopt, why + "; it may be " + called(likely)};

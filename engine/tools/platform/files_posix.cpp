@@ -33,10 +33,10 @@ void copy_access(const struct stat& old, int descriptor) {
 }  // namespace
 
 Target find_target(const std::string& path) {
-  constexpr int kMostLinks = 40;
+  constexpr int kMaxLinks = 40;
   Target target{path};
   std::error_code error;
-  for (int links = 0; links < kMostLinks; ++links) {
+  for (int links = 0; links < kMaxLinks; ++links) {
     // The shell may have opened a regular file as /dev/stdout, perhaps with >>. Replacing or reopening that file would
     // lose what it already contains. The entries of /dev/fd are links on Linux, but not on macOS.
     if (fs::equivalent(target.folder(), "/dev/fd", error) &&

@@ -20,14 +20,14 @@ namespace {
 using json::FieldReader;
 using json::Json;
 
-constexpr std::size_t kMostText = 2000;
-constexpr std::size_t kMostShort = 300;
-constexpr std::size_t kMostHints = 3;
-constexpr std::size_t kMostAnswers = 32;  // the bits of an AnswerSet
-constexpr std::size_t kMostCases = 10;
-constexpr std::size_t kMostGoals = 10;
-constexpr std::size_t kMostSamples = 10;
-constexpr std::int64_t kMostRows = 100;
+constexpr std::size_t kMaxText = 2000;
+constexpr std::size_t kMaxShort = 300;
+constexpr std::size_t kMaxHints = 3;
+constexpr std::size_t kMaxAnswers = 32;  // the bits of an AnswerSet
+constexpr std::size_t kMaxCases = 10;
+constexpr std::size_t kMaxGoals = 10;
+constexpr std::size_t kMaxSamples = 10;
+constexpr std::int64_t kMaxRows = 100;
 
 class Reader {
  public:
@@ -51,36 +51,36 @@ class Reader {
       fields_.miss("", {"exercise"},
                    "expected \"exercise\": 1, the version of the format; is this an exercise?");
     exercise_.title = fields_.text(root_, "", "title", 100, true);
-    exercise_.misconception = fields_.text(root_, "", "misconception", kMostShort, true);
-    exercise_.task = fields_.text(root_, "", "task", kMostText, true);
-    exercise_.question = fields_.text(root_, "", "question", kMostText, false);
-    exercise_.second_question = fields_.text(root_, "", "second_question", kMostText, false);
-    exercise_.because = fields_.text(root_, "", "because", kMostText, false);
-    exercise_.formerly = fields_.text(root_, "", "formerly", kMostShort, false);
-    exercise_.refuted_by = fields_.text(root_, "", "refuted_by", kMostShort, false);
-    each("cases", kMostCases, [&](const Json& value, const std::string& path) {
+    exercise_.misconception = fields_.text(root_, "", "misconception", kMaxShort, true);
+    exercise_.task = fields_.text(root_, "", "task", kMaxText, true);
+    exercise_.question = fields_.text(root_, "", "question", kMaxText, false);
+    exercise_.second_question = fields_.text(root_, "", "second_question", kMaxText, false);
+    exercise_.because = fields_.text(root_, "", "because", kMaxText, false);
+    exercise_.formerly = fields_.text(root_, "", "formerly", kMaxShort, false);
+    exercise_.refuted_by = fields_.text(root_, "", "refuted_by", kMaxShort, false);
+    each("cases", kMaxCases, [&](const Json& value, const std::string& path) {
       if (!value.is_object() || value.contains("cases"))
         fields_.complain(path, "expected the fields that differ in this case, without \"cases\"");
       ++exercise_.cases;
     });
-    each("hints", kMostHints, [&](const Json& value, const std::string& path) {
+    each("hints", kMaxHints, [&](const Json& value, const std::string& path) {
       if (!value.is_string())
         return fields_.complain(path, "expected a string, got " + json::kind_of(value));
       exercise_.hints.push_back(value.get<std::string>());
     });
-    each("own_words", kMostHints, [&](const Json& value, const std::string& path) {
+    each("own_words", kMaxHints, [&](const Json& value, const std::string& path) {
       if (!value.is_string() || value.get_ref<const std::string&>().empty())
         fields_.complain(path, "expected a word, got " + json::kind_of(value));
     });
     experiment();
-    each("answers", kMostAnswers,
+    each("answers", kMaxAnswers,
          [&](const Json& value, const std::string& path) { answer(value, path, exercise_.answers); });
     stated_answers();
     each("table", sim::kMaxMembers,
          [&](const Json& value, const std::string& path) { shown_log(value, path); });
     if (root_.contains("table") && exercise_.table.size() != exercise_.scenario.cluster.members)
       fields_.complain("table", "expected a row for each server of the scenario");
-    each("reasons", kMostAnswers,
+    each("reasons", kMaxAnswers,
          [&](const Json& value, const std::string& path) { answer(value, path, exercise_.reasons); });
     each("unsaid", sim::kPropertyCount, [&](const Json& value, const std::string& path) {
       json::Words known;
@@ -89,15 +89,15 @@ class Reader {
       if (const auto property = fields_.choice(value, path, known))
         exercise_.unsaid.push_back(static_cast<sim::Property>(*property));
     });
-    each("goals", kMostGoals, [&](const Json& value, const std::string& path) {
+    each("goals", kMaxGoals, [&](const Json& value, const std::string& path) {
       if (!fields_.is_object(value, path, {"when", "says"})) return;
       if (auto when = predicate(value, path, "when"))
-        exercise_.goals.push_back({*when, fields_.text(value, path, "says", kMostShort, true)});
+        exercise_.goals.push_back({*when, fields_.text(value, path, "says", kMaxShort, true)});
     });
-    each("advice", kMostGoals, [&](const Json& value, const std::string& path) {
+    each("advice", kMaxGoals, [&](const Json& value, const std::string& path) {
       if (!fields_.is_object(value, path, {"if", "says"})) return;
       if (auto holds = predicate(value, path, "if"))
-        exercise_.advice.push_back({*holds, fields_.text(value, path, "says", kMostShort, true)});
+        exercise_.advice.push_back({*holds, fields_.text(value, path, "says", kMaxShort, true)});
     });
     allowances();
     if (const auto par = fields_.integer(root_, "", "par", 1, 1000))
@@ -108,7 +108,7 @@ class Reader {
     } else {
       sample(root_["solution"], "solution");
     }
-    each("wrong", kMostSamples, [&](const Json& value, const std::string& path) { sample(value, path); });
+    each("wrong", kMaxSamples, [&](const Json& value, const std::string& path) { sample(value, path); });
     if (exercise_.answers.empty() && exercise_.goals.empty())
       fields_.miss("", {"answers", "goals"}, "expected \"answers\" to choose from, or \"goals\" to reach");
     if (exercise_.answers.empty() != exercise_.question.empty())
@@ -154,8 +154,8 @@ class Reader {
     if (!root_.contains("winner"))
       fields_.miss("", {"winner"}, R"("experiment" needs "winner", the row with the lowest value)");
     exercise_.experiment = {
-        json::dumped(*found), fields_.text(root_, "", "lowest", kMostShort, true),
-        static_cast<std::size_t>(fields_.integer(root_, "", "winner", 1, kMostRows).value_or(0))};
+        json::dumped(*found), fields_.text(root_, "", "lowest", kMaxShort, true),
+        static_cast<std::size_t>(fields_.integer(root_, "", "winner", 1, kMaxRows).value_or(0))};
   }
 
   void stated_answers() {
@@ -172,16 +172,16 @@ class Reader {
   }
 
   void shown_log(const Json& value, const std::string& path) {
-    constexpr std::int64_t kMostTerm = 1'000'000'000;
+    constexpr std::int64_t kMaxTerm = 1'000'000'000;
     ShownLog& row = exercise_.table.emplace_back();
     if (!fields_.is_object(value, path, {"log", "term"})) return;
-    if (const auto term = fields_.integer(value, path, "term", 0, kMostTerm))
+    if (const auto term = fields_.integer(value, path, "term", 0, kMaxTerm))
       row.current_term = raft::Term(static_cast<std::uint64_t>(*term));
     const Json* log = fields_.array(value, path, "log", sim::kMaxLogEntries);
     if (log == nullptr) return;
     std::vector<raft::Term>& terms = row.terms.emplace();
     for (const Json& term : *log) {
-      if (!term.is_number_integer() || term < 0 || term > kMostTerm)
+      if (!term.is_number_integer() || term < 0 || term > kMaxTerm)
         return fields_.complain(FieldReader::item(path + ".log", terms.size()),
                                 "expected a term, or 0 for a hole, got " + json::kind_of(term));
       terms.emplace_back(term.get<std::uint64_t>());
@@ -191,8 +191,8 @@ class Reader {
   void answer(const Json& value, const std::string& path, std::vector<Answer>& all) {
     if (!fields_.is_object(value, path, {"says", "if", "bug", "row", "right", "why"})) return;
     Answer answer;
-    answer.says = fields_.text(value, path, "says", kMostShort, true);
-    answer.why = fields_.text(value, path, "why", kMostText, true);
+    answer.says = fields_.text(value, path, "says", kMaxShort, true);
+    answer.why = fields_.text(value, path, "why", kMaxText, true);
     answer.place = all.size();
     for (const Answer& other : all) {
       if (other.says == answer.says) fields_.complain(path, "two answers say the same");
@@ -204,7 +204,7 @@ class Reader {
     if (value.contains("right")) {
       answer.right = fields_.truth(value, path, "right").value_or(false);
     } else if (value.contains("row")) {
-      answer.row = static_cast<std::size_t>(fields_.integer(value, path, "row", 1, kMostRows).value_or(0));
+      answer.row = static_cast<std::size_t>(fields_.integer(value, path, "row", 1, kMaxRows).value_or(0));
       if (exercise_.experiment.json.empty()) fields_.complain(path, R"("row" needs an "experiment")");
     } else if (value.contains("if")) {
       answer.holds = predicate(value, path, "if");
@@ -240,7 +240,7 @@ class Reader {
     if (!fields_.is_object(value, path, known)) return;
     Sample sample;
     const auto chosen = [&](const char* field, const std::vector<Answer>& all, const char* wanted) {
-      std::string says = fields_.text(value, path, field, kMostShort, false);
+      std::string says = fields_.text(value, path, field, kMaxShort, false);
       const bool offered =
           (exercise_.several && chosen_in(exercise_, says) != 0) ||
           std::any_of(all.begin(), all.end(), [&](const Answer& answer) { return answer.says == says; });
@@ -250,7 +250,7 @@ class Reader {
     sample.answer =
         chosen("answer", exercise_.answers, "expected an \"answer\" that is one of \"answers\"");
     sample.reason = chosen("reason", exercise_.reasons, "expected a \"reason\" that is one of \"reasons\"");
-    if (wrong) sample.hears = fields_.text(value, path, "hears", kMostShort, true);
+    if (wrong) sample.hears = fields_.text(value, path, "hears", kMaxShort, true);
     // All cases share one list of mistakes, and the mistake of one case may be the solution of another.
     const bool chooses_right = wrong && root_.contains("cases") && !value.contains("do") &&
                                !exercise_.samples.empty() && exercise_.goals.empty() &&

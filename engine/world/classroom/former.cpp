@@ -123,12 +123,12 @@ base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step, const Forme
 base::Result<int> version_in_link(std::string_view query) {
   const std::string link = "?" + std::string(query);
   if (const auto given = base::query_value(link, "v")) {
-    constexpr std::size_t kMostShown = 40;
+    constexpr std::size_t kMaxShown = 40;
     const char* end = given->data() + given->size();
     int version = 0;
     if (std::from_chars(given->data(), end, version).ptr == end && version >= 1) return version;
     return base::Error{"link: v: expected a scenario version, such as " +
-                       std::to_string(lab::kScenarioVersion) + ", got \"" + given->substr(0, kMostShown) +
+                       std::to_string(lab::kScenarioVersion) + ", got \"" + given->substr(0, kMaxShown) +
                        "\""};
   }
   const auto is_digit = [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; };

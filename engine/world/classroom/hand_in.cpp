@@ -21,7 +21,7 @@ using json::FieldReader;
 using json::Json;
 
 constexpr std::string_view kHandInMark = "#h=";
-constexpr std::size_t kMostId = 200;
+constexpr std::size_t kMaxId = 200;
 
 constexpr std::array<const char*, 4> kAnswerFields{"answer", "reason", "first_answer", "first_reason"};
 // In the order of kAnswerFields.
@@ -63,7 +63,7 @@ void read_submission(FieldReader& fields, const Json& value, const std::string& 
     return;
   constexpr std::int64_t kMost = 1'000'000;
   Submission one;
-  one.exercise = fields.text(value, path, "exercise", kMostId, true);
+  one.exercise = fields.text(value, path, "exercise", kMaxId, true);
   const std::string revision = fields.text(value, path, "revision", 16, true);
   if (const auto parsed = base::parse_hex(revision)) {
     one.revision = *parsed;
@@ -93,8 +93,8 @@ base::Result<HandIn> read_json(const std::string& file, std::string_view bytes) 
   if (!fields.is_object(root, "", {"hand_in", "student", "exercises", "seal"})) return fields.error();
   if (!fields.integer(root, "", "hand_in", 1, kHandInVersion)) return fields.error();
   HandIn hand_in;
-  hand_in.student = fields.text(root, "", "student", kMostId, true);
-  if (const Json* exercises = fields.array(root, "", "exercises", kMostSubmissions)) {
+  hand_in.student = fields.text(root, "", "student", kMaxId, true);
+  if (const Json* exercises = fields.array(root, "", "exercises", kMaxSubmissions)) {
     for (std::size_t i = 0; i < exercises->size(); ++i)
       read_submission(fields, (*exercises)[i], FieldReader::item("exercises", i), hand_in);
   }
@@ -118,8 +118,8 @@ base::Result<HandIn> read_links(const std::string& file, std::string_view text) 
                          "\" and \"" + one->student + "\""};
     all.student = one->student;
     std::move(one->submissions.begin(), one->submissions.end(), std::back_inserter(all.submissions));
-    if (all.submissions.size() > kMostSubmissions)
-      return base::Error{file + ": expected links to at most " + std::to_string(kMostSubmissions) +
+    if (all.submissions.size() > kMaxSubmissions)
+      return base::Error{file + ": expected links to at most " + std::to_string(kMaxSubmissions) +
                          " exercises"};
   }
   return all;

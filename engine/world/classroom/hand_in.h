@@ -14,7 +14,7 @@
 namespace raftarium::classroom {
 
 inline constexpr int kHandInVersion = 1;
-inline constexpr std::size_t kMostSubmissions = 100;
+inline constexpr std::size_t kMaxSubmissions = 100;
 
 struct Submission {
   std::string exercise;        // its name

@@ -19,7 +19,7 @@ using json::FieldReader;
 using json::Json;
 
 constexpr std::string_view kMark = "#t=";
-constexpr std::size_t kMostName = 200;
+constexpr std::size_t kMaxName = 200;
 
 // Spaces and commas separate names in sets and in the saved progress.
 std::string as_one_word(std::string name) {
@@ -84,8 +84,8 @@ base::Result<OwnTask> read_own_task(const std::string& file, std::string_view by
 
 base::Result<std::string> to_link(const std::vector<OwnTask>& tasks) {
   constexpr const char* kInstead = "; make several links, or give your students the files";
-  if (tasks.size() > kMostOwnTasks) {
-    return base::Error{base::text("a link holds at most ", kMostOwnTasks, " lessons and exercises, got ",
+  if (tasks.size() > kMaxOwnTasks) {
+    return base::Error{base::text("a link holds at most ", kMaxOwnTasks, " lessons and exercises, got ",
                                   tasks.size(), kInstead)};
   }
   std::string json;
@@ -117,12 +117,12 @@ base::Result<std::vector<OwnTask>> tasks_in(std::string_view link) {
   FieldReader fields(*text);
   if (!fields.is_object(text->root(), "", {"tasks"})) return fields.error();
   std::vector<OwnTask> tasks;
-  const Json* all = fields.array(text->root(), "", "tasks", kMostOwnTasks);
+  const Json* all = fields.array(text->root(), "", "tasks", kMaxOwnTasks);
   for (std::size_t i = 0; all != nullptr && i < all->size(); ++i) {
     const Json& one = (*all)[i];
     const std::string path = FieldReader::item("tasks", i);
     if (!fields.is_object(one, path, {"name", "exercise", "lesson"})) break;
-    const std::string name = fields.text(one, path, "name", kMostName, true);
+    const std::string name = fields.text(one, path, "name", kMaxName, true);
     const bool is_lesson = one.contains("lesson");
     const std::string given = is_lesson ? fields.text(one, path, "lesson", lab::kMaxLinkJsonBytes, true)
                                         : dumped(one.value("exercise", Json()));

@@ -15,7 +15,7 @@
 
 namespace raftarium::classroom {
 
-inline constexpr std::size_t kMostOwnTasks = 20;  // in a link
+inline constexpr std::size_t kMaxOwnTasks = 20;  // in a link
 
 struct OwnTask {
   std::string name;  // the file's name as one word, different from all built-in exercises

@@ -11,7 +11,7 @@ namespace raftarium::classroom {
 
 namespace {
 
-constexpr std::size_t kMostChoices = 4;
+constexpr std::size_t kMaxChoices = 4;
 
 using Maker = std::optional<Question> (*)(const Asker&);
 constexpr std::array<Maker, kQuestionKinds> kMakers{
@@ -65,7 +65,7 @@ std::optional<Question> finished(Question question, const std::string& right,
   question.choices = {right};
   for (const std::string& choice : wrong) {
     const auto& have = question.choices;
-    if (have.size() < kMostChoices && std::find(have.begin(), have.end(), choice) == have.end()) {
+    if (have.size() < kMaxChoices && std::find(have.begin(), have.end(), choice) == have.end()) {
       question.choices.push_back(choice);
     }
   }

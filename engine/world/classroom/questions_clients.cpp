@@ -81,12 +81,12 @@ std::optional<Question> failures_left(const Asker& asker) {
     };
     return rank(a) > rank(b);
   });
-  constexpr std::size_t kMostOfOneSize = 4;
+  constexpr std::size_t kMaxOfOneSize = 4;
   Question question;
   std::size_t left = 0;  // the number of failures that stops writes; 0: writes fail already
   std::string stuck = "none";
   for (bool works = true; works && left <= running.size();) {
-    for (const auto& down : subsets(running, left, kMostOfOneSize)) {
+    for (const auto& down : subsets(running, left, kMaxOfOneSize)) {
       works = works_without(start, down, question.shows);
       if (works) continue;
       stuck = one_of(asker.world, down);

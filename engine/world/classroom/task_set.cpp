@@ -8,10 +8,10 @@ namespace raftarium::classroom {
 
 namespace {
 
-constexpr std::size_t kMostLink = 8000;  // bytes
+constexpr std::size_t kMaxLink = 8000;  // bytes
 
 std::string shortened(const std::string& title) {
-  return std::string(base::beginning(title, TaskSet::kMostTitle));
+  return std::string(base::beginning(title, TaskSet::kMaxTitle));
 }
 
 }  // namespace
@@ -19,7 +19,7 @@ std::string shortened(const std::string& title) {
 void TaskSet::toggle(const std::string& name) {
   if (const std::size_t at = place(name); at > 0) {
     names.erase(names.begin() + static_cast<std::ptrdiff_t>(at) - 1);
-  } else if (names.size() < kMostTasks) {
+  } else if (names.size() < kMaxTasks) {
     names.push_back(name);
   }
 }
@@ -36,7 +36,7 @@ bool is_task_set(std::string_view text) {
   // If the link also contains a session or a hand-in, that takes precedence.
   const bool has_more = text.find("#s=") != text.npos || text.find("#h=") != text.npos;
   text = text.substr(0, text.find('#'));
-  return text.size() <= kMostLink && !has_more && text.find_first_of("{\"\n") == text.npos &&
+  return text.size() <= kMaxLink && !has_more && text.find_first_of("{\"\n") == text.npos &&
          base::query_value(text, "set").has_value();
 }
 

@@ -11,8 +11,8 @@
 namespace raftarium::classroom {
 
 struct TaskSet {
-  static constexpr std::size_t kMostTasks = 60;
-  static constexpr std::size_t kMostTitle = 80;  // bytes
+  static constexpr std::size_t kMaxTasks = 60;
+  static constexpr std::size_t kMaxTitle = 80;  // bytes
 
   std::string title;               // may be empty
   std::vector<std::string> names;  // all different

@@ -8,8 +8,8 @@ namespace {
 
 using Kind = sim::Command::Kind;
 
-constexpr int kMostCampaigns = 12;
-constexpr int kMostTermsBehind = 500;
+constexpr int kMaxCampaigns = 12;
+constexpr int kMaxTermsBehind = 500;
 constexpr std::int64_t kStandsStill = -1'000'000;
 
 }  // namespace
@@ -135,15 +135,15 @@ bool Trial::wins(raft::NodeId node) {
   raft::Term highest;
   for (const raft::NodeId other : waiting) highest = std::max(highest, world_.member(other).node().term());
   const sim::WorldConfig& config = world_.config();
-  const int tries = config.loss_per_million > 0 ? kMostCampaigns : 3;
+  const int tries = config.loss_per_million > 0 ? kMaxCampaigns : 3;
   int behind = 0;
   for (int i = 0; i < tries && !is_leader(world_);) {
     const raft::Term before = term();
     if (!act(classroom::act(Kind::Timeout, node))) break;
     // Servers do not even answer requests of an old term, so move on to the next term at once.
-    if (term() > before && term() < highest && ++behind < kMostTermsBehind) continue;
+    if (term() > before && term() < highest && ++behind < kMaxTermsBehind) continue;
     run(round_trip_us(world_), is_leader, only_its_election);
-    if (before >= highest || ++behind >= kMostTermsBehind) ++i;
+    if (before >= highest || ++behind >= kMaxTermsBehind) ++i;
   }
   return is_leader(world_);
 }

@@ -11,12 +11,12 @@
 namespace raftarium::json {
 
 // How often the same message is repeated.
-constexpr std::size_t kMostAlike = 3;
+constexpr std::size_t kMaxAlike = 3;
 
 void Mistakes::add(std::size_t offset, const std::string& what) {
   // Mistakes arrive nearly in order, so the first ones are among these.
-  constexpr std::size_t kMostKept = 1000;
-  if (++count_ <= kMostKept) kept_.push_back({offset, what});
+  constexpr std::size_t kMaxKept = 1000;
+  if (++count_ <= kMaxKept) kept_.push_back({offset, what});
 }
 
 base::Error Mistakes::error(const std::string& file, const GivenText& text,
@@ -35,12 +35,12 @@ base::Error Mistakes::error(const std::string& file, const GivenText& text,
   for (const Mistake& mistake : told) {
     const std::size_t alike = times[mistake.what];
     const std::size_t now = ++seen[mistake.what];
-    if (now > kMostAlike) continue;
-    if (lines == kMostMistakesTold) break;
+    if (now > kMaxAlike) continue;
+    if (lines == kMaxMistakesTold) break;
     all += (lines++ == 0 ? "" : "\n") + name + ":" + describe(text.place(mistake.offset)) + ": " +
            base::printable(context + mistake.what);
     ++covered;
-    if (now < kMostAlike || alike == now) continue;
+    if (now < kMaxAlike || alike == now) continue;
     all += " (and " + std::to_string(alike - now) + " more like it)";
     covered += alike - now;
   }

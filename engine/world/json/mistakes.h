@@ -10,7 +10,7 @@
 
 namespace raftarium::json {
 
-inline constexpr std::size_t kMostMistakesTold = 20;
+inline constexpr std::size_t kMaxMistakesTold = 20;
 
 class Mistakes {
  public:

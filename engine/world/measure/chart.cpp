@@ -34,7 +34,7 @@ Extent extent_of(const Plan& plan, const Results& results, std::size_t metric) {
   Extent extent;
   for (std::size_t row = 0; row < plan.rows.size(); ++row) {
     std::vector<std::int64_t> values;
-    for (std::uint64_t run = 0; run < std::min(results.runs(), kMostDots); ++run) {
+    for (std::uint64_t run = 0; run < std::min(results.runs(), kMaxDots); ++run) {
       if (const std::int64_t value = results.at(row, run).values[metric]; value != kUnfinished)
         values.push_back(value);
     }
@@ -120,7 +120,7 @@ Chart chart_of(const Plan& plan, const Results& results, const std::vector<RowSu
   std::array<bool, kCauses> occurs{};
   for (std::size_t row = 0; row < plan.rows.size(); ++row) {
     std::vector<Dot>& dots = chart.dots.emplace_back();
-    for (std::size_t run = 0; run < std::min(results.runs(), kMostDots); ++run) {
+    for (std::size_t run = 0; run < std::min(results.runs(), kMaxDots); ++run) {
       const Sample& sample = results.at(row, run);
       dots.push_back({chart.axis.place_of(sample.values[metric]), 0, sample.causes[metric]});
     }

@@ -17,7 +17,7 @@ namespace raftarium::measure {
 inline constexpr int kAxisEnd = 10'000;
 inline constexpr int kUnfinishedPlace = 10'900;
 inline constexpr int kRowEdge = 1000;  // a dot is at most this far above or below the middle of its row
-inline constexpr std::uint64_t kMostDots = 2000;  // of each row: its first runs
+inline constexpr std::uint64_t kMaxDots = 2000;  // of each row: its first runs
 
 // 0xRRGGBB by CauseInfo::tone, for light and for dark backgrounds. Neighbours differ in lightness too.
 inline constexpr std::array<std::uint32_t, kTones> kLightTones{0x1769C2, 0xE08600, 0xA855C7,

@@ -155,7 +155,7 @@ std::string to_svg(const Plan& plan, const Results& results, std::size_t metric,
   picture.paragraph(
       "muted",
       caption_of(plan, results.runs(), metric) +
-          (results.runs() > kMostDots ? " The dots are the first " + grouped(kMostDots) + '.' : ""),
+          (results.runs() > kMaxDots ? " The dots are the first " + grouped(kMaxDots) + '.' : ""),
       145, 22);
   if (plan.metrics().empty()) {
     picture.losses(plan);

@@ -22,8 +22,8 @@ using json::FieldReader;
 using json::Json;
 
 constexpr std::string_view kLinkMarker = "#e=";
-constexpr std::size_t kMostLabelBytes = 100;
-constexpr std::size_t kMostChanges = 20;
+constexpr std::size_t kMaxLabelBytes = 100;
+constexpr std::size_t kMaxChanges = 20;
 
 // The fields that only this question has.
 json::Words fields_of(Question question) {
@@ -47,9 +47,9 @@ json::Words fields_of(Question question) {
 
 void read_variant(FieldReader& reader, const Json& value, const std::string& path, Variant& variant) {
   if (!reader.is_object(value, path, {"set", "label", "note"})) return;
-  variant.label = reader.text(value, path, "label", kMostLabelBytes, false);
-  variant.note = reader.text(value, path, "note", kMostLabelBytes, false);
-  const Json* changes = reader.array(value, path, "set", kMostChanges);
+  variant.label = reader.text(value, path, "label", kMaxLabelBytes, false);
+  variant.note = reader.text(value, path, "note", kMaxLabelBytes, false);
+  const Json* changes = reader.array(value, path, "set", kMaxChanges);
   for (std::size_t i = 0; changes != nullptr && i < changes->size(); ++i) {
     if ((*changes)[i].is_string()) {
       variant.changes.push_back((*changes)[i].get<std::string>());
@@ -98,9 +98,9 @@ void read_root(FieldReader& reader, const Json& root, const std::string& file, E
   known.insert(known.end(), {"experiment", "title", "description", "question", "scenario", "runs", "seed",
                              "variants", "slider"});
   if (!reader.is_object(root, "", known)) return;
-  experiment.title = reader.text(root, "", "title", kMostLabelBytes, false);
+  experiment.title = reader.text(root, "", "title", kMaxLabelBytes, false);
   experiment.description = reader.text(root, "", "description", 4000, false);
-  experiment.slider = reader.text(root, "", "slider", kMostLabelBytes, false);
+  experiment.slider = reader.text(root, "", "slider", kMaxLabelBytes, false);
   read_options(reader, root, experiment);
   const Json* variants = reader.array(root, "", "variants", kMaxRows);
   for (std::size_t i = 0; variants != nullptr && i < variants->size(); ++i)

@@ -16,7 +16,7 @@ namespace raftarium::measure {
 
 namespace {
 
-constexpr std::uint64_t kMostSamples = 10'000'000;  // 400 MB
+constexpr std::uint64_t kMaxSamples = 10'000'000;  // 400 MB
 
 void append_item(std::string& list, std::string_view item) {
   list.append(list.empty() ? "" : ", ").append(item);
@@ -262,8 +262,8 @@ base::Result<Plan> plan_of(Experiment experiment) {
   for (Row& row : plan.rows) {
     if (row.label.empty()) row.label = lab::setting_phrase(row.scenario.cluster, "members");
   }
-  if (plan.runs * plan.rows.size() > kMostSamples)
-    return base::Error{base::text("runs: expected at most ", kMostSamples, " in all rows together, got ",
+  if (plan.runs * plan.rows.size() > kMaxSamples)
+    return base::Error{base::text("runs: expected at most ", kMaxSamples, " in all rows together, got ",
                                   plan.runs * plan.rows.size())};
   if (plan.seed_of(plan.runs) > static_cast<std::uint64_t>(kMaxSeed) + 1)
     return base::Error{

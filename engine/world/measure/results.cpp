@@ -9,7 +9,7 @@ namespace raftarium::measure {
 namespace {
 
 // No time of a run is longer, so sums over all runs cannot overflow.
-constexpr std::int64_t kMostValue = std::int64_t{1} << 35;
+constexpr std::int64_t kMaxValue = std::int64_t{1} << 35;
 
 }  // namespace
 
@@ -58,7 +58,7 @@ std::optional<std::vector<Sample>> unpacked(const Plan& plan, std::string_view t
       if (sample.causes[metric] == Cause::Unfinished) continue;
       sample.values[metric] = 0;
       for (std::int64_t unit = 1, byte = 128; byte >= 128; unit *= 128) {
-        if (unit == kMostValue) return std::nullopt;
+        if (unit == kMaxValue) return std::nullopt;
         byte = next();
         sample.values[metric] += byte % 128 * unit;
       }

@@ -12,7 +12,7 @@ namespace raftarium::measure {
 
 namespace {
 
-constexpr std::size_t kMostSitesInPairs = 6;
+constexpr std::size_t kMaxSitesInPairs = 6;
 
 Loss loss_of_sites(const sim::WorldConfig& cluster, const std::vector<std::size_t>& sites) {
   const std::vector<raft::NodeId> voters = voters_of(cluster);
@@ -63,7 +63,7 @@ std::vector<Loss> losses_of(const sim::WorldConfig& cluster) {
   }
   const std::vector<std::size_t> sites = lab::occupied_sites(cluster);
   for (const std::size_t site : sites) all.push_back(loss_of_sites(cluster, {site}));
-  for (std::size_t a = 0; sites.size() > 2 && sites.size() <= kMostSitesInPairs && a < sites.size(); ++a) {
+  for (std::size_t a = 0; sites.size() > 2 && sites.size() <= kMaxSitesInPairs && a < sites.size(); ++a) {
     for (std::size_t b = a + 1; b < sites.size(); ++b)
       all.push_back(loss_of_sites(cluster, {sites[a], sites[b]}));
   }

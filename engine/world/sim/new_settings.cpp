@@ -13,7 +13,7 @@ namespace raftarium::sim {
 
 namespace {
 
-constexpr std::size_t kMostNewSettings = 40;
+constexpr std::size_t kMaxNewSettings = 40;
 constexpr TimeUs kLongestTimerUs = 20'000'000'000;  // the most ticks of the longest kind
 
 std::optional<std::int64_t> new_value(const Command& command, std::size_t field) {
@@ -104,7 +104,7 @@ base::Status apply_timers(const Command& configure, WorldConfig& server) {
 
 std::span<const Field> new_setting_fields() {
   static const std::vector<Field> kAll =
-      make_new_setting_fields(std::make_index_sequence<kMostNewSettings>());
+      make_new_setting_fields(std::make_index_sequence<kMaxNewSettings>());
   return kAll;
 }
 

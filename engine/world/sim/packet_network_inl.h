@@ -115,8 +115,8 @@ Packet<Payload>* PacketNetwork<Payload>::admit(Host& host, Payload&& payload) {
 
 template <class Payload>
 void PacketNetwork<Payload>::recycle(Node&& node) {
-  constexpr std::size_t kMostKept = 256;
-  if (spare_nodes_->size() < kMostKept) spare_nodes_->push_back(std::move(node));
+  constexpr std::size_t kMaxKept = 256;
+  if (spare_nodes_->size() < kMaxKept) spare_nodes_->push_back(std::move(node));
 }
 
 template <class Payload>

@@ -46,7 +46,7 @@ void Violations::add(Violation violation) {
     return;
   }
   std::size_t& kept = kept_[static_cast<std::size_t>(violation.property)];
-  if (kept == kMostOfOneProperty) {
+  if (kept == kMaxOfOneProperty) {
     ++unlisted_;
     return;
   }

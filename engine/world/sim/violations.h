@@ -65,13 +65,13 @@ std::vector<Violation> gravest_first(std::vector<Violation> violations);
 class Violations {
  public:
   // Different violations kept for each property.
-  static constexpr std::size_t kMostOfOneProperty = 10;
+  static constexpr std::size_t kMaxOfOneProperty = 10;
 
   // `violation` happened at the moment `event`. add() sets its last_us, last_event and times.
   void add(Violation violation);
   // In the order in which they were first seen.
   const std::vector<Violation>& all() const { return all_; }
-  // Number of violations that were seen but not kept, because their property already had kMostOfOneProperty.
+  // Number of violations that were seen but not kept, because their property already had kMaxOfOneProperty.
   std::uint64_t unlisted() const { return unlisted_; }
 
  private:

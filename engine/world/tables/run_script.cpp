@@ -9,7 +9,7 @@ namespace raftarium::tables {
 namespace {
 
 constexpr sim::TimeUs kScriptLatencyUs = 20'000;
-constexpr std::size_t kMostSayBytes = 400;  // of a named moment in a file
+constexpr std::size_t kMaxScriptSayBytes = 400;  // of a named moment in a file
 
 lab::Scenario without_chance(lab::Scenario scenario) {
   sim::WorldConfig& cluster = scenario.cluster;
@@ -61,8 +61,8 @@ bool RunScript::elect(std::size_t row) {
 
 void RunScript::name_moment(std::string name, const std::string& say) {
   if (scenario_.moments.size() == lab::kMaxMoments) scenario_.moments.pop_back();  // the end matters most
-  scenario_.moments.push_back(
-      {world_.now_us(), std::nullopt, std::move(name), std::string(base::beginning(say, kMostSayBytes))});
+  scenario_.moments.push_back({world_.now_us(), std::nullopt, std::move(name),
+                               std::string(base::beginning(say, kMaxScriptSayBytes))});
 }
 
 void RunScript::expect(lab::Expectation::Kind kind, const std::string& predicate, sim::TimeUs from_us) {

@@ -87,7 +87,7 @@ TEST_CASE("errors in such a link are reported") {
 TEST_CASE("tasks too large for a link are refused, with an alternative") {
   const std::string& text = find_exercise("longest_log")->text;
   std::vector<OwnTask> tasks;
-  for (std::size_t i = 0; i <= kMostOwnTasks; ++i)
+  for (std::size_t i = 0; i <= kMaxOwnTasks; ++i)
     tasks.push_back(given("a" + std::to_string(i) + ".json", text));
   EXPECT(
       to_link(tasks).error().message ==

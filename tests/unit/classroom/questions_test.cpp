@@ -17,7 +17,7 @@ using testing::can_win;
 using Kind = sim::Command::Kind;
 using raft::NodeId;
 
-constexpr std::size_t kMostQuestions = 2000;
+constexpr std::size_t kMaxQuestions = 2000;
 constexpr std::size_t kAlwaysThere = 8;
 
 const std::string& right(const Question& question) { return question.choices[question.right]; }
@@ -184,8 +184,8 @@ TEST_CASE("The answers equal those of trying everything") {
                                     [](const auto& kind) { return kind.second.size() >= 2; });
     return answers.size() == kQuestionKinds && both >= static_cast<std::ptrdiff_t>(kQuestionKinds) - 1;
   };
-  const std::size_t fewest = test::sized(150, 600, kMostQuestions);
-  for (std::uint64_t seed = 1; asked < (is_varied() ? fewest : kMostQuestions); ++seed) {
+  const std::size_t fewest = test::sized(150, 600, kMaxQuestions);
+  for (std::uint64_t seed = 1; asked < (is_varied() ? fewest : kMaxQuestions); ++seed) {
     testing::RandomWorld random(seed);
     for (int moment = 0; moment < 4; ++moment, random.go_on()) {
       const sim::World& world = random.world();

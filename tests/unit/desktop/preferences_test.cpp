@@ -77,7 +77,7 @@ TEST_CASE("the newest of ten recent files comes first, and none is listed twice"
   }
   preferences.add_recent(preferences.recent[7]);
   EXPECT(preferences.recent == Paths{"/5", "/12", "/11", "/10", "/9", "/8", "/7", "/6", "/4", "/3"});
-  EXPECT(parse_preferences(text).recent.size() == Preferences::kMostRecent);
+  EXPECT(parse_preferences(text).recent.size() == Preferences::kMaxRecent);
 }
 
 TEST_CASE("a size has two whole numbers of at least 200") {

@@ -101,7 +101,7 @@ TEST_CASE("turning points that repeat become a summary, until a new one comes") 
     }
   }
   EXPECT(live.lines().size() == 2000);
-  const std::size_t in_full = 2 * (3 + StoryFold::kMostFamiliarTurns);
+  const std::size_t in_full = 2 * (3 + StoryFold::kMaxFamiliarTurns);
   REQUIRE(fold.lines().size() == in_full + 1 + 6);
   EXPECT(fold.lines()[in_full].what == "From here on, the story repeats itself.");
   EXPECT(total_of(fold) == 2000 + 1);

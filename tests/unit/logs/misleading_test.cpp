@@ -123,7 +123,7 @@ TEST_CASE("a message keeps its brackets, and the reason in its next line") {
 
 TEST_CASE("one message with many names does not push out another error") {
   LogLines lines;
-  for (std::size_t i = 0; i < logs::TemplateTable::kMostPerLevel + 10; ++i) {
+  for (std::size_t i = 0; i < logs::TemplateTable::kMaxPerLevel + 10; ++i) {
     lines.emplace_back("2026-03-01 10:00:00 ERROR no stream s");
     for (std::size_t rest = i; rest > 0; rest /= 20) lines.back() += static_cast<char>('g' + rest % 20);
   }

@@ -172,7 +172,7 @@ TEST_CASE("an error of the system is looked up in a line of any level") {
 }
 
 TEST_CASE("the number of templates is bounded, and a flood of warnings leaves room for an error") {
-  constexpr std::size_t kMost = logs::TemplateTable::kMostPerLevel;
+  constexpr std::size_t kMost = logs::TemplateTable::kMaxPerLevel;
   std::vector<std::string> lines;
   for (std::size_t i = 0; i < kMost + 100; ++i) {
     lines.push_back(hclog(1, "[WARN]  app: " + word_for(i) + " is " + word_for(i)));
@@ -180,7 +180,7 @@ TEST_CASE("the number of templates is bounded, and a flood of warnings leaves ro
   }
   lines.push_back(hclog(2, "[ERROR] app: the last straw"));
   const logs::Account account = logs::account_of(lines);
-  EXPECT(account.history.collection().templates.size() == kMost + logs::TemplateTable::kMostPerOpening + 2);
+  EXPECT(account.history.collection().templates.size() == kMost + logs::TemplateTable::kMaxPerOpening + 2);
   EXPECT(account.diagnosis.warnings == kMost + 100);
   EXPECT(account.diagnosis.errors == kMost + 101);
   EXPECT(logs::any_of(most_telling(account.diagnosis),

@@ -200,6 +200,6 @@ TEST_CASE("only the beginning of an endless line is kept") {
   for (int i = 0; i < 100; ++i) REQUIRE(unpacker.add(std::string(10'000, 'x')).ok());
   REQUIRE(unpacker.add("\nnext\n").ok());
   REQUIRE(unpacker.finish().ok());
-  EXPECT(heard.text.size() < logs::Unpacker::kMostLineBytes + 100);
+  EXPECT(heard.text.size() < logs::Unpacker::kMaxLineBytes + 100);
   EXPECT(heard.text.find("2:next") != std::string::npos);
 }

@@ -58,10 +58,10 @@ TEST_CASE("a repeated violation is listed once, with its last time and its numbe
 TEST_CASE("many violations of one property use limited memory and do not hide others") {
   Violations violations;
   for (std::uint64_t i = 1; i <= 5000; ++i) violations.add(broken(Property::LogMatching, i, i));
-  EXPECT(violations.all().size() == Violations::kMostOfOneProperty);
-  EXPECT(violations.unlisted() == 5000 - Violations::kMostOfOneProperty);
+  EXPECT(violations.all().size() == Violations::kMaxOfOneProperty);
+  EXPECT(violations.unlisted() == 5000 - Violations::kMaxOfOneProperty);
   violations.add(broken(Property::AcknowledgedWrite, 5001));
-  EXPECT(violations.all().size() == Violations::kMostOfOneProperty + 1);
+  EXPECT(violations.all().size() == Violations::kMaxOfOneProperty + 1);
 }
 
 TEST_CASE(

@@ -14,7 +14,7 @@ constexpr float kGlyphFringe = 1;      // px around a glyph's box that are nearl
 constexpr unsigned kOpaqueFrom = 200;  // of 255
 constexpr unsigned kVisibleFrom = 40;
 constexpr float kProbeStep = 2;  // px
-constexpr int kLeastHidden =
+constexpr int kMinHidden =
     3;  // probes in a row; a thinner shape, such as the playhead, leaves a letter readable
 constexpr float kFadedEdge =
     28;  // px at the end of a scrolling list, where it fades out under its "more" button
@@ -128,7 +128,7 @@ bool is_partly_hidden(const SeenLine& line, const Covers& covers) {
         longest = std::max(longest, run);
       },
       [&] { run = 0; });
-  return seen > 0 && longest >= kLeastHidden;
+  return seen > 0 && longest >= kMinHidden;
 }
 
 bool is_inside(const Rect& inner, const Rect& outer) {

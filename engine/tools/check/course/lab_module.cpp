@@ -88,14 +88,14 @@ bool is_third_party(const std::string& import) { return import.find('.') < impor
 }  // namespace
 
 std::filesystem::path find_raft_package(const std::filesystem::path& top) {
-  constexpr std::size_t kMostFolders = 5000;
+  constexpr std::size_t kMaxFolders = 5000;
   // Students keep the folder of an earlier year, or copies under other names.
   const auto rank = [](const std::filesystem::path& folder) {
     return folder.empty() ? 0 : folder.filename() == "raft1" ? 3 : folder.filename() == "raft" ? 2 : 1;
   };
   std::filesystem::path best;
   std::vector<std::filesystem::path> folders{top};
-  for (std::size_t i = 0; i < folders.size() && i < kMostFolders; ++i) {
+  for (std::size_t i = 0; i < folders.size() && i < kMaxFolders; ++i) {
     if (rank(folders[i]) > rank(best) && !module_name_in(sources_of_package(folders[i])).empty())
       best = folders[i];
     if (best == top) break;

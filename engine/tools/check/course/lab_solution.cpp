@@ -19,16 +19,16 @@ namespace {
 // When the first message of five new servers leaves, rounded down. Solutions choose anything from 150 ms to 2 s.
 std::int64_t measure_election_ms(const Setup& setup) {
   constexpr std::int64_t kStepMs = 50;
-  constexpr std::int64_t kLeastMs = 150;
-  constexpr std::int64_t kMostMs = 2000;
+  constexpr std::int64_t kMinMs = 150;
+  constexpr std::int64_t kMaxMs = 2000;
   lab::Scenario scenario;
   scenario.cluster.members = 5;
   Run run(setup, scenario);
-  run.run_before(kMostMs * 1000, [](const Line& line) {
+  run.run_before(kMaxMs * 1000, [](const Line& line) {
     return line.kind == Line::Kind::Sent && server_named(line.from) != raft::kNone &&
            server_named(line.to) != raft::kNone;
   });
-  return std::max(kLeastMs, run.now_us() / 1000 / kStepMs * kStepMs);
+  return std::max(kMinMs, run.now_us() / 1000 / kStepMs * kStepMs);
 }
 
 // Go's runtime ends a program that shares a channel between the bubble and a package variable.

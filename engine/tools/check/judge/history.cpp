@@ -14,7 +14,7 @@ namespace {
 
 using sim::Operation;
 
-constexpr std::uint64_t kMostSearchedStates = 300'000;
+constexpr std::uint64_t kMaxSearchedStates = 300'000;
 
 std::string_view type_of(Operation::Kind kind) {
   return kind == Operation::Kind::Read ? "read" : kind == Operation::Kind::Write ? "write" : "cas";
@@ -109,7 +109,7 @@ std::optional<Finding> History::judge(std::string& remark) const {
     const bool may_write = call.operation.kind != Operation::Kind::Read && call.outcome != Outcome::Refused;
     if (may_write || call.outcome == Outcome::Done) operations.push_back(call.operation);
   }
-  const sim::LinearizabilityVerdict verdict = sim::check_linearizability(operations, kMostSearchedStates);
+  const sim::LinearizabilityVerdict verdict = sim::check_linearizability(operations, kMaxSearchedStates);
   if (verdict.kind == sim::LinearizabilityVerdict::Kind::Unknown)
     remark = "linearizability is not decided: " + verdict.why;
   if (verdict.kind != sim::LinearizabilityVerdict::Kind::Broken) return contradiction;

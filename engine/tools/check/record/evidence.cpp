@@ -14,10 +14,10 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::size_t kMostSaid = 4;     // lines of standard error in one step
-constexpr std::size_t kMostOfAKind = 3;  // lines that are shown for one reason
-constexpr std::size_t kMostPeers = 5;    // whose replies or roles are shown
-constexpr std::size_t kMostFacts = 20;   // that are followed back; a file may name any number
+constexpr std::size_t kMaxSaid = 4;     // lines of standard error in one step
+constexpr std::size_t kMaxOfAKind = 3;  // lines that are shown for one reason
+constexpr std::size_t kMaxPeers = 5;    // whose replies or roles are shown
+constexpr std::size_t kMaxFacts = 20;   // that are followed back; a file may name any number
 
 bool is_one_of(const Change& change, std::initializer_list<std::string_view> events) {
   return std::find(events.begin(), events.end(), change.event) != events.end();
@@ -46,7 +46,7 @@ class EvidenceGatherer {
     const RuleRow::Kind kind = row_of(finding_.rule).kind;
     chosen_.insert(finding_.facts.begin(), finding_.facts.end());
     if (kind == RuleRow::Kind::Reported || kind == RuleRow::Kind::Clients) {
-      for (std::size_t i = 0; i < std::min(finding_.facts.size(), kMostFacts); ++i)
+      for (std::size_t i = 0; i < std::min(finding_.facts.size(), kMaxFacts); ++i)
         explain(finding_.facts[i]);
       explain_entry(finding_.about, finding_.line);
     }
@@ -90,7 +90,7 @@ class EvidenceGatherer {
     for (const std::size_t at : steps_.printed_in(input, Line::Kind::Reported)) {
       const Change* const change = change_at(at);
       if (change != nullptr && is_one_of(*change, {"cast_vote", "appended", "snapshot_restored"}) &&
-          ++shown <= kMostOfAKind)
+          ++shown <= kMaxOfAKind)
         chosen_.insert(at);
     }
   }
@@ -100,7 +100,7 @@ class EvidenceGatherer {
     chosen_.insert(at);
     const Line* message = steps_.message_at(at);
     if (message != nullptr && steps_.server_of(at) != raft::kNone) show_step(at);
-    for (std::size_t hop = 0; hop < kMostOfAKind; ++hop) {
+    for (std::size_t hop = 0; hop < kMaxOfAKind; ++hop) {
       if (message != nullptr && (client_named(message->from) != 0 || likeness_of(*message).is_request()))
         return;
       const auto input = steps_.cause_of(at);
@@ -188,7 +188,7 @@ class EvidenceGatherer {
   // The saves that the crash before a start has cut short.
   void explain_start(const Change& start) {
     std::size_t shown = 0;
-    for (std::size_t at = start.line; at-- > 0 && shown < kMostOfAKind;) {
+    for (std::size_t at = start.line; at-- > 0 && shown < kMaxOfAKind;) {
       const Line& line = recording_.lines[at];
       if (line.kind == Line::Kind::Reported && steps_.server_of(at) == start.server) return;
       if (line.kind != Line::Kind::Lost) continue;
@@ -201,7 +201,7 @@ class EvidenceGatherer {
 
   // Shows what the voter has done in the term of a vote.
   void explain_vote(NodeId voter, const Change& vote) {
-    for (const Change* change : changes(vote.line, 2 * kMostOfAKind, [&](const Change& one) {
+    for (const Change* change : changes(vote.line, 2 * kMaxOfAKind, [&](const Change& one) {
            return one.server == voter && one.term == vote.term &&
                   is_one_of(one, {"candidate", "cast_vote", "follower", "started"});
          })) {
@@ -223,7 +223,7 @@ class EvidenceGatherer {
     if (candidacy == nullptr) return;
     show(candidacy);
     for (const Delivery* vote :
-         last_before(clues_.deliveries, leader.line, kMostPeers, [&](const Delivery& one) {
+         last_before(clues_.deliveries, leader.line, kMaxPeers, [&](const Delivery& one) {
            return one.line > candidacy->line && one.to == leader.server &&
                   one.likeness.type == raft::MessageType::MsgVoteResp && !one.likeness.refuses;
          }))
@@ -252,7 +252,7 @@ class EvidenceGatherer {
     if (!clues_.knows_logs) explain_election(*elected);
     std::set<NodeId> heard;
     for (const Delivery* reply :
-         last_before(clues_.deliveries, commit.line, kMostPeers, [&](const Delivery& one) {
+         last_before(clues_.deliveries, commit.line, kMaxPeers, [&](const Delivery& one) {
            return one.line > elected->line && one.to == commit.server && one.likeness.is_append_reply() &&
                   !one.likeness.refuses && (!clues_.knows_logs || contains(commit.lacking, one.from)) &&
                   heard.insert(one.from).second;
@@ -263,21 +263,20 @@ class EvidenceGatherer {
 
   // Shows which leaders have created an entry at this index, and who has removed or lost one.
   void explain_entry(std::uint64_t index, std::size_t before) {
-    for (const Change* created : changes(before, kMostOfAKind, [&](const Change& one) {
-           return one.leads && one.written.has(index);
-         })) {
+    for (const Change* created : changes(
+             before, kMaxOfAKind, [&](const Change& one) { return one.leads && one.written.has(index); })) {
       show(created);
       show(latest(created->server, created->line, {"leader"}));
     }
     for (const Change* removal :
-         changes(before, kMostOfAKind, [&](const Change& one) { return one.removed.has(index); }))
+         changes(before, kMaxOfAKind, [&](const Change& one) { return one.removed.has(index); }))
       explain(removal->line);
   }
 
   // Each server's last event of these kinds.
   void show_latest(std::initializer_list<std::string_view> events) {
     std::set<NodeId> seen;
-    for (const Change* change : changes(finding_.line, kMostPeers, [&](const Change& one) {
+    for (const Change* change : changes(finding_.line, kMaxPeers, [&](const Change& one) {
            return is_one_of(one, events) && seen.insert(one.server).second;
          }))
       show(change);
@@ -352,7 +351,7 @@ class EvidenceGatherer {
     const auto input = steps_.input_of(at);
     if (!input) return;
     const std::vector<std::size_t> said = steps_.printed_in(*input, Line::Kind::Said);
-    for (std::size_t i = 0; i < std::min(said.size(), kMostSaid); ++i) evidence.lines[said[i]];
+    for (std::size_t i = 0; i < std::min(said.size(), kMaxSaid); ++i) evidence.lines[said[i]];
   }
 
   const Recording& recording_;

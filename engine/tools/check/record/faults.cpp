@@ -13,7 +13,7 @@ namespace {
 using Fault = sim::Command::Kind;
 
 constexpr std::size_t kFewFaults = 12;
-constexpr std::size_t kMostFaults = 20;
+constexpr std::size_t kMaxFaults = 20;
 
 // The effect of a lasting fault. A server is the link to itself.
 enum class Outage : std::uint8_t { Cut, Held, Down };
@@ -113,7 +113,7 @@ std::set<std::size_t> faults_behind(const Recording& recording, const std::set<s
   }
   if (all.size() <= kFewFaults) return all;
   outages.add_those_in_force(shown);
-  while (shown.size() > kMostFaults) shown.erase(shown.begin());
+  while (shown.size() > kMaxFaults) shown.erase(shown.begin());
   return shown;
 }
 

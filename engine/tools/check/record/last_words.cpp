@@ -14,7 +14,7 @@ namespace {
 // Python names an exception after its stack trace, and Go and Java before it. So both ends of a long trace are shown.
 constexpr std::size_t kFirstWords = 8;
 constexpr std::size_t kFinalWords = 8;
-constexpr std::size_t kMostSpeakers = 2;
+constexpr std::size_t kMaxSpeakers = 2;
 constexpr std::size_t kManyIgnoredRequests = 5;
 constexpr TimeUs kTraceUs = 100'000;  // in real time, the lines of one trace may be read in several goes
 
@@ -126,7 +126,7 @@ Evidence last_words_of(const Recording& recording, const Steps& steps) {
   Evidence words;
   std::size_t speakers = 0;
   if (failed != raft::kNone && add_last_words(recording, steps, failed, true, words)) ++speakers;
-  for (NodeId server(1); server.value() <= recording.servers() && speakers < kMostSpeakers; ++server) {
+  for (NodeId server(1); server.value() <= recording.servers() && speakers < kMaxSpeakers; ++server) {
     if (server != failed && add_last_words(recording, steps, server, false, words)) ++speakers;
   }
   return words;

@@ -197,20 +197,20 @@ Likeness likeness_of(const Line& sent) {
 }
 
 std::string body_in_words(std::string_view body) {
-  constexpr std::size_t kMostOfAValue = 40;
-  constexpr std::size_t kMostOfAll = 120;
+  constexpr std::size_t kMaxOfAValue = 40;
+  constexpr std::size_t kMaxOfAll = 120;
   std::string type;
   std::string fields;
   for (const auto& [name, value] : json::view_of(body).fields()) {
     if (name == "type" || name == "event") {
-      type = cut_to(value.text(), kMostOfAValue);
-    } else if (name != "msg_id" && name != "in_reply_to" && name != "gob" && fields.size() <= kMostOfAll) {
+      type = cut_to(value.text(), kMaxOfAValue);
+    } else if (name != "msg_id" && name != "in_reply_to" && name != "gob" && fields.size() <= kMaxOfAll) {
       fields += base::text(fields.empty() ? "" : ", ", name, " ",
-                           value.is_missing() ? "null" : cut_to(value.text(), kMostOfAValue));
+                           value.is_missing() ? "null" : cut_to(value.text(), kMaxOfAValue));
     }
   }
   if (type.empty()) type = "a message without a type";
-  return base::printable(fields.empty() ? type : type + " (" + cut_to(fields, kMostOfAll) + ")");
+  return base::printable(fields.empty() ? type : type + " (" + cut_to(fields, kMaxOfAll) + ")");
 }
 
 std::string act_in_words(const sim::Command& command) {

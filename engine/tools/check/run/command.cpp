@@ -11,7 +11,7 @@ namespace raftarium::check {
 base::Result<std::string> run_command(Program program, const std::string& command,
                                       const std::string& home) {
   constexpr std::int64_t kBuildSeconds = 300;
-  constexpr std::size_t kMostShown = 2000;
+  constexpr std::size_t kMaxShown = 2000;
   program.words = {"sh", "-c", "exec 2>&1; " + command};
   const auto started = Process::start(program, home);
   if (!started) return started.error();
@@ -22,7 +22,7 @@ base::Result<std::string> run_command(Program program, const std::string& comman
     if (limit.is_over()) return base::Error{base::text("the build takes more than ", kBuildSeconds, " s")};
     Process::wait(build, 1'000'000);
     while (const auto line = build[0]->next_line()) {
-      if (output.size() < kMostShown) output += base::text("\n", line->substr(0, kMostShown));
+      if (output.size() < kMaxShown) output += base::text("\n", line->substr(0, kMaxShown));
     }
   }
   auto status = build[0]->end_status();

@@ -27,9 +27,9 @@ namespace raftarium::check {
 namespace {
 
 constexpr std::string_view kTmp = "/tmp/";
-constexpr rlim_t kMostProcesses = 512;      // threads count too
+constexpr rlim_t kMaxProcesses = 512;       // threads count too
 constexpr rlim_t kProcessesOfOwner = 3584;  // room for what a user who is not root runs besides
-constexpr rlim_t kMostFileBytes = 256U << 20U;
+constexpr rlim_t kMaxWrittenFileBytes = 256U << 20U;
 
 // The folders directly in /tmp that lead to `paths`, as they are written or through symbolic links.
 std::vector<std::string> folders_in_tmp(const std::vector<std::string>& paths) {
@@ -112,10 +112,10 @@ bool Confinement::enter() {
     is_isolated_ = true;
     if (map_own_user()) mount_own_tmp();
   }
-  const rlim_t shared = kMostProcesses * jobs_ + (was_root ? 0 : kProcessesOfOwner);
-  const rlim_t most = has_own_user && counts_by_namespace_ ? kMostProcesses : shared;
+  const rlim_t shared = kMaxProcesses * jobs_ + (was_root ? 0 : kProcessesOfOwner);
+  const rlim_t most = has_own_user && counts_by_namespace_ ? kMaxProcesses : shared;
   const rlimit processes{most, most};
-  const rlimit file_bytes{kMostFileBytes, kMostFileBytes};
+  const rlimit file_bytes{kMaxWrittenFileBytes, kMaxWrittenFileBytes};
   ::setrlimit(RLIMIT_NPROC, &processes);
   ::setrlimit(RLIMIT_FSIZE, &file_bytes);
   ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0);

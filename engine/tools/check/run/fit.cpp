@@ -91,7 +91,7 @@ base::Status check_fit(const Command& command, bool real_time) {
 }
 
 base::Status check_fit(const lab::Scenario& scenario, bool real_time) {
-  constexpr std::size_t kMostListed = 20;
+  constexpr std::size_t kMaxListed = 20;
   std::vector<std::string> misfits;
   if (scenario.end_us() > kMaxRunUs)
     misfits.push_back(
@@ -99,7 +99,7 @@ base::Status check_fit(const lab::Scenario& scenario, bool real_time) {
   for (const ClusterMisfit& misfit : kClusterMisfits) {
     if (misfit.applies(scenario.cluster)) misfits.push_back(base::text("cluster.", misfit.what));
   }
-  for (std::size_t i = 0; i < scenario.actions.size() && misfits.size() < kMostListed; ++i) {
+  for (std::size_t i = 0; i < scenario.actions.size() && misfits.size() < kMaxListed; ++i) {
     const lab::Action& action = scenario.actions[i];
     if (const auto fit = check_fit(action.command, real_time); !fit)
       misfits.push_back(base::text("actions[", i, "]: ", fit.error().message));

@@ -30,7 +30,7 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::size_t kMostErrorBytes = 1U << 20U;
+constexpr std::size_t kMaxErrorBytes = 1U << 20U;
 constexpr std::size_t kPieceBytes = 1U << 16U;
 
 std::string system_reason(int error) { return std::generic_category().message(error); }
@@ -272,7 +272,7 @@ void Process::read_output() {
   read_piece(output_fd_, output_, 2 * kMaxLineBytes);
 }
 
-bool Process::read_errors() { return read_piece(errors_fd_, errors_, kMostErrorBytes); }
+bool Process::read_errors() { return read_piece(errors_fd_, errors_, kMaxErrorBytes); }
 
 std::optional<std::string_view> Process::next_line() {
   const std::size_t end = output_.find('\n', taken_);
@@ -282,10 +282,10 @@ std::optional<std::string_view> Process::next_line() {
 }
 
 std::string Process::take_errors(bool all) {
-  while (read_errors() && errors_.size() < kMostErrorBytes) {
+  while (read_errors() && errors_.size() < kMaxErrorBytes) {
   }
   const std::size_t end =
-      all || errors_.size() >= kMostErrorBytes ? errors_.size() : errors_.rfind('\n') + 1;
+      all || errors_.size() >= kMaxErrorBytes ? errors_.size() : errors_.rfind('\n') + 1;
   std::string taken = errors_.substr(0, end);
   errors_.erase(0, end);
   return taken;

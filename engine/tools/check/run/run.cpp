@@ -11,7 +11,7 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::size_t kMostRemarks = 20;
+constexpr std::size_t kMaxRemarks = 20;
 
 lab::Scenario without_events(const lab::Scenario& scenario) {
   lab::Scenario bare;
@@ -97,8 +97,7 @@ std::size_t Run::add(Line line) {
 // Remarks are no lines of the recording, because some depend on the standard error.
 void Run::remark(const std::string& text) {
   std::vector<std::string>& all = played_.remarks;
-  if (all.size() < kMostRemarks && std::find(all.begin(), all.end(), text) == all.end())
-    all.push_back(text);
+  if (all.size() < kMaxRemarks && std::find(all.begin(), all.end(), text) == all.end()) all.push_back(text);
 }
 
 void Run::fail(Rule rule, std::string why, std::vector<std::size_t> facts) {

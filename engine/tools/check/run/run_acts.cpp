@@ -17,7 +17,7 @@ namespace {
 
 using Act = sim::Command::Kind;
 
-constexpr std::size_t kMostActsOfARun = 5000;  // their scenario must fit into a file
+constexpr std::size_t kMaxActsOfARun = 5000;  // their scenario must fit into a file
 
 // The states in which a server can take a command. Commands without a row need no server, or take it in any state.
 struct Needs {
@@ -88,8 +88,8 @@ base::Status Run::check(const sim::Command& command) const {
   };
   if (auto fit = check_fit(command, recording_.real_time); !fit) return fit;
   if (auto fields = sim::check_fields(command); !fields) return refuse(fields.error().message);
-  if (recording_.scenario.actions.size() >= kMostActsOfARun && !recording_.ending_us)
-    return refuse(base::text("a run has at most ", kMostActsOfARun, " actions"));
+  if (recording_.scenario.actions.size() >= kMaxActsOfARun && !recording_.ending_us)
+    return refuse(base::text("a run has at most ", kMaxActsOfARun, " actions"));
   std::vector<NodeId> named;
   for (const auto& group : command.groups) named.insert(named.end(), group.begin(), group.end());
   for (const NodeId node : {command.node, command.peer}) {

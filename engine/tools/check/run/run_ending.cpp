@@ -16,12 +16,12 @@ namespace {
 
 constexpr TimeUs kPatientTimeouts = 100;
 constexpr TimeUs kPatientTimeoutsInRealTime = 30;
-constexpr TimeUs kLeastRealPatienceUs = 20'000'000;  // such a program has timeouts of its own
-constexpr TimeUs kMostPatienceUs = 60'000'000;
+constexpr TimeUs kMinRealPatienceUs = 20'000'000;  // such a program has timeouts of its own
+constexpr TimeUs kMaxPatienceUs = 60'000'000;
 constexpr TimeUs kSteadyTimeouts = 10;
-constexpr std::size_t kMostKeysRead = 16;
-constexpr std::int64_t kMostFastPpm = 1'000'000;
-constexpr std::int64_t kMostSlowPpm = -250'000;
+constexpr std::size_t kMaxKeysRead = 16;
+constexpr std::int64_t kMaxFastPpm = 1'000'000;
+constexpr std::int64_t kMaxSlowPpm = -250'000;
 
 std::string names_of(const std::vector<NodeId>& group) {
   std::vector<std::string> names;
@@ -71,7 +71,7 @@ void Run::play_ending() {
   if (setup_.elections_only) return demand_events();
   const std::set<std::string> keys = history_.keys();
   std::size_t read = 0;
-  for (auto key = keys.begin(); key != keys.end() && read++ < kMostKeysRead; ++key)
+  for (auto key = keys.begin(); key != keys.end() && read++ < kMaxKeysRead; ++key)
     demand_answer(all, {.kind = sim::Command::Kind::Read, .key = *key});
   if (followers_tell_commits_ || (setup_.demands & kDemandLog) != 0) demand_catching_up();
   demand_events();
@@ -92,7 +92,7 @@ std::vector<NodeId> Run::sound_majority() const {
         return links().link(other.id, node).cut;
       };
       const std::int64_t drift_ppm = server(node).clock.drift_ppm();
-      return drift_ppm >= kMostSlowPpm && drift_ppm <= kMostFastPpm &&
+      return drift_ppm >= kMaxSlowPpm && drift_ppm <= kMaxFastPpm &&
              is_sound(server(node).disk, timeout_us()) &&
              !is_held_by_disk(server(node), now_us_ + patience_us() / 2, cluster()) &&
              std::all_of(servers_.begin(), servers_.end(), suits);
@@ -138,8 +138,8 @@ bool Run::wait_for(TimeUs until_us, base::FunctionRef<bool()> is_met) {
 }
 
 TimeUs Run::patience_us() const {
-  if (!recording_.real_time) return std::min(kPatientTimeouts * timeout_us(), kMostPatienceUs);
-  return std::clamp(kPatientTimeoutsInRealTime * timeout_us(), kLeastRealPatienceUs, kMostPatienceUs);
+  if (!recording_.real_time) return std::min(kPatientTimeouts * timeout_us(), kMaxPatienceUs);
+  return std::clamp(kPatientTimeoutsInRealTime * timeout_us(), kMinRealPatienceUs, kMaxPatienceUs);
 }
 
 void Run::demand(const std::vector<NodeId>& group) {
@@ -162,7 +162,7 @@ void Run::demand_leader(const std::vector<NodeId>& group) {
   while (now_us_ < until_us && wait_for(until_us, [&] { return led_term() != 0; })) {
     was_led = true;
     const std::uint64_t term = led_term();
-    const TimeUs steady_us = std::min(kSteadyTimeouts * timeout_us(), kMostPatienceUs);
+    const TimeUs steady_us = std::min(kSteadyTimeouts * timeout_us(), kMaxPatienceUs);
     if (group.size() < servers_.size() ||
         !wait_for(now_us_ + steady_us, [&] { return led_term() != term; }))
       return;
@@ -230,7 +230,7 @@ void Run::demand_compaction() {
     return every > 0 && one.observed.commit > one.observed.snapshot + 2 * every;
   };
   const auto laggard = [&] { return std::find_if(servers_.begin(), servers_.end(), lags); };
-  const TimeUs until_us = now_us_ + std::min(kSteadyTimeouts * timeout_us(), kMostPatienceUs);
+  const TimeUs until_us = now_us_ + std::min(kSteadyTimeouts * timeout_us(), kMaxPatienceUs);
   if (wait_for(until_us, [&] { return laggard() == servers_.end(); }) || is_over()) return;
   const Server& one = *laggard();
   fail(Rule::LogIsCompacted,

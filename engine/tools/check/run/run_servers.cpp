@@ -17,10 +17,10 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::size_t kMostLinesInAStep = 10'000;
-constexpr std::size_t kMostSaidLines = 200'000;
-constexpr std::size_t kMostSaidBytes = 32U << 20U;
-constexpr std::size_t kMostBytesOfASaidLine = 2000;
+constexpr std::size_t kMaxLinesInAStep = 10'000;
+constexpr std::size_t kMaxSaidLines = 200'000;
+constexpr std::size_t kMaxSaidBytes = 32U << 20U;
+constexpr std::size_t kMaxBytesOfASaidLine = 2000;
 constexpr std::int64_t kLookUpUs = 100'000;  // waits are this short, so that an interruption is seen
 constexpr TimeUs kClientLatencyUs = 1000;
 
@@ -97,10 +97,10 @@ std::optional<Run::Printed> Run::await(Server& server, const std::string& type) 
       } else if (printed) {
         before.push_back(std::move(*printed));
       }
-      if (before.size() <= kMostLinesInAStep && bytes <= kMaxUnreadBytes) continue;
+      if (before.size() <= kMaxLinesInAStep && bytes <= kMaxUnreadBytes) continue;
       take_errors(server, true);
       fail(Rule::Flood,
-           base::text(server.name, " prints more than ", kMostLinesInAStep, " lines or ",
+           base::text(server.name, " prints more than ", kMaxLinesInAStep, " lines or ",
                       kMaxUnreadBytes >> 20U, " MiB before its ", type, ", such as ", excerpt(*line)),
            {server.last_input});
     }
@@ -180,12 +180,12 @@ void Run::check_health(Server& server) {
 void Run::take_errors(Server& server, bool all) {
   const std::string errors = server.process->take_errors(all);
   for (std::string_view rest = errors; !rest.empty();) {
-    if (said_lines_ >= kMostSaidLines || said_bytes_ >= kMostSaidBytes) {
-      return remark(base::text("standard error beyond ", kMostSaidLines, " lines or ",
-                               kMostSaidBytes >> 20U, " MiB is left out"));
+    if (said_lines_ >= kMaxSaidLines || said_bytes_ >= kMaxSaidBytes) {
+      return remark(base::text("standard error beyond ", kMaxSaidLines, " lines or ", kMaxSaidBytes >> 20U,
+                               " MiB is left out"));
     }
     const std::size_t end = std::min(rest.find('\n'), rest.size());
-    const std::string_view line = base::beginning(rest.substr(0, end), kMostBytesOfASaidLine);
+    const std::string_view line = base::beginning(rest.substr(0, end), kMaxBytesOfASaidLine);
     rest.remove_prefix(std::min(end + 1, rest.size()));
     ++said_lines_;
     said_bytes_ += line.size();

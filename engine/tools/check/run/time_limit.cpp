@@ -45,7 +45,7 @@ bool TimeLimit::is_over() {
   if (limit_us_ == 0) return false;
   // The load changes as other jobs begin and end, so each part counts at its own speed.
   if (used_us_ < limit_us_ && meter_.now_us() - counted_until_us_ >= std::max(kSecondUs, limit_us_ / 10)) {
-    const std::int64_t speed = std::clamp<std::int64_t>(meter_.speed(), 1000 / kMostSlowdown, 1000);
+    const std::int64_t speed = std::clamp<std::int64_t>(meter_.speed(), 1000 / kMaxSlowdown, 1000);
     const std::int64_t now_us = meter_.now_us();
     used_us_ += (now_us - counted_until_us_) * speed / 1000;
     counted_until_us_ = now_us;

@@ -1,7 +1,7 @@
 #pragma once
 // TimeLimit: a limit of real time that is fair on a slow or shared core. It counts the seconds of a whole core of
 // ordinary speed: with half a core, a limit of 10 s lasts 20 s. It is never shorter than stated, and never more than
-// about kMostSlowdown times as long.
+// about kMaxSlowdown times as long.
 //
 // The speed is measured, because no file tells the combined effect of quotas, other jobs and other containers.
 
@@ -9,7 +9,7 @@
 
 namespace raftarium::check {
 
-inline constexpr std::int64_t kMostSlowdown = 30;
+inline constexpr std::int64_t kMaxSlowdown = 30;
 
 // The real clock and core, unless a test replaces them.
 struct Meter {

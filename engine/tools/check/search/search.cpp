@@ -16,7 +16,7 @@ namespace raftarium::check {
 
 namespace {
 
-constexpr std::uint64_t kMostTries = 2000;
+constexpr std::uint64_t kMaxTries = 2000;
 // Once a scenario is short, more tries would mostly try other seeds, which seldom helps.
 constexpr std::size_t kFewActions = 8;
 constexpr std::uint64_t kIdleTriesForEachAction = 5;
@@ -96,7 +96,7 @@ std::string difference_between(const Recording& first, const Recording& second) 
 
 Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(std::uint64_t)> play,
                 base::FunctionRef<void(std::uint64_t)> tell) {
-  constexpr std::size_t kMostRemarksOfAll = 10;
+  constexpr std::size_t kMaxRemarksOfAll = 10;
   Searched searched;
   std::mutex mutex;
   std::uint64_t next = 0;
@@ -107,7 +107,7 @@ Searched search(std::uint64_t count, std::size_t jobs, base::FunctionRef<Played(
       Played& played = one.mapped();
       for (const std::string& remark : played.remarks) {
         std::vector<std::string>& all = searched.remarks;
-        if (all.size() < kMostRemarksOfAll && std::count(all.begin(), all.end(), remark) == 0)
+        if (all.size() < kMaxRemarksOfAll && std::count(all.begin(), all.end(), remark) == 0)
           all.push_back(remark);
       }
       searched.has_failed = has_failed(played);
@@ -171,7 +171,7 @@ Played shorten(const Setup& setup, Played failed, base::FunctionRef<bool(std::si
     return tried;
   };
   hunt::ShortenOptions options;
-  options.most_steps = kMostTries;
+  options.most_steps = kMaxTries;
   options.play = try_one;
   hunt::shorten(whole, {}, options, [&](std::size_t actions) {
     return (actions > kFewActions || idle < kIdleTriesForEachAction * (actions + 1)) &&

@@ -12,7 +12,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostLists = 4;  // nested in each other
+constexpr std::size_t kMaxLists = 4;  // nested in each other
 
 // Whether the text ends with the name of a service's list of results: `"hits":`
 bool ends_with_list(std::string_view text) {
@@ -66,7 +66,7 @@ class Documents : public Unpacker::Format {
   };
 
   void keep(char c) {
-    if (text_.size() < Unpacker::kMostLineBytes) text_ += c;
+    if (text_.size() < Unpacker::kMaxLineBytes) text_ += c;
   }
 
   void take(char c) {
@@ -112,7 +112,7 @@ class Documents : public Unpacker::Format {
 
   // Begins a list if the object's text ends with the name of one.
   bool opens_list() {
-    if (lists_.size() >= kMostLists || !ends_with_list(text_)) return false;
+    if (lists_.size() >= kMaxLists || !ends_with_list(text_)) return false;
     Fields fields;
     fields.read_cut_json(text_);
     List list{text_, std::exchange(depth_, 0), begun_at_, {}, {}, handed_out_};

@@ -10,12 +10,12 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostWrappedBytes = 16 * 1024;
-constexpr std::size_t kMostBreaks = 100;
-constexpr std::size_t kFirstSteps = 64;                         // changes of time that show the direction
-constexpr std::size_t kFirstBytes = std::size_t{1} << 20U;      // enough if there are fewer changes
-constexpr std::size_t kMostHeldBytes = std::size_t{32} << 20U;  // a longer text is reversed in parts
-constexpr std::size_t kLeastHeldBytes = 32;                     // even an empty line takes memory
+constexpr std::size_t kMaxWrappedBytes = 16 * 1024;
+constexpr std::size_t kMaxBreaks = 100;
+constexpr std::size_t kFirstSteps = 64;                        // changes of time that show the direction
+constexpr std::size_t kFirstBytes = std::size_t{1} << 20U;     // enough if there are fewer changes
+constexpr std::size_t kMaxHeldBytes = std::size_t{32} << 20U;  // a longer text is reversed in parts
+constexpr std::size_t kMinHeldBytes = 32;                      // even an empty line takes memory
 
 // A line may have been broken at a blank or within a word.
 std::string without_breaks(std::string_view text, bool at_blanks) {
@@ -51,11 +51,11 @@ void Joiner::add(std::string_view text, std::uint64_t number) {
   width_.measure(text);
   if (!holds_) return split(text, number);
   held_.emplace_back(text, number);
-  held_bytes_ += std::max(text.size(), kLeastHeldBytes);
+  held_bytes_ += std::max(text.size(), kMinHeldBytes);
   take_apart(text, record_);
   if (record_.stamp) order_.add(*record_.stamp);
   const bool is_known = order_.steps() >= kFirstSteps || held_bytes_ >= kFirstBytes;
-  if (!is_known || (order_.runs_backwards() && held_bytes_ < kMostHeldBytes)) return;
+  if (!is_known || (order_.runs_backwards() && held_bytes_ < kMaxHeldBytes)) return;
   holds_ = order_.runs_backwards();
   hand_on();
   if (!holds_) return;
@@ -122,7 +122,7 @@ void Joiner::take(std::string_view text, std::uint64_t number) {
 // Decides whether a line without a time continues the waiting one, or is a log line of its own.
 bool Joiner::continues(std::string_view text) {
   const std::string& before = waiting_.text;
-  if (before.empty() || breaks_ == kMostBreaks || before.size() + text.size() > kMostWrappedBytes)
+  if (before.empty() || breaks_ == kMaxBreaks || before.size() + text.size() > kMaxWrappedBytes)
     return false;
   if (has_open_object(before) || !understand_line(text, only_, record_, reading_)) return true;
   const std::string joined = without_breaks(before, true);

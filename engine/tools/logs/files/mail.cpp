@@ -16,8 +16,8 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostField = 16 * 1024;  // bytes of a field in a header
-constexpr std::size_t kMostMarks = 300'000;
+constexpr std::size_t kMaxField = 16 * 1024;  // bytes of a field in a header
+constexpr std::size_t kMaxMarks = 300'000;
 constexpr std::size_t kShortestBroken = 60;  // length of lines that mail programs break with "="
 constexpr std::size_t kLongestSent = 78;     // length of the lines that they send
 
@@ -129,7 +129,7 @@ class Written : public LineSink {
   // Notes that line `line` of the text is at line `place` of the mail.
   void mark(std::uint64_t line, std::uint64_t place) {
     const bool goes_on = !marks_.empty() && marks_.back().place + line == place + marks_.back().line;
-    if (!goes_on && marks_.size() < kMostMarks) marks_.push_back({line, place});
+    if (!goes_on && marks_.size() < kMaxMarks) marks_.push_back({line, place});
   }
   // Whether any line has a time, as log lines do.
   bool has_log() const { return has_log_; }
@@ -167,7 +167,7 @@ class Mail : public Container {
     while (!bytes.empty()) {
       const std::size_t end = std::min(bytes.find('\n'), bytes.size());
       line_ += bytes.substr(0, end);
-      if (end == bytes.size() && line_.size() < Unpacker::kMostLineBytes) break;
+      if (end == bytes.size() && line_.size() < Unpacker::kMaxLineBytes) break;
       take(std::exchange(line_, {}), end < bytes.size());
       bytes.remove_prefix(std::min(end + 1, bytes.size()));
     }
@@ -219,7 +219,7 @@ class Mail : public Container {
   // Returns false if the line belongs to the body, because the header has no end.
   bool add_to_head(std::string_view text) {
     if (!text.empty() && is_blank(text[0])) {
-      if (field_.size() + text.size() < kMostField) field_ += text;
+      if (field_.size() + text.size() < kMaxField) field_ += text;
       return true;
     }
     end_field();

@@ -11,7 +11,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostNameBytes = 60;
+constexpr std::size_t kMaxNameBytes = 60;
 
 using formats::CsvCell;
 
@@ -30,7 +30,7 @@ std::string plain_name(const CsvCell& cell) {
 }
 
 bool is_name(std::string_view cell) {
-  return cell.size() <= kMostNameBytes && cell.find_first_of("{}[=|;") == kNone;
+  return cell.size() <= kMaxNameBytes && cell.find_first_of("{}[=|;") == kNone;
 }
 
 class Table : public LineSink {
@@ -44,7 +44,7 @@ class Table : public LineSink {
     if (waiting_.empty()) number_ = number;
     waiting_.append(waiting_.empty() ? "" : "\n").append(text);
     const bool open = std::count(waiting_.begin(), waiting_.end(), '"') % 2 != 0;
-    if (!open || waiting_.size() >= Unpacker::kMostLineBytes)
+    if (!open || waiting_.size() >= Unpacker::kMaxLineBytes)
       sink_.line(row(std::exchange(waiting_, {})), number_);
   }
   void end_text() override {

@@ -33,10 +33,10 @@ class Text : public Unpacker::Format {
       std::string_view line = up_to(bytes.substr(at, feed - at), "\r");
       at += line.size() + 1;
       const bool ends = at <= bytes.size();
-      if (!ends || !rest_.empty()) line = rest_ += line.substr(0, Unpacker::kMostLineBytes - rest_.size());
+      if (!ends || !rest_.empty()) line = rest_ += line.substr(0, Unpacker::kMaxLineBytes - rest_.size());
       if (!ends) break;
       after_return_ = bytes[at - 1] == '\r';
-      tell(line.substr(0, Unpacker::kMostLineBytes));
+      tell(line.substr(0, Unpacker::kMaxLineBytes));
       rest_.clear();
     }
     return {};
@@ -58,11 +58,11 @@ class Text : public Unpacker::Format {
     ++number_;
     if (table_) return table_->line(line, number_);
     // A title may precede the row of names.
-    if (number_ <= kMostTitle) table_ = make_table(sink_, line);
+    if (number_ <= kMaxTitle) table_ = make_table(sink_, line);
     if (!table_) sink_.line(line, number_);
   }
 
-  static constexpr std::uint64_t kMostTitle = 10;
+  static constexpr std::uint64_t kMaxTitle = 10;
 
   LineSink& sink_;
   std::string rest_;  // a line whose end has not arrived
@@ -124,7 +124,7 @@ std::unique_ptr<Unpacker::Format> make_text(const Origin& origin, std::string_vi
   for (const bool big_endian : {false, true}) {
     if (is_wide(begin, big_endian)) return std::make_unique<Text>(origin, Wide{big_endian});
   }
-  if (auto mail = origin.layer < Unpacker::kMostLayers ? make_mail(origin, begin) : nullptr) return mail;
+  if (auto mail = origin.layer < Unpacker::kMaxLayers ? make_mail(origin, begin) : nullptr) return mail;
   return std::make_unique<Text>(origin, make_decoder(begin));
 }
 
@@ -143,8 +143,8 @@ base::Status Unpacker::begin() {
   }
   const Origin origin{name_, sink_, layer_};
   auto archive = make_archive(origin, bytes);
-  if (archive && layer_ >= kMostLayers)
-    return base::Error{name_ + ": expected at most " + std::to_string(kMostLayers) + " nested archives"};
+  if (archive && layer_ >= kMaxLayers)
+    return base::Error{name_ + ": expected at most " + std::to_string(kMaxLayers) + " nested archives"};
   format_ = archive ? std::move(archive) : make_text(origin, bytes);
   return format_->add(bytes);
 }

@@ -28,8 +28,8 @@ bool is_of_macos(std::string_view path);
 
 class Unpacker {
  public:
-  static constexpr std::size_t kMostLineBytes = 256 * 1024;  // the rest of a longer line is ignored
-  static constexpr int kMostLayers = 4;                      // archives inside each other
+  static constexpr std::size_t kMaxLineBytes = 256 * 1024;  // the rest of a longer line is ignored
+  static constexpr int kMaxLayers = 4;                      // archives inside each other
 
   Unpacker(std::string name, LineSink& sink, int layer = 0);
   ~Unpacker();

@@ -10,7 +10,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr int kMostEscapes = 3;  // how often a line may have been escaped
+constexpr int kMaxEscapes = 3;  // how often a line may have been escaped
 
 std::string without_colours(std::string_view line) {
   std::string text;
@@ -59,7 +59,7 @@ std::string_view as_written(std::string_view line, std::string& held) {
   if (any_of(kBlanks, [&](const Rewrite& one) { return contains(line, one.first); }))
     hold(rewritten(line, kBlanks));
   // If a plain quote is left, the program itself wrote the escapes.
-  for (int i = 0; i < kMostEscapes && contains(line, "&") && !contains(line, "\""); ++i)
+  for (int i = 0; i < kMaxEscapes && contains(line, "&") && !contains(line, "\""); ++i)
     hold(formats::unescape_html(line));
   // Few lines have any curly quote, but many have = and {.
   const auto has = [&](std::string_view opening) { return contains(line, opening); };

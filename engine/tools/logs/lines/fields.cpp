@@ -8,7 +8,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostDepth = 8;
+constexpr std::size_t kMaxDepth = 8;
 
 // Turns "2.0" into "2", because some programs write all numbers with a point.
 std::string_view whole_number(std::string_view value) {
@@ -77,7 +77,7 @@ bool Fields::read_object(json::JsonCursor& cursor, std::string_view outer, std::
 
 bool Fields::read_value(json::JsonCursor& cursor, std::string_view key, std::size_t depth) {
   const char first = cursor.next();
-  if (first == '{' && depth < kMostDepth) return read_object(cursor, key, depth + 1);
+  if (first == '{' && depth < kMaxDepth) return read_object(cursor, key, depth + 1);
   const auto [value, is_cut] = cursor.take_value();
   const bool is_word = !is_one_of(first, '"', '{', '[');
   if (!is_cut && value != "null") add(key, is_word ? whole_number(value) : unquoted(value));

@@ -10,8 +10,8 @@ namespace {
 constexpr std::size_t kFewestSentences = 3;  // of the same length, to show a cut
 constexpr std::size_t kShortestWord = 4;
 constexpr std::size_t kLongestWord = 32;
-constexpr std::size_t kMostWords = 64;
-constexpr std::size_t kMostSearchedBytes = 1000;  // of a message
+constexpr std::size_t kMaxWords = 64;
+constexpr std::size_t kMaxSearchedBytes = 1000;  // of a message
 
 // Counts characters of UTF-8, not bytes.
 std::size_t signs_in(std::string_view text) {
@@ -78,7 +78,7 @@ bool Width::cuts(std::string_view line) const {
 }
 
 void SearchWord::add(std::string_view message, bool of_raft) {
-  message = message.substr(0, kMostSearchedBytes);
+  message = message.substr(0, kMaxSearchedBytes);
   of_raft_ = of_raft_ && (of_raft || has_word(message, "raft"));
   const std::string plain = words_.empty() ? std::string() : lowered(message);
   const auto is_missing = [&](const std::string& word) { return plain.find(word) == kNone; };
@@ -88,7 +88,7 @@ void SearchWord::add(std::string_view message, bool of_raft) {
     std::erase_if(words_, is_no_search_word);
   }
   if (lines_++ > 0) return;
-  for (std::size_t at = 0; at < message.size() && words_.size() < kMostWords; ++at) {
+  for (std::size_t at = 0; at < message.size() && words_.size() < kMaxWords; ++at) {
     const std::string_view word = message.substr(at, end_of_run(message, at, is_letter) - at);
     if (!is_no_search_word(word)) words_.push_back(lowered(word));
     at += word.size();

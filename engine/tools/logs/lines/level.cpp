@@ -9,7 +9,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostBytesBeforeLevel = 200;
+constexpr std::size_t kMaxBytesBeforeLevel = 200;
 
 constexpr std::pair<std::string_view, Level> kLevelWords[] = {
     {"info", Level::Info},       {"warn", Level::Warning},    {"error", Level::Error},
@@ -134,13 +134,13 @@ Level level_in(std::string_view text) {
     const Level level = level_named(text.substr(at, end - at));
     return level != Level::Unknown && is_marked_as_level(text, at, end) ? level : Level::Unknown;
   };
-  for (std::size_t at = 0; at < std::min(text.size(), kMostBytesBeforeLevel); ++at) {
+  for (std::size_t at = 0; at < std::min(text.size(), kMaxBytesBeforeLevel); ++at) {
     const std::size_t end = end_of_run(text, at, is_word_char);
     const Level level = end - at >= 3 && is_letter(text[at]) ? level_at(at, end) : Level::Unknown;
     if (level != Level::Unknown) return level;
     at = end;
   }
-  const std::size_t late = text.find("ERROR", kMostBytesBeforeLevel);
+  const std::size_t late = text.find("ERROR", kMaxBytesBeforeLevel);
   return late == kNone ? Level::Unknown : level_at(late, end_of_run(text, late, is_word_char));
 }
 

@@ -56,9 +56,9 @@ constexpr SlotName kSlotNames[kSlots] = {
     {"rest", FieldType::Text},
 };
 
-constexpr std::size_t kMostAlternatives = 64;
-constexpr std::size_t kMostIdDigits = 20;
-constexpr std::size_t kMostIndexedBytes = 16 * 1024;  // of a message
+constexpr std::size_t kMaxAlternatives = 64;
+constexpr std::size_t kMaxIdDigits = 20;
+constexpr std::size_t kMaxIndexedBytes = 16 * 1024;   // of a message
 constexpr std::uint32_t kNoLetters = 2'166'136'261U;  // FNV-1a
 
 std::uint32_t hash_with(std::uint32_t hash, char c) {
@@ -67,7 +67,7 @@ std::uint32_t hash_with(std::uint32_t hash, char c) {
 
 // Turns "a <b|c>" into "a b" and "a c". Without a bar, the brackets are text. Stops after too many.
 void expand_choices(const std::string& text, std::size_t from, std::vector<std::string>& all) {
-  if (all.size() > kMostAlternatives) return;
+  if (all.size() > kMaxAlternatives) return;
   const std::size_t bar = text.find('|', from);
   if (bar == kNone) return all.push_back(text);
   const std::size_t open = text.rfind('<', bar);
@@ -92,7 +92,7 @@ const std::vector<std::string>& Pattern::type_names() {
 base::Result<std::vector<Pattern>> Pattern::parse(std::string_view text, Type ids) {
   std::vector<std::string> texts;
   expand_choices(std::string(text), 0, texts);
-  if (texts.size() > kMostAlternatives)
+  if (texts.size() > kMaxAlternatives)
     return base::Error{"expected at most 64 combinations of alternatives"};
   std::vector<Pattern> all(texts.size());
   for (std::size_t i = 0; i < texts.size(); ++i) {
@@ -189,7 +189,7 @@ std::size_t Pattern::end_of_field(std::size_t step, std::string_view text, std::
   if (type == Type::Number || type == Type::Hex) {
     const std::size_t end = end_of_run(text, at, type == Type::Hex ? is_hex_digit : is_digit);
     const bool goes_on = type == Type::Hex && end < text.size() && is_letter(text[end]);
-    return end == at || end - at > kMostIdDigits || goes_on ? kNone : end;
+    return end == at || end - at > kMaxIdDigits || goes_on ? kNone : end;
   }
   if (type == Type::Duration)
     return end_of_run(text, at,
@@ -279,7 +279,7 @@ PatternIndex::PatternIndex(const std::vector<const Pattern*>& patterns) {
 }
 
 std::size_t PatternIndex::look_up(std::string_view text, Candidates& found) const {
-  text = text.substr(0, kMostIndexedBytes);
+  text = text.substr(0, kMaxIndexedBytes);
   std::size_t count = 0;
   for (std::size_t at = 0; at < text.size(); ++at) {
     if (!is_letter(text[at])) continue;

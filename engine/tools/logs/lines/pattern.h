@@ -129,8 +129,8 @@ class Pattern {
 // rarest word, so the time does not depend on the number of patterns.
 class PatternIndex {
  public:
-  static constexpr std::size_t kMostCandidates = 128;
-  using Candidates = std::array<std::uint32_t, kMostCandidates>;
+  static constexpr std::size_t kMaxCandidates = 128;
+  using Candidates = std::array<std::uint32_t, kMaxCandidates>;
 
   PatternIndex() = default;
   // REQUIRES: each pattern has keys.

@@ -10,9 +10,9 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr int kMostLayers = 6;  // prefixes may follow each other
-constexpr std::size_t kMostPrefixBytes = 120;
-constexpr std::uint64_t kMostTimeUs = 1ULL << 62U;
+constexpr int kMaxLayers = 6;  // prefixes may follow each other
+constexpr std::size_t kMaxPrefixBytes = 120;
+constexpr std::uint64_t kMaxTimeUs = 1ULL << 62U;
 
 // If a line has two times, the inner one is the program's own. It may lack a zone or date that the outer one has.
 void keep_better(Record& record, const Stamp& inner) {
@@ -294,9 +294,9 @@ bool read_object(std::string_view& text, Record& record) {
   Scan scan(when);
   if (const auto stamp = take_stamp(scan, true)) {
     keep_better(record, *stamp);
-  } else if (const auto us = number_in(fields.get("time_us")); us && *us < kMostTimeUs) {
+  } else if (const auto us = number_in(fields.get("time_us")); us && *us < kMaxTimeUs) {
     record.stamp = Stamp{.time_us = static_cast<TimeUs>(*us), .has_zone = true};
-  } else if (const auto ms = number_in(fields.get("time_ms")); ms && *ms < kMostTimeUs / 1000) {
+  } else if (const auto ms = number_in(fields.get("time_ms")); ms && *ms < kMaxTimeUs / 1000) {
     record.stamp =
         Stamp{.time_us = static_cast<TimeUs>(*ms) * 1000, .precision_us = 1000, .has_zone = true};
   }
@@ -417,8 +417,8 @@ std::string_view clean_label(std::string_view label) {
 // Returns the end of a time that a web console puts before a line: "1/16/2017 8:10:10 PM", "Mon, Jan 10 2022 11:40:50
 // am | ". Such dates are ambiguous, and the line has its own. Returns 0 if there is none.
 std::size_t end_of_console_time(std::string_view text) {
-  constexpr std::size_t kMostDateBytes = 28;
-  const std::size_t colon = text.substr(0, kMostDateBytes).find(':');
+  constexpr std::size_t kMaxDateBytes = 28;
+  const std::size_t colon = text.substr(0, kMaxDateBytes).find(':');
   if (colon == kNone || (!is_digit(text[0]) && text.find(", ") != 3)) return 0;
   Scan scan(text);
   scan.skip(colon + 1);
@@ -431,7 +431,7 @@ std::size_t end_of_console_time(std::string_view text) {
 
 // Returns where a time or an object begins after a name: "etcd-0 | ", "[pod/etcd-0/etcd] ", "n3.log:", "etcd-0 etcd ".
 std::size_t end_of_label(std::string_view text) {
-  const std::size_t most = std::min(text.size(), kMostPrefixBytes);
+  const std::size_t most = std::min(text.size(), kMaxPrefixBytes);
   std::size_t words = 0;
   for (std::size_t i = 1; i + 1 < most; ++i) {
     const char before = text[i - 1];
@@ -549,7 +549,7 @@ void take_apart(std::string_view line, Record& record) {
   record.outer_error = {};
   record.fields.clear();
   std::string_view text = record.body = unquoted(line);
-  for (int layer = 0; layer < kMostLayers; ++layer) {
+  for (int layer = 0; layer < kMaxLayers; ++layer) {
     text = trimmed(text);
     if (text.empty() || peel(text, record)) return;
   }

@@ -97,7 +97,7 @@ std::optional<std::uint64_t> hex_in(std::string_view text) {
 }
 
 std::optional<std::int64_t> duration_in(std::string_view text) {
-  constexpr std::uint64_t kMostOfAUnit = kLongestDurationUs / 3'600'000'000;  // in hours
+  constexpr std::uint64_t kMaxOfAUnit = kLongestDurationUs / 3'600'000'000;  // in hours
   using Unit = std::pair<std::string_view, std::int64_t>;  // with its microseconds; 0 for nanoseconds
   static constexpr Unit kUnits[] = {{"ms", 1000},      {"us", 1},           {"\xc2\xb5s", 1},
                                     {"\xce\xbcs", 1},  {"ns", 0},           {"s", 1'000'000},
@@ -108,14 +108,14 @@ std::optional<std::int64_t> duration_in(std::string_view text) {
   if (scan.done()) return std::nullopt;
   while (!scan.done()) {
     const auto whole = scan.take_number();
-    if (!whole || *whole > kMostOfAUnit * 1000) return std::nullopt;
+    if (!whole || *whole > kMaxOfAUnit * 1000) return std::nullopt;
     std::int64_t part = 0;  // in millionths
     const bool has_part = scan.take('.');
     for (std::int64_t worth = 100'000; has_part && is_digit(scan.next()); worth /= 10)
       part += worth * scan.take_digits(1).value_or(0);
     const Unit* unit =
         first_of(kUnits, [&](const Unit& one) { return scan.rest().starts_with(one.first); });
-    if (unit == nullptr || (*whole > kMostOfAUnit && unit->second > 1'000'000)) return std::nullopt;
+    if (unit == nullptr || (*whole > kMaxOfAUnit && unit->second > 1'000'000)) return std::nullopt;
     scan.skip(unit->first.size());
     const auto value = static_cast<std::int64_t>(*whole);
     total += unit->second == 0 ? value / 1000 : value * unit->second + part * unit->second / 1'000'000;

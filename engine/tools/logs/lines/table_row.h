@@ -12,7 +12,7 @@ namespace raftarium::logs {
 // An invalid field reads as a missing one, and is reported to `in`.
 struct TableRow {
   static constexpr std::size_t kMostBytes = 2000;  // of one text
-  static constexpr std::size_t kMostItems = 5000;  // of one list
+  static constexpr std::size_t kMaxItems = 5000;   // of one list
 
   json::FieldReader& in;
   const json::Json& value;
@@ -40,7 +40,7 @@ struct TableRow {
   }
   std::vector<TableRow> list(const char* field) const {
     std::vector<TableRow> items;
-    const json::Json* all = in.array(value, path, field, kMostItems);
+    const json::Json* all = in.array(value, path, field, kMaxItems);
     for (std::size_t i = 0; all != nullptr && i < all->size(); ++i)
       items.push_back({in, (*all)[i], json::FieldReader::item(at(field).path, i)});
     return items;

@@ -10,7 +10,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr int kMostMessagePrefixes = 3;
+constexpr int kMaxMessagePrefixes = 3;
 
 // PD writes etcd's messages in TiKV's form, so these two dialects mix.
 bool may_write(const Product& product, Dialect form) {
@@ -111,7 +111,7 @@ class LineMatcher {
     }
     std::string_view text = record_.message;
     message_ = find(tables_.messages, text);
-    for (int i = 0; i < kMostMessagePrefixes && message_ != nullptr && has(Slot::Rest); ++i) {
+    for (int i = 0; i < kMaxMessagePrefixes && message_ != nullptr && has(Slot::Rest); ++i) {
       text = values_[Slot::Rest];
       values_.forget(Slot::Rest);
       message_ = find(tables_.messages, text);

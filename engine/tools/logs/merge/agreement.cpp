@@ -27,7 +27,7 @@ class Agreement {
       if (has_time()) tune(jump);
     }
     Contradictions now = contradictions();
-    for (std::size_t round = 0; round < kMostRounds && now.sum_us >= kApartUs; ++round) {
+    for (std::size_t round = 0; round < kMaxRounds && now.sum_us >= kApartUs; ++round) {
       Plan best;
       for (const auto& [member, apart_us] : now.of_member) {
         if (apart_us < kApartUs || !has_time()) continue;
@@ -48,11 +48,11 @@ class Agreement {
  private:
   // Smaller differences mean an inexact clock, not a jump.
   static constexpr TimeUs kApartUs = 1'000'000;
-  static constexpr std::size_t kMostRounds = 20;
+  static constexpr std::size_t kMaxRounds = 20;
   static constexpr std::size_t kMostSteps = 20;  // of one clock; with more of them, something else is wrong
-  static constexpr std::size_t kMostParts = 200;
+  static constexpr std::size_t kMaxParts = 200;
   // How many messages and events may be examined in total.
-  static constexpr std::size_t kMostWork = 100'000'000;
+  static constexpr std::size_t kMaxWork = 100'000'000;
 
   struct Contradictions {
     Meetings pairs;
@@ -81,7 +81,7 @@ class Agreement {
   // Whether the limit of work allows another pass. If many clocks in large logs jump, some contradictions remain.
   bool has_time() {
     work_ += messages_.size() + found_.events.size();
-    return work_ <= kMostWork;
+    return work_ <= kMaxWork;
   }
 
   Contradictions contradictions() const {
@@ -205,7 +205,7 @@ class Agreement {
         bounds = both;
         continue;
       }
-      if (parts.size() > kMostParts) return {};
+      if (parts.size() > kMaxParts) return {};
       begins.push_back(i);
       parts.emplace_back()[moments[i].other] = moments[i].bounds;
     }

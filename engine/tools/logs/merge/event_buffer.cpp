@@ -11,8 +11,8 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostContent = 60;
-constexpr TimeUs kMostApartUs = 2'000'000;  // between similar events that are counted as one
+constexpr std::size_t kMaxContent = 60;
+constexpr TimeUs kMaxApartUs = 2'000'000;   // between similar events that are counted as one
 constexpr TimeUs kMostSpanUs = 10'000'000;  // from the first to the last of them
 
 // These events come in large numbers, so counting them loses nothing.
@@ -56,7 +56,7 @@ std::string text_of(const Record& record, const Saying& saying) {
         std::pair("log_term", saying.log.term), std::pair("index", saying.log.index)}) {
     if (value != 0) add(name, std::to_string(value));
   }
-  add("entry", base::beginning(saying.content, kMostContent));
+  add("entry", base::beginning(saying.content, kMaxContent));
   return text;
 }
 
@@ -79,23 +79,23 @@ bool EventBuffer::keep(Event event, const Record& record, const Reading& reading
                   event.out_of_date);
   const auto before = is_flood ? last_like_.find(like) : last_like_.end();
   if (before != last_like_.end() && count_in(found_.events[before->second], event)) return false;
-  if (found_.events.size() >= (is_in(kVital, event.kind) ? kMostEvents : kMostEvents * 3 / 4)) {
+  if (found_.events.size() >= (is_in(kVital, event.kind) ? kMaxEvents : kMaxEvents * 3 / 4)) {
     ++found_.dropped;
     return false;
   }
   if (is_flood) last_like_[like] = found_.events.size();
   event.configuration = keep_configuration(reading);
   // Entries may use only half of the space, so that rare events can keep their texts.
-  if (found_.texts.size() + kMostQuoted < kMostTextBytes / (is_entry ? 2 : 1))
-    event.text = found_.keep_text(base::beginning(text_of(record, saying), kMostQuoted));
+  if (found_.texts.size() + kMaxQuoted < kMaxTextBytes / (is_entry ? 2 : 1))
+    event.text = found_.keep_text(base::beginning(text_of(record, saying), kMaxQuoted));
   found_.events.push_back(event);
   if (!event.is(Kind::Started)) ++found_.processes[event.process].events;
   return true;
 }
 
 bool EventBuffer::count_in(Event& before, const Event& event) const {
-  const TimeUs most_us = found_.events.size() > kMostEvents / 2 ? 60 * kMostSpanUs : kMostSpanUs;
-  if (event.time_us < before.until_us || event.time_us - before.until_us > kMostApartUs ||
+  const TimeUs most_us = found_.events.size() > kMaxEvents / 2 ? 60 * kMostSpanUs : kMostSpanUs;
+  if (event.time_us < before.until_us || event.time_us - before.until_us > kMaxApartUs ||
       event.time_us - before.time_us > most_us)
     return false;
   before.until_us = event.time_us;

@@ -13,9 +13,9 @@ namespace raftarium::logs {
 
 class EventBuffer {
  public:
-  static constexpr std::size_t kMostEvents = std::size_t{1} << 20U;
-  static constexpr std::size_t kMostTextBytes = std::size_t{32} << 20U;
-  static constexpr std::size_t kMostQuoted = 300;  // bytes of one line
+  static constexpr std::size_t kMaxEvents = std::size_t{1} << 20U;
+  static constexpr std::size_t kMaxTextBytes = std::size_t{32} << 20U;
+  static constexpr std::size_t kMaxQuoted = 300;  // bytes of one line
 
   explicit EventBuffer(Collection& found) : found_(found) {}
 

@@ -15,7 +15,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::size_t kChunk = std::size_t{1} << 20U;
-constexpr std::size_t kMostFiles = 10'000;
+constexpr std::size_t kMaxFiles = 10'000;
 
 // Returns all files in a folder, sorted by name, or the path itself if it is no folder.
 std::vector<std::string> files_of(const std::string& path, std::vector<std::string>& complaints) {
@@ -27,8 +27,8 @@ std::vector<std::string> files_of(const std::string& path, std::vector<std::stri
     std::error_code ignored;
     const std::string file = json::with_slashes(at->path().string());
     if (at->is_regular_file(ignored) && !is_of_macos(file)) files.push_back(file);
-    if (files.size() >= kMostFiles) {
-      complaints.push_back(path + ": has more than " + std::to_string(kMostFiles) +
+    if (files.size() >= kMaxFiles) {
+      complaints.push_back(path + ": has more than " + std::to_string(kMaxFiles) +
                            " files; the others are skipped");
       break;
     }

@@ -186,12 +186,12 @@ std::span<const Event> History::between(TimeUs from_us, TimeUs until_us) const {
 
 // One run of a program may continue in another file. If a file ends during the start, this would look like a restart.
 void History::join_runs(Member& member, std::vector<std::uint32_t>& run_of) {
-  constexpr TimeUs kMostGapUs = 60 * kSecondUs;
+  constexpr TimeUs kMaxGapUs = 60 * kSecondUs;
   const auto continues = [](const Process& run, const Process& next) {
     const TimeUs gap_us = next.first_us - run.last_us;
     const bool is_starting = run.begins && !run.restored;
     const bool is_apart = run.first.file != next.first.file || (run.part != next.part && is_starting);
-    if (!is_apart || is_generic(next.dialect) || gap_us < -kSecondUs || gap_us > kMostGapUs) return false;
+    if (!is_apart || is_generic(next.dialect) || gap_us < -kSecondUs || gap_us > kMaxGapUs) return false;
     // A program may write several lines about its start.
     if (next.begins) return is_starting && run.events == 0 && gap_us < 2 * kSecondUs;
     return !next.restored || is_starting;

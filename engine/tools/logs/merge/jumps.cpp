@@ -13,7 +13,7 @@ namespace raftarium::logs {
 namespace {
 
 constexpr TimeUs kSwappedUs = 1'000'000;  // threads and collectors may swap lines with a smaller difference
-constexpr std::size_t kMostJumps = 20;    // of one log; with more of them, its lines have no order
+constexpr std::size_t kMaxJumps = 20;     // of one log; with more of them, its lines have no order
 constexpr TimeUs kRestartUs = 60'000'000;  // from the end of a process to the first lines of the next one
 
 // The events of one member in one file, in the order of the file.
@@ -28,7 +28,7 @@ class Log {
     for (std::size_t i = 1; i < events_.size(); ++i) {
       if (back_us(i) > kSwappedUs) back.push_back(i);
     }
-    if (back.empty() || back.size() > kMostJumps) return;
+    if (back.empty() || back.size() > kMaxJumps) return;
     if (any_of(back, [this](std::size_t at) { return is_appended(at); })) return;
     for (const std::size_t at : back) {
       if (back_us(at) > kSwappedUs) straighten(at);

@@ -240,8 +240,8 @@ class Census {
     for (const auto& [index, peers] : peers_) {
       if (told_by(found_.processes[index]) != 0) nameless.erase(set_of(index));
     }
-    constexpr std::size_t kMostCompared = 100;
-    if (nameless.empty() || all.size() > kMostCompared || nameless.size() > kMostCompared) return;
+    constexpr std::size_t kMaxCompared = 100;
+    if (nameless.empty() || all.size() > kMaxCompared || nameless.size() > kMaxCompared) return;
     NameSet without_log = filtered(all, [&](Names::Id peer) { return !peers_of.contains(peer); });
     const std::set<std::pair<Names::Id, Names::Id>> apart = bystanders();
     const auto strangers = [&](Names::Id peer) {

@@ -85,8 +85,8 @@ bool Reader::repeats_panic() {
 void Reader::keep_unread(const WholeLine& line) {
   // In the format for any program, an event may be misspelt or lack its member. Raftarium's own events are numbered.
   // Without a member, the object looks like a collector's, whose field "event" has the line.
-  constexpr std::size_t kMostNameBytes = 20;
-  const bool is_bare = record_.stamp && record_.body.size() < kMostNameBytes;
+  constexpr std::size_t kMaxNameBytes = 20;
+  const bool is_bare = record_.stamp && record_.body.size() < kMaxNameBytes;
   const std::string_view event = is_bare ? record_.body : record_.fields.get("event");
   const bool is_mistake =
       record_.dialect == Dialect::Own ? !number_in(event) : kind_named(event).has_value();
@@ -95,7 +95,7 @@ void Reader::keep_unread(const WholeLine& line) {
   Unread& unread = of_raft ? found_.unread_raft : found_.unread;
   if (unread.lines++ > 0) return;
   unread.example = {file_, line.number};
-  unread.text = base::beginning(line.text, EventBuffer::kMostQuoted);
+  unread.text = base::beginning(line.text, EventBuffer::kMaxQuoted);
 }
 
 // The logs have one zone if nine of ten lines agree, because a collector may date a few lines in its own zone.

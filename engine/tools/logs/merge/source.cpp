@@ -9,12 +9,12 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr int kMostReturns = 5;       // if members' logs are appended to each other rather than mixed
+constexpr int kMaxReturns = 5;        // if members' logs are appended to each other rather than mixed
 constexpr TimeUs kPauseUs = 500'000;  // a silence that separates the runs of a program
 constexpr TimeUs kFirstWordsUs = 2'000'000;  // how long a program may write before the line about its start
 constexpr TimeUs kLongestCopyUs = 600 * kSecondUs;  // ends a run on a copy whose last lines were left out
-constexpr std::size_t kMostUnrefined = 10'000;
-constexpr std::size_t kMostSentenceBytes = 300;
+constexpr std::size_t kMaxUnrefined = 10'000;
+constexpr std::size_t kMaxSentenceBytes = 300;
 
 template <class... Kinds>
 bool says(const Reading& reading, Kinds... kinds) {
@@ -69,7 +69,7 @@ Event Source::add(Record& record, const Reading& reading, Place place) {
   const bool is_new = current_ == kNobody || says(reading, Kind::Started, Kind::Restored) ||
                       ((id != 0 || group != 0) && !by_id_.contains({group, id}));
   const bool has_name = group != 0 || reading.saying.group.empty();
-  if (!has_name || (is_new && found_.processes.size() >= kMostProcesses)) return line;
+  if (!has_name || (is_new && found_.processes.size() >= kMaxProcesses)) return line;
   line.process = group != 0 ? writer_in(group, reading, id, is_named) : writer(reading, id);
   if (id == 0 && group == 0) {
     line.guessed = !follow_address(reading);
@@ -91,7 +91,7 @@ void Source::note_line(Process& process, const Record& record, const Reading& re
   process.has_zone = zone_us_.has_value();
   auto& sentences = process.sentences;
   if (sentences.back() == 0) {
-    const std::uint64_t sentence = sentence_in(record.message.substr(0, kMostSentenceBytes));
+    const std::uint64_t sentence = sentence_in(record.message.substr(0, kMaxSentenceBytes));
     *std::find_if(sentences.begin(), sentences.end(),
                   [&](auto one) { return one == 0 || one == sentence; }) = sentence;
   }
@@ -103,14 +103,14 @@ void Source::note_line(Process& process, const Record& record, const Reading& re
 void Source::note_event() {
   const std::size_t at = found_.events.size() - 1;
   const Event& event = found_.events[at];
-  if (event.precision_us > kCoarseUs && coarse_.size() < kMostUnrefined) coarse_.push_back(at);
+  if (event.precision_us > kCoarseUs && coarse_.size() < kMaxUnrefined) coarse_.push_back(at);
   // A banner such as "==> Vault server started!" precedes its lines. Other lines without a time follow theirs,
   // unless they follow a banner.
   const bool is_banner = event.is(Kind::Started, Kind::Stopping) ||
                          (!early_.empty() && found_.events[early_.back()].process == event.process);
   if (event.has_time || (last_us_ >= kSecondUs && !is_banner)) return;
   std::erase_if(early_, [&](std::size_t one) { return found_.events[one].process != event.process; });
-  if (early_.size() < kMostUnrefined) early_.push_back(at);
+  if (early_.size() < kMaxUnrefined) early_.push_back(at);
 }
 
 // Lines without a zone are in the zone of the other lines, even those that were read before it was known.
@@ -174,7 +174,7 @@ Names::Id Source::own_id(const Reading& reading) {
   }
   if (name == 0) return id;
   if (id != 0) return id_of_name_[name] = id;
-  return returns_ > kMostReturns ? id_of_name_[name] : 0;
+  return returns_ > kMaxReturns ? id_of_name_[name] : 0;
 }
 
 std::uint32_t Source::add_process() {
@@ -182,7 +182,7 @@ std::uint32_t Source::add_process() {
   process.label = label_;
   process.part = part_;
   process.first = place_;
-  process.mixed = returns_ > kMostReturns;
+  process.mixed = returns_ > kMaxReturns;
   process.searched = word_.is_found();
   return all_.emplace_back(static_cast<std::uint32_t>(found_.processes.size() - 1));
 }
@@ -192,7 +192,7 @@ std::uint32_t Source::add_process() {
 bool Source::end_at_pause() {
   const TimeUs speaks_us = last_us_ - after_pause_us_;
   const bool after_pause = speaks_us >= 0 && speaks_us < kFirstWordsUs && before_pause_us_ > 0;
-  if (current_ == kNobody || !after_pause || returns_ > kMostReturns) return false;
+  if (current_ == kNobody || !after_pause || returns_ > kMaxReturns) return false;
   current().last_us = before_pause_us_;
   return true;
 }
@@ -209,7 +209,7 @@ void Source::identify(Names::Id id) {
 
 void Source::come_back_to(std::uint32_t process) {
   current_ = process;
-  if (++returns_ != kMostReturns + 1) return;
+  if (++returns_ != kMaxReturns + 1) return;
   for (const std::uint32_t one : all_) found_.processes[one].mixed = true;
 }
 
@@ -224,7 +224,7 @@ bool Source::follow_address(const Reading& reading) {
   // Other lines may give the same member another address, such as its name in DNS.
   if (is_role && current().address != 0 && current().address != address) {
     if (known == by_address_.end()) {
-      if (with_role_ == current_ && found_.processes.size() < kMostProcesses) current_ = add_process();
+      if (with_role_ == current_ && found_.processes.size() < kMaxProcesses) current_ = add_process();
     } else if (found_.processes[known->second].address != current().address) {
       come_back_to(known->second);
     }

@@ -16,7 +16,7 @@ namespace raftarium::logs {
 class Source {
  public:
   // Each member of each group counts. With the events and names, they stay below 500 MB.
-  static constexpr std::size_t kMostProcesses = 300'000;
+  static constexpr std::size_t kMaxProcesses = 300'000;
 
   Source(Collection& found, Names::Id label, std::uint32_t part)
       : found_(found), label_(label), part_(part), first_event_(found.events.size()) {}

@@ -16,8 +16,8 @@ constexpr int kOpeningWords = 4;
 constexpr std::size_t kFirstVariant = 2;
 constexpr std::size_t kFewestWords =
     3;  // shorter messages that differ in one word have too little in common
-constexpr std::size_t kMostVaryingWords = 6;  // if a later word varies, the opening is the same
-constexpr std::size_t kOpeningBytes = 80;     // enough for the start of a panic or an exception
+constexpr std::size_t kMaxVaryingWords = 6;  // if a later word varies, the opening is the same
+constexpr std::size_t kOpeningBytes = 80;    // enough for the start of a panic or an exception
 
 bool is_token_char(char c) { return is_alnum(c) || is_one_of(c, '.', '-', '_', '/') || (c & 0x80) != 0; }
 
@@ -84,7 +84,7 @@ bool is_part_of(std::string_view part, std::string_view whole) {
 std::string message_of(const Record& record) {
   std::string text = record.logger.empty() ? "" : std::string(record.logger) + ": ";
   const auto add = [&](std::string_view key, std::string_view value) {
-    if (value.empty() || text.size() > TemplateTable::kMostTextBytes) return;
+    if (value.empty() || text.size() > TemplateTable::kMaxTextBytes) return;
     const std::string_view quote = contains(value, " ") ? "\"" : "";
     text.append(1, ' ').append(key).append(1, '=').append(quote).append(value).append(quote);
   };
@@ -200,7 +200,7 @@ bool count_line(Template& all, const std::optional<Stamp>& stamp) {
 
 void set_example(Template& all, Place place, std::string_view message) {
   all.place = place;
-  all.text = base::beginning(trimmed(message), TemplateTable::kMostTextBytes);
+  all.text = base::beginning(trimmed(message), TemplateTable::kMaxTextBytes);
   std::replace_if(all.text.begin(), all.text.end(), is_space, ' ');
   all.guess = guess_for(message);
 }
@@ -277,7 +277,7 @@ bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record&
     std::string message = message_of(record);
     if (!reason.empty()) message.append(1, ' ').append(reason);
     if (!exception.empty())
-      message = std::string(base::beginning(message, kMostTextBytes / 2)) + " | " + std::string(exception);
+      message = std::string(base::beginning(message, kMaxTextBytes / 2)) + " | " + std::string(exception);
     add_message(occurrence, message);
     return true;
   }
@@ -292,17 +292,17 @@ bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record&
 
 void TemplateTable::add_message(const Occurrence& line, std::string_view message) {
   key_.assign(1, static_cast<char>(line.level)).append(1, line.is_known ? '+' : '-');
-  key_ += template_of(message.substr(0, kMostTextBytes));
+  key_ += template_of(message.substr(0, kMaxTextBytes));
   std::size_t similar = 0;
   if (!positions_.contains(key_)) {
     const std::string opening(opening_of(key_));
     if (const auto same = openings_.find(opening); same != openings_.end()) similar = same->second;
-    if (similar >= kMostPerOpening) {
+    if (similar >= kMaxPerOpening) {
       // An error of the system still makes a difference.
       key_ = opening + " ... " + std::string(guess_for(message));
-    } else if (sizes_[static_cast<std::size_t>(line.level)] < kMostPerLevel) {
+    } else if (sizes_[static_cast<std::size_t>(line.level)] < kMaxPerLevel) {
       const std::size_t near_equals = count_near_equals(message);
-      if (near_equals < kMostPerOpening) ++openings_[opening];
+      if (near_equals < kMaxPerOpening) ++openings_[opening];
       similar = std::max(similar, near_equals);
     }
   }
@@ -324,14 +324,14 @@ std::size_t TemplateTable::count_near_equals(std::string_view message) {
   };
   std::uint64_t whole = 0;
   for (std::size_t i = 0; i < words.size(); ++i) whole += hash_of(words[i], i);
-  const std::size_t count = std::min(words.size(), kMostVaryingWords);
-  std::array<std::uint64_t, kMostVaryingWords> others{};
+  const std::size_t count = std::min(words.size(), kMaxVaryingWords);
+  std::array<std::uint64_t, kMaxVaryingWords> others{};
   for (std::size_t i = 0; i < count; ++i) {
     others[i] = whole - hash_of(words[i], i) + hash_of(std::string_view(key_).substr(0, 2), i);
     const auto known = near_equals_.find(others[i]);
-    if (known == near_equals_.end() || known->second < kMostPerOpening) continue;
+    if (known == near_equals_.end() || known->second < kMaxPerOpening) continue;
     key_ = key_.substr(0, 2) + base::hex(others[i]) + std::string(guess_for(message));
-    return kMostPerOpening;
+    return kMaxPerOpening;
   }
   std::size_t most = 0;
   for (std::size_t i = 0; i < count; ++i) most = std::max(most, near_equals_[others[i]]++);
@@ -344,7 +344,7 @@ Template* TemplateTable::find_or_add(const Occurrence& line, const std::string& 
   if (const auto known = positions_.find(key); known != positions_.end())
     return &found_.templates[known->second];
   std::size_t& size = sizes_[static_cast<std::size_t>(line.level)];
-  if (size == kMostPerLevel) {
+  if (size == kMaxPerLevel) {
     if (!line.is_known && line.level >= Level::Warning)
       ++(line.level == Level::Warning ? found_.ungrouped_warnings : found_.ungrouped_errors);
     return nullptr;

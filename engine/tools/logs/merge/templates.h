@@ -20,10 +20,10 @@ std::string template_of(std::string_view message);
 class TemplateTable {
  public:
   // Each level has its own limit, so that a flood of warnings leaves room for a later error.
-  static constexpr std::size_t kMostPerLevel = 2000;
+  static constexpr std::size_t kMaxPerLevel = 2000;
   // Messages that begin with the same words may differ in a name that is not masked. Further ones share a template.
-  static constexpr std::size_t kMostPerOpening = 20;
-  static constexpr std::size_t kMostTextBytes = 600;
+  static constexpr std::size_t kMaxPerOpening = 20;
+  static constexpr std::size_t kMaxTextBytes = 600;
 
   explicit TemplateTable(Collection& found) : found_(found) {}
 

@@ -27,8 +27,8 @@ std::vector<Vote> pair_votes(std::span<const Event> events, bool given, std::siz
 }  // namespace
 
 std::vector<Vote> find_votes(const History& history) {
-  constexpr std::size_t kMostVotes = 4000;
-  return pair_votes(history.events(), true, kMostVotes);
+  constexpr std::size_t kMaxVotes = 4000;
+  return pair_votes(history.events(), true, kMaxVotes);
 }
 
 TimeUs round_trip_us(const History& history, TimeUs time_us) {

@@ -14,10 +14,10 @@ namespace {
 
 using Act = sim::Command::Kind;
 
-constexpr TimeUs kMostPlayedUs = 90'000'000;  // in virtual time
-constexpr TimeUs kLeadInUs = 1'000'000;       // before the first leader
-constexpr TimeUs kLoadEveryUs = 100'000;      // between a client's writes, if the disk matters
-constexpr std::size_t kMostFaultsTold = 6;
+constexpr TimeUs kMaxPlayedUs = 90'000'000;  // in virtual time
+constexpr TimeUs kLeadInUs = 1'000'000;      // before the first leader
+constexpr TimeUs kLoadEveryUs = 100'000;     // between a client's writes, if the disk matters
+constexpr std::size_t kMaxFaultsTold = 6;
 
 enum class Harm : std::uint8_t { Crash, Pause, Cut, Link, SlowDisk, Wipe, Removal };
 
@@ -111,7 +111,7 @@ class ScheduleBuilder {
         add(Change{Change::Kind::Removed, event.self, event.time_us});
       if (event.reason == Reason::AlreadyBootstrapped || event.reason == Reason::LostLog) add_wipe(event);
     }
-    for (std::size_t i = first; i < leader_terms.size() && clock_(leader_terms[i]->from_us) < kMostPlayedUs;
+    for (std::size_t i = first; i < leader_terms.size() && clock_(leader_terms[i]->from_us) < kMaxPlayedUs;
          ++i) {
       const LeaderTerm& leader_term = *leader_terms[i];
       const bool handed = i > first && leader_terms[i - 1]->ending == Ending::HandedOver &&
@@ -135,7 +135,7 @@ class ScheduleBuilder {
   // Returns the first leader term to reproduce. If there are too many, it is the one before the most serious problem.
   std::size_t first_played(const std::vector<const LeaderTerm*>& leader_terms) const {
     const TimeUs all_us = clock_(leader_terms.back()->from_us) - clock_(leader_terms.front()->from_us);
-    if (all_us + kLeadInUs < kMostPlayedUs || account_.diagnosis.findings.empty()) return 0;
+    if (all_us + kLeadInUs < kMaxPlayedUs || account_.diagnosis.findings.empty()) return 0;
     const TimeUs trouble_us = account_.diagnosis.findings.front().from_us;
     std::size_t first = 0;
     while (first + 1 < leader_terms.size() && leader_terms[first + 1]->from_us < trouble_us) ++first;
@@ -189,7 +189,7 @@ class ScheduleBuilder {
 
   void add(const Change& change) {
     const TimeUs at_us = clock_(change.time_us);
-    if (change.time_us < begin_us_ || at_us > kMostPlayedUs) return;
+    if (change.time_us < begin_us_ || at_us > kMaxPlayedUs) return;
     using Its = sim::Change::Kind;
     static constexpr Its kKinds[] = {Its::Add, Its::AddLearner, Its::Promote, Its::AddLearner, Its::Remove};
     add_action(schedule_.scenario, at_us, Act::Reconfigure).changes = {
@@ -263,7 +263,7 @@ class ScheduleBuilder {
 
   // A removal is played with the other changes.
   void play(const Fault& fault) {
-    const bool ends = fault.ends && fault.until_us <= kMostPlayedUs;
+    const bool ends = fault.ends && fault.until_us <= kMaxPlayedUs;
     const auto act = [&](TimeUs at_us, Act kind) -> sim::Command& {
       return add_action(schedule_.scenario, at_us, kind, fault.members[0]);
     };
@@ -307,7 +307,7 @@ class ScheduleBuilder {
   // Lists the faults, with the members' real names or with the laboratory's.
   std::string faults_in_words(bool real) const {
     std::string all;
-    for (std::size_t i = 0; i < faults_.size() && i < kMostFaultsTold; ++i) {
+    for (std::size_t i = 0; i < faults_.size() && i < kMaxFaultsTold; ++i) {
       const Fault& fault = faults_[i];
       const auto hit = mapped(fault.members, [&](MemberId one) {
         return real ? name(history_, one) : sim::name(node_of(one));
@@ -320,18 +320,18 @@ class ScheduleBuilder {
         all += " for " + duration(fault.until_us - fault.from_us);
       }
     }
-    if (faults_.size() > kMostFaultsTold)
-      all += base::text("; and ", faults_.size() - kMostFaultsTold, " more");
+    if (faults_.size() > kMaxFaultsTold)
+      all += base::text("; and ", faults_.size() - kMaxFaultsTold, " more");
     return all;
   }
 
   void finish() {
     lab::Scenario& scenario = schedule_.scenario;
-    std::erase_if(faults_, [](const Fault& fault) { return fault.from_us > kMostPlayedUs; });
+    std::erase_if(faults_, [](const Fault& fault) { return fault.from_us > kMaxPlayedUs; });
     sort_by(faults_, &Fault::from_us);
     for (const Fault& fault : faults_) play(fault);
     TimeUs last_us =
-        std::max(std::min(clock_(history_.end_us()), kMostPlayedUs), schedule_.leads.back().from_us);
+        std::max(std::min(clock_(history_.end_us()), kMaxPlayedUs), schedule_.leads.back().from_us);
     for (const lab::Action& action : scenario.actions) last_us = std::max(last_us, action.at_us);
     scenario.duration_us = (last_us + 4 * timeout_us_ + kSecondUs) / 1000 * 1000;
     if (scenario.cluster.blocking_storage) {  // a leader without writes never waits for its disk

@@ -15,7 +15,7 @@ namespace raftarium::logs {
 
 namespace {
 
-constexpr std::size_t kMostRows = 10;
+constexpr std::size_t kMaxRows = 10;
 
 template <class Of>
 struct Column {
@@ -121,7 +121,7 @@ void write_groups(const History& history, std::ostream& out) {
   add_columns(table, stores, kStoreColumns);
   write_table(table, out);
   if (survey.troubled.empty()) return;
-  const auto worst = std::span(survey.troubled).first(std::min(kMostRows, survey.troubled.size()));
+  const auto worst = std::span(survey.troubled).first(std::min(kMaxRows, survey.troubled.size()));
   const auto until = [&](const GroupView& view) {
     return view.tally.open > 0 ? "the end" : when(history, view.until_us);
   };
@@ -131,8 +131,8 @@ void write_groups(const History& history, std::ostream& out) {
       column("until", worst, until)};
   add_columns(table, mapped(worst, &GroupView::tally), kTallyColumns);
   write_table(table, out);
-  if (survey.troubled.size() > kMostRows)
-    out << '\n' << survey.troubled.size() - kMostRows << " more had trouble; --json lists them all.\n";
+  if (survey.troubled.size() > kMaxRows)
+    out << '\n' << survey.troubled.size() - kMaxRows << " more had trouble; --json lists them all.\n";
 }
 
 std::string groups_as_json(const History& history) {

@@ -18,10 +18,10 @@ namespace {
 using Act = sim::Command::Kind;
 
 constexpr std::uint64_t kSeeds = 24;
-constexpr int kMostTrials = 240;           // for all seeds together
-constexpr int kTrialsForCauses = 40;       // further ones for the causes, after the leaders are right
-constexpr int kAttempts = 4;               // to get one leader
-constexpr std::size_t kMostCleanings = 4;  // passes that remove actions without effect
+constexpr int kMaxTrials = 240;           // for all seeds together
+constexpr int kTrialsForCauses = 40;      // further ones for the causes, after the leaders are right
+constexpr int kAttempts = 4;              // to get one leader
+constexpr std::size_t kMaxCleanings = 4;  // passes that remove actions without effect
 
 // Returns the leaders of a scenario, except for very short leader terms. Stops when they differ from `wanted`.
 std::vector<Lead> leads_of(const lab::Scenario& scenario, const std::vector<Lead>* wanted = nullptr) {
@@ -175,13 +175,13 @@ class Search {
   }
 
   const FaultSchedule& schedule_;
-  int trials_left_ = kMostTrials;
+  int trials_left_ = kMaxTrials;
 };
 
 // Removes actions that do not take place, and adds expectations about the leaders. Returns the leaders.
 MemberList finish(lab::Scenario& scenario) {
   sort_by(scenario.actions, &lab::Action::at_us);
-  for (std::size_t i = 0; i < kMostCleanings; ++i) {
+  for (std::size_t i = 0; i < kMaxCleanings; ++i) {
     const std::vector<lab::ActionOutcome> undone = lab::play(scenario, nullptr).undone;
     if (undone.empty()) break;
     for (auto outcome = undone.rbegin(); outcome != undone.rend(); ++outcome)
@@ -268,12 +268,12 @@ std::vector<std::string> in_words(const Account& account, const Reproduction& ma
                                                      : "a member without a log";
   };
   const auto course = [&](const MemberList& members, bool falls = false) -> std::string {
-    constexpr std::size_t kMostNamed = 12;
+    constexpr std::size_t kMaxNamed = 12;
     if (members.empty()) return "there is no leader";
     std::string all = who(members[0]) + (members.size() == 1 && !falls ? " leads all the time" : " leads");
-    for (std::size_t i = 1; i < members.size() && i < kMostNamed; ++i)
+    for (std::size_t i = 1; i < members.size() && i < kMaxNamed; ++i)
       all += ", then " + who(members[i]) + (members[i] == members[i - 1] ? " again" : "");
-    if (members.size() > kMostNamed) all += base::text(", then ", members.size() - kMostNamed, " more");
+    if (members.size() > kMaxNamed) all += base::text(", then ", members.size() - kMaxNamed, " more");
     return all;
   };
   const bool whole = made.wanted.size() == course_of(account).size();

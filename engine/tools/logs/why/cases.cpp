@@ -16,7 +16,7 @@ using Cases = std::vector<Case>;
 // A case is a burst of equal lines of one member about one peer.
 Cases line_cases(const History& history, const Chronicle&) {
   constexpr TimeUs kBurstUs = 90 * kSecondUs;  // between two lines of a burst, at most
-  constexpr std::size_t kMostBursts = 100;     // of equal lines; further lines join the last burst
+  constexpr std::size_t kMaxBursts = 100;      // of equal lines; further lines join the last burst
   struct Bursts {
     std::size_t last = 0;
     std::size_t count = 0;
@@ -27,7 +27,7 @@ Cases line_cases(const History& history, const Chronicle&) {
     if (event.kind >= Kind::Appended) continue;
     Bursts& bursts = known[{event.self, event.peer, event.kind, event.reason, event.sign}];
     const bool open = bursts.count > 0 && event.time_us - cases[bursts.last].fact.until_us <= kBurstUs;
-    if (open || bursts.count == kMostBursts) {
+    if (open || bursts.count == kMaxBursts) {
       cases[bursts.last].fact.join(fact_of(history, event));
     } else {
       bursts = {cases.size(), bursts.count + 1};
@@ -118,7 +118,7 @@ Cases leaderless_cases(const History& history, const Chronicle& chronicle) {
         add_member(fact.others, event.peer);
         fact.lines.insert(fact.lines.begin(), &event);
       }
-      fact.lines.resize(std::min(fact.lines.size(), kMostEvidence));
+      fact.lines.resize(std::min(fact.lines.size(), kMaxEvidence));
       cases.push_back({fact});
     }
   }

@@ -61,11 +61,11 @@ struct Outage {
   MemberList members = {};  // for Link, the pair with the longest outage
   TimeUs from_us = 0;       // approximately
   TimeUs until_us = 0;
-  Lines signs = {};          // at most kMostSigns
+  Lines signs = {};          // at most kMaxSigns
   bool came_back = false;    // before the end of the logs
   bool is_inferred = false;  // for Down: from_us is when others began to miss it
   bool was_asked = false;    // for Down: it was shut down and did not crash
-  static constexpr std::size_t kMostSigns = 6;
+  static constexpr std::size_t kMaxSigns = 6;
 
   const Event* first_sign() const { return signs.empty() ? nullptr : signs.front(); }
   // False if the process ended at an unknown time after from_us.

@@ -102,7 +102,7 @@ class Doctor {
     // The best line of the cause and that of its effect come first.
     facts.insert(facts.begin(), {principal, one.fact});
     principal.lines.clear();
-    for (std::size_t rank = 0; rank < kMostEvidence; ++rank) {
+    for (std::size_t rank = 0; rank < kMaxEvidence; ++rank) {
       for (const Fact& fact : facts) principal.prove(rank < fact.lines.size() ? fact.lines[rank] : nullptr);
     }
     return principal;

@@ -487,7 +487,7 @@ const NamedFact* fact_named(std::span<const NamedFact> facts, std::string_view n
 }  // namespace
 
 void Fact::prove(const Event* line) {
-  if (line != nullptr && !is_in(lines, line) && lines.size() < kMostEvidence) lines.push_back(line);
+  if (line != nullptr && !is_in(lines, line) && lines.size() < kMaxEvidence) lines.push_back(line);
 }
 
 void Fact::join(const Fact& more) {

@@ -15,7 +15,7 @@
 
 namespace raftarium::logs {
 
-inline constexpr std::size_t kMostEvidence = 6;      // lines per fact or finding
+inline constexpr std::size_t kMaxEvidence = 6;       // lines per fact or finding
 inline constexpr TimeUs kNearbyUs = 10 * kSecondUs;  // between a line and the trouble that it may explain
 
 // Empty lists, empty texts and 0 mean unknown.

@@ -14,7 +14,7 @@ using Bound = Fact::Bound;
 
 constexpr TimeUs kNoTimeToCommitUs = 10'000;  // a shorter leader term does not end a time without writes
 constexpr TimeUs kFreshUs = 60 * kSecondUs;   // a process has just started
-constexpr int kMostShortLeaderTerms =
+constexpr int kMaxShortLeaderTerms =
     100;  // that one time without writes spans, so that each fall takes constant time
 constexpr int kCalmTimeouts = 6;  // a follower misses its leader after two, if its timeout is the usual one
 
@@ -23,8 +23,8 @@ const LeaderTerm* successor(const Chronicle& chronicle, const LeaderTerm& leader
   const auto& all = chronicle.leader_terms;
   const TimeUs next_us = std::max(leader_term.until_us, leader_term.from_us + 1);
   const auto later = after_all(all, [&](const LeaderTerm& one) { return one.from_us < next_us; });
-  constexpr std::ptrdiff_t kMostAtOnce = 16;
-  for (auto other = later; other != all.begin() && later - other < kMostAtOnce;) {
+  constexpr std::ptrdiff_t kMaxAtOnce = 16;
+  for (auto other = later; other != all.begin() && later - other < kMaxAtOnce;) {
     --other;
     if (other->term > leader_term.term && other->until_us >= leader_term.until_us &&
         other->member != leader_term.member)
@@ -380,8 +380,7 @@ Answer no_writes(In in) {
     return one.ending != Ending::GoesOn && one.until_us - one.from_us < kNoTimeToCommitUs &&
            !one.by_others && successor(in.chronicle, one) > &one;
   };
-  for (int skipped = 0; skipped < kMostShortLeaderTerms && next != nullptr && is_too_short(*next);
-       ++skipped)
+  for (int skipped = 0; skipped < kMaxShortLeaderTerms && next != nullptr && is_too_short(*next); ++skipped)
     next = successor(in.chronicle, *next);
   Fact gap = last_commit(in);
   gap.until_us = next == nullptr ? in.history.end_us() : next->from_us;

@@ -15,7 +15,7 @@ namespace {
 using base::text;
 using sim::Property;
 
-constexpr std::size_t kMostCandidates = 4;  // how many candidates of a server in one term are kept
+constexpr std::size_t kMaxCandidates = 4;  // how many candidates of a server in one term are kept
 
 class Judge {
  public:
@@ -174,7 +174,7 @@ class Judge {
               text(name(voter), " votes in term ", event.term, " for ", whom(before), " and for ",
                    whom(given)));
     }
-    if (!any_of(votes, is_same) && votes.size() < kMostCandidates) votes.push_back(given);
+    if (!any_of(votes, is_same) && votes.size() < kMaxCandidates) votes.push_back(given);
   }
 
   void look_at_commit(const Event& event, Said& said) {

@@ -417,7 +417,7 @@ class Outages {
 
   static void add_sign(Outage& outage, const Silence& silence) {
     outage.came_back = outage.came_back || silence.met_again;
-    if (outage.signs.size() < Outage::kMostSigns) outage.signs.push_back(silence.sign);
+    if (outage.signs.size() < Outage::kMaxSigns) outage.signs.push_back(silence.sign);
   }
 
   // Connections may be refused only because the member is just starting or being added.

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kShownAlone = 10;
 constexpr std::size_t kShownWithFindings = 5;
-constexpr std::size_t kMostSummaryBytes = 240;
+constexpr std::size_t kMaxSummaryBytes = 240;
 constexpr TimeUs kLeadUpUs = 120 * kSecondUs;  // how long a cause may precede the trouble
 constexpr TimeUs kLastingUs =
     30 * kSecondUs;  // known errors that end sooner are usual while a cluster starts
@@ -67,7 +67,7 @@ void show_most_frequent(std::vector<const Template*>& all, std::size_t shown) {
 std::string summary_of_unexplained(const History& history, const Chronicle& chronicle,
                                    const Diagnosis& diagnosis) {
   const std::string& text = diagnosis.unexplained.front()->text;
-  const std::string_view quoted = base::beginning(text, kMostSummaryBytes);
+  const std::string_view quoted = base::beginning(text, kMaxSummaryBytes);
   const std::string count = count_unexplained(diagnosis);
   const bool is_one = diagnosis.errors + diagnosis.warnings <= 1;
   return base::text(

@@ -77,15 +77,15 @@ bool reads_by_lease(const sim::WorldConfig& cluster) {
 }
 
 void explain(lab::Scenario& scenario, const Failure& failure, const std::string& how_found) {
-  constexpr std::size_t kMostSaid = 400;
-  constexpr std::size_t kMostDescribed = 3000;
+  constexpr std::size_t kMaxSaid = 400;
+  constexpr std::size_t kMaxDescribed = 3000;
   const bool is_goal = failure.reason.kind == Reason::Kind::Goal;
   scenario.title = is_goal ? "The goal is met" : "Broken: " + describe(failure.reason);
-  scenario.description = at_most(failure.why, kMostDescribed) + ". " + how_found;
+  scenario.description = at_most(failure.why, kMaxDescribed) + ". " + how_found;
   scenario.expectations.clear();
   if (failure.expectation) scenario.expectations.push_back(*failure.expectation);
   scenario.moments = {
-      {failure.time_us, std::nullopt, scenario.title, at_most(failure.why + ".", kMostSaid)}};
+      {failure.time_us, std::nullopt, scenario.title, at_most(failure.why + ".", kMaxSaid)}};
 }
 
 }  // namespace raftarium::hunt

@@ -10,7 +10,7 @@ namespace raftarium::hunt {
 
 namespace {
 
-constexpr std::size_t kMostBytesOfWhat = 4096;
+constexpr std::size_t kMaxBytesOfWhat = 4096;
 constexpr std::uint64_t kLargestExactNumber = (std::uint64_t{1} << 53U) - 1;  // in every JSON reader
 
 std::string job_of(const Shards& shards) {
@@ -55,7 +55,7 @@ json::Json fields_of(const Shards& shards) {
 }
 
 Shards read_shards(json::FieldReader& reader, const json::Json& root) {
-  Shards read{reader.text(root, "", "what", kMostBytesOfWhat, true),
+  Shards read{reader.text(root, "", "what", kMaxBytesOfWhat, true),
               read_count(reader, root, "", "first_seed", kLargestExactNumber),
               read_count(reader, root, "", "last_seed", kLargestExactNumber),
               read_count(reader, root, "", "of_shards", kMaxShards)};

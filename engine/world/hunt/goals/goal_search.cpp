@@ -151,7 +151,7 @@ class GoalSearch {
 
   // The story's sentence for each action that matters.
   std::vector<lab::NamedMoment> moments_of(const Find& find) const {
-    constexpr std::size_t kMostSaid = 400;
+    constexpr std::size_t kMaxSaid = 400;
     lab::Scenario whole = opening_;
     whole.actions.insert(whole.actions.end(), find.actions.begin(), find.actions.end());
     const lab::Journal journal = lab::journal_of(whole);
@@ -164,24 +164,24 @@ class GoalSearch {
       const std::string said =
           lines.empty() ? sim::describe(action.command, run.world().config().names) : lines.front().what;
       moments.push_back({action.at_us, std::nullopt, "Action",
-                         at_most(base::seconds(action.at_us) + ": " + said, kMostSaid)});
+                         at_most(base::seconds(action.at_us) + ": " + said, kMaxSaid)});
     }
     return moments;
   }
 
   lab::Scenario as_scenario(const Find& find) const {
-    constexpr std::size_t kMostInTitle = 60;
-    constexpr std::size_t kMostDescribed = 3000;
+    constexpr std::size_t kMaxInTitle = 60;
+    constexpr std::size_t kMaxDescribed = 3000;
     const Failure& failure = find.failure;
     lab::Scenario found;
     found.cluster = opening_.cluster;
-    found.title = at_most(goal_.target.goal ? goal_.what : describe(failure.reason), kMostInTitle);
+    found.title = at_most(goal_.target.goal ? goal_.what : describe(failure.reason), kMaxInTitle);
     found.duration_us = failure.time_us;
     found.actions = find.actions;
     found.moments = moments_of(find);
     std::string& says = found.description;
     says = base::text("At ", base::seconds(failure.time_us), ", ",
-                      at_most(goal_.target.goal ? goal_.what : failure.why, kMostDescribed), ".");
+                      at_most(goal_.target.goal ? goal_.what : failure.why, kMaxDescribed), ".");
     if (!goal_.note.empty()) says += " " + goal_.note;
     if (find.actions.empty()) says += " That needs no further action.";
     if (find.is_explored)

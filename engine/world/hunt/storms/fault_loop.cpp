@@ -32,7 +32,7 @@ std::vector<const FaultGenerator*> choose_generators(FaultInjector& injector, un
 }  // namespace
 
 std::uint32_t run_faults(FaultInjector& injector, const FaultPlan& plan) {
-  constexpr std::uint32_t kMostIdle = 8;  // generators in a row that find nothing to do
+  constexpr std::uint32_t kMaxIdle = 8;  // generators in a row that find nothing to do
   const FaultTarget& target = injector.target();
   const std::vector<const FaultGenerator*> chosen = choose_generators(injector, plan.areas);
   const sim::TimeUs pause_us = injector.timeout_us() / 3 << injector.below(4);
@@ -49,7 +49,7 @@ std::uint32_t run_faults(FaultInjector& injector, const FaultPlan& plan) {
     bool is_fault = false;
     injector.with_stream(generator.name,
                          [&] { is_fault = generator.inject(injector) && generator.area != kClients; });
-    if (!is_fault && owed > 0 && ++idle >= kMostIdle) {
+    if (!is_fault && owed > 0 && ++idle >= kMaxIdle) {
       is_fault = injector.act({.kind = sim::Command::Kind::Isolate, .node = injector.any()},
                               {.kind = sim::Command::Kind::HealAll});
     }

@@ -16,10 +16,10 @@ thread_local std::optional<std::uint64_t> playing;
 void play_storms(const StormPlan& plan, const Seeds& seeds, std::size_t jobs,
                  base::FunctionRef<bool(std::uint64_t seed, const Storm&)> take) {
   // Batches begin small, so that an early failure is told early.
-  constexpr std::uint64_t kMostForAJob = 32;
+  constexpr std::uint64_t kMaxForAJob = 32;
   std::vector<Storm> batch;
   for (std::uint64_t done = 0; done < seeds.count(); done += batch.size()) {
-    const std::uint64_t wanted = std::clamp<std::uint64_t>(done, jobs, jobs * kMostForAJob);
+    const std::uint64_t wanted = std::clamp<std::uint64_t>(done, jobs, jobs * kMaxForAJob);
     batch.assign(static_cast<std::size_t>(std::min(wanted, seeds.count() - done)), {});
     in_parallel(batch.size(), jobs, [&](std::size_t i) {
       playing = seeds.at(done + i);

@@ -32,11 +32,11 @@ sim::TimeUs slack_us(const sim::World& world) {
 }
 
 // The random parts of latencies and syncs are at most five times their mean (sim::exponential).
-constexpr sim::TimeUs kMostMeans = 5;
+constexpr sim::TimeUs kMaxMeans = 5;
 
 // A tail has no useful limit, so progress is not judged behind one.
 sim::TimeUs longest_us(sim::TimeUs min_us, sim::TimeUs mean_us, const sim::Tail& tail) {
-  if (!tail.is_set()) return min_us + kMostMeans * mean_us;
+  if (!tail.is_set()) return min_us + kMaxMeans * mean_us;
   return tail.p99_us == tail.median_us ? tail.median_us : sim::kMaxTailUs;
 }
 

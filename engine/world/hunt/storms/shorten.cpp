@@ -31,7 +31,7 @@ class Shortener {
   Shortened run() {
     attempt(best_.scenario);
     for (const std::uint64_t seeds : {1U, 4U, 16U, 64U}) {
-      if (is_fixed() && seeds > kMostShifts) break;
+      if (is_fixed() && seeds > kMaxShifts) break;
       seeds_ = seeds;
       while (round()) {
       }
@@ -92,7 +92,7 @@ class Shortener {
       for (sim::WorldConfig& own : candidate.cluster.own) own.seed = last_seed_;
       return true;
     }
-    const sim::TimeUs by_us = timeout_us_ / (4 * static_cast<sim::TimeUs>(kMostShifts)) / kMsUs * kMsUs;
+    const sim::TimeUs by_us = timeout_us_ / (4 * static_cast<sim::TimeUs>(kMaxShifts)) / kMsUs * kMsUs;
     if (candidate.actions.size() <= first() || by_us == 0 || end_us + by_us > lab::kMaxDurationUs)
       return false;
     move_earlier(candidate, first(), -by_us);
@@ -219,7 +219,7 @@ class Shortener {
     }
   }
 
-  static constexpr std::uint64_t kMostShifts = 16;
+  static constexpr std::uint64_t kMaxShifts = 16;
   static constexpr std::uint64_t kStepsOfAStart = 1000;  // making a world costs about as much
 
   ShortenOptions options_;

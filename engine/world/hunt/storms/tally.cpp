@@ -16,7 +16,7 @@ namespace {
 
 constexpr int kTallyVersion = 1;
 constexpr std::int64_t kUnnamedDefaultVersion = 6;  // of shards without "default_version"
-constexpr std::size_t kMostText = 4096;
+constexpr std::size_t kMaxText = 4096;
 
 // Returns true if the reason is new.
 bool add_finding(std::vector<Finding>& findings, const Finding& found) {
@@ -58,7 +58,7 @@ class TallyReader {
     name_version(tally.what,
                  fields_.integer(root, "", "default_version", 1, 1000).value_or(kUnnamedDefaultVersion));
     tally.storms = number(root, "", "storms");
-    const auto digest = base::parse_hex(fields_.text(root, "", "digest", kMostText, true));
+    const auto digest = base::parse_hex(fields_.text(root, "", "digest", kMaxText, true));
     if (!digest) fields_.complain("digest", "expected 16 hexadecimal digits");
     tally.digest = digest.value_or(0);
     for (const CoveragePart& part : kCoverageParts) {
@@ -84,16 +84,16 @@ class TallyReader {
   }
 
   void read_findings(const json::Json& root, Tally& tally) {
-    constexpr std::size_t kMostReasons = 100;
-    const json::Json* findings = fields_.array(root, "", "findings", kMostReasons);
+    constexpr std::size_t kMaxReasons = 100;
+    const json::Json* findings = fields_.array(root, "", "findings", kMaxReasons);
     for (std::size_t i = 0; findings != nullptr && i < findings->size(); ++i) {
       const json::Json& one = (*findings)[i];
       const std::string path = json::FieldReader::item("findings", i);
       if (!fields_.is_object(one, path, {"reason", "storms", "seed", "why", "file"})) continue;
       add_finding(tally.findings,
-                  {fields_.text(one, path, "reason", kMostText, true), number(one, path, "storms"),
-                   number(one, path, "seed"), fields_.text(one, path, "why", kMostText, true),
-                   fields_.text(one, path, "file", kMostText, false)});
+                  {fields_.text(one, path, "reason", kMaxText, true), number(one, path, "storms"),
+                   number(one, path, "seed"), fields_.text(one, path, "why", kMaxText, true),
+                   fields_.text(one, path, "file", kMaxText, false)});
     }
   }
 
@@ -110,7 +110,7 @@ bool Tally::add(std::uint64_t seed, const Storm& storm) {
   coverage.add(storm.coverage);
   if (!storm.failure) return false;
   return add_finding(
-      findings, {describe(storm.failure->reason), 1, seed, storm.failure->why.substr(0, kMostText / 2)});
+      findings, {describe(storm.failure->reason), 1, seed, storm.failure->why.substr(0, kMaxText / 2)});
 }
 
 base::Status Tally::join(const Tally& other) {

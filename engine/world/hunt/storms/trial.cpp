@@ -154,10 +154,10 @@ void Trial::judge_progress(sim::TimeUs end_us) {
 // The checkers use the logs as their witness. This search is a second opinion that knows only what the clients saw. It
 // gives up early, because many unanswered writes would make it take longer than the storm.
 void Trial::judge_histories() {
-  constexpr std::uint64_t kMostStates = 2000;
+  constexpr std::uint64_t kMaxStates = 2000;
   const Reason reason{Reason::Kind::Violation, sim::Property::Linearizability};
   if (!blank_.empty() || !target_.wants(reason) || !world().violations().empty()) return;
-  const auto verdict = sim::check_linearizability(sim::history_of(world().requests()), kMostStates);
+  const auto verdict = sim::check_linearizability(sim::history_of(world().requests()), kMaxStates);
   searched_ = verdict.kind != sim::LinearizabilityVerdict::Kind::Unknown;
   if (verdict.kind == sim::LinearizabilityVerdict::Kind::Broken)
     fail({reason, world().now_us(), verdict.why});

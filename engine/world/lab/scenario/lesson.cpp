@@ -119,7 +119,7 @@ std::vector<std::string> read_step_settings(json::FieldReader& reader, const jso
   json::Words known;
   for (const SettingInfo& info : setting_infos()) known.push_back(info.name);
   std::vector<std::string> all;
-  const json::Json* names = reader.array(root, "", "settings", kMostNamedSettings);
+  const json::Json* names = reader.array(root, "", "settings", kMaxNamedSettings);
   for (std::size_t i = 0; names != nullptr && i < names->size(); ++i) {
     if (const auto which = reader.choice((*names)[i], json::FieldReader::item("settings", i), known))
       all.push_back(known[*which]);

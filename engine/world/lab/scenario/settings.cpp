@@ -145,7 +145,7 @@ base::Status set_list(const SettingInfo& info, std::string_view text, sim::World
 }
 
 base::Status set_logs(std::string_view text, sim::WorldConfig& cluster) {
-  constexpr std::int64_t kMostTerm = 1'000'000'000;
+  constexpr std::int64_t kMaxTerm = 1'000'000'000;
   cluster.logs.clear();
   cluster.terms.clear();  // they belonged to the former logs
   if (text.empty() || text == "none") return {};
@@ -155,8 +155,8 @@ base::Status set_logs(std::string_view text, sim::WorldConfig& cluster) {
     cluster.logs.emplace_back();
     for (const std::string& word : base::words_in(terms)) {
       const auto term = scaled_integer(word, 0);
-      if (!term || *term < 1 || *term > kMostTerm)
-        return not_as_expected(base::text("a term from 1 to ", kMostTerm), word);
+      if (!term || *term < 1 || *term > kMaxTerm)
+        return not_as_expected(base::text("a term from 1 to ", kMaxTerm), word);
       cluster.logs.back().emplace_back(static_cast<std::uint64_t>(*term));
     }
   }

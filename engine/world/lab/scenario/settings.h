@@ -47,7 +47,7 @@ const std::vector<SettingInfo>& setting_infos();
 const SettingInfo* setting_named(std::string_view name);
 
 // A figure or a lesson may offer its reader this many settings.
-inline constexpr std::size_t kMostNamedSettings = 4;
+inline constexpr std::size_t kMaxNamedSettings = 4;
 
 struct SettingChange {
   std::string name;

@@ -115,8 +115,8 @@ constexpr SettingWords kSettingWords[] = {
      "break rule"},
 };
 
-constexpr std::int64_t kMostSeed = (std::int64_t{1} << 53) - 1;
-constexpr std::int64_t kMostTimerUs = kMaxDurationUs;
+constexpr std::int64_t kMaxSeedSetting = (std::int64_t{1} << 53) - 1;
+constexpr std::int64_t kMaxTimerSettingUs = kMaxDurationUs;
 
 // `name` is the field's own, or its spelling with a unit.
 SettingInfo info_of(const sim::Setting& field, const std::string& name) {
@@ -145,8 +145,11 @@ std::vector<SettingInfo> unworded_settings() {
   for (std::size_t i = 0; i < raft::kBugCount; ++i)
     bugs.emplace_back(raft::describe(static_cast<raft::Bug>(i)));
   const auto timer = [](const char* name, SettingKind kind) {
-    return SettingInfo{
-        .name = name, .kind = kind, .least = sim::kMinTickUs, .most = kMostTimerUs, .per_server = true};
+    return SettingInfo{.name = name,
+                       .kind = kind,
+                       .least = sim::kMinTickUs,
+                       .most = kMaxTimerSettingUs,
+                       .per_server = true};
   };
   std::vector<SettingInfo> all{
       {.name = "learners", .kind = SettingKind::Servers},
@@ -155,7 +158,7 @@ std::vector<SettingInfo> unworded_settings() {
       {.name = kSitesField, .kind = SettingKind::Sites},
       {.name = kRoundTripsField, .kind = SettingKind::Sites, .most = sim::kMaxLatencyUs},
       {.name = kClientSiteField, .kind = SettingKind::Sites},
-      {.name = "seed", .most = kMostSeed},
+      {.name = "seed", .most = kMaxSeedSetting},
       {.name = "latency", .kind = SettingKind::Time, .most = sim::kMaxLatencyUs},
       {.name = "bugs", .kind = SettingKind::Words, .choices = std::move(bugs)},
       timer(kElectionTimeoutField, SettingKind::TimeRange),

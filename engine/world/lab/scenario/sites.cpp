@@ -31,7 +31,7 @@ constexpr std::array<Region, 12> kRegions{{
     {"sydney", "Sydney", {265, 265, 260, 263, 199, 178, 145, 297, 151, 96, 103}},  // Australia East
 }};
 
-constexpr std::size_t kMostSiteBytes = 32;
+constexpr std::size_t kMaxSiteBytes = 32;
 
 // Returns kRegions.size() if there is none.
 std::size_t region_named(std::string_view name) {
@@ -52,16 +52,16 @@ std::string site_name_of(std::string_view given) {
 }
 
 std::string quoted_site(std::string_view name) {
-  return base::text('"', base::printable(base::beginning(name, 2 * kMostSiteBytes)), '"');
+  return base::text('"', base::printable(base::beginning(name, 2 * kMaxSiteBytes)), '"');
 }
 
 base::Result<std::size_t> add_site(const char* field, std::string_view given,
                                    std::vector<std::string>& names) {
   const std::string name = site_name_of(given);
   const auto is_allowed = [](char c) { return sim::is_name_byte(c) && c != '/' && c != ':'; };
-  if (name.empty() || name.size() > kMostSiteBytes || !std::all_of(name.begin(), name.end(), is_allowed) ||
+  if (name.empty() || name.size() > kMaxSiteBytes || !std::all_of(name.begin(), name.end(), is_allowed) ||
       base::printable(name) != name) {
-    return base::Error{base::text(field, ": expected a name of up to ", kMostSiteBytes,
+    return base::Error{base::text(field, ": expected a name of up to ", kMaxSiteBytes,
                                   " letters, digits and - _ . , got ", quoted_site(given))};
   }
   const auto at = static_cast<std::size_t>(std::find(names.begin(), names.end(), name) - names.begin());

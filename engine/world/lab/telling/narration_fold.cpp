@@ -83,7 +83,7 @@ void StoryFold::begin_section(bool is_summary) {
 void StoryFold::add_turn(const StoryLine& line) {
   const bool is_new = is_live_ || turns_.insert(pattern_of(line, true)).second;
   familiar_turns_ = is_new ? 0 : familiar_turns_ + 1;
-  if (familiar_turns_ <= kMostFamiliarTurns) {
+  if (familiar_turns_ <= kMaxFamiliarTurns) {
     lines_.push_back(line);
     return begin_section(false);
   }

@@ -17,14 +17,14 @@ namespace raftarium::lab {
 // alike after kInFull of those, or after twice as many of its kind.
 //
 // No line joins one from before a turning point (StoryLine::turns), because its cause is a different one. But turning
-// points can repeat too, as when leaders come and go for ever. After kMostFamiliarTurns in a row that are like earlier
+// points can repeat too, as when leaders come and go for ever. After kMaxFamiliarTurns in a row that are like earlier
 // ones, a line announces a summary, in which all lines that are alike become one. A new turning point ends it.
 //
 // So the length of a story depends on how many different things happen, not on how often they do.
 class StoryFold {
  public:
   static constexpr std::size_t kInFull = 3;
-  static constexpr std::size_t kMostFamiliarTurns = 40;
+  static constexpr std::size_t kMaxFamiliarTurns = 40;
   static constexpr std::size_t kReach = 16;
   using Tell = std::function<void(const StoryLine&)>;
 

@@ -45,10 +45,10 @@ std::string about_read_index(const sim::World& world, const sim::Request& read) 
 // The newest write of the read's key that had been acknowledged when the read was sent, or null. The search is
 // bounded, so that a run with many stale reads takes linear time.
 const sim::Request* write_before(const sim::World& world, const sim::Request& read) {
-  constexpr std::size_t kMostSearched = 500;
+  constexpr std::size_t kMaxSearched = 500;
   const auto before = static_cast<std::size_t>(read.id - 1);
   const sim::Request* newest = nullptr;
-  for (std::size_t at = before > kMostSearched ? before - kMostSearched : 0; at < before; ++at) {
+  for (std::size_t at = before > kMaxSearched ? before - kMaxSearched : 0; at < before; ++at) {
     const sim::Request& request = world.requests()[at];
     const bool counts = !request.is_read() && request.state == sim::RequestState::Committed &&
                         request.succeeded && request.done_us <= read.sent_us && request.key() == read.key();

@@ -22,7 +22,7 @@ using RaftKind = raft::Event::Kind;
 using Nodes = std::vector<NodeId>;
 
 // Shorter waits are ordinary latency.
-constexpr sim::TimeUs kLeastShortUs = 500'000;
+constexpr sim::TimeUs kMinShortUs = 500'000;
 
 // How long a wait lasts before it is told: twice the longest election timeout that the quickest member can draw, and
 // the same for the slowest.
@@ -32,11 +32,11 @@ struct Patience {
 };
 
 Patience patience_of(const sim::WorldConfig& cluster) {
-  constexpr sim::TimeUs kLeastLongUs = 100'000;
-  Patience patience{std::numeric_limits<sim::TimeUs>::max(), kLeastLongUs};
+  constexpr sim::TimeUs kMinLongUs = 100'000;
+  Patience patience{std::numeric_limits<sim::TimeUs>::max(), kMinLongUs};
   for (std::size_t i = 1; i <= cluster.members; ++i) {
     const sim::TimeUs own_us = 2 * cluster.of(NodeId(i)).longest_election_us();
-    patience.short_us = std::min(patience.short_us, std::max(own_us, kLeastShortUs));
+    patience.short_us = std::min(patience.short_us, std::max(own_us, kMinShortUs));
     patience.long_us = std::max(patience.long_us, own_us);
   }
   if (2 * patience.short_us > patience.long_us) patience.short_us = patience.long_us;
@@ -410,7 +410,7 @@ std::optional<StoryLine> Waits::about_request(const sim::World& world, const sim
   if (event.kind != sim::Event::Kind::RequestTimedOut || leader_ == raft::kNone) return std::nullopt;
   const sim::Request& request = world.requests()[event.request - 1];
   const sim::TimeUs waited_us = world.now_us() - request.sent_us;
-  if (waited_us <= kLeastShortUs) return std::nullopt;
+  if (waited_us <= kMinShortUs) return std::nullopt;
   Obstacles obstacles;
   const auto add = [&](NodeId node) {
     const auto obstacle = obstacle_to_request(world, leader_, node);

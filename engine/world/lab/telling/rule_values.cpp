@@ -35,10 +35,10 @@ std::string placeholder_value(std::string_view key, const raft::Decision& decisi
     case 'q':
       return std::to_string(decision.voters / 2 + 1) + " of " + std::to_string(decision.voters);
     case 'c': {
-      constexpr std::size_t kMostNames = 3;
+      constexpr std::size_t kMaxNames = 3;
       if (decision.counted.empty()) return "none";
       std::string names = decision.counted.size() > decision.voters / 2 ? "" : "only ";
-      if (decision.counted.size() > kMostNames)
+      if (decision.counted.size() > kMaxNames)
         return names + std::to_string(decision.counted.size()) + " servers";
       for (const raft::NodeId node : decision.counted)
         names += (node == decision.counted.front() ? "" : ", ") + name(node);

@@ -13,8 +13,8 @@
 namespace raftarium::lab {
 namespace {
 
-constexpr std::int64_t kMostEvents = std::int64_t{1} << 53;
-constexpr std::size_t kMostName = 200;
+constexpr std::int64_t kMaxEvents = std::int64_t{1} << 53;
+constexpr std::size_t kMaxName = 200;
 
 // Writes the acts like the actions of a recording.
 json::Json acts_json(const Scenario& scenario, const Journal& acts) {
@@ -32,14 +32,14 @@ void read_lesson(json::FieldReader& fields, const json::Json& root, KeptSession&
   const auto found = root.find("lesson");
   if (found == root.end()) return;
   if (!fields.is_object(*found, "lesson", {"name", "at", "begins"})) return;
-  session.lesson.name = fields.text(*found, "lesson", "name", kMostName, true);
-  const json::Json* begins = fields.array(*found, "lesson", "begins", kMostKeptBranches);
+  session.lesson.name = fields.text(*found, "lesson", "name", kMaxName, true);
+  const json::Json* begins = fields.array(*found, "lesson", "begins", kMaxKeptBranches);
   for (std::size_t i = 0; begins != nullptr && i < begins->size(); ++i) {
     const std::string path = json::FieldReader::item("lesson.begins", i);
     if (!fields.is_object((*begins)[i], path, {"branch", "event"})) return;
     const auto last = static_cast<std::int64_t>(session.branches.all.size()) - 1;
     const auto branch = fields.integer((*begins)[i], path, "branch", 0, last);
-    const auto event = fields.integer((*begins)[i], path, "event", 0, kMostEvents);
+    const auto event = fields.integer((*begins)[i], path, "event", 0, kMaxEvents);
     session.lesson.begins.push_back(
         {static_cast<std::size_t>(branch.value_or(0)), static_cast<std::uint64_t>(event.value_or(0))});
   }
@@ -91,10 +91,10 @@ void read_branch(json::FieldReader& fields, const json::Json& value, KeptSession
   const std::int64_t before = number == 0 ? 0 : static_cast<std::int64_t>(number) - 1;
   branch.id = static_cast<std::uint32_t>(number);
   branch.parent = static_cast<std::size_t>(fields.integer(value, path, "parent", 0, before).value_or(0));
-  branch.name = fields.text(value, path, "name", kMostName, true);
+  branch.name = fields.text(value, path, "name", kMaxName, true);
   branch.end_us = fields.time(value, path, "end", kMaxDurationUs).value_or(0);
   branch.end_event =
-      static_cast<std::uint64_t>(fields.integer(value, path, "end_event", 0, kMostEvents).value_or(0));
+      static_cast<std::uint64_t>(fields.integer(value, path, "end_event", 0, kMaxEvents).value_or(0));
   if (number > 0 && value.contains("scenario"))
     branch.scenario = read_nested_scenario(fields, value["scenario"], path + ".scenario", session.name);
   branch.acts = read_acts(fields, value, path, grown_cluster(session, number));
@@ -157,11 +157,11 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
     return fields.error();
   KeptSession session;
   fields.integer(root, "", "session", 1, kKeptVersion);
-  session.name = fields.text(root, "", "name", kMostName, true);
+  session.name = fields.text(root, "", "name", kMaxName, true);
   session.built_in = fields.truth(root, "", "built_in").value_or(false);
   session.playing = fields.truth(root, "", "playing").value_or(false);
 
-  const json::Json* all = fields.array(root, "", "branches", kMostKeptBranches);
+  const json::Json* all = fields.array(root, "", "branches", kMaxKeptBranches);
   if (all == nullptr || all->empty() || !root.contains("scenario") || !root["scenario"].is_object()) {
     fields.complain("", "expected a scenario and its branches");
     return fields.error();
@@ -176,11 +176,10 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   const auto last = static_cast<std::int64_t>(branches.all.size()) - 1;
   branches.at = static_cast<std::size_t>(fields.integer(root, "", "at", 0, last).value_or(0));
   branches.time_us = fields.time(root, "", "time", kMaxDurationUs).value_or(0);
-  branches.event =
-      static_cast<std::uint64_t>(fields.integer(root, "", "event", 0, kMostEvents).value_or(0));
+  branches.event = static_cast<std::uint64_t>(fields.integer(root, "", "event", 0, kMaxEvents).value_or(0));
   branches.digest = base::parse_hex(fields.text(root, "", "digest", 16, true)).value_or(0);
   read_lesson(fields, root, session);
-  session.exercise = fields.text(root, "", "exercise", kMostName, false);
+  session.exercise = fields.text(root, "", "exercise", kMaxName, false);
   session.brings = fields.text(root, "", "brings", kMaxLinkBytes + 3, false);
   if (fields.complaints() > 0) return fields.error();
   return session;

@@ -15,7 +15,7 @@
 namespace raftarium::lab {
 
 inline constexpr int kKeptVersion = 1;
-inline constexpr std::size_t kMostKeptBranches = 500;
+inline constexpr std::size_t kMaxKeptBranches = 500;
 
 // The parts of a timeline that cannot be computed again: what was done on each branch, and the current position.
 struct KeptBranches {
