@@ -9,18 +9,18 @@
 #include "cli/hunts.h"
 #include "hunt/explore/explore.h"
 #include "hunt/explore/table.h"
-#include "hunt/storms/storm.h"
+#include "hunt/random_runs/random_run.h"
 
 namespace raftarium::bench {
 namespace {
 
 // The rival is a bare world with all checkers, as in `bench world`, that gets the same actions.
-void measure_storms(Report& report, const std::string& metric, const char* profile, std::uint64_t runs,
-                    double goal) {
+void measure_random_runs(Report& report, const std::string& metric, const char* profile, std::uint64_t runs,
+                         double goal) {
   if (!report.wants(metric)) return;
-  const hunt::StormPlan plan{hunt::profile_named(profile)};
-  std::vector<hunt::Storm> storms(runs);
-  for (std::uint64_t i = 0; i < runs; ++i) storms[i] = hunt::play_storm(plan, i + 1);
+  const hunt::RandomRunPlan plan{hunt::profile_named(profile)};
+  std::vector<hunt::RandomRun> random_runs(runs);
+  for (std::uint64_t i = 0; i < runs; ++i) random_runs[i] = hunt::play_random_run(plan, i + 1);
   cli::FuzzRequest request;
   request.profile = profile;
   request.options.jobs = 1;
@@ -34,11 +34,12 @@ void measure_storms(Report& report, const std::string& metric, const char* profi
   };
   const auto bare = [&] {
     const double began = cpu_seconds();
-    for (const hunt::Storm& storm : storms) {
-      sim::World world = sim::World::create(storm.scenario.cluster).value();
-      for (const lab::Action& action : storm.scenario.actions) world.schedule(action.at_us, action.command);
-      world.run_until(storm.scenario.duration_us - 1);
-      CHECK(world.digest() == storm.digest, "the world has played something else");
+    for (const hunt::RandomRun& random_run : random_runs) {
+      sim::World world = sim::World::create(random_run.scenario.cluster).value();
+      for (const lab::Action& action : random_run.scenario.actions)
+        world.schedule(action.at_us, action.command);
+      world.run_until(random_run.scenario.duration_us - 1);
+      CHECK(world.digest() == random_run.digest, "the world has played something else");
     }
     return static_cast<double>(runs) * 60 / (cpu_seconds() - began);
   };
@@ -83,8 +84,8 @@ int main(int argc, char** argv) {
   const auto options = parse_options(argc, argv);
   if (!options) return 2;
   Report report("hunt", *options);
-  measure_storms(report, "swarm runs", "swarm", 500, 3000);
-  measure_storms(report, "storms", "storm", 100, 750);
+  measure_random_runs(report, "swarm runs", "swarm", 500, 3000);
+  measure_random_runs(report, "storms", "storm", 100, 750);
   measure_exploration(report);
   return report.finish();
 }

@@ -52,8 +52,9 @@ Hunted hunt_bug(raft::Bug bug, const BugsRequest& request, ProgressLine& progres
   Hunted hunted{hunt::find_by_direction(bug)};
   if (request.seconds > 0) {
     const Stopwatch watch(request.seconds);
-    hunted.seeds = hunt::find_by_seeds(bug, jobs, [&](std::uint64_t storms) {
-      if (progress.is_due()) progress.show(base::text(raft::describe(bug), ": ", grouped(storms), " runs"));
+    hunted.seeds = hunt::find_by_seeds(bug, jobs, [&](std::uint64_t random_runs) {
+      if (progress.is_due())
+        progress.show(base::text(raft::describe(bug), ": ", grouped(random_runs), " runs"));
       return !watch.is_over();
     });
     hunted.seeds_ms = watch.elapsed_ms();
@@ -67,7 +68,7 @@ Hunted hunt_bug(raft::Bug bug, const BugsRequest& request, ProgressLine& progres
 
 json::Json hunted_json(raft::Bug bug, const Hunted& hunted) {
   json::Json seeds{{"found", hunted.seeds.failure.has_value()},
-                   {"storms", hunted.seeds.storms},
+                   {"storms", hunted.seeds.random_runs},
                    {"ms", hunted.seeds_ms}};
   if (hunted.seeds.failure) {
     seeds.update({{"profile", hunted.seeds.profile->name},
@@ -90,7 +91,8 @@ json::Json hunted_json(raft::Bug bug, const Hunted& hunted) {
 
 std::string hunted_line(raft::Bug bug, const Hunted& hunted) {
   const hunt::BySeeds& seeds = hunted.seeds;
-  std::string by_seeds = seeds.storms == 0 ? "not tried" : "NO, " + grouped(seeds.storms) + " runs";
+  std::string by_seeds =
+      seeds.random_runs == 0 ? "not tried" : "NO, " + grouped(seeds.random_runs) + " runs";
   if (seeds.failure)
     by_seeds = base::text(seeds.profile->name, " ", seeds.seed, ", ", tenths(hunted.seeds_ms));
   const std::string states =

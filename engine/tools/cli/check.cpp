@@ -1,4 +1,4 @@
-// `raftarium check`: plays scenarios and storms with a foreign program, and prints the verdict.
+// `raftarium check`: plays scenarios and random runs with a foreign program, and prints the verdict.
 
 #include <filesystem>
 #include <memory>
@@ -25,7 +25,7 @@ namespace raftarium::cli {
 
 namespace {
 
-constexpr std::uint64_t kUsualStorms = 20;
+constexpr std::uint64_t kUsualRandomRuns = 20;
 
 class Checking {
  public:
@@ -48,7 +48,7 @@ class Checking {
     if (stage_ && !seeds_) {
       if (auto failed = play_stage()) return conclude(*failed);
     }
-    return play_storms();
+    return play_random_runs();
   }
 
  private:
@@ -162,14 +162,14 @@ class Checking {
     return first;
   }
 
-  int play_storms() {
-    const std::uint64_t usual = plan_.real_time ? 1 : stage_ ? check::kStageStorms : kUsualStorms;
+  int play_random_runs() {
+    const std::uint64_t usual = plan_.real_time ? 1 : stage_ ? check::kStageRandomRuns : kUsualRandomRuns;
     const std::pair<std::uint64_t, std::uint64_t> seeds = seeds_.value_or(std::pair(1, usual));
     say(base::text("Profile ", plan_.profile.name, seeds.first == seeds.second ? ", seed " : ", seeds ",
                    seeds.first, seeds.first == seeds.second ? "" : base::text("..", seeds.second), ", in ",
                    plan_.real_time ? "real" : "virtual", " time.\n"));
     check::Played played = search(seeds.second - seeds.first + 1, [&](std::uint64_t number) {
-      return check::play_storm(setup_, plan_, seeds.first + number);
+      return check::play_random_run(setup_, plan_, seeds.first + number);
     });
     if (!played.error.empty() || !played.recording.finding) return conclude(played);
     failed_seed_ = played.recording.scenario.cluster.seed;
@@ -195,7 +195,7 @@ class Checking {
     if (plan_.real_time || request_.shorten_seconds == 0 || takes_long) return played;
     // The first seed may repeat although this one does not. Shrinking would then follow chance.
     if (searched_.difference.empty() && searched_.passed > 0) {
-      const check::Played second = check::play_storm(setup_, plan_, *failed_seed_);
+      const check::Played second = check::play_random_run(setup_, plan_, *failed_seed_);
       if (second.error.empty())
         searched_.difference = check::difference_between(played.recording, second.recording);
     }
@@ -217,12 +217,13 @@ class Checking {
   }
 
   // The command that plays `what` again.
-  std::string again(const std::string& what, bool is_storm) const {
+  std::string again(const std::string& what, bool is_random_run) const {
     std::string line = "raftarium check " + what;
     if (stage_) line += " --stage " + request_.stage;
-    if (is_storm && !request_.profile.empty()) line += " --profile " + request_.profile;
-    if (is_storm && request_.servers != 0) line += base::text(" --servers ", request_.servers);
-    if (is_storm && request_.election_ms != 0) line += base::text(" --election-ms ", request_.election_ms);
+    if (is_random_run && !request_.profile.empty()) line += " --profile " + request_.profile;
+    if (is_random_run && request_.servers != 0) line += base::text(" --servers ", request_.servers);
+    if (is_random_run && request_.election_ms != 0)
+      line += base::text(" --election-ms ", request_.election_ms);
     return line + (has_lab() ? " " : " -- ") + setup_.program.command_line();
   }
 
@@ -328,7 +329,7 @@ class Checking {
   Interruption interruption_;
   std::unique_ptr<check::Scratch> solution_folder_;
   check::Setup setup_;
-  check::StormPlan plan_;
+  check::RandomRunPlan plan_;
   std::optional<check::Stage> stage_;
   std::optional<std::pair<std::uint64_t, std::uint64_t>> seeds_;
   check::Searched searched_;

@@ -1,6 +1,6 @@
-// `raftarium fuzz`: plays storms, shortens the failures, and says what was exercised.
+// `raftarium fuzz`: plays random runs, shortens the failures, and says what was exercised.
 
-#include "hunt/storms/fuzz.h"
+#include "hunt/random_runs/fuzz.h"
 
 #include <algorithm>
 #include <array>
@@ -19,7 +19,7 @@
 #include "cli/hunting.h"
 #include "cli/shards.h"
 #include "cli/stopwatch.h"
-#include "hunt/storms/shorten.h"
+#include "hunt/random_runs/shorten.h"
 #include "json/did_you_mean.h"
 #include "json/given_file.h"
 #include "json/json_reader.h"
@@ -43,7 +43,7 @@ base::Result<hunt::Seeds> read_seeds(const FuzzRequest& request) {
 
 // Without a scenario, the settings must fit the default cluster.
 base::Status read_settings(const FuzzRequest& request, std::optional<lab::Scenario>& scenario,
-                           hunt::StormPlan& plan, std::ostream& err) {
+                           hunt::RandomRunPlan& plan, std::ostream& err) {
   if (request.settings.empty()) return {};
   lab::Scenario usual;
   usual.name = "random clusters";
@@ -64,18 +64,18 @@ base::Status read_settings(const FuzzRequest& request, std::optional<lab::Scenar
   return {};
 }
 
-// A scenario has its own timing, a goal may name any of five servers, and the shards of older versions are storms.
-// Storms also need fewer seeds for the bug switches, at which their sequences aim.
+// A scenario has its own timing, a goal may name any of five servers, and the shards of older versions are random runs.
+// Random runs also need fewer seeds for the bug switches, at which their sequences aim.
 std::string profile_of(const FuzzRequest& request) {
   if (!request.profile.empty()) return request.profile;
   const bool is_plain = request.scenario.empty() && request.target.goal.empty() && request.bugs.empty();
   return is_plain && request.version == sim::kNewestVersion ? "swarm" : "storm";
 }
 
-base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request, std::ostream& err) {
-  hunt::StormPlan plan{.profile = hunt::profile_named(profile_of(request)),
-                       .version = request.version,
-                       .counts_rules = true};
+base::Result<hunt::RandomRunPlan> read_plan(const FuzzRequest& request, std::ostream& err) {
+  hunt::RandomRunPlan plan{.profile = hunt::profile_named(profile_of(request)),
+                           .version = request.version,
+                           .counts_rules = true};
   if (plan.profile == nullptr) {
     std::vector<std::string> known;
     for (const hunt::Profile& profile : hunt::profiles()) known.emplace_back(profile.name);
@@ -105,7 +105,7 @@ base::Result<hunt::StormPlan> read_plan(const FuzzRequest& request, std::ostream
 }
 
 // Shards must agree in all of this.
-std::string what_is_played(const hunt::StormPlan& plan) {
+std::string what_is_played(const hunt::RandomRunPlan& plan) {
   std::string what = base::text("profile ", plan.profile->name);
   for (std::size_t i = 0; i < raft::kBugCount; ++i) {
     if (plan.bugs.contains(static_cast<raft::Bug>(i)))
@@ -134,7 +134,7 @@ std::uint64_t total_of(const hunt::Tally& tally, const char* name) {
 
 std::uint64_t failed_in(const hunt::Tally& tally) {
   std::uint64_t failed = 0;
-  for (const hunt::Finding& finding : tally.findings) failed += finding.storms;
+  for (const hunt::Finding& finding : tally.findings) failed += finding.random_runs;
   return failed;
 }
 
@@ -145,7 +145,7 @@ std::string simulated_in(const hunt::Tally& tally) {
 }
 
 std::string rate_of(const hunt::Tally& tally, const Stopwatch& watch) {
-  return grouped(tally.storms * 60'000 / static_cast<std::uint64_t>(watch.elapsed_ms())) +
+  return grouped(tally.random_runs * 60'000 / static_cast<std::uint64_t>(watch.elapsed_ms())) +
          " seeds a minute";
 }
 
@@ -185,7 +185,7 @@ void print_rules(std::ostream& out, hunt::Counts fired) {
 
 void print_tally(std::ostream& out, const hunt::Tally& tally) {
   const auto total = [&](const char* name) { return grouped(total_of(tally, name)); };
-  out << "Random runs: " << grouped(tally.storms) << " (" << tally.what << "), digest "
+  out << "Random runs: " << grouped(tally.random_runs) << " (" << tally.what << "), digest "
       << base::hex(tally.digest) << '\n';
   print_items(out, "played",
               {simulated_in(tally) + " simulated", total("events") + " events",
@@ -215,11 +215,12 @@ void print_tally(std::ostream& out, const hunt::Tally& tally) {
                 {total("given_up") + " random runs had too many steps and were not played to their end"});
   if (total_of(tally, "interrupted") > 0) print_items(out, "WARNING", {kInterruptedNote});
   for (const hunt::Finding& finding : tally.findings) {
-    out << "FOUND " << finding.reason << " in " << grouped(finding.storms) << ", first with seed "
+    out << "FOUND " << finding.reason << " in " << grouped(finding.random_runs) << ", first with seed "
         << finding.seed << ": " << finding.why
         << (finding.file.empty() ? "" : "  (" + base::printable(finding.file) + ")") << '\n';
   }
-  if (tally.findings.empty()) out << (tally.storms == 0 ? "No seed was played.\n" : "Nothing was found.\n");
+  if (tally.findings.empty())
+    out << (tally.random_runs == 0 ? "No seed was played.\n" : "Nothing was found.\n");
 }
 
 int exit_status_of(const hunt::Tally& tally) {
@@ -255,7 +256,7 @@ void tell_seed_of_abort(int /*signal*/) {
 
 class Fuzzing {
  public:
-  Fuzzing(const FuzzRequest& request, hunt::StormPlan plan, const hunt::Seeds& seeds, std::ostream& out,
+  Fuzzing(const FuzzRequest& request, hunt::RandomRunPlan plan, const hunt::Seeds& seeds, std::ostream& out,
           std::ostream& err)
       : request_(request),
         plan_(std::move(plan)),
@@ -285,33 +286,33 @@ class Fuzzing {
     const Stopwatch watch(request_.target.limit_seconds);
     const std::size_t jobs = jobs_of(request_.options);
     std::signal(SIGABRT, tell_seed_of_abort);
-    hunt::play_storms(plan_, seeds_, jobs, [&](std::uint64_t seed, const hunt::Storm& storm) {
-      if (tally_.add(seed, storm)) {
+    hunt::play_random_runs(plan_, seeds_, jobs, [&](std::uint64_t seed, const hunt::RandomRun& random_run) {
+      if (tally_.add(seed, random_run)) {
         progress_.clear();
-        err_ << "seed " << seed << ": " << describe(storm.failure->reason) << " at "
-             << base::seconds(storm.failure->time_us) << ": " << storm.failure->why << '\n'
+        err_ << "seed " << seed << ": " << describe(random_run.failure->reason) << " at "
+             << base::seconds(random_run.failure->time_us) << ": " << random_run.failure->why << '\n'
              << std::flush;
       }
       if (progress_.is_due()) {
         progress_.show(base::text("seed ", seed, ", ", rate_of(tally_, watch), ", ", simulated_in(tally_),
                                   " simulated, ", grouped(failed_in(tally_)), " found"));
       }
-      return !watch.is_over() && !(plan_.target.goal && storm.failure);  // one way to a goal is enough
+      return !watch.is_over() && !(plan_.target.goal && random_run.failure);  // one way to a goal is enough
     });
     std::signal(SIGABRT, SIG_DFL);
-    if (Interruption::has_come() && tally_.storms < seeds_.count())
+    if (Interruption::has_come() && tally_.random_runs < seeds_.count())
       tally_.coverage.totals["interrupted"] = 1;
     progress_.clear();
     return base::text(rate_of(tally_, watch), " on ", jobs, jobs == 1 ? " thread." : " threads.");
   }
 
   bool shorten_and_save(hunt::Finding& finding) {
-    const hunt::Storm storm = hunt::play_storm(plan_, finding.seed);
+    const hunt::RandomRun random_run = hunt::play_random_run(plan_, finding.seed);
     const Stopwatch watch(request_.shorten_seconds);
     hunt::ShortenOptions options{plan_.target, plan_.opening ? plan_.opening->actions.size() : 0};
     options.settings = plan_.settings;
     const hunt::Shortened shortened =
-        hunt::shorten(storm.scenario, *storm.failure, options, [&](std::size_t actions) {
+        hunt::shorten(random_run.scenario, *random_run.failure, options, [&](std::size_t actions) {
           if (progress_.is_due())
             progress_.show(
                 base::text("shrinking seed ", finding.seed, ": ", logs::counted(actions, "action")));
@@ -337,7 +338,7 @@ class Fuzzing {
   }
 
   const FuzzRequest& request_;
-  hunt::StormPlan plan_;
+  hunt::RandomRunPlan plan_;
   hunt::Seeds seeds_;
   hunt::Tally tally_;
   std::ostream& out_;

@@ -23,7 +23,7 @@ namespace raftarium::cli {
 
 namespace {
 
-constexpr std::size_t kStormPoints = 4;  // each directed scenario has 1
+constexpr std::size_t kRandomRunPoints = 4;  // each directed scenario has 1
 constexpr const char* kNotGraded = "not graded yet";
 
 struct StageGrade {
@@ -59,11 +59,11 @@ void grade_stage(const check::Program& program, const check::Stage& stage, Stage
   };
   for (const check::Played& played : check::play_scenarios(setup, stage, 0, jobs))
     count(played.recording.scenario.title, played, 1);
-  const check::Searched searched = check::search(check::kStageStorms, jobs, [&](std::uint64_t number) {
-    return check::play_storm(setup, {stage.profile}, number + 1);
+  const check::Searched searched = check::search(check::kStageRandomRuns, jobs, [&](std::uint64_t number) {
+    return check::play_random_run(setup, {stage.profile}, number + 1);
   });
   count(base::text("--stage ", grade.stage, " --seed ", searched.passed + 1), *searched.shown,
-        kStormPoints);
+        kRandomRunPoints);
   grade.feedback += verdict;
 }
 
@@ -81,7 +81,7 @@ ProgramGrade pending_grade(const std::string& name, const std::vector<check::Sta
   grade.stages.reserve(stages.size());
   for (const check::Stage& stage : stages)
     grade.stages.push_back(
-        {stage.profile.name, 0, check::scenarios_of(stage).size() + kStormPoints, kNotGraded});
+        {stage.profile.name, 0, check::scenarios_of(stage).size() + kRandomRunPoints, kNotGraded});
   return grade;
 }
 

@@ -36,7 +36,7 @@ struct FuzzRequest {
   std::vector<std::string> merge;  // files
   lab::GivenSettings settings{};
 };
-// Exit code 1: a storm failed or met the goal, or shards are missing; 3: it was interrupted before either.
+// Exit code 1: a random run failed or met the goal, or shards are missing; 3: it was interrupted before either.
 int fuzz(const FuzzRequest& request, std::ostream& out, std::ostream& err);
 
 struct ExploreRequest {

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "cli/hunting.h"
-#include "hunt/storms/storm.h"
+#include "hunt/random_runs/random_run.h"
 
 namespace raftarium::cli {
 

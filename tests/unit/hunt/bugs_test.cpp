@@ -129,7 +129,9 @@ TEST_CASE("every bug is found by exploration, and the same search finds nothing 
 TEST_CASE("storms that know nothing of them find common bugs" * doctest::skip(test::kSanitized)) {
   for (const Bug bug : {Bug::VoteNotPersisted, Bug::LogNotCompared, Bug::VoteKept, Bug::WindowNotFreed}) {
     CAPTURE(std::string(raft::describe(bug)));
-    EXPECT(find_by_seeds(bug, 2, [](std::uint64_t storms) { return storms < 200; }).failure.has_value());
+    EXPECT(find_by_seeds(bug, 2, [](std::uint64_t random_runs) {
+             return random_runs < 200;
+           }).failure.has_value());
   }
 }
 

@@ -9,7 +9,7 @@
 namespace raftarium::hunt {
 namespace {
 
-constexpr GoalSearchLimits kBrief{.storms = 4, .states = 500, .shortening_steps = 300'000};
+constexpr GoalSearchLimits kBrief{.random_runs = 4, .states = 500, .shortening_steps = 300'000};
 constexpr GoalSearchLimits kUntilFound{.shortening_steps = 300'000};
 
 lab::Timeline session_at(sim::TimeUs time_us, const std::string& cluster, const std::string& actions = "") {
@@ -104,7 +104,7 @@ TEST_CASE("a goal search breaks a rule if a bug is switched on") {
 TEST_CASE("a goal search explores what no storm has found") {
   lab::Timeline timeline = session_at(500'000, R"("members": 3, "check_quorum": false)");
   const std::string other = timeline.world().leader() == raft::NodeId(1) ? "S2" : "S1";
-  const lab::Scenario find = follow_find(other + " wins", timeline, {.storms = 0});
+  const lab::Scenario find = follow_find(other + " wins", timeline, {.random_runs = 0});
   EXPECT(goal(other + ".role == leader").holds(timeline.world()));
   EXPECT(has_text(find.description, "Clocks are stopped"));
   EXPECT(find.moments.size() == 1);

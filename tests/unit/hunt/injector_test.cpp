@@ -1,13 +1,13 @@
 // The fault generators work on any target, stay within its abilities, and do not disturb each other's draws.
 
-#include "hunt/storms/injector.h"
+#include "hunt/random_runs/injector.h"
 
 #include <cstdint>
 #include <optional>
 #include <set>
 #include <vector>
 
-#include "hunt/storms/fault_loop.h"
+#include "hunt/random_runs/fault_loop.h"
 #include "support/test.h"
 
 namespace raftarium::hunt {

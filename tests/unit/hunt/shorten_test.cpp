@@ -1,21 +1,21 @@
-// Failing storms become short scenarios that fail for the same reason.
+// Failing random runs become short scenarios that fail for the same reason.
 
-#include "hunt/storms/shorten.h"
+#include "hunt/random_runs/shorten.h"
 
 #include <algorithm>
 
-#include "hunt/storms/fuzz.h"
+#include "hunt/random_runs/fuzz.h"
 #include "hunts.h"
 #include "support/seeds.h"
 
 namespace raftarium::hunt {
 namespace {
 
-// Shortens the first storm that fails as the plan's target wants.
-Shortened shortened_first(const StormPlan& plan, const Seeds& seeds, std::uint64_t most_steps) {
-  std::optional<Storm> found;
-  play_storms(plan, seeds, 2, [&](std::uint64_t, const Storm& storm) {
-    if (storm.failure) found = storm;
+// Shortens the first random run that fails as the plan's target wants.
+Shortened shortened_first(const RandomRunPlan& plan, const Seeds& seeds, std::uint64_t most_steps) {
+  std::optional<RandomRun> found;
+  play_random_runs(plan, seeds, 2, [&](std::uint64_t, const RandomRun& random_run) {
+    if (random_run.failure) found = random_run;
     return !found;
   });
   REQUIRE(found.has_value());
@@ -28,7 +28,7 @@ Shortened shortened_first(const StormPlan& plan, const Seeds& seeds, std::uint64
 }  // namespace
 
 TEST_CASE("a violation comes down to a few actions in a small cluster") {
-  StormPlan plan{profile_named("liveness")};
+  RandomRunPlan plan{profile_named("liveness")};
   plan.bugs.insert(raft::Bug::LogNotCompared);
   const Shortened result = shortened_first(plan, {1, 100}, 1'000'000);
   EXPECT(result.scenario.actions.size() <= 4);
@@ -43,7 +43,7 @@ TEST_CASE("a violation comes down to a few actions in a small cluster") {
 }
 
 TEST_CASE("a counterexample of the bug second_vote shrinks to at most four actions") {
-  StormPlan plan{profile_named("storm")};  // as in `fuzz --bug second_vote`
+  RandomRunPlan plan{profile_named("storm")};  // as in `fuzz --bug second_vote`
   plan.bugs.insert(raft::Bug::SecondVote);
   std::uint64_t first_seed = 1;
   for (int found = 0; found < (test::kSanitized ? 1 : 3); ++found) {
@@ -66,9 +66,9 @@ TEST_CASE("three faults of the core are found again, and take at most eight acti
     const Reason reason{kind};
     CAPTURE(describe(reason));
     const test::Seeds seeds = test::seeds_of("RAFTARIUM_HUNTS", {seed, seed});
-    const StormPlan plan{.profile = profile_named("members"), .version = 2, .target = {.only = reason}};
+    const RandomRunPlan plan{.profile = profile_named("members"), .version = 2, .target = {.only = reason}};
     if (seeds.first == seeds.last && kind != Kind::WrongMatch) {
-      EXPECT(play_storm(plan, seeds.first).failure.has_value());
+      EXPECT(play_random_run(plan, seeds.first).failure.has_value());
       continue;
     }
     // The usual seed needs less than the budget that users get.
@@ -97,13 +97,14 @@ TEST_CASE("the way to a goal keeps the scenario up to its moment") {
 }
 
 TEST_CASE("a shortening that is stopped at once returns the storm as it is") {
-  StormPlan plan{profile_named("calm")};
+  RandomRunPlan plan{profile_named("calm")};
   plan.bugs.insert(raft::Bug::VoteNotPersisted);
-  const Storm storm = play_storm(plan, 2);
-  REQUIRE(storm.failure.has_value());
-  const Shortened result = shorten(storm.scenario, *storm.failure, {}, [](std::size_t) { return false; });
+  const RandomRun random_run = play_random_run(plan, 2);
+  REQUIRE(random_run.failure.has_value());
+  const Shortened result =
+      shorten(random_run.scenario, *random_run.failure, {}, [](std::size_t) { return false; });
   EXPECT(result.tries == 0);
-  EXPECT(result.scenario.actions.size() == storm.scenario.actions.size());
+  EXPECT(result.scenario.actions.size() == random_run.scenario.actions.size());
   EXPECT_FALSE(play_from_file(result.scenario).violations.empty());
 }
 

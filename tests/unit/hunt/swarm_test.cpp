@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "hunt/storms/fuzz.h"
-#include "hunt/storms/swarm.h"
+#include "hunt/random_runs/fuzz.h"
+#include "hunt/random_runs/swarm.h"
 #include "hunts.h"
 #include "support/seeds.h"
 
@@ -13,12 +13,13 @@ namespace raftarium::hunt {
 namespace {
 
 std::string first_failure_without(raft::Fix fix, std::uint64_t last_seed) {
-  const StormPlan plan{.profile = profile_named("swarm"), .allowed_fixes = raft::Fixes::all().without(fix)};
+  const RandomRunPlan plan{.profile = profile_named("swarm"),
+                           .allowed_fixes = raft::Fixes::all().without(fix)};
   std::string reason;
-  play_storms(plan, {1, last_seed}, 2, [&](std::uint64_t seed, const Storm& storm) {
-    if (!storm.failure) return true;
-    reason = describe(storm.failure->reason);
-    EXPECT_FALSE(play_storm({plan.profile}, seed).failure);
+  play_random_runs(plan, {1, last_seed}, 2, [&](std::uint64_t seed, const RandomRun& random_run) {
+    if (!random_run.failure) return true;
+    reason = describe(random_run.failure->reason);
+    EXPECT_FALSE(play_random_run({plan.profile}, seed).failure);
     return false;
   });
   return reason;
@@ -52,15 +53,15 @@ TEST_CASE("swarm clusters have latency, sync time and election timeout in every 
 }
 
 TEST_CASE("a leader that a burst of writes blocks for an election timeout may be deposed") {
-  const Storm storm = play_storm({profile_named("swarm")}, 103'191);
-  REQUIRE(storm.scenario.cluster.blocking_storage);
-  EXPECT_FALSE(storm.failure);
+  const RandomRun random_run = play_random_run({profile_named("swarm")}, 103'191);
+  REQUIRE(random_run.scenario.cluster.blocking_storage);
+  EXPECT_FALSE(random_run.failure);
 }
 
 TEST_CASE("counting rules changes no run, and agrees with the elections that were won") {
   for (std::uint64_t seed = 1; seed <= 5; ++seed) {
-    Storm counted = play_storm({.profile = profile_named("swarm"), .counts_rules = true}, seed);
-    EXPECT(counted.digest == play_storm({profile_named("swarm")}, seed).digest);
+    RandomRun counted = play_random_run({.profile = profile_named("swarm"), .counts_rules = true}, seed);
+    EXPECT(counted.digest == play_random_run({profile_named("swarm")}, seed).digest);
     EXPECT(counted.coverage.rules[rule_key(raft::Rule::CountVotes, true)] ==
            counted.coverage.roles.at("leader"));
   }

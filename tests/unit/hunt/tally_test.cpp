@@ -1,19 +1,19 @@
 // Results of shards add up to the result of one run, and damaged ones are refused.
 
-#include "hunt/storms/tally.h"
+#include "hunt/random_runs/tally.h"
 
-#include "hunt/storms/fuzz.h"
+#include "hunt/random_runs/fuzz.h"
 #include "hunts.h"
 
 namespace raftarium::hunt {
 namespace {
 
 Tally tally_of(const Seeds& seeds, std::size_t jobs = 1) {
-  StormPlan plan{profile_named("liveness")};
+  RandomRunPlan plan{profile_named("liveness")};
   plan.bugs.insert(raft::Bug::VoteNotPersisted);
   Tally tally = empty_tally("test", seeds);
-  play_storms(plan, seeds, jobs, [&](std::uint64_t seed, const Storm& storm) {
-    tally.add(seed, storm);
+  play_random_runs(plan, seeds, jobs, [&](std::uint64_t seed, const RandomRun& random_run) {
+    tally.add(seed, random_run);
     return true;
   });
   return tally;
@@ -30,7 +30,7 @@ TEST_CASE("shards in any order add up to one run on several threads") {
     REQUIRE(joined.join(*read).ok());
   }
   Tally whole = tally_of({5, 15}, 3);
-  EXPECT(whole.storms == 11);
+  EXPECT(whole.random_runs == 11);
   REQUIRE(whole.findings.size() == 1);
   whole.of_shards = 3;
   whole.shards = {1, 2, 3};

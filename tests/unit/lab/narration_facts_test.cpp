@@ -1,6 +1,6 @@
 // Checks the whole story of many clusters, sentence by sentence.
 //
-// RAFTARIUM_STORMS=FIRST-LAST chooses the seeds of the storms.
+// RAFTARIUM_STORMS=FIRST-LAST chooses the seeds of the random runs.
 
 #include <cstdlib>
 #include <filesystem>
@@ -31,7 +31,7 @@ void judge(const std::string& file, const std::string& json, std::map<std::strin
   EXPECT_MESSAGE(wrong.empty(), wrong);
 }
 
-// Half of the storms play the newest version, and the others an early one.
+// Half of the random runs play the newest version, and the others an early one.
 int version_for(std::uint64_t seed) { return seed % 2 == 0 ? kScenarioVersion : 0; }
 
 TEST_CASE("the story of every built-in scenario is true") {
@@ -61,7 +61,7 @@ TEST_CASE("the story of 500 random storms is true") {
   std::map<std::string, std::size_t> seen;
   const test::Seeds seeds = test::seeds_of("RAFTARIUM_STORMS", {1, 500});
   for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
-    const std::string json = Storm(seed).json(version_for(seed));
+    const std::string json = RandomRun(seed).json(version_for(seed));
     const std::string wrong = faults_of(scenario_of(text("storm ", seed), json), seen);
     EXPECT_MESSAGE(wrong.empty(), wrong, json);
   }
@@ -71,7 +71,7 @@ TEST_CASE("the story of 500 random storms is true") {
 TEST_CASE("the story is true in storms with wiped candidates, removed candidates and failing disks") {
   std::map<std::string, std::size_t> seen;
   for (const std::uint64_t seed : {2191U, 2503U, 2822U, 3041U, 4534U, 5905U})
-    judge(text("storm ", seed), Storm(seed).json(), seen);
+    judge(text("storm ", seed), RandomRun(seed).json(), seen);
 }
 
 TEST_CASE("the story of 150 lopsided storms is true") {
@@ -79,7 +79,7 @@ TEST_CASE("the story of 150 lopsided storms is true") {
   const test::Seeds seeds = test::seeds_of("RAFTARIUM_STORMS", {1, 150});
   for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
     const std::string json =
-        Storm(seed, seed % 3 == 0).lopsided().json(seed % 2 == 0 ? kScenarioVersion : 6);
+        RandomRun(seed, seed % 3 == 0).lopsided().json(seed % 2 == 0 ? kScenarioVersion : 6);
     const std::string wrong = faults_of(scenario_of(text("lopsided storm ", seed), json), seen);
     EXPECT_MESSAGE(wrong.empty(), wrong, json);
   }
@@ -89,7 +89,7 @@ TEST_CASE("the story of 150 lopsided storms is true") {
 TEST_CASE("the story of 100 harsh storms is true") {
   std::map<std::string, std::size_t> seen;
   for (std::uint64_t seed = 1; seed <= test::last_seed(100); ++seed) {
-    const std::string json = Storm(seed, true).json(version_for(seed));
+    const std::string json = RandomRun(seed, true).json(version_for(seed));
     const std::string wrong = faults_of(scenario_of(text("harsh storm ", seed), json), seen);
     EXPECT_MESSAGE(wrong.empty(), wrong, json);
   }

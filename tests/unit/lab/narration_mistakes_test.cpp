@@ -29,11 +29,12 @@ TEST_CASE("the whole story is true with each bug switch") {
                        [&](const auto& one) { return one.first.starts_with("BUG " + name); }));
     const test::Seeds seeds = test::seeds_of("RAFTARIUM_BUG_STORMS", {1, test::last_seed(2)});
     for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
-      Scenario storm =
-          parse_scenario(base::text("storm ", seed), Storm(100 * seed + i).json(kScenarioVersion)).value();
-      storm.cluster.bugs.insert(bug);
-      storm.cluster.max_messages_in_flight = 30;  // some bugs flood the network
-      wrong += faults_of(storm, seen);
+      Scenario random_run =
+          parse_scenario(base::text("storm ", seed), RandomRun(100 * seed + i).json(kScenarioVersion))
+              .value();
+      random_run.cluster.bugs.insert(bug);
+      random_run.cluster.max_messages_in_flight = 30;  // some bugs flood the network
+      wrong += faults_of(random_run, seen);
     }
     EXPECT_MESSAGE(wrong.empty(), wrong);
   }

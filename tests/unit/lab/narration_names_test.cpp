@@ -74,7 +74,7 @@ TEST_CASE("random runs with names have the same digest and story, and no S1") {
   for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
     CAPTURE(seed);
     Scenario plain =
-        parse_scenario("plain.json", Storm(seed, seed % 3 == 0).json(kScenarioVersion)).value();
+        parse_scenario("plain.json", RandomRun(seed, seed % 3 == 0).json(kScenarioVersion)).value();
     if (seed % 2 == 0) plain.cluster.bugs.insert(static_cast<raft::Bug>(seed / 2 % raft::kBugCount));
     plain = parse_scenario("plain.json", to_json(plain, false)).value();
     const Scenario named = with_names(plain);

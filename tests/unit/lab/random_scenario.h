@@ -10,7 +10,7 @@
 
 namespace raftarium::lab::facts {
 
-// A text whose parts are evaluated in order, so that a seed gives the same storm with every compiler. Braces
+// A text whose parts are evaluated in order, so that a seed gives the same random run with every compiler. Braces
 // guarantee that order; function calls do not.
 struct InOrder {
   template <class... Parts>
@@ -20,13 +20,13 @@ struct InOrder {
 
 // A cluster with random actions of nearly every kind. A harsh one also breaks what Raft relies on: disks lose what was
 // saved, clusters are started anew by one member, and leases are longer than others wait.
-class Storm {
+class RandomRun {
  public:
-  explicit Storm(std::uint64_t seed, bool harsh = false) : seed_(seed), prng_(seed), harsh_(harsh) {}
+  explicit RandomRun(std::uint64_t seed, bool harsh = false) : seed_(seed), prng_(seed), harsh_(harsh) {}
 
   // Adds faults that make one server's view differ from the world: links that fail in one direction, disks that hang
   // or lie, unequal timers, and actions on single messages.
-  Storm& lopsided() {
+  RandomRun& lopsided() {
     lopsided_ = true;
     return *this;
   }

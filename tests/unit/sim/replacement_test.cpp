@@ -1,5 +1,5 @@
-// Storms in which members are demoted, removed, and replaced by new machines with the same names, while messages come
-// late and twice. RAFTARIUM_STORMS=FIRST-LAST chooses the seeds.
+// Random runs in which members are demoted, removed, and replaced by new machines with the same names, while messages
+// come late and twice. RAFTARIUM_STORMS=FIRST-LAST chooses the seeds.
 
 #include <algorithm>
 
@@ -164,24 +164,24 @@ std::size_t sent_in_a_second(World& world) {
 
 TEST_CASE("after a storm of replacements every member has the log, and a lost disk causes no flood") {
   const test::Seeds seeds = test::seeds_of("RAFTARIUM_STORMS", {1, test::kSanitized ? 30 : 200});
-  // Once in a hundred storms, a late request reaches a new machine, which gives a vote that its predecessor has given
-  // already. This is why members of real clusters get new ids.
+  // Once in a hundred random runs, a late request reaches a new machine, which gives a vote that its predecessor has
+  // given already. This is why members of real clusters get new ids.
   std::uint64_t misled = 0;
   for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
     CAPTURE(seed);
-    Replacements storm(seed);
-    World& world = storm.world;
+    Replacements random_run(seed);
+    World& world = random_run.world;
     for (int i = 0; i < 60; ++i) {
-      storm.blow();
-      run_for(world, storm.prng.between(0, 100'000));
+      random_run.blow();
+      run_for(world, random_run.prng.between(0, 100'000));
     }
-    storm.heal();
-    storm.change(Change::Kind::AddLearner, storm.any());
+    random_run.heal();
+    random_run.change(Change::Kind::AddLearner, random_run.any());
     run_for(world, kSecond);
-    storm.forget(storm.any());
-    storm.heal();
+    random_run.forget(random_run.any());
+    random_run.heal();
     apply(world, put("after", "all"));
-    const bool agreed = run_until(world, [&] { return storm.agrees("all"); });
+    const bool agreed = run_until(world, [&] { return random_run.agrees("all"); });
     if (!violations(world).empty()) {
       ++misled;
       continue;

@@ -1,6 +1,6 @@
 // Configuration changes during all other faults: the final voters must have a leader and commit new writes.
 //
-// RAFTARIUM_SUCCESSIONS=FIRST-LAST plays storms of other seeds, and more of them.
+// RAFTARIUM_SUCCESSIONS=FIRST-LAST plays random runs of other seeds, and more of them.
 
 #include <algorithm>
 #include <string>
@@ -15,9 +15,9 @@ namespace {
 using namespace testing;  // NOLINT(google-build-using-namespace): helpers of these tests
 using raft::NodeId;
 
-class Storm {
+class RandomRun {
  public:
-  explicit Storm(std::uint64_t seed)
+  explicit RandomRun(std::uint64_t seed)
       : world_(make(config_of(seed))), prng_(seed, 6), switches_off_(seed % 2 == 0) {}
 
   World& world() { return world_; }
@@ -172,11 +172,11 @@ TEST_CASE("the voters of the final configuration elect a leader and agree") {
   const test::Seeds seeds = test::seeds_of("RAFTARIUM_SUCCESSIONS", {1, 1000 / test::kOneIn});
   for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
     CAPTURE(seed);
-    Storm storm(seed);
-    for (int i = 0; i < 40; ++i) storm.blow();
-    storm.heal();
-    EXPECT_MESSAGE(storm.writes(20 * kSecond), storm.state());
-    EXPECT_MESSAGE(violations(storm.world()).empty(), violations(storm.world()));
+    RandomRun random_run(seed);
+    for (int i = 0; i < 40; ++i) random_run.blow();
+    random_run.heal();
+    EXPECT_MESSAGE(random_run.writes(20 * kSecond), random_run.state());
+    EXPECT_MESSAGE(violations(random_run.world()).empty(), violations(random_run.world()));
   }
 }
 

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/prng.h"
-#include "hunt/storms/storm.h"
+#include "hunt/random_runs/random_run.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/run.h"
 #include "support/seeds.h"
@@ -108,11 +108,12 @@ TEST_CASE("no table of a random run is called impossible") {
 
 TEST_CASE("no table of a storm is called impossible") {
   for (std::uint64_t seed = 1; seed <= test::sized(2, 6, 200); ++seed) {
-    lab::Scenario storm = hunt::play_storm({.profile = hunt::profile_named("clocks")}, seed).scenario;
-    storm.cluster.no_op_entry = seed % 2 == 0;
-    lab::Run run(std::make_shared<const lab::Scenario>(storm));
+    lab::Scenario random_run =
+        hunt::play_random_run({.profile = hunt::profile_named("clocks")}, seed).scenario;
+    random_run.cluster.no_op_entry = seed % 2 == 0;
+    lab::Run run(std::make_shared<const lab::Scenario>(random_run));
     run.stop_telling();
-    for (sim::TimeUs time_us = 0; time_us < storm.duration_us; time_us += 100'000) {
+    for (sim::TimeUs time_us = 0; time_us < random_run.duration_us; time_us += 100'000) {
       run.run_until(time_us, {});
       const Table table = table_of(run.world());
       INFO(to_text(table));

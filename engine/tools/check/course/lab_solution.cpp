@@ -40,14 +40,14 @@ bool has_left_the_bubble(const Line& line) {
 
 // Plays a random run twice. Returns why the solution cannot be judged in virtual time, or an empty text.
 std::string obstacle_to_virtual_time(const Setup& setup) {
-  const StormPlan plan{*profile_named(kLabProfile)};
-  const Played first = play_storm(setup, plan, 1);
+  const RandomRunPlan plan{*profile_named(kLabProfile)};
+  const Played first = play_random_run(setup, plan, 1);
   const Recording& recording = first.recording;
   if (recording.finding && recording.finding->rule == Rule::Silence)
     return "a goroutine of the solution loops without sleeping or blocking, so virtual time cannot advance";
   if (std::any_of(recording.lines.begin(), recording.lines.end(), has_left_the_bubble))
     return "the solution uses a channel, timer or goroutine that was created before Make was called";
-  const Played second = play_storm(setup, plan, 1);
+  const Played second = play_random_run(setup, plan, 1);
   if (!first.error.empty() || !second.error.empty()) return {};
   const std::string difference = difference_between(recording, second.recording);
   return difference.empty() ? "" : "the solution does not repeat exactly: " + base::printable(difference);

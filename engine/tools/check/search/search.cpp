@@ -10,7 +10,7 @@
 #include "check/record/verdict.h"
 #include "check/record/words.h"
 #include "hunt/common/workers.h"
-#include "hunt/storms/shorten.h"
+#include "hunt/random_runs/shorten.h"
 
 namespace raftarium::check {
 

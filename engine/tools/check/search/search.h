@@ -6,7 +6,7 @@
 #include <string>
 
 #include "base/function_ref.h"
-#include "check/search/storm.h"
+#include "check/search/random_run.h"
 
 namespace raftarium::check {
 

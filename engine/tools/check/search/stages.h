@@ -1,12 +1,12 @@
 #pragma once
-// Stages: the parts in which a course builds Raft. Each has directed scenarios in assets/kit/stages, and storms.
+// Stages: the parts in which a course builds Raft. Each has directed scenarios in assets/kit/stages, and random runs.
 
 #include <span>
 #include <string_view>
 #include <vector>
 
 #include "base/result.h"
-#include "check/search/storm.h"
+#include "check/search/random_run.h"
 
 namespace raftarium::check {
 
@@ -15,7 +15,7 @@ struct Stage {
   bool elections_only;
   unsigned demands;  // see Demand
 };
-inline constexpr std::uint64_t kStageStorms = 50;
+inline constexpr std::uint64_t kStageRandomRuns = 50;
 
 std::span<const Stage> stages();
 // Those that count if a teacher names none. A new stage must not change the grades of a running course.
@@ -27,7 +27,8 @@ base::Result<Stage> stage_named(const std::string& name);
 base::Result<Profile> profile_named(const std::string& name);
 // In the order of their files.
 std::vector<lab::Scenario> scenarios_of(const Stage& stage);
-// Plays the scenarios on `jobs` threads. `election_ms` is as in StormPlan. Only the first failed run keeps its lines.
+// Plays the scenarios on `jobs` threads. `election_ms` is as in RandomRunPlan. Only the first failed run keeps its
+// lines.
 std::vector<Played> play_scenarios(const Setup& setup, const Stage& stage, std::int64_t election_ms,
                                    std::size_t jobs);
 // The same scenario for a program with this shortest election timeout.

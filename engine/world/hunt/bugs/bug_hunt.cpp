@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "embedded/bug_scenarios.h"
-#include "hunt/storms/fuzz.h"
+#include "hunt/random_runs/fuzz.h"
 #include "lab/timeline/play.h"
 
 namespace raftarium::hunt {
@@ -43,7 +43,7 @@ ByDirection find_by_direction(raft::Bug bug) {
 
 BySeeds find_by_seeds(raft::Bug bug, std::size_t jobs, base::FunctionRef<bool(std::uint64_t)> go_on) {
   BySeeds found;
-  StormPlan plan;
+  RandomRunPlan plan;
   plan.bugs.insert(bug);
   bool goes_on = true;
   // Each profile gets about the same simulated time.
@@ -52,11 +52,12 @@ BySeeds find_by_seeds(raft::Bug bug, std::size_t jobs, base::FunctionRef<bool(st
     plan.profile = &profiles()[turn % profiles().size()];
     const std::uint64_t count = kTimeoutsInATurn / plan.profile->most_timeouts;
     const std::uint64_t first = turn / profiles().size() * count + 1;
-    play_storms(plan, {first, first + count - 1}, jobs, [&](std::uint64_t seed, const Storm& storm) {
-      found = {found.storms + 1, storm.failure, plan.profile, seed};
-      goes_on = !storm.failure && go_on(found.storms);
-      return goes_on;
-    });
+    play_random_runs(plan, {first, first + count - 1}, jobs,
+                     [&](std::uint64_t seed, const RandomRun& random_run) {
+                       found = {found.random_runs + 1, random_run.failure, plan.profile, seed};
+                       goes_on = !random_run.failure && go_on(found.random_runs);
+                       return goes_on;
+                     });
   }
   return found;
 }

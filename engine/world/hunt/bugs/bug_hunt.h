@@ -8,7 +8,7 @@
 
 #include "base/function_ref.h"
 #include "hunt/explore/explore.h"
-#include "hunt/storms/profile.h"
+#include "hunt/random_runs/profile.h"
 #include "raft/bugs.h"
 
 namespace raftarium::hunt {
@@ -26,14 +26,14 @@ struct ByDirection {
 };
 ByDirection find_by_direction(raft::Bug bug);
 
-// By seeds: storms of all profiles in turn, which know nothing of the bug.
+// By seeds: random runs of all profiles in turn, which know nothing of the bug.
 struct BySeeds {
-  std::uint64_t storms = 0;  // played
+  std::uint64_t random_runs = 0;  // played
   std::optional<Failure> failure{};
-  const Profile* profile = nullptr;  // of the storm that failed
+  const Profile* profile = nullptr;  // of the random run that failed
   std::uint64_t seed = 0;
 };
-// `go_on` is asked after each storm, with their number so far.
+// `go_on` is asked after each random run, with their number so far.
 BySeeds find_by_seeds(raft::Bug bug, std::size_t jobs, base::FunctionRef<bool(std::uint64_t)> go_on);
 
 // By exploration, in a small cluster with small budgets.

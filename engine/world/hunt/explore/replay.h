@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "hunt/explore/cluster_space.h"
-#include "hunt/storms/trial.h"
+#include "hunt/random_runs/trial.h"
 
 namespace raftarium::hunt {
 

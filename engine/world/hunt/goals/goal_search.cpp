@@ -10,10 +10,10 @@
 #include "base/text.h"
 #include "hunt/explore/explore.h"
 #include "hunt/goals/goals.h"
-#include "hunt/storms/health.h"
-#include "hunt/storms/shorten.h"
-#include "hunt/storms/storm.h"
-#include "hunt/storms/trial.h"
+#include "hunt/random_runs/health.h"
+#include "hunt/random_runs/random_run.h"
+#include "hunt/random_runs/shorten.h"
+#include "hunt/random_runs/trial.h"
 
 namespace raftarium::hunt {
 
@@ -42,7 +42,7 @@ class GoalSearch {
     const sim::TimeUs calm_us = kCalmTimeouts * longest_timeout_us(opening_.cluster);
     const sim::TimeUs end_us = std::max(scenario_end_us, opening_.duration_us + calm_us);
     std::optional<Find> find = play(opening_, std::min(end_us, lab::kMaxDurationUs));
-    if (!find) find = try_storms();
+    if (!find) find = try_random_runs();
     if (!find) find = try_schedules({.timeouts = 1, .writes = 1});
     if (!find) find = try_schedules({.timeouts = 2, .writes = 1, .crashes = 1});
     if (find) return lab::to_json(as_scenario(*find), false);
@@ -80,40 +80,42 @@ class GoalSearch {
     return Find{std::move(done), *trial.failure()};
   }
 
-  std::optional<Find> shortened(const Storm& storm) {
+  std::optional<Find> shortened(const RandomRun& random_run) {
     const ShortenOptions options{goal_.target, opening_.actions.size(), limits_.shortening_steps};
-    const Shortened shorter = shorten(storm.scenario, *storm.failure, options, [&](std::size_t actions) {
-      return tell(base::text("Found one. Shrinking it: ", actions, " actions"));
-    });
+    const Shortened shorter =
+        shorten(random_run.scenario, *random_run.failure, options, [&](std::size_t actions) {
+          return tell(base::text("Found one. Shrinking it: ", actions, " actions"));
+        });
     if (auto find = play(shorter.scenario, shorter.failure.time_us)) return find;
-    return play(storm.scenario, storm.failure->time_us);
+    return play(random_run.scenario, random_run.failure->time_us);
   }
 
-  // The seed of a session is fixed, so a find that needed much luck may not get short. A storm that fails after fewer
-  // actions then gets its turn.
-  std::optional<Find> try_storms() {
+  // The seed of a session is fixed, so a find that needed much luck may not get short. A random run that fails after
+  // fewer actions then gets its turn.
+  std::optional<Find> try_random_runs() {
     // Replaced machines lose entries in a way that Raft does not claim to survive. Only the checkers allow for that.
     constexpr std::array kProfiles{"disks", "clocks", "members"};
     constexpr std::size_t kFewActions = 3;
-    constexpr std::uint64_t kStormsAfterAFind = 60;
+    constexpr std::uint64_t kRandomRunsAfterAFind = 60;
     const std::size_t kinds = goal_.target.goal ? 2 : 3;
     std::uint64_t played = 0;
-    std::uint64_t last = limits_.storms;
+    std::uint64_t last = limits_.random_runs;
     std::optional<Find> best;
-    std::size_t shortest_storm = SIZE_MAX;
+    std::size_t shortest_random_run = SIZE_MAX;
     while (played < last && (!best || best->actions.size() > kFewActions)) {
       if (!tell(best ? "Found one. Looking for a shorter one"
                      : base::text("Random run ", played + 1, " of ", last)))
         break;
-      const StormPlan plan{.profile = profile_named(kProfiles.at(played % kinds)),
-                           .opening = opening_,
-                           .target = goal_.target};
-      const Storm storm = play_storm(plan, ++played);
-      if (!counts(storm.failure) || storm.scenario.actions.size() >= shortest_storm) continue;
-      std::optional<Find> find = shortened(storm);
+      const RandomRunPlan plan{.profile = profile_named(kProfiles.at(played % kinds)),
+                               .opening = opening_,
+                               .target = goal_.target};
+      const RandomRun random_run = play_random_run(plan, ++played);
+      if (!counts(random_run.failure) || random_run.scenario.actions.size() >= shortest_random_run)
+        continue;
+      std::optional<Find> find = shortened(random_run);
       if (!find) continue;
-      shortest_storm = storm.scenario.actions.size();
-      last = std::min(last, played + kStormsAfterAFind);
+      shortest_random_run = random_run.scenario.actions.size();
+      last = std::min(last, played + kRandomRunsAfterAFind);
       if (!best || find->actions.size() < best->actions.size()) best = std::move(find);
     }
     if (best) return best;

@@ -1,7 +1,7 @@
 #pragma once
 // Goal search: the search behind "Break this". It continues from the end of a recorded session: first without any
-// action, then with storms, then through all short schedules. Only texts go in and out, so that it can run in a worker
-// of the page.
+// action, then with random runs, then through all short schedules. Only texts go in and out, so that it can run in a
+// worker of the page.
 
 #include <cstdint>
 #include <string>
@@ -13,7 +13,7 @@ namespace raftarium::hunt {
 
 // The work after which a goal search gives up. Its answer depends on these, but not on the machine.
 struct GoalSearchLimits {
-  std::uint64_t storms = 600;
+  std::uint64_t random_runs = 600;
   std::uint64_t states = 300'000;  // distinct ones, of each exploration
   std::uint64_t shortening_steps = 6'000'000;
 };

@@ -1,13 +1,13 @@
-#include "hunt/storms/shorten.h"
+#include "hunt/random_runs/shorten.h"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
 #include "base/text.h"
-#include "hunt/storms/health.h"
-#include "hunt/storms/simpler.h"
-#include "hunt/storms/trial.h"
+#include "hunt/random_runs/health.h"
+#include "hunt/random_runs/simpler.h"
+#include "hunt/random_runs/trial.h"
 #include "sim/fields.h"
 
 namespace raftarium::hunt {
@@ -131,7 +131,7 @@ class Shortener {
   }
 
   // Most failures need only the last few actions. Leaving out the time before them makes all later tries quick. The
-  // storm's load stays.
+  // random run's load stays.
   void drop_beginning() {
     const std::size_t from = first() + 1;
     for (std::size_t kept = 2; from + 2 * kept <= size() && !stopped_; kept += (kept + 1) / 2) {

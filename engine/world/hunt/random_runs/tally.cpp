@@ -1,4 +1,4 @@
-#include "hunt/storms/tally.h"
+#include "hunt/random_runs/tally.h"
 
 #include <algorithm>
 #include <utility>
@@ -26,9 +26,9 @@ bool add_finding(std::vector<Finding>& findings, const Finding& found) {
   if (is_new) {
     findings.push_back(found);
   } else {
-    const std::uint64_t storms = known->storms + found.storms;
+    const std::uint64_t random_runs = known->random_runs + found.random_runs;
     if (found.seed < known->seed) *known = found;
-    known->storms = storms;
+    known->random_runs = random_runs;
   }
   std::sort(findings.begin(), findings.end(),
             [](const Finding& a, const Finding& b) { return a.seed < b.seed; });
@@ -57,7 +57,7 @@ class TallyReader {
     Tally tally{read_shards(fields_, root)};
     name_version(tally.what,
                  fields_.integer(root, "", "default_version", 1, 1000).value_or(kUnnamedDefaultVersion));
-    tally.storms = number(root, "", "storms");
+    tally.random_runs = number(root, "", "storms");
     const auto digest = base::parse_hex(fields_.text(root, "", "digest", kMaxText, true));
     if (!digest) fields_.complain("digest", "expected 16 hexadecimal digits");
     tally.digest = digest.value_or(0);
@@ -104,18 +104,18 @@ class TallyReader {
 
 Tally empty_tally(std::string what, const Seeds& seeds) { return {one_shard(std::move(what), seeds)}; }
 
-bool Tally::add(std::uint64_t seed, const Storm& storm) {
-  ++storms;
-  digest += storm.digest;
-  coverage.add(storm.coverage);
-  if (!storm.failure) return false;
-  return add_finding(
-      findings, {describe(storm.failure->reason), 1, seed, storm.failure->why.substr(0, kMaxText / 2)});
+bool Tally::add(std::uint64_t seed, const RandomRun& random_run) {
+  ++random_runs;
+  digest += random_run.digest;
+  coverage.add(random_run.coverage);
+  if (!random_run.failure) return false;
+  return add_finding(findings, {describe(random_run.failure->reason), 1, seed,
+                                random_run.failure->why.substr(0, kMaxText / 2)});
 }
 
 base::Status Tally::join(const Tally& other) {
   if (auto status = add_shards(other, "search"); !status) return status;
-  storms += other.storms;
+  random_runs += other.random_runs;
   digest += other.digest;
   coverage.add(other.coverage);
   for (const Finding& finding : other.findings) add_finding(findings, finding);
@@ -123,17 +123,14 @@ base::Status Tally::join(const Tally& other) {
 }
 
 std::string to_json(const Tally& tally) {
-  json::Json all{{"raftarium_fuzz", kTallyVersion},
-                 {"default_version", sim::kNewestVersion},
-                 {"storms", tally.storms},
-                 {"digest", base::hex(tally.digest)},
-                 {"never", tally.coverage.missing()},
-                 {"findings", json::Json::array()}};
+  json::Json all{{"raftarium_fuzz", kTallyVersion},   {"default_version", sim::kNewestVersion},
+                 {"storms", tally.random_runs},       {"digest", base::hex(tally.digest)},
+                 {"never", tally.coverage.missing()}, {"findings", json::Json::array()}};
   all.update(fields_of(tally));
   for (const CoveragePart& part : kCoverageParts) all[part.name] = tally.coverage.*part.counts;
   for (const Finding& f : tally.findings) {
     all["findings"].push_back(
-        {{"reason", f.reason}, {"storms", f.storms}, {"seed", f.seed}, {"why", f.why}});
+        {{"reason", f.reason}, {"storms", f.random_runs}, {"seed", f.seed}, {"why", f.why}});
     if (!f.file.empty()) all["findings"].back()["file"] = f.file;
   }
   return base::printable_json(json::dumped(all));

@@ -1,4 +1,4 @@
-#include "hunt/storms/profile.h"
+#include "hunt/random_runs/profile.h"
 
 #include <array>
 
@@ -60,7 +60,7 @@ sim::WorldConfig random_cluster(const Profile& profile, std::uint64_t seed) {
   if (one_in(3)) cluster.max_inflight_msgs = static_cast<int>(up_to(8));
 
   if (one_in(2)) {
-    // The store keeps every request, so a snapshot of a long storm takes long to write.
+    // The store keeps every request, so a snapshot of a long random run takes long to write.
     cluster.snapshot_entries = profile.least_requests / 10 + up_to(20 + profile.least_requests / 3);
     cluster.snapshot_keep_entries = prng.below(10);
     if (one_in(4)) cluster.snapshot_part_bytes = 4000;

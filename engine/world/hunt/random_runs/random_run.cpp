@@ -1,14 +1,14 @@
-#include "hunt/storms/storm.h"
+#include "hunt/random_runs/random_run.h"
 
 #include <algorithm>
 #include <utility>
 #include <vector>
 
-#include "hunt/storms/fault_loop.h"
-#include "hunt/storms/generators.h"
-#include "hunt/storms/health.h"
-#include "hunt/storms/swarm.h"
-#include "hunt/storms/trial.h"
+#include "hunt/random_runs/fault_loop.h"
+#include "hunt/random_runs/generators.h"
+#include "hunt/random_runs/health.h"
+#include "hunt/random_runs/swarm.h"
+#include "hunt/random_runs/trial.h"
 #include "sim/quorum.h"
 
 namespace raftarium::hunt {
@@ -17,7 +17,7 @@ namespace {
 
 using Do = sim::Command::Kind;
 
-sim::WorldConfig with_version_and_bugs(sim::WorldConfig cluster, const StormPlan& plan) {
+sim::WorldConfig with_version_and_bugs(sim::WorldConfig cluster, const RandomRunPlan& plan) {
   cluster.bugs = plan.bugs;
   cluster.version = plan.version;
   cluster.allowed_fixes = plan.allowed_fixes;
@@ -25,7 +25,7 @@ sim::WorldConfig with_version_and_bugs(sim::WorldConfig cluster, const StormPlan
 }
 
 // Random choices give way to the plan's settings: lease reads need CheckQuorum, and a named server must exist.
-sim::WorldConfig cluster_of(const StormPlan& plan, std::uint64_t seed) {
+sim::WorldConfig cluster_of(const RandomRunPlan& plan, std::uint64_t seed) {
   const auto draw = plan.profile->is_swarm ? swarm_cluster : random_cluster;
   sim::WorldConfig cluster = with_version_and_bugs(draw(*plan.profile, seed), plan);
   if (plan.settings.empty()) return cluster;
@@ -41,7 +41,7 @@ sim::WorldConfig cluster_of(const StormPlan& plan, std::uint64_t seed) {
   return lab::with_settings(fallback, plan.settings).value();
 }
 
-lab::Scenario beginning_of(const StormPlan& plan, std::uint64_t seed) {
+lab::Scenario beginning_of(const RandomRunPlan& plan, std::uint64_t seed) {
   if (!plan.opening) {
     lab::Scenario scenario;
     scenario.cluster = cluster_of(plan, seed);
@@ -85,7 +85,7 @@ class WorldTarget final : public FaultTarget {
 };
 
 // Lease reads may be stale by design if a clock runs fast or a process stalls.
-unsigned abilities_for(const StormPlan& plan, const sim::WorldConfig& cluster) {
+unsigned abilities_for(const RandomRunPlan& plan, const sim::WorldConfig& cluster) {
   const bool wants_stale_read =
       plan.target.only == Reason{Reason::Kind::Violation, sim::Property::Linearizability};
   if (!reads_by_lease(cluster) || wants_stale_read) return kAllAbilities;
@@ -151,7 +151,8 @@ void calm_down(const Profile& profile, FaultInjector& injector) {
   if ((profile.areas & kMembers) != 0 && injector.one_in(10)) lose_a_disk(injector);
 }
 
-// A later restart or change repairs a joiner that a disk error has left behind. So some storms end with that fault.
+// A later restart or change repairs a joiner that a disk error has left behind. So some random runs end with that
+// fault.
 std::uint32_t strike_until(const Profile& profile, FaultInjector& injector, sim::TimeUs calm_us) {
   if (profile.is_swarm) return run_swarm(injector, calm_us);
   const sim::TimeUs join_us = (4 * injector.timeout_us() + 999) / 1000 * 1000;
@@ -173,14 +174,14 @@ std::uint32_t strike_until(const Profile& profile, FaultInjector& injector, sim:
 
 }  // namespace
 
-sim::WorldConfig fallback_cluster(const StormPlan& plan) {
+sim::WorldConfig fallback_cluster(const RandomRunPlan& plan) {
   return with_version_and_bugs(lab::default_cluster(), plan);
 }
 
-Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
+RandomRun play_random_run(const RandomRunPlan& plan, std::uint64_t seed) {
   const Profile& profile = *plan.profile;
-  Storm storm{beginning_of(plan, seed), std::nullopt, {}};
-  lab::Scenario& scenario = storm.scenario;
+  RandomRun random_run{beginning_of(plan, seed), std::nullopt, {}};
+  lab::Scenario& scenario = random_run.scenario;
   RuleCounter rules;
   Trial trial(scenario, plan.target);
   if (plan.counts_rules) trial.set_tracer(&rules);
@@ -198,19 +199,20 @@ Storm play_storm(const StormPlan& plan, std::uint64_t seed) {
   injector.with_stream("load", [&] { begin_load(profile, injector, calm_us - begin_us); });
   const std::uint32_t faults = strike_until(profile, injector, calm_us);
   injector.with_stream("ending", [&] { calm_down(profile, injector); });
-  // A write shows that the cluster works again. It also commits older entries, so some storms do without it.
+  // A write shows that the cluster works again. It also commits older entries, so some random runs do without it.
   injector.set_limit(end_us);
   injector.wait(kCalmTimeouts / 2 * injector.timeout_us());
   if (seed % 4 != 0) injector.act({.kind = Do::Put, .key = "last", .value = "1"});
   trial.finish(end_us);
 
-  storm.failure = trial.failure();
-  scenario.duration_us = storm.failure ? std::max<sim::TimeUs>(storm.failure->time_us, 1000) : end_us;
-  storm.coverage = trial.coverage();
-  storm.coverage.rules = rules.counts();
-  storm.coverage.totals["faults"] = faults;
-  storm.digest = trial.world().digest();
-  return storm;
+  random_run.failure = trial.failure();
+  scenario.duration_us =
+      random_run.failure ? std::max<sim::TimeUs>(random_run.failure->time_us, 1000) : end_us;
+  random_run.coverage = trial.coverage();
+  random_run.coverage.rules = rules.counts();
+  random_run.coverage.totals["faults"] = faults;
+  random_run.digest = trial.world().digest();
+  return random_run;
 }
 
 }  // namespace raftarium::hunt

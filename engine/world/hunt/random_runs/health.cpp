@@ -1,4 +1,4 @@
-#include "hunt/storms/health.h"
+#include "hunt/random_runs/health.h"
 
 #include <algorithm>
 #include <cstdlib>

@@ -1,11 +1,11 @@
-#include "hunt/storms/trial.h"
+#include "hunt/random_runs/trial.h"
 
 #include <algorithm>
 #include <memory>
 #include <utility>
 
 #include "base/text.h"
-#include "hunt/storms/health.h"
+#include "hunt/random_runs/health.h"
 #include "sim/linearizability.h"
 
 namespace raftarium::hunt {
@@ -152,7 +152,7 @@ void Trial::judge_progress(sim::TimeUs end_us) {
 }
 
 // The checkers use the logs as their witness. This search is a second opinion that knows only what the clients saw. It
-// gives up early, because many unanswered writes would make it take longer than the storm.
+// gives up early, because many unanswered writes would make it take longer than the random run.
 void Trial::judge_histories() {
   constexpr std::uint64_t kMaxStates = 2000;
   const Reason reason{Reason::Kind::Violation, sim::Property::Linearizability};

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <vector>
 
-#include "hunt/storms/generators.h"
-#include "hunt/storms/profile.h"
+#include "hunt/random_runs/generators.h"
+#include "hunt/random_runs/profile.h"
 
 namespace raftarium::hunt {
 

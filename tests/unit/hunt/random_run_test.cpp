@@ -1,9 +1,9 @@
-// Storms are as heavy as promised, play again from their scenarios, and blame Raft only for what it owes.
+// Random runs are as heavy as promised, play again from their scenarios, and blame Raft only for what it owes.
 
-#include "hunt/storms/storm.h"
+#include "hunt/random_runs/random_run.h"
 
-#include "hunt/storms/fuzz.h"
-#include "hunt/storms/trial.h"
+#include "hunt/random_runs/fuzz.h"
+#include "hunt/random_runs/trial.h"
 #include "hunts.h"
 #include "support/seeds.h"
 
@@ -24,23 +24,24 @@ TEST_CASE("storms of every profile find nothing, and their scenarios play the sa
   const test::Seeds seeds = test::seeds_of("RAFTARIUM_HUNTS", {1, test::kSanitized ? 1 : 4});
   for (const Profile& profile : profiles()) {
     CAPTURE(std::string(profile.name));
-    play_storms({&profile}, {seeds.first, seeds.last}, 2, [&](std::uint64_t seed, const Storm& storm) {
-      CAPTURE(seed);
-      EXPECT_MESSAGE(!storm.failure, storm.failure.value_or(Failure{}).why);
-      EXPECT(storm.scenario.cluster.members >= profile.least_members);
-      EXPECT(storm.coverage.totals.at("faults") >= profile.least_faults);
-      EXPECT(storm.coverage.totals.at("requests") >= profile.least_requests);
-      const auto read = lab::parse_scenario("storm.json", [&] {
-        lab::Scenario titled = storm.scenario;
-        titled.title = "Storm";
-        return lab::to_json(titled, false);
-      }());
-      REQUIRE_MESSAGE(read.ok(), read.error().message);
-      Trial again(*read, {});
-      again.finish(read->duration_us);
-      EXPECT(again.world().digest() == storm.digest);
-      return true;
-    });
+    play_random_runs({&profile}, {seeds.first, seeds.last}, 2,
+                     [&](std::uint64_t seed, const RandomRun& random_run) {
+                       CAPTURE(seed);
+                       EXPECT_MESSAGE(!random_run.failure, random_run.failure.value_or(Failure{}).why);
+                       EXPECT(random_run.scenario.cluster.members >= profile.least_members);
+                       EXPECT(random_run.coverage.totals.at("faults") >= profile.least_faults);
+                       EXPECT(random_run.coverage.totals.at("requests") >= profile.least_requests);
+                       const auto read = lab::parse_scenario("storm.json", [&] {
+                         lab::Scenario titled = random_run.scenario;
+                         titled.title = "Storm";
+                         return lab::to_json(titled, false);
+                       }());
+                       REQUIRE_MESSAGE(read.ok(), read.error().message);
+                       Trial again(*read, {});
+                       again.finish(read->duration_us);
+                       EXPECT(again.world().digest() == random_run.digest);
+                       return true;
+                     });
   }
 }
 
@@ -49,7 +50,7 @@ TEST_CASE("a storm has five members, 500 requests and 30 faults in 60 seconds") 
   EXPECT(profile.least_members >= 5);
   EXPECT(profile.least_requests >= 500);
   EXPECT(profile.least_faults >= 30);
-  EXPECT(play_storm({&profile}, 2).coverage.totals.at("simulated_ms") == 60'000);
+  EXPECT(play_random_run({&profile}, 2).coverage.totals.at("simulated_ms") == 60'000);
 }
 
 TEST_CASE("progress is owed only by a healthy majority that nobody disturbs") {
@@ -105,25 +106,25 @@ TEST_CASE("a member that is still receiving a snapshot does not stay behind") {
 TEST_CASE("storms find a joiner's snapshot that is not tried again" * doctest::skip(test::kSanitized)) {
   constexpr std::uint64_t kSeeds = 100;  // as in tests/hunt/digests.py
   const Profile* members = profile_named("members");
-  const StormPlan unfixed{.profile = members,
-                          .allowed_fixes = raft::Fixes::all().without("retry_joiner_snapshot")};
+  const RandomRunPlan unfixed{.profile = members,
+                              .allowed_fixes = raft::Fixes::all().without("retry_joiner_snapshot")};
   std::vector<std::uint64_t> found;
-  play_storms(unfixed, {1, kSeeds}, 2, [&](std::uint64_t seed, const Storm& storm) {
-    if (storm.failure && storm.failure->reason.is_liveness()) found.push_back(seed);
+  play_random_runs(unfixed, {1, kSeeds}, 2, [&](std::uint64_t seed, const RandomRun& random_run) {
+    if (random_run.failure && random_run.failure->reason.is_liveness()) found.push_back(seed);
     return true;
   });
   MESSAGE(found.size(), " of ", kSeeds, " storms find it");
   EXPECT_FALSE(found.empty());
   for (const std::uint64_t seed : found) {
-    const Storm fixed = play_storm({members}, seed);
+    const RandomRun fixed = play_random_run({members}, seed);
     EXPECT_MESSAGE(!fixed.failure, fixed.failure.value_or(Failure{}).why);
   }
 }
 
 TEST_CASE("lost disks excuse logs that differ for good, and terms that nobody counted on") {
   for (const std::uint64_t seed : {3897U, 4497U}) {
-    const Storm storm = play_storm({.profile = profile_named("members"), .version = 3}, seed);
-    EXPECT_MESSAGE(!storm.failure, storm.failure.value_or(Failure{}).why);
+    const RandomRun random_run = play_random_run({.profile = profile_named("members"), .version = 3}, seed);
+    EXPECT_MESSAGE(!random_run.failure, random_run.failure.value_or(Failure{}).why);
   }
 }
 
@@ -141,13 +142,13 @@ TEST_CASE("a storm from a moment of a scenario leaves everything before it as it
       {"when": {"leader_elected": {}}, "do": "put", "key": "x", "value": "5"},
       {"at_ms": 5000, "do": "crash", "node": "S1"})");
   const Target target{.goal = goal("leaders == 2"), .from_us = 1'000'000};
-  const StormPlan plan{.profile = profile_named("clocks"),
-                       .opening = opening_of(scenario, target.from_us),
-                       .target = target};
+  const RandomRunPlan plan{.profile = profile_named("clocks"),
+                           .opening = opening_of(scenario, target.from_us),
+                           .target = target};
   REQUIRE(plan.opening->actions.size() == 1);
-  std::optional<Storm> found;
-  play_storms(plan, {1, 50}, 1, [&](std::uint64_t, const Storm& storm) {
-    if (storm.failure) found = storm;
+  std::optional<RandomRun> found;
+  play_random_runs(plan, {1, 50}, 1, [&](std::uint64_t, const RandomRun& random_run) {
+    if (random_run.failure) found = random_run;
     return !found;
   });
   REQUIRE(found.has_value());

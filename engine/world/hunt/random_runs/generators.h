@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "hunt/storms/injector.h"
+#include "hunt/random_runs/injector.h"
 
 namespace raftarium::hunt {
 

@@ -1,9 +1,9 @@
-#include "hunt/storms/fault_loop.h"
+#include "hunt/random_runs/fault_loop.h"
 
 #include <algorithm>
 #include <vector>
 
-#include "hunt/storms/generators.h"
+#include "hunt/random_runs/generators.h"
 
 namespace raftarium::hunt {
 

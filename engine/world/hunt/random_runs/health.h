@@ -13,7 +13,7 @@
 
 namespace raftarium::hunt {
 
-// The longest time that a member waits for a leader. Storms and their judges measure all times in it.
+// The longest time that a member waits for a leader. Random runs and their judges measure all times in it.
 sim::TimeUs longest_timeout_us(const sim::WorldConfig& cluster);
 
 // A run must end with 20 election timeouts without a fault. Progress is judged in the last five of them. Most clusters

@@ -1,4 +1,4 @@
-#include "hunt/storms/coverage.h"
+#include "hunt/random_runs/coverage.h"
 
 #include <algorithm>
 #include <array>
@@ -16,10 +16,10 @@ constexpr std::array kTravelling{Type::MsgProp,          Type::MsgApp,        Ty
                                  Type::MsgPreVoteResp,   Type::MsgSnap,       Type::MsgHeartbeat,
                                  Type::MsgHeartbeatResp, Type::MsgTimeoutNow, Type::MsgReadIndex,
                                  Type::MsgReadIndexResp};
-// No storm causes these on purpose.
-constexpr std::array kNotOfStorms{sim::Fault::TakenOff,  sim::Fault::Hastened,    sim::Fault::NetworkFull,
-                                  sim::Fault::LyingSync, sim::Fault::Misdirected, sim::Fault::Damaged,
-                                  sim::Fault::Zeroed};
+// No random run causes these on purpose.
+constexpr std::array kNotOfRandomRuns{
+    sim::Fault::TakenOff,    sim::Fault::Hastened, sim::Fault::NetworkFull, sim::Fault::LyingSync,
+    sim::Fault::Misdirected, sim::Fault::Damaged,  sim::Fault::Zeroed};
 // In the order of raft::Event::Kind.
 constexpr std::array kRoleNames{"follower", "pre_candidate", "candidate", "leader"};
 
@@ -49,7 +49,7 @@ std::vector<std::string> Coverage::missing() const {
   };
   for (std::size_t i = 0; i < sim::kFaultCount; ++i) {
     const auto fault = static_cast<sim::Fault>(i);
-    if (std::find(kNotOfStorms.begin(), kNotOfStorms.end(), fault) == kNotOfStorms.end())
+    if (std::find(kNotOfRandomRuns.begin(), kNotOfRandomRuns.end(), fault) == kNotOfRandomRuns.end())
       expect(faults, sim::describe(fault));
   }
   for (const Type type : kTravelling) expect(messages, raft::describe(type));

@@ -5,8 +5,8 @@
 
 #include <cstdint>
 
-#include "hunt/storms/injector.h"
-#include "hunt/storms/profile.h"
+#include "hunt/random_runs/injector.h"
+#include "hunt/random_runs/profile.h"
 
 namespace raftarium::hunt {
 

@@ -12,7 +12,7 @@
 
 #include "base/function_ref.h"
 #include "base/prng.h"
-#include "hunt/storms/fault_target.h"
+#include "hunt/random_runs/fault_target.h"
 
 namespace raftarium::hunt {
 

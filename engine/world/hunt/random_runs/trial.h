@@ -7,7 +7,7 @@
 
 #include "base/function_ref.h"
 #include "hunt/common/failure.h"
-#include "hunt/storms/coverage.h"
+#include "hunt/random_runs/coverage.h"
 #include "lab/timeline/run.h"
 
 namespace raftarium::hunt {

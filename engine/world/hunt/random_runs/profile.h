@@ -1,5 +1,5 @@
 #pragma once
-// Profile: a kind of storm. It says which clusters are made, and which faults strike them.
+// Profile: a kind of random run. It says which clusters are made, and which faults strike them.
 
 #include <cstdint>
 #include <span>
@@ -26,7 +26,7 @@ struct Profile {
   unsigned areas;
   std::uint32_t least_members;
   std::uint32_t most_members;
-  // The storm's length, including its end without faults. The unit is the longest election timeout, usually 0.3 s.
+  // The random run's length, including its end without faults. The unit is the longest election timeout, usually 0.3 s.
   std::uint32_t least_timeouts;
   std::uint32_t most_timeouts;
   std::uint32_t least_faults;    // that strike

@@ -1,7 +1,7 @@
 // Single faults of random runs. Each is one that Raft claims to survive. So no disk lies or rots here.
 // No call has two arguments that draw random numbers, because compilers evaluate arguments in different orders.
 
-#include "hunt/storms/generators.h"
+#include "hunt/random_runs/generators.h"
 
 #include <algorithm>
 #include <array>
@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "hunt/storms/health.h"
-#include "hunt/storms/profile.h"
+#include "hunt/random_runs/health.h"
+#include "hunt/random_runs/profile.h"
 
 namespace raftarium::hunt {
 
@@ -170,7 +170,7 @@ bool slow_disk(FaultInjector& s) {
   return change_disk(s, {.sync_min_us = std::min(s.about(s.timeout_us() / 3), sim::kMaxSyncUs)});
 }
 
-// A member stops after an error of its disk. The storm restarts it later.
+// A member stops after an error of its disk. The random run restarts it later.
 bool failing_disk(FaultInjector& s) {
   constexpr std::array kErrors{
       &sim::DiskSettings::write_error_per_million, &sim::DiskSettings::sync_error_per_million,

@@ -1,14 +1,14 @@
 // No call has two arguments that draw random numbers, because compilers evaluate arguments in different orders.
 
-#include "hunt/storms/swarm.h"
+#include "hunt/random_runs/swarm.h"
 
 #include <algorithm>
 #include <array>
 #include <bit>
 #include <vector>
 
-#include "hunt/storms/generators.h"
-#include "hunt/storms/health.h"
+#include "hunt/random_runs/generators.h"
+#include "hunt/random_runs/health.h"
 
 namespace raftarium::hunt {
 

@@ -1,4 +1,4 @@
-#include "hunt/storms/fuzz.h"
+#include "hunt/random_runs/fuzz.h"
 
 #include <algorithm>
 #include <vector>
@@ -13,17 +13,17 @@ thread_local std::optional<std::uint64_t> playing;
 
 }  // namespace
 
-void play_storms(const StormPlan& plan, const Seeds& seeds, std::size_t jobs,
-                 base::FunctionRef<bool(std::uint64_t seed, const Storm&)> take) {
+void play_random_runs(const RandomRunPlan& plan, const Seeds& seeds, std::size_t jobs,
+                      base::FunctionRef<bool(std::uint64_t seed, const RandomRun&)> take) {
   // Batches begin small, so that an early failure is told early.
   constexpr std::uint64_t kMaxForAJob = 32;
-  std::vector<Storm> batch;
+  std::vector<RandomRun> batch;
   for (std::uint64_t done = 0; done < seeds.count(); done += batch.size()) {
     const std::uint64_t wanted = std::clamp<std::uint64_t>(done, jobs, jobs * kMaxForAJob);
     batch.assign(static_cast<std::size_t>(std::min(wanted, seeds.count() - done)), {});
     in_parallel(batch.size(), jobs, [&](std::size_t i) {
       playing = seeds.at(done + i);
-      batch[i] = play_storm(plan, *playing);
+      batch[i] = play_random_run(plan, *playing);
       playing.reset();
     });
     for (std::size_t i = 0; i < batch.size(); ++i) {

@@ -1,4 +1,4 @@
-#include "check/search/storm.h"
+#include "check/search/random_run.h"
 
 #include <algorithm>
 #include <iterator>
@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "check/record/words.h"
-#include "hunt/storms/fault_loop.h"
+#include "hunt/random_runs/fault_loop.h"
 
 namespace raftarium::check {
 
@@ -22,8 +22,8 @@ constexpr Profile kProfiles[] = {{"calm", kRequests},
                                  {"storm", kEverything},
                                  {"liveness", kEverything, true},
                                  {kLabProfile, kRequests | kLabFaults}};
-constexpr TimeUs kStormTimeouts = 40;
-constexpr TimeUs kStormTimeoutsInRealTime = 20;
+constexpr TimeUs kRandomRunTimeouts = 40;
+constexpr TimeUs kRandomRunTimeoutsInRealTime = 20;
 
 class ProgramTarget final : public hunt::FaultTarget {
  public:
@@ -49,7 +49,7 @@ class ProgramTarget final : public hunt::FaultTarget {
   Run& run_;
 };
 
-hunt::FaultTarget::Traits traits_of(const StormPlan& plan, std::uint64_t seed) {
+hunt::FaultTarget::Traits traits_of(const RandomRunPlan& plan, std::uint64_t seed) {
   const unsigned abilities = plan.profile.abilities;
   // Programs for Maelstrom expect numbers as keys.
   hunt::FaultTarget::Traits traits{
@@ -68,7 +68,7 @@ hunt::FaultTarget::Traits traits_of(const StormPlan& plan, std::uint64_t seed) {
 
 std::span<const Profile> profiles() { return kProfiles; }
 
-lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed) {
+lab::Scenario cluster_of(const RandomRunPlan& plan, std::uint64_t seed) {
   constexpr std::size_t kSizes[] = {3, 5, 3, 4, 3, 5};
   base::Prng prng(seed, 6);
   lab::Scenario scenario;
@@ -91,8 +91,8 @@ lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed) {
   return scenario;
 }
 
-Played play_storm(const Setup& setup, const StormPlan& wanted, std::uint64_t seed) {
-  StormPlan plan = wanted;
+Played play_random_run(const Setup& setup, const RandomRunPlan& wanted, std::uint64_t seed) {
+  RandomRunPlan plan = wanted;
   if (plan.election_ms == 0) plan.election_ms = setup.program.election_ms;
   if (setup.program.has_lab_faults_only) plan.profile.abilities &= kRequests | kLabFaults;
   Run run(setup, cluster_of(plan, seed));
@@ -100,7 +100,7 @@ Played play_storm(const Setup& setup, const StormPlan& wanted, std::uint64_t see
   hunt::FaultTarget::Traits traits = traits_of(plan, seed);
   if (setup.program.has_lab_faults_only) traits.max_repeat_percent = 0;
   hunt::FaultInjector injector(target, traits, seed);
-  const TimeUs timeouts = plan.real_time ? kStormTimeoutsInRealTime : kStormTimeouts;
+  const TimeUs timeouts = plan.real_time ? kRandomRunTimeoutsInRealTime : kRandomRunTimeouts;
   hunt::run_faults(injector, {.end_us = timeouts * run.timeout_us() / 1000 * 1000});
   if (!plan.profile.leaves_broken && injector.one_in(2)) injector.undo_all();
   run.run_before(run.now_us() + 1000);

@@ -1,13 +1,13 @@
 #pragma once
-// Storm: random requests and faults for a foreign program, from the generators that `fuzz` uses for our members
-// (hunt/storms/generators.h). In virtual time, the seed decides everything.
+// RandomRun: random requests and faults for a foreign program, from the generators that `fuzz` uses for our members
+// (hunt/random_runs/generators.h). In virtual time, the seed decides everything.
 
 #include <cstdint>
 #include <span>
 #include <string_view>
 
 #include "check/run/run.h"
-#include "hunt/storms/fault_target.h"
+#include "hunt/random_runs/fault_target.h"
 
 namespace raftarium::check {
 
@@ -24,7 +24,7 @@ struct Profile {
 };
 std::span<const Profile> profiles();
 
-struct StormPlan {
+struct RandomRunPlan {
   Profile profile{};
   bool real_time = false;
   std::size_t servers = 0;  // 0: 3 to 5, by the seed
@@ -32,8 +32,8 @@ struct StormPlan {
       0;  // the shortest election timeout; 0: the program's, or else 150, or 1000 in real time
 };
 
-// The cluster of a storm, without actions.
-lab::Scenario cluster_of(const StormPlan& plan, std::uint64_t seed);
-Played play_storm(const Setup& setup, const StormPlan& wanted, std::uint64_t seed);
+// The cluster of a random run, without actions.
+lab::Scenario cluster_of(const RandomRunPlan& plan, std::uint64_t seed);
+Played play_random_run(const Setup& setup, const RandomRunPlan& wanted, std::uint64_t seed);
 
 }  // namespace raftarium::check

@@ -1,6 +1,6 @@
 #pragma once
 // FaultTarget: a running cluster, as the generators of random faults see it. It is either a world with our members
-// (storm.cpp) or the processes of a foreign program (check/search/storm.cpp).
+// (random_run.cpp) or the processes of a foreign program (check/search/random_run.cpp).
 
 #include <cstdint>
 #include <optional>

@@ -1,4 +1,4 @@
-#include "hunt/storms/simpler.h"
+#include "hunt/random_runs/simpler.h"
 
 #include <algorithm>
 #include <array>

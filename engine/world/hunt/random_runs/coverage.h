@@ -24,7 +24,7 @@ struct Coverage {
   Counts rules;           // by rule_key()
 
   void add(const Coverage& other);
-  // The faults, messages and roles that storms can have and these runs had not.
+  // The faults, messages and roles that random runs can have and these runs had not.
   std::vector<std::string> missing() const;
 };
 

@@ -1,10 +1,10 @@
-#include "hunt/storms/injector.h"
+#include "hunt/random_runs/injector.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/hash.h"
-#include "hunt/storms/health.h"
+#include "hunt/random_runs/health.h"
 #include "sim/streams.h"
 
 namespace raftarium::hunt {
