@@ -30,7 +30,7 @@ raftarium_module(
   NAME viz
   SOURCES
     app/activity.cpp app/app.cpp app/catalog.cpp app/dispatcher.cpp app/exercise_activity.cpp app/exercising.cpp
-    app/free_play.cpp app/hand_in_activity.cpp app/imported_tasks.cpp app/known_bugs.cpp
+    app/free_play.cpp app/submission_activity.cpp app/imported_tasks.cpp app/known_bugs.cpp
     app/laboratory_panels.cpp app/lesson_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/search_activity.cpp app/session_manager.cpp
     app/session_store.cpp app/sharing.cpp app/student_work.cpp app/submission_desk.cpp app/task_runner.cpp
@@ -46,7 +46,7 @@ raftarium_module(
     drawing/draw.cpp drawing/geometry.cpp drawing/icons.cpp drawing/layout.cpp drawing/listing.cpp
     drawing/cluster_layout.cpp drawing/prose.cpp drawing/style.cpp drawing/theme.cpp drawing/ui.cpp drawing/words.cpp
     panels/branches.cpp panels/card.cpp panels/clients.cpp panels/comparison.cpp panels/disk.cpp panels/dock.cpp
-    panels/form.cpp panels/gallery.cpp panels/hand_in.cpp panels/help.cpp panels/inspector.cpp panels/link_sheet.cpp
+    panels/form.cpp panels/gallery.cpp panels/submission.cpp panels/help.cpp panels/inspector.cpp panels/link_sheet.cpp
     panels/logs.cpp panels/making_set.cpp panels/member_sheet.cpp panels/menu.cpp panels/message_sheet.cpp
     panels/metrics.cpp panels/more.cpp panels/overview.cpp panels/palette.cpp panels/properties.cpp panels/report.cpp
     panels/request_sheet.cpp panels/sheet.cpp panels/spacetime.cpp panels/spacetime_arrows.cpp

@@ -1,4 +1,4 @@
-// The grader of the page: replays the hand-ins of a class and writes the table for the school system. It has no
+// The grader of the page: replays the submissions of a class and writes the table for the school system. It has no
 // screen of its own (page/grading.js), and is loaded when a teacher needs it. One instance grades once.
 
 #include <emscripten/emscripten.h>
@@ -50,7 +50,7 @@ Json overview(const gradebook::GradeBook& book, const gradebook::Roster* roster)
 
 base::Status grade_into(Json& result, gradebook::Marking marking) {
   Given& all = given();
-  const gradebook::HandInFiles found = all.collector.take();
+  const gradebook::SubmissionFiles found = all.collector.take();
   std::optional<gradebook::Roster> listed;
   if (all.roster) {
     auto read = gradebook::read_roster(all.roster->file, all.roster->bytes, gradebook::ids_in(found.files));
@@ -104,7 +104,7 @@ EMSCRIPTEN_KEEPALIVE char* text_in(int bytes) {
 EMSCRIPTEN_KEEPALIVE void name_file() { given().name = given().in; }
 EMSCRIPTEN_KEEPALIVE void add_roster() { given().roster = {given().name, std::move(given().in)}; }
 EMSCRIPTEN_KEEPALIVE void add_set() { given().set = given().in; }
-// Adds hand-ins, or a teacher's own exercise.
+// Adds submissions, or a teacher's own exercise.
 EMSCRIPTEN_KEEPALIVE void add_file() {
   Given& all = given();
   if (gradebook::is_hidden_file(all.name.substr(all.name.rfind('/') + 1))) return;

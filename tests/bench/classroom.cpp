@@ -28,14 +28,14 @@ std::vector<gradebook::HandedIn> a_class() {
   CHECK(chosen.size() == kExercises, chosen.size());
   std::vector<gradebook::HandedIn> files;
   for (std::size_t i = 0; i < kStudents; ++i) {
-    classroom::HandIn hand_in{"student" + std::to_string(i) + "@example.org", {}};
+    classroom::Submission submission{"student" + std::to_string(i) + "@example.org", {}};
     for (const classroom::Exercise* exercise : chosen) {
-      const classroom::Exercise own = classroom::exercise_for(*exercise, hand_in.student);
+      const classroom::Exercise own = classroom::exercise_for(*exercise, submission.student);
       auto work = classroom::perform(own, own.samples.front());
       CHECK(work.ok(), exercise->name);
-      hand_in.submissions.push_back({exercise->name, exercise->revision, std::move(*work), 1, 60});
+      submission.exercises.push_back({exercise->name, exercise->revision, std::move(*work), 1, 60});
     }
-    files.push_back({hand_in.student, to_json(hand_in)});
+    files.push_back({submission.student, to_json(submission)});
   }
   return files;
 }

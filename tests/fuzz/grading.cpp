@@ -11,8 +11,8 @@ void grading(Input input) {
   const std::string first_line = bytes.substr(0, bytes.find('\n'));
   gradebook::Collector collector;
   collector.add("fuzz", bytes);
-  collector.add(first_line, to_json(classroom::HandIn{"ada", {{"unknown", 0, {}, 1, 1}}}));
-  gradebook::HandInFiles found = collector.take();
+  collector.add(first_line, to_json(classroom::Submission{"ada", {{"unknown", 0, {}, 1, 1}}}));
+  gradebook::SubmissionFiles found = collector.take();
   const auto set = gradebook::read_assignment("fuzz", bytes, {});
   const auto read = gradebook::read_roster("fuzz.csv", bytes, gradebook::ids_in(found.files));
   const gradebook::Roster* roster = read ? &*read : nullptr;

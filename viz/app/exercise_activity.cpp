@@ -41,7 +41,7 @@ void ExerciseActivity::keep_submission() {
 
 // The answer was judged when it was given, so judging it again is not another attempt.
 void ExerciseActivity::recall_answer() {
-  const classroom::Submission* before = work_.find(own().name);
+  const classroom::SubmittedWork* before = work_.find(own().name);
   if (before != nullptr && before->revision == own().revision &&
       bench().chrome().is_done(classroom::present_name(own().name)))
     progress_.answer_again(before->work, timeline());
@@ -49,7 +49,7 @@ void ExerciseActivity::recall_answer() {
 }
 
 void ExerciseActivity::show_solved() {
-  const classroom::Submission* before = work_.find(own().name);
+  const classroom::SubmittedWork* before = work_.find(own().name);
   if (before != nullptr && before->revision != own().revision) return;  // its answers are others now
   if (progress_.waits_for_answer() && !own().states_answers()) bench().seek(timeline().scenario().end_us());
   recall_answer();
@@ -92,7 +92,7 @@ void ExerciseActivity::next() {
 }
 
 void ExerciseActivity::hint() {
-  if (progress_.offers_hand_in()) {
+  if (progress_.offers_submission()) {
     bench().selection().wanted_popup = "hand_in";
   } else {
     progress_.hint();

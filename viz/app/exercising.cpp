@@ -77,7 +77,7 @@ Card Exercising::card() const {
     if (!all_reached() || ticked_ != 0) card.button = text::kCheck;
     if (hints_ < own_.hints.size()) card.hint = text::kHint;
   }
-  if (offers_hand_in()) card.hint = text::kSubmit;
+  if (offers_submission()) card.hint = text::kSubmit;
   card.back = text::kStartAgain;
   card.leave = text::kLeaveExercise;
   return card;
@@ -146,14 +146,14 @@ std::string Exercising::refusal(const lab::Timeline& timeline, const sim::Comman
   return classroom::beyond_allowed(own_, journal);
 }
 
-std::optional<classroom::Submission> Exercising::take_submission() {
+std::optional<classroom::SubmittedWork> Exercising::take_submission() {
   return std::exchange(submission_, std::nullopt);
 }
 
 void Exercising::submit(const lab::Timeline& timeline, std::uint32_t attempts) {
   const auto seconds = static_cast<std::uint32_t>(attempts == 0 ? 0 : std::exchange(seconds_, 0));
-  submission_ =
-      classroom::Submission{own_.name, own_.revision, {}, attempts, seconds, first_answer_, first_reason_};
+  submission_ = classroom::SubmittedWork{own_.name, own_.revision, {},           attempts,
+                                         seconds,   first_answer_, first_reason_};
   classroom::Work& work = submission_->work;
   work.answer = chosen_ ? own_.answers[*chosen_].says : classroom::answer_of(own_, ticked_);
   if (reason_) work.reason = own_.reasons[*reason_].says;

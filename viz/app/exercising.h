@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 #include "lab/timeline/timeline.h"
 #include "viz/actions/chrome.h"
 #include "viz/frame/frame.h"
@@ -48,9 +48,9 @@ class Exercising {
   bool hides(const std::string& event) const;
   void keep_quiet(Frame& frame) const;
   // True if the hint button hands in: the exercise is solved, or it was tried with all hints.
-  bool offers_hand_in() const { return solved() || (judgement_ && hints_ >= own_.hints.size()); }
+  bool offers_submission() const { return solved() || (judgement_ && hints_ >= own_.hints.size()); }
   // Returns the submission of the last check or first answer, or nullopt if it was taken already.
-  std::optional<classroom::Submission> take_submission();
+  std::optional<classroom::SubmittedWork> take_submission();
   void spend(double real_s) { seconds_ += real_s; }
 
  private:
@@ -75,7 +75,7 @@ class Exercising {
   std::string first_reason_;
   std::uint32_t dropped_ = 0;  // answers that the student replaced before they were judged
   std::optional<classroom::Judgement> judgement_;
-  std::optional<classroom::Submission> submission_;
+  std::optional<classroom::SubmittedWork> submission_;
   double seconds_ = 0;
 };
 

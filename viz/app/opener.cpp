@@ -80,9 +80,9 @@ base::Status Opener::open_text(const std::string& name, const std::string& text)
   if (is_log_table(text)) return edit_logs(text);
   if (classroom::brings_tasks(text)) return open_link(text);
   if (classroom::is_task_set(text)) return open_task_set(text);
-  if (classroom::is_hand_in(text)) {
-    auto hand_in = classroom::read_hand_in(name, text);
-    return hand_in ? tasks_.review(std::move(*hand_in)) : hand_in.error();
+  if (classroom::is_submission(text)) {
+    auto submission = classroom::read_submission(name, text);
+    return submission ? tasks_.review(std::move(*submission)) : submission.error();
   }
   if (lab::is_kept_session(text)) return open_session_text(name, text);
   auto scenario = lab::open_given(name, text);

@@ -33,7 +33,7 @@ class Opener {
   base::Status open_built_in(const std::string& name);
   // The built-in scenario that a link's query names, or its former copy (classroom/former.h).
   base::Status open_linked_scenario(const std::string& query);
-  // The text of a scenario, lesson, exercise, hand-in or link. `name` is its file's, for messages and links.
+  // The text of a scenario, lesson, exercise, submission or link. `name` is its file's, for messages and links.
   base::Status open_text(const std::string& name, const std::string& text);
   // A shared link, or the part of it after the address.
   base::Status open_link(const std::string& link);

@@ -38,7 +38,7 @@ std::string StudentWork::listed_as(const std::string& exercise) const {
 
 void StudentWork::note_tried() {
   chrome_.tried.clear();
-  for (const classroom::Submission& one : work_.submissions)
+  for (const classroom::SubmittedWork& one : work_.exercises)
     chrome_.tried.push_back(listed_as(one.exercise));
 }
 
@@ -59,13 +59,13 @@ void StudentWork::catch_up() {
   if (!followed.empty()) chrome_.followed = names_in(followed);
   const std::string work = host_.kept(work_of(work_.student));
   if (work.empty()) return;
-  auto read = classroom::read_hand_in("kept", work);
-  if (read.ok()) work_.submissions = std::move(read->submissions);
+  auto read = classroom::read_submission("kept", work);
+  if (read.ok()) work_.exercises = std::move(read->exercises);
   chrome_.done = names_in(host_.kept(done_by(work_.student)));
   for (std::string& name : chrome_.done) name = listed_as(name);
   note_tried();
   // If a teacher has changed an exercise since, the student has to solve it again.
-  for (const classroom::Submission& one : work_.submissions) {
+  for (const classroom::SubmittedWork& one : work_.exercises) {
     const classroom::OwnTask* own = imported_.find(one.exercise);
     if (own != nullptr && !own->is_lesson &&
         find_exercise(imported_, one.exercise)->revision != one.revision)
@@ -77,7 +77,7 @@ void StudentWork::set_student(const std::string& id) {
   recall();
   work_.student = classroom::normal_id(id);
   if (host_.keep) host_.keep(kStudent, work_.student);
-  work_.submissions.clear();
+  work_.exercises.clear();
   chrome_.done.clear();
   chrome_.tried.clear();
   catch_up();
@@ -88,22 +88,22 @@ void StudentWork::stay_anonymous() {
     host_.keep(kForNobody, "yes");
 }
 
-const classroom::Submission* StudentWork::find(const std::string& exercise) const {
-  const auto& all = work_.submissions;
-  const auto found = std::find_if(all.begin(), all.end(), [&](const classroom::Submission& one) {
+const classroom::SubmittedWork* StudentWork::find(const std::string& exercise) const {
+  const auto& all = work_.exercises;
+  const auto found = std::find_if(all.begin(), all.end(), [&](const classroom::SubmittedWork& one) {
     return listed_as(one.exercise) == listed_as(exercise);
   });
   return found == all.end() ? nullptr : &*found;
 }
 
-void StudentWork::add(classroom::Submission fresh, bool solved) {
+void StudentWork::add(classroom::SubmittedWork fresh, bool solved) {
   catch_up();
   auto& done = chrome_.done;
   const std::string name = listed_as(fresh.exercise);
   const bool was_solved = std::find(done.begin(), done.end(), name) != done.end();
   if (solved && !was_solved) done.push_back(name);
-  auto& all = work_.submissions;
-  const auto known = std::find_if(all.begin(), all.end(), [&](const classroom::Submission& one) {
+  auto& all = work_.exercises;
+  const auto known = std::find_if(all.begin(), all.end(), [&](const classroom::SubmittedWork& one) {
     return listed_as(one.exercise) == name;
   });
   if (known == all.end()) {
@@ -120,8 +120,8 @@ void StudentWork::add(classroom::Submission fresh, bool solved) {
   }
   note_tried();
   if (!host_.keep) return;
-  classroom::HandIn kept = work_;
-  if (kept.student.empty()) kept.student = "nobody";  // read_hand_in() requires a name
+  classroom::Submission kept = work_;
+  if (kept.student.empty()) kept.student = "nobody";  // read_submission() requires a name
   host_.keep(work_of(work_.student), classroom::to_json(kept));
   keep_names(done_by(work_.student), done);
 }
@@ -133,10 +133,10 @@ void StudentWork::note_followed(const std::string& lesson) {
   keep_names(kLessons, chrome_.followed);
 }
 
-classroom::HandIn StudentWork::to_hand_in() const {
-  classroom::HandIn work = work_;
+classroom::Submission StudentWork::to_submission() const {
+  classroom::Submission work = work_;
   if (chrome_.set) {
-    std::erase_if(work.submissions, [&](const classroom::Submission& one) {
+    std::erase_if(work.exercises, [&](const classroom::SubmittedWork& one) {
       return chrome_.set->place(listed_as(one.exercise)) == 0;
     });
   }

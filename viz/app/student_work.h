@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 #include "viz/actions/chrome.h"
 #include "viz/app/host.h"
 #include "viz/app/imported_tasks.h"
@@ -31,12 +31,12 @@ class StudentWork {
   void stay_anonymous();
 
   // Returns null if there is none. The pointer is valid until the next change.
-  const classroom::Submission* find(const std::string& exercise) const;
+  const classroom::SubmittedWork* find(const std::string& exercise) const;
   // Counts an attempt, and keeps the better one of it and the one before.
-  void add(classroom::Submission fresh, bool solved);
+  void add(classroom::SubmittedWork fresh, bool solved);
   void note_followed(const std::string& lesson);  // the user has reached its end
   // Everything that was done; if a teacher's set is open, only what belongs to it.
-  classroom::HandIn to_hand_in() const;
+  classroom::Submission to_submission() const;
 
  private:
   // The name under which the gallery lists the exercise of a submission. A built-in one may have been renamed since.
@@ -47,7 +47,7 @@ class StudentWork {
   const Host& host_;
   const ImportedTasks& imported_;
   Chrome& chrome_;
-  classroom::HandIn work_;
+  classroom::Submission work_;
   bool recalled_ = false;
   bool for_nobody_ = false;
 };

@@ -47,8 +47,8 @@ void SubmissionDesk::switch_student() {
 
 void SubmissionDesk::hand_in(bool as_link) {
   work_.catch_up();
-  const classroom::HandIn work = work_.to_hand_in();
-  if (work.submissions.empty()) return bench_.say(text::kNothingToHandIn, true);
+  const classroom::Submission work = work_.to_submission();
+  if (work.exercises.empty()) return bench_.say(text::kNothingToHandIn, true);
   if (work.student.empty()) return bench_.say(text::kSayWhoFirst, true);
   if (as_link) {
     const auto link = classroom::to_link(work);
@@ -64,7 +64,7 @@ void SubmissionDesk::hand_in(bool as_link) {
 
 void SubmissionDesk::save_work() {
   work_.catch_up();
-  if (work_.to_hand_in().submissions.empty()) return bench_.steer({Steering::Kind::Export, 0, "session"});
+  if (work_.to_submission().exercises.empty()) return bench_.steer({Steering::Kind::Export, 0, "session"});
   bench_.open_popup("hand_in");
 }
 

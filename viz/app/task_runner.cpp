@@ -7,9 +7,9 @@
 #include "classroom/former.h"
 #include "embedded/viz_lessons.h"
 #include "viz/app/exercise_activity.h"
-#include "viz/app/hand_in_activity.h"
 #include "viz/app/lesson_activity.h"
 #include "viz/app/question_activity.h"
+#include "viz/app/submission_activity.h"
 #include "viz/app/welcome_activity.h"
 #include "viz/drawing/text.h"
 
@@ -94,7 +94,7 @@ base::Status TaskRunner::open_exercise(const std::string& name, bool anew) {
 // A student who has worked on the exercise at an earlier scenario version stays with it, so that their answers count.
 classroom::Exercise TaskRunner::as_begun(const classroom::Exercise& exercise) {
   work_.recall();
-  const classroom::Submission* before = work_.find(exercise.name);
+  const classroom::SubmittedWork* before = work_.find(exercise.name);
   if (before == nullptr || before->revision == exercise.revision ||
       catalog_.imported().find(exercise.name) != nullptr)
     return exercise;
@@ -155,28 +155,28 @@ bool TaskRunner::open_next_task(const std::string& after) {
     bench_.steer({opening(info->kind), 0, name});
     return true;
   }
-  const bool hands_in = !work_.to_hand_in().submissions.empty();
+  const bool hands_in = !work_.to_submission().exercises.empty();
   bench_.open_popup(hands_in ? "hand_in" : "gallery");
   return false;
 }
 
-base::Status TaskRunner::review(classroom::HandIn hand_in) {
-  if (hand_in.submissions.empty())
-    return base::Error{"the submission of " + hand_in.student + " has no exercises"};
+base::Status TaskRunner::review(classroom::Submission submission) {
+  if (submission.exercises.empty())
+    return base::Error{"the submission of " + submission.student + " has no exercises"};
   sessions_.keep();
   sessions_.set_place({});
-  HandInActivity::Exercises exercises;
-  for (const classroom::Submission& one : hand_in.submissions) {
+  SubmissionActivity::Exercises exercises;
+  for (const classroom::SubmittedWork& one : submission.exercises) {
     auto known = find_exercise(catalog_.imported(), one.exercise);
     if (known && known->revision != one.revision) {
       for (classroom::Exercise& former : classroom::former_versions(one.exercise, host_.former_copies)) {
         if (former.revision == one.revision) known = std::move(former);
       }
     }
-    exercises.push_back(known ? std::optional(classroom::exercise_for(*known, hand_in.student))
+    exercises.push_back(known ? std::optional(classroom::exercise_for(*known, submission.student))
                               : std::nullopt);
   }
-  bench_.begin(std::make_unique<HandInActivity>(bench_, std::move(exercises), std::move(hand_in)));
+  bench_.begin(std::make_unique<SubmissionActivity>(bench_, std::move(exercises), std::move(submission)));
   return {};
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 #include "viz/app/catalog.h"
 #include "viz/app/navigator.h"
 #include "viz/app/session_manager.h"
@@ -34,7 +34,7 @@ class TaskRunner final : private Navigator {
   // Opens the version of the exercise that begins with this scenario. Returns false if the exercise no longer exists,
   // or if the scenario is another student's variant.
   bool reopen_exercise(const std::string& name, const lab::Scenario& scenario);
-  base::Status review(classroom::HandIn hand_in);
+  base::Status review(classroom::Submission submission);
 
  private:
   classroom::Exercise as_begun(const classroom::Exercise& exercise);

@@ -1,7 +1,7 @@
 # left_out.cpp names the commands and options that a system lacks.
 set(native)
 if(NOT EMSCRIPTEN)
-  set(native export_recording.cpp grade.cpp grade_output.cpp hand_in_files.cpp logs.cpp)
+  set(native export_recording.cpp grade.cpp grade_output.cpp submission_files.cpp logs.cpp)
 endif()
 if(RAFTARIUM_HAS_REAL_DISK)
   list(APPEND native data_directory.cpp wal.cpp)

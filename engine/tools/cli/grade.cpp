@@ -1,4 +1,4 @@
-// Grades hand-ins.
+// Grades submissions.
 
 #include "gradebook/grade.h"
 
@@ -11,7 +11,7 @@
 #include "base/encoding.h"
 #include "cli/commands.h"
 #include "cli/grade_output.h"
-#include "cli/hand_in_files.h"
+#include "cli/submission_files.h"
 #include "gradebook/grade_table.h"
 #include "json/given_file.h"
 #include "lab/telling/narration_fold.h"
@@ -56,7 +56,7 @@ base::Result<gradebook::Assignment> assignment_in(const std::string& given,
 
 // Returns nullopt if the request has no roster. Gradescope's submitters narrow the roster of the course.
 base::Result<std::optional<gradebook::Roster>> roster_of(const GradeRequest& request,
-                                                         const HandInFiles& found) {
+                                                         const SubmissionFiles& found) {
   std::optional<gradebook::Roster> roster;
   if (!request.roster.empty()) {
     const auto text = json::read_given_file(request.roster);
@@ -99,7 +99,7 @@ base::Status check_inputs_survive(const GradeRequest& request, const GradeOutput
 }
 
 // Removes the command's own files from `paths`: the roster and the tables of an earlier run may be in the same
-// folder. Refuses to overwrite a hand-in.
+// folder. Refuses to overwrite a submission.
 base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::string>& paths) {
   const auto is_of = [](const std::string& path, const std::string& file) {
     return !file.empty() && is_same_file(path, file);
@@ -109,7 +109,7 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
         std::find_if(paths.begin(), paths.end(), [&](const std::string& one) { return is_of(one, file); });
     if (path == paths.end()) continue;
     const auto text = json::read_given_file(*path);
-    if (text && classroom::read_hand_in(*path, *text))
+    if (text && classroom::read_submission(*path, *text))
       return base::Error{"grade: " + base::printable(file) +
                          " is a submission and would be overwritten; choose another file"};
   }
@@ -125,17 +125,17 @@ base::Status leave_out_own_files(const GradeRequest& request, std::vector<std::s
 // Prints what happens in each recording, like the command `run`.
 void explain(const std::vector<gradebook::HandedIn>& files, std::ostream& out) {
   for (const gradebook::HandedIn& file : files) {
-    const auto hand_in = classroom::read_hand_in(file.file, file.bytes);
-    if (!hand_in) continue;
-    for (const classroom::Submission& submission : hand_in->submissions) {
-      out << base::printable(submission.exercise) << " of " << base::printable(hand_in->student) << '\n';
-      if (!submission.work.answer.empty())
-        out << "  answered: " << base::printable(submission.work.answer) << '\n';
-      if (!submission.work.reason.empty())
-        out << "  because: " << base::printable(submission.work.reason) << '\n';
-      if (!submission.first_answer.empty() && submission.first_answer != submission.work.answer)
-        out << "  first answer: " << base::printable(submission.first_answer) << '\n';
-      if (!submission.work.recording) continue;
+    const auto submission = classroom::read_submission(file.file, file.bytes);
+    if (!submission) continue;
+    for (const classroom::SubmittedWork& submitted : submission->exercises) {
+      out << base::printable(submitted.exercise) << " of " << base::printable(submission->student) << '\n';
+      if (!submitted.work.answer.empty())
+        out << "  answered: " << base::printable(submitted.work.answer) << '\n';
+      if (!submitted.work.reason.empty())
+        out << "  because: " << base::printable(submitted.work.reason) << '\n';
+      if (!submitted.first_answer.empty() && submitted.first_answer != submitted.work.answer)
+        out << "  first answer: " << base::printable(submitted.first_answer) << '\n';
+      if (!submitted.work.recording) continue;
       lab::StoryFold fold;
       const auto say = [&](const lab::StoryLine& line) {
         out << "  " << base::seconds(line.time_us) << "  " << line.what;
@@ -143,7 +143,7 @@ void explain(const std::vector<gradebook::HandedIn>& files, std::ostream& out) {
         if (line.times > 1) out << "  (" << lab::how_often(line) << ')';
         out << '\n';
       };
-      lab::play(*submission.work.recording, [&](const lab::StoryLine& line) {
+      lab::play(*submitted.work.recording, [&](const lab::StoryLine& line) {
         fold.add(line);
         fold.tell_settled(say);
       });
@@ -229,7 +229,7 @@ int grade(const GradeRequest& request, std::ostream& out, std::ostream& err) {
     more->insert(more->end(), set->brought.begin(), set->brought.end());
   }
 
-  const HandInFiles read = read_hand_in_files(*paths);
+  const SubmissionFiles read = read_submission_files(*paths);
   const auto listed = roster_of(request, read);
   if (!listed) return fail(listed.error());
   const gradebook::Roster* roster = *listed ? &**listed : nullptr;

@@ -121,7 +121,7 @@ std::string program_grades_as_csv(std::span<const ProgramGrade> grades, char sep
   return gradebook::to_csv(table);
 }
 
-// Gradescope's results.json, with the name of the hand-in.
+// Gradescope's results.json, with the name of the submission.
 std::string program_grade_as_json(const ProgramGrade& grade) {
   json::JsonWriter json;
   json.open('{').field("name", grade.name).field("score", grade.sum(&StageGrade::points));

@@ -41,7 +41,7 @@ struct ProgramGrading {
   std::vector<std::string> stages;  // empty: all
   std::size_t jobs = 0;             // 0: one for each available core
 };
-// Builds and runs every hand-in. Exit code 1: a hand-in has no program that starts.
+// Builds and runs every submission. Exit code 1: a submission has no program that starts.
 int grade_programs(const GradeRequest& request, const ProgramGrading& grading, std::ostream& out,
                    std::ostream& err);
 

@@ -62,7 +62,7 @@ bool is_receipt(const std::string& name, const std::string& bytes) {
   const bool of_blackboard =
       attempt != std::string::npos &&
       file.substr(std::min(file.find_first_not_of("0123456789-", attempt + 9), file.size())) == ".txt";
-  return (of_blackboard || file == "index.html") && hand_in_within(bytes).empty();
+  return (of_blackboard || file == "index.html") && submission_within(bytes).empty();
 }
 
 }  // namespace
@@ -77,7 +77,7 @@ void Collector::complain(const std::string& name, std::string why) {
   found_.unread_files.push_back({name, {}});
 }
 
-HandInFiles Collector::take() {
+SubmissionFiles Collector::take() {
   for (std::vector<HandedIn>* files : {&found_.files, &found_.unread_files}) {
     for (HandedIn& file : *files) {
       auto folder = senders_.upper_bound(file.file);
@@ -141,7 +141,7 @@ void Collector::add_document(archive::ZipArchive& zip, const std::string& name) 
     if (const auto markup = zip.read(*entry, kMaxOfOne)) text += text_of_markup(*markup) + "\n";
   }
   unfolded_ += zip.handled_bytes();
-  std::string work = hand_in_within(text);
+  std::string work = submission_within(text);
   if (work.empty()) return complain(name, name + kIsDocument);
   found_.files.push_back({name, std::move(work)});
 }

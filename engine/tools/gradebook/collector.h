@@ -1,6 +1,6 @@
 #pragma once
-// Collector: gathers hand-ins as teachers get them: single files, documents, and the zip archives that school systems
-// make of a whole class.
+// Collector: gathers submissions as teachers get them: single files, documents, and the zip archives that school
+// systems make of a whole class.
 
 #include <cstdint>
 #include <iosfwd>
@@ -21,7 +21,7 @@ struct HandedIn {
   std::string sender{};  // the id of the student who handed it in, if the archive has a list of them
 };
 
-struct HandInFiles {
+struct SubmissionFiles {
   std::vector<HandedIn> files;
   std::vector<std::string> unread{};     // messages about files that could not be read
   std::vector<HandedIn> unread_files{};  // for each message its file, without bytes
@@ -36,7 +36,7 @@ class Collector {
   void add_archive(std::istream& in, const std::string& name) { add_archive(in, name, 1); }
   // Notes a file that could not be read. `why` names it.
   void complain(const std::string& name, std::string why);
-  HandInFiles take();
+  SubmissionFiles take();
 
  private:
   // `layer`: the number of archives around the file.
@@ -45,7 +45,7 @@ class Collector {
   void add_document(archive::ZipArchive& zip, const std::string& name);
   void note_submitters(const std::string& folder, const std::string& yaml);
 
-  HandInFiles found_;
+  SubmissionFiles found_;
   std::map<std::string, std::string> senders_;  // by folder
   std::uint64_t unfolded_ = 0;                  // includes damaged files
 };

@@ -8,7 +8,7 @@
 
 #include "base/encoding.h"
 #include "classroom/exercise.h"
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 #include "formats/html.h"
 #include "formats/quoted_printable.h"
 #include "gradebook/csv.h"
@@ -104,15 +104,15 @@ std::string text_of_markup(std::string_view markup) {
   return text.take();
 }
 
-std::string hand_in_within(const std::string& text) {
+std::string submission_within(const std::string& text) {
   // Mail servers wrap links in addresses of their own.
   const std::string plain = replaced(replaced(text, "%23h%3D", "#h="), "%23h=", "#h=");
   // A link often stands there twice, as an address and as its text, and one of the two may be cut short.
   std::set<std::string> seen;
   std::string links;
   std::size_t tried = 0;
-  for (std::size_t at = plain.find("#h="); at != kNowhere && tried++ < 4 * classroom::kMaxSubmissions;
-       at = plain.find("#h=", at + 1)) {
+  for (std::size_t at = plain.find("#h=");
+       at != kNowhere && tried++ < 4 * classroom::kMaxSubmittedExercises; at = plain.find("#h=", at + 1)) {
     const auto json = lab::unfold_first(std::string_view(plain).substr(at + 3));
     if (!json || !seen.insert(*json).second) continue;
     if (const auto folded = lab::fold(*json)) links += "#h=" + *folded + " .\n";
@@ -128,7 +128,7 @@ std::string hand_in_within(const std::string& text) {
 }
 
 std::string unwrapped(std::string bytes) {
-  if (bytes.rfind("{\\rtf", 0) == 0) return hand_in_within(text_of_rtf(bytes));
+  if (bytes.rfind("{\\rtf", 0) == 0) return submission_within(text_of_rtf(bytes));
   if (bytes.find("quoted-printable") != kNowhere && bytes.find("hand_in") == kNowhere)
     bytes = formats::decode_quoted_printable(bytes);
   bytes = as_unicode(std::move(bytes));
@@ -136,8 +136,9 @@ std::string unwrapped(std::string bytes) {
   if (!given) return bytes;
   const std::string& text = given->text();
   const bool is_markup = text.find("</") != kNowhere && text.find('<') < text.find('{');
-  if (is_markup) return hand_in_within(text_of_markup(text));
-  return text.find("%23h") != kNowhere && !json::has_field(text, "hand_in") ? hand_in_within(text) : bytes;
+  if (is_markup) return submission_within(text_of_markup(text));
+  return text.find("%23h") != kNowhere && !json::has_field(text, "hand_in") ? submission_within(text)
+                                                                            : bytes;
 }
 
 }  // namespace raftarium::gradebook

@@ -1,5 +1,5 @@
 #pragma once
-// Finds hand-ins in what students wrap them in: documents of word processors, web pages of school systems, mails.
+// Finds submissions in what students wrap them in: documents of word processors, web pages of school systems, mails.
 
 #include <string>
 #include <string_view>
@@ -9,12 +9,12 @@ namespace raftarium::gradebook {
 // The text of XML or HTML, followed by the addresses of its links.
 std::string text_of_markup(std::string_view markup);
 
-// The links to hand-ins in a text, or else the hand-in that was pasted into it, or else its link without work. Returns
-// an empty text if it has none of them.
-std::string hand_in_within(const std::string& text);
+// The links to submissions in a text, or else the submission that was pasted into it, or else its link without work.
+// Returns an empty text if it has none of them.
+std::string submission_within(const std::string& text);
 
-// A file as read_hand_in() can read it: converts RTF, HTML, quoted-printable mails and Windows-1252. Other files stay
-// as they are. Returns an empty text for a document without a hand-in.
+// A file as read_submission() can read it: converts RTF, HTML, quoted-printable mails and Windows-1252. Other files
+// stay as they are. Returns an empty text for a document without a submission.
 std::string unwrapped(std::string bytes);
 
 }  // namespace raftarium::gradebook

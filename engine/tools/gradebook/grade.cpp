@@ -17,7 +17,7 @@ namespace {
 // Wrong first answers, in the words of the student's case before its servers were renamed.
 std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, const classroom::Exercise& own,
                                         const std::string& student,
-                                        const classroom::Submission& submission) {
+                                        const classroom::SubmittedWork& submitted) {
   std::vector<std::string> mistakes;
   const auto note = [&](std::vector<classroom::Answer> classroom::Exercise::*answers,
                         const std::string& first) {
@@ -29,8 +29,8 @@ std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, con
     }
   };
   // Earlier releases kept only the last answer.
-  const bool is_first = submission.first_answer.empty() && submission.attempts == 1;
-  const std::string& first = is_first ? submission.work.answer : submission.first_answer;
+  const bool is_first = submitted.first_answer.empty() && submitted.attempts == 1;
+  const std::string& first = is_first ? submitted.work.answer : submitted.first_answer;
   if (!own.generator.empty()) {
     // "4" means something else in each table, so only the misconception can be counted over a class.
     if (first == own.samples.at(1).answer) mistakes.push_back(own.misconception);
@@ -42,7 +42,7 @@ std::vector<std::string> first_mistakes(const classroom::Exercise& exercise, con
   } else {
     note(&classroom::Exercise::answers, first);
   }
-  note(&classroom::Exercise::reasons, submission.first_reason);
+  note(&classroom::Exercise::reasons, submitted.first_reason);
   return mistakes;
 }
 
@@ -59,23 +59,23 @@ class Grader {
   void note(const std::string& student) { students_.insert(classroom::normal_id(student)); }
 
   // Returns false if none of its exercises counts.
-  bool add(const std::string& file, const classroom::HandIn& hand_in, const Seat& seat) {
+  bool add(const std::string& file, const classroom::Submission& submission, const Seat& seat) {
     bool counts_any = false;
-    for (const classroom::Submission& submission : hand_in.submissions) {
-      const classroom::Exercise* known = exercise_of(submission);
-      const std::string column = column_of(submission, known);
+    for (const classroom::SubmittedWork& submitted : submission.exercises) {
+      const classroom::Exercise* known = exercise_of(submitted);
+      const std::string column = column_of(submitted, known);
       if (column.empty()) continue;
       counts_any = true;
       Grade grade;
-      grade.student = classroom::normal_id(hand_in.student);
+      grade.student = classroom::normal_id(submission.student);
       grade.exercise = column;
-      grade.attempts = submission.attempts;
-      grade.seconds = submission.seconds;
+      grade.attempts = submitted.attempts;
+      grade.seconds = submitted.seconds;
       grade.file = file;
       grade.row = seat.row;
       grade.refused = seat.refused;
-      if (grade.refused.empty()) replay(submission, known, grade);
-      keep(std::move(grade), submission);
+      if (grade.refused.empty()) replay(submitted, known, grade);
+      keep(std::move(grade), submitted);
     }
     return counts_any;
   }
@@ -127,7 +127,7 @@ class Grader {
   }
 
   // Keeps the best grade of each student and exercise.
-  void keep(Grade grade, const classroom::Submission& submission) {
+  void keep(Grade grade, const classroom::SubmittedWork& submitted) {
     columns_.insert(grade.exercise);
     const bool has_id = grade.row && !roster_->students[*grade.row].ids.empty();
     const Key key{
@@ -135,18 +135,18 @@ class Grader {
         own_.count(grade.exercise) > 0 ? grade.exercise : classroom::present_name(grade.exercise)};
     Result& result = results_.try_emplace(key, Result{grade, {}}).first->second;
     if (grade.refused.empty() || result.counts.empty())
-      count(result.counts, {submission.attempts, submission.seconds, digest_of(submission.work)});
+      count(result.counts, {submitted.attempts, submitted.seconds, digest_of(submitted.work)});
     const auto rank = [](const Grade& g) { return std::tuple(g.solved, g.refused.empty(), ~g.acts); };
     if (grade.mistakes.empty()) grade.mistakes = result.best.mistakes;
     if (rank(grade) > rank(result.best)) result.best = std::move(grade);
   }
 
   // The name under which a submission counts. Returns an empty text if it is not in the set.
-  std::string column_of(const classroom::Submission& submission, const classroom::Exercise* known) const {
-    std::string name = known == nullptr ? submission.exercise : known->name;
+  std::string column_of(const classroom::SubmittedWork& submitted, const classroom::Exercise* known) const {
+    std::string name = known == nullptr ? submitted.exercise : known->name;
     if (set_ == nullptr) return name;
     const bool is_own =
-        known != nullptr && known != classroom::find_exercise(submission.exercise, submission.revision);
+        known != nullptr && known != classroom::find_exercise(submitted.exercise, submitted.revision);
     for (const std::string& wanted : set_->names) {
       const auto own = own_.find(wanted);
       const bool is_it =
@@ -158,19 +158,19 @@ class Grader {
     return {};
   }
 
-  void replay(const classroom::Submission& submission, const classroom::Exercise* known,
+  void replay(const classroom::SubmittedWork& submitted, const classroom::Exercise* known,
               Grade& grade) const {
     if (known == nullptr) {
       const bool is_named =
-          own_.count(submission.exercise) > 0 || classroom::find_exercise(submission.exercise) != nullptr;
+          own_.count(submitted.exercise) > 0 || classroom::find_exercise(submitted.exercise) != nullptr;
       grade.refused = is_named ? "it was made with another version of the exercise"
                                : "there is no exercise of this name";
       return;
     }
     classroom::Exercise done = *known;
-    done.name = submission.exercise;  // the variant depends on this name
+    done.name = submitted.exercise;  // the variant depends on this name
     const classroom::Exercise own = classroom::exercise_for(done, grade.student);
-    const classroom::Judgement judgement = classroom::judge(own, submission.work);
+    const classroom::Judgement judgement = classroom::judge(own, submitted.work);
     grade.par = own.par;
     grade.solved = judgement.solved;
     grade.says = judgement.says;
@@ -178,9 +178,9 @@ class Grader {
     grade.acts = judgement.acts;
     grade.time_us = judgement.time_us;
     if (grade.refused.empty()) {
-      grade.mistakes = first_mistakes(done, own, grade.student, submission);
-    } else if (submission.work.recording) {
-      const std::string other = author(done, submission.work.recording->cluster.seed, grade.student);
+      grade.mistakes = first_mistakes(done, own, grade.student, submitted);
+    } else if (submitted.work.recording) {
+      const std::string other = author(done, submitted.work.recording->cluster.seed, grade.student);
       if (!other.empty()) grade.refused = "this is the work of " + other;
     }
   }
@@ -188,12 +188,11 @@ class Grader {
   // The exercise as it was when the student did it. A class may have started a built-in exercise in an earlier
   // version. A teacher's own exercise has one revision, which identifies it even if the file was renamed. Returns
   // null if there is none.
-  const classroom::Exercise* exercise_of(const classroom::Submission& submission) const {
-    const auto is_it = [&](const auto& one) { return one.second->revision == submission.revision; };
-    const auto named = own_.find(submission.exercise);
+  const classroom::Exercise* exercise_of(const classroom::SubmittedWork& submitted) const {
+    const auto is_it = [&](const auto& one) { return one.second->revision == submitted.revision; };
+    const auto named = own_.find(submitted.exercise);
     if (named != own_.end() && is_it(*named)) return named->second;
-    if (const classroom::Exercise* ours =
-            classroom::find_exercise(submission.exercise, submission.revision))
+    if (const classroom::Exercise* ours = classroom::find_exercise(submitted.exercise, submitted.revision))
       return ours;
     const auto found = std::find_if(own_.begin(), own_.end(), is_it);
     return found == own_.end() ? nullptr : found->second;
@@ -224,7 +223,7 @@ class Grader {
 
 }  // namespace
 
-GradeBook grade(const HandInFiles& found, const std::vector<classroom::Exercise>& more,
+GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exercise>& more,
                 const Roster* roster, const Assignment* set) {
   GradeBook book;
   Grader grader(more, roster, set);
@@ -236,21 +235,21 @@ GradeBook grade(const HandInFiles& found, const std::vector<classroom::Exercise>
     book.unread.push_back(why);
     if (!seating.place_unread(file, why)) book.unread_files.push_back(file.file);
   };
-  std::vector<std::pair<const HandedIn*, classroom::HandIn>> read;
+  std::vector<std::pair<const HandedIn*, classroom::Submission>> read;
   for (const HandedIn& file : found.files) {
-    auto hand_in = classroom::read_hand_in(file.file, file.bytes);
-    if (!hand_in) {
-      complain(file, hand_in.error().message);
+    auto submission = classroom::read_submission(file.file, file.bytes);
+    if (!submission) {
+      complain(file, submission.error().message);
       continue;
     }
-    grader.note(hand_in->student);
-    seating.note(file, hand_in->student);
-    read.emplace_back(&file, std::move(*hand_in));
+    grader.note(submission->student);
+    seating.note(file, submission->student);
+    read.emplace_back(&file, std::move(*submission));
   }
   for (std::size_t i = 0; i < found.unread.size(); ++i) complain(found.unread_files[i], found.unread[i]);
-  for (const auto& [file, hand_in] : read) {
-    const Seat seat = seating.place(*file, hand_in.student);
-    if (!grader.add(file->file, hand_in, seat) && seat.row)
+  for (const auto& [file, submission] : read) {
+    const Seat seat = seating.place(*file, submission.student);
+    if (!grader.add(file->file, submission, seat) && seat.row)
       seating.remark(*seat.row, set == nullptr ? "submitted a file without exercises"
                                                : "submitted a file without exercises of this assignment");
   }
@@ -264,14 +263,14 @@ GradeBook grade(const HandInFiles& found, const std::vector<classroom::Exercise>
 
 GradeBook grade(const std::vector<HandedIn>& files, const std::vector<classroom::Exercise>& more,
                 const Roster* roster) {
-  return grade(HandInFiles{files}, more, roster, nullptr);
+  return grade(SubmissionFiles{files}, more, roster, nullptr);
 }
 
 std::vector<std::string> ids_in(const std::vector<HandedIn>& files) {
   std::vector<std::string> ids;
   for (const HandedIn& file : files) {
-    if (const auto hand_in = classroom::read_hand_in(file.file, file.bytes))
-      ids.push_back(hand_in->student);
+    if (const auto submission = classroom::read_submission(file.file, file.bytes))
+      ids.push_back(submission->student);
   }
   return ids;
 }

@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 #include "gradebook/collector.h"
 #include "gradebook/roster.h"
 
@@ -50,16 +50,16 @@ std::string acts_told(const Grade& grade);
 
 struct GradeBook {
   std::vector<Grade> grades;              // by student, then by exercise
-  std::vector<std::string> unread;        // files that are not hand-ins, and why
+  std::vector<std::string> unread;        // files that are not submissions, and why
   std::vector<std::string> unread_files;  // names of those whose student is unknown
   std::vector<std::string> exercises;     // that count: the set's, or all that were handed in
   bool has_set = false;
   std::map<std::size_t, std::vector<std::string>> remarks;  // by the roster's row
 };
 
-// `more`: exercises besides the built-in ones; they win if the names are equal. With a roster, hand-ins of students
+// `more`: exercises besides the built-in ones; they win if the names are equal. With a roster, submissions of students
 // who are not on it are refused. With a set, other exercises are left out.
-GradeBook grade(const HandInFiles& found, const std::vector<classroom::Exercise>& more,
+GradeBook grade(const SubmissionFiles& found, const std::vector<classroom::Exercise>& more,
                 const Roster* roster, const Assignment* set);
 GradeBook grade(const std::vector<HandedIn>& files, const std::vector<classroom::Exercise>& more,
                 const Roster* roster);

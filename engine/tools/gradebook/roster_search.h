@@ -1,6 +1,6 @@
 #pragma once
-// RosterSearch: finds the row of a hand-in, by the id that the student typed, and by the folder or file name that the
-// school system gave it.
+// RosterSearch: finds the row of a submission, by the id that the student typed, and by the folder or file name that
+// the school system gave it.
 
 #include <cstddef>
 #include <map>

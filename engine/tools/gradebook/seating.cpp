@@ -17,7 +17,7 @@ constexpr std::size_t kMaxLikely = 3;  // with more similar ids, as consecutive 
 
 std::string last_part(const std::string& path) { return path.substr(path.rfind('/') + 1); }
 
-// The id in a hand-in that was refused. Returns an empty text if there is none.
+// The id in a submission that was refused. Returns an empty text if there is none.
 std::string claimed_id(const HandedIn& file) {
   const auto text = json::JsonText::read(file.file, file.bytes);
   if (!text || !text->root().is_object()) return {};

@@ -1,5 +1,5 @@
 #pragma once
-// Seating: decides whose row a hand-in belongs in, and writes every doubt into the rows that it concerns. It has two
+// Seating: decides whose row a submission belongs in, and writes every doubt into the rows that it concerns. It has two
 // witnesses: the id in the file, and the sender that the school system names.
 
 #include <cstddef>
@@ -16,17 +16,17 @@ namespace raftarium::gradebook {
 
 struct Seat {
   std::optional<std::size_t> row;  // nullopt without a roster, or if the student is unknown
-  std::string refused{};           // why the hand-in does not count; empty if it does
+  std::string refused{};           // why the submission does not count; empty if it does
 };
 
 class Seating {
  public:
   using Remarks = std::map<std::size_t, std::vector<std::string>>;  // by row
 
-  // Without a roster, every hand-in counts. REQUIRES: both outlive this.
+  // Without a roster, every submission counts. REQUIRES: both outlive this.
   Seating(const Roster* roster, Remarks& remarks);
 
-  // Call this for all hand-ins before place(), because an unknown id that two students use belongs to neither.
+  // Call this for all submissions before place(), because an unknown id that two students use belongs to neither.
   void note(const HandedIn& file, const std::string& id);
   Seat place(const HandedIn& file, const std::string& id);
   // Remarks on a file that could not be read. Returns false if its student is unknown.

@@ -21,11 +21,11 @@ raftarium_embed(NAME former_paths FILES ${CMAKE_CURRENT_BINARY_DIR}/paths.txt)
 raftarium_module(
   NAME classroom
   SOURCES
-    exercise_own.cpp exercise_read.cpp hand_in.cpp judge.cpp lesson_check.cpp library.cpp own_tasks.cpp questions.cpp
+    exercise_own.cpp exercise_read.cpp submission.cpp judge.cpp lesson_check.cpp library.cpp own_tasks.cpp questions.cpp
     questions_clients.cpp questions_elections.cpp questions_logs.cpp task_set.cpp trial.cpp fairness.cpp former.cpp
     generated_case.cpp
   HEADERS
-    exercise.h fairness.h former.h generated_case.h hand_in.h lesson_check.h library.h own_tasks.h questions.h
+    exercise.h fairness.h former.h generated_case.h submission.h lesson_check.h library.h own_tasks.h questions.h
     task_set.h trial.h
   DEPENDS lab sim member raft kv base exercises former_exercises former_lessons former_paths former_scenarios scenarios
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

@@ -83,7 +83,7 @@ struct Sample {
 
 struct Exercise {
   std::string name;      // the file's name without folder and extension
-  std::string formerly;  // its name in earlier releases, which links and hand-ins may use; may be empty
+  std::string formerly;  // its name in earlier releases, which links and submissions may use; may be empty
   std::string title;
   std::string misconception;  // the wrong belief that the exercise disproves
   std::string refuted_by;     // a built-in scenario that disproves it too; may be empty

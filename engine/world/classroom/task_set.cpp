@@ -33,7 +33,7 @@ std::string to_link(const TaskSet& set) {
 }
 
 bool is_task_set(std::string_view text) {
-  // If the link also contains a session or a hand-in, that takes precedence.
+  // If the link also contains a session or a submission, that takes precedence.
   const bool has_more = text.find("#s=") != text.npos || text.find("#h=") != text.npos;
   text = text.substr(0, text.find('#'));
   return text.size() <= kMaxLink && !has_more && text.find_first_of("{\"\n") == text.npos &&

@@ -49,7 +49,7 @@ TEST_CASE("exercises and lessons survive a link unchanged, even within the text 
       EXPECT((*back)[i].is_lesson == tasks[i].is_lesson);
       EXPECT((*back)[i].text == tasks[i].text);
     }
-    // Hand-ins identify the exercise by its revision.
+    // Submissions identify the exercise by its revision.
     EXPECT(read_exercise("quiz 1.json", (*back)[0].text)->revision == like.revision);
   }
 }

@@ -13,14 +13,14 @@ namespace raftarium::gradebook {
 
 namespace {
 
-using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make hand-ins throughout
+using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make submissions throughout
 
 using Json = nlohmann::json;
 
 const std::string kAda = "ada@example.org";
 const std::string kBen = "ben@example.org";
 
-Submission solved(const std::string& exercise, const std::string& student, std::size_t sample = 0) {
+SubmittedWork solved(const std::string& exercise, const std::string& student, std::size_t sample = 0) {
   const Exercise* known = find_exercise(exercise);
   REQUIRE(known != nullptr);
   const Exercise own = exercise_for(*known, student);
@@ -29,28 +29,29 @@ Submission solved(const std::string& exercise, const std::string& student, std::
   return {exercise, known->revision, std::move(*work), 3, 90};
 }
 
-HandIn hand_in_of(const std::string& student) {
+Submission submission_of(const std::string& student) {
   return {student, {solved("stale_read", student), solved("longest_log", student)}};
 }
 
-GradeBook graded(const std::vector<HandIn>& hand_ins, const Roster* roster = nullptr) {
+GradeBook graded(const std::vector<Submission>& submissions, const Roster* roster = nullptr) {
   std::vector<HandedIn> files;
-  files.reserve(hand_ins.size());
-  for (const HandIn& hand_in : hand_ins)
-    files.push_back({hand_in.student + std::to_string(files.size()), to_json(hand_in)});
+  files.reserve(submissions.size());
+  for (const Submission& submission : submissions)
+    files.push_back({submission.student + std::to_string(files.size()), to_json(submission)});
   return grade(files, {}, roster);
 }
 
-// The grade for Ada's hand-in after `change`, with a new seal that fits.
+// The grade for Ada's submission after `change`, with a new seal that fits.
 Grade after(const std::function<void(Json& root, Json& first)>& change) {
-  Json root = Json::parse(to_json(hand_in_of(kAda)));
+  Json root = Json::parse(to_json(submission_of(kAda)));
   change(root, root["exercises"][0]);
   root.erase("seal");
   base::Hasher hasher;  // the seal has no secret
   hasher.add(root.dump());
   root["seal"] = base::hex(hasher.digest());
-  // Ben's hand-in makes his id known as a possible author.
-  const GradeBook book = grade({{"changed", root.dump()}, {"ben", to_json(HandIn{kBen, {}})}}, {}, nullptr);
+  // Ben's submission makes his id known as a possible author.
+  const GradeBook book =
+      grade({{"changed", root.dump()}, {"ben", to_json(Submission{kBen, {}})}}, {}, nullptr);
   REQUIRE(book.unread.empty());
   for (const Grade& grade : book.grades) {
     if (grade.exercise != "longest_log") return grade;
@@ -61,10 +62,10 @@ Grade after(const std::function<void(Json& root, Json& first)>& change) {
 }  // namespace
 
 TEST_CASE("Solved exercises are graded as solved, from a file and from a link") {
-  const HandIn hand_in = hand_in_of(kAda);
-  const auto link = to_link(hand_in);
+  const Submission submission = submission_of(kAda);
+  const auto link = to_link(submission);
   REQUIRE_MESSAGE(link.ok(), link.error().message);
-  for (const std::string& text : {to_json(hand_in), *link, "See http://localhost/" + *link + "\n"}) {
+  for (const std::string& text : {to_json(submission), *link, "See http://localhost/" + *link + "\n"}) {
     const GradeBook book = grade({{"ada.json", text}}, {}, nullptr);
     for (const std::string& why : book.unread) FAIL(why);
     REQUIRE(book.grades.size() == 2);
@@ -96,10 +97,10 @@ TEST_CASE("Each exercise's solution is graded as solved, and each mistake gets i
 }
 
 TEST_CASE("A mistake in a submission's recording has one position, which is in the file") {
-  Json root = Json::parse(to_json(hand_in_of(kAda)));
+  Json root = Json::parse(to_json(submission_of(kAda)));
   root["exercises"][0]["recording"]["sede"] = 5;
   const std::string text = root.dump();
-  EXPECT(read_hand_in("ada.json", text).error().message ==
+  EXPECT(read_submission("ada.json", text).error().message ==
          "ada.json:1:" + std::to_string(text.find("\"sede\"") + 1) +
              ": sede: unknown field (did you mean \"seed\"?)");
 }
@@ -122,7 +123,7 @@ TEST_CASE("Altered hand-ins are refused, even if the seal fits") {
     FAIL("nothing was done by hand");
     return first;
   };
-  const Json bens = Json::parse(to_json(hand_in_of(kBen)))["exercises"][0];
+  const Json bens = Json::parse(to_json(submission_of(kBen)))["exercises"][0];
 
   EXPECT(says(refusal([&](Json&, Json& first) { first = bens; }), "this is the work of " + kBen));
   EXPECT(says(refusal([&](Json& root, Json&) { root["student"] = "eve@example.org"; }),
@@ -203,7 +204,7 @@ TEST_CASE("Work done with an earlier release counts, even if the exercise has ch
 }
 
 TEST_CASE("Files that are not hand-ins are reported, and the others are graded") {
-  const std::string whole = to_json(hand_in_of(kAda));
+  const std::string whole = to_json(submission_of(kAda));
   std::string edited = whole;
   edited.replace(edited.find("\"attempts\": 3"), 13, "\"attempts\": 1");
   const GradeBook book = grade({{"cut.json", whole.substr(0, whole.size() / 2)},
@@ -220,30 +221,32 @@ TEST_CASE("Files that are not hand-ins are reported, and the others are graded")
 }
 
 TEST_CASE("Links are found in the text of a mail") {
-  const HandIn one{kAda, {solved("stale_read", kAda)}};
-  const HandIn other{kAda, {solved("longest_log", kAda)}};
-  const auto address = [](const HandIn& hand_in) {
-    return "https://example.org/" + to_link(hand_in).value();
+  const Submission one{kAda, {solved("stale_read", kAda)}};
+  const Submission other{kAda, {solved("longest_log", kAda)}};
+  const auto address = [](const Submission& submission) {
+    return "https://example.org/" + to_link(submission).value();
   };
   std::string broken = address(one);
   for (std::size_t i = 76; i < broken.size(); i += 78) broken.insert(i, "\r\n");
   for (const std::string& text :
        {"Hello, this is mine: " + address(one), address(one) + "\nCarl", address(one) + "\n\nThanks!\nCarl",
         broken + "\r\nThanks\r\nCarl Friedrich", "<" + address(one) + ">", address(one) + "."}) {
-    const auto read = read_hand_in("mail.txt", text);
+    const auto read = read_submission("mail.txt", text);
     REQUIRE_MESSAGE(read.ok(), text.substr(0, 40), ": ", read.error().message);
     EXPECT(to_json(*read) == to_json(one));
   }
-  const auto both = read_hand_in("mail.txt", address(one) + "\n" + address(other) + "\nCarl");
+  const auto both = read_submission("mail.txt", address(one) + "\n" + address(other) + "\nCarl");
   REQUIRE_MESSAGE(both.ok(), both.error().message);
-  EXPECT(both->submissions.size() == 2);
+  EXPECT(both->exercises.size() == 2);
   const std::string two = address(one) + "\n" + address({kBen, {solved("stale_read", kBen)}});
-  EXPECT(read_hand_in("mail.txt", two).error().message.find("links of one student") != std::string::npos);
+  EXPECT(read_submission("mail.txt", two).error().message.find("links of one student") !=
+         std::string::npos);
 }
 
 TEST_CASE("Students without a readable hand-in are told which files could not be read") {
   const auto roster = read_roster("class.csv", "Name,Email\nAda,ada@example.org\nEve,eve@x.org\n");
-  const GradeBook book = grade({{"ada.json", to_json(hand_in_of(kAda))}, {"eve.json", ""}}, {}, &*roster);
+  const GradeBook book =
+      grade({{"ada.json", to_json(submission_of(kAda))}, {"eve.json", ""}}, {}, &*roster);
   const Table table = to_table(book, &*roster);
   REQUIRE(table.rows.size() == 2);
   EXPECT(table.rows[0].back().empty());
@@ -254,10 +257,10 @@ TEST_CASE("Class results show the hardest exercises and the students without han
   const auto roster =
       read_roster("class.csv", "Name,Email\nAda,ada@example.org\nBen,ben@example.org\nEve,eve@x.org\n");
   REQUIRE_MESSAGE(roster.ok(), roster.error().message);
-  HandIn ben = hand_in_of(kBen);
-  ben.submissions[1] = solved("longest_log", kBen, 1);  // a wrong answer
-  ben.submissions[0].attempts = 7;
-  const GradeBook book = graded({hand_in_of(kAda), ben}, &*roster);
+  Submission ben = submission_of(kBen);
+  ben.exercises[1] = solved("longest_log", kBen, 1);  // a wrong answer
+  ben.exercises[0].attempts = 7;
+  const GradeBook book = graded({submission_of(kAda), ben}, &*roster);
   const std::vector<ClassResult> results = class_results(book, {});
   REQUIRE(results.size() == 2);
   EXPECT(results[0].title == find_exercise("longest_log")->title);
@@ -270,9 +273,9 @@ TEST_CASE("Class results show the hardest exercises and the students without han
 }
 
 TEST_CASE("The best of several attempts counts, and all attempts are counted") {
-  HandIn first = hand_in_of(kAda);
-  first.submissions = {solved("stale_read", kAda, 1)};
-  const GradeBook book = graded({first, hand_in_of(kAda)});
+  Submission first = submission_of(kAda);
+  first.exercises = {solved("stale_read", kAda, 1)};
+  const GradeBook book = graded({first, submission_of(kAda)});
   REQUIRE(book.grades.size() == 2);
   EXPECT(book.grades[1].exercise == "stale_read");
   EXPECT(book.grades[1].solved);
@@ -281,11 +284,11 @@ TEST_CASE("The best of several attempts counts, and all attempts are counted") {
 }
 
 TEST_CASE("A repeated hand-in counts once, and an extended one replaces the earlier one") {
-  const HandIn early{kAda, {solved("longest_log", kAda, 1)}};  // a wrong answer
-  HandIn late{kAda, {solved("longest_log", kAda)}};
-  late.submissions[0].attempts = 5;
-  late.submissions[0].seconds = 100;
-  for (const std::vector<HandIn>& files :
+  const Submission early{kAda, {solved("longest_log", kAda, 1)}};  // a wrong answer
+  Submission late{kAda, {solved("longest_log", kAda)}};
+  late.exercises[0].attempts = 5;
+  late.exercises[0].seconds = 100;
+  for (const std::vector<Submission>& files :
        {std::vector{late, late}, {early, late}, {late, early}, {early, early, late, early}}) {
     const GradeBook book = graded(files);
     REQUIRE(book.grades.size() == 1);
@@ -311,7 +314,7 @@ TEST_CASE("Rosters of common school systems can be read, and are returned with t
     CAPTURE(text);
     const auto roster = read_roster("roster.csv", text);
     REQUIRE_MESSAGE(roster.ok(), roster.error().message);
-    const GradeBook book = graded({hand_in_of(kAda), hand_in_of(kBen)}, &*roster);
+    const GradeBook book = graded({submission_of(kAda), submission_of(kBen)}, &*roster);
     for (const Grade& grade : book.grades) {
       EXPECT(grade.solved == (grade.student == kAda));
       EXPECT(grade.refused == (grade.student == kAda ? "" : "no student on the roster has this id"));
@@ -340,9 +343,9 @@ TEST_CASE("Several ids can belong to one student, and ids that are not on the ro
   const auto roster =
       read_roster("roster.csv", "Name;Email;SID\nAda Love;ada@example.org;a1\nNeu Ling;;\n");
   REQUIRE(roster.ok());
-  const HandIn wrong{kAda, {solved("longest_log", kAda, 1)}};
-  const HandIn right{"a1", {solved("longest_log", "a1")}};
-  for (const std::vector<HandIn>& files : {std::vector{wrong, right}, {right, wrong}}) {
+  const Submission wrong{kAda, {solved("longest_log", kAda, 1)}};
+  const Submission right{"a1", {solved("longest_log", "a1")}};
+  for (const std::vector<Submission>& files : {std::vector{wrong, right}, {right, wrong}}) {
     const GradeBook book = graded(files, &*roster);
     REQUIRE(book.grades.size() == 1);
     EXPECT(class_results(book, {}).front().students == 1);
@@ -354,7 +357,8 @@ TEST_CASE("Several ids can belong to one student, and ids that are not on the ro
   }
   const auto nameless = read_roster("roster.csv", "Email\nada@example.org\nBen@example.org\n");
   REQUIRE(nameless.ok());
-  EXPECT(without_work(graded({hand_in_of(kAda)}, &*nameless), *nameless) == std::vector<std::string>{kBen});
+  EXPECT(without_work(graded({submission_of(kAda)}, &*nameless), *nameless) ==
+         std::vector<std::string>{kBen});
 }
 
 TEST_CASE("Tables keep text as text") {
@@ -388,7 +392,7 @@ TEST_CASE("Tables keep text as text") {
 }
 
 TEST_CASE("Gradescope gets a test for each exercise, or a message if there is nothing to grade") {
-  const Json results = Json::parse(to_gradescope(graded({hand_in_of(kAda)})));
+  const Json results = Json::parse(to_gradescope(graded({submission_of(kAda)})));
   REQUIRE(results["tests"].size() == 2);
   EXPECT(results["tests"][1]["name"] == "stale_read");
   EXPECT(results["tests"][1]["score"] == 1);

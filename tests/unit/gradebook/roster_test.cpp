@@ -9,7 +9,7 @@ namespace raftarium::gradebook {
 
 namespace {
 
-using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make hand-ins throughout
+using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make submissions throughout
 
 using RowNumbers = RosterSearch::Rows;
 
@@ -23,7 +23,7 @@ const char* const kCourse =
 HandedIn longest_log_of(const std::string& file, const std::string& id, const std::string& first = "") {
   const Exercise& exercise = *find_exercise("longest_log");
   const Work work{exercise_for(exercise, id).samples.front().answer, std::nullopt};
-  return {file, to_json(HandIn{id, {{exercise.name, exercise.revision, work, 2, 9, first}}})};
+  return {file, to_json(Submission{id, {{exercise.name, exercise.revision, work, 2, 9, first}}})};
 }
 
 }  // namespace

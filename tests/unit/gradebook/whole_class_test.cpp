@@ -15,7 +15,7 @@ namespace raftarium::gradebook {
 
 namespace {
 
-using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make hand-ins throughout
+using namespace classroom;  // NOLINT(google-build-using-namespace): the tests make submissions throughout
 
 constexpr std::size_t kClassSize = test::kSanitized ? 72 : 180;  // 72 have each habit twice
 constexpr std::array kWeek{"longest_log", "four_servers", "stale_read"};
@@ -91,15 +91,15 @@ const std::array<School, 5> kSchools{{
      [](const Person& p) { return base::text("export/submission_", 1000 + p.at, '/'); }, 4, 6},
 }};
 
-Submission done_by(const std::string& name, const std::string& id, std::size_t sample = 0) {
+SubmittedWork done_by(const std::string& name, const std::string& id, std::size_t sample = 0) {
   const Exercise& exercise = *find_exercise(name);
   const Exercise own = exercise_for(exercise, id);
   return {name, exercise.revision, perform(own, own.samples.at(sample)).value(), 1, 60};
 }
 
-HandIn week_of(const std::string& id) {
-  HandIn all{id, {}};
-  for (const char* name : kWeek) all.submissions.push_back(done_by(name, id));
+Submission week_of(const std::string& id) {
+  Submission all{id, {}};
+  for (const char* name : kWeek) all.exercises.push_back(done_by(name, id));
   return all;
 }
 
@@ -140,23 +140,24 @@ const std::array<Habit, 18> kHabits{
     [](const Person& me, const Person&) {  // two devices, two ids
       const std::string address = me.login + "@students.example.org";
       return Conduct{
-          {{"a.json", to_json(HandIn{me.number, {done_by(kWeek[0], me.number)}})},
-           {"b.zip", test::zip({{"b.json", to_json(HandIn{address, {done_by(kWeek[2], address)}})}})}},
+          {{"a.json", to_json(Submission{me.number, {done_by(kWeek[0], me.number)}})},
+           {"b.zip", test::zip({{"b.json", to_json(Submission{address, {done_by(kWeek[2], address)}})}})}},
           2,
           "submitted as " + address};
     },
     [](const Person& me, const Person&) {
-      return Conduct{{{"last week.json", to_json(HandIn{me.number, {done_by("fresh_read", me.number)}})}},
-                     0,
-                     "without exercises of this assignment"};
+      return Conduct{
+          {{"last week.json", to_json(Submission{me.number, {done_by("fresh_read", me.number)}})}},
+          0,
+          "without exercises of this assignment"};
     },
     [](const Person& me, const Person&) {
       return Conduct{{{"cut.json", to_json(week_of(me.number)).substr(0, 300)}}, 0, "cut.json:"};
     },
     // Not mistakes: a wrong answer, and no work.
     [](const Person& me, const Person&) {
-      HandIn work = week_of(me.number);
-      work.submissions[0] = done_by(kWeek[0], me.number, 1);
+      Submission work = week_of(me.number);
+      work.exercises[0] = done_by(kWeek[0], me.number, 1);
       return Conduct{{{"exercises.json", to_json(work)}}, 2};
     },
     [](const Person&, const Person&) {
@@ -174,13 +175,13 @@ const std::array<Habit, 18> kHabits{
                      "was changed"};
     },
     [](const Person& me, const Person& other) {
-      return Conduct{{{"mine.json", to_json(HandIn{me.number, {done_by(kWeek[2], other.number)}})}},
+      return Conduct{{{"mine.json", to_json(Submission{me.number, {done_by(kWeek[2], other.number)}})}},
                      0,
                      "this is the work of " + other.number};
     },
     [](const Person& me, const Person&) {  // a recording that claims more than it does
-      HandIn work = week_of(me.number);
-      work.submissions[2].work.recording->actions.pop_back();
+      Submission work = week_of(me.number);
+      work.exercises[2].work.recording->actions.pop_back();
       return Conduct{{{"mine.json", to_json(work)}}, 2, "does not match the recording"};
     },
     [](const Person&, const Person&) {
@@ -197,8 +198,8 @@ std::vector<Conduct> conduct_of_class() {
     const Person other(n + 1);
     all.push_back(kHabits[n / 2 % kHabits.size()](Person(n), other));
     const bool is_copied = all.back().remark == "is the work of ";
-    HandIn work = week_of(other.number);
-    if (n % 20 == 0) work.submissions.push_back(done_by("fresh_read", other.number));  // eager
+    Submission work = week_of(other.number);
+    if (n % 20 == 0) work.exercises.push_back(done_by("fresh_read", other.number));  // eager
     all.push_back({{{"exercises.json", to_json(work)}}, 3, is_copied ? "is the work of " : ""});
   }
   return all;

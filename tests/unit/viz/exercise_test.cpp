@@ -560,8 +560,8 @@ TEST_SUITE("exercises on the screen") {
     EXPECT_FALSE(ada.solved());
     ada.answer("It needs three servers");
     EXPECT(ada.solved());
-    const classroom::Submission work =
-        classroom::read_hand_in("kept", kept["work of "]).value().submissions.at(0);
+    const classroom::SubmittedWork work =
+        classroom::read_submission("kept", kept["work of "]).value().exercises.at(0);
     EXPECT(work.first_answer == "Yes");
     EXPECT(work.first_reason == "It needs four servers");
     EXPECT(work.attempts == 2);
@@ -610,7 +610,8 @@ TEST_SUITE("exercises on the screen") {
     std::map<std::string, std::string> kept{
         {"student", "ada"},
         {"done by ada", "late_answer"},
-        {"work of ada", to_json(classroom::HandIn{"ada", {{"late_answer", then.revision, work, 1, 9}}})}};
+        {"work of ada",
+         to_json(classroom::Submission{"ada", {{"late_answer", then.revision, work, 1, 9}}})}};
     std::string handed_in;
     Student ada(kept, &handed_in);
     REQUIRE(ada.app().open_link("?exercise=late_answer&set=late_answer").ok());

@@ -113,9 +113,9 @@ TEST_SUITE("listing") {
     EXPECT(student.hears(Area::Card, "Right. A server rejects a candidate"));
     student.use("Submit");
     student.use("Save file");
-    const auto hand_in = classroom::read_hand_in("saved", saved);
-    REQUIRE(hand_in.ok());
-    EXPECT(hand_in->student == "ada");
+    const auto submission = classroom::read_submission("saved", saved);
+    REQUIRE(submission.ok());
+    EXPECT(submission->student == "ada");
 
     Listener anybody;
     REQUIRE(anybody.app().open_exercise("split_vote").ok());

@@ -108,10 +108,10 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
 
   screen.app().steer({Steering::Kind::HandIn, 0, ""});
   screen.draw(3);
-  const auto hand_in = classroom::read_hand_in("saved", saved);
-  REQUIRE(hand_in.ok());
-  EXPECT(hand_in->student == "ada@example.org");
-  EXPECT(hand_in->submissions.front().exercise == "longest_log");
+  const auto submission = classroom::read_submission("saved", saved);
+  REQUIRE(submission.ok());
+  EXPECT(submission->student == "ada@example.org");
+  EXPECT(submission->exercises.front().exercise == "longest_log");
 }
 
 TEST_CASE("links with contents that the second release has made open on the screen") {

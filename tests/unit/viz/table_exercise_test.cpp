@@ -4,8 +4,8 @@
 
 #include "base/text.h"
 #include "classroom/exercise.h"
-#include "classroom/hand_in.h"
 #include "classroom/own_tasks.h"
+#include "classroom/submission.h"
 #include "gradebook/grade.h"
 #include "support/seeds.h"
 #include "support/test.h"
@@ -74,7 +74,7 @@ TEST_CASE("Work on the link's exercise is graded with the teacher's file") {
   const Exercise saved = read_exercise(file->name, file->json).value();
   const Exercise linked = exercise_from_table(kFigure8Logs, Asked::Safe);
   for (const std::string answer : {"1", "2"}) {
-    const HandIn work{"ada", {{linked.name, linked.revision, {answer, std::nullopt}}}};
+    const Submission work{"ada", {{linked.name, linked.revision, {answer, std::nullopt}}}};
     const gradebook::GradeBook book = gradebook::grade({{"ada.json", to_json(work)}}, {saved}, nullptr);
     EXPECT(book.grades.at(0).refused.empty());
     EXPECT(book.grades.at(0).solved == (answer == "1"));

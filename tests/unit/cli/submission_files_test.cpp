@@ -1,6 +1,6 @@
-// Reads the hand-ins of a class as school systems deliver them.
+// Reads the submissions of a class as school systems deliver them.
 
-#include "cli/hand_in_files.h"
+#include "cli/submission_files.h"
 
 #include <unistd.h>
 
@@ -32,7 +32,7 @@ Read read(const std::string& name, const std::string& bytes) {
   folder.write(name, bytes);
   const auto paths = files_in({folder.at("")});
   REQUIRE(paths.ok());
-  const HandInFiles found = read_hand_in_files(*paths);
+  const SubmissionFiles found = read_submission_files(*paths);
   const std::size_t from = folder.at("").size();
   Read all;
   for (const gradebook::HandedIn& file : found.files)
@@ -101,7 +101,7 @@ TEST_CASE("A hand-in from a pipe is read completely") {
     REQUIRE(::pipe(ends) == 0);
     REQUIRE(::write(ends[1], bytes.data(), bytes.size()) == static_cast<ssize_t>(bytes.size()));
     ::close(ends[1]);
-    const HandInFiles found = read_hand_in_files({"/dev/fd/" + std::to_string(ends[0])});
+    const SubmissionFiles found = read_submission_files({"/dev/fd/" + std::to_string(ends[0])});
     ::close(ends[0]);
     EXPECT(found.unread.empty());
     REQUIRE(found.files.size() == 1);
@@ -154,7 +154,7 @@ TEST_CASE("An archive is graded like its files, and standard output gets the sam
   const classroom::Exercise* known = classroom::find_exercise("longest_log");
   REQUIRE(known != nullptr);
   const classroom::Exercise own = classroom::exercise_for(*known, ada);
-  const std::string work = to_json(classroom::HandIn{
+  const std::string work = to_json(classroom::Submission{
       ada, {{known->name, known->revision, {own.samples.front().answer, std::nullopt}, 2, 60}}});
   const test::Folder folder;
   GradeRequest request;
@@ -179,7 +179,7 @@ TEST_CASE("An archive is graded like its files, and standard output gets the sam
   EXPECT(graded("csv") == table);
   graded(folder.at("grades.csv"));
   EXPECT(folder.read("grades.csv") == table);
-  // If everything is in one folder, the roster and the table are not taken for hand-ins.
+  // If everything is in one folder, the roster and the table are not taken for submissions.
   request.paths = {folder.path()};
   graded(folder.at("grades.csv"));
   EXPECT(folder.read("grades.csv") == table);
@@ -187,7 +187,7 @@ TEST_CASE("An archive is graded like its files, and standard output gets the sam
 
 TEST_CASE("Grades never overwrite a hand-in, nor earlier grades if nothing could be read") {
   const test::Folder folder;
-  const std::string work = to_json(classroom::HandIn{"ada@example.org", {}});
+  const std::string work = to_json(classroom::Submission{"ada@example.org", {}});
   const auto graded = [&](const std::string& path, const std::string& to) {
     GradeRequest request;
     request.paths = {path};

@@ -1,4 +1,4 @@
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 
 #include <algorithm>
 #include <array>
@@ -20,7 +20,7 @@ using json::dumped;
 using json::FieldReader;
 using json::Json;
 
-constexpr std::string_view kHandInMark = "#h=";
+constexpr std::string_view kSubmissionMark = "#h=";
 constexpr std::size_t kMaxId = 200;
 
 constexpr std::array<const char*, 4> kAnswerFields{"answer", "reason", "first_answer", "first_reason"};
@@ -38,31 +38,33 @@ std::string seal_of(Json root) {
   return base::hex(hasher.digest());
 }
 
-Json json_of(const HandIn& hand_in) {
-  Json root = {{"hand_in", kHandInVersion}, {"student", hand_in.student}, {"exercises", Json::array()}};
-  for (const Submission& submission : hand_in.submissions) {
-    Json one = {{"exercise", submission.exercise},
-                {"revision", base::hex(submission.revision)},
-                {"attempts", submission.attempts},
-                {"seconds", submission.seconds}};
-    const auto texts = texts_of(submission);
+Json json_of(const Submission& submission) {
+  Json root = {
+      {"hand_in", kSubmissionVersion}, {"student", submission.student}, {"exercises", Json::array()}};
+  for (const SubmittedWork& submitted : submission.exercises) {
+    Json one = {{"exercise", submitted.exercise},
+                {"revision", base::hex(submitted.revision)},
+                {"attempts", submitted.attempts},
+                {"seconds", submitted.seconds}};
+    const auto texts = texts_of(submitted);
     for (std::size_t i = 0; i < texts.size(); ++i) {
       if (!texts[i]->empty()) one[kAnswerFields[i]] = *texts[i];
     }
-    if (submission.work.recording) one["recording"] = lab::json_of(*submission.work.recording);
+    if (submitted.work.recording) one["recording"] = lab::json_of(*submitted.work.recording);
     root["exercises"].push_back(std::move(one));
   }
   root["seal"] = seal_of(root);
   return root;
 }
 
-void read_submission(FieldReader& fields, const Json& value, const std::string& path, HandIn& hand_in) {
+void read_submitted_work(FieldReader& fields, const Json& value, const std::string& path,
+                         Submission& submission) {
   if (!fields.is_object(value, path,
                         {"exercise", "revision", "attempts", "seconds", "answer", "reason", "first_answer",
                          "first_reason", "recording"}))
     return;
   constexpr std::int64_t kMost = 1'000'000;
-  Submission one;
+  SubmittedWork one;
   one.exercise = fields.text(value, path, "exercise", kMaxId, true);
   const std::string revision = fields.text(value, path, "revision", 16, true);
   if (const auto parsed = base::parse_hex(revision)) {
@@ -80,10 +82,10 @@ void read_submission(FieldReader& fields, const Json& value, const std::string& 
     one.work.recording = lab::read_nested_scenario(fields, value["recording"],
                                                    FieldReader::join(path, "recording"), "recording");
   }
-  hand_in.submissions.push_back(std::move(one));
+  submission.exercises.push_back(std::move(one));
 }
 
-base::Result<HandIn> read_json(const std::string& file, std::string_view bytes) {
+base::Result<Submission> read_json(const std::string& file, std::string_view bytes) {
   const auto text = json::JsonText::read(file, bytes);
   if (!text) return text.error();
   FieldReader fields(*text);
@@ -91,25 +93,25 @@ base::Result<HandIn> read_json(const std::string& file, std::string_view bytes) 
   if (!root.is_object() || !root.contains("hand_in"))
     return text->error("", "expected \"hand_in\": 1, the version of the format; is this a submission?");
   if (!fields.is_object(root, "", {"hand_in", "student", "exercises", "seal"})) return fields.error();
-  if (!fields.integer(root, "", "hand_in", 1, kHandInVersion)) return fields.error();
-  HandIn hand_in;
-  hand_in.student = fields.text(root, "", "student", kMaxId, true);
-  if (const Json* exercises = fields.array(root, "", "exercises", kMaxSubmissions)) {
+  if (!fields.integer(root, "", "hand_in", 1, kSubmissionVersion)) return fields.error();
+  Submission submission;
+  submission.student = fields.text(root, "", "student", kMaxId, true);
+  if (const Json* exercises = fields.array(root, "", "exercises", kMaxSubmittedExercises)) {
     for (std::size_t i = 0; i < exercises->size(); ++i)
-      read_submission(fields, (*exercises)[i], FieldReader::item("exercises", i), hand_in);
+      read_submitted_work(fields, (*exercises)[i], FieldReader::item("exercises", i), submission);
   }
   const std::string seal = fields.text(root, "", "seal", 16, true);
   if (fields.complaints() > 0) return fields.error();
   if (seal != seal_of(root)) return base::Error{file + ": it was changed after it was made"};
-  return hand_in;
+  return submission;
 }
 
 // Reads all links in a text such as a mail. All must be from the same student.
-base::Result<HandIn> read_links(const std::string& file, std::string_view text) {
-  HandIn all;
-  for (std::size_t at = text.find(kHandInMark); at != std::string_view::npos;
-       at = text.find(kHandInMark, at + 1)) {
-    const auto json = lab::unfold_first(text.substr(at + kHandInMark.size()));
+base::Result<Submission> read_links(const std::string& file, std::string_view text) {
+  Submission all;
+  for (std::size_t at = text.find(kSubmissionMark); at != std::string_view::npos;
+       at = text.find(kSubmissionMark, at + 1)) {
+    const auto json = lab::unfold_first(text.substr(at + kSubmissionMark.size()));
     if (!json) return base::Error{file + ": " + json.error().message};
     auto one = read_json(file, *json);
     if (!one) return one;
@@ -117,9 +119,9 @@ base::Result<HandIn> read_links(const std::string& file, std::string_view text) 
       return base::Error{file + ": expected links of one student, got those of \"" + all.student +
                          "\" and \"" + one->student + "\""};
     all.student = one->student;
-    std::move(one->submissions.begin(), one->submissions.end(), std::back_inserter(all.submissions));
-    if (all.submissions.size() > kMaxSubmissions)
-      return base::Error{file + ": expected links to at most " + std::to_string(kMaxSubmissions) +
+    std::move(one->exercises.begin(), one->exercises.end(), std::back_inserter(all.exercises));
+    if (all.exercises.size() > kMaxSubmittedExercises)
+      return base::Error{file + ": expected links to at most " + std::to_string(kMaxSubmittedExercises) +
                          " exercises"};
   }
   return all;
@@ -127,20 +129,20 @@ base::Result<HandIn> read_links(const std::string& file, std::string_view text) 
 
 }  // namespace
 
-std::string to_json(const HandIn& hand_in) { return dumped(json_of(hand_in), 1) + "\n"; }
+std::string to_json(const Submission& submission) { return dumped(json_of(submission), 1) + "\n"; }
 
-base::Result<std::string> to_link(const HandIn& hand_in) {
-  auto folded = lab::fold(dumped(json_of(hand_in)));
+base::Result<std::string> to_link(const Submission& submission) {
+  auto folded = lab::fold(dumped(json_of(submission)));
   if (!folded) return folded.error();
-  return std::string(kHandInMark) + *folded;
+  return std::string(kSubmissionMark) + *folded;
 }
 
-bool is_hand_in(std::string_view bytes) {
+bool is_submission(std::string_view bytes) {
   const auto given = json::GivenText::whole("", bytes, json::kMaxJsonBytes);
   if (!given) return false;
   const std::string& text = given->text();
   const std::size_t first = text.find('"');
-  const std::size_t link = text.find(kHandInMark);
+  const std::size_t link = text.find(kSubmissionMark);
   return link < first || json::has_field(text, "hand_in");
 }
 
@@ -151,12 +153,12 @@ std::size_t link_without_work(std::string_view text) {
   return first;
 }
 
-base::Result<HandIn> read_hand_in(const std::string& file, std::string_view bytes) {
+base::Result<Submission> read_submission(const std::string& file, std::string_view bytes) {
   if (bytes.empty()) return base::Error{file + ": the file is empty"};
   const auto given = json::GivenText::decode(file, bytes, json::kMaxJsonBytes);
   if (!given) return given.error();
   const std::string& text = given->text();
-  const std::size_t mark = text.find(kHandInMark);
+  const std::size_t mark = text.find(kSubmissionMark);
   if (json::has_field(text, "hand_in")) return read_json(file, bytes);
   if (mark != std::string::npos) return read_links(file, text);
   if (link_without_work(text) < text.find('{'))

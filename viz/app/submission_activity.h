@@ -1,22 +1,22 @@
 #pragma once
-// HandInActivity: a teacher looks at the work that a student has handed in. Each exercise is judged again, and played
-// as the student solved it.
+// SubmissionActivity: a teacher looks at the work that a student has handed in. Each exercise is judged again, and
+// played as the student solved it.
 
 #include <optional>
 #include <vector>
 
-#include "classroom/hand_in.h"
+#include "classroom/submission.h"
 #include "viz/app/free_play.h"
 
 namespace raftarium::viz {
 
-class HandInActivity : public FreePlay {
+class SubmissionActivity : public FreePlay {
  public:
   // For each submission the student's variant of its exercise, or nullopt if that is unknown.
   using Exercises = std::vector<std::optional<classroom::Exercise>>;
 
-  // REQUIRES: the hand-in has submissions.
-  HandInActivity(Workbench& bench, Exercises exercises, classroom::HandIn all)
+  // REQUIRES: the submission has submissions.
+  SubmissionActivity(Workbench& bench, Exercises exercises, classroom::Submission all)
       : FreePlay(bench), exercises_(std::move(exercises)), all_(std::move(all)) {}
 
   void begin() override;
@@ -28,7 +28,7 @@ class HandInActivity : public FreePlay {
 
  private:
   Exercises exercises_;
-  classroom::HandIn all_;
+  classroom::Submission all_;
 };
 
 }  // namespace raftarium::viz

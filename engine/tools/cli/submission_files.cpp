@@ -1,4 +1,4 @@
-#include "cli/hand_in_files.h"
+#include "cli/submission_files.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -59,7 +59,7 @@ base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& 
   return files;
 }
 
-HandInFiles read_hand_in_files(const std::vector<std::string>& paths) {
+SubmissionFiles read_submission_files(const std::vector<std::string>& paths) {
   gradebook::Collector collector;
   for (const std::string& path : paths) collect(path, collector);
   return collector.take();

@@ -10,9 +10,9 @@ namespace raftarium::viz {
 
 namespace {
 
-constexpr float kHandInMargin = 22;
-constexpr float kHandInHead = 62;
-constexpr float kHandInGap = 14;  // px between two parts
+constexpr float kSubmissionMargin = 22;
+constexpr float kSubmissionHead = 62;
+constexpr float kSubmissionGap = 14;  // px between two parts
 
 const ScenarioInfo* find_exercise(const Chrome& chrome, const std::string& name) {
   const auto at =
@@ -70,14 +70,14 @@ Says says_of(const Chrome& chrome, const Tally& tally) {
 
 float height_of(const std::vector<std::string>& paragraphs, const Pen& pen, float width) {
   float height = 0;
-  for (const std::string& one : paragraphs) height += wrapped_height(pen, width, one) + kHandInGap;
+  for (const std::string& one : paragraphs) height += wrapped_height(pen, width, one) + kSubmissionGap;
   return height;
 }
 
 void draw(const std::vector<std::string>& paragraphs, const Pen& pen, Ui& ui, Rect& rest) {
   for (const std::string& one : paragraphs) {
     draw_wrapped(ui.list(), pen, rest.min(), rest.w, one);
-    rest.cut_top(wrapped_height(pen, rest.w, one) + kHandInGap);
+    rest.cut_top(wrapped_height(pen, rest.w, one) + kSubmissionGap);
   }
 }
 
@@ -116,7 +116,7 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   }
   const float target = ui.narrow() ? kTouchTarget : 32;
   const float width = std::min(520.0F, ImGui::GetIO().DisplaySize.x - 16);
-  const float room = width - 2 * kHandInMargin;
+  const float room = width - 2 * kSubmissionMargin;
   const Pen words = ui.regular(type::kBody, ui.theme().text);
   const Tally tally = tally_of(chrome);
   Says says = says_of(chrome, tally);
@@ -124,16 +124,16 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
     says.after.emplace_back("This link opens the exercise itself. It is not a submission.");
   const bool known = !chrome.student.empty();
   const bool buttons = known || !selection.for_whom.empty();
-  const float height = kHandInHead + height_of(says.before, words, room) + target + kHandInGap +
-                       height_of(says.after, words, room) + (buttons ? target : -kHandInGap) +
-                       kHandInMargin;
+  const float height = kSubmissionHead + height_of(says.before, words, room) + target + kSubmissionGap +
+                       height_of(says.after, words, room) + (buttons ? target : -kSubmissionGap) +
+                       kSubmissionMargin;
   if (asked) selection.student = chrome.student;
   if (!ui.open_popup("hand_in", asked, {}, {width, height}, true)) return;
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   const Rect whole{origin.x, origin.y, width, height};
   ui.region("hand_in", whole);
-  Rect rest = whole.inset(kHandInMargin, 0);
-  const Rect head = rest.cut_top(kHandInHead);
+  Rect rest = whole.inset(kSubmissionMargin, 0);
+  const Rect head = rest.cut_top(kSubmissionHead);
   draw_text(ui.list(), ui.semibold(type::kTitle, ui.theme().text), {head.x, head.y + 32}, says.title);
   draw(says.before, words, ui, rest);
   // Opens the exercise that was waiting for the id, even if none was given.
@@ -148,7 +148,7 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
     commands.steer({Steering::Kind::SetStudent, 0, selection.student});
     go_on();
   }
-  rest.cut_top(kHandInGap);
+  rest.cut_top(kSubmissionGap);
   draw(says.after, words, ui, rest);
   if (known) {
     draw_ways(chrome, tally.has_work && !is_new, commands, ui, rest.cut_top(target));

@@ -1,7 +1,7 @@
 #pragma once
-// HandIn: a student's submission, as a small file or a link. It contains the student's id and, for each exercise, the
-// answer and the recording of the branch that reached the goal. The grader replays the recordings, so nothing has to
-// be taken on trust.
+// Submission: a student's submission, as a small file or a link. It contains the student's id and, for each exercise,
+// the answer and the recording of the branch that reached the goal. The grader replays the recordings, so nothing has
+// to be taken on trust.
 
 #include <cstdint>
 #include <string>
@@ -13,10 +13,10 @@
 
 namespace raftarium::classroom {
 
-inline constexpr int kHandInVersion = 1;
-inline constexpr std::size_t kMaxSubmissions = 100;
+inline constexpr int kSubmissionVersion = 1;
+inline constexpr std::size_t kMaxSubmittedExercises = 100;
 
-struct Submission {
+struct SubmittedWork {
   std::string exercise;        // its name
   std::uint64_t revision = 0;  // Exercise::revision
   Work work;
@@ -28,24 +28,24 @@ struct Submission {
   std::string first_reason{};
 };
 
-struct HandIn {
+struct Submission {
   std::string student;  // the id for which the exercises were made
-  std::vector<Submission> submissions;
+  std::vector<SubmittedWork> exercises;
 };
 
 // As a file, with a checksum that reveals accidental or careless changes. The checksum has no secret, so it proves
 // nothing to a grader.
-std::string to_json(const HandIn& hand_in);
-// "#h=...", to be appended to the page's address. Refuses a hand-in that is too long for a link.
-base::Result<std::string> to_link(const HandIn& hand_in);
+std::string to_json(const Submission& submission);
+// "#h=...", to be appended to the page's address. Refuses a submission that is too long for a link.
+base::Result<std::string> to_link(const Submission& submission);
 
-// True if the text is meant as a hand-in, as a file or as a link.
-bool is_hand_in(std::string_view bytes);
+// True if the text is meant as a submission, as a file or as a link.
+bool is_submission(std::string_view bytes);
 
 // The position of a link to a task or a scenario, as *Share* makes it. Returns npos if there is none.
 std::size_t link_without_work(std::string_view text);
 
-// Reads a file or a link in any encoding. Refuses a hand-in whose checksum does not match.
-base::Result<HandIn> read_hand_in(const std::string& file, std::string_view bytes);
+// Reads a file or a link in any encoding. Refuses a submission whose checksum does not match.
+base::Result<Submission> read_submission(const std::string& file, std::string_view bytes);
 
 }  // namespace raftarium::classroom

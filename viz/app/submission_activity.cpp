@@ -1,4 +1,4 @@
-#include "viz/app/hand_in_activity.h"
+#include "viz/app/submission_activity.h"
 
 #include <algorithm>
 #include <utility>
@@ -8,21 +8,21 @@
 namespace raftarium::viz {
 
 // Shows the first exercise that has a recording.
-void HandInActivity::begin() {
-  const auto& all = all_.submissions;
-  const auto recorded = std::find_if(all.begin(), all.end(), [](const classroom::Submission& one) {
+void SubmissionActivity::begin() {
+  const auto& all = all_.exercises;
+  const auto recorded = std::find_if(all.begin(), all.end(), [](const classroom::SubmittedWork& one) {
     return one.work.recording.has_value();
   });
   choose(recorded == all.end() ? 0 : static_cast<std::size_t>(recorded - all.begin()));
 }
 
-void HandInActivity::choose(std::size_t submission) {
+void SubmissionActivity::choose(std::size_t submission) {
   Card card;
   card.title = all_.student;
   card.part_of = text::kHandedInBy;
   for (std::size_t i = 0; i < exercises_.size(); ++i) {
     using Mark = Card::Choice::Mark;
-    const classroom::Submission& one = all_.submissions[i];
+    const classroom::SubmittedWork& one = all_.exercises[i];
     const std::optional<classroom::Exercise>& known = exercises_[i];
     const auto judged = known ? classroom::judge(*known, one.work) : classroom::Judgement();
     card.choices.push_back(

@@ -1,5 +1,5 @@
 #pragma once
-// Reads hand-ins as teachers get them: files, folders, and zip archives that school systems make of a whole class.
+// Reads submissions as teachers get them: files, folders, and zip archives that school systems make of a whole class.
 
 #include <cstddef>
 #include <string>
@@ -13,8 +13,8 @@ namespace raftarium::cli {
 // The files, and all files in the folders, sorted by name. Leaves out hidden system files.
 base::Result<std::vector<std::string>> files_in(const std::vector<std::string>& paths);
 
-using gradebook::HandInFiles;
+using gradebook::SubmissionFiles;
 // Reads all files. Archives are replaced by their contents, even if a student has submitted one.
-HandInFiles read_hand_in_files(const std::vector<std::string>& paths);
+SubmissionFiles read_submission_files(const std::vector<std::string>& paths);
 
 }  // namespace raftarium::cli
