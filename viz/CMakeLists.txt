@@ -68,8 +68,8 @@ raftarium_module(
     frame/lit_rules.cpp panels/rules.cpp panels/rule_card.cpp panels/rule_source.cpp app/rule_runner.cpp
     app/counterexample_activity.cpp
     figure/figure.cpp figure/parts.cpp
-    film/camera.cpp film/colour_table.cpp film/gif.cpp film/capture_renderer.cpp
-    film/capture_options.cpp film/vectors.cpp
+    video/camera.cpp video/colour_table.cpp video/gif.cpp video/capture_renderer.cpp
+    video/capture_options.cpp video/vectors.cpp
   HEADERS ${headers}
   DEPENDS cgif classroom lab json imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
   PRECOMPILE <imgui.h> [["viz/frame/frame.h"]] [["lab/timeline/timeline.h"]])

@@ -1,4 +1,4 @@
-// The program that draws pictures and films for the page's dialog (take/), on a canvas of its own. Texts arrive in
+// The program that draws pictures and videos for the page's dialog (take/), on a canvas of its own. Texts arrive in
 // text_in(). Functions that return a text return an error message, or an empty text, unless they say otherwise.
 
 #include <emscripten/emscripten.h>
@@ -8,7 +8,7 @@
 
 #include "json/json_writer.h"
 #include "viz/actions/playback.h"
-#include "viz/film/gif.h"
+#include "viz/video/gif.h"
 #include "web/surface.h"
 
 namespace {
@@ -22,7 +22,7 @@ struct Studio {
   viz::Fonts fonts;
   raftarium::lab::Scenario scenario;
   std::optional<viz::Camera> camera;
-  std::optional<viz::GifFilm> gif;
+  std::optional<viz::GifVideo> gif;
 };
 
 Studio& studio() {

@@ -39,7 +39,7 @@ void ViewPicture::draw(double real_s) {
   result_ = draw_whole(*view_, ui_, chrome_, {theme(), reduced_motion_, real_s});
   if (!result_.notice.empty()) say(result_.notice, result_.notice_is_bad);
   if (result_.moves) wake();
-  ++pictures_;
+  ++frames_;
 }
 
 void ViewPicture::has_drawn() {
@@ -68,10 +68,10 @@ void ViewPicture::prefer(bool dark, bool reduced_motion) {
 std::string ViewPicture::frame_json() const {
   json::JsonWriter json;
   json.open('{').key("frame").raw("null").key("view").open('{').field(kind_, true);
-  json.field("drawn", pictures_ > 0).field("dark", dark_).field("settled", !wants_frame());
+  json.field("drawn", frames_ > 0).field("dark", dark_).field("settled", !wants_frame());
   json.field("story", std::string_view(story_));
   json.field("focus", std::string_view(ui_.focus())).field("notice", std::string_view(chrome_.notice));
-  json.field("pictures", pictures_).close('}').close('}');
+  json.field("pictures", frames_).close('}').close('}');
   return json.text();
 }
 

@@ -45,7 +45,7 @@ class ViewPicture : public Picture {
   bool reduced_motion_ = false;
   double settle_s_ = kSettleS;
   double notice_s_ = 0;
-  std::uint64_t pictures_ = 0;
+  std::uint64_t frames_ = 0;
 };
 
 }  // namespace raftarium::web

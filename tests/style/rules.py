@@ -96,7 +96,7 @@ LIBRARIES = {
     "GLES2/": ("viz/desktop/", "web/"),
     "GLES3/": ("viz/desktop/", "web/"),
     "EGL/": ("viz/desktop/",),
-    "cgif.h": ("viz/film/",),
+    "cgif.h": ("viz/video/",),
     "SDL3/": ("viz/desktop/system_services.cpp",),
     "png.h": ("viz/desktop/",),
     "emscripten": ("web/", "tests/bench/"),

@@ -109,7 +109,7 @@ std::vector<ScenarioInfo> library() {
 
 namespace {
 
-Miniature picture_of(const sim::World& world) {
+Miniature thumbnail_of(const sim::World& world) {
   const std::vector<raft::NodeId> ids = world.members();
   Miniature picture;
   for (std::size_t i = 0; i < ids.size(); ++i) {
@@ -147,10 +147,10 @@ Miniature miniature_of(const lab::Scenario& scenario) {
     const auto& places = run.moments().places();
     if (places.size() <= looked_at || !places[looked_at].has_come(run.instant())) continue;
     ++looked_at;
-    Miniature picture = picture_of(run.world());
+    Miniature picture = thumbnail_of(run.world());
     if (!best || trouble_in(picture) >= trouble_in(*best)) best = std::move(picture);
   }
-  return best ? *best : picture_of(run.world());
+  return best ? *best : thumbnail_of(run.world());
 }
 
 }  // namespace raftarium::viz

@@ -24,9 +24,9 @@ void Activity::acted(const sim::Command& command, bool on_new_branch) {
 }
 
 bool Activity::play_until(std::int64_t to_us, const std::function<bool()>& arrived) const {
-  for (std::uint64_t left = kStepsForEachPicture; left > 0; --left) {
+  for (std::uint64_t left = kStepsPerFrame; left > 0; --left) {
     const std::int64_t next_us = std::min(to_us, timeline().world().next_due_us());
-    timeline().run_until(next_us, kStepsForEachPicture);
+    timeline().run_until(next_us, kStepsPerFrame);
     if (arrived()) return true;
     if (next_us >= to_us) return false;
   }

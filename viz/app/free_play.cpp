@@ -24,7 +24,7 @@ void FreePlay::play(std::int64_t to_us) {
   const std::uint32_t breakpoints = has_moments ? chrome.breakpoints : chrome.breakpoints & ~kStopAtMoment;
   // If the world has more to do than fits into a picture, its clock runs slower than the user asked for.
   if (breakpoints == 0 && !chrome.slow_motion) {
-    timeline().run_until(to_us, kStepsForEachPicture);
+    timeline().run_until(to_us, kStepsPerFrame);
   } else {
     run_to_pause(to_us, breakpoints, chrome.slow_motion);
   }
@@ -37,7 +37,7 @@ bool FreePlay::run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool 
   const bool explains = (breakpoints & kStopAtMoment) != 0;
   std::optional<lab::MomentPlace> moment;  // it has come, but may wait for more events of its time
   bool is_held_back = false;               // a recording holds back the events that are due at its very end
-  for (std::uint64_t steps = 0; steps < kStepsForEachPicture || moment; ++steps) {
+  for (std::uint64_t steps = 0; steps < kStepsPerFrame || moment; ++steps) {
     const lab::Instant before = cluster.instant();
     const std::uint64_t steps_before = cluster.world().steps();
     std::int64_t next_us =

@@ -24,7 +24,7 @@ struct Host {
   std::function<void(const std::string& query)> share;  // "?scenario=split_brain&v=8&t=1200000"
   // Saves a file of this name for the user. Returns its place, in words for the user.
   std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
-  // Lets the user make a picture or a film of a session. `moment` is the present view, as a link's query.
+  // Lets the user make a picture or a video of a session. `moment` is the present view, as a link's query.
   std::function<void(const std::string& name, const std::string& session, const std::string& moment)> film;
   std::function<void()> choose_files;  // lets the user choose files, and opens them
   std::function<void(bool dark)> theme_changed;

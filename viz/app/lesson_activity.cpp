@@ -304,12 +304,11 @@ void LessonActivity::choose(std::size_t answer) {
 }
 
 void LessonActivity::play(std::int64_t to_us) {
-  if (phase_ != Phase::Running) return void(timeline().run_until(to_us, kStepsForEachPicture));
+  if (phase_ != Phase::Running) return void(timeline().run_until(to_us, kStepsPerFrame));
   const auto has_arrived = [&] {
     return timeline().now_us() >= target().time_us && timeline().event_count() >= target().event;
   };
-  if (!has_arrived() && !timeline().run_until(std::min(to_us, target().time_us), kStepsForEachPicture))
-    return;
+  if (!has_arrived() && !timeline().run_until(std::min(to_us, target().time_us), kStepsPerFrame)) return;
   if (timeline().now_us() < target().time_us) return;
   if (stops_ == run_.stops.size()) return end_step();
   ++stops_;

@@ -20,21 +20,21 @@ class Pacer {
   }
 
   void begin_picture(double real_s) {
-    ++pictures_;
-    awake_s_ = std::max(0.0, awake_s_ - std::min(real_s, kLongestPictureS));
+    ++frames_;
+    awake_s_ = std::max(0.0, awake_s_ - std::min(real_s, kLongestFrameS));
   }
   void end_picture(std::uint64_t frame_version) { drawn_version_ = frame_version; }
   // Whether the last picture shows this frame, and nothing has changed since.
   bool is_drawn(std::uint64_t frame_version) const { return drawn_version_ == frame_version; }
-  std::uint64_t pictures() const { return pictures_; }
+  std::uint64_t pictures() const { return frames_; }
 
  private:
   static constexpr double kSettleS = 0.7;
-  static constexpr double kLongestPictureS = 0.1;  // a slower picture counts as this long
+  static constexpr double kLongestFrameS = 0.1;  // a slower picture counts as this long
 
   double awake_s_ = kSettleS;
   std::optional<std::uint64_t> drawn_version_;
-  std::uint64_t pictures_ = 0;
+  std::uint64_t frames_ = 0;
 };
 
 }  // namespace raftarium::viz

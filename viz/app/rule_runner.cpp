@@ -59,12 +59,12 @@ void RuleRunner::advance() {
   // Opening another cluster, or selecting something else, clears the choice.
   if (!bench_.has_cluster() || selection.rulebook.chosen != rule_) return cancel();
   bench_.wake();
-  if (!search_->found() && !search_->advance(until_us_, kStepsForEachPicture)) return;
+  if (!search_->found() && !search_->advance(until_us_, kStepsPerFrame)) return;
   if (const std::optional<lab::TimedDecision>& found = search_->found()) {
     lab::Timeline& timeline = bench_.timeline();
     const std::uint64_t left = found->step - timeline.world().steps();
-    timeline.run_until(found->time_us, std::min(left, kStepsForEachPicture));
-    if (left > kStepsForEachPicture) return;
+    timeline.run_until(found->time_us, std::min(left, kStepsPerFrame));
+    if (left > kStepsPerFrame) return;
     selection.message = 0;
     if (selection.chosen && selection.member != raft::kNone) selection.member = found->decision.node;
     bench_.activity().moved();

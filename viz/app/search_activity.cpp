@@ -123,7 +123,7 @@ void SearchActivity::play(std::int64_t to_us) {
   const std::int64_t end_us = find_.duration_us;
   const bool stops =
       stage_ == Stage::Shown && timeline().branch() == branch_ && timeline().now_us() < end_us;
-  timeline().run_until(stops ? std::min(to_us, end_us) : to_us, kStepsForEachPicture);
+  timeline().run_until(stops ? std::min(to_us, end_us) : to_us, kStepsPerFrame);
   if (stops && timeline().now_us() == end_us) bench().playback().pause();
 }
 

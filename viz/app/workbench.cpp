@@ -89,7 +89,7 @@ void Workbench::end_comparison() {
 
 void Workbench::follow_with_b() {
   if (!side_by_side_) return;
-  side_by_side_->follow(timeline(), screen_.frame(), kStepsForEachPicture);
+  side_by_side_->follow(timeline(), screen_.frame(), kStepsPerFrame);
   if (side_by_side_->is_behind()) pacer_.invalidate();
 }
 
@@ -189,7 +189,7 @@ void Workbench::advance(double real_s) {
   } else if (const std::int64_t forward_us = playback().advance(real_s); forward_us > 0 && !greets_) {
     // The cards of named moments describe a single run.
     if (side_by_side_ && !is_led()) {
-      timeline().run_until(timeline().now_us() + forward_us, kStepsForEachPicture);
+      timeline().run_until(timeline().now_us() + forward_us, kStepsPerFrame);
     } else {
       activity_->play(timeline().now_us() + forward_us);
     }

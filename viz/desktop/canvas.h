@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 #include "viz/desktop/opengl.h"
-#include "viz/film/camera.h"
+#include "viz/video/camera.h"
 
 struct ImGuiContext;
 

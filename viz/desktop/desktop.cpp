@@ -12,7 +12,6 @@
 #include "platform/folders.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
-#include "viz/desktop/film_dialog.h"
 #include "viz/desktop/manual.h"
 #include "viz/desktop/open_view.h"
 #include "viz/desktop/opening.h"
@@ -21,10 +20,11 @@
 #include "viz/desktop/state_folder.h"
 #include "viz/desktop/thread_runner.h"
 #include "viz/desktop/user_files.h"
+#include "viz/desktop/video_dialog.h"
 #include "viz/desktop/window.h"
 #include "viz/experiment/experiment_view.h"
-#include "viz/film/capture_options.h"
 #include "viz/log_editor/log_editor.h"
+#include "viz/video/capture_options.h"
 #include "viz/watch/watch.h"
 
 namespace raftarium::viz {
@@ -71,7 +71,7 @@ class Desktop {
     host.opened = [this](const Opened& now) { window_.set_title("Raftarium: " + now.name); };
     host.film = [this](const std::string& name, const std::string& session, const std::string& moment) {
       const auto path_for = [this](const std::string& file) { return files_.path_for(file); };
-      report(show(make_film_dialog(window_, {name, session, moment, path_for})));
+      report(show(make_video_dialog(window_, {name, session, moment, path_for})));
     };
     host.choose_files = [this] {
       const bool has_choice = !files_.has_dialogs() || !files_.recent().empty();
@@ -134,15 +134,15 @@ class Desktop {
   }
 
   // Opening replaces the view, which must not happen while that draws.
-  void after_picture(std::function<void()> work) {
-    window_.between_pictures([work = std::move(work)] {
+  void after_frame(std::function<void()> work) {
+    window_.between_frames([work = std::move(work)] {
       work();
       return false;
     });
   }
 
   void browse(FileDialog::Kind kind) {
-    after_picture([this, kind] {
+    after_frame([this, kind] {
       const FileDialog::Answer chosen = files_.ask(kind);
       if (!chosen) return show_open_view();
       if (!chosen->empty()) report(open(*chosen));
@@ -151,7 +151,7 @@ class Desktop {
 
   void show_open_view() {
     OpenViewHost host;
-    host.open = [this](const std::string& path) { after_picture([this, path] { report(open({path})); }); };
+    host.open = [this](const std::string& path) { after_frame([this, path] { report(open({path})); }); };
     if (files_.has_dialogs()) host.browse = [this](FileDialog::Kind kind) { browse(kind); };
     host.clear_recent = [this] { files_.clear_recent(); };
     app_.receive(make_open_view(files_.recent(), std::move(host)));

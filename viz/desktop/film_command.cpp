@@ -17,15 +17,15 @@
 #include "output/temporary.h"
 #include "platform/console.h"
 #include "platform/signals.h"
-#include "viz/desktop/film_maker.h"
-#include "viz/desktop/film_source.h"
 #include "viz/desktop/offscreen.h"
 #include "viz/desktop/processes.h"
+#include "viz/desktop/video_maker.h"
+#include "viz/desktop/video_source.h"
 
 namespace raftarium::viz {
 namespace {
 
-struct FilmOptions {
+struct VideoOptions {
   std::string file;
   std::string out;
   std::string at;
@@ -43,10 +43,10 @@ struct FilmOptions {
   lab::GivenSettings settings;
 };
 
-base::Result<const FilmFormat*> film_format_of(const std::string& path) {
+base::Result<const VideoFormat*> video_format_of(const std::string& path) {
   const std::string ending = CLI::detail::to_lower(std::filesystem::path(path).extension().string());
   std::string known;
-  for (const FilmFormat& format : kFilmFormats) {
+  for (const VideoFormat& format : kVideoFormats) {
     if (ending == format.ending) return &format;
     known += (known.empty() ? "" : ", ") + std::string(format.ending);
   }
@@ -68,8 +68,8 @@ base::Status check_selection(const std::string& view) {
   return {};
 }
 
-base::Result<CaptureOptions> capture_of(const FilmOptions& options, const FilmFormat& format,
-                                        const FilmSource& source) {
+base::Result<CaptureOptions> capture_of(const VideoOptions& options, const VideoFormat& format,
+                                        const VideoSource& source) {
   CaptureOptions capture = options.capture;
   char more = 0;
   if (std::sscanf(options.size.c_str(), "%5dx%5d%c", &capture.width, &capture.height, &more) != 2)
@@ -104,7 +104,7 @@ base::Result<CaptureOptions> capture_of(const FilmOptions& options, const FilmFo
   return capture;
 }
 
-base::Result<std::string> draw_film(FilmMaker& maker, bool quiet) {
+base::Result<std::string> draw_video(VideoMaker& maker, bool quiet) {
   const bool is_terminal = platform::error_is_terminal();
   int told = 0;
   while (!maker.is_drawn() && !output::Interruption::has_come()) {
@@ -116,28 +116,28 @@ base::Result<std::string> draw_film(FilmMaker& maker, bool quiet) {
   return maker.is_drawn() ? maker.finish() : base::Error{"interrupted"};
 }
 
-base::Status write_film(const FilmOptions& options, lab::Scenario scenario, const CaptureOptions& capture,
-                        const FilmFormat& format) {
+base::Status write_video(const VideoOptions& options, lab::Scenario scenario, const CaptureOptions& capture,
+                         const VideoFormat& format) {
   const auto screen = Offscreen::open();
   if (!screen) return screen.error();
-  platform::ignore_broken_pipes();  // the film is made even if its progress is no longer read
+  platform::ignore_broken_pipes();  // the video is made even if its progress is no longer read
   const output::Interruption interruption;
-  const auto maker = FilmMaker::begin((*screen)->loader(), std::move(scenario), capture, format);
+  const auto maker = VideoMaker::begin((*screen)->loader(), std::move(scenario), capture, format);
   if (!maker) return maker.error();
-  const auto bytes = draw_film(**maker, options.quiet);
+  const auto bytes = draw_video(**maker, options.quiet);
   if (output::Interruption::has_come()) return base::Error{"interrupted"};
   return bytes ? output::write_file(options.out, *bytes) : bytes.error();
 }
 
-int make_film(const FilmOptions& options) {
+int make_video(const VideoOptions& options) {
   const auto refuse = [](const base::Error& error) {
     std::cerr << "raftarium film: " << error.message << '\n';
     return 2;
   };
-  const auto format = film_format_of(options.out);
+  const auto format = video_format_of(options.out);
   if (!format) return refuse(format.error());
   if (const auto writable = output::check_writable(options.out); !writable) return refuse(writable.error());
-  auto source = read_film_source(options.file, options.step);
+  auto source = read_video_source(options.file, options.step);
   if (!source) return refuse(source.error());
   auto changed = lab::with_given_settings(std::move(source->scenario), options.settings);
   if (!changed) return refuse(changed.error());
@@ -145,7 +145,7 @@ int make_film(const FilmOptions& options) {
     std::cerr << "warning: " << base::printable(warning) << '\n';
   const auto capture = capture_of(options, **format, *source);
   if (!capture) return refuse(capture.error());
-  if (const auto written = write_film(options, std::move(changed->scenario), *capture, **format); !written)
+  if (const auto written = write_video(options, std::move(changed->scenario), *capture, **format); !written)
     return refuse(written.error());
   std::cout << base::printable(options.out) << ": " << capture->width * capture->scale << "x"
             << capture->height * capture->scale << ", ";
@@ -159,7 +159,7 @@ int make_film(const FilmOptions& options) {
 }  // namespace
 
 int film_command(int count, char** words) {
-  FilmOptions options;
+  VideoOptions options;
   std::string targets;
   for (const CaptureTarget& target : kCaptureTargets)
     targets += (targets.empty() ? "" : ", ") + std::string(target.name);
@@ -206,7 +206,7 @@ int film_command(int count, char** words) {
     std::cerr << "raftarium film: --preset: expected a value, got an empty string\n";
     return 2;
   }
-  return make_film(options);
+  return make_video(options);
 }
 
 }  // namespace raftarium::viz

@@ -1,5 +1,5 @@
 #pragma once
-// `raftarium film`: writes a picture or a film of a scenario, without a screen.
+// `raftarium film`: writes a picture or a video of a scenario, without a screen.
 
 namespace raftarium::viz {
 

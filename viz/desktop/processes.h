@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "viz/desktop/film_files.h"
+#include "viz/desktop/video_files.h"
 #include "viz/screen/full_screen_view.h"
 #include "viz/watch/run_source.h"
 
@@ -26,6 +26,6 @@ base::Result<std::unique_ptr<FullScreenView>> attach_to_cluster(const std::strin
 base::Result<std::unique_ptr<RunSource>> start_live_program(const std::vector<std::string>& words,
                                                             const std::string& file);
 
-base::Result<std::unique_ptr<FilmEncoder>> begin_webm(Camera& camera);
+base::Result<std::unique_ptr<VideoEncoder>> begin_webm(Camera& camera);
 
 }  // namespace raftarium::viz

@@ -16,7 +16,7 @@ base::Result<std::unique_ptr<RunSource>> start_live_program(const std::vector<st
   return base::Error{platform::left_out("--check", platform::Need::Processes)};
 }
 
-base::Result<std::unique_ptr<FilmEncoder>> begin_webm(Camera&) {
+base::Result<std::unique_ptr<VideoEncoder>> begin_webm(Camera&) {
   return base::Error{platform::left_out("WebM", platform::Need::Processes)};
 }
 

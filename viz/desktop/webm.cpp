@@ -15,7 +15,7 @@ base::Error ffmpeg_failed() {
   return {"ffmpeg failed; it needs the encoder libvpx, and free space in the temporary folder"};
 }
 
-class WebmEncoder : public FilmEncoder {
+class WebmEncoder : public VideoEncoder {
  public:
   WebmEncoder(Camera& camera, std::unique_ptr<output::TemporaryPath> folder, std::string path,
               std::unique_ptr<HelperProcess> ffmpeg)
@@ -47,7 +47,7 @@ class WebmEncoder : public FilmEncoder {
 
 }  // namespace
 
-base::Result<std::unique_ptr<FilmEncoder>> begin_webm(Camera& camera) {
+base::Result<std::unique_ptr<VideoEncoder>> begin_webm(Camera& camera) {
   // ffmpeg needs a file in which it can seek, to fill in the duration and the index.
   auto folder = output::TemporaryPath::make_folder("raftarium-film-");
   if (!folder) return folder.error();
@@ -63,7 +63,7 @@ base::Result<std::unique_ptr<FilmEncoder>> begin_webm(Camera& camera) {
   auto ffmpeg = HelperProcess::start(std::move(words));
   if (!ffmpeg)
     return base::Error{"WebM needs ffmpeg: install it, or write a GIF (" + ffmpeg.error().message + ")"};
-  return std::unique_ptr<FilmEncoder>(
+  return std::unique_ptr<VideoEncoder>(
       std::make_unique<WebmEncoder>(camera, std::move(folder).value(), path, std::move(ffmpeg).value()));
 }
 

@@ -213,7 +213,7 @@ void Window::listen_to_system() {
   });
 }
 
-bool Window::is_picture_due() const {
+bool Window::is_frame_due() const {
   int width = 0;
   int height = 0;
   glfwGetFramebufferSize(handle_, &width, &height);
@@ -261,7 +261,7 @@ void Window::run(App& app, Hooks hooks) {
     if (has_news_.exchange(false)) app.wake();
     if (hooks_.each_round) hooks_.each_round();
     run_jobs();
-    if (is_picture_due() || !jobs_.empty()) {
+    if (is_frame_due() || !jobs_.empty()) {
       const double rest_s = last_s_ + least_between_s - glfwGetTime();
       if (rest_s > 0) {
         glfwWaitEventsTimeout(rest_s);  // returns early on any input
@@ -278,7 +278,7 @@ void Window::run(App& app, Hooks hooks) {
       }
       last_s_ = glfwGetTime();
     }
-    if (!is_picture_due()) continue;
+    if (!is_frame_due()) continue;
     const double now_s = glfwGetTime();
     draw(now_s - std::exchange(last_s_, now_s));
     if (now_s - told_s < 0.1) continue;

@@ -48,7 +48,7 @@ class Window {
   // Wakes the App. May be called from any thread.
   void tell_news();
   // Calls `job` between two pictures, again and again, until it returns false.
-  void between_pictures(std::function<bool()> job) { jobs_.push_back(std::move(job)); }
+  void between_frames(std::function<bool()> job) { jobs_.push_back(std::move(job)); }
   // For a dialog of the system: draws nothing and ignores input, until `waits` returns false or the user closes the
   // window. May be called during a picture, but not from a hook for input.
   void block_while(const std::function<bool()>& waits);
@@ -69,7 +69,7 @@ class Window {
   // Returns false for input that is to be ignored.
   bool came_in(int action);
   double pointer_scale() const;
-  bool is_picture_due() const;
+  bool is_frame_due() const;
   void run_jobs();
   void draw(double real_s);
 

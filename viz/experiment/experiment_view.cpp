@@ -25,7 +25,7 @@ lab::Timeline settled_cluster(const lab::Scenario& scenario) {
   lab::Timeline timeline(
       {.name = scenario.name, .cluster = scenario.cluster, .duration_us = scenario.duration_us});
   for (int i = 0; i < kMaxEvents && timeline.world().leader() == raft::kNone; ++i) timeline.step_event();
-  timeline.run_until(timeline.now_us() + scenario.cluster.shortest_election_us(), kStepsForEachPicture);
+  timeline.run_until(timeline.now_us() + scenario.cluster.shortest_election_us(), kStepsPerFrame);
   return timeline;
 }
 

@@ -158,7 +158,7 @@ void Figure::step(bool forward) {
     const auto newest = timeline_->story(1);
     return !newest.empty() && newest.back().time_us > now_us;
   };
-  for (std::uint64_t i = 0; i < kStepsForEachPicture && timeline_->now_us() < until_us_ && !has_news(); ++i)
+  for (std::uint64_t i = 0; i < kStepsPerFrame && timeline_->now_us() < until_us_ && !has_news(); ++i)
     timeline_->step_event();
   seek(std::min(timeline_->now_us(), until_us_));
 }
@@ -257,7 +257,7 @@ void Figure::refresh() {
 void Figure::play_on(double real_s) {
   const std::int64_t forward_us = playback_.advance(real_s);
   if (forward_us == 0) return;
-  timeline_->run_until(std::min(timeline_->now_us() + forward_us, until_us_), kStepsForEachPicture);
+  timeline_->run_until(std::min(timeline_->now_us() + forward_us, until_us_), kStepsPerFrame);
   if (timeline_->now_us() >= until_us_) playback_.pause();
   refresh();
 }

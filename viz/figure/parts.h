@@ -1,5 +1,5 @@
 #pragma once
-// The logs below the stage of a figure or film.
+// The logs below the stage of a figure or video.
 
 #include "viz/frame/frame.h"
 

@@ -9,15 +9,15 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kTileInside = 12;   // px from a tile's edge to its content
-constexpr float kTilePicture = 56;  // px of width and height
+constexpr float kTileInside = 12;  // px from a tile's edge to its content
+constexpr float kTileImage = 56;   // px of width and height
 
 using TileKind = ScenarioInfo::Kind;
 
 Pen tile_title_pen(const Ui& ui) { return ui.semibold(type::kBody, ui.theme().text); }
 Pen tile_line_pen(const Ui& ui) { return ui.regular(type::kSmall, ui.theme().muted); }
 
-float room_for_words(float width) { return width - kTilePicture - 3 * kTileInside; }
+float room_for_words(float width) { return width - kTileImage - 3 * kTileInside; }
 
 void draw_task_badge(TileKind kind, const TileState& state, Ui& ui, Vec2 at) {
   constexpr float kRadius = 18;
@@ -98,7 +98,7 @@ float tile_height(const ScenarioInfo& info, const Ui& ui, float width) {
   const float room = room_for_words(width);
   const float words = wrapped_height(tile_title_pen(ui), room, info.title) + 3 +
                       wrapped_height(tile_line_pen(ui), room, info.line);
-  return std::max(kTilePicture, words) + 2 * kTileInside - 4;
+  return std::max(kTileImage, words) + 2 * kTileInside - 4;
 }
 
 Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const Rect& area) {
@@ -110,7 +110,7 @@ Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const R
   const Rgb ground = it.hovered ? theme.hover : theme.raised;
   fill(list, area, ink(state.is_current ? blend(ground, theme.accent, 0.14F) : ground), kCorner);
   outline(list, area, ink(state.is_current ? theme.accent : theme.line), kCorner);
-  const Rect picture{area.x + kTileInside, area.center().y - kTilePicture / 2, kTilePicture, kTilePicture};
+  const Rect picture{area.x + kTileInside, area.center().y - kTileImage / 2, kTileImage, kTileImage};
   if (info.kind == TileKind::Scenario) {
     draw_miniature(info.picture, ui, picture);
   } else {
@@ -121,7 +121,7 @@ Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const R
     draw_text(list, tile_line_pen(ui), {area.right() - 18, area.center().y},
               info.kind == TileKind::Lesson ? "Lesson" : "Exercise", Align::Right);
   }
-  const float x = area.x + kTilePicture + 2 * kTileInside;
+  const float x = area.x + kTileImage + 2 * kTileInside;
   const float room = room_for_words(area.w) - (names_kind ? kKindWidth : 0);
   const float title = wrapped_height(tile_title_pen(ui), room, info.title);
   const float top = area.center().y - (title + 3 + wrapped_height(tile_line_pen(ui), room, info.line)) / 2;

@@ -36,7 +36,7 @@ class RunView : public FullScreenView, private PanelSet {
     const bool was_before_end = timeline.now_us() < end_us;
     const std::int64_t to_us = timeline.now_us() + playback.advance(ui.real_s());
     if (playback.playing())
-      timeline.run_until(was_before_end ? std::min(to_us, end_us) : to_us, kStepsForEachPicture);
+      timeline.run_until(was_before_end ? std::min(to_us, end_us) : to_us, kStepsPerFrame);
     if (was_before_end && timeline.now_us() >= end_us) playback.pause();
     screen_.draw(*this, ui);
     screen_.carry_out_commands(result_);

@@ -1,6 +1,6 @@
 #pragma once
 // SideBySide: a second run, B, that keeps to the time of a first one, A. Both are branches of one timeline. The
-// laboratory, figures and films each own A, and call follow() before they draw.
+// laboratory, figures and videos each own A, and call follow() before they draw.
 
 #include <cstdint>
 #include <functional>

@@ -13,7 +13,7 @@
 namespace raftarium::viz {
 
 // The world's steps for one picture: about 10 ms of work.
-inline constexpr std::uint64_t kStepsForEachPicture = 20'000;
+inline constexpr std::uint64_t kStepsPerFrame = 20'000;
 
 // Removes from frames and marks what would give away the answer to a question.
 class FrameFilter {

@@ -36,7 +36,7 @@ int left_of_plot(const Plan& plan) {
   return std::clamp(2 * kMargin + static_cast<int>(widest), 160, 400);
 }
 
-class SvgPicture {
+class SvgImage {
  public:
   void text(int x, int y, const char* classes, const std::string& words) {
     out_ << "<text x=\"" << x << "\" y=\"" << y << "\" class=\"" << classes << "\">"
@@ -150,7 +150,7 @@ class SvgPicture {
 std::string to_svg(const Plan& plan, const Results& results, std::size_t metric, std::size_t main_row) {
   const std::vector<RowSummary> summaries = summaries_of(plan, results);
   const std::string sentence = sentence_of(plan, main_row, summaries[main_row], metric);
-  SvgPicture picture;
+  SvgImage picture;
   picture.paragraph("answer", sentence, 92, 25);
   picture.paragraph(
       "muted",

@@ -7,8 +7,8 @@
 #include "support/test.h"
 #include "viz/actions/palette.h"
 #include "viz/drawing/text.h"
-#include "viz/film/capture_renderer.h"
 #include "viz/frame/find.h"
+#include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
 namespace {

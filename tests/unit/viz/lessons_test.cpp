@@ -379,11 +379,11 @@ The end.
     for (int i = 0; i < 2; ++i) do_step(student);
     REQUIRE(progress(student).rfind("3 of ", 0) == 0);  // takes nearly four seconds of virtual time
     student.click(student.has("card.next") ? "card.next" : "card.choice.0");
-    constexpr double kPictureS = 0.05;
+    constexpr double kFrameS = 0.05;
     double waited_s = 0;
     std::set<std::string> speeds;
-    for (; student.view("playing") == "true" && waited_s < 60; waited_s += kPictureS) {
-      student.draw(1, kPictureS);
+    for (; student.view("playing") == "true" && waited_s < 60; waited_s += kFrameS) {
+      student.draw(1, kFrameS);
       speeds.insert(student.view("speed"));
     }
     EXPECT(waited_s > 6);

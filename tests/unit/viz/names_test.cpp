@@ -3,7 +3,7 @@
 #include "screen.h"
 #include "support/test.h"
 #include "viz/figure/figure.h"
-#include "viz/film/capture_renderer.h"
+#include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
 namespace {
@@ -41,7 +41,7 @@ struct NamedCluster : Screen {
   std::string scenario;
 };
 
-// Shows what a film's picture would.
+// Shows what a video's picture would.
 struct CaptureView : FullScreenView {
   explicit CaptureView(const std::string& scenario)
       : renderer(lab::parse_scenario("sites", scenario).value()) {

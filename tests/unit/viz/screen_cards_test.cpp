@@ -120,11 +120,11 @@ TEST_SUITE("cards") {
   }
 
   TEST_CASE("a crash at an automatic pause makes no branch, however long the pictures take") {
-    for (const double picture_s : {1.0 / 30, Screen::kLongPictureS}) {
+    for (const double frame_s : {1.0 / 30, Screen::kLongPictureS}) {
       Screen screen;
       REQUIRE(screen.app().open("first_steps").ok());
       screen.app().steer({Steering::Kind::ToggleSlowMotion, 0, {}});
-      for (screen.draw(); screen.view("playing") == "true";) screen.draw(1, picture_s);
+      for (screen.draw(); screen.view("playing") == "true";) screen.draw(1, frame_s);
       screen.click("member.2");
       screen.key(ImGuiKey_C);
       EXPECT(screen.frame().members[1].process == Process::Crashed);

@@ -105,13 +105,13 @@ TEST_SUITE("rules tab") {
   TEST_CASE("while the cluster plays, a rule stays long enough to be read, and pausing keeps it") {
     RuleReader reader("scenario=split_brain");
     reader.app().set_playing(true);
-    constexpr double kPictureS = 0.1;
+    constexpr double kFrameS = 0.1;
     std::shared_ptr<const LitRules> shown;
     int pictures = 100;
     int changes = 0;
     bool has_commit = false;
     for (; reader.frame().time_us < 2'000'000; ++pictures) {
-      reader.draw(1, kPictureS);
+      reader.draw(1, kFrameS);
       if (reader.frame().rules == shown || reader.frame().rules->rules.empty()) continue;
       EXPECT(pictures >= 5);
       pictures = 0;
@@ -125,7 +125,7 @@ TEST_SUITE("rules tab") {
     reader.move(reader.region("panel.rules").center());
     const Rect card = reader.region("rules.card");
     shown = reader.frame().rules;
-    reader.draw(60, kPictureS);
+    reader.draw(60, kFrameS);
     EXPECT(reader.frame().rules == shown);
     EXPECT(reader.region("rules.card") == card);
     reader.key(ImGuiKey_Space);

@@ -1,5 +1,5 @@
 #pragma once
-// The window's view for pictures and films: choices, a preview, and progress. The file is made in short steps
+// The window's view for pictures and videos: choices, a preview, and progress. The file is made in short steps
 // between the window's pictures, so the window stays responsive.
 
 #include <functional>
@@ -13,7 +13,7 @@
 
 namespace raftarium::viz {
 
-struct FilmOrder {
+struct VideoOrder {
   // As Host::film gets them.
   std::string name;
   std::string session;
@@ -23,6 +23,6 @@ struct FilmOrder {
 };
 
 // The window must outlive the view.
-base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(Window& window, FilmOrder order);
+base::Result<std::unique_ptr<FullScreenView>> make_video_dialog(Window& window, VideoOrder order);
 
 }  // namespace raftarium::viz

@@ -8,8 +8,8 @@
 
 #include "base/result.h"
 #include "viz/drawing/ui.h"
-#include "viz/film/capture_options.h"
-#include "viz/film/capture_renderer.h"
+#include "viz/video/capture_options.h"
+#include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
 

@@ -1,4 +1,4 @@
-#include "viz/film/colour_table.h"
+#include "viz/video/colour_table.h"
 
 #include <algorithm>
 #include <cmath>

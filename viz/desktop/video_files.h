@@ -6,17 +6,17 @@
 #include <string>
 
 #include "base/result.h"
-#include "viz/film/camera.h"
+#include "viz/video/camera.h"
 
 namespace raftarium::viz {
 
 // Turns a camera's pictures into a file. An image needs no steps.
-class FilmEncoder {
+class VideoEncoder {
  public:
-  FilmEncoder() = default;
-  FilmEncoder(const FilmEncoder&) = delete;
-  FilmEncoder& operator=(const FilmEncoder&) = delete;
-  virtual ~FilmEncoder() = default;
+  VideoEncoder() = default;
+  VideoEncoder(const VideoEncoder&) = delete;
+  VideoEncoder& operator=(const VideoEncoder&) = delete;
+  virtual ~VideoEncoder() = default;
 
   // Call advance() this many times, and then finish(), which returns the file's bytes.
   virtual int steps() const { return 0; }
@@ -24,14 +24,14 @@ class FilmEncoder {
   virtual base::Result<std::string> finish() = 0;
 };
 
-struct FilmFormat {
+struct VideoFormat {
   const char* ending;
   const char* label;
   bool moves;
   int scale;  // unless the user says otherwise
-  base::Result<std::unique_ptr<FilmEncoder>> (*begin)(
+  base::Result<std::unique_ptr<VideoEncoder>> (*begin)(
       Camera& camera);  // the camera must outlive the encoder
 };
-extern const std::array<FilmFormat, 4> kFilmFormats;
+extern const std::array<VideoFormat, 4> kVideoFormats;
 
 }  // namespace raftarium::viz

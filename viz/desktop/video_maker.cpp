@@ -1,15 +1,15 @@
-#include "viz/desktop/film_maker.h"
+#include "viz/desktop/video_maker.h"
 
 #include <utility>
 
 namespace raftarium::viz {
 
-base::Result<std::unique_ptr<FilmMaker>> FilmMaker::begin(GlLoader loader, lab::Scenario scenario,
-                                                          const CaptureOptions& capture,
-                                                          const FilmFormat& format) {
+base::Result<std::unique_ptr<VideoMaker>> VideoMaker::begin(GlLoader loader, lab::Scenario scenario,
+                                                            const CaptureOptions& capture,
+                                                            const VideoFormat& format) {
   auto made = Canvas::make(loader, capture.width * capture.scale, capture.height * capture.scale);
   if (!made) return made.error();
-  auto maker = std::make_unique<FilmMaker>(std::move(made).value());
+  auto maker = std::make_unique<VideoMaker>(std::move(made).value());
   const Canvas& canvas = *maker->canvas_;
   const Canvas::Scope scope(canvas);
   maker->camera_ = std::make_unique<Camera>(
@@ -22,19 +22,19 @@ base::Result<std::unique_ptr<FilmMaker>> FilmMaker::begin(GlLoader loader, lab::
   return maker;
 }
 
-FilmMaker::~FilmMaker() {
+VideoMaker::~VideoMaker() {
   const Canvas::Scope scope(*canvas_);
   encoder_.reset();
   camera_.reset();
 }
 
-base::Status FilmMaker::advance() {
+base::Status VideoMaker::advance() {
   const Canvas::Scope scope(*canvas_);
   ++done_;
   return encoder_->advance();
 }
 
-base::Result<std::string> FilmMaker::finish() {
+base::Result<std::string> VideoMaker::finish() {
   const Canvas::Scope scope(*canvas_);
   return encoder_->finish();
 }

@@ -1,5 +1,5 @@
 #pragma once
-// GifFilm: makes a camera's capture into a GIF that repeats, one picture at a time. The library cgif encodes it.
+// GifVideo: makes a camera's capture into a GIF that repeats, one picture at a time. The library cgif encodes it.
 
 #include <cstddef>
 #include <cstdint>
@@ -7,22 +7,22 @@
 #include <vector>
 
 #include "base/result.h"
-#include "viz/film/camera.h"
-#include "viz/film/colour_table.h"
+#include "viz/video/camera.h"
+#include "viz/video/colour_table.h"
 
 struct st_gif;
 
 namespace raftarium::viz {
 
-class GifFilm {
+class GifVideo {
  public:
   static constexpr std::size_t kMostBytes = std::size_t{200} << 20U;
 
   // The camera must outlive it.
-  explicit GifFilm(Camera& camera);
-  GifFilm(const GifFilm&) = delete;
-  GifFilm& operator=(const GifFilm&) = delete;
-  ~GifFilm();
+  explicit GifVideo(Camera& camera);
+  GifVideo(const GifVideo&) = delete;
+  GifVideo& operator=(const GifVideo&) = delete;
+  ~GifVideo();
 
   // Call advance() this many times. The first calls only look at the colours.
   int steps() const { return samples_ + camera_.capture().pictures(); }

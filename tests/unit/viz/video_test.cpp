@@ -1,4 +1,4 @@
-// Takes, the colours of a GIF, captions, and the session that a film is made of.
+// Takes, the colours of a GIF, captions, and the session that a video is made of.
 
 #include <algorithm>
 
@@ -6,9 +6,9 @@
 #include "screen.h"
 #include "support/test.h"
 #include "viz/figure/parts.h"
-#include "viz/film/capture_options.h"
-#include "viz/film/colour_table.h"
 #include "viz/frame/summary.h"
+#include "viz/video/capture_options.h"
+#include "viz/video/colour_table.h"
 
 namespace raftarium::viz {
 namespace {
@@ -78,9 +78,9 @@ TEST_SUITE("film") {
     screen.draw(2);
     EXPECT(moment.starts_with("v=8&t=500000&paused"));
     EXPECT(screen.frame().digest == digest);
-    lab::Timeline filmed(*lab::parse_scenario("film", session));
-    filmed.seek_time(1'000'000);
-    EXPECT(build_frame(filmed).members[1].process == Process::Crashed);
+    lab::Timeline videoed(*lab::parse_scenario("film", session));
+    videoed.seek_time(1'000'000);
+    EXPECT(build_frame(videoed).members[1].process == Process::Crashed);
   }
 }
 

@@ -1,4 +1,4 @@
-#include "viz/film/capture_renderer.h"
+#include "viz/video/capture_renderer.h"
 
 #include <algorithm>
 #include <utility>

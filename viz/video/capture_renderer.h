@@ -10,9 +10,9 @@
 #include "viz/actions/commands.h"
 #include "viz/actions/selection.h"
 #include "viz/drawing/ui.h"
-#include "viz/film/capture_options.h"
 #include "viz/frame/frame.h"
 #include "viz/screen/side_by_side.h"
+#include "viz/video/capture_options.h"
 
 namespace raftarium::viz {
 

@@ -1,4 +1,4 @@
-#include "viz/desktop/film_source.h"
+#include "viz/desktop/video_source.h"
 
 #include <algorithm>
 #include <optional>
@@ -26,8 +26,8 @@ std::size_t turning_point(const lab::Lesson& lesson) {
   return asks != 0 ? asks : runs;
 }
 
-base::Result<FilmSource> source_of_lesson(const std::string& name, const std::string& text,
-                                          std::size_t step) {
+base::Result<VideoSource> source_of_lesson(const std::string& name, const std::string& text,
+                                           std::size_t step) {
   const auto lesson = lab::parse_lesson(name, text);
   if (!lesson) return lesson.error();
   if (step == 0) step = turning_point(*lesson);
@@ -41,16 +41,16 @@ base::Result<FilmSource> source_of_lesson(const std::string& name, const std::st
   // Steps last from milliseconds to seconds. Each takes five seconds here, and one more shows what follows.
   const std::int64_t span_us = std::max<std::int64_t>(played->session.end_us() - played->from_us, 50'000);
   const std::int64_t reached_us = played->session.end_us();
-  return FilmSource{std::move(played->session), played->from_us, played->from_us + span_us * 6 / 5,
-                    reached_us, std::min(10.0, static_cast<double>(span_us) / 5e6)};
+  return VideoSource{std::move(played->session), played->from_us, played->from_us + span_us * 6 / 5,
+                     reached_us, std::min(10.0, static_cast<double>(span_us) / 5e6)};
 }
 
-FilmSource source_of(lab::Scenario scenario) {
+VideoSource source_of(lab::Scenario scenario) {
   const std::int64_t end_us = scenario.end_us();
   return {std::move(scenario), 0, end_us, end_us};
 }
 
-base::Result<FilmSource> source_of_link(const std::string& link) {
+base::Result<VideoSource> source_of_link(const std::string& link) {
   const LinkParts parts = parts_of_link(link);
   const bool contains_it = lab::is_link(parts.fragment);
   if (!contains_it && !parts.has("scenario")) {
@@ -62,7 +62,7 @@ base::Result<FilmSource> source_of_link(const std::string& link) {
   if (!scenario) return scenario.error();
   const auto time_us = parts.time_us();
   if (!time_us) return time_us.error();
-  FilmSource source = source_of(std::move(scenario).value());
+  VideoSource source = source_of(std::move(scenario).value());
   if (parts.has("t")) source.from_us = source.still_us = *time_us;
   source.view = parts.query;
   return source;
@@ -70,7 +70,7 @@ base::Result<FilmSource> source_of_link(const std::string& link) {
 
 }  // namespace
 
-base::Result<FilmSource> read_film_source(const std::string& given, std::size_t step) {
+base::Result<VideoSource> read_video_source(const std::string& given, std::size_t step) {
   const auto text = is_any_link(given) ? base::Result<std::string>(given) : json::read_given_file(given);
   if (!text) return text.error();
   if (lab::is_lesson(*text)) return source_of_lesson(json::given_name(given), *text, step);

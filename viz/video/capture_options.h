@@ -1,5 +1,5 @@
 #pragma once
-// CaptureOptions: what a picture or a film shows, and how. Pure.
+// CaptureOptions: what a picture or a video shows, and how. Pure.
 
 #include <array>
 #include <cstdint>
@@ -35,7 +35,7 @@ inline constexpr std::array<CaptureTarget, 10> kCaptureTargets = {{
 // Returns null if there is none of this name.
 const CaptureTarget* capture_target_named(std::string_view name);
 
-// A film has at most this many pictures, and a picture at most this many pixels on each side.
+// A video has at most this many pictures, and a picture at most this many pixels on each side.
 inline constexpr int kMostPictures = 6000;
 inline constexpr int kMaxPixels = 4096;
 

@@ -1,25 +1,25 @@
 #pragma once
-// FilmMaker: makes one image or video in short steps, for the command `film` and for the window's dialog.
+// VideoMaker: makes one image or video in short steps, for the command `film` and for the window's dialog.
 
 #include <memory>
 #include <string>
 
 #include "base/result.h"
 #include "viz/desktop/canvas.h"
-#include "viz/desktop/film_files.h"
+#include "viz/desktop/video_files.h"
 
 namespace raftarium::viz {
 
-class FilmMaker {
+class VideoMaker {
  public:
   // REQUIRES: a current OpenGL context, which outlives the maker; check(capture) has succeeded.
-  static base::Result<std::unique_ptr<FilmMaker>> begin(GlLoader loader, lab::Scenario scenario,
-                                                        const CaptureOptions& capture,
-                                                        const FilmFormat& format);
-  explicit FilmMaker(std::unique_ptr<Canvas> canvas) : canvas_(std::move(canvas)) {}
-  FilmMaker(const FilmMaker&) = delete;
-  FilmMaker& operator=(const FilmMaker&) = delete;
-  ~FilmMaker();
+  static base::Result<std::unique_ptr<VideoMaker>> begin(GlLoader loader, lab::Scenario scenario,
+                                                         const CaptureOptions& capture,
+                                                         const VideoFormat& format);
+  explicit VideoMaker(std::unique_ptr<Canvas> canvas) : canvas_(std::move(canvas)) {}
+  VideoMaker(const VideoMaker&) = delete;
+  VideoMaker& operator=(const VideoMaker&) = delete;
+  ~VideoMaker();
 
   bool is_drawn() const { return done_ == encoder_->steps(); }
   int percent() const { return is_drawn() ? 100 : done_ * 100 / encoder_->steps(); }
@@ -34,7 +34,7 @@ class FilmMaker {
  private:
   std::unique_ptr<Canvas> canvas_;
   std::unique_ptr<Camera> camera_;
-  std::unique_ptr<FilmEncoder> encoder_;
+  std::unique_ptr<VideoEncoder> encoder_;
   int done_ = 0;
 };
 

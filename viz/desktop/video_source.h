@@ -10,7 +10,7 @@
 
 namespace raftarium::viz {
 
-struct FilmSource {
+struct VideoSource {
   lab::Scenario scenario;
   // Defaults, which the options of the command replace.
   std::int64_t from_us = 0;
@@ -22,6 +22,6 @@ struct FilmSource {
 
 // `given`: a file, "-" or a link. `step`: of a lesson, from 1; 0 means its turning point, the last step that asks a
 // question and then lets time run.
-base::Result<FilmSource> read_film_source(const std::string& given, std::size_t step);
+base::Result<VideoSource> read_video_source(const std::string& given, std::size_t step);
 
 }  // namespace raftarium::viz

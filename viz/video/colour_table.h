@@ -1,5 +1,5 @@
 #pragma once
-// ColourTable: chooses the 255 colours of a GIF. One table serves the whole film, so that nothing flickers and only
+// ColourTable: chooses the 255 colours of a GIF. One table serves the whole video, so that nothing flickers and only
 // what moves is stored. Large areas keep their exact colour.
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-#include "viz/desktop/film_dialog.h"
+#include "viz/desktop/video_dialog.h"
 
 #include <algorithm>
 #include <chrono>
@@ -7,17 +7,17 @@
 #include "output/files.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/playback.h"
-#include "viz/desktop/film_maker.h"
 #include "viz/desktop/processes.h"
+#include "viz/desktop/video_maker.h"
 #include "viz/drawing/text.h"
-#include "viz/film/capture_renderer.h"
+#include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
 namespace {
 
-class FilmDialog : public FullScreenView {
+class VideoDialog : public FullScreenView {
  public:
-  FilmDialog(Window& window, FilmOrder order, const lab::Scenario& scenario)
+  VideoDialog(Window& window, VideoOrder order, const lab::Scenario& scenario)
       : window_(window), order_(std::move(order)), scenario_(scenario), renderer_(scenario) {
     constexpr std::int64_t kUsualUs = 1'000'000;
     const LinkParts parts{order_.moment, {}};
@@ -87,7 +87,7 @@ class FilmDialog : public FullScreenView {
         capture_.target = target.name;
     }
     row = next_row(ui, rest, "Format");
-    for (const FilmFormat& format : kFilmFormats) {
+    for (const VideoFormat& format : kVideoFormats) {
       if (format.begin == begin_webm && !processes_note().empty()) continue;
       if (option(ui, rest, row, format.ending + 1, format.label, format_ == &format)) format_ = &format;
     }
@@ -155,7 +155,7 @@ class FilmDialog : public FullScreenView {
     CaptureOptions capture = capture_;
     capture.scale = format_->scale;
     // Before the user chooses a name, because a missing ffmpeg would make that pointless.
-    auto maker = FilmMaker::begin(Window::loader(), scenario_, capture, *format_);
+    auto maker = VideoMaker::begin(Window::loader(), scenario_, capture, *format_);
     if (!maker) return end(maker.error());
     const auto path = order_.path_for(order_.name + format_->ending);
     if (!path) return;
@@ -164,7 +164,7 @@ class FilmDialog : public FullScreenView {
     maker_ = std::move(maker).value();
     told_.clear();
     // The maker expires with this view, and when the user cancels.
-    window_.between_pictures([this, alive = std::weak_ptr(maker_)] { return !alive.expired() && work(); });
+    window_.between_frames([this, alive = std::weak_ptr(maker_)] { return !alive.expired() && work(); });
   }
 
   // Returns true if work is left.
@@ -189,16 +189,16 @@ class FilmDialog : public FullScreenView {
   }
 
   Window& window_;
-  FilmOrder order_;
+  VideoOrder order_;
   lab::Scenario scenario_;
   CaptureRenderer renderer_;
   CaptureOptions capture_;
-  const FilmFormat* format_ = &kFilmFormats.front();
+  const VideoFormat* format_ = &kVideoFormats.front();
   std::string at_;  // as typed
   std::string from_;
   std::string to_;
   std::string previewed_;
-  std::shared_ptr<FilmMaker> maker_;  // null unless a file is being made
+  std::shared_ptr<VideoMaker> maker_;  // null unless a file is being made
   std::string path_;
   std::string told_;
   bool failed_ = false;
@@ -206,10 +206,11 @@ class FilmDialog : public FullScreenView {
 
 }  // namespace
 
-base::Result<std::unique_ptr<FullScreenView>> make_film_dialog(Window& window, FilmOrder order) {
+base::Result<std::unique_ptr<FullScreenView>> make_video_dialog(Window& window, VideoOrder order) {
   const auto scenario = lab::parse_scenario(order.name, order.session);
   if (!scenario) return scenario.error();
-  return std::unique_ptr<FullScreenView>(std::make_unique<FilmDialog>(window, std::move(order), *scenario));
+  return std::unique_ptr<FullScreenView>(
+      std::make_unique<VideoDialog>(window, std::move(order), *scenario));
 }
 
 }  // namespace raftarium::viz

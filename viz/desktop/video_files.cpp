@@ -1,9 +1,9 @@
-#include "viz/desktop/film_files.h"
+#include "viz/desktop/video_files.h"
 
 #include <png.h>
 
 #include "viz/desktop/processes.h"
-#include "viz/film/gif.h"
+#include "viz/video/gif.h"
 
 namespace raftarium::viz {
 namespace {
@@ -31,7 +31,7 @@ base::Result<std::string> encode_png(Camera& camera) {
 base::Result<std::string> encode_svg(Camera& camera) { return camera.svg(0); }
 
 template <base::Result<std::string> (*Encode)(Camera&)>
-class ImageEncoder : public FilmEncoder {
+class ImageEncoder : public VideoEncoder {
  public:
   explicit ImageEncoder(Camera& camera) : camera_(camera) {}
   base::Result<std::string> finish() override { return Encode(camera_); }
@@ -40,25 +40,25 @@ class ImageEncoder : public FilmEncoder {
   Camera& camera_;
 };
 
-class GifEncoder : public FilmEncoder {
+class GifEncoder : public VideoEncoder {
  public:
-  explicit GifEncoder(Camera& camera) : film_(camera) {}
-  int steps() const override { return film_.steps(); }
-  base::Status advance() override { return film_.advance(); }
-  base::Result<std::string> finish() override { return film_.bytes(); }
+  explicit GifEncoder(Camera& camera) : video_(camera) {}
+  int steps() const override { return video_.steps(); }
+  base::Status advance() override { return video_.advance(); }
+  base::Result<std::string> finish() override { return video_.bytes(); }
 
  private:
-  GifFilm film_;
+  GifVideo video_;
 };
 
 template <class Encoder>
-base::Result<std::unique_ptr<FilmEncoder>> begin_with(Camera& camera) {
-  return std::unique_ptr<FilmEncoder>(std::make_unique<Encoder>(camera));
+base::Result<std::unique_ptr<VideoEncoder>> begin_with(Camera& camera) {
+  return std::unique_ptr<VideoEncoder>(std::make_unique<Encoder>(camera));
 }
 
 }  // namespace
 
-const std::array<FilmFormat, 4> kFilmFormats = {{
+const std::array<VideoFormat, 4> kVideoFormats = {{
     {".png", "Image (PNG)", false, 2, begin_with<ImageEncoder<encode_png>>},
     {".svg", "Image (SVG)", false, 1, begin_with<ImageEncoder<encode_svg>>},
     {".gif", "Video (GIF)", true, 1, begin_with<GifEncoder>},

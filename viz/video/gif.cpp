@@ -1,4 +1,4 @@
-#include "viz/film/gif.h"
+#include "viz/video/gif.h"
 
 #include <cgif.h>
 
@@ -23,7 +23,7 @@ void each_run(const std::uint8_t* row, std::size_t width, const Take& take) {
 
 }  // namespace
 
-GifFilm::GifFilm(Camera& camera)
+GifVideo::GifVideo(Camera& camera)
     : camera_(camera), samples_(std::min(kGifSamples, camera.capture().pictures())) {
   // Colours that may show only between the samples, with their soft edges.
   const Theme& theme = camera.theme();
@@ -37,11 +37,11 @@ GifFilm::GifFilm(Camera& camera)
   }
 }
 
-GifFilm::~GifFilm() {
+GifVideo::~GifVideo() {
   if (gif_ != nullptr) cgif_close(gif_);
 }
 
-base::Status GifFilm::advance() {
+base::Status GifVideo::advance() {
   const int step = step_++;
   if (step < samples_) {
     sample(step * (camera_.capture().pictures() - 1) / std::max(1, samples_ - 1));
@@ -54,14 +54,14 @@ base::Status GifFilm::advance() {
                      " MiB, or more memory than there is: choose a shorter time range or a smaller size"};
 }
 
-void GifFilm::sample(int picture) {
+void GifVideo::sample(int picture) {
   const Pixels& pixels = camera_.shoot(picture);
   each_run(pixels.data(), pixels.size() / 4, [&](Rgb colour, std::size_t, std::size_t length) {
     table_.count(colour, static_cast<std::uint32_t>(length));
   });
 }
 
-bool GifFilm::begin() {
+bool GifVideo::begin() {
   table_.choose();
   std::vector<std::uint8_t> palette;
   for (const Rgb colour : table_.colours()) {
@@ -85,7 +85,7 @@ bool GifFilm::begin() {
   return gif_ != nullptr;
 }
 
-bool GifFilm::add(int picture) {
+bool GifVideo::add(int picture) {
   const Pixels& pixels = camera_.shoot(picture);
   const auto width = static_cast<std::size_t>(camera_.pixel_width());
   const auto height = static_cast<std::size_t>(camera_.pixel_height());

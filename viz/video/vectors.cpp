@@ -1,4 +1,4 @@
-#include "viz/film/vectors.h"
+#include "viz/video/vectors.h"
 
 #include <imgui_internal.h>
 

@@ -1,4 +1,4 @@
-#include "viz/film/capture_options.h"
+#include "viz/video/capture_options.h"
 
 #include <algorithm>
 #include <cmath>
@@ -12,7 +12,7 @@
 namespace raftarium::viz {
 namespace {
 
-double pictures_between(const CaptureOptions& capture) {
+double frames_between(const CaptureOptions& capture) {
   return std::ceil(
       static_cast<double>(capture.to_us - capture.from_us) * capture.rate / (capture.speed * 1e6) - 1e-9);
 }
@@ -31,7 +31,7 @@ const CaptureTarget* capture_target_named(std::string_view name) {
   return found == kCaptureTargets.end() ? nullptr : &*found;
 }
 
-int CaptureOptions::pictures() const { return static_cast<int>(pictures_between(*this)) + 1; }
+int CaptureOptions::pictures() const { return static_cast<int>(frames_between(*this)) + 1; }
 
 std::int64_t CaptureOptions::time_of(int picture) const {
   return std::min<std::int64_t>(to_us, from_us + std::llround(picture * speed * 1e6 / rate));
@@ -63,8 +63,8 @@ base::Status check(const CaptureOptions& capture) {
     return base::Error{std::string(range.name) + ": expected " + shortest(range.least) + " to " +
                        shortest(range.most) + ", got " + shortest(range.value)};
   }
-  if (pictures_between(capture) < kMostPictures) return {};
-  return base::Error{"the video would have " + shortest(pictures_between(capture) + 1) +
+  if (frames_between(capture) < kMostPictures) return {};
+  return base::Error{"the video would have " + shortest(frames_between(capture) + 1) +
                      " frames, but at most " + shortest(kMostPictures) +
                      " are possible: choose a shorter time range or a higher speed"};
 }

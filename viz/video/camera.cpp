@@ -1,11 +1,11 @@
-#include "viz/film/camera.h"
+#include "viz/video/camera.h"
 
 #include <imgui_internal.h>
 
 #include <utility>
 
-#include "viz/film/vectors.h"
 #include "viz/screen/full_screen_view.h"
+#include "viz/video/vectors.h"
 
 namespace raftarium::viz {
 
