@@ -67,10 +67,10 @@ WITHIN_VIZ = ("incident", "watch", "experiment", "log_editor", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
     "engine/world/lab": ("scenario", "telling", "timeline", "exports"),
-    "engine/world/hunt": ("common", "storms", "explore", "bugs", "goals"),
+    "engine/world/hunt": ("common", "random_runs", "explore", "bugs", "goals"),
     "engine/tools/logs": ("lines", "files", "merge", "why", "tell"),
     "engine/tools/check": ("record", "judge", "run", "search", "course"),
-    "viz": ("drawing", "frame", "actions", "panels", "screen", "app", "figure", "film", "incident", "watch",
+    "viz": ("drawing", "frame", "actions", "panels", "screen", "app", "figure", "video", "incident", "watch",
             "experiment", "log_editor", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.

@@ -31,8 +31,9 @@ endif()
 raftarium_executable(
   NAME raftarium-desktop
   SOURCES
-    canvas.cpp desktop.cpp film_command.cpp video_dialog.cpp video_files.cpp video_maker.cpp video_source.cpp follower.cpp
-    icon.cpp main.cpp manual.cpp open_view.cpp opengl.cpp opening.cpp preferences.cpp searcher.cpp state_folder.cpp
+    canvas.cpp desktop.cpp film_command.cpp video_dialog.cpp video_files.cpp video_maker.cpp video_source.cpp
+    follower.cpp icon.cpp main.cpp manual.cpp open_view.cpp opengl.cpp opening.cpp preferences.cpp searcher.cpp
+    state_folder.cpp
     system_services.cpp thread_runner.cpp user_files.cpp window.cpp ${sources}
   DEPENDS ${modules} experiment hunt incident log_editor watch viz measure check logs output platform imgui_glfw
     desktop_icon

@@ -12,7 +12,7 @@ target_compile_definitions(raftarium-test-lab PRIVATE
   RAFTARIUM_SCHEMA="${PROJECT_SOURCE_DIR}/assets/scenarios/schema.json"
   RAFTARIUM_LAB_README="${PROJECT_SOURCE_DIR}/assets/docs/authors/scenario_format.md")
 
-# The story of the library's scenarios and of many storms, held to the facts.
+# The story of the library's scenarios and of many random runs, held to the facts.
 raftarium_test(
   NAME story
   SOURCES

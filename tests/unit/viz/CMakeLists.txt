@@ -6,18 +6,17 @@ raftarium_test(
   NAME viz
   SOURCES
     acts_test.cpp agreement_test.cpp causality_test.cpp conflicts_test.cpp controls_test.cpp exercise_test.cpp
-    forms_test.cpp frame_json_test.cpp frame_test.cpp geometry_test.cpp health_test.cpp layout_test.cpp
-    lessons_test.cpp linearization_test.cpp metrics_test.cpp palette_test.cpp panels_test.cpp playback_test.cpp
-    progress_test.cpp quorum_test.cpp sample_frame.cpp screen.cpp screen_anything_test.cpp screen_chance_test.cpp
-    screen_dock_test.cpp screen_faults_test.cpp screen_forms_test.cpp screen_keys_test.cpp screen_link_test.cpp
-    screen_look_test.cpp screen_pointer_test.cpp screen_sessions_test.cpp screen_test.cpp screen_timeline_test.cpp
-    screen_touch_test.cpp screen_walk_test.cpp screen_world_test.cpp task_set_test.cpp theme_test.cpp walk_test.cpp
-    everyday_test.cpp pointing_test.cpp screen_welcome_test.cpp
-    screen_edit_test.cpp overlap_test.cpp text_faults.cpp screen_layout_test.cpp
-    allocations_test.cpp incident_test.cpp screen_cards_test.cpp screen_menus_test.cpp screen_moments_test.cpp
-    screen_released_test.cpp screen_search_test.cpp course.cpp impatient_test.cpp listing_test.cpp
-    video_test.cpp screen_logs_test.cpp two_stages_test.cpp frame_source_test.cpp names_test.cpp screen_settings_test.cpp
-    mechanisms_test.cpp screen_sites_test.cpp screen_experiment_test.cpp screen_rules_test.cpp
+    forms_test.cpp frame_json_test.cpp frame_test.cpp geometry_test.cpp health_test.cpp layout_test.cpp lessons_test.cpp
+    linearization_test.cpp metrics_test.cpp palette_test.cpp panels_test.cpp playback_test.cpp progress_test.cpp
+    quorum_test.cpp sample_frame.cpp screen.cpp screen_anything_test.cpp screen_chance_test.cpp screen_dock_test.cpp
+    screen_faults_test.cpp screen_forms_test.cpp screen_keys_test.cpp screen_link_test.cpp screen_look_test.cpp
+    screen_pointer_test.cpp screen_sessions_test.cpp screen_test.cpp screen_timeline_test.cpp screen_touch_test.cpp
+    screen_walk_test.cpp screen_world_test.cpp task_set_test.cpp theme_test.cpp walk_test.cpp everyday_test.cpp
+    pointing_test.cpp screen_welcome_test.cpp screen_edit_test.cpp overlap_test.cpp text_faults.cpp
+    screen_layout_test.cpp allocations_test.cpp incident_test.cpp screen_cards_test.cpp screen_menus_test.cpp
+    screen_moments_test.cpp screen_released_test.cpp screen_search_test.cpp course.cpp impatient_test.cpp
+    listing_test.cpp video_test.cpp screen_logs_test.cpp two_stages_test.cpp frame_source_test.cpp names_test.cpp
+    screen_settings_test.cpp mechanisms_test.cpp screen_sites_test.cpp screen_experiment_test.cpp screen_rules_test.cpp
     log_editor_test.cpp manual_links_test.cpp table_exercise_test.cpp known_bugs_test.cpp
   DEPENDS gradebook experiment hunt incident log_editor watch viz measure check logs bench_heap)
 set_source_files_properties(screen_released_test.cpp PROPERTIES

@@ -78,9 +78,9 @@ TEST_SUITE("film") {
     screen.draw(2);
     EXPECT(moment.starts_with("v=8&t=500000&paused"));
     EXPECT(screen.frame().digest == digest);
-    lab::Timeline videoed(*lab::parse_scenario("film", session));
-    videoed.seek_time(1'000'000);
-    EXPECT(build_frame(videoed).members[1].process == Process::Crashed);
+    lab::Timeline captured(*lab::parse_scenario("film", session));
+    captured.seek_time(1'000'000);
+    EXPECT(build_frame(captured).members[1].process == Process::Crashed);
   }
 }
 
