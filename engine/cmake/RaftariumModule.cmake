@@ -102,7 +102,7 @@ endfunction()
 
 # raftarium_test(NAME raft SOURCES log_test.cpp ... [DEPENDS raft ...] [GROUP engine] [SWEEPS])
 #
-# Makes the doctest executable raftarium-test-raft, registers it with CTest, and lists it for `./raftarium test` under
+# Makes the doctest executable raftarium-test-raft. tests/suites.cmake registers it with CTest, in the suites of its
 # GROUP: engine, screen or tools. By default that follows from the module whose name the test's folder has. All tests
 # share the main function of tests/support. Their last line is "N passed, N failed", in test cases.
 #
@@ -139,18 +139,12 @@ function(raftarium_test)
   endif()
   if(EMSCRIPTEN)
     target_link_options(${target} PRIVATE -O1)  # skips a last optimisation that tests do not need
-    add_test(NAME ${arg_NAME} COMMAND node $<TARGET_FILE:${target}>)
-  else()
-    add_test(NAME ${arg_NAME} COMMAND ${target})
   endif()
-  set_tests_properties(${arg_NAME} PROPERTIES LABELS "unit;${group}")
   set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TESTS_${group} ${target})
-  set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TEST_LINES "${group} $<TARGET_FILE:${target}>\n")
 endfunction()
 
-# Called once, after all folders. Adds the targets `raftarium-tests` and `raftarium-GROUP-tests`, and writes the list of
-# tests to tests.txt in the build tree, one line each: group, path. The target `raftarium-generated` makes generated and
-# precompiled headers, for tools that read sources without building them.
+# Called once, after all folders. Adds the targets `raftarium-tests` and `raftarium-GROUP-tests`. The target
+# `raftarium-generated` makes generated and precompiled headers, for tools that read sources without building them.
 function(raftarium_finish)
   get_property(targets GLOBAL PROPERTY RAFTARIUM_TARGETS)
   foreach(target IN LISTS targets)
@@ -159,8 +153,6 @@ function(raftarium_finish)
   get_property(embedded GLOBAL PROPERTY RAFTARIUM_EMBEDDED)
   get_property(precompiled GLOBAL PROPERTY RAFTARIUM_PRECOMPILED)
   add_custom_target(raftarium-generated DEPENDS ${embedded} ${precompiled})
-  get_property(lines GLOBAL PROPERTY RAFTARIUM_TEST_LINES)
-  list(JOIN lines "" lines)
   add_custom_target(raftarium-tests)
   foreach(group engine screen tools)
     get_property(tests GLOBAL PROPERTY RAFTARIUM_TESTS_${group})
@@ -171,7 +163,6 @@ function(raftarium_finish)
       add_dependencies(raftarium-${group}-tests ${tests})
     endif()
   endforeach()
-  file(GENERATE OUTPUT ${CMAKE_BINARY_DIR}/tests.txt CONTENT "${lines}")
 endfunction()
 
 # Also selects the warnings for the current folder. The engine has stricter ones.

@@ -10,14 +10,16 @@ packages_native="$packages_common g++ libasio-dev zlib1g-dev libmd4c-dev doctest
 packages_page="$packages_common emscripten nodejs esbuild"
 packages_web="$packages_page doctest-dev python3-fonttools"
 packages_manual="mkdocs python3-markdown-it python3-pygments"
-packages_windows="$packages_common g++-mingw-w64-x86-64-posix python3-fonttools"
+packages_windows="$packages_common g++-mingw-w64-x86-64-posix mingw-w64-x86-64-dev python3-fonttools"
 packages_wine="wine wine64"
 packages_clang="clang-14|clang libclang-rt-14-dev|libclang-rt-dev"
-packages_verdict="clang-format-14| flake8 mypy shellcheck python3-jsonschema chromium|chromium-browser npm"
-packages_full="$packages_verdict $packages_web $packages_manual $packages_windows $packages_clang
+packages_tests="python3-pytest python3-jsonschema"
+packages_visit="$packages_web chromium|chromium-browser npm"
+packages_full="$packages_tests $packages_visit $packages_manual $packages_windows $packages_clang
+  clang-format-14| flake8 mypy shellcheck
   clang-tidy-14|clang-tidy xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
   dbus-daemon|dbus python3-jeepney x11-utils desktop-file-utils
-  apache2-bin iproute2 parallel rsync ccache libclang-14-dev| llvm-14-dev|"
+  apache2-bin iproute2 parallel rsync ccache"
 
 # packages_of PRESET: prints them in one line.
 packages_of() {
@@ -39,6 +41,7 @@ other_names="
   git                         git                          git                 -
   g++                         gcc-c++                      gcc                 -
   g++-mingw-w64-x86-64-posix  mingw64-gcc-c++              mingw-w64-gcc       -
+  mingw-w64-x86-64-dev        mingw64-winpthreads-static   -                   -
   ninja-build                 ninja-build                  ninja               ninja
   nlohmann-json3-dev          json-devel                   nlohmann-json       nlohmann-json
   libcli11-dev                cli11-devel                  cli11               cli11
@@ -58,7 +61,7 @@ other_names="
   dbus-daemon                 dbus-daemon                  dbus                -
   python3-jeepney             python3-jeepney              python-jeepney      -
   x11-utils                   xprop                        xorg-xprop          -
-  libcgif-dev                 cgif-devel                   libcgif             cgif
+  libcgif-dev                 libcgif-devel                libcgif             cgif
   fonts-inter                 -                            -                   -
   fonts-jetbrains-mono        -                            -                   -
   python3                     python3                      python              -
@@ -74,8 +77,6 @@ other_names="
   clang-format-14             clang-tools-extra            clang               -
   clang-tidy-14               clang-tools-extra            clang               -
   libclang-rt-14-dev          compiler-rt                  compiler-rt         -
-  libclang-14-dev             clang-devel                  clang               -
-  llvm-14-dev                 llvm-devel                   llvm                -
   xvfb                        xorg-x11-server-Xvfb         xorg-server-xvfb    -
   imagemagick                 ImageMagick                  imagemagick         -
   nginx-light                 nginx                        nginx               -
@@ -84,6 +85,7 @@ other_names="
   firefox-esr                 firefox                      firefox             -
   etcd-server                 etcd                         -                   -
   wine64                      wine                         wine                -
+  python3-pytest              python3-pytest               python-pytest       -
   python3-jsonschema          python3-jsonschema           python-jsonschema   -
   mypy                        python3-mypy                 mypy                -
   shellcheck                  ShellCheck                   shellcheck          -
@@ -121,6 +123,8 @@ install_commands() {
   names=$(names_in "$column" "$@")
   [ -z "$names" ] || echo "$how $names"
   if [[ " $* " == *" mkdocs "* && " $names " != *" mkdocs "* ]]; then
-    echo "pip install mkdocs markdown-it-py pygments"
+    # These systems refuse pip outside a virtual environment (PEP 668).
+    echo "python3 -m venv ~/mkdocs && ~/mkdocs/bin/pip install mkdocs markdown-it-py pygments"
+    echo "export PATH=\$PATH:~/mkdocs/bin"
   fi
 }

@@ -85,7 +85,7 @@ minimum() {
 remedy() {
   case $1 in
     CMake) echo "Get it from https://cmake.org/download/ or from conda-forge, and put it first on PATH." ;;
-    g++) echo "Install a newer compiler and name it in CXX, for example with the package g++-12 and CXX=g++-12." ;;
+    g++) echo "Install a newer compiler and name it, for example with the package g++-12 and CC=gcc-12 CXX=g++-12." ;;
     clang) echo "Install a newer compiler and name it in CXX." ;;
     "Apple clang") echo "Update Xcode or its Command Line Tools." ;;
     MinGW-w64) echo "Build the zip on Debian 12, Ubuntu 24.04 or newer." ;;

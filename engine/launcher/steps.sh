@@ -16,6 +16,8 @@ fail() {
 step() {
   local title=$1 log status=0 began=$SECONDS
   shift
+  # A title can list many targets, but must fit in a line and in a file's name.
+  if ((${#title} > 72)); then title="${title:0:69}..."; fi
   mkdir -p build/logs
   log=build/logs/$(tr '[:upper:]' '[:lower:]' <<<"$title" | tr -c 'a-z0-9\n' '-').log
   "$@" 3>&2 >"$log" 2>&1 </dev/null &
