@@ -2,80 +2,73 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { figures } from './steps.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'experiment';
-
-// Waits until the runs have ended, and returns the table for screen readers.
-export async function figures(page) {
-  const table = page.getByRole('table', { name: 'The chart as a table' });
-  await table.waitFor({ state: 'attached', timeout: 60_000 });
-  return table.evaluate(({ rows }) => [...rows].map(({ cells }) => [...cells].map((cell) => cell.textContent)));
-}
+const test = suite('experiment');
 
 const inLaboratory = (lab) => lab.until('the laboratory is back', ({ frame }) => frame);
 
-export const tests = {
-  'the open cluster is run 1,000 times, a dot opens its run, and Back returns': async ({ open, picture }) => {
-    const lab = await open('?scenario=three_sites&paused');
-    const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
-      .some((entry) => /\/(experiments|runs)\./.test(entry.name)));
-    await lab.place('settings.measure');
-    assert.ok(!await loaded(), 'nobody needs them who runs no experiment');
-    await lab.click('settings.measure');
-    const [headings, row] = await figures(lab.page);
-    assert.deepEqual(headings.slice(0, 4), ['Until elected', 'median', '90 %', '99 %']);
-    assert.match(row[3], /^[\d.]+ m?s \(.+\)$/);
-    assert.ok(await loaded());
-    await picture(lab, 'page-experiment');
+test('the open cluster is run 1,000 times, a dot opens its run, and Back returns', async ({ open, picture }) => {
+  const lab = await open('?scenario=three_sites&paused');
+  const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
+    .some((entry) => /\/(experiments|runs)\./.test(entry.name)));
+  await lab.place('settings.measure');
+  assert.ok(!await loaded(), 'nobody needs them who runs no experiment');
+  await lab.click('settings.measure');
+  const [headings, row] = await figures(lab.page);
+  assert.deepEqual(headings.slice(0, 4), ['Until elected', 'median', '90 %', '99 %']);
+  assert.match(row[3], /^[\d.]+ m?s \(.+\)$/);
+  assert.ok(await loaded());
+  await picture(lab, 'page-experiment');
 
-    await lab.click('experiment.first_dot.0');
-    await lab.place('run.title');
-    await picture(lab, 'page-experiment-run');
-    await lab.click('run.back');
-    await lab.place('experiment.chart');
-    await lab.page.goBack();
-    assert.equal((await inLaboratory(lab)).members.length, 3);
-    assert.equal(await lab.page.locator('#figures').count(), 0);
-    assert.match(lab.page.url(), /scenario=three_sites/);
-  },
+  await lab.click('experiment.first_dot.0');
+  await lab.place('run.title');
+  await picture(lab, 'page-experiment-run');
+  await lab.click('run.back');
+  await lab.place('experiment.chart');
+  await lab.page.goBack();
+  assert.equal((await inLaboratory(lab)).members.length, 3);
+  assert.equal(await lab.page.locator('#figures').count(), 0);
+  assert.match(lab.page.url(), /scenario=three_sites/);
+});
 
-  'a changed experiment is in the address, and gives the same numbers after a reload': async ({ open }) => {
-    const lab = await open('?experiment=random_timeouts');
-    await lab.place('experiment.chart');
-    const before = lab.page.url();
-    await lab.click('settings.fewer');
-    await lab.until('the address follows', ({ wanted }) => location.href !== wanted && location.hash, before);
-    const first = await figures(lab.page);
-    await lab.page.reload();
-    await lab.ready();
-    assert.deepEqual(await figures(lab.page), first);
+test('a changed experiment is in the address, and gives the same numbers after a reload', async ({ open }) => {
+  const lab = await open('?experiment=random_timeouts');
+  await lab.place('experiment.chart');
+  const before = lab.page.url();
+  await lab.click('settings.fewer');
+  await lab.until('the address follows', ({ wanted }) => location.href !== wanted && location.hash, before);
+  const first = await figures(lab.page);
+  await lab.page.reload();
+  await lab.ready();
+  assert.deepEqual(await figures(lab.page), first);
 
-    await lab.click('experiment.export');
-    const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('experiment.save.json')]);
-    const { variants } = JSON.parse(await readFile(await file.path(), 'utf8'));
-    assert.deepEqual(variants.map(({ runs }) => runs), first.slice(1).map(() => 400));
-    await lab.click('experiment.back');
-    await lab.until('the laboratory has its cluster', ({ frame }) => frame?.members.length === 4);
-  },
+  await lab.click('experiment.export');
+  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('experiment.save.json')]);
+  const { variants } = JSON.parse(await readFile(await file.path(), 'utf8'));
+  assert.deepEqual(variants.map(({ runs }) => runs), first.slice(1).map(() => 400));
+  await lab.click('experiment.back');
+  await lab.until('the laboratory has its cluster', ({ frame }) => frame?.members.length === 4);
+});
 
-  'Cancel ends the workers, and a pasted mistake is told': async ({ open }) => {
-    const lab = await open('?scenario=first_election&paused');
-    const paste = (experiment) => lab.page.evaluate((text) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData('text/plain', text);
-      dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
-    }, JSON.stringify(experiment));
-    await paste({ experiment: 1, question: 'failovr' });
-    await lab.until('it is refused', ({ view }) => /failovr/.test(view.notice + view.report));
-    await lab.press('Escape');
+test('Cancel ends the workers, and a pasted mistake is told', async ({ open }) => {
+  const lab = await open('?scenario=first_election&paused');
+  const paste = (experiment) => lab.page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  }, JSON.stringify(experiment));
+  await paste({ experiment: 1, question: 'failovr' });
+  await lab.until('it is refused', ({ view }) => /failovr/.test(view.notice + view.report));
+  await lab.press('Escape');
 
-    const started = lab.page.waitForEvent('worker');
-    await paste({ experiment: 1, question: 'failover', runs: 1_000_000 });
-    const ended = (await started).waitForEvent('close');
-    await lab.place('experiment.first_dot.0');
-    await lab.click('experiment.cancel');
-    await ended;
-    assert.equal((await figures(lab.page)).length, 2);
-    await lab.place('experiment.restart');
-  },
-};
+  const started = lab.page.waitForEvent('worker');
+  await paste({ experiment: 1, question: 'failover', runs: 1_000_000 });
+  const ended = (await started).waitForEvent('close');
+  await lab.place('experiment.first_dot.0');
+  await lab.click('experiment.cancel');
+  await ended;
+  assert.equal((await figures(lab.page)).length, 2);
+  await lab.place('experiment.restart');
+});

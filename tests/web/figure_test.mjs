@@ -3,50 +3,14 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { drawn, figureOf, inspect, pictureArticle, steerArticle, until } from './figures.mjs';
 import { host } from './hosts.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'figure';
+const test = suite('figure');
 
 const mostBytes = 475_000;
-const patienceMs = 60_000;
 const narrow = { viewport: { width: 390, height: 640 }, hasTouch: true, isMobile: true };
-
-// Asks from outside, because the figure's policy forbids waitForFunction().
-export async function until(frame, what, holds, wanted) {
-  for (const end = Date.now() + patienceMs; Date.now() < end; await new Promise((later) => setTimeout(later, 40))) {
-    const found = await frame.evaluate(`((figure, wanted) => figure?.state && (${holds})(figure, wanted))(
-      document.querySelector('raft-lab'), ${JSON.stringify(wanted ?? null)})`).catch(() => false); // it may navigate
-    if (found) return found;
-  }
-  const said = await frame.locator('.story').first().textContent();
-  throw new Error(`waited in vain until ${what}; the figure says: ${said}`);
-}
-const drawn = (frame) => until(frame, 'it is drawn', (figure) => figure.pictures > 0 && figure.state);
-const inspect = (frame) => frame.evaluate("document.querySelector('raft-lab').inspect()");
-
-// Scrolls to a figure of the article, and returns its frame once it is drawn.
-export async function figureOf(page, id) {
-  const frame = page.locator(`#${id} iframe`);
-  await frame.scrollIntoViewIfNeeded();
-  const content = await (await frame.elementHandle()).contentFrame();
-  await drawn(content);
-  return content;
-}
-
-// The second figure's buttons give different leaders and different entries.
-export async function steerArticle(page) {
-  const frame = await figureOf(page, 'two');
-  for (const [button, leader, text] of [['Let S3 ask', 3, '–'], ['Let S2 ask', 2, 'y=2']]) {
-    await page.getByRole('button', { name: button }).click();
-    await frame.locator('canvas').scrollIntoViewIfNeeded();
-    await until(frame, `S${leader} commits`, async (figure, id) =>
-      (await figure.inspect()).frame.members.some((one) => one.id === id && one.role === 'leader' && one.commit >= 3),
-    leader);
-    const { log } = (await inspect(frame)).frame.members[Number(leader) - 1];
-    assert.equal(log.find((entry) => entry.index === 3).text, text);
-  }
-}
 
 // A page of another's with frames. `send` posts a message to the first one and returns its answer. `answer`: as
 // for host().
@@ -76,206 +40,189 @@ async function article({ context, folder }, queries, settings, answer) {
   return { page, frames: page.mainFrame().childFrames(), sent, send, told };
 }
 
-export const tests = {
-  'is calm, small, shares its files, and costs nothing out of sight': async (tools) => {
-    const { page, frames, sent, send, told } = await article(tools,
-      ['scenario=split_brain&v=8&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&v=8&t=2000000']);
-    const { time_us: timeUs, playing } = await drawn(frames[0]);
-    assert.deepEqual([timeUs, playing], [2_700_000, false]);
-    await send({ raftarium: 'play' });
-    assert.equal((await told("said.raftarium === 'end'")).time_us, 2_800_000);
-    const names = () => sent.map(([file]) => file);
-    assert.ok(!names().includes('snapshot_catch_up.json'), 'the second figure is out of sight');
-    // Only the published page is split and compressed.
-    const version = readdirSync(tools.folder).find((entry) => /^[0-9a-f]{16}$/.test(entry));
-    if (readdirSync(join(tools.folder, version)).includes('figure.rest.wasm')) {
-      const once = new Map([...sent].reverse()); // the second frame has loaded its page too
-      const bytes = [...once.values()].reduce((sum, length) => sum + length, 0);
-      console.log(`       a figure has moved after ${bytes} bytes`);
-      assert.ok(bytes < mostBytes, JSON.stringify(sent));
-    }
-
-    await send({ raftarium: 'load', scenario: 'split_brain', speed: 0.001 });
-    await send({ raftarium: 'play' });
-    await page.locator('iframe').last().scrollIntoViewIfNeeded();
-    await drawn(frames[1]);
-    const pictures = () => frames[0].evaluate("document.querySelector('raft-lab').pictures");
-    const before = await pictures();
-    await frames[1].getByRole('button', { name: 'Play', exact: true }).click();
-    await until(frames[1], 'it has played', (figure) => figure.state.time_us > 2_100_000);
-    assert.ok(await pictures() <= before + 1);
-    assert.deepEqual(names().filter((file) => /wasm|fonts/.test(file)).map((file) => file.split('.').pop()).sort(),
-      ['fonts', 'wasm']);
-  },
-
-  'in the sandbox that the manual gives, the laboratory that it opens can save files': async (tools) => {
-    const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
-    const sandbox = /`(allow-scripts [^`]*)`/.exec(manual)[1];
-    const site = await host(tools.folder, (path, response) => path === '/mine' &&
-      Boolean(response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="icon.svg">
-        <div id="one"><iframe src="./?embed=1&scenario=leader_crash&v=8&t=900ms" width="600" height="400"
-          sandbox="${sandbox}"></iframe></div>`)));
-    try {
-      const watched = await tools.context({}, site.url);
-      const page = await watched.context.newPage();
-      await page.goto(`${site.url}mine`);
-      const link = (await figureOf(page, 'one')).getByRole('link', { name: 'Open in Raftarium' });
-      const [opened] = await Promise.all([watched.context.waitForEvent('page'), link.click()]);
-      await opened.waitForURL(/scenario=/);
-      const lab = await tools.lab({ page: opened }, site.url);
-      await lab.ready();
-      await lab.click('export');
-      const [file] = await Promise.all([opened.waitForEvent('download'), lab.click('exports.svg')]);
-      assert.match(readFileSync(await file.path(), 'utf8'), /^<svg/);
-      // Chromium warns that such a frame can remove its sandbox, which holds only for a frame of the page's own site.
-      watched.complaints = watched.complaints.filter((line) => !line.includes('can escape its sandboxing'));
-    } finally {
-      await site.stop();
-    }
-  },
-
-  'shows two runs, and lets its reader change a named setting': async (tools) => {
-    const { frames: [frame], send } = await article(tools,
-      ['scenario=disruptive_returner&v=8&t=1s&compare=members%3D3&settings=pre_vote']);
-    await drawn(frame);
-    const { regions } = await inspect(frame);
-    assert.ok(regions['b.member.3'] && !regions['b.member.4'] && !regions['settings.latency']);
-    const [x, y, width, height] = regions['settings.pre_vote'];
-    await frame.locator('canvas').click({ position: { x: x + width / 2, y: y + height / 2 }, delay: 100 });
-    await until(frame, 'B has changed', (figure) => figure.state.touched);
-    const refused = await send({ raftarium: 'load', scenario: 'split_brain', settings: 'prevote' });
-    assert.match(JSON.stringify(refused), /settings: unknown setting/);
-  },
-
-  'obeys messages, and says what is wrong with them': async (tools) => {
-    const { frames: [frame], sent, send, told } = await article(tools, ['scenario=first_election&ground=fffdf8']);
-    const ground = () => frame.locator('.figure').evaluate((figure) => getComputedStyle(figure).backgroundColor);
-    assert.equal((await send({ raftarium: 'seek', t: '0.8s' })).time_us, 800_000);
-    assert.equal((await send({ raftarium: 'seek', t: 900_000 })).time_us, 900_000);
-    assert.equal(await ground(), 'rgb(255, 253, 248)');
-    /** @type {[object, RegExp][]} */
-    const refusals = [
-      [{ raftarium: 'seek', t: 'late' }, /^t: expected a time in microseconds/],
-      [{ raftarium: 'rewind' }, /^unknown command "rewind"; known: load, play/],
-      [{ raftarium: 'colours', accent: 'red' }, /^accent: expected a colour/],
-      [{ raftarium: 'load', scenario: 'split_brain', moment: 9 }, /^moment: expected the number of one of/],
-      [{ raftarium: 'do', action: { do: 'crash', node: 'S9' } }, /node: expected S1 to S\d/],
-      [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: expected a time/],
-    ];
-    for (const [message, expected] of refusals) assert.match((await send(message)).message, expected);
-    const { title, time_us: timeUs } = await send({ raftarium: 'colours', theme: 'dark' });
-    assert.deepEqual([title, timeUs, await ground()], ['First election', 900_000, 'rgb(14, 18, 23)']);
-
-    assert.equal((await send({ raftarium: 'do', action: { do: 'crash', node: 'leader' } })).touched, true);
-    await told("said.raftarium === 'story' && /^S\\d crashes/.test(said.what)");
-    const { moment } = await send({ raftarium: 'load', scenario: 'survives_on_some', moment: 2, logs: true });
-    assert.equal(moment, 'S2 wins');
-    assert.ok((await send({ raftarium: 'step' })).time_us > (await send({ raftarium: 'step', back: true })).time_us);
-    // Letters of other languages are loaded when they are shown.
-    await send({ raftarium: 'do', action: { do: 'put', key: 'ключ', value: 'é' } });
-    await send({ raftarium: 'play' });
-    await until(frame, 'time has passed', (figure) => figure.state.time_us > 1_950_000);
-    assert.ok(sent.some(([file]) => file === 'all.fonts'));
-  },
-
-  'answers in order, and opens the links that Share gives': async (tools) => {
-    const { page, send, told } = await article(tools, ['scenario=first_election']);
-    await page.evaluate(() => [{ raftarium: 'seek', t: 4.35 * 1e5 }, { raftarium: 'colours', ground: 101010 },
-      { raftarium: 'rewind' }].forEach((one) => window[0].postMessage({ ...one, id: one.raftarium }, '*')));
-    await told("said.id === 'seek'");
-    await told("said.id === 'rewind'");
-    assert.deepEqual(await page.evaluate('told.filter((one) => one.id).map((one) => [one.id, one.time_us])'),
-      [['seek', 435_000], ['colours', 435_000], ['rewind', undefined]]);
-    const scenario = 'https://example.org/raft/?scenario=split_brain&v=8&t=2800000&paused';
-    const { title, time_us: timeUs } = await send({ raftarium: 'load', scenario });
-    assert.deepEqual([title, timeUs], ['Split brain', 2_800_000]);
-    assert.equal((await send({ raftarium: 'load', scenario, t: 1.1 * 1e6 })).time_us, 1_100_000);
-  },
-
-  'shows the same run as in the third release, unless its address is a new one': async (tools) => {
-    const { moment } = JSON.parse(readFileSync(new URL('../released/third/links.json', import.meta.url), 'utf8'));
-    const { frames: [frame], send } = await article(tools, [moment.link.slice(1)]);
-    const isFormer = async () => BigInt((await inspect(frame)).frame.digest) === BigInt(`0x${moment.digest}`);
-    await drawn(frame);
-    assert.equal(await isFormer(), true);
-    const scenes = new Map([[{ v: 7, t: 2_800_000 }, false], [{ t: '2.8s' }, false], [{ v: 6, t: '2.8s' }, true]]);
-    for (const [parts, former] of scenes) {
-      await send({ raftarium: 'load', scenario: 'split_brain', ...parts });
-      assert.equal(await isFormer(), former, JSON.stringify(parts));
-    }
-  },
-
-  'shows the same run as in the fourth release': async (tools) => {
-    const { moment } = JSON.parse(readFileSync(new URL('../released/fourth/links.json', import.meta.url), 'utf8'));
-    const { frames: [frame] } = await article(tools, [moment.link.slice(1)]);
-    await drawn(frame);
-    assert.equal(BigInt((await inspect(frame)).frame.digest), BigInt(`0x${moment.digest}`));
-  },
-
-  'opens its scenario after a failure': async (tools) => {
-    let fails = true;
-    const { page, frames, told } = await article(tools, ['scenario=split_brain', 'scenario=leader_crash'], undefined,
-      (path, response) => fails && path.endsWith('/split_brain.json') &&
-        response.writeHead(200, { 'Content-Type': 'text/html' }).end('Log in to this network'));
-    await told("said.raftarium === 'failed'");
-    fails = false;
-    await frames[0].getByRole('button', { name: 'Replay' }).click();
-    await frames[0].getByText('Press play').waitFor();
-
-    await frames[1].locator('raft-lab').waitFor();
-    await page.evaluate(() => window[1].postMessage({ raftarium: 'load', scenario: '{', id: 'wrong' }, '*'));
-    await told("said.id === 'wrong'");
-    assert.equal(await frames[1].locator('canvas').count(), 0); // it would be black
-    await page.locator('iframe').last().scrollIntoViewIfNeeded();
-    assert.equal((await drawn(frames[1])).title, 'Leader crash');
-  },
-
-  'is broken with a finger, survives the loss of its graphics, and goes on in the laboratory': async (tools) => {
-    const { page, frames: [frame] } = await article(tools, ['scenario=first_election&v=8&t=900000'], narrow);
-    await drawn(frame);
-    await frame.locator('canvas').evaluate((canvas) => canvas.dispatchEvent(new Event('webglcontextlost')));
-    const { pictures } = await until(frame, 'it draws', (figure) => ({ pictures: figure.pictures }));
-    await until(frame, 'it draws again', (figure, before) => figure.pictures > before, pictures);
-    const [x, y, width, height] = (await inspect(frame)).regions['member.2'];
-    await frame.locator('canvas').tap({ position: { x: x + width / 2, y: y + height / 2 } });
-    await frame.getByRole('button', { name: 'Crash' }).tap();
-    await until(frame, 'it plays on', (figure) => figure.state.touched && figure.state.time_us > 900_000);
-    await frame.getByRole('button', { name: 'Pause' }).tap();
-    await until(frame, 'it is paused', (figure) => !figure.state.playing);
-    const here = (await inspect(frame)).frame;
-    assert.equal(here.members[1].process, 'crashed');
-    const [opened] = await Promise.all([page.context().waitForEvent('page'),
-      frame.getByRole('link', { name: 'Open in Raftarium' }).tap()]);
-    const lab = await tools.lab({ page: opened }, tools.origin);
-    await opened.waitForLoadState();
-    await lab.ready();
-    const there = await lab.frame();
-    assert.deepEqual([there.time_us, there.digest], [here.time_us, here.digest]);
-  },
-
-  'the buttons of the example article steer its figures': async ({ context, origin }) => {
-    const page = await (await context()).context.newPage();
-    await page.goto(`${origin}article.html`);
-    await steerArticle(page);
-  },
-};
-
-// Pictures of each figure, wide and narrow, for people to look at.
-export async function pictureArticle(browser, origin, title) {
-  for (const width of [1280, 390]) {
-    const colorScheme = width > 600 ? 'light' : 'dark';
-    const page = await browser.newPage({ viewport: { width, height: 844 }, colorScheme });
-    await page.goto(`${origin}article.html`);
-    for (const id of ['one', 'two', 'three', 'four']) {
-      const frame = await figureOf(page, id);
-      assert.notEqual((await drawn(frame)).moment, '');
-      const file = new URL(`../../build/pictures/article-${title}-${width}-${id}.png`, import.meta.url);
-      await page.screenshot({ path: fileURLToPath(file) });
-    }
-    await page.close();
+test('is calm, small, shares its files, and costs nothing out of sight', async (tools) => {
+  const { page, frames, sent, send, told } = await article(tools,
+    ['scenario=split_brain&v=8&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&v=8&t=2000000']);
+  const { time_us: timeUs, playing } = await drawn(frames[0]);
+  assert.deepEqual([timeUs, playing], [2_700_000, false]);
+  await send({ raftarium: 'play' });
+  assert.equal((await told("said.raftarium === 'end'")).time_us, 2_800_000);
+  const names = () => sent.map(([file]) => file);
+  assert.ok(!names().includes('snapshot_catch_up.json'), 'the second figure is out of sight');
+  // Only the published page is split and compressed.
+  const version = readdirSync(tools.folder).find((entry) => /^[0-9a-f]{16}$/.test(entry));
+  if (readdirSync(join(tools.folder, version)).includes('figure.rest.wasm')) {
+    const once = new Map([...sent].reverse()); // the second frame has loaded its page too
+    const bytes = [...once.values()].reduce((sum, length) => sum + length, 0);
+    console.log(`       a figure has moved after ${bytes} bytes`);
+    assert.ok(bytes < mostBytes, JSON.stringify(sent));
   }
-}
+
+  await send({ raftarium: 'load', scenario: 'split_brain', speed: 0.001 });
+  await send({ raftarium: 'play' });
+  await page.locator('iframe').last().scrollIntoViewIfNeeded();
+  await drawn(frames[1]);
+  const pictures = () => frames[0].evaluate("document.querySelector('raft-lab').pictures");
+  const before = await pictures();
+  await frames[1].getByRole('button', { name: 'Play', exact: true }).click();
+  await until(frames[1], 'it has played', (figure) => figure.state.time_us > 2_100_000);
+  assert.ok(await pictures() <= before + 1);
+  assert.deepEqual(names().filter((file) => /wasm|fonts/.test(file)).map((file) => file.split('.').pop()).sort(),
+    ['fonts', 'wasm']);
+});
+
+test('in the sandbox that the manual gives, the laboratory that it opens can save files', async (tools) => {
+  const manual = readFileSync(new URL('../../assets/docs/authors/figures.md', import.meta.url), 'utf8');
+  const sandbox = /`(allow-scripts [^`]*)`/.exec(manual)[1];
+  const site = await host(tools.folder, (path, response) => path === '/mine' &&
+    Boolean(response.writeHead(200, { 'Content-Type': 'text/html' }).end(`<link rel="icon" href="icon.svg">
+      <div id="one"><iframe src="./?embed=1&scenario=leader_crash&v=8&t=900ms" width="600" height="400"
+        sandbox="${sandbox}"></iframe></div>`)));
+  try {
+    const watched = await tools.context({}, site.url);
+    const page = await watched.context.newPage();
+    await page.goto(`${site.url}mine`);
+    const link = (await figureOf(page, 'one')).getByRole('link', { name: 'Open in Raftarium' });
+    const [opened] = await Promise.all([watched.context.waitForEvent('page'), link.click()]);
+    await opened.waitForURL(/scenario=/);
+    const lab = await tools.lab({ page: opened }, site.url);
+    await lab.ready();
+    await lab.click('export');
+    const [file] = await Promise.all([opened.waitForEvent('download'), lab.click('exports.svg')]);
+    assert.match(readFileSync(await file.path(), 'utf8'), /^<svg/);
+    // Chromium warns that such a frame can remove its sandbox, which holds only for a frame of the page's own site.
+    watched.complaints = watched.complaints.filter((line) => !line.includes('can escape its sandboxing'));
+  } finally {
+    await site.stop();
+  }
+});
+
+test('shows two runs, and lets its reader change a named setting', async (tools) => {
+  const { frames: [frame], send } = await article(tools,
+    ['scenario=disruptive_returner&v=8&t=1s&compare=members%3D3&settings=pre_vote']);
+  await drawn(frame);
+  const { regions } = await inspect(frame);
+  assert.ok(regions['b.member.3'] && !regions['b.member.4'] && !regions['settings.latency']);
+  const [x, y, width, height] = regions['settings.pre_vote'];
+  await frame.locator('canvas').click({ position: { x: x + width / 2, y: y + height / 2 }, delay: 100 });
+  await until(frame, 'B has changed', (figure) => figure.state.touched);
+  const refused = await send({ raftarium: 'load', scenario: 'split_brain', settings: 'prevote' });
+  assert.match(JSON.stringify(refused), /settings: unknown setting/);
+});
+
+test('obeys messages, and says what is wrong with them', async (tools) => {
+  const { frames: [frame], sent, send, told } = await article(tools, ['scenario=first_election&ground=fffdf8']);
+  const ground = () => frame.locator('.figure').evaluate((figure) => getComputedStyle(figure).backgroundColor);
+  assert.equal((await send({ raftarium: 'seek', t: '0.8s' })).time_us, 800_000);
+  assert.equal((await send({ raftarium: 'seek', t: 900_000 })).time_us, 900_000);
+  assert.equal(await ground(), 'rgb(255, 253, 248)');
+  /** @type {[object, RegExp][]} */
+  const refusals = [
+    [{ raftarium: 'seek', t: 'late' }, /^t: expected a time in microseconds/],
+    [{ raftarium: 'rewind' }, /^unknown command "rewind"; known: load, play/],
+    [{ raftarium: 'colours', accent: 'red' }, /^accent: expected a colour/],
+    [{ raftarium: 'load', scenario: 'split_brain', moment: 9 }, /^moment: expected the number of one of/],
+    [{ raftarium: 'do', action: { do: 'crash', node: 'S9' } }, /node: expected S1 to S\d/],
+    [{ raftarium: 'load', scenario: { raftarium: 2, title: 'T', duration: 1 } }, /duration: expected a time/],
+  ];
+  for (const [message, expected] of refusals) assert.match((await send(message)).message, expected);
+  const { title, time_us: timeUs } = await send({ raftarium: 'colours', theme: 'dark' });
+  assert.deepEqual([title, timeUs, await ground()], ['First election', 900_000, 'rgb(14, 18, 23)']);
+
+  assert.equal((await send({ raftarium: 'do', action: { do: 'crash', node: 'leader' } })).touched, true);
+  await told("said.raftarium === 'story' && /^S\\d crashes/.test(said.what)");
+  const { moment } = await send({ raftarium: 'load', scenario: 'survives_on_some', moment: 2, logs: true });
+  assert.equal(moment, 'S2 wins');
+  assert.ok((await send({ raftarium: 'step' })).time_us > (await send({ raftarium: 'step', back: true })).time_us);
+  // Letters of other languages are loaded when they are shown.
+  await send({ raftarium: 'do', action: { do: 'put', key: 'ключ', value: 'é' } });
+  await send({ raftarium: 'play' });
+  await until(frame, 'time has passed', (figure) => figure.state.time_us > 1_950_000);
+  assert.ok(sent.some(([file]) => file === 'all.fonts'));
+});
+
+test('answers in order, and opens the links that Share gives', async (tools) => {
+  const { page, send, told } = await article(tools, ['scenario=first_election']);
+  await page.evaluate(() => [{ raftarium: 'seek', t: 4.35 * 1e5 }, { raftarium: 'colours', ground: 101010 },
+    { raftarium: 'rewind' }].forEach((one) => window[0].postMessage({ ...one, id: one.raftarium }, '*')));
+  await told("said.id === 'seek'");
+  await told("said.id === 'rewind'");
+  assert.deepEqual(await page.evaluate('told.filter((one) => one.id).map((one) => [one.id, one.time_us])'),
+    [['seek', 435_000], ['colours', 435_000], ['rewind', undefined]]);
+  const scenario = 'https://example.org/raft/?scenario=split_brain&v=8&t=2800000&paused';
+  const { title, time_us: timeUs } = await send({ raftarium: 'load', scenario });
+  assert.deepEqual([title, timeUs], ['Split brain', 2_800_000]);
+  assert.equal((await send({ raftarium: 'load', scenario, t: 1.1 * 1e6 })).time_us, 1_100_000);
+});
+
+test('shows the same run as in the third release, unless its address is a new one', async (tools) => {
+  const { moment } = JSON.parse(readFileSync(new URL('../released/third/links.json', import.meta.url), 'utf8'));
+  const { frames: [frame], send } = await article(tools, [moment.link.slice(1)]);
+  const isFormer = async () => BigInt((await inspect(frame)).frame.digest) === BigInt(`0x${moment.digest}`);
+  await drawn(frame);
+  assert.equal(await isFormer(), true);
+  const scenes = new Map([[{ v: 7, t: 2_800_000 }, false], [{ t: '2.8s' }, false], [{ v: 6, t: '2.8s' }, true]]);
+  for (const [parts, former] of scenes) {
+    await send({ raftarium: 'load', scenario: 'split_brain', ...parts });
+    assert.equal(await isFormer(), former, JSON.stringify(parts));
+  }
+});
+
+test('shows the same run as in the fourth release', async (tools) => {
+  const { moment } = JSON.parse(readFileSync(new URL('../released/fourth/links.json', import.meta.url), 'utf8'));
+  const { frames: [frame] } = await article(tools, [moment.link.slice(1)]);
+  await drawn(frame);
+  assert.equal(BigInt((await inspect(frame)).frame.digest), BigInt(`0x${moment.digest}`));
+});
+
+test('opens its scenario after a failure', async (tools) => {
+  let fails = true;
+  const { page, frames, told } = await article(tools, ['scenario=split_brain', 'scenario=leader_crash'], undefined,
+    (path, response) => fails && path.endsWith('/split_brain.json') &&
+      response.writeHead(200, { 'Content-Type': 'text/html' }).end('Log in to this network'));
+  await told("said.raftarium === 'failed'");
+  fails = false;
+  await frames[0].getByRole('button', { name: 'Replay' }).click();
+  await frames[0].getByText('Press play').waitFor();
+
+  await frames[1].locator('raft-lab').waitFor();
+  await page.evaluate(() => window[1].postMessage({ raftarium: 'load', scenario: '{', id: 'wrong' }, '*'));
+  await told("said.id === 'wrong'");
+  assert.equal(await frames[1].locator('canvas').count(), 0); // it would be black
+  await page.locator('iframe').last().scrollIntoViewIfNeeded();
+  assert.equal((await drawn(frames[1])).title, 'Leader crash');
+});
+
+test('is broken with a finger, survives the loss of its graphics, and goes on in the laboratory', async (tools) => {
+  const { page, frames: [frame] } = await article(tools, ['scenario=first_election&v=8&t=900000'], narrow);
+  await drawn(frame);
+  await frame.locator('canvas').evaluate((canvas) => canvas.dispatchEvent(new Event('webglcontextlost')));
+  const { pictures } = await until(frame, 'it draws', (figure) => ({ pictures: figure.pictures }));
+  await until(frame, 'it draws again', (figure, before) => figure.pictures > before, pictures);
+  const [x, y, width, height] = (await inspect(frame)).regions['member.2'];
+  await frame.locator('canvas').tap({ position: { x: x + width / 2, y: y + height / 2 } });
+  await frame.getByRole('button', { name: 'Crash' }).tap();
+  await until(frame, 'it plays on', (figure) => figure.state.touched && figure.state.time_us > 900_000);
+  await frame.getByRole('button', { name: 'Pause' }).tap();
+  await until(frame, 'it is paused', (figure) => !figure.state.playing);
+  const here = (await inspect(frame)).frame;
+  assert.equal(here.members[1].process, 'crashed');
+  const [opened] = await Promise.all([page.context().waitForEvent('page'),
+    frame.getByRole('link', { name: 'Open in Raftarium' }).tap()]);
+  const lab = await tools.lab({ page: opened }, tools.origin);
+  await opened.waitForLoadState();
+  await lab.ready();
+  const there = await lab.frame();
+  assert.deepEqual([there.time_us, there.digest], [here.time_us, here.digest]);
+});
+
+test('the buttons of the example article steer its figures', async ({ context, origin }) => {
+  const page = await (await context()).context.newPage();
+  await page.goto(`${origin}article.html`);
+  await steerArticle(page);
+});
 
 if (process.env.RAFTARIUM_LONG) {
-  tests['the example article, as pictures'] = ({ browser, origin }) => pictureArticle(browser, origin, 'chromium');
+  test('the example article, as pictures', async ({ browser, origin }) =>
+    pictureArticle(await browser(), origin, 'chromium'));
 }

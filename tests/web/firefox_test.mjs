@@ -4,15 +4,15 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { firefox } from 'playwright-core';
-import { pictureArticle, steerArticle } from './figure_test.mjs';
-import { visit } from './visit_test.mjs';
-
-export const name = 'firefox';
+import { pictureArticle, steerArticle } from './figures.mjs';
+import { visit } from './steps.mjs';
+import { suite } from './suite.mjs';
 
 const executablePath = process.env.RAFTARIUM_FIREFOX ?? '/usr/bin/firefox-esr';
 const screen = '/usr/bin/Xvfb';
 const missing = [executablePath, screen].filter((program) => !existsSync(program));
-export const skipped = missing.length > 0 && `there is no ${missing.join(', no ')}`;
+const skip = missing.length > 0 && `there is no ${missing.join(', no ')}`;
+const test = suite('firefox', { skip });
 
 const firefoxUserPrefs = {
   'webgl.force-enabled': true, // drawn by the processor
@@ -41,17 +41,15 @@ async function withFirefox(use) {
   }
 }
 
-export const tests = {
-  'a first visit, a crash, typed text and a reload': ({ origin }) =>
-    withFirefox((browser) => visit(browser, origin)),
-};
+test('a first visit, a crash, typed text and a reload', ({ origin }) =>
+  withFirefox((browser) => visit(browser, origin)));
 
 if (process.env.RAFTARIUM_LONG) {
-  tests['the example article, as pictures'] = ({ origin }) =>
-    withFirefox((browser) => pictureArticle(browser, origin, 'firefox'));
-  tests['the buttons of the example article'] = ({ origin }) => withFirefox(async (browser) => {
+  test('the example article, as pictures', ({ origin }) =>
+    withFirefox((browser) => pictureArticle(browser, origin, 'firefox')));
+  test('the buttons of the example article', ({ origin }) => withFirefox(async (browser) => {
     const page = await browser.newPage();
     await page.goto(`${origin}article.html`);
     await steerArticle(page);
-  });
+  }));
 }

@@ -1,8 +1,9 @@
 // The complete fonts are loaded only for a character that the first ones lack.
 
 import assert from 'node:assert/strict';
+import { suite } from './suite.mjs';
 
-export const name = 'fonts';
+const test = suite('fonts');
 
 const hasLoaded = (lab) => lab.page.evaluate(() =>
   performance.getEntriesByType('resource').some((file) => file.name.endsWith('/all.fonts')));
@@ -25,15 +26,13 @@ async function pictureOf(lab, text, shown) {
   return picture;
 }
 
-export const tests = {
-  'other alphabets are loaded when a text needs them': async ({ open, picture }) => {
-    const page = await open('');
-    assert.equal(await hasLoaded(page), false);
-    await page.open('?t=600000&paused');
-    await page.settled();
-    assert.equal(await hasLoaded(page), false);
-    // Missing characters would all be the same box.
-    assert.notDeepEqual(await pictureOf(page, 'ж'.repeat(20)),
-      await pictureOf(page, 'ф'.repeat(20), () => picture(page, 'page-fonts')));
-  },
-};
+test('other alphabets are loaded when a text needs them', async ({ open, picture }) => {
+  const page = await open('');
+  assert.equal(await hasLoaded(page), false);
+  await page.open('?t=600000&paused');
+  await page.settled();
+  assert.equal(await hasLoaded(page), false);
+  // Missing characters would all be the same box.
+  assert.notDeepEqual(await pictureOf(page, 'ж'.repeat(20)),
+    await pictureOf(page, 'ф'.repeat(20), () => picture(page, 'page-fonts')));
+});

@@ -3,8 +3,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { suite } from './suite.mjs';
 
-export const name = 'grading';
+const test = suite('grading');
 
 const given = (name) => fileURLToPath(new URL(`../grading/files/${name}`, import.meta.url));
 const loaded = (lab) => lab.page.evaluate(() =>
@@ -16,48 +17,46 @@ async function saved(page, button) {
   return readFileSync(await (await coming).path(), 'utf8');
 }
 
-export const tests = {
-  'a roster and an archive become a table': async ({ open, picture }) => {
-    const lab = await open('?set=longest_log+split_vote+four_servers&title=Week+3');
-    const { page } = lab;
-    assert.doesNotMatch(await loaded(lab), /grader|former/, 'students do not load the grader');
-    await page.setInputFiles('#files', [given('canvas.csv'), given('same_file_two_folders.zip')]);
-    const table = await page.textContent('#grading-table');
-    assert.match(table, /Okri, Ben0 of 3the file of Okri, Ben is the work of Lovelace/);
-    assert.match(table, /=HYPERLINK/, 'names stay text');
-    await page.selectOption('#grading-column', 'Week 3 Raft');
-    await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');
-    await picture(lab, 'page-grading');
-    assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,8.00,3,/);
+test('a roster and an archive become a table', async ({ open, picture }) => {
+  const lab = await open('?set=longest_log+split_vote+four_servers&title=Week+3');
+  const { page } = lab;
+  assert.doesNotMatch(await loaded(lab), /grader|former/, 'students do not load the grader');
+  await page.setInputFiles('#files', [given('canvas.csv'), given('same_file_two_folders.zip')]);
+  const table = await page.textContent('#grading-table');
+  assert.match(table, /Okri, Ben0 of 3the file of Okri, Ben is the work of Lovelace/);
+  assert.match(table, /=HYPERLINK/, 'names stay text');
+  await page.selectOption('#grading-column', 'Week 3 Raft');
+  await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');
+  await picture(lab, 'page-grading');
+  assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,8.00,3,/);
 
-    await page.fill('#grading-set', '?set=longest_lgo');
-    await page.press('#grading-set', 'Enter');
-    await page.waitForSelector('#grading-told >> text=did you mean "longest_log"');
-    assert.ok(await page.isHidden('#grading-save'));
-    await page.click('#grading-close');
-    await page.waitForSelector('#grading', { state: 'detached' });
-  },
+  await page.fill('#grading-set', '?set=longest_lgo');
+  await page.press('#grading-set', 'Enter');
+  await page.waitForSelector('#grading-told >> text=did you mean "longest_log"');
+  assert.ok(await page.isHidden('#grading-save'));
+  await page.click('#grading-close');
+  await page.waitForSelector('#grading', { state: 'detached' });
+});
 
-  'a link opens the dialog, and files are added one by one': async ({ open }) => {
-    const { page } = await open('?grade');
-    await page.waitForSelector('#grading-told >> text=Add the submissions');
-    await page.setInputFiles('#grading-files', given('week_3_ben.docx'));
-    await page.waitForSelector('#grading-told >> text=Add the roster');
-    await page.setInputFiles('#grading-files', given('brightspace_orgid.csv'));
-    assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,,#,1,1,1,3,/);
+test('a link opens the dialog, and files are added one by one', async ({ open }) => {
+  const { page } = await open('?grade');
+  await page.waitForSelector('#grading-told >> text=Add the submissions');
+  await page.setInputFiles('#grading-files', given('week_3_ben.docx'));
+  await page.waitForSelector('#grading-told >> text=Add the roster');
+  await page.setInputFiles('#grading-files', given('brightspace_orgid.csv'));
+  assert.match(await saved(page, '#grading-details'), /#0012345,Okri,Ben,,#,1,1,1,3,/);
 
-    // Two students' files may have one name.
-    for (const name of ['ada.json', 'siobhan_types_her_email.json']) {
-      const file = { name: 'exercises.json', mimeType: 'application/json', buffer: readFileSync(given(name)) };
-      await page.setInputFiles('#grading-files', file);
-    }
-    await page.waitForSelector('#grading >> text=Submission files: 3.');
-  },
+  // Two students' files may have one name.
+  for (const name of ['ada.json', 'siobhan_types_her_email.json']) {
+    const file = { name: 'exercises.json', mimeType: 'application/json', buffer: readFileSync(given(name)) };
+    await page.setInputFiles('#grading-files', file);
+  }
+  await page.waitForSelector('#grading >> text=Submission files: 3.');
+});
 
-  'a hand-in of an earlier release is shown with its exercise of that time': async ({ open }) => {
-    const lab = await open('?scenario=first_election');
-    await lab.page.setInputFiles('#files', given('siobhan_types_her_email.json'));
-    await lab.until('it is judged', ({ view }) => /^(Solved|.*Right\.)/.test(view.card?.verdict));
-    assert.match(await loaded(lab), /former\.txt/);
-  },
-};
+test('a hand-in of an earlier release is shown with its exercise of that time', async ({ open }) => {
+  const lab = await open('?scenario=first_election');
+  await lab.page.setInputFiles('#files', given('siobhan_types_her_email.json'));
+  await lab.until('it is judged', ({ view }) => /^(Solved|.*Right\.)/.test(view.card?.verdict));
+  assert.match(await loaded(lab), /former\.txt/);
+});

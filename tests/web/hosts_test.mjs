@@ -5,8 +5,9 @@ import { readFile } from 'node:fs/promises';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { small } from './browser.mjs';
 import { host, nginx, sendsIndexOn } from './hosts.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'hosts';
+const test = suite('hosts');
 
 const ends = (path, name, response, status, type, body) => {
   if (!path.endsWith(`/${name}`)) return false;
@@ -19,6 +20,7 @@ function allowsNoWebAssembly(path, response) {
 const errorPage = '<!doctype html><title>Not here</title>';
 
 // Behaviour of the host -> error message of the page.
+/** @type {Record<string, [Parameters<typeof host>[1], RegExp]>} */
 const refusals = {
   'a script of a wrong type': [(path, response) =>
     ends(path, 'page.js', response, 200, 'application/octet-stream', ''), /page\.js: .*"application\/octet-stream"/],
@@ -43,178 +45,176 @@ const refusals = {
   'no WebAssembly allowed': [allowsNoWebAssembly, /could not start.*WebAssembly/],
 };
 
-const told = ([what, [answer, words]]) => [`told: ${what}`, async ({ folder, context }) => {
-  const server = await host(folder, answer);
+for (const [what, [answer, words]] of Object.entries(refusals)) {
+  test(`told: ${what}`, async ({ folder, context }) => {
+    const server = await host(folder, answer);
+    try {
+      const watched = await context(small, server.url);
+      const page = await watched.context.newPage();
+      await page.goto(server.url);
+      await says(page, words);
+      watched.complaints.length = 0; // the browser reports the same error
+    } finally {
+      await server.stop();
+    }
+  });
+}
+
+test('a stock nginx', async ({ folder, context, lab }) => {
+  const server = await nginx(folder);
   try {
     const watched = await context(small, server.url);
-    const page = await watched.context.newPage();
-    await page.goto(server.url);
-    await says(page, words);
-    watched.complaints.length = 0; // the browser reports the same error
+    const page = await lab(watched, server.url, '?t=600000&paused');
+    assert.equal((await page.frame()).members.length, 5);
+    await page.page.evaluate(() => navigator.serviceWorker.ready);
   } finally {
     await server.stop();
   }
-}];
+});
 
-export const tests = {
-  ...Object.fromEntries(Object.entries(refusals).map(told)),
+test('a host that redirects index.html to ./, and then no network', async ({ folder, context, lab }) => {
+  const server = await host(folder, sendsIndexOn);
+  const watched = await context(small, server.url);
+  const page = await lab(watched, server.url, '?paused');
+  await page.page.evaluate(() => navigator.serviceWorker.ready);
+  await server.stop();
+  await page.open('?scenario=leader_crash&paused');
+  assert.equal((await page.view()).scenario, 'leader_crash');
+  forget(watched, /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/);
+});
 
-  'a stock nginx': async ({ folder, context, lab }) => {
-    const server = await nginx(folder);
+test('the program may have any type', async ({ folder, context, lab }) => {
+  const bytes = await readFile(await programOf(folder));
+  const server = await host(folder, (path, response) =>
+    ends(path, 'raftarium.wasm', response, 200, 'application/octet-stream', bytes));
+  try {
+    await lab(await context(small, server.url), server.url, '?paused');
+  } finally {
+    await server.stop();
+  }
+});
+
+test('a page opened as a file says what it needs', async ({ folder, context, picture }) => {
+  const watched = await context(small, 'file://');
+  const page = await watched.context.newPage();
+  await page.goto(pathToFileURL(`${folder}/index.html`).href);
+  await says(page, /needs a web server.*python3 -m http\.server/);
+  await picture({ page }, 'page-file');
+  watched.complaints.length = 0;
+});
+
+test('without JavaScript', async ({ origin, context }) => {
+  const without = await context({ ...small, javaScriptEnabled: false });
+  const page = await without.context.newPage();
+  await page.goto(origin);
+  await page.locator('noscript p', { hasText: 'Please turn JavaScript on.' }).waitFor();
+  without.complaints.length = 0; // the preloaded program was not used
+});
+
+// These browsers do not know 'wasm-unsafe-eval', so the page's policy forbids WebAssembly there.
+for (const [old, lacks] of [['Chrome 96', 'font-synthesis'], ['Safari 15', 'overscroll-behavior']]) {
+  test(`a browser that is too old: ${old}`, async ({ folder, context }) => {
+    const server = await host(folder, allowsNoWebAssembly);
     try {
       const watched = await context(small, server.url);
-      const page = await lab(watched, server.url, '?t=600000&paused');
-      assert.equal((await page.frame()).members.length, 5);
-      await page.page.evaluate(() => navigator.serviceWorker.ready);
+      await watched.context.addInitScript((unknown) => {
+        const supports = CSS.supports.bind(CSS);
+        CSS.supports = (...asked) => asked[0] !== unknown && supports(...asked);
+      }, lacks);
+      const page = await watched.context.newPage();
+      await page.goto(server.url);
+      await says(page, /too old.*needs Chrome or Edge 97, Firefox 98, Safari 16, or a newer version\./);
+      watched.complaints.length = 0; // the browser reports the same error
     } finally {
       await server.stop();
     }
-  },
+  });
+}
 
-  'a host that redirects index.html to ./, and then no network': async ({ folder, context, lab }) => {
-    const server = await host(folder, sendsIndexOn);
-    const watched = await context(small, server.url);
-    const page = await lab(watched, server.url, '?paused');
-    await page.page.evaluate(() => navigator.serviceWorker.ready);
-    await server.stop();
-    await page.open('?scenario=leader_crash&paused');
-    assert.equal((await page.view()).scenario, 'leader_crash');
-    forget(watched, /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/);
-  },
+test('what fails in scripts of others is not the page\'s trouble', async ({ origin, context, lab }) => {
+  const watched = await context(small);
+  await watched.context.addInitScript(() => {
+    const told = [];
+    Object.assign(window, { told });
+    document.addEventListener('readystatechange', () => {
+      const trouble = document.getElementById('trouble');
+      new MutationObserver(() => told.push(trouble.innerText)).observe(trouble, { attributes: true });
+      document.head.append(Object.assign(document.createElement('script'), { src: '/not_ours.js' }));
+      Promise.reject(new Error('not ours'));
+      throw new Error('not ours');
+    }, { once: true });
+  });
+  const page = await lab(watched, origin, '?paused');
+  assert.deepEqual(await page.page.evaluate('told'), []);
+  forget(watched, /not ours|not_ours|404/);
+});
 
-  'the program may have any type': async ({ folder, context, lab }) => {
-    const bytes = await readFile(await programOf(folder));
-    const server = await host(folder, (path, response) =>
-      ends(path, 'raftarium.wasm', response, 200, 'application/octet-stream', bytes));
-    try {
-      await lab(await context(small, server.url), server.url, '?paused');
-    } finally {
-      await server.stop();
-    }
-  },
+test('a page that has started hides earlier errors', async ({ origin, context, lab }) => {
+  const watched = await context(small);
+  await watched.context.addInitScript(() => {
+    document.addEventListener('readystatechange', () => {
+      const detail = { what: 'Raftarium could not start.', advice: 'It does.' };
+      dispatchEvent(new CustomEvent('raftarium:trouble', { detail }));
+    }, { once: true });
+  });
+  const page = await lab(watched, origin, '?paused');
+  assert.equal(await page.page.locator('#trouble').isVisible(), false);
+});
 
-  'a page opened as a file says what it needs': async ({ folder, context, picture }) => {
-    const watched = await context(small, 'file://');
-    const page = await watched.context.newPage();
-    await page.goto(pathToFileURL(`${folder}/index.html`).href);
-    await says(page, /needs a web server.*python3 -m http\.server/);
-    await picture({ page }, 'page-file');
-    watched.complaints.length = 0;
-  },
+test('it works without storage', async ({ origin, context, lab }) => {
+  const watched = await context(small);
+  await watched.context.addInitScript(() => {
+    const refuse = { get: () => { throw new DOMException('not here', 'SecurityError'); } };
+    Object.defineProperty(window, 'localStorage', refuse);
+    Object.defineProperty(window, 'caches', refuse);
+    Object.defineProperty(Navigator.prototype, 'serviceWorker', refuse);
+  });
+  const page = await lab(watched, origin, '?t=600000&paused');
+  await page.click('theme');
+  await page.until('it is light', ({ view }) => !view.dark);
+  assert.equal(await page.page.locator('#trouble').isVisible(), false);
+});
 
-  'without JavaScript': async ({ origin, context }) => {
-    const without = await context({ ...small, javaScriptEnabled: false });
-    const page = await without.context.newPage();
-    await page.goto(origin);
-    await page.locator('noscript p', { hasText: 'Please turn JavaScript on.' }).waitFor();
-    without.complaints.length = 0; // the preloaded program was not used
-  },
-
-  // These browsers do not know 'wasm-unsafe-eval', so the page's policy forbids WebAssembly there.
-  ...Object.fromEntries([['Chrome 96', 'font-synthesis'], ['Safari 15', 'overscroll-behavior']].map(([old, lacks]) => [
-    `a browser that is too old: ${old}`, async ({ folder, context }) => {
-      const server = await host(folder, allowsNoWebAssembly);
-      try {
-        const watched = await context(small, server.url);
-        await watched.context.addInitScript((unknown) => {
-          const supports = CSS.supports.bind(CSS);
-          CSS.supports = (...asked) => asked[0] !== unknown && supports(...asked);
-        }, lacks);
-        const page = await watched.context.newPage();
-        await page.goto(server.url);
-        await says(page, /too old.*needs Chrome or Edge 97, Firefox 98, Safari 16, or a newer version\./);
-        watched.complaints.length = 0; // the browser reports the same error
-      } finally {
-        await server.stop();
-      }
-    },
-  ])),
-
-  'what fails in scripts of others is not the page\'s trouble': async ({ origin, context, lab }) => {
-    const watched = await context(small);
-    await watched.context.addInitScript(() => {
-      const told = [];
-      Object.assign(window, { told });
-      document.addEventListener('readystatechange', () => {
-        const trouble = document.getElementById('trouble');
-        new MutationObserver(() => told.push(trouble.innerText)).observe(trouble, { attributes: true });
-        document.head.append(Object.assign(document.createElement('script'), { src: '/not_ours.js' }));
-        Promise.reject(new Error('not ours'));
-        throw new Error('not ours');
-      }, { once: true });
-    });
-    const page = await lab(watched, origin, '?paused');
-    assert.deepEqual(await page.page.evaluate('told'), []);
-    forget(watched, /not ours|not_ours|404/);
-  },
-
-  'a page that has started hides earlier errors': async ({ origin, context, lab }) => {
-    const watched = await context(small);
-    await watched.context.addInitScript(() => {
-      document.addEventListener('readystatechange', () => {
-        const detail = { what: 'Raftarium could not start.', advice: 'It does.' };
-        dispatchEvent(new CustomEvent('raftarium:trouble', { detail }));
-      }, { once: true });
-    });
-    const page = await lab(watched, origin, '?paused');
-    assert.equal(await page.page.locator('#trouble').isVisible(), false);
-  },
-
-  'it works without storage': async ({ origin, context, lab }) => {
-    const watched = await context(small);
-    await watched.context.addInitScript(() => {
-      const refuse = { get: () => { throw new DOMException('not here', 'SecurityError'); } };
-      Object.defineProperty(window, 'localStorage', refuse);
-      Object.defineProperty(window, 'caches', refuse);
-      Object.defineProperty(Navigator.prototype, 'serviceWorker', refuse);
-    });
-    const page = await lab(watched, origin, '?t=600000&paused');
-    await page.click('theme');
-    await page.until('it is light', ({ view }) => !view.dark);
-    assert.equal(await page.page.locator('#trouble').isVisible(), false);
-  },
-
-  // older_sw.js is the worker of earlier visitors. On such a host it cached a redirected response, which browsers
-  // reject for a page.
-  'an older worker is replaced by the new page': async ({ folder, context, lab }) => {
-    const older = await readFile(fileURLToPath(new URL('fixtures/older_sw.js', import.meta.url)));
-    const old = '0123456789abcdef';
-    let published = false;
-    const server = await host(folder, (path, response) => {
-      if (sendsIndexOn(path, response)) return true;
-      if (published) return false;
-      const text = `<!doctype html><link rel="icon" href="data:,"><p>${old}</p>`;
-      return ends(path, '', response, 200, 'text/html', text) ||
-        ends(path, 'page.mjs', response, 200, 'text/javascript', '') ||
-        ends(path, 'sw.js', response, 200, 'text/javascript', older);
-    });
-    const watched = await context(small, server.url);
-    const first = await watched.context.newPage();
-    await first.goto(server.url);
-    await first.evaluate(async () => {
-      await navigator.serviceWorker.register('sw.js');
-      await navigator.serviceWorker.ready;
-    });
-    await first.reload();
-    assert.ok(await first.evaluate(() => navigator.serviceWorker.controller !== null));
-    published = true;
-    await first.reload();
-    const page = await lab({ page: first }, server.url);
-    await page.ready();
-    const hasGivenWay = () => page.page.evaluate(async (gone) => {
-      const [names, { active }] = await Promise.all([caches.keys(), navigator.serviceWorker.ready]);
-      return !names.includes(`raftarium-${gone}`) && active.state === 'activated';
-    }, old);
-    for (let tries = 0; !await hasGivenWay(); tries += 1) {
-      assert.ok(tries < 200, 'the older worker is still there');
-      await page.page.waitForTimeout(50);
-    }
-    await server.stop();
-    await page.open('?scenario=leader_crash&paused');
-    assert.equal((await page.view()).scenario, 'leader_crash');
-    forget(watched, /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/);
-  },
-};
+// older_sw.js is the worker of earlier visitors. On such a host it cached a redirected response, which browsers
+// reject for a page.
+test('an older worker is replaced by the new page', async ({ folder, context, lab }) => {
+  const older = await readFile(fileURLToPath(new URL('fixtures/older_sw.js', import.meta.url)));
+  const old = '0123456789abcdef';
+  let published = false;
+  const server = await host(folder, (path, response) => {
+    if (sendsIndexOn(path, response)) return true;
+    if (published) return false;
+    const text = `<!doctype html><link rel="icon" href="data:,"><p>${old}</p>`;
+    return ends(path, '', response, 200, 'text/html', text) ||
+      ends(path, 'page.mjs', response, 200, 'text/javascript', '') ||
+      ends(path, 'sw.js', response, 200, 'text/javascript', older);
+  });
+  const watched = await context(small, server.url);
+  const first = await watched.context.newPage();
+  await first.goto(server.url);
+  await first.evaluate(async () => {
+    await navigator.serviceWorker.register('sw.js');
+    await navigator.serviceWorker.ready;
+  });
+  await first.reload();
+  assert.ok(await first.evaluate(() => navigator.serviceWorker.controller !== null));
+  published = true;
+  await first.reload();
+  const page = await lab({ page: first }, server.url);
+  await page.ready();
+  const hasGivenWay = () => page.page.evaluate(async (gone) => {
+    const [names, { active }] = await Promise.all([caches.keys(), navigator.serviceWorker.ready]);
+    return !names.includes(`raftarium-${gone}`) && active.state === 'activated';
+  }, old);
+  for (let tries = 0; !await hasGivenWay(); tries += 1) {
+    assert.ok(tries < 200, 'the older worker is still there');
+    await page.page.waitForTimeout(50);
+  }
+  await server.stop();
+  await page.open('?scenario=leader_crash&paused');
+  assert.equal((await page.view()).scenario, 'leader_crash');
+  forget(watched, /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/);
+});
 
 async function says(page, words) {
   const text = () => page.evaluate(() => document.body.innerText.replace(/\s+/g, ' '));

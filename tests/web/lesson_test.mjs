@@ -2,47 +2,46 @@
 
 import assert from 'node:assert/strict';
 import { small } from './browser.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'lesson';
+const test = suite('lesson');
 
-export const tests = {
-  'a new visitor sees an election, takes the tour, and is not asked again after it': async ({ open, picture }) => {
-    const lab = await open('', small);
-    assert.equal((await lab.view()).playing, true);
-    await lab.leader();
-    await picture(lab, 'page-first-visit');
-    await lab.press('Enter');
-    const first = await lab.until('the tour', ({ view }) => view.scenario === 'first_steps' && view.card.title);
-    await lab.press('Enter');
-    await lab.until('the second card', ({ view, wanted }) => view.card.title !== wanted && !view.playing, first);
-    await lab.click('card.leave');
-    await lab.until('the card is gone', ({ view }) => !view.card);
-    await lab.page.reload();
-    await lab.ready();
-    assert.notEqual((await lab.view()).card?.title, first);
-    await lab.open();
-    assert.equal((await lab.regions())['welcome.purpose'], undefined);
-  },
+test('a new visitor sees an election, takes the tour, and is not asked again after it', async ({ open, picture }) => {
+  const lab = await open('', small);
+  assert.equal((await lab.view()).playing, true);
+  await lab.leader();
+  await picture(lab, 'page-first-visit');
+  await lab.press('Enter');
+  const first = await lab.until('the tour', ({ view }) => view.scenario === 'first_steps' && view.card.title);
+  await lab.press('Enter');
+  await lab.until('the second card', ({ view, wanted }) => view.card.title !== wanted && !view.playing, first);
+  await lab.click('card.leave');
+  await lab.until('the card is gone', ({ view }) => !view.card);
+  await lab.page.reload();
+  await lab.ready();
+  assert.notEqual((await lab.view()).card?.title, first);
+  await lab.open();
+  assert.equal((await lab.regions())['welcome.purpose'], undefined);
+});
 
-  'with reduced motion the election waits, and free play survives a reload': async ({ open }) => {
-    const lab = await open('', { ...small, reducedMotion: 'reduce' });
-    assert.equal((await lab.view()).playing, false);
-    await lab.click('transport.play');
-    await lab.leader();
-    await lab.click('card.leave');
-    await lab.until('all panels', ({ regions }) => regions['panel.top_bar']);
-    await lab.page.reload();
-    await lab.ready();
-    const { scenario, notice } = await lab.view();
-    assert.deepEqual([scenario, notice], ['new_cluster', '']);
-  },
+test('with reduced motion the election waits, and free play survives a reload', async ({ open }) => {
+  const lab = await open('', { ...small, reducedMotion: 'reduce' });
+  assert.equal((await lab.view()).playing, false);
+  await lab.click('transport.play');
+  await lab.leader();
+  await lab.click('card.leave');
+  await lab.until('all panels', ({ regions }) => regions['panel.top_bar']);
+  await lab.page.reload();
+  await lab.ready();
+  const { scenario, notice } = await lab.view();
+  assert.deepEqual([scenario, notice], ['new_cluster', '']);
+});
 
-  'a link to a moment says where that is, and leads to the first lesson': async ({ context, origin, lab }) => {
-    const page = await lab(await context(small), origin);
-    await page.open('?scenario=first_election&v=8&t=900000', { stops: true });
-    await page.until('the card', ({ view }) => view.card?.button === 'Play' && !view.playing);
-    await page.told('leads. What happens next?');
-    await page.click('card.hint');
-    await page.until('the lesson', ({ view }) => view.scenario === 'first_steps');
-  },
-};
+test('a link to a moment says where that is, and leads to the first lesson', async ({ context, origin, lab }) => {
+  const page = await lab(await context(small), origin);
+  await page.open('?scenario=first_election&v=8&t=900000', { stops: true });
+  await page.until('the card', ({ view }) => view.card?.button === 'Play' && !view.playing);
+  await page.told('leads. What happens next?');
+  await page.click('card.hint');
+  await page.until('the lesson', ({ view }) => view.scenario === 'first_steps');
+});

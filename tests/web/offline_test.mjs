@@ -8,102 +8,101 @@ import { join } from 'node:path';
 import { serve } from '../../web/serve.mjs';
 import { small } from './browser.mjs';
 import { host } from './hosts.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'offline';
+const test = suite('offline');
 
-export const tests = {
-  'it works offline, and versions never mix': async ({ folder, context, lab, picture }) => {
-    const copy = await mkdtemp(join(tmpdir(), 'raftarium-page-'));
-    await cp(folder, copy, { recursive: true });
-    const first = await serve(copy, 0);
-    const origin = first.url;
-    const port = first.address().port;
-    const watched = await context(small, origin);
-    try {
-      const page = await lab(watched, origin, '?scenario=leader_crash&paused');
-      await page.page.evaluate(() => navigator.serviceWorker.ready);
-      await stop(first);
+test('it works offline, and versions never mix', async ({ folder, context, lab, picture }) => {
+  const copy = await mkdtemp(join(tmpdir(), 'raftarium-page-'));
+  await cp(folder, copy, { recursive: true });
+  const first = await serve(copy, 0);
+  const origin = first.url;
+  const port = first.address().port;
+  const watched = await context(small, origin);
+  try {
+    const page = await lab(watched, origin, '?scenario=leader_crash&paused');
+    await page.page.evaluate(() => navigator.serviceWorker.ready);
+    await stop(first);
 
-      await page.page.reload();
-      await page.ready();
-      assert.equal((await page.view()).scenario, 'leader_crash');
-      await page.open('?scenario=split_brain&v=8&t=3000000&paused');
-      assert.equal((await page.frame()).islands.length, 2);
-      await picture(page, 'page-offline');
+    await page.page.reload();
+    await page.ready();
+    assert.equal((await page.view()).scenario, 'leader_crash');
+    await page.open('?scenario=split_brain&v=8&t=3000000&paused');
+    assert.equal((await page.frame()).islands.length, 2);
+    await picture(page, 'page-offline');
 
-      // Publish another version. It must be loaded completely while there is a network ...
-      const [older, newer] = await publishAnother(copy);
-      const second = await serve(copy, port);
-      await page.page.reload();
-      await page.ready();
-      assert.deepEqual(await versionsLoaded(page), [newer]);
-      await stop(second);
-      // ... and offline the page must be complete too, in either version.
-      await page.page.reload();
-      await page.ready();
-      const [kept, ...others] = await versionsLoaded(page);
-      assert.ok([older, newer].includes(kept));
-      assert.deepEqual(others, []);
-      // The browser itself reports the requests that failed.
-      const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
-      watched.complaints = watched.complaints.filter((line) => !expected.test(line));
-    } finally {
-      await rm(copy, { recursive: true });
-    }
-  },
+    // Publish another version. It must be loaded completely while there is a network ...
+    const [older, newer] = await publishAnother(copy);
+    const second = await serve(copy, port);
+    await page.page.reload();
+    await page.ready();
+    assert.deepEqual(await versionsLoaded(page), [newer]);
+    await stop(second);
+    // ... and offline the page must be complete too, in either version.
+    await page.page.reload();
+    await page.ready();
+    const [kept, ...others] = await versionsLoaded(page);
+    assert.ok([older, newer].includes(kept));
+    assert.deepEqual(others, []);
+    // The browser itself reports the requests that failed.
+    const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
+    watched.complaints = watched.complaints.filter((line) => !expected.test(line));
+  } finally {
+    await rm(copy, { recursive: true });
+  }
+});
 
-  // GitHub Pages does this.
-  'a new version loads at once even if browsers may cache index.html': async ({ folder, context, lab }) => {
-    const copy = await mkdtemp(join(tmpdir(), 'raftarium-page-'));
-    await cp(folder, copy, { recursive: true });
-    const server = await host(copy, (path, response) => {
-      if (path !== '/') return false;
-      response.writeHead(200, { 'Content-Type': 'text/html', 'Cache-Control': 'max-age=600' });
-      response.end(readFileSync(join(copy, 'index.html')));
-      return true;
-    });
-    try {
-      const watched = await context(small, server.url);
-      await activated(await lab(watched, server.url, '?paused'));
-      const [, newer] = await publishAnother(copy);
-      assert.deepEqual(await versionsLoaded(await lab(watched, server.url, '?paused')), [newer]);
-    } finally {
-      await server.stop();
-      await rm(copy, { recursive: true });
-    }
-  },
-
-  'two copies on one host keep separate caches': async ({ folder, context, lab }) => {
-    const root = await mkdtemp(join(tmpdir(), 'raftarium-pages-'));
-    for (const copy of ['a', 'b']) await cp(folder, join(root, copy), { recursive: true });
-    const [older] = await publishAnother(join(root, 'b'));
-    const server = await serve(root, 0);
+// GitHub Pages does this.
+test('a new version loads at once even if browsers may cache index.html', async ({ folder, context, lab }) => {
+  const copy = await mkdtemp(join(tmpdir(), 'raftarium-page-'));
+  await cp(folder, copy, { recursive: true });
+  const server = await host(copy, (path, response) => {
+    if (path !== '/') return false;
+    response.writeHead(200, { 'Content-Type': 'text/html', 'Cache-Control': 'max-age=600' });
+    response.end(readFileSync(join(copy, 'index.html')));
+    return true;
+  });
+  try {
     const watched = await context(small, server.url);
-    try {
-      const page = await lab(watched, `${server.url}a/`, '?paused');
-      await activated(page);
-      // Earlier releases shared one cache between both copies.
-      const shared = 'raftarium-0123456789abcdef';
-      await page.page.evaluate(async (name) => {
-        const cache = await caches.open(name);
-        const files = ['index.html', '0123456789abcdef/page.js'];
-        for (const file of files.flatMap((one) => [`/a/${one}`, `/b/${one}`])) await cache.put(file, new Response(''));
-      }, shared);
-      await activated(await lab(watched, `${server.url}b/`, '?paused'));
-      const left = await page.page.evaluate(async (name) =>
-        (await (await caches.open(name)).keys()).map(({ url }) => new URL(url).pathname), shared);
-      assert.deepEqual(left, ['/a/index.html', '/a/0123456789abcdef/page.js']);
-      await stop(server);
-      await page.open('?paused');
-      assert.deepEqual(await versionsLoaded(page), [older]);
-      const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
-      watched.complaints = watched.complaints.filter((line) => !expected.test(line));
-    } finally {
-      await stop(server);
-      await rm(root, { recursive: true });
-    }
-  },
-};
+    await activated(await lab(watched, server.url, '?paused'));
+    const [, newer] = await publishAnother(copy);
+    assert.deepEqual(await versionsLoaded(await lab(watched, server.url, '?paused')), [newer]);
+  } finally {
+    await server.stop();
+    await rm(copy, { recursive: true });
+  }
+});
+
+test('two copies on one host keep separate caches', async ({ folder, context, lab }) => {
+  const root = await mkdtemp(join(tmpdir(), 'raftarium-pages-'));
+  for (const copy of ['a', 'b']) await cp(folder, join(root, copy), { recursive: true });
+  const [older] = await publishAnother(join(root, 'b'));
+  const server = await serve(root, 0);
+  const watched = await context(small, server.url);
+  try {
+    const page = await lab(watched, `${server.url}a/`, '?paused');
+    await activated(page);
+    // Earlier releases shared one cache between both copies.
+    const shared = 'raftarium-0123456789abcdef';
+    await page.page.evaluate(async (name) => {
+      const cache = await caches.open(name);
+      const files = ['index.html', '0123456789abcdef/page.js'];
+      for (const file of files.flatMap((one) => [`/a/${one}`, `/b/${one}`])) await cache.put(file, new Response(''));
+    }, shared);
+    await activated(await lab(watched, `${server.url}b/`, '?paused'));
+    const left = await page.page.evaluate(async (name) =>
+      (await (await caches.open(name)).keys()).map(({ url }) => new URL(url).pathname), shared);
+    assert.deepEqual(left, ['/a/index.html', '/a/0123456789abcdef/page.js']);
+    await stop(server);
+    await page.open('?paused');
+    assert.deepEqual(await versionsLoaded(page), [older]);
+    const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
+    watched.complaints = watched.complaints.filter((line) => !expected.test(line));
+  } finally {
+    await stop(server);
+    await rm(root, { recursive: true });
+  }
+});
 
 // Waits until the page's worker has cached its version and deleted the others.
 async function activated({ page }) {

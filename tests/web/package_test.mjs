@@ -7,15 +7,16 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { until } from './figure_test.mjs';
+import { until } from './figures.mjs';
 import { host } from './hosts.mjs';
+import { cli, suite } from './suite.mjs';
 
-export const name = 'package';
+const test = suite('package');
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const run = (cwd, program, ...words) =>
   execFileSync(program, words, { cwd, encoding: 'utf8', maxBuffer: 1 << 26, stdio: ['ignore', 'pipe', 'inherit'] });
-const native = (...words) => run(root, join(root, 'build/release/bin/raftarium-cli'), ...words);
+const native = (...words) => run(root, cli, ...words);
 const digestOf = (file) => / digest (\w+)/.exec(native('run', file, '--quiet'))[1];
 
 let project;
@@ -45,41 +46,39 @@ async function playsFrom(tools, folder) {
   await plays(tools, site.url).finally(site.stop);
 }
 
-export const tests = {
-  'worlds in node have the native digests and events': ({ folder }) => {
-    const cwd = installed(folder);
-    const all = readdirSync(join(root, 'assets/scenarios')).filter((file) => /(?<!schema)\.json$/.test(file));
-    const files = process.env.RAFTARIUM_LONG ? all : ['split_brain.json', 'snapshot_catch_up.json', 'nemesis.json'];
-    const found = JSON.parse(run(cwd, 'node', 'worlds.js', ...files.map((file) => file.replace('.json', ''))));
-    assert.deepEqual(found.digests, files.map((file) => digestOf(`assets/scenarios/${file}`)));
-    const session = join(cwd, 'session.json');
-    writeFileSync(session, found.session);
-    assert.equal(found.digest, digestOf(session));
-    const events = native('export', session, '--format', 'events').trim().split('\n').map((line) => JSON.parse(line));
-    assert.deepEqual(found.events, events);
-    assert.match(readFileSync(join(cwd, 'node_modules/raftarium/licences.txt'), 'utf8'), /Copyright .* Omar Cornut/);
-  },
+test('worlds in node have the native digests and events', ({ folder }) => {
+  const cwd = installed(folder);
+  const all = readdirSync(join(root, 'assets/scenarios')).filter((file) => /(?<!schema)\.json$/.test(file));
+  const files = process.env.RAFTARIUM_LONG ? all : ['split_brain.json', 'snapshot_catch_up.json', 'nemesis.json'];
+  const found = JSON.parse(run(cwd, 'node', 'worlds.js', ...files.map((file) => file.replace('.json', ''))));
+  assert.deepEqual(found.digests, files.map((file) => digestOf(`assets/scenarios/${file}`)));
+  const session = join(cwd, 'session.json');
+  writeFileSync(session, found.session);
+  assert.equal(found.digest, digestOf(session));
+  const events = native('export', session, '--format', 'events').trim().split('\n').map((line) => JSON.parse(line));
+  assert.deepEqual(found.events, events);
+  assert.match(readFileSync(join(cwd, 'node_modules/raftarium/licences.txt'), 'utf8'), /Copyright .* Omar Cornut/);
+});
 
-  'a loop over seeds needs no dispose()': ({ folder }) => {
-    run(installed(folder), 'node', '--expose-gc', 'seeds.js');
-  },
+test('a loop over seeds needs no dispose()', ({ folder }) => {
+  run(installed(folder), 'node', '--expose-gc', 'seeds.js');
+});
 
-  'the example of its README runs': ({ folder }) => {
-    const cwd = installed(folder);
-    const [, example] = /```js\n([^]*?)```/.exec(readFileSync(join(cwd, 'node_modules/raftarium/README.md'), 'utf8'));
-    assert.match(run(cwd, 'node', '--input-type=module', '--eval', example), /^true 0 [0-9a-f]{16}\n$/);
-  },
+test('the example of its README runs', ({ folder }) => {
+  const cwd = installed(folder);
+  const [, example] = /```js\n([^]*?)```/.exec(readFileSync(join(cwd, 'node_modules/raftarium/README.md'), 'utf8'));
+  assert.match(run(cwd, 'node', '--input-type=module', '--eval', example), /^true 0 [0-9a-f]{16}\n$/);
+});
 
-  'its types accept a program and refuse mistakes': ({ folder }) => {
-    run(installed(folder), 'node', join(root, 'tests/web/node_modules/typescript/bin/tsc'), '--noEmit', '--strict',
-      '--skipDefaultLibCheck', '--module', 'nodenext', '--target', 'es2022', '--lib', 'es2022,dom', 'typed.ts');
-  },
+test('its types accept a program and refuse mistakes', ({ folder }) => {
+  run(installed(folder), 'node', join(root, 'tests/web/node_modules/typescript/bin/tsc'), '--noEmit', '--strict',
+    '--skipDefaultLibCheck', '--module', 'nodenext', '--target', 'es2022', '--lib', 'es2022,dom', 'typed.ts');
+});
 
-  'the element works in a plain page': (tools) => playsFrom(tools, installed(tools.folder)),
-};
+test('the element works in a plain page', (tools) => playsFrom(tools, installed(tools.folder)));
 
 if (process.env.RAFTARIUM_LONG) {
-  tests['the element works with Vite, built and while developing'] = async (tools) => {
+  test('the element works with Vite, built and while developing', async (tools) => {
     const cwd = installed(tools.folder);
     run(cwd, 'npm', 'install', '--no-audit', '--no-fund', '--ignore-scripts', 'vite@6');
     // As in a project of its own: in the checkout, Vite would take the launcher for the package.
@@ -91,5 +90,5 @@ if (process.env.RAFTARIUM_LONG) {
     await playsFrom(tools, join(cwd, 'bundled/dist'));
     const server = await (await createServer({ ...settings, server: { host: '127.0.0.1' } })).listen();
     await plays(tools, server.resolvedUrls.local[0]).finally(() => (process.chdir(before), server.close()));
-  };
+  });
 }

@@ -5,11 +5,12 @@ import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync 
 import { join } from 'node:path';
 import { filesIn } from '../../web/files_in.mjs';
 import { small } from './browser.mjs';
-import { figureOf, until } from './figure_test.mjs';
+import { figureOf, until } from './figures.mjs';
 import { apache, nginx } from './hosts.mjs';
 import { pageWithManual, scratch, script } from './published.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'release';
+const test = suite('release');
 
 const inFolder = (test) => async (tools) => {
   const page = await pageWithManual(tools.folder);
@@ -64,64 +65,62 @@ async function visit({ context, lab }, url) {
   await page.close();
 }
 
-export const tests = {
-  'the page, a figure, the article and the manual run under its policy': inFolder(async (tools, out, release) => {
-    assert.equal((await release()).status, 0);
-    const { stdout } = await release(); // over itself
-    const ofOthers = 'location ~ \\.js$ { return 404; }'; // many sites have such a rule
-    await on(nginx(out, `${/location .*/.exec(stdout)[0]} ${ofOthers}`), async (url) => {
-      await checkHeaders(url, out, stored(out, ['gzip']));
-      await visit(tools, url);
-    });
-  }),
+test('the page, a figure, the article and the manual run under its policy', inFolder(async (tools, out, release) => {
+  assert.equal((await release()).status, 0);
+  const { stdout } = await release(); // over itself
+  const ofOthers = 'location ~ \\.js$ { return 404; }'; // many sites have such a rule
+  await on(nginx(out, `${/location .*/.exec(stdout)[0]} ${ofOthers}`), async (url) => {
+    await checkHeaders(url, out, stored(out, ['gzip']));
+    await visit(tools, url);
+  });
+}));
 
-  'Apache, set up as it says, where links are not followed': inFolder(async (tools, out, release) => {
-    const lines = /Alias [^]*<\/Directory>/.exec((await release()).stdout)[0];
-    await on(apache(`<Directory />\nOptions None\nRequire all denied\n</Directory>\n${lines}`), async (url) => {
-      await checkHeaders(url, out, stored(out, ['br', 'gzip']));
-      const response = await get(url + programIn(out), 'br');
-      for (const ending of stored(out, ['.br'])) {
-        const { length } = readFileSync(join(out, programIn(out) + ending));
-        assert.equal(response.headers.get('Content-Length'), String(length), 'it sends the stored file');
-      }
-      await visit(tools, url);
-    });
-  }),
-
-  'Apache serves the folder whatever a shared host allows': inFolder(async (_, out, release) => {
-    await release();
-    for (const allowed of ['None', 'AuthConfig Limit', 'FileInfo', 'All']) {
-      await on(sharedHost(out, allowed), async (url) => {
-        for (const path of ['', programIn(out), 'manual/']) {
-          assert.equal((await fetch(url + path, { method: 'HEAD' })).status, 200, `${allowed}: ${path}`);
-        }
-      });
+test('Apache, set up as it says, where links are not followed', inFolder(async (tools, out, release) => {
+  const lines = /Alias [^]*<\/Directory>/.exec((await release()).stdout)[0];
+  await on(apache(`<Directory />\nOptions None\nRequire all denied\n</Directory>\n${lines}`), async (url) => {
+    await checkHeaders(url, out, stored(out, ['br', 'gzip']));
+    const response = await get(url + programIn(out), 'br');
+    for (const ending of stored(out, ['.br'])) {
+      const { length } = readFileSync(join(out, programIn(out) + ending));
+      assert.equal(response.headers.get('Content-Length'), String(length), 'it sends the stored file');
     }
-  }),
+    await visit(tools, url);
+  });
+}));
 
-  'its .htaccess needs only FileInfo, and is kept up to date': inFolder(async (_, out, release) => {
-    await release();
-    const text = readFileSync(join(out, 'htaccess.txt'), 'utf8');
-    renameSync(join(out, 'htaccess.txt'), join(out, '.htaccess'));
-    await on(sharedHost(out, 'FileInfo'), (url) => checkHeaders(url, out, ['br', 'gzip']));
-    writeFileSync(join(out, '.htaccess'), `${text.split('\n')[0]}\nRewriteEngine on\n`); // of an earlier release
-    await release();
-    assert.equal(readFileSync(join(out, '.htaccess'), 'utf8'), text);
-  }),
+test('Apache serves the folder whatever a shared host allows', inFolder(async (_, out, release) => {
+  await release();
+  for (const allowed of ['None', 'AuthConfig Limit', 'FileInfo', 'All']) {
+    await on(sharedHost(out, allowed), async (url) => {
+      for (const path of ['', programIn(out), 'manual/']) {
+        assert.equal((await fetch(url + path, { method: 'HEAD' })).status, 200, `${allowed}: ${path}`);
+      }
+    });
+  }
+}));
 
-  'another site is not replaced': inFolder(async (_, out, release) => {
-    const refuses = async (file) => {
-      writeFileSync(join(out, file), 'mine');
-      const { status, stderr } = await release();
-      assert.deepEqual([status, readFileSync(join(out, file), 'utf8')], [2, 'mine']);
-      assert.ok(stderr.includes(`${file} belongs to another site`), stderr);
-      rmSync(join(out, file));
-    };
-    for (const file of ['index.html', 'article.html', 'sw.js', 'apache.conf', 'versions.json']) await refuses(file);
-    writeFileSync(join(out, 'index.html'), 'raftarium.wasm'); // an earlier release, which had no manual
-    mkdirSync(join(out, 'manual'));
-    await refuses('manual/index.html');
-    writeFileSync(join(out, '.htaccess'), 'mine');
-    assert.deepEqual([(await release()).status, readFileSync(join(out, '.htaccess'), 'utf8')], [0, 'mine']);
-  }),
-};
+test('its .htaccess needs only FileInfo, and is kept up to date', inFolder(async (_, out, release) => {
+  await release();
+  const text = readFileSync(join(out, 'htaccess.txt'), 'utf8');
+  renameSync(join(out, 'htaccess.txt'), join(out, '.htaccess'));
+  await on(sharedHost(out, 'FileInfo'), (url) => checkHeaders(url, out, ['br', 'gzip']));
+  writeFileSync(join(out, '.htaccess'), `${text.split('\n')[0]}\nRewriteEngine on\n`); // of an earlier release
+  await release();
+  assert.equal(readFileSync(join(out, '.htaccess'), 'utf8'), text);
+}));
+
+test('another site is not replaced', inFolder(async (_, out, release) => {
+  const refuses = async (file) => {
+    writeFileSync(join(out, file), 'mine');
+    const { status, stderr } = await release();
+    assert.deepEqual([status, readFileSync(join(out, file), 'utf8')], [2, 'mine']);
+    assert.ok(stderr.includes(`${file} belongs to another site`), stderr);
+    rmSync(join(out, file));
+  };
+  for (const file of ['index.html', 'article.html', 'sw.js', 'apache.conf', 'versions.json']) await refuses(file);
+  writeFileSync(join(out, 'index.html'), 'raftarium.wasm'); // an earlier release, which had no manual
+  mkdirSync(join(out, 'manual'));
+  await refuses('manual/index.html');
+  writeFileSync(join(out, '.htaccess'), 'mine');
+  assert.deepEqual([(await release()).status, readFileSync(join(out, '.htaccess'), 'utf8')], [0, 'mine']);
+}));

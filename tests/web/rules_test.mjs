@@ -4,88 +4,74 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { serve } from '../../web/serve.mjs';
 import { small } from './browser.mjs';
-import { drop } from './logs_test.mjs';
+import { drop, openSource, rulesQuery, runToVote } from './steps.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'rules';
+const test = suite('rules');
 
-export const query = '?scenario=first_election&v=8&tab=rules&paused';
 const hasLoaded = (lab) => lab.page.evaluate(() =>
   performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('/rules.txt')));
 
-async function runToVote(lab) {
-  await lab.click('rules.section.request_vote');
-  await lab.click('rule.vote');
-  return lab.until('a server votes', ({ frame }) => frame.rules?.fired.find(({ rule }) => rule === 'vote'));
-}
+test('a rule shows its values, its source and what breaks without it', async ({ open, picture }) => {
+  const lab = await open(rulesQuery, { permissions: ['clipboard-read', 'clipboard-write'] });
+  const vote = await runToVote(lab);
+  assert.match(vote.outcome, /^Votes for S\d\.$/);
+  assert.deepEqual(vote.lines.map(({ holds }) => holds), [true, true, undefined, undefined]);
+  assert.equal(vote.lines[0].value, 'votedFor none');
+  assert.equal(await hasLoaded(lab), false);
 
-export async function openSource(lab) {
-  await runToVote(lab);
   await lab.click('rules.source');
-  await lab.place('source.close');
-}
+  await lab.click('source.copy');
+  await lab.told('Code copied.');
+  const code = await lab.page.evaluate(() => navigator.clipboard.readText());
+  assert.match(code, / Core::on_vote_request\(/);
+  assert.ok(readFileSync(new URL('../../engine/core/raft/core.cpp', import.meta.url), 'utf8').includes(code));
+  await lab.click('source.close');
 
-export const tests = {
-  'a rule shows its values, its source and what breaks without it': async ({ open, picture }) => {
-    const lab = await open(query, { permissions: ['clipboard-read', 'clipboard-write'] });
-    const vote = await runToVote(lab);
-    assert.match(vote.outcome, /^Votes for S\d\.$/);
-    assert.deepEqual(vote.lines.map(({ holds }) => holds), [true, true, undefined, undefined]);
-    assert.equal(vote.lines[0].value, 'votedFor none');
-    assert.equal(await hasLoaded(lab), false);
+  await lab.click('rules.switch');
+  await lab.click('rules.off.second_vote');
+  await lab.click('rules.breaks.second_vote');
+  await lab.until('two runs side by side', ({ view, regions }) => view.compares && regions['b.stage']);
+  await picture(lab, 'page-rules-counterexample');
+});
 
-    await lab.click('rules.source');
-    await lab.click('source.copy');
-    await lab.told('Code copied.');
-    const code = await lab.page.evaluate(() => navigator.clipboard.readText());
-    assert.match(code, / Core::on_vote_request\(/);
-    assert.ok(readFileSync(new URL('../../engine/core/raft/core.cpp', import.meta.url), 'utf8').includes(code));
-    await lab.click('source.close');
+test('no server leads a term twice, and a scenario of version 7 names that bug', async ({ open, picture }) => {
+  const file = readFileSync(new URL('../scenarios/reported/leads_twice.json', import.meta.url), 'utf8');
+  const play = async (raftarium) => {
+    const lab = await open('?scenario=first_election&paused');
+    await drop(lab, [['leads_twice.json', JSON.stringify({ ...JSON.parse(file), raftarium })]]);
+    await lab.until('the file', ({ view }) => view.scenario === 'leads_twice');
+    for (let faster = 0; faster < 4; faster += 1) await lab.press(']');
+    await lab.until('its last read', ({ frame }) => frame.time_us > 2_100_000);
+    return lab;
+  };
+  const current = await play(8);
+  await current.until('safe, without a card', ({ frame, view }) => frame.broken.length === 0 && !view.card);
+  await current.press('Space');
 
-    await lab.click('rules.switch');
-    await lab.click('rules.off.second_vote');
-    await lab.click('rules.breaks.second_vote');
-    await lab.until('two runs side by side', ({ view, regions }) => view.compares && regions['b.stage']);
-    await picture(lab, 'page-rules-counterexample');
-  },
+  const old = await play(7);
+  await old.until('the notice', ({ frame, view }) => frame.broken.length > 0 && /known bug/.test(view.card?.title));
+  await picture(old, 'page-known-bug');
+  await old.click('card.next');
+  await old.until('safe with the current engine', ({ frame, view }) =>
+    frame.time_us > 2_100_000 && frame.broken.length === 0 && !view.card);
+});
 
-  'no server leads a term twice, and a scenario of version 7 names that bug': async ({ open, picture }) => {
-    const file = readFileSync(new URL('../scenarios/reported/leads_twice.json', import.meta.url), 'utf8');
-    const play = async (raftarium) => {
-      const lab = await open('?scenario=first_election&paused');
-      await drop(lab, [['leads_twice.json', JSON.stringify({ ...JSON.parse(file), raftarium })]]);
-      await lab.until('the file', ({ view }) => view.scenario === 'leads_twice');
-      for (let faster = 0; faster < 4; faster += 1) await lab.press(']');
-      await lab.until('its last read', ({ frame }) => frame.time_us > 2_100_000);
-      return lab;
-    };
-    const current = await play(8);
-    await current.until('safe, without a card', ({ frame, view }) => frame.broken.length === 0 && !view.card);
-    await current.press('Space');
+test('the source is kept for offline use once it was shown', async ({ folder, context, lab }) => {
+  const server = await serve(folder, 0);
+  const watched = await context(small, server.url);
+  const page = await lab(watched, server.url, rulesQuery);
+  await openSource(page);
+  while (!await page.page.evaluate(async () => {
+    await navigator.serviceWorker.ready;
+    const cache = await caches.open((await caches.keys())[0]);
+    return (await cache.keys()).some(({ url }) => url.endsWith('/rules.txt'));
+  })) await page.page.waitForTimeout(100);
+  server.closeAllConnections();
+  await new Promise((closed) => server.close(closed));
 
-    const old = await play(7);
-    await old.until('the notice', ({ frame, view }) => frame.broken.length > 0 && /known bug/.test(view.card?.title));
-    await picture(old, 'page-known-bug');
-    await old.click('card.next');
-    await old.until('safe with the current engine', ({ frame, view }) =>
-      frame.time_us > 2_100_000 && frame.broken.length === 0 && !view.card);
-  },
-
-  'the source is kept for offline use once it was shown': async ({ folder, context, lab }) => {
-    const server = await serve(folder, 0);
-    const watched = await context(small, server.url);
-    const page = await lab(watched, server.url, query);
-    await openSource(page);
-    while (!await page.page.evaluate(async () => {
-      await navigator.serviceWorker.ready;
-      const cache = await caches.open((await caches.keys())[0]);
-      return (await cache.keys()).some(({ url }) => url.endsWith('/rules.txt'));
-    })) await page.page.waitForTimeout(100);
-    server.closeAllConnections();
-    await new Promise((closed) => server.close(closed));
-
-    await openSource(await lab(watched, server.url, query));
-    // The browser itself reports the requests that failed.
-    const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
-    watched.complaints = watched.complaints.filter((line) => !expected.test(line));
-  },
-};
+  await openSource(await lab(watched, server.url, rulesQuery));
+  // The browser itself reports the requests that failed.
+  const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
+  watched.complaints = watched.complaints.filter((line) => !expected.test(line));
+});

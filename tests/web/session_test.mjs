@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { small } from './browser.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'session';
+const test = suite('session');
 
 // Crashes a server now and another one earlier, which makes two branches.
 async function makeBranches(page) {
@@ -22,63 +23,63 @@ async function makeBranches(page) {
 const seen = ({ branches, branch, time_us: time, digest, members }) =>
   ({ branches, branch, time, digest, members: members.map((member) => member.process) });
 
-export const tests = {
-  'a reload keeps all branches, and so does another visit': async ({ origin, context, lab }) => {
-    const watched = await context(small);
-    const page = await lab(watched, origin, '?scenario=first_election&v=8&t=900000&paused');
-    await makeBranches(page);
-    const before = seen(await page.frame());
-    await page.page.reload();
-    await page.ready();
-    assert.deepEqual(seen(await page.frame()), before);
+test('a reload keeps all branches, and so does another visit', async ({ origin, context, lab }) => {
+  const watched = await context(small);
+  const page = await lab(watched, origin, '?scenario=first_election&v=8&t=900000&paused');
+  await makeBranches(page);
+  const before = seen(await page.frame());
+  await page.page.reload();
+  await page.ready();
+  assert.deepEqual(seen(await page.frame()), before);
 
-    // A link opens its own scenario; the session is in the list.
-    await page.open('?scenario=split_brain&v=8&t=100000&paused&tab=disk&server=S3');
-    const { scenario, tab, selected } = await page.view();
-    assert.deepEqual([scenario, tab, selected], ['split_brain', 'disk', 3]);
-    await page.press('g');
-    await page.click('kept.1');
-    await page.until('it is as it was', ({ frame }) => frame.branches.length === 2);
-    assert.deepEqual(seen(await page.frame()), before);
+  // A link opens its own scenario; the session is in the list.
+  await page.open('?scenario=split_brain&v=8&t=100000&paused&tab=disk&server=S3');
+  const { scenario, tab, selected } = await page.view();
+  assert.deepEqual([scenario, tab, selected], ['split_brain', 'disk', 3]);
+  await page.press('g');
+  await page.click('kept.1');
+  await page.until('it is as it was', ({ frame }) => frame.branches.length === 2);
+  assert.deepEqual(seen(await page.frame()), before);
 
-    // Returning visitors whose link asks for nothing continue their last session.
-    await page.page.evaluate(() => localStorage.setItem('raftarium.met', 'yes'));
-    const later = await lab(watched, origin, '');
-    assert.deepEqual(seen(await later.frame()), before);
-  },
+  // Returning visitors whose link asks for nothing continue their last session.
+  await page.page.evaluate(() => localStorage.setItem('raftarium.met', 'yes'));
+  const later = await lab(watched, origin, '');
+  assert.deepEqual(seen(await later.frame()), before);
+});
 
-  'a full storage is reported at once, and again only after something was kept': async ({ origin, context, lab }) => {
-    const page = await lab(await context(small), origin, '?scenario=first_election&v=8&t=900000&paused');
-    const fill = () => {
-      for (let size = 4_000_000; size > 0; size = Math.floor(size / 2)) {
-        for (let full = false; !full;) {
-          const name = `another page ${localStorage.length}`;
-          try {
-            localStorage.setItem(name, 'x'.repeat(size));
-          } catch {
-            full = true;
-          }
+test('a full storage is reported at once, and again only after something was kept', async ({
+  origin, context, lab,
+}) => {
+  const page = await lab(await context(small), origin, '?scenario=first_election&v=8&t=900000&paused');
+  const fill = () => {
+    for (let size = 4_000_000; size > 0; size = Math.floor(size / 2)) {
+      for (let full = false; !full;) {
+        const name = `another page ${localStorage.length}`;
+        try {
+          localStorage.setItem(name, 'x'.repeat(size));
+        } catch {
+          full = true;
         }
       }
-    };
-    const crash = async (server) => {
-      await page.press(String(server));
-      await page.press('c');
-      await page.until('it is down', ({ frame, wanted }) => frame.members[wanted - 1].process === 'crashed', server);
-    };
-    const isTold = ({ view }) => /storage for .* is full, so your work is lost.*Save it as a file/.test(view.notice);
-    await page.page.evaluate(fill);
-    await crash(1);
-    await page.until('it says so', isTold);
-    const coming = page.page.waitForEvent('download');
-    await page.page.getByRole('button', { name: 'Save as a file' }).click();
-    assert.match((await coming).suggestedFilename(), /^first_election.*json$/);
-    await page.page.evaluate(() => localStorage.clear());
-    await crash(2);
-    await page.until('it is kept', () => localStorage.getItem('raftarium.session 1') !== null);
-    await page.page.evaluate(() => localStorage.clear());
-    await page.page.evaluate(fill);
-    await crash(3);
-    await page.until('it says so again', isTold);
-  },
-};
+    }
+  };
+  const crash = async (server) => {
+    await page.press(String(server));
+    await page.press('c');
+    await page.until('it is down', ({ frame, wanted }) => frame.members[wanted - 1].process === 'crashed', server);
+  };
+  const isTold = ({ view }) => /storage for .* is full, so your work is lost.*Save it as a file/.test(view.notice);
+  await page.page.evaluate(fill);
+  await crash(1);
+  await page.until('it says so', isTold);
+  const coming = page.page.waitForEvent('download');
+  await page.page.getByRole('button', { name: 'Save as a file' }).click();
+  assert.match((await coming).suggestedFilename(), /^first_election.*json$/);
+  await page.page.evaluate(() => localStorage.clear());
+  await crash(2);
+  await page.until('it is kept', () => localStorage.getItem('raftarium.session 1') !== null);
+  await page.page.evaluate(() => localStorage.clear());
+  await page.page.evaluate(fill);
+  await crash(3);
+  await page.until('it says so again', isTold);
+});

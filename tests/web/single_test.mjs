@@ -7,49 +7,46 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { small } from './browser.mjs';
-import { figures } from './experiment_test.mjs';
 import { Lab } from './lab.mjs';
-import { drop, logs } from './logs_test.mjs';
-import { openSource, query } from './rules_test.mjs';
+import { drop, figures, logs, openSource, rulesQuery } from './steps.mjs';
+import { suite } from './suite.mjs';
 
-export const name = 'single';
+const test = suite('single');
 
 const writer = fileURLToPath(new URL('../../web/single.mjs', import.meta.url));
 
-export const tests = {
-  'one file is enough, without a server': async ({ browser, folder }) => {
-    const aside = mkdtempSync(join(tmpdir(), 'raftarium-'));
-    const file = join(aside, 'a lab.html');
-    execFileSync(process.execPath, [writer, '--page', folder, '--out', file]);
-    const context = await browser.newContext({ ...small, offline: true });
-    const wrong = [];
-    context.on('console', (message) => message.type() === 'error' && wrong.push(message.text()));
-    context.on('weberror', (error) => wrong.push(error.error().message));
-    const page = await context.newPage();
-    await page.goto(`${pathToFileURL(file)}?scenario=first_election&nonstop`);
-    await page.waitForFunction(() => performance.getEntriesByName('raftarium:leader')[0]);
-    // The search runs in a worker, which has no file to load either.
-    const lab = new Lab(page, '');
-    await lab.click('more');
-    await lab.click('more.search');
-    await lab.click('card.choice.1');
-    await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
-    await lab.click('more');
-    await lab.click('more.export.film');
-    await page.getByText('1600 × 900 pixels').waitFor();
-    await page.goto(`${pathToFileURL(file)}${query}`);
-    await lab.ready();
-    await openSource(lab);
-    await page.goto(`${pathToFileURL(file)}?experiment=three_sites`);
-    assert.equal((await figures(page)).length, 4);
-    await page.goto(`${pathToFileURL(file)}?logs=figure_8`);
-    await page.waitForFunction(() => window.raftarium?.regions()['table.history']);
-    await page.goto(`${pathToFileURL(file)}?exercise=split_vote`);
-    await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
-    await drop({ page }, logs);
-    await page.waitForFunction(() => window.raftarium.regions()['incident.reproduce']);
-    assert.deepEqual(wrong, []);
-    await context.close();
-    rmSync(aside, { recursive: true });
-  },
-};
+test('one file is enough, without a server', async ({ browser, folder }) => {
+  const aside = mkdtempSync(join(tmpdir(), 'raftarium-'));
+  const file = join(aside, 'a lab.html');
+  execFileSync(process.execPath, [writer, '--page', folder, '--out', file]);
+  const context = await (await browser()).newContext({ ...small, offline: true });
+  const wrong = [];
+  context.on('console', (message) => message.type() === 'error' && wrong.push(message.text()));
+  context.on('weberror', (error) => wrong.push(error.error().message));
+  const page = await context.newPage();
+  await page.goto(`${pathToFileURL(file)}?scenario=first_election&nonstop`);
+  await page.waitForFunction(() => performance.getEntriesByName('raftarium:leader')[0]);
+  // The search runs in a worker, which has no file to load either.
+  const lab = new Lab(page, '');
+  await lab.click('more');
+  await lab.click('more.search');
+  await lab.click('card.choice.1');
+  await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
+  await lab.click('more');
+  await lab.click('more.export.film');
+  await page.getByText('1600 × 900 pixels').waitFor();
+  await page.goto(`${pathToFileURL(file)}${rulesQuery}`);
+  await lab.ready();
+  await openSource(lab);
+  await page.goto(`${pathToFileURL(file)}?experiment=three_sites`);
+  assert.equal((await figures(page)).length, 4);
+  await page.goto(`${pathToFileURL(file)}?logs=figure_8`);
+  await page.waitForFunction(() => window.raftarium?.regions()['table.history']);
+  await page.goto(`${pathToFileURL(file)}?exercise=split_vote`);
+  await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
+  await drop({ page }, logs);
+  await page.waitForFunction(() => window.raftarium.regions()['incident.reproduce']);
+  assert.deepEqual(wrong, []);
+  await context.close();
+  rmSync(aside, { recursive: true });
+});

@@ -2,8 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
+import { suite } from './suite.mjs';
 
-export const name = 'table';
+const test = suite('table');
 
 const paste = (lab, table) => lab.page.evaluate((text) => {
   const clipboardData = new DataTransfer();
@@ -13,60 +14,58 @@ const paste = (lab, table) => lab.page.evaluate((text) => {
 const addressIs = (lab, query) =>
   lab.until(`the address is ${query}`, ({ wanted }) => location.search === wanted, query);
 
-export const tests = {
-  'the button opens the editor, typed logs are played, and Back returns to them': async ({ open }) => {
-    const lab = await open('?scenario=first_election&paused');
-    const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
-      .some((entry) => /\/editor\./.test(entry.name)));
-    await lab.place('edit_logs');
-    assert.ok(!await loaded(), 'nobody needs it who edits no logs');
-    await lab.click('edit_logs');
-    await lab.place('table.clear');
-    await paste(lab, '-; -; -');
-    await lab.page.keyboard.type('1 1 3; 1 2 3');
-    await lab.place('table.wrong.2.3');
-    await lab.press('Backspace');
-    await addressIs(lab, '?logs=1.1.3-1.2-empty');
-    await lab.click('table.history');
-    await lab.click('run.back');
-    await lab.click('table.play');
-    await lab.until('the laboratory has the cluster', ({ frame }) => frame?.members.length === 3);
-    await lab.page.goBack();
-    await lab.place('table.history');
-    await addressIs(lab, '?logs=1.1.3-1.2-empty');
-  },
+test('the button opens the editor, typed logs are played, and Back returns to them', async ({ open }) => {
+  const lab = await open('?scenario=first_election&paused');
+  const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
+    .some((entry) => /\/editor\./.test(entry.name)));
+  await lab.place('edit_logs');
+  assert.ok(!await loaded(), 'nobody needs it who edits no logs');
+  await lab.click('edit_logs');
+  await lab.place('table.clear');
+  await paste(lab, '-; -; -');
+  await lab.page.keyboard.type('1 1 3; 1 2 3');
+  await lab.place('table.wrong.2.3');
+  await lab.press('Backspace');
+  await addressIs(lab, '?logs=1.1.3-1.2-empty');
+  await lab.click('table.history');
+  await lab.click('run.back');
+  await lab.click('table.play');
+  await lab.until('the laboratory has the cluster', ({ frame }) => frame?.members.length === 3);
+  await lab.page.goBack();
+  await lab.place('table.history');
+  await addressIs(lab, '?logs=1.1.3-1.2-empty');
+});
 
-  'a link survives a reload, and two clicks make an exercise of it': async ({ open, picture }) => {
-    const lab = await open('?logs=figure_7');
-    await lab.place('table.history');
-    await picture(lab, 'page-table');
-    await lab.page.reload();
-    await lab.ready();
-    await lab.place('table.cell.7.11');
-    await lab.click('table.exercise');
-    const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('table.elect.exercise')]);
-    assert.equal(JSON.parse(await readFile(await file.path(), 'utf8')).solution.answer, 'Leader, a, c, d');
-    await lab.page.locator('#share[open]').waitFor();
-    await lab.page.goto(await lab.page.locator('#share-link').inputValue());
-    await lab.ready();
-    await lab.until('the exercise is open', ({ frame }) => frame?.members.length === 7);
-  },
+test('a link survives a reload, and two clicks make an exercise of it', async ({ open, picture }) => {
+  const lab = await open('?logs=figure_7');
+  await lab.place('table.history');
+  await picture(lab, 'page-table');
+  await lab.page.reload();
+  await lab.ready();
+  await lab.place('table.cell.7.11');
+  await lab.click('table.exercise');
+  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('table.elect.exercise')]);
+  assert.equal(JSON.parse(await readFile(await file.path(), 'utf8')).solution.answer, 'Leader, a, c, d');
+  await lab.page.locator('#share[open]').waitFor();
+  await lab.page.goto(await lab.page.locator('#share-link').inputValue());
+  await lab.ready();
+  await lab.until('the exercise is open', ({ frame }) => frame?.members.length === 7);
+});
 
-  'on a phone, terms are typed with the keypad': async ({ open, picture }) => {
-    const lab = await open('?logs=1.1-1-1', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-    await lab.tap('table.cell.2.2');
-    await lab.tap('table.key.2');
-    await addressIs(lab, '?logs=1.1-1.2-1');
-    await lab.page.getByRole('button', { name: 'Can this occur? Yes' }).waitFor({ state: 'attached' });
-    await lab.settled();
-    await picture(lab, 'page-table-telephone');
-  },
+test('on a phone, terms are typed with the keypad', async ({ open, picture }) => {
+  const lab = await open('?logs=1.1-1-1', { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  await lab.tap('table.cell.2.2');
+  await lab.tap('table.key.2');
+  await addressIs(lab, '?logs=1.1-1.2-1');
+  await lab.page.getByRole('button', { name: 'Can this occur? Yes' }).waitFor({ state: 'attached' });
+  await lab.settled();
+  await picture(lab, 'page-table-telephone');
+});
 
-  'a table that is pasted into the laboratory opens the editor': async ({ open }) => {
-    const lab = await open('?scenario=first_election&paused');
-    await paste(lab, '1 1 2; 1 1; 1 3');
-    await addressIs(lab, '?logs=1.1.2-1.1-1.3');
-    await lab.click('table.close');
-    await lab.until('the laboratory is back', ({ frame }) => frame && location.search.includes('first_election'));
-  },
-};
+test('a table that is pasted into the laboratory opens the editor', async ({ open }) => {
+  const lab = await open('?scenario=first_election&paused');
+  await paste(lab, '1 1 2; 1 1; 1 3');
+  await addressIs(lab, '?logs=1.1.2-1.1-1.3');
+  await lab.click('table.close');
+  await lab.until('the laboratory is back', ({ frame }) => frame && location.search.includes('first_election'));
+});

@@ -2,9 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
-import { until } from './figure_test.mjs';
+import { until } from './figures.mjs';
+import { picturePath, suite } from './suite.mjs';
 
-export const name = 'take';
+const test = suite('take');
 
 // Decodes a file in the browser. Returns its size, its colours, and its duration or number of pictures.
 async function decoded({ bytes, type }) {
@@ -35,67 +36,65 @@ async function blank(page, origin, html = '') {
   await page.goto(`${origin}blank`);
 }
 
-export const tests = {
-  'a picture, a drawing and two films are saved': async ({ open, picture }) => {
-    const lab = await open('?scenario=split_brain&v=8&t=2800000&paused');
-    const { page } = lab;
-    await lab.click('export');
-    await lab.click('exports.film');
-    const dialog = page.getByRole('dialog', { name: 'Image or video' });
-    const field = (named) => dialog.locator(`[name=${named}]`);
-    const save = async (ending) => {
-      await field('format').selectOption(ending);
-      const [file] = await Promise.all([page.waitForEvent('download', { timeout: 90_000 }),
-        dialog.getByRole('button', { name: 'Save' }).click()]);
-      assert.equal(file.suggestedFilename(), `split_brain.${ending}`);
-      const bytes = await readFile(await file.path());
-      await writeFile(new URL(`../../build/pictures/page-film.${ending}`, import.meta.url), bytes);
-      return bytes;
-    };
-    const reader = await page.context().newPage(); // without the page's policy
-    await blank(reader, lab.origin);
-    await page.bringToFront();
-    const read = async (ending, type) =>
-      reader.evaluate(decoded, { bytes: (await save(ending)).toString('base64'), type });
-    assert.equal(await field('size').inputValue(), '1600x900');
-    assert.deepEqual(await read('png', 'image/png'), { width: 1600, height: 900, length: 1, isDrawn: true });
-    await field('size').selectOption('640x360');
-    assert.deepEqual(await read('png', 'image/png'), { width: 640, height: 360, length: 1, isDrawn: true });
-    assert.match(String(await save('svg')), />Minority: 2 of 5<\/text>/);
+test('a picture, a drawing and two films are saved', async ({ open, picture }) => {
+  const lab = await open('?scenario=split_brain&v=8&t=2800000&paused');
+  const { page } = lab;
+  await lab.click('export');
+  await lab.click('exports.film');
+  const dialog = page.getByRole('dialog', { name: 'Image or video' });
+  const field = (named) => dialog.locator(`[name=${named}]`);
+  const save = async (ending) => {
+    await field('format').selectOption(ending);
+    const [file] = await Promise.all([page.waitForEvent('download', { timeout: 90_000 }),
+      dialog.getByRole('button', { name: 'Save' }).click()]);
+    assert.equal(file.suggestedFilename(), `split_brain.${ending}`);
+    const bytes = await readFile(await file.path());
+    await writeFile(picturePath(`page-video.${ending}`), bytes);
+    return bytes;
+  };
+  const reader = await page.context().newPage(); // without the page's policy
+  await blank(reader, lab.origin);
+  await page.bringToFront();
+  const read = async (ending, type) =>
+    reader.evaluate(decoded, { bytes: (await save(ending)).toString('base64'), type });
+  assert.equal(await field('size').inputValue(), '1600x900');
+  assert.deepEqual(await read('png', 'image/png'), { width: 1600, height: 900, length: 1, isDrawn: true });
+  await field('size').selectOption('640x360');
+  assert.deepEqual(await read('png', 'image/png'), { width: 640, height: 360, length: 1, isDrawn: true });
+  assert.match(String(await save('svg')), />Minority: 2 of 5<\/text>/);
 
-    await field('at').fill('-1');
-    await field('at').blur();
-    await dialog.getByText('at: expected 0 to 3600, got -1').waitFor();
-    await field('format').selectOption('gif');
-    await field('from').fill('3');
-    await field('from').blur();
-    await dialog.getByText('to: expected 3 to 3600, got 2.8').waitFor();
-    await field('from').fill('2.7');
-    assert.deepEqual(await read('gif', 'image/gif'), { width: 640, height: 360, length: 11, isDrawn: true });
-    assert.deepEqual(await read('webm', 'video/webm'), { width: 640, height: 360, length: 0.55, isDrawn: true });
-    await picture(lab, 'film-dialog');
-    await dialog.getByRole('button', { name: 'Close' }).click();
-    assert.equal((await lab.frame()).time_us, 2_800_000);
-    await lab.click('export');
-    await lab.click('exports.film');
-    await dialog.getByText('1600 × 900 pixels').waitFor();
-  },
+  await field('at').fill('-1');
+  await field('at').blur();
+  await dialog.getByText('at: expected 0 to 3600, got -1').waitFor();
+  await field('format').selectOption('gif');
+  await field('from').fill('3');
+  await field('from').blur();
+  await dialog.getByText('to: expected 3 to 3600, got 2.8').waitFor();
+  await field('from').fill('2.7');
+  assert.deepEqual(await read('gif', 'image/gif'), { width: 640, height: 360, length: 11, isDrawn: true });
+  assert.deepEqual(await read('webm', 'video/webm'), { width: 640, height: 360, length: 0.55, isDrawn: true });
+  await picture(lab, 'film-dialog');
+  await dialog.getByRole('button', { name: 'Close' }).click();
+  assert.equal((await lab.frame()).time_us, 2_800_000);
+  await lab.click('export');
+  await lab.click('exports.film');
+  await dialog.getByText('1600 × 900 pixels').waitFor();
+});
 
-  'sharing offers the lines for an article, which show the same moment': async ({ open, picture }) => {
-    const lab = await open('?scenario=first_election&v=8&t=900000&paused', { permissions: ['clipboard-write'] });
-    const { page } = lab;
-    await lab.click('member.2', { button: 'right' });
-    await lab.click('menu.crash');
-    const { digest } = await lab.until('a crash', ({ frame }) => frame.members[1].process === 'crashed' && frame);
-    await lab.click('share');
-    const offer = page.getByRole('button', { name: 'Embed' });
-    await offer.hover();
-    await picture(lab, 'lines-offer');
-    await offer.click();
-    const lines = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
-    await picture(lab, 'lines');
-    await blank(page, lab.origin, lines);
-    const [frame] = page.mainFrame().childFrames();
-    assert.equal(await until(frame, 'it is open', async (figure) => (await figure.inspect()).frame.digest), digest);
-  },
-};
+test('sharing offers the lines for an article, which show the same moment', async ({ open, picture }) => {
+  const lab = await open('?scenario=first_election&v=8&t=900000&paused', { permissions: ['clipboard-write'] });
+  const { page } = lab;
+  await lab.click('member.2', { button: 'right' });
+  await lab.click('menu.crash');
+  const { digest } = await lab.until('a crash', ({ frame }) => frame.members[1].process === 'crashed' && frame);
+  await lab.click('share');
+  const offer = page.getByRole('button', { name: 'Embed' });
+  await offer.hover();
+  await picture(lab, 'lines-offer');
+  await offer.click();
+  const lines = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
+  await picture(lab, 'lines');
+  await blank(page, lab.origin, lines);
+  const [frame] = page.mainFrame().childFrames();
+  assert.equal(await until(frame, 'it is open', async (figure) => (await figure.inspect()).frame.digest), digest);
+});

@@ -5,8 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-
-export const name = 'workflow';
+import { suite } from './suite.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
 const workflow = readFileSync(join(root, '.github/workflows/publish.yml'), 'utf8');
@@ -16,8 +15,10 @@ const works = (program) => run(program, ['--version']).status === 0;
 
 const prefix = join(process.env.RAFTARIUM_CONDA_DIR || join(root, 'build/_deps/conda'), 'actionlint');
 const findActionlint = () => ['actionlint', join(prefix, 'bin/actionlint')].find(works);
-export const skipped = !findActionlint() && !works('micromamba') &&
+const skip = !findActionlint() && !works('micromamba') &&
   'there is no actionlint, and no micromamba to install it from conda-forge';
+
+const test = suite('workflow', { skip });
 
 function actionlint(text) {
   if (!findActionlint()) {
@@ -30,26 +31,24 @@ function actionlint(text) {
 
 const commandsIn = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1]);
 
-export const tests = {
-  'passes actionlint': async () => {
-    const { status, stdout, stderr } = actionlint(workflow);
-    assert.equal(status, 0, stdout + stderr);
-    assert.match(actionlint(workflow.replace('needs: [test,', 'needs: [tset,')).stdout, /"tset"/);
-  },
+test('passes actionlint', async () => {
+  const { status, stdout, stderr } = actionlint(workflow);
+  assert.equal(status, 0, stdout + stderr);
+  assert.match(actionlint(workflow.replace('needs: [test,', 'needs: [tset,')).stdout, /"tset"/);
+});
 
-  'calls only commands that the launcher has': async () => {
-    const commands = commandsIn(workflow, /\brun: (.*)/g);
-    assert.deepEqual(commands.map((line) => line.replace('./raftarium ', '')), ['test', 'test --full', 'package',
-      'package --windows', 'package --npm', 'web --release site --previous "$PAGE_URL"']);
-    const ofGitlab = commandsIn(gitlab, /^ {4}- (?!if:)(.*)/gm);
-    assert.deepEqual(ofGitlab, ['./raftarium web --release public --previous "$CI_PAGES_URL"']);
-    for (const line of [...commands, ...ofGitlab]) {
-      const [program, command, ...words] = line.split(' ');
-      const { status, stdout } = run(program, ['help', command]);
-      assert.equal(status, 0, line);
-      for (const option of words.filter((word) => word.startsWith('--'))) {
-        assert.match(stdout, new RegExp(`${option}\\b`), line);
-      }
+test('calls only commands that the launcher has', async () => {
+  const commands = commandsIn(workflow, /\brun: (.*)/g);
+  assert.deepEqual(commands.map((line) => line.replace('./raftarium ', '')), ['test', 'test --full', 'package',
+    'package --windows', 'package --npm', 'web --release site --previous "$PAGE_URL"']);
+  const ofGitlab = commandsIn(gitlab, /^ {4}- (?!if:)(.*)/gm);
+  assert.deepEqual(ofGitlab, ['./raftarium web --release public --previous "$CI_PAGES_URL"']);
+  for (const line of [...commands, ...ofGitlab]) {
+    const [program, command, ...words] = line.split(' ');
+    const { status, stdout } = run(program, ['help', command]);
+    assert.equal(status, 0, line);
+    for (const option of words.filter((word) => word.startsWith('--'))) {
+      assert.match(stdout, new RegExp(`${option}\\b`), line);
     }
-  },
-};
+  }
+});
