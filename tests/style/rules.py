@@ -100,7 +100,6 @@ LIBRARIES = {
     "SDL3/": ("viz/desktop/system_services.cpp",),
     "png.h": ("viz/desktop/",),
     "emscripten": ("web/", "tests/bench/"),
-    "clang/": ("tests/style/",),       # a plugin for clang-tidy
     "doctest/": ("tests/support/",),
     "pcg_random.hpp": ("engine/core/base/",),
     "zlib.h": ("engine/tools/archive/", "engine/world/lab/", "tests/unit/"),
@@ -197,7 +196,7 @@ def arrows_of_wings(tree):
     for module, wings in WINGS.items():
         for path in tree.paths(module, endings=CPP):
             wing = path[len(module) + 1 :].partition("/")[0]
-            if wing == "cmake":  # what the build needs
+            if wing in ("cmake", "fonts"):  # not part of the module's library
                 continue
             if wing not in wings:
                 found.append(Finding(path, 0, f"expected it in a wing of {module}: {', '.join(wings)}"))

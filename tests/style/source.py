@@ -1,10 +1,12 @@
 """A tree of sources for the rules: path -> text, and functions that separate code from comments and texts."""
 
+import functools
 import os
 import re
 import subprocess
 from dataclasses import dataclass
 
+ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 CPP = (".h", ".cpp")
 CODE = CPP + (".cmake", ".py", ".sh", ".js", ".mjs", ".css", ".html", ".yml")
 
@@ -56,6 +58,7 @@ def line_at(text, offset):
     return text.count("\n", 0, offset) + 1
 
 
+@functools.cache
 def includes(text):
     plain = without_comments(text)
     return [
@@ -102,16 +105,17 @@ def _tracked(root):
 
 def _walked(root):
     for folder, folders, names in os.walk(root):
-        folders[:] = sorted(name for name in folders if name not in ("build", "node_modules", ".git"))
+        folders[:] = sorted(name for name in folders if name not in ("build", "node_modules", ".git")
+                            and not os.path.exists(os.path.join(folder, name, "CMakeCache.txt")))
         for name in names:
             yield os.path.relpath(os.path.join(folder, name), root).replace(os.sep, "/")
 
 
-def read_tree(root):
-    """Reads every tracked text file. Without git history it reads every file outside build/."""
-    paths = _tracked(root)
+@functools.cache
+def read_tree(root=ROOT):
+    """Reads every tracked text file. Without git history it reads every file outside build trees."""
     files = {}
-    for path in _walked(root) if paths is None else paths:
+    for path in _tracked(root) or _walked(root):  # an archive may be unpacked inside another repository
         try:
             with open(os.path.join(root, path), "rb") as file:
                 raw = file.read()
@@ -120,3 +124,10 @@ def read_tree(root):
         if b"\0" not in raw:
             files[path] = raw.decode("utf-8", errors="replace")
     return Tree(files, root)
+
+
+def write_tree(root, files):
+    for path, text in files.items():
+        (root / path).parent.mkdir(parents=True, exist_ok=True)
+        (root / path).write_text(text, encoding="utf-8")
+    return Tree(files, str(root))

@@ -1,6 +1,6 @@
-"""Checks that need external tools: formatting, sources and headers that compile by themselves, and the linters.
+"""The slow checks: clang-tidy, and sources and headers that compile by themselves. Each returns path -> findings.
 
-The slow checks remember clean files by content, wherever the checkout is. They check a file again if it, a file of ours
+These checks remember clean files by content, wherever the checkout is. They check a file again if it, a file of ours
 that it includes, its compile command, the tool or its configuration has changed.
 """
 
@@ -16,42 +16,19 @@ import shlex
 import shutil
 import subprocess
 import sys
-import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from source import CPP, Finding, includes
+from source import CPP, includes
 
 
 def _version(tool):
     return subprocess.run([tool, "--version"], capture_output=True, text=True).stdout
 
 
-# Each version formats a little differently. The project uses this one.
-FORMAT_VERSION = 14
-
-
-def _clang_format():
-    """Returns the name of the clang-format with that version, or None."""
-    for name in (f"clang-format-{FORMAT_VERSION}", "clang-format"):
-        if shutil.which(name) and re.search(rf"version {FORMAT_VERSION}\.", _version(name)):
-            return name
-    return None
-
-
-def _clang_tidy():
-    """Returns clang-tidy 14, for which the configuration was written, or else any installed version."""
-    names = ["clang-tidy-14", "clang-tidy", *(f"clang-tidy-{version}" for version in range(30, 14, -1))]
-    return next((name for name in names if shutil.which(name)), names[0])
-
-
-def tidy_is_of_configuration():
-    """False for newer versions, which report more than the configuration accounts for."""
-    return shutil.which(CLANG_TIDY) is not None and "version 14." in _version(CLANG_TIDY)
-
-
-CLANG_FORMAT = _clang_format()
-CLANG_TIDY = _clang_tidy()
+def version_14(tool):
+    """Returns the name of version 14 of a clang tool, or None. Each version formats and reports differently."""
+    return next((name for name in (f"{tool}-14", tool) if shutil.which(name) and "version 14." in _version(name)), None)
 
 
 def _lines(text, most=40):
@@ -59,66 +36,14 @@ def _lines(text, most=40):
     return "\n    ".join(lines[:most] + ([f"... {len(lines) - most} more lines"] if len(lines) > most else []))
 
 
-def formatting(tree):
-    """Returns findings of clang-format, or None if that version is not installed."""
-    if CLANG_FORMAT is None:
-        return None
-    paths = tree.paths(endings=CPP)
-    if not paths:
-        return []
-    done = subprocess.run(
-        [CLANG_FORMAT, "--dry-run", "--ferror-limit=1", *paths], cwd=tree.root, capture_output=True, text=True
-    )
-    found = re.findall(r"^([^\n:]+):(\d+):\d+: (?:warning|error): [^\n]*clang-format", done.stderr, re.MULTILINE)
-    findings = [Finding(path, int(line), f"{CLANG_FORMAT} would format this line differently") for path, line in found]
-    if done.returncode != 0 and not findings:
-        findings.append(Finding(CLANG_FORMAT, 0, _lines(done.stderr)))
-    return findings
-
-
-def _linted(tree, command, paths):
-    """Returns the findings of a linter that prints `path:line: text`, or None if it is not installed. It runs in the
-    root of the tree, where it finds its settings."""
-    if shutil.which(command[0]) is None:
-        return None
-    if not paths:
-        return []
-    done = subprocess.run([*command, *paths], cwd=tree.root, capture_output=True, text=True)
-    found = re.findall(r"^([^\n:]+):(\d+):(?:\d+:)? (.*)$", done.stdout, re.MULTILINE)
-    findings = [Finding(path, int(line), what) for path, line, what in found]
-    if done.returncode != 0 and not findings:
-        findings.append(Finding(command[0], 0, _lines(done.stdout + done.stderr)))
-    return findings
-
-
-def flake8(tree):
-    return _linted(tree, ["flake8"], tree.paths(endings=(".py",)))
-
-
-def shellcheck(tree, added):
-    """Checks the shell scripts among the paths `added`."""
-    scripts = [path for path in tree.paths() if path in added
-               and (path.endswith(".sh") or re.match(r"#![^\n]*\b(ba|da)?sh\b", tree[path]))]
-    return _linted(tree, ["shellcheck", "--format=gcc"], scripts)
-
-
-def mypy(tree, added):
-    """Checks the Python sources among the paths `added`, except for tests. Each is a run of its own, because scripts in
-    different folders may have the same name."""
-    command = ["mypy", "--follow-imports=silent"]
-    if _linted(tree, command, []) is None:
-        return None
-    paths = [path for path in tree.paths(endings=(".py",)) if path in added and not path.startswith("tests/")]
-    return [finding for path in paths for finding in _linted(tree, command, [path])]
-
-
 class Database:
     """The compile commands of this tree's sources."""
 
-    def __init__(self, tree, build):
+    def __init__(self, tree, build, jobs=1):
         with open(os.path.join(build, "compile_commands.json"), encoding="utf-8") as file:
             entries = json.load(file)
         self.tree = tree
+        self.jobs = jobs
         self.build = os.path.abspath(build)
         self.commands = {}
         self._by_name = {}
@@ -229,33 +154,29 @@ def _why(result):
     return result.stdout.strip() or result.stderr or f"{result.args[0]} ended with {result.returncode}"
 
 
-def _said(result):
-    return "" if result.returncode == 0 and "warning:" not in result.stdout else _why(result)
-
-
 def _run_all(commands, jobs):
     """Runs `commands`, pairs of words and directory, and yields their results in order."""
     with ThreadPoolExecutor(jobs) as pool:
         yield from pool.map(lambda one: subprocess.run(one[0], cwd=one[1], capture_output=True, text=True), commands)
 
 
-def _compile_each(database, name, work, jobs):
-    """Runs `work`, path -> (command, directory), except for clean files. Returns path -> errors, or None."""
+def _compile_each(database, name, work):
+    """Runs `work`, path -> (command, directory), except for clean files."""
     clean = Clean(database.build, name)
     compilers = "".join(map(_version, sorted({database.flags(path)[0][0] for path in database.commands})))
     keys = {path: database.key(path, command, compilers) for path, (command, _) in work.items()}
     due = clean.due(keys)
-    found = dict.fromkeys(work)
-    for path, result in zip(due, _run_all([work[path] for path in due], jobs)):
-        found[path] = _lines(_said(result)) or None
-        if not found[path]:
+    found = {}
+    for path, result in zip(due, _run_all([work[path] for path in due], database.jobs)):
+        if result.returncode != 0:
+            found[path] = _lines(_why(result))
+        else:
             clean.add(keys[path])
     return found
 
 
 # Sources checked at a time. Most of the time goes into headers, which they share.
 AT_A_TIME = 256
-PLUGIN = pathlib.Path(__file__).with_name("own_code_plugin.cpp")
 
 
 def _blocks(text):
@@ -273,51 +194,29 @@ def _tidy_said(result):
     return "".join(rest).strip()
 
 
-@functools.cache
-def _own_code_plugin():
-    """Builds own_code_plugin.cpp. Returns its folder, which lives as long as this program, or None if it cannot be
-    built. clang-tidy finds the same without it, but takes several times as long."""
-    if not tidy_is_of_configuration():
-        return None
-    llvm = pathlib.Path(shutil.which(CLANG_TIDY)).resolve().parents[1]
-    if not all((llvm / path).exists() for path in ("bin/clang++", "include/clang/AST", "include/llvm/ADT")):
-        print("clang-tidy will be slow, because the headers of clang and LLVM are not installed", file=sys.stderr)
-        return None
-    folder = tempfile.TemporaryDirectory()
-    subprocess.run([llvm / "bin/clang++", "-std=c++17", "-shared", "-fPIC", "-isystem", llvm / "include", PLUGIN,
-                    "-o", f"{folder.name}/plugin.so"], check=True)
-    return folder
-
-
-def tidy(tree, build, jobs, only, added=None):
-    """Returns path -> clang-tidy's findings, or None if it is clean. Checks all sources, or only the files `added`:
-    their sources, and headers that none of these includes."""
-    database = Database(tree, build)
-    chosen = database.commands
-    if added is not None:
-        chosen = [path for path in added if path in database.commands]
-        seen = database.closure(chosen)
-        headers = [path for path in added if path in tree and path.endswith(".h") and path not in seen]
-        chosen += [path for path in headers if database.home(path)]
-    said = dict.fromkeys(sorted(path for path in chosen if only in path))
-    salt = _version(CLANG_TIDY) + tree.files.get(".clang-tidy", "") + PLUGIN.read_text(encoding="utf-8")
-    keys = {path: database.key(path, database.flags(database.home(path))[0], salt) for path in said}
+def tidy(database, files, clang_tidy):
+    """Checks the sources among `files`, and the headers that none of these includes."""
+    tree = database.tree
+    chosen = [path for path in files if path in database.commands]
+    seen = database.closure(chosen)
+    chosen += [path for path in files if path.endswith(".h") and path not in seen and database.home(path)]
+    salt = _version(clang_tidy) + tree[".clang-tidy"]
+    keys = {path: database.key(path, database.flags(database.home(path))[0], salt) for path in sorted(chosen)}
     clean = Clean(database.build, "tidy")
-    due = clean.due(keys)
-    program = [CLANG_TIDY, "--quiet", f"--config-file={os.path.join(tree.root, '.clang-tidy')}"]
-    if due and (plugin := _own_code_plugin()):
-        program.append(f"--load={plugin.name}/plugin.so")
-    groups = _groups(due)
+    program = [clang_tidy, "--quiet", f"--config-file={os.path.join(tree.root, '.clang-tidy')}"]
+    said = {}
+    groups = _groups(clean.due(keys))
     while groups:
         commands = [(program + words, directory) for words, directory in (_gathered(database, g) for g in groups)]
         again = []
-        for paths, result in zip(groups, _run_all(commands, jobs)):
+        for paths, result in zip(groups, _run_all(commands, database.jobs)):
             clash, text = _clashes(tree, paths, _tidy_said(result))
             again += clash
             for path in (path for path in paths if path not in clash):
                 about = [b for b in _blocks(text) if path in b or not any(other in b for other in paths)]
-                said[path] = _lines("".join(about)) or None
-                if not said[path]:
+                if findings := _lines("".join(about)):
+                    said[path] = findings
+                else:
                     clean.add(keys[path])
         # The first of them has usually caused the clashes of the others.
         groups = [part for group in _groups(again) for part in (group[:1], group[1:]) if part]
@@ -365,22 +264,13 @@ def _clashes(tree, paths, text):
     return sorted(clash), "".join(rest)
 
 
-# Sources that must compile by themselves, without the includes of their neighbours in a unity build. Only one
-# compiler builds the folders besides engine/, so this also checks them with a second one.
-READ_ALONE = ("engine/", "viz/desktop/", "tests/bench/", "tests/cluster/")
-
-
-def sources(tree, build, jobs, only, changed=None, most=None):
-    """Returns path -> errors of a source compiled by itself, such as shadowed names, or None. `changed`: check only
-    these paths, and only the first `most` of them."""
-    database = Database(tree, build)
-    paths = [path for path in (database.commands if changed is None else changed)
-             if path in database.commands and path.startswith(READ_ALONE) and only in path]
+def sources(database, paths):
+    """Compiles each source by itself, which finds missing includes and shadowed names."""
     work = {}
-    for path in sorted(paths[:most]):
+    for path in paths:
         command, directory = database.alone(path)
         work[path] = ([*command, "-fsyntax-only", "-Werror=shadow"], directory)
-    return _compile_each(database, "sources", work, jobs)
+    return _compile_each(database, "sources", work)
 
 
 def _module(path):
@@ -388,25 +278,21 @@ def _module(path):
     return "/".join(parts[:{"engine": 3, "tests": 2}.get(parts[0], 1)])
 
 
-def headers(tree, build, jobs, only):
-    """Returns path -> why the header does not compile by itself, or None if it does."""
-    database = Database(tree, build)
+def headers(database, paths):
+    """Compiles each header among `paths` by itself."""
     built = {_module(path) for path in database.commands}
     work = {}
     orphans = {}
-    for path in tree.paths("engine", "viz", "web", "tests", endings=(".h",)):
-        if only not in path:
-            continue
+    for path in (path for path in paths if path.endswith(".h")):
         home = database.home(path)
         if home is None and _module(path) not in built:
             print(f"skip {path}: its module is not in this build", file=sys.stderr)
             continue
         if home is None:
-            orphans[path] = "no compiled source is in its folder or includes it"
+            orphans[path] = f"{path}: no compiled source is in its folder or includes it"
             continue
         command, directory = database.flags(home)
         # Included, because #pragma once causes a warning in a main file.
-        one_line = f'printf \'#include "%s"\\n\' {shlex.quote(os.path.join(tree.root, path))} | '
-        one_line += shlex.join(command + ["-fsyntax-only", "-x", "c++", "-"])
-        work[path] = (["sh", "-c", one_line], directory)
-    return {**_compile_each(database, "headers", work, jobs), **orphans}
+        header = os.path.join(database.tree.root, path)
+        work[path] = ([*command, "-fsyntax-only", "-include", header, "-x", "c++", os.devnull], directory)
+    return {**_compile_each(database, "headers", work), **orphans}
