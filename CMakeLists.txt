@@ -21,7 +21,6 @@ option(RAFTARIUM_UNITY "Compile several of a target's sources at a time" ${_unit
 option(RAFTARIUM_QUICK "WebAssembly: build soon rather than small" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers to build with, as -fsanitize takes them")
 option(RAFTARIUM_FUZZ "Instrument the engine for libFuzzer, and build the fuzzers (needs clang)" OFF)
-set(RAFTARIUM_IMGUI_DIR "" CACHE PATH "A Dear ImGui source tree, 1.92 or newer; found or fetched when empty")
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/engine/cmake ${PROJECT_SOURCE_DIR}/viz/cmake)
 include(RaftariumPlatform)

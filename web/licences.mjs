@@ -5,7 +5,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /**
- * A Debian package is unpacked in build/_deps, or installed.
+ * A Debian package is unpacked in RAFTARIUM_DEPS_DIR, or installed.
  * @param {string} name
  */
 const debian = (name) => [`${name}/usr/share/doc/${name}/copyright`, `/usr/share/doc/${name}/copyright`];
@@ -62,8 +62,9 @@ export function licences(program, build = 'page') {
   const cache = resolve(program, '../CMakeCache.txt');
   const settings = existsSync(cache) ? readFileSync(cache, 'utf8') : '';
   const folder = /^RAFTARIUM_EMSCRIPTEN_DIR:\w+=(.+)$/m.exec(settings)?.[1] ?? 'emscripten';
+  const fetched = /^RAFTARIUM_DEPS_DIR:\w+=(.+)$/m.exec(settings)?.[1] ?? '../_deps';
   /** @param {string} place */
-  const path = (place) => resolve(program, '../../_deps', place.replace(/^EMSCRIPTEN/, () => folder));
+  const path = (place) => resolve(program, fetched, place.replace(/^EMSCRIPTEN/, () => folder));
   return parts.filter(({ only = build }) => only === build).map(({ name, notice = '', places }) => {
     const files = places.map((place) => [place].flat().map(path)).find((all) => all.every((one) => existsSync(one)));
     if (files) return `==== ${name}\n\n${notice}${files.map((file) => readFileSync(file, 'utf8')).join('\n')}\n`;

@@ -3,7 +3,7 @@
 # through a folder of links in the build tree.
 
 include_guard(GLOBAL)
-include(RaftariumPackages)
+include(RaftariumPins)
 
 # _raftarium_headers(package probe link...): `probe` is a header to look for, each `link` what to make
 # visible of the folder that holds it.

@@ -1,7 +1,6 @@
 # raftarium::md4c: reads Markdown, of which lessons are made.
 #
-# The system's. For WebAssembly and Windows it is compiled from sources: RAFTARIUM_MD4C_DIR or, when that is
-# empty, where RaftariumSources.cmake puts them.
+# The system's. For WebAssembly and Windows it is compiled from sources.
 
 include_guard(GLOBAL)
 
@@ -20,17 +19,7 @@ if(NOT RAFTARIUM_FROM_SOURCES)
   return()
 endif()
 
-set(RAFTARIUM_MD4C_DIR "" CACHE PATH "An md4c source tree, for WebAssembly and Windows; fetched when empty")
-set(_md4c ${RAFTARIUM_MD4C_DIR})
-if(NOT _md4c)
-  include(RaftariumSources)
-  set(_md4c ${PROJECT_SOURCE_DIR}/build/_deps/md4c)
-  raftarium_sources(NAME md4c PROBE src/md4c.h DEBIAN 0.4.8 bookworm trixie sid
-    UPSTREAM https://github.com/mity/md4c.git 481fbfbdf72daab2912380d62bb5f2187d438408)  # v0.5.2
-endif()
-if(NOT EXISTS ${_md4c}/src/md4c.h)
-  message(FATAL_ERROR "md4c: ${_md4c} has no sources. Name a source tree with -DRAFTARIUM_MD4C_DIR=FOLDER.")
-endif()
+raftarium_sources(_md4c md4c RAFTARIUM_MD4C_DIR src/md4c.h)
 
 enable_language(C)
 add_library(raftarium_md4c STATIC ${_md4c}/src/md4c.c)

@@ -1,7 +1,6 @@
 # raftarium::zlib: compression for links.
 #
-# The system's. For WebAssembly and Windows it is compiled from sources: RAFTARIUM_ZLIB_DIR or, when that is
-# empty, where RaftariumSources.cmake puts them.
+# The system's. For WebAssembly and Windows it is compiled from sources.
 
 include_guard(GLOBAL)
 
@@ -18,17 +17,7 @@ if(NOT RAFTARIUM_FROM_SOURCES)
   return()
 endif()
 
-set(RAFTARIUM_ZLIB_DIR "" CACHE PATH "A zlib source tree, for WebAssembly and Windows; fetched when empty")
-set(_zlib ${RAFTARIUM_ZLIB_DIR})
-if(NOT _zlib)
-  include(RaftariumSources)
-  set(_zlib ${PROJECT_SOURCE_DIR}/build/_deps/zlib)
-  raftarium_sources(NAME zlib PROBE zlib.h DEBIAN 1:1.2.13 bookworm trixie sid
-    UPSTREAM https://github.com/madler/zlib.git 51b7f2abdade71cd9bb0e7a373ef2610ec6f9daf)  # v1.3.1
-endif()
-if(NOT EXISTS ${_zlib}/zlib.h)
-  message(FATAL_ERROR "zlib: ${_zlib} has no sources. Name a source tree with -DRAFTARIUM_ZLIB_DIR=FOLDER.")
-endif()
+raftarium_sources(_zlib zlib RAFTARIUM_ZLIB_DIR zlib.h)
 
 enable_language(C)
 add_library(raftarium_zlib STATIC

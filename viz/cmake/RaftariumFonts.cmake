@@ -18,7 +18,6 @@ endif()
 mark_as_advanced(RAFTARIUM_FONT_PYTHON)
 
 # FOLDER is where Debian has a font, and PATHS are where other systems may have it.
-include(RaftariumPackages)
 raftarium_find_or_fetch(RAFTARIUM_INTER_DIR PACKAGE fonts-inter FOLDER usr/share/fonts/opentype/inter
   FILES Inter-Regular.otf Inter-Medium.otf Inter-SemiBold.otf
   PATHS /usr/share/fonts/inter /usr/share/fonts/rsms-inter-fonts)

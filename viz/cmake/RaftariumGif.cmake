@@ -1,7 +1,6 @@
 # raftarium::cgif: encodes GIF.
 #
-# The system's. For WebAssembly and Windows it is compiled from sources: RAFTARIUM_CGIF_DIR or, when that is
-# empty, where RaftariumSources.cmake puts them.
+# The system's. For WebAssembly and Windows it is compiled from sources.
 
 include_guard(GLOBAL)
 
@@ -19,17 +18,7 @@ if(NOT RAFTARIUM_FROM_SOURCES)
   return()
 endif()
 
-set(RAFTARIUM_CGIF_DIR "" CACHE PATH "A cgif source tree, for WebAssembly and Windows; fetched when empty")
-set(_cgif ${RAFTARIUM_CGIF_DIR})
-if(NOT _cgif)
-  include(RaftariumSources)
-  set(_cgif ${PROJECT_SOURCE_DIR}/build/_deps/cgif)
-  raftarium_sources(NAME cgif PROBE inc/cgif.h DEBIAN 0.3.0 bookworm trixie sid
-    UPSTREAM https://github.com/dloebl/cgif.git b4fd26662122eefd53ed12e7ff9b89990455bbbe)  # v0.5.3
-endif()
-if(NOT EXISTS ${_cgif}/inc/cgif.h)
-  message(FATAL_ERROR "cgif: ${_cgif} has no sources. Name a source tree with -DRAFTARIUM_CGIF_DIR=FOLDER.")
-endif()
+raftarium_sources(_cgif cgif RAFTARIUM_CGIF_DIR inc/cgif.h)
 
 enable_language(C)
 add_library(raftarium_cgif STATIC ${_cgif}/src/cgif.c ${_cgif}/src/cgif_raw.c)

@@ -1,7 +1,6 @@
 # The target glfw: windows, input and OpenGL contexts.
 #
-# The system's GLFW. For Windows it is compiled from sources: RAFTARIUM_GLFW_DIR or, when that is empty, where
-# RaftariumSources.cmake puts them.
+# The system's GLFW. For Windows it is compiled from sources.
 
 include_guard(GLOBAL)
 
@@ -10,17 +9,7 @@ if(NOT RAFTARIUM_FROM_SOURCES)
   return()
 endif()
 
-set(RAFTARIUM_GLFW_DIR "" CACHE PATH "A GLFW source tree, for Windows; fetched when empty")
-set(_glfw ${RAFTARIUM_GLFW_DIR})
-if(NOT _glfw)
-  include(RaftariumSources)
-  set(_glfw ${PROJECT_SOURCE_DIR}/build/_deps/glfw3)
-  raftarium_sources(NAME glfw3 PROBE include/GLFW/glfw3.h DEBIAN 3.3.8 bookworm trixie sid
-    UPSTREAM https://github.com/glfw/glfw.git 7b6aead9fb88b3623e3b3725ebb42670cbe4c579)  # 3.4
-endif()
-if(NOT EXISTS ${_glfw}/include/GLFW/glfw3.h)
-  message(FATAL_ERROR "GLFW: ${_glfw} has no sources. Name a source tree with -DRAFTARIUM_GLFW_DIR=FOLDER.")
-endif()
+raftarium_sources(_glfw glfw3 RAFTARIUM_GLFW_DIR include/GLFW/glfw3.h)
 
 foreach(_option BUILD_DOCS BUILD_EXAMPLES BUILD_TESTS INSTALL)
   set(GLFW_${_option} OFF CACHE INTERNAL "")

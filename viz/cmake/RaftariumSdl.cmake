@@ -1,7 +1,7 @@
 # SDL3::SDL3, for the system's Open and Save dialogs and for links that open in the browser. GLFW has neither.
 #
 # The system's SDL, from version 3.4 on. Otherwise it is compiled from sources, without the parts that games need, when
-# the window is linked. The sources come from where RaftariumSources.cmake puts them.
+# the window is linked.
 
 include_guard(GLOBAL)
 
@@ -15,14 +15,12 @@ if(NOT RAFTARIUM_FROM_SOURCES)
 endif()
 
 include(ExternalProject)
-include(RaftariumSources)
-set(_sdl ${PROJECT_SOURCE_DIR}/build/_deps/libsdl3)
-raftarium_sources(NAME libsdl3 PROBE include/SDL3/SDL_dialog.h DEBIAN 3.2.10 trixie forky sid
-  UPSTREAM https://github.com/libsdl-org/SDL.git 877399b2b2cf21e67554ed9046410f268ce1d1b2)  # release-3.2.10
+raftarium_fetch(libsdl3 SDL3_DIR)
+set(_sdl ${RAFTARIUM_DEPS_DIR}/libsdl3)
 
-# Debian 13 has SDL 3.2, whose dialogs need a few fixes. This applies one, unless `file` contains `sign`.
+# The dialogs of SDL 3.2 need a few fixes. This applies one, unless `file` contains `sign`.
 function(_sdl_fix file sign old new)
-  file(LOCK ${PROJECT_SOURCE_DIR}/build/_deps DIRECTORY GUARD FUNCTION TIMEOUT 600)
+  file(LOCK ${RAFTARIUM_DEPS_DIR} DIRECTORY GUARD FUNCTION TIMEOUT 600)
   file(READ ${_sdl}/src/${file} text)
   string(FIND "${text}" "${sign}" has_it)
   string(FIND "${text}" "${old}" place)
@@ -83,7 +81,7 @@ ExternalProject_Add(raftarium_sdl
   LIST_SEPARATOR | CMAKE_ARGS ${_sdl_options} -DCMAKE_C_COMPILER_LAUNCHER=${_sdl_launcher}
   BUILD_BYPRODUCTS ${_sdl_library} INSTALL_COMMAND "" EXCLUDE_FROM_ALL ON
   LOG_CONFIGURE ON LOG_BUILD ON LOG_OUTPUT_ON_FAILURE ON)
-ExternalProject_Add_StepDependencies(raftarium_sdl build ${CMAKE_CURRENT_LIST_FILE})
+ExternalProject_Add_StepDependencies(raftarium_sdl build ${CMAKE_CURRENT_LIST_FILE} ${_sdl}/.pin)
 
 add_library(SDL3::SDL3 STATIC IMPORTED)
 set_target_properties(SDL3::SDL3 PROPERTIES
