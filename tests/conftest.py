@@ -1,11 +1,22 @@
 """Options and fixtures of all tests in Python."""
 
+import fcntl
 import os
+import re
+import shutil
+import subprocess
 from pathlib import Path
 
 import pytest
 
 ROOT = Path(__file__).resolve().parent.parent
+# The environments of the fixture `conda`, with their pinned packages of conda-forge.
+CONDA_PINS = {
+    "binaryen": "binaryen=121",
+    "emsdk": "emscripten=4.0.9 cmake=4.4.4 ninja=1.13.2",
+    "go": "go-nocgo=1.26.3",
+    "zig": "zig=0.15.2 cli11=2.7.2 nlohmann_json=3.12.0",
+}
 
 
 def pytest_addoption(parser):
@@ -39,3 +50,30 @@ def programs(build):
 @pytest.fixture(scope="session")
 def cli(programs):
     return programs / "raftarium-cli"
+
+
+@pytest.fixture(scope="session")
+def conda(build):
+    """conda(name) returns the folder of an environment of CONDA_PINS. It installs one that is missing or outdated."""
+    parent = os.environ.get("RAFTARIUM_CONDA_DIR")
+    if not parent:
+        cache = build / "CMakeCache.txt"
+        deps = cache.exists() and re.search(r"^RAFTARIUM_DEPS_DIR:\w+=(.+)$", cache.read_text(), re.M)
+        parent = Path(deps[1] if deps else build / "_deps", "conda")
+
+    def environment(name):
+        folder = Path(parent, name).resolve()
+        stamp = folder / ".pin"
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with open(f"{folder}.lock", "w") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)  # test files run in parallel
+            if not stamp.exists() or stamp.read_text() != CONDA_PINS[name]:
+                if not shutil.which("micromamba"):
+                    pytest.skip(f"there is no micromamba to install {CONDA_PINS[name]}")
+                if (folder / "conda-meta").exists():
+                    shutil.rmtree(folder)
+                subprocess.run(["micromamba", "create", "-y", "-q", "-p", folder, "--override-channels",
+                                "-c", "conda-forge", *CONDA_PINS[name].split()], check=True)
+                stamp.write_text(CONDA_PINS[name])
+        return folder
+    return environment
