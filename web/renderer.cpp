@@ -133,10 +133,7 @@ void Renderer::draw_list(const ImDrawList& list, const ImDrawData& data) const {
   const auto height = static_cast<GLint>(data.DisplaySize.y * scale.y + 0.5F);
   unsigned first = ~0U;
   for (const ImDrawCmd& command : list.CmdBuffer) {
-    if (command.UserCallback != nullptr) {
-      if (command.UserCallback != ImDrawCallback_ResetRenderState) command.UserCallback(&list, &command);
-      continue;
-    }
+    if (command.UserCallback != nullptr) continue;  // the front end adds no callbacks
     const ImVec4& clip = command.ClipRect;
     const auto left = static_cast<GLint>((clip.x - data.DisplayPos.x) * scale.x);
     const auto top = static_cast<GLint>((clip.y - data.DisplayPos.y) * scale.y);

@@ -285,7 +285,19 @@ void fill(ImDrawList* list, const Rect& r, ImU32 color, float corner) {
 }
 
 void outline(ImDrawList* list, const Rect& r, ImU32 color, float corner, float width) {
-  list->AddRect(im(r.min()), im(r.max()), color, corner, 0, width);
+#if IMGUI_VERSION_NUM >= 19280  // 1.92.8 swapped the flags and the width
+  list->AddRect(im(r.min()), im(r.max()), color, corner, width);
+#else
+  list->AddRect(im(r.min()), im(r.max()), color, corner, ImDrawFlags_None, width);
+#endif
+}
+
+void stroke_path(ImDrawList* list, ImU32 color, float width, ImDrawFlags flags) {
+#if IMGUI_VERSION_NUM >= 19280
+  list->PathStroke(color, width, flags);
+#else
+  list->PathStroke(color, flags, width);
+#endif
 }
 
 void dashed_outline(ImDrawList* list, const Rect& r, ImU32 color, float width) {
@@ -363,7 +375,7 @@ void arc(ImDrawList* list, Vec2 center, float r, float share, ImU32 color, float
   if (share <= 0) return;
   const float from = -kPi / 2;
   list->PathArcTo(im(center), r, from, from + 2 * kPi * std::fmin(share, 1.0F), 48);
-  list->PathStroke(color, 0, width);
+  stroke_path(list, color, width);
 }
 
 void cross(ImDrawList* list, Vec2 center, float r, ImU32 color, float width) {
@@ -400,7 +412,9 @@ void polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32
   // Dear ImGui smooths the edges only if the corners are in clockwise order.
   if (p.size() > 2 && !ImTriangleIsClockwise(p[0], p[1], p[2])) std::reverse(p.begin(), p.end());
   list->AddConvexPolyFilled(p.data(), static_cast<int>(p.size()), inside);
-  if (width > 0) list->AddPolyline(p.data(), static_cast<int>(p.size()), edge, ImDrawFlags_Closed, width);
+  if (width <= 0) return;
+  for (const ImVec2 point : p) list->PathLineTo(point);
+  stroke_path(list, edge, width, ImDrawFlags_Closed);
 }
 
 void dashed_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width) {

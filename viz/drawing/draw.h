@@ -70,6 +70,9 @@ void fade_scrolled(const Rect& area, Rgb ground);
 
 void fill(ImDrawList* list, const Rect& r, ImU32 color, float corner = 0);
 void outline(ImDrawList* list, const Rect& r, ImU32 color, float corner = 0, float width = 1);
+// Draws and clears the current path. Use it instead of PathStroke and AddPolyline, whose order of arguments depends on
+// the version of Dear ImGui.
+void stroke_path(ImDrawList* list, ImU32 color, float width, ImDrawFlags flags = ImDrawFlags_None);
 void dashed_outline(ImDrawList* list, const Rect& r, ImU32 color, float width);
 void line(ImDrawList* list, Vec2 a, Vec2 b, ImU32 color, float width = 1);
 void dashed(ImDrawList* list, std::span<const Vec2> points, ImU32 color, float width, float on, float off);

@@ -7,9 +7,10 @@ namespace {
 
 // An open arrowhead with its tip at `tip`. Only Play is a filled triangle, so that no other button looks like it.
 void chevron(ImDrawList* list, Vec2 tip, float s, float direction, ImU32 color) {
-  const std::array<ImVec2, 3> points{im(tip + Vec2{-direction * s, -s}), im(tip),
-                                     im(tip + Vec2{-direction * s, s})};
-  list->AddPolyline(points.data(), 3, color, ImDrawFlags_None, 1.8F);
+  list->PathLineTo(im(tip + Vec2{-direction * s, -s}));
+  list->PathLineTo(im(tip));
+  list->PathLineTo(im(tip + Vec2{-direction * s, s}));
+  stroke_path(list, color, 1.8F);
 }
 
 }  // namespace
@@ -78,7 +79,7 @@ void draw_icon(ImDrawList* list, Icon icon, Vec2 c, float s, ImU32 color) {
       break;
     case Icon::Undo: {  // an arrow that turns back
       list->PathArcTo({c.x, c.y + s * 0.15F}, s * 0.8F, -2.6F, 2.0F, 20);
-      list->PathStroke(color, 0, 1.75F);
+      stroke_path(list, color, 1.75F);
       const Vec2 tip = c + Vec2{-s * 1.05F, s * 0.1F};
       polygon(list, std::array{tip, tip + Vec2{-s * 0.1F, -s}, tip + Vec2{s * 0.85F, -s * 0.35F}}, color, 0,
               0);

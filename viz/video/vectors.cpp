@@ -157,7 +157,11 @@ class SvgWriter {
                              {ui_.medium(1, 0), kSans, "500"},
                              {ui_.semibold(1, 0), kSans, "600"},
                              {ui_.mono(1, 0), kFixed, "400"}}) {
+#if IMGUI_VERSION_NUM >= 19250
+      if (face.pen.font != font_->OwnerFont) continue;
+#else
       if (face.pen.font != font_->ContainerFont) continue;
+#endif
       out_ += " font-size=\"" + svg_number(size_ / face.pen.size) + "\" font-weight=\"" + face.weight +
               "\" font-family=\"" + face.family + "\"";
     }
