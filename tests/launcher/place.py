@@ -4,7 +4,6 @@ import os
 import pathlib
 import shutil
 import subprocess
-import tempfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 SCENARIO = '{"raftarium":1,"title":"T","duration_ms":1000,"cluster":{"members":3}}'
@@ -71,20 +70,3 @@ class Place:
     def files(self):
         """Files in the folder of the caller, and in the repository."""
         return [sorted(path.name for path in folder.iterdir()) for folder in (self.elsewhere, self.repository)]
-
-
-def run_checks(checks, prepare):
-    """Calls each check with what `prepare` makes of a new folder. Prints the totals and returns the exit status."""
-    passed = failed = 0
-    for check in checks:
-        title = check.__name__.replace("_", " ")
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                check(prepare(pathlib.Path(folder).resolve()))
-                passed += 1
-                print(f"ok   {title}", flush=True)
-            except (AssertionError, subprocess.TimeoutExpired) as error:
-                failed += 1
-                print(f"FAIL {title}: {error}", flush=True)
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0

@@ -1,4 +1,4 @@
-"""Checks of the launcher on systems other than Debian 12, for launcher.py. The systems are made of stand-ins."""
+"""The launcher on systems other than Debian 12. The systems are made of stand-ins."""
 
 import re
 import shutil
@@ -48,7 +48,7 @@ def become_ubuntu_22_04(place, needs_update):
                f'shift 2; for name; do echo "Package: $name"; case $name in {versions}esac; done')
 
 
-def the_scripts_use_nothing_that_macos_lacks(place):
+def test_the_scripts_use_nothing_that_macos_lacks():
     def findings(text):
         code = re.sub(r"(?m)(^|\s)#.*$", "", text)
         return [(match[0], why) for pattern, why in NOT_ON_MACOS.items() for match in re.finditer(pattern, code)]
@@ -59,7 +59,7 @@ def the_scripts_use_nothing_that_macos_lacks(place):
         assert not findings(script.read_text()), (script.name, findings(script.read_text()))
 
 
-def a_mac_builds_and_runs_the_page_and_the_programs(place):
+def test_a_mac_builds_and_runs_the_page_and_the_programs(place):
     become_a_mac(place)
     place.tool("node", 'echo "$*" >>$0.log')
     desktop = place.repository / "build/release/bin/raftarium-desktop"
@@ -77,7 +77,7 @@ def a_mac_builds_and_runs_the_page_and_the_programs(place):
     assert place.called("brew") == []
 
 
-def a_bare_mac_is_told_homebrews_packages(place):
+def test_a_bare_mac_is_told_homebrews_packages(place):
     become_a_mac(place)
     place.remove("cmake", "ninja", "em++", "node", "esbuild")
     common = "  brew install cmake ninja nlohmann-json cli11"
@@ -91,10 +91,10 @@ def a_bare_mac_is_told_homebrews_packages(place):
         assert "brew.sh" not in done.stderr and "xcode-select" not in done.stderr, done
     place.remove("brew", "xcode-select", "mkdocs")
     said = place.call("web", "--release", "site").stderr
-    assert all(part in said for part in ("xcode-select --install", "https://brew.sh", "pip install mkdocs")), said
+    assert all(part in said for part in ("xcode-select --install", "https://brew.sh", "bin/pip install mkdocs")), said
 
 
-def commands_that_need_linux_say_so_before_building(place):
+def test_commands_that_need_linux_say_so_before_building(place):
     become_a_mac(place)
     for words, name in ((["check", "--", "node"], "check"), (["cluster"], "cluster"), (["test", "--quick"], "test"),
                         (["desktop", "--attach=data"], "desktop --attach"), (["bench"], "bench"),
@@ -109,9 +109,9 @@ def commands_that_need_linux_say_so_before_building(place):
     assert place.called("cmake") == []
 
 
-def fedora_and_arch_are_told_their_packages(place):
+def test_fedora_and_arch_are_told_their_packages(place):
     become(place, "Linux")
-    for manager, start, names in (("dnf", "dnf install", {"gcc-c++", "json-devel", "glfw-devel"}),
+    for manager, start, names in (("dnf", "dnf install", {"gcc-c++", "json-devel", "glfw-devel", "libcgif-devel"}),
                                   ("pacman", "pacman -S --needed", {"gcc", "nlohmann-json", "glfw"})):
         place.tool(manager, "")
         place.tool("cmake", "")
@@ -127,11 +127,16 @@ def fedora_and_arch_are_told_their_packages(place):
         (place.repository / "build/told-packages").unlink()
 
 
-def old_versions_in_apt_are_named_before_anything_is_installed(place):
+def test_fedora_is_told_the_static_threads_for_windows(place):
+    become(place, "Linux", "dnf")
+    assert "mingw64-winpthreads-static" in place.call("build", "windows").stderr
+
+
+def test_old_versions_in_apt_are_named_before_anything_is_installed(place):
     become_ubuntu_22_04(place, needs_update=False)
     cmake = "CMake 3.25 or newer is needed, but apt would install version 3.22.1.\n  Get it from https://cmake.org"
     for words, parts in ((["desktop"], [cmake, "g++ 12 or newer is needed, but apt would install version 11.2.0."]),
-                         (["film"], [cmake, "CXX=g++-12"]), (["grade", "--gradescope", "x"], [cmake]),
+                         (["film"], [cmake, "CC=gcc-12 CXX=g++-12"]), (["grade", "--gradescope", "x"], [cmake]),
                          (["web"], [cmake, "Emscripten 3.1.6 or newer", "Node.js 18 or newer"])):
         done = place.call(*words)
         assert done.returncode == 2 and all(part in done.stderr for part in parts), done
@@ -144,14 +149,14 @@ def old_versions_in_apt_are_named_before_anything_is_installed(place):
     assert done.returncode == 0 and not {"cmake", "g++"} & set(place.called("apt-get")[1].split()), done
 
 
-def old_versions_are_also_named_if_apt_has_no_lists_yet(place):
+def test_old_versions_are_also_named_if_apt_has_no_lists_yet(place):
     become_ubuntu_22_04(place, needs_update=True)
     done = place.call("desktop")
     assert done.returncode == 2 and "apt would install version 3.22.1" in done.stderr, done
     assert [line.split()[-1] for line in place.called("apt-get")] == ["update"], place.called("apt-get")
 
 
-def old_programs_on_the_path_are_named(place):
+def test_old_programs_on_the_path_are_named(place):
     become(place, "Linux")
     for name, banner, needed, version in (
             ("c++", "c++ (GCC) 9.5.0 20220527", "g++ 12", "9.5.0"),
@@ -165,9 +170,3 @@ def old_programs_on_the_path_are_named(place):
     place.tool("cmake", "", "cmake version 4.0.0-rc1")
     place.tool("c++", "", "a compiler that names no version")
     assert place.call("build").returncode == 0
-
-
-CHECKS = (the_scripts_use_nothing_that_macos_lacks, a_mac_builds_and_runs_the_page_and_the_programs,
-          a_bare_mac_is_told_homebrews_packages, commands_that_need_linux_say_so_before_building,
-          fedora_and_arch_are_told_their_packages, old_versions_in_apt_are_named_before_anything_is_installed,
-          old_versions_are_also_named_if_apt_has_no_lists_yet, old_programs_on_the_path_are_named)

@@ -1,29 +1,20 @@
-#!/usr/bin/env python3
-"""Calls the launcher from another folder, as users do.
+"""Calls a copy of the launcher from another folder, as users do.
 
-    tests/launcher/launcher.py PROGRAM
-
-PROGRAM is raftarium-cli. The test runs a copy of the launcher. cmake and apt are stand-ins, so that nothing is built,
-installed or downloaded. RAFTARIUM_BASH names another bash to run it, such as macOS's 3.2. The last line is "N passed,
-N failed".
+cmake and apt are stand-ins, so that nothing is built, installed or downloaded. RAFTARIUM_BASH names another bash to run
+it, such as macOS's 3.2.
 """
 
 import os
-import pathlib
 import re
 import shutil
 import subprocess
-import sys
 
-sys.dont_write_bytecode = True
-
-import other_systems  # noqa: E402
-from place import ROOT, Place, run_checks  # noqa: E402
+from place import ROOT
 
 HELD = "E: Could not get lock /var/lib/apt/lists/lock. It is held by process 41 (apt-get)"
 
 
-def files_are_written_to_the_callers_folder(place):
+def test_files_are_written_to_the_callers_folder(place):
     for words in (["run", "s.json", "-q", "--data", "one"], ["run", "s.json", "-q", "--data=two"],
                   ["export", "s.json", "-f", "svg", "-o", "three.svg"], ["export", "s.json", "-fsvg", "-ofour.svg"]):
         done = place.call(*words)
@@ -33,7 +24,7 @@ def files_are_written_to_the_callers_folder(place):
     assert repository == ["CMakeLists.txt", "build", "engine", "raftarium"], repository
 
 
-def only_results_go_to_the_standard_output(place):
+def test_only_results_go_to_the_standard_output(place):
     place.tool("cmake", "sleep 2.2")  # long enough for the launcher to say so
     link = place.call("share", "s.json").stdout
     opened = place.call("open", link.strip())
@@ -45,7 +36,7 @@ def only_results_go_to_the_standard_output(place):
         assert said == f"The page is in build/{preset}/page; any static web server will do.\n", said
 
 
-def the_page_is_served_before_its_other_programs_are_built(place):
+def test_the_page_is_served_before_its_other_programs_are_built(place):
     place.tool("cmake", 'echo "$*" >>$0.log')
     place.tool("node", 'echo "$*" >>$0.log; shift 4; "$@"')  # runs the rest of the build, as the server does
     done = place.call("web", "--port", "8123")
@@ -55,22 +46,7 @@ def the_page_is_served_before_its_other_programs_are_built(place):
     assert targets == ["raftarium-first-visit", "raftarium-page"], targets
 
 
-def a_whole_run_ends_with_one_total_and_skips_are_no_passes(place):
-    """The suites are stand-ins, but the code that runs them and adds them up is the real one."""
-    (place.tools / "bash").unlink(missing_ok=True)  # the suites run only on Linux, with its bash
-    (place.repository / "tests").mkdir()
-    (place.repository / "tests/suites.sh").write_text((ROOT / "tests/suites.sh").read_text() + """
-verdict_suites=first full_suites=second
-suite_first() { count a echo "2 passed, 0 failed, 1 skipped"; count b echo "0 passed, 0 failed, 3 skipped"; }
-suite_second() { aside c echo "5 passed, 1 failed"; skip d "no reason"; }
-""")
-    done = place.call("test", "--all")
-    lines = done.stdout.splitlines()
-    assert done.returncode == 1 and lines[-2:] == ["5 skipped", "7 passed, 1 failed"], done
-    assert lines[0].startswith("ok   a: 2 passed, 1 skipped") and lines[1].startswith("skip b: "), lines
-
-
-def publishing_calls_the_scripts_with_the_callers_paths(place):
+def test_publishing_calls_the_scripts_with_the_callers_paths(place):
     place.tool("node", 'echo "$*"')
     site = place.elsewhere / "site"
     for words, called in ((["web", "--release", "site"], f"release.mjs --page build/wasm/page --out {site}"),
@@ -79,7 +55,7 @@ def publishing_calls_the_scripts_with_the_callers_paths(place):
         assert done.returncode == 0 and called in done.stdout and done.stdout.count("\n") == 1, done
 
 
-def the_manual_is_added_before_the_page_is_published(place):
+def test_the_manual_is_added_before_the_page_is_published(place):
     place.tool("node", 'echo "$*" >>$0.log')
     place.tool("cpack", 'echo cpack >>${0%/*}/node.log; mkdir -p build/packages')
     manual = "web/manual.mjs --page build/wasm/page"
@@ -96,7 +72,7 @@ def the_manual_is_added_before_the_page_is_published(place):
         assert done.returncode == 2 and error in done.stderr and not place.called("node"), done
 
 
-def the_zip_for_windows_is_built_and_named(place):
+def test_the_zip_for_windows_is_built_and_named(place):
     version = place.call("--version").stdout.split()[1]
     made = f"build/packages/raftarium-{version}-windows.zip"
     place.tool("cmake", f'echo "$*" >>$0.log; mkdir -p build/packages; touch {made}')
@@ -110,7 +86,7 @@ def the_zip_for_windows_is_built_and_named(place):
     assert place.call("package", "--windows", "--npm").returncode == 2
 
 
-def a_link_to_the_launcher_works(place):
+def test_a_link_to_the_launcher_works(place):
     (place.elsewhere / "my bin").mkdir()
     (place.elsewhere / "my bin/first").symlink_to("../../repository/raftarium")
     (place.tools / "second").symlink_to(place.elsewhere / "my bin/first")
@@ -118,18 +94,20 @@ def a_link_to_the_launcher_works(place):
     assert done.returncode == 0 and done.stdout.startswith("ok "), done
 
 
-def the_version_stands_in_one_place(place):
+def test_the_version_stands_in_one_place(place):
     """A new number in CMakeLists.txt is all that a release needs."""
     version = place.call("--version").stdout.split()[1]
-    found = subprocess.run(["git", "grep", "-lIE", rf"(^|[^0-9.]){re.escape(version)}([^0-9.]|\.[^0-9]|$)", "--",
-                            ":!tests", ":!assets/logs"], cwd=ROOT, capture_output=True, text=True)
-    assert found.stdout.split() == ["CMakeLists.txt"], found
+    sources = [path.name for path in ROOT.iterdir() if path.is_file() and path.name != "compile_commands.json"]
+    found = subprocess.run(["grep", "-rlIE", rf"(^|[^0-9.]){re.escape(version)}([^0-9.]|\.[^0-9]|$)", *sources,
+                            ".ci", ".github", "assets", "engine", "viz", "web", "--exclude-dir=node_modules"],
+                           cwd=ROOT, capture_output=True, text=True)
+    assert [path for path in found.stdout.split() if not path.startswith("assets/logs/")] == ["CMakeLists.txt"], found
     lists = place.repository / "CMakeLists.txt"
     lists.write_text(lists.read_text().replace(f"VERSION {version}", "VERSION 12.34.5"))
     assert place.call("--version").stdout == "raftarium 12.34.5\n"
 
 
-def the_version_is_printed_without_a_build(place):
+def test_the_version_is_printed_without_a_build(place):
     stated = re.search(r"project\(Raftarium VERSION ([\d.]+)", (ROOT / "CMakeLists.txt").read_text())[1]
     for words in (["--version"], ["-V"], ["run", "--version"], ["web", "--version"]):
         said = place.call(*words)
@@ -140,9 +118,10 @@ def the_version_is_printed_without_a_build(place):
     assert program.stdout == f"raftarium {stated}\n", program
 
 
-def every_command_has_help_without_side_effects(place):
+def test_every_command_has_help_without_side_effects(place):
     (place.repository / "tests").mkdir()
-    shutil.copy(ROOT / "tests/suites.sh", place.repository / "tests")
+    for name in ("suites.sh", "suites.cmake"):
+        shutil.copy(ROOT / "tests" / name, place.repository / "tests")
     tools = ("cmake", "apt-get", "dpkg-query", "clang-format-14", "node", "git")
     for tool in tools:
         place.tool(tool, 'echo "$*" >>$0.log')
@@ -158,14 +137,14 @@ def every_command_has_help_without_side_effects(place):
         assert ("--heartbeats" in place.call("export", "--help").stdout) == is_built
         assert sorted(place.repository.parent.rglob("*")) == before, [place.called(tool) for tool in tools]
         shutil.rmtree(place.repository / "build", ignore_errors=True)
-    suites = re.findall(r"^suite_([\w-]+)\(", (ROOT / "tests/suites.sh").read_text(), re.M)
+    suites = re.findall(r"^suite\(([\w-]+)", (ROOT / "tests/suites.cmake").read_text(), re.M)
     assert suites and set(suites) <= set(place.call("test", "--help").stdout.split()), suites
     for words in (["format", "engine"], ["build", "debug", "asan"], ["nothing", "--help"]):
         assert place.call(*words).returncode == 2, words
     assert [place.called(tool) for tool in tools] == [[]] * len(tools)
 
 
-def a_lock_of_another_package_manager_is_waited_for(place):
+def test_a_lock_of_another_package_manager_is_waited_for(place):
     """As after booting: apt's lock is taken once for the lists, and once for the packages."""
     place.tool("apt-get", f"""echo "$*" >>$0.log
 [ $(grep -c "$(echo "$*" | grep -o 'update\\|install')" $0.log) = 1 ] || exit 0
@@ -176,7 +155,7 @@ echo '{HELD}' >&2; exit 100""")
     assert done.stderr.count("process 41 (apt-get)") == 2, done.stderr
 
 
-def available_packages_replace_missing_ones(place):
+def test_available_packages_replace_missing_ones(place):
     """As on a newer Debian, whose compilers have other names: installs the first known one, or none."""
     place.tool("apt-cache", 'shift 2; printf "Package: %s\\n" "$@" | grep -v -e fonts-inter -e "-14$"')
     place.tool("apt-get", 'echo "$*" >>$0.log')
@@ -187,7 +166,7 @@ def available_packages_replace_missing_ones(place):
     assert done.stdout == "", done
 
 
-def an_optional_package_that_does_not_exist_is_skipped(place):
+def test_an_optional_package_that_does_not_exist_is_skipped(place):
     """Its absence does not fail the command if nothing else is missing."""
     place.tool("apt-cache", "exit 100")  # knows no package
     place.tool("apt-get", 'echo "$*" >>$0.log')
@@ -197,7 +176,7 @@ def an_optional_package_that_does_not_exist_is_skipped(place):
     assert place.called("apt-get") == [], place.called("apt-get")
 
 
-def newly_installed_tools_are_found(place):
+def test_newly_installed_tools_are_found(place):
     """After an installation a build must look for tools again, or it would never use the new ones."""
     place.tool("cmake", 'echo "$*" >>$0.log')
     looks = ["--preset release", "--build build/release --target raftarium-cli"]
@@ -213,7 +192,7 @@ def newly_installed_tools_are_found(place):
     assert place.called("cmake") == looks, place.called("cmake")
 
 
-def other_failures_of_apt_are_reported_at_once(place):
+def test_other_failures_of_apt_are_reported_at_once(place):
     place.tool("apt-get", 'echo "$*" >>$0.log; echo "E: Unable to fetch some archives" >&2; exit 100')
     done = place.call("run", "s.json", "-q")
     assert done.returncode == 100 and done.stdout == "", done
@@ -221,7 +200,7 @@ def other_failures_of_apt_are_reported_at_once(place):
     assert "Unable to fetch" in done.stderr, done.stderr
 
 
-def the_installed_program_has_the_same_commands(place):
+def test_the_installed_program_has_the_same_commands(place):
     """All that need no compiler. Its programs are stand-ins that print their arguments."""
     made = place.program.parents[1] / "package"
     script = (made / "raftarium").read_text()
@@ -250,25 +229,3 @@ def the_installed_program_has_the_same_commands(place):
     assert listed in installed.stdout, installed
     web = subprocess.run(["sh", folder / "raftarium", "web", "--help"], capture_output=True, text=True)
     assert web.returncode == 0 and "raftarium web [--port N]" in web.stdout, web
-
-
-CHECKS = (files_are_written_to_the_callers_folder, only_results_go_to_the_standard_output,
-          the_version_is_printed_without_a_build, the_version_stands_in_one_place,
-          a_lock_of_another_package_manager_is_waited_for, available_packages_replace_missing_ones,
-          every_command_has_help_without_side_effects, publishing_calls_the_scripts_with_the_callers_paths,
-          the_manual_is_added_before_the_page_is_published, the_zip_for_windows_is_built_and_named,
-          a_link_to_the_launcher_works, an_optional_package_that_does_not_exist_is_skipped,
-          newly_installed_tools_are_found, the_page_is_served_before_its_other_programs_are_built,
-          a_whole_run_ends_with_one_total_and_skips_are_no_passes, other_failures_of_apt_are_reported_at_once,
-          the_installed_program_has_the_same_commands)
-
-
-def main():
-    if len(sys.argv) != 2:
-        sys.exit("usage: launcher.py PROGRAM")
-    program = pathlib.Path(sys.argv[1]).resolve()
-    return run_checks(CHECKS + other_systems.CHECKS, lambda folder: Place(folder, program))
-
-
-if __name__ == "__main__":
-    sys.exit(main())
