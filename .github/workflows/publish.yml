@@ -1,7 +1,7 @@
 # Tests the project, builds its packages, and publishes the page with the manual on GitHub Pages.
 # Under Settings, Pages, choose the source "GitHub Actions". The packages are an artifact of each run.
 #
-# This workflow has not yet been run on GitHub. tests/web/workflow_test.mjs checks it with actionlint.
+# These workflows have not yet been run on GitHub. tests/web/workflow_test.mjs checks them with actionlint.
 name: Publish
 on:
   push:
@@ -20,23 +20,12 @@ env:
 
 jobs:
   test:
-    runs-on: ubuntu-latest
-    # Debian 12 with git; the launcher installs the rest. --init reaps the processes that tests kill.
-    container: { image: 'buildpack-deps:bookworm-scm', options: --init }
-    steps:
-      - uses: actions/checkout@v7
-        with: { fetch-depth: 0, persist-credentials: false }  # the linters compare with earlier releases
-      - run: ./raftarium test
+    uses: ./.github/workflows/test.yml
 
   # Publishing does not wait for these suites. They take longer, and some depend on the machine's timing.
   full-test:
-    runs-on: ubuntu-latest
-    container: { image: 'buildpack-deps:bookworm-scm', options: --init }
-    steps:
-      - uses: actions/checkout@v7
-        with: { fetch-depth: 0, persist-credentials: false }
-      - run: ./raftarium test --full
-        env: { HOME: /root }  # Firefox does not start as root in another user's home
+    uses: ./.github/workflows/test.yml
+    with: { arguments: --full }
 
   packages:
     runs-on: ubuntu-latest

@@ -33,6 +33,9 @@ set(RAFTARIUM_PIN_fonts-jetbrains-mono f/fonts-jetbrains-mono/fonts-jetbrains-mo
 set(RAFTARIUM_PIN_libpcg-cpp-dev p/pcg-cpp/libpcg-cpp-dev_0.98.1-2_all.deb
   62d7d8fc0defa91beb48dfbd469e6e4b120816f0beb82e69a6c2dbac3153b410 e8e3cd13d1e8ba687be36ab58163cde52c083e33)
 
+# The commit of etcd-io/raft (v3.7.0) whose transcripts .github/workflows/test.yml plays.
+set(RAFTARIUM_ETCD_RAFT b867cf13f6bc0dae21204302df97bc2355c3af55)
+
 set(RAFTARIUM_DEPS_DIR ${CMAKE_BINARY_DIR}/_deps CACHE PATH "The folder for downloads; build trees may share one")
 set(RAFTARIUM_DEBIAN_SNAPSHOTS https://snapshot.debian.org/file
   CACHE STRING "The archive that keeps Debian's files by their SHA-1 after the mirrors have dropped them")

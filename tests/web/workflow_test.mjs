@@ -8,8 +8,9 @@ import { fileURLToPath } from 'node:url';
 import { suite } from './suite.mjs';
 
 const root = fileURLToPath(new URL('../../', import.meta.url));
-const workflow = readFileSync(join(root, '.github/workflows/publish.yml'), 'utf8');
-const gitlab = readFileSync(join(root, 'assets/hosting/gitlab_pages.yml'), 'utf8');
+const read = (path) => readFileSync(join(root, path), 'utf8');
+const [workflow, tests, long] = ['publish', 'test', 'long'].map((name) => read(`.github/workflows/${name}.yml`));
+const gitlab = read('assets/hosting/gitlab_pages.yml');
 const run = (program, words, input) => spawnSync(program, words, { cwd: root, encoding: 'utf8', input });
 const works = (program) => run(program, ['--version']).status === 0;
 
@@ -32,13 +33,16 @@ function actionlint(text) {
 const commandsIn = (text, pattern) => [...text.matchAll(pattern)].map((match) => match[1]);
 
 test('passes actionlint', async () => {
-  const { status, stdout, stderr } = actionlint(workflow);
-  assert.equal(status, 0, stdout + stderr);
+  for (const { status, stdout, stderr } of [workflow, tests, long].map(actionlint)) {
+    assert.equal(status, 0, stdout + stderr);
+  }
   assert.match(actionlint(workflow.replace('needs: [test,', 'needs: [tset,')).stdout, /"tset"/);
 });
 
 test('calls only commands that the launcher has', async () => {
-  const commands = commandsIn(workflow, /\brun: (.*)/g);
+  assert.ok(tests.includes('run: ./raftarium test ${{ inputs.arguments }}\n'));
+  const inlined = workflow.replace(/uses: \S+\/test\.yml(?:\s+with: { arguments:(.*) })?/g, 'run: ./raftarium test$1');
+  const commands = commandsIn(inlined, /\brun: (.*)/g);
   assert.deepEqual(commands.map((line) => line.replace('./raftarium ', '')), ['test', 'test --full', 'package',
     'package --windows', 'package --npm', 'web --release site --previous "$PAGE_URL"']);
   const ofGitlab = commandsIn(gitlab, /^ {4}- (?!if:)(.*)/gm);
@@ -51,4 +55,14 @@ test('calls only commands that the launcher has', async () => {
       assert.match(stdout, new RegExp(`${option}\\b`), line);
     }
   }
+});
+
+test('the scheduled run has every suite of --long', async () => {
+  const group = (name) => read('tests/suites.cmake').match(`set\\(${name}_suites ([^)]*)`)[1];
+  assert.ok(long.includes(`suites: [--quick ${group('default')}, --full, ${group('long')}]`));
+});
+
+test("etcd's transcripts come from the pinned commit", async () => {
+  const [command] = commandsIn(tests, /run: (sed .*) >>/g);
+  assert.match(run('sh', ['-c', command]).stdout, /^ref=[0-9a-f]{40}\n$/);
 });
