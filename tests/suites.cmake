@@ -82,10 +82,10 @@ suite(web   BROWSER web                IN page TARGETS cli)
 
 # Every other build must play as this one does. Other projects build the library with -O3.
 set(digests PYTEST determinism/digests_test.py TARGETS cli)
-suite(asan  ${digests} AFTER asan  ENV RAFTARIUM_OTHER_CLI=${trees}/asan/bin/raftarium-cli)
-suite(wasm  ${digests} AFTER wasm  ENV "RAFTARIUM_OTHER_CLI=node ${trees}/wasm/bin/raftarium-cli.js")
-suite(o3    ${digests} AFTER o3    ENV RAFTARIUM_OTHER_CLI=${trees}/o3/bin/raftarium-cli)
-suite(debug ${digests} AFTER debug ENV RAFTARIUM_OTHER_CLI=${trees}/debug/bin/raftarium-cli ARGS -k scenario)
+suite(asan  ${digests} AFTER asan  ENV RAFTARIUM_OTHER_CLI='${trees}/asan/bin/raftarium-cli')
+suite(wasm  ${digests} AFTER wasm  ENV "RAFTARIUM_OTHER_CLI=node '${trees}/wasm/bin/raftarium-cli.js'")
+suite(o3    ${digests} AFTER o3    ENV RAFTARIUM_OTHER_CLI='${trees}/o3/bin/raftarium-cli')
+suite(debug ${digests} AFTER debug ENV RAFTARIUM_OTHER_CLI='${trees}/debug/bin/raftarium-cli' ARGS -k scenario)
 
 # Unit tests are slow in these builds, so they never take the longest sizes. Equal digests cover the engine in
 # WebAssembly, but not the log reader.
@@ -103,4 +103,4 @@ set(races ${not_long} TSAN_OPTIONS=halt_on_error=1)
 suite(tsan DOCTEST hunt                   IN tsan ${races})
 suite(tsan PYTEST cluster/cluster_test.py IN tsan ${races} RAFTARIUM_CLUSTER_SECONDS=30)
 suite(tsan PYTEST desktop/desktop.py      IN tsan ${races} LP_NUM_THREADS=0 ALONE)
-suite(tsan ${digests} AFTER tsan ${races} RAFTARIUM_OTHER_CLI=${trees}/tsan/bin/raftarium-cli ARGS -k experiment)
+suite(tsan ${digests} AFTER tsan ${races} RAFTARIUM_OTHER_CLI='${trees}/tsan/bin/raftarium-cli' ARGS -k experiment)

@@ -75,8 +75,9 @@ function(_raftarium_add_build name)
   # The launcher takes the same lock.
   file(MAKE_DIRECTORY ${trees}/logs)
   _raftarium_add_test(build/${name} build ${_${name}_NEEDS} --background flock ${trees}/logs/${preset}.lock
-    sh -c [["$0" --preset "$1" -B "$2" && shift && "$0" --build "$@"]]
-    ${CMAKE_COMMAND} ${preset} ${trees}/${preset} --target ${_${name}_TARGETS})
+    sh -c [["$0" --preset "$1" "$2" -B "$3" && shift 2 && "$0" --build "$@"]]
+    ${CMAKE_COMMAND} ${preset} -DRAFTARIUM_DEPS_DIR:PATH=${RAFTARIUM_DEPS_DIR} ${trees}/${preset}
+    --target ${_${name}_TARGETS})
   set_tests_properties(build/${name} PROPERTIES FIXTURES_SETUP ${name})
 endfunction()
 
