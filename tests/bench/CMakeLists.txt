@@ -1,5 +1,5 @@
 # bench is the common part of all benchmark programs. bench_heap replaces operator new, to count allocations.
-raftarium_module(NAME bench SOURCES bench.cpp HEADERS bench.h)
+raftarium_module(NAME bench SOURCES bench.cpp HEADERS bench.h recorded.h)
 raftarium_module(NAME bench_heap SOURCES heap.cpp HEADERS heap.h)
 
 raftarium_executable(NAME raftarium-bench-core SOURCES core.cpp trio.cpp ideal.cpp DEPENDS bench bench_heap raft)

@@ -7,6 +7,8 @@
 #include <iostream>
 #include <utility>
 
+#include "bench/recorded.h"
+
 #ifdef __EMSCRIPTEN__
 #include <emscripten.h>
 #endif
@@ -75,9 +77,16 @@ bool Figure::ok() const {
   return goal.direction == Direction::HigherIsBetter ? value >= *goal.limit : value <= *goal.limit;
 }
 
+double Figure::floor() const {
+  const auto recorded = kRecorded.find(metric);
+  const double usual = recorded != kRecorded.end() ? recorded->second : *goal.limit;
+  const double margin = goal.is_noisy ? kNoise : 1;
+  return goal.direction == Direction::HigherIsBetter ? usual / margin : usual * margin;
+}
+
 bool Figure::has_regressed() const {
   if (!goal.limit) return false;
-  return goal.direction == Direction::HigherIsBetter ? value < goal.floor : value > goal.floor;
+  return goal.direction == Direction::HigherIsBetter ? value < floor() : value > floor();
 }
 
 std::optional<Options> parse_options(int argc, char** argv) {
@@ -241,7 +250,7 @@ void Report::print_json() const {
               << ",\"unit\":" << quoted(figure.unit)
               << ",\"goal\":" << (figure.goal.limit ? exact(*figure.goal.limit) : "null")
               << ",\"ok\":" << (figure.ok() ? "true" : "false")
-              << ",\"floor\":" << (figure.goal.limit ? exact(figure.goal.floor) : "null")
+              << ",\"floor\":" << (figure.goal.limit ? exact(figure.floor()) : "null")
               << ",\"regressed\":" << (figure.has_regressed() ? "true" : "false") << more << "}\n";
   };
   for (const Result& result : results_) {
@@ -261,10 +270,10 @@ void Report::print_table() const {
     const bool higher = judged.goal.direction == Direction::HigherIsBetter;
     const bool held = judged.goal.limit.has_value();
     cells.push_back(held ? (higher ? ">= " : "<= ") + number(*judged.goal.limit) : "");
-    cells.push_back(held ? number(judged.goal.floor) : "");
+    cells.push_back(held ? number(judged.floor()) : "");
     cells.emplace_back(!held                    ? ""
-                       : judged.ok()            ? "ok"
                        : judged.has_regressed() ? "REGRESSION"
+                       : judged.ok()            ? "ok"
                                                 : "goal missed");
     rows.push_back(std::move(cells));
   };

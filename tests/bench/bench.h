@@ -17,8 +17,8 @@
 // screens show 60 a second everywhere.
 //
 // Times are processor time of this process (user and system), which other programs do not disturb much. A goal may be
-// ambitious, so each has a floor, beyond which the figure is a regression. Exit status: 1 if a figure is beyond its
-// floor, 2 if the program could not start, otherwise 0.
+// ambitious, so missing it is not a regression: recorded.h has that rule. Exit status: 1 if a figure has regressed, 2
+// if the program could not start, otherwise 0.
 
 #include <cstdint>
 #include <functional>
@@ -48,15 +48,11 @@ enum class Direction : std::uint8_t { HigherIsBetter, LowerIsBetter };
 struct Goal {
   Direction direction = Direction::HigherIsBetter;
   std::optional<double> limit;
-  double floor = 0;  // the worst value that is not a regression
-
-  // For a goal that is not met yet, and for a count, which does not vary.
-  Goal with_floor(double worst) const { return {direction, limit, worst}; }
+  bool is_noisy = true;  // false for a count, which is the same in every run
 };
-// Other work on the machine moves a ratio by up to a third.
-inline constexpr double kNoise = 1.5;
-inline Goal at_least(double limit) { return {Direction::HigherIsBetter, limit, limit / kNoise}; }
-inline Goal at_most(double limit) { return {Direction::LowerIsBetter, limit, limit * kNoise}; }
+inline Goal at_least(double limit) { return {Direction::HigherIsBetter, limit}; }
+inline Goal at_most(double limit) { return {Direction::LowerIsBetter, limit}; }
+inline Goal count_at_most(double limit) { return {Direction::LowerIsBetter, limit, false}; }
 inline Goal higher() { return {Direction::HigherIsBetter, {}}; }
 inline Goal lower() { return {Direction::LowerIsBetter, {}}; }
 
@@ -68,6 +64,7 @@ struct Figure {
 
   bool ok() const;  // whether it meets its goal
   bool has_regressed() const;
+  double floor() const;  // the worst value that is not a regression. REQUIRES: goal.limit
 };
 
 // One repeat: returns a value in the figure's unit.

@@ -209,7 +209,7 @@ const std::vector<Load>& loads() {
        1,
        false,
        Carriage::Bytes,
-       {{"etcd 3.4", at_least(20)}, {"canonical raft", at_least(2).with_floor(1.1)}, kWebAssembly}},
+       {{"etcd 3.4", at_least(20)}, {"canonical raft", at_least(2)}, kWebAssembly}},
       {"propose 16 B, one by one, commits told with the next",
        16,
        1,
@@ -248,9 +248,7 @@ int run(const Options& options) {
         [&] { return thousand_proposals_per_second(load, options.seconds); }, rivals);
   }
   report.compare({"node tick", "ns", lower()}, [&] { return tick_ns(options.seconds); },
-                 {{"etcd 3.4", at_least(20).with_floor(9)},
-                  {"canonical raft", at_least(3).with_floor(1.2)},
-                  kWebAssembly});
+                 {{"etcd 3.4", at_least(20)}, {"canonical raft", at_least(3)}, kWebAssembly});
   if (report.wants("log memory, 16 B payload")) {
     report.add({"log memory, 16 B payload", "B/entry", at_most(32), log_bytes_per_entry()});
   }

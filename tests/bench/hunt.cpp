@@ -43,7 +43,7 @@ void measure_random_runs(Report& report, const std::string& metric, const char* 
     }
     return static_cast<double>(runs) * 60 / (cpu_seconds() - began);
   };
-  report.compare({metric, "a minute", at_least(goal).with_floor(0.4 * goal)}, command,
+  report.compare({metric, "a minute", at_least(goal)}, command,
                  {{"their bare worlds", at_least(1 / 1.3), bare}});
 }
 

@@ -212,7 +212,7 @@ int main(int argc, char** argv) {
   }
   const std::string unknown = "the same for 1 GB of unknown lines, half of them warnings and errors";
   if (report.wants(unknown))
-    report.add({unknown, "s", at_most(20).with_floor(70), read_a_gigabyte<UnknownWriter>().seconds});
+    report.add({unknown, "s", at_most(20), read_a_gigabyte<UnknownWriter>().seconds});
   const std::string growth = "cost of 30,000 crashed leaders against 3,000";
   if (report.wants(growth)) {
     const std::vector<std::string> few = crash_loop(3000);

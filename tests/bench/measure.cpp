@@ -71,7 +71,7 @@ void measure_runs(Report& report, const Options& options, const Workload& worklo
   // The ratios say how many times as fast a run is, so the goal is the inverse of its cost.
   report.compare(
       {workload.name, "us a run", lower()}, [&] { return 1e6 / runs_per_second(plan, options.seconds); },
-      {{"its events in an idle world", at_least(1 / 1.3).with_floor(0.18), at_the_speed_of(elected())},
+      {{"its events in an idle world", at_least(1 / 1.3), at_the_speed_of(elected())},
        {"its events in a world under load", at_least(1 / 1.3), at_the_speed_of(under_load(elected()))},
        kWebAssembly});
 }

@@ -238,8 +238,8 @@ void measure_change(const char* name, bench::Report& report) {
     lab::play(scenario, [](const lab::StoryLine&) {});
     return 1000 * (bench::cpu_seconds() - start);
   };
-  report.compare({metric, "ms", bench::at_most(100).with_floor(300)}, on_screen,
-                 {{"playing without a screen", bench::at_least(1 / 1.5).with_floor(0.33), without_screen}});
+  report.compare({metric, "ms", bench::at_most(100)}, on_screen,
+                 {{"playing without a screen", bench::at_least(1 / 1.5), without_screen}});
 }
 
 void measure_comparison(bench::Report& report) {

@@ -280,8 +280,8 @@ void add_synced(bench::Report& report) {
     report.compare({metric + ", time", "us", bench::lower()}, save,
                    {{"a raw write + fdatasync", bench::at_least(one.goal), [&] { return last.raw_us; }},
                     {"etcd 3.4", bench::higher()}});
-    report.add({metric + ", writes", "", bench::at_most(1).with_floor(1), last.writes});
-    report.add({metric + ", syncs", "", bench::at_most(1).with_floor(1), last.syncs});
+    report.add({metric + ", writes", "", bench::count_at_most(1), last.writes});
+    report.add({metric + ", syncs", "", bench::count_at_most(1), last.syncs});
   }
 }
 
@@ -326,7 +326,7 @@ void add_read(bench::Report& report, int repeats) {
     ::mallopt(M_MMAP_THRESHOLD, 32 << 20);
     ::mallopt(M_TRIM_THRESHOLD, std::numeric_limits<int>::max());
     report.compare({metric, "MB/s", bench::higher()}, rate,
-                   {{"reading and a checksum", bench::at_least(0.5).with_floor(0.25), raw},
+                   {{"reading and a checksum", bench::at_least(0.5), raw},
                     {"etcd 3.4", bench::at_least(one.etcd_goal)}});
     ::mallopt(M_TRIM_THRESHOLD, 0);
     ::malloc_trim(0);
@@ -366,8 +366,7 @@ void add_recovery(bench::Report& report) {
     return recovery.seconds;
   };
   report.compare({metric + ", processor time", "s", bench::lower()}, seconds,
-                 {{"reading and a checksum", bench::at_least(0.5).with_floor(0.25),
-                   [&] { return read_alone(*disk); }}});
+                 {{"reading and a checksum", bench::at_least(0.5), [&] { return read_alone(*disk); }}});
   const double live = static_cast<double>((last - covered) * kPayloadBytes);
   report.add({metric + ", memory for each byte of the live log", "B", bench::at_most(1.5),
               recovery.peak_bytes / live});
