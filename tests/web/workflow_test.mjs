@@ -24,7 +24,8 @@ const test = suite('workflow', { skip });
 function actionlint(text) {
   if (!findActionlint()) {
     const { status, stderr } = run('micromamba',
-      ['create', '-y', '-q', '-p', prefix, '--override-channels', '-c', 'conda-forge', '--no-deps', 'actionlint']);
+      ['create', '-y', '-q', '-p', prefix, '--override-channels', '-c', 'conda-forge', '--no-deps',
+        'actionlint=1.7.12']);
     assert.equal(status, 0, `actionlint could not be installed: ${stderr}`);
   }
   return run(findActionlint(), ['-'], text);
