@@ -53,13 +53,17 @@ def cli(programs):
 
 
 @pytest.fixture(scope="session")
-def conda(build):
+def deps(build):
+    """The folder of the build's downloads."""
+    cache = build / "CMakeCache.txt"
+    found = cache.exists() and re.search(r"^RAFTARIUM_DEPS_DIR:\w+=(.+)$", cache.read_text(), re.M)
+    return Path(found[1]) if found else build / "_deps"
+
+
+@pytest.fixture(scope="session")
+def conda(deps):
     """conda(name) returns the folder of an environment of CONDA_PINS. It installs one that is missing or outdated."""
-    parent = os.environ.get("RAFTARIUM_CONDA_DIR")
-    if not parent:
-        cache = build / "CMakeCache.txt"
-        deps = cache.exists() and re.search(r"^RAFTARIUM_DEPS_DIR:\w+=(.+)$", cache.read_text(), re.M)
-        parent = Path(deps[1] if deps else build / "_deps", "conda")
+    parent = os.environ.get("RAFTARIUM_CONDA_DIR") or deps / "conda"
 
     def environment(name):
         folder = Path(parent, name).resolve()

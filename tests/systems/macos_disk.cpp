@@ -1,4 +1,4 @@
-// Runs storage/file_system_macos.cpp on Linux, against a model of macOS's fcntl() and fsync(). systems.py compiles it.
+// Runs storage/file_system_macos.cpp on Linux, against a model of macOS's fcntl() and fsync(), for systems_test.py.
 //
 //   macos_disk sync ERROR ERROR    the errors of F_FULLFSYNC and of fsync(), by macOS's numbers; 0 is a success
 //   macos_disk reserve ERROR SIZE  the error of F_PREALLOCATE, and the size to which a file of 10 bytes shall grow

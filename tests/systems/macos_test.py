@@ -1,12 +1,8 @@
-#!/usr/bin/env python3
 """Compiles both programs for macOS, on Linux. Nothing runs.
 
-    tests/systems/macos.py ENVIRONMENT BUILD
-
-ENVIRONMENT is a conda environment with zig, which has macOS's C headers and a recent libc++, and with recent versions
-of CLI11 and nlohmann/json, as Homebrew has them. zig lacks Apple's frameworks. So the window is compiled against Mesa's
-OpenGL headers, and its link must miss only the functions of libraries that need a framework. The last line is
-"N passed, N failed".
+The conda environment has zig, which has macOS's C headers and a recent libc++, and recent versions of CLI11 and
+nlohmann/json, as Homebrew has them. zig lacks Apple's frameworks. So the window is compiled against Mesa's OpenGL
+headers, and its link must miss only the functions of libraries that need a framework.
 """
 
 import pathlib
@@ -14,7 +10,10 @@ import re
 import shlex
 import struct
 import subprocess
-import sys
+
+import pytest
+
+pytestmark = pytest.mark.long
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 OLDEST_MACOS = "13.3"
@@ -55,62 +54,49 @@ class Build:
         return run("ninja", "-C", self.folder, *words)
 
 
-def the_project_configures(build):
+@pytest.fixture(scope="module")
+def macos(conda, build, deps):
+    """The configured build tree."""
+    macos = Build(conda("zig"), build / "macos")
     target = f"-target aarch64-macos.{OLDEST_MACOS} -fno-sanitize=undefined"
-    build.write("include/OpenGL/gl.h", "#include <GL/gl.h>\n")
-    build.write("include/OpenGL/gl3.h", "#define GL_GLEXT_PROTOTYPES\n#include <GL/glcorearb.h>\n")
+    macos.write("include/OpenGL/gl.h", "#include <GL/gl.h>\n")
+    macos.write("include/OpenGL/gl3.h", "#define GL_GLEXT_PROTOTYPES\n#include <GL/glcorearb.h>\n")
     for name in ("GL", "KHR"):
-        if not (build.tools / "include" / name).exists():
-            (build.tools / "include" / name).symlink_to(f"/usr/include/{name}")
+        if not (macos.tools / "include" / name).exists():
+            (macos.tools / "include" / name).symlink_to(f"/usr/include/{name}")
     settings = {
-        "CMAKE_SYSTEM_NAME": "Darwin", "CMAKE_SYSTEM_PROCESSOR": "arm64",
-        "CMAKE_C_COMPILER": build.tool("cc", target), "CMAKE_CXX_COMPILER": build.tool("c++", target),
-        "CMAKE_AR": build.tool("ar"), "CMAKE_RANLIB": build.tool("ranlib"), "CMAKE_INSTALL_NAME_TOOL": "/bin/true",
+        "CMAKE_SYSTEM_NAME": "Darwin", "CMAKE_SYSTEM_PROCESSOR": "arm64", "RAFTARIUM_DEPS_DIR": deps,
+        "CMAKE_C_COMPILER": macos.tool("cc", target), "CMAKE_CXX_COMPILER": macos.tool("c++", target),
+        "CMAKE_AR": macos.tool("ar"), "CMAKE_RANLIB": macos.tool("ranlib"), "CMAKE_INSTALL_NAME_TOOL": "/bin/true",
         "CMAKE_BUILD_TYPE": "Check", "CMAKE_C_FLAGS_CHECK": "-O0 -g0", "CMAKE_CXX_FLAGS_CHECK": "-O0 -g0",
         "CMAKE_CXX_FLAGS": AVAILABILITY, "CMAKE_CXX_COMPILER_LAUNCHER": "env",  # zig has its own cache
         # Old sources of zlib and libpng take TARGET_OS_MAC for the classic Mac OS. A Mac does not compile them.
         "CMAKE_C_FLAGS": "-fno-define-target-os-macros -DPNG_ARM_NEON_OPT=0",
-        "OPENGL_INCLUDE_DIR": build.tools / "include", "OPENGL_gl_LIBRARY": build.write("libGL.a", "!<arch>\n"),
-        "RAFTARIUM_libcli11_dev_INCLUDE": build.environment / "include",
-        "RAFTARIUM_nlohmann_json3_dev_INCLUDE": build.environment / "include",
+        "OPENGL_INCLUDE_DIR": macos.tools / "include", "OPENGL_gl_LIBRARY": macos.write("libGL.a", "!<arch>\n"),
+        "RAFTARIUM_libcli11_dev_INCLUDE": macos.environment / "include",
+        "RAFTARIUM_nlohmann_json3_dev_INCLUDE": macos.environment / "include",
     }
-    run("cmake", "--preset", "release", "-B", build.folder, *(f"-D{key}={value}" for key, value in settings.items()),
+    run("cmake", "--preset", "release", "-B", macos.folder, *(f"-D{key}={value}" for key, value in settings.items()),
         cwd=ROOT)
+    return macos
 
 
-def the_command_line_links_with_a_real_disk(build):
-    build.ninja("-k", "0", "raftarium-cli")
-    program = (build.folder / "bin/raftarium-cli").read_bytes()
+def test_the_command_line_links_with_a_real_disk(macos):
+    macos.ninja("-k", "0", "raftarium-cli")
+    program = (macos.folder / "bin/raftarium-cli").read_bytes()
     magic, processor, _, kind = struct.unpack_from("<4I", program)
     assert (magic, processor, kind) == (MACH_O_64, ARM64, EXECUTABLE), program[:16]
     assert b"11file_system9sync_data" in program and b"\0_fdatasync\0" not in program, "not macOS's calls"
 
 
-def the_window_misses_only_the_frameworks(build):
-    inputs = build.ninja("-t", "query", "bin/raftarium-desktop").split("  outputs:")[0]
+def test_the_window_misses_only_the_frameworks(macos):
+    inputs = macos.ninja("-t", "query", "bin/raftarium-desktop").split("  outputs:")[0]
     parts = re.findall(r"^ +(?:\| )?([^/\s]\S*\.[oa])$", inputs, re.M)
     parts = [part for part in parts if part.endswith(".o") or not NEEDS_A_FRAMEWORK.search(part)]
     assert any("viz/desktop" in part for part in parts), inputs
-    build.ninja("-k", "0", *parts)
-    said = run(build.tools / "c++", "-o", "bin/incomplete-window", *parts, cwd=build.folder, check=False)
+    macos.ninja("-k", "0", *parts)
+    said = run(macos.tools / "c++", "-o", "bin/incomplete-window", *parts, cwd=macos.folder, check=False)
     missing = re.findall(r"undefined symbol: (\S+)", said)
     assert "_glfwInit" in missing and len(missing) == said.count("error:"), said[-3000:]
     ours = [name for name in missing if not FROM_A_FRAMEWORK.match(name)]
     assert not ours, ours
-
-
-CHECKS = (the_project_configures, the_command_line_links_with_a_real_disk, the_window_misses_only_the_frameworks)
-
-
-def main():
-    if len(sys.argv) != 3:
-        sys.exit("usage: macos.py ENVIRONMENT BUILD")
-    sys.dont_write_bytecode = True
-    sys.path.insert(0, str(ROOT / "tests/launcher"))
-    from place import run_checks
-    build = Build(*(pathlib.Path(argument).resolve() for argument in sys.argv[1:]))
-    return run_checks(CHECKS, lambda folder: build)
-
-
-if __name__ == "__main__":
-    sys.exit(main())
