@@ -91,12 +91,12 @@ bench_viz() {
   else
     say "WebAssembly beside it: em++ and node are missing" >&2
   fi
-  if has Xvfb && has xdotool; then
+  if has Xvfb && has xdotool && has pytest; then
     build release raftarium-desktop >&2 || return 1
     say "The window itself, paused and untouched:" >&2
-    python3 tests/desktop/desktop.py build/release/bin/raftarium-desktop --only "at rest" >&2 || status=1
+    pytest -qs tests/desktop/desktop.py::test_idles_when_nothing_moves >&2 || status=1
   else
-    say "The window itself, paused and untouched: Xvfb and xdotool are missing" >&2
+    say "The window itself, paused and untouched: Xvfb, xdotool or pytest is missing" >&2
   fi
   return "$status"
 }

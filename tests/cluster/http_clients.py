@@ -1,10 +1,7 @@
 """Requests as different HTTP clients send them (RFC 9110, RFC 9112)."""
-import http.client
 import socket
-import urllib.parse
 
 HOST = b"Host: 127.0.0.1\r\n"
-LARGE = 12 << 20  # more than the buffers of a connection hold
 
 # Name, request, and parts of the response. The connection has to end afterwards, or stay open if the last part is OPEN.
 OPEN = b""
@@ -12,17 +9,17 @@ PUT = b"PUT /kv/lists HTTP/1.1\r\n" + HOST + b"Connection: close\r\n"
 CHUNKS = b"\r\n1\r\na\r\n0\r\n\r\n"
 CASES = [
     ("HTTP/1.0 closes the connection", b"GET /kv/http HTTP/1.0\r\n\r\n", [b" 200 ", b"\r\n\r\na b"]),
-    ("unless asked not to", b"GET /kv/http HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n",
+    ("HTTP/1.0 with keep-alive", b"GET /kv/http HTTP/1.0\r\nConnection: Keep-Alive\r\n\r\n",
      [b" 200 ", b"Connection: keep-alive\r\n", OPEN]),
     ("Connection is a list", b"GET /kv/http HTTP/1.1\r\n" + HOST + b"Connection: TE, close\r\n\r\n", [b" 200 "]),
     ("an absolute address", b"GET http://127.0.0.1:1/kv/http HTTP/1.1\r\n" + HOST + b"\r\n", [b" 200 ", OPEN]),
-    ("of another host", b"GET http://example.org/kv/http HTTP/1.1\r\n" + HOST + b"\r\n", [b" 403 ", OPEN]),
+    ("a foreign address", b"GET http://example.org/kv/http HTTP/1.1\r\n" + HOST + b"\r\n", [b" 403 ", OPEN]),
     ("an empty line before the request", b"\r\nGET /kv/http HTTP/1.1\r\n" + HOST + b"\r\n", [b" 200 ", OPEN]),
     ("lines that end with a line feed", b"GET /kv/http HTTP/1.0\n\n", [b" 200 "]),
     ("a host in upper case", b"GET /kv/http HTTP/1.1\r\nHost: LOCALHOST:80\r\n\r\n", [b" 200 ", OPEN]),
     ("HEAD has no body", b"HEAD /status HTTP/1.0\r\n\r\n", [b" 200 ", b"Date: ", b"\r\n\r\n"]),
     ("405 says what is allowed", b"POST /kv/http HTTP/1.0\r\n\r\n", [b" 405 ", b"Allow: GET, HEAD, PUT, DELETE\r\n"]),
-    ("so does OPTIONS", b"OPTIONS /status HTTP/1.0\r\n\r\n", [b" 200 ", b"Allow: GET, HEAD\r\n"]),
+    ("OPTIONS lists the methods", b"OPTIONS /status HTTP/1.0\r\n\r\n", [b" 200 ", b"Allow: GET, HEAD\r\n"]),
     ("a chunked body", b"PUT /kv/chunks HTTP/1.1\r\n" + HOST + b"Transfer-Encoding: chunked\r\n\r\n"
      b"3;x=y\r\na b\r\nA\r\n0123456789\r\n0\r\nTrailer: x\r\n\r\nGET /kv/chunks HTTP/1.0\r\n\r\n",
      [b" 200 ", b"\r\n\r\na b0123456789"]),
@@ -44,7 +41,7 @@ CASES = [
     ("a blank before the colon", b"GET /kv/http HTTP/1.1\r\n" + HOST + b"Content-Length : 3\r\n\r\n", [b" 400 "]),
     ("no host", b"GET /kv/http HTTP/1.1\r\n\r\n", [b" 400 "]),
     ("HTTP/2", b"GET /kv/http HTTP/2.0\r\n" + HOST + b"\r\n", [b" 505 "]),
-    ("something else", b"\x16\x03\x01\x02\r\n\r\n", [b" 400 "]),
+    ("not HTTP", b"\x16\x03\x01\x02\r\n\r\n", [b" 400 "]),
 ]
 
 
@@ -60,23 +57,3 @@ def sent(port, request):
         except TimeoutError:
             return got, True
     return got, False
-
-
-def every_client(cluster, checks):
-    port = cluster.members()[1][0]
-    cluster.ask(1, "PUT", "/kv/http", "a b")
-    for name, request, parts in CASES:
-        got, is_open = sent(port, request)
-        ends = parts[-1] == b"\r\n\r\n"
-        right = all(part in got for part in parts) and is_open == (parts[-1] == OPEN)
-        checks.check(right and (not ends or got.endswith(parts[-1])), f"HTTP: {name}", got[:600])
-    query = urllib.parse.urlencode({"expected": "a b"})
-    answer = cluster.ask(1, "PUT", f"/kv/http?{query}", "a+b")
-    checks.check(answer[0] == 200, f"HTTP: a blank in a query, as {query}", answer)
-    client = http.client.HTTPConnection("127.0.0.1", port, timeout=10)
-    try:
-        client.request("PUT", "/kv/http", b"x" * LARGE)
-        told = client.getresponse().read()
-    except OSError as error:
-        told = repr(error).encode()
-    checks.check(str(LARGE).encode() in told, "HTTP: one whose body is too large is told so", told)

@@ -7,6 +7,7 @@ of clicks are taken from there.
 import json
 import math
 import os
+import re
 import shutil
 import subprocess
 import time
@@ -59,6 +60,17 @@ class Desktop:
         self.options = [*([] if stops else ["--nonstop"]), "--size", f"{size[0]}x{size[1]}",
                         "--automation", str(self.state_file)]
         self.program = self.start(program, arguments)
+
+    def for_test(self, request, pictures):
+        """Waits for the window, and closes it after pytest's `request`. `pictures` is the folder for screenshots."""
+        self.pictures = pictures
+        failures = request.session.testsfailed
+        request.addfinalizer(self.close)
+        request.addfinalizer(lambda: request.session.testsfailed > failures
+                             and self.picture(re.sub(r"\W+", "_", f"failed_{request.node.name}")))
+        self.until("a first picture", lambda s: s["view"]["pictures"] > 0)
+        self.focus()
+        return self
 
     def start(self, program, arguments):
         return subprocess.Popen([program, *self.options, *arguments], env=self.environment, cwd=self.folder)
@@ -189,11 +201,21 @@ class Desktop:
                    and f"scenario.{name}" in s["regions"])
         self.click(f"scenario.{name}")
 
-    def picture(self, folder, name):
+    def picture(self, name):
         if shutil.which("import") is None:
             return
-        folder.mkdir(parents=True, exist_ok=True)
-        subprocess.run(["import", "-window", "root", str(folder / f"{name}.png")], env=self.environment, check=True)
+        self.pictures.mkdir(parents=True, exist_ok=True)
+        subprocess.run(["import", "-window", "root", self.pictures / f"{name}.png"], env=self.environment, check=True)
+
+
+def missing(tools):
+    """The reason to skip a test that needs these tools, or "". `tools` maps programs to their packages."""
+    packages = sorted({package for tool, package in tools.items() if shutil.which(tool) is None})
+    return f"install {' '.join(packages)} (Debian's names)" if packages else ""
+
+
+def scenario(name):
+    return str(ROOT / "assets" / "scenarios" / f"{name}.json")
 
 
 def leader_of(state):

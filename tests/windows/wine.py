@@ -1,10 +1,7 @@
 """Unpacks the zip for Windows, and runs its programs under Wine, in a prefix of their own."""
-import contextlib
 import os
 import pathlib
 import subprocess
-import tempfile
-import traceback
 import zipfile
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
@@ -47,33 +44,3 @@ class Installation:
         """Stops everything that runs in this prefix."""
         self.quietly("wineserver", "--kill", check=False)
         self.quietly("wineserver", "--wait", check=False)
-
-
-@contextlib.contextmanager
-def installed(archive):
-    with tempfile.TemporaryDirectory() as temporary:
-        installation = Installation(archive, pathlib.Path(temporary))
-        try:
-            installation.boot()
-            yield installation
-        finally:
-            installation.shut_down()
-
-
-def named_tests(module):
-    return {name[5:].replace("_", " "): test for name, test in module.items() if name.startswith("test_")}
-
-
-def run_tests(tests, call, only):
-    """Passes each test whose name contains `only` to `call`. Prints "N passed, N failed"; returns the exit code."""
-    tests = {name: test for name, test in tests.items() if only in name}
-    failed = 0
-    for name, test in tests.items():
-        try:
-            call(test)
-            print("ok  ", name, flush=True)
-        except Exception:  # an error in a test counts as its failure
-            failed += 1
-            print(f"FAIL {name}\n{traceback.format_exc()}", flush=True)
-    print(f"{len(tests) - failed} passed, {failed} failed")
-    return 1 if failed or not tests else 0

@@ -1,31 +1,19 @@
-#!/usr/bin/env python3
-"""Makes pictures and films without a screen, and reads them with ImageMagick.
-
-    film.py path/to/raftarium-desktop [--long]
-
---long also films the turning point of every lesson, into build/pictures. The last line is "N passed, N failed".
-"""
+"""The command `film`: makes images and videos without a screen, and reads them with ImageMagick."""
 
 import os
 import re
 import shutil
 import signal
 import subprocess
-import sys
-import tempfile
 import xml.etree.ElementTree as xml
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).resolve().parents[1] / "output"))
-import failures  # noqa: E402
+import pytest
 
-ROOT = Path(__file__).resolve().parents[2]
+from driver import ROOT
+from output import failures
+
 SPLIT_BRAIN = ROOT / "assets/scenarios/split_brain.json"
 GROUND = "0E1217"  # of the dark theme
-
-
-class Skipped(Exception):
-    pass
 
 
 class Studio:
@@ -49,36 +37,43 @@ class Studio:
         return [node.text for node in xml.parse(self.make("a.svg", *words)).iter("{http://www.w3.org/2000/svg}text")]
 
 
+@pytest.fixture
+def studio(program, tmp_path):
+    return Studio(program, tmp_path)
+
+
 def magick(*words):
+    if shutil.which("convert") is None:
+        pytest.skip("ImageMagick is not installed")
     return subprocess.run(["convert", *map(str, words)], capture_output=True, text=True, check=True).stdout
 
 
-def difference(a, b):
-    """Mean of all pixels, 0..1."""
-    return float(magick(a, b, "-compose", "difference", "-composite", "-format", "%[fx:mean]", "info:"))
+def difference(*images):
+    """The mean difference of the pixels of two images, 0..1."""
+    return float(magick(*images, "-compose", "difference", "-composite", "-format", "%[fx:mean]", "info:"))
 
 
-def a_picture_has_twice_the_pixels(studio):
-    picture = studio.make("a.png", SPLIT_BRAIN, "--at", "2,8", "--size", "480x320")
-    width, height, corner, colours = magick(picture, "-format", "%w %h %[hex:p{1,1}] %k", "info:").split()
+def test_an_image_has_twice_the_pixels(studio):
+    image = studio.make("a.png", SPLIT_BRAIN, "--at", "2,8", "--size", "480x320")
+    width, height, corner, colours = magick(image, "-format", "%w %h %[hex:p{1,1}] %k", "info:").split()
     assert (width, height, corner) == ("960", "640", GROUND) and int(colours) > 200, (width, height, corner, colours)
 
 
-def a_film_ends_with_the_picture_of_its_last_moment(studio):
+def test_a_video_ends_with_the_image_of_its_last_moment(studio):
     usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1"]
     done = studio.call(*usual, "--from", "2.6", "--to", "2.7", "--out", "a.gif")
     assert done.stdout == "a.gif: 480x320, 11 frames from 2.600 s to 2.700 s\n", done
     assert done.stderr.endswith("film: 100 %\n") and done.stderr.count("\n") > 5, done.stderr
-    film = studio.folder / "a.gif"
-    assert magick(film, "-format", "%T ", "info:").split() == ["5"] * 10 + ["150"]
-    magick(film, "-coalesce", studio.folder / "%d.png")
+    video = studio.folder / "a.gif"
+    assert magick(video, "-format", "%T ", "info:").split() == ["5"] * 10 + ["150"]
+    magick(video, "-coalesce", studio.folder / "%d.png")
     last = studio.make("last.png", *usual, "--at", "2.7")
     near, far = (difference(studio.folder / name, last) for name in ("10.png", "0.png"))
     assert near < far / 3, (near, far)
     assert magick(studio.folder / "10.png", "-format", "%[hex:p{1,1}]", "info:").startswith(GROUND)
 
 
-def each_panel_is_drawn_with_its_texts(studio):
+def test_each_panel_is_drawn_with_its_texts(studio):
     expected = {"stage": "Minority: 2 of 5", "stage_and_logs": "x=5", "logs": "x=5", "space_time": "S5",
                 "story": "S4 wins term 2 with votes from S3, S4, S5.", "server": "leader",
                 "rules": " at 2.", "disk": "00000001.wal", "clients": "write y=1", "metrics": "ms"}
@@ -90,7 +85,7 @@ def each_panel_is_drawn_with_its_texts(studio):
         assert not any("drag a server" in one for one in texts), texts
 
 
-def settings_change_the_cluster(studio):
+def test_settings_change_the_cluster(studio):
     usual = [SPLIT_BRAIN, "--at", "0.5", "--panel", "stage"]
     assert "S7" not in studio.texts(*usual) and "S7" in studio.texts(*usual, "--set", "members=7", "--preset", "etcd")
     done = studio.call(*usual, "--set", "members=6", "-o", "a.svg")
@@ -100,7 +95,7 @@ def settings_change_the_cluster(studio):
         assert done.returncode == 2 and "expected" in done.stderr and not (studio.folder / "b.svg").exists(), done
 
 
-def what_people_write_stays_text(studio):
+def test_what_people_write_stays_text(studio):
     (studio.folder / "s.json").write_text("""{"raftarium": 2, "title": "T", "duration_ms": 2000,
         "cluster": {"members": 3}, "actions": [{"at_ms": 1500, "do": "put", "key": "<b>&", "value": "é"}]}""")
     texts = studio.texts("s.json", "--captions", "--light")
@@ -110,7 +105,7 @@ def what_people_write_stays_text(studio):
     assert any("[31m" in text for text in studio.texts("s.json", "--panel", "server"))
 
 
-def mistakes_are_named_and_leave_the_old_file(studio):
+def test_mistakes_are_named_and_leave_the_old_file(studio):
     (studio.folder / "a.gif").write_text("old")
     for words, said in ((["--from", "3", "--to", "1"], "to: expected 3 to 3600, got 1"),
                         (["--from", "soon"],
@@ -138,34 +133,31 @@ def mistakes_are_named_and_leave_the_old_file(studio):
     assert [(file.name, file.read_text()) for file in studio.folder.iterdir()] == [("a.gif", "old")]
 
 
-def no_part_of_a_film_is_left_behind(studio):
-    for stop, status, files in ((lambda film: film.send_signal(signal.SIGHUP), 2, []),
-                                (lambda film: film.stderr.close(), 0, ["a.gif"])):
+def test_no_part_of_a_video_is_left_behind(studio):
+    for stop, status, files in ((lambda video: video.send_signal(signal.SIGHUP), 2, []),
+                                (lambda video: video.stderr.close(), 0, ["a.gif"])):
         words = ["film", "?scenario=split_brain#top", "--to", "1", "--size", "320x200", "--out", "a.gif"]
         with subprocess.Popen([studio.program, *words], cwd=studio.folder, env=studio.environment,
                               stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
-                              preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL)) as film:
-            assert any(line.startswith(b"film: ") for line in film.stderr)
-            stop(film)
-            assert (film.wait(600), [file.name for file in studio.folder.iterdir()]) == (status, files)
+                              preexec_fn=lambda: signal.signal(signal.SIGHUP, signal.SIG_DFL)) as video:
+            assert any(line.startswith(b"film: ") for line in video.stderr)
+            stop(video)
+            assert (video.wait(600), [file.name for file in studio.folder.iterdir()]) == (status, files)
 
 
-def a_full_disk_and_ctrl_c_leave_the_old_file(studio):
+@pytest.mark.parametrize("ending", ["png", "svg", "gif", "webm"])
+def test_a_full_disk_and_ctrl_c_leave_the_old_file(studio, monkeypatch, ending):
     """The stand-in for ffmpeg writes its last argument, and ignores the limit of the disk."""
     encoder = studio.folder / "ffmpeg"
     encoder.write_text('#!/bin/sh\nulimit -S -f unlimited\nfor last; do :; done\ncksum >"${last#file:}"\n')
     encoder.chmod(0o755)
-    os.environ["PATH"] = f"{studio.folder}:{os.environ['PATH']}"
-    try:
-        for ending, times in ((".png", "--at 1"), (".svg", "--at 1"), (".gif", "--to 0.01"), (".webm", "--to 0.01")):
-            (studio.folder / ending).mkdir()
-            failures.check_writer(studio.folder / ending, [studio.program, "film", SPLIT_BRAIN, *times.split(),
-                                                           "--size", "320x200", "--out", "out/a" + ending])
-    finally:
-        os.environ["PATH"] = studio.environment["PATH"]
+    monkeypatch.setenv("PATH", str(studio.folder), prepend=":")
+    times = ["--at", "1"] if ending in ("png", "svg") else ["--to", "0.01"]
+    failures.check_writer(studio.folder, [studio.program, "film", SPLIT_BRAIN, *times, "--size", "320x200",
+                                          "--out", f"out/a.{ending}"])
 
 
-def the_window_opens_one_thing(studio):
+def test_the_window_opens_one_thing(studio):
     for words in (["a.json", "--lesson", "elections"], ["--gallery", "--attach", "x"], ["--speed", "100"],
                   ["--automation", "no/state.json"]):
         done = subprocess.run([studio.program, *words], cwd=studio.folder, env=studio.environment, text=True,
@@ -173,57 +165,25 @@ def the_window_opens_one_thing(studio):
         assert done.returncode != 0 and words[-2] in done.stderr, done
 
 
-def ffmpeg_makes_webm(studio):
+def test_ffmpeg_makes_webm(studio):
     if shutil.which("ffmpeg") is None:
-        raise Skipped("there is no ffmpeg")
+        pytest.skip("ffmpeg is not installed")
     usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1"]
-    film = studio.make("a.webm", *usual, "--from", "2.6", "--to", "2.7")
-    subprocess.run(["ffmpeg", "-loglevel", "error", "-i", film, studio.folder / "%d.png"], check=True)
+    video = studio.make("a.webm", *usual, "--from", "2.6", "--to", "2.7")
+    subprocess.run(["ffmpeg", "-loglevel", "error", "-i", video, studio.folder / "%d.png"], check=True)
     assert len(list(studio.folder.glob("*.png"))) == 11
     assert difference(studio.folder / "11.png", studio.make("last.png", *usual, "--at", "2.7")) < 0.015
 
 
-def a_step_of_a_lesson_is_pictured(studio):
+def test_a_step_of_a_lesson_is_drawn(studio):
     texts = studio.texts(ROOT / "assets/lessons/elections.md", "--captions")
     assert "leader" in texts, texts
 
 
-def every_lesson_has_a_turning_point(studio):
-    pictures = ROOT / "build/pictures"
-    pictures.mkdir(parents=True, exist_ok=True)
-    for lesson in sorted((ROOT / "assets/lessons").glob("[a-z]*.md")):
-        film = studio.make(pictures / f"lesson-{lesson.stem}.gif", lesson, "--captions", "--panel", "stage_and_logs",
-                           "--size", "800x600")
-        assert len(magick(film, "-format", "%T ", "info:").split()) > 20, lesson
-
-
-def main():
-    checks = [a_picture_has_twice_the_pixels, a_film_ends_with_the_picture_of_its_last_moment,
-              each_panel_is_drawn_with_its_texts, what_people_write_stays_text,
-              mistakes_are_named_and_leave_the_old_file, no_part_of_a_film_is_left_behind, ffmpeg_makes_webm,
-              a_step_of_a_lesson_is_pictured, a_full_disk_and_ctrl_c_leave_the_old_file, the_window_opens_one_thing,
-              settings_change_the_cluster]
-    if sys.argv[2:] == ["--long"]:
-        checks.append(every_lesson_has_a_turning_point)
-    elif len(sys.argv) != 2:
-        sys.exit("usage: film.py PROGRAM [--long]")
-    passed = failed = skipped = 0
-    for check in checks:
-        title = check.__name__.replace("_", " ")
-        with tempfile.TemporaryDirectory() as folder:
-            try:
-                check(Studio(Path(sys.argv[1]).resolve(), Path(folder)))
-                passed += 1
-                print(f"ok   {title}")
-            except Skipped as why:
-                skipped += 1
-                print(f"skipped {title}: {why}")
-            except (AssertionError, subprocess.SubprocessError) as error:
-                failed += 1
-                print(f"FAIL {title}: {error}")
-    print(f"{passed} passed, {failed} failed" + (f", {skipped} skipped" if skipped else ""))
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.long
+@pytest.mark.parametrize("lesson", sorted(ROOT.glob("assets/lessons/[a-z]*.md")), ids=lambda lesson: lesson.stem)
+def test_a_lesson_has_a_turning_point(studio, build, lesson):
+    (build / "pictures").mkdir(exist_ok=True)
+    video = studio.make(build / f"pictures/lesson-{lesson.stem}.gif", lesson, "--captions", "--panel", "stage_and_logs",
+                        "--size", "800x600")
+    assert len(magick(video, "-format", "%T ", "info:").split()) > 20

@@ -1,14 +1,11 @@
-#!/usr/bin/env python3
-"""incidents.py PROGRAM [--seed N] [--way NAME] [--keep FOLDER]: tests `PROGRAM logs` on a broken etcd cluster.
+"""`raftarium logs` on the logs of a real etcd cluster with one fault.
 
-Starts five members of Debian's etcd-server in their own network namespaces and causes one fault, chosen by the seed.
-`PROGRAM logs` must name the leaders before and after it and the reason, and write a scenario that reproduces the
-incident. All processes and namespaces end with this program. Without --seed, a random seed is used and printed. The
-test is skipped, with a message, if namespaces are not allowed or etcd is missing. Prints "N passed, N failed" last.
+Five members of Debian's etcd-server run in their own network namespaces. The report must name the leaders before and
+after the fault and its cause, and its scenario must reproduce the incident. The logs stay in BUILD/incident.
 
+RAFTARIUM_INCIDENT_SEED chooses the fault; the default is a random seed. RAFTARIUM_INCIDENT_FAULT names one of WAYS.
 An overloaded machine causes faults of its own. If one of them spoils a run, the run is repeated.
 """
-import argparse
 import collections
 import json
 import os
@@ -17,71 +14,46 @@ import random
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 import threading
 import time
-import urllib.request
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+
+from support.namespaces import address, private_network, run
+from support.real_cluster import NO_REPLY, eventually, request
 
 MEMBERS = 5
 RUNS = 3  # at most, if the machine spoils them
 PATIENCE = 40  # seconds to wait for something that must happen
 STALL = 0.5  # seconds; a machine that stalls for longer may cause an election
-INSIDE = "RAFTARIUM_INCIDENT"  # set inside the namespaces
-UNSHARE = ["unshare", "--net", "--mount", "--pid", "--fork", "--kill-child", "--mount-proc"]
-DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-
-
-def sh(command):
-    subprocess.run(command, shell=True, check=True, capture_output=True, text=True)
-
-
-def address(member):
-    return f"10.99.0.{member}"
 
 
 class Spoiled(Exception):
     """The run did not go as planned, so it says nothing about the program."""
 
 
-class Stalls(threading.Thread):
-    """Measures the longest time for which the machine did not run a thread that was due."""
-
-    def __init__(self):
-        super().__init__(daemon=True)
-        self.longest = 0.0
-        self.start()
-
-    def run(self):
-        while True:
-            before = time.monotonic()
-            time.sleep(0.05)
-            self.longest = max(self.longest, time.monotonic() - before)
+def longest_stall(done):
+    """The longest time for which the machine did not run this thread, until the event `done`."""
+    longest = 0.0
+    while not done.is_set():
+        before = time.monotonic()
+        time.sleep(0.05)
+        longest = max(longest, time.monotonic() - before)
+    return longest
 
 
 def wait_for(what, condition):
-    until = time.monotonic() + PATIENCE
-    while not condition():
-        if time.monotonic() > until:
-            raise Spoiled(f"waited {PATIENCE} s for {what}")
-        time.sleep(0.2)
-
-
-def make_network():
-    """Gives each member a namespace on one bridge. Members that are cut off are on another bridge."""
-    sh("mount -t tmpfs none /run; ip link set lo up; ip link add br0 type bridge; ip link add br1 type bridge; "
-       "ip link set br0 up; ip link set br1 up; ip addr add 10.99.0.254/24 dev br0")
-    for member in range(1, MEMBERS + 1):
-        inside = f"ip netns exec m{member}"
-        sh(f"ip netns add m{member}; ip link add v{member} type veth peer name eth0 netns m{member}; "
-           f"ip link set v{member} master br0 up; {inside} ip link set lo up; {inside} ip link set eth0 up; "
-           f"{inside} ip addr add {address(member)}/24 dev eth0")
+    if not eventually(condition, PATIENCE, interval=0.2):
+        raise Spoiled(f"waited {PATIENCE} s for {what}")
 
 
 class Cluster:
     """Members of etcd, each in its namespace. They do not sync, so a busy disk does not disturb them."""
 
-    def __init__(self, logs):
+    def __init__(self, inside, logs):
+        self.inside = inside
         self.logs = logs
         self.data = pathlib.Path(tempfile.mkdtemp(prefix="raftarium-etcd-"))
         self.running = {}
@@ -95,7 +67,7 @@ class Cluster:
         everybody = ",".join(f"n{m}=http://{address(m)}:2380" for m in range(1, MEMBERS + 1))
         with open(self.logs / f"n{member}.log", "a", encoding="utf-8") as log:
             self.running[member] = subprocess.Popen(
-                ["ip", "netns", "exec", f"m{member}", "etcd", "--name", f"n{member}", "--data-dir",
+                [*self.inside[member], "etcd", "--name", f"n{member}", "--data-dir",
                  self.data / f"n{member}", "--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer,
                  "--listen-client-urls", client, "--advertise-client-urls", client, "--initial-cluster", everybody,
                  "--initial-cluster-state", state, "--unsafe-no-fsync", "--logger=zap"], stdout=log, stderr=log)
@@ -115,18 +87,17 @@ class Cluster:
         self.running[member].send_signal(which)
 
     def cut_off(self, member):
-        sh(f"ip link set v{member} master br1")
+        run("ip", "link", "set", f"to{member}", "master", "away")
 
     def heal(self, member):
-        sh(f"ip link set v{member} master br0")
+        run("ip", "link", "set", f"to{member}", "master", "hub")
 
-    def ask(self, member, path, request=None):
+    def ask(self, member, path, body=None):
         """The member's answer, or None if it refuses or does not answer."""
         try:
-            with DIRECT.open(f"http://{address(member)}:2379/v3/{path}", json.dumps(request or {}).encode(),
-                             timeout=2) as answer:
-                return json.load(answer)
-        except (OSError, ValueError):
+            status, reply = request(f"{address(member)}:2379", "POST", f"/v3/{path}", json.dumps(body or {}), timeout=2)
+            return json.loads(reply) if status == 200 else None
+        except (*NO_REPLY, ValueError):
             return None
 
     def status(self, member):
@@ -235,10 +206,9 @@ WAYS = {
 NETWORK = {"leader_cut_off", "member_cut_off", "broken_link"}
 
 
-def play(logs, what, chance):
+def play(cluster, what, chance):
     """Causes an incident. Returns (incident, member, leader and term before, leader and term after)."""
     way = WAYS[what]
-    cluster = Cluster(logs)
     try:
         for member in range(1, MEMBERS + 1):
             cluster.start(member)
@@ -261,38 +231,24 @@ def play(logs, what, chance):
     return what, member, before, after
 
 
-def judge(program, logs, happened):
-    """Returns one line for each difference between the report and what happened."""
-    what, member, before, after = happened
-    reproduced = logs.with_suffix(".json")
-    run = subprocess.run([program, "logs", "--json", logs], capture_output=True, text=True, check=False)
-    if run.returncode != 0:
-        return [f"logs ended with {run.returncode}: {run.stderr.strip()}"]
-    told = json.loads(run.stdout)
-    leaders = [(leader["member"], leader["term"]) for leader in told["leaders"]]
-    wrong = [f"n{leader} led in term {term}; told are {leaders}"
-             for leader, term in (before, after) if (f"n{leader}", term) not in leaders]
+def assert_report(cli, logs, what, member, before, after):
+    output = subprocess.check_output([cli, "logs", "--json", logs], text=True)
+    report = json.loads(output)
+    leaders = [(leader["member"], leader["term"]) for leader in report["leaders"]]
+    for leader, term in (before, after):
+        assert (f"n{leader}", term) in leaders
     way = WAYS[what]
-    expected = way.stays if before == after else way.falls
-    first = told["findings"][0] if told["findings"] else {"cause": "healthy", "members": []}
-    if first["cause"] != expected or f"n{member}" not in first["members"]:
-        wrong.append(f"expected {expected} of n{member}, got {first['cause']} of "
-                     f"{', '.join(first['members'])}: {told['summary']}")
+    assert report["findings"], report["summary"]
+    assert report["findings"][0]["cause"] == (way.stays if before == after else way.falls), report["summary"]
+    assert f"n{member}" in report["findings"][0]["members"], report["summary"]
     if "cut off" not in what:
-        wrong += [f"nobody touched the network: {finding['what']}" for finding in told["findings"]
-                  if finding["cause"] in NETWORK]
-    if "force-new-cluster" in run.stdout:
-        wrong.append("it advises --force-new-cluster, though a majority is alive")
-    again = subprocess.run([program, "logs", "--reproduce", reproduced, logs], capture_output=True, text=True,
-                           check=False)
-    if "as in the logs" not in again.stdout:
-        wrong.append(f"it does not happen again: {again.stdout}{again.stderr}")
-    if f"n{member} {way.fault}" not in again.stdout or "does not show the real cause" in again.stdout:
-        wrong.append(f"expected a scenario in which n{member} {way.fault}, got: {again.stdout}")
-    played = subprocess.run([program, "run", "--quiet", reproduced], capture_output=True, text=True, check=False)
-    if played.returncode != 0:
-        wrong.append(f"the scenario fails: {played.stdout}{played.stderr}")
-    return wrong
+        assert not [finding["what"] for finding in report["findings"] if finding["cause"] in NETWORK]
+    assert "force-new-cluster" not in output, "a majority is alive"
+    scenario = logs.with_suffix(".json")
+    replay = subprocess.run([cli, "logs", "--reproduce", scenario, logs], stdout=subprocess.PIPE, text=True).stdout
+    assert "as in the logs" in replay
+    assert f"n{member} {way.fault}" in replay and "does not show the real cause" not in replay
+    assert subprocess.run([cli, "run", "--quiet", scenario]).returncode == 0
 
 
 def since_its_start(logs, member):
@@ -306,77 +262,42 @@ def since_its_start(logs, member):
     return later
 
 
-def why_not():
-    """The reason why this machine cannot run the test, or None."""
-    for program in ("etcd", "ip", "unshare"):
-        if shutil.which(program) is None:
-            return f"{program} is missing (apt-get install etcd-server iproute2)"
-    tried = subprocess.run([*UNSHARE, "sh", "-c", "mount -t tmpfs none /run && ip netns add try"], capture_output=True,
-                           text=True, check=False)
-    return f"namespaces are not allowed here: {tried.stderr.strip()}" if tried.returncode else None
-
-
-def remove(logs):
-    """Removes the logs and the scenario that was made from them."""
-    shutil.rmtree(logs)
-    logs.with_suffix(".json").unlink(missing_ok=True)
-    logs.with_name(logs.name + "_mended.json").unlink(missing_ok=True)
-
-
-def run_once(program, logs, what, chance):
-    """Returns what the program got wrong. Raises Spoiled if the machine may be to blame."""
-    stalls = Stalls()
-    happened = play(logs, what, chance)
-    stalled = stalls.longest
-    _, member, before, after = happened
-    print(f"n{member} was hit; n{before[0]} led in term {before[1]}, then n{after[0]} in term {after[1]}")
-    wrong = judge(program, logs, happened)
-    if what.startswith("kill"):
-        later = since_its_start(logs, member)
-        wrong += [f"without what was before its start: {line}" for line in judge(program, later, happened)]
-        if not wrong:
-            remove(later)
-    if wrong and stalled > STALL:
-        raise Spoiled(f"the machine stalled for {stalled:.1f} s, and then: {wrong[0]}")
-    return wrong
-
-
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("program", type=pathlib.Path)
-    parser.add_argument("--seed", type=int, default=random.randrange(1_000_000))
-    parser.add_argument("--way", choices=sorted(WAYS), help="the fault, instead of the one that the seed chooses")
-    parser.add_argument("--keep", type=pathlib.Path, help="leave the logs here; a failure leaves them in any case")
-    options = parser.parse_args()
-    if INSIDE not in os.environ:
-        if reason := why_not():
-            print(f"skipped: {reason}\n0 passed, 0 failed, 1 skipped")
-            return 0
-        os.environ[INSIDE] = "1"
-        return subprocess.run([*UNSHARE, sys.executable, __file__, *sys.argv[1:]], check=False).returncode
-    logs = options.keep or pathlib.Path(tempfile.mkdtemp(prefix="raftarium-incident-"))
-    logs.mkdir(parents=True, exist_ok=True)
-    chance = random.Random(options.seed)
-    what = options.way or chance.choice(sorted(WAYS))
-    print(f"seed {options.seed}: {what}")
-    make_network()
-    for _ in range(RUNS):
+def run_once(cli, cluster, what, chance):
+    """Raises Spoiled if the machine may be to blame for a failure."""
+    done = threading.Event()
+    with ThreadPoolExecutor(1) as pool:
+        stall = pool.submit(longest_stall, done)
         try:
-            wrong = run_once(options.program.resolve(), logs, what, chance)
-            break
-        except Spoiled as reason:
-            print(f"this run is spoiled: {reason}")
-    else:
-        wrong = [f"all {RUNS} runs were spoiled"]
-    for line in wrong:
-        print("FAIL " + line)
-    if wrong:
-        print(f"The logs are in {logs}")
-    elif not options.keep:
-        remove(logs)
-    print(f"{0 if wrong else 1} passed, {1 if wrong else 0} failed")
-    return 1 if wrong else 0
+            incident = play(cluster, what, chance)
+        finally:
+            done.set()
+    _, member, before, after = incident
+    print(f"n{member} was hit; n{before[0]} led in term {before[1]}, then n{after[0]} in term {after[1]}")
+    try:
+        assert_report(cli, cluster.logs, *incident)
+        if what.startswith("kill"):
+            assert_report(cli, since_its_start(cluster.logs, member), *incident)
+    except AssertionError as failure:
+        if stall.result() > STALL:
+            raise Spoiled(f"the machine stalled for {stall.result():.1f} s, and then: {failure}") from failure
+        raise
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.skipif(not shutil.which("etcd"), reason="etcd is missing: install etcd-server")
+def test_a_fault_is_diagnosed_and_reproduced(cli, build):
+    seed = int(os.environ.get("RAFTARIUM_INCIDENT_SEED") or random.randrange(1_000_000))
+    chance = random.Random(seed)
+    what = os.environ.get("RAFTARIUM_INCIDENT_FAULT") or chance.choice(sorted(WAYS))
+    logs = build / "incident/logs"
+    shutil.rmtree(logs.parent, ignore_errors=True)
+    logs.mkdir(parents=True)
+    print(f"seed {seed}: {what}; the logs are in {logs}")
+    with private_network(range(1, MEMBERS + 1)) as inside:
+        run("ip", "link", "add", "away", "up", "type", "bridge")  # for members that are cut off
+        for _ in range(RUNS):
+            try:
+                run_once(cli, Cluster(inside, logs), what, chance)
+                return
+            except Spoiled as reason:
+                print(f"this run is spoiled: {reason}")
+    pytest.fail(f"all {RUNS} runs were spoiled")

@@ -1,8 +1,6 @@
-#!/usr/bin/env python3
-"""compiles.py BUILD: checks with MinGW-w64 that our sources compile for Windows, without generating code.
+"""Checks with MinGW-w64 that our sources compile for Windows, without generating code.
 
-BUILD is the configured preset `windows`, with the target raftarium-generated. Prints "N passed, N failed" last, in the
-build's units.
+--build is the configured preset `windows`, with the target raftarium-generated.
 
 Most of the time goes into headers, so many units are read as one file. Two units may define the same local name. So if
 such a file fails, its units are read one by one, as the build reads them, and only those results count.
@@ -13,10 +11,11 @@ import pathlib
 import re
 import shlex
 import subprocess
-import sys
-from concurrent.futures import ThreadPoolExecutor
+import warnings
 
-# A unit joins the first group whose pattern matches its path in BUILD. The longest group comes first.
+import pytest
+
+# A unit joins the first group whose pattern matches its path in the build tree.
 GROUPS = {
     "engine": r"engine/(?!tools/cli/|.*_Og_)",
     "cold parts of the engine": "engine/",
@@ -47,30 +46,24 @@ def errors_of(units):
     return done.returncode != 0 and (done.stderr or f"the compiler ended with {done.returncode}")
 
 
-def check(name, units):
-    """Returns the number of units that fail."""
-    together = errors_of(sorted(units, key=lambda unit: any(folder in unit["file"] for folder in LAST)))
-    alone = [errors_of([unit]) for unit in units] if together and len(units) > 1 else [together]
-    failures = [errors for errors in alone if errors]
-    if together and not failures:
-        print(f"     {name}: this would take less time without a clash of local names:\n{together[:1000]}")
-    print("FAIL" if failures else "ok  ", f"{name}: {len(units)} units", *failures, sep="\n" if failures else " ")
-    return len(failures)
-
-
-def main():
-    build = pathlib.Path(sys.argv[1]).resolve()
+@pytest.fixture(scope="module")
+def groups(build):
+    if not any('CMAKE_SYSTEM_NAME "Windows"' in file.read_text() for file in build.glob("*/*/CMakeSystem.cmake")):
+        pytest.skip(f"{build} is not a build tree for Windows")
     groups = {name: [] for name in GROUPS}
     for unit in json.loads((build / "compile_commands.json").read_text()):
         if re.search(r"/Unity/unity_\w+_cxx\.cxx$", unit["file"]):
             path = str(pathlib.Path(unit["file"]).resolve().relative_to(build))
             groups[next(name for name, pattern in GROUPS.items() if re.match(pattern, path))].append(unit)
-    assert all(groups.values()), f"no units in {build} for {[name for name in groups if not groups[name]]}"
-    with ThreadPoolExecutor(os.cpu_count()) as pool:
-        failed = sum(pool.map(check, groups, groups.values()))
-    print(f"{sum(map(len, groups.values())) - failed} passed, {failed} failed")
-    return 1 if failed else 0
+    return groups
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.parametrize("name", GROUPS)
+def test_sources_compile(groups, name):
+    units = groups[name]
+    assert units
+    together = errors_of(sorted(units, key=lambda unit: any(folder in unit["file"] for folder in LAST)))
+    if together:
+        failures = [errors for unit in units if (errors := errors_of([unit]))]
+        assert not failures, "\n".join(failures)
+        warnings.warn(f"{name}: this would take less time without a clash of local names:\n{together[:1000]}")

@@ -1,10 +1,7 @@
-#!/usr/bin/env python3
-"""commands.py LINUX_PROGRAM ZIP [TEXT]: raftarium.exe under Wine, in a folder with a space and an umlaut.
+"""raftarium.exe under Wine, in a folder with a space and an umlaut.
 
-Its digests, output and files must equal those of the Linux build, byte for byte. Runs the tests whose names contain
-TEXT. Prints "N passed, N failed" last.
+Its digests, output and files must equal those of the Linux build, byte for byte.
 """
-import functools
 import os
 import pty
 import re
@@ -13,11 +10,12 @@ import shlex
 import shutil
 import signal
 import subprocess
-import sys
 
-import wine
+import pytest
 
-ROOT = wine.ROOT
+from command_line import ROOT, CommandLine
+from workloads import passing_digest, play_scenarios
+
 SCENARIO = "Wahl ä 日本 😀.json"
 INPUTS = {
     SCENARIO: "assets/scenarios/first_election.json",
@@ -67,16 +65,13 @@ class Programs:
 
     def __init__(self, linux, installation):
         self.top, self.environment = installation.top, installation.environment
-        self.commands = {"linux": [os.path.abspath(linux)], "windows": ["wine", installation.cli]}
-
-    def reset(self):
+        self.commands = {"linux": [linux], "windows": ["wine", installation.cli]}
         for system in self.commands:
             shutil.rmtree(self.top / system, ignore_errors=True)
             for name, source in INPUTS.items():
                 copy = self.top / system / name
                 copy.parent.mkdir(parents=True, exist_ok=True)
                 (shutil.copytree if (ROOT / source).is_dir() else shutil.copy)(ROOT / source, copy)
-        return self
 
     def start(self, system, line, **streams):
         return subprocess.Popen(self.commands[system] + shlex.split(line), cwd=self.top / system,
@@ -92,67 +87,74 @@ class Programs:
         return {str(file.relative_to(folder)): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
 
 
-def same_as_on_linux(line, given, status, programs):
-    linux, windows = programs.run("linux", line, given), programs.run("windows", line, given)
+@pytest.fixture
+def both(cli, installation):
+    return Programs(cli, installation)
+
+
+@pytest.mark.parametrize("line, given, status", SAME_AS_ON_LINUX, ids=[row[0] for row in SAME_AS_ON_LINUX])
+def test_same_as_on_linux(both, line, given, status):
+    linux, windows = both.run("linux", line, given), both.run("windows", line, given)
     assert (linux[0], windows[0]) == (status, status), (linux[0], windows[0], linux[2], windows[2])
     assert windows[1] == linux[1], f"expected {linux[1][:2000]}, got {windows[1][:2000]}"
     if status == 2:  # otherwise standard error may have rates and times
         assert windows[2] == linux[2] != b"", (linux[2], windows[2])
-    expected, got = programs.files("linux"), programs.files("windows")
+    expected, got = both.files("linux"), both.files("windows")
     assert got == expected, [name for name in {*expected, *got} if expected.get(name) != got.get(name)]
 
 
-def test_every_scenario_has_the_digest_of_linux(programs):
-    for build, system in (("release", "linux"), ("windows", "windows")):
-        done = subprocess.run([sys.executable, "tests/scenarios/judge.py", build, programs.top,
-                               *programs.commands[system]], cwd=ROOT, env=programs.environment, text=True,
-                              stdout=subprocess.PIPE, check=False)
-        assert done.returncode == 0, done.stdout
-    print("     scenarios:", done.stdout.splitlines()[-1])
+def test_every_scenario_has_the_digest_of_linux(both, installation, monkeypatch):
+    for name, value in installation.variables.items():
+        monkeypatch.setenv(name, value)
+    for name in os.environ.keys() - installation.environment.keys():
+        monkeypatch.delenv(name)
+    linux, windows = (play_scenarios(CommandLine(*both.commands[system])) for system in ("linux", "windows"))
+    for name in linux:
+        assert passing_digest(windows[name]) == passing_digest(linux[name]), name
 
 
-def test_backslashes_separate_folders(programs):
-    logs = " ".join(f"Störung/{file.name}" for file in sorted((programs.top / "linux/Störung").iterdir()))
+def test_backslashes_separate_folders(both):
+    logs = " ".join(f"Störung/{file.name}" for file in sorted((both.top / "linux/Störung").iterdir()))
     for line in ("grade 'Abgaben ü/Ben Ö' --out json", "grade 'Abgaben ü/Ben Ö/ben.json' --out json",
                  f"logs {logs} --json", "share ./exercise.json"):
         words = shlex.join(word.replace("/", "\\") for word in shlex.split(line))
-        expected = programs.run("linux", line)
-        assert expected[0] == 0 and programs.run("windows", words) == expected, line
+        expected = both.run("linux", line)
+        assert expected[0] == 0 and both.run("windows", words) == expected, line
 
 
-def test_a_path_may_begin_with_a_slash(programs):
-    line = f"run -q '{programs.top}/linux/{SCENARIO}'"
-    assert programs.run("windows", line) == programs.run("linux", line)
+def test_a_path_may_begin_with_a_slash(both):
+    line = f"run -q '{both.top}/linux/{SCENARIO}'"
+    assert both.run("windows", line) == both.run("linux", line)
 
 
-def test_wildcards_are_expanded(programs):
-    assert programs.run("windows", "run -q 'Wahl*.json'") == programs.run("linux", f"run -q '{SCENARIO}'")
+def test_wildcards_are_expanded(both):
+    assert both.run("windows", "run -q 'Wahl*.json'") == both.run("linux", f"run -q '{SCENARIO}'")
 
 
-def test_a_read_only_file_is_refused_and_kept(programs):
-    file = programs.top / "windows/alt.svg"
+def test_a_read_only_file_is_refused_and_kept(both):
+    file = both.top / "windows/alt.svg"
     file.write_text("old")
     file.chmod(0o444)
-    status, _, err = programs.run("windows", f"export '{SCENARIO}' -f svg -o alt.svg")
+    status, _, err = both.run("windows", f"export '{SCENARIO}' -f svg -o alt.svg")
     assert status == 2 and b"alt.svg cannot be written: Permission denied" in err, err
     assert file.read_text() == "old"
 
 
-def test_left_out_commands_say_so(programs):
+def test_left_out_commands_say_so(both):
     for line, name in LEFT_OUT.items():
-        status, out, err = programs.run("windows", line)
+        status, out, err = both.run("windows", line)
         assert (status, out) == (2, b""), line
         assert re.fullmatch(f"{name} is not available on Windows: .* Use Linux or WSL instead.\n", err.decode()), err
         *command, last = name.split()
-        shown = programs.run("windows", " ".join([*command, "--help"]))[1].decode()
+        shown = both.run("windows", " ".join([*command, "--help"]))[1].decode()
         assert re.search(rf"^  {last}\b.*(\n {{20,}}.*)?Not available on Windows", shown, re.MULTILINE), shown
 
 
-def test_the_console_shows_utf8(programs):
+def test_the_console_shows_utf8(both):
     """The window is no console program, so it has to connect to the console itself."""
     for line, status in (("run größe.json", 2), ("desktop --size größe.json", 1)):
         ours, theirs = pty.openpty()
-        process = programs.start("windows", line, stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True)
+        process = both.start("windows", line, stdin=theirs, stdout=theirs, stderr=theirs, start_new_session=True)
         assert process.wait(60) == status
         shown = b""
         while "größe.json".encode() not in re.sub(rb"[\r\n]", b"", shown):  # the console wraps long lines
@@ -162,8 +164,8 @@ def test_the_console_shows_utf8(programs):
         os.close(theirs)
 
 
-def test_ctrl_c_ends_a_search_with_its_report(programs):
-    process = programs.start("windows", "fuzz --profile calm --bug vote_not_persisted --shrink-time 0s --time-limit 5m",
+def test_ctrl_c_ends_a_search_with_its_report(both):
+    process = both.start("windows", "fuzz --profile calm --bug vote_not_persisted --shrink-time 0s --time-limit 5m",
                              stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
     assert process.stderr.readline().startswith(b"seed ")
     process.send_signal(signal.SIGINT)  # Wine turns it into Ctrl+C
@@ -171,39 +173,27 @@ def test_ctrl_c_ends_a_search_with_its_report(programs):
     assert process.returncode == 1 and b"vote_not_persisted" in out, out
 
 
-def test_help_and_version_work_as_with_the_launcher(programs):
+def test_help_and_version_work_as_with_the_launcher(both):
     for line, same in (("help", "--help"), ("", "--help"), ("help exercise check", "exercise check --help"),
                        ("version", "--version"), ("help film", "film --help"), ("desktop -V", "--version")):
-        done = programs.run("windows", line)
-        assert done[0] == 0 and done[1] and done == programs.run("windows", same), (line, done)
-    listed = programs.run("windows", "help")[1].decode()
+        done = both.run("windows", line)
+        assert done[0] == 0 and done[1] and done == both.run("windows", same), (line, done)
+    listed = both.run("windows", "help")[1].decode()
     launcher = subprocess.check_output([ROOT / "raftarium", "help"], text=True)
     for command in set(re.findall(r"^  \./raftarium (\w+)", launcher, re.MULTILINE)) - {"help"}:
         if not re.search(rf"^  {command}  ", listed, re.MULTILINE):
-            assert programs.run("windows", command)[2].startswith(f"{command} is not available on Windows: ".encode())
-    status, _, err = programs.run("windows", "help flim")
+            assert both.run("windows", command)[2].startswith(f"{command} is not available on Windows: ".encode())
+    status, _, err = both.run("windows", "help flim")
     assert status == 2 and b'did you mean "film"' in err, err
 
 
-def test_the_window_gets_its_arguments_as_typed(programs):
+def test_the_window_gets_its_arguments_as_typed(both):
     for word in ('a "b" ü', "folder ä\\", 'x\\"y'):
-        status, _, err = programs.run("windows", f"desktop --size {shlex.quote(word)}")
+        status, _, err = both.run("windows", f"desktop --size {shlex.quote(word)}")
         assert status == 1 and err.decode().endswith(f'got "{word}"\n'), err
 
 
-def test_a_missing_window_is_named(programs):
-    alone = shutil.copy(programs.commands["windows"][1], programs.top / "windows")
-    done = subprocess.run(["wine", alone, "desktop"], env=programs.environment, capture_output=True, text=True)
+def test_a_missing_window_is_named(both):
+    alone = shutil.copy(both.commands["windows"][1], both.top / "windows")
+    done = subprocess.run(["wine", alone, "desktop"], env=both.environment, capture_output=True, text=True)
     assert done.returncode == 2 and "raftarium-desktop.exe was not found: unpack the whole zip" in done.stderr, done
-
-
-def main():
-    tests = wine.named_tests(globals())
-    tests.update({row[0]: functools.partial(same_as_on_linux, *row) for row in SAME_AS_ON_LINUX})
-    with wine.installed(sys.argv[2]) as installation:
-        programs = Programs(sys.argv[1], installation)
-        return wine.run_tests(tests, lambda test: test(programs.reset()), "".join(sys.argv[3:]))
-
-
-if __name__ == "__main__":
-    sys.exit(main())

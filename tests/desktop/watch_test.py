@@ -4,8 +4,6 @@ import json
 import sys
 from pathlib import Path
 
-from driver import Failed
-
 TESTS = Path(__file__).resolve().parents[1]
 RECORDING = TESTS / "fuzz/corpus/recording/vote_not_saved.ndjson"
 
@@ -20,10 +18,11 @@ def saved_lines(desktop):
     return json.loads(head["scenario"]).get("actions", []), lines
 
 
-def opens_at_the_broken_rule(desktop, memory):
+def test_a_recording_opens_at_its_violation_and_rejects_actions(open_window):
+    desktop = open_window(RECORDING)
     desktop.until("the verdict and both leaders' logs", lambda s: "safety" in s["regions"]
                   and any(name.startswith("evidence.") for name in s["regions"]))
-    desktop.picture(memory["pictures"], "desktop_recording")
+    desktop.picture("desktop_recording")
     desktop.click("safety")
     desktop.until("the violation", lambda s: "properties.words" in s["regions"])
     desktop.click("tab.space_time")
@@ -31,39 +30,28 @@ def opens_at_the_broken_rule(desktop, memory):
     desktop.until("the diagram", lambda s: "space_time" in s["regions"])
     desktop.settled()
     desktop.click("member.3")
-    desktop.picture(memory["pictures"], "desktop_recording_server")
+    desktop.picture("desktop_recording_server")
 
-
-def refuses_acts(desktop, _):
     desktop.key("c")
     desktop.until("the reason", lambda s: "--check" in s["view"]["notice"])
     desktop.click("watch.close")
     desktop.until("the gallery", lambda s: "watch.close" not in s["regions"])
 
 
-def a_click_crashes_a_server(desktop, memory):
+def test_a_running_program_takes_actions_also_in_the_past(open_window):
+    desktop = open_window("--check", "--", sys.executable, "-S", TESTS / "check/paper_raft.py")
     desktop.key("e")  # to the first election
     desktop.click("member.2")
     desktop.click("act.crash")
     desktop.until("it can be restarted", lambda s: "act.restart" in s["regions"])
     desktop.key("p", "k")  # a write, and on to its commit
     desktop.until("an entry", lambda s: any(name.startswith("log.") for name in s["regions"]))
-    desktop.picture(memory["pictures"], "desktop_live_program")
-    actions, memory["lines"] = saved_lines(desktop)
-    if [action["do"] for action in actions] != ["crash", "put"]:
-        raise Failed(f"the run has the actions {actions}")
+    desktop.picture("desktop_live_program")
+    actions, earlier = saved_lines(desktop)
+    assert [action["do"] for action in actions] == ["crash", "put"]
 
-
-def an_act_in_the_past_starts_again(desktop, memory):
     desktop.key("Home", "Right", "Right")
     desktop.click("act.isolate")
     actions, lines = saved_lines(desktop)
-    if [action["do"] for action in actions] != ["isolate"] or lines[:-1] != memory["lines"][: len(lines) - 1]:
-        raise Failed(f"the run has the actions {actions}, or another past")
-
-
-SESSIONS = [
-    ("a recording of a program", [str(RECORDING)], [opens_at_the_broken_rule, refuses_acts]),
-    ("a program that runs", lambda *_: ["--check", "--", sys.executable, "-S", str(TESTS / "check/paper_raft.py")],
-     [a_click_crashes_a_server, an_act_in_the_past_starts_again]),
-]
+    assert [action["do"] for action in actions] == ["isolate"]
+    assert lines[:-1] == earlier[: len(lines) - 1]

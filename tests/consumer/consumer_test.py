@@ -1,0 +1,168 @@
+"""The installed programs, and other projects that use the library, installed or from its sources.
+
+The programs in first/ and second/ were written against earlier releases, and must still build and run unchanged.
+"""
+import contextlib
+import os
+import pathlib
+import shutil
+import subprocess
+
+import pytest
+
+from support.real_cluster import NO_REPLY, eventually, request, reserved_ports
+
+HERE = pathlib.Path(__file__).resolve().parent
+ROOT = HERE.parents[1]
+THREE_NODES = """member 3 leads in term 1
+member 1 applied: hello world
+member 2 applied: hello world
+member 3 applied: hello world
+"""
+
+
+def call(*words, status=0):
+    done = subprocess.run(list(map(str, words)), capture_output=True, text=True, timeout=900)
+    assert done.returncode == status, done.stdout[-4000:] + done.stderr[-4000:]
+    return done.stdout
+
+
+def build_project(source, tree, *settings):
+    """Configures and builds a project as its author would, without extra options."""
+    call("cmake", "--fresh", "-S", source, "-B", tree, *(["-G", "Ninja"] if shutil.which("ninja") else []), *settings)
+    call("cmake", "--build", tree, "--parallel", os.cpu_count())
+
+
+@pytest.fixture(scope="module")
+def prefix(build, tmp_path_factory):
+    folder = tmp_path_factory.mktemp("installed")
+    call("cmake", "--install", build, "--prefix", folder)
+    return folder
+
+
+@pytest.fixture(scope="module")
+def program(prefix):
+    return prefix / "bin/raftarium"
+
+
+@pytest.fixture(scope="module")
+def headers(prefix):
+    include = prefix / "include/raftarium"
+    return sorted(str(path.relative_to(include)) for path in include.rglob("*.h"))
+
+
+@pytest.fixture(scope="module")
+def shared_tree(tmp_path_factory):
+    """The build tree of both projects that embed the library, which is compiled again only if its flags differ."""
+    return tmp_path_factory.mktemp("embedded")
+
+
+@pytest.fixture(scope="module")
+def grader(build, cli):
+    """A program for `grade --gradescope`. The launcher builds the autograder on demand, but only in its own tree."""
+    if build == ROOT / "build/release":
+        return ROOT / "raftarium"
+    call("cmake", "--build", build, "--target", "raftarium-autograder")
+    return cli
+
+
+def test_the_program_has_the_version_of_the_launcher(program):
+    assert call(program, "--version") == call(ROOT / "raftarium", "--version")
+
+
+def test_the_program_plays_an_installed_scenario(program, prefix):
+    assert "S1" in call(program, "run", prefix / "share/raftarium/scenarios/split_brain.json")
+
+
+def test_the_program_knows_its_commands(program):
+    for command in ("logs", "lesson", "exercise", "grade"):
+        call(program, command, "--help")
+    call(program, "fly", status=2)
+
+
+def test_the_program_has_a_man_page_an_icon_and_a_menu_entry(prefix):
+    for path in ("man/man1/raftarium.1", "applications/raftarium.desktop", "icons/hicolor/scalable/apps/raftarium.svg"):
+        assert (prefix / "share" / path).is_file()
+
+
+@pytest.mark.skipif(not shutil.which("desktop-file-validate"), reason="desktop-file-utils is not installed")
+def test_the_menu_entry_has_no_warnings_or_hints(prefix):
+    assert not call("desktop-file-validate", prefix / "share/applications/raftarium.desktop").strip()
+
+
+def test_the_program_runs_a_cluster(program, tmp_path):
+    def writes(address):
+        with contextlib.suppress(*NO_REPLY):
+            return request(address, "PUT", "/kv/greeting", "hello")[0] == 200
+
+    with reserved_ports() as port, subprocess.Popen([program, "cluster", "--data", tmp_path / "cluster", "--port",
+                                                     str(port)], stdout=subprocess.PIPE, text=True) as supervisor:
+        try:
+            url = next(line.split()[2] for line in supervisor.stdout if line.startswith("member 1"))
+            address = url.removeprefix("http://")
+            assert eventually(lambda: writes(address))
+            assert request(address, "GET", "/kv/greeting") == (200, "hello")
+        finally:
+            supervisor.terminate()
+        assert supervisor.wait(20) == 0
+
+
+def test_the_autograder_runs_without_any_library(grader, tmp_path):
+    call(grader, "grade", "--gradescope", tmp_path)
+    place = tmp_path / "autograder"
+    shutil.unpack_archive(tmp_path / "autograder.zip", place)
+    (place / "raftarium").chmod(0o755)
+    (place / "submission").mkdir()
+    (place / "submission/essay.txt").write_text("hello", encoding="utf-8")
+    if os.geteuid() != 0:
+        pytest.skip("chroot needs root")
+    call("chroot", place, "/raftarium", "grade", "/submission", "--results", "/results.json", status=1)
+    assert "Nothing was submitted that can be graded" in (place / "results.json").read_text(encoding="utf-8")
+
+
+def test_the_autograder_for_programs_reports_a_failed_build(grader, tmp_path):
+    place = tmp_path / "programs"
+    call(grader, "grade", "--programs", "--gradescope", place)
+    shutil.unpack_archive(place / "autograder.zip", place / "source")
+    for name, text in (("source/stages", "reads\r\n"), ("submission/run.sh", ""), ("results/.keep", ""),
+                       ("submission/build.sh", "echo raft.c:1: expected a semicolon; exit 1")):
+        (place / name).parent.mkdir(exist_ok=True)
+        (place / name).write_text(text, encoding="utf-8")
+    call("env", f"AUTOGRADER={place}", "sh", place / "source/run_autograder")
+    results = (place / "results/results.json").read_text(encoding="utf-8")
+    assert "expected a semicolon" in results and "election" not in results
+
+
+def test_only_public_headers_are_installed(headers):
+    assert "raft/raft.h" in headers and "base/check.h" not in headers
+
+
+def test_a_project_uses_find_package(prefix, headers, tmp_path):
+    build_project(HERE, tmp_path, f"-DCMAKE_PREFIX_PATH={prefix}", "-DHEADERS=" + ";".join(headers))
+    assert call(tmp_path / "consumer", tmp_path / "data") == "hello\n"
+
+
+def test_a_project_uses_fetch_content(headers, shared_tree, tmp_path):
+    build_project(HERE, shared_tree, f"-DRAFTARIUM_SOURCE={ROOT}", "-DHEADERS=" + ";".join(headers))
+    assert call(shared_tree / "consumer", tmp_path / "data") == "hello\n"
+
+
+def test_the_library_builds_alone_without_warnings(tmp_path, long):
+    build_project(ROOT, tmp_path, "-DRAFTARIUM_LAB=OFF", "-DCMAKE_COMPILE_WARNING_AS_ERROR=ON",
+                  *([] if long else ["-DCMAKE_BUILD_TYPE=None"]))
+
+
+def test_a_project_of_the_first_release(shared_tree, tmp_path):
+    build_project(HERE / "first", shared_tree, f"-DRAFTARIUM={ROOT}")
+    assert call(shared_tree / "three_nodes") == THREE_NODES
+    for value, version in (("one", 6), ("two", 12)):
+        expected = f"read: {value}\n" + "".join(f"member {i}: {value}, version {version}\n" for i in (1, 2, 3))
+        assert call(shared_tree / "kept_store", tmp_path / "kept", "key", value) == expected
+
+
+def test_a_project_of_the_second_release(prefix, tmp_path):
+    """Continues on the files that the same program has written with the second release."""
+    build_project(HERE / "second", tmp_path, f"-DCMAKE_PREFIX_PATH={prefix}")
+    data = shutil.copytree(ROOT / "tests/released/second/counter", tmp_path / "data")
+    for life, total in ((2, 110), (3, 165)):
+        assert call(tmp_path / "counter", data, life) == f"{total}\n"

@@ -1,0 +1,20 @@
+import pytest
+
+from driver import NEEDED, Desktop, missing
+
+
+@pytest.fixture(scope="session")
+def program(programs):
+    return programs / "raftarium-desktop"
+
+
+@pytest.fixture
+def open_window(program, build, tmp_path, request):
+    """Starts the program in tmp_path, on a new screen. Screenshots, also of a failure, go to BUILD/pictures."""
+    if missing(NEEDED):
+        pytest.skip(missing(NEEDED))
+
+    def start(*arguments, size=(1280, 800)):
+        return Desktop(program, arguments, size, tmp_path).for_test(request, build / "pictures")
+
+    return start
