@@ -9,7 +9,8 @@ from pathlib import Path
 
 import pytest
 
-ROOT = Path(__file__).resolve().parent.parent
+from command_line import ROOT, CommandLine
+
 # The environments of the fixture `conda`, with their pinned packages of conda-forge.
 CONDA_PINS = {
     "binaryen": "binaryen=121",
@@ -81,3 +82,10 @@ def conda(deps):
                 stamp.write_text(CONDA_PINS[name])
         return folder
     return environment
+
+
+@pytest.fixture
+def call(cli, tmp_path, monkeypatch):
+    """Runs raftarium-cli. The test's temporary folder becomes the current one."""
+    monkeypatch.chdir(tmp_path)
+    return CommandLine(cli)

@@ -1,21 +1,21 @@
-#!/usr/bin/env python3
 """Runs all fuzzers of a build for a limited time, two in parallel.
 
-    tests/fuzz/fuzz.py [--seconds N] [--keep FOLDER] build/asan/bin
+    pytest tests/fuzz --build=build/asan
 
-Starts from the committed corpus and the scenario library, and copies findings to FOLDER (default: build/fuzz/found).
-Targets with input from strangers, such as scenarios and links, run for N seconds (default: 60). Targets with input from
-the user's own disk run for half as long. The last line is "N passed, N failed".
+Starts from the committed corpus and the scenario library, and copies findings to fuzz/found in the build tree. Targets
+with input from strangers, such as scenarios and links, run for RAFTARIUM_FUZZ_SECONDS. Targets with input from the
+user's own disk run for half as long.
 """
 
-import argparse
 import concurrent.futures
+import os
 import pathlib
 import re
 import shutil
 import subprocess
-import sys
 import tempfile
+
+import pytest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 CORPUS = ROOT / "tests" / "fuzz" / "corpus"
@@ -25,7 +25,7 @@ TARGETS = FROM_STRANGERS + sorted({folder.name for folder in CORPUS.iterdir() if
 
 
 def fuzz(program, target, seconds, keep):
-    """Returns whether the target passed, a summary line, and the end of the fuzzer's output."""
+    """Returns the finished process and the paths of its findings."""
     with tempfile.TemporaryDirectory(prefix="raftarium-fuzz-") as folder:
         found = pathlib.Path(folder)
         (found / "corpus").mkdir()
@@ -38,32 +38,25 @@ def fuzz(program, target, seconds, keep):
         for file in findings:
             keep.mkdir(parents=True, exist_ok=True)
             shutil.copy(file, keep / f"{target}-{file.name}")
-        inputs = len(list((found / "corpus").iterdir()))
-    done = re.search(r"Done (\d+) runs", run.stderr)
-    ok = run.returncode == 0 and not findings and done is not None and int(done[1]) > 0
-    told = f"{target}: {done[1] if done else 'no'} runs, {inputs} new inputs worth keeping"
-    return ok, told + "".join(f"; {keep}/{target}-{file.name}" for file in findings), run.stderr[-4000:]
+    return run, [f"{keep}/{target}-{file.name}" for file in findings]
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("programs", type=pathlib.Path)
-    parser.add_argument("--seconds", type=int, default=60)
-    parser.add_argument("--keep", type=pathlib.Path, default=ROOT / "build" / "fuzz" / "found")
-    options = parser.parse_args()
-    passed = failed = 0
-    with concurrent.futures.ThreadPoolExecutor(max_workers=2) as pool:
-        runs = [pool.submit(fuzz, (options.programs / f"raftarium-fuzz-{target}").resolve(), target,
-                            options.seconds if target in FROM_STRANGERS else (options.seconds + 1) // 2, options.keep)
-                for target in TARGETS]
-        for run in runs:
-            ok, told, output = run.result()
-            print(("ok   " if ok else "FAIL ") + told + ("" if ok else "\n" + output))
-            passed += ok
-            failed += not ok
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+@pytest.fixture(scope="module")
+def runs(request, build, programs, long):
+    """Starts the fuzzers of the selected tests."""
+    seconds = int(os.environ.get("RAFTARIUM_FUZZ_SECONDS") or (600 if long else 8))
+    targets = [item.callspec.params["target"] for item in request.session.items if item.module is request.module]
+    pool = concurrent.futures.ThreadPoolExecutor(max_workers=2)
+    yield {target: pool.submit(fuzz, programs / f"raftarium-fuzz-{target}", target,
+                               seconds if target in FROM_STRANGERS else (seconds + 1) // 2, build / "fuzz/found")
+           for target in targets}
+    pool.shutdown(cancel_futures=True)
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.parametrize("target", TARGETS)
+def test_fuzzer_finds_nothing(runs, target):
+    run, findings = runs[target].result()
+    print(run.stderr[-4000:], *findings, sep="\n")
+    assert not findings
+    assert run.returncode == 0
+    assert re.search(r"Done [1-9]\d* runs", run.stderr)

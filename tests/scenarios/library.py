@@ -1,103 +1,54 @@
-#!/usr/bin/env python3
-"""library.py COMMAND...: checks that every built-in scenario is complete and can be shared.
-
-Each needs a description, sources, expectations, two or three named moments and a title of its own. Nine links of ten
-must have at most 2,000 characters, and every link must give its scenario back. The faults that its actions cause must
-be counted. README.md must list all scenarios, because the gallery takes its groups from there. Prints one line per
-problem, and "N passed, N failed" last.
-"""
-import glob
-import json
-import os
+"""Checks that every built-in scenario is complete and can be shared."""
 import re
-import subprocess
-import sys
-import tempfile
 
+import pytest
+
+from command_line import BUILT_IN, ROOT, read_json, write
 from twins import TWINS
 
 SHORT = 2000
 
 
-def output_of(command, *arguments):
-    return subprocess.run([*command, *arguments], capture_output=True, text=True, check=False).stdout.strip()
-
-
-def complaints_about(command, folder, name, scenario):
-    complaints = []
-    if len(scenario.get("description", "")) < 100:
-        complaints.append("it does not say what it teaches")
-    if not all(scenario.get("sources", [""])):
-        complaints.append("it has no source")
-    if not scenario.get("expect"):
-        complaints.append("it expects nothing")
-    moments = scenario.get("moments", [])
-    if not 2 <= len(moments) <= 3:
-        complaints.append(f"it has {len(moments)} named moments, expected two or three")
-    told = [scenario["title"], scenario.get("description", "")]
-    told += [text for moment in moments for text in (moment["name"], moment["say"])]
-    if any(re.search(r"\bmembers?\b", text) for text in told):
-        complaints.append("it speaks of members: people read of servers")
-    outcome = json.loads(output_of(command, "run", "--json", name))
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_scenario_is_complete(call, name):
+    file = BUILT_IN[name]
+    scenario = read_json(file)
+    assert len(scenario["description"]) >= 100, "it does not say what it teaches"
+    assert all(scenario["sources"])
+    assert scenario["expect"]
+    assert 2 <= len(scenario["moments"]) <= 3
+    told = [scenario["title"], scenario["description"]]
+    told += [text for moment in scenario["moments"] for text in (moment["name"], moment["say"])]
+    assert not [text for text in told if re.search(r"\bmembers?\b", text)], "people read of servers, not members"
+    outcome = call.json(["run", "--json", file])
     wanted = {"crash": "crashed", "wipe": "wiped", "pause": "paused", "drift": "clock drift", "isolate": "link cut",
               "drop": "taken off", "jump": "clock jump", "set_process": "slowed"}
     for action in scenario.get("actions", []):
         fault = wanted.get(action["do"])
-        if fault and not outcome["faults"].get(fault):
-            complaints.append(f"\"{action['do']}\" is not counted as \"{fault}\"")
-    opened = os.path.join(folder, "opened.json")
-    with open(opened, "w", encoding="utf-8") as out:
-        out.write(output_of(command, "open", output_of(command, "share", name)))
-    if json.loads(output_of(command, "run", "--json", opened))["digest"] != outcome["digest"]:
-        complaints.append("its link holds something else")
-    return complaints
+        assert not fault or outcome["faults"].get(fault), f"\"{action['do']}\" is not counted as \"{fault}\""
+    write("opened.json", call(["open", call(["share", file]).stdout.strip()]).stdout)
+    assert call.json("run --json opened.json")["digest"] == outcome["digest"], "its link holds something else"
 
 
-def complaints_about_index(titles):
-    """Problems of the list from which the gallery takes its groups. `titles`: each file's title."""
-    with open("assets/scenarios/README.md", encoding="utf-8") as source:
-        listed = re.findall(r"^( *)- \[(.*)\]\((.*)\): (.+)$", source.read(), re.M)
-    for file in titles.keys() - {file for _, _, file, _ in listed}:
-        yield f"{file} is missing"
+def test_nine_links_of_ten_are_short(call):
+    too_long = [name for name, file in BUILT_IN.items() if len(call(["share", file]).stdout.strip()) > SHORT]
+    assert 10 * len(too_long) <= len(BUILT_IN)
+
+
+def test_titles_differ():
+    titles = [read_json(file)["title"] for file in BUILT_IN.values()]
+    assert not {title for title in titles if titles.count(title) > 1}
+
+
+def test_readme_lists_all_scenarios():
+    """The gallery takes its groups from this list."""
+    readme = (ROOT / "assets/scenarios/README.md").read_text(encoding="utf-8")
+    listed = re.findall(r"^( *)- \[(.*)\]\((.*)\): (.+)$", readme, re.M)
+    titles = {(file.name, read_json(file)["title"]) for file in BUILT_IN.values()}
+    assert {(file, title) for _, title, file, _ in listed} == titles
     twins = {mended + ".json": wrong + ".json" for wrong, mended, _ in TWINS}
     before = None
-    for indent, title, file, line in listed:
-        if titles.get(file) != title:
-            yield f"{file} has the title \"{titles.get(file)}\", not \"{title}\""
-        if len(line) > 60:
-            yield f"the line of {file} has {len(line)} characters, expected at most 60"
-        if (file in twins and twins[file] == before) != bool(indent):
-            yield f"{file} is indented when it mends the one before, and else not"
+    for indent, _, file, line in listed:
+        assert len(line) <= 60, file
+        assert bool(indent) == (file in twins and twins[file] == before), f"indent {file} only below its twin"
         before = file
-
-
-def main():
-    command = sys.argv[1:]
-    passed = failed = short = 0
-    titles = {}
-    files = [name for name in sorted(glob.glob("assets/scenarios/*.json")) if not name.endswith("schema.json")]
-    with tempfile.TemporaryDirectory() as folder:
-        for name in files:
-            with open(name, encoding="utf-8") as source:
-                scenario = json.load(source)
-            complaints = complaints_about(command, folder, name, scenario)
-            short += len(output_of(command, "share", name)) <= SHORT
-            if scenario["title"] in titles:
-                complaints.append(f"it has the title of {titles[scenario['title']]}")
-            titles[scenario["title"]] = name
-            passed += not complaints
-            failed += bool(complaints)
-            if complaints:
-                print(f"FAIL {name}: " + "; ".join(complaints))
-    for complaint in complaints_about_index({os.path.basename(file): title for title, file in titles.items()}):
-        failed += 1
-        print(f"FAIL assets/scenarios/README.md: {complaint}")
-    if 10 * short < 9 * len(files):
-        failed += 1
-        print(f"FAIL only {short} of {len(files)} links have at most {SHORT} characters")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed or not files else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

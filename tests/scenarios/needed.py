@@ -1,18 +1,16 @@
-#!/usr/bin/env python3
-"""needed.py COMMAND... [--only NAME]: checks that every part of a scenario is needed.
+"""Checks that every part of a scenario is needed.
 
 Plays each scenario again without each of its actions (cutting both directions of a link counts as one), without all
 actions, and without each field that matters for what it shows. Its expectations must fail every time. Otherwise the
 part is superfluous, or no expectation checks it. Clients' requests and fields that only set the pace are not removed.
-Prints one line for each part that was not missed, and "N passed, N failed" last.
 """
 import copy
-import glob
 import json
-import os
-import subprocess
-import sys
-import tempfile
+
+import pytest
+
+from command_line import BUILT_IN, write
+from twins import load
 
 # Clients' requests are the load during which the phenomenon occurs.
 CLIENTS = {"put", "read", "swap", "delete", "load"}
@@ -107,66 +105,19 @@ def variants(scenario):
             yield field, without_field(scenario, field)
 
 
-def play(command, files):
-    """Whether the expectations were met, by file. Refused files are left out."""
-    done = subprocess.run(command + ["run", "--json"] + files, capture_output=True, text=True, check=False)
-    outcomes = [json.loads(line) for line in done.stdout.splitlines()]
-    return {outcome["file"]: outcome["ok"] for outcome in outcomes}
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_every_part_is_needed(call, name):
+    scenario = load(name)  # moments would miss the part, too, but the expectations have to
+    parts, changed = zip(("", scenario), *variants(scenario))
+    outcomes = call.outcomes([write(f"{number}.json", one) for number, one in enumerate(changed)])
+    assert outcomes[0] and outcomes[0]["ok"], "does not pass"
+    for what, outcome in zip(parts[1:], outcomes[1:]):
+        assert outcome, f"cannot be played without \"{what}\""
+        if (name, what) in SPARED:
+            assert outcome["ok"], f"needs \"{what}\", which is spared"
+        else:
+            assert not outcome["ok"], f"does not need \"{what}\""
 
 
-def complaint_about(name, what, met):
-    """The problem of a scenario played without `what`, or as it is if that is empty. `met`: None if it was refused."""
-    if met is None:
-        return f"cannot be played without \"{what}\""
-    if not what:
-        return None if met else "does not pass"
-    if (name, what) in SPARED:
-        return None if met else f"needs \"{what}\", which is spared"
-    return f"does not need \"{what}\"" if met else None
-
-
-def write(folder, only):
-    """Writes all variants. Returns for each file the scenario's name and the part that it lacks."""
-    files = {}
-    for path in sorted(glob.glob("assets/scenarios/*.json")):
-        name = os.path.basename(path).removesuffix(".json")
-        if name == "schema" or only not in name:
-            continue
-        with open(path, encoding="utf-8") as source:
-            scenario = json.load(source)
-        scenario.pop("moments", None)  # moments would miss the part, too, but the expectations have to
-        for what, changed in [("", scenario), *variants(scenario)]:
-            file = os.path.join(folder, f"{len(files)}.json")
-            with open(file, "w", encoding="utf-8") as out:
-                json.dump(changed, out)
-            files[file] = (name, what)
-    return files
-
-
-def main():
-    command = sys.argv[1:]
-    only = ""
-    if "--only" in command:
-        only = command.pop(command.index("--only") + 1)
-        command.remove("--only")
-    with tempfile.TemporaryDirectory() as folder:
-        files = write(folder, only)
-        met = play(command, list(files))
-    complaints = []
-    for file, (name, what) in files.items():
-        complaint = complaint_about(name, what, met.get(file))
-        if complaint:
-            complaints.append(f"{name} {complaint}")
-    passed, failed = len(files) - len(complaints), len(complaints)
-    for name, what in sorted(SPARED - set(files.values())):
-        if only in name:
-            failed += 1
-            complaints.append(f"{name} has no \"{what}\", which is spared")
-    for complaint in complaints:
-        print(f"FAIL {complaint}")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed or not passed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+def test_spared_parts_exist():
+    assert SPARED <= {(name, what) for name in BUILT_IN for what, _ in variants(load(name))}

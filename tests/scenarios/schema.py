@@ -1,28 +1,16 @@
-#!/usr/bin/env python3
-"""schema.py COMMAND...: compares assets/scenarios/schema.json with the program's own reader.
+"""Compares assets/scenarios/schema.json with the program's own reader.
 
 An independent validator (python3-jsonschema) must accept every built-in scenario. For small valid and invalid scenarios
-the validator and the reader must agree. Errors that only the reader can find are listed separately. Prints "N passed, N
-failed" last.
+the validator and the reader must agree. Errors that only the reader can find are listed separately.
 """
-import glob
 import json
-import os
-import subprocess
-import sys
-import tempfile
 
-try:
-    import jsonschema
-except ModuleNotFoundError:
-    # Debian's package works only with Debian's own interpreter.
-    if sys.executable == "/usr/bin/python3":
-        print("python3-jsonschema is missing")
-        print("0 passed, 1 failed")
-        sys.exit(1)
-    os.execv("/usr/bin/python3", ["/usr/bin/python3"] + sys.argv)
+import jsonschema
+import pytest
 
-SCHEMA = "assets/scenarios/schema.json"
+from command_line import BUILT_IN, ROOT, read_json, write
+
+SCHEMA = ROOT / "assets/scenarios/schema.json"
 
 
 def scenario(**fields):
@@ -211,7 +199,6 @@ def bad_in_version_7():
 
 
 def good():
-    yield from good_in_version_7()
     yield scenario()
     yield scenario(seed=1.0)
     yield scenario(raftarium=2)
@@ -255,7 +242,6 @@ def good():
 
 
 def bad():
-    yield from bad_in_version_7()
     for value in (None, [], "x", 1):
         yield value
     for field in ("raftarium", "title", "duration_ms"):
@@ -392,51 +378,34 @@ def bad_to_the_reader_only():
     yield "ticks that do not fit together", scenario(cluster={"election_ticks": 5, "heartbeat_ticks": 5})
 
 
-def main():
-    command = sys.argv[1:]
-    passed = failed = 0
-
-    def tell(ok, what):
-        nonlocal passed, failed
-        passed, failed = passed + ok, failed + (not ok)
-        if not ok:
-            print(f"FAIL {what[:400]}")
-
-    with open(SCHEMA, encoding="utf-8") as source:
-        schema = json.load(source)
+@pytest.fixture(scope="module")
+def validator():
+    schema = read_json(SCHEMA)
     jsonschema.Draft202012Validator.check_schema(schema)
-    validator = jsonschema.Draft202012Validator(schema)
-
-    for name in sorted(glob.glob("assets/scenarios/*.json")):
-        if name != SCHEMA:
-            with open(name, encoding="utf-8") as source:
-                errors = [error.message for error in validator.iter_errors(json.load(source))]
-            tell(not errors, f"{name}: {errors}")
-
-    cases = [(value, True, True) for value in good()] + [(value, False, False) for value in bad()]
-    cases += [(value, True, False) for _, value in bad_to_the_reader_only()]
-    with tempfile.TemporaryDirectory() as folder:
-        files = []
-        for number, (value, _, _) in enumerate(cases):
-            files.append(os.path.join(folder, f"case_{number}.json"))
-            with open(files[-1], "w", encoding="utf-8") as out:
-                json.dump(value, out)
-        # Unreadable files are reported on standard error and left out of the output.
-        done = subprocess.run(command + ["run", "--json"] + files, capture_output=True, text=True, check=False)
-        read = {json.loads(line)["file"] for line in done.stdout.splitlines()}
-    complaints = {line.split(":")[0]: line for line in done.stderr.splitlines()}
-    for (value, by_schema, by_reader), name in zip(cases, files):
-        told = complaints.get(os.path.basename(name)) or complaints.get(name)
-        accepted = name in read
-        tell(validator.is_valid(value) == by_schema, f"the schema {'refuses' if by_schema else 'accepts'} {value}")
-        tell(accepted == by_reader, f"the reader {'refuses' if by_reader else 'accepts'} {value}: {told}")
-
-    # The schema is in the same folder, so a command that plays the whole folder must skip it.
-    done = subprocess.run(command + ["run", SCHEMA], capture_output=True, text=True, check=False)
-    tell(done.returncode == 0 and "schema" in done.stdout, f"run {SCHEMA}: {done.stdout}{done.stderr}")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
+    return jsonschema.Draft202012Validator(schema)
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_built_in_scenario_is_valid(validator, name):
+    validator.validate(read_json(BUILT_IN[name]))
+
+
+@pytest.mark.parametrize("cases, valid", [(good, True), (good_in_version_7, True), (bad, False),
+                                          (bad_in_version_7, False)])
+def test_schema_and_reader_agree(call, validator, cases, valid):
+    values = list(cases())
+    outcomes = call.outcomes([write(f"case_{at}.json", json.dumps(value)).name for at, value in enumerate(values)])
+    for value, outcome in zip(values, outcomes):
+        assert validator.is_valid(value) == valid, f"the schema {'refuses' if valid else 'accepts'} {value}"
+        assert bool(outcome) == valid, f"the reader {'refuses' if valid else 'accepts'} {value}"
+
+
+@pytest.mark.parametrize("value", [pytest.param(value, id=what) for what, value in bad_to_the_reader_only()])
+def test_only_the_reader_refuses(call, validator, value):
+    validator.validate(value)
+    call.refused(["run", "--json", write("case.json", value)])
+
+
+def test_run_skips_the_schema(call):
+    """The schema is in the same folder, so a command that plays the whole folder must skip it."""
+    assert "schema" in call(["run", SCHEMA]).stdout

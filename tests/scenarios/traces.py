@@ -1,19 +1,18 @@
-#!/usr/bin/env python3
-"""traces.py COMMAND...: exports every scenario with COMMAND export --format etcd-tla and judges the trace.
+"""Exports every scenario with `export --format etcd-tla` and judges the trace.
 
 The export must refuse what the specification lacks: initial learners, joint configurations, initial logs, and restarts
 after a configuration change. Traces of the other scenarios must be accepted line by line, unless they have duplicates,
 snapshots, disk faults or intentional bugs. Finally the judge must refuse traces that were modified in every relevant
-way. Prints "N passed, N failed" last.
+way.
 """
-import collections
 import copy
-import glob
-import json
+import functools
 import subprocess
-import sys
+
+import pytest
 
 import tla
+from command_line import BUILT_IN, CommandLine, json_lines, read_json
 
 
 def spoiled(lines):
@@ -52,72 +51,69 @@ def spoiled(lines):
     yield "a leader of an old log", changed(first("SendRequestVoteRequest"), lambda e: e["msg"].update(index=0))
 
 
-def main():
-    command = sys.argv[1:]
-    passed = failed = 0
-    seen = collections.Counter()
-    whole = None
+def expected_of(scenario):
+    """Returns "refused" or "accepted", or None if the specification says nothing about the scenario's trace."""
+    cluster = scenario["cluster"]
+    actions = scenario.get("actions", [])
+    acts = {action["do"] for action in actions}
+    doubles = cluster.get("duplicate_per_million", 0) or any(
+        action.get("duplicate_per_million", 0) for action in actions)
+    changes = [action for action in actions if action["do"] in ("reconfigure", "leave_joint")]
+    wordless = any(field in cluster for field in ("learners", "logs")) or any(
+        action["do"] == "leave_joint" or "transition" in action or
+        sum(len(action.get(field, [])) for field in ("add", "add_learners", "promote", "remove")) != 1
+        for action in changes) or bool(changes and "restart" in acts) or any(
+            action.get("force_new_cluster") for action in actions)
+    snapshots = cluster.get("snapshot_entries", 0) or cluster.get("snapshot_bytes", 0)
+    unlike = "bugs" in cluster or acts & {"wipe", "duplicate", "snapshot", "damage", "fail_disk", "set_disk"}
+    if wordless:
+        return "refused"
+    return None if unlike or doubles or snapshots else "accepted"
 
-    def tell(good, what):
-        nonlocal passed, failed
-        passed, failed = passed + good, failed + (not good)
-        print(("ok   " if good else "FAIL ") + what)
 
-    for name in sorted(glob.glob("assets/scenarios/*.json")):
-        if name.endswith("schema.json"):
-            continue
-        with open(name, encoding="utf-8") as source:
-            scenario = json.load(source)
-        cluster = scenario["cluster"]
-        actions = scenario.get("actions", [])
-        acts = {action["do"] for action in actions}
-        forgets = any(action["do"] == "crash" and action.get("unsynced") != "kept" or
-                      action["do"] == "nemesis" and "crash" in action["faults"] for action in actions)
-        doubles = cluster.get("duplicate_per_million", 0) or any(
-            action.get("duplicate_per_million", 0) for action in actions)
-        changes = [action for action in actions if action["do"] in ("reconfigure", "leave_joint")]
-        wordless = any(field in cluster for field in ("learners", "logs")) or any(
-            action["do"] == "leave_joint" or "transition" in action or
-            sum(len(action.get(field, [])) for field in ("add", "add_learners", "promote", "remove")) != 1
-            for action in changes) or bool(changes and "restart" in acts) or any(
-                action.get("force_new_cluster") for action in actions)
-        snapshots = cluster.get("snapshot_entries", 0) or cluster.get("snapshot_bytes", 0)
-        unlike = "bugs" in cluster or acts & {"wipe", "duplicate", "snapshot", "damage", "fail_disk", "set_disk"}
-        if not wordless and (unlike or doubles or snapshots):
-            continue
-        done = subprocess.run(command + ["export", name, "--format", "etcd-tla"], capture_output=True, text=True,
-                              check=False)
-        if wordless:
-            tell(done.returncode == 2 and not done.stdout and "has no equivalent of" in done.stderr,
-                 f"{name}: refused: {done.stderr.strip()}")
-            continue
-        lines = [json.loads(line) for line in done.stdout.splitlines()]
-        try:
-            steps = tla.judge(lines, cluster.get("pre_vote", True), forgets)
-        except tla.Refused as why:
-            tell(False, f"{name}: {why}")
-            continue
-        seen.update(steps)
-        tell(done.returncode == 0 and sum(steps.values()) > 100, f"{name}: {sum(steps.values())} steps")
-        if name.endswith("leader_crash.json"):
-            whole = lines
-            as_sorted = subprocess.run(["sort", "-t:", "-k", "3"], input=done.stdout, capture_output=True, text=True,
-                                       check=True).stdout
-            tell(as_sorted == done.stdout, f"{name}: etcd's validate.sh sorts its lines, which changes nothing")
+EXPECTED = {name: expected_of(read_json(file)) for name, file in BUILT_IN.items()}
+ACCEPTED = [name for name in BUILT_IN if EXPECTED[name] == "accepted"]
+
+
+def export(name):
+    return ["export", BUILT_IN[name], "--format", "etcd-tla"]
+
+
+@functools.cache
+def judged_steps(cli, name):
+    scenario = read_json(BUILT_IN[name])
+    forgets = any(action["do"] == "crash" and action.get("unsynced") != "kept" or
+                  action["do"] == "nemesis" and "crash" in action["faults"] for action in scenario.get("actions", []))
+    lines = json_lines(CommandLine(cli)(export(name)).stdout)
+    return tla.judge(lines, scenario["cluster"].get("pre_vote", True), forgets)
+
+
+@pytest.mark.parametrize("name", [name for name in BUILT_IN if EXPECTED[name] == "refused"])
+def test_export_is_refused(call, name):
+    call.refused(export(name), "has no equivalent of")
+
+
+@pytest.mark.parametrize("name", ACCEPTED)
+def test_trace_is_accepted(cli, name):
+    assert sum(judged_steps(cli, name).values()) > 100
+
+
+def test_every_event_is_judged(cli):
     for event in ("InitState", "BecomeFollower", "BecomeCandidate", "BecomeLeader", "Commit", "Replicate", "Ready",
                   "SendAppendEntriesRequest", "ReceiveAppendEntriesRequest", "SendAppendEntriesResponse",
                   "ReceiveAppendEntriesResponse", "SendRequestVoteRequest", "ReceiveRequestVoteRequest",
                   "SendRequestVoteResponse", "ReceiveRequestVoteResponse", "ChangeConf", "ApplyConfChange"):
-        tell(seen[event] > 0, f"{event} is among what was judged ({seen[event]} times)")
-    for what, lines in spoiled(whole):
-        try:
+        assert any(judged_steps(cli, name).get(event) for name in ACCEPTED), event
+
+
+def test_sorting_changes_nothing(call):
+    """etcd's validate.sh sorts the lines."""
+    trace = call(export("leader_crash")).stdout
+    assert subprocess.check_output(["sort", "-t:", "-k", "3"], input=trace, text=True).split("\n") == trace.split("\n")
+
+
+def test_modified_traces_are_refused(call):
+    for what, lines in spoiled(json_lines(call(export("leader_crash")).stdout)):
+        with pytest.raises(tla.Refused):
             tla.judge(lines, True)
-            tell(False, f"{what}: accepted")
-        except tla.Refused:
-            tell(True, f"{what}: refused")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+            pytest.fail(f"{what}: accepted")

@@ -1,18 +1,15 @@
-#!/usr/bin/env python3
-"""twins.py COMMAND...: plays every pair of twins with COMMAND run --json and checks that their outcomes differ.
+"""Plays every pair of twins and checks that their outcomes differ.
 
 Twins are two scenarios with the same story, one of them with a remedy. They have the same seed and differ only in the
 fields listed here. Neither may meet the other's expectations. Each description must mention the other's title, so that
-readers find it. Prints one line per failed pair, and "N passed, N failed" last.
+readers find it.
 """
-import json
-import os
 import re
-import subprocess
-import sys
-import tempfile
 
-FOLDER = "assets/scenarios"
+import pytest
+
+from command_line import BUILT_IN, read_json, write
+
 # The scenario with the problem, the one with the remedy, and the differences: fields of the cluster, or "actions".
 TWINS = [
     ("applied_index_apart", "applied_index_with_store", ["bugs"]),
@@ -42,19 +39,9 @@ TWINS = [
 
 def load(name):
     """The scenario without its moments, which describe it but do not affect the outcome."""
-    with open(os.path.join(FOLDER, name + ".json"), encoding="utf-8") as source:
-        scenario = json.load(source)
+    scenario = read_json(BUILT_IN[name])
     scenario.pop("moments", None)
     return scenario
-
-
-def play(command, folder, scenario):
-    """The outcome, or the error if the file is refused."""
-    path = os.path.join(folder, "twin.json")
-    with open(path, "w", encoding="utf-8") as out:
-        json.dump(scenario, out)
-    done = subprocess.run(command + ["run", "--json", path], capture_output=True, text=True, check=False)
-    return json.loads(done.stdout) if done.stdout else {"expectations": [], "ok": False, "error": done.stderr}
 
 
 def differences(one, other):
@@ -65,50 +52,20 @@ def differences(one, other):
     return found
 
 
-def judge(command, folder, names, allowed):
-    complaints = []
-    scenarios = [load(name) for name in names]
-    found = differences(*scenarios)
+@pytest.mark.parametrize("problem, remedy, allowed", TWINS, ids=[names[0] for names in TWINS])
+def test_twins_differ(call, problem, remedy, allowed):
+    scenarios = [load(problem), load(remedy)]
+    assert differences(*scenarios) == set(allowed)
     for scenario, other in zip(scenarios, reversed(scenarios)):
-        if f'"{other["title"]}"' not in scenario["description"]:
-            complaints.append(f"\"{scenario['title']}\" does not name \"{other['title']}\"")
-    if found != set(allowed):
-        complaints.append(f"they differ in {sorted(found)}, expected {sorted(allowed)}")
-    for name, scenario in zip(names, scenarios):
-        if not play(command, folder, scenario)["ok"]:
-            complaints.append(f"{name} does not pass")
-    for (name, scenario), (other_name, other) in zip(zip(names, scenarios), reversed(list(zip(names, scenarios)))):
+        assert f'"{other["title"]}"' in scenario["description"]
         longest = max(scenario["duration_ms"], other["duration_ms"])
         crossed = dict(scenario, expect=other["expect"], duration_ms=longest)
-        outcome = play(command, folder, crossed)
-        if all(verdict["met"] for verdict in outcome["expectations"]):
-            why = outcome.get("error", "it does")
-            complaints.append(f"{name} was to break what {other_name} expects: {why}")
-    return complaints
+        assert call.json(["run", "--json", write("twin.json", scenario)])["ok"]
+        verdicts = call.json(["run", "--json", write("twin.json", crossed)], 1)["expectations"]
+        assert not all(verdict["met"] for verdict in verdicts), f"{scenario['title']}: meets its twin's expectations"
 
 
-def main():
-    command = sys.argv[1:]
-    passed = failed = 0
-    with tempfile.TemporaryDirectory() as folder:
-        for *names, allowed in TWINS:
-            complaints = judge(command, folder, names, allowed)
-            if complaints:
-                failed += 1
-                print(f"FAIL {' and '.join(names)}: " + "; ".join(complaints))
-            else:
-                passed += 1
-    scenarios = {file: load(file.removesuffix(".json")) for file in sorted(os.listdir(FOLDER))
-                 if file.endswith(".json") and file != "schema.json"}
-    titles = {scenario["title"] for scenario in scenarios.values()}
-    for file, scenario in scenarios.items():
-        for named in re.findall('"([^"]+)"', scenario["description"]):
-            if named not in titles:
-                failed += 1
-                print(f"FAIL {file} names \"{named}\", and no scenario has that title")
-    print(f"{passed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+def test_descriptions_quote_only_titles():
+    scenarios = [load(name) for name in BUILT_IN]
+    quoted = {named for scenario in scenarios for named in re.findall('"([^"]+)"', scenario["description"])}
+    assert quoted <= {scenario["title"] for scenario in scenarios}

@@ -104,7 +104,7 @@ TEST_CASE("a member that is still receiving a snapshot does not stay behind") {
 }
 
 TEST_CASE("storms find a joiner's snapshot that is not tried again" * doctest::skip(test::kSanitized)) {
-  constexpr std::uint64_t kSeeds = 100;  // as in tests/hunt/digests.py
+  constexpr std::uint64_t kSeeds = 100;  // as in tests/workloads.py
   const Profile* members = profile_named("members");
   const RandomRunPlan unfixed{.profile = members,
                               .allowed_fixes = raft::Fixes::all().without("retry_joiner_snapshot")};

@@ -1,8 +1,7 @@
-#!/usr/bin/env python3
-"""grading.py PROGRAM: grades as a teacher would, with the exports of school systems. All names in files/ are invented.
+"""Grades as a teacher would, with the exports of each LMS. All names in files/ are invented.
 
-The functions `imported_by_*` are short models of each system's import. They return the marks that it would store, and
-fail if it would ask a question or refuse the file. Prints "N passed, N failed" last.
+The functions `imported_by_*` are short models of each system's import. They return the grades that it would store, and
+fail if it would ask a question or refuse the file.
 """
 import csv
 import io
@@ -11,27 +10,35 @@ import pathlib
 import quopri
 import re
 import subprocess
-import sys
-import tempfile
-import traceback
 import zipfile
+
+import pytest
+
+from command_line import write
 
 FILES = pathlib.Path(__file__).resolve().parent / "files"
 ALL_27 = FILES.parents[1] / "released/second/all_27.json"
 WEEK = "https://raft.example/?set=elections+longest_log+split_vote+four_servers&title=Week+3"
 ADA = "ada.lovelace+raft@example.org"
-PROGRAM = FOLDER = None
 
 
-def grade(*arguments):
-    done = subprocess.run([PROGRAM, "grade", *map(str, arguments)], cwd=FILES, capture_output=True, check=False)
-    return done.returncode, done.stdout.decode("utf-8-sig"), done.stderr.decode()
+@pytest.fixture
+def grade(cli, tmp_path, monkeypatch):
+    """Runs `grade` in files/ and keeps its line endings. The test itself writes into its temporary folder."""
+    def run(*arguments):
+        done = subprocess.run([cli, "grade", *map(str, arguments)], cwd=FILES, capture_output=True, check=False)
+        return done.returncode, done.stdout.decode("utf-8-sig"), done.stderr.decode()
+    monkeypatch.chdir(tmp_path)
+    return run
 
 
-def written(name, content):
-    path = FOLDER / name
-    path.write_bytes(content if isinstance(content, bytes) else content.encode())
-    return path
+@pytest.fixture
+def table(grade):
+    def run(*arguments):
+        status, out, err = grade(*arguments, "--out", "csv")
+        assert status < 2, err
+        return rows_in(out)
+    return run
 
 
 def text_of(name):
@@ -41,12 +48,6 @@ def text_of(name):
 def rows_in(text):
     separator = max(",;\t", key=text.split("\n")[0].count)
     return list(csv.reader(io.StringIO(text, newline=""), delimiter=separator))
-
-
-def table(*arguments):
-    status, out, err = grade(*arguments, "--out", "csv")
-    assert status < 2, err
-    return rows_in(out)
 
 
 def row_of(rows, part):
@@ -64,13 +65,13 @@ def imported_by_canvas(rows):
     students = [row for row in rows[1:] if row is not points and
                 not all(re.fullmatch(r"\s*(Muted|Manual Posting.*)?\s*", cell) for cell in row)]
     assert all(row[key] for row in students), "asks which student a row is"
-    marks = {}
+    grades = {}
     for i in range(header.index("Section") + 1, len(header)):
         if re.search("(Current|Final) (Score|Points|Grade)", header[i]) or re.search(r"read\s+only", points[i]):
             continue
         assert re.search(r"\(\d+\)$", header[i]), f"asks about the new assignment {header[i]}"
-        marks[header[i]] = {row[key]: row[i] for row in students}
-    return marks
+        grades[header[i]] = {row[key]: row[i] for row in students}
+    return grades
 
 
 def imported_by_moodle(rows, column):
@@ -82,11 +83,11 @@ def imported_by_moodle(rows, column):
 
 def imported_by_worksheet(rows):
     """After importgradeslib.php and locallib.php in mod/assign/feedback/offline, which ignore other columns."""
-    identifier, mark, changed = (rows[0].index(name) for name in ("Identifier", "Grade", "Last modified (grade)"))
+    identifier, grade, changed = (rows[0].index(name) for name in ("Identifier", "Grade", "Last modified (grade)"))
     assert all(row[changed] == "-" for row in rows[1:])
     maximum = rows[0].index("Maximum Grade")
-    assert all(0 <= float(row[mark]) <= float(row[maximum]) for row in rows[1:]), "skips a grade out of range"
-    return {row[identifier].removeprefix("Participant "): row[mark] for row in rows[1:]}
+    assert all(0 <= float(row[grade]) <= float(row[maximum]) for row in rows[1:]), "skips a grade out of range"
+    return {row[identifier].removeprefix("Participant "): row[grade] for row in rows[1:]}
 
 
 def imported_by_blackboard(text):
@@ -108,18 +109,18 @@ def imported_by_brightspace(rows):
     return {row[0]: row[-2] for row in rows[1:]}
 
 
-def test_an_address_finds_its_login():
+def test_an_address_finds_its_login(table):
     row = row_of(table("siobhan_types_her_email.json", "--roster", "canvas.csv"), "soneill")
     assert int(row["solved"]) > 0 and row["remarks"] == "submitted as soneill@example.org", row
 
 
-def test_zeros_that_excel_lost():
+def test_zeros_that_excel_lost(table):
     row = row_of(table("ben_0012345.json", "--roster", "excel_lost_zeros.csv"), "bokri")
     assert int(row["solved"]) > 0 and row["remarks"] == "submitted as 0012345", row
 
 
-def test_gradescope_says_which_id_it_knows():
-    results = FOLDER / "results.json"
+def test_gradescope_says_which_id_it_knows(grade, tmp_path):
+    results = tmp_path / "results.json"
     asked = ["ben_0012345.json", "--metadata", "submission_metadata.json", "--results", results]
     assert grade(*asked)[0] == 1
     told = json.loads(results.read_text())["tests"][0]["output"]
@@ -129,17 +130,17 @@ def test_gradescope_says_which_id_it_knows():
     assert scores == {"longest_log": 1, "lying_disks": 0}, scores
 
 
-def test_gradescope_counts_an_exercise_of_a_group_once():
+def test_gradescope_counts_an_exercise_of_a_group_once(grade, tmp_path):
     """The fields are those of "Submission Metadata" in Gradescope's documentation of autograders."""
     users = [{"email": ADA, "id": 1, "name": "Ada"}, {"email": "soneill@example.org", "id": 2, "name": "Siobhán"}]
-    metadata, results = written("metadata.json", json.dumps({"users": users})), FOLDER / "results.json"
+    metadata, results = write("metadata.json", json.dumps({"users": users})), tmp_path / "results.json"
     grade("ada.json", "siobhan_types_her_email.json", "--set", WEEK, "--metadata", metadata, "--results", results)
     scores = [(test["name"], test["score"]) for test in json.loads(results.read_text())["tests"]]
     assert scores == [("four_servers", 1), ("longest_log", 1), ("split_vote", 1)], scores
 
 
-def test_only_the_set_counts():
-    for given in (WEEK, written("week.txt", f"Dear class,\r\nhere it is: <{WEEK}>\r\n".encode("utf-16"))):
+def test_only_the_set_counts(grade, table):
+    for given in (WEEK, write("week.txt", f"Dear class,\r\nhere it is: <{WEEK}>\r\n".encode("utf-16"))):
         rows = table(ALL_27, "--set", given)
         assert rows[0][1:5] == ["longest_log", "split_vote", "four_servers", "solved"], rows[0]
         assert [row[4] for row in rows[1:]] == ["3"], rows
@@ -149,39 +150,39 @@ def test_only_the_set_counts():
     assert status == 2 and 'did you mean "longest_log"' in err, err
 
 
-def test_a_set_may_use_either_name_of_an_exercise():
+def test_a_set_may_use_either_name_of_an_exercise(table):
     for name in ("generous_voter", "leaders_of_one_term"):
         assert [row[1] for row in table(ALL_27, "--set", f"?set={name}")] == [name, "1"]
 
 
-def test_canvas_takes_the_table():
+def test_canvas_takes_the_table(table):
     rows = table("ada.json", "--roster", "canvas.csv", "--set", WEEK, "--column", "Week 3 Raft")
-    marks = imported_by_canvas(rows)
-    assert marks["Week 3 Raft (90344)"] == {"8812": "0", "8813": "3", "8814": "0", "8815": "0", "8816": "0",
-                                            "8817": "0", "8999": ""}, marks
-    assert marks["Homework 1 (90211)"]["8813"] == "8.00"
+    grades = imported_by_canvas(rows)
+    assert grades["Week 3 Raft (90344)"] == {"8812": "0", "8813": "3", "8814": "0", "8815": "0", "8816": "0",
+                                             "8817": "0", "8999": ""}, grades
+    assert grades["Homework 1 (90211)"]["8813"] == "8.00"
     assert [cell for cell in rows[1] if cell] == ["Manual Posting"]
 
 
-def test_canvas_keeps_excused_students():
+def test_canvas_keeps_excused_students(grade):
     """lib/gradebook_exporter.rb writes EX and N/A, and can give each name a column. The import reads no tabs."""
-    roster = written("canvas.txt", "LastName\tFirstName\tID\tSIS Login ID\tSection\tWeek 3 (7)\n"
-                     f"    Points Possible\t\t\t\t\t6.00\nLovelace\tAda\t1\t{ADA}\tA\t\n"
-                     "Okri\tBen\t2\tbokri\tA\tEX\nAbe\tKim\t3\tkabe\tA\tN/A\n")
+    roster = write("canvas.txt", "LastName\tFirstName\tID\tSIS Login ID\tSection\tWeek 3 (7)\n"
+                   f"    Points Possible\t\t\t\t\t6.00\nLovelace\tAda\t1\t{ADA}\tA\t\n"
+                   "Okri\tBen\t2\tbokri\tA\tEX\nAbe\tKim\t3\tkabe\tA\tN/A\n")
     _, out, err = grade("ada.json", "--roster", roster, "--set", WEEK, "--out", "csv")
     assert "\t" not in out, out
     assert imported_by_canvas(rows_in(out)) == {"Week 3 (7)": {"1": "6", "2": "EX", "3": "N/A"}}, out
     assert "Excused students get no grade: Ben Okri and Kim Abe." in err, err
 
 
-def test_a_title_without_a_column_is_told():
+def test_a_title_without_a_column_is_told(grade):
     _, out, err = grade("ada.json", "--roster", "canvas.csv", "--set", f"(see {WEEK}+(Raft))", "--out", "csv")
     rows = rows_in(out)
     assert row_of(rows, "Lovelace")["Week 3 (Raft)"] == row_of(rows, "Points Possible")["Week 3 (Raft)"] == "3", out
     assert "That column is new. To fill an existing one, choose it: Homework 1, Week 3 Raft." in err, err
 
 
-def test_marks_are_scaled_to_the_column():
+def test_grades_are_scaled_to_the_column(grade, table):
     asked = ["ada.json", "--roster", "canvas.csv", "--set", WEEK.replace("elections", "stale_read"), "--column"]
     assert row_of(table(*asked, "week 3 raft"), "Lovelace")["Week 3 Raft (90344)"] == "2.25"
     assert row_of(table(*asked, "Week 3 Raft", "--points", 10), "Lovelace")["Week 3 Raft (90344)"] == "7.50"
@@ -190,151 +191,130 @@ def test_marks_are_scaled_to_the_column():
     assert status == 2 and "it has: Homework 1, Week 3 Raft" in err, err
 
 
-def test_moodle_takes_the_gradebook():
+def test_moodle_takes_the_gradebook(table):
     rows = table("ada.json", "--roster", "moodle_gradebook.csv", "--set", WEEK, "--column", "Week 3 Raft")
     assert imported_by_moodle(rows, "Assignment: Week 3 Raft (Real)")["0012002"] == "3"
     assert set(imported_by_moodle(rows, "Course total (Real)").values()) == {"-"}
 
 
-def test_moodle_with_feedback_and_semicolons():
-    roster = written("moodle.csv", "First name;Last name;ID number;Assignment: Week 3 (Real);"
-                     "Assignment: Week 3 (Percentage);Assignment: Week 3 (Feedback)\nBen;Okri;0012345;-;-;\n")
+def test_moodle_with_feedback_and_semicolons(table):
+    roster = write("moodle.csv", "First name;Last name;ID number;Assignment: Week 3 (Real);"
+                   "Assignment: Week 3 (Percentage);Assignment: Week 3 (Feedback)\nBen;Okri;0012345;-;-;\n")
     rows = table("ben_0012345.json", "--roster", roster, "--set", WEEK, "--points", 10)
     assert imported_by_moodle(rows, "Assignment: Week 3 (Real)") == {"0012345": "6.67"}, rows
-    german = written("de.csv", "Vorname;Nachname;ID-Nummer;Aufgabe: Week 3 (Punkte);Aufgabe: Week 3 (Feedback)\n"
-                     "Ben;Okri;0012345;-;\n")
+    german = write("de.csv", "Vorname;Nachname;ID-Nummer;Aufgabe: Week 3 (Punkte);Aufgabe: Week 3 (Feedback)\n"
+                   "Ben;Okri;0012345;-;\n")
     assert table("ben_0012345.json", "--roster", german, "--set", WEEK, "--points", 10)[1][3] == "6,67"
 
 
-def test_moodle_takes_the_worksheet():
-    saved = written("excel.csv", "Identifier;Email address;Grade;Maximum Grade;Last modified (grade)\n"
-                    f"Participant 7;{ADA};;3.00;-\n")
+def test_moodle_takes_the_worksheet(table):
+    saved = write("excel.csv", "Identifier;Email address;Grade;Maximum Grade;Last modified (grade)\n"
+                  f"Participant 7;{ADA};;3.00;-\n")
     assert imported_by_worksheet(table("ada.json", "--roster", saved, "--set", "?set=longest_log+stale_read")) == \
         {"7": "1.50"}
-    marks = imported_by_worksheet(table("ada.json", "--roster", "moodle_worksheet.csv"))
-    assert (marks["4471124"], marks["4471125"]) == ("3", "0"), marks
+    grades = imported_by_worksheet(table("ada.json", "--roster", "moodle_worksheet.csv"))
+    assert (grades["4471124"], grades["4471125"]) == ("3", "0"), grades
 
 
-def test_blackboard_takes_the_table():
+def test_blackboard_takes_the_table(grade, tmp_path):
     lines = [["Last Name", "First Name", "Username", "Student ID", "Week 3 [Total Pts: 6 Score] |4711"],
              ["Lovelace", "Ada", "ada", "0012002", "Needs Grading"], ["Okri", "Ben", "bokri", "0012345", ""]]
-    roster = written("gc.xls", "".join("\t".join(f'"{c}"' for c in line) + "\r\n" for line in lines).encode("utf-16"))
-    status, _, err = grade("blackboard.zip", "--roster", roster, "--set", WEEK, "--out", FOLDER / "marks.csv")
+    roster = write("gc.xls", "".join("\t".join(f'"{c}"' for c in line) + "\r\n" for line in lines).encode("utf-16"))
+    status, _, err = grade("blackboard.zip", "--roster", roster, "--set", WEEK, "--out", tmp_path / "grades.csv")
     assert status == 0, err
-    marks = imported_by_blackboard((FOLDER / "marks.csv").read_text(encoding="utf-8-sig"))
-    assert marks["ada"] == "6" and marks["bokri"] != "0", marks
-    details = rows_in((FOLDER / "marks.details.csv").read_text(encoding="utf-8-sig"))
+    grades = imported_by_blackboard((tmp_path / "grades.csv").read_text(encoding="utf-8-sig"))
+    assert grades["ada"] == "6" and grades["bokri"] != "0", grades
+    details = rows_in((tmp_path / "grades.details.csv").read_text(encoding="utf-8-sig"))
     assert row_of(details, "Lovelace")["remarks"] == f"submitted as {ADA}, which is not on the roster; counted " \
         "because the LMS names this student"
 
 
-def test_blackboard_in_another_language():
-    roster = written("gc.csv", "Apellidos,Nombre,Nombre de usuario,ID de estudiante,"
-                     "Week 3 [Puntos totales: 9 Puntuación] |4711\nOkri,Ben,bokri,0012345,\n")
+def test_blackboard_in_another_language(grade):
+    roster = write("gc.csv", "Apellidos,Nombre,Nombre de usuario,ID de estudiante,"
+                   "Week 3 [Puntos totales: 9 Puntuación] |4711\nOkri,Ben,bokri,0012345,\n")
     out = grade("ben_0012345.json", "--roster", roster, "--set", WEEK, "--out", "csv")[1]
     assert imported_by_blackboard(out) == {"bokri": "6"}, out
 
 
-def test_brightspace_takes_the_table():
+def test_brightspace_takes_the_table(grade, table):
     asked = ["ben_0012345.json", "--roster", "brightspace_orgid.csv", "--set", "?set=longest_log"]
     assert imported_by_brightspace(table(*asked, "--column", "Week 3 Raft"))["#0012345"] == "3"
-    marks = imported_by_brightspace(table(*asked))
-    assert (marks["#0012345"], marks["#0012002"]) == ("1", "0"), marks
+    grades = imported_by_brightspace(table(*asked))
+    assert (grades["#0012345"], grades["#0012002"]) == ("1", "0"), grades
     assert "submitted as" not in grade(*asked, "--out", "csv")[2], "Ben typed the id as he knows it"
 
 
-def test_links_in_the_comments_of_brightspace():
+def test_links_in_the_comments_of_brightspace(table):
     texts = (text_of("word.rtf"), (ALL_27.parent / "links.json").read_text(encoding="utf-8"))
     links = ["https://raft.example/" + re.search(r"#h=[\w-]+", text)[0] for text in texts]
-    page = written("index.html", "<html>" + "".join(f"<p>{link}</p>" for link in links) + "</html>")
-    alone = [table(written("link.txt", link))[1][0] for link in links]
+    page = write("index.html", "<html>" + "".join(f"<p>{link}</p>" for link in links) + "</html>")
+    alone = [table(write("link.txt", link))[1][0] for link in links]
     assert [row[0] for row in table(page)[1:]] == sorted(set(alone)) and alone[0] != alone[1], alone
 
 
-def test_a_changed_file_tells_no_number():
+def test_a_changed_file_tells_no_number(grade, table):
     status, _, err = grade("edited.json")
     assert status == 1 and err == "edited.json: it was changed after it was made\n", err
     assert "was changed" in row_of(table("edited.json", "--roster", "canvas.csv"), "8812")["remarks"]
 
 
-def test_a_file_in_the_folder_of_another():
+def test_a_file_in_the_folder_of_another(table):
     rows = table("same_file_two_folders.zip", "--roster", "moodle_gradebook.csv")
     ada, ben = row_of(rows, "Lovelace"), row_of(rows, "Okri")
     assert (ada["solved"], ben["solved"]) == ("3", "0")
     assert ada["remarks"] == ben["remarks"] == f"the file of Ben Okri is the work of Ada Lovelace ({ADA})", ben
 
 
-def test_a_shared_link_has_no_work():
+def test_a_shared_link_has_no_work(grade):
     assert 'this link is not a submission. To get one, press "Submit"' in grade("share_link.txt")[2]
 
 
-def test_receipts_of_blackboard_are_left_out():
+def test_receipts_of_blackboard_are_left_out(grade):
     status, out, err = grade("blackboard.zip", "--roster", "moodle_gradebook.csv", "--out", "csv")
     assert (status, err) == (0, "") and row_of(rows_in(out), "Siobhán")["remarks"] == "", out + err
 
 
-def test_work_is_found_in_documents_and_mails():
+def test_work_is_found_in_documents_and_mails(grade, table, tmp_path):
     link = re.search(r'http[^"]*', text_of("word.rtf"))[0]
-    wanted = table(written("link.txt", link))
+    wanted = table(write("link.txt", link))
     assert wanted[1][0] == "0012345"
-    with zipfile.ZipFile(FOLDER / "writer.odt", "w") as document:
+    with zipfile.ZipFile(tmp_path / "writer.odt", "w") as document:
         document.writestr("mimetype", "application/vnd.oasis.opendocument.text")
         document.writestr("content.xml", f"<text:p>{link[:90]}<text:span>{link[90:]}</text:span></text:p>")
     mail = b"Content-Transfer-Encoding: quoted-printable\n\n" + quopri.encodestring(f"Grüße\n{link}\n".encode())
-    for file in ("week_3_ben.docx", "word.rtf", FOLDER / "writer.odt", written("mail.eml", mail),
-                 written("text.html", f'<style>p {{}}</style><p><a href="{link}">{link[:60]}…</a></p>'),
-                 written("okriben_8814_link.html", f'<head><meta http-equiv="Refresh" content="0; url={link}"></head>'),
-                 written("ansi.txt", f"Grüße {link}".encode("cp1252")),
-                 written("safe.txt", "https://safe.example/?url=" + link.replace("#h=", "%23h%3D") + "&data=1")):
+    for file in ("week_3_ben.docx", "word.rtf", tmp_path / "writer.odt", write("mail.eml", mail),
+                 write("text.html", f'<style>p {{}}</style><p><a href="{link}">{link[:60]}…</a></p>'),
+                 write("okriben_8814_link.html", f'<head><meta http-equiv="Refresh" content="0; url={link}"></head>'),
+                 write("ansi.txt", f"Grüße {link}".encode("cp1252")),
+                 write("safe.txt", "https://safe.example/?url=" + link.replace("#h=", "%23h%3D") + "&data=1")):
         assert table(file) == wanted, file
     pasted = "{\\rtf1{\\fonttbl{\\f0 Menlo;}}\\f0 " + re.sub(r"([{}\n])", r"\\\1", text_of("ada.json")) + "}"
-    assert table(written("pasted.rtf", pasted)) == table("ada.json")
-    assert "is a document, not a submission" in grade(written("essay.rtf", "{\\rtf1 I did it.}"))[2]
+    assert table(write("pasted.rtf", pasted)) == table("ada.json")
+    assert "is a document, not a submission" in grade(write("essay.rtf", "{\\rtf1 I did it.}"))[2]
 
 
-def test_windows_1252_is_read_and_said():
-    roster = written("excel.csv", text_of("canvas.csv").encode("cp1252"))
+def test_windows_1252_is_read_and_said(grade):
+    roster = write("excel.csv", text_of("canvas.csv").encode("cp1252"))
     status, out, err = grade("ada.json", "--roster", roster, "--out", "csv")
     assert status == 0 and "read as Windows-1252" in err and row_of(rows_in(out), "Siobhán")["solved"] == "0", err
 
 
-def test_an_id_that_two_rows_have():
+def test_an_id_that_two_rows_have(table):
     rows = table("ben_0012345.json", "--roster", "two_with_one_id.csv")
     kim, ben = row_of(rows, "Abe"), row_of(rows, "Okri")
     assert kim["solved"] == "0" and int(ben["solved"]) > 0
     assert kim["remarks"] == ben["remarks"] and "its work is counted for Okri, Ben" in ben["remarks"], ben
 
 
-def test_columns_are_found_by_their_ids():
+def test_columns_are_found_by_their_ids(grade, table):
     rosters = ["moodle_de.csv", "brightspace_orgid.csv",
-               written("title.csv", "CS 440, autumn\n\nExported;today\nWer;Kennung;Gruppe;Raum\nBen;12345;1;A\n"),
-               written("separator.csv", 'sep=|\r\nStudent ID|Name\r\n="0012345"|Ben\r\n'),
-               written("bare.csv", "0012002\n0012345\n")]
+               write("title.csv", "CS 440, autumn\n\nExported;today\nWer;Kennung;Gruppe;Raum\nBen;12345;1;A\n"),
+               write("separator.csv", 'sep=|\r\nStudent ID|Name\r\n="0012345"|Ben\r\n'),
+               write("bare.csv", "0012002\n0012345\n")]
     for roster in rosters:
         status, out, err = grade("ben_0012345.json", "--roster", roster, "--out", "json")
         assert status == 0 and json.loads(out)["grades"][0]["solved"], (roster, out, err)
-    moved = written("moved.csv", "ID,Student,SIS User ID,Week 3 (7)\n,Points Possible,,6\n1, Ben  Okri,0012345,\n")
+    moved = write("moved.csv", "ID,Student,SIS User ID,Week 3 (7)\n,Points Possible,,6\n1, Ben  Okri,0012345,\n")
     assert table("ben_0012345.json", "--roster", moved, "--set", WEEK)[2][3] == "4"
     assert row_of(table("ada.json", "--roster", "classroom50.csv"), "ada-gh")["solved"] == "0"
     assert "save the table as CSV" in grade("ada.json", "--roster", "blackboard.zip")[2]
-
-
-def main():
-    global PROGRAM, FOLDER
-    PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
-    tests = [test for name, test in globals().items() if name.startswith("test_")]
-    failed = 0
-    for test in tests:
-        with tempfile.TemporaryDirectory() as folder:
-            FOLDER = pathlib.Path(folder)
-            try:
-                test()
-            except (AssertionError, LookupError, ValueError, OSError):
-                failed += 1
-                print(f"FAIL {test.__name__}\n{traceback.format_exc()}")
-    print(f"{len(tests) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())

@@ -1,28 +1,27 @@
-#!/usr/bin/env python3
-"""etcd.py PROGRAM [--kills N]: compares `PROGRAM measure failover` with the failovers of a real etcd.
+"""Compares `measure failover` with the failovers of a real etcd.
 
-Starts three members of Debian's etcd-server on free loopback ports, and kills their leader N times with SIGKILL. A
-failover lasts until the time at which another member logs that it became leader. The simulated median and 90th
-percentile must be within 10 % of the real ones. Prints "N passed, N failed" last.
+Starts three members of Debian's etcd-server on free loopback ports, and kills their leader with SIGKILL, 100 times or
+RAFTARIUM_ETCD_KILLS times. A failover lasts until the time at which another member logs that it became leader. The
+simulated median and 90th percentile must be within 10 % of the real ones.
 """
-import argparse
 import contextlib
 import datetime
 import json
 import math
-import pathlib
+import os
 import random
 import shutil
 import signal
 import socket
 import subprocess
-import sys
-import tempfile
 import time
 import urllib.request
 
+import pytest
+
+from command_line import wait_for
+
 MEMBERS = 3
-PATIENCE = 60  # seconds to wait for something that must happen
 TOLERANCE = 0.10
 SIMULATED = "measure failover --preset etcd --set members=3 --set latency=0.5ms --runs 2000 --json"
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
@@ -32,15 +31,6 @@ def free_urls(count):
     with contextlib.ExitStack() as stack:
         sockets = [stack.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
         return [f"http://127.0.0.1:{one.getsockname()[1]}" for one in sockets]
-
-
-def wait_for(what, find):
-    until = time.monotonic() + PATIENCE
-    while (found := find()) is None:
-        if time.monotonic() > until:
-            raise TimeoutError(f"waited {PATIENCE} s for {what}")
-        time.sleep(0.05)
-    return found
 
 
 class Cluster:
@@ -106,40 +96,30 @@ class Cluster:
         return (elected - killed) * 1000
 
 
-def real_failovers(kills):
-    with tempfile.TemporaryDirectory(prefix="raftarium-etcd-") as folder:
-        cluster = Cluster(pathlib.Path(folder))
-        try:
-            for member in range(MEMBERS):
-                cluster.start(member)
-            return sorted(cluster.failover_ms() for _ in range(kills))
-        finally:
-            for member in list(cluster.running):
-                cluster.kill(member)
-
-
-def main():
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program")
-    parser.add_argument("--kills", type=int, default=100)
-    arguments = parser.parse_args()
+@pytest.fixture
+def cluster(tmp_path):
     if not shutil.which("etcd"):
-        print("skipped: etcd is not installed\n0 passed, 0 failed, 1 skipped")
-        return 0
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))  # so that the members are stopped
-    simulated = json.loads(subprocess.check_output([arguments.program, *SIMULATED.split()]))["variants"][0]
-    real = real_failovers(arguments.kills)
+        pytest.skip("etcd is not installed")
+    handler = signal.signal(signal.SIGTERM, signal.default_int_handler)  # so that the members are stopped
+    cluster = Cluster(tmp_path)
+    try:
+        for member in range(MEMBERS):
+            cluster.start(member)
+        yield cluster
+    finally:
+        for member in list(cluster.running):
+            cluster.kill(member)
+        signal.signal(signal.SIGTERM, handler)
+    for member in range(MEMBERS):  # pytest keeps its folders, and etcd preallocates its logs
+        shutil.rmtree(tmp_path / f"n{member}", ignore_errors=True)
+
+
+@pytest.mark.long
+def test_simulated_failovers_match_real_ones(call, cluster):
+    simulated = call.json(SIMULATED)["variants"][0]
+    real = sorted(cluster.failover_ms() for _ in range(int(os.environ.get("RAFTARIUM_ETCD_KILLS") or 100)))
     print("real failovers in ms:", *(round(one) for one in real))
-    failed = 0
     for percent in (50, 90):
         ours, theirs = simulated[f"p{percent}_ms"], real[math.ceil(len(real) * percent / 100) - 1]
-        is_close = abs(ours - theirs) <= TOLERANCE * theirs
-        failed += not is_close
-        print(f"{'ok  ' if is_close else 'FAIL'} p{percent}: {ours:.0f} ms simulated, {theirs:.0f} ms real "
-              f"({ours / theirs - 1:+.1%})")
-    print(f"{2 - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+        print(f"p{percent}: {ours:.0f} ms simulated, {theirs:.0f} ms real ({ours / theirs - 1:+.1%})")
+        assert abs(ours - theirs) <= TOLERANCE * theirs

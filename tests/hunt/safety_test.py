@@ -1,13 +1,10 @@
-#!/usr/bin/env python3
-"""grid.py PROGRAM: explores the correct engine with slow disks, over a grid of clusters, openings and budgets.
-
-Every search must finish without a counterexample. Prints "N passed, N failed" last.
-"""
+"""Searches the correct engine for counterexamples. Every search must finish without one."""
 import itertools
 import json
-import subprocess
-import sys
-import tempfile
+
+import pytest
+
+pytestmark = pytest.mark.long
 
 LED = {"at": "1ms", "do": "timeout", "node": "S1"}
 # The search begins at 500 ms, when a change has just been proposed. "last" is the server with the highest number.
@@ -43,24 +40,21 @@ def budgets_of(total, timeouts):
             yield [f"--{name}={amount}" for name, amount in zip(COSTS, amounts)]
 
 
-def main():
-    results = []
-    with tempfile.TemporaryDirectory() as folder:
-        for members, pre_vote, (opening, change) in itertools.product((2, 3), (False, True), OPENINGS.items()):
-            scenario = json.dumps(scenario_of(members, pre_vote, change))
-            # Among three servers, two elections fit into memory only without pre-votes and changes.
-            timeouts = range(1 if change is None else 0, 2 if members == 3 and (pre_vote or change) else 3)
-            for budgets in budgets_of(TOTALS[members, len(change or {})], timeouts):
-                words = ["explore", "-", "--from", "500ms", "--json", "--out", f"{folder}/found.json", *budgets]
-                done = subprocess.run([sys.argv[1], *words], input=scenario, capture_output=True, text=True,
-                                      check=False)
-                results.append(done.returncode == 0)
-                name = f"{members} servers, PreVote {'on' if pre_vote else 'off'}, {opening}, {' '.join(budgets)}"
-                print(f"ok   {name}: {json.loads(done.stdout)['distinct']} states" if results[-1] else
-                      f"FAIL {name}: exit {done.returncode}\n{scenario}\n{done.stdout}{done.stderr}", flush=True)
-    print(f"{results.count(True)} passed, {results.count(False)} failed")
-    return 0 if all(results) else 1
+def grid():
+    for members, pre_vote, (opening, change) in itertools.product((2, 3), (False, True), OPENINGS.items()):
+        scenario = json.dumps(scenario_of(members, pre_vote, change))
+        # Among three servers, two elections fit into memory only without pre-votes and changes.
+        timeouts = range(1 if change is None else 0, 2 if members == 3 and (pre_vote or change) else 3)
+        for budgets in budgets_of(TOTALS[members, len(change or {})], timeouts):
+            name = f"{members} servers, PreVote {'on' if pre_vote else 'off'}, {opening}, {' '.join(budgets)}"
+            yield pytest.param(scenario, budgets, id=name)
 
 
-if __name__ == "__main__":
-    sys.exit(main())
+@pytest.mark.parametrize("scenario, budgets", grid())
+def test_exploration_with_slow_disks(call, scenario, budgets):
+    print(scenario)
+    call(["explore", "-", "--from", "500ms", "--json", "--out", "found.json", *budgets], input=scenario)
+
+
+def test_random_runs(call, build):
+    call(["fuzz", "--seeds", "1..200000", "--out", build / "counterexamples"])

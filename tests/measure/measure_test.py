@@ -1,72 +1,55 @@
-#!/usr/bin/env python3
-"""commands.py PROGRAM [WORD]: uses `measure` as people and batch systems do.
-
-WORD selects the tests whose names contain it. Prints "N passed, N failed" last.
-"""
+"""Uses `measure` as people and batch systems do."""
 import csv
 import io
 import json
 import math
-import os
 import pathlib
 import re
-import shlex
 import signal
 import subprocess
-import sys
-import tempfile
-import time
-import traceback
 import xml.etree.ElementTree as xml
 
-PROGRAM = os.path.abspath(sys.argv[1])
+import pytest
+
+import workloads
+from command_line import read_json, wait_for, write
+
 SWEEP = "measure failover --set members=3 --vary election_timeout=150ms,300ms --seeds 5..54"
 THREE = {"raftarium": 8, "title": "Three", "duration": "2s", "cluster": {"members": 3}}
 CRASH = {**THREE, "actions": [{"at": "1s", "do": "crash", "node": "S1"}]}
 
 
-def call(line, status=0, given=None):
-    done = subprocess.run([PROGRAM, *shlex.split(line)], capture_output=True, encoding="utf-8", check=False,
-                          input=given)
-    assert done.returncode == status, done
-    return done
-
-
-def results(line):
-    return json.loads(call(f"{line} --json").stdout)
-
-
-def refused(line, *said):
-    done = call(line, 2)
-    assert not done.stdout and all(words in done.stderr for words in said), done
-
-
-def write(name, content):
-    pathlib.Path(name).write_text(content if isinstance(content, str) else json.dumps(content), encoding="utf-8")
+def results(call, line):
+    return call.json(f"{line} --json")
 
 
 def table(text):
     return list(csv.DictReader(io.StringIO(text)))
 
 
-def write_shards(line, count):
+def write_shards(call, line, count):
     for shard in range(1, count + 1):
         write(f"{shard}.json", call(f"{line} --shard {shard}/{count} --json").stdout)
 
 
-def test_the_answer_comes_first_and_agrees_with_the_runs():
+@pytest.mark.parametrize("question", workloads.EXPERIMENTS)
+def test_the_experiment_that_builds_compare_has_finished_runs(call, question):
+    assert workloads.experiment(call, question)["variants"]
+
+
+def test_the_answer_comes_first_and_agrees_with_the_runs(call):
     line = "measure failover --preset etcd --set members=3 --set latency=0.5ms --runs 2000"
     text = call(f"{line} --out a.csv --out a.json").stdout
     assert re.match(r"Half of all failovers take under 1\.2\d s \(.*\), and 99 % under", text), text
     assert all(part in text for part in ("unfinished", "█", "Until a write commits", "etcd's dialect")), text
     times = sorted(float(run["election_ms"]) for run in table(pathlib.Path("a.csv").read_text()))
-    row, = json.loads(pathlib.Path("a.json").read_text(encoding="utf-8"))["variants"]
+    row, = read_json("a.json")["variants"]
     assert (row["runs"], row["unfinished"], row["max_ms"]) == (2000, 0, times[-1]), row
     assert [row["p50_ms"], row["p90_ms"], row["p99_ms"]] == [times[999], times[1799], times[1979]], row
     assert math.isclose(row["mean_ms"], sum(times) / len(times), abs_tol=0.001), row
 
 
-def test_a_sweep_over_sites_is_a_chart():
+def test_a_sweep_over_sites_is_a_chart(call):
     call("measure failover --sites frankfurt,amsterdam,virginia --vary election_timeout=300ms,1s,2.5s --runs 50 "
          "--out chart.svg")
     chart = xml.parse("chart.svg").getroot()
@@ -74,14 +57,14 @@ def test_a_sweep_over_sites_is_a_chart():
     assert all(label in "".join(chart.itertext()) for label in ("300–600 ms", "1–2 s", "2.5–5 s"))
 
 
-def test_sites_set_the_number_of_servers_unless_it_is_given():
+def test_sites_set_the_number_of_servers_unless_it_is_given(call):
     write("three.json", THREE)
     for options, voters in (("", 2), ("--set members=4", 4), ("--scenario three.json", 3)):
-        loss = results(f"measure tolerance --sites tokyo,virginia {options}")["variants"][0]["losses"][0]
+        loss = results(call, f"measure tolerance --sites tokyo,virginia {options}")["variants"][0]["losses"][0]
         assert loss["voters_left"] == voters - 1, (options, loss)
 
 
-def test_every_question_is_answered():
+def test_every_question_is_answered(call):
     write("crash.json", CRASH)
     for line, words in (
             ("latency --sites tokyo,virginia,virginia --runs 10 --metric local_read", "half of all local reads"),
@@ -96,106 +79,105 @@ def test_every_question_is_answered():
         assert words in answer, (line, answer)
 
 
-def test_the_median_request_is_divided_into_its_parts():
+def test_the_median_request_is_divided_into_its_parts(call):
     text = call("measure latency --sites frankfurt,amsterdam,virginia --set sync_median=2ms --runs 10").stdout
     assert re.search(r"The median request: [\d.]+ ms network \+ 2.00 ms sync \+ 11\.\d ms majority", text), text
 
 
-def test_few_runs_and_unfinished_runs_get_no_invented_figures():
-    never, few = results("measure failover --vary members=2,3 --runs 30 --limit 3s")["variants"]
+def test_few_runs_and_unfinished_runs_get_no_invented_figures(call):
+    never, few = results(call, "measure failover --vary members=2,3 --runs 30 --limit 3s")["variants"]
     assert (never["unfinished"], never["p50_ms"], never["mean_ms"]) == (30, None, None), never
     assert few["p50_ms"] and few["p90_ms"] is None and few["p99_ms"] is None, few
 
 
-def test_warnings_go_to_standard_error():
+def test_warnings_go_to_standard_error(call):
     write("crash.json", CRASH)
     done = call("measure failover --scenario crash.json --set members=4 --runs 1 --json")
     assert json.loads(done.stdout) and "only the scenario's cluster" in done.stderr and "4 voters" in done.stderr, done
 
 
-def test_any_number_of_threads_gives_the_same_runs():
+def test_any_number_of_threads_gives_the_same_runs(call):
     assert len({call(f"{SWEEP} --jobs {jobs} --out csv").stdout for jobs in (1, 2, 7)}) == 1
 
 
-def test_a_saved_experiment_its_link_and_its_results_give_the_same_numbers():
+def test_a_saved_experiment_its_link_and_its_results_give_the_same_numbers(call):
     expected = call(f"{SWEEP} --save saved.json --out results.json --json").stdout
     link = call(f"{SWEEP} --link").stdout.strip()
     assert call("share saved.json").stdout.strip() == link
     assert call(f"open '{link}'").stdout == pathlib.Path("saved.json").read_text(encoding="utf-8")
     for given in ("saved.json", "results.json", f"'https://example.org/lab/{link}'"):
         assert call(f"measure {given} --json").stdout == expected, given
-    assert call("measure - --json", given=link).stdout == expected
+    assert call("measure - --json", input=link).stdout == expected
 
 
-def test_a_run_can_be_played_as_a_scenario():
+def test_a_run_can_be_played_as_a_scenario(call):
     run = table(call(f"{SWEEP} --out csv").stdout)[-1]
     scenario = call(f"{SWEEP} --row 2 --inspect {run['seed']}").stdout
-    story = call("run -", given=scenario).stdout
+    story = call("run -", input=scenario).stdout
     crash, elected = (float(re.findall(rf"^ *([\d.]+) .*{words}", story, re.MULTILINE)[-1])
                       for words in ("crashes", "wins term"))
     assert math.isclose((elected - crash) * 1000, float(run["election_ms"]), abs_tol=1), (run, story)
 
 
-def test_shards_in_any_order_make_the_whole():
-    write_shards(SWEEP, 3)
+def test_shards_in_any_order_make_the_whole(call):
+    write_shards(call, SWEEP, 3)
     for output in ("", "--json", "--out csv", "--out svg --metric write"):
         assert call(f"measure {output} --merge 3.json 1.json 2.json").stdout == call(f"{SWEEP} {output}").stdout
     part = call("measure --json --merge 3.json 1.json", 1)
     assert "Missing shards of 3: 2" in part.stderr and json.loads(part.stdout)["variants"][0]["runs"] == 33, part
-    assert call("measure --json --merge - 2.json", given=part.stdout).stdout == call(f"{SWEEP} --json").stdout
+    assert call("measure --json --merge - 2.json", input=part.stdout).stdout == call(f"{SWEEP} --json").stdout
     seeds = [int(run["seed"]) for run in table(call(f"{SWEEP} --shard 2/3 --out csv").stdout)]
     assert seeds == 2 * list(range(6, 55, 3)), seeds
 
 
-def test_shards_may_be_empty_reformatted_or_larger_than_other_files():
+def test_shards_may_be_empty_reformatted_or_larger_than_other_files(call):
     line = "measure failover --runs 2"
-    write_shards(line, 3)
-    shard = json.loads(pathlib.Path("1.json").read_text(encoding="utf-8"))
+    write_shards(call, line, 3)
+    shard = read_json("1.json")
     pathlib.Path("1.json").write_text(json.dumps(shard, indent=2, sort_keys=True), encoding="utf-16")
-    assert results("measure --merge 1.json 2.json 3.json") == results(line)
+    assert results(call, "measure --merge 1.json 2.json 3.json") == results(call, line)
     # Two zero bytes are a run whose two metrics are unfinished.
     shard["experiment"]["runs"] = 600_000
     write("large.json", {**shard, "last_seed": 600_000, "of_shards": 1, "samples": "A" * 1_600_000})
-    assert results("measure --merge large.json")["variants"][0]["unfinished"] == 600_000
+    assert results(call, "measure --merge large.json")["variants"][0]["unfinished"] == 600_000
 
 
-def test_foreign_repeated_and_damaged_shards_are_refused():
-    write_shards(SWEEP, 2)
-    shard = json.loads(pathlib.Path("2.json").read_text(encoding="utf-8"))
+def test_foreign_repeated_and_damaged_shards_are_refused(call):
+    write_shards(call, SWEEP, 2)
+    shard = read_json("2.json")
     for content, words in (
-            (results(f"{SWEEP} --shard 1/2"), "expected each shard once"),
-            (results(f"{SWEEP} --shard 2/3"), "a shard of the same experiment"),
-            (results(f"{SWEEP} --shard 2/2 --fault pause"), "a shard of the same experiment"),
-            (results(SWEEP), "--shard I/N --json"), (THREE, "--shard I/N --json"),
+            (results(call, f"{SWEEP} --shard 1/2"), "expected each shard once"),
+            (results(call, f"{SWEEP} --shard 2/3"), "a shard of the same experiment"),
+            (results(call, f"{SWEEP} --shard 2/2 --fault pause"), "a shard of the same experiment"),
+            (results(call, SWEEP), "--shard I/N --json"), (THREE, "--shard I/N --json"),
             ({**shard, "samples": shard["samples"][:-4]}, "damaged"), ({**shard, "samples": "A" * 800}, "damaged"),
             ({**shard, "shards": [3]}, "from 1 to 2"), ({**shard, "last_seed": 2}, "edited"),
             ({**shard, "experiment": {**shard["experiment"], "fault": "pause"}}, "edited"),
             (json.dumps(shard)[:-20], "other.json:1:")):
         write("other.json", content)
-        refused("measure --merge 1.json other.json", "other.json", words)
-    refused("fuzz --merge 1.json", "raftarium fuzz --json")
-    refused("measure latency --merge 1.json 2.json", "failover")
-    refused("measure --out 1.json --merge 1.json 2.json", "--out")
+        call.refused("measure --merge 1.json other.json", "other.json", words)
+    call.refused("fuzz --merge 1.json", "raftarium fuzz --json")
+    call.refused("measure latency --merge 1.json 2.json", "failover")
+    call.refused("measure --out 1.json --merge 1.json 2.json", "--out")
 
 
-def test_ctrl_c_keeps_the_runs_so_far():
+def test_ctrl_c_keeps_the_runs_so_far(call, cli):
     def cpu_ticks(pid):
         return int(pathlib.Path(f"/proc/{pid}/stat").read_text().rpartition(")")[2].split()[11])
 
     line = "measure failover --vary members=3,5 --shard 1/1 --json"
-    with subprocess.Popen([PROGRAM, *line.split(), "--runs", "1000000"], stdout=subprocess.PIPE) as process:
-        while cpu_ticks(process.pid) < 30:
-            time.sleep(0.02)
+    with subprocess.Popen([cli, *line.split(), "--runs", "1000000"], stdout=subprocess.PIPE) as process:
+        wait_for("the first runs", lambda: cpu_ticks(process.pid) >= 30)
         process.send_signal(signal.SIGINT)
         printed = process.communicate(timeout=120)[0].decode()
     part = json.loads(printed)
     runs = part["variants"][0]["runs"]
     assert process.returncode == 3 and part["interrupted"] and 0 < runs < 1_000_000, (process.returncode, runs)
-    assert part["samples"] == json.loads(call(f"{line} --runs {runs}").stdout)["samples"]
-    assert "interrupted: not all seeds were played" in call("measure --merge -", 3, given=printed).stdout
+    assert part["samples"] == call.json(f"{line} --runs {runs}")["samples"]
+    assert "interrupted: not all seeds were played" in call("measure --merge -", 3, input=printed).stdout
 
 
-def test_bad_input_is_refused_by_name():
+def test_bad_input_is_refused_by_name(call):
     write("three.json", THREE)
     write("empty.json", "")
     write("typo.json", {"experiment": 1, "question": "failover", "run": 5})
@@ -217,10 +199,10 @@ def test_bad_input_is_refused_by_name():
             ("failover --scenario three.json --save three.json", "--save"), ("time", "until: expected an event"),
             ("count --of leader_electd", '"leader_elected"'), ("share --of leader_elected", "expected a predicate"),
             ("share --of 'leaders =='", "of: ")):
-        refused(f"measure {line}", "measure: ", *said)
+        call.refused(f"measure {line}", "measure: ", *said)
 
 
-def test_the_experiment_of_a_lesson_is_checked():
+def test_the_experiment_of_a_lesson_is_checked(call):
     for experiment, status in (("figure_16", 0), ({"question": "failover", "behind": 2}, 0), ("figure_17", 1),
                                ({"question": "failover", "behind": 3}, 1)):
         step = {"button": "Run", "experiment": experiment}
@@ -230,7 +212,7 @@ def test_the_experiment_of_a_lesson_is_checked():
         assert ('"Many runs": ' in said) == (status == 1), said
 
 
-def test_the_winner_of_an_exercise_is_measured():
+def test_the_winner_of_an_exercise_is_measured(call):
     variants = [{"set": [f"election_timeout={timeout}"]} for timeout in ("2s", "200ms")]
     answers = [{"says": f"Row {row}", "row": row, "why": "See the chart."} for row in (1, 2)]
     exercise = {"exercise": 1, "title": "T", "misconception": "M", "task": "T", "hints": ["H"], "scenario": THREE,
@@ -246,32 +228,11 @@ def test_the_winner_of_an_exercise_is_measured():
         assert words in said, said
 
 
-def test_explore_leaves_out_timing_and_refuses_priorities():
+def test_explore_leaves_out_timing_and_refuses_priorities(call):
     write("three.json", THREE)
     line = ("explore three.json --set sites=tokyo,virginia --set latency_median=1ms --set sync_median=2ms "
             "--set sync_p99=1s --set apply_median=1ms --goal 'S3.commit == 2'")
-    found = json.loads(call(f"{line} --json", 1).stdout)["found"]
+    found = call.json(f"{line} --json", 1)["found"]
     assert "S3 commits entry 2" in call(f"run {found['file']}").stdout
-    refused(f"{line} --from 500ms", "only from the start")
-    refused("explore three.json --set S2.priority=1", "priority: expected 0")
-
-
-def main():
-    tests = [test for name, test in globals().items() if name.startswith("test_") and "".join(sys.argv[2:]) in name]
-    failed = 0
-    for test in tests:
-        name = test.__name__.removeprefix("test_").replace("_", " ")
-        with tempfile.TemporaryDirectory() as folder:
-            os.chdir(folder)
-            try:
-                test()
-                print(f"ok   {name}", flush=True)
-            except Exception:
-                failed += 1
-                print(f"FAIL {name}\n{traceback.format_exc()[-3000:]}", flush=True)
-    print(f"{len(tests) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+    call.refused(f"{line} --from 500ms", "only from the start")
+    call.refused("explore three.json --set S2.priority=1", "priority: expected 0")

@@ -1,8 +1,4 @@
-#!/usr/bin/env python3
-"""output.py PROGRAM [WORD]: the files that commands write, their options, and users' text in their output.
-
-WORD selects the tests whose names contain it. Prints "N passed, N failed" last.
-"""
+"""Checks the files that commands write, their options, and users' text in their output."""
 import csv
 import io
 import json
@@ -16,21 +12,20 @@ import stat
 import subprocess
 import sys
 import tempfile
-import time
-import traceback
 import xml.etree.ElementTree as xml
 import zipfile
 
+import pytest
+
 import failures
+from command_line import ROOT, wait_for, words_of
 from failures import OLD, contents
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
 GRADING = ROOT / "tests/grading/files"
 RECORDING = ROOT / "tests/fuzz/corpus/recording/vote_not_saved.ndjson"
 SKELETON = f"-- {shlex.quote(sys.executable)} -S raft.py"  # answers no request, so every run fails
 FAILING_SEED = "--profile calm --seeds 2 --bug vote_not_persisted --shrink-time 0s"
 GOAL = "--goal 'S3.commit == 2'"
-PROGRAM = FOLDER = None
 
 # Command lines for each option that writes, and the number of files that they write to out/.
 WRITERS = {
@@ -61,140 +56,143 @@ NOT_WRITERS = """run: --data; share: --title; export: --format; explore: --goal;
     grade: --roster --set --column --exercises --metadata --stage"""
 
 
-def prepare():
-    (FOLDER / "s.json").write_text('{"raftarium": 3, "title": "T", "duration_ms": 600, "cluster": {"members": 3}}')
-    for name in ("ada.json", "ben_0012345.json", "canvas.csv", "brightspace_orgid.csv"):
-        shutil.copy(GRADING / name, FOLDER)
-    shutil.copy(RECORDING, FOLDER / "run.ndjson")
-    shutil.copy(ROOT / "assets/kit/python/raft.py", FOLDER)
-    (FOLDER / "incident").symlink_to(ROOT / "tests/logs/inputs/leader_paused")
-    (FOLDER / "no_program").mkdir()
+@pytest.fixture
+def folder():
+    """A folder with inputs. Students' programs run as another user, who could not enter tmp_path."""
+    with tempfile.TemporaryDirectory() as path:
+        folder = pathlib.Path(path)
+        folder.chmod(0o755)
+        (folder / "s.json").write_text('{"raftarium": 3, "title": "T", "duration_ms": 600, "cluster": {"members": 3}}')
+        for name in ("ada.json", "ben_0012345.json", "canvas.csv", "brightspace_orgid.csv"):
+            shutil.copy(GRADING / name, folder)
+        shutil.copy(RECORDING, folder / "run.ndjson")
+        shutil.copy(ROOT / "assets/kit/python/raft.py", folder)
+        (folder / "incident").symlink_to(ROOT / "tests/logs/inputs/leader_paused")
+        (folder / "no_program").mkdir()
+        yield folder
 
 
-def words_of(line):
-    return shlex.split(line) if isinstance(line, str) else line
+@pytest.fixture
+def run(cli, folder):
+    return lambda line, prepare=None, **more: failures.run(folder, [cli, *words_of(line)], prepare, **more)
 
 
-def call(line, prepare=None, **more):
-    return failures.run(FOLDER, [PROGRAM, *words_of(line)], prepare, **more)
+@pytest.fixture
+def refused(run, folder):
+    def check(line, *said):
+        before = set(folder.iterdir()) | {folder / "tmp"}
+        done = run(line)
+        assert done.returncode == 2 and all(words in done.stderr for words in said), done
+        assert set(folder.iterdir()) == before, done
+    return check
 
 
-def refused(line, *said):
-    before = set(FOLDER.iterdir()) | {FOLDER / "tmp"}
-    done = call(line)
-    assert done.returncode == 2 and all(words in done.stderr for words in said), done
-    assert set(FOLDER.iterdir()) == before, done
-
-
-def text_options(path=()):
+def text_options(run, path=()):
     """Yields "COMMAND --option" for each option in the help that takes a text, and so might name a file."""
-    text = call([*path, "--help"]).stdout
+    text = run([*path, "--help"]).stdout
     for option in re.findall(r"^  (?:-\w,)?(--[\w-]+) TEXT", text, re.MULTILINE):
         yield " ".join([*path, option])
     for command in re.findall(r"^  (\w+)", text.partition("Subcommands:")[2], re.MULTILINE):
-        yield from text_options((*path, command))
+        yield from text_options(run, (*path, command))
 
 
-def test_every_option_that_writes_is_tested():
+def test_every_option_that_writes_is_tested(run):
     known = set(WRITERS)
     for command, options in re.findall(r"(\w+): ([^;]*)", NOT_WRITERS):
         known |= {f"{command} {option}" for option in options.split()}
-    found = set(text_options())
+    found = set(text_options(run))
     assert found == known, f"update WRITERS or NOT_WRITERS: {sorted(found ^ known)}"
 
 
-def survives(line, count):
-    def test():
-        program = PROGRAM
-        if "--gradescope" in line:  # it copies an archive from beside the program
-            program = shutil.copy(PROGRAM, FOLDER / "program")
-            for name in ("autograder.zip", "autograder_programs.zip"):
-                shutil.copy(GRADING / "blackboard.zip", FOLDER / name)
-        failures.check_writer(FOLDER, [program, *words_of(line)], count)
-    test.__name__ = f"old files survive: {line}"
-    return test
+@pytest.mark.parametrize("line, count", [case for cases in WRITERS.values() for case in cases])
+def test_old_files_survive(cli, folder, line, count):
+    if "--gradescope" in line:  # it copies an archive from beside the program
+        cli = shutil.copy(cli, folder / "program")
+        for name in ("autograder.zip", "autograder_programs.zip"):
+            shutil.copy(GRADING / "blackboard.zip", folder / name)
+    failures.check_writer(folder, [cli, *words_of(line)], count)
 
 
-def test_a_roster_is_updated_in_place_or_not_at_all():
+def test_a_roster_is_updated_in_place_or_not_at_all(run, folder):
     line = "grade ada.json --roster canvas.csv --column 'Week 3 Raft' --out canvas.csv"
-    done = call(line, failures.full_after(100))
+    done = run(line, failures.full_after(100))
     assert done.returncode == 2 and "has the grades" not in done.stderr, done
-    assert (FOLDER / "canvas.csv").read_bytes() == (GRADING / "canvas.csv").read_bytes()
-    assert call(line).returncode == 0 and "longest_log" in (FOLDER / "canvas.csv").read_text()
+    assert (folder / "canvas.csv").read_bytes() == (GRADING / "canvas.csv").read_bytes()
+    assert run(line).returncode == 0 and "longest_log" in (folder / "canvas.csv").read_text()
 
 
-def test_links_and_permissions_stay():
-    story = call("export s.json -f story").stdout
-    real, longest = FOLDER / "no_program/real", "n" * 255
+def test_links_and_permissions_stay(run, folder):
+    story = run("export s.json -f story").stdout
+    real, longest = folder / "no_program/real", "n" * 255
     real.write_bytes(OLD)
     real.chmod(0o640)
     if os.geteuid() == 0:
         os.chown(real, 1234, 1234)
     before = real.stat()
-    (FOLDER / "no_program/link").symlink_to("real")
-    (FOLDER / "link").symlink_to("no_program/link")
-    (FOLDER / "dangling").symlink_to("no_program/new")
-    assert call("export s.json -f story -o link", failures.full_after(4)).returncode == 2 and real.read_bytes() == OLD
+    (folder / "no_program/link").symlink_to("real")
+    (folder / "link").symlink_to("no_program/link")
+    (folder / "dangling").symlink_to("no_program/new")
+    assert run("export s.json -f story -o link", failures.full_after(4)).returncode == 2 and real.read_bytes() == OLD
     for name in ("link", "dangling", longest):
-        done = call(f"export s.json -f story -o {name}", lambda: os.umask(0o077))
-        assert done.returncode == 0 and (FOLDER / name).read_text() == story, done
-        assert (FOLDER / name).is_symlink() == (name != longest)
+        done = run(f"export s.json -f story -o {name}", lambda: os.umask(0o077))
+        assert done.returncode == 0 and (folder / name).read_text() == story, done
+        assert (folder / name).is_symlink() == (name != longest)
     after = real.stat()
     assert (after.st_mode, after.st_uid, after.st_gid) == (before.st_mode, before.st_uid, before.st_gid)
-    assert stat.S_IMODE((FOLDER / longest).stat().st_mode) == 0o600
+    assert stat.S_IMODE((folder / longest).stat().st_mode) == 0o600
 
 
-def test_streams_are_written_directly():
-    story = call("export s.json -f story").stdout
-    assert call("export s.json -f story -o /dev/stdout").stdout == story
-    with open(FOLDER / "all", "w") as log:
+def test_streams_are_written_directly(run, refused, folder):
+    story = run("export s.json -f story").stdout
+    assert run("export s.json -f story -o /dev/stdout").stdout == story
+    with open(folder / "all", "w") as log:
         print("before", file=log, flush=True)
-        call("export s.json -f story -o /dev/stdout", stdout=log)
-    assert (FOLDER / "all").read_text() == "before\n" + story
-    os.mkfifo(FOLDER / "pipe")
-    reader = os.open(FOLDER / "pipe", os.O_RDONLY | os.O_NONBLOCK)
-    call("export s.json -f story -o pipe")
-    assert os.read(reader, 1 << 16).decode() == story and (FOLDER / "pipe").is_fifo()
+        run("export s.json -f story -o /dev/stdout", stdout=log)
+    assert (folder / "all").read_text() == "before\n" + story
+    os.mkfifo(folder / "pipe")
+    reader = os.open(folder / "pipe", os.O_RDONLY | os.O_NONBLOCK)
+    run("export s.json -f story -o pipe")
+    assert os.read(reader, 1 << 16).decode() == story and (folder / "pipe").is_fifo()
     os.close(reader)
-    assert call(f"explore s.json {GOAL} --out /dev/stdout").returncode == 1
+    assert run(f"explore s.json {GOAL} --out /dev/stdout").returncode == 1
     refused("logs incident --report pipe", "--report", "regular file")
 
 
-def test_a_full_standard_output_is_an_error():
+def test_a_full_standard_output_is_an_error(run):
     for line in ("export s.json -f events", "grade ada.json --roster brightspace_orgid.csv --out csv", "--help",
                  "check run.ndjson"):
         with open("/dev/full", "w") as full:
-            done = call(line, stdout=full)
+            done = run(line, stdout=full)
         assert done.returncode == 2 and "output cannot be written: No space left on device" in done.stderr, done
 
 
-def test_a_wrong_target_is_refused_before_the_work():
-    (FOLDER / "loop").symlink_to("loop")
+def test_a_wrong_target_is_refused_before_the_work(refused, folder):
+    (folder / "loop").symlink_to("loop")
     for target, reason in (("no_program", "Is a directory"), ("new/", "Is a directory"),
                            ("s.json/a", "Not a directory"), ("loop", "Too many levels")):
         refused(f"check --record {target} -- no_such_program", f"{target} cannot be written: {reason}")
     refused("fuzz --seeds 1 --out raft.py/found", "--out", "Not a directory")
 
 
-def test_read_only_files_and_folders_are_respected():
+def test_read_only_files_and_folders_are_respected(cli, folder):
     def as_user():
         if os.geteuid() == 0:
             os.setgid(65534)
             os.setuid(65534)
 
-    program = shutil.copy(PROGRAM, FOLDER / "program")
+    program = shutil.copy(cli, folder / "program")
     for name, folder_mode, file_mode in (("file", 0o777, 0o444), ("folder", 0o555, 0o666)):
-        (FOLDER / name).mkdir()
-        (FOLDER / name / "a").write_bytes(OLD)
-        (FOLDER / name / "a").chmod(file_mode)
-        (FOLDER / name).chmod(folder_mode)
-        done = failures.run(FOLDER, [program, "export", "s.json", "-f", "story", "-o", f"{name}/a"], as_user)
-        (FOLDER / name).chmod(0o755)
+        (folder / name).mkdir()
+        (folder / name / "a").write_bytes(OLD)
+        (folder / name / "a").chmod(file_mode)
+        (folder / name).chmod(folder_mode)
+        done = failures.run(folder, [program, "export", "s.json", "-f", "story", "-o", f"{name}/a"], as_user)
+        (folder / name).chmod(0o755)
         assert done.returncode == 2 and "cannot be written: Permission denied" in done.stderr, done
-        assert contents(FOLDER / name) == {"a": OLD}
+        assert contents(folder / name) == {"a": OLD}
 
 
-def test_no_option_is_ignored():
+def test_no_option_is_ignored(refused):
     roster = "grade ada.json --roster canvas.csv"
     for line, option in (
             (f"{roster} --column 'Week 3 Raft' --out g.json", "--column"),
@@ -220,14 +218,14 @@ def test_no_option_is_ignored():
         refused(line, option)
 
 
-def test_stories_go_to_standard_error_beside_output_for_programs():
-    done = call("grade ada.json --out json --explain")
+def test_stories_go_to_standard_error_beside_output_for_programs(run):
+    done = run("grade ada.json --out json --explain")
     assert json.loads(done.stdout)["grades"] and "answered: " in done.stderr, done
-    done = call("check run.ndjson --json --story")
+    done = run("check run.ndjson --json --story")
     assert not json.loads(done.stdout)["ok"] and "request_vote" in done.stderr, done
 
 
-def test_no_extension_lies():
+def test_no_extension_lies(run, refused, folder):
     for line in ("grade ada.json --out g.xlsx", "grade ada.json --out G.ODS", "grade ada.json --out xlsx",
                  "grade --programs no_program --out g.xls", "grade ada.json --results r.csv",
                  "export s.json -f svg --output a.png", "export s.json -f story --output a.svg",
@@ -237,63 +235,63 @@ def test_no_extension_lies():
                  "logs incident --report a.pdf", "logs incident --report a.svg", "logs incident --reproduce a.md"):
         refused(line, words_of(line)[-2] + ": ", words_of(line)[-1])
     for name in ("G.JSON", "g.tsv", "grades.week3"):
-        assert call(f"grade ada.json --roster canvas.csv --out {name}").returncode == 0
-    assert json.loads((FOLDER / "G.JSON").read_text())["grades"]
-    assert (FOLDER / "g.tsv").read_text(encoding="utf-8-sig").startswith("Student\tID\t")
-    assert call("grade ada.json --out -").stdout.startswith("student,")
+        assert run(f"grade ada.json --roster canvas.csv --out {name}").returncode == 0
+    assert json.loads((folder / "G.JSON").read_text())["grades"]
+    assert (folder / "g.tsv").read_text(encoding="utf-8-sig").startswith("Student\tID\t")
+    assert run("grade ada.json --out -").stdout.startswith("student,")
 
 
-def test_no_output_replaces_an_input_or_another_output():
-    (FOLDER / "set").write_text("?set=longest_log")
-    shutil.copy(FOLDER / "canvas.csv", FOLDER / "roster")
+def test_no_output_replaces_an_input_or_another_output(refused, folder):
+    (folder / "set").write_text("?set=longest_log")
+    shutil.copy(folder / "canvas.csv", folder / "roster")
     refused("grade ada.json --set set --out set", "--set", "would be overwritten")
     refused("grade ada.json --roster roster --results ./roster", "--roster", "would be overwritten")
     refused("grade ada.json --out a.json --results ./a.json", "two outputs have this name")
     refused("logs incident --report a --reproduce a", "two outputs have this name")
 
 
-def test_a_student_who_is_not_on_the_roster_is_named():
-    (FOLDER / "roster.csv").write_text("Name,ID\nKim,777\n")
+def test_a_student_who_is_not_on_the_roster_is_named(run, folder):
+    (folder / "roster.csv").write_text("Name,ID\nKim,777\n")
     for out in ("csv", "json", "g.csv"):
-        done = call(f"grade ben_0012345.json --roster roster.csv --out {out}")
+        done = run(f"grade ben_0012345.json --roster roster.csv --out {out}")
         assert done.returncode == 1 and done.stderr.count("ben_0012345.json: the work of 0012345") == 1, done
 
 
-def test_tables_have_no_control_characters():
-    (FOLDER / "roster.csv").write_text('sep=|\nName|ID\n"Ben|\x1b[31m\x07\nOkri"|0012345\n')
-    call("grade ben_0012345.json --roster roster.csv --out g.csv")
-    text = (FOLDER / "g.csv").read_text()
+def test_tables_have_no_control_characters(run, folder):
+    (folder / "roster.csv").write_text('sep=|\nName|ID\n"Ben|\x1b[31m\x07\nOkri"|0012345\n')
+    run("grade ben_0012345.json --roster roster.csv --out g.csv")
+    text = (folder / "g.csv").read_text()
     assert list(csv.reader(io.StringIO(text), delimiter="|"))[1][:2] == ["Ben|␛[31m␇\nOkri", "0012345"], text
 
 
-def test_diagrams_are_well_formed():
+def test_diagrams_are_well_formed(run, folder):
     odd = "\x1b<&\"\uffff]]>"
     put = {"at_ms": 400, "do": "put", "key": odd, "value": odd}
-    (FOLDER / "odd.json").write_text(json.dumps({"raftarium": 3, "title": odd, "duration_ms": 600, "actions": [put]}))
-    assert "␛<&" in "".join(xml.fromstring(call("export odd.json -f svg").stdout).itertext())
+    (folder / "odd.json").write_text(json.dumps({"raftarium": 3, "title": odd, "duration_ms": 600, "actions": [put]}))
+    assert "␛<&" in "".join(xml.fromstring(run("export odd.json -f svg").stdout).itertext())
 
 
-def test_hints_can_be_pasted_into_a_shell():
+def test_hints_can_be_pasted_into_a_shell(run, folder):
     for name in ("my find;$HOME 'x'", "-a\nb\x1b"):
         for line, option in ((f"explore s.json {GOAL}", "--out"), (f"fuzz {FAILING_SEED}", "--out"),
                              ("logs incident", "--reproduce"), ("check run.ndjson", "--record")):
-            with tempfile.TemporaryDirectory(dir=FOLDER) as folder:
-                told = call([*words_of(line), f"{option}={name}{os.path.basename(folder)}"]).stdout
+            with tempfile.TemporaryDirectory(dir=folder) as unique:
+                told = run([*words_of(line), f"{option}={name}{os.path.basename(unique)}"]).stdout
             hint = re.search(r"raftarium (?:desktop|run) (.*?)(  \(or .*)?$", told, re.MULTILINE)[1]
             script = f'for file in {hint}; do [[ -f $file && $file != -* ]] || exit 1; done'
-            assert subprocess.run(["bash", "-c", script], cwd=FOLDER).returncode == 0, (line, hint)
+            assert subprocess.run(["bash", "-c", script], cwd=folder).returncode == 0, (line, hint)
 
 
-def test_a_name_cannot_start_a_line():
+def test_a_name_cannot_start_a_line(run, folder):
     name = "a\nFORGED"
     for source, ending in (("s.json", ".json"), ("run.ndjson", ".ndjson"), ("ada.json", "_ada.json")):
-        shutil.copy(FOLDER / source, FOLDER / (name + ending))
-    shutil.copy(ROOT / "assets/lessons/first_steps.md", FOLDER / (name + ".md"))
-    (FOLDER / (name + ".csv")).write_bytes(b"Name,ID\nK\xe9,777\n")
-    (FOLDER / (name + ".bad")).write_text("{")
-    (FOLDER / (name + "_cut.ndjson")).write_text(RECORDING.read_text()[:-200])
-    (FOLDER / name).mkdir()
-    with zipfile.ZipFile(FOLDER / "class.zip", "w") as archive:
+        shutil.copy(folder / source, folder / (name + ending))
+    shutil.copy(ROOT / "assets/lessons/first_steps.md", folder / (name + ".md"))
+    (folder / (name + ".csv")).write_bytes(b"Name,ID\nK\xe9,777\n")
+    (folder / (name + ".bad")).write_text("{")
+    (folder / (name + "_cut.ndjson")).write_text(RECORDING.read_text()[:-200])
+    (folder / name).mkdir()
+    with zipfile.ZipFile(folder / "class.zip", "w") as archive:
         archive.writestr(name + "/notes.txt", "soon")
     for line in ("run @.json", "run @.bad", "run @.none", "run -q s.json --data @/d", "run s.json --data @/d",
                  "wal verify @/d", "wal dump @/d", "wal verify @", "wal repair @", "wal dump @.none", "share @.bad",
@@ -310,15 +308,15 @@ def test_a_name_cannot_start_a_line():
                  "grade ada.json --roster @.bad --column @ --out csv",
                  "grade ada.json --set @.bad", "grade ada.json --exercises @", "grade --programs class.zip",
                  "grade --programs @.bad", "logs @.none", "logs @.bad", "logs incident --report @.none/a.md"):
-        done = call([word.replace("@", name) for word in words_of(line)])
+        done = run([word.replace("@", name) for word in words_of(line)])
         assert not re.search("^FORGED", done.stdout + "\n" + done.stderr, re.MULTILINE), done
 
 
-def test_recordings_are_read_as_people_save_them():
+def test_recordings_are_read_as_people_save_them(run, refused, folder):
     text = RECORDING.read_text()
     objects = [json.loads(line) for line in text.splitlines()]
     crlf = text.replace("\n", "\r\n")
-    expected = call("export run.ndjson -f events").stdout
+    expected = run("export run.ndjson -f events").stdout
     variants = {"blank last line": text + "\n", "blank lines": "\n" + text.replace("\n", "\n \t\n"),
                 "no last newline": text[:-1], "CRLF": crlf + "\r\n", "CR": text.replace("\n", "\r"),
                 "byte order mark": "\ufeff" + crlf, "Ctrl+Z": crlf + "\x1a", "fences": f"```json\n{text}```\n",
@@ -327,11 +325,11 @@ def test_recordings_are_read_as_people_save_them():
                 "sorted": "\n".join(json.dumps(dict(sorted(one.items()))) for one in objects),
                 "UTF-16": crlf.encode("utf-16"), "UTF-16 BE": text.encode("utf-16-be")}
     for kind, saved in variants.items():
-        (FOLDER / "saved").write_bytes(saved if isinstance(saved, bytes) else saved.encode())
-        done = call("export saved -f events")
+        (folder / "saved").write_bytes(saved if isinstance(saved, bytes) else saved.encode())
+        done = run("export saved -f events")
         assert expected and done.stdout == expected, (kind, done.stderr)
     lines = text.splitlines(True)
-    (FOLDER / "saved").write_text("".join(lines[:3]) + "\n" + lines[3][:-2] + "\n" + "".join(lines[4:]))
+    (folder / "saved").write_text("".join(lines[:3]) + "\n" + lines[3][:-2] + "\n" + "".join(lines[4:]))
     refused("check saved", "saved:5: ")
 
 
@@ -347,55 +345,22 @@ def processes_in(folder):
     return found
 
 
-def wait_until(condition):
-    until = time.monotonic() + 20
-    while not condition():
-        assert time.monotonic() < until, "timed out"
-        time.sleep(0.02)
-
-
-def test_a_signal_leaves_no_folder_and_no_process():
+def test_a_signal_leaves_no_folder_and_no_process(cli, folder):
     script = 'cd "$RAFTARIUM_DIR"; mkdir locked; touch locked/a; chmod 500 locked; sleep 60 & touch started; wait'
-    with zipfile.ZipFile(FOLDER / "class.zip", "w") as archive:
+    with zipfile.ZipFile(folder / "class.zip", "w") as archive:
         archive.writestr("ada/run.sh", "")
         archive.writestr("ada/build.sh", script)
-    temporary = FOLDER / "tmp"
+    temporary = folder / "tmp"
     temporary.mkdir()
     grading = ["grade", "--programs", "class.zip"]
     for words, numbers in ((grading, [signal.SIGINT]), (grading, [signal.SIGTERM]), (grading, [signal.SIGHUP]),
                            (["check", "--", "sh", "-c", script], [signal.SIGINT, signal.SIGTERM])):
-        with subprocess.Popen([PROGRAM, *words], cwd=FOLDER, env=dict(os.environ, TMPDIR=str(temporary)),
+        with subprocess.Popen([cli, *words], cwd=folder, env=dict(os.environ, TMPDIR=str(temporary)),
                               stderr=subprocess.DEVNULL,
                               preexec_fn=lambda: [signal.signal(one, signal.SIG_DFL) for one in numbers]) as process:
-            wait_until(lambda: list(temporary.glob("*/*/started")))
+            wait_for("the program to start", lambda: any(temporary.glob("*/*/started")), 20)
             for number in numbers:
                 process.send_signal(number)
             assert process.wait(20) in (3, *(-number for number in numbers)), words
         assert not list(temporary.iterdir()), (words, numbers)
-        wait_until(lambda: not processes_in(temporary))
-
-
-def main():
-    global PROGRAM, FOLDER
-    PROGRAM = str(pathlib.Path(sys.argv[1]).resolve())
-    tests = [test for name, test in globals().items() if name.startswith("test_")]
-    tests += [survives(*case) for cases in WRITERS.values() for case in cases]
-    tests = [test for test in tests if "".join(sys.argv[2:]) in test.__name__]
-    failed = 0
-    for test in tests:
-        with tempfile.TemporaryDirectory() as folder:
-            FOLDER = pathlib.Path(folder)
-            FOLDER.chmod(0o755)  # students' programs run as another user
-            try:
-                prepare()
-                test()
-            except (AssertionError, LookupError, TypeError, ValueError, OSError, xml.ParseError,
-                    subprocess.SubprocessError):
-                failed += 1
-                print(f"FAIL {test.__name__}\n{traceback.format_exc()}")
-    print(f"{len(tests) - failed} passed, {failed} failed")
-    return 1 if failed else 0
-
-
-if __name__ == "__main__":
-    sys.exit(main())
+        wait_for("its processes to end", lambda: not processes_in(temporary), 20)

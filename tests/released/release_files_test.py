@@ -1,0 +1,165 @@
+"""Checks that this build opens what the third and later releases wrote. Each release has a folder with a README."""
+import gzip
+import json
+import pathlib
+import shutil
+import sys
+
+import pytest
+
+from command_line import BUILT_IN, json_lines, read_json, write
+
+HERE = pathlib.Path(__file__).resolve().parent
+# The folder of each release, and its newest scenario version.
+VERSIONS = {HERE / "third": 6, HERE / "fourth": 7}
+PAPER_RAFT = [sys.executable, "-B", "-S", str(HERE / "third_paper_raft.py")]
+# The lines of a `check` recording that make up its run. The other lines have texts that may be reworded.
+RUN_LINES = ("sent", "arrived", "lost", "tick", "told")
+
+
+def since(first, pattern=None):
+    """Runs a test for each `release` from `first` on, or for each `file` of those that matches the pattern."""
+    paths = list(VERSIONS)[list(VERSIONS).index(HERE / first):]
+    if pattern:
+        assert all(any(release.glob(pattern)) for release in paths), f"a release has no {pattern}"
+        paths = [file for release in paths for file in sorted(release.glob(pattern))]
+    return pytest.mark.parametrize("file" if pattern else "release", paths, ids=lambda one: str(one.relative_to(HERE)))
+
+
+def run_in(recording):
+    lines = json_lines(recording.read_text(encoding="utf-8"))
+    return [line for line in lines[1:] if line["is"] in RUN_LINES]
+
+
+def figures_in(value, path=""):
+    """All values of a JSON document by their paths, except texts, which may be reworded."""
+    if isinstance(value, (dict, list)):
+        items = value.items() if isinstance(value, dict) else enumerate(value)
+        return {at: figure for key, item in items for at, figure in figures_in(item, f"{path}/{key}").items()}
+    return {} if isinstance(value, str) else {path: value}
+
+
+def digest_of(call, file):
+    return call.json(["run", "--json", file], None)["digest"]
+
+
+def check_fields(expected, got, names):
+    assert {name: got.get(name, "missing") for name in names} == {name: expected[name] for name in names}
+
+
+def check_figures(call, results, *arguments):
+    """Later releases may add figures to `results`, but must keep each one that it has."""
+    then = figures_in(read_json(results)["variants"])
+    assert then
+    check_fields(then, figures_in(call.json(["measure", *arguments, "--json"])["variants"]), then)
+
+
+@since("third", "recordings/*.json")
+def test_recording(call, file):
+    assert digest_of(call, file) == read_json(file)["recording"]["digest"]
+
+
+@since("third", "session.json")
+def test_session(call, file):
+    assert digest_of(call, file) == read_json(file)["recording"]["digest"]
+
+
+@since("third")
+def test_links(call, release):
+    links = read_json(release / "links.json")
+    for link in (links["session"], links["file"]):
+        assert digest_of(call, write("link.txt", "https://example.org/" + link["link"])) == link["digest"]
+    for name, file in (("own_lesson", "a_split.md"), ("own_exercise", "first_leader.json"), ("set", "a_split.md")):
+        write(file, call(["open", links[name]["link"]]).stdout.removeprefix(f"==> {file} <==\n"))
+        call(["lesson" if file.endswith(".md") else "exercise", "check", file])
+
+
+@since("third")
+def test_submissions_keep_their_grades(call, release):
+    def grades(book):
+        return [[grade.get(field) for field in ("student", "exercise", "solved", "actions", "time_us", "refused")]
+                for grade in book["grades"]]
+
+    expected = grades(read_json(release / "grades.json"))
+    assert len(expected) > 54
+    assert grades(call.json(["grade", release / "submissions", "--out", "json"], None)) == expected
+
+
+@since("third")
+def test_data_resumes_under_its_own_version_and_each_later_one(call, tmp_path, release):
+    data = shutil.copytree(release / "data", tmp_path / "data")
+    for member in sorted(data.glob("S*")):
+        call(["wal", "verify", member])
+        assert (member / "member.vote").exists()
+    count = (data / "acknowledged.ndjson").read_text(encoding="utf-8").count('"revision"')
+    for version in range(VERSIONS[release], read_json(BUILT_IN["first_election"])["raftarium"] + 1):
+        look = write("look.json", {**read_json(HERE / "look.json"), "raftarium": version})
+        story = call(["run", look, "--data", shutil.copytree(data, f"data_{version}"), "--resume"]).stdout
+        assert f"all {count} writes that were acknowledged before are there  (they are)" in story
+
+
+@since("third", "check/*.gz")
+def test_check_keeps_its_verdict_and_replays_the_run(call, tmp_path, file):
+    old, new = write(file.stem, gzip.decompress(file.read_bytes())), tmp_path / "again.ndjson"
+    mistake = [word for word in ("answer_before_commit", "vote_not_saved")
+               if word in old.read_text(encoding="utf-8").split("\n")[0]]
+    call(["check", old], len(mistake))
+    if old.name.startswith("snapshots_"):  # PAPER_RAFT takes no snapshots
+        return
+    saved = file.with_name(f"{old.stem}.json")
+    for source in [old, saved] if saved.exists() else [old]:
+        call(["check", source, "--record", new, "--out", "again", "--", *PAPER_RAFT, *mistake], len(mistake))
+        assert run_in(new) == run_in(old) != []
+        new.unlink()
+
+
+@since("third")
+def test_shards_of_random_runs(call, release):
+    def merge(other):
+        return call(["fuzz", "--merge", release / "fuzz/shard_1.json", other, "--json"], None)
+
+    def played(options=""):
+        line = f"fuzz --seeds 1..4 --bug second_vote --shard 2/2 --shorten-seconds 0 --json {options}"
+        return write("shard.json", call(line, None).stdout)
+
+    def check_merged(done):
+        check_fields(read_json(release / "fuzz/merged.json"), json.loads(done.stdout), ("digest", "storms"))
+
+    check_merged(merge(release / "fuzz/shard_2.json"))
+    check_merged(merge(played(f"--as-version {VERSIONS[release]}")))
+    # A shard of the newest version is refused, unless it has the same runs.
+    newest = merge(played())
+    if newest.returncode == 2:
+        assert "a shard of the same search" in newest.stderr
+    else:
+        check_merged(newest)
+
+
+@since("fourth", "fuzz/profiles/*.json")
+def test_profile(call, file):
+    then = read_json(file)
+    now = call.json(f"fuzz --profile {file.stem} --as-version {VERSIONS[file.parents[2]]} "
+                    f"--seeds {then['first_seed']}..{then['last_seed']} --json", None)
+    check_fields(then, now, ("digest", "storms", "findings"))
+
+
+@since("fourth", "experiments/links.json")
+def test_experiments_as_files_links_and_results(call, file):
+    for name, link in read_json(file).items():
+        results = file.with_name(f"{name}.results.json")
+        for source in (file.with_name(f"{name}.json"), "https://example.org/" + link, results):
+            check_figures(call, results, source)
+
+
+@since("fourth")
+def test_shards_of_an_experiment(call, release):
+    first, second, merged = (release / f"experiments/{name}.json" for name in ("shard_1", "shard_2", "merged"))
+    check_figures(call, merged, "--merge", first, second)
+    played = write("shard.json", call(["measure", first, "--shard", "2/2", "--json"]).stdout)
+    check_figures(call, merged, "--merge", first, played)
+
+
+@since("fourth")
+def test_tables(call, release):
+    for then in read_json(release / "tables.json"):
+        check_fields(then, call.json(["ask", "--logs", then["link"], "--json"]), then)

@@ -1,0 +1,128 @@
+"""Checks that the results of `run` are honest.
+
+It may print "ok" and exit with 0 only if every action took place and all data could be stored. Otherwise the story,
+--quiet and --json must say what failed. Plays small scenarios, some with --data.
+"""
+import json
+import resource
+import signal
+
+import pytest
+
+from command_line import ROOT, limit_memory, read_json, write
+
+REPORTED = ROOT / "tests/scenarios/reported"
+PUT = {"at_ms": 1000, "do": "put", "key": "x", "value": "1"}
+CRASH = {"do": "crash", "node": "leader"}
+# Scenarios in `reported`, and the bug that each of them hits at version 7.
+KNOWN_BUGS = {
+    "leads_twice": "campaign_before_sync", "removal_forgotten": "change_before_sync",
+    "joiner_hears_old_commit": "mistaken_identity", "read_context_after_wipe": "mistaken_identity",
+    "old_messages_after_wipe": "mistaken_identity", "lease_after_restart": "broken_lease",
+    "lease_term_zero": "broken_lease", "session_expires": "expired_session", "change_applied_twice": "repeated_change",
+}
+
+
+def scenario(*actions, **fields):
+    return {"raftarium": 1, "title": "T", "seed": 7, "duration_ms": 2000, "cluster": {"members": 3},
+            "actions": list(actions), **fields}
+
+
+@pytest.fixture
+def run(call):
+    return lambda content, options="", status=0, **more: call(
+        ["run", *options.split(), write("s.json", content)], status, **more)
+
+
+@pytest.mark.parametrize("action, status, sentence, field", [
+    ({"when": {"leader_elected": {"term": 99}}, **CRASH}, 1, "its trigger never fired", "undone"),
+    ({"when": "leaders == 1", "after_ms": 5000, **CRASH}, 1, "it is due after the end at 2.000 s", "undone"),
+    ({"at_ms": 1000, "do": "restart", "node": "S1"}, 1, "S1 is not crashed", "undone"),
+    ({"at_ms": 1000, "do": "leave_joint"}, 0, "there is no joint configuration to leave", "refused"),
+], ids=["never_triggered", "after_the_end", "restart_while_running", "refused_by_raft"])
+def test_every_output_reports_an_action_that_failed(run, action, status, sentence, field):
+    story, quiet, printed = (run(scenario(action), option, status).stdout for option in ("", "--quiet", "--json"))
+    outcome = json.loads(printed)
+    assert outcome["ok"] == (status == 0)
+    assert sentence in story
+    assert any(sentence in one["what"] + ": " + one["why"] for one in outcome[field])
+    assert f"{len(outcome[field])} {field}" in quiet.splitlines()[-1]
+    assert status == 0 or sentence in quiet
+
+
+def test_a_scenario_may_name_its_schema_and_a_schema_is_skipped(run):
+    wanted = scenario(PUT, expect=[{"that": "requests(committed) == 1", "at_ms": 2000}])
+    assert run({"$schema": "./schema.json", **wanted}, "--quiet").stdout.startswith("ok s digest")
+    assert run({"$schema": "https://json-schema.org/draft/2020-12/schema"}, "--quiet").stdout.startswith("skip")
+
+
+def test_data_needs_a_directory(call):
+    call.refused(["run", "--quiet", "--data", "", write("s.json", scenario(PUT))], "expected a directory")
+
+
+def test_resume_names_unjudged_expectations_and_another_seed(run):
+    never = scenario(PUT, expect=[{"eventually": "leaders == 3"}])
+    run(never, "--quiet --data data", 1)
+    assert "1 not judged" in run(never, "--quiet --data data --resume").stdout
+    assert "leaders == 3" in json.loads(run(never, "--json --data data --resume").stdout)["unjudged"][0]["what"]
+    error = run(scenario(PUT, seed=8), "--quiet --data data --resume", 2).stderr
+    assert '"seed": 7' in error and "got seed 8" in error
+
+
+def test_a_full_disk_fails_the_run_and_loses_nothing(run):
+    """Limits the size of files, so that writes fail as on a full disk."""
+    load = scenario({"at_ms": 500, "do": "put", "key": "x", "value": "1"},
+                    {"at_ms": 1000, "do": "put", "key": "y", "value": "v" * 150_000}, duration_ms=4000)
+
+    def limit():
+        resource.setrlimit(resource.RLIMIT_FSIZE, (100_000, 100_000))
+        signal.signal(signal.SIGXFSZ, signal.SIG_IGN)
+
+    assert " stopped at " in run(load, "--quiet --data full", 1, preexec_fn=limit).stdout
+    run(scenario(), "--quiet --data full --resume")
+
+
+def test_lack_of_memory_is_reported(run):
+    load = scenario({"at_ms": 500, "do": "load", "key": "k" * 4000, "count": 20_000, "clients": 1000, "keys": 1000},
+                    duration_ms=20_000)
+    assert "out of memory" in run(load, "--quiet", 2, preexec_fn=limit_memory).stderr
+
+
+@pytest.mark.parametrize("name", sorted(file.stem for file in REPORTED.glob("*.json")))
+def test_reported_problem(call, name):
+    """Scenarios of problems that users of real clusters have reported."""
+    lines = call(["run", "--quiet", REPORTED / f"{name}.json"]).stdout.splitlines()
+    assert any(line.startswith(f"ok {name} ") for line in lines)
+
+
+@pytest.mark.parametrize("version, noted", [(6, True), (7, True), (8, False)])
+def test_a_failed_run_says_whether_fixes_are_missing(run, version, noted):
+    """A fault that a later version fixes must not look like a fault of today's engine."""
+    story = run(scenario(raftarium=version, expect=[{"never": "leaders == 1"}]), status=1).stdout
+    assert ("without the engine's later fixes" in story) == noted
+
+
+@pytest.mark.parametrize("name", KNOWN_BUGS)
+def test_a_known_bug_is_hit_only_at_version_7(run, name):
+    for version, bugs in ((7, [KNOWN_BUGS[name]]), (8, [])):
+        outcome = json.loads(run({**read_json(REPORTED / f"{name}.json"), "raftarium": version}, "--json", None).stdout)
+        assert [hit["bug"] for hit in outcome["known_bugs"]] == bugs
+        assert outcome["ok"] == (not bugs)
+
+
+def test_a_known_bug_gets_a_note(run):
+    old = {**read_json(REPORTED / "removal_forgotten.json"), "raftarium": 7}
+    for content, options, status in ((old, "", 1), (old, "--quiet", 1), ({**old, "expect": []}, "", 0)):
+        output = run(content, options, status).stdout
+        assert "S1 hit the known bug change_before_sync" in output and 'set "raftarium": 8' in output
+
+
+def test_a_large_store_reaches_a_server_that_was_down(run):
+    """A store too large for one message: its snapshot is copied from disk to disk."""
+    loads = [{"at_ms": 500, "do": "load", "key": chr(ord("a") + i) * 4000, "count": 1000, "clients": 1000,
+              "keys": 1000} for i in range(24)]
+    big = scenario({"at_ms": 400, "do": "crash", "node": "S3"}, *loads,
+                   *({"at_ms": 9_500, "do": "snapshot", "node": node} for node in ("S1", "S2")),
+                   {"at_ms": 9_700, "do": "restart", "node": "S3"}, duration_ms=11_000,
+                   expect=[{"eventually": "S3.applied == S1.applied", "from_ms": 10_000}])
+    assert "S3 installs a snapshot through index 24002" in run(big).stdout
