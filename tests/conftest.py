@@ -9,8 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from command_line import ROOT, CommandLine
-
+ROOT = Path(__file__).resolve().parent.parent
 # The environments of the fixture `conda`, with their pinned packages of conda-forge.
 CONDA_PINS = {
     "binaryen": "binaryen=121",
@@ -87,5 +86,7 @@ def conda(deps):
 @pytest.fixture
 def call(cli, tmp_path, monkeypatch):
     """Runs raftarium-cli. The test's temporary folder becomes the current one."""
+    from command_line import CommandLine  # launcher/counting_test.py copies this file without its neighbours
+
     monkeypatch.chdir(tmp_path)
     return CommandLine(cli)
