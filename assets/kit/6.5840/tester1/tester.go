@@ -34,3 +34,11 @@ func AnnotateIntervalColor(tag string, _ int64, description, details, _ string) 
 }
 
 func GetAnnotateTimestamp() int64 { return time.Now().UnixNano() }
+
+// Later versions of the lab also have these names.
+
+func AnnotatePoint(tag, description, details string) { Annotate(tag, description, details) }
+func GetAnnotatorTimestamp() int64                   { return GetAnnotateTimestamp() }
+func PostAnnotatorInfoInterval(start int64, description, details string) {
+	AnnotateInfoInterval(start, description, details)
+}
