@@ -14,9 +14,9 @@ namespace raftarium::check {
 namespace {
 
 constexpr int kOldestGo = 18;
-// testing/synctest came with Go 1.25. Raise the newest version once `check.py --long` passes with it.
+// testing/synctest came with Go 1.25. Raise the newest version once `go_lab_test.py --long` passes with it.
 constexpr int kOldestVirtualGo = 25;
-constexpr int kNewestVirtualGo = 26;
+constexpr int kNewestTestedGo = 26;
 
 // The functions named simulation… are in assets/kit/6.5840/_runtime/simulation.go.
 struct RuntimeEdit {
@@ -77,14 +77,19 @@ base::Result<GoToolchain> find_go(const Program& program) {
   return go;
 }
 
+bool is_untested(const GoToolchain& go) { return go.minor > kNewestTestedGo; }
+
+std::string go_install_advice() {
+  return base::text("For virtual time, install Go 1.", kNewestTestedGo,
+                    " from https://go.dev/dl/ and put its bin folder first on the PATH");
+}
+
 base::Result<std::string> write_runtime_overlay(const GoToolchain& go,
                                                 const std::filesystem::path& folder) {
   const auto refuse = [&](const std::string& why) {
-    return base::Error{base::text(go.version, " ", why, "; virtual time needs Go 1.", kOldestVirtualGo,
-                                  " to 1.", kNewestVirtualGo)};
+    return base::Error{base::text(go.version, " ", why, ". ", go_install_advice())};
   };
   if (go.minor < kOldestVirtualGo) return refuse("is too old");
-  if (go.minor > kNewestVirtualGo) return refuse("is unknown to this version of Raftarium");
   const std::filesystem::path runtime = go.root / "src" / "runtime";
   SourceFiles files{{"simulation.go", kit_source("simulation.go")}};
   for (const RuntimeEdit& edit : kRuntimeEdits) {

@@ -20,6 +20,11 @@ base::Result<std::string> run_go(const Program& program, const std::string& argu
 // The `go` on the PATH.
 base::Result<GoToolchain> find_go(const Program& program);
 
+// Whether this Go is newer than those with which the runtime edits were tested.
+bool is_untested(const GoToolchain& go);
+// Tells the user how to get a Go with which virtual time works.
+std::string go_install_advice();
+
 // Writes edited copies of the runtime's files to `folder`, and returns the file for `go build -overlay`. The error says
 // why this Go cannot run a solution in virtual time.
 base::Result<std::string> write_runtime_overlay(const GoToolchain& go, const std::filesystem::path& folder);

@@ -39,15 +39,20 @@ bool has_left_the_bubble(const Line& line) {
 }
 
 // Plays a random run twice. Returns why the solution cannot be judged in virtual time, or an empty text.
-std::string obstacle_to_virtual_time(const Setup& setup) {
+std::string obstacle_to_virtual_time(const Setup& setup, const GoToolchain& go, std::uint64_t seed) {
   const RandomRunPlan plan{*profile_named(kLabProfile)};
-  const Played first = play_random_run(setup, plan, 1);
+  const Played first = play_random_run(setup, plan, seed);
   const Recording& recording = first.recording;
   if (recording.finding && recording.finding->rule == Rule::Silence)
     return "a goroutine of the solution loops without sleeping or blocking, so virtual time cannot advance";
   if (std::any_of(recording.lines.begin(), recording.lines.end(), has_left_the_bubble))
     return "the solution uses a channel, timer or goroutine that was created before Make was called";
-  const Played second = play_random_run(setup, plan, 1);
+  // A runtime that our edits have broken may crash in the same way every time, which is not the student's fault.
+  for (const Line& line : recording.lines) {
+    if (is_untested(go) && line.kind == Line::Kind::Said && line.text.starts_with("fatal error: "))
+      return "Go's runtime ends with " + base::printable(line.text);
+  }
+  const Played second = play_random_run(setup, plan, seed);
   if (!first.error.empty() || !second.error.empty()) return {};
   const std::string difference = difference_between(recording, second.recording);
   return difference.empty() ? "" : "the solution does not repeat exactly: " + base::printable(difference);
@@ -80,12 +85,21 @@ class SolutionBuilder {
     if (!overlay) return in_real_time(overlay.error().message);
     if (const auto status = compile("-tags virtualtime -overlay " + base::shell_word(*overlay)); !status) {
       const std::string& output = status.error().message;
-      if (output.find("\n# 6.5840/") != std::string::npos) return status.error();
-      return in_real_time(base::text("with the edits to the runtime of ", go->version, ", ", output));
+      if (output.find("\n# 6.5840/raft\n") != std::string::npos) return status.error();
+      return in_real_time(base::text("with the edits to the runtime of ", go->version, ", ", output, "\n",
+                                     go_install_advice()));
     }
     built_.program.election_ms = measure_election_ms(setup());
-    if (std::string obstacle = obstacle_to_virtual_time(setup()); !obstacle.empty())
+    // A newer runtime may have a source of randomness that the edits miss, and that not every run reveals.
+    const std::uint64_t trials = is_untested(*go) ? 3 : 1;
+    for (std::uint64_t seed = 1; seed <= trials; ++seed) {
+      std::string obstacle = obstacle_to_virtual_time(setup(), *go, seed);
+      if (obstacle.empty()) continue;
+      if (is_untested(*go))
+        obstacle += base::text(". The cause may be that ", go->version,
+                               " is newer than the tested versions. ", go_install_advice());
       return in_real_time(std::move(obstacle));
+    }
     return std::move(built_);
   }
 
