@@ -1,11 +1,37 @@
-"""Tests that a verdict has the line where a planted mistake acts, and that it suggests that mistake."""
+"""Tests that a stage finds each planted mistake, and that the verdict shows where it acts and suggests it."""
 import ast
 import re
 
-import stage_grades
-from stage_grades import HERE, PAPER
+import pytest
 
-MOST_LINES = 50
+from check_support import HERE, PAPER, assert_verdict, long_except
+from check_test import MISTAKES as SEARCHED_MISTAKES
+
+# Mistake: the directed scenario that shows it, and the rule that it breaks there.
+MISTAKES = {
+    "vote_reset_in_term": ("election_06_two_candidates", "one vote a term"),
+    "indexes_from_zero": ("replication_01_one_write", "indexes start at 1"),
+    "error_after_append": ("replication_05_next_goes_back", "linearizability"),
+    "match_from_next": ("replication_06_minority_write", "commit by a majority"),
+    "commit_past_new_entries": ("replication_07_conflict", "state machine safety"),
+    "logs_compared_by_length": ("replication_08_old_log_stands", "leader completeness"),
+    "always_truncates": ("replication_11_old_appends", "committed entries stay"),
+    "stale_reply_counts": ("replication_12_many_splits", "commit by a majority"),
+    "read_before_commit": ("reads_09_new_leader", "linearizability"),
+    "never_compacts": ("snapshots_01_first", "logs are compacted"),
+    "snapshot_of_whole_log": ("snapshots_02_uncommitted", "snapshots hold committed entries"),
+    "snapshot_never_sent": ("snapshots_03_follower_behind", "requests are answered"),
+    "snapshot_not_applied": ("snapshots_04_installed_state", "snapshots agree"),
+    "snapshot_state_not_saved": ("snapshots_05_power_fails", "snapshots agree"),
+    "old_snapshot_installed": ("snapshots_07_late_snapshot", "snapshots only move forward"),
+    "snapshot_term_forgotten": ("snapshots_08_empty_log_votes", "leader completeness"),
+    "snapshot_shares_state": ("snapshots_11_writes_go_on", "snapshots agree"),
+}
+# The same mistakes in Raftarium's engine, which has no-op entries and heartbeats of their own.
+SAME_IN_ENGINE = {
+    "stale_answer_counts": "stale_reply_counts", "commit_not_clamped": "commit_past_new_entries",
+    "read_before_commit": "read_before_commit", "vote_forgotten": "vote_reset_in_term",
+}
 # Mistake of paper_raft.py: the guilty lines, as patterns in their order, and words of the cause.
 GUILTY = {
     "vote_not_saved": (["crash n3", "n3 starts in term 1", "n3 votes for n2 in term 1  <- has voted for n1"],
@@ -64,31 +90,27 @@ SWITCHES = {
 }
 
 
-def planted_mistakes():
+def test_each_planted_mistake_has_guilty_lines():
     """paper_raft.py reads its arguments when it is imported."""
     source = (HERE / "paper_raft.py").read_text(encoding="utf-8")
-    return set(ast.literal_eval(re.search(r"^MISTAKES = (\(.*?\))", source, re.M | re.S).group(1)))
+    assert set(GUILTY) == set(ast.literal_eval(re.search(r"^MISTAKES = (\(.*?\))", source, re.M | re.S).group(1)))
 
 
-def check_verdict(checks, name, verdict, patterns, cause):
-    lines = [line for line in verdict.split("\n") if re.match(r"[ >]+\d+\.\d+ s ", line)]
-    rest = iter(lines)
-    missing = [pattern for pattern in patterns if not any(re.search(pattern, line) for line in rest)]
-    checks.check(not missing and len(lines) <= MOST_LINES, f"the verdict shows where {name} acts",
-                 f"expected {missing} among at most {MOST_LINES} lines:\n{verdict}")
-    causes = [line for line in verdict.split("\n") if line.startswith(("Likely cause: ", "Usual causes: "))]
-    is_blamed_rightly = all(cause in line for line in causes if line.startswith("Likely"))
-    checks.check(any(cause in line for line in causes) and is_blamed_rightly, f"the verdict suggests {name}", verdict)
+@pytest.mark.parametrize("mistake", GUILTY)
+def test_mistake(space, mistake):
+    name, rule = MISTAKES.get(mistake) or (SEARCHED_MISTAKES[mistake][1], None)
+    found = space.play(name, [*PAPER, mistake])
+    assert rule is None or found.get("rule") == rule, found.get("verdict")
+    assert_verdict(found, *GUILTY[mistake])
 
 
-def run(checks, scenarios):
-    """`scenarios` names the directed scenario of each mistake that stage_grades.py does not have."""
-    scenarios = {**scenarios, **{mistake: name for mistake, (name, _) in stage_grades.MISTAKES.items()}}
-    checks.check(set(GUILTY) == planted_mistakes(), "each planted mistake has its guilty lines",
-                 set(GUILTY) ^ planted_mistakes())
-    for mistake, expected in GUILTY.items():
-        found = stage_grades.play(checks, scenarios[mistake], [*PAPER, mistake])
-        check_verdict(checks, mistake, found.get("verdict", ""), *expected)
-    for switch, expected in SWITCHES.items() if checks.long else [("ack_before_sync", SWITCHES["ack_before_sync"])]:
-        found = checks.result("--seeds 1..300 --shorten-seconds 0", [checks.engine, switch])
-        check_verdict(checks, switch, found.get("verdict", ""), *expected)
+@pytest.mark.parametrize("switch", SAME_IN_ENGINE)
+def test_switch_in_a_stage(space, engine, switch):
+    name, rule = MISTAKES[SAME_IN_ENGINE[switch]]
+    found = space.play(name, [engine, switch])
+    assert found.get("rule") == rule, found.get("verdict")
+
+
+@pytest.mark.parametrize("switch", long_except(SWITCHES, "ack_before_sync"))
+def test_switch_in_a_random_run(space, engine, switch):
+    assert_verdict(space.result("--seeds 1..300 --shorten-seconds 0", [engine, switch]), *SWITCHES[switch])
