@@ -2,6 +2,7 @@
 // request to any server but the test's own fails the test.
 
 import { existsSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { chromium } from 'playwright-core';
 
 const places = ['/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'];
@@ -10,19 +11,30 @@ const flags = [
   '--disable-background-networking', '--disable-component-update', '--disable-sync',
 ];
 
+// Each context opens a window, for which Chromium would load the pages of its address bar and start a spare process.
+// Only the last --disable-features counts, so this one extends Playwright's.
+const { chromiumSwitches } =
+  createRequire(import.meta.url)('./node_modules/playwright-core/lib/server/chromium/chromiumSwitches.js');
+export const leanFlags = [
+  '--disable-gpu-rasterization',
+  [chromiumSwitches().find((flag) => flag.startsWith('--disable-features=')), 'WebUIOmniboxPopup',
+    'WebUIOmniboxAimPopup', 'WebUIOmniboxFullPopup', 'PreloadTopChromeWebUI', 'SpareRendererForSitePerProcess'].join(),
+];
+
 // Software rendering draws a quarter of the pixels three times as fast, and most pictures are never looked at.
 // RAFTARIUM_SHARP=1 draws all pixels.
-const deviceScaleFactor = process.env.RAFTARIUM_SHARP ? 1 : 0.5;
+export const sharp = Boolean(process.env.RAFTARIUM_SHARP);
+const deviceScaleFactor = sharp ? 1 : 0.5;
 
 // For tests that need no large window.
 export const small = { viewport: { width: 960, height: 600 } };
 
-export function launch() {
+export function launch(moreFlags = []) {
   const executablePath = process.env.RAFTARIUM_CHROMIUM ?? places.find((place) => existsSync(place));
   if (!executablePath) {
     throw new Error(`no Chromium in ${places.join(', ')}: install chromium, or set RAFTARIUM_CHROMIUM`);
   }
-  return chromium.launch({ executablePath, headless: true, args: flags });
+  return chromium.launch({ executablePath, headless: true, args: [...flags, ...moreFlags] });
 }
 
 // Software rendering would use both cores. Ten pictures a second are enough, and leave time for other tests.
@@ -36,12 +48,39 @@ function drawSeldom() {
   };
 }
 
+// Much of a test's processor time would go to filling and compositing pixels that nothing reads. So the laboratory
+// draws into a framebuffer of one pixel. WebGL still validates each call, and its warnings still fail the test.
+function discardPixels() {
+  const { prototype } = WebGL2RenderingContext;
+  const redirected = new WeakSet();
+  const { clear } = prototype;
+  prototype.clear = function (mask) {
+    if (!redirected.has(this) && this.canvas === document.getElementById('stage')) {
+      redirected.add(this);
+      const pixel = this.createRenderbuffer();
+      this.bindRenderbuffer(this.RENDERBUFFER, pixel);
+      this.renderbufferStorage(this.RENDERBUFFER, this.RGBA8, 1, 1);
+      this.bindFramebuffer(this.FRAMEBUFFER, this.createFramebuffer());
+      this.framebufferRenderbuffer(this.FRAMEBUFFER, this.COLOR_ATTACHMENT0, this.RENDERBUFFER, pixel);
+      this.enable(this.RASTERIZER_DISCARD);
+    }
+    clear.call(this, mask);
+  };
+}
+
 // Opens a context whose pages are watched. `complaints` collects their errors, warnings and requests to other hosts.
-export async function watchedContext(browser, origin, settings = {}) {
+// The laboratory's canvas stays black unless `pixels` is set. The other settings are Playwright's.
+export async function watchedContext(browser, origin, { pixels = sharp, ...settings } = {}) {
   const viewport = { width: 1280, height: 800 };
   const context = await browser.newContext({ viewport, deviceScaleFactor, colorScheme: 'dark', ...settings });
   context.setDefaultNavigationTimeout(60_000);
   await context.addInitScript(drawSeldom);
+  if (!pixels) {
+    await context.addInitScript(discardPixels);
+    // Two black screenshots would be equal, and pass a comparison.
+    const screenshot = () => Promise.reject(new Error('a screenshot needs the setting `pixels: true`'));
+    context.on('page', (page) => Object.assign(page, { screenshot }));
+  }
   const complaints = [];
   context.on('console', (message) => {
     if (['error', 'warning'].includes(message.type())) complaints.push(`console ${message.type()}: ${message.text()}`);

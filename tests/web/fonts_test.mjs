@@ -27,7 +27,7 @@ async function pictureOf(lab, text, shown) {
 }
 
 test('other alphabets are loaded when a text needs them', async ({ open, picture }) => {
-  const page = await open('');
+  const page = await open('', { pixels: true });
   assert.equal(await hasLoaded(page), false);
   await page.open('?t=600000&paused');
   await page.settled();

@@ -59,7 +59,7 @@ test('colours and movement follow the system, the choice stays', async ({ open, 
 });
 
 test('a lost graphics context comes back with the same picture', async ({ open }) => {
-  const lab = await open('?t=600000&paused', small);
+  const lab = await open('?t=600000&paused', { ...small, pixels: true });
   await lab.settled();
   const before = await lab.page.screenshot();
   await lab.page.evaluate(async () => {

@@ -1,16 +1,16 @@
 // Settings and comparisons as a new user finds them, with nothing but the page.
 
 import assert from 'node:assert/strict';
-import { picturePath, suite } from './suite.mjs';
+import { suite } from './suite.mjs';
 
 const test = suite('settings');
 
 const laptop = { viewport: { width: 1280, height: 800 } };
 const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 
-async function keepPicture(page, file) {
+async function keepPicture(tools, page, file) {
   await page.settled();
-  await page.page.screenshot({ path: picturePath(`${file}.png`) });
+  await tools.picture(page, file);
 }
 
 test('seven servers, PreVote off, a new server and a short timeout take two clicks each', async (tools) => {
@@ -35,17 +35,18 @@ test('seven servers, PreVote off, a new server and a short timeout take two clic
   await page.page.mouse.click(x + 14, y + height / 2, { delay: 100 });
   await page.until('a warning, and no leader', ({ frame, regions }) =>
     regions['setting.remark'] && frame.members.every((member) => member.role !== 'leader'));
-  await keepPicture(page, 'settings_timeout');
+  await keepPicture(tools, page, 'settings_timeout');
 });
 
-test('the returning server with and without PreVote, on a laptop and on a phone', async ({ origin, context, lab }) => {
+test('the returning server with and without PreVote, on a laptop and on a phone', async (tools) => {
+  const { origin, context, lab } = tools;
   const query = '?scenario=disruptive_returner&v=8&t=5.1s&paused';
   const wide = await lab(await context(laptop), origin, query);
   await wide.click('settings.compare');
   await wide.until('two runs', ({ regions }) => regions['b.stage'] && regions.first_difference);
-  await keepPicture(wide, 'side_by_side_wide');
+  await keepPicture(tools, wide, 'side_by_side_wide');
 
   const narrow = await lab(await context(phone), origin, `${query}&compare=pre_vote%3Dtrue`);
   await narrow.until('stacked runs', ({ regions }) => regions['b.stage']?.[1] > regions.stage[1]);
-  await keepPicture(narrow, 'side_by_side_narrow');
+  await keepPicture(tools, narrow, 'side_by_side_narrow');
 });

@@ -15,15 +15,11 @@ const test = suite('single');
 
 const writer = fileURLToPath(new URL('../../web/single.mjs', import.meta.url));
 
-test('one file is enough, without a server', async ({ browser, folder }) => {
+test('one file is enough, without a server', async ({ context, folder }) => {
   const aside = mkdtempSync(join(tmpdir(), 'raftarium-'));
   const file = join(aside, 'a lab.html');
   execFileSync(process.execPath, [writer, '--page', folder, '--out', file]);
-  const context = await (await browser()).newContext({ ...small, offline: true });
-  const wrong = [];
-  context.on('console', (message) => message.type() === 'error' && wrong.push(message.text()));
-  context.on('weberror', (error) => wrong.push(error.error().message));
-  const page = await context.newPage();
+  const page = await (await context({ ...small, offline: true }, '')).context.newPage();
   await page.goto(`${pathToFileURL(file)}?scenario=first_election&nonstop`);
   await page.waitForFunction(() => performance.getEntriesByName('raftarium:leader')[0]);
   // The search runs in a worker, which has no file to load either.
@@ -46,7 +42,5 @@ test('one file is enough, without a server', async ({ browser, folder }) => {
   await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
   await drop({ page }, logs);
   await page.waitForFunction(() => window.raftarium.regions()['incident.reproduce']);
-  assert.deepEqual(wrong, []);
-  await context.close();
   rmSync(aside, { recursive: true });
 });

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { serve } from '../../web/serve.mjs';
-import { launch, watchedContext } from './browser.mjs';
+import { launch, leanFlags, sharp, watchedContext } from './browser.mjs';
 import { Lab } from './lab.mjs';
 
 // The tests' servers listen on 127.0.0.1, and node 18 tries only the first address of "localhost".
@@ -23,7 +23,7 @@ export const declared = [];
 
 let shared = {};
 let unfinished = 0;
-const browser = () => (shared.browser ??= launch());
+const browser = () => (shared.browser ??= launch(leanFlags));
 
 // Returns a function that declares the test "NAME: title". `options` are those of node:test.
 export function suite(name, options = {}) {
@@ -61,7 +61,9 @@ async function withFixtures(t, body) {
   t.after(() => Promise.all(opened.map(async ({ context }, number) => {
     if (!passed) {
       const path = picturePath(`failed-${t.name.replace(/\W+/g, '-')}-${number}.png`);
-      await context.pages()[0]?.screenshot({ path, timeout: 5000 }).catch(() => {});
+      const [page] = context.pages();
+      delete page?.screenshot; // the guard of watchedContext(): the page around a black canvas is still of use
+      await page?.screenshot({ path, timeout: 5000 }).catch(() => {});
     }
     await context.close();
   })));
@@ -78,8 +80,8 @@ async function withFixtures(t, body) {
   };
   // Opens a page of the site in its own context.
   const open = async (query, settings) => lab(await context(settings), url, query ?? '');
-  // Saves a screenshot, for people to look at.
-  const picture = ({ page }, name) => page.screenshot({ path: picturePath(`${name}.png`) });
+  // With RAFTARIUM_SHARP=1, saves a screenshot for people to look at.
+  const picture = ({ page }, name) => sharp && page.screenshot({ path: picturePath(`${name}.png`) });
 
   await body({ browser, folder, origin: url, context, lab, open, picture });
   assert.deepEqual(opened.flatMap((one) => one.complaints), []);

@@ -37,7 +37,7 @@ async function blank(page, origin, html = '') {
 }
 
 test('a picture, a drawing and two films are saved', async ({ open, picture }) => {
-  const lab = await open('?scenario=split_brain&v=8&t=2800000&paused');
+  const lab = await open('?scenario=split_brain&v=8&t=2800000&paused', { pixels: true });
   const { page } = lab;
   await lab.click('export');
   await lab.click('exports.film');
