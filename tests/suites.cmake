@@ -79,6 +79,8 @@ suite(transcripts NAME etcd TARGETS transcripts COMMAND ${etcd_transcripts} ${bi
 # The page.
 suite(visit BROWSER web/visit_test.mjs IN page ALSO web)
 suite(web   BROWSER web                IN page TARGETS cli)
+# An installation includes the page if there is one, so it must not see a half-written page.
+set_tests_properties(consumer/consumer_test.py PROPERTIES DEPENDS build/page)
 
 # Every other build must play as this one does. Other projects build the library with -O3.
 set(digests PYTEST determinism/digests_test.py TARGETS cli)
@@ -102,5 +104,6 @@ suite(fuzz PYTEST fuzz IN fuzzers)
 set(races ${not_long} TSAN_OPTIONS=halt_on_error=1)
 suite(tsan DOCTEST hunt                   IN tsan ${races})
 suite(tsan PYTEST cluster/cluster_test.py IN tsan ${races} RAFTARIUM_CLUSTER_SECONDS=30)
-suite(tsan PYTEST desktop/desktop.py      IN tsan ${races} LP_NUM_THREADS=0 ALONE)
+suite(tsan PYTEST desktop/desktop.py desktop/incident_test.py desktop/native_test.py desktop/watch_test.py
+  IN tsan ${races} LP_NUM_THREADS=0 ALONE)
 suite(tsan ${digests} AFTER tsan ${races} RAFTARIUM_OTHER_CLI='${trees}/tsan/bin/raftarium-cli' ARGS -k experiment)
