@@ -79,7 +79,9 @@ class Desktop {
     };
     if (const std::filesystem::path manual = find_manual(program_folder()); !manual.empty())
       host.open_manual = [this, manual](const std::string& page) {
-        report(open_in_browser(manual_url(manual, page)));
+        std::string url = manual_url(manual, page);
+        if (drops_file_anchors()) url = redirect_to_anchor(url, platform::state_folder());
+        report(open_in_browser(url));
       };
     host.lesson_left = [this] { keep(kTourIsDone, ""); };
     host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };

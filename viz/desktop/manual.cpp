@@ -2,6 +2,7 @@
 
 #include <string_view>
 
+#include "output/files.h"
 #include "viz/desktop/percent_escape.h"
 
 namespace raftarium::viz {
@@ -32,6 +33,16 @@ std::string manual_url(const std::filesystem::path& manual, const std::string& p
     }
   }
   return url + '/' + page;
+}
+
+std::string redirect_to_anchor(const std::string& url, const std::filesystem::path& folder) {
+  if (url.find('#') == std::string::npos || !folder.is_absolute()) return url;
+  std::string html = R"(<!doctype html><meta charset="utf-8"><meta http-equiv="refresh" content="0;url=)";
+  for (const char c : url) html += c == '&' ? "&amp;" : std::string(1, c);  // manual_url escapes quotes
+  html += "\">\n";
+  const std::string name = "manual.html";
+  if (!output::write_file((folder / name).string(), html, {.make_folders = true})) return url;
+  return manual_url(folder, name);
 }
 
 }  // namespace raftarium::viz

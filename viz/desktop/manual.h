@@ -12,4 +12,8 @@ std::filesystem::path find_manual(const std::filesystem::path& program_folder);
 // The file URL of a page such as "students/screen.html#keys". REQUIRES: `manual` is absolute.
 std::string manual_url(const std::filesystem::path& manual, const std::string& page);
 
+// A URL without an anchor that leads to the file URL `url`: that of a redirect page, which is written into `folder`.
+// Returns `url` itself if it has no anchor, or if the page cannot be written.
+std::string redirect_to_anchor(const std::string& url, const std::filesystem::path& folder);
+
 }  // namespace raftarium::viz

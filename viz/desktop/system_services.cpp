@@ -6,8 +6,10 @@
 #include <SDL3/SDL_hints.h>
 #include <SDL3/SDL_init.h>
 #include <SDL3/SDL_misc.h>
+#include <SDL3/SDL_platform.h>
 
 #include <mutex>
+#include <string_view>
 #include <utility>
 
 namespace raftarium::viz {
@@ -60,6 +62,8 @@ base::Status open_in_browser(const std::string& url) {
   if (SDL_OpenURL(url.c_str())) return {};
   return base::Error{"No browser could be started. Open " + url};
 }
+
+bool drops_file_anchors() { return std::string_view(SDL_GetPlatform()) == "Windows"; }
 
 std::filesystem::path program_folder() {
   const char* const folder = SDL_GetBasePath();

@@ -31,6 +31,8 @@ class FileDialog {
 };
 
 base::Status open_in_browser(const std::string& url);
+// Whether open_in_browser loses the anchor of a file URL, as ShellExecute does on Windows.
+bool drops_file_anchors();
 
 // The folder of this program's file. Empty if it is unknown.
 std::filesystem::path program_folder();
