@@ -5,6 +5,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/strings.h"
 #include "sim/fields.h"
 
 namespace raftarium::viz {
@@ -55,21 +56,6 @@ std::optional<std::int64_t> parse(std::string_view text, int digits) {
   return negative ? -value : value;
 }
 
-std::string written(std::int64_t value, int digits) {
-  const std::int64_t power = power_of_ten(digits);
-  const std::int64_t most = value < 0 ? -value : value;
-  std::string text = (value < 0 ? "-" : "") + std::to_string(most / power);
-  if (most % power == 0) return text;
-  std::string after = std::to_string(most % power);
-  after.insert(0, static_cast<std::size_t>(digits) - after.size(), '0');
-  return text + "." + after.substr(0, after.find_last_not_of('0') + 1);
-}
-
-std::string trim(const std::string& text) {
-  const std::size_t from = text.find_first_not_of(" \t");
-  return from == std::string::npos ? "" : text.substr(from, text.find_last_not_of(" \t") - from + 1);
-}
-
 // "1 2 | 3 4 5", or "fra ams | iad" if the servers have names.
 std::string sides_as_text(const std::vector<std::vector<raft::NodeId>>& groups, const sim::Names& names) {
   std::string text;
@@ -118,7 +104,7 @@ struct Writer {
 
   void number(const sim::Field& field, const char* label, sim::Command& command, std::int64_t /*most*/) {
     const Scale scale = scale_of(field);
-    fields.push_back({field.id, label, scale.unit, written(field.get(command), scale.digits)});
+    fields.push_back({field.id, label, scale.unit, base::exact_decimal(field.get(command), scale.digits)});
   }
   void words(const std::string& id, const std::string& label, std::string& text) {
     fields.push_back({id, label, "", text});
@@ -140,14 +126,16 @@ struct Reader {
 
   void number(const sim::Field& field, const char* label, sim::Command& command, std::int64_t most) {
     const Scale scale = scale_of(field);
-    const std::string text = trim(fields[at++].text);
+    const std::string text(base::trimmed(fields[at++].text));
     const auto value = parse(text, scale.digits);
     if (value && *value >= field.least && *value <= most) return field.set(command, *value);
     const std::string of = *scale.unit == 0 ? "" : " " + std::string(scale.unit);
-    refuse(label, "expected " + written(field.least, scale.digits) + " to " + written(most, scale.digits) +
-                      of + ", got \"" + text + "\"");
+    refuse(label, "expected " + base::exact_decimal(field.least, scale.digits) + " to " +
+                      base::exact_decimal(most, scale.digits) + of + ", got \"" + text + "\"");
   }
-  void words(const std::string&, const std::string&, std::string& text) { text = trim(fields[at++].text); }
+  void words(const std::string&, const std::string&, std::string& text) {
+    text = base::trimmed(fields[at++].text);
+  }
   void choice(const std::string&, const std::string&, const std::vector<std::string>& choices,
               std::size_t& chosen) {
     const auto found = std::find(choices.begin(), choices.end(), fields[at++].text);

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "sim/kept_settings.h"
 
@@ -107,21 +108,11 @@ FormField server_field(const ScriptForm& edit, const sim::ActionField& has) {
 }
 
 FormField time_field(sim::TimeUs time_us, bool has_trigger) {
-  std::string text = std::to_string(time_us / 1000);
-  if (time_us % 1000 != 0) {
-    text += "." + std::to_string(1000 + time_us % 1000).substr(1);
-    text.erase(text.find_last_not_of('0') + 1);
-  }
-  return {"time", has_trigger ? "delay after its trigger" : "time", "ms", std::move(text)};
-}
-
-std::string stripped(const std::string& text) {
-  const std::size_t from = text.find_first_not_of(" \t");
-  return from == std::string::npos ? "" : text.substr(from, text.find_last_not_of(" \t") - from + 1);
+  return {"time", has_trigger ? "delay after its trigger" : "time", "ms", base::exact_decimal(time_us, 3)};
 }
 
 base::Result<sim::TimeUs> time_in(const FormField& field) {
-  const std::string text = stripped(field.text);
+  const std::string text(base::trimmed(field.text));
   const auto time_us = parse_decimal(text, 3);
   if (time_us && *time_us >= 0 && *time_us <= lab::kMaxDurationUs) return *time_us;
   return base::Error{
@@ -182,8 +173,8 @@ std::vector<FormField> moment_fields(const lab::NamedMoment& moment) {
 }
 
 base::Status read_moment_form(const Form& form, lab::NamedMoment& moment) {
-  moment.name = stripped(form.fields[0].text);
-  moment.say = stripped(form.fields[1].text);
+  moment.name = base::trimmed(form.fields[0].text);
+  moment.say = base::trimmed(form.fields[1].text);
   if (moment.name.empty()) return base::Error{"name: expected a few words, got none"};
   if (moment.say.empty()) return base::Error{"text: expected what to look at, got nothing"};
   const auto time_us = time_in(form.fields[2]);
@@ -266,8 +257,8 @@ base::Result<lab::Scenario> with_form(lab::Scenario script, const ScriptForm& ed
       read = read_moment_form(edit.form, script.moments.emplace_back());
       break;
     case ScriptForm::Part::Heading:
-      script.title = stripped(edit.form.fields[0].text);
-      script.description = stripped(edit.form.fields[1].text);
+      script.title = base::trimmed(edit.form.fields[0].text);
+      script.description = base::trimmed(edit.form.fields[1].text);
       if (script.title.empty()) return base::Error{"title: expected a few words, got none"};
       break;
   }

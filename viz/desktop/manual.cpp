@@ -2,8 +2,8 @@
 
 #include <string_view>
 
+#include "base/strings.h"
 #include "output/files.h"
-#include "viz/desktop/percent_escape.h"
 
 namespace raftarium::viz {
 
@@ -29,7 +29,7 @@ std::string manual_url(const std::filesystem::path& manual, const std::string& p
     if (byte > ' ' && kReserved.find(c) == std::string_view::npos) {
       url += c;
     } else {
-      url += percent_escape(byte);
+      url += base::percent_escape(byte);
     }
   }
   return url + '/' + page;

@@ -4,21 +4,15 @@
 #include <charconv>
 #include <filesystem>
 
-#include "viz/desktop/percent_escape.h"
+#include "base/strings.h"
 
 namespace raftarium::viz {
 namespace {
 
-std::string_view without_blanks(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t";
-  text.remove_prefix(std::min(text.size(), text.find_first_not_of(kBlanks)));
-  return text.substr(0, text.find_last_not_of(kBlanks) + 1);
-}
-
 // Returns nullopt unless all of `text` is a number.
-std::optional<int> whole_number(std::string_view text, int base = 10) {
+std::optional<int> whole_number(std::string_view text) {
   int number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number, base);
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   if (error != std::errc() || end != text.data() + text.size() || number < 0) return std::nullopt;
   return number;
 }
@@ -28,7 +22,7 @@ std::string escaped_path(std::string_view path) {
   for (std::size_t i = 0; i < path.size(); ++i) {
     const auto byte = static_cast<unsigned char>(path[i]);
     if (byte < ' ' || byte == '%' || (byte == ' ' && i + 1 == path.size())) {
-      text += percent_escape(byte);
+      text += base::percent_escape(byte);
     } else {
       text += path[i];
     }
@@ -38,13 +32,7 @@ std::string escaped_path(std::string_view path) {
 
 // Returns an empty text unless `text` is an absolute path.
 std::string unescaped_path(std::string_view text) {
-  std::string path;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const auto byte =
-        text[i] == '%' && i + 2 < text.size() ? whole_number(text.substr(i + 1, 2), 16) : std::nullopt;
-    path += byte ? static_cast<char>(*byte) : text[i];
-    if (byte) i += 2;
-  }
+  std::string path = base::unescape_bytes(text, '%');
   try {
     if (path.find('\0') == std::string::npos && std::filesystem::path(path).is_absolute()) return path;
   } catch (
@@ -80,15 +68,14 @@ void Preferences::add_recent(const std::string& path) {
 }
 
 Preferences parse_preferences(std::string_view text) {
-  constexpr std::string_view kByteOrderMark = "\xEF\xBB\xBF";
-  if (text.starts_with(kByteOrderMark)) text.remove_prefix(kByteOrderMark.size());
+  text = base::without_byte_order_mark(text);
   Preferences preferences;
   while (!text.empty()) {
     const std::size_t end = std::min(text.find_first_of("\r\n"), text.size());
-    const std::string_view line = without_blanks(text.substr(0, end));
+    const std::string_view line = base::trimmed(text.substr(0, end));
     text.remove_prefix(std::min(end + 1, text.size()));
     const std::string_view key = line.substr(0, line.find_first_of(" \t"));
-    const std::string_view value = without_blanks(line.substr(key.size()));
+    const std::string_view value = base::trimmed(line.substr(key.size()));
     if (key == "size") preferences.size = parse_window_size(value).value_or(preferences.size);
     if (key == "maximized") preferences.maximized = true;
     if (key == "folder") preferences.folder = unescaped_path(value);

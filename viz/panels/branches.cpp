@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/strings.h"
 #include "viz/actions/controls.h"
 #include "viz/drawing/text.h"
 #include "viz/panels/panels.h"
@@ -12,11 +13,6 @@ namespace raftarium::viz {
 namespace {
 
 using Kind = Steering::Kind;
-
-std::string trimmed(const std::string& text) {
-  const std::size_t from = text.find_first_not_of(" \t");
-  return from == std::string::npos ? "" : text.substr(from, text.find_last_not_of(" \t") - from + 1);
-}
 
 // Edits the name in place: Enter accepts it; Escape and a click elsewhere keep the old one.
 void name_field(Selection& selection, CommandSink& commands, Ui& ui, const Rect& area) {
@@ -30,7 +26,7 @@ void name_field(Selection& selection, CommandSink& commands, Ui& ui, const Rect&
   state.begun = true;
   outline(ui.list(), field, ink(theme.accent), kCorner, 1.5F);
   if (written.entered) {
-    const std::string typed = trimmed(state.name).substr(0, RenameState::kLongest);
+    const std::string typed(base::trimmed(state.name).substr(0, RenameState::kLongest));
     if (!typed.empty())
       commands.steer({Kind::RenameBranch, static_cast<std::int64_t>(state.branch), typed});
   }

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "base/encoding.h"
+#include "base/strings.h"
 
 namespace raftarium::base {
 
@@ -104,15 +105,13 @@ Result<std::int64_t> parse_link_time(std::string_view text, std::int64_t latest_
 }
 
 std::string format_duration(std::int64_t duration_us) {
-  const auto bits = static_cast<std::uint64_t>(duration_us);
-  const std::uint64_t us = duration_us < 0 ? 0 - bits : bits;
-  const std::uint64_t unit = us == 0 || us >= 1'000'000 ? 1'000'000 : us >= 1000 ? 1000 : 1;
-  std::string fraction = std::to_string(unit + us % unit).substr(1);
-  fraction.erase(fraction.find_last_not_of('0') + 1);
-  std::string text = duration_us < 0 ? "-" : "";
-  text += std::to_string(us / unit);
-  if (!fraction.empty()) text += '.' + fraction;
-  return text + (unit == 1 ? "us" : unit == 1000 ? "ms" : "s");
+  if (duration_us == 0 || duration_us / 1'000'000 != 0) return exact_decimal(duration_us, 6) + "s";
+  return duration_us / 1000 != 0 ? exact_decimal(duration_us, 3) + "ms"
+                                 : std::to_string(duration_us) + "us";
+}
+
+std::string duration_for_people(std::int64_t duration_us, bool in_seconds) {
+  return in_seconds ? exact_decimal(duration_us, 6) + " s" : exact_decimal(duration_us, 3) + " ms";
 }
 
 bool has_unit(std::string_view text) {

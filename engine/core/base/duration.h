@@ -23,6 +23,8 @@ Result<std::int64_t> parse_link_time(std::string_view text, std::int64_t latest_
 // The exact duration in us, ms or s, whichever is the largest unit that it reaches: "250us", "1.5ms", "2.8s", "0s".
 // parse_duration() reads it back, unless it is negative.
 std::string format_duration(std::int64_t duration_us);
+// The exact duration as sentences and labels have it: "1.5 s" or "1500 ms".
+std::string duration_for_people(std::int64_t duration_us, bool in_seconds);
 
 // Whether `text` ends in a letter. Flags and links that also take a bare number use this to choose the parser.
 bool has_unit(std::string_view text);

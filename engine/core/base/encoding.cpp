@@ -3,12 +3,13 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings.h"
+
 namespace raftarium::base {
 
 namespace {
 
 constexpr std::string_view kDigits = "0123456789abcdef";
-constexpr std::string_view kQueryDigits = "0123456789ABCDEF";
 constexpr std::string_view kBase64 = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
 
 constexpr char32_t kReplacement = 0xfffd;
@@ -28,12 +29,7 @@ bool is_noncharacter(char32_t code) {
 
 }  // namespace
 
-std::string seconds(std::int64_t time_us) {
-  std::array<char, 40> text{};
-  std::snprintf(text.data(), text.size(), "%lld.%03lld s", static_cast<long long>(time_us / 1'000'000),
-                static_cast<long long>(time_us / 1000 % 1000));
-  return text.data();
-}
+std::string seconds(std::int64_t time_us) { return fixed_decimal(time_us / 1000, 3) + " s"; }
 
 std::string hex(std::uint64_t value) {
   std::string text(16, '0');
@@ -99,30 +95,16 @@ std::string query_encoded(std::string_view text) {
     } else if (c == ' ') {
       encoded += '+';
     } else {
-      encoded += {'%', kQueryDigits[byte >> 4U], kQueryDigits[byte & 15U]};
+      encoded += percent_escape(byte);
     }
   }
   return encoded;
 }
 
 std::string query_decoded(std::string_view text) {
-  const auto digit = [&](std::size_t at) {
-    if (at >= text.size()) return std::string_view::npos;
-    const char c = text[at];
-    return kQueryDigits.find(c >= 'a' && c <= 'f' ? static_cast<char>(c - 'a' + 'A') : c);
-  };
-  std::string plain;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    const std::size_t high = text[i] == '%' ? digit(i + 1) : text.npos;
-    const std::size_t low = high == text.npos ? text.npos : digit(i + 2);
-    if (low != text.npos) {
-      plain += static_cast<char>(high * 16 + low);
-      i += 2;
-    } else {
-      plain += text[i] == '+' ? ' ' : text[i];
-    }
-  }
-  return plain;
+  std::string spaced(text);
+  std::replace(spaced.begin(), spaced.end(), '+', ' ');
+  return unescape_bytes(spaced, '%');
 }
 
 std::optional<std::string> query_value(std::string_view link, std::string_view name) {

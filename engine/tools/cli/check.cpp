@@ -7,6 +7,7 @@
 
 #include "base/encoding.h"
 #include "base/escape.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "check/course/lab_solution.h"
 #include "check/record/exports.h"
@@ -206,13 +207,13 @@ class Checking {
     ProgressLine progress(err_);
     played = check::shorten(setup_, std::move(played), [&](std::size_t actions) {
       if (progress.is_due())
-        progress.show(base::text("shrinking: ", actions, " of ", logs::counted(before, "action")));
+        progress.show(base::text("shrinking: ", actions, " of ", base::counted(before, "action")));
       return !stopwatch.is_over();
     });
     progress.clear();
     const std::size_t after = check::scenario_of(played).actions.size();
-    say(after < before ? base::text("Shrunk from ", before, " to ", logs::counted(after, "action"), ".\n")
-                       : base::text("The run stays at ", logs::counted(after, "action"), ".\n"));
+    say(after < before ? base::text("Shrunk from ", before, " to ", base::counted(after, "action"), ".\n")
+                       : base::text("The run stays at ", base::counted(after, "action"), ".\n"));
     return played;
   }
 
@@ -295,7 +296,7 @@ class Checking {
 
   int conclude(const check::Played& played) {
     if (!played.error.empty() && Interruption::has_come()) {
-      err_ << "interrupted after " << logs::counted(searched_.passed, "run") << " that passed\n";
+      err_ << "interrupted after " << base::counted(searched_.passed, "run") << " that passed\n";
       return 3;
     }
     if (!played.error.empty()) return refuse(played.error);

@@ -8,6 +8,7 @@
 
 #include "base/encoding.h"
 #include "base/escape.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/hunting.h"
@@ -24,10 +25,6 @@ using End = hunt::Searched::End;
 
 std::uint64_t states_a_second(const hunt::Searched& searched, std::int64_t ms) {
   return searched.generated * 1000 / static_cast<std::uint64_t>(ms);
-}
-
-std::string counted(std::size_t count, const char* what) {
-  return base::text(count, " ", what, count == 1 ? "" : "s");
 }
 
 std::string counts_of(const hunt::Searched& searched, std::int64_t ms) {
@@ -76,11 +73,11 @@ std::string verdict_of(const ExploreRequest& request, const hunt::Explored& expl
   }
   if (explored.failure) {
     return base::text("FOUND ", describe(explored.failure->reason), " after ",
-                      counted(searched.moves.size(), "move"), ": ", explored.failure->why, ".");
+                      base::counted(searched.moves.size(), "move"), ": ", explored.failure->why, ".");
   }
   return base::text(
       "NOT CONFIRMED: the search reached ", explored.unplayed, " after ",
-      counted(searched.moves.size(), "move"),
+      base::counted(searched.moves.size(), "move"),
       ", but the simulator did not. The scenario's own clients or random faults may interfere: choose a "
       "moment at which they are idle.");
 }
@@ -133,7 +130,7 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
     out << exploration_json(request, *explored, ms, file) << '\n';
   } else {
     out << "Explored " << scenario->name << " from " << base::seconds(exploration.target.from_us) << ": "
-        << counted(scenario->cluster.members, "member") << ", "
+        << base::counted(scenario->cluster.members, "member") << ", "
         << (scenario->cluster.ordered_links ? "ordered" : "unordered") << " links"
         << (request.keeps_cuts ? ", cuts kept; " : "; ") << describe(request.budgets) << "\n  "
         << counts_of(explored->searched, ms) << "\n  " << grouped(explored->member_states)
@@ -141,7 +138,7 @@ int explore(const ExploreRequest& request, std::ostream& out, std::ostream& err)
         << base::seconds(ms * 1000) << '\n'
         << verdict_of(request, *explored) << '\n';
     if (explored->failed_steps > 0)
-      out << "WARNING: " << counted(explored->failed_steps, "step")
+      out << "WARNING: " << base::counted(explored->failed_steps, "step")
           << " of single members ended with a failed disk or start, and nothing after them was explored.\n";
     if (explored->scenario) tell_counterexample(*explored, file, out);
   }

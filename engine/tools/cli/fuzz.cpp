@@ -14,6 +14,7 @@
 
 #include "base/encoding.h"
 #include "base/hash.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/hunting.h"
@@ -315,7 +316,7 @@ class Fuzzing {
         hunt::shorten(random_run.scenario, *random_run.failure, options, [&](std::size_t actions) {
           if (progress_.is_due())
             progress_.show(
-                base::text("shrinking seed ", finding.seed, ": ", logs::counted(actions, "action")));
+                base::text("shrinking seed ", finding.seed, ": ", base::counted(actions, "action")));
           return request_.shorten_seconds > 0 && !watch.is_over();
         });
     progress_.clear();
@@ -330,7 +331,7 @@ class Fuzzing {
     if (request_.options.json) return true;
     out_ << "Seed " << finding.seed << ", " << finding.reason << ": shrunk from "
          << shortened.actions_before << " to "
-         << logs::counted(shortened.scenario.actions.size() - options.opening_actions, "action") << " in "
+         << base::counted(shortened.scenario.actions.size() - options.opening_actions, "action") << " in "
          << base::seconds(watch.elapsed_ms() * 1000) << ", saved as " << base::printable(file) << '\n';
     narrate_saved(shortened.scenario, file, out_, err_);
     out_ << '\n';

@@ -7,6 +7,7 @@
 
 #include "base/encoding.h"
 #include "base/escape.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/stopwatch.h"
@@ -41,7 +42,7 @@ void tell_complaints(const std::vector<std::string>& complaints, const LogsReque
   if (!request.anonymise) {
     for (const std::string& complaint : complaints) err << complaint << '\n';
   } else if (!complaints.empty()) {
-    err << "logs: " << logs::counted(complaints.size(), "file")
+    err << "logs: " << base::counted(complaints.size(), "file")
         << " cannot be read; leave out --anonymise to see why\n";
   }
 }
@@ -51,11 +52,11 @@ void tell_left_out(const logs::Collection& found, std::ostream& err) {
   for (const auto& [unread, what] : {std::pair(&found.unread_raft, " about Raft not understood"),
                                      std::pair(&found.unread, " in an unknown format")}) {
     if (unread->lines == 0) continue;
-    err << logs::counted(unread->lines, "line") << what << ", for example " << found.place(unread->example)
+    err << base::counted(unread->lines, "line") << what << ", for example " << found.place(unread->example)
         << (unread->text.empty() ? "" : ": ") << unread->text << '\n';
   }
   if (found.dropped > 0)
-    err << "logs: too many events or groups, so " << logs::counted(found.dropped, "event")
+    err << "logs: too many events or groups, so " << base::counted(found.dropped, "event")
         << " had to be left out; read a shorter period\n";
   if (found.foreign != 0)
     err << "logs: found a log of " << logs::products()[found.foreign].title
@@ -73,7 +74,7 @@ void tell_nothing(const logs::Collection& found, const std::string& format, std:
   }
   if (found.foreign == 0)
     err << (found.lines == 0 ? "the files contain no lines"
-                             : "found nothing about Raft in " + logs::counted(found.lines, "line"));
+                             : "found nothing about Raft in " + base::counted(found.lines, "line"));
   if (found.lines > 0 && found.foreign == 0 && !format.empty()) {
     err << " with --format " << format << "; leave out --format";
     if (found.otherwise != logs::Dialect::Unknown) err << " to read them as " << name_of(found.otherwise);

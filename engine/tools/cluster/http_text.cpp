@@ -42,31 +42,21 @@ std::string lower(std::string_view text) {
 }
 
 std::optional<std::string> decoded(std::string_view text) {
-  const auto digit = [](char c) {
-    return c >= '0' && c <= '9' ? c - '0' : (c | 32) >= 'a' && (c | 32) <= 'f' ? (c | 32) - 'a' + 10 : -1;
-  };
-  std::string out;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    if (text[i] != '%') {
-      out += text[i];
-      continue;
-    }
-    if (i + 2 >= text.size() || digit(text[i + 1]) < 0 || digit(text[i + 2]) < 0) return std::nullopt;
-    out += static_cast<char>(16 * digit(text[i + 1]) + digit(text[i + 2]));
-    i += 2;
-  }
+  std::string out = base::unescape_bytes(text, '%');
+  // Each valid escape shortens the text by two bytes.
+  const auto signs = static_cast<std::size_t>(std::count(text.begin(), text.end(), '%'));
+  if (out.size() + 2 * signs != text.size()) return std::nullopt;
   return out;
 }
 
 std::string encoded(std::string_view text) {
-  static constexpr char kDigits[] = "0123456789ABCDEF";
   std::string out;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
     if (byte < 0x80 && std::isalnum(byte) != 0) {
       out += c;
     } else {
-      out += {'%', kDigits[byte >> 4U], kDigits[byte & 15U]};
+      out += base::percent_escape(byte);
     }
   }
   return out;
@@ -83,12 +73,6 @@ std::string_view next_line(std::string_view& text) {
   std::string_view line = until(text, "\n");
   if (line.ends_with('\r')) line.remove_suffix(1);
   return line;
-}
-
-std::string_view trimmed(std::string_view text) {
-  constexpr std::string_view kBlanks = " \t";
-  const std::size_t first = std::min(text.find_first_not_of(kBlanks), text.size());
-  return text.substr(first, text.find_last_not_of(kBlanks) + 1 - first);
 }
 
 std::size_t head_size(std::string_view bytes, std::size_t known) {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace cluster {
@@ -35,7 +36,7 @@ constexpr std::size_t kLongestSecret = 512;  // it has to fit into a greeting (l
 std::string as_utf8(std::string_view bytes) {
   const bool is_big_endian = bytes.starts_with("\xfe\xff");
   if (!is_big_endian && !bytes.starts_with("\xff\xfe"))
-    return std::string(bytes.substr(bytes.starts_with("\xef\xbb\xbf") ? 3 : 0));
+    return std::string(base::without_byte_order_mark(bytes));
   const auto unit_at = [&](std::size_t at) {
     const auto byte = [&](bool second) -> unsigned {
       return static_cast<unsigned char>(bytes[second ? at + 1 : at]);

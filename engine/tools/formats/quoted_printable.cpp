@@ -1,8 +1,9 @@
 #include "formats/quoted_printable.h"
 
 #include <algorithm>
-#include <charconv>
 #include <cstddef>
+
+#include "base/strings.h"
 
 namespace raftarium::formats {
 
@@ -17,20 +18,7 @@ std::string decode_quoted_printable(std::string_view text) {
     if (!line.continues) joined += text.substr(end, feed + 1 - end);
     text.remove_prefix(std::min(feed + 1, text.size()));
   }
-  return unescape_bytes(joined);
-}
-
-std::string unescape_bytes(std::string_view text, char sign) {
-  std::string out;
-  for (std::size_t at = 0; at < text.size(); ++at) {
-    unsigned byte = 0;
-    const char* const digits = text.data() + at + 1;
-    const bool is_escape = text[at] == sign && at + 2 < text.size() &&
-                           std::from_chars(digits, digits + 2, byte, 16).ptr == digits + 2;
-    out += is_escape ? static_cast<char>(byte) : text[at];
-    if (is_escape) at += 2;
-  }
-  return out;
+  return base::unescape_bytes(joined, '=');
 }
 
 EncodedLine encoded_line(std::string_view line) {

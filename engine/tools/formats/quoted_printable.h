@@ -10,9 +10,6 @@ namespace raftarium::formats {
 // escapes stay unchanged.
 std::string decode_quoted_printable(std::string_view text);
 
-// Replaces only the escapes: "=3D" becomes "=". Parameters of mail headers use '%' as the sign (RFC 2231).
-std::string unescape_bytes(std::string_view text, char sign = '=');
-
 // A line of quoted-printable text, still with its escapes.
 struct EncodedLine {
   std::string_view text;   // without the blanks that servers may add at its end, and without a final "="

@@ -5,6 +5,7 @@
 
 #include "base/encoding.h"
 #include "base/escape.h"
+#include "base/strings.h"
 #include "formats/csv.h"
 #include "json/given_text.h"
 
@@ -13,13 +14,12 @@ namespace raftarium::gradebook {
 namespace {
 
 constexpr std::size_t kMostBytes = 16U << 20U;
-constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 constexpr std::size_t kMaxCells = 2'000'000;
 
 // True for the marks of UTF-8 and of both forms of UTF-16.
 bool begins_with_mark(std::string_view bytes) {
-  return bytes.substr(0, 3) == kByteOrderMark || bytes.substr(0, 2) == "\xff\xfe" ||
+  return bytes.substr(0, 3) == base::kByteOrderMark || bytes.substr(0, 2) == "\xff\xfe" ||
          bytes.substr(0, 2) == "\xfe\xff";
 }
 
@@ -89,7 +89,7 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
 }
 
 std::string to_csv(const Table& table) {
-  std::string text(table.has_mark ? kByteOrderMark : std::string_view());
+  std::string text(table.has_mark ? base::kByteOrderMark : std::string_view());
   const auto add = [&](const Row& row) {
     for (std::size_t i = 0; i < row.size(); ++i) {
       if (i > 0) text += table.separator;

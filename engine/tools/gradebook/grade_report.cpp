@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "gradebook/grade.h"
 #include "json/field_reader.h"
@@ -14,10 +15,6 @@ namespace raftarium::gradebook {
 namespace {
 
 using json::Json;
-
-std::string seconds_of(sim::TimeUs time_us) {
-  return std::to_string(time_us / 1'000'000) + "." + std::to_string(time_us / 100'000 % 10);
-}
 
 std::string verdict(const Grade& grade) {
   return grade.refused.empty() ? grade.says : "Refused: " + grade.refused;
@@ -149,7 +146,8 @@ std::string to_gradescope(const GradeBook& book) {
     const Grade& grade = *entry.second;
     std::string output = verdict(grade);
     if (grade.par > 0 && grade.refused.empty())
-      output += "\n" + acts_told(grade) + ", " + seconds_of(grade.time_us) + " s of virtual time.";
+      output += "\n" + acts_told(grade) + ", " + base::fixed_decimal(grade.time_us / 100'000, 1) +
+                " s of virtual time.";
     root["tests"].push_back({{"name", grade.exercise},
                              {"score", grade.solved ? 1 : 0},
                              {"max_score", 1},

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "json/json_cursor.h"
 #include "json/other_formats.h"
 
@@ -217,8 +218,7 @@ base::Result<GivenText> GivenText::whole(const std::string& file, std::string_vi
   if (bytes.size() > 4 * (most_bytes + 1)) return too_long(bytes.size());  // too long in every encoding
   Decoded all = decoded(bytes);
   // Some programs write two marks. File systems may append zeros after a crash.
-  constexpr std::string_view kMark = "\xef\xbb\xbf";
-  while (all.text.compare(0, kMark.size(), kMark) == 0) all.text.erase(0, kMark.size());
+  while (all.text.starts_with(base::kByteOrderMark)) all.text.erase(0, base::kByteOrderMark.size());
   all.text.resize(all.text.find_last_not_of('\0') + 1);
   if (!all.complaint.empty()) return refuse(place_in(all.text, all.text.size()), all.complaint);
   if (all.text.size() > most_bytes) return too_long(all.text.size());

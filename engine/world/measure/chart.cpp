@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/duration.h"
 #include "measure/numbers.h"
 #include "sim/tails.h"
 
@@ -19,7 +20,7 @@ std::int64_t next_round(std::int64_t round) {
 std::string tick_label(std::int64_t value, std::int64_t scale, Unit unit) {
   if (unit == Unit::Count) return grouped(static_cast<std::uint64_t>(value));
   if (unit == Unit::PerMillion) return exact_decimal(value, 4) + " %";
-  return scale >= 1'000'000 ? exact_decimal(value, 6) + " s" : exact_decimal(value, 3) + " ms";
+  return base::duration_for_people(value, scale >= 1'000'000);
 }
 
 struct Extent {

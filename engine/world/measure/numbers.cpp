@@ -10,19 +10,7 @@ std::int64_t power_of_ten(int exponent) {
   return power;
 }
 
-std::string with_decimals(std::int64_t number, int decimals) {
-  const std::int64_t unit = power_of_ten(decimals);
-  return base::text(number / unit, '.', std::to_string(unit + number % unit).substr(1));
-}
-
 }  // namespace
-
-std::string exact_decimal(std::int64_t number, int decimals) {
-  std::string text = with_decimals(number, decimals);
-  text.erase(text.find_last_not_of('0') + 1);
-  if (text.ends_with('.')) text.pop_back();
-  return text;
-}
 
 std::string rounded_decimal(std::int64_t number, int decimals) {
   if (number == 0) return "0";
@@ -30,7 +18,7 @@ std::string rounded_decimal(std::int64_t number, int decimals) {
   const auto rounded = [&] { return (number + power_of_ten(dropped) / 2) / power_of_ten(dropped); };
   while (dropped < decimals && rounded() >= 1000) ++dropped;
   return dropped == decimals ? grouped(static_cast<std::uint64_t>(rounded()))
-                             : with_decimals(rounded(), decimals - dropped);
+                             : base::fixed_decimal(rounded(), decimals - dropped);
 }
 
 std::string value_text(std::int64_t value, Unit unit) {

@@ -7,16 +7,16 @@
 #include <vector>
 
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "measure/experiment.h"
 
 namespace raftarium::measure {
 
+using base::exact_decimal;
 using base::grouped;
 
-// `number` divided by 10^`decimals`, exactly and without zeros at the end: (1500, 3) is "1.5".
-std::string exact_decimal(std::int64_t number, int decimals);
-// The same with three significant digits, or as a whole number if that has more: "1.50", "12.3", "1,234".
+// `number` divided by 10^`decimals`, with three significant digits or as a whole number: "1.50", "12.3", "1,234".
 std::string rounded_decimal(std::int64_t number, int decimals);
 
 // "1.37 s", "583 ms", "4", "0.250 %"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "tables/table.h"
 
@@ -57,11 +58,6 @@ bool consists_of(std::string_view text, std::string_view characters) {
   return text.find_first_not_of(characters) == std::string_view::npos;
 }
 
-std::string_view unpadded(std::string_view text, std::string_view blanks = " \t") {
-  text.remove_prefix(std::min(text.find_first_not_of(blanks), text.size()));
-  return text.substr(0, text.find_last_not_of(blanks) + 1);
-}
-
 std::vector<std::string_view> cut_at_each(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
   for (std::size_t at = 0; at <= text.size();) {
@@ -74,8 +70,8 @@ std::vector<std::string_view> cut_at_each(std::string_view text, char separator)
 
 // Removes the marks of quotations and lists. Before a number, a dash is a hole.
 std::string_view without_list_mark(std::string_view line) {
-  std::string_view bare = unpadded(line, " ");
-  if (bare.starts_with('>')) line = bare = unpadded(bare.substr(1), " ");
+  std::string_view bare = base::trimmed(line, " ");
+  if (bare.starts_with('>')) line = bare = base::trimmed(bare.substr(1), " ");
   return bare.starts_with("- ") && bare.find(": ") != std::string_view::npos && bare[2] >= 'A'
              ? bare.substr(2)
              : line;
@@ -85,8 +81,9 @@ std::string_view without_list_mark(std::string_view line) {
 bool is_beside_table(std::string_view line) {
   constexpr std::string_view kBeginnings[] = {"Figure ",  "Table ", "Question ", "Exercise ",
                                               "Problem ", "sep=",   "hline"};
-  return std::any_of(std::begin(kBeginnings), std::end(kBeginnings),
-                     [&](std::string_view beginning) { return unpadded(line).starts_with(beginning); }) &&
+  return std::any_of(
+             std::begin(kBeginnings), std::end(kBeginnings),
+             [&](std::string_view beginning) { return base::trimmed(line).starts_with(beginning); }) &&
          line.find(';', 5) == std::string_view::npos;
 }
 
@@ -113,10 +110,10 @@ bool has_log_in_each_cell(const TextRow& row) {
 bool has_semicolon_cells(const std::vector<std::string_view>& lines) {
   std::size_t with_cells = 0;
   for (const std::string_view line : lines) {
-    const std::vector<std::string_view> parts = cut_at_each(unpadded(line, " \t;"), ';');
+    const std::vector<std::string_view> parts = cut_at_each(base::trimmed(line, " \t;"), ';');
     if (parts.size() > 1) ++with_cells;
     for (std::size_t i = 1; i < parts.size(); ++i) {
-      if (unpadded(parts[i]).find_first_of(" ,\t") != std::string_view::npos) return false;
+      if (base::trimmed(parts[i]).find_first_of(" ,\t") != std::string_view::npos) return false;
     }
   }
   return with_cells > 0 && lines.size() > 1;
@@ -127,7 +124,7 @@ std::vector<std::string_view> bracketed_logs_in(std::string_view text) {
   bool are_boxes = true;
   for (std::size_t open = text.find('['); open != std::string_view::npos && are_boxes;
        open = text.find('[', open + 1)) {
-    const std::string_view inside = unpadded(text.substr(open + 1, text.find(']', open) - open - 1));
+    const std::string_view inside = base::trimmed(text.substr(open + 1, text.find(']', open) - open - 1));
     are_boxes = !inside.empty() && (inside.find('=') != std::string_view::npos ||
                                     inside.find_first_of(" ,[") == std::string_view::npos);
   }
@@ -149,12 +146,12 @@ TextRow cut_into_cells(std::string_view text, bool semicolons) {
   const auto has = [&](char c) { return text.find(c) != std::string_view::npos; };
   const char separator = semicolons ? ';' : has('|') ? '|' : has('\t') && !has(',') ? '\t' : ',';
   if (separator == '|') {
-    text = unpadded(text);
+    text = base::trimmed(text);
     if (text.starts_with('|')) text.remove_prefix(1);
   }
   TextRow row;
   for (const std::string_view cell : cut_at_each(text, separator))
-    row.cells.emplace_back(unpadded(cell, " \t[]{}"));
+    row.cells.emplace_back(base::trimmed(cell, " \t[]{}"));
   return row;
 }
 
@@ -170,10 +167,10 @@ base::Result<std::vector<TextRow>> rows_in_text(std::string_view text) {
   std::erase_if(lines, is_beside_table);
   // Among the rows of a spreadsheet, a line of tabs is an empty log.
   const bool has_tabs = std::any_of(lines.begin(), lines.end(), [](std::string_view line) {
-    return unpadded(line).find('\t') != std::string_view::npos;
+    return base::trimmed(line).find('\t') != std::string_view::npos;
   });
   std::erase_if(lines, [&](std::string_view line) {
-    const std::string_view bare = unpadded(line);
+    const std::string_view bare = base::trimmed(line);
     return consists_of(line, has_tabs ? " " : " \t") || (bare.size() == 1 && consists_of(bare, "[]{}"));
   });
   const bool semicolons = has_semicolon_cells(lines);
@@ -190,7 +187,7 @@ base::Result<std::vector<TextRow>> rows_in_text(std::string_view text) {
       rows.push_back(cut_into_cells(line, true));
       continue;
     }
-    if (lines.size() > 1 && unpadded(line).ends_with(';')) line = line.substr(0, line.rfind(';'));
+    if (lines.size() > 1 && base::trimmed(line).ends_with(';')) line = line.substr(0, line.rfind(';'));
     for (const std::string_view part : cut_at_each(line, ';')) {
       if (has_pairs_as_entries(part)) {
         return base::Error{base::text("row ", rows.size() + 1,

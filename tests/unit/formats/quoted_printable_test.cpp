@@ -1,5 +1,6 @@
 #include "formats/quoted_printable.h"
 
+#include "base/strings.h"
 #include "support/test.h"
 
 namespace raftarium::formats {
@@ -10,8 +11,8 @@ TEST_CASE("quoted-printable lines that end with = are joined") {
 }
 
 TEST_CASE("invalid quoted-printable escapes stay") {
-  EXPECT(unescape_bytes("a=b =-1 =4") == "a=b =-1 =4");
-  EXPECT(unescape_bytes("n%31=31", '%') == "n1=31");
+  EXPECT(base::unescape_bytes("a=b =-1 =4", '=') == "a=b =-1 =4");
+  EXPECT(base::unescape_bytes("n%31=31", '%') == "n1=31");
 }
 
 }  // namespace raftarium::formats

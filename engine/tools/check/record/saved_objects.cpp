@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/strings.h"
+
 namespace raftarium::check {
 
 std::optional<std::string_view> SavedObjects::next() {
@@ -30,13 +32,12 @@ std::size_t SavedObjects::line() const {
 }
 
 void SavedObjects::skip_filler() {
-  constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
   // `copy` on Windows appends Ctrl+Z, and a file system may append zeros after a crash.
   constexpr std::string_view kBlanks(" \t\r\n\x1a\0", 6);
   while (true) {
     at_ = std::min(text_.find_first_not_of(kBlanks, at_), text_.size());
-    if (text_.substr(at_).starts_with(kByteOrderMark)) {
-      at_ += kByteOrderMark.size();
+    if (text_.substr(at_).starts_with(base::kByteOrderMark)) {
+      at_ += base::kByteOrderMark.size();
     } else if (text_.substr(at_).starts_with("```")) {
       at_ = end_of_line();
     } else {

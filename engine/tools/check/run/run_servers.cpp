@@ -6,6 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/hash.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "check/record/words.h"
 #include "check/run/run.h"
@@ -290,7 +291,7 @@ void Run::take_reported(Server& server, std::string body) {
   if (reported.event != "leader" || led || 2 * (server.heard.size() + 1) > servers_.size()) return;
   fail(Rule::MajorityElects,
        base::text(server.name, " leads term ", reported.term, " after hearing from ", server.heard.size(),
-                  " of ", logs::counted(servers_.size() - 1, "other server")),
+                  " of ", base::counted(servers_.size() - 1, "other server")),
        {line});
 }
 

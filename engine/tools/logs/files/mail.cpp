@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "formats/quoted_printable.h"
 #include "logs/files/formats.h"
 #include "logs/lines/record.h"
@@ -84,7 +85,7 @@ std::string from_words(std::string_view text) {
     if (lower(text[kind + 1]) == 'b') {
       out += Base64().add(word);
     } else {
-      for (const char c : formats::unescape_bytes(word)) out += c == '_' ? ' ' : c;
+      for (const char c : base::unescape_bytes(word, '=')) out += c == '_' ? ' ' : c;
     }
     text = text.substr(end + 2);
   }
@@ -105,7 +106,7 @@ std::string parameter(std::string_view value, std::string_view wanted) {
     if (text.size() > 1 && text.front() == '"') text = text.substr(1, text.size() - 2);
     if (name.back() == '*' && found.empty() && contains(text, "'"))
       text = split_at(split_at(text, '\'').second, '\'').second;  // after the encoding and the language
-    found += name.back() == '*' ? formats::unescape_bytes(text, '%') : from_words(text);
+    found += name.back() == '*' ? base::unescape_bytes(text, '%') : from_words(text);
   }
   return found;
 }
@@ -286,7 +287,7 @@ class Mail : public Container {
     std::string end = ends ? std::string(line.substr(text.size())) + '\n' : std::string();
     if (body_.encoding != "quoted-printable") return add_to_text(std::string(text), std::move(end));
     const formats::EncodedLine encoded = formats::encoded_line(text);
-    add_to_text(formats::unescape_bytes(encoded.text), encoded.continues ? "" : std::move(end));
+    add_to_text(base::unescape_bytes(encoded.text, '='), encoded.continues ? "" : std::move(end));
   }
 
   // The line end before a boundary belongs to the boundary.

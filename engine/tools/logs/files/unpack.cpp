@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "archive/tar_stream.h"
+#include "base/strings.h"
 #include "logs/files/formats.h"
 #include "logs/lines/fields.h"
 
@@ -135,8 +136,7 @@ Unpacker::Unpacker(std::string name, LineSink& sink, int layer)
 Unpacker::~Unpacker() = default;
 
 base::Status Unpacker::begin() {
-  const std::string_view bytes =
-      std::string_view(first_).substr(first_.starts_with("\xef\xbb\xbf") ? 3 : 0);
+  const std::string_view bytes = base::without_byte_order_mark(first_);
   for (const Unreadable& format : kUnreadable) {
     if (bytes.starts_with(format.magic))
       return base::Error{name_ + ": is " + format.is + "; " + format.advice};

@@ -17,12 +17,6 @@ std::size_t find_word(std::string_view text, std::string_view word) {
   return kNone;
 }
 
-std::string_view trimmed(std::string_view text) {
-  text.remove_prefix(past_blanks(text, 0));
-  while (!text.empty() && is_space(text.back())) text.remove_suffix(1);
-  return text;
-}
-
 std::string lowered(std::string_view text) {
   std::string out(text);
   for (char& c : out) c = lower(c);

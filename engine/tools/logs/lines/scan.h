@@ -10,9 +10,12 @@
 #include <utility>
 #include <vector>
 
+#include "base/strings.h"
 #include "logs/lines/lists.h"
 
 namespace raftarium::logs {
+
+using base::trimmed;
 
 inline constexpr std::size_t kNone = std::string_view::npos;
 
@@ -51,7 +54,6 @@ std::size_t find_word(std::string_view text, std::string_view word);
 inline bool has_word(std::string_view text, std::string_view word) {
   return find_word(text, word) != kNone;
 }
-std::string_view trimmed(std::string_view text);
 std::string lowered(std::string_view text);
 // True for "Word", but not for "WORD" or "word".
 inline bool is_capitalised(std::string_view text) {

@@ -141,8 +141,7 @@ std::string duration(TimeUs us) {
   if (us < 0) return "-" + duration(-us);
   if (us < kSecondUs) return base::text((us + 500) / 1000, " ms");
   const TimeUs tenths = (us + kSecondUs / 20) / (kSecondUs / 10);
-  if (us < 120 * kSecondUs)
-    return base::text(tenths / 10, tenths % 10 == 0 ? "" : base::text('.', tenths % 10), " s");
+  if (us < 120 * kSecondUs) return base::exact_decimal(tenths, 1) + " s";
   const TimeUs minutes = (us + 30 * kSecondUs) / (60 * kSecondUs);
   if (us < 7200 * kSecondUs) return base::text(minutes, " min");
   return base::text(minutes / 60, " h", minutes % 60 == 0 ? "" : base::text(' ', minutes % 60, " min"));
@@ -150,10 +149,6 @@ std::string duration(TimeUs us) {
 
 std::string length_of(const Outage& outage) {
   return (outage.is_beginning_seen() ? "" : "at most ") + duration(outage.until_us - outage.from_us);
-}
-
-std::string counted(std::uint64_t count, const char* one) {
-  return std::to_string(count) + ' ' + one + (count == 1 ? "" : "s");
 }
 
 std::string times(std::uint64_t count) {

@@ -3,16 +3,17 @@
 
 #include <functional>
 
+#include "base/strings.h"
 #include "logs/why/facts.h"
 
 namespace raftarium::logs {
+
+using base::counted;
 
 // "350 ms", "3.9 s", "12 min", "2 h 5 min"
 std::string duration(TimeUs us);
 // The duration of an outage: "3.9 s", or "at most 3.9 s" if its start is unknown.
 std::string length_of(const Outage& outage);
-// "1 election", "3 elections"
-std::string counted(std::uint64_t count, const char* one);
 // "once", "twice", "5 times"
 std::string times(std::uint64_t count);
 // "n1, n2 and n3"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/strings.h"
 #include "base/text.h"
 #include "lab/telling/rulebook.h"
 
@@ -23,12 +24,8 @@ constexpr std::array kNotOfRandomRuns{
 // In the order of raft::Event::Kind.
 constexpr std::array kRoleNames{"follower", "pre_candidate", "candidate", "leader"};
 
-std::string counted(std::size_t count, const char* what) {
-  return base::text(count, " ", what, count == 1 ? "" : "s");
-}
-
 std::string shape_of(const raft::ConfState& configuration) {
-  std::string shape = counted(configuration.voters.size(), "voter");
+  std::string shape = base::counted(configuration.voters.size(), "voter");
   if (!configuration.voters_outgoing.empty()) shape += ", joint";
   if (!configuration.learners.empty()) shape += ", learners";
   return shape;

@@ -10,6 +10,7 @@
 #include "base/codec.h"
 #include "base/crc32c.h"
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "json/given_text.h"
 #include "json/json_reader.h"
 
@@ -118,9 +119,7 @@ std::string in_one_piece(std::string_view text) {
   std::string link(text);
   link.erase(std::remove_if(link.begin(), link.end(), [](char c) { return c == '\n' || c == '\r'; }),
              link.end());
-  const std::size_t first = link.find_first_not_of(" \t");
-  if (first == std::string::npos) return {};
-  return link.substr(first, link.find_last_not_of(" \t") + 1 - first);
+  return std::string(base::trimmed(link));
 }
 
 }  // namespace

@@ -11,6 +11,7 @@
 
 #include "base/duration.h"
 #include "base/encoding.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "json/did_you_mean.h"
 #include "json/field_reader.h"
@@ -23,16 +24,11 @@ namespace raftarium::lab {
 
 namespace {
 
-std::string_view without_blanks(std::string_view text) {
-  const std::size_t from = text.find_first_not_of(" \t\r");
-  return from == std::string_view::npos ? "" : text.substr(from, text.find_last_not_of(" \t\r") - from + 1);
-}
-
 std::vector<std::string_view> parts_between(std::string_view text, char separator) {
   std::vector<std::string_view> parts;
   for (std::size_t at = 0; at <= text.size();) {
     const std::size_t end = std::min(text.find(separator, at), text.size());
-    parts.push_back(without_blanks(text.substr(at, end - at)));
+    parts.push_back(base::trimmed(text.substr(at, end - at)));
     at = end + 1;
   }
   return parts;
@@ -45,7 +41,7 @@ base::Error not_as_expected(const std::string& expected, std::string_view got) {
 
 // Reads "1.5" as 1.5 times 10^`zeros`. Returns nullopt if that is not an integer from 0 to 2^62.
 std::optional<std::int64_t> scaled_integer(std::string_view text, int zeros) {
-  text = without_blanks(text);
+  text = base::trimmed(text);
   if (text.find_first_of("0123456789") == std::string_view::npos ||
       text.find_first_not_of("0123456789.") != std::string_view::npos || text.find('.') != text.rfind('.'))
     return std::nullopt;
@@ -102,8 +98,8 @@ base::Result<ElectionTimeout> election_timeout_in(const SettingInfo& info, std::
   for (const std::string_view dash : {"..", "–", "-"}) {
     const std::size_t at = text.find(dash, 1);
     if (at == std::string_view::npos) continue;
-    std::string first(without_blanks(text.substr(0, at)));
-    const std::string_view second = without_blanks(text.substr(at + dash.size()));
+    std::string first(base::trimmed(text.substr(0, at)));
+    const std::string_view second = base::trimmed(text.substr(at + dash.size()));
     if (!base::has_unit(first))
       first += second.substr(std::min(second.find_first_not_of("0123456789."), second.size()));
     const auto min_us = time_setting_in(info, first);
@@ -179,7 +175,7 @@ base::Status choose_sites(const SettingInfo& info, std::string_view text, SiteCh
   for (const std::string_view item : items) {
     const std::size_t slash = item.find('/');
     const std::size_t end = slash == std::string_view::npos ? slash : item.find_first_of(" :=", slash);
-    const auto time_us = time_setting_in(info, without_blanks(item.substr(end + 1)));  // npos + 1 is 0
+    const auto time_us = time_setting_in(info, base::trimmed(item.substr(end + 1)));  // npos + 1 is 0
     if (!time_us) return time_us.error();
     if (end == std::string_view::npos) {
       choice.other_round_trips_us = *time_us;
@@ -334,7 +330,7 @@ base::Error unknown_setting(std::string_view name) {
 base::Result<SettingChange> parse_setting_change(std::string_view text, const sim::WorldConfig& cluster) {
   const std::size_t equals = text.find('=');
   if (equals == std::string_view::npos) return not_as_expected("NAME=VALUE, such as pre_vote=false", text);
-  std::string_view name = without_blanks(text.substr(0, equals));
+  std::string_view name = base::trimmed(text.substr(0, equals));
   raft::NodeId server;
   if (const std::size_t dot = name.rfind('.'); dot != std::string_view::npos) {
     // Another change may add servers.
@@ -344,7 +340,7 @@ base::Result<SettingChange> parse_setting_change(std::string_view text, const si
     name.remove_prefix(dot + 1);
   }
   if (setting_named(name) == nullptr) return unknown_setting(name);
-  return SettingChange{std::string(name), std::string(without_blanks(text.substr(equals + 1))), server};
+  return SettingChange{std::string(name), std::string(base::trimmed(text.substr(equals + 1))), server};
 }
 
 base::Result<std::vector<SettingChange>> parse_setting_changes(std::string_view lines,
@@ -374,7 +370,7 @@ base::Result<sim::WorldConfig> with_settings(const sim::WorldConfig& cluster,
       if ((change.name == "members") != is_size) continue;
       const SettingInfo* info = setting_named(change.name);
       if (info == nullptr) return unknown_setting(change.name);
-      if (const auto status = editor.change(*info, without_blanks(change.value), change.server); !status)
+      if (const auto status = editor.change(*info, base::trimmed(change.value), change.server); !status)
         return base::Error{change.name + ": " + status.error().message};
     }
   }

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/duration.h"
+#include "base/strings.h"
 #include "base/text.h"
 #include "lab/scenario/settings.h"
 #include "lab/scenario/sites.h"
@@ -13,17 +14,8 @@ namespace raftarium::lab {
 
 namespace {
 
-// 1500 / 1000 is "1.5". REQUIRES: `unit` is a power of ten.
-std::string as_decimal(std::int64_t number, std::int64_t unit) {
-  std::string fraction = std::to_string(unit + number % unit).substr(1);
-  fraction.erase(fraction.find_last_not_of('0') + 1);
-  return std::to_string(number / unit) + (fraction.empty() ? "" : '.' + fraction);
-}
-
-std::int64_t shown_unit_of(sim::TimeUs time_us) { return time_us >= 1'000'000 ? 1'000'000 : 1000; }
-
 std::string time_for_people(sim::TimeUs time_us) {
-  return as_decimal(time_us, shown_unit_of(time_us)) + (time_us >= 1'000'000 ? " s" : " ms");
+  return base::duration_for_people(time_us, time_us >= 1'000'000);
 }
 
 std::string bytes_for_people(std::int64_t bytes) {
@@ -147,14 +139,14 @@ std::string setting_text(const sim::WorldConfig& cluster, std::string_view name,
   const sim::WorldConfig& config = config_for(info, cluster, server);
   if (info.kind == Kind::Switch) return number_of(info, config) != 0 ? "on" : "off";
   if (info.kind == Kind::Bytes) return bytes_for_people(number_of(info, config));
-  if (info.kind == Kind::Chance) return as_decimal(number_of(info, config), 10'000) + " %";
+  if (info.kind == Kind::Chance) return base::exact_decimal(number_of(info, config), 4) + " %";
   if (info.kind == Kind::Time) return time_for_people(number_of(info, config));
   if (info.kind == Kind::TimeRange) {
     const sim::TimeUs least_us = config.shortest_election_us();
     const sim::TimeUs most_us =
         config.election_max_ticks == 0 ? 2 * least_us : config.election_max_ticks * config.tick_us;
     if (least_us == most_us) return time_for_people(least_us);
-    return as_decimal(least_us, shown_unit_of(most_us)) + "–" + time_for_people(most_us);
+    return base::exact_decimal(least_us, most_us >= 1'000'000 ? 6 : 3) + "–" + time_for_people(most_us);
   }
   const std::string value = setting_value(cluster, name, server);
   return value.empty() ? "none" : value;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "base/duration.h"
 #include "base/text.h"
 #include "lab/telling/narration_mistakes.h"
 #include "lab/telling/narration_parts.h"
@@ -217,11 +218,7 @@ bool is_turn(const sim::Command& command) {
 }
 
 std::string duration_text(sim::TimeUs time_us) {
-  const bool in_seconds = time_us >= 1'000'000 && time_us % 100'000 == 0;
-  const sim::TimeUs unit = in_seconds ? 1'000'000 : 1000;
-  std::string parts = std::to_string(unit + time_us % unit).substr(1);
-  parts.erase(parts.find_last_not_of('0') + 1);
-  return text(time_us / unit, parts.empty() ? "" : ".", parts, in_seconds ? " s" : " ms");
+  return base::duration_for_people(time_us, time_us >= 1'000'000 && time_us % 100'000 == 0);
 }
 
 std::string about_text(sim::TimeUs time_us) {
@@ -230,13 +227,7 @@ std::string about_text(sim::TimeUs time_us) {
 }
 
 std::string percent_text(std::uint64_t per_million) {
-  std::string parts = std::to_string(10'000 + per_million % 10'000).substr(1);
-  parts.erase(parts.find_last_not_of('0') + 1);
-  return text(per_million / 10'000, parts.empty() ? "" : ".", parts, " %");
-}
-
-std::string counted(std::uint64_t count, const char* one, const char* many) {
-  return text(count, " ", count == 1 ? one : many);
+  return base::exact_decimal(static_cast<std::int64_t>(per_million), 4) + " %";
 }
 
 std::string request_text(const sim::Request& request) {

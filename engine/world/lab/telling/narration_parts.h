@@ -5,10 +5,13 @@
 #include <string>
 #include <vector>
 
+#include "base/strings.h"
 #include "lab/telling/memory.h"
 #include "sim/world.h"
 
 namespace raftarium::lab {
+
+using base::counted;
 
 // A line of the story and its reason, which may be empty.
 struct Told {
@@ -29,8 +32,6 @@ std::string duration_text(sim::TimeUs time_us);
 std::string about_text(sim::TimeUs time_us);
 // "2 %", "0.05 %"
 std::string percent_text(std::uint64_t per_million);
-// "1 entry", "2 entries"
-std::string counted(std::uint64_t count, const char* one, const char* many);
 // "S1's vote request to S2"
 std::string message_text(const sim::World& world, raft::NodeId from, raft::NodeId to,
                          raft::MessageType type, bool rejects);

@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace raftarium::lab {
@@ -80,8 +81,7 @@ std::uint64_t count_lost_writes(const sim::World& world) {
 std::string outcome_time(sim::TimeUs time_us) {
   const sim::TimeUs ms = (time_us + 500) / 1000;
   if (ms < 1000) return base::text(ms, " ms");
-  const sim::TimeUs hundredths = (time_us + 5000) / 10'000;
-  return base::text(hundredths / 100, '.', hundredths / 10 % 10, hundredths % 10, " s");
+  return base::fixed_decimal((time_us + 5000) / 10'000, 2) + " s";
 }
 
 OutcomeRow counted_row(const char* key, const char* label, std::uint64_t count) {
