@@ -1,24 +1,22 @@
 #include "viz/actions/log_table.h"
 
-#include "base/encoding.h"
+#include "tables/table_link.h"
 #include "viz/actions/link_view.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
 
 std::string link_to_logs(const Frame& frame) {
-  std::string logs;
-  std::string names;
+  tables::Table table;
   for (const MemberView& member : frame.members) {
     if (standing_of(frame.configuration, member.id) >= Standing::Learner) continue;
-    logs += logs.empty() ? "?logs=" : "-";
-    names += names.empty() ? "&names=" : "+";
-    names += base::query_encoded(base::query_encoded(server_name(frame, member.id)));
-    if (!member.snapshot_index.is_zero()) logs += "compacted.";
-    for (const EntryView& entry : member.entries) (logs += digits(entry.term.value())) += '.';
-    (logs += 't') += digits(member.status.hard_state.term.value());
+    if (!member.snapshot_index.is_zero()) return tables::kCompactedLink;
+    tables::Row& row = table.rows.emplace_back();
+    row.name = std::string_view(server_name(frame, member.id));
+    row.term = member.status.hard_state.term;
+    for (const EntryView& entry : member.entries) row.log.push_back(entry.term);
   }
-  return logs + names;
+  return tables::link_of(table);
 }
 
 bool is_log_table(std::string_view text) {

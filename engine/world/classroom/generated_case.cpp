@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,6 +9,8 @@
 #include "base/prng.h"
 #include "base/text.h"
 #include "json/json_text.h"
+#include "tables/elections.h"
+#include "tables/safety.h"
 
 namespace raftarium::classroom {
 
@@ -21,17 +22,9 @@ constexpr unsigned kMostColumns = 11;  // fit a phone
 constexpr unsigned kNumbers = 10;      // a numeric question offers 0 to 9
 constexpr unsigned kSpread = 8;        // right numbers, all equally likely
 
-using TermLog = std::string;  // a character for each entry: its term
-using TermLogs = std::array<TermLog, kRows>;
+using tables::Row;
+using tables::Table;
 using RowSet = unsigned;  // a bit for each server
-
-// Replaces each # by the next number. base::text() would add code for every list of types to the page's first visit.
-std::string with_numbers(std::string_view form, std::initializer_list<unsigned> numbers) {
-  std::string out;
-  const unsigned* next = numbers.begin();
-  for (const char c : form) out += c == '#' ? std::to_string(*next++) : std::string(1, c);
-  return out;
-}
 
 bool has_row(RowSet rows, unsigned row) { return (rows >> row & 1U) != 0; }
 unsigned count_rows(RowSet rows) { return static_cast<unsigned>(std::popcount(rows)); }
@@ -42,35 +35,41 @@ std::string row_names(RowSet rows, bool as_answer = false) {
   std::string answer;
   for (unsigned row = 0; row < kRows; ++row) {
     if (!has_row(rows, row)) continue;
-    names.push_back(with_numbers("S#", {row + 1}));
+    names.push_back(base::text("S", row + 1));
     answer += (answer.empty() ? "" : ", ") + names.back();
   }
   return as_answer ? answer : base::listed(names);
 }
 
-unsigned log_length(const TermLog& log) { return static_cast<unsigned>(log.size()); }
-unsigned log_last_term(const TermLog& log) { return log.empty() ? 0 : static_cast<unsigned>(log.back()); }
-// Higher for a more up-to-date log (§5.4.1).
-unsigned log_rank(const TermLog& log) { return log_last_term(log) << 8U | log_length(log); }
-using LogOrder = unsigned (*)(const TermLog&);
+unsigned log_length(const Row& row) { return static_cast<unsigned>(row.log.size()); }
+unsigned log_last_term(const Row& row) { return static_cast<unsigned>(row.last().term.value()); }
+unsigned shared_prefix(const Row& a, const Row& b) { return static_cast<unsigned>(a.shared_with(b)); }
 
-unsigned shared_prefix(const TermLog& a, const TermLog& b) {
-  return static_cast<unsigned>(std::mismatch(a.begin(), a.end(), b.begin(), b.end()).first - a.begin());
+RowSet voters_of(const Table& logs, unsigned candidate) {
+  return static_cast<RowSet>(tables::voters_for(logs, candidate).to_ulong());
 }
 
-RowSet voters_of(const TermLogs& logs, unsigned candidate, LogOrder order = log_rank) {
-  RowSet voters = 0;
-  for (unsigned row = 0; row < kRows; ++row)
-    voters |= order(logs[row]) <= order(logs[candidate]) ? 1U << row : 0;
-  return voters;
-}
-
-RowSet electable_rows(const TermLogs& logs, LogOrder order = log_rank) {
+template <class Test>
+RowSet rows_where(const Test& test) {
   RowSet rows = 0;
-  for (unsigned row = 0; row < kRows; ++row)
-    rows |= count_rows(voters_of(logs, row, order)) >= kQuorum ? 1U << row : 0;
+  for (unsigned row = 0; row < kRows; ++row) rows |= test(row) ? 1U << row : 0;
   return rows;
 }
+
+RowSet electable_rows(const Table& logs) {
+  return rows_where([&](unsigned row) { return count_rows(voters_of(logs, row)) >= kQuorum; });
+}
+
+// The answer of a student who compares logs by this number alone.
+RowSet winners_by_shortcut(const Table& logs, unsigned (*number)(const Row&)) {
+  return rows_where([&](unsigned row) {
+    return count_rows(rows_where([&](unsigned voter) {
+             return number(logs.rows[voter]) <= number(logs.rows[row]);
+           })) >= kQuorum;
+  });
+}
+
+unsigned first_row(RowSet rows) { return static_cast<unsigned>(std::countr_zero(rows)); }
 
 unsigned draw_row(RowSet rows, base::Prng& prng) {
   unsigned row = prng.below(kRows);
@@ -79,31 +78,30 @@ unsigned draw_row(RowSet rows, base::Prng& prng) {
 }
 
 // REQUIRES: `rows` is not empty.
-unsigned highest_row(const TermLogs& logs, RowSet rows, LogOrder order) {
-  auto best = static_cast<unsigned>(std::countr_zero(rows));
+unsigned longest_row(const Table& logs, RowSet rows) {
+  unsigned best = first_row(rows);
   for (unsigned row = 0; row < kRows; ++row) {
-    if (has_row(rows, row) && order(logs[row]) > order(logs[best])) best = row;
+    if (has_row(rows, row) && log_length(logs.rows[row]) > log_length(logs.rows[best])) best = row;
   }
   return best;
 }
 
-unsigned longest_length(const TermLogs& logs) {
-  return log_length(logs[highest_row(logs, ~0U, log_length)]);
-}
+unsigned longest_length(const Table& logs) { return log_length(logs.rows[longest_row(logs, ~0U)]); }
 
 // In each term a server that can be elected appends entries, and some followers get its log up to one of them.
-TermLogs draw_history(base::Prng& prng) {
+Table draw_history(base::Prng& prng) {
   for (;;) {
-    TermLogs logs;
+    Table logs{std::vector<Row>(kRows)};
     const unsigned terms = 3 + prng.below(3);
     for (unsigned term = 1; term <= terms; ++term) {
-      TermLog& leader = logs[draw_row(electable_rows(logs), prng)];
+      Row& leader = logs.rows[draw_row(electable_rows(logs), prng)];
       const unsigned before = log_length(leader);
       const unsigned added = 1 + prng.below(4);
-      leader.append(added, static_cast<char>(term));
-      for (TermLog& log : logs) {
-        if (&log != &leader && (term == 1 || prng.below(3) == 0))
-          log.assign(leader, 0, before + 1 + prng.below(added));
+      leader.log.insert(leader.log.end(), added, raft::Term(term));
+      for (Row& row : logs.rows) {
+        if (&row == &leader || (term > 1 && prng.below(3) != 0)) continue;
+        row.log = leader.log;
+        row.log.resize(before + 1 + prng.below(added));
       }
     }
     if (longest_length(logs) <= kMostColumns) return logs;
@@ -121,15 +119,15 @@ class CaseWriter {
     add(wrong_, R"({"answer":")" + answer + R"(","hears":")" + hears + "\"}");
   }
   void timeout(unsigned at_ms, unsigned row) {
-    add(actions_, with_numbers(R"({"at_ms":#,"do":"timeout","node":"S#"})", {at_ms, row + 1}));
+    add(actions_, base::text(R"({"at_ms":)", at_ms, R"(,"do":"timeout","node":"S)", row + 1, R"("})"));
   }
   // `more`: further fields, each followed by a comma.
-  std::string finish(const TermLogs& logs, const std::string& because, const std::string& more = "") const {
+  std::string finish(const Table& logs, const std::string& because, const std::string& more = "") const {
     std::string table;
     for (unsigned row = 0; row < kRows; ++row) {
       std::string terms;
-      for (const char term : logs[row]) add(terms, std::to_string(static_cast<int>(term)));
-      add(table, with_numbers(R"("S#":[)", {row + 1}) + terms + "]");
+      for (const raft::Term term : logs.rows[row].log) add(terms, base::text(term));
+      add(table, base::text(R"("S)", row + 1, R"(":[)") + terms + "]");
     }
     return "{" + more + R"("answers":[)" + answers_ + R"(],"because":")" + because +
            R"(","solution":{"answer":")" + solution_ + R"("},"wrong":[)" + wrong_ +
@@ -147,88 +145,80 @@ class CaseWriter {
 };
 
 std::string who_wins_case(base::Prng& prng) {
-  TermLogs logs;
+  Table logs;
   RowSet winners = 0;
   // Neither the lengths nor the last terms alone may give the answer.
   do {
     logs = draw_history(prng);
     winners = electable_rows(logs);
-  } while (count_rows(winners) == kRows || winners == electable_rows(logs, log_length) ||
-           winners == electable_rows(logs, log_last_term));
+  } while (count_rows(winners) == kRows || winners == winners_by_shortcut(logs, log_length) ||
+           winners == winners_by_shortcut(logs, log_last_term));
   CaseWriter out;
   for (unsigned row = 0; row < kRows; ++row) {
     const RowSet voters = voters_of(logs, row);
-    const std::string ends = with_numbers("S# ends with term # at index #. ",
-                                          {row + 1, log_last_term(logs[row]), log_length(logs[row])});
+    const std::string ends = base::text("S", row + 1, " ends with term ", log_last_term(logs.rows[row]),
+                                        " at index ", log_length(logs.rows[row]), ". ");
     out.answer(row_names(1U << row), has_row(winners, row),
                has_row(winners, row)
                    ? ends + "It can be elected: " + row_names(voters) + " would vote for it, a majority."
                    : ends + "It cannot be elected: " + row_names(~voters) + " are more up to date.");
   }
-  out.wrong(row_names(1U << highest_row(logs, winners, log_rank), true), "can be elected");
+  const RowSet newest = rows_where([&](unsigned row) { return count_rows(voters_of(logs, row)) == kRows; });
+  out.wrong(row_names(1U << first_row(newest), true), "can be elected");
   out.wrong(row_names(~0U, true), "cannot be elected");
-  const unsigned loser = highest_row(logs, ~winners, log_length);
+  const unsigned loser = longest_row(logs, ~winners);
   const unsigned winner = draw_row(winners, prng);
   out.timeout(20, loser);
   out.timeout(150, winner);
   return out.finish(logs,
                     "Right. " + row_names(winners) +
-                        with_numbers(" are each at least as up to date as a majority. Press Play to watch "
-                                     "S# fail and S# win.",
-                                     {loser + 1, winner + 1}),
+                        base::text(" are each at least as up to date as a majority. Press Play to watch S",
+                                   loser + 1, " fail and S", winner + 1, " win."),
                     R"("several":true,)");
 }
 
 struct SafePrefix {
-  unsigned safe = kMostColumns;  // shared by all servers that can be elected
+  unsigned safe = 0;
   unsigned on_majority = 0;
   unsigned usurper = 0;  // can be elected, and lacks the majority's entry after `safe`
 };
 
 // Returns false unless a majority stores an entry that is not safe, as in Figure 8.
-bool find_safe_prefix(const TermLogs& logs, SafePrefix& out) {
-  const RowSet winners = electable_rows(logs);
+bool find_safe_prefix(const Table& logs, SafePrefix& out) {
+  const auto holders = [&](unsigned row, unsigned index) {
+    return rows_where(
+        [&](unsigned other) { return shared_prefix(logs.rows[row], logs.rows[other]) >= index; });
+  };
   unsigned holder = 0;
   out = {};
   for (unsigned row = 0; row < kRows; ++row) {
-    std::array<unsigned, kRows> shared{};
-    for (unsigned other = 0; other < kRows; ++other) shared[other] = shared_prefix(logs[row], logs[other]);
-    const auto holders = [&](unsigned index) {
-      return static_cast<unsigned>(
-          std::count_if(shared.begin(), shared.end(), [&](unsigned length) { return length >= index; }));
-    };
-    for (; holders(out.on_majority + 1) >= kQuorum; ++out.on_majority) holder = row;
+    for (; count_rows(holders(row, out.on_majority + 1)) >= kQuorum; ++out.on_majority) holder = row;
   }
-  for (unsigned row = 0; row < kRows; ++row) {
-    const unsigned shared = shared_prefix(logs[holder], logs[row]);
-    if (!has_row(winners, row) || shared >= out.safe) continue;
-    out.safe = shared;
-    out.usurper = row;
-  }
-  if (out.safe >= out.on_majority) return false;
-  // A log without the prefix must be less up to date than the prefix itself. Then it can never win a vote from a
-  // holder, however later leaders truncate the holders' logs.
-  const TermLog prefix = logs[holder].substr(0, out.safe);
-  bool is_everywhere = true;
-  for (const TermLog& log : logs) {
-    if (log.starts_with(prefix)) continue;
-    if (log_rank(log) >= log_rank(prefix)) return false;
-    is_everywhere = false;
-  }
-  return !is_everywhere;
+  const RowSet usurpers = electable_rows(logs) & ~holders(holder, out.on_majority);
+  if (usurpers == 0) return false;
+  out.safe = static_cast<unsigned>(tables::safety(logs).safe_through.value());
+  // The feedback speaks only of the next election. So one of its winners must lack the first unsafe entry, and each log
+  // without the safe entries must be older than they are.
+  const RowSet lacking = usurpers & ~holders(holder, out.safe + 1);
+  const RowSet with_prefix = holders(holder, out.safe);
+  if (lacking == 0 || count_rows(with_prefix) == kRows) return false;
+  out.usurper = first_row(lacking);
+  const raft::EntryId last_safe{logs.rows[holder].log[out.safe - 1], raft::Index(out.safe)};
+  return with_prefix ==
+         rows_where([&](unsigned row) { return tables::is_up_to_date(logs.rows[row].last(), last_safe); });
 }
 
 std::string safe_through_case(base::Prng& prng) {
   const unsigned wanted = 2 + prng.below(kSpread - 1);
-  TermLogs logs;
+  Table logs;
   SafePrefix found;
   const auto fits = [&] {
     if (!find_safe_prefix(logs, found) || found.safe > wanted) return false;
     // An earlier leader that has reached every server moves the answer to the wanted index.
     const unsigned earlier = wanted - found.safe;
-    for (TermLog& log : logs) {
-      for (char& term : log) term = static_cast<char>(term + (earlier > 0 ? 1 : 0));
-      log.insert(0, earlier, 1);
+    for (Row& row : logs.rows) {
+      for (raft::Term& term : row.log) term = term + (earlier > 0 ? 1U : 0U);
+      row.log.insert(row.log.begin(), earlier, raft::Term(1));
     }
     found.safe = wanted;
     found.on_majority += earlier;
@@ -239,29 +229,29 @@ std::string safe_through_case(base::Prng& prng) {
   } while (!fits());
   const std::string winners = row_names(electable_rows(logs));
   const std::string danger =
-      with_numbers("S# lacks the majority's entry at index #, and ", {found.usurper + 1, wanted + 1}) +
+      base::text("S", found.usurper + 1, " lacks the majority's entry at index ", wanted + 1, ", and ") +
       row_names(voters_of(logs, found.usurper)) + " would elect it.";
   CaseWriter out;
   for (unsigned index = 0; index < kNumbers; ++index) {
     out.answer(std::to_string(index), index == wanted,
                index <= wanted
                    ? "More is safe. Only " + winners +
-                         with_numbers(" can be elected, and they share the entry at index #.", {index + 1})
+                         base::text(" can be elected, and they share the entry at index ", index + 1, ".")
                : index <= found.on_majority
                    ? "A majority is not enough. " + danger
-                   : with_numbers("No entry at index # is even on a majority.", {index}));
+                   : base::text("No entry at index ", index, " is even on a majority."));
   }
   out.wrong(std::to_string(found.on_majority), "A majority is not enough");
   out.wrong(std::to_string(wanted - 1), "More is safe");
   out.timeout(20, found.usurper);
   return out.finish(logs, "Right. Only " + winners +
-                              with_numbers(" can be elected, and they agree through index #. ", {wanted}) +
+                              base::text(" can be elected, and they agree through index ", wanted, ". ") +
                               danger + " Press Play to watch it overwrite that entry.");
 }
 
 std::string deleted_entries_case(base::Prng& prng) {
   const unsigned wanted = 2 + prng.below(kSpread);
-  TermLogs logs;
+  Table logs;
   unsigned leader = 0;
   unsigned beyond = 0;  // entries behind the end of the leader's log
   RowSet unharmed = 0;
@@ -270,26 +260,26 @@ std::string deleted_entries_case(base::Prng& prng) {
     leader = draw_row(electable_rows(logs), prng);
     deleted = beyond = unharmed = 0;
     for (unsigned row = 0; row < kRows; ++row) {
-      const unsigned length = log_length(logs[row]);
-      const unsigned kept = shared_prefix(logs[row], logs[leader]);
+      const unsigned length = log_length(logs.rows[row]);
+      const unsigned kept = shared_prefix(logs.rows[row], logs.rows[leader]);
       deleted += length - kept;
-      beyond += length - std::min(length, log_length(logs[leader]));
+      beyond += length - std::min(length, log_length(logs.rows[leader]));
       if (kept == length && row != leader) unharmed |= 1U << row;
     }
   }
   std::vector<std::string> losses;
   for (unsigned row = 0; row < kRows; ++row) {
-    const unsigned kept = shared_prefix(logs[row], logs[leader]);
-    if (kept < log_length(logs[row]))
-      losses.push_back(
-          with_numbers("S# deletes # from index #", {row + 1, log_length(logs[row]) - kept, kept + 1}));
+    const unsigned kept = shared_prefix(logs.rows[row], logs.rows[leader]);
+    if (kept < log_length(logs.rows[row]))
+      losses.push_back(base::text("S", row + 1, " deletes ", log_length(logs.rows[row]) - kept,
+                                  " from index ", kept + 1));
   }
-  const unsigned longest = highest_row(logs, ~0U, log_length);
-  const unsigned first_lost = shared_prefix(logs[longest], logs[leader]) + 1;
-  const std::string too_few = with_numbers(
-      "Too few. A follower deletes its first entry that the leader lacks and all after it, even beyond the "
-      "leader's log. S# does so from index #.",
-      {longest + 1, first_lost});
+  const unsigned longest = longest_row(logs, ~0U);
+  const unsigned first_lost = shared_prefix(logs.rows[longest], logs.rows[leader]) + 1;
+  const std::string too_few = base::text(
+      "Too few. A follower deletes its first entry that the leader lacks and all after it, "
+      "even beyond the leader's log. S",
+      longest + 1, " does so from index ", first_lost, ".");
   const std::string too_many =
       "Too many. A follower keeps the entries that it shares with the leader, so nothing is deleted on " +
       row_names(unharmed) + ".";
@@ -299,10 +289,9 @@ std::string deleted_entries_case(base::Prng& prng) {
   out.wrong(std::to_string(wanted - beyond), "even beyond");
   out.wrong("0", "Too few");
   out.timeout(20, leader);
-  return out.finish(
-      logs, "Right. " + base::listed(losses) + ". Press Play to watch it.",
-      with_numbers(R"("question":"S# is elected. How many entries do its followers delete in total?",)",
-                   {leader + 1}));
+  return out.finish(logs, "Right. " + base::listed(losses) + ". Press Play to watch it.",
+                    base::text(R"("question":"S)", leader + 1,
+                               R"( is elected. How many entries do its followers delete in total?",)"));
 }
 
 }  // namespace

@@ -59,6 +59,14 @@ Candidacy candidacy_of_row(const Table& table, std::size_t row) {
 
 }  // namespace
 
+std::bitset<kMaxServers> voters_for(const Table& table, std::size_t candidate) {
+  const raft::EntryId last = table.rows[candidate].last();
+  std::bitset<kMaxServers> voters;
+  for (std::size_t row = 0; row < table.rows.size(); ++row)
+    voters[row] = !table.rows[row].unknown && is_up_to_date(last, table.rows[row].last());
+  return voters;
+}
+
 std::vector<Candidacy> elections(const Table& table) {
   std::vector<Candidacy> all;
   all.reserve(table.rows.size());

@@ -3,6 +3,7 @@
 // Only the logs decide: a candidate can always time out
 // again until its term is higher than every voter's.
 
+#include <bitset>
 #include <cstddef>
 #include <string>
 #include <vector>
@@ -15,6 +16,9 @@ namespace raftarium::tables {
 inline bool is_up_to_date(raft::EntryId candidate, raft::EntryId voter) {
   return candidate.term != voter.term ? candidate.term > voter.term : candidate.index >= voter.index;
 }
+
+// The rows that are certain to vote for this one, including itself. REQUIRES: its log is known.
+std::bitset<kMaxServers> voters_for(const Table& table, std::size_t candidate);
 
 struct Ballot {
   bool granted = false;

@@ -47,13 +47,7 @@ class SuccessionPlanner {
   bool opposes(std::size_t voter, std::size_t candidate) const {
     return !row(voter).unknown && !is_up_to_date(row(candidate).last(), row(voter).last());
   }
-  std::size_t votes_for(std::size_t candidate) const {
-    std::size_t votes = 0;
-    for (std::size_t at = 0; at < table_.rows.size(); ++at) {
-      if (!row(at).unknown && !opposes(at, candidate)) ++votes;
-    }
-    return votes;
-  }
+  std::size_t votes_for(std::size_t candidate) const { return voters_for(table_, candidate).count(); }
   // The last entry of `follower` once `leader` has replaced its first conflicting entry. REQUIRES: there is one.
   raft::EntryId after_overwrite(std::size_t leader, std::size_t follower) const {
     return entry_of(leader, row(leader).shared_with(row(follower)) + 1);

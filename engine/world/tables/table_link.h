@@ -25,6 +25,9 @@ inline constexpr std::array<TableExample, 3> kTableExamples = {{
     {"figure_8", "Figure 8", "?logs=1.2.4-1.2-1.2-1-1.3"},
 }};
 
+// Stands for logs that no table can show. read_table() explains why.
+inline constexpr const char* kCompactedLink = "?logs=compacted";
+
 std::string link_of(const Table& table);
 // Reads a link, the name of an example, or any text that parse_table() reads.
 base::Result<Table> read_table(std::string_view text);
