@@ -10,15 +10,9 @@ if(APPLE)
 endif()
 option(RAFTARIUM_TESTS "Build the tests and benchmarks" ${_tests})
 option(RAFTARIUM_VIZ "Build the front end (needs Dear ImGui, fonts and, natively, GLFW and OpenGL)" ON)
-# Halves the time of a clean build. Names in the anonymous namespaces of a module must differ. The style suite checks
-# that each source also compiles by itself (--sources).
-set(_unity OFF)
-if(NOT RAFTARIUM_LAB)
-  set(_unity ON)
-endif()
-option(RAFTARIUM_UNITY "Compile several of a target's sources at a time" ${_unity})
-# Optimising the page for size takes minutes, which nobody wants to wait for the first time.
-option(RAFTARIUM_QUICK "WebAssembly: build soon rather than small" OFF)
+# Halves the time of a clean build. Names in the anonymous namespaces of a module must differ. The suite tidy checks
+# that each source also compiles by itself.
+option(RAFTARIUM_UNITY "Compile several of a target's sources at a time" ON)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers to build with, as -fsanitize takes them")
 option(RAFTARIUM_FUZZ "Instrument the engine for libFuzzer, and build the fuzzers (needs clang)" OFF)
 
@@ -34,7 +28,6 @@ include(RaftariumWindows)
 include(RaftariumDependencies)
 if(RAFTARIUM_LAB AND RAFTARIUM_VIZ)
   include(RaftariumImgui)
-  include(RaftariumFonts)
   include(RaftariumGif)
   include(RaftariumPng)
 endif()
@@ -60,6 +53,7 @@ foreach(module archive formats platform output logs check gradebook cli cluster)
 endforeach()
 
 if(RAFTARIUM_VIZ)
+  raftarium_add_folder(viz/fonts)
   raftarium_add_folder(viz)
   raftarium_add_folder(viz/incident)
   raftarium_add_folder(viz/watch)

@@ -12,9 +12,10 @@ endif()
 # CMake's default for Release is -O3, which takes longer to build, is larger, and runs no faster here.
 set(CMAKE_CXX_FLAGS_RELEASE "-O2 -DNDEBUG")
 
-# Warnings are errors with the compilers that the project is tested with. Newer ones have new warnings, which must not
-# keep users from building.
-if(PROJECT_IS_TOP_LEVEL AND NOT DEFINED CMAKE_COMPILE_WARNING_AS_ERROR)
+# Our presets make warnings errors, with the compilers that the project is tested with. Newer ones have new warnings,
+# which must not keep users from building.
+option(RAFTARIUM_STRICT "Treat the warnings of tested compilers as errors" OFF)
+if(RAFTARIUM_STRICT AND NOT DEFINED CMAKE_COMPILE_WARNING_AS_ERROR)
   if((EMSCRIPTEN AND EMSCRIPTEN_VERSION VERSION_LESS 3.1.7)
       OR (CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
       OR (NOT EMSCRIPTEN AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 15))
@@ -91,16 +92,10 @@ endif()
 
 # For code that no step of a world runs: small in the page, and quick to build with sanitizers.
 set(RAFTARIUM_SMALL_FLAGS)
-# For code that every step runs briefly: fast, but smaller than the rest of the engine in the page.
-set(RAFTARIUM_STEP_FLAGS)
-if(EMSCRIPTEN AND NOT RAFTARIUM_QUICK)
+if(EMSCRIPTEN)
   # With -Oz the compiler inlines nothing, and Binaryen does some of it later. Functions declared inline are mostly
   # shorter than their call, so inline those.
   set(RAFTARIUM_SMALL_FLAGS -Oz -finline-hint-functions)
-  set(RAFTARIUM_STEP_FLAGS "SHELL:-mllvm -inline-threshold=60")  # default: 225
-elseif(EMSCRIPTEN)
-  # Most of the optimiser's time goes into copies of inlined functions.
-  set(RAFTARIUM_SMALL_FLAGS -O1 "SHELL:-mllvm -inline-threshold=15")
 elseif(RAFTARIUM_SANITIZE)
   set(RAFTARIUM_SMALL_FLAGS -O0)
 endif()

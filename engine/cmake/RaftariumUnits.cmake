@@ -6,7 +6,7 @@
 
 include_guard(GLOBAL)
 
-set(RAFTARIUM_UNIT_SOURCES "" CACHE STRING "Unity builds: the most sources in one unit; CMake's own batches when empty")
+set(RAFTARIUM_UNIT_SOURCES 64 CACHE STRING "Unity builds: the most sources in one unit; CMake's own batches when empty")
 
 # Cold code runs once per command, file or click, and no benchmark waits for it. The native release compiles it like
 # tests (RAFTARIUM_ONCE_FLAGS). Each pattern matches the start of a path.

@@ -29,8 +29,9 @@ function(raftarium_windows_zip)
     COMMAND ${CMAKE_STRIP} -o ${folder}/raftarium-desktop.exe $<TARGET_FILE:raftarium-desktop>
     COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_BINARY_DIR}/README.txt ${folder}
     COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/LICENSE ${folder}/LICENSE.txt
-    COMMAND node ${PROJECT_SOURCE_DIR}/web/windows_licences.mjs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${folder}/licences.txt
-    COMMAND node ${PROJECT_SOURCE_DIR}/web/manual.mjs --out ${folder}/manual
+    COMMAND node ${PROJECT_SOURCE_DIR}/web/scripts/windows_licences.mjs ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}
+      ${folder}/licences.txt
+    COMMAND node ${PROJECT_SOURCE_DIR}/web/scripts/manual.mjs --out ${folder}/manual
     ${copy_examples}
     COMMAND ${CMAKE_COMMAND} -E chdir ${parent} ${CMAKE_COMMAND} -E tar cf ${name}.zip --format=zip ${name}
     COMMAND ${CMAKE_COMMAND} -E rename ${parent}/${name}.zip ${packages}/${name}.zip

@@ -107,6 +107,7 @@ bench_page() {
     return 0
   fi
   build wasm raftarium-page >&2 || return 1
+  step "compress" node web/scripts/compress.mjs build/wasm/page || return 1
   bash tests/web/run.sh --measure "${bench_json[@]}" build/wasm/page
 }
 

@@ -34,7 +34,7 @@ inline void apply(sim::World& world, const sim::Command& command) {
   CHECK(status.ok(), status.error().message);
 }
 
-inline const Rival kWebAssembly{"WebAssembly", at_most(2)};  // may take twice as long
+inline const Rival kWebAssembly{"WebAssembly", at_most(1.5)};
 
 // Returns events per second of processor time, starting at `world`.
 inline double events_per_second(const sim::World& world, double seconds) {

@@ -31,19 +31,20 @@ def test_only_results_go_to_the_standard_output(place):
     assert link.count("\n") == 1, link
     assert opened.stdout.startswith("{"), opened.stdout
     assert "build release" in opened.stderr, opened.stderr
-    for words, preset in ((["web"], "page"), (["web", "--release"], "wasm")):
+    for words in (["web"], ["web", "--release"]):
         said = place.call(*words, "--build-only").stdout
-        assert said == f"The page is in build/{preset}/page; any static web server will do.\n", said
+        assert said == "The page is in build/wasm/page; any static web server will do.\n", said
+        assert (place.repository / "build/page/page").resolve() == place.repository.resolve() / "build/wasm/page"
 
 
-def test_the_page_is_served_before_its_other_programs_are_built(place):
+def test_the_page_is_built_and_served(place):
     place.tool("cmake", 'echo "$*" >>$0.log')
-    place.tool("node", 'echo "$*" >>$0.log; shift 4; "$@"')  # runs the rest of the build, as the server does
+    place.tool("node", 'echo "$*" >>$0.log')
     done = place.call("web", "--port", "8123")
     assert done.returncode == 0, done
-    assert place.called("node")[0].startswith("web/serve_first.mjs 8123 build/page/first-visit build/page/page "), done
+    assert place.called("node") == ["web/serve.mjs --port 8123 build/wasm/page"], done
     targets = [line.split()[-1] for line in place.called("cmake") if "--build" in line]
-    assert targets == ["raftarium-first-visit", "raftarium-page"], targets
+    assert targets == ["raftarium-page"], targets
 
 
 def test_publishing_calls_the_scripts_with_the_callers_paths(place):
@@ -58,11 +59,13 @@ def test_publishing_calls_the_scripts_with_the_callers_paths(place):
 def test_the_manual_is_added_before_the_page_is_published(place):
     place.tool("node", 'echo "$*" >>$0.log')
     place.tool("cpack", 'echo cpack >>${0%/*}/node.log; mkdir -p build/packages')
-    manual = "web/manual.mjs --page build/wasm/page"
-    release = f"web/release.mjs --page build/wasm/page --out {place.elsewhere}/site --previous http://localhost/a b/"
-    for words, called in ((["web", "--release", "site", "--previous", "http://localhost/a b/"], [manual, release]),
-                          (["package"], [manual, "cpack"]),
-                          (["web", "--single", "/a.html"], ["web/single.mjs --page build/wasm/page --out /a.html"])):
+    finish = ["web/scripts/manual.mjs --page build/wasm/page", "web/scripts/compress.mjs build/wasm/page"]
+    release = (f"web/scripts/release.mjs --page build/wasm/page --out {place.elsewhere}/site "
+               "--previous http://localhost/a b/")
+    for words, called in ((["web", "--release", "site", "--previous", "http://localhost/a b/"], [*finish, release]),
+                          (["package"], [*finish, "cpack"]),
+                          (["web", "--single", "/a.html"],
+                           ["web/scripts/single.mjs --page build/wasm/page --out /a.html"])):
         done = place.call(*words)
         assert done.returncode == 0 and place.called("node") == called, (done, place.called("node"))
         (place.tools / "node.log").unlink()

@@ -71,7 +71,7 @@ def test_a_mac_builds_and_runs_the_page_and_the_programs(place):
         done = place.call(*words)
         assert done.returncode == 0 and done.stdout.startswith(said), done
         assert not re.search(r"line \d+:|^(awk|sed|tr):", done.stderr, re.M), done
-    assert place.called("node")[0].startswith("web/serve_first.mjs 8080 "), place.called("node")
+    assert place.called("node")[0].startswith("web/serve.mjs --port 8080 "), place.called("node")
     assert "--build build/release --target raftarium-desktop" in place.called("cmake"), place.called("cmake")
     assert (place.repository / "build/logs/build-release--raftarium-cli.log").exists()
     assert place.called("brew") == []

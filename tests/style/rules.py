@@ -168,8 +168,8 @@ def arrows_of_includes(tree):
 
 
 # The front ends that show or start a tool. All other code of viz/ and web/ is the laboratory's own screen.
-WITH_TOOLS = tuple(f"viz/{module}/" for module in WITHIN_VIZ) + ("web/logs.cpp", "web/grader.cpp",
-                                                                "web/experiments.cpp", "web/editor.cpp")
+WITH_TOOLS = tuple(f"viz/{module}/" for module in WITHIN_VIZ) + tuple(
+    f"web/programs/{name}.cpp" for name in ("logs", "grader", "experiments", "editor"))
 
 
 @rule("core, world and tools depend one way, and the laboratory's screen includes no tool")

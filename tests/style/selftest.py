@@ -47,13 +47,14 @@ def test_only_the_arrows_of_the_architecture_are_allowed():
 def test_include_from_a_later_layer():
     rule = rules.layers
     text = '#include "raft/a.h"\n#include "sim/b.h"\n#include "logs/c.h"\n'
-    fine = ("engine/tools/cli/x.cpp", "viz/incident/x.cpp", "viz/desktop/x.cpp", "web/logs.cpp", "tests/unit/kv/x.cpp")
+    fine = ("engine/tools/cli/x.cpp", "viz/incident/x.cpp", "viz/desktop/x.cpp", "web/programs/logs.cpp",
+            "tests/unit/kv/x.cpp")
     expect(rule, dict.fromkeys(fine, text))
     expect(rule, {"engine/core/kv/x.cpp": text}, 'x.cpp:2: engine/core must not include "sim/b.h" from world',
            'x.cpp:3: engine/core must not include "logs/c.h" from tools')
     expect(rule, {"engine/world/lab/x.h": text}, "x.h:3: engine/world must not")
-    expect(rule, {"viz/app/x.cpp": text, "web/main.cpp": '#include "viz/watch/d.h"\n'},
-           "viz/app/x.cpp:3: the laboratory's screen must not", "web/main.cpp:1: the laboratory's screen")
+    expect(rule, {"viz/app/x.cpp": text, "web/programs/main.cpp": '#include "viz/watch/d.h"\n'},
+           "viz/app/x.cpp:3: the laboratory's screen must not", "web/programs/main.cpp:1: the laboratory's screen")
 
 
 def test_file_written_outside_the_module_output():
@@ -135,7 +136,7 @@ def test_external_library_outside_its_folders():
         "imgui_impl_glfw.h": ("viz/desktop/main.cpp", ["engine/world/lab/a.cpp"]),
         "CLI/CLI.hpp": ("engine/tools/cli/run.cpp", ["engine/world/lab/a.cpp", "viz/app.cpp"]),
         "GLFW/glfw3.h": ("viz/desktop/main.cpp", ["viz/app.cpp", "engine/core/base/a.cpp"]),
-        "emscripten/html5.h": ("web/main.cpp", ["viz/app.cpp", "engine/core/base/a.cpp"]),
+        "emscripten/html5.h": ("web/programs/main.cpp", ["viz/app.cpp", "engine/core/base/a.cpp"]),
         "doctest/doctest.h": ("tests/support/test.h", ["tests/unit/kv/a.cpp", "engine/core/kv/a.cpp"]),
         "pcg_random.hpp": ("engine/core/base/prng.h", ["engine/world/sim/network.h"]),
         "sys/single_threaded.h": ("engine/core/base/refcount.h", ["engine/core/storage/a.cpp"]),

@@ -203,7 +203,7 @@ def test_the_licences_are_those_of_the_fetched_fonts_and_the_used_emscripten(tmp
              emscripten / "system/lib/libc/musl/COPYRIGHT", emscripten / "system/lib/libcxx/LICENSE.TXT"]
     for file in files:
         write(file, f"the text of {file}")
-    done = subprocess.run(["node", "--input-type=module", "-e", "import { licences } from './web/licences.mjs';"
+    done = subprocess.run(["node", "--input-type=module", "-e", "import { licences } from './web/scripts/licences.mjs';"
                            "console.log(licences(process.argv[1]))", build / "page/bin"],
                           cwd=ROOT, capture_output=True, text=True)
     assert all(f"the text of {file}\n" in done.stdout for file in files), done.stderr

@@ -1,4 +1,4 @@
-// Experiments in the page: their programs are loaded on demand, and their runs are played by workers.
+// Experiments in the page: their runs are played by workers.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -11,15 +11,11 @@ const inLaboratory = (lab) => lab.until('the laboratory is back', ({ frame }) =>
 
 test('the open cluster is run 1,000 times, a dot opens its run, and Back returns', async ({ open, picture }) => {
   const lab = await open('?scenario=three_sites&paused');
-  const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
-    .some((entry) => /\/(experiments|runs)\./.test(entry.name)));
   await lab.place('settings.measure');
-  assert.ok(!await loaded(), 'nobody needs them who runs no experiment');
   await lab.click('settings.measure');
   const [headings, row] = await figures(lab.page);
   assert.deepEqual(headings.slice(0, 4), ['Until elected', 'median', '90 %', '99 %']);
   assert.match(row[3], /^[\d.]+ m?s \(.+\)$/);
-  assert.ok(await loaded());
   await picture(lab, 'page-experiment');
 
   await lab.click('experiment.first_dot.0');

@@ -1,15 +1,13 @@
 // Figures in an article: ?embed=1, its messages, and the example article.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { drawn, figureOf, inspect, pictureArticle, steerArticle, until } from './figures.mjs';
 import { host } from './hosts.mjs';
 import { suite } from './suite.mjs';
 
 const test = suite('figure');
 
-const mostBytes = 475_000;
 const narrow = { viewport: { width: 390, height: 640 }, hasTouch: true, isMobile: true };
 
 // A page of another's with frames. `send` posts a message to the first one and returns its answer. `answer`: as
@@ -40,7 +38,7 @@ async function article({ context, folder }, queries, settings, answer) {
   return { page, frames: page.mainFrame().childFrames(), sent, send, told };
 }
 
-test('is calm, small, shares its files, and costs nothing out of sight', async (tools) => {
+test('is calm, shares its files, and costs nothing out of sight', async (tools) => {
   const { page, frames, sent, send, told } = await article(tools,
     ['scenario=split_brain&v=8&t=2700000&until=2800000&logs', 'scenario=snapshot_catch_up&v=8&t=2000000']);
   const { time_us: timeUs, playing } = await drawn(frames[0]);
@@ -49,14 +47,6 @@ test('is calm, small, shares its files, and costs nothing out of sight', async (
   assert.equal((await told("said.raftarium === 'end'")).time_us, 2_800_000);
   const names = () => sent.map(([file]) => file);
   assert.ok(!names().includes('snapshot_catch_up.json'), 'the second figure is out of sight');
-  // Only the published page is split and compressed.
-  const version = readdirSync(tools.folder).find((entry) => /^[0-9a-f]{16}$/.test(entry));
-  if (readdirSync(join(tools.folder, version)).includes('figure.rest.wasm')) {
-    const once = new Map([...sent].reverse()); // the second frame has loaded its page too
-    const bytes = [...once.values()].reduce((sum, length) => sum + length, 0);
-    console.log(`       a figure has moved after ${bytes} bytes`);
-    assert.ok(bytes < mostBytes, JSON.stringify(sent));
-  }
 
   await send({ raftarium: 'load', scenario: 'split_brain', speed: 0.001 });
   await send({ raftarium: 'play' });
@@ -67,8 +57,7 @@ test('is calm, small, shares its files, and costs nothing out of sight', async (
   await frames[1].getByRole('button', { name: 'Play', exact: true }).click();
   await until(frames[1], 'it has played', (figure) => figure.state.time_us > 2_100_000);
   assert.ok(await pictures() <= before + 1);
-  assert.deepEqual(names().filter((file) => /wasm|fonts/.test(file)).map((file) => file.split('.').pop()).sort(),
-    ['fonts', 'wasm']);
+  assert.deepEqual(names().filter((file) => file.endsWith('.wasm')), ['figure.wasm']);
 });
 
 test('in the sandbox that the manual gives, the laboratory that it opens can save files', async (tools) => {
@@ -134,11 +123,12 @@ test('obeys messages, and says what is wrong with them', async (tools) => {
   const { moment } = await send({ raftarium: 'load', scenario: 'survives_on_some', moment: 2, logs: true });
   assert.equal(moment, 'S2 wins');
   assert.ok((await send({ raftarium: 'step' })).time_us > (await send({ raftarium: 'step', back: true })).time_us);
-  // Letters of other languages are loaded when they are shown.
+  // Letters of other languages need no further file.
+  const requests = sent.length;
   await send({ raftarium: 'do', action: { do: 'put', key: 'ключ', value: 'é' } });
   await send({ raftarium: 'play' });
   await until(frame, 'time has passed', (figure) => figure.state.time_us > 1_950_000);
-  assert.ok(sent.some(([file]) => file === 'all.fonts'));
+  assert.equal(sent.length, requests);
 });
 
 test('answers in order, and opens the links that Share gives', async (tools) => {

@@ -5,7 +5,7 @@ import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, renameSync, r
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { filesIn } from '../../web/files_in.mjs';
+import { filesIn } from '../../web/scripts/files_in.mjs';
 import { host } from './hosts.mjs';
 import { scratch, script } from './published.mjs';
 import { suite } from './suite.mjs';

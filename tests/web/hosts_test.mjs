@@ -32,8 +32,6 @@ const refusals = {
     ends(path, 'style.css', response, 404, 'text/html', errorPage), /style\.css: the server answered 404/],
   'no program': [(path, response) =>
     ends(path, 'raftarium.wasm', response, 404, 'text/html', errorPage), /could not be loaded.*answered: 404/],
-  'no second part of it': [(path, response) =>
-    ends(path, 'raftarium.rest.wasm', response, 404, 'text/html', errorPage), /could not be loaded.*answered: 404/],
   'an error page in place of the program': [(path, response) =>
     ends(path, 'raftarium.wasm', response, 200, 'text/html', errorPage), /sent a different file instead/],
   'half a program': [(path, response) =>

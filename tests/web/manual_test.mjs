@@ -6,7 +6,7 @@ import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { filesIn } from '../../web/files_in.mjs';
+import { filesIn } from '../../web/scripts/files_in.mjs';
 import { small } from './browser.mjs';
 import { host } from './hosts.mjs';
 import { pageWithManual, scratch, script } from './published.mjs';
@@ -126,20 +126,20 @@ test('help on the screen opens it', served(async ({ context, lab, url }) => {
   await screen.press('F1');
   assert.equal(await follow(screen, 'help.glossary'), 'manual/students/glossary.html');
   await screen.click('help.close');
-  await screen.click('settings.measure'); // a program of its own
+  await screen.click('settings.measure'); // an instance of its own
   assert.equal(await follow(screen, 'manual'), 'manual/engineers/experiments.html');
 }));
 
 test('a broken link fails the build, and other files are not replaced', async () => {
   const copy = scratch();
   for (const folder of ['web', 'assets/docs']) mkdirSync(join(copy, folder), { recursive: true });
-  for (const path of ['manual', 'manual.mjs', 'compress.mjs', 'files_in.mjs']) {
+  for (const path of ['manual', 'scripts', 'serve.mjs']) {
     cpSync(join(root, 'web', path), join(copy, 'web', path), { recursive: true });
   }
   writeFileSync(join(copy, 'assets/docs/README.md'), '# Contents\n\n[One](one.md#tow) [Gone](gone.md)\n');
   writeFileSync(join(copy, 'assets/docs/one.md'), '# One\n\n## Two\n');
   const { status, stdout, stderr } = spawnSync(process.execPath,
-    [join(copy, 'web/manual.mjs'), '--out', join(copy, 'out')], { encoding: 'utf8' });
+    [join(copy, 'web/scripts/manual.mjs'), '--out', join(copy, 'out')], { encoding: 'utf8' });
   assert.deepEqual([status, existsSync(join(copy, 'out'))], [2, false]);
   assert.match(stdout + stderr, /one\.md#tow: .* has no such heading[^]*gone\.md: there is no/);
   const refused = await script('manual.mjs', '--out', copy);

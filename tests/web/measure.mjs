@@ -4,7 +4,7 @@
 // visit, in a window that has finished opening; the median counts. The exit status is 1 after a regression. Other
 // programs on the machine slow it down too: see the printed load.
 //
-// An experiment is measured without those limits, from the click on "Run 1,000×". That includes loading its programs.
+// An experiment is measured without those limits, from the click on "Run 1,000×". That includes starting its workers.
 
 import { readFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
@@ -17,12 +17,13 @@ import { Lab } from './lab.mjs';
 const network = { offline: false, latency: 40, downloadThroughput: 10e6 / 8, uploadThroughput: 10e6 / 8 };
 const slower = 4;
 // In ms.
-const goals = { 'first picture': 1500, 'first dots': 500, '1,000 failovers': 2000 };
+const goals = { 'takes input': 2000, 'first dots': 300, '1,000 failovers': 2000 };
 const marks = {
   'first paint': 'first-paint',
   'program there': 'raftarium:program',
   'world there': 'raftarium:world',
   'first picture': 'raftarium:first-picture',
+  'takes input': 'raftarium:ready',
   'a leader': 'raftarium:leader',
 };
 

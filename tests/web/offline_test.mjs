@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { serve } from '../../web/serve.mjs';
 import { small } from './browser.mjs';
 import { host } from './hosts.mjs';
+import { useEveryPart } from './steps.mjs';
 import { suite } from './suite.mjs';
 
 const test = suite('offline');
@@ -50,6 +51,26 @@ test('it works offline, and versions never mix', async ({ folder, context, lab, 
   } finally {
     await rm(copy, { recursive: true });
   }
+});
+
+test('one visit is enough for every part, even if the host forbids caching', async ({ folder, context, lab }) => {
+  const types = { js: 'text/javascript', css: 'text/css', wasm: 'application/wasm' };
+  const server = await host(folder, (path, response) => {
+    const type = types[path.split('.').pop()];
+    return type && response.writeHead(200, { 'Content-Type': type, 'Cache-Control': 'no-store' })
+      .end(readFileSync(join(folder, path)));
+  });
+  const watched = await context(small, server.url);
+  let page;
+  try {
+    page = await lab(watched, server.url, '?scenario=first_election&v=8&t=600000&paused');
+    await activated(page);
+  } finally {
+    await server.stop();
+  }
+  await useEveryPart(page); // begins in the tab of the first visit
+  const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
+  watched.complaints = watched.complaints.filter((line) => !expected.test(line));
 });
 
 // GitHub Pages does this.

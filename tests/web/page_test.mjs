@@ -146,62 +146,11 @@ test('a loading screen comes before the program, and errors are explained', asyn
   await tell(() => delete window.WebAssembly, 'This browser does not run WebAssembly.');
 });
 
-test('the first picture comes before the whole program, a later moment after it', async ({ context, origin }) => {
-  const starts = async (query) => {
-    const page = await (await context(small)).context.newPage(); // with nothing stored
-    let letIn;
-    const gate = new Promise((open) => (letIn = open));
-    await page.route('**/raftarium.rest.wasm', async (route) => (await gate, route.continue()));
-    await page.goto(origin + query, { waitUntil: 'commit' });
-    const marks = (name) => page.evaluate((one) => performance.getEntriesByName(`raftarium:${one}`).length, name);
-    const comes = (name) => page.waitForFunction((one) => performance.getEntriesByName(`raftarium:${one}`)[0], name);
-    return { page, letIn, marks, comes };
-  };
-  for (const query of ['', '?scenario=first_election&nonstop', '?scenario=split_brain&nonstop&theme=light']) {
-    const { page, letIn, marks, comes } = await starts(query);
-    await comes('first-picture');
-    assert.equal(await marks('program'), 1, 'it was started again: the first part lacks something');
-    assert.equal(await page.evaluate(() => window.raftarium), undefined);
-    letIn();
-    await comes('leader');
-  }
-  const { page, letIn, marks, comes } = await starts('?t=2000000&paused');
-  await page.waitForRequest('**/raftarium.rest.wasm');
-  assert.equal(await marks('program'), 0);
-  letIn();
-  await comes('first-picture');
-  assert.equal(await marks('program'), 1);
-});
-
-test('a worker compiles the first picture, and the page does not depend on it', async ({ context, origin, lab }) => {
-  const helped = await context(small);
-  await helped.context.addInitScript(() => Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 }));
-  const page = await helped.context.newPage();
-  const ended = page.waitForEvent('worker').then((worker) => worker.waitForEvent('close'));
-  await page.goto(origin);
-  await ended;
-  // The worker ignores errors, so make its call here. No function may get as far as calling the page.
-  const calls = await page.evaluate(async () => {
-    let count = 0;
-    const functions = new Proxy({}, { get: () => () => (count += 1) });
-    const imports = new Proxy({}, { get: () => functions });
-    (await WebAssembly.instantiate(await window.raftariumFirst.module, imports)).exports.warm_up();
-    return count;
-  });
-  assert.equal(calls, 0);
-
-  const alone = await context(small);
-  await alone.context.addInitScript(() => delete window.Worker);
-  assert.ok(await (await lab(alone, origin, '?scenario=first_election&paused')).view());
-});
-
-test('a first picture that needs the second part waits for it', async ({ context, origin, lab }) => {
+test('it starts without workers, and reports an unknown scenario', async ({ context, origin, lab }) => {
   const watched = await context(small);
-  // First pictures of scenarios have no notice, so this needs the program's second part.
+  await watched.context.addInitScript(() => delete window.Worker);
   const page = await lab(watched, origin, '?scenario=brain_split&paused');
   assert.match((await page.view()).notice, /unknown scenario "brain_split"/);
-  const starts = await page.page.evaluate(() => performance.getEntriesByName('raftarium:program').length);
-  assert.equal(starts, 2);
 });
 
 test('it works in a frame of another site', async ({ context, origin, lab }) => {

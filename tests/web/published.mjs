@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-// Runs a script of web/. It does not block, because the script may call a server in this process.
+// Runs a script of web/scripts. It does not block, because the script may call a server in this process.
 export function script(name, ...words) {
-  const path = fileURLToPath(new URL(`../../web/${name}`, import.meta.url));
+  const path = fileURLToPath(new URL(`../../web/scripts/${name}`, import.meta.url));
   return new Promise((ended) => {
     execFile(process.execPath, ['--dns-result-order=ipv4first', path, ...words], (error, stdout, stderr) =>
       ended({ status: error?.code ?? 0, stdout, stderr }));

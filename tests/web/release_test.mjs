@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { filesIn } from '../../web/files_in.mjs';
+import { filesIn } from '../../web/scripts/files_in.mjs';
 import { small } from './browser.mjs';
 import { figureOf, until } from './figures.mjs';
 import { apache, nginx } from './hosts.mjs';

@@ -1,16 +1,11 @@
-// The Rules tab in the page. Its sources and counterexamples are loaded on demand.
+// The Rules tab in the page.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { serve } from '../../web/serve.mjs';
-import { small } from './browser.mjs';
-import { drop, openSource, rulesQuery, runToVote } from './steps.mjs';
+import { drop, rulesQuery, runToVote } from './steps.mjs';
 import { suite } from './suite.mjs';
 
 const test = suite('rules');
-
-const hasLoaded = (lab) => lab.page.evaluate(() =>
-  performance.getEntriesByType('resource').some((entry) => entry.name.endsWith('/rules.txt')));
 
 test('a rule shows its values, its source and what breaks without it', async ({ open, picture }) => {
   const lab = await open(rulesQuery, { permissions: ['clipboard-read', 'clipboard-write'] });
@@ -18,7 +13,6 @@ test('a rule shows its values, its source and what breaks without it', async ({ 
   assert.match(vote.outcome, /^Votes for S\d\.$/);
   assert.deepEqual(vote.lines.map(({ holds }) => holds), [true, true, undefined, undefined]);
   assert.equal(vote.lines[0].value, 'votedFor none');
-  assert.equal(await hasLoaded(lab), false);
 
   await lab.click('rules.source');
   await lab.click('source.copy');
@@ -55,23 +49,4 @@ test('no server leads a term twice, and a scenario of version 7 names that bug',
   await old.click('card.next');
   await old.until('safe with the current engine', ({ frame, view }) =>
     frame.time_us > 2_100_000 && frame.broken.length === 0 && !view.card);
-});
-
-test('the source is kept for offline use once it was shown', async ({ folder, context, lab }) => {
-  const server = await serve(folder, 0);
-  const watched = await context(small, server.url);
-  const page = await lab(watched, server.url, rulesQuery);
-  await openSource(page);
-  while (!await page.page.evaluate(async () => {
-    await navigator.serviceWorker.ready;
-    const cache = await caches.open((await caches.keys())[0]);
-    return (await cache.keys()).some(({ url }) => url.endsWith('/rules.txt'));
-  })) await page.page.waitForTimeout(100);
-  server.closeAllConnections();
-  await new Promise((closed) => server.close(closed));
-
-  await openSource(await lab(watched, server.url, rulesQuery));
-  // The browser itself reports the requests that failed.
-  const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
-  watched.complaints = watched.complaints.filter((line) => !expected.test(line));
 });

@@ -1,6 +1,5 @@
-// "Break this" in the page: its program is loaded on demand, and runs in a worker.
+// "Break this" in the page: it runs in a worker.
 
-import assert from 'node:assert/strict';
 import { suite } from './suite.mjs';
 
 const test = suite('search');
@@ -10,13 +9,10 @@ const card = (lab, what, pattern) => lab.until(what, ({ view, wanted }) =>
 
 test('a search is cancelled, and the next one finds two leaders on a new branch', async ({ open, picture }) => {
   const lab = await open('?scenario=first_election&v=8&t=600000&paused');
-  const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
-    .some((entry) => entry.name.includes('/hunt.')));
   await lab.click('more');
   await lab.click('more.search');
   await card(lab, 'the goals', '^Break this');
   await picture(lab, 'page-search');
-  assert.ok(!await loaded(), 'nobody needs it who does not search');
 
   const started = lab.page.waitForEvent('worker');
   await lab.click('card.choice.0');
@@ -28,7 +24,6 @@ test('a search is cancelled, and the next one finds two leaders on a new branch'
   await card(lab, 'the goals again', '^Break this');
   await lab.click('card.choice.1');
   await card(lab, 'a find', '^Found.*Show me');
-  assert.ok(await loaded());
   await lab.click('card.next');
   await card(lab, 'it is shown', 'Replay');
   await lab.click('card.hint');

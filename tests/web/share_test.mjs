@@ -71,17 +71,13 @@ test('sharing an exercise copies its link and stays on the page', async ({ origi
     view.card && view.scenario === 'returning_server' && frame.event === 0);
 });
 
-test('links of the third release open the same run, and only they load the former copies', async (tools) => {
+test('links of the third release open the same run', async (tools) => {
   const links = JSON.parse(await readFile(new URL('../released/third/links.json', import.meta.url), 'utf8'));
-  const loadsCopies = (lab) => lab.page.evaluate(() =>
-    performance.getEntriesByType('resource').some(({ name: address }) => address.endsWith('/former.txt')));
   const lab = await tools.open('?scenario=split_brain&v=8&t=2800000&paused', small);
-  assert.equal(await loadsCopies(lab), false);
   for (const { link, digest, time_us: timeUs } of [links.moment, links.moment_in_figure_8]) {
     await lab.open(link);
     await lab.until('the shared moment', ({ frame, wanted }) => frame.time_us === wanted, timeUs);
     assert.equal(BigInt((await lab.frame()).digest), BigInt(`0x${digest}`));
-    assert.equal(await loadsCopies(lab), true);
   }
 });
 

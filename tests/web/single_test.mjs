@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { small } from './browser.mjs';
 import { Lab } from './lab.mjs';
-import { drop, figures, logs, openSource, rulesQuery } from './steps.mjs';
+import { useEveryPart } from './steps.mjs';
 import { suite } from './suite.mjs';
 
 const test = suite('single');
 
-const writer = fileURLToPath(new URL('../../web/single.mjs', import.meta.url));
+const writer = fileURLToPath(new URL('../../web/scripts/single.mjs', import.meta.url));
 
 test('one file is enough, without a server', async ({ context, folder }) => {
   const aside = mkdtempSync(join(tmpdir(), 'raftarium-'));
@@ -22,25 +22,6 @@ test('one file is enough, without a server', async ({ context, folder }) => {
   const page = await (await context({ ...small, offline: true }, '')).context.newPage();
   await page.goto(`${pathToFileURL(file)}?scenario=first_election&nonstop`);
   await page.waitForFunction(() => performance.getEntriesByName('raftarium:leader')[0]);
-  // The search runs in a worker, which has no file to load either.
-  const lab = new Lab(page, '');
-  await lab.click('more');
-  await lab.click('more.search');
-  await lab.click('card.choice.1');
-  await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
-  await lab.click('more');
-  await lab.click('more.export.film');
-  await page.getByText('1600 × 900 pixels').waitFor();
-  await page.goto(`${pathToFileURL(file)}${rulesQuery}`);
-  await lab.ready();
-  await openSource(lab);
-  await page.goto(`${pathToFileURL(file)}?experiment=three_sites`);
-  assert.equal((await figures(page)).length, 4);
-  await page.goto(`${pathToFileURL(file)}?logs=figure_8`);
-  await page.waitForFunction(() => window.raftarium?.regions()['table.history']);
-  await page.goto(`${pathToFileURL(file)}?exercise=split_vote`);
-  await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
-  await drop({ page }, logs);
-  await page.waitForFunction(() => window.raftarium.regions()['incident.reproduce']);
+  await useEveryPart(new Lab(page, pathToFileURL(file).href));
   rmSync(aside, { recursive: true });
 });

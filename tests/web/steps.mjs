@@ -41,10 +41,34 @@ export async function runToVote(lab) {
   return lab.until('a server votes', ({ frame }) => frame.rules?.fired.find(({ rule }) => rule === 'vote'));
 }
 
-export async function openSource(lab) {
+async function openSource(lab) {
   await runToVote(lab);
   await lab.click('rules.source');
   await lab.place('source.close');
+}
+
+// A search, an export, a rule, an experiment, the editor, an old link, an exercise and the log reader.
+export async function useEveryPart(lab) {
+  const { page } = lab;
+  await lab.click('more');
+  await lab.click('more.search');
+  await lab.click('card.choice.1');
+  await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
+  await lab.click('more');
+  await lab.click('more.export.film');
+  await page.getByText('1600 × 900 pixels').waitFor();
+  await lab.open(rulesQuery);
+  await openSource(lab);
+  await lab.open('?experiment=three_sites');
+  assert.equal((await figures(page)).length, 4);
+  await lab.open('?logs=figure_8');
+  await page.waitForFunction(() => window.raftarium?.regions()['table.history']);
+  await lab.open('?scenario=split_brain&t=2800000&paused');
+  assert.equal((await lab.view()).scenario, 'split_brain');
+  await lab.open('?exercise=split_vote');
+  await page.waitForFunction(() => window.raftarium?.regions()['card.next']);
+  await drop({ page }, logs);
+  await page.waitForFunction(() => window.raftarium.regions()['incident.reproduce']);
 }
 
 export function noClipboard() {

@@ -1,4 +1,4 @@
-// The log editor in the page: its program is loaded on demand, and its table is in the address.
+// The log editor in the page: its table is in the address.
 
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
@@ -16,10 +16,7 @@ const addressIs = (lab, query) =>
 
 test('the button opens the editor, typed logs are played, and Back returns to them', async ({ open }) => {
   const lab = await open('?scenario=first_election&paused');
-  const loaded = () => lab.page.evaluate(() => performance.getEntriesByType('resource')
-    .some((entry) => /\/editor\./.test(entry.name)));
   await lab.place('edit_logs');
-  assert.ok(!await loaded(), 'nobody needs it who edits no logs');
   await lab.click('edit_logs');
   await lab.place('table.clear');
   await paste(lab, '-; -; -');

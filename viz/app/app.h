@@ -132,7 +132,7 @@ class App : public CommandSink {
   TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_};
   SubmissionDesk desk_{host_, bench_, work_};
   ScenarioEditor editor_{host_, bench_, sessions_, catalog_};
-  SettingsEditor settings_{host_, bench_};
+  SettingsEditor settings_{bench_};
   Opener opener_{host_, chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_, settings_};
   Sharing sharing_{host_, bench_, imported_};
   RuleRunner rules_{host_, chrome_, bench_, sessions_, settings_};

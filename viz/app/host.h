@@ -38,10 +38,6 @@ struct Host {
   // only as long as the window or tab.
   std::function<void(const std::string& name, const std::string& text)> keep;
   std::function<std::string(const std::string& name)> kept;
-  // Returns classroom::former_copies(). Called only for links and work from an earlier release.
-  std::function<std::string()> former_copies;
-  // Returns lab::rule_files(), or an empty text if they cannot be loaded. Called only when the user asks for one.
-  std::function<std::string()> rule_files;
   std::function<void(const std::string& text)> copy;  // to the clipboard
   // Ends the search that runs, and begins this one in the background unless it is empty (hunt::search_goal). The host
   // passes its reports to App::searched().

@@ -70,7 +70,7 @@ void LessonActivity::open_cluster() {
   if (now().scenario) {
     bench().load(lesson_.name, *now().scenario);
   } else if (!now().opens.empty()) {
-    auto scenario = classroom::scenario_of(now(), former_copies_);
+    auto scenario = classroom::scenario_of(now());
     if (!scenario.ok()) return bench().say(scenario.error().message, true);
     bench().load(now().opens, std::move(scenario).value());
   }

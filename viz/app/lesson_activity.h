@@ -22,12 +22,8 @@ bool opens_cluster(const lab::LessonStep& step);
 
 class LessonActivity : public Activity {
  public:
-  LessonActivity(Workbench& bench, StudentWork& work, classroom::FormerCopies former_copies,
-                 lab::Lesson lesson)
-      : Activity(bench),
-        work_(work),
-        former_copies_(std::move(former_copies)),
-        lesson_(std::move(lesson)) {}
+  LessonActivity(Workbench& bench, StudentWork& work, lab::Lesson lesson)
+      : Activity(bench), work_(work), lesson_(std::move(lesson)) {}
 
   Task task() const override { return {"lesson", lesson_.name, lesson_.title}; }
   void begin() override;
@@ -96,7 +92,6 @@ class LessonActivity : public Activity {
   void open_next_lesson();
 
   StudentWork& work_;
-  classroom::FormerCopies former_copies_;
   lab::Lesson lesson_;
   // The user's cluster when the lesson began, if the first step brings none.
   std::optional<lab::Scenario> own_;

@@ -66,7 +66,7 @@ base::Status Opener::open_built_in(const std::string& name) {
 }
 
 base::Status Opener::open_linked_scenario(const std::string& query) {
-  auto scenario = classroom::linked_scenario(query, host_.former_copies);
+  auto scenario = classroom::linked_scenario(query);
   if (!scenario.ok()) return scenario.error();
   const std::string name = scenario->name;
   sessions_.open(name, std::move(scenario).value(), true);

@@ -76,26 +76,15 @@ void RuleRunner::advance() {
   bench_.refresh();
 }
 
-const std::string& RuleRunner::files() {
-  if (files_.empty() && host_.rule_files) files_ = host_.rule_files();
-  return files_;
-}
-
 void RuleRunner::show_source(raft::Rule rule) {
-  std::optional<lab::SourceExcerpt> source = lab::source_of(rule, files());
-  if (!source)
-    return bench_.say("The source code could not be loaded. Check your connection and try again.", true);
-  chrome_.source = std::move(*source);
+  chrome_.source = lab::source_of(rule);
   chrome_.source_of = lab::rule_text(rule).function;
   bench_.open_popup("source");
 }
 
 void RuleRunner::show_counterexample(raft::Bug bug) {
-  const std::optional<std::string_view> json = lab::counterexample_of(bug, files());
-  if (!json)
-    return bench_.say("The counterexample could not be loaded. Check your connection and try again.", true);
   const std::string name = raft::describe(bug);
-  auto broken = lab::parse_scenario(name, std::string(*json));
+  auto broken = lab::parse_scenario(name, lab::counterexample_of(bug));
   if (!broken) return bench_.say(broken.error().message, true);
   broken->expectations.clear();
   const std::array changes{lab::SettingChange{"bugs", ""}};

@@ -28,7 +28,6 @@ class RuleRunner {
   void run_to(raft::Rule rule);
   void show_source(raft::Rule rule);
   void show_counterexample(raft::Bug bug);
-  const std::string& files();  // empty if they cannot be loaded
 
   const Host& host_;
   Chrome& chrome_;
@@ -38,7 +37,6 @@ class RuleRunner {
   std::optional<lab::RuleSearch> search_;
   raft::Rule rule_{};
   std::int64_t until_us_ = 0;
-  std::string files_;
 };
 
 }  // namespace raftarium::viz

@@ -158,7 +158,7 @@ void SettingsEditor::compare() {
   const bool is_untouched = timeline.action_marks()->size() == timeline.scenario().actions.size();
   const std::string twin = is_untouched && open_built_in(bench_) ? twin_of(bench_.chrome().scenario) : "";
   auto other = twin.empty() ? replay_with_settings(timeline, "")
-                            : classroom::scenario_beside(timeline.scenario(), twin, host_.former_copies);
+                            : classroom::scenario_beside(timeline.scenario(), twin);
   if (!other) return bench_.say(other.error().message, true);
   const std::string name = twin.empty() ? "copy" : other->title;
   begin_comparison({timeline, std::move(*other), name});
@@ -232,7 +232,7 @@ base::Status SettingsEditor::follow_link(const std::string& query) {
   if (!parts.has("compare") || !may_compare()) return {};
   const lab::Timeline& timeline = bench_.timeline();
   auto other = SideBySide::linked(timeline, parts.value("compare"), [&](const std::string& name) {
-    return classroom::scenario_beside(timeline.scenario(), name, host_.former_copies);
+    return classroom::scenario_beside(timeline.scenario(), name);
   });
   if (!other) return base::Error{"link: " + other.error().message};
   const std::string name =

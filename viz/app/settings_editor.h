@@ -13,8 +13,8 @@ namespace raftarium::viz {
 
 class SettingsEditor {
  public:
-  // REQUIRES: both outlive this.
-  SettingsEditor(const Host& host, Workbench& bench) : host_(host), bench_(bench) {}
+  // REQUIRES: `bench` outlives this.
+  explicit SettingsEditor(Workbench& bench) : bench_(bench) {}
 
   // REQUIRES for all: a cluster is open.
   //
@@ -43,7 +43,6 @@ class SettingsEditor {
     std::size_t in_b = 0;
   };
 
-  const Host& host_;
   Workbench& bench_;
   std::vector<Done> done_;
   bool is_b_copy_ = false;  // B was made for the comparison, and nothing was changed yet

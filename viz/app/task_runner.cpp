@@ -31,7 +31,7 @@ base::Status TaskRunner::open_lesson(const std::string& name, int version) {
     begin_lesson(lab::parse_lesson(name + ".md", own->text).value());
     return {};
   }
-  if (const auto text = classroom::former_lesson(name, version, host_.former_copies)) {
+  if (const auto text = classroom::former_lesson(name, version)) {
     auto former = lab::parse_lesson(name + ".md", *text);
     if (!former) return former.error();
     begin_lesson(classroom::at_version(std::move(*former), version));
@@ -52,7 +52,7 @@ base::Status TaskRunner::open_lesson(const std::string& name, int version) {
 
 void TaskRunner::begin_lesson(lab::Lesson lesson) {
   if (opens_cluster(lesson.steps.front())) sessions_.leave();
-  bench_.begin(std::make_unique<LessonActivity>(bench_, work_, host_.former_copies, std::move(lesson)));
+  bench_.begin(std::make_unique<LessonActivity>(bench_, work_, std::move(lesson)));
   sessions_.announce();
 }
 
@@ -138,7 +138,7 @@ bool TaskRunner::reopen_exercise(const std::string& name, const lab::Scenario& s
   };
   if (starts(*known)) return true;
   // The session may have begun before the exercise was revised.
-  const std::vector<classroom::Exercise> former = classroom::former_versions(name, host_.former_copies);
+  const std::vector<classroom::Exercise> former = classroom::former_versions(name);
   return std::any_of(former.rbegin(), former.rend(), starts);
 }
 
@@ -169,7 +169,7 @@ base::Status TaskRunner::review(classroom::Submission submission) {
   for (const classroom::SubmittedWork& one : submission.exercises) {
     auto known = find_exercise(catalog_.imported(), one.exercise);
     if (known && known->revision != one.revision) {
-      for (classroom::Exercise& former : classroom::former_versions(one.exercise, host_.former_copies)) {
+      for (classroom::Exercise& former : classroom::former_versions(one.exercise)) {
         if (former.revision == one.revision) known = std::move(former);
       }
     }

@@ -6,8 +6,6 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "classroom/former.h"
-#include "lab/telling/rule_files.h"
 #include "output/files.h"
 #include "platform/folders.h"
 #include "viz/actions/link_view.h"
@@ -86,8 +84,6 @@ class Desktop {
     host.lesson_left = [this] { keep(kTourIsDone, ""); };
     host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };
     host.kept = [this](const std::string& name) { return state_.read(name); };
-    host.former_copies = classroom::former_copies;
-    host.rule_files = lab::rule_files;
     host.search = [this](const std::string& request) { searcher_.search(request); };
     host.measure = [this](const ExperimentRequest& request) { return show_experiment(request); };
     host.edit_logs = [this](const std::string& table) {

@@ -11,7 +11,6 @@
 #include <system_error>
 
 #include "base/encoding.h"
-#include "classroom/former.h"
 #include "lab/scenario/given_settings.h"
 #include "output/files.h"
 #include "output/temporary.h"
@@ -95,7 +94,6 @@ base::Result<CaptureOptions> capture_of(const VideoOptions& options, const Video
   capture.to_us = *to_us;
   if (const base::Status known = check_selection(options.view.value_or("")); !known) return known.error();
   capture.view = options.view.value_or(source.view);
-  capture.former_copies = classroom::former_copies;
   capture.speed = options.speed.value_or(source.speed > 0 ? source.speed : capture.speed);
   capture.scale = options.scale.value_or(format.scale);
   capture.rate = options.rate.value_or(capture.rate);

@@ -57,8 +57,7 @@ base::Result<VideoSource> source_of_link(const std::string& link) {
     return base::Error{
         "link: expected ?scenario=NAME or #s=; for a lesson, give its file, such as assets/lessons/elections.md"};
   }
-  auto scenario = contains_it ? lab::from_link(link)
-                              : classroom::linked_scenario(parts.query, classroom::former_copies);
+  auto scenario = contains_it ? lab::from_link(link) : classroom::linked_scenario(parts.query);
   if (!scenario) return scenario.error();
   const auto time_us = parts.time_us();
   if (!time_us) return time_us.error();

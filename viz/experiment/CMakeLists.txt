@@ -2,7 +2,7 @@ if(NOT TARGET raftarium_viz)
   return()
 endif()
 
-# Shows experiments. The page loads it only when it is needed (web/).
+# Shows experiments.
 raftarium_module(
   NAME experiment
   INCLUDE_ROOT ${PROJECT_SOURCE_DIR}

@@ -72,15 +72,6 @@ base::Result<SettingsAccess> named_settings(std::string names) {
   return access;
 }
 
-bool has_letters(ImFont& font, const std::string& text) {
-  for (const char* at = text.c_str(); *at != '\0';) {
-    unsigned letter = 0;
-    at += ImTextCharFromUtf8(&letter, at, nullptr);
-    if (letter > '~' && !font.IsGlyphInFont(static_cast<ImWchar>(letter))) return false;
-  }
-  return true;
-}
-
 }  // namespace
 
 base::Status Figure::open(const std::string& name, std::string_view text, const std::string& query) {
@@ -241,11 +232,6 @@ void Figure::say(const std::string& notice) {
   notice_s_ = kFigureNoticeS;
 }
 
-void Figure::renew_fonts() {
-  ui_ = Ui(load_fonts());
-  wake();
-}
-
 void Figure::refresh() {
   from_us_ = std::min(from_us_, timeline_->now_us());
   until_us_ = std::max(until_us_, timeline_->now_us());
@@ -306,12 +292,7 @@ void Figure::draw(double real_s) {
   ui_.begin(theme_, window.w < kFigureNarrowBelow, reduced_motion_, real_s);
   ui_.set_live(playback_.playing());
   begin_whole_window();
-  std::vector<NotedText> texts;
-  note_writing(&texts);
   draw_panels(window);
-  note_writing(nullptr);
-  for (const NotedText& noted : texts)
-    lacks_letters_ = lacks_letters_ || !has_letters(*ui_.regular(1, 0).font, noted.text);
   ImGui::End();
   ui_.end();
   for (const Steering& change : std::exchange(changes_, {})) {
@@ -332,7 +313,7 @@ std::string Figure::state_json() const {
   json::JsonWriter json;
   json.open('{').field("title", std::string_view(frame_.scenario_title)).field("time_us", frame_.time_us);
   json.field("from_us", from_us_).field("until_us", until_us_).field("playing", playback_.playing());
-  json.field("touched", touched_).field("lacks_letters", lacks_letters_);
+  json.field("touched", touched_);
   const lab::NamedMoment* last = nullptr;
   bool stands_at_it = false;
   for (const lab::MomentPlace& place : timeline_->moments()) {

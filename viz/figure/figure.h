@@ -55,8 +55,6 @@ class Figure : private CommandSink {
   void set_colours(bool dark, Rgb ground, Rgb accent);
   void set_reduced_motion(bool reduced) { reduced_motion_ = reduced; }
   void say(const std::string& notice);
-  // Loads the fonts again. The host provides more complete ones if state_json() says that letters are lacking.
-  void renew_fonts();
 
   // As those of App.
   void draw(double real_s);
@@ -97,7 +95,6 @@ class Figure : private CommandSink {
   bool logs_ = false;
   bool touched_ = false;  // something was done that the scenario does not contain
   bool offers_network_ = false;
-  bool lacks_letters_ = false;
   Playback playback_;
   Selection selection_;
   Frame frame_;

@@ -251,7 +251,7 @@ struct Looking {
   bool trace = true;      // includes recent messages and disk work
   bool ahead = false;     // includes the next event, which takes a look ahead
   bool settings = false;  // includes Frame::running_cluster
-  RulesLooking rules{};   // for add_lit_rules(), which a figure need not link
+  RulesLooking rules{};   // for add_lit_rules()
   friend bool operator==(const Looking&, const Looking&) = default;
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log

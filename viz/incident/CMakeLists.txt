@@ -9,3 +9,4 @@ raftarium_module(
   SOURCES incident.cpp incident_frame.cpp incident_lanes.cpp incident_lists.cpp incident_model.cpp incident_source.cpp
   DEPENDS viz logs
   PRECOMPILE <imgui.h>)
+target_compile_options(raftarium_incident PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -52,8 +52,6 @@ struct CaptureOptions {
   int rate = 20;       // pictures per real second
   bool captions = false;
   bool dark = true;
-  // classroom::former_copies, if `view` may compare with a built-in scenario by its name. May be null.
-  std::string (*former_copies)() = nullptr;
 
   // REQUIRES for the following: check() has succeeded.
   int pictures() const;

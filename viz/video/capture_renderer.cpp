@@ -17,7 +17,7 @@ namespace raftarium::viz {
 
 base::Status CaptureRenderer::follow_link(const std::string& view) {
   return follow_settings_link(view, timeline_, side_by_side_, [this](const std::string& name) {
-    return classroom::scenario_beside(timeline_.scenario(), name, capture_.former_copies);
+    return classroom::scenario_beside(timeline_.scenario(), name);
   });
 }
 

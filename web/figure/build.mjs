@@ -1,4 +1,4 @@
-// Facts about this build, and the figure's style sheet. bundleOf() in figure_files.mjs defines them.
+// The figure's style sheet. bundleOf() in scripts/figure_files.mjs defines it.
 /* global BUILD */
 
-export const { hasRest, hasPlainFonts, styles } = BUILD;
+export const { styles } = BUILD;

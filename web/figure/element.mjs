@@ -3,7 +3,8 @@
 
 import { Controls } from './controls.mjs';
 import { Stage } from './stage.mjs';
-import { demand, formerVersion, give, microsecondsOf, scenarioIn } from './start.mjs';
+import { formerVersion, microsecondsOf, scenarioIn } from './requests.mjs';
+import { demand, give } from '../page/instance.mjs';
 
 // Attributes that choose the scene. The program reads those of `ofQuery` from a query.
 const ofQuery = ['v', 't', 'moment', 'from', 'until', 'logs', 'server', 'entry', 'with', 'compare', 'settings'];
@@ -11,7 +12,7 @@ export const ofScene = ['scenario', 'src', 'speed', ...ofQuery];
 export const ofColours = ['theme', 'ground', 'accent'];
 export const eventNames = ['ready', 'state', 'story', 'moment', 'end', 'failed'];
 const latestUs = 600e6; // Figure::kLatestUs
-const mostLetters = 1 << 20; // of a scenario, as the program allows
+const maxLetters = 1 << 20; // of a scenario, as the program allows
 
 const refusal = (name, expected, got) => new Error(`${name}: expected ${expected}, got "${String(got).slice(0, 40)}"`);
 
@@ -55,7 +56,7 @@ export function elementClass(source) {
         toggle: quietly(() => (this.state?.playing ? this.pause() : this.play())),
         step: quietly((forward) => this.step(forward)),
         seek: quietly((timeUs) => this.pause().then(() => this.seek(Math.min(timeUs, this.state.until_us)))),
-        choose: quietly((number) => this.#command((module) => module._figure_choose(number), true)),
+        choose: quietly((number) => this.#command((module) => module._figure_choose(number))),
       });
       this.#stage = new Stage(this.#controls.stage, source, {
         changed: () => this.#changed(),
@@ -123,7 +124,7 @@ export function elementClass(source) {
       return this.#command((module) => {
         give(module, JSON.stringify(action ?? null));
         demand(module, module._figure_do());
-      }, true);
+      });
     }
 
     async colours(colours = {}) {
@@ -161,12 +162,12 @@ export function elementClass(source) {
     }
 
     // Opens what the attributes ask for first, even out of sight. Tries that again as long as no scene is open.
-    #command(use, needsAll = false) {
+    #command(use) {
       const opening = this.#stale && this.load(this.#attributes(ofScene));
       return this.#inTurn(async () => {
         await opening;
         if (!this.#scene) await this.#open(this.#attributes(ofScene));
-        await this.#stage.call(use, needsAll);
+        await this.#stage.call(use);
       });
     }
 
@@ -183,10 +184,10 @@ export function elementClass(source) {
       const former = name === null ? undefined : formerVersion(new URLSearchParams(query));
       const loading = src ? fetched(src) : name === null ? given : source.scenario(name, former);
       const [text] = await Promise.all([loading, this.colours(this.#colours), this.#stage.call(() => {})]);
-      if (text.length > mostLetters) throw new Error(`scenario: expected at most ${mostLetters} characters`);
+      if (text.length > maxLetters) throw new Error(`scenario: expected at most ${maxLetters} characters`);
       const fragment = /^[^{]*(#s=[\w-]+)$/.exec(text)?.[1];
       const link = name ? [`scenario=${name}&v=${JSON.parse(text).raftarium}&`, ''] : fragment && ['', fragment];
-      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) }, !link || !!former);
+      await this.#stage.open({ name: name ?? 'scenario', text, query, speed: Number(speed) });
       this.#scene = scene;
       this.#link = link;
       this.#compare = new URLSearchParams(query).get('compare');

@@ -1,10 +1,9 @@
 // A figure in a frame (figure.html, to which ?embed=1 leads): reads the address, carries out the article's messages,
 // and reports events to it. assets/docs/authors/figures.md describes both.
-/* global createFigure */
+/* global createProgram */
 
-import { hasPlainFonts, hasRest } from './build.mjs';
 import { elementClass, eventNames, ofColours, ofScene } from './element.mjs';
-import { once } from './start.mjs';
+import { once } from './requests.mjs';
 
 async function fetched(name, missing) {
   const response = await fetch(new URL(name, import.meta.url)).catch(() => {
@@ -15,17 +14,11 @@ async function fetched(name, missing) {
   throw new Error(missing ?? `The figure could not be loaded. The server answered ${response.status} for ${name}.`);
 }
 
-// Sets the type, because some servers send a wrong one.
-const program = (name) => once(async () => WebAssembly.compileStreaming(
-  new Response((await fetched(name)).body, { headers: { 'Content-Type': 'application/wasm' } })));
-const fonts = (name) => once(async () => new Uint8Array(await (await fetched(name)).arrayBuffer()));
-
 customElements.define('raft-lab', elementClass({
-  script: async () => createFigure,
-  first: program('figure.wasm'),
-  rest: hasRest ? program('figure.rest.wasm') : undefined,
-  fonts: fonts(hasPlainFonts ? 'plain.fonts' : 'all.fonts'),
-  allFonts: hasPlainFonts ? fonts('all.fonts') : undefined,
+  script: async () => createProgram,
+  // Sets the type, because some servers send a wrong one.
+  binary: once(async () => WebAssembly.compileStreaming(
+    new Response((await fetched('figure.wasm')).body, { headers: { 'Content-Type': 'application/wasm' } }))),
   async scenario(name, former) {
     const file = `scenarios/${encodeURIComponent(name)}${former ? `.v${former}` : ''}.json`;
     return (await fetched(file, `unknown scenario "${name.slice(0, 40)}"`)).text();

@@ -1,21 +1,15 @@
-// The canvas of a figure and the program that draws on it (web/figure.cpp). It draws only while it is in sight and
-// something moves.
-//
-// The program has two parts (web/split.mjs). The first one shows and plays scenarios. The second one is loaded when
-// the reader acts, or when a call needs it: the program then traps, and starts again with both.
+// The canvas of a figure and the program that draws on it (web/programs/figure.cpp). It draws only while it is in sight
+// and something moves.
 
 import { Pointers } from '../page/pointers.mjs';
 import { InputQueue } from '../page/queue.mjs';
-import { demand, give, giveFonts, startProgram } from './start.mjs';
+import { demand, give, startProgram } from '../page/instance.mjs';
 
 /**
  * Where a figure gets its program and its scenarios. Figures of one page share it.
  * @typedef {object} Source
  * @property {() => Promise<(settings: object) => Promise<any>>} script em++'s function
- * @property {() => Promise<WebAssembly.Module>} first
- * @property {() => Promise<WebAssembly.Module>} [rest] missing if the program has one part
- * @property {() => Promise<Uint8Array>} fonts
- * @property {() => Promise<Uint8Array>} [allFonts] missing if `fonts` has all characters
+ * @property {() => Promise<WebAssembly.Module>} binary
  * @property {(name: string, former?: number) => Promise<string>} scenario a built-in one, at a formerVersion()
  * @property {string} [laboratory] the address of the page
  */
@@ -30,9 +24,6 @@ export class Stage {
   #tell;
   #canvas;
   #module; // undefined while the program starts
-  #instance;
-  #whole = false;
-  #hasAllFonts = false; // or they are being loaded
   #turn = Promise.resolve(); // calls take turns
   #opened; // what open() got last
   #colours = [true, -1, -1];
@@ -57,8 +48,6 @@ export class Stage {
     this.#tell = tell;
     // The wheel scrolls the article.
     holder.addEventListener('wheel', (event) => event.stopPropagation(), { capture: true, passive: true });
-    holder.addEventListener('pointerdown', () =>
-      this.#whole || this.call((module) => module._wake(), true).catch(tell.failed));
     new ResizeObserver(() => this.#draw(performance.now())).observe(holder);
   }
 
@@ -68,18 +57,11 @@ export class Stage {
     this.wake();
   }
 
-  // Calls `use` with em++'s module after all earlier calls. `needsAll` saves a second start if it needs both parts.
-  call(use, needsAll = false) {
+  // Calls `use` with em++'s module after all earlier calls.
+  call(use) {
     const done = this.#turn.then(async () => {
-      if (!this.#module) await this.#start(needsAll);
-      if (needsAll) await this.#complete();
-      try {
-        this.#use(use);
-      } catch (error) {
-        if (!this.#lacksRest(error)) throw error;
-        await this.#start(true);
-        this.#use(use);
-      }
+      if (!this.#module) await this.#start();
+      this.#use(use);
       this.#tell.changed();
       this.wake();
     });
@@ -88,11 +70,11 @@ export class Stage {
   }
 
   /** @param {{ name: string, text: string, query: string, speed: number }} given */
-  open(given, needsAll) {
+  open(given) {
     return this.call((module) => {
       open(module, given);
       this.#opened = given;
-    }, needsAll);
+    });
   }
 
   // Numbers are 0xRRGGBB, or -1 for the theme's own.
@@ -101,7 +83,7 @@ export class Stage {
     return this.#module ? this.call((module) => module._figure_colours(...this.#colours)) : Promise.resolve();
   }
 
-  // Calls a function that returns a text, at once. REQUIRES: open() has succeeded, with both parts if it needs them.
+  // Calls a function that returns a text, at once. REQUIRES: open() has succeeded.
   read(name) {
     return this.#module.UTF8ToString(this.#module[name]());
   }
@@ -111,7 +93,7 @@ export class Stage {
     let seen;
     await this.call(() => {
       seen = { frame: JSON.parse(this.read('_frame_json')), regions: JSON.parse(this.read('_regions_json')) };
-    }, true);
+    });
     return seen;
   }
 
@@ -128,39 +110,14 @@ export class Stage {
     if (this.#opened) this.state = JSON.parse(this.read('_figure_state'));
   }
 
-  #lacksRest(error) {
-    if (this.#whole || !(error instanceof WebAssembly.RuntimeError)) return false;
-    this.#module = undefined;
-    this.#whole = true;
-    return true;
-  }
-
-  async #complete() {
-    if (this.#whole) return;
-    await WebAssembly.instantiate(await this.#source.rest(), { primary: this.#instance.exports });
-    this.#whole = true;
-  }
-
-  // Nothing can be done with the first part alone, so a new start has to restore only the time.
-  async #start(needsAll) {
-    const { script, first, rest, fonts, allFonts } = this.#source;
-    const loads = await Promise.all([script(), first(), (needsAll || this.#whole) && rest?.(), fonts()]);
+  async #start() {
+    const [create, binary] = await Promise.all([this.#source.script(), this.#source.binary()]);
     const page = { cursor: (shape) => (this.#canvas.style.cursor = shape === 7 ? 'pointer' : '') };
-    const { module, instance } = await startProgram(loads[0], loads[1], { page });
-    if (loads[2]) await WebAssembly.instantiate(loads[2], { primary: instance.exports });
-    this.#instance = instance;
-    this.#whole = !rest || Boolean(loads[2]);
-    this.#hasAllFonts = !allFonts;
-    giveFonts(module, loads[3]);
+    const module = await startProgram(create, binary, { page });
     this.#newCanvas(module);
     if (!module._start()) throw new Error('This figure needs a browser with WebGL 2.');
     module._prefer(true, matchMedia('(prefers-reduced-motion: reduce)').matches);
     module._figure_colours(...this.#colours);
-    if (this.#opened) {
-      open(module, this.#opened);
-      module._figure_seek(this.state.time_us);
-      module._figure_play(this.state.playing);
-    }
     this.#module = module;
   }
 
@@ -177,7 +134,6 @@ export class Stage {
       fingerDrags: () => true, // unless the browser scrolls the article, see touch-action
     };
     const wake = () => {
-      if (!this.#whole) return;
       this.#module?._wake();
       this.wake();
     };
@@ -205,29 +161,18 @@ export class Stage {
       this.#use((module) => {
         if (this.#lost && !this.#moveOn(now)) return;
         this.#fit(width, height);
-        const waits = this.#whole && this.#queue.feed();
+        const waits = this.#queue.feed();
         const gapS = this.#last ? Math.min(Math.max(0.001, (now - this.#last) / 1000), longestGapS) : usualGapS;
         due = module._draw(gapS) || waits;
         this.pictures += 1;
       });
     } catch (error) {
-      if (this.#lacksRest(error)) this.call(() => {}).catch(this.#tell.failed);
-      else this.#tell.failed(error);
+      this.#tell.failed(error);
       return;
     }
     this.#last = due ? now : 0;
     if (due) this.wake();
-    if (this.state.lacks_letters && !this.#hasAllFonts) this.#loadAllFonts().catch(this.#tell.failed);
     this.#tell.changed();
-  }
-
-  async #loadAllFonts() {
-    this.#hasAllFonts = true;
-    const fonts = await this.#source.allFonts();
-    await this.call((module) => {
-      giveFonts(module, fonts);
-      module._figure_renew_fonts();
-    }, true);
   }
 
   #fit(width, height) {

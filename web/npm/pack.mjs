@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { builtInScenarios, bundleOf, fontsOf, formerScenarios, scriptOf } from '../figure_files.mjs';
-import { licences } from '../licences.mjs';
+import { builtInScenarios, bundleOf, formerScenarios, scriptOf } from '../scripts/figure_files.mjs';
+import { licences } from '../scripts/licences.mjs';
 
 const { values: options } = parseArgs({
   options: { program: { type: 'string' }, version: { type: 'string' }, out: { type: 'string' } },
@@ -65,9 +65,8 @@ const files = {
   'package.json': `${JSON.stringify(manifest, null, 2)}\n`,
   'index.js': bundleOf('npm/world.mjs'),
   'element.js': bundleOf('npm/define.mjs'),
-  'program.js': `${scriptOf(options.program, 'figure')}export default createFigure;\n` +
+  'program.js': `${scriptOf(options.program, 'figure')}export default createProgram;\n` +
     `export const binary = '${binary}';\n`,
-  'fonts.js': `export default '${fontsOf(options.program).all.toString('base64')}';\n`,
   'scenarios.js': `export default new Map(${JSON.stringify([...scenarios])});\n`,
   'former.js': `export default new Map(${JSON.stringify([...former])});\n`,
   'action.d.ts': typeOfActions(JSON.parse(read('assets/scenarios/schema.json')).$defs),

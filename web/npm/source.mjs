@@ -1,7 +1,7 @@
-// The program, its fonts and the built-in scenarios, as modules that are imported on first use. Bundlers, browsers and
+// The program and the built-in scenarios, as modules that are imported on first use. Bundlers, browsers and
 // node all find a module without any setting, which is not so for a .wasm file.
 
-import { once } from '../figure/start.mjs';
+import { once } from '../figure/requests.mjs';
 
 function bytesOf(base64) {
   const text = atob(base64);
@@ -13,8 +13,7 @@ function bytesOf(base64) {
 /** @type {import('../figure/stage.mjs').Source} */
 export const source = {
   script: async () => (await import('./program.js')).default,
-  first: once(async () => WebAssembly.compile(bytesOf((await import('./program.js')).binary))),
-  fonts: once(async () => bytesOf((await import('./fonts.js')).default)),
+  binary: once(async () => WebAssembly.compile(bytesOf((await import('./program.js')).binary))),
   async scenario(name, former) {
     const copy = former && (await import('./former.js')).default.get(`${name}.v${former}`);
     if (copy) return copy;

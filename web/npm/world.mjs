@@ -1,6 +1,7 @@
-// "raftarium": worlds without a screen (web/world.cpp). index.d.ts describes them.
+// "raftarium": worlds without a screen (web/programs/world.cpp). index.d.ts describes them.
 
-import { demand, formerVersion, give, microsecondsOf, once, scenarioIn, startProgram } from '../figure/start.mjs';
+import { formerVersion, microsecondsOf, once, scenarioIn } from '../figure/requests.mjs';
+import { demand, give, startProgram } from '../page/instance.mjs';
 import { source } from './source.mjs';
 
 const latestUs = 3600e6; // lab::kMaxDurationUs
@@ -10,7 +11,7 @@ let newest; // the instance of the program that gets new worlds
 let worlds = 0;
 
 async function startInstance() {
-  const { module } = await startProgram(await source.script(), await source.first());
+  const module = await startProgram(await source.script(), await source.binary());
   return { module, forgotten: new FinalizationRegistry(module._world_free) };
 }
 
@@ -27,7 +28,7 @@ async function instanceWithRoom() {
 // "1.5s" or "1500", but not "1 == leaders" or "10.0.0.1.voter".
 const looksLikeTime = (text) => /^-?[\d.][^=<>]*$/.test(text) && !/\.\D| \D+ /.test(text);
 
-// One NAME=VALUE per line, as web/world.cpp reads them. An array becomes a list with commas.
+// One NAME=VALUE per line, as web/programs/world.cpp reads them. An array becomes a list with commas.
 function linesOf(settings) {
   if (typeof settings !== 'object' || settings === null || Array.isArray(settings)) {
     throw new TypeError(`settings: expected an object such as { pre_vote: false }, got ${JSON.stringify(settings)}`);

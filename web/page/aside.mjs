@@ -1,22 +1,27 @@
-// Programs that take the laboratory's place on the canvas for a while: the log reader, experiments and the log editor.
-// The laboratory stays unchanged behind them.
+// Views that take the laboratory's place on the canvas for a while: the log reader, experiments and the log editor.
+// Each runs in an instance of its own, so the laboratory stays unchanged behind it, and leaving frees its memory.
 
-import { untilBuilt } from './building.mjs';
-import { instanceOf, keepLate, lateModule, lateScript } from './load.mjs';
-import { Program } from './program.mjs';
-import { Trouble } from './splash.mjs';
+import { openEditor } from './editor.mjs';
+import { openExperiment } from './experiments.mjs';
+import { startLaboratory } from './load.mjs';
+
+/**
+ * @typedef {object} ViewHost
+ * @property {(calls: object) => Promise<any>} start starts an instance that can call these functions too
+ * @property {(refused: string) => void} tell
+ * @property {() => void} wake
+ */
 
 export class Aside {
   #parts;
   #end; // of the program that is shown; undefined while the laboratory is
   #visit = 0;
-  #binaries = {};
   /** @type {((text: string) => void) | undefined} takes pasted text while the log editor is shown */
   paste;
 
   /**
    * @param {object} parts
-   * @param {Program} parts.shown draws on the canvas
+   * @param {import('./program.mjs').Program} parts.shown draws on the canvas
    * @param {object} parts.laboratory em++'s module
    * @param {import('./screen.mjs').Screen} parts.screen
    * @param {import('./preferences.mjs').Preferences} parts.preferences
@@ -45,7 +50,7 @@ export class Aside {
     this.paste = undefined;
     link.showsAside();
     shown.become(module);
-    shown.start(dark, reducedMotion, mac);
+    module._show_view(dark, reducedMotion, mac);
     screen.wake();
   }
 
@@ -69,8 +74,7 @@ export class Aside {
    */
   measure(request) {
     performance.mark('raftarium:experiment');
-    return this.#open('The chart of many runs', ['experiments', 'runs'], () => import('./experiments.js'), request,
-      (address) => this.#parts.link.measures(address, request[3]));
+    return this.#open(openExperiment, request, (address) => this.#parts.link.measures(address, request[3]));
   }
 
   /**
@@ -79,36 +83,21 @@ export class Aside {
    */
   edit(table) {
     if (this.paste) return this.paste(table);
-    return this.#open('The log editor', ['editor'], () => import('./editor.js'), table,
-      (address) => this.#parts.link.edits(address));
+    return this.#open(openEditor, table, (address) => this.#parts.link.edits(address));
   }
 
-  // Loads the programs with these names, and lets the imported script open `request` in the first one.
-  async #open(what, names, importScript, request, changed) {
+  async #open(open, request, changed) {
     const { shown, screen } = this.#parts;
     const visit = (this.#visit += 1);
     const tell = (refused) => shown.say(refused, true);
-    await untilBuilt(what);
-    try {
-      const binaries = (this.#binaries[what] = this.#binaries[what] ?? names.map(lateModule));
-      Promise.all(binaries).catch(() => delete this.#binaries[what]);
-      const { default: open } = await lateScript(importScript(), what);
-      const opened = await open(request, {
-        start: async (create, calls) => instanceOf(create, await binaries[0], { ...this.calls, ...calls, changed }),
-        wrap: (module) => new Program(module),
-        runs: binaries[1],
-        script: new URL('runs.js', import.meta.url),
-        tell,
-        wake: () => screen.wake(),
-      });
-      if (typeof opened === 'string') return tell(opened);
-      if (visit !== this.#visit) return opened.end();
-      this.show(opened.module, opened.end);
-      this.paste = opened.paste;
-      return names.forEach(keepLate);
-    } catch (error) {
-      if (!(error instanceof Trouble)) throw error;
-      return tell(`${error.message} ${error.advice}`);
-    }
+    const opened = await open(request, {
+      start: (calls) => startLaboratory({ page: { ...this.calls, ...calls, changed } }),
+      tell,
+      wake: () => screen.wake(),
+    });
+    if (typeof opened === 'string') return tell(opened);
+    if (visit !== this.#visit) return opened.end();
+    this.show(opened.module, opened.end);
+    this.paste = opened.paste;
   }
 }

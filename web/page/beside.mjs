@@ -9,7 +9,7 @@ const tags = ['', 'p', 'h2', 'button', 'input'];
 const [cardArea, popupArea] = [2, 11];
 const order = [cardArea, 3, 5, 4, 1, 0, 6, 7, 8, 9, 10, popupArea];
 const [stop, disabled, on, focused, isSwitch] = [1, 2, 4, 8, 16];
-const [focus, press, write] = [0, 1, 2]; // for use() in web/surface.cpp
+const [focus, press, write] = [0, 1, 2]; // for use() in web/programs/surface.cpp
 
 export class Beside {
   #root;

@@ -1,5 +1,4 @@
-// Facts about this build, which assemble.mjs defines: the sizes of programs in bytes, and whether the programs that are
-// loaded on demand were still missing.
+// The size of each program in bytes, which assemble.mjs defines.
 /* global BUILD */
 
-export const { firstBytes, restBytes, lateBytes, isPartial } = BUILD;
+export const { programBytes } = BUILD;

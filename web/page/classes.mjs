@@ -1,14 +1,14 @@
-// Loads the grader on demand, because few visits need it.
+// Recognises the files of a class, and loads the grader for them.
 
-import { untilBuilt } from './building.mjs';
-import { keepLate } from './load.mjs';
+import { showGrading } from './grading.mjs';
+import { loadTool } from './load.mjs';
 
-// Signs in a file's name and first bytes: the header of a roster, and names in the archives of school systems.
+// Signs in a file's name and first bytes: the header of a roster, and names in the archives of an LMS.
 const ofRoster = /^.*\.(csv|tsv|xls)\n.*(student|(first|last|vor|full).?name|e-?mail|definedid|end-of-l)/i;
 const ofArchive = /_assignsubmission_|_attempt_\d|submission_\d+\/|exercises(_of_|\.json)/;
 
 /**
- * True for a roster, an archive of hand-ins, or several hand-ins.
+ * True for a roster, an archive of submissions, or several submissions.
  * @param {import('./logs.mjs').Given[]} files
  */
 export async function areOfClass(files) {
@@ -21,13 +21,10 @@ export async function areOfClass(files) {
   return false;
 }
 
-// Shows the dialog of grading.js. Returns an error message, or an empty text.
+// Shows the dialog of grading.mjs. Returns an error message, or an empty text.
 export async function gradeClass(files, page) {
-  await untilBuilt('The grader');
   try {
-    const binary = await window.raftariumFetch(new URL('grader.wasm', import.meta.url).href).module;
-    (await import('./grader.js')).default(files, { ...page, binary });
-    keepLate('grader');
+    showGrading(files, { ...page, start: await loadTool('grader', import('./grader.js')) });
     return '';
   } catch {
     return 'The grader could not be loaded. Check your network.';

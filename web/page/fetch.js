@@ -1,4 +1,4 @@
-// Fetches and compiles the program. The first part starts here, because the page's modules, which continue with it
+// Fetches and compiles the program. The download starts here, because the page's modules, which continue with it
 // (load.mjs), arrive much later.
 (function () {
   // A figure is a page of its own, so nothing more of this one is loaded.
@@ -37,16 +37,4 @@
     return part;
   };
   window.raftariumFirst = window.raftariumFetch(document.currentScript.getAttribute('data-program'));
-
-  // Another core helps to compile it. The worker starts now, so that it is ready when the program arrives.
-  var warm = document.currentScript.getAttribute('data-warm');
-  if (!warm || navigator.hardwareConcurrency < 2) return;
-  try {
-    var worker = new Worker(warm);
-    window.raftariumFirst.module
-      .then(function (module) { worker.postMessage(module); })
-      .catch(function () { worker.terminate(); });
-  } catch (error) {
-    // The page works without it.
-  }
 })();

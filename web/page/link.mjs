@@ -66,12 +66,6 @@ export class Link {
     return theme === 'light' || theme === 'dark' ? theme : undefined;
   }
 
-  // True if the link needs more of the program than the beginning of a scenario does.
-  get leadsFar() {
-    const far = [...ofRun, 'gallery', 'set', 'lesson'].some((name) => this.#query.has(name));
-    return this.#session !== undefined || holds(this.#here.at) || broughtBy(this.#here.at) !== '' || far;
-  }
-
   get #query() {
     return new URLSearchParams(this.#here.at.split('#')[0]);
   }

@@ -1,104 +1,49 @@
-// Starts the program. It has two parts (web/split.mjs): the code for the first picture, which fetch.js is loading
-// already, and the rest.
+// Loads the programs. The laboratory is compiled once, and its views, exports and workers are instances of it.
 
-import { firstBytes, lateBytes, restBytes } from './build.mjs';
-import createProgram from './raftarium.js';
+import { programBytes } from './build.mjs';
+import { startProgram } from './instance.mjs';
+import createLaboratory from './raftarium.js';
 import { Trouble } from './splash.mjs';
 
 const offline = 'Check your network. Nothing has been lost.';
 
-export class Parts {
-  #first;
-  #rest;
-  #join; // adds the rest to the program that was started last
+/** @type {WebAssembly.Module} set by loadLaboratory() */
+export let laboratoryBinary;
+let workerScript;
 
-  /** @param {(share: number) => void} progress called with the share of the first part that has arrived, 0..1 */
-  constructor(progress) {
-    const first = window.raftariumFirst;
-    first.onprogress = () => progress(Math.min(1, first.loaded / firstBytes));
-    this.#first = moduleOf(first, firstBytes);
-    this.#rest = this.#first.then(() => restBytes > 0 && fetchRest());
-    this.#rest.catch(() => {}); // start() and complete() handle it
-  }
-
-  /**
-   * Starts a new instance of the program.
-   * @param {object} module settings for em++'s module
-   * @param {boolean} whole wait for both parts
-   */
-  async start(module, whole) {
-    const first = await this.#first;
-    if (whole) await this.#rest;
-    return new Promise((resolve, reject) => {
-      const instantiate = async (imports, receive) => {
-        const instance = await WebAssembly.instantiate(first, imports);
-        this.#join = async () => {
-          const rest = await this.#rest;
-          if (rest) await WebAssembly.instantiate(rest, { primary: instance.exports });
-        };
-        if (whole) await this.#join();
-        receive(instance, first);
-      };
-      createProgram({
-        ...module,
-        instantiateWasm(imports, receive) {
-          instantiate(imports, receive).catch(reject);
-          return {};
-        },
-      }).then(resolve, reject);
-    });
-  }
-
-  // After this every function can be called.
-  async complete() {
-    await this.#join();
-  }
+/**
+ * Waits for the download that fetch.js has begun.
+ * @param {(share: number) => void} progress called with the share that has arrived, 0..1
+ */
+export async function loadLaboratory(progress) {
+  const download = window.raftariumFirst;
+  download.onprogress = () => progress(Math.min(1, download.loaded / programBytes.raftarium));
+  laboratoryBinary = await moduleOf(download, programBytes.raftarium);
 }
 
-// Loads and compiles a program that few visits need.
-export function lateModule(name) {
-  return moduleOf(window.raftariumFetch(new URL(`${name}.wasm`, import.meta.url).href), lateBytes[name]);
+/** @param {object} [settings] for em++'s module */
+export const startLaboratory = (settings) => startProgram(createLaboratory, laboratoryBinary, settings);
+
+// Runs worker.mjs. The single file has the script in an element.
+export function newWorker() {
+  const embedded = document.getElementById('worker.js')?.textContent;
+  workerScript ??= embedded ? URL.createObjectURL(new Blob([embedded])) : new URL('worker.js', import.meta.url);
+  return new Worker(workerScript);
 }
 
 /**
- * @param {Promise<any>} imported
- * @param {string} what the subject of the sentence that says it has failed
+ * Loads the log reader or the grader. Returns a function that starts an instance.
+ * @param {'logs' | 'grader'} name
+ * @param {Promise<any>} script the import of em++'s script
+ * @returns {Promise<(settings?: object) => Promise<any>>}
  */
-export function lateScript(imported, what) {
-  return imported.catch(() => {
-    throw new Trouble(`${what} could not be loaded.`, offline);
+export async function loadTool(name, script) {
+  const download = window.raftariumFetch(new URL(`${name}.wasm`, import.meta.url).href);
+  const { default: create } = await script.catch(() => {
+    throw new Trouble(`The ${name === 'logs' ? 'log reader' : name} could not be loaded.`, offline);
   });
-}
-
-/**
- * Starts a program from lateModule().
- * @param {(settings: object) => Promise<any>} create em++'s function
- * @param {WebAssembly.Module} binary
- * @param {object} page functions that the program calls
- */
-export function instanceOf(create, binary, page) {
-  return new Promise((resolve, reject) => {
-    create({
-      page,
-      instantiateWasm(imports, receive) {
-        WebAssembly.instantiate(binary, imports).then((instance) => receive(instance, binary)).catch(reject);
-        return {};
-      },
-    }).then(resolve, reject);
-  });
-}
-
-// Keeps a program that was loaded on demand for offline use (sw.js).
-export async function keepLate(name) {
-  try {
-    (await navigator.serviceWorker?.ready)?.active.postMessage(name);
-  } catch {
-    // Without a service worker it needs a network.
-  }
-}
-
-function fetchRest() {
-  return moduleOf(window.raftariumFetch(new URL('raftarium.rest.wasm', import.meta.url).href), restBytes);
+  const binary = await moduleOf(download, programBytes[name]);
+  return (settings) => startProgram(create, binary, settings);
 }
 
 /**

@@ -1,13 +1,12 @@
-// Logs of real clusters. A separate program (web/logs.cpp) reads them on this device and shows the result in place of
-// the laboratory. It reads in pieces, so that the page stays responsive.
+// Logs of real clusters. A separate program (web/programs/logs.cpp) reads them on this device and shows the result in
+// place of the laboratory. It reads in pieces, so that the page stays responsive.
 
-import { untilBuilt } from './building.mjs';
-import { instanceOf, keepLate, lateModule, lateScript } from './load.mjs';
+import { loadTool } from './load.mjs';
 import { Program } from './program.mjs';
 import { Trouble } from './splash.mjs';
 
 const pieceBytes = 1 << 20;
-const mostBytes = 2 ** 31; // of all files together, also after unpacking
+const maxBytes = 2 ** 31; // of all files together, also after unpacking
 const patienceMs = 250; // quicker reading shows no dialog
 const elsewhere = 'Choose fewer files, or read them with ./raftarium logs.';
 
@@ -46,18 +45,14 @@ export class Logs {
     this.#files = files;
     const reading = (this.#reading = { stopped: false, remarks: [] });
     this.#tell('Loading the log reader');
-    await untilBuilt('The log reader');
-    if (reading.stopped) return '';
     const patience = setTimeout(() => this.#sheet.showModal(), patienceMs);
     try {
-      const loading = [lateScript(import('./logs.js'), 'The log reader'), lateModule('logs')];
-      const [{ default: createLogs }, binary] = await Promise.all(loading);
-      const module = await instanceOf(createLogs, binary, this.#aside.calls);
+      const start = await loadTool('logs', import('./logs.js'));
+      const module = await start({ page: this.#aside.calls });
       const refused = await this.#read(module, files, reading);
       if (reading.stopped || refused) return refused;
       this.#aside.show(module);
       if (reading.remarks.length > 0) this.#shown.say(reading.remarks.join('\n'), true);
-      keepLate('logs');
       return '';
     } catch (error) {
       if (error instanceof Trouble) return `${error.message} ${error.advice}`;
@@ -92,7 +87,7 @@ export class Logs {
   // Returns an error message if nothing can be shown. If only some files are faulty, their errors become remarks.
   async #read(module, files, reading) {
     const total = files.reduce((sum, { file }) => sum + file.size, 0);
-    if (total > mostBytes) return tooLarge(total);
+    if (total > maxBytes) return tooLarge(total);
     const reader = new Program(module);
     const wrong = [];
     const tried = (answer) => {
@@ -112,7 +107,7 @@ export class Logs {
         if (!piece) wrong.push(`${name}: the browser could not read this file`);
         else reader.hand(new Uint8Array(piece));
         good = Boolean(piece) && tried(module._read_bytes());
-        if (module._bytes_read() > mostBytes) return tooLarge(module._bytes_read());
+        if (module._bytes_read() > maxBytes) return tooLarge(module._bytes_read());
       }
       if (good) tried(module._end_file());
       before += file.size;
@@ -131,5 +126,5 @@ export class Logs {
 
 function tooLarge(bytes) {
   const gigabytes = (count) => `${(count / 2 ** 30).toFixed(1)} GB`;
-  return `These logs have ${gigabytes(bytes)}, but the page reads at most ${gigabytes(mostBytes)}. ${elsewhere}`;
+  return `These logs have ${gigabytes(bytes)}, but the page reads at most ${gigabytes(maxBytes)}. ${elsewhere}`;
 }

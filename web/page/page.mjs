@@ -3,11 +3,11 @@
 
 import { Aside } from './aside.mjs';
 import { Beside } from './beside.mjs';
+import { showCapture } from './export/capture.mjs';
 import { connectFiles, download } from './files.mjs';
-import { Fonts } from './fonts.mjs';
 import { Keys } from './keys.mjs';
 import { Link } from './link.mjs';
-import { Parts } from './load.mjs';
+import { loadLaboratory, startLaboratory } from './load.mjs';
 import { Logs } from './logs.mjs';
 import { recall, remember, threat } from './memory.mjs';
 import { Pointers } from './pointers.mjs';
@@ -16,10 +16,9 @@ import { Program } from './program.mjs';
 import { InputQueue } from './queue.mjs';
 import { askForGraphics, Screen } from './screen.mjs';
 import { search } from './search.mjs';
-import { copy, Sharing, take } from './share.mjs';
+import { copy, Sharing } from './share.mjs';
 import { Splash, takeTroubleBack, tellTrouble, Trouble } from './splash.mjs';
 import { Teller } from './teller.mjs';
-import { formerCopies, ruleFiles } from './texts.mjs';
 import { Typing } from './typing.mjs';
 
 // Indexed by ImGuiMouseCursor.
@@ -39,10 +38,8 @@ try {
 async function run() {
   const link = new Link();
   const preferences = new Preferences(link.theme);
-  const fonts = new Fonts();
   const teller = new Teller(document.getElementById('told'));
   const sharing = new Sharing({ link, saveFile: () => (program.saveSession(), screen.wake()) });
-  let /** @type {any} */ laboratory; // em++'s module
   /** @type {Program} */
   let program; // the laboratory's
   /** @type {Program} */
@@ -92,20 +89,17 @@ async function run() {
     copy: (text) => copy(text).then((copied) => copied || shown.say('The browser did not allow copying.', true)),
   };
   const module = {
-    // Functions that the program calls (web/page_calls.h).
+    // Functions that the program calls (web/programs/page_calls.h).
     page: {
       ...calls,
-      film: (...given) => take().then(({ film }) => film(...given, { dark: preferences.dark, download }))
-        .catch((error) => program.say(`The dialog could not be loaded: ${error.message}`, true)),
-      former: () => program.hand(formerCopies()),
-      rules: () => program.hand(ruleFiles()),
+      film: (name, session, moment) => showCapture(name, session, moment, { dark: preferences.dark, download })
+        .catch((error) => program.say(`The dialog could not be opened: ${error.message}`, true)),
       theme: (dark) => preferences.choose(dark),
       opened: (...now) => link.opened(...now),
       unkept: (moment) => link.unkept(moment),
       lessonLeft: () => remember('met', 'yes'),
       keep,
       recall: (name) => program.hand(recall(name) ?? ''),
-      fonts: () => fonts.want(),
       search: (request) => search(request, (...report) => (program.searched(...report), screen.wake())),
       measure: (request) => ((link.broughtAside = true), aside?.measure(request)),
       editLogs: (table) => ((link.broughtAside = true), aside?.edit(table)),
@@ -117,40 +111,28 @@ async function run() {
       tellTrouble(new Trouble('Raftarium has stopped.', `This is a bug in the program: ${reason}`));
     },
   };
-  const parts = new Parts((share) => splash.progress(share));
   canvas.hidden = false;
   askForGraphics(canvas);
 
-  const drawFirst = async (whole) => {
-    laboratory = await parts.start(module, whole);
-    program = new Program(laboratory);
-    shown = new Program(laboratory);
-    performance.mark('raftarium:program');
-    if (!program.start(preferences.dark, preferences.reducedMotion, preferences.mac)) {
-      throw new Trouble(
-        'This browser does not support WebGL 2.',
-        'Raftarium needs it. Turn on hardware acceleration in the settings, or try another browser.',
-      );
-    }
-    link.follow(program);
-    performance.mark('raftarium:world');
-    screen = new Screen(canvas, shown, (gone) => (gone ? tellGraphicsGone(program, sharing) : takeTroubleBack()));
-    screen.drawFirst();
-  };
-  try {
-    await drawFirst(link.leadsFar);
-  } catch (error) {
-    // The program trapped because it called a function of the part that is still loading. Start it again once all is
-    // there.
-    if (!(error instanceof WebAssembly.RuntimeError)) throw error;
-    await drawFirst(true);
+  await loadLaboratory((share) => splash.progress(share));
+  const laboratory = await startLaboratory(module);
+  program = new Program(laboratory);
+  shown = new Program(laboratory);
+  performance.mark('raftarium:program');
+  if (!program.start(preferences.dark, preferences.reducedMotion, preferences.mac)) {
+    throw new Trouble(
+      'This browser does not support WebGL 2.',
+      'Raftarium needs it. Turn on hardware acceleration in the settings, or try another browser.',
+    );
   }
+  link.follow(program);
+  performance.mark('raftarium:world');
+  screen = new Screen(canvas, shown, (gone) => (gone ? tellGraphicsGone(program, sharing) : takeTroubleBack()));
+  screen.drawFirst();
   performance.mark('raftarium:first-picture');
   splash.done();
-  await parts.complete();
 
   const wake = () => screen.wake();
-  fonts.connect((bytes) => (program.completeFonts(bytes), wake()));
   const queue = new InputQueue();
   screen.addSource(() => queue.feed());
   const input = { program: shown, screen, canvas, queue, field: document.getElementById('typed') };
@@ -182,6 +164,7 @@ async function run() {
     wake();
   };
   screen.start();
+  performance.mark('raftarium:ready');
   if (history.state) travel(); // the user may have gone back before the listener was there
   if (window === window.top) canvas.focus({ preventScroll: true });
   // For tests and automation: see README.md.

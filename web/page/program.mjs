@@ -1,5 +1,5 @@
-// The program's functions (web/main.cpp, web/surface.cpp) for JavaScript. Texts are converted; everything else is
-// passed on.
+// The program's functions (main.cpp and surface.cpp in web/programs) for JavaScript. Texts are converted; everything
+// else is passed on.
 
 const encoder = new TextEncoder();
 
@@ -100,11 +100,6 @@ export class Program {
   // Gives the program a text that it has asked for.
   hand(text) {
     this.#give(text);
-  }
-
-  completeFonts(bytes) {
-    this.#give(bytes);
-    if (this.#module._complete_fonts()) this.#module._wake();
   }
 
   // Passes on a report of the search.

@@ -5,7 +5,7 @@ const mostAnswers = 6; // a tap takes four: the finger arrives, presses, release
 const graphicsPatienceMs = 5000;
 
 // Requests the context early, because the graphics card takes about as long to answer as the program to arrive. The
-// program gets this context when it asks for one (web/surface.cpp). The size is set first, since changing it later
+// program gets this context when it asks for one (surface.cpp). The size is set first, since changing it later
 // would mean waiting again.
 export function askForGraphics(canvas) {
   canvas.width = Math.round(canvas.clientWidth * devicePixelRatio);

@@ -1,15 +1,9 @@
 // Copies the link to a moment. If the clipboard is refused, or the link is too long for chats, a dialog offers the
 // link to copy by hand, and a file.
 
-import { untilBuilt } from './building.mjs';
+import { offerEmbedCode } from './export/embed_code.mjs';
 
-const mostInChats = 2000; // characters in a Discord message; others allow more
-
-// Loads web/take/take.mjs, because few visits need it.
-export async function take() {
-  await untilBuilt('The export of images, videos and figures');
-  return (await import('./take.js')).default;
-}
+const maxInChats = 2000; // characters in a Discord message; others allow more
 
 export class Sharing {
   #link;
@@ -48,12 +42,12 @@ export class Sharing {
     const address = this.#link.remember(query);
     if (this.#keeping) return;
     const copied = await copy(address);
-    const long = address.length > mostInChats;
-    const isOfMoment = /^\?scenario=|#s=/.test(query); // the session's file has no tasks or hand-ins
+    const long = address.length > maxInChats;
+    const isOfMoment = /^\?scenario=|#s=/.test(query); // the session's file has no tasks or submissions
     // Students cannot reach a page on their teacher's computer.
     const isForClass = query.startsWith('?set=') || (this.#link.table && query.includes('#t='));
     const isLocal = isForClass && /^(localhost|127\.[\d.]+|\[::1]|)$/.test(location.hostname);
-    if (isOfMoment) take().then(({ lines }) => lines(address), () => {}); // the link alone will do
+    if (isOfMoment) queueMicrotask(() => offerEmbedCode(address)); // after the dialog below has opened
     if (copied && !long && !isLocal) return;
     const tells = [copied ? 'Link copied.' : 'The browser did not allow copying. Here is the link.'];
     if (isLocal) tells.push('It works only on this computer. For a class, put the page on a server.');

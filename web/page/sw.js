@@ -6,8 +6,6 @@
 
 const version = '@VERSION@';
 const files = JSON.parse('@FILES@');
-// Programs that are loaded on demand: each is kept once it was used, then with each version.
-const late = JSON.parse('@LATE@');
 // All copies of the page on a host share its caches, so the name says which copy owns a cache.
 const ofThisCopy = ` of ${self.registration.scope}`;
 const cacheName = `Raftarium ${version}${ofThisCopy}`;
@@ -15,8 +13,7 @@ const isOfEarlierReleases = (name) => name.startsWith('raftarium-'); // shared b
 const patienceMs = 4000; // for a network that does not answer
 
 self.addEventListener('install', (event) => event.waitUntil(keep()));
-self.addEventListener('message', (event) => event.waitUntil(keepLate(event.data)));
-self.addEventListener('activate', (event) => event.waitUntil(forgetOthers()));
+self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('fetch', (event) => {
   const { request } = event;
   const path = pathInScope(request.url);
@@ -38,8 +35,7 @@ function pathInScope(url) {
 async function keep() {
   try {
     const cache = await caches.open(cacheName);
-    const wanted = [...files, ...await lateInUse()];
-    await Promise.all(wanted.map(async (file) => cache.put(file, await arrived(file))));
+    await Promise.all(files.map(async (file) => cache.put(file, await arrived(file))));
     const index = await (await cache.match('index.html')).text();
     if (!index.includes(version)) throw new Error('The site changed during the download; try the next visit.');
   } catch (error) {
@@ -47,22 +43,6 @@ async function keep() {
     throw error;
   }
   if (await olderOneIsOfNoUse()) await self.skipWaiting();
-}
-
-async function keepLate(program) {
-  const cache = await caches.open(cacheName);
-  for (const file of late.filter((name) => name.includes(`/${program}.`))) {
-    if (!(await cache.match(file))) await cache.put(file, await arrived(file));
-  }
-}
-
-async function lateInUse() {
-  const requests = [];
-  for (const name of await caches.keys()) {
-    if (!name.endsWith(ofThisCopy) && !isOfEarlierReleases(name)) continue;
-    requests.push(...await (await caches.open(name)).keys());
-  }
-  return late.filter((file) => requests.some(({ url }) => url.endsWith(file.slice(version.length))));
 }
 
 async function arrived(file) {
@@ -83,6 +63,12 @@ async function arrived(file) {
 async function olderOneIsOfNoUse() {
   const index = await caches.match('index.html');
   return Boolean(index?.redirected);
+}
+
+// Also serves the page of the first visit, which may lose the network before it has started a worker or a tool.
+async function activate() {
+  await forgetOthers();
+  await self.clients.claim();
 }
 
 async function forgetOthers() {

@@ -5,7 +5,7 @@
   var told = null; // {what, advice, stays}
   var again = null; // called by "Try again" before the reload
   var unsent; // the first module that failed to load; the error of the script that imports it does not name it
-  var whole = root.hasAttribute('data-whole'); // the page is a single file (web/single.mjs)
+  var whole = root.hasAttribute('data-whole'); // the page is a single file (web/scripts/single.mjs)
   root.setAttribute('data-runs', '');
 
   function byId(id) {

@@ -18,15 +18,8 @@ namespace {
 constexpr std::uint32_t kPolynomial = 0x82f63b78;  // reflected
 using Table = std::array<std::array<std::uint32_t, 256>, 8>;
 
-// In the page, the table is computed at the start, because its 8 KB do not compress and would add to the download.
-#if defined(__wasm__)
-#define RAFTARIUM_CONSTEXPR_TABLE
-#else
-#define RAFTARIUM_CONSTEXPR_TABLE constexpr
-#endif
-
 // Entry [k][b]: the effect of byte b on the state after k more zero bytes.
-RAFTARIUM_CONSTEXPR_TABLE Table make_table() {
+constexpr Table make_table() {
   Table table{};
   for (std::uint32_t byte = 0; byte < 256; ++byte) {
     std::uint32_t crc = byte;
@@ -40,7 +33,7 @@ RAFTARIUM_CONSTEXPR_TABLE Table make_table() {
   }
   return table;
 }
-RAFTARIUM_CONSTEXPR_TABLE const Table kTable = make_table();
+constexpr Table kTable = make_table();
 
 std::uint64_t load64(const std::uint8_t* data) {
   std::uint64_t word = 0;

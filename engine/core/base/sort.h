@@ -1,6 +1,6 @@
 #pragma once
 // sort_stably: replaces std::stable_sort where speed does not matter. std::stable_sort is compiled anew for each
-// type, which adds kilobytes to the page. This one is compiled once.
+// type, which is slow. This one is compiled once.
 
 #include <cstddef>
 #include <utility>

@@ -4,4 +4,3 @@ raftarium_module(
   SELDOM command.cpp snapshot.cpp types.cpp
   HEADERS command.h history.h sessions.h store.h types.h
   DEPENDS base)
-target_compile_options(raftarium_kv PRIVATE ${RAFTARIUM_STEP_FLAGS})

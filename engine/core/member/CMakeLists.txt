@@ -4,4 +4,3 @@ raftarium_module(
   HEADERS basic_member.h basic_member_inl.h machine.h member.h member_fingerprint_inl.h member_snapshots_inl.h
     member_writes_inl.h requests.h state_machine.h store_machine.h
   DEPENDS storage raft kv base)
-target_compile_options(raftarium_member PRIVATE ${RAFTARIUM_STEP_FLAGS})

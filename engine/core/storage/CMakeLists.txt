@@ -31,4 +31,3 @@ raftarium_module(
     ${posix_header}
   INNER_HEADERS recovery.h snapshot_store.h wal_repair.h
   DEPENDS raft base)
-target_compile_options(raftarium_storage PRIVATE ${RAFTARIUM_STEP_FLAGS})

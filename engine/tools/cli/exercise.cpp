@@ -20,7 +20,6 @@ base::Result<measure::Plan> plan_of_given(const measure::GivenExperiment& given)
   return experiment ? measure::plan_of(std::move(*experiment)) : experiment.error();
 }
 
-// The classroom cannot play experiments, because the page loads them only on demand.
 void check_experiments(const lab::Lesson& lesson, std::vector<std::string>& wrong) {
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     const lab::LessonStep& step = lesson.steps[i];

@@ -11,12 +11,6 @@ file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/former/lessons/*
 raftarium_embed(NAME former_lessons FILES ${former})
 file(GLOB former CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/former/scenarios/*.json)
 raftarium_embed(NAME former_scenarios FILES ${former})
-# Their paths, one in each line, so that the page knows without a download whether there is a copy.
-set(folder ${PROJECT_SOURCE_DIR}/assets/former)
-file(GLOB former RELATIVE ${folder} ${folder}/lessons/*.md ${folder}/scenarios/*.json)
-list(JOIN former "\n" former)
-file(CONFIGURE OUTPUT paths.txt CONTENT "${former}\n" NEWLINE_STYLE UNIX)
-raftarium_embed(NAME former_paths FILES ${CMAKE_CURRENT_BINARY_DIR}/paths.txt)
 
 raftarium_module(
   NAME classroom
@@ -27,6 +21,6 @@ raftarium_module(
   HEADERS
     exercise.h fairness.h former.h generated_case.h submission.h lesson_check.h library.h own_tasks.h questions.h
     task_set.h trial.h
-  DEPENDS lab sim member raft kv base exercises former_exercises former_lessons former_paths former_scenarios scenarios
+  DEPENDS tables lab sim member raft kv base exercises former_exercises former_lessons former_scenarios scenarios
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
 target_compile_options(raftarium_classroom PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -12,7 +12,6 @@
 #include "classroom/library.h"
 #include "embedded/former_exercises.h"
 #include "embedded/former_lessons.h"
-#include "embedded/former_paths.h"
 #include "embedded/former_scenarios.h"
 #include "json/field_reader.h"
 #include "json/json_text.h"
@@ -31,38 +30,22 @@ struct Release {
 };
 constexpr std::array kReleases{Release{kFormerVersion, ""}, Release{7, ".4"}};
 
-struct Copy {
-  std::string_view file;  // "split_vote.3.json"
-  std::string_view json;
-
-  std::string name() const { return std::string(file.substr(0, file.find('.'))); }
-};
-
-// Skips other lines, so the error page of a web server has no copies.
-std::vector<Copy> copies_in(std::string_view all, std::string_view folder) {
-  std::vector<Copy> found;
-  while (!all.empty()) {
-    const std::string_view line = all.substr(0, all.find('\n'));
-    all.remove_prefix(std::min(line.size() + 1, all.size()));
-    const std::size_t space = line.find(' ');
-    if (space != std::string_view::npos && line.starts_with(folder))
-      found.push_back({line.substr(folder.size(), space - folder.size()), line.substr(space + 1)});
-  }
-  return found;
+// "split_vote" for "split_vote.3.json"
+std::string name_of_copy(const embedded::File& copy) {
+  return std::string(copy.name.substr(0, copy.name.find('.')));
 }
 
-std::string text_of(const FormerCopies& copies) { return copies ? copies() : std::string(); }
-
-// The file of the oldest copy that is not older than `version`. Returns an empty text if today's file is meant.
-std::string file_of_copy(const char* folder, const std::string& name, const char* ending, int version) {
-  if (name.find_first_of(".\n") != std::string::npos) return {};
-  const std::string_view paths = embedded::former_paths::files().front().text();
+// The oldest copy that is not older than `version`. Returns nullptr if today's file is meant.
+const embedded::File* find_copy(std::span<const embedded::File> copies, const std::string& name,
+                                const char* ending, int version) {
+  if (name.find('.') != std::string::npos) return nullptr;
   for (const Release& release : kReleases) {
-    std::string file = name + release.mark + ending;
-    if (version <= release.version && paths.find(folder + file + '\n') != std::string_view::npos)
-      return file;
+    const std::string file = name + release.mark + ending;
+    for (const embedded::File& copy : copies) {
+      if (version <= release.version && copy.name == file) return &copy;
+    }
   }
-  return {};
+  return nullptr;
 }
 
 // A file that is newer than the third release has never had a version of that release.
@@ -75,49 +58,22 @@ void play_at(int version, sim::WorldConfig& cluster) {
   for (sim::WorldConfig& own : cluster.own) own.version = cluster.version;
 }
 
-base::Result<lab::Scenario> scenario_or_copy(const std::string& name, int version,
-                                             const FormerCopies& copies) {
-  const std::string file = file_of_copy("scenarios/", name, ".json", version);
-  if (file.empty()) return built_in_scenario(name);
-  const std::string all = text_of(copies);
-  for (const Copy& copy : copies_in(all, "scenarios/")) {
-    if (copy.file == file) return lab::parse_scenario(name + ".json", copy.json);
-  }
-  return base::Error{"The scenario \"" + name +
-                     "\" of an earlier release could not be loaded. Check your network."};
-}
-
 }  // namespace
 
-std::string former_copies() {
-  std::string all;
-  const auto add = [&](const char* folder, std::span<const embedded::File> files) {
-    for (const embedded::File& file : files) {
-      const std::string text(file.text());
-      all.append(folder).append(file.name).append(" ");
-      all.append(file.name.ends_with(".json") ? text : json::dumped(nlohmann::json(text))).append("\n");
-    }
-  };
-  add("exercises/", embedded::former_exercises::files());
-  add("lessons/", embedded::former_lessons::files());
-  add("scenarios/", embedded::former_scenarios::files());
-  return all;
-}
-
-base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version,
-                                              const FormerCopies& copies) {
-  auto scenario = scenario_or_copy(name, version, copies);
+base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version) {
+  const embedded::File* copy = find_copy(embedded::former_scenarios::files(), name, ".json", version);
+  auto scenario =
+      copy != nullptr ? lab::parse_scenario(name + ".json", copy->text()) : built_in_scenario(name);
   if (scenario) play_at(version, scenario->cluster);
   return scenario;
 }
 
-base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name,
-                                            const FormerCopies& copies) {
-  return built_in_scenario(name, played_version(lab::kScenarioVersion, open.cluster.version), copies);
+base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name) {
+  return built_in_scenario(name, played_version(lab::kScenarioVersion, open.cluster.version));
 }
 
-base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step, const FormerCopies& copies) {
-  return built_in_scenario(step.opens, step.version.value_or(kFormerVersion), copies);
+base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step) {
+  return built_in_scenario(step.opens, step.version.value_or(kFormerVersion));
 }
 
 base::Result<int> version_in_link(std::string_view query) {
@@ -143,23 +99,17 @@ base::Result<int> version_in_link(std::string_view query) {
   return version;
 }
 
-base::Result<lab::Scenario> linked_scenario(std::string_view query, const FormerCopies& copies) {
+base::Result<lab::Scenario> linked_scenario(std::string_view query) {
   const auto version = version_in_link(query);
   if (!version) return version.error();
   const std::string name = base::query_value("?" + std::string(query), "scenario").value_or("");
-  return built_in_scenario(name, *version, copies);
+  return built_in_scenario(name, *version);
 }
 
-std::optional<std::string> former_lesson(const std::string& name, int version, const FormerCopies& copies) {
-  const std::string file = file_of_copy("lessons/", name, ".md", version);
-  if (file.empty()) return std::nullopt;
-  const std::string all = text_of(copies);
-  for (const Copy& copy : copies_in(all, "lessons/")) {
-    if (copy.file != file) continue;
-    const auto text = json::JsonText::parse(std::string(copy.file), copy.json);
-    if (text && text->root().is_string()) return text->root().get<std::string>();
-  }
-  return std::nullopt;
+std::optional<std::string> former_lesson(const std::string& name, int version) {
+  const embedded::File* copy = find_copy(embedded::former_lessons::files(), name, ".md", version);
+  if (copy == nullptr) return std::nullopt;
+  return std::string(copy->text());
 }
 
 lab::Lesson at_version(lab::Lesson lesson, int version) {
@@ -182,19 +132,20 @@ std::vector<Exercise> at_earlier_versions(const Exercise& exercise) {
   return versions;
 }
 
-std::vector<Exercise> former_versions(const std::string& exercise, const FormerCopies& copies) {
-  const std::string all = text_of(copies);
-  std::vector<Copy> files = copies_in(all, "exercises/");
+std::vector<Exercise> former_versions(const std::string& exercise) {
+  const auto all = embedded::former_exercises::files();
+  std::vector<embedded::File> files(all.begin(), all.end());
   // By the number in NAME.NUMBER.json, because a renamed exercise has files with two names.
-  const auto ending = [](const Copy& copy) { return copy.file.substr(copy.name().size()); };
-  base::sort_stably(files, [&](const Copy& a, const Copy& b) { return ending(a) < ending(b); });
+  const auto ending = [](const embedded::File& copy) { return copy.name.substr(copy.name.find('.')); };
+  base::sort_stably(
+      files, [&](const embedded::File& a, const embedded::File& b) { return ending(a) < ending(b); });
   std::vector<Exercise> versions;
   const auto add_earlier = [&](const Exercise& later) {
     for (Exercise& earlier : at_earlier_versions(later)) versions.push_back(std::move(earlier));
   };
-  for (const Copy& copy : files) {
-    if (present_name(copy.name()) != present_name(exercise)) continue;
-    auto read = read_exercise(copy.name() + ".json", copy.json);
+  for (const embedded::File& copy : files) {
+    if (present_name(name_of_copy(copy)) != present_name(exercise)) continue;
+    auto read = read_exercise(name_of_copy(copy) + ".json", copy.text());
     if (!read) continue;
     add_earlier(*read);
     versions.push_back(std::move(*read));

@@ -5,7 +5,6 @@
 // A file that differs from its successor only in its scenario version has no copy. A reference to it means that
 // successor, played at the reference's version.
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -22,33 +21,25 @@ namespace raftarium::classroom {
 // an older one means that release's copy.
 inline constexpr int kFormerVersion = 6;
 
-// All former copies, one in each line: "scenarios/split_brain.json JSON". A lesson is a JSON string.
-std::string former_copies();
-// Returns former_copies(), or an empty text if they are unavailable. The page downloads them instead of embedding them,
-// so this is called only when a copy is needed. May be empty.
-using FormerCopies = std::function<std::string()>;
-
 // The built-in scenario that a reference with this scenario version means.
-base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version,
-                                              const FormerCopies& copies);
+base::Result<lab::Scenario> built_in_scenario(const std::string& name, int version);
 
 // The built-in scenario to compare `open` with. It plays the same engine, so that only the scenarios differ.
-base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name,
-                                            const FormerCopies& copies);
+base::Result<lab::Scenario> scenario_beside(const lab::Scenario& open, const std::string& name);
 
 // The built-in scenario that a lesson's step opens. Lessons of earlier releases name no version.
-base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step, const FormerCopies& copies);
+base::Result<lab::Scenario> scenario_of(const lab::LessonStep& step);
 
 // The scenario version that a link's query asks for: the value of "v". Links of earlier releases have no "v". They
 // get kFormerVersion if they point into the run, such as "t=2800000" or "moment=2". Other links get the newest version,
-// as do those with a unit ("t=2.8s"), which no earlier release could read. web/figure/start.mjs has the same rule.
+// as do those with a unit ("t=2.8s"), which no earlier release could read. web/figure/requests.mjs has the same rule.
 base::Result<int> version_in_link(std::string_view query);
 
 // The built-in scenario that a link's query names, at that version.
-base::Result<lab::Scenario> linked_scenario(std::string_view query, const FormerCopies& copies);
+base::Result<lab::Scenario> linked_scenario(std::string_view query);
 
 // The Markdown of a built-in lesson for a session of this scenario version. Returns nullopt if that is today's lesson.
-std::optional<std::string> former_lesson(const std::string& name, int version, const FormerCopies& copies);
+std::optional<std::string> former_lesson(const std::string& name, int version);
 
 // Makes a built-in lesson play its scenarios as a session of this scenario version did.
 lab::Lesson at_version(lab::Lesson lesson, int version);
@@ -58,6 +49,6 @@ lab::Lesson at_version(lab::Lesson lesson, int version);
 std::vector<Exercise> at_earlier_versions(const Exercise& exercise);
 
 // The former versions of a built-in exercise, oldest first, with their names of that time.
-std::vector<Exercise> former_versions(const std::string& exercise, const FormerCopies& copies);
+std::vector<Exercise> former_versions(const std::string& exercise);
 
 }  // namespace raftarium::classroom

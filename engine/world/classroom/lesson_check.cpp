@@ -48,7 +48,7 @@ class Follower {
     if (step_->scenario) {
       timeline_.emplace(*step_->scenario);
     } else if (!step_->opens.empty()) {
-      auto scenario = scenario_of(*step_, former_copies);
+      auto scenario = scenario_of(*step_);
       if (!scenario) return fail(scenario.error().message);
       timeline_.emplace(std::move(*scenario));
     }

@@ -1,6 +1,3 @@
-file(GLOB bug_scenarios CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/assets/bugs/*.json)
-raftarium_embed(NAME bug_scenarios FILES ${bug_scenarios})
-
 raftarium_module(
   NAME hunt
   SOURCES
@@ -16,9 +13,10 @@ raftarium_module(
     random_runs/fault_loop.h random_runs/fault_target.h random_runs/fuzz.h random_runs/injector.h random_runs/profile.h
     random_runs/shorten.h random_runs/random_run.h random_runs/tally.h explore/counterexample.h explore/explore.h
     explore/search.h bugs/bug_hunt.h goals/goal_search.h
-  DEPENDS lab json sim member storage raft kv base bug_scenarios)
-set_target_properties(raftarium_hunt PROPERTIES UNITY_BUILD_BATCH_SIZE 12)
-if(NOT EMSCRIPTEN)
+  DEPENDS lab json sim member storage raft kv base)
+if(EMSCRIPTEN)
+  target_compile_options(raftarium_hunt PRIVATE ${RAFTARIUM_SMALL_FLAGS})  # the worlds take the time
+else()
   find_package(Threads REQUIRED)
   target_link_libraries(raftarium_hunt PUBLIC Threads::Threads)
 endif()

@@ -1,6 +1,6 @@
 # The glossary is written for people and built in.
 raftarium_embed(NAME glossary FILES ${PROJECT_SOURCE_DIR}/assets/docs/students/glossary.md)
-# What the Rules tab shows on request (telling/rule_files.h). The list is a file, because web/assemble.mjs reads it too.
+# The sources and counterexamples that the Rules tab shows (telling/rule_files.h).
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS telling/rule_sources.txt)
 file(STRINGS telling/rule_sources.txt rule_sources)
 list(TRANSFORM rule_sources PREPEND ${PROJECT_SOURCE_DIR}/)

@@ -12,4 +12,3 @@ raftarium_module(
     network.h packet_network.h packet_network_inl.h quorum.h streams.h violations.h wording.h world.h
     known_bugs.h new_settings.h operations.h safety_rules.h sites.h tails.h timers.h world_config.h
   DEPENDS member storage raft kv base)
-target_compile_options(raftarium_sim PRIVATE ${RAFTARIUM_STEP_FLAGS})

@@ -20,3 +20,6 @@ raftarium_module(
   HEADERS contradictions.h elections.h history.h loss.h repair.h safety.h table.h table_link.h
   DEPENDS lab json sim member raft base
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
+if(EMSCRIPTEN)
+  target_compile_options(raftarium_tables PRIVATE ${RAFTARIUM_SMALL_FLAGS})
+endif()

@@ -10,15 +10,6 @@
 
 namespace raftarium::classroom {
 
-namespace {
-
-std::string unused_copies() {
-  FAIL("the former copies were loaded");
-  return {};
-}
-
-}  // namespace
-
 TEST_CASE("A link without a version means the former copy only if it points into the run") {
   for (const char* query :
        {"scenario=a&t=2800000", "scenario=a&t=0&paused", "scenario=a&moment=2&until=3200000",
@@ -35,42 +26,33 @@ TEST_CASE("A link without a version means the former copy only if it points into
     EXPECT(version_in_link(query).error().message.starts_with("link: v: expected a scenario version"));
 }
 
-TEST_CASE("Today's content does not load the former copies") {
-  EXPECT(to_json(built_in_scenario("split_brain", lab::kScenarioVersion, unused_copies).value(), false) ==
+TEST_CASE("The newest version means today's content") {
+  EXPECT(to_json(built_in_scenario("split_brain", lab::kScenarioVersion).value(), false) ==
          to_json(built_in_scenario("split_brain").value(), false));
-  EXPECT_FALSE(former_lesson("elections", lab::kScenarioVersion, unused_copies));
+  EXPECT_FALSE(former_lesson("elections", lab::kScenarioVersion));
 }
 
-TEST_CASE("A scenario without a copy is today's at the version of the reference, and needs no download") {
+TEST_CASE("A scenario without a copy is today's at the version of the reference") {
   lab::Scenario expected = built_in_scenario("split_brain").value();
   expected.cluster.version = 7;
-  EXPECT(to_json(built_in_scenario("split_brain", 7, unused_copies).value(), false) ==
-         to_json(expected, false));
-  EXPECT(scenario_beside(expected, "first_election", unused_copies)->cluster.version == 7);
-  EXPECT(built_in_scenario("split_brain", 99, unused_copies)->cluster.version == lab::kScenarioVersion);
+  EXPECT(to_json(built_in_scenario("split_brain", 7).value(), false) == to_json(expected, false));
+  EXPECT(scenario_beside(expected, "first_election")->cluster.version == 7);
+  EXPECT(built_in_scenario("split_brain", 99)->cluster.version == lab::kScenarioVersion);
 }
 
 TEST_CASE("Each release has its own copy of a scenario that has changed since") {
-  const auto at = [](int version) {
-    return built_in_scenario("lease_read_slow_clock", version, former_copies).value();
-  };
+  const auto at = [](int version) { return built_in_scenario("lease_read_slow_clock", version).value(); };
   EXPECT(at(6).cluster.version <= 6);
   EXPECT(at(7).cluster.version == 7);
   EXPECT(at(7).name == "lease_read_slow_clock");
   EXPECT_FALSE(at(7).cluster.lease_reads);
   EXPECT(at(8).cluster.lease_reads);
-  EXPECT_FALSE(built_in_scenario("lease_read_slow_clock.4", 6, former_copies).ok());
+  EXPECT_FALSE(built_in_scenario("lease_read_slow_clock.4", 6).ok());
 }
 
-TEST_CASE("A former scenario that cannot be loaded is an error, not another run") {
-  for (const FormerCopies& copies : {FormerCopies(), FormerCopies([] { return "<html> Not found"; })}) {
-    EXPECT(built_in_scenario("split_brain", 2, copies).error().message.find("could not be loaded") !=
-           std::string::npos);
-  }
-  EXPECT(
-      built_in_scenario("brain_split", 2, former_copies).error().message.starts_with("unknown scenario"));
-  EXPECT(built_in_scenario("three_sites", 2, unused_copies)->cluster.version ==
-         7);  // newer than the third release
+TEST_CASE("An old version finds newer scenarios too, but no unknown one") {
+  EXPECT(built_in_scenario("brain_split", 2).error().message.starts_with("unknown scenario"));
+  EXPECT(built_in_scenario("three_sites", 2)->cluster.version == 7);  // newer than the third release
 }
 
 TEST_CASE("A lesson opens the former copy of a scenario unless it names a newer version") {
@@ -79,11 +61,10 @@ TEST_CASE("A lesson opens the former copy of a scenario unless it names a newer 
         lab::parse_lesson("a.md", "# A\n\n## B\n\n```raftarium\n{ \"open\": \"split_brain\", " + version +
                                       "\"button\": \"Play\" }\n```\n");
     REQUIRE_MESSAGE(lesson.ok(), lesson.error().message);
-    return to_json(scenario_of(lesson->steps.front(), former_copies).value(), false);
+    return to_json(scenario_of(lesson->steps.front()).value(), false);
   };
-  EXPECT(opened("") == to_json(built_in_scenario("split_brain", 2, former_copies).value(), false));
-  EXPECT(opened("\"version\": 7, ") ==
-         to_json(built_in_scenario("split_brain", 7, former_copies).value(), false));
+  EXPECT(opened("") == to_json(built_in_scenario("split_brain", 2).value(), false));
+  EXPECT(opened("\"version\": 7, ") == to_json(built_in_scenario("split_brain", 7).value(), false));
   EXPECT(opened("\"version\": 8, ") == to_json(built_in_scenario("split_brain").value(), false));
 }
 
@@ -91,7 +72,7 @@ TEST_CASE("Every former lesson can still be followed to its end") {
   const auto files = embedded::former_lessons::files();
   REQUIRE(files.size() == 13);
   for (std::size_t i = 0; i < files.size(); i += test::sized(4, 1, 1)) {
-    const auto text = former_lesson(stem(files[i].name), kFormerVersion, former_copies);
+    const auto text = former_lesson(stem(files[i].name), kFormerVersion);
     REQUIRE(text);
     EXPECT(*text == files[i].text());
     const auto lesson = lab::parse_lesson(std::string(files[i].name), *text);
@@ -102,7 +83,7 @@ TEST_CASE("Every former lesson can still be followed to its end") {
 
 TEST_CASE("The former versions of a renamed exercise are in the order of their releases") {
   std::string names;
-  for (const Exercise& one : former_versions("confirmed_and_gone", former_copies)) names += one.name + " ";
+  for (const Exercise& one : former_versions("confirmed_and_gone")) names += one.name + " ";
   EXPECT(names == "early_answer early_answer confirmed_and_gone confirmed_and_gone ");
 }
 

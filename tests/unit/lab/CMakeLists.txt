@@ -21,6 +21,6 @@ raftarium_test(
     narration_fold_test.cpp narration_names_test.cpp narration_past_test.cpp narration_truth_test.cpp
     narration_waits_test.cpp
     narration_facts_mistakes.cpp narration_facts_settings.cpp narration_mistakes_test.cpp
-  DEPENDS lab scenarios bug_scenarios)
+  DEPENDS lab scenarios counterexamples)
 
-raftarium_test(NAME rules SOURCES rulebook_test.cpp DEPENDS lab scenarios bug_scenarios)
+raftarium_test(NAME rules SOURCES rulebook_test.cpp DEPENDS lab scenarios counterexamples)

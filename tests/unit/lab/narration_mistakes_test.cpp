@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/text.h"
-#include "embedded/bug_scenarios.h"
+#include "embedded/counterexamples.h"
 #include "narration_facts.h"
 #include "random_scenario.h"
 #include "support/seeds.h"
@@ -21,7 +21,7 @@ TEST_CASE("the whole story is true with each bug switch") {
     const auto bug = static_cast<raft::Bug>(i);
     const std::string name = raft::describe(bug);
     CAPTURE(name);
-    const auto file = embedded::bug_scenarios::find(name + ".json");
+    const auto file = embedded::counterexamples::find(name + ".json");
     Seen seen;
     std::string wrong =
         faults_of(parse_scenario(name, std::string(file.begin(), file.end())).value(), seen);

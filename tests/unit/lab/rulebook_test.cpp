@@ -6,7 +6,7 @@
 #include <set>
 #include <string>
 
-#include "embedded/bug_scenarios.h"
+#include "embedded/counterexamples.h"
 #include "embedded/scenarios.h"
 #include "lab/telling/rule_files.h"
 #include "lab/telling/rules.h"
@@ -148,7 +148,7 @@ std::vector<Scenario> scenarios_for_all_rules() {
   };
   std::vector<Scenario> all;
   for (const embedded::File& file : embedded::scenarios::files()) all.push_back(embedded_scenario(file));
-  for (const embedded::File& file : embedded::bug_scenarios::files())
+  for (const embedded::File& file : embedded::counterexamples::files())
     all.push_back(embedded_scenario(file));
   for (const char* actions : kDirected) {
     auto scenario = parse_scenario("directed.json",
@@ -212,36 +212,33 @@ TEST_CASE("rules: each decision of the core has a rule, whose outcome follows fr
 }
 
 TEST_CASE("rules: each links to the function that decides it, at its line") {
-  const std::string files = rule_files();
   for (std::size_t i = 0; i < raft::kRuleCount; ++i) {
     const RuleText& rule = rule_text(static_cast<Rule>(i));
     INFO(std::string(rule.name));
     EXPECT(rule.rule == static_cast<Rule>(i));
-    const auto source = source_of(rule.rule, files);
-    REQUIRE(source);
+    const auto source = source_of(rule.rule);
+    REQUIRE(!source.text.empty());
     std::string enumerator = "Rule::";
     for (const char* c = rule.name; *c != 0; ++c) {
       if (*c != '_') enumerator += c == rule.name || c[-1] == '_' ? static_cast<char>(*c - 'a' + 'A') : *c;
     }
     // Two functions take writes, and share the report.
-    EXPECT(source->text.find(rule.rule == Rule::ClientWrite ? "decide_write(" : enumerator) !=
+    EXPECT(source.text.find(rule.rule == Rule::ClientWrite ? "decide_write(" : enumerator) !=
            std::string::npos);
-    std::ifstream file(source->path);
+    std::ifstream file(source.path);
     std::string line;
-    for (std::size_t number = 0; number < source->line; ++number) std::getline(file, line);
-    EXPECT(line == source->text.substr(0, source->text.find('\n')));
+    for (std::size_t number = 0; number < source.line; ++number) std::getline(file, line);
+    EXPECT(line == source.text.substr(0, source.text.find('\n')));
   }
-  EXPECT(!source_of(Rule::Commit, ""));
 }
 
 TEST_CASE("rules: each bug switch belongs to one rule, and has a counterexample") {
-  const std::string files = rule_files();
   std::set<raft::Bug> bugs;
   for (std::size_t i = 0; i < raft::kRuleCount; ++i) {
     for (const RuleSwitch& each : switches_of(static_cast<Rule>(i))) {
       EXPECT(each.rule == static_cast<Rule>(i));
       EXPECT(bugs.insert(each.bug).second);
-      const auto scenario = parse_scenario("bug.json", counterexample_of(each.bug, files).value_or(""));
+      const auto scenario = parse_scenario("bug.json", counterexample_of(each.bug));
       REQUIRE(scenario);
       EXPECT(scenario->cluster.bugs.contains(each.bug));
     }
@@ -285,7 +282,7 @@ TEST_CASE("rules: a message in flight names the rule that will receive it") {
 
 TEST_CASE("rules: a switch shows as an outcome against the conditions") {
   Timeline timeline(
-      embedded_scenario({"bug.json", embedded::bug_scenarios::find("old_term_commits.json")}));
+      embedded_scenario({"bug.json", embedded::counterexamples::find("old_term_commits.json")}));
   std::string words;
   while (words.empty() && run_until_rule(timeline, Rule::Commit)) {
     for (const TimedDecision& each : timeline.decisions()) {

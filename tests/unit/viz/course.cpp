@@ -28,7 +28,7 @@ std::vector<lab::Lesson> built_in_lessons() {
 
 void open_step(const lab::LessonStep& step, std::optional<lab::Timeline>& timeline) {
   if (step.scenario) timeline.emplace(*step.scenario);
-  if (!step.opens.empty()) timeline.emplace(classroom::scenario_of(step, classroom::former_copies).value());
+  if (!step.opens.empty()) timeline.emplace(classroom::scenario_of(step).value());
 }
 
 bool is_step_of(const Screen& student, const lab::Lesson& lesson) {

@@ -604,8 +604,7 @@ TEST_SUITE("exercises on the screen") {
 
   TEST_CASE(
       "work under an exercise's former name stays solved, is handed in, and is shown to the teacher") {
-    const classroom::Exercise then =
-        classroom::former_versions("late_answer", classroom::former_copies).at(0);
+    const classroom::Exercise then = classroom::former_versions("late_answer").at(0);
     const classroom::Work work{classroom::exercise_for(then, "ada").samples.front().answer, std::nullopt};
     std::map<std::string, std::string> kept{
         {"student", "ada"},

@@ -18,7 +18,7 @@ namespace raftarium::viz {
 namespace {
 
 constexpr std::array<Vec2, 3> kImpatientSizes = {{{1280, 800}, {390, 844}, {844, 390}}};
-constexpr double kNoTimeS = 1e-6;
+constexpr double kAtOnceS = 1e-6;
 
 // A step as the lesson itself plays it.
 struct Course {
@@ -97,12 +97,12 @@ class Impatient : public Screen {
     const Vec2 at = region(name).center();
     io.AddMouseSourceEvent(touches_ ? ImGuiMouseSource_TouchScreen : ImGuiMouseSource_Mouse);
     io.AddMousePosEvent(at.x, at.y);
-    draw(2, kNoTimeS);
+    draw(2, kAtOnceS);
     std::string after_one;
     for (std::size_t i = 0; i < times; ++i) {
       for (const bool down : {true, false}) {
         io.AddMouseButtonEvent(ImGuiMouseButton_Left, down);
-        draw(down ? 1 : 3, kNoTimeS);
+        draw(down ? 1 : 3, kAtOnceS);
       }
       if (i == 0) after_one = state();
       if (as_one) EXPECT_MESSAGE(state() == after_one, "click ", i + 1, " on ", name);

@@ -4,8 +4,6 @@
 
 #include <nlohmann/json.hpp>
 
-#include "classroom/former.h"
-#include "lab/telling/rule_files.h"
 #include "support/test.h"
 
 namespace raftarium::viz {
@@ -31,8 +29,6 @@ Screen::Screen(Vec2 size, Host host) : context_(ImGui::CreateContext()) {
   ImGuiIO& io = ImGui::GetIO();
   io.BackendFlags |= ImGuiBackendFlags_RendererHasTextures | ImGuiBackendFlags_RendererHasVtxOffset;
   io.DisplaySize = {size.x, size.y};
-  if (!host.former_copies) host.former_copies = classroom::former_copies;
-  if (!host.rule_files) host.rule_files = lab::rule_files;
   app_ = std::make_unique<App>(std::move(host));
 }
 

@@ -146,12 +146,11 @@ TEST_CASE("links of the fourth release with changed settings and comparisons ope
 
 TEST_CASE(
     "a link with the version of an earlier release plays each built-in scenario as that release did") {
-  const std::string copies = classroom::former_copies();
   for (const auto& release : Texts{{"third", "6"}, {"fourth", "7"}}) {
     for (const auto& then : released(release.first, "built_in.json").get<Texts>()) {
       const std::string query = "scenario=" + then.first + "&v=" + release.second;
       CAPTURE(query);
-      const auto scenario = classroom::linked_scenario(query, [&copies] { return std::string(copies); });
+      const auto scenario = classroom::linked_scenario(query);
       REQUIRE(scenario.ok());
       lab::Run run(std::make_shared<const lab::Scenario>(*scenario));
       run.stop_telling();
@@ -264,12 +263,10 @@ TEST_CASE("an exercise that a student has begun in the fourth release stays at i
   EXPECT(screen.frame().cluster->version == lab::kScenarioVersion);
 }
 
-TEST_CASE("names and new links open today's content without loading the former copies") {
+TEST_CASE("names and new links open today's content") {
   std::string link;
-  int loads = 0;
   Host host;
   host.share = [&link](const std::string& shared) { link = shared; };
-  host.former_copies = [&loads] { return ++loads, std::string(); };
   Screen screen({1280, 800}, host);
   for (const char* query : {"?lesson=first_steps", "?exercise=split_vote", "?scenario=split_brain&paused"})
     REQUIRE(screen.app().open_link(query).ok());
@@ -277,7 +274,8 @@ TEST_CASE("names and new links open today's content without loading the former c
   screen.draw(1, kNoTimeS);
   EXPECT(link.starts_with("?scenario=split_brain&v=" + std::to_string(sim::kNewestVersion) + "&t="));
   REQUIRE(screen.app().open_link(link).ok());
-  EXPECT(loads == 0);
+  screen.draw(1, kNoTimeS);
+  EXPECT(screen.frame().cluster->version == sim::kNewestVersion);
 }
 
 }  // namespace raftarium::viz

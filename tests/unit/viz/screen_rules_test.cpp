@@ -170,7 +170,7 @@ TEST_SUITE("rules tab") {
         const auto texts = reader.written();
         EXPECT(reader.words_in("b.side.heading", texts).find(bug) != std::string::npos);
         // A bug that breaks only progress has an expectation instead of a violation.
-        const auto json = nlohmann::json::parse(*lab::counterexample_of(one.bug, lab::rule_files()));
+        const auto json = nlohmann::json::parse(lab::counterexample_of(one.bug));
         const bool is_unsafe = !json.contains("expect");
         EXPECT(reader.reads(is_unsafe ? "B violates" : "loses progress", Area::Card));
         EXPECT(reader.words_in("b.side.outcomes", texts).ends_with("Violations\n0\n") != is_unsafe);
@@ -192,19 +192,14 @@ TEST_SUITE("rules tab") {
     EXPECT(count == raft::kBugCount);
   }
 
-  TEST_CASE("the source is loaded on demand, shown and copied") {
-    int loads = 0;
+  TEST_CASE("the source is shown and copied") {
     std::string copied;
     Host host;
-    host.rule_files = [&loads] { return ++loads == 1 ? std::string() : lab::rule_files(); };
     host.copy = [&copied](const std::string& text) { copied = text; };
     RuleReader reader("scenario=first_election", {1280, 800}, std::move(host));
     reader.push(raft::Rule::Commit);
-    EXPECT(loads == 0);
     reader.click("rules.source");
-    EXPECT(reader.app().notice().starts_with("The source code could not be loaded"));
-    reader.click("rules.source");
-    const lab::SourceExcerpt source = lab::source_of(raft::Rule::Commit, lab::rule_files()).value();
+    const lab::SourceExcerpt source = lab::source_of(raft::Rule::Commit);
     EXPECT(reader.reads(source.path + ":" + std::to_string(source.line), Area::Popup));
     reader.proofread();
     reader.click("source.copy");

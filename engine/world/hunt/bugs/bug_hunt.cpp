@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "embedded/bug_scenarios.h"
 #include "hunt/random_runs/fuzz.h"
+#include "lab/telling/rule_files.h"
 #include "lab/timeline/play.h"
 
 namespace raftarium::hunt {
@@ -18,8 +18,7 @@ std::optional<raft::Bug> bug_named(std::string_view name) {
 
 lab::Scenario directed_scenario(raft::Bug bug) {
   const std::string file = base::text(raft::describe(bug), ".json");
-  const auto bytes = embedded::bug_scenarios::find(file);
-  return lab::parse_scenario(file, {reinterpret_cast<const char*>(bytes.data()), bytes.size()}).value();
+  return lab::parse_scenario(file, lab::counterexample_of(bug)).value();
 }
 
 ByDirection find_by_direction(raft::Bug bug) {

@@ -17,7 +17,7 @@ namespace {
 
 using SettingKind = SettingInfo::Kind;
 
-struct SettingWords {
+struct SettingLabels {
   std::string_view name;
   std::string_view label;
   std::string_view help;
@@ -25,7 +25,7 @@ struct SettingWords {
 };
 
 // A row without a name begins a group.
-constexpr SettingWords kSettingWords[] = {
+constexpr SettingLabels kSettingLabels[] = {
     // NOLINT(modernize-avoid-c-arrays): a new row must need no new size
     {"", "Cluster", ""},
     {"members", "Servers", "A cluster needs a majority of its voters to work.",
@@ -175,7 +175,7 @@ std::vector<SettingInfo> worded_settings() {
   std::vector<SettingInfo> left = unworded_settings();
   std::vector<SettingInfo> all;
   std::string_view group;
-  for (const SettingWords& row : kSettingWords) {
+  for (const SettingLabels& row : kSettingLabels) {
     if (row.name.empty()) group = row.label;
     const auto found = std::find_if(left.begin(), left.end(),
                                     [&](const SettingInfo& info) { return info.name == row.name; });

@@ -1,0 +1,150 @@
+// The dialog "Image or video". web/programs/capture.cpp draws, on a canvas that is also the preview.
+
+import { button, element, showDialog, status } from '../dialog.mjs';
+import { demand, give } from '../instance.mjs';
+import { startLaboratory } from '../load.mjs';
+import { encodeWebm } from './webm.mjs';
+
+const rate = 20; // frames per second
+const usualUs = 1e6;
+// The file's size in pixels, and its pixel density. Large files keep the layout of a small one, so that their text
+// stays readable on a slide.
+const sizes = { '640x360': 1, '800x450': 1, '800x600': 1, '1280x720': 1, '1600x900': 2, '1920x1080': 1 };
+const usualSize = '800x450';
+
+// `make` returns the file. `size` is the default, if it is not the usual one.
+const formats = {
+  png: {
+    label: 'Image (PNG)',
+    size: '1600x900',
+    make: ({ module, canvas }) => new Promise((made) => (module._capture_show(0), canvas.toBlob(made))),
+  },
+  svg: { label: 'Image (SVG)', vector: true, make: ({ module }) => module.UTF8ToString(module._capture_svg()) },
+  gif: {
+    label: 'Video (GIF)',
+    moves: true,
+    async make({ module, progress }) {
+      for (let step = 0, steps = module._gif_begin(); step < steps; step += 1) {
+        demand(module, module._gif_advance());
+        await progress(step / steps);
+      }
+      return module.HEAPU8.slice(module._gif_bytes(), module._gif_bytes() + module._gif_size());
+    },
+  },
+  webm: {
+    label: 'Video (WebM)',
+    moves: true,
+    make: ({ module, canvas, progress }) =>
+      encodeWebm(canvas, { frames: module._capture_frames(), rate, show: module._capture_show, progress }),
+  },
+};
+
+function fieldsFor(choices, nowUs) {
+  const select = (options, value) => Object.assign(element('select', {},
+    ...options.map(([one, label]) => element('option', { value: one }, label))), { value });
+  const seconds = (us) => element('input', { type: 'number', min: 0, step: 'any', value: us / 1e6 });
+  return {
+    motif: ['Show', select(choices.motif, 'stage')],
+    format: ['Format', select(Object.entries(formats).map(([name, { label }]) => [name, label]), 'png')],
+    size: ['Size (pixels)', select(Object.keys(sizes).map((size) => [size, size.replace('x', ' × ')]), usualSize)],
+    captions: ['Captions', select([['story', 'Story'], ['', 'None']], 'story')],
+    at: ['Time (s)', seconds(nowUs)],
+    from: ['From (s)', seconds(Math.max(0, nowUs - usualUs))],
+    to: ['To (s)', seconds(Math.max(nowUs, usualUs))],
+    speed: ['Speed', select(choices.speed, 0.2)],
+  };
+}
+
+// Kept for the next dialog, because a browser with too many contexts takes the laboratory's away.
+let studio;
+
+async function startStudio() {
+  const module = await startLaboratory();
+  const canvas = (module.specialHTMLTargets['#stage'] = element('canvas', { ariaLabel: 'Preview' }));
+  if (!module._capture_start()) throw new Error('The browser has no WebGL context left for the export.');
+  return { module, canvas };
+}
+
+/**
+ * @param {string} name as viz::Host::film gets them
+ * @param {string} session
+ * @param {string} moment
+ * @param {{ dark: boolean, download: (name: string, content: any) => void }} page
+ */
+export async function showCapture(name, session, moment, { dark, download }) {
+  if (!studio || studio.canvas.getContext('webgl2').isContextLost()) studio = await startStudio();
+  if (document.querySelector('dialog.take')) return; // the user has asked twice
+  const { module, canvas } = studio;
+  give(module, session);
+  demand(module, module._capture_open());
+  const choices = JSON.parse(module.UTF8ToString(module._capture_choices()));
+  const fields = fieldsFor(choices, Number(new URLSearchParams(moment).get('t')));
+  const value = (field) => fields[field][1].value;
+  const labels = Object.entries(fields).map(([field, [label, input]]) =>
+    element('label', {}, label, Object.assign(input, { name: field })));
+  const told = status();
+  const bar = element('progress', { hidden: true, ariaLabel: 'Progress' });
+  let making = false;
+  let isSizeChosen = false;
+  fields.size[1].addEventListener('change', () => (isSizeChosen = true));
+
+  // Gives the fields to the program. Returns the format, or undefined if a field is wrong.
+  function preview() {
+    const format = formats[value('format')];
+    for (const field of ['at', 'from', 'to', 'speed']) {
+      fields[field][1].parentElement.hidden = (field === 'at') === Boolean(format.moves);
+    }
+    if (!isSizeChosen) fields.size[1].value = format.size ?? usualSize;
+    const scale = format.vector ? 1 : sizes[value('size')];
+    const [width, height] = value('size').split('x').map((pixels) => Number(pixels) / scale);
+    const times = (format.moves ? ['from', 'to'] : ['at', 'at']).map((field) => Math.round(value(field) * 1e6));
+    give(module, `${value('motif')}\n${moment}`);
+    told.textContent = module.UTF8ToString(module._capture_set(
+      width, height, scale, ...times, Number(value('speed')), rate, value('captions') !== '', dark));
+    if (!format.moves) told.textContent = told.textContent.replace(/^from:/, 'at:');
+    if (told.textContent) return undefined;
+    Object.assign(canvas, { width: width * scale, height: height * scale });
+    module._capture_show(0);
+    const length = format.moves ? `, ${(module._capture_frames() / rate).toFixed(1)} seconds` : '';
+    told.textContent = `${canvas.width} × ${canvas.height} pixels${length}`;
+    return format;
+  }
+
+  let restedAt = 0;
+  async function progress(share) {
+    if (performance.now() - restedAt < 100) return;
+    bar.value = share;
+    await new Promise((later) => setTimeout(later));
+    restedAt = performance.now();
+    if (!making || !dialog.open) throw new Error('Cancelled.');
+  }
+
+  function setMaking(now) {
+    making = now;
+    cancel.hidden = bar.hidden = !now;
+    for (const control of [save, ...Object.values(fields).map(([, input]) => input)]) control.disabled = now;
+    (now ? cancel : save).focus();
+  }
+
+  async function make() {
+    const format = preview();
+    if (!format) return;
+    setMaking(true);
+    try {
+      const file = `${name}.${value('format')}`;
+      const content = await format.make({ module, canvas, progress });
+      if (canvas.getContext('webgl2').isContextLost()) throw new Error('The browser has lost the WebGL context.');
+      download(file, content);
+      told.textContent = `Saved ${file} to the downloads.`;
+    } catch (error) {
+      told.textContent = error.message;
+    }
+    setMaking(false);
+  }
+
+  const save = button('Save', make);
+  const cancel = Object.assign(button('Cancel', () => (making = false)), { hidden: true });
+  const dialog = showDialog('Image or video', [save, cancel], canvas,
+    element('div', { className: 'fields', onchange: preview }, ...labels), told, bar);
+  preview();
+}

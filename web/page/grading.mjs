@@ -1,0 +1,149 @@
+// The dialog "Grade a class".
+
+import { element } from './dialog.mjs';
+import { give } from './instance.mjs';
+
+/** @typedef {{ name: string, file: Blob }} Given a file and its path */
+
+const maxBytes = 2 ** 29; // of all files together
+const fieldStyle = 'display: block; box-sizing: border-box; width: 100%; min-height: 44px; margin-top: 4px; ' +
+  'padding: 0 12px; border: 1px solid var(--line); border-radius: 6px; background: var(--ground); color: inherit; ' +
+  'font: inherit; font-size: 16px';
+const cellStyle = 'padding: 6px 12px 6px 0; border-top: 1px solid var(--line); text-align: left; vertical-align: top';
+const wrapping = 'overflow-wrap: anywhere; min-width: 7em';
+
+const isRoster = ({ name }) => /\.(csv|tsv|xlsx?|ods)$/i.test(name);
+
+// Returns what grade() of web/programs/grader.cpp returns.
+async function graded(start, files, { set, column, points }) {
+  const program = await start();
+  for (const one of files) {
+    give(program, one.name);
+    program._name_file();
+    give(program, new Uint8Array(await one.file.arrayBuffer()));
+    if (isRoster(one)) program._add_roster();
+    else program._add_file();
+  }
+  give(program, set);
+  program._add_set();
+  give(program, column);
+  return JSON.parse(program.UTF8ToString(program._grade(points)));
+}
+
+// Doubts come first, then ids that were only written in another way.
+function tableOf(rows) {
+  const row = (tag, cells) => element('tr', {}, ...cells.map((cell, i) =>
+    element(tag, { css: `${cellStyle}; ${i === 1 ? 'white-space: nowrap' : wrapping}` }, cell)));
+  const weight = ([, , remarks]) => Number(remarks !== '') + Number(!/^(handed in as [^,;]*)?$/.test(remarks));
+  const sorted = [...rows].sort((a, b) => weight(b) - weight(a));
+  return element('table', { id: 'grading-table', css: 'width: 100%; border-collapse: collapse' },
+    row('th', ['Student', 'Solved', 'Remarks']), ...sorted.map((cells) => row('td', cells)));
+}
+
+class Grading {
+  /** @type {Given[]} */
+  #files = [];
+  #page;
+  #result = {};
+  #turn = 0; // only the latest grading is shown
+  #set = element('input', { id: 'grading-set', css: fieldStyle, placeholder: 'Without it, every exercise counts' });
+  #column = element('select', { id: 'grading-column', css: fieldStyle });
+  #points = element('input', { id: 'grading-points', css: fieldStyle, type: 'number', min: 1, max: 10_000,
+    placeholder: 'From the roster' });
+  #chooser = element('input', { id: 'grading-files', type: 'file', multiple: true, hidden: true });
+  #given = element('p');
+  #told = element('div', { id: 'grading-told', role: 'status', css: 'margin-top: 16px; overflow-wrap: anywhere' });
+  #shown = element('div');
+  #save = element('button', { id: 'grading-save', hidden: true }, 'Save the table');
+  #details = element('button', { id: 'grading-details', className: 'second', hidden: true }, 'Save the remarks');
+
+  constructor(page) {
+    this.#page = page;
+    const label = (text, field, width) => element('label', { css: `flex: 1 1 ${width}px` }, text, field);
+    const add = element('button', { className: 'second', autofocus: true, onclick: () => this.#chooser.click() },
+      'Add files …');
+    const close = element('button', { id: 'grading-close', className: 'second' }, 'Close');
+    const dialog = element('dialog', { id: 'grading', ariaLabel: 'Grade a class',
+      css: 'width: min(860px, 100vw - 32px)' }, element('h2', {}, 'Grade a class'), this.#given,
+      element('div', { css: 'display: flex; flex-wrap: wrap; gap: 12px' }, label('Assignment link', this.#set, 320),
+        label('Grade column', this.#column, 200), label('Maximum points', this.#points, 140)),
+      element('div', { className: 'buttons' }, this.#save, this.#details, add, close),
+      this.#chooser, this.#told, this.#shown);
+    if (/[?&]set=/.test(location.search)) this.#set.value = location.href;
+    for (const field of [this.#set, this.#column, this.#points]) field.addEventListener('change', () => this.#grade());
+    this.#chooser.addEventListener('change', () => {
+      this.add([...this.#chooser.files].map((file) => ({ name: file.name, file })));
+      this.#chooser.value = '';
+    });
+    this.#save.onclick = () => page.download('grades.csv', this.#result.table);
+    this.#details.onclick = () => page.download('grades.details.csv', this.#result.details);
+    close.onclick = () => dialog.close();
+    dialog.addEventListener('close', () => dialog.remove());
+    // The laboratory behind the dialog gets none of these.
+    for (const name of ['paste', 'copy', 'cut', 'keydown', 'keyup', 'dragenter', 'dragleave', 'drop'])
+      dialog.addEventListener(name, (event) => event.stopPropagation());
+    dialog.addEventListener('drop', async (event) => {
+      event.preventDefault();
+      this.add(await page.filesIn(event.dataTransfer));
+    });
+    document.body.append(dialog);
+    dialog.showModal();
+  }
+
+  // A roster replaces the one before. Other files are added, because two archives may have one name.
+  add(files) {
+    const roster = files.filter(isRoster).at(-1);
+    const identity = ({ name, file }) => `${name} ${file.size} ${file.lastModified}`;
+    const again = new Set(files.map(identity));
+    const stays = (one) => !again.has(identity(one)) && !(roster && isRoster(one));
+    this.#files = [...this.#files.filter(stays), ...files.filter((one) => one === roster || !isRoster(one))];
+    if (roster) this.#column.value = '';
+    const count = this.#files.filter((one) => !isRoster(one)).length;
+    this.#given.textContent = `Roster: ${this.#files.find(isRoster)?.name ?? 'none yet'}. Submission files: ` +
+      `${count}. Drop more files here. They stay on this device, and nothing is sent anywhere.`;
+    return this.#grade();
+  }
+
+  async #grade() {
+    const turn = ++this.#turn;
+    this.#show({ notes: ['Replaying the submissions …'] });
+    await new Promise((resolve) => setTimeout(resolve, 30)); // lets the browser show the text
+    const points = Math.min(10_000, Math.max(0, Math.round(Number(this.#points.value))));
+    const wishes = { set: this.#set.value.trim(), column: this.#column.value, points };
+    const instead = 'Grade them with ./raftarium grade.';
+    let result = { error: `These files are too large for the page. ${instead}` };
+    if (this.#files.reduce((sum, { file }) => sum + file.size, 0) <= maxBytes) {
+      result = await graded(this.#page.start, this.#files, wishes)
+        .catch((error) => ({ error: `The page could not grade these files (${error.message}). ${instead}` }));
+    }
+    if (turn === this.#turn) this.#show(result);
+  }
+
+  #show(result) {
+    this.#result = result;
+    const { error, notes = [], unread = [], columns, rows, summary = '' } = result;
+    this.#save.hidden = !result.table;
+    this.#details.hidden = !result.details;
+    if (columns || this.#column.length === 0) {
+      const chosen = this.#column.value;
+      this.#column.replaceChildren(new Option("The assignment's title", ''),
+        ...(columns ?? []).map((title) => new Option(title, title, false, title === chosen)));
+    }
+    const lines = (texts, css) => texts.map((text) => element('p', { css: `margin: 4px 0; ${css}` }, text));
+    this.#told.replaceChildren(...lines(error ? [error] : [], 'color: inherit; font-weight: 600'), ...lines(notes, ''));
+    const part = (title, ...children) =>
+      [element('h3', { css: 'margin: 16px 0 8px; font-size: 15px' }, title), ...children];
+    this.#shown.replaceChildren(
+      ...(unread.length > 0 ? part('Not counted', ...lines(unread, 'overflow-wrap: anywhere')) : []),
+      ...(summary ? part('For the next lecture', ...lines([summary.trim()], 'white-space: pre-wrap')) : []),
+      ...(rows ? part('Students', tableOf(rows)) : []));
+  }
+}
+
+/**
+ * @param {Given[]} files
+ * @param {object} page start() of the grader, and download() and filesIn() of files.mjs
+ */
+export function showGrading(files, page) {
+  return new Grading(page).add(files);
+}

@@ -1,0 +1,43 @@
+// A worker of the laboratory (web/programs/workers.cpp). It gets the compiled program, the name of a job and its
+// request, and answers with [news, done]. assemble.mjs puts it after em++'s script, which defines createProgram.
+/* global createProgram */
+
+import { give, startProgram } from './instance.mjs';
+
+let toldAt = 0;
+
+// Returns false if it is too early for more news.
+function tell(news, done, betweenMs = 0) {
+  if (!done && Date.now() < toldAt + betweenMs) return false;
+  toldAt = Date.now();
+  self.postMessage([news, done]);
+  return true;
+}
+
+const jobs = {
+  // News are texts for viz::App::searched().
+  search(module) {
+    module.searched = (text, done) => tell(text, done, 100);
+    module._search_goal();
+  },
+  // News are lists of [first run, packed runs].
+  runs(module, worker, workers) {
+    let batches = [];
+    module.runs = (first, packed) => {
+      batches.push([first, packed]);
+      if (tell(batches, false, 30)) batches = [];
+    };
+    if (!module._play_batches(worker, workers)) throw new Error('the experiment was refused');
+    tell(batches, true);
+  },
+};
+
+self.addEventListener('message', async ({ data: [binary, job, request, ...numbers] }) => {
+  try {
+    const module = await startProgram(createProgram, binary);
+    give(module, request);
+    jobs[job](module, ...numbers);
+  } catch (error) {
+    tell(`The ${job} failed: ${error}`, true);
+  }
+});

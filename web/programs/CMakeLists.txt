@@ -1,0 +1,44 @@
+if(EMSCRIPTEN_VERSION VERSION_LESS 3.1.51)  # newer versions know only the Edge based on Chromium
+  set(edge -sMIN_EDGE_VERSION=85)
+endif()
+if(EMSCRIPTEN_VERSION VERSION_GREATER_EQUAL 4.0.7)  # newer versions export HEAPU8 only on request
+  set(memory ,HEAPU8)
+endif()
+
+function(web_sources target)
+  set_target_properties(${target} PROPERTIES UNITY_BUILD ${RAFTARIUM_UNITY})
+  target_include_directories(${target} PRIVATE ${PROJECT_SOURCE_DIR})
+  target_compile_options(${target} PRIVATE -fno-exceptions ${RAFTARIUM_SMALL_FLAGS})
+  target_link_libraries(${target} PRIVATE raftarium_options)
+endfunction()
+
+# Makes bin/NAME.wasm, and bin/NAME.js, which defines createProgram. The page's Content-Security-Policy forbids
+# generating code at run time, hence DYNAMIC_EXECUTION=0. Scripts name a program's canvas in specialHTMLTargets.
+function(web_program target name)
+  cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "SOURCES;DEPENDS")
+  add_executable(${target} ${arg_SOURCES})
+  web_sources(${target})
+  set_target_properties(${target} PROPERTIES OUTPUT_NAME ${name})
+  set(exports UTF8ToString${memory})
+  if("surface" IN_LIST arg_DEPENDS)
+    string(APPEND exports ,specialHTMLTargets)
+  endif()
+  list(TRANSFORM arg_DEPENDS PREPEND raftarium_)
+  target_link_libraries(${target} PRIVATE ${arg_DEPENDS})
+  target_link_options(${target} PRIVATE
+    -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createProgram -sENVIRONMENT=web,worker -sFILESYSTEM=0
+    -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sDYNAMIC_EXECUTION=0 -sSUPPORT_LONGJMP=0 -sTEXTDECODER=2
+    -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sEXPORTED_RUNTIME_METHODS=${exports} -sWASM_BIGINT=1
+    -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
+endfunction()
+
+add_library(raftarium_surface OBJECT surface.cpp page_calls.cpp renderer.cpp input.cpp)
+web_sources(raftarium_surface)
+target_link_libraries(raftarium_surface PUBLIC raftarium::viz)
+
+web_program(raftarium-web raftarium
+  SOURCES main.cpp screen_reader.cpp view_picture.cpp editor.cpp experiments.cpp capture.cpp workers.cpp
+  DEPENDS surface experiment log_editor hunt)
+web_program(raftarium-web-figure figure SOURCES figure.cpp world.cpp DEPENDS surface)
+web_program(raftarium-web-logs logs SOURCES logs.cpp view_picture.cpp DEPENDS surface incident watch)
+web_program(raftarium-web-grader grader SOURCES grader.cpp DEPENDS gradebook)

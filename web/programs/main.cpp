@@ -1,0 +1,163 @@
+// The laboratory's program: viz::App on the page's canvas. The page script (page/) handles everything that belongs to
+// the browser: events, sizes, time, files, links. It calls the functions below and those of surface.cpp. Pictures are
+// drawn only when it calls draw().
+
+#include <emscripten/emscripten.h>
+
+#include <memory>
+#include <string>
+#include <utility>
+
+#include "viz/app/app.h"
+#include "web/programs/page_calls.h"
+#include "web/programs/screen_reader.h"
+#include "web/programs/surface.h"
+
+namespace {
+
+using raftarium::viz::App;
+using raftarium::viz::Steering;
+using raftarium::web::surface;
+using raftarium::web::text_out;
+namespace viz = raftarium::viz;
+
+class Laboratory : public raftarium::web::Picture {
+ public:
+  explicit Laboratory(viz::Host host) : app(std::move(host)) {}
+
+  float fit(viz::Vec2 size, viz::Vec2 pixels) override { return app.fit(size, pixels); }
+  void draw(double real_s) override { app.draw(real_s); }
+  void has_drawn() override {
+    if (const std::string news = reader_.news(app.frame(), app.notice()); !news.empty()) {
+      page_tell(news.c_str());
+    }
+    if (leader_seen_) return;
+    for (const viz::MemberView& member : app.frame().members) {
+      if (member.process == viz::Process::Running &&
+          member.status.soft_state.role == raftarium::raft::Role::Leader) {
+        leader_seen_ = true;
+      }
+    }
+    if (leader_seen_) page_mark("leader");
+  }
+  bool wants_frame() const override { return app.wants_frame(); }
+  void wake() override { app.wake(); }
+  void say(const std::string& notice, bool bad) override { app.say(notice, bad); }
+  void prefer(bool dark, bool reduced_motion) override {
+    app.set_dark(dark);
+    app.set_reduced_motion(reduced_motion);
+  }
+  viz::Rgb ground() const override { return app.ground(); }
+  const viz::Regions& regions() const override { return app.regions(); }
+  const viz::Regions& text_fields() const override { return app.text_fields(); }
+  std::string frame_json() const override { return app.frame_json(); }
+  viz::Ui* ui() override { return &app.ui(); }
+
+  App app;
+
+ private:
+  raftarium::web::ScreenReader reader_;
+  bool leader_seen_ = false;
+};
+
+// REQUIRES: start() has succeeded.
+App& app() { return static_cast<Laboratory&>(*surface().picture).app; }
+
+const char* why_not(const raftarium::base::Status& opened) {
+  return text_out(opened.ok() ? "" : opened.error().message);
+}
+
+}  // namespace
+
+extern "C" {
+
+// Returns false without WebGL 2.
+EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
+  if (!surface().create(mac)) return false;
+  viz::Host host;
+  host.dark = dark;
+  host.reduced_motion = reduced_motion;
+  host.share = [](const std::string& query) { page_share(query.c_str()); };
+  host.save = raftarium::web::save_to_downloads;
+  host.film = [](const std::string& name, const std::string& session, const std::string& moment) {
+    page_film(name.c_str(), session.c_str(), moment.c_str());
+  };
+  host.choose_files = page_choose_files;
+  host.theme_changed = [](bool is_dark) { page_theme(is_dark); };
+  host.opened = [](const viz::Opened& now) {
+    page_opened(now.kind, now.name.c_str(), static_cast<int>(now.place), now.brings.c_str(), now.stays);
+  };
+  host.lesson_left = page_lesson_left;
+  host.unkept = [](const std::string& moment) { page_unkept(moment.c_str()); };
+  host.search = [](const std::string& request) { page_search(request.c_str()); };
+  host.measure = [](const viz::ExperimentRequest& request) {
+    page_measure(request.name.c_str(), request.text.data(), request.text.size(), request.scenario.c_str(),
+                 request.task.c_str());
+    return raftarium::base::Status();
+  };
+  host.edit_logs = [](const std::string& table) { page_edit_logs(table.c_str()); };
+  host.keep = [](const std::string& name, const std::string& text) {
+    page_keep(name.c_str(), text.c_str());
+  };
+  host.kept = [](const std::string& name) {
+    surface().in.clear();
+    page_recall(name.c_str());
+    return std::exchange(surface().in, {});
+  };
+  host.copy = [](const std::string& text) { page_copy(text.c_str()); };
+  if (page_has_manual()) host.open_manual = raftarium::web::open_manual;
+  surface().picture = std::make_unique<Laboratory>(std::move(host));
+  return true;
+}
+
+// Opens the scenario whose name is the first `name_bytes` of text_in(). The rest is its JSON, or empty for a built-in
+// one. Returns an error message, or an empty text.
+EMSCRIPTEN_KEEPALIVE const char* open_scenario(int name_bytes) {
+  const std::string name = surface().in.substr(0, static_cast<std::size_t>(name_bytes));
+  const std::string json = surface().in.substr(static_cast<std::size_t>(name_bytes));
+  return why_not(json.empty() ? app().open(name) : app().open_text(name, json));
+}
+
+// Opens the built-in scenario that the link's query in text_in() names. Returns the same as open_scenario().
+EMSCRIPTEN_KEEPALIVE const char* open_linked_scenario() {
+  const std::string query = surface().in;  // a copy, because page_recall() overwrites text_in()
+  return why_not(app().open_linked_scenario(query));
+}
+
+// Begins the first visit.
+EMSCRIPTEN_KEEPALIVE void welcome() { app().welcome(); }
+
+// Opens the built-in lesson named in text_in(). Returns the same as open_scenario().
+EMSCRIPTEN_KEEPALIVE const char* open_lesson() { return why_not(app().open_lesson(surface().in)); }
+
+// Opens the built-in exercise named in text_in(). `linked`: the visitor came by a link to it.
+EMSCRIPTEN_KEEPALIVE const char* open_exercise(bool linked) {
+  const std::string name = surface().in;  // a copy, because page_recall() overwrites text_in()
+  return why_not(linked ? app().open_linked_exercise(name) : app().open_exercise(name));
+}
+
+// Closes whatever is open.
+EMSCRIPTEN_KEEPALIVE void close_all() { app().close(); }
+
+// Resumes the session in this place of the store; 0 means the newest one. Returns false if there is none.
+EMSCRIPTEN_KEEPALIVE bool resume(int place) { return app().resume(static_cast<std::size_t>(place)); }
+EMSCRIPTEN_KEEPALIVE void keep_session() { app().keep_session(); }
+
+// Applies the view settings (tab, selection) of the link's query in text_in().
+EMSCRIPTEN_KEEPALIVE void look_as() { app().look_as(surface().in); }
+
+EMSCRIPTEN_KEEPALIVE void seek(double time_us) { app().seek(static_cast<std::int64_t>(time_us)); }
+EMSCRIPTEN_KEEPALIVE void play(bool playing) { app().set_playing(playing); }
+EMSCRIPTEN_KEEPALIVE void set_nonstop() { app().set_nonstop(); }
+EMSCRIPTEN_KEEPALIVE void present() { app().present(); }
+EMSCRIPTEN_KEEPALIVE void greet() { app().greet(); }
+EMSCRIPTEN_KEEPALIVE void save_work() { app().save_work(); }
+
+// The search that page_search() has begun reports text_in().
+EMSCRIPTEN_KEEPALIVE void searched(bool done) { app().searched(surface().in, done); }
+
+// These call page_share() and page_save() when the next picture is drawn.
+EMSCRIPTEN_KEEPALIVE void share() { app().steer({Steering::Kind::Share, 0, {}}); }
+EMSCRIPTEN_KEEPALIVE void save_session() { app().steer({Steering::Kind::Export, 0, "session"}); }
+
+}  // extern "C"

@@ -1,0 +1,48 @@
+#pragma once
+// Calls from the program to the page script, implemented in JavaScript (page_calls.cpp). Texts are valid only during
+// the call.
+
+#include <cstddef>
+#include <string>
+
+#include "base/result.h"
+
+extern "C" {
+
+void page_share(const char* query);  // "?scenario=split_brain&t=1200000": the user wants this link
+void page_save(const char* name, const char* text);                         // the user wants this file
+void page_film(const char* name, const char* session, const char* moment);  // viz::Host
+void page_choose_files(void);                                               // the user wants to open files
+void page_copy(const char* text);                                           // to the clipboard
+void page_theme(bool dark);                                                 // the user chose these colours
+void page_opened(const char* kind, const char* name, int place, const char* brings,
+                 bool stays);                        // viz::Opened
+void page_unkept(const char* moment);                // viz::Host
+void page_lesson_left(void);                         // the lesson was finished or skipped
+void page_keep(const char* name, const char* text);  // stores a text for the next visit
+void page_recall(const char* name);                  // writes the stored text to text_in(); empty if none
+void page_search(const char* request);               // viz::Host
+// A viz::ExperimentRequest. Its text may be in any encoding.
+void page_measure(const char* name, const char* text, size_t size, const char* scenario, const char* task);
+void page_edit_logs(const char* table);  // viz::Host
+void page_changed(const char* link);     // the address of the experiment or table that is shown
+bool page_has_manual(void);
+void page_manual(const char* page);  // viz::Host::open_manual
+void page_cursor(int cursor);        // an ImGuiMouseCursor
+void page_tell(const char* news);    // for screen readers: one sentence per line
+void page_mark(const char* name);    // sets a performance mark
+
+}  // extern "C"
+
+namespace raftarium::web {
+
+// For viz::Host::save.
+inline base::Result<std::string> save_to_downloads(const std::string& name, const std::string& text) {
+  page_save(name.c_str(), text.c_str());
+  return name + " to the downloads";
+}
+
+// For viz::Host::open_manual.
+inline void open_manual(const std::string& page) { page_manual(page.c_str()); }
+
+}  // namespace raftarium::web

@@ -1,0 +1,39 @@
+// The jobs of the page's workers (page/worker.mjs). The page cancels a job by ending its worker.
+
+#include <emscripten/emscripten.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+#include "hunt/goals/goal_search.h"
+#include "measure/results.h"
+#include "web/programs/surface.h"
+
+// clang-format off
+EM_JS(void, worker_runs, (double first, const char* runs), { Module["runs"](first, UTF8ToString(runs)); })
+EM_JS(void, worker_searched, (const char* text, bool done), { Module["searched"](UTF8ToString(text), !!done); })
+// clang-format on
+
+// Plays every `workers`-th batch of the experiment in text_in(). Returns false if that is no experiment.
+extern "C" EMSCRIPTEN_KEEPALIVE bool play_batches(unsigned worker, unsigned workers) {
+  namespace measure = raftarium::measure;
+  auto experiment = measure::open_experiment({.text = raftarium::web::surface().in});
+  const auto plan = experiment ? measure::plan_of(std::move(*experiment)) : experiment.error();
+  if (!plan) return false;
+  const std::uint64_t size = measure::runs_in_a_batch(*plan);
+  for (std::uint64_t first = worker * size; first < plan->runs; first += workers * size) {
+    const auto samples = measure::play_runs(*plan, first, std::min(size, plan->runs - first));
+    worker_runs(static_cast<double>(first), measure::packed(*plan, samples).c_str());
+  }
+  return true;
+}
+
+// Runs the search of "Break this" that text_in() requests.
+extern "C" EMSCRIPTEN_KEEPALIVE void search_goal() {
+  const auto go_on = [](const std::string& progress) {
+    worker_searched(progress.c_str(), false);
+    return true;
+  };
+  worker_searched(raftarium::hunt::search_goal(raftarium::web::surface().in, go_on).c_str(), true);
+}
