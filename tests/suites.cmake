@@ -51,9 +51,9 @@ suite(windows  PYTEST windows/compiles_test.py IN windows BACKGROUND)
 
 # The programs of this build. A folder stands for its test files that no earlier line has named.
 set(cluster cluster history slow-syncs cli)
-suite(safety    PYTEST hunt/safety_test.py   TARGETS cli)
-suite(bugs      PYTEST hunt/bugs_test.py     TARGETS cli)
-suite(etcd      PYTEST measure/etcd_test.py  TARGETS cli ALONE)
+suite(safety    PYTEST hunt/safety_test.py   TARGETS cli ENV RAFTARIUM_LONG=1)
+suite(bugs      PYTEST hunt/bugs_test.py     TARGETS cli ENV RAFTARIUM_LONG=1)
+suite(etcd      PYTEST measure/etcd_test.py  TARGETS cli ALONE ENV RAFTARIUM_LONG=1)
 suite(macos     PYTEST systems/macos_test.py)
 suite(conda     PYTEST systems/conda_test.py TARGETS cli)
 suite(golden    PYTEST desktop/golden.py     TARGETS desktop)

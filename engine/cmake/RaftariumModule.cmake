@@ -137,9 +137,6 @@ function(raftarium_test)
   else()
     raftarium_precompile(${target} AS raftarium_test_support)
   endif()
-  if(EMSCRIPTEN)
-    target_link_options(${target} PRIVATE -O1)  # skips a last optimisation that tests do not need
-  endif()
   set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TESTS_${group} ${target})
 endfunction()
 

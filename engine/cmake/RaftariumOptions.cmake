@@ -93,8 +93,7 @@ endif()
 # For code that no step of a world runs: small in the page, and quick to build with sanitizers.
 set(RAFTARIUM_SMALL_FLAGS)
 if(EMSCRIPTEN)
-  # With -Oz the compiler inlines nothing, and Binaryen does some of it later. Functions declared inline are mostly
-  # shorter than their call, so inline those.
+  # With -Oz, em++ inlines nothing. Functions declared inline are mostly shorter than their call.
   set(RAFTARIUM_SMALL_FLAGS -Oz -finline-hint-functions)
 elseif(RAFTARIUM_SANITIZE)
   set(RAFTARIUM_SMALL_FLAGS -O0)
@@ -106,6 +105,8 @@ if(EMSCRIPTEN)
   # emar writes the index of an archive itself, and each start of emranlib costs a start of Python.
   set(CMAKE_C_ARCHIVE_FINISH "")
   set(CMAKE_CXX_ARCHIVE_FINISH "")
+  # With both, em++ skips Binaryen, which takes most of a link's time and saves little.
+  add_link_options(-O1 -sWASM_BIGINT=1)
   # Newer versions default to 64 KiB, which is too little for deep scenarios and for the log reader.
   add_link_options(-sTOTAL_STACK=5242880)
   # em++ minifies JavaScript with acorn. Debian installs it in a folder that only Debian's node searches.

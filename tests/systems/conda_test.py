@@ -17,17 +17,11 @@ def run(*words, **variables):
     subprocess.run(words, cwd=ROOT, env={**os.environ, **variables}, check=True)
 
 
-@pytest.fixture(scope="module", params=["own_binaryen", "newer_binaryen"])
-def tree(request, conda, build, deps):
-    """Only the newer Binaryen can link for size."""
+@pytest.fixture(scope="module")
+def tree(conda, build, deps):
     variables = {"PATH": f"{conda('emsdk')}/bin:{os.environ['PATH']}"}
-    if request.param == "newer_binaryen":
-        variables["EM_BINARYEN_ROOT"] = conda("binaryen")
     folder = build / "conda"
     run("cmake", "--preset", "wasm", "-B", folder, f"-DRAFTARIUM_DEPS_DIR={deps}", **variables)
-    # The objects are shared, but Ninja does not know that the link depends on Binaryen.
-    for program in folder.glob("bin/*.js"):
-        program.unlink()
     run("cmake", "--build", folder, "--target", "raftarium-page", "raftarium-cli", **variables)
     return folder
 

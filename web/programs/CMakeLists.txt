@@ -26,9 +26,10 @@ function(web_program target name)
   list(TRANSFORM arg_DEPENDS PREPEND raftarium_)
   target_link_libraries(${target} PRIVATE ${arg_DEPENDS})
   target_link_options(${target} PRIVATE
-    -O1 --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createProgram -sENVIRONMENT=web,worker -sFILESYSTEM=0
+    LINKER:--strip-all,--compress-relocations
+    --no-entry -sMODULARIZE=1 -sEXPORT_NAME=createProgram -sENVIRONMENT=web,worker -sFILESYSTEM=0
     -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sDYNAMIC_EXECUTION=0 -sSUPPORT_LONGJMP=0 -sTEXTDECODER=2
-    -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sEXPORTED_RUNTIME_METHODS=${exports} -sWASM_BIGINT=1
+    -sALLOW_MEMORY_GROWTH=1 -sTOTAL_STACK=1048576 -sEXPORTED_RUNTIME_METHODS=${exports}
     -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
 endfunction()
 

@@ -33,9 +33,6 @@ raftarium_windows_program(raftarium-cli NAME raftarium DESCRIPTION "Raftarium on
 
 target_compile_options(raftarium_cli PRIVATE ${RAFTARIUM_ONCE_FLAGS})
 target_compile_options(raftarium-cli PRIVATE ${RAFTARIUM_ONCE_FLAGS})
-if(EMSCRIPTEN)
-  target_link_options(raftarium-cli PRIVATE -O1)  # a final optimisation pass gains nothing
-endif()
 
 # The autograder for Gradescope: the same program, linked statically to run on any Linux, and two scripts.
 if(RAFTARIUM_HAS_PROCESSES AND NOT RAFTARIUM_SANITIZE)
