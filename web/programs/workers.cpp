@@ -21,7 +21,8 @@ extern "C" EMSCRIPTEN_KEEPALIVE bool play_batches(unsigned worker, unsigned work
   auto experiment = measure::open_experiment({.text = raftarium::web::surface().in});
   const auto plan = experiment ? measure::plan_of(std::move(*experiment)) : experiment.error();
   if (!plan) return false;
-  const std::uint64_t size = measure::runs_in_a_batch(*plan);
+  // Smaller than a thread's, because the first runs are slow while the browser compiles them.
+  const std::uint64_t size = std::max<std::uint64_t>(1, measure::runs_in_a_batch(*plan) / 8);
   for (std::uint64_t first = worker * size; first < plan->runs; first += workers * size) {
     const auto samples = measure::play_runs(*plan, first, std::min(size, plan->runs - first));
     worker_runs(static_cast<double>(first), measure::packed(*plan, samples).c_str());
