@@ -1,0 +1,55 @@
+"""`cmake -B build`, without a preset and without the launcher, in a source archive."""
+
+import json
+import pathlib
+import shlex
+import shutil
+import subprocess
+
+import pytest
+
+ROOT = pathlib.Path(__file__).resolve().parents[2]
+
+
+def run(folder, *words):
+    done = subprocess.run(words, cwd=folder, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+@pytest.fixture(scope="module")
+def sources(tmp_path_factory, deps):
+    folder = tmp_path_factory.mktemp("archive")
+    for name in ("assets", "engine", "tests", "viz", "web"):
+        shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("node_modules"))
+    for file in filter(pathlib.Path.is_file, ROOT.glob("[!.]*")):
+        shutil.copy(file, folder)
+    for words in (["-B", "plain", "-DCMAKE_EXPORT_COMPILE_COMMANDS=ON"], ["-B", "preset", "--preset", "release"]):
+        run(folder, "cmake", *words, f"-DRAFTARIUM_DEPS_DIR={deps}")
+    return folder
+
+
+def compilations(tree):
+    """Each unit with its optimisation and its -Werror."""
+    return {unit["file"].removeprefix(str(tree)):
+            [word for word in shlex.split(unit["command"]) if word.startswith("-O") or word == "-Werror"]
+            for unit in json.loads((tree / "compile_commands.json").read_text())}
+
+
+def test_it_compiles_what_the_preset_does_but_allows_warnings(sources):
+    preset = compilations(sources / "preset")
+    assert compilations(sources / "plain") == {
+        unit: [word for word in words if word != "-Werror"] for unit, words in preset.items()}
+
+
+def test_ctest_has_all_suites(sources):
+    labels = run(sources, "ctest", "--test-dir", "plain", "--print-labels").split()
+    assert {"unit", "scenarios", "kill", "cluster", "desktop", "web", "asan"} <= set(labels)
+
+
+@pytest.mark.parametrize("target, tests", [
+    ("raftarium-test-base", ["-R", "unit/base"]), pytest.param("all", ["-L", "quick"], marks=pytest.mark.long)])
+def test_it_builds_and_passes(sources, target, tests):
+    run(sources, "cmake", "--build", "plain", "--parallel", "2", "--target", target)
+    run(sources, "ctest", "--test-dir", "plain", "--no-tests=error", "--output-on-failure", *tests)
+    assert not (sources / "build").exists()
