@@ -5,9 +5,11 @@
 #include <memory>
 #include <set>
 
+#include "base/crc32c.h"
 #include "base/hash.h"
 #include "base/text.h"
 #include "classroom/fairness.h"
+#include "classroom/generated_case.h"
 #include "support/seeds.h"
 #include "support/test.h"
 
@@ -149,6 +151,17 @@ TEST_CASE("Mistakes in a table, in stated answers and in a generator's name are 
   EXPECT(
       says(first + R"({"says": "B, C", "right": false, "why": "W"}], "several": true)", "without a comma"));
   EXPECT(says(R"("generator": "who_win")", "who_wins"));
+}
+
+// Grading generates a student's case again, so another case would change old grades.
+TEST_CASE("Each seed generates the case that it did in the fourth release") {
+  constexpr std::array kReleased{0xd8582f0eU, 0xa477d872U, 0xbe064703U};
+  for (std::size_t i = 0; i < kReleased.size(); ++i) {
+    std::string cases;
+    for (std::uint64_t seed = 1; seed <= 50; ++seed)
+      cases += with_generated_case({{"generator", kGenerators.at(i)}}, seed).dump();
+    EXPECT(base::crc32c(std::vector<std::uint8_t>(cases.begin(), cases.end())) == kReleased.at(i));
+  }
 }
 
 }  // namespace raftarium::classroom
