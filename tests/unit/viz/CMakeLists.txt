@@ -19,7 +19,6 @@ raftarium_test(
     screen_settings_test.cpp mechanisms_test.cpp screen_sites_test.cpp screen_experiment_test.cpp screen_rules_test.cpp
     log_editor_test.cpp manual_links_test.cpp table_exercise_test.cpp known_bugs_test.cpp
   DEPENDS gradebook experiment hunt incident log_editor watch viz measure check logs bench_heap)
-set_source_files_properties(screen_released_test.cpp PROPERTIES
-  COMPILE_DEFINITIONS RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released")
-set_source_files_properties(frame_source_test.cpp PROPERTIES
-  COMPILE_DEFINITIONS RAFTARIUM_RECORDING="${PROJECT_SOURCE_DIR}/tests/fuzz/corpus/recording/vote_not_saved.ndjson")
+target_compile_definitions(raftarium-test-viz PRIVATE
+  RAFTARIUM_RELEASED="${PROJECT_SOURCE_DIR}/tests/released"
+  RAFTARIUM_RECORDING="${PROJECT_SOURCE_DIR}/tests/fuzz/corpus/recording/vote_not_saved.ndjson")
