@@ -38,13 +38,12 @@ test('it works offline, and versions never mix', async ({ folder, context, lab, 
     await page.page.reload();
     await page.ready();
     assert.deepEqual(await versionsLoaded(page), [newer]);
+    while ((await page.page.evaluate(() => caches.keys())).join().includes(older)) await page.page.waitForTimeout(100);
     await stop(second);
-    // ... and offline the page must be complete too, in either version.
+    // ... and from then on offline too, in the same tab.
     await page.page.reload();
     await page.ready();
-    const [kept, ...others] = await versionsLoaded(page);
-    assert.ok([older, newer].includes(kept));
-    assert.deepEqual(others, []);
+    assert.deepEqual(await versionsLoaded(page), [newer]);
     // The browser itself reports the requests that failed.
     const expected = /ERR_CONNECTION_REFUSED|ERR_FAILED|fetching the script/;
     watched.complaints = watched.complaints.filter((line) => !expected.test(line));
@@ -86,8 +85,13 @@ test('a new version loads at once even if browsers may cache index.html', async 
   try {
     const watched = await context(small, server.url);
     await activated(await lab(watched, server.url, '?paused'));
-    const [, newer] = await publishAnother(copy);
-    assert.deepEqual(await versionsLoaded(await lab(watched, server.url, '?paused')), [newer]);
+    const [older, newer] = await publishAnother(copy);
+    const second = await lab(watched, server.url, '?paused');
+    assert.deepEqual(await versionsLoaded(second), [newer]);
+    // The first tab is still open, and keeps its files.
+    const waits = () => second.page.evaluate(async () => Boolean((await navigator.serviceWorker.ready).waiting));
+    while (!await waits()) await second.page.waitForTimeout(100);
+    assert.ok((await second.page.evaluate(() => caches.keys())).join().includes(older));
   } finally {
     await server.stop();
     await rm(copy, { recursive: true });

@@ -98,3 +98,13 @@ test('sharing offers the lines for an article, which show the same moment', asyn
   const [frame] = page.mainFrame().childFrames();
   assert.equal(await until(frame, 'it is open', async (figure) => (await figure.inspect()).frame.digest), digest);
 });
+
+test('Back closes the dialog, because its run is no longer shown', async ({ open }) => {
+  const lab = await open('?logs=figure_8');
+  await lab.click('table.play');
+  await lab.click('export');
+  await lab.click('exports.film');
+  await lab.page.getByText('1600 × 900 pixels').waitFor();
+  await lab.page.goBack();
+  await lab.page.getByRole('dialog', { name: 'Image or video' }).waitFor({ state: 'detached' });
+});

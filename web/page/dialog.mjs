@@ -29,3 +29,8 @@ export function showDialog(title, buttons, ...content) {
   dialog.showModal();
   return dialog;
 }
+
+// Closes those of showDialog().
+export function closeDialogs() {
+  for (const dialog of document.querySelectorAll('dialog')) if (dialog.matches('.take')) dialog.close();
+}

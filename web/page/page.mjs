@@ -3,6 +3,7 @@
 
 import { Aside } from './aside.mjs';
 import { Beside } from './beside.mjs';
+import { closeDialogs } from './dialog.mjs';
 import { showCapture } from './export/capture.mjs';
 import { connectFiles, download } from './files.mjs';
 import { Keys } from './keys.mjs';
@@ -151,6 +152,7 @@ async function run() {
   const travel = async () => {
     aside.leave();
     sharing.close();
+    closeDialogs();
     link.travel(program);
     wake();
     if (link.experiment) aside.measure(link.experiment);
@@ -186,7 +188,10 @@ function tellGraphicsGone(program, sharing) {
 // the page then needs a network.
 async function keepForOffline() {
   try {
-    await navigator.serviceWorker?.register('sw.js');
+    const registration = await navigator.serviceWorker.register('sw.js');
+    const announce = () => (registration.installing ?? registration.waiting)?.postMessage(import.meta.url);
+    registration.addEventListener('updatefound', announce);
+    announce();
   } catch {
     // The page then needs a network.
   }

@@ -13,6 +13,7 @@ const isOfEarlierReleases = (name) => name.startsWith('raftarium-'); // shared b
 const patienceMs = 4000; // for a network that does not answer
 
 self.addEventListener('install', (event) => event.waitUntil(keep()));
+self.addEventListener('message', (event) => event.waitUntil(takeOver(event.data)));
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('fetch', (event) => {
   const { request } = event;
@@ -63,6 +64,14 @@ async function arrived(file) {
 async function olderOneIsOfNoUse() {
   const index = await caches.match('index.html');
   return Boolean(index?.redirected);
+}
+
+// `script`: the address of a page's script. A tab stays with the older worker even if it has loaded this version, and
+// would fall back to the older version offline. Other tabs may still need that version.
+async function takeOver(script) {
+  const pages = await self.clients.matchAll({ includeUncontrolled: true });
+  const isAlone = pages.filter(({ url }) => pathInScope(url) !== undefined).length === 1;
+  if (isAlone && String(script).includes(`/${version}/`)) self.skipWaiting();
 }
 
 // Also serves the page of the first visit, which may lose the network before it has started a worker or a tool.
