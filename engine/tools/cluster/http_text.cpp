@@ -42,7 +42,7 @@ std::string lower(std::string_view text) {
 }
 
 std::optional<std::string> decoded(std::string_view text) {
-  std::string out = base::unescape_bytes(text, '%');
+  std::string out = raftarium::base::unescape_bytes(text, '%');
   // Each valid escape shortens the text by two bytes.
   const auto signs = static_cast<std::size_t>(std::count(text.begin(), text.end(), '%'));
   if (out.size() + 2 * signs != text.size()) return std::nullopt;
@@ -56,7 +56,7 @@ std::string encoded(std::string_view text) {
     if (byte < 0x80 && std::isalnum(byte) != 0) {
       out += c;
     } else {
-      out += base::percent_escape(byte);
+      out += raftarium::base::percent_escape(byte);
     }
   }
   return out;

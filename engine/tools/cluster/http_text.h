@@ -34,7 +34,7 @@ std::string_view until(std::string_view& text, std::string_view mark);
 // Same for a line, which may end with a line feed alone (RFC 9112, section 2.2).
 std::string_view next_line(std::string_view& text);
 // HTTP allows only spaces and tabs around a value.
-inline std::string_view trimmed(std::string_view text) { return base::trimmed(text, " \t"); }
+inline std::string_view trimmed(std::string_view text) { return raftarium::base::trimmed(text, " \t"); }
 
 // Returns the size of the message's first line and headers, or 0 if their end has not arrived. The end is not searched
 // for in the first `known` bytes.
