@@ -106,7 +106,7 @@ class Source:
                     return False
                 self.tell(target, "XdndDrop", 0, 0)
             elif event.head.type == CLIENT_MESSAGE and event.message.kind == finished:
-                return bool(event.message.data[1] & 1)
+                return event.message.data[1] != 0  # GLFW sends the length of the list, not the protocol's bit 0
         return False
 
     def close(self):
