@@ -1,6 +1,5 @@
 // The whole laboratory in one file, opened without a server.
 
-import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
