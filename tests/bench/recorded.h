@@ -10,7 +10,7 @@ namespace raftarium::bench {
 // Other work on the machine moves a ratio by up to a third.
 inline constexpr double kNoise = 1.5;
 
-// The measured figures of the docs, by the "metric" of `bench --json`. A time or a rate depends on the machine, so it
+// Measured figures, by the "metric" of `bench --json`. A time or a rate depends on the machine, so it
 // is listed only while it misses its goal.
 inline const std::map<std::string_view, double> kRecorded = {
     // core
@@ -35,6 +35,21 @@ inline const std::map<std::string_view, double> kRecorded = {
     {"save of 1 x 128 B without a sync, against etcd 3.4", 553.0 / 235},
     {"save of 1000 x 128 B without a sync, against the writes alone", 0.49},
     {"save of 1000 x 128 B without a sync, against etcd 3.4", 28.1 / 5.6},
+    {"recovery of a 1 GB log, processor time, against reading and a checksum", 0.40},
+    // logs
+    {"the same for 1 GB of unknown lines, half of them warnings and errors", 36},
+    // world
+    {"events idle, all checkers, against WebAssembly", 1.8},
+    {"events under load, all checkers, against WebAssembly", 2.0},
+    {"time with checkers, of that without, idle", 1.2},
+    {"time with checkers, of that without, under load", 1.3},
+    {"copy, 100,000 entries a member, against memcpy of the entries", 170},
+    {"copy, 100,000 entries a member, against WebAssembly", 2.2},
+    {"memory of that copy", 72},
+    {"search, 3,400 events of 50 clients on 10 keys, against playing what is searched", 6.8},
+    {"search, 3,400 events of 50 clients on 10 keys, against WebAssembly", 1.7},
+    {"seek in 100,000 events, median, against playing from the start", 16},
+    {"seek in 100,000 events, median, against WebAssembly", 1.4},
     // measure
     {"failover, default cluster, against its events in a world under load", 1.0},
     {"failover, default cluster, against its events in an idle world", 1 / 2.6},
@@ -72,7 +87,7 @@ inline const std::map<std::string_view, double> kRecorded = {
     {"a changed setting at 10 s, fifty_clients, against playing without a screen", 1 / 1.5},
     {"a changed setting at 10 s, fifty_clients", 189},
     // page, in ms
-    {"first dots", 660},
+    {"takes input", 2111},
 };
 
 }  // namespace raftarium::bench
