@@ -33,7 +33,8 @@ function(web_program target name)
     -sMIN_CHROME_VERSION=85 -sMIN_FIREFOX_VERSION=79 -sMIN_SAFARI_VERSION=150000 ${edge})
 endfunction()
 
-add_library(raftarium_surface OBJECT surface.cpp page_calls.cpp renderer.cpp input.cpp)
+# page_calls.cpp comes first: in one unit, EM_JS cannot make an import of a function that was called before.
+add_library(raftarium_surface OBJECT page_calls.cpp surface.cpp renderer.cpp input.cpp)
 web_sources(raftarium_surface)
 target_link_libraries(raftarium_surface PUBLIC raftarium::viz)
 

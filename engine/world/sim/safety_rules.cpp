@@ -10,10 +10,9 @@ namespace raftarium::sim {
 namespace {
 
 const DurableFirst& rule_for(Outgoing outgoing, raft::MessageType type = {}) {
-  const auto* const rule =
-      std::find_if(kDurableFirst.begin(), kDurableFirst.end(), [&](const DurableFirst& row) {
-        return row.outgoing == outgoing && (outgoing != Outgoing::Message || row.types.contains(type));
-      });
+  const auto rule = std::find_if(kDurableFirst.begin(), kDurableFirst.end(), [&](const DurableFirst& row) {
+    return row.outgoing == outgoing && (outgoing != Outgoing::Message || row.types.contains(type));
+  });
   CHECK(rule != kDurableFirst.end(), "no rule says what must be durable before ", raft::describe(type));
   return *rule;
 }
