@@ -81,7 +81,8 @@ def test_a_bare_mac_is_told_homebrews_packages(place):
     become_a_mac(place)
     place.remove("cmake", "ninja", "em++", "node", "esbuild")
     common = "  brew install cmake ninja nlohmann-json cli11"
-    for words, more, missing in ((["web"], "emscripten node esbuild doctest fonttools", "cmake, ninja, em++, node, esbuild"),
+    for words, more, missing in ((["web"], "emscripten node esbuild doctest fonttools",
+                                  "cmake, ninja, em++, node, esbuild"),
                                  (["desktop"], "md4c doctest glfw libpng cgif sdl3", "cmake, ninja")) * 2:
         done = place.call(*words)
         lines = done.stderr.splitlines()
