@@ -1,4 +1,4 @@
-// Grading in the page: a teacher drops a roster and the school system's archive, and saves the table.
+// Grading in the page: a teacher drops a roster and the LMS's archive, and saves the table.
 
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 #pragma once
-// Reads submissions as teachers get them: files, folders, and zip archives that school systems make of a whole class.
+// Reads submissions as teachers get them: files, folders, and zip archives that LMSs make of a whole class.
 
 #include <cstddef>
 #include <string>

@@ -54,7 +54,7 @@ bool has_hidden_part(const std::string& path) {
   return false;
 }
 
-// True for files that a school system writes about the submissions: Blackboard's receipt beside each attempt, and
+// True for files that an LMS writes about the submissions: Blackboard's receipt beside each attempt, and
 // Brightspace's list. They count only if a student has pasted work into them.
 bool is_receipt(const std::string& name, const std::string& bytes) {
   const std::string file = name.substr(name.rfind('/') + 1);

@@ -30,7 +30,7 @@ struct SubmissionFiles {
 class Collector {
  public:
   // Archives are replaced by their contents, even if a student has submitted one. Leaves out the files that operating
-  // systems and school systems add.
+  // systems and LMSs add.
   void add(const std::string& name, std::string bytes) { add(name, std::move(bytes), 0); }
   // For an archive that is too large to hold. REQUIRES: `in` can seek.
   void add_archive(std::istream& in, const std::string& name) { add_archive(in, name, 1); }

@@ -1,5 +1,5 @@
 #pragma once
-// Reads and writes CSV tables (RFC 4180) as school systems and spreadsheets do.
+// Reads and writes CSV tables (RFC 4180) as LMSs and spreadsheets do.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// Finds submissions in what students wrap them in: documents of word processors, web pages of school systems, mails.
+// Finds submissions in what students wrap them in: documents of word processors, web pages of LMSs, mails.
 
 #include <string>
 #include <string_view>

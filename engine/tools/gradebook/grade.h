@@ -98,7 +98,7 @@ std::string students_told(const GradeBook& book);
 std::string class_told(const GradeBook& book, const std::vector<classroom::Exercise>& more,
                        const Roster* roster);
 
-// For programs. grade_table.h has the tables for school systems.
+// For programs. grade_table.h has the tables for LMSs.
 std::string to_json(const GradeBook& book);
 // The results.json that Gradescope expects from an autograder.
 std::string to_gradescope(const GradeBook& book);

@@ -15,7 +15,7 @@ namespace {
 enum class Takes : std::uint8_t { Any, ItsOwn, IdsAndMarks };
 enum class Spelling : std::uint8_t { AsRead, DecimalPoint, AllQuoted };
 
-// The expectations of a school system's import. A system is recognized by a part of one of its headings.
+// The expectations of an LMS's import. A system is recognized by a part of one of its headings.
 struct SchoolSystem {
   const char* sign;
   const char* before_title;  // in the heading of a column for marks: the text that ends before its title

@@ -1,5 +1,5 @@
 #pragma once
-// Writes grades into the roster, so that the school system that exported it can import it.
+// Writes grades into the roster, so that the LMS that exported it can import it.
 
 #include <cstdint>
 #include <optional>

@@ -1,5 +1,5 @@
 #pragma once
-// Roster: the students of a course, as a school system or a spreadsheet exports them. It decides in which row a mark
+// Roster: the students of a course, as an LMS or a spreadsheet exports them. It decides in which row a mark
 // stands, and nothing else.
 
 #include <cstddef>

@@ -1,6 +1,6 @@
 #pragma once
 // RosterSearch: finds the row of a submission, by the id that the student typed, and by the folder or file name that
-// the school system gave it.
+// the LMS gave it.
 
 #include <cstddef>
 #include <map>
@@ -26,7 +26,7 @@ class RosterSearch {
   explicit RosterSearch(const Roster& roster);
 
   Found by_id(const std::string& id) const;
-  // Finds the sender of the file at `path`, by the names that school systems give to files and folders.
+  // Finds the sender of the file at `path`, by the names that LMSs give to files and folders.
   // `told`: an id from another source, or empty. Returns no rows if unknown, and several for namesakes.
   Rows senders(const std::string& path, const std::string& told) const;
 

@@ -1,6 +1,6 @@
 #pragma once
 // Seating: decides whose row a submission belongs in, and writes every doubt into the rows that it concerns. It has two
-// witnesses: the id in the file, and the sender that the school system names.
+// witnesses: the id in the file, and the sender that the LMS names.
 
 #include <cstddef>
 #include <map>

@@ -1,4 +1,4 @@
-// Reads the submissions of a class as school systems deliver them.
+// Reads the submissions of a class as LMSs deliver them.
 
 #include "cli/submission_files.h"
 

@@ -1,4 +1,4 @@
-// Plays a class of 180 invented students, with honest mistakes and with copying, in five school systems.
+// Plays a class of 180 invented students, with honest mistakes and with copying, in five LMSs.
 
 #include <algorithm>
 #include <array>
