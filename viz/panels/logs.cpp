@@ -235,7 +235,8 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
     if (matrix.last >= matrix.first) draw_row_notes(row, end, footnotes, ui);
   }
   ImGui::PopClipRect();
-  if (matrix.last < matrix.first) {
+  constexpr float kMinHintWidth = 80;  // any narrower, and words break in the middle
+  if (matrix.last < matrix.first && clip.w >= kMinHintWidth) {
     const Pen pen = ui.regular(type::kSmall, theme.muted);
     const char* words = matrix.last.is_zero() ? "No entries yet. A leader appends the first one."
                                               : "No writes yet. Entries 1 and 2 set up the cluster.";
