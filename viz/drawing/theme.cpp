@@ -11,11 +11,13 @@ constexpr Theme kDark{true,     0x0E1217, 0x151B23, 0x1B222C, 0x252E3A, 0x2A3340
 constexpr Theme kLight{false,    0xF7F8FA, 0xFFFFFF, 0xEEF1F5, 0xE2E7EE, 0xD3DAE3, 0x17202B,
                        0x526072, 0x7A8798, 0x177050, 0x8F5300, 0xAE281F, 0x1560B3, 0xFFFFFF};
 
-// Neighbours differ under the common kinds of colour blindness (theme_test.cpp). Blue is kept for controls and red for
-// faults.
-constexpr std::array<Rgb, 6> kTermFills{0x2FC7A0, 0xF2A93B, 0xC88BF0, 0xF07FA8, 0xB9E85A, 0xC99A6B};
+// Eight, because Figure 7 of the paper shows eight terms. Neighbours differ under the common kinds of colour blindness
+// (theme_test.cpp). Blue is kept for controls and red for faults.
+constexpr std::array<Rgb, 8> kTermFills{0x2FC7A0, 0xF2A93B, 0xC88BF0, 0xFAEE7A,
+                                        0x8FEFF0, 0x5FB548, 0xB9E85A, 0xF9C4F4};
 // The same hues, dark enough for text on a light ground.
-constexpr std::array<Rgb, 6> kTermsOnLight{0x00745A, 0x8A5A00, 0x8240B5, 0xAD2F62, 0x4F7000, 0x80552B};
+constexpr std::array<Rgb, 8> kTermsOnLight{0x00745A, 0x8A5A00, 0x8240B5, 0x5E5A00,
+                                           0x006C80, 0x1F6B1F, 0x4F7000, 0x9C2A9C};
 constexpr Rgb kTermZeroFill = 0x9AA7B6;
 
 double linear(Rgb value) {

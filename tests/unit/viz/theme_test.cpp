@@ -109,13 +109,21 @@ TEST_SUITE("theme") {
     }
   }
 
-  TEST_CASE("neighbouring terms have different colours, and the sixth is followed by the first again") {
-    for (const Theme* theme : {&dark_theme(), &light_theme()}) {
-      for (std::uint64_t term = 1; term < kTerms; ++term) {
-        EXPECT(term_color(*theme, raft::Term(term)) != term_color(*theme, raft::Term(term + 1)));
+  TEST_CASE("the eight terms of Figure 7 look different from each other, and from faults and controls") {
+    constexpr Vision kUsual{{{1, 0, 0}, {0, 1, 0}, {0, 0, 1}}};
+    for (std::uint64_t term = 1; term <= 8; ++term) {
+      CAPTURE(term);
+      const raft::Term one(term);
+      for (std::uint64_t other = 1; other < term; ++other) {
+        EXPECT(seen_apart(term_fill(one), term_fill(raft::Term(other)), kUsual) > 60);
+        EXPECT(term_color(light_theme(), one) != term_color(light_theme(), raft::Term(other)));
       }
-      EXPECT(term_color(*theme, raft::Term(1)) == term_color(*theme, raft::Term(7)));
+      for (const Theme* theme : {&dark_theme(), &light_theme()}) {
+        EXPECT(seen_apart(term_color(*theme, one), theme->bad, kUsual) > 68);
+        EXPECT(seen_apart(term_color(*theme, one), theme->accent, kUsual) > 55);
+      }
     }
+    EXPECT(term_fill(raft::Term(9)) == term_fill(raft::Term(1)));
   }
 
   TEST_CASE("neighbouring terms differ under the common kinds of colour blindness") {
