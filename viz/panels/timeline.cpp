@@ -48,21 +48,22 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   const float margin = ui.narrow() ? 16 : 24;
   const TimeScale scale{area.x + margin, area.w - 2 * margin, rounded_end(frame)};
   const TimeHorizon horizon = horizon_of(frame, selection.asked);
-  const Passing<const lab::BranchView*> others = other_branches(frame);
 
   Rect below = area.inset(2, 0);
   below.cut_top(2);
   const Rect band = below.cut_top(area.h < 64 ? 17 : 20);
   const float room = below.h - kBelowLanes;
-  const bool has_two = room >= kTwoLanes && others.size() <= 1 && leaders_overlap(frame, horizon);
+  const bool has_two = room >= kTwoLanes && leaders_overlap(frame, horizon);
   const Rect lanes = below.cut_top(has_two ? kTwoLanes : std::min(kOneLane, room)).inset(margin - 2, 0);
 
   const Pen pen = ui.regular(type::kSmall, theme.muted);
   const Words end_words = text::seconds(scale.end_us, 1) + " s";
-  const float times_y = below.y + 8;
+  const Rect axis = below.h < 24 ? below.inset(0, 0.5F) : Rect{below.x, below.y + 4, below.w, 18};
+  const float times_y = axis.center().y;
   const float end_x = lanes.right() - text_width(pen, end_words);
-  const Passing<BranchLine> branches = branch_lines(frame, others, commands, ui, scale, below);
-  more_branches(others.size() - branches.size(), selection, ui, {end_x - 14, times_y + 1});
+  const float chips_x = lanes.x + text_width(pen, "0 s") + 8;
+  const Passing<BranchChip> branches =
+      branch_chips(frame, selection, commands, ui, scale, {chips_x, axis.y, end_x - 8 - chips_x, axis.h});
   const Item it = ui.item("timeline", area.inset(margin - 12, 2), false);
   const bool is_taken = draw_actions(frame, scale, horizon, it, commands, ui, band);
   const float pointer = ImGui::GetIO().MousePos.x;
@@ -76,23 +77,19 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
     commands.steer({wheel > 0 ? Steering::Kind::StepBack : Steering::Kind::StepForward, 0, {}});
 
   draw_leader_lanes(frame, scale, horizon, ui, lanes);
-  draw_branches(branches, !ui.narrow(), ui, below);
+  draw_branches(branches, ui, lanes);
   const Rect playhead{scale.x(frame.time_us) - 1.5F, lanes.y - 4, 3, lanes.h + 6};
   fill(list, playhead.inset(-1, 0), ink(theme.panel), 2);
   fill(list, playhead, ink(theme.text), 1.5F);
   ui.region("playhead", playhead);
-  const auto label = [&](const Pen& with, float x, std::string_view words) {
-    const Rect place{x - 3, times_y - 5, text_width(with, words) + 6, 12};
-    if (!branches.empty()) fill(list, place, ink(theme.panel));
-    draw_text(list, with, {x, times_y}, words);
-    return place;
-  };
-  label(pen, lanes.x, "0 s");
-  label(pen, end_x, end_words);
+  draw_text(list, pen, {lanes.x, times_y}, "0 s");
+  draw_text(list, pen, {end_x, times_y}, end_words);
   if (!ui.narrow()) return;
   const Pen clock = ui.mono(type::kSmall, theme.text);
   const Words now = text::seconds(frame.time_us) + " s";
-  ui.region("time", label(clock, area.center().x - text_width(clock, now) / 2, now));
+  const float width = text_width(clock, now);
+  draw_text(list, clock, {area.center().x - width / 2, times_y}, now);
+  ui.region("time", {area.center().x - width / 2 - 3, times_y - 5, width + 6, 12});
 }
 
 }  // namespace raftarium::viz

@@ -1,6 +1,8 @@
-// The branches: lines below the lanes of the timeline, with their names if there is room.
+// The other branches, as named chips in the timeline's axis.
 
 #include <algorithm>
+#include <cmath>
+#include <utility>
 
 #include "viz/drawing/text.h"
 #include "viz/panels/timeline_parts.h"
@@ -8,131 +10,101 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kMostBranchLines = 6;
+constexpr float kBranchPadding = 8;  // px beside a name
+constexpr float kBranchGap = 4;
+constexpr float kWidestBranchName = 150;
 
-// The time at which another branch leaves the current one: its own fork or, if the current branch descends from it,
-// the fork of the descendant.
-std::int64_t leaves_at(const Frame& frame, const lab::BranchView& branch) {
-  const auto find = [&](lab::BranchId id) -> const lab::BranchView* {
+const lab::BranchView* parent_of(const Frame& frame, lab::BranchId id) {
+  const auto find = [&](lab::BranchId wanted) -> const lab::BranchView* {
     for (const lab::BranchView& view : frame.branches) {
-      if (view.id == id) return &view;
+      if (view.id == wanted) return &view;
     }
     return nullptr;
   };
-  const lab::BranchView* at = find(frame.branch);
-  while (at != nullptr && at->id != at->parent) {
-    if (at->parent == branch.id) return at->fork_us;
-    at = find(at->parent);
-  }
-  return branch.fork_us;
+  const lab::BranchView* branch = find(id);
+  return branch == nullptr || branch->parent == id ? nullptr : find(branch->parent);
 }
 
-// Whether a horizontal line at `y` runs through a label.
-bool crosses(const BranchLine& at, const Rect& label) {
-  return at.y > label.y && at.y < label.bottom() && at.from < label.right() && at.to + 2 > label.x;
-}
-
-// Writes each name after its line or else on it, unless another line or name is in the way.
-void draw_branch_names(const Passing<BranchLine>& lines, Ui& ui, const Rect& area) {
-  const Pen pen = ui.regular(10, ui.theme().muted);
-  Passing<Rect> taken;
-  const auto free = [&](const Rect& label, const BranchLine& own) {
-    const bool inside =
-        label.x > area.x + 52 && label.right() < area.right() - 110 && label.bottom() <= area.bottom();
-    return inside &&
-           std::none_of(lines.begin(), lines.end(),
-                        [&](const BranchLine& at) { return &at != &own && crosses(at, label); }) &&
-           std::none_of(taken.begin(), taken.end(),
-                        [&](const Rect& other) { return !common(other, label).empty(); });
-  };
-  for (const BranchLine& at : lines) {
-    const Words name = fitted(pen, at.branch->name, 150);
-    const float width = text_width(pen, name);
-    const Rect behind{at.to + 6, at.y - 5.5F, width, 11};
-    const Rect on{at.to - width - 40, at.y - 5.5F, width, 11};
-    const bool room = at.to - at.bend > width + 60;
-    if (!free(behind, at) && !(room && free(on, at))) continue;
-    const bool is_behind = free(behind, at);
-    const Rect& label = is_behind ? behind : on;
-    if (!is_behind) fill(ui.list(), label.inset(-4, 0), ink(ui.theme().panel));
-    draw_text(ui.list(), pen, {label.x, at.y}, name);
-    taken.push_back(label);
-    ui.region("timeline.name." + digits(at.branch->id), label);
+// Each with the time at which it leaves the current one. First the ancestors, nearest first, then the newest.
+Passing<std::pair<const lab::BranchView*, std::int64_t>> other_branches(const Frame& frame) {
+  Passing<std::pair<const lab::BranchView*, std::int64_t>> others;
+  const auto current = std::find_if(frame.branches.begin(), frame.branches.end(),
+                                    [&](const lab::BranchView& one) { return one.id == frame.branch; });
+  if (current == frame.branches.end()) return others;
+  const lab::BranchView* at = &*current;
+  while (const lab::BranchView* parent = parent_of(frame, at->id)) {
+    others.emplace_back(parent, at->fork_us);
+    at = parent;
   }
-}
-
-}  // namespace
-
-Passing<const lab::BranchView*> other_branches(const Frame& frame) {
-  Passing<const lab::BranchView*> others;
-  const auto find = [&](lab::BranchId id) -> const lab::BranchView* {
-    for (const lab::BranchView& view : frame.branches) {
-      if (view.id == id) return &view;
-    }
-    return nullptr;
-  };
-  for (const lab::BranchView* at = find(frame.branch); at != nullptr && at->id != at->parent;) {
-    at = find(at->parent);
-    if (at != nullptr) others.push_back(at);
-  }
-  const std::size_t ancestors = others.size();
-  for (std::size_t i = frame.branches.size(); i-- > 0;) {
-    const lab::BranchView& branch = frame.branches[i];
-    const auto end = others.begin() + static_cast<std::ptrdiff_t>(ancestors);
-    if (branch.id != frame.branch && std::find(others.begin(), end, &branch) == end)
-      others.push_back(&branch);
+  for (auto branch = frame.branches.rbegin(); branch != frame.branches.rend(); ++branch) {
+    const auto is_it = [&](const auto& other) { return other.first == &*branch; };
+    if (branch->id != frame.branch && std::none_of(others.begin(), others.end(), is_it))
+      others.emplace_back(&*branch, branch->fork_us);
   }
   return others;
 }
 
-Passing<BranchLine> branch_lines(const Frame& frame, const Passing<const lab::BranchView*>& others,
-                                 CommandSink& commands, Ui& ui, const TimeScale& scale, const Rect& area) {
-  constexpr float kWidestSpacing = 12;
-  const std::size_t count = std::min(others.size(), kMostBranchLines);
-  Passing<BranchLine> lines;
-  float y = area.y + (count > 2 ? 5.0F : 8.0F);
-  const float spacing =
-      count < 2 ? kWidestSpacing
-                : std::min(kWidestSpacing, (area.bottom() - 4 - y) / static_cast<float>(count - 1));
-  for (std::size_t i = 0; i < count; ++i) {
-    const lab::BranchView& branch = *others[i];
-    const float from = scale.x(leaves_at(frame, branch));
-    const float to = std::max(scale.x(branch.end_us), from + 8);
-    const Rect place{from, y - spacing / 2, std::max(12.0F, to - from), spacing};
-    // Too thin to tap; narrow windows have the list of branches.
-    const Item it = ui.narrow() ? Item{} : ui.item("timeline.branch." + digits(branch.id), place, false);
-    if (it.hovered) ui.tooltip("Switch to this branch. The current one is kept.", branch.name);
-    if (it.clicked) {
-      commands.steer({Steering::Kind::SwitchBranch, static_cast<std::int64_t>(branch.id), {}});
-    }
-    lines.push_back({&branch, from, std::min(from + 10, to), to, y, it});
-    y += spacing;
+Pen branch_pen(const Ui& ui) { return ui.medium(type::kSmall, ui.theme().text); }
+
+// The free place in `row` that is nearest to `x`. Empty if there is none.
+Rect place_of_chip(const Passing<BranchChip>& chips, const Rect& row, float x, float width) {
+  Rect best;
+  const auto consider = [&](float left) {
+    const Rect place{left, row.y, width, row.h};
+    const auto covers = [&](const BranchChip& chip) { return overlap(chip.place, place.inset(-1, 0)); };
+    if (left < row.x || left > row.right() - width || std::any_of(chips.begin(), chips.end(), covers))
+      return;
+    if (best.empty() || std::fabs(left - x) < std::fabs(best.x - x)) best = place;
+  };
+  consider(std::max(row.x, std::min(x, row.right() - width)));
+  for (const BranchChip& chip : chips) {
+    consider(chip.place.right() + kBranchGap);
+    consider(chip.place.x - kBranchGap - width);
   }
-  return lines;
+  return best;
 }
 
-void draw_branches(const Passing<BranchLine>& lines, bool with_names, Ui& ui, const Rect& area) {
-  const Theme& theme = ui.theme();
-  const float thick = lines.size() > 2 ? 1.25F : 1.5F;
-  for (const BranchLine& at : lines) {
-    const ImU32 color = ink(at.item.hovered ? theme.accent : theme.dim);
-    line(ui.list(), {at.from, area.y}, {at.bend, at.y}, color, thick);
-    line(ui.list(), {at.bend, at.y}, {at.to, at.y}, color, at.item.hovered ? 2.5F : thick);
-  }
-  if (with_names) draw_branch_names(lines, ui, area);
-}
+}  // namespace
 
-void more_branches(std::size_t without_line, Selection& selection, Ui& ui, Vec2 right) {
-  if (without_line == 0) return;
-  const Words words = "+" + digits(without_line);
-  const Pen pen = ui.mono(type::kSmall, ui.theme().muted);
-  const float width = text_width(pen, words);
-  const Rect place{right.x - width - 6, right.y - 9, width + 12, 18};
-  const Item it = ui.narrow() ? Item{} : ui.item("timeline.branches.more", place, false);
-  if (!ui.narrow()) ui.tooltip("More branches. Click to list all of them.");
-  fill(ui.list(), place, ink(it.hovered ? ui.theme().hover : ui.theme().panel), kCorner);
-  draw_text(ui.list(), pen, place.center(), words, Align::Center);
+Passing<BranchChip> branch_chips(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui,
+                                 const TimeScale& scale, Rect row) {
+  Passing<BranchChip> chips;
+  if (ui.narrow()) return chips;  // too low to tap; the list has all branches
+  const Pen pen = branch_pen(ui);
+  const Rect more = row.cut_right(text_width(pen, "+99 more") + 2 * kBranchPadding);
+  row.cut_right(kBranchGap);
+  const auto others = other_branches(frame);
+  for (const auto& [branch, fork_us] : others) {
+    const Words name = fitted(pen, branch->name, kWidestBranchName);
+    const float fork = scale.x(fork_us);
+    const Rect place = place_of_chip(chips, row, fork, text_width(pen, name) + 2 * kBranchPadding);
+    if (place.empty()) break;
+    const Item it = ui.item("timeline.branch." + digits(branch->id), place, false);
+    if (it.hovered) ui.tooltip("Switch to this branch. The current one is kept.", branch->name);
+    if (it.clicked)
+      commands.steer({Steering::Kind::SwitchBranch, static_cast<std::int64_t>(branch->id), {}});
+    chips.push_back({name, place, fork, it.hovered});
+  }
+  if (chips.size() == others.size()) return chips;
+  const Item it = ui.item("timeline.branches.more", more, false);
+  ui.tooltip("List all branches.");
   if (it.clicked) selection.open_popup = "branches";
+  chips.push_back({"+" + digits(others.size() - chips.size()) + " more", more, std::nullopt, it.hovered});
+  return chips;
+}
+
+void draw_branches(const Passing<BranchChip>& chips, Ui& ui, const Rect& lanes) {
+  const Theme& theme = ui.theme();
+  for (const BranchChip& chip : chips) {
+    if (!chip.fork) continue;
+    line(ui.list(), {*chip.fork, chip.hovered ? lanes.y : lanes.bottom() - 5},
+         {*chip.fork, chip.place.y + 3}, ink(chip.hovered ? theme.accent : theme.muted), 2);
+  }
+  for (const BranchChip& chip : chips) {
+    fill(ui.list(), chip.place, ink(chip.hovered ? theme.hover : theme.raised), 4);
+    outline(ui.list(), chip.place, ink(chip.hovered ? theme.accent : theme.line), 4);
+    draw_text(ui.list(), branch_pen(ui), chip.place.center(), chip.name, Align::Center);
+  }
 }
 
 }  // namespace raftarium::viz

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 #include "viz/panels/panels.h"
 
@@ -55,21 +56,17 @@ bool is_fault(const sim::Command& command);
 bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, const Item& grip,
                   CommandSink& commands, Ui& ui, const Rect& band);
 
-// The line of another branch, below the lanes.
-struct BranchLine {
-  const lab::BranchView* branch;
-  float from, bend, to, y;
-  Item item;
+// The name of another branch, as near to its fork as the other names allow.
+struct BranchChip {
+  Words name;
+  Rect place;
+  std::optional<float> fork;  // x; nullopt for the chip that counts the branches without one
+  bool hovered = false;
 };
-
-// The other branches by importance: first the ancestors of the current one, nearest first, then the newest.
-Passing<const lab::BranchView*> other_branches(const Frame& frame);
-// Lines for as many of `others` as fit. A click on a line switches to its branch. Make them before the timeline,
-// which they lie on.
-Passing<BranchLine> branch_lines(const Frame& frame, const Passing<const lab::BranchView*>& others,
-                                 CommandSink& commands, Ui& ui, const TimeScale& scale, const Rect& area);
-void draw_branches(const Passing<BranchLine>& lines, bool with_names, Ui& ui, const Rect& area);
-// The number of branches without a line, as "+3", ending at `right`. A click lists all branches.
-void more_branches(std::size_t without_line, Selection& selection, Ui& ui, Vec2 right);
+// Chips for as many branches as fit into `row`. A click switches to a branch. Make them before the timeline, which they
+// lie on.
+Passing<BranchChip> branch_chips(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui,
+                                 const TimeScale& scale, Rect row);
+void draw_branches(const Passing<BranchChip>& chips, Ui& ui, const Rect& lanes);
 
 }  // namespace raftarium::viz

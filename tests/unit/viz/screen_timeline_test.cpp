@@ -42,7 +42,7 @@ void fork_at(Screen& screen, const std::vector<std::int64_t>& moments) {
   }
 }
 
-std::string line_of(lab::BranchId branch) { return "timeline.branch." + std::to_string(branch); }
+std::string chip_of(lab::BranchId branch) { return "timeline.branch." + std::to_string(branch); }
 
 }  // namespace
 
@@ -125,35 +125,35 @@ TEST_SUITE("timeline") {
     EXPECT(screen.region("timeline.leader.0").right() <= screen.region("playhead").right());
   }
 
-  TEST_CASE("six other branches have a line, the rest a number that leads to the list") {
+  TEST_CASE("other branches have a readable name in the axis, or count towards a chip that lists all") {
     Screen screen;
     open_at(screen, "first_election", 3'000'000);
-    fork_at(screen, {500'000, 900'000, 1'300'000});
-    for (const lab::BranchId other : {0U, 1U, 2U}) EXPECT(screen.has(line_of(other)));
+    fork_at(screen, {500'000, 500'000, 500'000, 900'000, 1'300'000});
     EXPECT_FALSE(screen.has("timeline.branches.more"));
-    fork_at(screen, {1'500'000, 1'700'000, 1'900'000, 2'100'000, 2'300'000});
-    REQUIRE(screen.frame().branches.size() == 9);
-    EXPECT(screen.frame().branch == 8);
-    std::size_t lines = 0;
-    for (lab::BranchId other = 0; other < 8; ++other) lines += screen.has(line_of(other)) ? 1U : 0U;
-    EXPECT(lines == 6);
-    EXPECT(screen.has(line_of(0)));  // an ancestor of the current branch
-    EXPECT(screen.has(line_of(7)));  // the newest
-    EXPECT_FALSE(screen.has(line_of(1)));
-    const Rect panel = screen.region("panel.timeline");
-    for (const std::string& name : screen.regions()) {
-      if (name.rfind("timeline.branch.", 0) == 0) EXPECT(screen.region(name).bottom() <= panel.bottom());
+    std::vector<Rect> chips;
+    for (lab::BranchId other = 0; other < 5; ++other) {
+      REQUIRE(screen.has(chip_of(other)));
+      EXPECT(screen.words_in(chip_of(other)) == screen.frame().branches[other].name + '\n');
+      const Rect chip = screen.region(chip_of(other));
+      EXPECT(chip.h >= 14);
+      EXPECT(chip.bottom() <= screen.region("panel.timeline").bottom());
+      for (const Rect& earlier : chips) EXPECT_FALSE(overlap(chip, earlier));
+      chips.push_back(chip);
     }
+    fork_at(screen, std::vector<std::int64_t>(16, 1'500'000));
+    EXPECT(screen.has(chip_of(0)));   // an ancestor of the current branch
+    EXPECT(screen.has(chip_of(20)));  // the newest
+    EXPECT_FALSE(screen.has(chip_of(1)));
     screen.click("timeline.branches.more");
     EXPECT(screen.view("popup") == "true");
     EXPECT(screen.has("branch.1"));
   }
 
-  TEST_CASE("a click on the line of a branch goes there") {
+  TEST_CASE("a click on the name of a branch goes there") {
     Screen screen;
     open_at(screen, "first_election", 3'000'000);
     fork_at(screen, {500'000, 900'000, 1'300'000, 1'500'000});
-    screen.click(line_of(2));
+    screen.click(chip_of(2));
     EXPECT(screen.frame().branch == 2);
   }
 
