@@ -172,7 +172,11 @@ def files_are_dropped_in(desktop, path):
 
 def the_link_goes_to_the_clipboard(desktop, start):
     desktop.click("share")
-    desktop.until("it is copied", lambda s: "copied" in s["view"]["notice"])
+    state = desktop.until("it is copied", lambda s: "Link copied. To open it, paste" in s["view"]["notice"])
+    desktop.key("Home")
+    desktop.until("the beginning", lambda s: s["frame"]["event"] == 0)
+    desktop.key("ctrl+v")
+    desktop.until("the link opens", lambda s: s["frame"]["digest"] == state["frame"]["digest"])
     desktop.key("g")
     desktop.click("gallery.field")
     desktop.key("ctrl+v")

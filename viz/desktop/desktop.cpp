@@ -29,6 +29,8 @@ namespace raftarium::viz {
 namespace {
 
 constexpr const char* kTourIsDone = "met";  // stored once the tour was finished or skipped
+constexpr const char* kHowToOpenLink =
+    " To open it, paste it into a Raftarium window, or after the address of a Raftarium page.";
 
 std::int64_t nearest_speed(double factor) {
   std::int64_t speed = 0;
@@ -64,7 +66,7 @@ class Desktop {
     host.dark = !options_.light;
     host.reduced_motion = options_.still;
     host.save = save_;
-    host.share = copy_;  // only the part after a page's address, which is not known here
+    host.share = share_;
     host.copy = copy_;
     host.opened = [this](const Opened& now) { window_.set_title("Raftarium: " + now.name); };
     host.film = [this](const std::string& name, const std::string& session, const std::string& moment) {
@@ -88,7 +90,7 @@ class Desktop {
     host.measure = [this](const ExperimentRequest& request) { return show_experiment(request); };
     host.edit_logs = [this](const std::string& table) {
       const auto remember = [this](const std::string& link) { last_table_ = link; };
-      app_.receive(make_log_editor(table, {last_table_, remember, save_}));
+      app_.receive(make_log_editor(table, {last_table_, remember, save_, share_}));
     };
     return host;
   }
@@ -96,7 +98,7 @@ class Desktop {
   Window::Hooks hooks() {
     Window::Hooks hooks;
     hooks.dropped = [this](const std::vector<std::string>& paths) { report(open(paths)); };
-    hooks.pasted = [this] { paste_table(app_); };
+    hooks.pasted = [this] { open_pasted(app_); };
     hooks.opens = [this] { browse(FileDialog::Kind::OpenFiles); };
     hooks.each_round = [this] {
       if (const auto found = searcher_.take()) app_.searched(found->text, found->done);
@@ -162,7 +164,7 @@ class Desktop {
   }
 
   base::Status show_experiment(const ExperimentRequest& request) {
-    return show(make_experiment_view(request, {std::make_unique<ThreadRunner>(news_), save_, copy_}));
+    return show(make_experiment_view(request, {std::make_unique<ThreadRunner>(news_), save_, share_}));
   }
 
   base::Status show(base::Result<std::unique_ptr<FullScreenView>> view) {
@@ -200,6 +202,12 @@ class Desktop {
   Window& window_;
   std::function<void()> news_ = [this] { window_.tell_news(); };
   std::function<void(const std::string&)> copy_ = [this](const std::string& text) { window_.copy(text); };
+  // The window does not know the address of a published page, so its links are only the part after that address. The
+  // instructions follow the notice that the caller shows in this frame.
+  std::function<void(const std::string&)> share_ = [this](const std::string& link) {
+    window_.copy(link);
+    after_frame([this] { app_.say(app_.notice() + kHowToOpenLink, false); });
+  };
   UserFiles files_{window_, state_, options_.dialogs.value_or(options_.automation.empty())};
   decltype(Host::save) save_ = [this](const std::string& name, const std::string& text) {
     return files_.save(name, text);

@@ -51,11 +51,12 @@ base::Status follow_files(App& app, const std::vector<std::string>& names,
   return {};
 }
 
-void paste_table(App& app) {
+void open_pasted(App& app) {
   if (app.shows_view() || ImGui::GetIO().WantTextInput) return;
   const char* const text = ImGui::GetClipboardText();
-  if (text == nullptr || !is_log_table(text)) return;
-  if (const auto opened = app.open_text("pasted", text); !opened) app.say(opened.error().message, true);
+  if (text == nullptr || (!is_log_table(text) && !is_any_link(text))) return;
+  const base::Status opened = is_any_link(text) ? app.open_link(text) : app.open_text("pasted", text);
+  if (!opened) app.say(opened.error().message, true);
 }
 
 EditedLesson::EditedLesson(std::string file) : file_(std::move(file)), saved_(time()) {}

@@ -20,8 +20,8 @@ base::Status open_files(App& app, const std::vector<std::string>& names, const s
 base::Status follow_files(App& app, const std::vector<std::string>& names,
                           const std::function<void()>& news);
 
-// Opens the clipboard's text if it is a table of logs or its link.
-void paste_table(App& app);
+// Opens the clipboard's text if it is a link or a table of logs.
+void open_pasted(App& app);
 
 // A lesson that its author is editing: reloaded whenever its file is saved.
 class EditedLesson {
