@@ -5,6 +5,7 @@
 
 #include "lab/scenario/link.h"
 #include "lab/scenario/settings.h"
+#include "lab/timeline/action_order.h"
 #include "viz/actions/link_view.h"
 
 namespace raftarium::viz {
@@ -51,6 +52,8 @@ base::Result<lab::Scenario> replay_resolved(const lab::Timeline& timeline, std::
   if (!resolved) return resolved.error();
   lab::Scenario scenario = lab::with_cluster(script, std::move(resolved->cluster));
   scenario.warnings = std::move(resolved->warnings);
+  // A link must open the run that it always has.
+  if (!is_link && !parsed->empty()) lab::keep_action_order(timeline, scenario);
   scenario.expectations.clear();
   std::erase_if(scenario.moments, [&](const lab::NamedMoment& moment) { return !keeps || !keeps(moment); });
   return scenario;

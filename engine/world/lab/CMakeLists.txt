@@ -28,6 +28,7 @@ raftarium_module(
     timeline/action_marks.cpp timeline/branch.cpp timeline/history.cpp
     scenario/action.cpp scenario/rollout.cpp telling/narration_mistakes.cpp
     telling/rulebook.cpp telling/rule_values.cpp telling/rule_files.cpp timeline/decisions.cpp
+    timeline/action_order.cpp
   HEADERS
     scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h
@@ -39,6 +40,7 @@ raftarium_module(
     scenario/given_settings.h scenario/overriding_actions.h
     timeline/difference.h timeline/outcomes.h timeline/history.h
     telling/rulebook.h telling/rule_files.h timeline/decisions.h
+    timeline/action_order.h
     exports/export.h exports/export_svg.h exports/export_text.h
   DEPENDS json sim member raft kv base glossary rule_sources counterexamples md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])
