@@ -141,7 +141,7 @@ def test_fuzz_shrinks_and_saves_a_counterexample(call):
 
 
 def test_fuzz_finds_a_bug_and_a_goal(call):
-    call("fuzz --bug log_not_compared --seeds 1..5", 1, "BUG log_not_compared: ")
+    call("fuzz --bug log_not_compared --seeds 1..5", 1, "BUG: ", "although the candidate's log")
     call("fuzz --scenario three.json --from-ms 900 --profile clocks --goal 'leaders == 2' --shorten-seconds 1",
          1, "FOUND goal in 1", "none was checked")
 
@@ -175,7 +175,7 @@ def test_explore_finishes_or_reaches_its_goal(call):
 
 def test_explore_finds_a_bug_and_prints_no_setup(call):
     said = call("explore - --timeouts 2 --writes 0 --out wrong.json", 1, "The search begins",
-                "BUG log_not_compared: S1 grants S2 its vote", input=call("bugs log_not_compared").stdout).stdout
+                "BUG: S1 grants S2 its vote", input=call("bugs log_not_compared").stdout).stdout
     assert "clock stops" not in said and "link changes" not in said
 
 

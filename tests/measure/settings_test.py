@@ -105,7 +105,7 @@ def test_refusals(call, line, said):
     ("--sites 'New York,london,dublin'", "nearest region, Virginia"),
     ("--sites frankfurt,amsterdam,london --set latency=80ms", "and back takes 171 ms"),
     ("--preset etcd --set heartbeat=300ms", "not the heartbeat as in etcd"),
-    ("--set stall=1s", "no effect while stall_per_million is 0"),
+    ("--set stall=1s", "no effect while the share of stalls is 0"),
     ("--preset consul --sites london,dublin,iowa --set latency=1ms", CAVEAT),
     ("--preset Consul --set heartbeat=100ms", CAVEAT), ("--vary preset=etcd,consul", CAVEAT)])
 def test_warnings(call, line, said):

@@ -79,7 +79,7 @@ namespace {
 
 // Called for every picture, so it builds no text: WebAssembly allocates for strings of more than ten bytes.
 bool is_written(const Frame& frame, std::string_view pair) {
-  constexpr std::string_view kPut = "put ";
+  constexpr std::string_view kPut = "write ";
   return std::find(frame.scripted.begin(), frame.scripted.end(), pair) != frame.scripted.end() ||
          std::any_of(frame.requests.begin(), frame.requests.end(), [&](const RequestView& request) {
            return request.text.starts_with(kPut) &&
@@ -99,6 +99,12 @@ Command next_put(const Frame& frame, raft::NodeId through) {
     command.value = std::to_string(++number);
   } while (is_written(frame, command.key + "=" + command.value));
   return command;
+}
+
+bool can_add_server(const Frame& frame) {
+  return frame.members.size() < sim::kMaxMembers ||
+         std::any_of(frame.members.begin(), frame.members.end(),
+                     [&](const MemberView& member) { return !frame.configuration.has(member.id); });
 }
 
 std::string refusal_of(const Frame& frame, const Command& command) {

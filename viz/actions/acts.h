@@ -47,4 +47,7 @@ sim::Command move_to_island(const Frame& frame, raft::NodeId member, std::size_t
 // Heals the border between two islands.
 sim::Command heal_border(const Frame& frame, std::size_t island_a, std::size_t island_b);
 
+// Whether a server is outside the configuration, or the cluster has room for a new one.
+bool can_add_server(const Frame& frame);
+
 }  // namespace raftarium::viz

@@ -165,7 +165,7 @@ kv::KeyValue something_stored(const Frame& frame, raft::NodeId through) {
   for (const kv::KeyValue& pair : member->store) {
     if (pair.key == kClientKey) return pair;
   }
-  const std::string put = std::string("put ") + kClientKey + '=';
+  const std::string put = std::string("write ") + kClientKey + '=';
   const bool is_written =
       std::any_of(frame.requests.begin(), frame.requests.end(),
                   [&](const RequestView& request) { return request.text.starts_with(put); });

@@ -175,10 +175,7 @@ std::vector<Offer> network_offers(const Frame& frame) {
   }
   offers.push_back(
       {"nemesis.as", "Random faults, with options …", text::kNemesisAs, std::move(nemesis), true, true});
-  const bool has_spare =
-      std::any_of(frame.members.begin(), frame.members.end(),
-                  [&](const MemberView& member) { return !frame.configuration.has(member.id); });
-  if (has_spare || frame.members.size() < sim::kMaxMembers)
+  if (can_add_server(frame))
     offers.push_back({"add_server", "Add server", text::kAddServerTip,
                       about(sim::Command::Kind::AddServer, raft::kNone)});
   return offers;

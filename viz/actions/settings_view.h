@@ -46,6 +46,7 @@ struct SettingsView {
   std::string filter{};
   raft::NodeId server{};  // kNone: the whole cluster
   bool from_now_on = false;
+  bool opens_from_now_on = false;  // for the next time that the pop-up opens
   // The last text that was typed and not accepted yet, and the last refusal.
   std::string draft_of{};
   std::string draft{};

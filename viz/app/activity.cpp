@@ -9,17 +9,7 @@ namespace raftarium::viz {
 
 void Activity::acted(const sim::Command& command, bool on_new_branch) {
   if (!on_new_branch) return;
-  const sim::Names& names = timeline().world().config().names;
-  std::string what = lab::describe_last(timeline().world(), command);
-  // "heal_all" becomes "heal all", but names keep their underscores.
-  for (std::size_t at = 0; at < what.size(); ++at) {
-    const std::size_t name_bytes = names.length_at_start(std::string_view(what).substr(at));
-    if (name_bytes > 0) {
-      at += name_bytes - 1;
-    } else if (what[at] == '_') {
-      what[at] = ' ';
-    }
-  }
+  const std::string what = lab::describe_last(timeline().world(), command);
   bench_.say("New branch: " + what + ". The previous branch is kept.", false);
 }
 

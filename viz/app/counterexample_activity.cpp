@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lab/telling/rulebook.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -14,7 +15,7 @@ CounterexampleActivity::CounterexampleActivity(Workbench& bench, lab::Scenario b
 // A bug that only breaks progress has no such moment as a violation. Its damage is plainest at the end.
 void CounterexampleActivity::begin() {
   const std::int64_t end_us = broken_.end_us();
-  SideBySide runs(timeline(), broken_, raft::describe(bug_));
+  SideBySide runs(timeline(), broken_, lab::bug_label(bug_));
   branch_ = runs.b().branch();
   lab::Timeline whole = timeline().cursor(branch_);
   whole.run_until(end_us);

@@ -8,6 +8,7 @@
 #include "json/given_text.h"
 #include "json/json_reader.h"
 #include "lab/scenario/link.h"
+#include "lab/timeline/present_cluster.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/log_table.h"
 #include "viz/app/activity.h"
@@ -37,8 +38,13 @@ base::Status Opener::measure_cluster() {
   const std::string experiment = activity.experiment();
   if (experiment.empty() && activity.settings().kind != SettingsAccess::Kind::All)
     return base::Error{"This works only in free play."};
-  const auto scenario = replay_with_settings(bench_.timeline(), "");
+  auto scenario = replay_with_settings(bench_.timeline(), "");
   if (!scenario) return scenario.error();
+  if (sim::WorldConfig now = lab::cluster_now(bench_.timeline());
+      experiment.empty() && !lab::is_same_cluster(now, scenario->cluster)) {
+    scenario->cluster = std::move(now);
+    scenario->actions.clear();  // they belong to the cluster as it began
+  }
   bench_.playback().pause();
   return measure({chrome_.scenario, experiment, lab::to_json(*scenario, false), activity.task().kind});
 }

@@ -6,6 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/sort.h"
+#include "lab/telling/action_words.h"
 #include "viz/actions/exports.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
@@ -98,7 +99,8 @@ void ScenarioEditor::show_list() {
   const auto marks = timeline.action_marks();
   for (std::size_t i = 0; i < marks->size(); ++i) {
     const lab::ActionMark& mark = (*marks)[i];
-    const std::string why = mark.why.empty() ? "" : ": " + mark.why;
+    const std::string why =
+        mark.why.empty() ? "" : ": " + lab::without_action_key(mark.action.command.kind, mark.why);
     rows.push_back({true, i, mark.time_us,
                     when(mark.time_us) + "   " + kept(action_label(mark, scenario.cluster.names)) + why,
                     !why.empty()});

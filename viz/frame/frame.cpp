@@ -6,8 +6,10 @@
 #include <atomic>
 #include <span>
 
+#include "lab/telling/action_words.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/telling/rules.h"
+#include "lab/timeline/present_cluster.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/find.h"
@@ -374,7 +376,12 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   frame.scenario_description = timeline.scenario().description;
   frame.cluster = before.cluster ? std::move(before.cluster)
                                  : std::make_shared<const sim::WorldConfig>(timeline.scenario().cluster);
-  if (looking.settings) frame.running_cluster = std::make_shared<const sim::WorldConfig>(world.config());
+  if (looking.settings)
+    frame.running_cluster = std::make_shared<const sim::WorldConfig>(lab::settings_now(world));
+  // The same pointer tells panels that nothing has changed.
+  frame.cluster_now = before.cluster_now ? std::move(before.cluster_now) : frame.cluster;
+  if (sim::WorldConfig now = lab::cluster_now(timeline); !lab::is_same_cluster(now, *frame.cluster_now))
+    frame.cluster_now = std::make_shared<const sim::WorldConfig>(std::move(now));
   frame.actions = timeline.action_marks();
   frame.names = world.config().names;
   frame.seed = world.config().seed;
@@ -412,6 +419,11 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   frame.story = std::move(before.story);
   take_story(timeline.folded_story(), frame.story);
   frame.undone = timeline.undone();
+  for (lab::ActionOutcome& outcome : frame.undone) {
+    const sim::Command& command = timeline.scenario().actions[outcome.action - 1].command;
+    outcome.what = lab::action_in_words(command, frame.names);
+    outcome.why = lab::without_action_key(command.kind, outcome.why);
+  }
   frame.next = next_in_words(world, frame);
   if (looking.ahead) frame.ahead = timeline.next();
   frame.marks = std::move(before.marks);

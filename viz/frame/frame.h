@@ -120,7 +120,7 @@ struct MessageView {
 
 struct RequestView {
   std::uint64_t id = 0;
-  std::string text;   // "put x=9"
+  std::string text;   // "write x=9"
   std::string state;  // "waiting", "committed", "refused: no leader", ...
   raft::NodeId node;  // the member that has it now
   std::int64_t sent_us = 0;
@@ -193,7 +193,8 @@ struct Frame {
       false;  // nothing can be done to this cluster, so the stage has no clients, gestures or menus
   // The settings that the branch began with. Null if the source has none.
   std::shared_ptr<const sim::WorldConfig> cluster;
-  std::shared_ptr<const sim::WorldConfig> running_cluster;  // those of this moment, if requested
+  std::shared_ptr<const sim::WorldConfig> running_cluster;  // lab::settings_now(), if requested
+  std::shared_ptr<const sim::WorldConfig> cluster_now;      // lab::cluster_now(); null if `cluster` is
   std::uint64_t seed = 0;
   raft::Index first_index{1};  // of a new cluster's first entry: 2 in scenarios before version 7
   std::int64_t time_us = 0;

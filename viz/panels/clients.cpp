@@ -150,17 +150,16 @@ void draw_clients(const Frame& frame, Selection& selection, CommandSink&, Ui& ui
     draw_text(ui.list(), ui.mono(type::kSmall, theme.muted), {at.time, middle - line},
               text::seconds(request.sent_us));
     const Pen words = ui.medium(type::kBody, theme.text);
-    const Words what =
-        request.text.starts_with("put ") ? "write" + Words(request.text).substr(3) : Words(request.text);
-    draw_text(ui.list(), words, {at.what, middle - line}, fitted(words, what, what_end - at.what));
+    draw_text(ui.list(), words, {at.what, middle - line}, fitted(words, request.text, what_end - at.what));
     draw_interval(request, ui, at, middle, from, span, frame.time_us);
     const Pen pen = ui.medium(type::kSmall, request_tone(request, theme));
     Words state = result_words(request);
     if (!request.open) state += " · " + text::duration(request.done_us - request.sent_us);
     draw_text(ui.list(), pen, {at.state, middle + line},
               fitted(pen, state, at.node - at.state - node_room));
-    ui.region("request.what." + digits(request.id),
-              {at.what, middle - line - 8, std::min(what_end - at.what, text_width(words, what)), 16});
+    ui.region(
+        "request.what." + digits(request.id),
+        {at.what, middle - line - 8, std::min(what_end - at.what, text_width(words, request.text)), 16});
     ui.region("request.state." + digits(request.id),
               {at.state, middle + line - 8, text_width(pen, state), 16});
     if (request.node != raft::kNone) {

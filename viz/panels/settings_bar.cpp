@@ -87,15 +87,29 @@ Chip chip_of(const lab::SettingInfo& info, std::string_view brief, const Chips& 
   return chip;
 }
 
+// Free play shows the settings of this moment. Tasks and experiments are about those at the start.
+const std::shared_ptr<const sim::WorldConfig>& shown_cluster(const SettingsRoom& room, const Frame& frame) {
+  const bool is_free = room.access.kind == SettingsAccess::Kind::All && room.varied == nullptr;
+  return is_free && frame.cluster_now ? frame.cluster_now : frame.cluster;
+}
+
+// Whether the running cluster has changed this setting, so that a change from the start would not show.
+bool is_rolled_out(const SettingsRoom& room, const lab::SettingInfo& info) {
+  if (!info.per_server && info.group != "Network") return false;
+  const auto changes = lab::setting_differences(*shown_cluster(room, room.frame), *room.frame.cluster);
+  return std::any_of(changes.begin(), changes.end(),
+                     [&](const lab::SettingDifference& one) { return one.setting == &info; });
+}
+
 const Chips& chips_of(const SettingsRoom& room) {
   Chips& chips = room.ui.kept<Chips>();
   const std::shared_ptr<const sim::WorldConfig> other =
-      room.other != nullptr ? room.other->cluster : nullptr;
-  if (chips.cluster == room.frame.cluster && chips.other == other &&
+      room.other != nullptr ? shown_cluster(room, *room.other) : nullptr;
+  if (chips.cluster == shown_cluster(room, room.frame) && chips.other == other &&
       chips.access.kind == room.access.kind && chips.access.names == room.access.names &&
       chips.narrow == room.ui.narrow() && (room.varied == nullptr || chips.varied == *room.varied))
     return chips;
-  chips = {room.frame.cluster, other, room.access, room.ui.narrow(), {}};
+  chips = {shown_cluster(room, room.frame), other, room.access, room.ui.narrow(), {}};
   if (room.varied != nullptr) chips.varied = *room.varied;
   for (const std::string& name : room.access.names) {
     if (const lab::SettingInfo* info = lab::setting_named(name))
@@ -168,7 +182,12 @@ bool take_chip(const SettingsRoom& room, const Chip& chip, const Rect& area, con
   if (it.clicked && chip.is_varied) {
     room.selection.open_popup = "variants";
   } else if (it.clicked && chip.is_switch()) {
-    room.commands.steer({Steering::Kind::ChangeSetting, 0, info.name + (chip.on ? "=false" : "=true")});
+    room.commands.steer(
+        {is_rolled_out(room, info) ? Steering::Kind::RollOutSetting : Steering::Kind::ChangeSetting, 0,
+         info.name + (chip.on ? "=false" : "=true")});
+  } else if (it.clicked && is_rolled_out(room, info)) {
+    room.selection.settings = {.filter = info.name, .opens_from_now_on = true};
+    room.selection.open_popup = "settings";
   } else if (it.clicked) {
     const bool is_list =
         info.kind == lab::SettingInfo::Kind::Words && room.access.kind == SettingsAccess::Kind::All;

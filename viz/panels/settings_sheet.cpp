@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "lab/scenario/sites.h"
+#include "lab/telling/rulebook.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/palette.h"
 #include "viz/frame/find.h"
@@ -84,16 +85,16 @@ void draw_scope(const SettingsRoom& room, SettingsColumn& column) {
 void draw_bug_switches(const SettingsRoom& room, const lab::SettingInfo& info, SettingsColumn& column) {
   Ui& ui = room.ui;
   const raft::Bugs& bugs = room.frame.cluster->bugs;
-  const std::size_t across = column.width > 480 ? 2 : 1;
-  Rect row;
+  const Pen pen = ui.regular(ui.narrow() ? type::kSmall : type::kBody, ui.theme().text);
   for (std::size_t i = 0; i < info.choices.size(); ++i) {
-    if (i % across == 0) row = column.next(column.row, 2);
-    const Rect cell = share_of(row, i % across, across);
-    const std::string& bug = info.choices[i];
+    const Rect row = column.next(column.row, 2);
+    const auto bug = static_cast<raft::Bug>(i);
+    const char* label = lab::bug_label(bug);
     const bool pressed =
-        switch_item(ui, cell, Words("setting.bugs.") + bug, bug, bugs.contains(static_cast<raft::Bug>(i)));
-    draw_text(ui.list(), ui.mono(type::kSmall, ui.theme().text), {cell.x + 8, cell.center().y}, bug);
-    if (pressed) submit_settings(room, info.name, bug_toggled(bugs, static_cast<raft::Bug>(i)));
+        switch_item(ui, row, Words("setting.bugs.") + info.choices[i], label, bugs.contains(bug));
+    ui.tooltip("Its name in scenarios and on the command line.", info.choices[i]);
+    draw_text(ui.list(), pen, {row.x + 8, row.center().y}, fitted(pen, label, row.w - kSwitchSize.x - 20));
+    if (pressed) submit_settings(room, info.name, bug_toggled(bugs, bug));
   }
 }
 
@@ -183,7 +184,7 @@ void draw_all_settings(const SettingsRoom& whole) {
   const Vec2 window = vec(ImGui::GetIO().DisplaySize);
   // At the right edge, so that the stage shows each change.
   const Vec2 size{std::min(540.0F, window.x - 16), window.y - (ui.narrow() ? 16.0F : 104.0F)};
-  if (asked) view = {.filter = view.filter};
+  if (asked) view = {.filter = view.filter, .from_now_on = view.opens_from_now_on};
   if (!ui.open_popup("settings", asked, {window.x - size.x - 8, window.y - size.y - 8}, size)) return;
   // Changes from now on begin with the settings of this moment.
   Frame present;

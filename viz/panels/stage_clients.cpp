@@ -29,10 +29,9 @@ bool waits_for(const RequestView& request, raft::NodeId member) {
   return request.open && request.node == member;
 }
 
-// "write x=1" of "put x=1", and "read x" of "read x (serializable)".
+// "read x" of "read x (serializable)".
 Words in_short(const RequestView& request) {
-  const std::string_view text = std::string_view(request.text).substr(0, request.text.find(" ("));
-  return text.starts_with("put ") ? "write " + Words(text.substr(4)) : Words(text);
+  return Words(std::string_view(request.text).substr(0, request.text.find(" (")));
 }
 
 // The two lines of the clients' box.

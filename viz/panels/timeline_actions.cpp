@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/sort.h"
+#include "lab/telling/action_words.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
 #include "viz/panels/timeline_parts.h"
@@ -93,7 +94,7 @@ struct PlacedTicks {
           mark.action.command, {i, true, {}, *mark.time_us, kept(action_label(mark, frame.names))}));
       if (mark.state != lab::ActionMark::State::Failed) continue;
       tick.tone = TickTone::Skipped;
-      tick.label += ": " + mark.why;
+      tick.label += ": " + lab::without_action_key(mark.action.command.kind, mark.why);
     }
     base::sort_stably(all, [](const TimeTick& a, const TimeTick& b) { return a.time_us < b.time_us; });
   }
@@ -105,6 +106,9 @@ struct PlacedTicks {
     if (mark.kind == Kind::Leader || mark.kind == Kind::Commit) return false;
     TimeTick tick{index, false, TickTone::Fault, mark.time_us, {}};
     if (mark.command != nullptr) {
+      // The restarts that apply new settings are part of their action.
+      if (!mark.command->settings.empty() && mark.command->kind != sim::Command::Kind::Configure)
+        return false;
       tick.label = kept(command_label(*mark.command, frame.names));
       tick = tick_of(*mark.command, std::move(tick));
     } else {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
+#include "lab/telling/action_words.h"
 #include "viz/frame/entry_words.h"
 #include "viz/panels/timeline_parts.h"
 
@@ -20,35 +20,12 @@ Words short_server(raft::NodeId node, const sim::Names& names) {
   return at < given.size() && !given[at].empty() ? Words(given[at]) : "S" + digits(node.value());
 }
 
-// Kinds that are not listed go by their name in scenarios.
-Words short_verb(sim::Command::Kind kind) {
-  using Does = sim::Command::Kind;
-  static constexpr std::array<std::pair<Does, const char*>, 13> kVerbs{
-      {{Does::Put, "write"},
-       {Does::Load, "client load"},
-       {Does::SetLink, "set link"},
-       {Does::Nemesis, "random faults"},
-       {Does::Timeout, "time out"},
-       {Does::Drop, "drop message"},
-       {Does::Delay, "delay message"},
-       {Does::Duplicate, "duplicate message"},
-       {Does::Deliver, "deliver message"},
-       {Does::Drift, "clock drift"},
-       {Does::Jump, "clock jump"},
-       {Does::FailDisk, "disk error"},
-       {Does::Damage, "corrupt disk"}}};
-  for (const auto& [does, verb] : kVerbs) {
-    if (does == kind) return verb;
-  }
-  Words verb = sim::describe(kind);
-  std::replace(verb.begin(), verb.end(), '_', ' ');
-  return verb;
-}
-
 // `hit`: the server that the command's stand-in turned out to be, or kNone.
 Words label_with_server(const sim::Command& command, raft::NodeId hit, const sim::Names& names) {
   using Does = sim::Command::Kind;
-  Words label = short_verb(command.kind);
+  if (command.kind == Does::Configure && command.node == raft::kNone) return "rolling restart";
+  const bool is_orderly = command.kind == Does::Crash && !command.settings.empty();
+  Words label(is_orderly ? "stop" : lab::action_name(command.kind));
   if (command.kind == Does::Put || command.kind == Does::Swap)
     return without_padding(label + " " + command.key + "=" + command.value);
   if (command.kind == Does::Read || command.kind == Does::Delete) return label + " " + command.key;

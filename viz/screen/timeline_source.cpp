@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "lab/telling/action_words.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/breakpoints.h"
 #include "viz/frame/lit_rules.h"
@@ -124,10 +125,14 @@ base::Status TimelineSource::step_to_mark(Direction direction, std::uint32_t kin
 
 base::Status TimelineSource::act(const sim::Command& command) {
   const sim::World& world = timeline_->world();
-  if (base::Status valid = world.check(command); !valid) return valid;
+  const base::Status valid = world.check(command);
   // A request to a paused member is not useless: it waits there until the member resumes.
-  std::string useless = is_of_clients(command.kind) ? refusal_of(frame_, command) : world.in_vain(command);
-  if (!useless.empty()) return base::Error{std::move(useless)};
+  if (valid && is_of_clients(command.kind)) {
+    if (std::string refusal = refusal_of(frame_, command); !refusal.empty())
+      return base::Error{std::move(refusal)};
+  } else if (const std::string why = valid ? world.in_vain(command) : valid.error().message; !why.empty()) {
+    return base::Error{lab::refusal_in_words(command.kind, why)};
+  }
   return timeline_->act(command);
 }
 

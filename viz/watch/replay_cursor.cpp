@@ -9,6 +9,7 @@
 #include "check/judge/history.h"
 #include "check/record/words.h"
 #include "json/json_view.h"
+#include "lab/telling/action_words.h"
 #include "sim/kept_settings.h"
 #include "viz/frame/find.h"
 #include "viz/frame/quorum.h"
@@ -31,7 +32,7 @@ lab::Mark::Kind mark_kind_of(CommandKind kind) {
 std::string request_text(const json::JsonView& body) {
   const std::string type = body["type"].text();
   const std::string key = body["key"].text();
-  if (type == "write") return base::printable("put " + key + "=" + body["value"].text());
+  if (type == "write") return base::printable("write " + key + "=" + body["value"].text());
   if (type == "read") return base::printable("read " + key);
   return base::printable("swap " + key + " from " + body["from"].text() + " to " + body["to"].text());
 }
@@ -67,7 +68,7 @@ std::string with_screen_names(const check::Recording& recording, std::string_vie
 
 std::string words_on_screen(const check::Recording& recording, const Line& line) {
   if (line.kind == Line::Kind::Act)
-    return base::printable(sim::describe(recording.command(line), recording.scenario.cluster.names));
+    return base::printable(lab::action_in_words(recording.command(line), recording.scenario.cluster.names));
   if (line.kind == Line::Kind::Said)
     return with_screen_names(recording, line.from) + " | " + base::printable(line.text);
   return with_screen_names(recording, check::in_words(recording, line));
@@ -220,9 +221,9 @@ void ReplayCursor::take_end(const Line& line) {
   const auto asked = state_.requests.find(check::client_named(sent.to));
   if (asked == state_.requests.end() || !asked->second.open || !arrives) return;
   RequestView& request = asked->second;
-  const auto outcome = check::outcome_of(request.read                      ? "read"
-                                         : request.text.starts_with("put") ? "write"
-                                                                           : "cas",
+  const auto outcome = check::outcome_of(request.read                        ? "read"
+                                         : request.text.starts_with("write") ? "write"
+                                                                             : "cas",
                                          json::view_of(sent.text));
   request.status = !outcome || *outcome == check::Outcome::Open ? sim::RequestState::Unknown
                    : *outcome == check::Outcome::Done           ? sim::RequestState::Committed

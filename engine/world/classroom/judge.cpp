@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "classroom/exercise.h"
 #include "classroom/library.h"
+#include "lab/telling/action_words.h"
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
 
@@ -215,7 +216,7 @@ std::string beyond_allowed(const Exercise& exercise, const lab::Journal& journal
     const auto used = static_cast<std::uint32_t>(std::count(acts.begin(), acts.end(), kind));
     const auto allowed = std::find_if(exercise.allowed.begin(), exercise.allowed.end(),
                                       [&](const Allowance& a) { return a.kind == kind; });
-    const std::string what = std::string("\"") + sim::describe(kind) + "\"";
+    const std::string what = "\"" + std::string(lab::action_name(kind)) + "\"";
     if (allowed == exercise.allowed.end()) return what + " is not allowed in this exercise.";
     if (used > allowed->times)
       return what + " is allowed " + times(allowed->times) + " here, and was used " + times(used) + ".";

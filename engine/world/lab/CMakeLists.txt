@@ -28,7 +28,7 @@ raftarium_module(
     timeline/action_marks.cpp timeline/branch.cpp timeline/history.cpp
     scenario/action.cpp scenario/rollout.cpp telling/narration_mistakes.cpp
     telling/rulebook.cpp telling/rule_values.cpp telling/rule_files.cpp timeline/decisions.cpp
-    timeline/action_order.cpp
+    telling/action_words.cpp timeline/action_order.cpp timeline/present_cluster.cpp
   HEADERS
     scenario/lesson.h scenario/link.h scenario/nested.h scenario/predicate.h scenario/scenario.h
     scenario/scenario_json.h scenario/settings.h timeline/action_marks.h
@@ -40,7 +40,7 @@ raftarium_module(
     scenario/given_settings.h scenario/overriding_actions.h
     timeline/difference.h timeline/outcomes.h timeline/history.h
     telling/rulebook.h telling/rule_files.h timeline/decisions.h
-    timeline/action_order.h
+    telling/action_words.h timeline/action_order.h timeline/present_cluster.h
     exports/export.h exports/export_svg.h exports/export_text.h
   DEPENDS json sim member raft kv base glossary rule_sources counterexamples md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

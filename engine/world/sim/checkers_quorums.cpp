@@ -252,7 +252,7 @@ void Checkers::matched(raft::NodeId leader, raft::Term term, raft::NodeId peer, 
                          leader, term, peer, known.index, match),
             {leader, known.event,
              text(name(leader), " knows that ", name(peer), " has its log up to ", known.index)},
-            {leader, event_, text(name(leader), " takes it to be up to ", match)});
+            {leader, event_, text(name(leader), " lowers its matchIndex for ", name(peer), " to ", match)});
   }
   known = {match, event_};
 }

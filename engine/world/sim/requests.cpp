@@ -9,11 +9,11 @@ std::string describe(const Request& request) {
   switch (request.kind) {
     case Request::Kind::Put:
       if (request.is_conditional()) {
-        return base::one_line("put " + request.key() + "=" + request.written() + " (token " +
+        return base::one_line("write " + request.key() + "=" + request.written() + " (token " +
                               std::to_string(command.compares.front().number) + " of " +
                               command.compares.front().key + ")");
       }
-      return "put " + kv::describe(command);
+      return "write " + kv::describe(command);
     case Request::Kind::Delete:
       return kv::describe(command);
     case Request::Kind::Swap:

@@ -27,6 +27,7 @@ std::vector<Bug> all_bugs() {
 struct BlamedRun {
   std::vector<std::string> lines;
   std::vector<std::string> marks;
+  std::vector<Bug> bugs;
   bool is_late = false;  // a violation was told first
   std::uint64_t digest = 0;
 };
@@ -38,9 +39,10 @@ BlamedRun blamed_run(const lab::Scenario& scenario) {
     run.step({});
     if (run.world().events().empty()) continue;
     for (const lab::StoryLine& line : run.story()) {
-      if (line.what.starts_with("BUG ")) blamed.lines.push_back(line.what);
+      if (line.what.starts_with("BUG: ")) blamed.lines.push_back(line.what);
       if (line.what.starts_with("Violated") && blamed.lines.empty()) blamed.is_late = true;
     }
+    for (const sim::Mistake& mistake : run.world().mistakes()) blamed.bugs.push_back(mistake.bug);
     for (const lab::Mark& mark : lab::marks_of(run.world())) {
       if (mark.kind == lab::Mark::Kind::Mistake) blamed.marks.push_back(mark.text);
     }
@@ -96,8 +98,7 @@ TEST_CASE(
     lab::Scenario scenario = directed_scenario(bug);
     const BlamedRun shown = blamed_run(scenario);
     REQUIRE_FALSE(shown.lines.empty());
-    for (const std::string& line : shown.lines)
-      EXPECT(line.starts_with(std::string("BUG ") + raft::describe(bug) + ": "));
+    EXPECT(shown.bugs == std::vector(shown.lines.size(), bug));
     EXPECT(shown.marks == shown.lines);
     EXPECT_FALSE(shown.is_late);
 

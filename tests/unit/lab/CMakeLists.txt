@@ -6,7 +6,7 @@ raftarium_test(
     membership_test.cpp moments_test.cpp narration_test.cpp play_test.cpp predicate_test.cpp run_test.cpp
     kept_settings_test.cpp names_test.cpp pending_triggers_test.cpp scenario_test.cpp timeline_test.cpp times_test.cpp
     comparison_test.cpp revision_test.cpp settings_test.cpp
-    rollout_test.cpp sites_test.cpp action_order_test.cpp
+    rollout_test.cpp sites_test.cpp action_order_test.cpp action_words_test.cpp present_cluster_test.cpp
   DEPENDS lab)
 target_compile_definitions(raftarium-test-lab PRIVATE
   RAFTARIUM_SCHEMA="${PROJECT_SOURCE_DIR}/assets/scenarios/schema.json"

@@ -27,7 +27,7 @@ bool blamed(const Said& s, bool (*holds)(const Said&)) {
 // The second sentence of a line states the rule that this bug breaks.
 template <Bug kBug>
 bool is_rule_of(const Said& s) {
-  return s.line.what.starts_with(std::string("BUG ") + raft::describe(kBug) + ":");
+  return s.line.what.starts_with("BUG: ") && s.after.config().bugs.contains(kBug);
 }
 
 // The message that the member has received in this step from the second member of the sentence, or null.
@@ -102,85 +102,85 @@ bool is_inside_lease(const Said& s) {
   }
 
 const Sentence kMistakeSentences[] = {
-    {"BUG old_term_commits: {S} commits entry {n} of the older term {n} by counting replicas.",
+    {"BUG: {S} commits entry {n} of the older term {n} by counting replicas.",
      BUG_CHECK(OldTermCommits, commit_after(s) >= s.n() && s.n(1) < term(s.after, s.who()).value() &&
                                    term_at(s.before, s.who(), s.n()).value() == s.n(1))},
     {"A leader counts replicas only for entries of its own term (§5.4.2).",
      is_rule_of<Bug::OldTermCommits>},
-    {"BUG vote_not_persisted: {S} does not persist its vote for {S} in term {n}.",
+    {"BUG: {S} does not persist its vote for {S} in term {n}.",
      BUG_CHECK(VoteNotPersisted, term(s.after, s.who()).value() == s.n() &&
                                      s.after.member(s.who()).storage().hard_state().vote == raft::kNone)},
     {"A vote must survive a restart (§5.1).", is_rule_of<Bug::VoteNotPersisted>},
-    {"BUG vote_forgotten: {S} forgets its vote for {S} in term {n}.",
+    {"BUG: {S} forgets its vote for {S} in term {n}.",
      BUG_CHECK(VoteForgotten, term(s.after, s.who()).value() == s.n() &&
                                   status(s.after, s.who()).hard_state.vote != s.who(1))},
     {"A vote holds for the whole term (§5.2).", is_rule_of<Bug::VoteForgotten>},
-    {"BUG second_vote: {S} grants {S} its {*} in term {n}, although it has voted for {S}.",
+    {"BUG: {S} grants {S} its {*} in term {n}, although it has voted for {S}.",
      BUG_CHECK(SecondVote,
                s.who(1) != s.who(2) && status(s.before, s.who()).hard_state.vote == s.who(2) &&
                    was_asked_for_vote(s, [&](const raft::Message& m) { return m.term.value() == s.n(); }))},
-    {"BUG second_vote: {S} grants {S} its {*} in term {n}, although it follows {S}.",
+    {"BUG: {S} grants {S} its {*} in term {n}, although it follows {S}.",
      BUG_CHECK(SecondVote, status(s.before, s.who()).soft_state.leader == s.who(2) &&
                                term(s.before, s.who()).value() == s.n())},
     {"A server votes for at most one candidate per term (§5.2).", is_rule_of<Bug::SecondVote>},
-    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log is empty and its own ends at "
+    {"BUG: {S} grants {S} its {*}, although the candidate's log is empty and its own ends at "
      "entry {n} of term {n}.",
      BUG_CHECK(LogNotCompared, grants_to_older_log(s, {0, 0}, {s.n(1), s.n()}))},
-    {"BUG log_not_compared: {S} grants {S} its {*}, although the candidate's log ends at entry {n} of term {n} "
+    {"BUG: {S} grants {S} its {*}, although the candidate's log ends at entry {n} of term {n} "
      "and its own ends at entry {n} of term {n}.",
      BUG_CHECK(LogNotCompared, grants_to_older_log(s, {s.n(1), s.n()}, {s.n(3), s.n(2)}))},
     {"A server must reject a candidate whose log is less up to date than its own (§5.4.1).",
      is_rule_of<Bug::LogNotCompared>},
-    {"BUG late_votes_count: {S} counts {S}'s vote reply from term {n} in term {n}.",
+    {"BUG: {S} counts {S}'s vote reply from term {n} in term {n}.",
      BUG_CHECK(LateVotesCount, s.n() < s.n(1) && term(s.before, s.who()).value() == s.n(1) &&
                                    role(s.before, s.who()) == raft::Role::Candidate)},
     {"A reply from an older term must be ignored (§5.1).", is_rule_of<Bug::LateVotesCount>},
-    {"BUG half_is_enough: {S} treats {n} of {n} votes as a majority.",
+    {"BUG: {S} treats {n} of {n} votes as a majority.",
      BUG_CHECK(HalfIsEnough, takes_half(s))},
     {"A candidate needs more than half of the voters (§5.2).", is_rule_of<Bug::HalfIsEnough>},
-    {"BUG ack_before_sync: {S} sends {S} its vote before the vote is durable.",
+    {"BUG: {S} sends {S} its vote before the vote is durable.",
      BUG_CHECK(AckBeforeSync, is_syncing(s) && has_sent_to_peer(s, Sent::MsgVoteResp))},
-    {"BUG ack_before_sync: {S} sends {S} an acknowledgement of entry {n} before its sync has completed.",
+    {"BUG: {S} sends {S} an acknowledgement of entry {n} before its sync has completed.",
      BUG_CHECK(AckBeforeSync, is_syncing(s) && has_sent_to_peer(s, Sent::MsgAppResp))},
     {"A reply must wait for the sync (§5.1).", is_rule_of<Bug::AckBeforeSync>},
-    {"BUG stale_append_truncates: {S} truncates its log after index {n}, although {S}'s AppendEntries "
+    {"BUG: {S} truncates its log after index {n}, although {S}'s AppendEntries "
      "does not conflict "
      "with them.",
      BUG_CHECK(StaleAppendTruncates, log_end_of(s.before, s.who()).second > s.n() &&
                                          log_end_of(s.after, s.who()).second == s.n())},
     {"A follower truncates its log only at a conflict (§5.3).", is_rule_of<Bug::StaleAppendTruncates>},
-    {"BUG read_before_commit: {S} accepts a read before it has committed an entry of term {n}.",
+    {"BUG: {S} accepts a read before it has committed an entry of term {n}.",
      BUG_CHECK(ReadBeforeCommit,
                is_leader_now(s) &&
                    term_at(s.before, s.who(), status(s.before, s.who()).hard_state.commit.value()).value() <
                        s.n())},
     {"Until then, a leader does not know which entries are committed (§8).",
      is_rule_of<Bug::ReadBeforeCommit>},
-    {"BUG read_without_quorum: {S} serves a read without confirming that it still leads.",
+    {"BUG: {S} serves a read without confirming that it still leads.",
      BUG_CHECK(ReadWithoutQuorum, is_leader_now(s))},
     {"A leader must first hear from a majority, because it may have been replaced (§8).",
      is_rule_of<Bug::ReadWithoutQuorum>},
-    {"BUG joint_union: {S} commits entry {n}, because it counts old and new voters together.",
+    {"BUG: {S} commits entry {n}, because it counts old and new voters together.",
      BUG_CHECK(JointUnion, is_or_was_joint(s) && commit_after(s) >= s.n())},
-    {"BUG joint_union: {S} does not commit entry {n}, because it counts old and new voters together.",
+    {"BUG: {S} does not commit entry {n}, because it counts old and new voters together.",
      BUG_CHECK(JointUnion,
                is_or_was_joint(s) && status(s.before, s.who()).hard_state.commit.value() < s.n())},
-    {"BUG joint_union: {S} wins its {*}, because it counts old and new voters together.",
+    {"BUG: {S} wins its {*}, because it counts old and new voters together.",
      BUG_CHECK(JointUnion, is_or_was_joint(s) && role(s.after, s.who()) != raft::Role::Follower)},
-    {"BUG joint_union: {S} misjudges its {*}, because it counts old and new voters together.",
+    {"BUG: {S} misjudges its {*}, because it counts old and new voters together.",
      BUG_CHECK(JointUnion, is_or_was_joint(s) && role(s.before, s.who()) != raft::Role::Leader)},
     {"A joint configuration needs one majority of the old voters and one of the new voters (§6).",
      is_rule_of<Bug::JointUnion>},
-    {"BUG conf_changes_in_flight: {S} accepts a configuration change as entry {n}, although {*}.",
+    {"BUG: {S} accepts a configuration change as entry {n}, although {*}.",
      BUG_CHECK(ConfChangesInFlight, log_end_of(s.before, s.who()).second < s.n() &&
                                         log_end_of(s.after, s.who()).second >= s.n())},
     {"A leader must check each change, and accept one at a time (dissertation §4.1).",
      is_rule_of<Bug::ConfChangesInFlight>},
-    {"BUG applied_index_apart: {S} saves a snapshot of entry {n} without that entry's effect.",
+    {"BUG: {S} saves a snapshot of entry {n} without that entry's effect.",
      BUG_CHECK(AppliedIndexApart,
                s.after.member(s.who()).storage().snapshot().snapshot->index.value() >= s.n())},
     {"The applied index and the store must be saved together.", is_rule_of<Bug::AppliedIndexApart>},
-    {"BUG vote_kept: {S} keeps its old vote for {S} in term {n}.",
+    {"BUG: {S} keeps its old vote for {S} in term {n}.",
      BUG_CHECK(VoteKept, term(s.before, s.who()).value() < s.n() &&
                              status(s.before, s.who()).hard_state.vote == s.who(1))},
     {"Each new term begins without a vote (§5.2).", is_rule_of<Bug::VoteKept>},
@@ -189,24 +189,24 @@ const Sentence kMistakeSentences[] = {
        return (caught_up(s, s.line.node) || ended(s, s.line.node)) &&
               s.after.config().bugs.contains(raft::Bug::VoteKept);
      }},
-    {"BUG equal_log_refused: {S} denies {S} its {*}, although their logs are equally up to date.",
+    {"BUG: {S} denies {S} its {*}, although their logs are equally up to date.",
      BUG_CHECK(EqualLogRefused, was_asked_for_vote(s,
                                                    [&](const raft::Message& m) {
                                                      return log_end_in(m) == log_end_of(s.before, s.who());
                                                    }))},
     {"A log that is as up to date as the voter's is enough (§5.4.1).", is_rule_of<Bug::EqualLogRefused>},
-    {"BUG own_not_durable: {S} commits entry {n} by counting its own copy, which is not durable yet.",
+    {"BUG: {S} commits entry {n} by counting its own copy, which is not durable yet.",
      BUG_CHECK(OwnNotDurable, is_syncing(s) && commit_after(s) >= s.n())},
     {"A leader's own copy counts only after its sync (dissertation §10.2.1).",
      is_rule_of<Bug::OwnNotDurable>},
-    {"BUG conflict_kept: {S} keeps its entry {n} of term {n}, although {S} sends one of term {n}.",
+    {"BUG: {S} keeps its entry {n} of term {n}, although {S} sends one of term {n}.",
      BUG_CHECK(ConflictKept, s.n(1) != s.n(2) && term_at(s.before, s.who(), s.n()).value() == s.n(1) &&
                                  received_by(s) != nullptr)},
     {"A follower must replace entries that conflict with the leader's (§5.3).",
      is_rule_of<Bug::ConflictKept>},
-    {"BUG commit_not_clamped: {S} tells {S} to commit entry {n}, which {S} has not acknowledged.",
+    {"BUG: {S} tells {S} to commit entry {n}, which {S} has not acknowledged.",
      BUG_CHECK(CommitNotClamped, has_sent_to_peer(s, Sent::MsgHeartbeat) && commit_after(s) >= s.n())},
-    {"BUG commit_not_clamped: {S} commits entry {n}, which {S}'s AppendEntries does not cover.",
+    {"BUG: {S} commits entry {n}, which {S}'s AppendEntries does not cover.",
      BUG_CHECK(CommitNotClamped, commit_after(s) == s.n() && has_received(s, Sent::MsgApp,
                                                                           [&](const raft::Message& m) {
                                                                             return m.index.value() +
@@ -215,58 +215,58 @@ const Sentence kMistakeSentences[] = {
                                                                           }))},
     {"A follower may commit only entries that are known to match the leader's (§5.3).",
      is_rule_of<Bug::CommitNotClamped>},
-    {"BUG match_from_hint: {S} concludes from a rejection that {S} has its log up to entry {n}.",
+    {"BUG: {S} concludes from a rejection that {S} has its log up to entry {n}.",
      BUG_CHECK(
          MatchFromHint,
          has_received(s, Sent::MsgAppResp, [](const raft::Message& m) { return m.reject; }) &&
              has_progress(s, [&](const raft::ProgressView& peer) { return peer.match.value() == s.n(); }))},
     {"Only a successful AppendEntries shows that logs match (§5.3).", is_rule_of<Bug::MatchFromHint>},
-    {"BUG stale_answer_counts: {S} accepts an outdated reply that {S} sent in term {n}.",
+    {"BUG: {S} accepts an outdated reply that {S} sent in term {n}.",
      BUG_CHECK(StaleAnswerCounts, s.who() == s.who(1) || has_received(s, Sent::MsgAppResp,
                                                                       [&](const raft::Message& m) {
                                                                         return m.term.value() == s.n();
                                                                       }))},
     {"Such a reply is about entries that may have been replaced, and must be ignored (§5.1).",
      is_rule_of<Bug::StaleAnswerCounts>},
-    {"BUG probe_stays_put: {S} retries from index {n}, although {S} has rejected that.",
+    {"BUG: {S} retries from index {n}, although {S} has rejected that.",
      BUG_CHECK(ProbeStaysPut, has_received(s, Sent::MsgAppResp,
                                            [&](const raft::Message& m) {
                                              return m.reject && m.index.value() + 1 == s.n();
                                            }))},
     {"After a rejection, a leader must decrement nextIndex (§5.3).", is_rule_of<Bug::ProbeStaysPut>},
-    {"BUG window_not_freed: {S} keeps its in-flight window to {S} full after the acknowledgement of entry {n}.",
+    {"BUG: {S} keeps its in-flight window to {S} full after the acknowledgement of entry {n}.",
      BUG_CHECK(WindowNotFreed, !is_leader_now(s) || has_progress(s,
                                                                  [&](const raft::ProgressView& peer) {
                                                                    return peer.inflight_full &&
                                                                           peer.match.value() == s.n();
                                                                  }))},
     {"An acknowledged AppendEntries must make room for the next one.", is_rule_of<Bug::WindowNotFreed>},
-    {"BUG pre_vote_raises_term: {S} moves to term {n} because of {S}'s PreVote.",
+    {"BUG: {S} moves to term {n} because of {S}'s PreVote.",
      BUG_CHECK(PreVoteRaisesTerm,
                term(s.before, s.who()).value() < s.n() && term(s.after, s.who()).value() == s.n() &&
                    has_received(s, Sent::MsgPreVote, [](const raft::Message&) { return true; }))},
     {"A pre-vote must not change any server's term (dissertation §9.6).",
      is_rule_of<Bug::PreVoteRaisesTerm>},
-    {"BUG pre_vote_not_told: {S} ignores {S}'s PreVote instead of replying with term {n}.",
+    {"BUG: {S} ignores {S}'s PreVote instead of replying with term {n}.",
      BUG_CHECK(PreVoteNotTold,
                !has_sent_to_peer(s, Sent::MsgPreVoteResp) &&
                    has_received(s, Sent::MsgPreVote,
                                 [&](const raft::Message& m) { return m.term.value() < s.n(); }))},
     {"A pre-candidate with an older term must learn the newer one.", is_rule_of<Bug::PreVoteNotTold>},
-    {"BUG vote_inside_lease: {S} considers {S}'s vote request, although it has just restarted or changed its term.",
+    {"BUG: {S} considers {S}'s vote request, although it has just restarted or changed its term.",
      BUG_CHECK(VoteInsideLease,
                is_inside_lease(s) && status(s.before, s.who()).soft_state.leader == raft::kNone)},
-    {"BUG vote_inside_lease: {S} considers {S}'s vote request, although it believes that {S} leads.",
+    {"BUG: {S} considers {S}'s vote request, although it believes that {S} leads.",
      BUG_CHECK(VoteInsideLease,
                is_inside_lease(s) && status(s.before, s.who()).soft_state.leader == s.who(2))},
     {"While a leader's lease may last, vote requests must be ignored (dissertation §4.2.3).",
      is_rule_of<Bug::VoteInsideLease>},
-    {"BUG no_own_entry: {S} becomes the leader of term {n} without appending a no-op entry.",
+    {"BUG: {S} becomes the leader of term {n} without appending a no-op entry.",
      BUG_CHECK(NoOwnEntry,
                term(s.after, s.who()).value() == s.n() && log_end_of(s.after, s.who()).first < s.n())},
     {"Entries of older terms commit only with an entry of the leader's own term (§5.4.2).",
      is_rule_of<Bug::NoOwnEntry>},
-    {"BUG campaign_before_sync: {S} requests votes in term {n} before that term is on its disk.",
+    {"BUG: {S} requests votes in term {n} before that term is on its disk.",
      BUG_CHECK(CampaignBeforeSync, is_syncing(s) && term(s.before, s.who()).value() < s.n() &&
                                        term(s.after, s.who()).value() >= s.n())},
     {"After a power failure, it could win the same term again (§5.1).",

@@ -134,7 +134,7 @@ bool names_last(const Said& s, const std::vector<const sim::Request*>& writes) {
 }
 
 constexpr Sentence kWorld[] = {
-    {"No effect: {*}.", [](const Said& s) { return told(s, sim::Event::Kind::ActRefused); }},
+    {"No effect ({*}): {*}.", [](const Said& s) { return told(s, sim::Event::Kind::ActRefused); }},
     // Processes.
     {"{S} loses power.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},

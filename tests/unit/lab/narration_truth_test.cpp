@@ -107,7 +107,7 @@ TEST_CASE("a leader that is down is not said to lead, and the digest stays") {
   const Scenario scenario = reported("term_led_twice");
   expect_story(scenario,
                {"election safety: S2 leads term 1, which S1 had led before.",
-                "S2 answers request 2 (put x=new) as of entry 3, but S1 had applied another entry 3."});
+                "S2 answers request 2 (write x=new) as of entry 3, but S1 had applied another entry 3."});
   const Played played = play(scenario, {});
   EXPECT(played.digest == 0x4bc8cb1013886aefU);  // of the release that said "S1 and S2 both lead term 1"
   for (const sim::Violation& violation : played.violations) {
@@ -273,9 +273,8 @@ TEST_CASE("the event of an action on a message, and the branch that it starts, n
   timeline.run_until(500'000);
   timeline.seek_time(1000);
   REQUIRE(timeline.act({.kind = sim::Command::Kind::Drop, .message = 1}).ok());
-  const std::string expected = "drop message 1 (S1->S2 MsgPreVote)";
-  EXPECT(sim::describe(timeline.world().events().front()) == expected);
-  EXPECT(timeline.branches().back().name == expected);
+  EXPECT(sim::describe(timeline.world().events().front()) == "drop message 1 (S1->S2 MsgPreVote)");
+  EXPECT(timeline.branches().back().name == "drop S1's PreVote to S2");
 }
 
 }  // namespace

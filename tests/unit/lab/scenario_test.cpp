@@ -79,7 +79,7 @@ TEST_CASE("settings of single members are read, and only these are written back"
   EXPECT_FALSE(s.cluster.of(raft::NodeId(2)).pre_vote);
   EXPECT(s.cluster.of(raft::NodeId(3)).pre_vote);
   EXPECT(own_in_words(s.cluster, raft::NodeId(2)) ==
-         "pre_vote false, lease_reads true, election_ticks 30, max_inflight_bytes 2000000");
+         "PreVote off, election timeout 300–600 ms, bytes in flight 2000000 B, lease reads on");
   EXPECT(own_in_words(s.cluster, raft::NodeId(3)).empty());
   const std::string text = to_json(s, false);
   const auto again = parse_scenario("s.json", text);

@@ -97,11 +97,11 @@ TEST_CASE("acknowledged write: the write is missing") {
   const std::vector<Entry> write{session(2, 7, 1)};
   SUBCASE("the entry is another one") {
     EXPECT(History().appends(1, write).takes(1, write, {false}).acknowledges(1, 2, 8).violations() ==
-           "acknowledged write: S1 answers request 8 (put x=) as of entry 2, which is not its write");
+           "acknowledged write: S1 answers request 8 (write x=) as of entry 2, which is not its write");
   }
   SUBCASE("no member has applied it") {
     EXPECT(History().appends(1, write).acknowledges(1, 2, 7).violations() ==
-           "acknowledged write: S1 answers request 7 (put x=) as of entry 2, which is not its write");
+           "acknowledged write: S1 answers request 7 (write x=) as of entry 2, which is not its write");
   }
   SUBCASE("a later leader does not have it") {
     History history;

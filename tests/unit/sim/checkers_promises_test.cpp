@@ -88,7 +88,7 @@ TEST_CASE("linearizability: a write at the entry that was acknowledged before th
   again.kind = Request::Kind::Put;
   again.command.client = 8;
   EXPECT(history.tells(2, again, 3, 0).violations() ==
-         "linearizability: S2 answers request 9 (put x=) as of entry 3; but request 8 was answered as of "
+         "linearizability: S2 answers request 9 (write x=) as of entry 3; but request 8 was answered as of "
          "entry 3 before it was sent");
 }
 

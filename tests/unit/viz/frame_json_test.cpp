@@ -47,7 +47,7 @@ TEST_SUITE("frame json") {
     EXPECT(frame["messages"][0]["to"] == 3);
     EXPECT(frame["messages"][0]["doomed"] == true);
     EXPECT(frame["messages"][2]["entries"] == 1);
-    EXPECT(frame["requests"][0]["text"] == "put x=9");
+    EXPECT(frame["requests"][0]["text"] == "write x=9");
     EXPECT(frame["requests"][0]["open"] == true);
     EXPECT(frame["properties"].size() == 4);
     EXPECT(frame["properties"][0]["holds"] == true);

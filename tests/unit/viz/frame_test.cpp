@@ -363,7 +363,7 @@ TEST_SUITE("frame") {
     timeline.run_until(1'000'000);
     Frame frame = build_frame(timeline);
     REQUIRE(frame.requests.size() == 1);
-    EXPECT(frame.requests[0].text == "put x=1");
+    EXPECT(frame.requests[0].text == "write x=1");
     EXPECT(frame.requests[0].open);
     EXPECT(frame.requests[0].sent_us == 1'000'000);
     timeline.run_until(2'000'000);

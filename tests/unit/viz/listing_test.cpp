@@ -56,7 +56,7 @@ TEST_SUITE("listing") {
     take_step(student);
     EXPECT(student.hears(Area::Stage, "S1: leader, term 1, 5 of 5 votes, x = 1. Log: "));
     EXPECT(student.hears(Area::Stage, "Log: 1: no-op, term 1; 2: x=1, term 1."));
-    EXPECT(student.hears(Area::Stage, "Request put x=1: committed at 2"));
+    EXPECT(student.hears(Area::Stage, "Request write x=1: committed at 2"));
     student.use("The network");
     student.use("Partition into groups");
     student.use("Apply");

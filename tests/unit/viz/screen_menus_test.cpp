@@ -158,8 +158,8 @@ TEST_SUITE("menus") {
     Menus menus;
     menus.select(menus.leader);
     const std::size_t before = menus.frame().requests.size();
-    const std::array<std::array<const char*, 2>, 7> ways = {{{"put", "put"},
-                                                             {"put_bare", "put"},
+    const std::array<std::array<const char*, 2>, 7> ways = {{{"put", "write"},
+                                                             {"put_bare", "write"},
                                                              {"read", "(linearizable)"},
                                                              {"read_lease", "(lease)"},
                                                              {"read_local", "(serializable)"},

@@ -452,7 +452,7 @@ TEST_SUITE("pointer") {
     ClusterUnderPointer cluster;
     cluster.click("member.2");
     cluster.key(ImGuiKey_R);
-    EXPECT(cluster.view("notice") == "restart: S2 is not crashed");
+    EXPECT(cluster.view("notice") == "No effect (restart): S2 is not crashed.");
     EXPECT(cluster.has("notice"));
   }
 }

@@ -168,7 +168,7 @@ TEST_SUITE("rules tab") {
         EXPECT(reader.frame().broken.empty());
         EXPECT_FALSE(reader.frame().cluster->bugs.any());
         const auto texts = reader.written();
-        EXPECT(reader.words_in("b.side.heading", texts).find(bug) != std::string::npos);
+        EXPECT(reader.words_in("b.side.heading", texts).find(one.label) != std::string::npos);
         // A bug that breaks only progress has an expectation instead of a violation.
         const auto json = nlohmann::json::parse(lab::counterexample_of(one.bug));
         const bool is_unsafe = !json.contains("expect");

@@ -307,16 +307,6 @@ OrderedJson scenario_json(const Scenario& scenario) {
 
 }  // namespace
 
-std::string own_in_words(const sim::WorldConfig& cluster, raft::NodeId node) {
-  OrderedJson own = OrderedJson::object();
-  put_fields(own, cluster.of(node), cluster, true);
-  std::string words;
-  for (const auto& [field, value] : own.items()) {
-    words += (words.empty() ? "" : ", ") + field + ' ' + value.dump();
-  }
-  return words;
-}
-
 std::string to_json(const Scenario& scenario, bool pretty) {
   const OrderedJson json = scenario_json(scenario);
   return base::printable_json(

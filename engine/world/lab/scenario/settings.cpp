@@ -15,6 +15,7 @@
 #include "json/json_number.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/setting_values.h"
+#include "lab/telling/rulebook.h"
 
 namespace raftarium::lab {
 
@@ -160,7 +161,11 @@ base::Status set_list(const SettingInfo& info, std::string_view text, sim::World
   if (info.kind == SettingInfo::Kind::Words) {
     cluster.bugs = {};
     for (const std::string_view word : items_in(text)) {
-      const auto found = choice_in(info, word);
+      auto found = choice_in(info, word);
+      for (std::size_t i = 0; i < raft::kBugCount; ++i) {  // as setting_text() writes it
+        if (word == base::text("“", bug_label(static_cast<raft::Bug>(i)), "”"))
+          found = info.choices.begin() + static_cast<std::ptrdiff_t>(i);
+      }
       if (found == info.choices.end())
         return base::Error{not_as_expected("the name of a bug", word).message +
                            json::did_you_mean(word, info.choices)};

@@ -6,7 +6,9 @@
 #include "base/duration.h"
 #include "base/strings.h"
 #include "base/text.h"
+#include "lab/scenario/regions.h"
 #include "lab/scenario/setting_values.h"
+#include "lab/telling/rulebook.h"
 #include "sim/quantities.h"
 
 namespace raftarium::lab {
@@ -21,6 +23,15 @@ std::string bytes_for_people(std::int64_t bytes) {
   if (bytes > 0 && bytes % (1 << 20) == 0) return base::text(bytes >> 20, " MiB");
   if (bytes > 0 && bytes % (1 << 10) == 0) return base::text(bytes >> 10, " KiB");
   return base::text(bytes, " B");
+}
+
+std::string bugs_for_people(const raft::Bugs& bugs) {
+  std::string list;
+  for (std::size_t i = 0; i < raft::kBugCount; ++i) {
+    const auto bug = static_cast<raft::Bug>(i);
+    if (bugs.contains(bug)) list += base::text(list.empty() ? "“" : ", “", bug_label(bug), "”");
+  }
+  return list;
 }
 
 // Of a setting that is a single number.
@@ -79,10 +90,16 @@ const sim::WorldConfig& config_for(const SettingInfo& info, const sim::WorldConf
 }
 
 // "PreVote off", "7 servers", "latency 5 ms"
-std::string describe_value(const SettingInfo& info, const std::string& text) {
+std::string describe_value(const SettingInfo& info, const sim::WorldConfig& cluster,
+                           const std::string& text) {
   if (info.name == "members") return text + (text == "1" ? " server" : " servers");
   if (info.name == "bugs") return text == "none" ? "no bugs" : "bug " + text;
-  return label_in_sentence(info) + ' ' + text;
+  if (info.name == kClientSiteField) return base::text("client site ", site_label(text));
+  if (info.name != kSitesField || cluster.sites.empty()) return label_in_sentence(info) + ' ' + text;
+  std::string sites;
+  for (const std::string& site : choice_of(cluster.sites).of_servers)
+    sites.append(sites.empty() ? "" : ", ").append(site_label(site));
+  return "sites " + sites;
 }
 
 sim::TimeUs vote_time_us(const sim::WorldConfig& cluster, raft::NodeId node) {
@@ -137,9 +154,9 @@ void warn_of_idle_settings(const sim::WorldConfig& cluster, std::vector<SettingW
         has_one_priority && server.priority > 0 && server.priority == cluster.of(raft::NodeId(1)).priority;
   }
   if (has_chance && !stalls)
-    warnings.push_back({"stall_per_million", "Stalls have no effect while their time (stall) is 0."});
+    warnings.push_back({"stall_per_million", "Stalls have no effect while the stall time is 0."});
   if (has_time && !stalls)
-    warnings.push_back({"stall", "The stall time has no effect while stall_per_million is 0."});
+    warnings.push_back({"stall", "The stall time has no effect while the share of stalls is 0."});
   if (has_one_priority)
     warnings.push_back(
         {"priority", "A priority that all servers share has no effect. Set it for one server."});
@@ -192,8 +209,20 @@ std::string setting_text(const sim::WorldConfig& cluster, std::string_view name,
     if (least_us == most_us) return time_for_people(least_us);
     return base::exact_decimal(least_us, most_us >= 1'000'000 ? 6 : 3) + "–" + time_for_people(most_us);
   }
-  const std::string value = setting_value(cluster, name, server);
+  const std::string value =
+      info.kind == Kind::Words ? bugs_for_people(cluster.bugs) : setting_value(cluster, name, server);
   return value.empty() ? "none" : value;
+}
+
+std::string own_in_words(const sim::WorldConfig& cluster, raft::NodeId node) {
+  std::string words;
+  for (const SettingInfo& info : setting_infos()) {
+    if (!info.per_server || is_replaced(info, cluster, node)) continue;
+    const std::string own = setting_text(cluster, info.name, node);
+    if (own != setting_text(cluster, info.name))
+      words += (words.empty() ? "" : ", ") + describe_value(info, cluster, own);
+  }
+  return words;
 }
 
 std::vector<SettingDifference> setting_differences(const sim::WorldConfig& a, const sim::WorldConfig& b) {
@@ -231,7 +260,7 @@ std::string describe_differences(const sim::WorldConfig& cluster, const sim::Wor
   std::string words;
   for (const SettingDifference& one : setting_differences(cluster, other)) {
     if (is_replaced(*one.setting, cluster, one.server)) continue;
-    words += (words.empty() ? "" : ", ") + describe_value(*one.setting, one.a);
+    words += (words.empty() ? "" : ", ") + describe_value(*one.setting, cluster, one.a);
     if (one.server != raft::kNone) words += " on " + cluster.names.of(one.server);
   }
   return words;
@@ -246,7 +275,7 @@ std::string label_in_sentence(const SettingInfo& info) {
 }
 
 std::string setting_phrase(const sim::WorldConfig& cluster, std::string_view name, raft::NodeId server) {
-  return describe_value(*setting_named(name), setting_text(cluster, name, server));
+  return describe_value(*setting_named(name), cluster, setting_text(cluster, name, server));
 }
 
 bool follows(const sim::WorldConfig& cluster, const Preset& preset) {

@@ -5,6 +5,7 @@
 
 #include "base/duration.h"
 #include "base/text.h"
+#include "lab/telling/action_words.h"
 #include "lab/telling/narration_mistakes.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
@@ -46,7 +47,7 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
         return about_act(world, memory, *event.command);
       return Told{about_act(world, memory, *event.command).what, why_transfer(world, event)};
     case Kind::ActRefused:
-      return Told{text("No effect: ", event.text, "."), which_message(world, *event.command)};
+      return Told{refusal_in_words(event.command->kind, event.text), which_message(world, *event.command)};
     case Kind::Raft:
       return about_raft(world, memory, event);
     case Kind::Lost: {
@@ -242,8 +243,6 @@ std::string percent_text(std::uint64_t per_million) {
 std::string request_text(const sim::Request& request) {
   constexpr std::size_t kLong = 48;
   std::string what = sim::describe(request);
-  // "put" is the action's key in files. The screen calls it a write.
-  if (request.kind == sim::Request::Kind::Put) what.replace(0, what.find(' '), "write");
   if (what.size() > kLong) {
     std::size_t cut = kLong - 8;
     while (cut > 0 && (static_cast<unsigned char>(what[cut]) & 0xc0U) == 0x80U)

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "lab/telling/action_words.h"
 #include "lab/telling/ground_truth.h"
 #include "lab/telling/narration_parts.h"
 #include "sim/fields.h"
@@ -212,11 +213,11 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
       return about_removal(world, command.node);
     case Kind::Configure:
       if (command.node == raft::kNone) {
-        return {text("A rolling restart is requested, with new settings: ", sim::describe(command.settings),
-                     "."),
+        return {text("A rolling restart is requested, with new settings: ",
+                     new_settings_in_words(command.settings), "."),
                 "Followers go first, one at a time, and each catches up before the next one stops."};
       }
-      return {text(who, " will restart with new settings: ", sim::describe(command.settings), "."),
+      return {text(who, " will restart with new settings: ", new_settings_in_words(command.settings), "."),
               "A server reads its settings when it starts."};
     case Kind::Crash:
       if (!command.settings.empty())

@@ -5,6 +5,7 @@
 
 #include "base/check.h"
 #include "base/text.h"
+#include "lab/telling/action_words.h"
 #include "lab/telling/narration.h"
 #include "lab/telling/narration_parts.h"
 
@@ -72,9 +73,18 @@ std::string which_message(const sim::World& world, const sim::Command& command) 
 }
 
 std::string describe_last(const sim::World& world, const sim::Command& command) {
-  const sim::Names& names = world.config().names;
-  const bool has_event = command.message != 0 && !world.events().empty();
-  return has_event ? sim::describe(world.events().front(), names) : sim::describe(command, names);
+  const auto of_message = [&](const std::string& message) {
+    return text(sim::describe(command.kind), ' ', message);
+  };
+  if (const auto found = world.flights().find(command.message); found != world.flights().end()) {
+    const raft::Message& m = found->second.message;
+    return of_message(message_text(world, m.from, m.to, m.type, m.reject));
+  }
+  for (const sim::Event& e : world.events()) {
+    if (command.message != 0 && e.kind == sim::Event::Kind::Lost && e.message_id == command.message)
+      return of_message(message_text(world, e.node, e.peer, e.message_type, e.message_reject));
+  }
+  return action_in_words(command, world.config().names);
 }
 
 Told about_message_action(const sim::World& world, const sim::Command& command) {

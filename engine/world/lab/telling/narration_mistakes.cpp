@@ -157,8 +157,7 @@ StoryLine line_about(const sim::World& world, const sim::Mistake& mistake) {
   line.event = world.moments();
   line.node = mistake.node;
   line.term = mistake.term;
-  line.what =
-      text("BUG ", raft::describe(mistake.bug), ": ", world.name(mistake.node), " ", words.what, ".");
+  line.what = text("BUG: ", world.name(mistake.node), " ", words.what, ".");
   line.why = words.instead;
   line.names = world.config().names;
   return line;

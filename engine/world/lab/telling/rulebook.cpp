@@ -367,16 +367,16 @@ constexpr std::array<RuleSwitch, raft::kBugCount> kRuleSwitches{{
     {Rule::StaleReply, Bug::StaleAnswerCounts, "Count AppendEntries replies of earlier terms"},
     {Rule::CountVotes, Bug::HalfIsEnough, "Win with half of the votes"},
     {Rule::NoOp, Bug::NoOwnEntry, "Append no entry on election"},
-    {Rule::AppendSucceeded, Bug::WindowNotFreed, "Never free the window"},
+    {Rule::AppendSucceeded, Bug::WindowNotFreed, "Never free the in-flight window"},
     {Rule::AppendFailed, Bug::ProbeStaysPut, "Retry at the same index"},
     {Rule::AppendFailed, Bug::MatchFromHint, "Take the hint for matchIndex"},
     {Rule::CountOwnEntries, Bug::OwnNotDurable, "Count own entries before the sync"},
     {Rule::Commit, Bug::OldTermCommits, "Commit entries of earlier terms by counting"},
     {Rule::PreVote, Bug::PreVoteRaisesTerm, "Adopt the term of a pre-vote"},
-    {Rule::PreVoteStaleTerm, Bug::PreVoteNotTold, "Ignore such a pre-vote"},
+    {Rule::PreVoteStaleTerm, Bug::PreVoteNotTold, "Ignore a pre-vote of an earlier term"},
     {Rule::LeaderStickiness, Bug::VoteInsideLease, "Vote although a leader is alive"},
-    {Rule::ReadAfterCommit, Bug::ReadBeforeCommit, "Serve reads before that commit"},
-    {Rule::ReadConfirm, Bug::ReadWithoutQuorum, "Reply without confirmation"},
+    {Rule::ReadAfterCommit, Bug::ReadBeforeCommit, "Serve reads before the term's first commit"},
+    {Rule::ReadConfirm, Bug::ReadWithoutQuorum, "Serve reads without confirming leadership"},
     {Rule::OneChange, Bug::ConfChangesInFlight, "Accept several changes at once"},
     {Rule::JointQuorum, Bug::JointUnion, "Count one majority of all voters"},
 }};
@@ -391,6 +391,12 @@ const RuleSection& section_of(Rule rule) {
 }
 
 const RuleText& rule_text(Rule rule) { return kRuleTexts.at(static_cast<std::size_t>(rule)); }
+
+const char* bug_label(raft::Bug bug) {
+  return std::find_if(kRuleSwitches.begin(), kRuleSwitches.end(),
+                      [bug](const RuleSwitch& each) { return each.bug == bug; })
+      ->label;
+}
 
 std::span<const RuleSwitch> switches_of(Rule rule) {
   const std::span<const RuleSwitch> all = kRuleSwitches;

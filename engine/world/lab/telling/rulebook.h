@@ -53,6 +53,8 @@ struct RuleSwitch {
   const char* label;  // what servers do then: "Commit entries of older terms by counting"
 };
 std::span<const RuleSwitch> switches_of(raft::Rule rule);
+// The label of the bug's switch, which is its name on the screen.
+const char* bug_label(raft::Bug bug);
 
 RuleWeight weight_of(const raft::Decision& decision);
 

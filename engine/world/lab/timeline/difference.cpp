@@ -6,6 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "lab/telling/action_words.h"
 
 namespace raftarium::lab {
 
@@ -74,7 +75,7 @@ std::optional<Milestone> milestone_of(const sim::World& world, const sim::Event&
     case Kind::Acted:
       if (!event.command) return std::nullopt;
       return Milestone{MilestoneTopic::Action, event.time_us, raft::kNone,
-                       "the action \"" + sim::describe(*event.command, names) + '"', "takes place"};
+                       "the action \"" + action_in_words(*event.command, names) + '"', "takes place"};
     case Kind::Raft:
       return core_milestone(event, names);
     case Kind::RequestDone:
