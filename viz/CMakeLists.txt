@@ -54,6 +54,7 @@ raftarium_module(
     panels/stage_badges.cpp panels/stage_callouts.cpp panels/stage_labels.cpp panels/stage_regions.cpp
     panels/stage_clients.cpp panels/stage_keys.cpp panels/stage_legend.cpp panels/stage_links.cpp
     panels/stage_members.cpp panels/stage_messages.cpp panels/stage_places.cpp panels/stage_shapes.cpp
+    panels/stage_membership.cpp
     panels/stage_words.cpp panels/stores.cpp panels/story.cpp panels/timeline.cpp panels/timeline_branches.cpp
     panels/timeline_labels.cpp panels/timeline_actions.cpp panels/script_editor.cpp actions/script_forms.cpp
     app/scenario_editor.cpp

@@ -25,7 +25,9 @@ void draw_top_bar_lists(const Frame&, Selection&, CommandSink&, Ui&);
 void draw_branch_list(const Frame&, Selection&, CommandSink&, Ui&, const Rect& from);
 void draw_transport(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area);
 // The stage fits any rectangle. To draw several, give each a Selection and a Ui::Scope of its own.
-void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
+// `offers_membership`: it has buttons that add and remove servers.
+void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area,
+                bool offers_membership = false);
 void draw_stage_menu(const Frame&, Selection&, CommandSink&, Ui&);
 // Everything that the panel of a tab may use. tabs.h lists the tabs.
 struct DockRoom {

@@ -278,6 +278,7 @@ StageInput take_input(Stage& stage, CommandSink& commands) {
   list_stage(stage);
   input.lists = walk_stage(stage);
   input.client = client_item(stage, commands);
+  draw_membership(stage, commands);
   input.stage = stage.ui.item("stage", stage.area, false);
   const Vec2 pointer = vec(ImGui::GetIO().MousePos);
   if (input.stage.hovered || input.stage.held) input.under = pick(stage, pointer);
@@ -311,12 +312,31 @@ void set_islands(Stage& stage) {
   }
 }
 
+SiteLayout lay_out_stage(const Stage& stage, const ClusterRoom& room, const SitePlan& plan) {
+  if (stage.sites.empty()) return {lay_out_cluster(stage.island, room), {}, {}};
+  // The lower edge of a box may carry a label.
+  return lay_out_sites(plan, {room.area.x + 4, room.area.y + 4, room.area.w - 8, room.area.h - 16});
+}
+
+bool covers_buttons(const SiteLayout& layout, const MembershipButtons& buttons) {
+  const ClusterLayout& cluster = layout.cluster;
+  const auto covers = [&](const Rect& button) {
+    const auto touches = [&](const Rect& box) { return overlap(box, button); };
+    return std::any_of(cluster.at.begin(), cluster.at.end(),
+                       [&](Vec2 at) { return distance_to(at, button) < cluster.radius * 1.15F; }) ||
+           std::any_of(layout.boxes.begin(), layout.boxes.end(), touches);
+  };
+  return !buttons.add.empty() && (covers(buttons.add) || covers(buttons.remove));
+}
+
 // Lays the cluster out again if its room or its partition has changed. Servers glide to a new partition, unless time
 // has jumped there.
 void update_layout(const Stage& stage, const ClusterRoom& room, StageKept& kept) {
   constexpr std::int64_t kLongestStepUs = 300'000;
   const std::int64_t step_us = stage.frame.time_us - std::exchange(kept.time_us, stage.frame.time_us);
-  if (kept.room == room && kept.laid_out == stage.island && kept.plan == kept.next_plan) return;
+  if (kept.room == room && kept.membership == stage.membership && kept.laid_out == stage.island &&
+      kept.plan == kept.next_plan)
+    return;
   const bool is_step = step_us == 0 || (stage.ui.live() && step_us > 0 && step_us < kLongestStepUs);
   kept.from.clear();
   if (is_step && kept.room == room && kept.shown.size() == stage.island.size()) kept.from = kept.shown;
@@ -324,11 +344,14 @@ void update_layout(const Stage& stage, const ClusterRoom& room, StageKept& kept)
   kept.room = room;
   kept.laid_out = stage.island;
   kept.plan = kept.next_plan;
-  // The lower edge of a box may carry a label.
-  const Rect& area = room.area;
-  kept.layout = stage.sites.empty()
-                    ? SiteLayout{lay_out_cluster(stage.island, room), {}, {}}
-                    : lay_out_sites(kept.plan, {area.x + 4, area.y + 4, area.w - 8, area.h - 16});
+  kept.membership = stage.membership;
+  kept.layout = lay_out_stage(stage, room, kept.plan);
+  // The cluster gives up as little height as it can.
+  ClusterRoom above = room;
+  while (above.area.bottom() > stage.membership.add.y && covers_buttons(kept.layout, stage.membership)) {
+    above.area.h -= 8;
+    kept.layout = lay_out_stage(stage, above, kept.plan);
+  }
 }
 
 // Members that were moved by hand stay there, unless that is outside their region or site. `group` indexes `regions`.
@@ -384,7 +407,8 @@ bool Stage::is_free(const Rect& box) const {
          std::none_of(taken.begin(), taken.end(), [&](const Rect& other) { return overlap(other, box); });
 }
 
-Stage make_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect& area) {
+Stage make_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect& area,
+                 const MembershipButtons& membership) {
   StageKept& kept = ui.kept<StageKept>();
   Stage stage{frame,
               selection,
@@ -398,7 +422,8 @@ Stage make_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect& a
               kept.regions,
               kept.cuts,
               kept.message_at,
-              client_box(frame, ui, area)};
+              client_box(frame, ui, area),
+              membership};
   const bool is_small = area.w < 560 || area.h < 320;
   stage.field = is_small ? area.inset(4, 4) : area.inset(16, 14);
   set_islands(stage);
@@ -495,7 +520,9 @@ Under pick(const Stage& stage, Vec2 pointer) {
   return under;
 }
 
-void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, const Rect& area) {
+void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, const Rect& area,
+                bool offers_membership) {
+  const MembershipButtons buttons = offers_membership ? membership_buttons(ui, area) : MembershipButtons();
   ImDrawList* list = ui.list();
   list->PushClipRect(im(area.min()), im(area.max()), true);
   fill(list, area, ink(ui.theme().ground));
@@ -503,14 +530,15 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   const std::int64_t shown_us =
       frame.time_us - static_cast<std::int64_t>(ui.lag(static_cast<double>(frame.time_us)));
   if (selection.stage.wanted || !(selection.nudge == Vec2{})) {
-    Stage before = make_stage(frame, selection, ui, area);
+    Stage before = make_stage(frame, selection, ui, area, buttons);
     before.shown_us = shown_us;
     place_messages(before);
     turn_stage_view(before);
   }
-  Stage stage = make_stage(frame, selection, ui, area);
+  Stage stage = make_stage(frame, selection, ui, area, buttons);
   stage.shown_us = shown_us;
   if (!stage.client.empty()) stage.taken.push_back(stage.client.inset(-2, -2));
+  if (offers_membership) stage.taken.insert(stage.taken.end(), {buttons.add, buttons.remove});
   place_messages(stage);
   place_region_labels(stage);
   place_sites(stage);
@@ -519,9 +547,9 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   place_requests(stage);
   place_message_labels(stage);
   if (frame.read_only) ui.region("stage", area);
+  draw_regions(stage);  // under the buttons, which are drawn with their input
   const StageInput input = frame.read_only ? StageInput() : take_input(stage, commands);
   const Under& under = input.under;
-  draw_regions(stage);
   draw_sites(stage, under);
   draw_links(stage, under);
   draw_request_lines(stage);

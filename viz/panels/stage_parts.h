@@ -9,9 +9,17 @@
 
 namespace raftarium::viz {
 
+// The places of the buttons that add and remove a server. Both are empty if the stage has none.
+struct MembershipButtons {
+  Rect add;
+  Rect remove;
+  friend bool operator==(const MembershipButtons&, const MembershipButtons&) = default;
+};
+
 // Kept from picture to picture: the layout, with the values from which it was computed.
 struct StageKept {
   ClusterRoom room;
+  MembershipButtons membership;
   std::vector<int> laid_out;  // the islands of `layout`
   SitePlan plan;              // of `layout`; without servers if it has no sites
   SitePlan next_plan;
@@ -93,6 +101,7 @@ struct Stage {
   std::vector<Border>& cuts;
   std::vector<Vec2>& message_at;  // of frame.messages; set by place_messages()
   Rect client;
+  MembershipButtons membership;
   // The time shown: the present, or slightly earlier while the last step is still animated.
   std::int64_t shown_us = 0;
   // The place_…() functions fill these. Each text takes its room, so that later ones do not cover it.
@@ -133,7 +142,7 @@ struct Under {  // the pointer; at most one is set
 // False while a picture or a film is drawn.
 inline bool has_pointer() { return (ImGui::GetIO().ConfigFlags & ImGuiConfigFlags_NoMouse) == 0; }
 
-Stage make_stage(const Frame&, Selection&, Ui&, const Rect& area);
+Stage make_stage(const Frame&, Selection&, Ui&, const Rect& area, const MembershipButtons& membership);
 // Distance from its middle at which a thing of `radius` px can be hit. Fingers need more than a mouse.
 float reach_of(const Stage& stage, float radius);
 inline constexpr float kMessageRadius = 9;
@@ -218,6 +227,9 @@ void draw_hourglass(Ui& ui, Vec2 at);  // for a slow process
 // Make it before the stage, which it lies on.
 Item client_item(const Stage& stage, CommandSink& commands);
 void draw_client(const Stage& stage, const Item& item);
+MembershipButtons membership_buttons(const Ui& ui, const Rect& area);
+// Call it before the stage's item is made, which the buttons lie on.
+void draw_membership(const Stage& stage, CommandSink& commands);
 void place_requests(Stage& stage);
 // REQUIRES for the following four: place_requests() was called.
 void draw_request_lines(const Stage& stage);

@@ -99,7 +99,8 @@ void draw_popups(PanelSet& panels, const PanelRoom& room) {
 }  // namespace
 
 void PanelSet::stage(const PanelRoom& room) {
-  draw_stage(room.frame, room.selection, room.commands, room.ui, room.layout.stage);
+  draw_stage(room.frame, room.selection, room.commands, room.ui, room.layout.stage,
+             room.frame.editable && !room.selection.presenting);
 }
 
 void PanelSet::transport(const PanelRoom& room) {

@@ -172,6 +172,85 @@ TEST_SUITE("settings") {
     EXPECT(lab::setting_text(*lab.frame().running_cluster, "pre_vote", raft::NodeId(2)) != all);
   }
 
+  TEST_CASE("after a rolling restart, the bar has the new value and changes it from now on") {
+    Dials lab;
+    lab.app().steer({Steering::Kind::RollOutSetting, 0, "pre_vote=false\nheartbeat=20ms"});
+    lab.play_until(4'000'000);
+    EXPECT_FALSE(lab.element(Listed::Role::Button, "PreVote")->on);
+    EXPECT(lab.shows("panel.timeline", "rolling restart\n"));
+    EXPECT_FALSE(lab.shows("panel.timeline", "crash"));
+    lab.click("settings.pre_vote");
+    lab.play_until(7'000'000);
+    EXPECT(lab.element(Listed::Role::Button, "PreVote")->on);
+    lab.app().steer({Steering::Kind::RollOutSetting, 0, "latency=5ms"});
+    lab.draw(3);
+    EXPECT(lab.shows("settings.latency", "5 ms"));
+    lab.click("settings.latency");
+    lab.enter("setting.latency", "8ms");
+    EXPECT(lab::setting_text(*lab.frame().cluster_now, "latency") == "8 ms");
+    EXPECT(lab.frame().branches.size() == 1);
+    lab.app().set_playing(false);
+    lab.app().seek(500'000);
+    lab.draw(3);
+    EXPECT(lab::setting_differences(*lab.frame().cluster_now, *lab.frame().cluster).empty());
+  }
+
+  TEST_CASE("with TiKV's timers, the split brain is still partitioned before it heals") {
+    Dials lab("split_brain");
+    lab.app().steer({Steering::Kind::ChangeSetting, 0, "preset=tikv"});
+    lab.draw(3);
+    EXPECT(lab.app().notice().find("to keep their order") != std::string::npos);
+    lab.app().seek(40'000'000);
+    while (lab.app().seeking()) lab.draw();
+    lab.draw(3);
+    const lab::ActionMark& heal = lab.frame().actions->back();
+    EXPECT(heal.state == lab::ActionMark::State::Done);
+    EXPECT(heal.time_us > lab.frame().actions->at(2).time_us);
+    EXPECT(lab.frame().islands.size() == 1);
+  }
+
+  TEST_CASE("the stage adds a server and removes the selected one, also by keyboard and on a phone") {
+    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
+      CAPTURE(size.x);
+      Dials lab("first_election", 1'000'000, size);
+      lab.app().ui().focus_on("stage.add_server");
+      lab.draw();
+      lab.key(ImGuiKey_Enter);
+      lab.click("member.2");
+      EXPECT(lab.element(Listed::Role::Button, "Remove S2") != nullptr);
+      lab.click("stage.remove_server");
+      lab.app().set_playing(true);
+      lab.play_until(4'000'000);
+      EXPECT(lab.frame().configuration.has_voter(raft::NodeId(6)));
+      EXPECT_FALSE(lab.frame().configuration.has(raft::NodeId(2)));
+      for (const MemberView& member : lab.frame().members) {
+        const Rect server = lab.region("member." + std::to_string(member.id.value()));
+        for (const char* button : {"stage.add_server", "stage.remove_server"})
+          EXPECT(distance_to(server.center(), lab.region(button)) > server.w / 2);
+      }
+      REQUIRE(lab.app().open_exercise("four_servers").ok());
+      lab.draw(3);
+      EXPECT_FALSE(lab.has("stage.add_server"));
+    }
+  }
+
+  TEST_CASE("the bar and experiments get the servers that are left") {
+    std::string measured;
+    Host host;
+    host.measure = [&](const ExperimentRequest& request) {
+      measured = request.scenario;
+      return base::Status();
+    };
+    Screen screen({1280, 800}, host);
+    REQUIRE(screen.app().open("new_cluster").ok());
+    screen.play_until(1'000'000);
+    for (int i = 0; i < 2; ++i) screen.app().act({.kind = sim::Command::Kind::RemoveServer});
+    screen.play_until(2'000'000);
+    EXPECT(screen.words_in("settings.members") == "3 servers\n");
+    screen.click("settings.measure");
+    EXPECT(lab::parse_scenario("s.json", measured).value().cluster.members == 3);
+  }
+
   TEST_CASE("a sixth server joins a running cluster") {
     Dials lab;
     lab.click("settings.members");

@@ -201,6 +201,8 @@ TEST_SUITE("touch") {
     for (int k = 0; k < 16; ++k) {
       const float angle = static_cast<float>(k) * 0.3927F;
       telephone.click_at(cut + Vec2{std::cos(angle), std::sin(angle)} * 20);
+      // A link's end may be nearer. Its menu would take the next taps.
+      if (telephone.view("popup") == "true") telephone.key(ImGuiKey_Escape);
       if (telephone.frame().islands.size() > 1) continue;
       ++healed;
       telephone.key(ImGuiKey_U);
