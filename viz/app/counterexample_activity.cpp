@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "lab/telling/rulebook.h"
+#include "lab/scenario/bug_labels.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "lab/scenario/bug_labels.h"
 #include "lab/scenario/sites.h"
-#include "lab/telling/rulebook.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/palette.h"
 #include "viz/frame/find.h"

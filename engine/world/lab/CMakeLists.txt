@@ -40,7 +40,7 @@ raftarium_module(
     scenario/given_settings.h scenario/overriding_actions.h
     timeline/difference.h timeline/outcomes.h timeline/history.h
     telling/rulebook.h telling/rule_files.h timeline/decisions.h
-    telling/action_words.h timeline/action_order.h timeline/present_cluster.h
+    telling/action_words.h timeline/action_order.h timeline/present_cluster.h scenario/bug_labels.h
     exports/export.h exports/export_svg.h exports/export_text.h
   DEPENDS json sim member raft kv base glossary rule_sources counterexamples md4c zlib
   PRECOMPILE <nlohmann/json.hpp> [["sim/world.h"]])

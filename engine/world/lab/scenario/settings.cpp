@@ -13,9 +13,9 @@
 #include "json/did_you_mean.h"
 #include "json/field_reader.h"
 #include "json/json_number.h"
+#include "lab/scenario/bug_labels.h"
 #include "lab/scenario/scenario_parts.h"
 #include "lab/scenario/setting_values.h"
-#include "lab/telling/rulebook.h"
 
 namespace raftarium::lab {
 

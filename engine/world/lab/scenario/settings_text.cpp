@@ -6,9 +6,9 @@
 #include "base/duration.h"
 #include "base/strings.h"
 #include "base/text.h"
+#include "lab/scenario/bug_labels.h"
 #include "lab/scenario/regions.h"
 #include "lab/scenario/setting_values.h"
-#include "lab/telling/rulebook.h"
 #include "sim/quantities.h"
 
 namespace raftarium::lab {

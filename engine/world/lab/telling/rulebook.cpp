@@ -351,34 +351,34 @@ constexpr std::array<RuleText, raft::kRuleCount> kRuleTexts{{
 
 // Sorted by rule.
 constexpr std::array<RuleSwitch, raft::kBugCount> kRuleSwitches{{
-    {Rule::Persist, Bug::AckBeforeSync, "Reply before the sync has finished"},
-    {Rule::Persist, Bug::VoteNotPersisted, "Do not write the vote to disk"},
-    {Rule::Persist, Bug::CampaignBeforeSync, "Request votes before the sync has finished"},
-    {Rule::Vote, Bug::LogNotCompared, "Do not compare the logs"},
-    {Rule::Vote, Bug::SecondVote, "Vote for every candidate that asks"},
-    {Rule::Vote, Bug::EqualLogRefused, "Reject an equally up-to-date log"},
-    {Rule::AppendConflict, Bug::ConflictKept, "Keep conflicting entries"},
-    {Rule::AppendConflict, Bug::StaleAppendTruncates, "Truncate even without a conflict"},
-    {Rule::AppendCommit, Bug::CommitNotClamped, "Commit beyond the last entry of the request"},
-    {Rule::Apply, Bug::AppliedIndexApart, "Save lastApplied before the entry takes effect"},
-    {Rule::HigherTerm, Bug::VoteKept, "Keep votedFor in the new term"},
-    {Rule::KeepVote, Bug::VoteForgotten, "Clear votedFor when stepping down"},
-    {Rule::StaleReply, Bug::LateVotesCount, "Count votes of earlier terms"},
-    {Rule::StaleReply, Bug::StaleAnswerCounts, "Count AppendEntries replies of earlier terms"},
-    {Rule::CountVotes, Bug::HalfIsEnough, "Win with half of the votes"},
-    {Rule::NoOp, Bug::NoOwnEntry, "Append no entry on election"},
-    {Rule::AppendSucceeded, Bug::WindowNotFreed, "Never free the in-flight window"},
-    {Rule::AppendFailed, Bug::ProbeStaysPut, "Retry at the same index"},
-    {Rule::AppendFailed, Bug::MatchFromHint, "Take the hint for matchIndex"},
-    {Rule::CountOwnEntries, Bug::OwnNotDurable, "Count own entries before the sync"},
-    {Rule::Commit, Bug::OldTermCommits, "Commit entries of earlier terms by counting"},
-    {Rule::PreVote, Bug::PreVoteRaisesTerm, "Adopt the term of a pre-vote"},
-    {Rule::PreVoteStaleTerm, Bug::PreVoteNotTold, "Ignore a pre-vote of an earlier term"},
-    {Rule::LeaderStickiness, Bug::VoteInsideLease, "Vote although a leader is alive"},
-    {Rule::ReadAfterCommit, Bug::ReadBeforeCommit, "Serve reads before the term's first commit"},
-    {Rule::ReadConfirm, Bug::ReadWithoutQuorum, "Serve reads without confirming leadership"},
-    {Rule::OneChange, Bug::ConfChangesInFlight, "Accept several changes at once"},
-    {Rule::JointQuorum, Bug::JointUnion, "Count one majority of all voters"},
+    {Rule::Persist, Bug::AckBeforeSync},
+    {Rule::Persist, Bug::VoteNotPersisted},
+    {Rule::Persist, Bug::CampaignBeforeSync},
+    {Rule::Vote, Bug::LogNotCompared},
+    {Rule::Vote, Bug::SecondVote},
+    {Rule::Vote, Bug::EqualLogRefused},
+    {Rule::AppendConflict, Bug::ConflictKept},
+    {Rule::AppendConflict, Bug::StaleAppendTruncates},
+    {Rule::AppendCommit, Bug::CommitNotClamped},
+    {Rule::Apply, Bug::AppliedIndexApart},
+    {Rule::HigherTerm, Bug::VoteKept},
+    {Rule::KeepVote, Bug::VoteForgotten},
+    {Rule::StaleReply, Bug::LateVotesCount},
+    {Rule::StaleReply, Bug::StaleAnswerCounts},
+    {Rule::CountVotes, Bug::HalfIsEnough},
+    {Rule::NoOp, Bug::NoOwnEntry},
+    {Rule::AppendSucceeded, Bug::WindowNotFreed},
+    {Rule::AppendFailed, Bug::ProbeStaysPut},
+    {Rule::AppendFailed, Bug::MatchFromHint},
+    {Rule::CountOwnEntries, Bug::OwnNotDurable},
+    {Rule::Commit, Bug::OldTermCommits},
+    {Rule::PreVote, Bug::PreVoteRaisesTerm},
+    {Rule::PreVoteStaleTerm, Bug::PreVoteNotTold},
+    {Rule::LeaderStickiness, Bug::VoteInsideLease},
+    {Rule::ReadAfterCommit, Bug::ReadBeforeCommit},
+    {Rule::ReadConfirm, Bug::ReadWithoutQuorum},
+    {Rule::OneChange, Bug::ConfChangesInFlight},
+    {Rule::JointQuorum, Bug::JointUnion},
 }};
 
 }  // namespace
@@ -391,12 +391,6 @@ const RuleSection& section_of(Rule rule) {
 }
 
 const RuleText& rule_text(Rule rule) { return kRuleTexts.at(static_cast<std::size_t>(rule)); }
-
-const char* bug_label(raft::Bug bug) {
-  return std::find_if(kRuleSwitches.begin(), kRuleSwitches.end(),
-                      [bug](const RuleSwitch& each) { return each.bug == bug; })
-      ->label;
-}
 
 std::span<const RuleSwitch> switches_of(Rule rule) {
   const std::span<const RuleSwitch> all = kRuleSwitches;

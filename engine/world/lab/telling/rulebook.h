@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "lab/scenario/bug_labels.h"
 #include "raft/bugs.h"
 #include "raft/decision.h"
 #include "sim/world_config.h"
@@ -50,11 +51,9 @@ const RuleText& rule_text(raft::Rule rule);
 struct RuleSwitch {
   raft::Rule rule;
   raft::Bug bug;
-  const char* label;  // what servers do then: "Commit entries of older terms by counting"
+  const char* label = bug_label(bug);
 };
 std::span<const RuleSwitch> switches_of(raft::Rule rule);
-// The label of the bug's switch, which is its name on the screen.
-const char* bug_label(raft::Bug bug);
 
 RuleWeight weight_of(const raft::Decision& decision);
 
