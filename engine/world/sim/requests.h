@@ -70,7 +70,7 @@ struct Request {
   // True if it promises to see everything that was acknowledged before it was sent.
   bool is_linearizable() const { return !is_read() || mode != member::ReadMode::Serializable; }
 };
-// "put x=5", "delete x", "swap x from 5 to 6", "read x (lease)"
+// "write x=5", "delete x", "swap x from 5 to 6", "read x (lease)"
 std::string describe(const Request& request);
 // The result of a read: its value, or "nothing".
 std::string told(const Request& request);

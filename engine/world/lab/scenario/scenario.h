@@ -101,7 +101,7 @@ base::Result<Heading> read_heading(const std::string& file, std::string_view jso
 // Writes the scenario as a file, indented or without any space. parse_scenario() returns the same scenario.
 std::string to_json(const Scenario& scenario, bool pretty);
 
-// The settings in which `node` differs from the others: "pre_vote false, election_ticks 30". Empty if there are none.
+// The settings in which `node` differs from the others: "PreVote off, heartbeat 20 ms". Empty if there are none.
 std::string own_in_words(const sim::WorldConfig& cluster, raft::NodeId node);
 
 }  // namespace raftarium::lab

@@ -42,7 +42,7 @@ struct Mark {
 // it, the story leaves out what depends on earlier steps.
 std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory = {});
 std::vector<Mark> marks_of(const sim::World& world);
-// Describes a command that `world` has just carried out, as sim::describe() does, and names its message if it has one.
+// Describes the command that `world` has just carried out, like action_in_words(), and names its message if it has one.
 std::string describe_last(const sim::World& world, const sim::Command& command);
 
 }  // namespace raftarium::lab
