@@ -73,7 +73,7 @@ bool take_link(std::string_view value, const Frame& frame, Selection& selection)
 std::string take(std::string_view name, std::string_view value, const Frame& frame, Selection& selection) {
   const auto refused = [&](const std::string& expected) {
     return std::string(name) + ": expected " + expected + ", got \"" +
-           std::string(value.substr(0, kMaxShown)) + "\"";
+           std::string(base::beginning(value, kMaxShown)) + "\"";
   };
   if (const bool side = name == "side"; side || name == "tab")
     return take_tab(value, side, selection) ? "" : refused("one of " + names_of_tabs(side));

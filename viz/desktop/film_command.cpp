@@ -63,7 +63,7 @@ base::Status check_selection(const std::string& view) {
     if (std::find(known.begin(), known.end(), name) != known.end()) continue;
     return base::Error{
         "--select: expected server=S3, link=S1-S2, message=12, request=3 or entry=5, got \"" +
-        base::printable(part.substr(0, 40)) + "\""};
+        base::printable(base::beginning(part, 40)) + "\""};
   }
   return {};
 }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/duration.h"
+#include "base/encoding.h"
 #include "base/text.h"
 #include "json/json_writer.h"
 #include "lab/scenario/action.h"
@@ -55,7 +56,7 @@ base::Status seek_named_moment(lab::Timeline& timeline, const std::string& numbe
     timeline.run_until(std::min(end_us, timeline.now_us() + kPartUs));
   }
   return base::Error{"moment: expected the number of one of the scenario's " + std::to_string(count) +
-                     " moments, got \"" + number.substr(0, 40) + "\""};
+                     " moments, got \"" + std::string(base::beginning(number, 40)) + "\""};
 }
 
 base::Result<SettingsAccess> named_settings(std::string names) {

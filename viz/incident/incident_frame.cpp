@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "base/encoding.h"
 #include "base/text.h"
 #include "viz/frame/find.h"
 
@@ -292,8 +293,8 @@ std::string short_name(const logs::History& history, std::uint32_t member) {
   const std::size_t word = name.find_first_of("-_", name.size() - kLongName - 1);
   if (word != std::string::npos && word + 1 < name.size()) return name.substr(word + 1);
   const std::size_t part = name.find('.', name.size() - kLongName + 2);
-  return "…" +
-         name.substr(part == std::string::npos || part + 1 == name.size() ? name.size() - 5 : part + 1);
+  const bool has_part = part != std::string::npos && part + 1 < name.size();
+  return "…" + name.substr(has_part ? part + 1 : base::beginning(name, name.size() - 5).size());
 }
 
 IncidentFrame build_incident_frame(const logs::History& history, const logs::Moment& moment) {

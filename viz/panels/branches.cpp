@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/encoding.h"
 #include "base/strings.h"
 #include "viz/actions/controls.h"
 #include "viz/drawing/text.h"
@@ -26,7 +27,7 @@ void name_field(Selection& selection, CommandSink& commands, Ui& ui, const Rect&
   state.begun = true;
   outline(ui.list(), field, ink(theme.accent), kCorner, 1.5F);
   if (written.entered) {
-    const std::string typed(base::trimmed(state.name).substr(0, RenameState::kLongest));
+    const std::string typed(base::beginning(base::trimmed(state.name), RenameState::kLongest));
     if (!typed.empty())
       commands.steer({Kind::RenameBranch, static_cast<std::int64_t>(state.branch), typed});
   }

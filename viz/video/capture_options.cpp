@@ -70,7 +70,7 @@ base::Status check(const CaptureOptions& capture) {
 }
 
 base::Result<std::int64_t> parse_seconds(const std::string& name, std::string text) {
-  const std::string given = base::printable(text.substr(0, 40));
+  const std::string given = base::printable(base::beginning(text, 40));
   std::replace(text.begin(), text.end(), ',', '.');
   text.erase(0, text.find_first_not_of(' '));
   text.erase(text.find_last_not_of(' ') + 1);

@@ -84,8 +84,8 @@ base::Result<int> version_in_link(std::string_view query) {
     int version = 0;
     if (std::from_chars(given->data(), end, version).ptr == end && version >= 1) return version;
     return base::Error{"link: v: expected a scenario version, such as " +
-                       std::to_string(lab::kScenarioVersion) + ", got \"" + given->substr(0, kMaxShown) +
-                       "\""};
+                       std::to_string(lab::kScenarioVersion) + ", got \"" +
+                       std::string(base::beginning(*given, kMaxShown)) + "\""};
   }
   const auto is_digit = [](char c) { return std::isdigit(static_cast<unsigned char>(c)) != 0; };
   int version = lab::kScenarioVersion;

@@ -179,6 +179,7 @@ TEST_CASE("long names are cut to the parts that distinguish them") {
   EXPECT(shortened({"10.20.30.11:8300", "10.20.30.12:8300"}) == "…30.11 …30.12 ");
   EXPECT(shortened({"10.0.0.1", "10.0.1.1"}) == "10.0.0.1 10.0.1.1 ");
   EXPECT(shortened({"8e9e05c52164694d", "8e9e05c5216469ff"}) == "…4694d …469ff ");
+  EXPECT(shortened({"北京机房一号", "北京机房二号"}) == "…一号 …二号 ");
 }
 
 TEST_CASE("a long path does not hide the text of a quoted line") {

@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "base/encoding.h"
 #include "lab/telling/narration_fold.h"
 #include "lab/timeline/branch.h"
 #include "lab/timeline/compare.h"
@@ -560,7 +561,7 @@ void Timeline::restore(const KeptBranches& kept) {
 
 void Timeline::rename_branch(BranchId branch, const std::string& name) {
   constexpr std::size_t kMostBytes = 100;
-  if (impl_->exists(branch)) impl_->branches[branch].view.name = name.substr(0, kMostBytes);
+  if (impl_->exists(branch)) impl_->branches[branch].view.name = base::beginning(name, kMostBytes);
 }
 
 base::Status Timeline::delete_branch(BranchId branch) {
