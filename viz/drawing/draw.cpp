@@ -8,6 +8,9 @@
 #include <string>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/writing_systems.h"
+
 namespace raftarium::viz {
 namespace {
 
@@ -102,23 +105,16 @@ bool is_before_unit(std::string_view text, std::size_t space) {
   return word == "%" || word == "s" || word == "ms";
 }
 
-// Breaks at a space, and within a word only if the word is longer than a line. Dear ImGui would also break
-// "00000001.wal", and a closing quote from its comma.
+// Breaks at a space or between ideographs, and within a word only if the word is longer than a line. Dear ImGui would
+// also break "00000001.wal", and a closing quote from its comma.
 LineBreak first_line(const Pen& pen, std::string_view text, float width) {
   const std::size_t whole = std::min(text.find('\n'), text.size());
-  const char* cut = text.data();
-  pen.font->CalcTextSizeA(pen.size, width + 0.01F, 0, text.data(), text.data() + whole, &cut);
-  const auto fits = static_cast<std::size_t>(cut - text.data());
+  const std::size_t fits = fitting_bytes(pen, text.substr(0, whole), width);
   if (fits >= whole) return {whole, std::min(whole + 1, text.size())};
-  std::size_t end = text.rfind(' ', fits);
-  if (is_before_unit(text, end)) end = text.rfind(' ', end - 1);
-  if (end == std::string_view::npos || end == 0) end = fits;
-  // A line has at least one letter, which may take several bytes.
-  const auto within = [&](std::size_t at) {
-    return (static_cast<unsigned char>(text[at]) & 0xC0U) == 0x80U;
-  };
-  if (end == 0) end = 1;
-  while (end < whole && within(end)) ++end;
+  std::size_t end = fits;
+  while (end > 0 && (text[end] == ' ' ? is_before_unit(text, end) : !base::breaks_without_space(text, end)))
+    --end;
+  if (end == 0) end = fits;
   std::size_t next = end;
   while (next < text.size() && text[next] == ' ') ++next;
   return {end, next};
@@ -170,6 +166,14 @@ void draw_line_of_text(ImDrawList* list, const Pen& pen, Vec2 top_left, std::str
 float text_width(const Pen& pen, std::string_view text) {
   if (text.empty()) return 0;
   return pen.font->CalcTextSizeA(pen.size, 1e9F, 0, text.data(), end_of(text)).x;
+}
+
+std::size_t fitting_bytes(const Pen& pen, std::string_view text, float width) {
+  if (text.empty()) return 0;
+  const char* cut = text.data();
+  pen.font->CalcTextSizeA(pen.size, width + 0.01F, 0, text.data(), end_of(text), &cut);
+  return std::max(
+      {static_cast<std::size_t>(cut - text.data()), base::character_at(text, 0).bytes, std::size_t{1}});
 }
 
 void note_writing(std::vector<NotedText>* into) { writing = into; }

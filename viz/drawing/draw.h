@@ -49,6 +49,8 @@ void read_writing(std::function<void(std::string_view, Vec2)> reader);
 enum class Align : unsigned char { Left, Center, Right };
 
 float text_width(const Pen& pen, std::string_view text);
+// Length of the whole characters at the start of `text` that fit into `width`; at least one, unless it is empty.
+std::size_t fitting_bytes(const Pen& pen, std::string_view text, float width);
 // `at`: vertically the middle of the line; horizontally its left end, centre or right end, as `align` says.
 void draw_text(ImDrawList* list, const Pen& pen, Vec2 at, std::string_view text, Align align = Align::Left);
 // Cuts the text to `width` and ends it with an ellipsis if it was too long.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/writing_systems.h"
 #include "viz/drawing/mentions.h"
 
 namespace raftarium::viz {
@@ -25,6 +26,14 @@ bool pointed(const Rect& area) {
 
 void explain(Ui& ui, const Rect& area, const lab::Term& term) {
   ui.tooltip_at(area, term.says, term.source);
+}
+
+// Length of the word that `text` begins with: up to the next place where a line may break, or as much as fills a line.
+std::size_t word_bytes(const Pen& pen, std::string_view text, float line_width) {
+  const std::size_t fits = fitting_bytes(pen, text, line_width);
+  std::size_t end = 0;
+  while (end < fits && text[end] != ' ' && !base::breaks_without_space(text, end)) ++end;
+  return end;
 }
 
 }  // namespace
@@ -60,6 +69,7 @@ void Prose::add(const lab::Paragraph& paragraph, const Ui& ui, float width) {
   const std::vector<lab::TermPlace> terms = lab::terms_in(whole);
   float x = left;
   std::size_t at = 0;  // offset in the paragraph
+  std::size_t word_end = 0;
   auto term = terms.begin();
   bool new_line = true;
   for (const lab::Phrase& phrase : paragraph.phrases) {
@@ -68,17 +78,20 @@ void Prose::add(const lab::Paragraph& paragraph, const Ui& ui, float width) {
     while (!rest.empty()) {
       while (term != terms.end() && term->at + term->size <= at) ++term;
       const bool within = term != terms.end() && term->at <= at;
-      // Takes a word and the space behind it. The space need not fit into the line. A term is taken by itself.
-      std::size_t length = std::min(rest.find(' '), rest.size());
-      const float wide = text_width(pen, rest.substr(0, length));
-      if (length < rest.size()) ++length;
-      if (term != terms.end()) length = std::min(length, (within ? term->at + term->size : term->at) - at);
-      const bool begins = at == 0 || whole[at - 1] == ' ';
-      if (begins && x > left && x + wide > width) {
-        x = left;
-        height_ += line;
-        new_line = true;
+      // A word may span phrases, as a bold term and its comma do. The space behind it need not fit into the line.
+      if (at == word_end) {
+        const std::string_view ahead = std::string_view(whole).substr(at);
+        const std::string_view word = ahead.substr(0, word_bytes(pen, ahead, width - left));
+        word_end = at + word.size() + (ahead.substr(word.size()).starts_with(' ') ? 1 : 0);
+        if (x > left && x + text_width(pen, word) > width) {
+          x = left;
+          height_ += line;
+          new_line = true;
+        }
       }
+      std::size_t length = std::min(word_end - at, rest.size());
+      // A term is a piece by itself.
+      if (term != terms.end()) length = std::min(length, (within ? term->at + term->size : term->at) - at);
       const lab::Term* means = within ? term->term : nullptr;
       Piece* last = pieces_.empty() || new_line ? nullptr : &pieces_.back();
       if (last == nullptr || last->face != phrase.face || last->term != means) {

@@ -61,6 +61,14 @@ TEST_CASE("a lesson has its text, its steps and their actions") {
   EXPECT(lesson->steps[2].button == "Next");
 }
 
+TEST_CASE("the end of a line is a space, except between ideographs") {
+  const auto lesson = parse_lesson("a.md", "# 课\n## 一\n选出\n**领导者**，\n即\nS1\n和 리더를\n선출\n");
+  REQUIRE_MESSAGE(lesson.ok(), (lesson.ok() ? "" : lesson.error().message));
+  std::string text;
+  for (const Phrase& phrase : lesson->steps[0].text[0].phrases) text += phrase.text;
+  EXPECT(text == "选出领导者，即 S1 和 리더를 선출");
+}
+
 TEST_CASE("a step may bring its own scenario") {
   const auto lesson = parse_lesson("own.md", R"(# Own
 ## One

@@ -6,6 +6,8 @@
 #include <functional>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/writing_systems.h"
 #include "json/given_text.h"
 
 namespace raftarium::lab {
@@ -69,9 +71,15 @@ class LessonBuilder {
           {static_cast<std::size_t>(what.data() - whole.data()), what.size()});
       return;
     }
-    if (type == MD_TEXT_SOFTBR || type == MD_TEXT_BR) what = " ";
+    const bool is_line_end = type == MD_TEXT_SOFTBR || type == MD_TEXT_BR;
+    if (is_line_end) what = " ";
     if (type == MD_TEXT_ENTITY) what = character_of(what);
     auto& phrases = paragraph_.phrases;
+    // Chinese and Japanese have no spaces, so the end of a line in the file must not become one.
+    if (std::exchange(after_ideographic_line_, is_line_end && base::is_ideographic(last_code_)) &&
+        base::is_ideographic(base::character_at(what, 0).code) && !phrases.empty())
+      phrases.back().text.pop_back();
+    last_code_ = base::code_before(what, what.size());
     if (phrases.empty() || phrases.back().face != face_) phrases.push_back({{}, face_});
     phrases.back().text += what;
   }
@@ -102,6 +110,9 @@ class LessonBuilder {
   Phrase::Face face_ = Phrase::Face::Plain;
   unsigned level_ = 0;
   bool in_block_ = false;
+  char32_t last_code_ = 0;  // last character of the text so far
+  bool after_ideographic_line_ =
+      false;  // the text so far ends with an ideograph and the space for a line end
 };
 
 LessonBuilder& builder(void* data) { return *static_cast<LessonBuilder*>(data); }
