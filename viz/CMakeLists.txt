@@ -58,6 +58,7 @@ raftarium_module(
     panels/stage_words.cpp panels/stores.cpp panels/story.cpp panels/timeline.cpp panels/timeline_branches.cpp
     panels/timeline_labels.cpp panels/timeline_actions.cpp panels/script_editor.cpp actions/script_forms.cpp
     app/scenario_editor.cpp
+    drawing/system_font.cpp
     drawing/mentions.cpp screen/pointing.cpp frame/origin.cpp panels/member_tables.cpp panels/value_links.cpp
     panels/caption.cpp panels/manual_links.cpp panels/topbar.cpp
     panels/fields.cpp panels/settings_bar.cpp panels/settings_controls.cpp panels/settings_sheet.cpp

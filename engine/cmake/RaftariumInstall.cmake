@@ -109,7 +109,7 @@ function(raftarium_packages)
   set(CPACK_DEBIAN_PROGRAM_PACKAGE_RECOMMENDS
     "libgl1-mesa-dri, libegl-mesa0, libdbus-1-3, xdg-utils,\
  xdg-desktop-portal-gtk | xdg-desktop-portal-backend | zenity")
-  set(CPACK_DEBIAN_PROGRAM_PACKAGE_SUGGESTS ffmpeg)  # films as WebM
+  set(CPACK_DEBIAN_PROGRAM_PACKAGE_SUGGESTS "ffmpeg, fonts-noto-cjk")  # WebM; Chinese, Japanese, Korean
   set(CPACK_COMPONENT_PROGRAM_DESCRIPTION "A Raft laboratory\n\
  A complete Raft engine runs inside a simulated world of networks, disks, clocks and clients, and a screen shows that\n\
  world while you break it: crash the leader, cut links, go back, try the other way.")

@@ -6,7 +6,7 @@
 packages_common="cmake ninja-build nlohmann-json3-dev libcli11-dev libpcg-cpp-dev fonts-inter fonts-jetbrains-mono
   ca-certificates git"
 packages_native="$packages_common g++ libasio-dev zlib1g-dev libmd4c-dev doctest-dev libglfw3-dev libgl1-mesa-dev
-  libegl-dev libpng-dev libcgif-dev libdbus-1-dev pkg-config python3"
+  libegl-dev libpng-dev libcgif-dev libdbus-1-dev libfontconfig-dev libfreetype-dev pkg-config python3"
 packages_page="$packages_common emscripten nodejs esbuild"
 packages_web="$packages_page doctest-dev python3-fonttools"
 packages_manual="mkdocs python3-markdown-it python3-pygments"
@@ -18,7 +18,7 @@ packages_visit="$packages_web chromium|chromium-browser npm"
 packages_full="$packages_tests $packages_visit $packages_manual $packages_windows $packages_clang
   clang-format-14| flake8 mypy shellcheck
   clang-tidy-14|clang-tidy xvfb xdotool imagemagick libgl1-mesa-dri libegl-mesa0 nginx-light firefox-esr| etcd-server|
-  dbus-daemon|dbus python3-jeepney x11-utils desktop-file-utils
+  dbus-daemon|dbus python3-jeepney x11-utils desktop-file-utils fonts-wqy-microhei
   apache2-bin iproute2 parallel rsync ccache strace"
 
 # packages_of PRESET: prints them in one line.
@@ -57,6 +57,9 @@ other_names="
   libegl-mesa0                mesa-libEGL                  mesa                -
   libpng-dev                  libpng-devel                 libpng              libpng
   libdbus-1-dev               dbus-devel                   dbus                sdl3
+  libfontconfig-dev           fontconfig-devel             fontconfig          -
+  libfreetype-dev             freetype-devel               freetype2           -
+  fonts-wqy-microhei          wqy-microhei-fonts           wqy-microhei        -
   pkg-config                  pkgconf-pkg-config           pkgconf             -
   dbus-daemon                 dbus-daemon                  dbus                -
   python3-jeepney             python3-jeepney              python-jeepney      -

@@ -8,8 +8,8 @@ include_guard(GLOBAL)
 raftarium_sources(_imgui imgui RAFTARIUM_IMGUI_DIR imgui_widgets.cpp)
 file(STRINGS ${_imgui}/imgui.h _version REGEX "#define IMGUI_VERSION_NUM +[0-9]+")
 string(REGEX MATCH "[0-9]+" _version "${_version}")
-if(NOT _version GREATER_EQUAL 19200)  # 1.92: fonts at any size
-  message(FATAL_ERROR "Dear ImGui: ${_imgui} has version ${_version}, 19200 or newer is needed. "
+if(NOT _version GREATER_EQUAL 19220)  # 1.92.2: fonts at any size, and this form of ImFontLoader
+  message(FATAL_ERROR "Dear ImGui: ${_imgui} has version ${_version}, 19220 or newer is needed. "
                       "Name a source tree with -DRAFTARIUM_IMGUI_DIR=FOLDER, or leave the front end out "
                       "with -DRAFTARIUM_VIZ=OFF.")
 endif()
@@ -21,7 +21,8 @@ add_library(raftarium_imgui STATIC
 add_library(raftarium::imgui ALIAS raftarium_imgui)
 target_include_directories(raftarium_imgui SYSTEM PUBLIC ${_imgui} ${_imgui}/misc/cpp)
 target_compile_definitions(raftarium_imgui PUBLIC
-  IMGUI_DISABLE_OBSOLETE_FUNCTIONS IMGUI_DISABLE_DEMO_WINDOWS IMGUI_DISABLE_DEBUG_TOOLS)
+  IMGUI_DISABLE_OBSOLETE_FUNCTIONS IMGUI_DISABLE_DEMO_WINDOWS IMGUI_DISABLE_DEBUG_TOOLS
+  IMGUI_USE_WCHAR32)  # some Chinese and Japanese names have characters beyond U+FFFF
 target_compile_definitions(raftarium_imgui PRIVATE
   IMGUI_DISABLE_DEFAULT_FONT  # the program brings its own
   IMGUI_DISABLE_FILE_FUNCTIONS IMGUI_DISABLE_DEFAULT_SHELL_FUNCTIONS)  # it stores nothing and opens no links by itself

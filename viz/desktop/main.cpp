@@ -8,10 +8,12 @@
 #include "platform/console.h"
 #include "viz/desktop/desktop.h"
 #include "viz/desktop/film_command.h"
+#include "viz/desktop/installed_fonts.h"
 #include "viz/desktop/processes.h"
 
 int main(int argc, char** argv) {
   raftarium::platform::set_up_console();
+  raftarium::viz::use_system_fonts(raftarium::viz::rasterise_installed);
   if (argc > 1 && std::string_view(argv[1]) == "film")
     return raftarium::viz::film_command(argc - 1, argv + 1);
   raftarium::viz::DesktopOptions options;

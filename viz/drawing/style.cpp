@@ -4,6 +4,7 @@
 
 #include "fonts/fonts.h"
 #include "viz/drawing/draw.h"
+#include "viz/drawing/system_font.h"
 #include "viz/drawing/theme.h"
 
 namespace raftarium::viz {
@@ -29,11 +30,15 @@ Fonts load_fonts() {
   };
   Fonts fonts;
   fonts.regular = add(fonts::inter_regular());
+  merge_system_fonts(false);
   fonts.medium = add(fonts::inter_medium());
   add(fonts::inter_regular(), true);
+  merge_system_fonts(false);
   fonts.semibold = add(fonts::inter_semibold());
   add(fonts::inter_regular(), true);
+  merge_system_fonts(true);
   fonts.mono = add(fonts::jetbrains_mono_regular());
+  merge_system_fonts(false);
   io.FontDefault = fonts.regular;
   return fonts;
 }

@@ -4,6 +4,7 @@
 //
 // They are subsets: Latin, Greek and Cyrillic (JetBrains Mono Bold: ASCII), general punctuation, arrows, mathematical
 // operators, box drawing, geometric shapes and a few marks, as far as the face has them (viz/fonts/CMakeLists.txt).
+// Other characters come from the system (viz/drawing/system_font.h).
 
 #include <span>
 

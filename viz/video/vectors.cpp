@@ -10,6 +10,7 @@
 
 #include "base/encoding.h"
 #include "base/escape.h"
+#include "base/writing_systems.h"
 
 namespace raftarium::viz {
 namespace {
@@ -134,16 +135,21 @@ class SvgWriter {
     size_ = baked.font->Size * stretch;
     pen_ = {at.x + baked.glyph->AdvanceX * stretch, at.y};
     add_letter(baked.glyph->Codepoint, at.x);
+    // Some viewers count the places by units of UTF-16, of which such a character has two.
+    if (baked.glyph->Codepoint > 0xFFFF && !needs_shaping_) end_text();
   }
 
   void add_letter(unsigned code_point, float x) {
     base::append_utf8(letters_, code_point);
+    needs_shaping_ = needs_shaping_ || !base::complex_script(code_point).empty();
     places_ += (places_.empty() ? "" : " ") + svg_number(x);
   }
 
-  // Each letter has its own place, so the text keeps its length if the reader has other fonts.
+  // Each letter has its own place, so the text keeps its length if the reader has other fonts. In scripts such as
+  // Arabic only the first has one, because the viewer has to join and reorder the letters.
   void end_text() {
     if (letters_.empty()) return;
+    if (std::exchange(needs_shaping_, false)) places_ = places_.substr(0, places_.find(' '));
     constexpr const char* kSans = "Inter, Helvetica, Arial, sans-serif";
     constexpr const char* kFixed = "'JetBrains Mono', Menlo, Consolas, monospace";
     struct Face {
@@ -181,6 +187,7 @@ class SvgWriter {
   Vec2 pen_;
   std::string letters_;
   std::string places_;
+  bool needs_shaping_ = false;
 };
 
 }  // namespace

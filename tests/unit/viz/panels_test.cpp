@@ -320,7 +320,8 @@ TEST_SUITE("panels") {
     }
     ImFontBaked* baked = fonts[0]->GetFontBaked(13);
     const float box = baked->GetCharAdvance(0x25A1);
-    EXPECT(baked->GetCharAdvance(0x4E2D) == box);
+    EXPECT(baked->GetCharAdvance(0x10D0) == box);
+    EXPECT(baked->FindGlyph(0x4E2D)->X1 == baked->FindGlyph(0x25A1)->X1);
     EXPECT(box > baked->GetCharAdvance('?'));
   }
 }
