@@ -37,6 +37,16 @@ def test_lesson(call):
     call(["lesson", "check", write("lesson.md", shown_in("assets/lessons/README.md", "# My lesson"))])
 
 
+def test_lesson_in_other_scripts(call):
+    scenario = '{"raftarium": 8, "title": "\\u0e1c", "duration": "1s"}'
+    lesson = write("week.md", f"# 选举\n\n## 一\n\nリーダー 리더 выборы\n\n```raftarium\n{scenario}\n```\n\n"
+                              "## 二\n\nالقائد **नेता** القائد\n\n## 三\n\n完。\n")
+    limit = "correctly: it places characters one by one, from left to right"
+    assert call(["lesson", "check", lesson]).stdout.splitlines() == [
+        f'  warning: week: "一": the screen cannot draw Thai {limit}',
+        f'  warning: week: "二": the screen cannot draw Arabic, Devanagari {limit}', "ok week  3 steps: 选举"]
+
+
 def test_log(call):
     example = shown_in("assets/docs/operators/log_format.md", '{"time_ms":410')
     log, output = example.split("$ raftarium logs trace.ndjson\n")

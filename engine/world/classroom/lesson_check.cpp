@@ -4,6 +4,8 @@
 #include <optional>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/writing_systems.h"
 #include "classroom/former.h"
 #include "lab/scenario/settings.h"
 
@@ -101,6 +103,32 @@ class Follower {
   std::vector<std::string> wrong_;
 };
 
+std::string text_of_card(std::string title, const std::vector<lab::Paragraph>& paragraphs) {
+  for (const lab::Paragraph& paragraph : paragraphs) {
+    for (const lab::Phrase& phrase : paragraph.phrases) title += phrase.text;
+  }
+  return title;
+}
+
+std::string text_of_step(const lab::LessonStep& step) {
+  std::string text = text_of_card(step.title, step.text) + step.button + step.question;
+  for (const std::string& hint : step.hints) text += hint;
+  for (const lab::LessonStep::Answer& answer : step.answers) text += answer.says + answer.why;
+  for (const lab::LessonStep::Stop& stop : step.stops) text += stop.title + stop.says;
+  if (step.scenario) text += lab::to_json(*step.scenario, false);
+  return text;
+}
+
+// "Arabic, Thai"
+std::string complex_scripts_in(std::string_view text) {
+  std::string names;
+  for (std::size_t at = 0; at < text.size(); ++at) {
+    const std::string_view script = base::complex_script(base::character_at(text, at).code);
+    if (names.find(script) == std::string::npos) names.append(names.empty() ? "" : ", ").append(script);
+  }
+  return names;
+}
+
 }  // namespace
 
 StepRun run_step(lab::Timeline& timeline, const lab::LessonStep& step, sim::TimeUs patience_us) {
@@ -131,6 +159,19 @@ base::Result<lab::Scenario> compared_scenario(const lab::Timeline& timeline, con
 }
 
 std::vector<std::string> check(const lab::Lesson& lesson) { return Follower(lesson).follow(); }
+
+std::vector<std::string> script_warnings(const lab::Lesson& lesson) {
+  std::vector<std::string> warnings;
+  const auto check_text = [&](const std::string& title, const std::string& text) {
+    const std::string scripts = complex_scripts_in(text);
+    if (scripts.empty()) return;
+    warnings.push_back(lesson.name + ": \"" + title + "\": the screen cannot draw " + scripts +
+                       " correctly: it places characters one by one, from left to right");
+  };
+  check_text(lesson.title, text_of_card(lesson.title, lesson.text));
+  for (const lab::LessonStep& step : lesson.steps) check_text(step.title, text_of_step(step));
+  return warnings;
+}
 
 base::Result<PlayedStep> play_step(const lab::Lesson& lesson, std::size_t step) {
   return Follower(lesson).play_through(step);
