@@ -106,7 +106,8 @@ async function areTasks(files) {
   return texts.every((text) => /"exercise"\s*:|```raftarium/.test(text));
 }
 
-const named = (file) => ({ name: file.name, file });
+// macOS may store a Korean syllable as its separate letters, which the program would draw one by one.
+const named = (file) => ({ name: file.name.normalize(), file });
 
 // True if the file looks like a scenario, a lesson or a link of ours. Its error is then shown, and it is not read as
 // logs.
@@ -127,7 +128,7 @@ async function filesIn(transfer) {
       folders.push(...some.filter((entry) => entry.isDirectory));
       for (const entry of some.filter((one) => one.isFile)) {
         const file = await new Promise((resolve) => entry.file(resolve, () => resolve(undefined)));
-        if (file) found.push({ name: entry.fullPath.slice(1), file });
+        if (file) found.push({ name: entry.fullPath.slice(1).normalize(), file });
       }
     }
   }

@@ -34,7 +34,7 @@ export class Keys {
   }
 
   #press(event) {
-    if (event.isComposing || belongsToElement(event) || document.querySelector('dialog[open]')) return;
+    if (belongsToInputMethod(event) || belongsToElement(event) || document.querySelector('dialog[open]')) return;
     const leaves = this.#mayLeave && event.key === 'Tab';
     if (!event.key.startsWith('Shift')) this.#mayLeave = event.key === 'Escape';
     if (leaves) return;
@@ -81,6 +81,12 @@ export class Keys {
     });
     this.#screen.wake();
   }
+}
+
+// The key that begins a composition comes before it, and in Safari the Enter that ends it comes after it. Only their
+// keyCode shows that the input method has taken them.
+function belongsToInputMethod({ isComposing, keyCode }) {
+  return isComposing || keyCode === 229;
 }
 
 // Elements beside the canvas (beside.mjs) keep the keys that they need. The other keys work there as on the canvas.

@@ -29,6 +29,7 @@ export class Program {
     this.modifiers = module._modifiers;
     this.character = module._character;
     this.writes = module._writes;
+    this.caret = () => ({ x: module._caret_x(), y: module._caret_y() });
     this.focus = module._focus;
     this.wake = module._wake;
     this.draw = module._draw;

@@ -24,6 +24,7 @@ export class Typing {
       if (document.activeElement === field) event.preventDefault();
     });
     field.addEventListener('beforeinput', (event) => this.#written(event));
+    field.addEventListener('compositionstart', () => this.#moveToCaret());
     field.addEventListener('compositionupdate', ({ data }) => this.#compose([...data]));
     field.addEventListener('compositionend', ({ data }) => {
       this.#compose([...data]);
@@ -70,6 +71,14 @@ export class Typing {
     event.preventDefault();
     this.#write([...event.data ?? '']);
     if (event.inputType.startsWith('delete')) this.#press('Backspace');
+  }
+
+  // An input method shows its candidates at the field. Phones show them above the keyboard, and would scroll.
+  #moveToCaret() {
+    if (this.#byFinger) return;
+    const { x, y } = this.#program.caret();
+    const { left, top } = this.#canvas.getBoundingClientRect();
+    Object.assign(this.#field.style, { position: 'fixed', left: `${left + x}px`, top: `${top + y}px`, height: '20px' });
   }
 
   // Shows letters while they are being composed, and rewrites the part that has changed.

@@ -34,7 +34,7 @@ function(web_program target name)
 endfunction()
 
 # page_calls.cpp comes first: in one unit, EM_JS cannot make an import of a function that was called before.
-add_library(raftarium_surface OBJECT page_calls.cpp surface.cpp renderer.cpp input.cpp)
+add_library(raftarium_surface OBJECT page_calls.cpp browser_fonts.cpp surface.cpp renderer.cpp input.cpp)
 web_sources(raftarium_surface)
 target_link_libraries(raftarium_surface PUBLIC raftarium::viz)
 

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "base/duration.h"
+#include "web/programs/browser_fonts.h"
 #include "web/programs/input.h"
 #include "web/programs/page_calls.h"
 
@@ -37,6 +38,7 @@ bool Surface::create(bool mac) {
   if (!create_context()) return false;
   IMGUI_CHECKVERSION();
   ImGui::CreateContext();
+  viz::use_system_fonts(rasterise_in_browser);
   ImGuiIO& io = ImGui::GetIO();
   io.BackendPlatformName = "raftarium_page";
   io.BackendFlags |= ImGuiBackendFlags_HasMouseCursors;
@@ -48,6 +50,9 @@ bool Surface::create(bool mac) {
   ImGuiPlatformIO& platform = ImGui::GetPlatformIO();
   platform.Platform_GetClipboardTextFn = [](ImGuiContext*) { return ""; };
   platform.Platform_SetClipboardTextFn = [](ImGuiContext*, const char* text) { surface().copied = text; };
+  platform.Platform_SetImeDataFn = [](ImGuiContext*, ImGuiViewport*, ImGuiPlatformImeData* input) {
+    surface().caret = {input->InputPos.x, input->InputPos.y};
+  };
   return renderer.create();
 }
 
@@ -114,6 +119,9 @@ EMSCRIPTEN_KEEPALIVE void modifiers(bool shift, bool ctrl, bool alt, bool super)
 EMSCRIPTEN_KEEPALIVE void character(unsigned code_point) { ImGui::GetIO().AddInputCharacter(code_point); }
 // True if a text field has the focus.
 EMSCRIPTEN_KEEPALIVE bool writes() { return ImGui::GetIO().WantTextInput; }
+// The top of that field's caret.
+EMSCRIPTEN_KEEPALIVE float caret_x() { return web::surface().caret.x * web::surface().scale; }
+EMSCRIPTEN_KEEPALIVE float caret_y() { return web::surface().caret.y * web::surface().scale; }
 // Returns the text copied or cut since the last call.
 EMSCRIPTEN_KEEPALIVE const char* copied() {
   return web::text_out(std::exchange(web::surface().copied, {}));

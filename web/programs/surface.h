@@ -47,6 +47,7 @@ struct Surface {
   std::string copied;   // text copied from a field, until the script takes it
   std::string out;      // text for the script
   int cursor = 0;       // an ImGuiMouseCursor
+  viz::Vec2 caret;      // top of the caret in the active text field
   viz::Vec2 size;       // of the canvas
   viz::Vec2 pixels;     // the canvas's size in device pixels
   float scale = 1;      // factor by which everything is enlarged
