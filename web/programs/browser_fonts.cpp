@@ -38,7 +38,7 @@ std::optional<viz::GlyphImage> rasterise_in_browser(char32_t code, float em_px, 
   std::array<int, 4> box{};
   const float advance = measure_glyph(code, em_px, bold, box.data());
   viz::GlyphImage image{advance, box[0], box[1], box[2], box[3]};
-  image.coverage.resize(static_cast<std::size_t>(image.width * image.height));
+  image.coverage.resize(static_cast<std::size_t>(image.width) * static_cast<std::size_t>(image.height));
   paint_glyph(code, image.left, image.top, image.width, image.height, image.coverage.data());
   return image;
 }

@@ -22,7 +22,7 @@ struct SquareFont {
     use_system_fonts([](char32_t code, float em_px, bool bold) -> std::optional<GlyphImage> {
       if (code < 0x4E00 || code > 0x9FFF) return std::nullopt;
       const int side = static_cast<int>(em_px) - (bold ? 0 : 2);
-      const auto pixels = static_cast<std::size_t>(side * side);
+      const auto pixels = static_cast<std::size_t>(side) * static_cast<std::size_t>(side);
       return GlyphImage{em_px, 0, -side, side, side, std::vector<std::uint8_t>(pixels, 255)};
     });
   }
