@@ -147,7 +147,7 @@ raft::Index safe_despite_unknown_logs(const Table& table) {
   if (static_cast<std::size_t>(may_be_later) >= table.majority()) return {};
   raft::Index safe;
   for (const Row& row : table.rows) {
-    if (row.last().term != newest) continue;
+    if (row.log.empty() || row.last().term != newest) continue;
     if (holders_in(table, row.last()).size() >= table.majority()) safe = std::max(safe, row.last().index);
   }
   return safe;

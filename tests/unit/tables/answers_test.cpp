@@ -177,6 +177,7 @@ TEST_CASE("unknown logs and impossible tables get only certain answers") {
   EXPECT(short_answer(typed("1 2 @2; 1 2 @2; ?")) == "S1 and S2, safe through 2");
   EXPECT(short_answer(typed("1 2 3; 1 1 3; 1 _ 2")) == "S1 and S2, safe through 1");
   EXPECT_FALSE(safety(typed("2 1")).exact);
+  EXPECT(safety(typed("- @0; - @0; ?")).safe_through.is_zero());
 }
 
 }  // namespace
