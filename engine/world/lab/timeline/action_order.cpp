@@ -36,13 +36,14 @@ bool may_wait(const Action& action) {
          std::any_of(command.groups.begin(), command.groups.end(), has_one);
 }
 
-// Plays until every action has taken place, or until ten election timeouts after the last timed one.
+// Plays until every action that may wait has taken place, or until ten election timeouts after the last timed one. The
+// actions that are left then come on time.
 ActionTimes times_of_actions(const Scenario& scenario, sim::TimeUs at_least_us = 0) {
   std::size_t left = 0;
   sim::TimeUs until_us = at_least_us;
   for (const Action& action : scenario.actions) {
     if (!action.skip.empty()) continue;
-    ++left;
+    left += may_wait(action) ? 1 : 0;
     until_us = std::max(until_us, action.at_us);
   }
   sim::TimeUs election_us = 0;
@@ -59,8 +60,13 @@ ActionTimes times_of_actions(const Scenario& scenario, sim::TimeUs at_least_us =
     for (const sim::Event& event : world.events()) {
       if (event.action == 0 || times[event.action - 1]) continue;
       times[event.action - 1] = event.time_us;
-      --left;
+      left -= may_wait(scenario.actions[event.action - 1]) ? 1 : 0;
     }
+  }
+  for (std::size_t i = 0; i < times.size(); ++i) {
+    const Action& action = scenario.actions[i];
+    if (!times[i] && action.skip.empty() && !may_wait(action) && action.at_us >= world.now_us())
+      times[i] = action.at_us;
   }
   return times;
 }
