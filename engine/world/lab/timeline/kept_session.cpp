@@ -139,6 +139,10 @@ std::string to_json(const KeptSession& session) {
   }
   if (!session.exercise.empty()) root["exercise"] = session.exercise;
   if (!session.brings.empty()) root["brings"] = session.brings;
+  if (session.other) root[session.other_is_a ? "a" : "b"] = *session.other;
+  if (!session.question.empty()) root["question"] = session.question;
+  if (!session.table.empty()) root["table"] = session.table;
+  if (!session.view.empty()) root["view"] = session.view;
   return json::dumped(root);
 }
 
@@ -151,9 +155,10 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
     return text->error("", "expected \"session\": 1, the version of the format");
   if (const auto version = root.find("session"); version->is_number_integer() && *version > kKeptVersion)
     return text->error("session", "it was saved by a newer Raftarium: its version is " + version->dump());
-  if (!fields.is_object(root, "",
-                        {"session", "name", "built_in", "playing", "scenario", "branches", "at", "time_ms",
-                         "time_us", "event", "digest", "lesson", "exercise", "brings"}))
+  if (!fields.is_object(
+          root, "",
+          {"session", "name", "built_in", "playing", "scenario", "branches", "at", "time_ms", "time_us",
+           "event", "digest", "lesson", "exercise", "brings", "a", "b", "question", "table", "view"}))
     return fields.error();
   KeptSession session;
   fields.integer(root, "", "session", 1, kKeptVersion);
@@ -181,6 +186,13 @@ base::Result<KeptSession> read_session(const std::string& file, std::string_view
   read_lesson(fields, root, session);
   session.exercise = fields.text(root, "", "exercise", kMaxName, false);
   session.brings = fields.text(root, "", "brings", kMaxLinkBytes + 3, false);
+  session.other_is_a = root.contains("a");
+  if (session.other_is_a && root.contains("b")) fields.complain("b", R"(expected "a" or "b", got both)");
+  if (const auto other = fields.integer(root, "", session.other_is_a ? "a" : "b", 0, last))
+    session.other = static_cast<std::size_t>(*other);
+  session.question = fields.text(root, "", "question", json::kMaxJsonBytes, false);
+  session.table = fields.text(root, "", "table", json::kMaxJsonBytes, false);
+  session.view = fields.text(root, "", "view", kMaxName, false);
   if (fields.complaints() > 0) return fields.error();
   return session;
 }

@@ -57,6 +57,13 @@ struct KeptSession {
   KeptLesson lesson;
   std::string exercise{};  // the current one, or empty
   std::string brings{};    // a link to that lesson or exercise, if a user made it
+  // The second run of a comparison: its position in KeptBranches::all. It is B, unless `other_is_a`.
+  std::optional<std::size_t> other{};
+  bool other_is_a = false;
+  // The screen reads these three. Each may be empty.
+  std::string question{};  // the JSON of an experiment
+  std::string table{};     // the link of a table of logs
+  std::string view{};      // "measure"
 };
 
 // Whether a file is meant as a stored session.
