@@ -25,7 +25,7 @@ list(FILTER lessons EXCLUDE REGEX "/README\\.md$")
 raftarium_embed(NAME viz_lessons FILES ${lessons})
 
 file(GLOB headers CONFIGURE_DEPENDS */*.h)
-list(FILTER headers EXCLUDE REGEX "/(desktop|experiment|incident|log_editor|watch)/")  # modules of their own
+list(FILTER headers EXCLUDE REGEX "/(desktop|incident|watch)/")  # modules of their own
 raftarium_module(
   NAME viz
   SOURCES
@@ -34,7 +34,8 @@ raftarium_module(
     app/laboratory_panels.cpp app/lesson_activity.cpp
     app/notices.cpp app/opener.cpp app/question_activity.cpp app/search_activity.cpp app/session_manager.cpp
     app/session_store.cpp app/sharing.cpp app/student_work.cpp app/submission_desk.cpp app/task_runner.cpp
-    app/settings_editor.cpp screen/side_by_side.cpp
+    app/comparer.cpp app/document.cpp app/document_link.cpp app/view_manager.cpp app/settings_editor.cpp
+    screen/side_by_side.cpp
     app/view_json.cpp app/welcome_activity.cpp app/workbench.cpp
     screen/cluster_screen.cpp screen/full_screen_view.cpp screen/panel_set.cpp screen/timeline_source.cpp
     frame/causality.cpp frame/conflicts.cpp frame/disk_view.cpp frame/find.cpp frame/frame.cpp frame/frame_json.cpp
@@ -60,19 +61,24 @@ raftarium_module(
     app/scenario_editor.cpp
     drawing/system_font.cpp
     drawing/mentions.cpp screen/pointing.cpp frame/origin.cpp panels/member_tables.cpp panels/value_links.cpp
-    panels/caption.cpp panels/manual_links.cpp panels/topbar.cpp
+    panels/caption.cpp panels/manual_links.cpp panels/topbar.cpp panels/transport.cpp
     panels/fields.cpp panels/settings_bar.cpp panels/settings_controls.cpp panels/settings_sheet.cpp
     panels/side_by_side.cpp panels/settings_sites.cpp
     actions/site_acts.cpp drawing/site_layout.cpp panels/stage_sites.cpp
     frame/entry_words.cpp frame/log_past.cpp panels/logs_columns.cpp panels/logs_notes.cpp panels/logs_row.cpp
-    panels/timeline_leaders.cpp screen/run_view.cpp
+    panels/timeline_leaders.cpp screen/run_preview.cpp
     panels/assignment.cpp panels/gallery_tiles.cpp panels/welcome.cpp
     frame/lit_rules.cpp panels/rules.cpp panels/rule_card.cpp panels/rule_source.cpp app/rule_runner.cpp
     app/counterexample_activity.cpp
     figure/figure.cpp figure/parts.cpp
     video/camera.cpp video/colour_table.cpp video/gif.cpp video/capture_renderer.cpp
     video/capture_options.cpp video/vectors.cpp
+    experiment/answer_panel.cpp experiment/chart_panel.cpp experiment/experiment_popups.cpp
+    experiment/experiment_view.cpp experiment/losses_panel.cpp experiment/question_list.cpp experiment/study.cpp
+    log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
+    log_editor/table_draft.cpp log_editor/table_exercise.cpp
   HEADERS ${headers}
-  DEPENDS cgif classroom lab json imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
+  DEPENDS
+    cgif classroom tables measure lab json imgui fonts viz_shelf viz_lesson_shelf viz_exercise_shelf viz_lessons
   PRECOMPILE <imgui.h> [["viz/frame/frame.h"]] [["lab/timeline/timeline.h"]])
 target_compile_options(raftarium_viz PRIVATE ${RAFTARIUM_SMALL_FLAGS})

@@ -172,7 +172,7 @@ class Context {
 };
 
 // Measures at the last write, when all panels are full, with each tab of the dock.
-void measure(const Load& load, bench::Goal goal, bench::Report& report, int repeats) {
+void measure_load(const Load& load, bench::Goal goal, bench::Report& report, int repeats) {
   const std::string what = std::to_string(load.members) + " members, " +
                            std::to_string(load.before + load.writes) + " entries: ";
   const auto wanted = [&](const char* tab) { return report.wants(what + tab); };
@@ -223,7 +223,7 @@ void measure_change(const char* name, bench::Report& report) {
   int seed = 100;
   const auto on_screen = [&] {
     const double start = bench::cpu_seconds();
-    app.steer({viz::Steering::Kind::ChangeSetting, 1, "seed=" + std::to_string(++seed)});
+    app.steer(viz::cmd::ChangeSettings{"seed=" + std::to_string(++seed)});
     draw(app);
     while (app.seeking()) draw(app);
     draw(app);
@@ -250,7 +250,7 @@ void measure_comparison(bench::Report& report) {
   const auto playing_ms = [&](bool compares) {
     constexpr int kPictures = 600;
     open_at(app, "disruptive_returner", 0);
-    if (compares) app.steer({viz::Steering::Kind::SideBySide, 0, ""});
+    if (compares) app.steer(viz::cmd::ShowView{viz::View::Compare});
     app.set_playing(true);
     const double start = bench::cpu_seconds();
     for (int i = 0; i < kPictures; ++i) draw(app);
@@ -266,8 +266,9 @@ int main(int argc, char** argv) {
   const auto options = bench::parse_options(argc, argv);
   if (!options) return 2;
   bench::Report report("viz", *options);
-  measure({5, 1'000, 9'000, 770}, bench::at_most(kWasm ? 5 : 2), report, options->repeats);
-  measure({15, 91'000, 9'000, 232}, kWasm ? bench::Goal{} : bench::at_most(8), report, options->repeats);
+  measure_load({5, 1'000, 9'000, 770}, bench::at_most(kWasm ? 5 : 2), report, options->repeats);
+  measure_load({15, 91'000, 9'000, 232}, kWasm ? bench::Goal{} : bench::at_most(8), report,
+               options->repeats);
   for (const char* name : {"split_brain", "nemesis", "fifty_clients"}) measure_change(name, report);
   measure_comparison(report);
   return report.finish();

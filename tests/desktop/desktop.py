@@ -119,8 +119,8 @@ def the_wheel_enlarges_and_shift_with_a_drag_moves(desktop):
 
 def files_are_saved(desktop):
     def saved(word, name):
-        desktop.click("export")
-        desktop.click(f"exports.{word}")
+        desktop.click("share")
+        desktop.click(f"share.{word}")
         path = desktop.folder / name
         told = f"Saved {path.resolve()}"
         desktop.until(f"{name} is told of", lambda s: s["view"]["notice"].split(". It has only this")[0] == told)
@@ -133,8 +133,8 @@ def files_are_saved(desktop):
 
 
 def a_film_is_saved(desktop):
-    desktop.click("export")
-    desktop.click("exports.film")
+    desktop.click("share")
+    desktop.click("share.film")
     for choice in ("stage_and_logs", "gif", "2×", "save"):
         desktop.click(f"film.{choice}")
     desktop.until("the film is saved", lambda s: "film.saved" in s["regions"])
@@ -142,18 +142,18 @@ def a_film_is_saved(desktop):
     (film,) = desktop.folder.glob("*.gif")
     assert film.read_bytes().startswith(b"GIF89a\x20\x03\x6c\x02")  # 800 by 620
     desktop.click("film.back")
-    desktop.until("the cluster", lambda s: "export" in s["regions"])
+    desktop.until("the cluster", lambda s: "share" in s["regions"])
 
 
 def a_cancelled_film_leaves_no_file(desktop):
     before = sorted(desktop.folder.glob("*.gif"))
-    desktop.click("export")
-    desktop.click("exports.film")
+    desktop.click("share")
+    desktop.click("share.film")
     for region in ("film.gif", "film.1/100×", "film.save", "film.cancel"):
         desktop.click(region)
     desktop.until("the button Save", lambda s: "film.save" in s["regions"] and "film.saved" not in s["regions"])
     desktop.click("film.back")
-    desktop.until("the cluster", lambda s: "export" in s["regions"])
+    desktop.until("the cluster", lambda s: "share" in s["regions"])
     assert sorted(desktop.folder.glob("*.gif")) == before
 
 
@@ -172,6 +172,7 @@ def files_are_dropped_in(desktop, path):
 
 def the_link_goes_to_the_clipboard(desktop, start):
     desktop.click("share")
+    desktop.click("share.share")
     state = desktop.until("it is copied", lambda s: "Link copied. To open it, paste" in s["view"]["notice"])
     desktop.key("Home")
     desktop.until("the beginning", lambda s: s["frame"]["event"] == 0)
@@ -253,13 +254,13 @@ def test_searches_for_two_leaders(open_window):
 
 def test_runs_an_experiment(open_window):
     desktop = open_window(scenario("three_sites"), "--paused")
-    desktop.click("settings.measure")
+    desktop.click("view.measure")
     desktop.until("all runs", lambda s: "experiment.median" in s["regions"] and "experiment.cancel" not in s["regions"])
     desktop.picture("desktop_experiment")
     desktop.click("experiment.highest")
     desktop.until("its longest run", lambda s: "run.title" in s["regions"])
     desktop.click("run.open")
-    desktop.until("that run in the laboratory", lambda s: "settings.measure" in s["regions"])
+    desktop.until("that run in the laboratory", lambda s: s["view"]["view"] == "watch")
 
 
 def test_types_a_table_of_logs(open_window):
@@ -271,4 +272,4 @@ def test_types_a_table_of_logs(open_window):
     desktop.until("a history", lambda s: "table.history" in s["regions"])
     desktop.picture("desktop_table")
     desktop.click("table.play")
-    desktop.until("the cluster in the laboratory", lambda s: "edit_logs" in s["regions"])
+    desktop.until("the cluster in the laboratory", lambda s: "take_logs" in s["regions"])

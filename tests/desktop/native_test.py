@@ -91,7 +91,7 @@ def click_for_dialog(desktop, region):
 
 
 def shows(desktop, name):
-    desktop.until(f"{name} is open", lambda s: s["view"]["scenario"] == name and "export" in s["regions"])
+    desktop.until(f"{name} is open", lambda s: s["view"]["scenario"] == name and "share" in s["regions"])
 
 
 def tells(desktop, start):
@@ -104,8 +104,8 @@ def recent(desktop):
 
 
 def export(desktop, word):
-    desktop.click("export")
-    click_for_dialog(desktop, f"exports.{word}")
+    desktop.click("share")
+    click_for_dialog(desktop, f"share.{word}")
 
 
 # --- the portal's dialogs ------------------------------------------------------------------------------------------
@@ -159,8 +159,8 @@ def a_completed_name_replaces_no_file(desktop, portal, course):
 
 
 def an_image_is_saved_under_the_chosen_name(desktop, portal, course):
-    desktop.click("export")
-    desktop.click("exports.film")
+    desktop.click("share")
+    desktop.click("share.film")
     click_for_dialog(desktop, "film.save")
     asked(portal, method="SaveFile", current_name="leader_crash.png")
     answer(portal, course / "slide.png")

@@ -40,10 +40,10 @@ PICTURES = [
     ("menu", "split_brain", 2.8, WIDE, ["right-click member.4"], []),
     ("palette", "first_election", 1.0, WIDE, ["key ctrl+k", "type cut"], []),
     ("settings", "first_election", 1.0, WIDE, ["click settings.all", "away"], []),
-    ("comparison", "disruptive_returner", 5.1, WIDE, ["click settings.compare", "away"], []),
+    ("comparison", "disruptive_returner", 5.1, WIDE, ["click view.compare", "away"], []),
     ("experiment", "three_sites", 1.0, WIDE,
-     ["click settings.measure", "click experiment.variants", "click experiment.vary.election_timeout", "finish"], []),
-    ("edit_logs", "first_election", 1.0, WIDE, ["click edit_logs", "click table.figure_7", "click table.elect"], []),
+     ["click view.measure", "click experiment.variants", "click experiment.vary.election_timeout", "finish"], []),
+    ("edit_logs", "first_election", 1.0, WIDE, ["click view.logs", "click table.figure_7", "click table.elect"], []),
     ("gallery", "first_election", 1.0, WIDE, ["key g"], []),
     ("telephone", "split_brain", 2.82, TELEPHONE, ["click tab.story"], []),
 ]

@@ -51,27 +51,24 @@ ENGINE_ARROWS = {
 }
 ARROWS = {
     **ENGINE_ARROWS,
-    "viz": ENGINE_ARROWS["classroom"] | {"classroom", "fonts"},
+    "viz": ENGINE_ARROWS["classroom"] | {"classroom", "measure", "fonts"},
     "incident": {"viz", "logs", "lab", "sim", "raft", "base"},
     "watch": {"viz", "check", "lab", "json", "sim", "raft", "base"},
-    "experiment": {"viz", "measure", "lab", "json", "sim", "raft", "base"},
-    "log_editor": {"viz", "tables", "classroom", "lab", "json", "raft", "base"},
     "desktop": ENGINE_ARROWS["classroom"] | {"check", "classroom", "cluster", "logs", "viz", "incident", "watch",
-                                             "experiment", "log_editor", "measure", "hunt", "output", "platform",
-                                             "fonts"},
+                                             "measure", "hunt", "output", "platform", "fonts"},
     "web": {"classroom", "gradebook", "lab", "json", "viz", "incident", "watch", "check", "hunt", "logs",
-            "experiment", "log_editor", "measure", "tables", "base", "fonts"},
+            "measure", "tables", "base", "fonts"},
 }
 # Modules within viz/, each in a folder of its own.
-WITHIN_VIZ = ("incident", "watch", "experiment", "log_editor", "desktop")
+WITHIN_VIZ = ("incident", "watch", "desktop")
 # Wings of large modules. Each may include those before it.
 WINGS = {
     "engine/world/lab": ("scenario", "telling", "timeline", "exports"),
     "engine/world/hunt": ("common", "random_runs", "explore", "bugs", "goals"),
     "engine/tools/logs": ("lines", "files", "merge", "why", "tell"),
     "engine/tools/check": ("record", "judge", "run", "search", "course"),
-    "viz": ("drawing", "frame", "actions", "panels", "screen", "app", "figure", "video", "incident", "watch",
-            "experiment", "log_editor", "desktop"),
+    "viz": ("drawing", "frame", "actions", "panels", "screen", "experiment", "log_editor", "app", "figure", "video",
+            "incident", "watch", "desktop"),
 }
 # Modules that may use files embedded by the build (engine/cmake/RaftariumEmbed.cmake). The engine's core uses none.
 EMBEDDING = {"check", "hunt", "measure", "lab", "classroom", "gradebook", "logs", "cli", "viz", "desktop", "web",
@@ -173,7 +170,7 @@ def arrows_of_includes(tree):
 
 # The front ends that show or start a tool. All other code of viz/ and web/ is the laboratory's own screen.
 WITH_TOOLS = tuple(f"viz/{module}/" for module in WITHIN_VIZ) + tuple(
-    f"web/programs/{name}.cpp" for name in ("logs", "grader", "experiments", "editor"))
+    f"web/programs/{name}.cpp" for name in ("logs", "grader"))
 
 
 @rule("core, world and tools depend one way, and the laboratory's screen includes no tool")

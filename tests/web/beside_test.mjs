@@ -31,7 +31,11 @@ function listener(page) {
       await card.waitFor({ state: 'attached' });
     },
     async hurry() {
-      for (let i = 0; i < 4; i += 1) await press(/^Faster than/);
+      await press(/^Speed and automatic pauses/);
+      await page.getByRole('dialog').getByRole('button', { name: 'More' }).focus();
+      for (let i = 0; i < 4; i += 1) await page.keyboard.press('Enter', { delay: 50 });
+      await press('Back to the cluster');
+      await card.waitFor({ state: 'attached' });
     },
     async passesAxe() {
       await page.evaluate(axe);

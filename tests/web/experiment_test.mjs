@@ -7,12 +7,12 @@ import { suite } from './suite.mjs';
 
 const test = suite('experiment');
 
-const inLaboratory = (lab) => lab.until('the laboratory is back', ({ frame }) => frame);
+const inWatch = (lab) => lab.until('Watch is back', ({ frame, view }) => view.view === 'watch' && frame);
 
 test('the open cluster is run 1,000 times, a dot opens its run, and Back returns', async ({ open, picture }) => {
   const lab = await open('?scenario=three_sites&paused');
-  await lab.place('settings.measure');
-  await lab.click('settings.measure');
+  await lab.place('view.measure');
+  await lab.click('view.measure');
   const [headings, row] = await figures(lab.page);
   assert.deepEqual(headings.slice(0, 4), ['Until elected', 'median', '90 %', '99 %']);
   assert.match(row[3], /^[\d.]+ m?s \(.+\)$/);
@@ -21,12 +21,18 @@ test('the open cluster is run 1,000 times, a dot opens its run, and Back returns
   await lab.click('experiment.first_dot.0');
   await lab.place('run.title');
   await picture(lab, 'page-experiment-run');
-  await lab.click('run.back');
-  await lab.place('experiment.chart');
   await lab.page.goBack();
-  assert.equal((await inLaboratory(lab)).members.length, 3);
+  await lab.until('the chart alone', ({ view }) => view.view === 'measure' && !view.run);
+  await lab.page.goBack();
+  assert.equal((await inWatch(lab)).members.length, 3);
   assert.equal(await lab.page.locator('#figures').count(), 0);
   assert.match(lab.page.url(), /scenario=three_sites/);
+
+  await lab.page.evaluate(() => history.go(2));
+  await lab.click('run.open');
+  await inWatch(lab);
+  await lab.page.goBack();
+  await lab.until('the chart', ({ view, regions }) => view.view === 'measure' && regions['experiment.chart']);
 });
 
 test('a changed experiment is in the address, and gives the same numbers after a reload', async ({ open }) => {
@@ -40,12 +46,12 @@ test('a changed experiment is in the address, and gives the same numbers after a
   await lab.ready();
   assert.deepEqual(await figures(lab.page), first);
 
-  await lab.click('experiment.export');
-  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('experiment.save.json')]);
+  await lab.click('share');
+  const [file] = await Promise.all([lab.page.waitForEvent('download'), lab.click('share.figures')]);
   const { variants } = JSON.parse(await readFile(await file.path(), 'utf8'));
   assert.deepEqual(variants.map(({ runs }) => runs), first.slice(1).map(() => 400));
-  await lab.click('experiment.back');
-  await lab.until('the laboratory has its cluster', ({ frame }) => frame?.members.length === 4);
+  await lab.click('view.watch');
+  assert.equal((await inWatch(lab)).members.length, 4);
 });
 
 test('Cancel ends the workers, and a pasted mistake is told', async ({ open }) => {

@@ -62,7 +62,7 @@ test('an open tab loads a program after the next release', hosted(async ({
   await publish(last);
   const [kept, original] = [site, folder].map((place) => readFileSync(join(place, version, 'figure.wasm')));
   assert.ok(kept.equals(original));
-  await tab.click('settings.measure');
+  await tab.click('view.measure');
   await tab.page.locator('#figures').waitFor({ state: 'attached' });
 }));
 

@@ -128,7 +128,7 @@ test('going back while the page is loading loses nothing', async ({ open }) => {
   await lab.until('the exercise', ({ view }) => view.scenario === 'returning_server' && view.card);
 });
 
-test('a deleted session is not confused with its successor, and a notice says so', async ({ open }) => {
+test('a deleted session is not confused with its successor: its address opens, or a notice tells', async ({ open }) => {
   const lab = await open('?scenario=split_brain&paused', small);
   const crash = async (key) => {
     await lab.press(key);
@@ -144,6 +144,14 @@ test('a deleted session is not confused with its successor, and a notice says so
     localStorage.removeItem('raftarium.session 2');
   });
   await lab.page.evaluate(() => history.go(-2));
+  await lab.until('the address has the first crash', ({ frame, view }) =>
+    !view.notice && frame.members[0].process === 'crashed' && frame.members[1].process === 'running');
+  await lab.page.evaluate(() => {
+    const at = '?scenario=split_brain&paused';
+    history.replaceState({ ...history.state, at, session: '9 deleted' }, '', at);
+  });
+  await lab.page.reload();
+  await lab.ready();
   await lab.until('it begins anew, with a word', ({ frame, view }) =>
     view.notice.includes('no longer stored') && view.scenario === 'split_brain' &&
     frame.members.every(({ process }) => process === 'running'));

@@ -137,6 +137,7 @@ test('a link is copied with its moment and its actions, and opens there', async 
   const share = async () => {
     await lab.page.evaluate(() => navigator.clipboard.writeText(''));
     await lab.click('share');
+    await lab.click('share.share');
     return lab.until('it is copied', () => navigator.clipboard.readText());
   };
   const moment = await share();
@@ -189,8 +190,8 @@ test('files are downloaded, and a session goes on when it is dropped', async ({ 
   const lab = await open('?scenario=leader_crash&v=8&t=900000&paused');
   const download = async (choice) => {
     const coming = lab.page.waitForEvent('download');
-    await lab.click('export');
-    await lab.click(`exports.${choice}`);
+    await lab.click('share');
+    await lab.click(`share.${choice}`);
     const file = await coming;
     return [file.suggestedFilename(), await readFile(await file.path(), 'utf8')];
   };

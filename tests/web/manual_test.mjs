@@ -126,8 +126,9 @@ test('help on the screen opens it', served(async ({ context, lab, url }) => {
   await screen.press('F1');
   assert.equal(await follow(screen, 'help.glossary'), 'manual/students/glossary.html');
   await screen.click('help.close');
-  await screen.click('settings.measure'); // an instance of its own
-  assert.equal(await follow(screen, 'manual'), 'manual/engineers/experiments.html');
+  await screen.click('view.measure');
+  await screen.click('help');
+  assert.equal(await follow(screen, 'help.topic'), 'manual/engineers/experiments.html');
 }));
 
 test('a broken link fails the build, and other files are not replaced', async () => {

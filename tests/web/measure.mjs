@@ -4,7 +4,7 @@
 // visit, in a window that has finished opening; the median counts. The exit status is 1 after a regression. Other
 // programs on the machine slow it down too: see the printed load.
 //
-// An experiment is measured without those limits, from the click on "Run 1,000×". That includes starting its workers.
+// An experiment is measured without those limits, from the click on "Measure". That includes starting its workers.
 
 import { readFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
@@ -121,7 +121,7 @@ async function experiment() {
   const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   const lab = await new Lab(await context.newPage(), site.url).open('?scenario=first_election&paused');
   await browserAtRest();
-  await lab.click('settings.measure');
+  await lab.click('view.measure');
   await lab.page.locator('#figures').waitFor({ state: 'attached' });
   const [asked, first, all] = await lab.page.evaluate(() => ['experiment', 'first-runs', 'all-runs']
     .map((name) => performance.getEntriesByName(`raftarium:${name}`)[0].startTime));

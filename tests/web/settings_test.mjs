@@ -42,7 +42,7 @@ test('the returning server with and without PreVote, on a laptop and on a phone'
   const { origin, context, lab } = tools;
   const query = '?scenario=disruptive_returner&v=8&t=5.1s&paused';
   const wide = await lab(await context(laptop), origin, query);
-  await wide.click('settings.compare');
+  await wide.click('view.compare');
   await wide.until('two runs', ({ regions }) => regions['b.stage'] && regions.first_difference);
   await keepPicture(tools, wide, 'side_by_side_wide');
 

@@ -23,7 +23,10 @@ const copied = (lab) => lab.page.waitForFunction(() => window.copied).then((text
 
 /** @type {Record<string, [object, Function]>} */
 const ways = {
-  'a click': [small, (page) => page.click('share')],
+  'a click': [small, async (page) => {
+    await page.click('share');
+    await page.click('share.share');
+  }],
   'a key in the palette': [small, async (page) => {
     await page.press('/');
     await page.until('the palette', ({ regions }) => regions['palette.field']);
@@ -33,8 +36,8 @@ const ways = {
   }],
   'a tap': [telephone, async (page) => {
     await page.tap('more');
-    await page.until('the sheet', ({ regions }) => regions['more.share']);
-    await page.tap('more.share');
+    await page.tap('more.sharing');
+    await page.tap('share.share');
   }],
 };
 
@@ -61,6 +64,7 @@ test('sharing an exercise copies its link and stays on the page', async ({ origi
   await page.press('i');
   const { digest } = await page.frame();
   await page.click('share');
+  await page.click('share.share');
   const link = await copied(page);
   assert.equal(new URL(link).search, '?exercise=returning_server&set=returning_server+elections');
   await page.page.reload();
@@ -86,6 +90,7 @@ test('without a clipboard the link is shown, and a file offered', async ({ origi
   await watched.context.addInitScript(noClipboard);
   const page = await lab(watched, origin, '?t=900000&paused');
   await page.click('share');
+  await page.click('share.share');
   await sheet(page).getByText('did not allow copying').waitFor();
   const shown = await page.page.getByRole('textbox', { name: 'Link' }).inputValue();
   assert.equal(shown, `${origin}?scenario=first_election&v=8&t=900000&paused`);
@@ -107,6 +112,7 @@ test('a link to an exercise offers no file, which would contain the session', as
   await page.click('hand_in.nobody');
   await page.until('the exercise', ({ view }) => view.card && !view.popup);
   await page.click('share');
+  await page.click('share.share');
   await offersNoFile(page, /\?exercise=returning_server$/);
 });
 
@@ -125,6 +131,7 @@ test('a link that is too long for chats says so', async ({ origin, context, lab 
   });
   await page.until('it is open', ({ frame }) => frame.title === 'Long');
   await page.click('share');
+  await page.click('share.share');
   const link = await copied(page);
   assert.ok(link.length > 2000);
   await sheet(page).getByText(`Link copied. It has ${link.length.toLocaleString('en')} characters`).waitFor();

@@ -54,8 +54,8 @@ export async function useEveryPart(lab) {
   await lab.click('more.search');
   await lab.click('card.choice.1');
   await lab.until('a find', ({ view }) => view.card?.title.startsWith('Found'));
-  await lab.click('more');
-  await lab.click('more.export.film');
+  await lab.click('share');
+  await lab.click('share.film');
   await page.getByText('1600 × 900 pixels').waitFor();
   await lab.open(rulesQuery);
   await openSource(lab);

@@ -16,21 +16,22 @@ const addressIs = (lab, query) =>
 
 test('the button opens the editor, typed logs are played, and Back returns to them', async ({ open }) => {
   const lab = await open('?scenario=first_election&paused');
-  await lab.place('edit_logs');
-  await lab.click('edit_logs');
+  await lab.place('view.logs');
+  await lab.click('view.logs');
   await lab.place('table.clear');
   await paste(lab, '-; -; -');
   await lab.page.keyboard.type('1 1 3; 1 2 3');
   await lab.place('table.wrong.2.3');
   await lab.press('Backspace');
-  await addressIs(lab, '?logs=1.1.3-1.2-empty');
+  await addressIs(lab, '?scenario=first_election&logs=1.1.3-1.2-empty');
   await lab.click('table.history');
   await lab.click('run.back');
   await lab.click('table.play');
-  await lab.until('the laboratory has the cluster', ({ frame }) => frame?.members.length === 3);
+  await lab.until('the laboratory has the cluster',
+    ({ frame, view }) => view.view === 'watch' && frame.members.length === 3);
   await lab.page.goBack();
   await lab.place('table.history');
-  await addressIs(lab, '?logs=1.1.3-1.2-empty');
+  await addressIs(lab, '?scenario=first_election&logs=1.1.3-1.2-empty');
 });
 
 test('a link survives a reload, and two clicks make an exercise of it', async ({ open, picture }) => {
@@ -62,7 +63,8 @@ test('on a phone, terms are typed with the keypad', async ({ open, picture }) =>
 test('a table that is pasted into the laboratory opens the editor', async ({ open }) => {
   const lab = await open('?scenario=first_election&paused');
   await paste(lab, '1 1 2; 1 1; 1 3');
-  await addressIs(lab, '?logs=1.1.2-1.1-1.3');
-  await lab.click('table.close');
-  await lab.until('the laboratory is back', ({ frame }) => frame && location.search.includes('first_election'));
+  await addressIs(lab, '?scenario=first_election&logs=1.1.2-1.1-1.3');
+  await lab.click('view.watch');
+  await lab.until('the laboratory is back',
+    ({ view }) => view.view === 'watch' && location.search.includes('first_election'));
 });

@@ -39,8 +39,8 @@ async function blank(page, origin, html = '') {
 test('a picture, a drawing and two films are saved', async ({ open, picture }) => {
   const lab = await open('?scenario=split_brain&v=8&t=2800000&paused', { pixels: true });
   const { page } = lab;
-  await lab.click('export');
-  await lab.click('exports.film');
+  await lab.click('share');
+  await lab.click('share.film');
   const dialog = page.getByRole('dialog', { name: 'Image or video' });
   const field = (named) => dialog.locator(`[name=${named}]`);
   const save = async (ending) => {
@@ -76,8 +76,8 @@ test('a picture, a drawing and two films are saved', async ({ open, picture }) =
   await picture(lab, 'film-dialog');
   await dialog.getByRole('button', { name: 'Close' }).click();
   assert.equal((await lab.frame()).time_us, 2_800_000);
-  await lab.click('export');
-  await lab.click('exports.film');
+  await lab.click('share');
+  await lab.click('share.film');
   await dialog.getByText('1600 × 900 pixels').waitFor();
 });
 
@@ -88,10 +88,7 @@ test('sharing offers the lines for an article, which show the same moment', asyn
   await lab.click('menu.crash');
   const { digest } = await lab.until('a crash', ({ frame }) => frame.members[1].process === 'crashed' && frame);
   await lab.click('share');
-  const offer = page.getByRole('button', { name: 'Embed' });
-  await offer.hover();
-  await picture(lab, 'lines-offer');
-  await offer.click();
+  await lab.click('share.embed');
   const lines = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   await picture(lab, 'lines');
   await blank(page, lab.origin, lines);
@@ -102,8 +99,8 @@ test('sharing offers the lines for an article, which show the same moment', asyn
 test('Back closes the dialog, because its run is no longer shown', async ({ open }) => {
   const lab = await open('?logs=figure_8');
   await lab.click('table.play');
-  await lab.click('export');
-  await lab.click('exports.film');
+  await lab.click('share');
+  await lab.click('share.film');
   await lab.page.getByText('1600 × 900 pixels').waitFor();
   await lab.page.goBack();
   await lab.page.getByRole('dialog', { name: 'Image or video' }).waitFor({ state: 'detached' });

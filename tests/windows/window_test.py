@@ -128,7 +128,7 @@ def test_a_flipped_setting_survives_the_end_of_the_program(open_window):
 
 def test_two_runs_are_compared(open_window):
     screen = open_window(r"assets\scenarios\disruptive_returner.json", "--at", "5.1", "--paused")
-    screen.click("settings.compare")
+    screen.click("view.compare")
     screen.until("two runs", lambda s: "b.stage" in s["regions"] and "first_difference" in s["regions"])
     screen.look("comparison")
 
@@ -174,8 +174,8 @@ def test_files_with_any_name_are_opened_and_saved(open_window, installation):
     folder = tempfile.mkdtemp(dir=installation.top)
     given = shutil.copy(wine.ROOT / "assets/scenarios/leader_crash.json", f"{folder}/Wahl ä 日本 😀.json")
     screen = open_window("Z:" + given.replace("/", "\\"), "--at", "2", "--paused")
-    screen.click("export")
-    screen.click("exports.svg")
+    screen.click("share")
+    screen.click("share.svg")
     notice = screen.until("a notice", lambda s: s["view"]["notice"].startswith("Saved"))["view"]["notice"]
     (saved,) = screen.folder.glob("*.svg")
     assert "Z:" + str(saved).replace("/", "\\") in notice and "leads term" in saved.read_text(), notice

@@ -2,6 +2,7 @@
 // Chrome: the state of the program itself, apart from the simulated world. Panels only read it.
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -13,6 +14,7 @@
 #include "viz/actions/breakpoints.h"
 #include "viz/actions/library.h"
 #include "viz/actions/selection.h"
+#include "viz/actions/views.h"
 
 namespace raftarium::viz {
 
@@ -71,9 +73,15 @@ struct Chrome {
   bool can_export = false;
   bool can_choose_files = false;
   bool can_search = false;  // "Break this"
-  bool compares = false;    // two runs are side by side
-  bool can_ask = false;     // about the present moment
-  bool can_edit_logs = false;
+  bool can_embed = false;
+  bool can_edit = false;  // the scenario
+  bool can_undo = false;
+  bool can_redo = false;
+  bool can_ask = false;  // about the present moment
+  View view = View::Watch;
+  std::array<const char*, kViews.size()> closed_views{};  // by View: why it cannot be shown; null if it can
+  std::optional<OtherRun> other_run;
+  bool plays = true;        // a run is on the screen
   bool slow_motion = true;  // at elections, crashes and violations
   std::uint32_t breakpoints = kStopAtMoment;
   std::string scenario;
@@ -92,6 +100,7 @@ struct Chrome {
   std::vector<std::string> followed;  // names of finished lessons
   std::optional<TaskSet> set;         // a teacher's set, while its link is open
 
+  bool can_show(View wanted) const { return closed_views.at(static_cast<std::size_t>(wanted)) == nullptr; }
   bool is_done(const std::string& task) const {
     return std::find(done.begin(), done.end(), task) != done.end() ||
            std::find(followed.begin(), followed.end(), task) != followed.end();

@@ -1,95 +1,153 @@
 #pragma once
-// CommandSink: the only way in which a panel can change anything.
+// The commands to the program, and CommandSink: the only way in which a panel can change anything. Each family of
+// commands is carried out by one part of the program.
 
+#include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <string>
+#include <variant>
 
+#include "lab/timeline/timeline.h"
+#include "raft/bugs.h"
+#include "raft/decision.h"
 #include "sim/command.h"
+#include "tables/table.h"
+#include "viz/actions/breakpoints.h"
+#include "viz/actions/views.h"
+#include "viz/frame/origin.h"
+
+namespace raftarium::measure {
+struct Experiment;
+}
 
 namespace raftarium::viz {
 
-// A command to the program, not to the simulated world.
-struct Steering {
-  enum class Kind : std::uint8_t {
-    TogglePlay,
-    StepForward,
-    StepBack,
-    NextMessage,   // to the next event that is the arrival of a message
-    NextMark,      // to the next mark; number: the kinds wanted, as bits of breakpoints.h
-    PreviousMark,  // to the previous mark; number as above
-    NextMoment,    // to the next moment that the scenario or the lesson comments on
-    PreviousMoment,
-    ToStart,
-    ToEnd,       // to the end of what this branch has simulated
-    SeekEvent,   // number: the event
-    SeekTime,    // number: virtual time in microseconds
-    SeekOrigin,  // to the event that set a value; number and text: see ServerValue (viz/frame/origin.h)
-    SetSpeed,    // number: index in kSpeeds
-    Faster,
-    Slower,
-    SwitchBranch,     // number: the branch
-    DeleteBranch,     // number: the branch
-    RenameBranch,     // number: the branch; text: its name
-    Compare,          // number: the branch that is shown beside the current one
-    ShowDifferences,  // of the two runs that are side by side
-    SideBySide,       // shows the twin, the branch before this one or a copy beside this run
-    KeepSide,         // ends the comparison; number: 0 goes on with A, 1 with B
-    // Text: changes of settings, one per line (lab/scenario/settings.h). Number: 1 replaces the last change, in a drag.
-    ChangeSetting,
-    RollOutSetting,  // text as above; from now on
-    NewCluster,
-    Undo,
-    RunToRule,           // number: a raft::Rule; to its next firing
-    ShowRuleSource,      // number as above
-    CopyRuleSource,      // the one that is shown
-    ToggleBug,           // number: a raft::Bug
-    ShowCounterexample,  // number as above
-    // Edits of the scenario: see is_edit().
-    ListScript,    // lists its actions and moments
-    EditAction,    // number: index in Frame::actions
-    MoveAction,    // number as above; text: the new time in microseconds
-    EditMoment,    // number: index in the scenario's moments
-    AddMoment,     // at the present time
-    EditHeading,   // the title and the description
-    ApplyEdit,     // carries out Selection::script_form
-    DeleteEdited,  // deletes the action or moment of that form
-    AddToSet,      // adds the scenario to the set that a teacher is making
-    SaveScenario,
-    // The end of the edits.
-    OpenScenario,  // text: its name
-    OpenKept,      // text: the number of the session in the store (session_store.h)
-    ChooseFiles,   // opens the file dialog
-    Share,
-    Export,  // text: a word of export_words() (exports.h)
-    ToggleTheme,
-    ToggleBreakpoint,  // number: its bit
-    ToggleSlowMotion,
-    Say,         // text: a message, such as why a key does nothing here
-    OpenLesson,  // text: its name
-    CardNext,    // presses the card's main button
-    CardBack,    // to the previous step
-    CardLeave,   // leaves the lesson or exercise
-    CardChoose,  // number: index of the chosen answer
-    CardHint,
-    CardWrite,  // text: what was written into the card's field
-    // Text: its name; number 1 skips the question for the student's id, which exercises of a set ask first.
-    OpenExercise,
-    SetStudent,  // text: the id under which exercises are done
-    AskStudent,  // forgets the id, and asks for the next one
-    HandIn,      // number: 1: as a link; otherwise as a file
-    Ask,         // asks a question about this moment
-    Search,      // "Break this"
-    Measure,     // opens the experiment of the lesson or exercise, or else one about this cluster
-    EditLogs,    // opens the logs of this moment as a table
-    ShareSet,    // shares a link to the exercises and lessons chosen in the gallery
-  };
-  Kind kind = Kind::TogglePlay;
-  std::int64_t number = 0;
-  std::string text;
+enum class Direction : std::uint8_t { Back, Forward };
+
+struct EditedTable {
+  tables::Table table;
+  bool inherits_terms = false;  // the current terms come from a run, so they give way to a later entry
+  friend bool operator==(const EditedTable&, const EditedTable&) = default;
 };
 
-inline bool is_edit(Steering::Kind kind) {
-  return kind >= Steering::Kind::ListScript && kind <= Steering::Kind::SaveScenario;
+// A run that explains an answer, such as one dot of a chart.
+struct ShownRun {
+  lab::Scenario scenario;
+  std::string story{};        // if empty, the scenario's latest named moment is told
+  std::int64_t begin_us = 0;  // where playing begins
+};
+
+// clang-format off
+namespace cmd {
+
+struct Step { Direction direction; };
+struct NextMessage {};
+struct ToMark { Direction direction; std::uint32_t kinds = kNotable; };  // bits of breakpoints.h
+struct ToStart {};
+struct ToEnd {};  // of what this branch has simulated
+struct SeekEvent { std::uint64_t event; };
+struct SeekTime { std::int64_t time_us; };
+struct SeekOrigin { ServerValue value; };
+using Move = std::variant<Step, NextMessage, ToMark, ToStart, ToEnd, SeekEvent, SeekTime, SeekOrigin>;
+
+struct TogglePlay {};
+struct SetSpeed { int speed; };  // index in kSpeeds
+struct ChangeSpeed { int steps; };
+using Pace = std::variant<TogglePlay, SetSpeed, ChangeSpeed>;
+
+struct SwitchBranch { lab::BranchId branch; };
+struct DeleteBranch { lab::BranchId branch; };
+struct RenameBranch { lab::BranchId branch; std::string name; };
+struct CompareWith { lab::BranchId branch; };
+struct FocusOtherRun {};  // makes the other one of A and B the current branch
+struct KeepRun { bool b; };  // ends the comparison
+struct ShowDifferences {};
+using Branching =
+    std::variant<SwitchBranch, DeleteBranch, RenameBranch, CompareWith, FocusOtherRun, KeepRun, ShowDifferences>;
+
+struct ChangeSettings { std::string lines; };   // as in lab/scenario/settings.h
+struct RollOutSettings { std::string lines; };  // from now on
+
+struct RunToRule { raft::Rule rule; };
+struct ShowRuleSource { raft::Rule rule; };
+struct CopyRuleSource {};
+struct ToggleBug { raft::Bug bug; };
+struct ShowCounterexample { raft::Bug bug; };
+using RuleCommand = std::variant<RunToRule, ShowRuleSource, CopyRuleSource, ToggleBug, ShowCounterexample>;
+
+struct ListScript {};
+struct EditAction { std::size_t index; };  // in Frame::actions
+struct MoveAction { std::size_t index; sim::TimeUs time_us; };
+struct EditMoment { std::size_t index; };  // in the scenario's moments
+struct AddMoment {};
+struct EditHeading {};
+struct ApplyEdit {};     // of the open form
+struct DeleteEdited {};  // the action or moment of that form
+struct AddToAssignment {};
+struct SaveScenario {};
+using ScriptCommand = std::variant<ListScript, EditAction, MoveAction, EditMoment, AddMoment, EditHeading, ApplyEdit,
+                                   DeleteEdited, AddToAssignment, SaveScenario>;
+
+struct ShowView { View view; };
+struct SetQuestion { std::shared_ptr<const measure::Experiment> question; };  // null: the usual one
+struct SetTable { EditedTable table; bool continues = false; };  // such as the second digit of a term
+struct TakeLogs {};   // of this moment, as the table
+struct PlayTable {};
+struct ShowRun { std::shared_ptr<const ShownRun> run; bool waits = false; };  // null closes it
+struct OpenRun {};    // in Watch
+using ViewCommand = std::variant<ShowView, SetQuestion, SetTable, TakeLogs, PlayTable, ShowRun, OpenRun>;
+
+// These need no open cluster.
+struct OpenScenario { std::string name; };
+struct OpenExperiment { std::string name; };
+struct OpenLesson { std::string name; };
+struct OpenExercise { std::string name; bool asks_for_id = true; };
+struct OpenSession { std::size_t number; };  // in the store (session_store.h)
+struct ChooseFiles {};
+struct ShareAssignment {};
+struct SetStudent { std::string id; };
+struct SwitchStudent {};
+struct Submit { bool as_link = false; };
+using Opening = std::variant<OpenScenario, OpenExperiment, OpenLesson, OpenExercise, OpenSession, ChooseFiles,
+                             ShareAssignment, SetStudent, SwitchStudent, Submit>;
+
+enum class CardButton : std::uint8_t { Next, Back, Leave, Hint };
+struct ChooseAnswer { std::size_t index; };
+struct WriteAnswer { std::string text; };
+using CardCommand = std::variant<CardButton, ChooseAnswer, WriteAnswer>;
+
+struct Undo {};
+struct Redo {};
+struct ToMoment { Direction direction; };  // that the scenario or the lesson comments on
+struct Share {};
+struct ShareExercise { std::string file; std::string json; };  // saves it, and copies a link for students
+struct Export { std::string word; };  // of kExports (exports.h)
+struct ToggleTheme {};
+struct ToggleBreakpoint { std::uint32_t bit; };
+struct ToggleSlowMotion {};
+struct Quiz {};
+struct BreakThis {};
+struct Say { std::string notice; bool is_bad = false; };
+
+}  // namespace cmd
+// clang-format on
+
+// A command to the program, not to the simulated world.
+using Steering =
+    std::variant<cmd::Move, cmd::Pace, cmd::Branching, cmd::ChangeSettings, cmd::RollOutSettings,
+                 cmd::RuleCommand, cmd::ScriptCommand, cmd::ViewCommand, cmd::Opening, cmd::CardCommand,
+                 cmd::Undo, cmd::Redo, cmd::ToMoment, cmd::Share, cmd::ShareExercise, cmd::Export,
+                 cmd::ToggleTheme, cmd::ToggleBreakpoint, cmd::ToggleSlowMotion, cmd::Quiz, cmd::BreakThis,
+                 cmd::Say>;
+
+// Calls the one of `cases` that takes the command. A missing case does not compile.
+template <class Family, class... Cases>
+decltype(auto) match(const Family& command, Cases... cases) {
+  struct Overloads : Cases... {
+    using Cases::operator()...;
+  };
+  return std::visit(Overloads{cases...}, command);
 }
 
 class CommandSink {

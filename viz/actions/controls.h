@@ -9,17 +9,13 @@
 #include <variant>
 
 #include "viz/actions/acts.h"
+#include "viz/actions/chrome.h"
 #include "viz/actions/commands.h"
 #include "viz/actions/selection.h"
 #include "viz/frame/frame.h"
 
 namespace raftarium::viz {
 
-// A Steering without text.
-struct Steer {
-  Steering::Kind kind;
-  std::int64_t number = 0;
-};
 // Opens the pop-up of this name.
 struct Opens {
   const char* popup;
@@ -33,11 +29,32 @@ struct Walk {
   enum class Of : std::uint8_t { Messages, Links } of;
   int direction;
 };
+// Switches a flag of the selection on or off.
+struct Toggle {
+  bool& (*flag)(Selection&);
+  std::optional<Tab> tab{};  // that shows the effect
+  bool needs_member = false;
+};
 // Enlarges the selected thing, or shows everything again.
 struct ShowLarge {};
 
+// What has to be there for a control to be offered.
+enum class Needs : std::uint8_t {
+  Run,  // on the screen
+  Nothing,
+  Sharing,
+  Embedding,
+  Files,
+  Search,
+  Quiz,
+  Editing,
+  AllSettings,
+  OtherRun,
+  Comparison,
+};
+
 struct Control {
-  const char* name;     // "undo": the regions palette.undo, transport.undo and more.undo
+  const char* name;     // "undo": the regions palette.undo and transport.undo
   const char* label;    // in the palette; for acts on a member, the member's name is added
   const char* brief;    // on a button or in a menu; empty: the same as the label
   const char* tooltip;  // empty if the label says everything
@@ -45,8 +62,9 @@ struct Control {
   // with Shift first. Browsers reserve Ctrl with N, P, Q, T and W.
   const char* key;
   const char* other_key;  // a second key for the same control
-  // An Act applies to the selected member or to the whole network. A `bool Selection::*` is toggled.
-  std::variant<Steer, Act, Opens, Zoom, bool Selection::*, Walk, ShowLarge> does;
+  // An Act applies to the selected member or to the whole network.
+  std::variant<Steering, Act, Opens, Zoom, Toggle, Walk, ShowLarge> does;
+  Needs needs = Needs::Run;
   const char* former_key = "";  // still works, but is no longer shown
 
   const char* words() const { return *brief == 0 ? label : brief; }
@@ -58,6 +76,7 @@ std::span<const Control> controls();
 const Control& control_named(std::string_view name);
 const Control& control_of(Act act);
 
+bool is_offered(const Control& control, const Chrome& chrome);
 bool needs_member(const Control& control);
 // The thing that the walk leads to, or nullopt if there is none.
 std::optional<Subject> next_subject(const Walk& walk, const Frame& frame, const Selection& selection);

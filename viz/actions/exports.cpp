@@ -40,29 +40,11 @@ std::string whole_branch(lab::Timeline& timeline) {
   return session;
 }
 
-base::Result<std::string> all_branches(const lab::Timeline& timeline, const std::string& name) {
-  lab::KeptSession session;
-  session.name = name;
-  session.scenario = timeline.root_scenario();
-  session.branches = timeline.kept();
-  std::string text = lab::to_json(session);
-  if (const auto read = lab::read_session(name, text); !read)
-    return base::Error{"Not saved, because the file could not be opened again: " + read.error().message};
-  return text;
-}
-
 std::string other_branches_note(const lab::Timeline& timeline) {
   const std::size_t count = timeline.branches().size();
   if (count < 2) return "";
   return ". It has only this branch of " + std::to_string(count) +
-         ". Export \"All branches\" to keep the others.";
-}
-
-std::string export_name(const std::string& scenario, const std::string& word) {
-  for (const ExportChoice& choice : kExports) {
-    if (word == choice.word) return scenario + choice.ending;
-  }
-  return scenario;
+         ". Save \"Everything\" to keep the others.";
 }
 
 }  // namespace raftarium::viz

@@ -55,9 +55,9 @@ raft::NodeId member_of(const Frame& frame, int digit) {
 
 // Arrow keys while a member is being moved on the stage.
 bool arranging_keys(Selection& selection) {
-  if (!selection.arranging) return false;
+  if (!selection.stage.arranging) return false;
   const auto move = [&](ImGuiKey key, Vec2 way) {
-    if (pressed(key, true)) selection.nudge = selection.nudge + way;
+    if (pressed(key, true)) selection.stage.nudge = selection.stage.nudge + way;
   };
   move(ImGuiKey_LeftArrow, {-1, 0});
   move(ImGuiKey_RightArrow, {1, 0});
@@ -75,8 +75,7 @@ void list_keys(Ui& ui) {
 }
 
 // Arrow keys move forward and back in a list, and in their direction among cards.
-void popup_keys(Ui& ui) {
-  const bool cards = ui.regions().find("gallery") != nullptr;
+void focus_keys(Ui& ui, bool cards) {
   const auto move = [&](ImGuiKey key, Vec2 way) {
     if (!pressed(key, true)) return;
     if (cards) {
@@ -109,7 +108,7 @@ void log_keys(const Frame& frame, Selection& selection) {
   if (last.is_zero()) return;
   const auto light = [&](raft::Index index) {
     selection.entry = std::clamp(index, raft::Index(1), last);
-    selection.entry_wanted = true;
+    selection.logs.scrolls_to_entry = true;
   };
   const raft::Index at = selection.entry.value_or(last + 1);
   const auto shifted = [](ImGuiKey key) { return pressed(key, true) && held_with(key, ImGuiMod_Shift); };
@@ -214,12 +213,15 @@ bool pressed(const Control& control, const Chord& chord, const Frame& frame, con
   return held_with(key, ImGuiMod_Ctrl) == chord.ctrl && (chord.shift ? shift : !shift || !leads_on);
 }
 
-void control_keys(const Frame& frame, Selection& selection, CommandSink& commands, const Ui& ui) {
+void control_keys(const Frame& frame, Selection& selection, CommandSink& commands, const Ui& ui,
+                  KeyScope keys) {
   Passing<ImGuiKey> taken;
   for (const Control& control : controls()) {
+    if (keys != KeyScope::All && control.needs == Needs::Run) continue;
     for (const char* text : {control.key, control.other_key, control.former_key}) {
       const Chord chord = chord_of(text);
-      if (selection.arranging && is_arrow(chord.key)) continue;
+      if ((selection.stage.arranging && is_arrow(chord.key)) || (keys == KeyScope::WithCtrl && !chord.ctrl))
+        continue;
       if (!pressed(control, chord, frame, ui)) continue;
       if (std::find(taken.begin(), taken.end(), chord.key) != taken.end()) continue;
       taken.push_back(chord.key);
@@ -228,7 +230,7 @@ void control_keys(const Frame& frame, Selection& selection, CommandSink& command
   }
 }
 
-void sign_keys(const Frame& frame, Selection& selection, CommandSink& commands) {
+void sign_keys(const Frame& frame, Selection& selection, CommandSink& commands, KeyScope keys) {
   const ImVector<ImWchar>& characters = ImGui::GetIO().InputQueueCharacters;
   for (int i = 0; i < characters.Size; ++i) {
     // "=" stands for the plus key without Shift. On some keyboards = is Shift + 0, which selects a member if there is
@@ -236,6 +238,7 @@ void sign_keys(const Frame& frame, Selection& selection, CommandSink& commands) 
     const bool plus = characters[i] == '=' && member_of(frame, 0) == raft::kNone;
     const ImWchar sign = plus ? ImWchar{'+'} : characters[i];
     for (const Control& control : controls()) {
+      if (keys != KeyScope::All && control.needs == Needs::Run) continue;
       for (const char* text : {control.key, control.other_key, control.former_key}) {
         const char own = chord_of(text).sign;
         if (own != 0 && sign == static_cast<ImWchar>(own)) perform(control, frame, selection, commands);
@@ -275,9 +278,9 @@ void member_keys(const Frame& frame, Selection& selection, CommandSink& commands
   for (int digit = 0; digit <= 9; ++digit) {
     const raft::NodeId id = member_of(frame, digit);
     if (id == raft::kNone) continue;
-    if (selection.cutting && selection.member != raft::kNone) {
+    if (selection.stage.cutting && selection.member != raft::kNone) {
       if (id != selection.member) toggle_link(frame, selection.member, id, commands);
-      selection.cutting = false;
+      selection.stage.cutting = false;
     } else {
       selection.select(id);
     }
@@ -286,7 +289,7 @@ void member_keys(const Frame& frame, Selection& selection, CommandSink& commands
   if (selection.subject().link != LinkId{}) {
     toggle_direction(frame, selection.link, commands);
   } else if (find_member(frame, selection.member) != nullptr) {
-    selection.cutting = true;
+    selection.stage.cutting = true;
   }
 }
 
@@ -301,9 +304,9 @@ bool anything_pressed() {
 // Keys of a presenter's remote: next, previous and black screen.
 bool remote_keys(Selection& selection, CommandSink& commands) {
   if (pressed(ImGuiKey_PageDown)) {
-    commands.steer({Steering::Kind::NextMoment, 0, {}});
+    commands.steer(cmd::ToMoment{Direction::Forward});
   } else if (pressed(ImGuiKey_PageUp)) {
-    commands.steer({Steering::Kind::PreviousMoment, 0, {}});
+    commands.steer(cmd::ToMoment{Direction::Back});
   } else if (plain(ImGuiKey_B)) {
     selection.blank = true;
   } else {
@@ -314,9 +317,13 @@ bool remote_keys(Selection& selection, CommandSink& commands) {
 
 }  // namespace
 
-void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui) {
+void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, KeyScope keys) {
   const ImGuiIO& io = ImGui::GetIO();
   if (io.WantTextInput) return;
+  if (keys == KeyScope::WithCtrl) {
+    if (pressed(ImGuiKey_F1)) perform(control_named("help"), frame, selection, commands);
+    return control_keys(frame, selection, commands, ui, keys);
+  }
   if (selection.blank) {
     selection.blank = !anything_pressed();
     return;
@@ -326,34 +333,40 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
   const bool enter = pressed(ImGuiKey_Enter) || pressed(ImGuiKey_KeypadEnter);
   if (!ui.focus().empty() && (enter || pressed(ImGuiKey_Space))) ui.activate_focus();
   if (popup) {
-    popup_keys(ui);
+    focus_keys(ui, ui.regions().find("gallery") != nullptr);
     if (pressed(ImGuiKey_Escape)) ui.close_popups();
+    if (pressed(ImGuiKey_Z))
+      control_keys(frame, selection, commands, ui, KeyScope::WithCtrl);  // Undo and Redo
     return;
   }
-  if (selection.arranging && (enter || pressed(ImGuiKey_Escape) || plain(ImGuiKey_A))) {
-    selection.arranging = false;
+  if (selection.stage.arranging && (enter || pressed(ImGuiKey_Escape) || plain(ImGuiKey_A))) {
+    selection.stage.arranging = false;
     return;
   }
   // Presses the card's button, unless the user has selected something and Enter belongs to that.
-  const bool for_card = selection.led || !selection.chosen;
+  const bool for_card = selection.guide.led || !selection.chosen;
   if (enter && for_card && ui.focus().empty() && ui.regions().find("card.next") != nullptr)
-    return commands.steer({Steering::Kind::CardNext, 0, {}});
+    return commands.steer(cmd::CardButton::Next);
   if (pressed(ImGuiKey_Escape)) {
     if (!selection.chosen || selection.subject() == Subject{}) selection.side = Tab::Story;
     selection.clear();
     ui.clear_focus();
   }
   if (pressed(ImGuiKey_Menu) || (pressed(ImGuiKey_F10) && held_with(ImGuiKey_F10, ImGuiMod_Shift)))
-    selection.menu_wanted = true;
+    selection.menu.wanted = true;
   if (pressed(ImGuiKey_F1)) perform(control_named("help"), frame, selection, commands);
-  sign_keys(frame, selection, commands);
+  sign_keys(frame, selection, commands, keys);
   if (!selection.wanted_popup.empty()) return;  // keys pressed after it belong to the pop-up that opens
   if (io.KeyAlt || io.KeySuper) return;
+  if (keys == KeyScope::OfDocument) {
+    focus_keys(ui, true);
+    return control_keys(frame, selection, commands, ui, keys);
+  }
   if (selection.presenting && remote_keys(selection, commands)) return;
   if (!arranging_keys(selection)) list_keys(ui);
   view_keys(frame, selection);
   member_keys(frame, selection, commands);
-  control_keys(frame, selection, commands, ui);
+  control_keys(frame, selection, commands, ui, keys);
 }
 
 }  // namespace raftarium::viz

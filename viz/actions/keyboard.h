@@ -7,7 +7,14 @@
 
 namespace raftarium::viz {
 
+enum class KeyScope : unsigned char {
+  All,
+  OfDocument,  // no run is on the screen
+  WithCtrl,    // of those, only the ones with Ctrl, because a panel takes the others
+};
+
 // The keys, as commands. Does nothing while a text field has the keyboard.
-void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui);
+void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui,
+                 KeyScope keys = KeyScope::All);
 
 }  // namespace raftarium::viz

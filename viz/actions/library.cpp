@@ -13,7 +13,10 @@
 #include "embedded/viz_lessons.h"
 #include "embedded/viz_shelf.h"
 #include "lab/scenario/lesson.h"
+#include "lab/scenario/settings.h"
 #include "lab/timeline/run.h"
+#include "measure/experiment.h"
+#include "viz/actions/link_view.h"
 
 namespace raftarium::viz {
 namespace {
@@ -74,10 +77,21 @@ std::string about(const lab::Lesson& lesson) {
   return about;
 }
 
-Steering::Kind opening(ScenarioInfo::Kind kind) {
-  if (kind == ScenarioInfo::Kind::Kept) return Steering::Kind::OpenKept;
-  if (kind == ScenarioInfo::Kind::Lesson) return Steering::Kind::OpenLesson;
-  return kind == ScenarioInfo::Kind::Exercise ? Steering::Kind::OpenExercise : Steering::Kind::OpenScenario;
+cmd::Opening opening(const ScenarioInfo& info) {
+  using Kind = ScenarioInfo::Kind;
+  if (info.kind == Kind::Kept)
+    return cmd::OpenSession{static_cast<std::size_t>(number_in(info.name).value_or(0))};
+  if (info.kind == Kind::Lesson) return cmd::OpenLesson{info.name};
+  if (info.kind == Kind::Exercise) return cmd::OpenExercise{info.name};
+  if (info.kind == Kind::Experiment) return cmd::OpenExperiment{info.name};
+  return cmd::OpenScenario{info.name};
+}
+
+lab::Scenario new_cluster() {
+  return {.name = kNewClusterName,
+          .title = "New cluster",
+          .cluster = lab::default_cluster(),
+          .duration_us = 10'000'000};
 }
 
 std::string twin_of(std::string_view scenario) {
@@ -95,10 +109,23 @@ std::vector<ScenarioInfo> library() {
   std::vector<ScenarioInfo> all;
   read_index(embedded::viz_lesson_shelf::files().front().text(), Kind::Lesson, all);
   for (std::size_t i = 0; i < all.size(); ++i) all[i].number = i;
+  const auto lessons = std::ssize(all);
   read_index(embedded::viz_shelf::files().front().text(), Kind::Scenario, all);
+  const std::string basics = all.begin()[lessons].group;
+  all.insert(std::find_if(all.begin() + lessons, all.end(),
+                          [&](const auto& info) { return info.group != basics; }),
+             {Kind::Scenario, kNewClusterName, new_cluster().title,
+              "Start from scratch: change the settings, inject faults, and save the result as a scenario.",
+              basics, "Five servers, and nothing scripted."});
+  for (const std::string& name : measure::built_in_experiments()) {
+    const measure::Experiment experiment = measure::open_experiment({.text = name}).value();
+    all.push_back({Kind::Experiment, name, experiment.title, experiment.description, "Experiments",
+                   measure::info_of(experiment.question).words});
+  }
   read_index(embedded::viz_exercise_shelf::files().front().text(), Kind::Exercise, all);
   for (ScenarioInfo& info : all) {
-    if (info.kind == Kind::Scenario) info.description = classroom::about_scenario(info.name);
+    if (info.kind == Kind::Scenario && info.name != kNewClusterName)
+      info.description = classroom::about_scenario(info.name);
     if (info.kind == Kind::Lesson) info.description = about_lesson(info.name);
     if (info.kind != Kind::Exercise) continue;
     if (const classroom::Exercise* exercise = classroom::find_exercise(info.name))

@@ -28,7 +28,7 @@ struct Miniature {
 };
 
 struct ScenarioInfo {
-  enum class Kind : std::uint8_t { Scenario, Lesson, Exercise, Kept } kind = Kind::Scenario;
+  enum class Kind : std::uint8_t { Scenario, Lesson, Exercise, Kept, Experiment } kind = Kind::Scenario;
   bool is_task() const { return kind == Kind::Lesson || kind == Kind::Exercise; }
   std::string name;  // the file's name without its ending; Kind::Kept: the number of its place in the store
   std::string title;
@@ -43,8 +43,13 @@ struct ScenarioInfo {
 // Returns the text before the first step.
 std::string about(const lab::Lesson& lesson);
 
-// Returns the command that opens a thing of this kind.
-Steering::Kind opening(ScenarioInfo::Kind kind);
+// Returns the command that opens it.
+cmd::Opening opening(const ScenarioInfo& info);
+
+// The name of a cluster that comes from neither a file nor a built-in scenario.
+inline constexpr const char* kNewClusterName = "new_cluster";
+// Five servers with the default settings, and nothing to do.
+lab::Scenario new_cluster();
 
 // Lessons first, exercises last.
 std::vector<ScenarioInfo> library();

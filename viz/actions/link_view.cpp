@@ -88,7 +88,7 @@ std::string take(std::string_view name, std::string_view value, const Frame& fra
   if (name == "request") selection.select_request(*number);
   if (name == "entry") {
     selection.entry = raft::Index(*number);
-    selection.entry_wanted = true;
+    selection.logs.scrolls_to_entry = true;
   }
   return "";
 }
@@ -181,7 +181,7 @@ bool is_any_link(std::string_view text) {
   text.remove_prefix(first);
   const bool begins = text.front() == '?' || text.substr(0, 3) == "#s=" || text.substr(0, 3) == "#h=" ||
                       text.substr(0, 3) == "#t=" || text.substr(0, 3) == "#e=" ||
-                      text.substr(0, 4) == "http";
+                      text.substr(0, 3) == "#d=" || text.substr(0, 4) == "http";
   return begins && text.find_first_of("?#") < text.find_first_of(" {\"");
 }
 

@@ -17,8 +17,14 @@ std::string link_to_logs(const Frame& frame) {
     row.term = member.status.hard_state.term;
     for (const EntryView& entry : member.entries) row.log.push_back(entry.term);
   }
-  return tables::link_of(table) + "&inherited";
+  return link_of({std::move(table), true});
 }
+
+std::string link_of(const EditedTable& table) {
+  return tables::link_of(table.table) + (table.inherits_terms ? "&inherited" : "");
+}
+
+bool inherits_terms(std::string_view text) { return parts_of_link(text).has("inherited"); }
 
 bool is_log_table(std::string_view text) {
   if (is_any_link(text)) return parts_of_link(text).has("logs");

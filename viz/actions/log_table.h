@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "viz/actions/commands.h"
 #include "viz/frame/frame.h"
 
 namespace raftarium::viz {
@@ -13,5 +14,9 @@ std::string link_to_logs(const Frame& frame);
 
 // Whether the text is a table's link, or the reader of tables finds logs in it. It may still have mistakes.
 bool is_log_table(std::string_view text);
+
+std::string link_of(const EditedTable& table);
+// EditedTable::inherits_terms of a table's text or link.
+bool inherits_terms(std::string_view text);
 
 }  // namespace raftarium::viz

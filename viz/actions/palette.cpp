@@ -13,8 +13,6 @@
 namespace raftarium::viz {
 namespace {
 
-using Kind = Steering::Kind;
-
 void add_member_acts(const Frame& frame, const MemberView& member, bool keys,
                      std::vector<PaletteLine>& lines) {
   const std::string who = kept(server_name(frame, member.id));
@@ -49,21 +47,7 @@ void add_links(const Frame& frame, raft::NodeId from, std::vector<PaletteLine>& 
 void add_controls(const Frame& frame, const Chrome& chrome, const Selection& selection,
                   std::vector<PaletteLine>& lines) {
   for (const Control& control : controls()) {
-    const auto* steer = std::get_if<Steer>(&control.does);
-    if (steer != nullptr && steer->kind == Kind::Share && !chrome.can_share) continue;
-    if (steer != nullptr && steer->kind == Kind::ChooseFiles && !chrome.can_choose_files) continue;
-    if (steer != nullptr && steer->kind == Kind::Search && !chrome.can_search) continue;
-    if (steer != nullptr && steer->kind == Kind::EditLogs && !chrome.can_edit_logs) continue;
-    if (steer != nullptr && is_edit(steer->kind) && !frame.editable) continue;
-    if (steer != nullptr && steer->kind == Kind::SaveScenario && !chrome.can_export) continue;
-    if (steer != nullptr && steer->kind == Kind::AddToSet && !chrome.can_share) continue;
-    const bool is_free = chrome.settings.kind == SettingsAccess::Kind::All;
-    if (steer != nullptr && steer->kind == Kind::SideBySide && (chrome.compares || !is_free)) continue;
-    if (steer != nullptr && (steer->kind == Kind::KeepSide || steer->kind == Kind::ShowDifferences) &&
-        !chrome.compares)
-      continue;
-    if (control.name == std::string_view("settings") && !is_free) continue;
-    if (control.name == std::string_view("make_set") && !chrome.can_share) continue;
+    if (!is_offered(control, chrome)) continue;
     const auto* walk = std::get_if<Walk>(&control.does);
     if (walk != nullptr && !next_subject(*walk, frame, selection)) continue;
     if (needs_member(control) &&
@@ -80,16 +64,16 @@ void add_settings(const Frame& frame, const Chrome& chrome, std::vector<PaletteL
     PaletteLine line{"setting." + info.name, base::text("Setting: ", info.label, " …"), "",
                      OpenSetting{info.name}, search_words_of(info)};
     // In a comparison, changes apply to B, which this frame does not show.
-    if (info.kind == lab::SettingInfo::Kind::Switch && !chrome.compares) {
+    if (info.kind == lab::SettingInfo::Kind::Switch && chrome.view != View::Compare) {
       const bool on = lab::setting_value(*frame.cluster, info.name) == "true";
       line.label = base::text("Turn ", info.label, on ? " off" : " on");
-      line.what = Steering{Kind::ChangeSetting, 0, info.name + (on ? "=false" : "=true")};
+      line.what = cmd::ChangeSettings{info.name + (on ? "=false" : "=true")};
     }
     lines.push_back(std::move(line));
   }
   for (const lab::Preset& preset : lab::presets()) {
     lines.push_back({std::string("preset.") + preset.name, std::string("Preset: ") + preset.label, "",
-                     Steering{Kind::ChangeSetting, 0, std::string("preset=") + preset.name}});
+                     cmd::ChangeSettings{std::string("preset=") + preset.name}});
   }
 }
 
@@ -180,22 +164,22 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
   if (const LinkView* link = find_link(frame, selection.link.from, selection.link.to))
     add_offers(frame, link_offers(*link), kept("Link " + link_name(frame, link->from, link->to)), lines);
   if (frame.disk && selection.tab == Tab::Disk) {
-    const RecordView* record = chosen_record(*frame.disk, selection.record);
+    const RecordView* record = chosen_record(*frame.disk, selection.dock.record);
     if (record != nullptr)
       add_offers(frame, damage_offers(frame.disk->member, *record), "Record " + kept(place_of(*record)),
                  lines);
   }
   add_controls(frame, chrome, selection, lines);
   for (const ExportChoice& choice : kExports) {
-    if (!chrome.can_export) break;
+    if (!chrome.can_export || !choice.is_of(chrome.view)) continue;
     lines.push_back({std::string("export.") + choice.word, std::string("Export: ") + choice.label, "",
-                     Steering{Kind::Export, 0, choice.word}});
+                     cmd::Export{choice.word}});
   }
   for (const Breakpoint& point : kBreakpoints) {
     const bool set = (chrome.breakpoints & point.bit) != 0;
     lines.push_back({std::string("stop.") + point.name,
                      (set ? "Do not stop " : "Stop ") + std::string(point.label), "",
-                     Steering{Kind::ToggleBreakpoint, point.bit, {}}});
+                     cmd::ToggleBreakpoint{point.bit}});
   }
   for (const DockTab& tab : kDockTabs) {
     if (tab.tab != Tab::Rules || selection.rulebook.offered)
@@ -248,18 +232,21 @@ std::vector<PaletteLine> palette_lines(const Frame& frame, const Chrome& chrome,
   for (const lab::BranchView& branch : frame.branches) {
     if (branch.id == frame.branch) continue;
     lines.push_back({"branch." + std::to_string(branch.id), "Switch to branch " + branch.name, "",
-                     Steering{Kind::SwitchBranch, static_cast<std::int64_t>(branch.id), {}}});
+                     cmd::SwitchBranch{branch.id}});
     lines.push_back({"compare." + std::to_string(branch.id), "Compare with branch " + branch.name, "",
-                     Steering{Kind::Compare, static_cast<std::int64_t>(branch.id), {}}});
+                     cmd::CompareWith{branch.id}});
   }
   for (const ScenarioInfo& info : chrome.scenarios) {
-    lines.push_back({(info.kind == ScenarioInfo::Kind::Kept ? "kept." : "open.") + info.name,
+    lines.push_back({(info.kind == ScenarioInfo::Kind::Kept         ? "kept."
+                      : info.kind == ScenarioInfo::Kind::Experiment ? "experiment."
+                                                                    : "open.") +
+                         info.name,
                      (info.kind == ScenarioInfo::Kind::Kept ? "Continue " : "Open ") + info.title, "",
-                     Steering{opening(info.kind), 0, info.name}});
+                     Steering(opening(info))});
   }
   for (const lab::Term& term : lab::glossary()) {
     lines.push_back({"term." + term.word, question_about(term), "",
-                     Steering{Kind::Say, 0, term.word + ": " + term.says + " (" + term.source + ")"}});
+                     cmd::Say{term.word + ": " + term.says + " (" + term.source + ")"}});
   }
   return lines;
 }

@@ -39,6 +39,12 @@ inline std::string bug_toggled(const raft::Bugs& bugs, raft::Bug toggled) {
   return change;
 }
 
+// Of A and B, the one that is not the current branch.
+struct OtherRun {
+  bool is_a = false;
+  std::string difference;  // "PreVote off"
+};
+
 struct SettingsView {
   std::string name{};  // of the setting in the pop-up "setting"
   Rect chip{};         // that opened it
@@ -52,7 +58,6 @@ struct SettingsView {
   std::string draft{};
   std::string error_of{};
   std::string error{};
-  bool has_slid = false;  // the slider has changed the setting since it was gripped
 };
 
 }  // namespace raftarium::viz

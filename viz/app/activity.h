@@ -46,11 +46,12 @@ class Activity : public FrameFilter {
   // Goes to the next or previous moment that has an explanation.
   virtual void next_moment() = 0;
   virtual void previous_moment() = 0;
-  virtual void moved() {}  // after the user went to another moment
+  virtual void moved() {}               // after the user went to another moment
+  virtual void reverted() { moved(); }  // after Undo and Redo
   // While true, the user cannot go to other moments: they would show the answer.
   virtual bool waits_for_answer() const { return false; }
 
-  // The experiment that the card offers, as in ExperimentRequest::text. Empty if it has none.
+  // The experiment that the card offers, as in measure::GivenExperiment::text. Empty if it has none.
   virtual std::string experiment() const { return {}; }
 
   virtual SettingsAccess settings() const { return {}; }

@@ -24,9 +24,22 @@ void App::close() {
   sessions_.leave();
   sessions_.set_place({});
   bench_.clear();
+  bench_.history() = {};
+  views_.chart().hide();
   chrome_.scenario.clear();
   ImGui::ClosePopupsOverWindow(nullptr, false);  // all of them
   if (catalog_.is_listed()) catalog_.refresh();  // with the session that was just stored
+  wake();
+}
+
+void App::show_again(const std::string& view) {
+  const std::optional<View> wanted = view_named(view.substr(0, view.find(' ')));
+  if (!wanted || !bench_.has_cluster()) return;
+  ImGui::ClosePopupsOverWindow(nullptr, false);
+  bench_.edit([&] { bench_.notices().report(views_.carry_out(cmd::ShowView{*wanted})); });
+  if (view.ends_with(" run") && bench_.view() == wanted && bench_.preview().run())
+    bench_.show_preview(true);
+  sharing_.tell_changes();
   wake();
 }
 
@@ -78,17 +91,36 @@ void App::draw(double real_s) {
   }
 }
 
+// Returns the keys that are left for the controls.
+KeyScope App::take_keys() {
+  if (bench_.shows_preview() && !ui_.popup_is_open() && bench_.selection().side != Tab::Member &&
+      ImGui::IsKeyPressed(ImGuiKey_Escape, false))
+    steer(cmd::ShowRun{});
+  if (chrome_.plays) return KeyScope::All;
+  return bench_.view() == View::Logs && views_.editor().take_keys(ui_, *this) ? KeyScope::WithCtrl
+                                                                              : KeyScope::OfDocument;
+}
+
 void App::draw_laboratory(double real_s) {
   rules_.advance();
   bench_.advance(real_s);
-  chrome_.can_search = host_.search && !is_led() && !chrome_.set;  // it would solve the tasks
-  chrome_.can_ask = !is_led();
-  chrome_.can_edit_logs = host_.edit_logs && !is_led() && !chrome_.set && !bench_.selection().asked;
+  if (bench_.has_cluster()) views_.follow();
+  const bool is_of_runs = is_about_runs(bench_.view());
+  chrome_.can_search = host_.search && is_of_runs && !is_led() && !chrome_.set;  // it would solve the tasks
+  chrome_.can_ask = is_of_runs && !is_led();
+  chrome_.can_embed = host_.embed && is_of_runs && !is_led();
+  chrome_.can_edit = bench_.activity().allows_edits() && !bench_.shows_preview();
+  chrome_.can_undo = bench_.can_travel(Direction::Back);
+  chrome_.can_redo = bench_.can_travel(Direction::Forward);
+  const bool is_narrow = ImGui::GetIO().DisplaySize.x < kNarrowBelow;
+  // A wide chart has the document's own run beside it, until a dot is clicked.
+  chrome_.plays =
+      is_of_runs || bench_.shows_preview() || (bench_.view() == View::Measure && !is_narrow && !is_led());
+  if (!chrome_.plays) bench_.playback().pause();
   ClusterScreen& screen = bench_.screen();
   chrome_.playing = screen.playback().playing();
-  screen.handle_keys(ui_);
-  ui_.begin(appearance_.theme(), ImGui::GetIO().DisplaySize.x < kNarrowBelow, appearance_.reduced_motion(),
-            real_s);
+  screen.handle_keys(ui_, take_keys());
+  ui_.begin(appearance_.theme(), is_narrow, appearance_.reduced_motion(), real_s);
   begin_whole_window();
   if (chrome_.card && chrome_.card->shape == Card::Shape::Welcome) {
     panels_.welcome(ui_);
@@ -100,8 +132,10 @@ void App::draw_laboratory(double real_s) {
   ImGui::End();
   ui_.end();
   pacer_.end_picture(frame().version);
+  if (views_.editor().is_busy() && bench_.view() == View::Logs) wake();
   held_keys_.hold(ui_.awaits_keyboard() || !screen.selection().wanted_popup.empty());
   dispatcher_.run();
+  sharing_.tell_changes();
 }
 
 void App::draw_view(double real_s) {
@@ -113,6 +147,7 @@ void App::draw_view(double real_s) {
   if (result.scenario) {
     const std::string name = result.scenario->name;
     sessions_.open(name, std::move(*result.scenario));
+    sharing_.tell_changes();
   }
   if (!result.notice.empty()) say(result.notice, result.notice_is_bad);
 }

@@ -31,29 +31,43 @@ class App : public CommandSink {
   explicit App(Host host);
 
   // Opening.
-  base::Status open(const std::string& name) { return opener_.open_built_in(name); }
+  base::Status open(const std::string& name) { return opened(opener_.open_built_in(name)); }
   base::Status open_text(const std::string& name, const std::string& text) {
-    return opener_.open_text(name, text);
+    return opened(opener_.open_text(name, text));
   }
-  base::Status open_link(const std::string& link) { return opener_.open_link(link); }
+  base::Status open_link(const std::string& link) { return opened(opener_.open_link(link)); }
   base::Status open_linked_scenario(const std::string& query) {
-    return opener_.open_linked_scenario(query);
+    return opened(opener_.open_linked_scenario(query));
+  }
+  // A built-in one by its name, or a link.
+  base::Status open_experiment(const std::string& name) {
+    return opened(views_.open_experiment("experiment", name));
   }
   // The first visit. With reduced motion, its cluster waits for a click.
   void welcome() { tasks_.welcome(appearance_.reduced_motion()); }
-  base::Status open_lesson(const std::string& name) { return tasks_.open_lesson(name); }
+  base::Status open_lesson(const std::string& name) { return opened(tasks_.open_lesson(name)); }
   base::Status open_exercise(const std::string& name, bool anew = false) {
-    return tasks_.open_exercise(name, anew);
+    return opened(tasks_.open_exercise(name, anew));
   }
-  base::Status open_linked_exercise(const std::string& name) { return opener_.open_linked_exercise(name); }
+  base::Status open_linked_exercise(const std::string& name) {
+    return opened(opener_.open_linked_exercise(name));
+  }
   base::Status open_exercise_text(const std::string& name, const std::string& json) {
-    return opener_.open_exercise_text(name, json);
+    return opened(opener_.open_exercise_text(name, json));
   }
   base::Status reopen_lesson(const std::string& name, const std::string& markdown) {
-    return opener_.reopen_lesson(name, markdown);
+    return opened(opener_.reopen_lesson(name, markdown));
   }
-  bool resume(std::size_t number) { return opener_.resume(number); }
-  void look_as(const std::string& query) { opener_.look_as(query); }
+  bool resume(std::size_t number) { return opened(opener_.resume(number)); }
+  void look_as(const std::string& query) {
+    opener_.look_as(query);
+    sharing_.tell_changes();
+  }
+  // Returns to a view that Host::changed has named, after the browser's Back and Forward.
+  void show_again(const std::string& view);
+  // Replaces the table of logs, or says why the text is none.
+  void paste_table(const std::string& text) { bench_.notices().report(opened(views_.open_table(text))); }
+  View view() const { return bench_.view(); }
   // Hosts call it before they end.
   void keep_session() { sessions_.keep(); }
   void save_work() { desk_.save_work(); }
@@ -61,7 +75,7 @@ class App : public CommandSink {
   void close();
   // Fills the window with another view until the user leaves it or opens a scenario.
   void receive(std::unique_ptr<FullScreenView> view);
-  bool shows_view() const { return view_ != nullptr; }
+  bool is_covered() const { return view_ != nullptr; }
 
   // The open cluster.
   void act(sim::Command command) override { bench_.screen().commands().act(std::move(command)); }
@@ -106,6 +120,8 @@ class App : public CommandSink {
   // Filled when something first needs the list, such as the gallery.
   const std::vector<ScenarioInfo>& scenarios() const { return chrome_.scenarios; }
   const std::string& notice() const { return chrome_.notice; }
+  lab::KeptSession session() const { return sessions_.session(); }  // REQUIRES: a cluster is open.
+  bool is_stored() const { return sessions_.place().number != 0; }
   std::uint64_t pictures() const { return pacer_.pictures(); }
   // One event further, without a picture.
   void step_unseen() {
@@ -113,6 +129,12 @@ class App : public CommandSink {
   }
 
  private:
+  template <class Result>
+  Result opened(Result result) {
+    sharing_.tell_changes();
+    return result;
+  }
+  KeyScope take_keys();
   void draw_laboratory(double real_s);
   void draw_view(double real_s);
 
@@ -131,14 +153,16 @@ class App : public CommandSink {
   Catalog catalog_{chrome_, imported_, work_, sessions_};
   TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_};
   SubmissionDesk desk_{host_, bench_, work_};
-  ScenarioEditor editor_{host_, bench_, sessions_, catalog_};
+  ScenarioEditor editor_{host_, bench_, catalog_};
   SettingsEditor settings_{bench_};
-  Opener opener_{host_, chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_, settings_};
-  Sharing sharing_{host_, bench_, imported_};
+  Comparer comparer_{chrome_, bench_};
+  ViewManager views_{host_, chrome_, bench_, sessions_, comparer_};
+  Opener opener_{chrome_, bench_, sessions_, catalog_, work_, tasks_, desk_, settings_, comparer_, views_};
+  Sharing sharing_{host_, bench_, imported_, sessions_, views_};
   RuleRunner rules_{host_, chrome_, bench_, sessions_, settings_};
   Dispatcher dispatcher_{{host_, chrome_, appearance_, bench_, sessions_, tasks_, desk_, editor_, settings_,
-                          opener_, sharing_, rules_}};
-  LaboratoryPanels panels_{bench_, catalog_, work_};
+                          comparer_, views_, opener_, sharing_, rules_}};
+  LaboratoryPanels panels_{bench_, catalog_, work_, views_};
 };
 
 }  // namespace raftarium::viz

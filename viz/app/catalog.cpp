@@ -32,7 +32,8 @@ void Catalog::refresh() {
 bool Catalog::add_miniature() {
   for (ScenarioInfo& info : chrome_.scenarios) {
     if (info.kind != ScenarioInfo::Kind::Scenario || !info.picture.members.empty()) continue;
-    const auto scenario = classroom::built_in_scenario(info.name);
+    const auto scenario =
+        info.name == kNewClusterName ? new_cluster() : classroom::built_in_scenario(info.name);
     CHECK(scenario.ok(), scenario.error().message);
     info.picture = miniature_of(*scenario);
     return true;

@@ -16,8 +16,7 @@ CounterexampleActivity::CounterexampleActivity(Workbench& bench, lab::Scenario b
 void CounterexampleActivity::begin() {
   const std::int64_t end_us = broken_.end_us();
   SideBySide runs(timeline(), broken_, lab::bug_label(bug_));
-  branch_ = runs.b().branch();
-  lab::Timeline whole = timeline().cursor(branch_);
+  lab::Timeline whole = timeline().cursor(runs.other().branch());
   whole.run_until(end_us);
   const Frame end = build_frame(whole, {raft::kNone, {}, false});
   damage_us_ = end.broken.empty() ? end_us : end.broken.front().time_us;
@@ -56,26 +55,19 @@ void CounterexampleActivity::next() {
   replays_ = true;
 }
 
-// The first Undo ends the comparison, and the second one leaves its session.
 void CounterexampleActivity::back() {
   bench().selection().open(Tab::Rules);
-  bench().steer({Steering::Kind::Undo, 0, {}});
-  bench().steer({Steering::Kind::Undo, 0, {}});
+  bench().steer(cmd::Undo{});
 }
 
 // The comparison stays.
 void CounterexampleActivity::leave() { bench().show(std::nullopt); }
 
-// The card tells of the runs as they were opened.
-void CounterexampleActivity::acted(const sim::Command& command, bool on_new_branch) {
-  FreePlay::acted(command, on_new_branch);
-  leave();
-}
-
 void CounterexampleActivity::follow() {
   const SideBySide* runs = bench().side_by_side();
   if (runs == nullptr) return navigator().leave_activity(false);
-  if (runs->b().branch() != branch_ && bench().chrome().card) leave();
+  if (bench().is_edited() && bench().chrome().card)
+    leave();  // the card tells of the runs as they were opened
   if (!replays_ || timeline().now_us() < damage_us_) return;
   replays_ = false;
   bench().playback().set_speed(kDefaultSpeed);

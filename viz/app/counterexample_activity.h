@@ -16,14 +16,12 @@ class CounterexampleActivity : public FreePlay {
   void next() override;
   void back() override;
   void leave() override;
-  void acted(const sim::Command& command, bool on_new_branch) override;
   void follow() override;
 
  private:
   lab::Scenario broken_;
   raft::Bug bug_;
   bool can_return_;
-  lab::BranchId branch_ = 0;     // of B
   std::int64_t mistake_us_ = 0;  // when B first breaks the rule
   std::int64_t damage_us_ = 0;
   bool replays_ = false;

@@ -1,30 +1,47 @@
 #include "viz/app/dispatcher.h"
 
 #include <algorithm>
-#include <array>
 #include <memory>
 #include <utility>
 
-#include "viz/actions/link_view.h"
-#include "viz/actions/log_table.h"
+#include "base/text.h"
 #include "viz/app/search_activity.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
 namespace {
 
-void ask_for_answer(Workbench& bench) {
+// Returns true, and says so, if going to another moment would show the answer to a card's question.
+bool waits_for_answer(Workbench& bench) {
+  if (bench.shows_preview() || !bench.activity().waits_for_answer()) return false;
   const std::optional<Card>& card = bench.chrome().card;
   bench.say(card && card->grid ? text::kSolveFirst : text::kPredictFirst, false);
+  return true;
 }
 
-// The buttons of a card may act on the world.
-bool changes_branches(const Steering& steering) {
-  using Kind = Steering::Kind;
-  static constexpr std::array kThese = {
-      Kind::SwitchBranch, Kind::DeleteBranch,  Kind::RenameBranch,   Kind::CardNext, Kind::CardChoose,
-      Kind::CardHint,     Kind::ChangeSetting, Kind::RollOutSetting, Kind::KeepSide, Kind::ToggleBug};
-  return std::find(kThese.begin(), kThese.end(), steering.kind) != kThese.end();
+// The name of the setting that the command changes, or an empty text. Growing and shrinking the cluster count as two.
+std::string setting_of(const Steering& steering, Workbench& bench) {
+  const auto* change = std::get_if<cmd::ChangeSettings>(&steering);
+  if (change == nullptr || !bench.has_cluster()) return {};
+  const std::string name = change->lines.substr(0, change->lines.find('='));
+  if (bench.view() == View::Compare) return name + " of B";
+  const bool grows =
+      change->lines == base::text("members=", bench.timeline().scenario().cluster.members + 1);
+  return grows ? "more members" : name;
+}
+
+bool continues_edit(const Steering& steering) {
+  const auto* typed = std::get_if<cmd::SetTable>(std::get_if<cmd::ViewCommand>(&steering));
+  return typed != nullptr && typed->continues;
+}
+
+// What a lesson does by itself is no edit of the user's.
+bool may_edit(const Steering& steering, bool is_led) {
+  return match(
+      steering, [](const cmd::Move&) { return false; }, [](const cmd::Pace&) { return false; },
+      [](const cmd::Undo&) { return false; }, [](const cmd::Redo&) { return false; },
+      [](const cmd::ToMoment&) { return false; }, [&](const cmd::CardCommand&) { return !is_led; },
+      [](const auto&) { return true; });
 }
 
 }  // namespace
@@ -35,205 +52,150 @@ void Dispatcher::run() {
   if (batch.empty()) return;
   to_.rules.cancel();
   const bool had_cluster = bench.has_cluster();
+  const std::uint64_t revision = bench.revision();
   // The next change of a drag replays up to the same moment.
   const auto is_setting = [](const Steering& steering) {
-    return steering.kind == Steering::Kind::ChangeSetting;
+    return std::holds_alternative<cmd::ChangeSettings>(steering);
   };
   if (!batch.acts.empty() || !std::all_of(batch.steerings.begin(), batch.steerings.end(), is_setting))
     bench.source().cancel_seek();
-  for (const Steering& steering : batch.steerings) dispatch(steering);
-  const bool acts = !batch.acts.empty() && had_cluster && bench.has_cluster();
-  if (acts && bench.side_by_side() != nullptr) {
-    to_.settings.act_on_both(batch.acts);
-  } else if (acts) {
-    std::size_t done = 0;
-    for (const sim::Command& command : batch.acts) done += bench.carry_out(command) ? 1 : 0;
-    bench.source().group_acts(done);
+  bool pressed_card = false;
+  for (const Steering& steering : batch.steerings) {
+    pressed_card = pressed_card || std::holds_alternative<cmd::CardCommand>(steering);
+    if (may_edit(steering, bench.is_led())) {
+      bench.edit([&] { dispatch(steering); }, setting_of(steering, bench), continues_edit(steering));
+    } else {
+      dispatch(steering);
+    }
   }
-  if (acts || std::any_of(batch.steerings.begin(), batch.steerings.end(), changes_branches))
-    to_.sessions.keep();
+  if (!batch.acts.empty() && had_cluster && bench.has_cluster()) act(batch.acts);
+  if (pressed_card || (bench.revision() != revision && bench.is_edited())) to_.sessions.keep();
   bench.refresh();
 }
 
 void Dispatcher::dispatch(const Steering& steering) {
   Workbench& bench = to_.bench;
-  if (open_or_submit(steering) || !bench.has_cluster() || to_.settings.steer(steering)) return;
-  if (steering.kind == Steering::Kind::TogglePlay && bench.activity().waits_for_answer())
-    return ask_for_answer(bench);
-  if (to_.editor.carry_out(steering) || to_.rules.steer(steering)) return;
-  if (move(steering) || bench.screen().control_playback(steering)) return;
-  if (!edit_branches(steering) && !press_card(steering)) control_program(steering);
+  Chrome& chrome = to_.chrome;
+  if (!bench.has_cluster() && !std::holds_alternative<cmd::Opening>(steering)) return;
+  match(
+      steering, [&](const cmd::Opening& command) { open(command); },
+      [&](const cmd::Move& wanted) { move([&] { seek(wanted); }); },
+      [&](const cmd::ToMoment& to) {
+        if (bench.shows_preview() || (bench.view() != View::Watch && !bench.is_led())) return;
+        move([&] {
+          to.direction == Direction::Forward ? bench.activity().next_moment()
+                                             : bench.activity().previous_moment();
+        });
+      },
+      [&](const cmd::Pace& pace) {
+        if (!std::holds_alternative<cmd::TogglePlay>(pace) || !waits_for_answer(bench))
+          bench.screen().control_playback(pace);
+      },
+      [&](const cmd::Branching& command) { to_.comparer.carry_out(command); },
+      [&](const cmd::ChangeSettings& change) { bench.notices().report(to_.settings.change(change.lines)); },
+      [&](const cmd::RollOutSettings& change) {
+        bench.notices().report(to_.settings.roll_out(change.lines));
+      },
+      [&](const cmd::RuleCommand& command) { to_.rules.carry_out(command); },
+      [&](const cmd::ScriptCommand& command) { to_.editor.carry_out(command); },
+      [&](const cmd::ViewCommand& command) { bench.notices().report(to_.views.carry_out(command)); },
+      [&](const cmd::CardCommand& command) { press_card(command); },
+      [&](const cmd::Undo&) { travel(Direction::Back); },
+      [&](const cmd::Redo&) { travel(Direction::Forward); },
+      [&](const cmd::Share&) { to_.sharing.share(); },
+      [&](const cmd::ShareExercise& exercise) {
+        bench.notices().report(to_.sharing.share_exercise(exercise));
+      },
+      [&](const cmd::Export& file) { to_.sharing.export_file(file.word); },
+      [&](const cmd::ToggleTheme&) { to_.appearance.toggle_theme(); },
+      [&](const cmd::ToggleBreakpoint& toggle) { chrome.breakpoints ^= toggle.bit; },
+      [&](const cmd::ToggleSlowMotion&) {
+        chrome.slow_motion = !chrome.slow_motion;
+        bench.say(chrome.slow_motion ? "Slow motion is on for elections, crashes and violations."
+                                     : "Slow motion is off.",
+                  false);
+      },
+      [&](const cmd::Quiz&) { bench.activity().ask(); },
+      [&](const cmd::BreakThis&) {
+        if (!chrome.can_search) return;
+        bench.playback().pause();
+        bench.set_view(View::Watch);
+        bench.begin(std::make_unique<SearchActivity>(bench, to_.host));
+      },
+      [&](const cmd::Say& said) { bench.say(said.notice, said.is_bad); });
 }
 
-bool Dispatcher::open_or_submit(const Steering& steering) {
-  using Kind = Steering::Kind;
+void Dispatcher::open(const cmd::Opening& command) {
   Notices& notices = to_.bench.notices();
-  switch (steering.kind) {
-    case Kind::OpenScenario:
-      notices.report(to_.opener.open_built_in(steering.text));
-      return true;
-    case Kind::NewCluster:
-      to_.sessions.open(new_cluster().name, new_cluster());
-      return true;
-    case Kind::OpenLesson:
-      notices.report(to_.tasks.open_lesson(steering.text));
-      return true;
-    case Kind::OpenExercise:
-      if (!to_.desk.asks_for_id_first(steering.text, steering.number == 1))
-        notices.report(to_.tasks.open_exercise(steering.text, true));
-      return true;
-    case Kind::OpenKept:
-      to_.opener.resume(static_cast<std::size_t>(number_in(steering.text).value_or(0)));
-      return true;
-    case Kind::ChooseFiles:
-      if (to_.host.choose_files) to_.host.choose_files();
-      return true;
-    case Kind::ShareSet:
-      to_.sharing.share_task_set();
-      return true;
-    case Kind::SetStudent:
-      to_.desk.set_student(steering.text);
-      return true;
-    case Kind::AskStudent:
-      to_.desk.switch_student();
-      return true;
-    case Kind::HandIn:
-      to_.desk.hand_in(steering.number == 1);
-      return true;
-    default:
-      return false;
-  }
+  match(
+      command, [&](const cmd::OpenScenario& open) { notices.report(to_.opener.open_built_in(open.name)); },
+      [&](const cmd::OpenExperiment& open) {
+        notices.report(to_.views.open_experiment(open.name, open.name));
+      },
+      [&](const cmd::OpenLesson& open) { notices.report(to_.tasks.open_lesson(open.name)); },
+      [&](const cmd::OpenExercise& open) {
+        if (!to_.desk.asks_for_id_first(open.name, !open.asks_for_id))
+          notices.report(to_.tasks.open_exercise(open.name, true));
+      },
+      [&](const cmd::OpenSession& open) { to_.opener.resume(open.number); },
+      [&](const cmd::ChooseFiles&) {
+        if (to_.host.choose_files) to_.host.choose_files();
+      },
+      [&](const cmd::ShareAssignment&) { to_.sharing.share_task_set(); },
+      [&](const cmd::SetStudent& student) { to_.desk.set_student(student.id); },
+      [&](const cmd::SwitchStudent&) { to_.desk.switch_student(); },
+      [&](const cmd::Submit& submit) { to_.desk.hand_in(submit.as_link); });
 }
 
-bool Dispatcher::move(const Steering& steering) {
-  using Kind = Steering::Kind;
+// Only the document's own runs can be changed, so a run beside the chart opens in Watch first.
+void Dispatcher::act(const std::vector<sim::Command>& commands) {
   Workbench& bench = to_.bench;
-  const bool to_moment = steering.kind == Kind::NextMoment || steering.kind == Kind::PreviousMoment;
-  if (!to_moment && !ClusterScreen::moves_in_time(steering.kind)) return false;
-  if (bench.activity().waits_for_answer()) {
-    ask_for_answer(bench);
-    return true;
+  if (bench.shows_preview()) {
+    if (const base::Status opened = to_.views.carry_out(cmd::OpenRun{}); !opened)
+      return bench.notices().report(opened);
+    bench.screen().frame();
   }
+  if (bench.is_led() && !is_about_runs(bench.view())) bench.set_view(View::Watch);
+  bench.edit([&] { to_.comparer.act(commands); });
+}
+
+void Dispatcher::move(const std::function<void()>& go) {
+  Workbench& bench = to_.bench;
+  if (waits_for_answer(bench)) return;
   bench.playback().pause();
   bench.selection().rulebook.chosen.reset();
-  if (to_moment && bench.side_by_side() != nullptr && !bench.is_led()) return true;
-  if (steering.kind == Kind::NextMoment) {
-    bench.activity().next_moment();
-  } else if (steering.kind == Kind::PreviousMoment) {
-    bench.activity().previous_moment();
-  } else if (const base::Status moved = bench.screen().move(steering); !moved) {
-    // Undo goes on into the session before this one.
-    if (steering.kind == Kind::Undo && to_.sessions.has_previous() && !bench.is_led()) {
-      to_.sessions.return_to_previous();
-    } else {
-      bench.say(moved.error().message, false);
-    }
-  } else if (steering.kind == Kind::SeekOrigin) {
-    bench.say(origin_in_words(bench.timeline(), ServerValue::unpacked(steering.number, steering.text)),
-              false);
-  }
-  bench.activity().moved();
-  return true;
+  go();
+  if (!bench.shows_preview()) bench.activity().moved();
 }
 
-bool Dispatcher::edit_branches(const Steering& steering) {
-  using Kind = Steering::Kind;
-  lab::Timeline& timeline = to_.bench.timeline();
-  const auto branch = static_cast<lab::BranchId>(steering.number);
-  switch (steering.kind) {
-    case Kind::SwitchBranch:
-      timeline.switch_branch(branch);
-      break;
-    case Kind::DeleteBranch:
-      to_.bench.notices().report(timeline.delete_branch(branch));
-      break;
-    case Kind::RenameBranch:
-      timeline.rename_branch(branch, steering.text);
-      break;
-    case Kind::ShowDifferences:
-      show_differences();
-      break;
-    default:
-      return false;
-  }
-  to_.bench.source().invalidate();
-  return true;
-}
-
-void Dispatcher::show_differences() {
-  if (to_.bench.side_by_side() == nullptr) return;
-  const lab::BranchId with = to_.bench.side_by_side()->b().branch();
-  const lab::Timeline& timeline = to_.bench.timeline();
-  Comparison comparison{timeline.branch(), with, "", "", timeline.compare(timeline.branch(), with)};
-  for (const lab::BranchView& branch : timeline.branches()) {
-    if (branch.id == comparison.a) comparison.name_a = branch.name;
-    if (branch.id == comparison.b) comparison.name_b = branch.name;
-  }
-  to_.chrome.comparison = std::move(comparison);
-  to_.bench.selection().wanted_popup = "comparison";
-}
-
-bool Dispatcher::press_card(const Steering& steering) {
-  using Kind = Steering::Kind;
-  Activity& activity = to_.bench.activity();
-  switch (steering.kind) {
-    case Kind::CardNext:
-      activity.next();
-      return true;
-    case Kind::CardBack:
-      activity.back();
-      return true;
-    case Kind::CardLeave:
-      activity.leave();
-      return true;
-    case Kind::CardChoose:
-      activity.choose(static_cast<std::size_t>(steering.number));
-      return true;
-    case Kind::CardHint:
-      activity.hint();
-      return true;
-    case Kind::CardWrite:
-      activity.write(steering.text);
-      return true;
-    default:
-      return false;
-  }
-}
-
-void Dispatcher::control_program(const Steering& steering) {
-  using Kind = Steering::Kind;
+void Dispatcher::seek(const cmd::Move& wanted) {
   Workbench& bench = to_.bench;
-  Chrome& chrome = to_.chrome;
-  switch (steering.kind) {
-    case Kind::Share:
-      return to_.sharing.share();
-    case Kind::Export:
-      return to_.sharing.export_file(steering.text);
-    case Kind::ToggleSlowMotion:
-      chrome.slow_motion = !chrome.slow_motion;
-      return bench.say(chrome.slow_motion ? "Slow motion is on for elections, crashes and violations."
-                                          : "Slow motion is off.",
-                       false);
-    case Kind::ToggleBreakpoint:
-      chrome.breakpoints ^= static_cast<std::uint32_t>(steering.number);
-      return;
-    case Kind::Search:
-      if (!chrome.can_search) return;
-      bench.playback().pause();
-      return bench.begin(std::make_unique<SearchActivity>(bench, to_.host));
-    case Kind::Measure:
-      return bench.notices().report(to_.opener.measure_cluster());
-    case Kind::EditLogs:
-      return bench.notices().report(to_.opener.edit_logs(link_to_logs(build_frame(bench.timeline()))));
-    case Kind::Ask:
-      return bench.activity().ask();
-    case Kind::Say:
-      return bench.say(steering.text, false);
-    case Kind::ToggleTheme:
-      return to_.appearance.toggle_theme();
-    default:
-      return;
-  }
+  if (const base::Status moved = bench.screen().move(wanted); !moved)
+    return bench.say(moved.error().message, false);
+  const lab::Timeline& shown =
+      bench.shows_preview() ? bench.preview().source().timeline() : bench.timeline();
+  if (const auto* origin = std::get_if<cmd::SeekOrigin>(&wanted))
+    bench.say(origin_in_words(shown, origin->value), false);
+}
+
+void Dispatcher::travel(Direction direction) {
+  if (to_.bench.can_travel(direction)) return to_.sessions.travel(direction);
+  to_.bench.say(direction == Direction::Back ? "There is nothing to undo." : "There is nothing to redo.",
+                false);
+}
+
+void Dispatcher::press_card(const cmd::CardCommand& command) {
+  Activity& activity = to_.bench.activity();
+  match(
+      command,
+      [&](cmd::CardButton button) {
+        if (button == cmd::CardButton::Next) activity.next();
+        if (button == cmd::CardButton::Back) activity.back();
+        if (button == cmd::CardButton::Leave) activity.leave();
+        if (button == cmd::CardButton::Hint) activity.hint();
+      },
+      [&](const cmd::ChooseAnswer& answer) { activity.choose(answer.index); },
+      [&](const cmd::WriteAnswer& answer) { activity.write(answer.text); });
 }
 
 }  // namespace raftarium::viz

@@ -22,6 +22,8 @@ class Dispatcher {
     SubmissionDesk& desk;
     ScenarioEditor& editor;
     SettingsEditor& settings;
+    Comparer& comparer;
+    ViewManager& views;
     Opener& opener;
     Sharing& sharing;
     RuleRunner& rules;
@@ -33,13 +35,13 @@ class Dispatcher {
 
  private:
   void dispatch(const Steering& steering);
-  // Each returns false if the steering is of another group. All but the first need an open cluster.
-  bool open_or_submit(const Steering& steering);
-  bool move(const Steering& steering);
-  bool edit_branches(const Steering& steering);
-  bool press_card(const Steering& steering);
-  void control_program(const Steering& steering);
-  void show_differences();
+  void open(const cmd::Opening& command);
+  // REQUIRES for the following: a cluster is open.
+  void act(const std::vector<sim::Command>& commands);
+  void move(const std::function<void()>& go);
+  void seek(const cmd::Move& wanted);
+  void travel(Direction direction);
+  void press_card(const cmd::CardCommand& command);
 
   Parts to_;
 };

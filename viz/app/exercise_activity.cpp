@@ -15,18 +15,18 @@ constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was n
 void ExerciseActivity::begin() {
   bench().playback().pause();
   bench().playback().set_speed(kDefaultSpeed);
-  bench().selection().led =
+  bench().selection().guide.led =
       own().goals.empty();       // the stage must not invite actions where the task is to watch
   if (own().states_answers()) {  // the logs are the question
     bench().selection().open(Tab::Logs);
-    bench().selection().dock_high = true;
+    bench().selection().dock.high = true;
   }
   show();
 }
 
 void ExerciseActivity::end() {
-  bench().selection().led = false;
-  if (own().states_answers()) bench().selection().dock_high = false;
+  bench().selection().guide.led = false;
+  if (own().states_answers()) bench().selection().dock.high = false;
 }
 
 void ExerciseActivity::show() {

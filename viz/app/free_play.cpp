@@ -152,7 +152,7 @@ void FreePlay::follow() {
 }
 
 bool FreePlay::has_known_bug_to_name() const {
-  return allows_edits() && !bench().is_seeking() && bench().side_by_side() == nullptr &&
+  return allows_edits() && !bench().is_seeking() && bench().view() == View::Watch &&
          timeline().world().known_bugs().size() > dismissed_bugs_;
 }
 

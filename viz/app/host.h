@@ -3,10 +3,11 @@
 
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "base/result.h"
-#include "viz/actions/experiment_request.h"
+#include "viz/experiment/runner.h"
 
 namespace raftarium::viz {
 
@@ -26,10 +27,15 @@ struct Host {
   std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
   // Lets the user make a picture or a video of a session. `moment` is the present view, as a link's query.
   std::function<void(const std::string& name, const std::string& session, const std::string& moment)> film;
+  std::function<void(const std::string& query)>
+      embed;                           // offers the code that shows this link in a web page
   std::function<void()> choose_files;  // lets the user choose files, and opens them
   std::function<void(bool dark)> theme_changed;
   // Called once for each thing that is opened, after the session before it was stored.
   std::function<void(const Opened& now)> opened;
+  // Called after `opened`, and whenever the document or its view has changed. `link` opens the document, and is empty
+  // for a lesson, an exercise, or a document that is too large. `view` is for App::show_again().
+  std::function<void(const std::string& link, const std::string& view)> changed;
   std::function<void()> lesson_left;  // finished or not; also when the welcome screen is left for free play
   // Called instead of storing a session in which nothing was done. `moment` is its view as a link's query:
   // "t=1200000&paused&tab=disk".
@@ -42,10 +48,12 @@ struct Host {
   // Ends the search that runs, and begins this one in the background unless it is empty (hunt::search_goal). The host
   // passes its reports to App::searched().
   std::function<void(const std::string& request)> search;
-  // Shows an experiment in place of the laboratory. A page reports errors later, by itself.
-  std::function<base::Status(const ExperimentRequest& request)> measure;
-  // Shows a table of logs (viz/log_editor) in place of the laboratory. `table` is its text or its link.
-  std::function<void(const std::string& table)> edit_logs;
+  std::shared_ptr<Runner> runner;  // plays the runs of experiments; may be null
+  // Called with an experiment's figures when its runs have ended, and with an empty text while there are none to show.
+  // Each line is a row of cells with tabs between them. The first has the headings.
+  std::function<void(const std::string& table)> tabulate;
+  // A browser guards its clipboard, so the page calls App::paste_table() later. Otherwise Dear ImGui's is used.
+  std::function<void()> request_paste;
   // Shows a page of the manual in the browser, such as "students/screen.html#keys". If it is empty, the screen has no
   // links to the manual.
   std::function<void(const std::string& page)> open_manual;

@@ -1,9 +1,16 @@
 #include "viz/app/laboratory_panels.h"
 
 #include "viz/actions/controls.h"
+#include "viz/app/activity.h"
 #include "viz/panels/side_by_side.h"
 
 namespace raftarium::viz {
+
+namespace {
+
+constexpr float kBranchButton = 84;  // px of width
+
+}  // namespace
 
 // In presentation mode a caption tells the story, and the side panel opens only while something is selected.
 void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& ui) {
@@ -12,7 +19,17 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
   sight.settings =
       access != SettingsAccess::Kind::Hidden && (access != SettingsAccess::Kind::Locked || !ui.narrow());
   sight.compares = bench_.side_by_side() != nullptr;
+  sight.playback = true;
+  if (!is_about_runs(bench_.view())) {
+    sight = {.settings = true,
+             .playback = true,
+             .work = bench_.chrome().plays ? Sight::Work::BesideRun : Sight::Work::Alone,
+             .logs = sight.logs};
+    return;
+  }
   if (sight.compares) sight.timeline_height = kLanesHeight;
+  if (sight.compares && bench_.is_led())
+    sight.story = sight.inspector = sight.properties = false;  // the card tells all
   const Selection& selection = bench_.selection();
   sight.hall = selection.presenting;
   if (!sight.hall) return;
@@ -23,37 +40,120 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
     sight.settings = false;
 }
 
+const Frame& LaboratoryPanels::own_frame(const PanelRoom& room) {
+  return bench_.shows_preview() ? bench_.source().frame({}) : room.frame;
+}
+
 void LaboratoryPanels::top_bar(const PanelRoom& room) {
-  draw_top_bar(room.frame, room.chrome, room.selection, room.commands, room.ui, room.layout);
+  draw_top_bar(own_frame(room), room.chrome, room.selection, room.commands, room.ui, room.layout);
 }
 
 SettingsRoom LaboratoryPanels::settings_room(const PanelRoom& room) {
-  const SideBySide* runs = bench_.side_by_side();
-  return {runs != nullptr ? *runs->sides().runs[1].frame : room.frame,
-          runs != nullptr ? &room.frame : nullptr,
-          room.chrome.settings,
+  static const std::vector<std::string> none;
+  const Chrome& chrome = room.chrome;
+  if (const SideBySide* runs = bench_.side_by_side()) {
+    const std::array<SideView, 2>& sides = runs->sides().runs;
+    return {*sides[1].frame, sides[0].frame, chrome.settings, room.selection, room.commands, room.ui};
+  }
+  const bool measures = chrome.view == View::Measure;
+  return {measures && bench_.is_led() ? views_.task_frame() : own_frame(room),
+          nullptr,
+          chrome.settings,
           room.selection,
           room.commands,
-          room.ui};
+          room.ui,
+          measures                    ? &views_.chart().varied()
+          : chrome.view == View::Logs ? &none
+                                      : nullptr,
+          chrome.other_run && !bench_.is_led() ? &*chrome.other_run : nullptr,
+          chrome.view == View::Logs};
 }
 
 void LaboratoryPanels::settings(const PanelRoom& room) {
   draw_settings_bar(settings_room(room), room.layout.settings);
 }
 
+void LaboratoryPanels::work(const PanelRoom& room) {
+  if (room.chrome.view == View::Logs)
+    return views_.editor().draw(room.commands, room.ui, room.layout.work, !room.chrome.plays);
+  views_.chart().draw(room.selection, room.commands, room.ui, room.layout.work,
+                      bench_.activity().task().kind);
+}
+
+void LaboratoryPanels::run_heading(const PanelRoom& room) {
+  Ui& ui = room.ui;
+  ui.begin_area(Area::Card);
+  fill(ui.list(), room.layout.heading, ink(ui.narrow() ? ui.theme().panel : ui.theme().ground));
+  const float height = ui.narrow() ? kTouchTarget : 30;
+  Rect row = room.layout.heading.inset(ui.narrow() ? 6 : 10, (room.layout.heading.h - height) / 2);
+  const bool is_run = bench_.shows_preview();
+  if (is_run) {
+    const char* back = room.chrome.view == View::Logs ? "Back to the table" : "Back to the chart";
+    if (ui.button(row.cut_right(height), {"run.back", "", back, "Esc", Icon::Close, Button::Style::Ghost}))
+      room.commands.steer(cmd::ShowRun{});
+    ui.call(back);
+    Rect link = row.cut_right(text_width(ui.medium(type::kBody, 0), "Open in Watch") + 20);
+    if (link_button(ui, link, "run.open", "Open in Watch")) room.commands.steer(cmd::OpenRun{});
+  }
+  const std::optional<OtherRun>& other = room.chrome.other_run;
+  const std::string_view title = is_run        ? std::string_view(room.frame.scenario_title)
+                                 : !other      ? "Your cluster"
+                                 : other->is_a ? "Your cluster, B"
+                                               : "Your cluster, A";
+  const std::string_view story = is_run ? bench_.preview().story() : "Click a result to play its run here.";
+  const Pen large = ui.semibold(type::kBody, ui.theme().text);
+  const Pen small = ui.regular(type::kSmall, ui.theme().muted);
+  row.cut_left(8);
+  draw_text(ui.list(), large, {row.x, row.center().y - 8}, fitted(large, title, row.w));
+  draw_text(ui.list(), small, {row.x, row.center().y + 10}, fitted(small, story, row.w));
+  ui.item("run.title", row, false);
+  ui.tooltip(Words(title) + ". " + story);
+}
+
 void LaboratoryPanels::stage(const PanelRoom& room) {
   SideBySide* runs = bench_.side_by_side();
   if (runs == nullptr) return PanelSet::stage(room);
-  draw_sides(runs->sides(), room.selection, runs->selection(), room.commands, room.ui, room.layout.stage);
+  Rect area = room.layout.stage;
+  const std::optional<Tab> tab = room.layout.tabs.empty() ? std::nullopt : room.selection.compared;
+  if (!tab || !dock_tab(*tab).side)
+    return draw_sides(runs->sides(), room.selection, runs->selection(), room.commands, room.ui, area,
+                      bench_.has_variant() && !bench_.is_led());
+  draw_side_choice(runs->sides(), room.commands, room.ui, area.cut_top(kTouchTarget + 8));
+  room.ui.begin_area(Area::Dock);
+  room.selection.tab = *tab;
+  draw_dock({room.frame, room.chrome, room.selection, room.commands, room.ui, area});
+}
+
+bool LaboratoryPanels::has_branch_button(const PanelRoom& room) const {
+  return !bench_.shows_preview() && (!room.selection.guide.plain || room.frame.branches.size() > 1);
+}
+
+void LaboratoryPanels::transport(const PanelRoom& room) {
+  Rect area = room.layout.transport.inset(8, 0);
+  if (room.layout.narrow && has_branch_button(room) && area.w >= 360) {
+    draw_branch_button(room.frame, room.selection, room.ui,
+                       area.cut_right(kBranchButton).inset(0, (area.h - kTouchTarget) / 2));
+    area.cut_right(4);
+  }
+  draw_transport(room.frame, room.chrome, room.selection, room.commands, room.ui, area);
 }
 
 void LaboratoryPanels::timeline(const PanelRoom& room) {
+  Rect area = room.layout.timeline;
+  if (!room.layout.narrow && !room.layout.transport.empty() && has_branch_button(room)) {
+    const Rect end = area.cut_right(kBranchButton + 12);
+    draw_tabs_ground(room.ui, end);
+    draw_branch_button(room.frame, room.selection, room.ui,
+                       {end.x, end.center().y - 15, kBranchButton, 30});
+  }
   const SideBySide* runs = bench_.side_by_side();
-  if (runs == nullptr) return PanelSet::timeline(room);
-  draw_lanes(runs->sides(), room.commands, room.ui, room.layout.timeline, room.selection.asked);
+  if (runs == nullptr) return draw_timeline(room.frame, room.selection, room.commands, room.ui, area);
+  draw_lanes(runs->sides(), room.commands, room.ui, area, room.selection.guide.asked);
 }
 
 void LaboratoryPanels::tabs(const PanelRoom& room) {
+  if (bench_.side_by_side() != nullptr)
+    return draw_side_by_side_tabs(room.selection, room.ui, room.layout.tabs);
   PanelSet::tabs(room);
   if (!room.chrome.can_ask || room.layout.narrow) return;
   const Control& ask = control_named("ask");
@@ -61,8 +161,8 @@ void LaboratoryPanels::tabs(const PanelRoom& room) {
   const Rect at = row.cut_right(room.ui.button_width(ask.words()));
   if (room.ui.button(at, {"ask", ask.words(), ask.tooltip, ask.key, Icon::None, Button::Style::Ghost}))
     perform(ask, room.frame, room.selection, room.commands);
-  if (!room.chrome.can_edit_logs || room.selection.tab != Tab::Logs) return;
-  const Control& edit = control_named("edit_logs");
+  if (!room.chrome.can_show(View::Logs) || room.selection.tab != Tab::Logs) return;
+  const Control& edit = control_named("take_logs");
   Rect link = row.cut_right(room.ui.button_width(edit.words()));
   if (link_button(room.ui, link, edit.name, edit.words()))
     perform(edit, room.frame, room.selection, room.commands);
@@ -71,7 +171,10 @@ void LaboratoryPanels::tabs(const PanelRoom& room) {
 
 void LaboratoryPanels::popups(const PanelRoom& room) {
   const auto& [frame, chrome, selection, commands, ui, layout] = room;
-  draw_top_bar_lists(frame, selection, commands, ui);
+  draw_top_menus(frame, chrome, selection, commands, ui);
+  draw_branch_list(own_frame(room), selection, commands, ui);
+  if (chrome.view == View::Measure) views_.chart().draw_popups(selection, commands, ui);
+  if (chrome.view == View::Logs) views_.editor().draw_popups(commands, ui);
   for (const char* name : {"gallery", "make_set", "palette", "hand_in"}) {
     if (selection.open_popup == name) catalog_.refresh();
   }
@@ -79,12 +182,11 @@ void LaboratoryPanels::popups(const PanelRoom& room) {
   draw_setting_popup(settings_room(room));
   draw_all_settings(settings_room(room));
   if (SideBySide* runs = bench_.side_by_side())
-    draw_menu_of_b(runs->sides(), runs->selection(), commands, ui);
+    draw_other_menu(runs->sides(), runs->selection(), commands, ui);
   draw_gallery(chrome, selection, commands, ui);
   draw_comparison(frame, chrome, selection, ui);
   draw_hand_in(chrome, selection, commands, ui);
   draw_palette(frame, chrome, selection, commands, ui);
-  draw_more(frame, chrome, selection, commands, ui);
   draw_rule_source(chrome, selection, commands, ui);
   draw_script_editor(frame, chrome, selection, commands, ui);
   if (ui.find_region("gallery") != nullptr && catalog_.add_miniature()) bench_.wake();

@@ -1,9 +1,9 @@
 #pragma once
-// LaboratoryPanels: what the laboratory adds to the common screen: its bars, comparisons and pop-ups.
+// LaboratoryPanels: what the laboratory adds to the common screen: its bars, its four views and its pop-ups.
 
 #include "viz/app/catalog.h"
 #include "viz/app/student_work.h"
-#include "viz/app/workbench.h"
+#include "viz/app/view_manager.h"
 #include "viz/panels/settings_parts.h"
 #include "viz/screen/panel_set.h"
 
@@ -11,13 +11,17 @@ namespace raftarium::viz {
 
 class LaboratoryPanels : public PanelSet {
  public:
-  // REQUIRES: all three outlive this.
-  LaboratoryPanels(Workbench& bench, Catalog& catalog, StudentWork& work)
-      : bench_(bench), catalog_(catalog), work_(work) {}
+  // REQUIRES: all four outlive this.
+  LaboratoryPanels(Workbench& bench, Catalog& catalog, StudentWork& work, ViewManager& views)
+      : bench_(bench), catalog_(catalog), work_(work), views_(views) {}
 
   void arrange(Sight& sight, const Frame& frame, const Ui& ui) override;
   void top_bar(const PanelRoom& room) override;
   void settings(const PanelRoom& room) override;
+  void work(const PanelRoom& room) override;
+  void run_heading(const PanelRoom& room) override;
+  void transport(const PanelRoom& room) override;
+  bool pauses() const override { return bench_.view() == View::Watch; }
   void stage(const PanelRoom& room) override;
   void timeline(const PanelRoom& room) override;
   void tabs(const PanelRoom& room) override;
@@ -28,11 +32,15 @@ class LaboratoryPanels : public PanelSet {
   void welcome(Ui& ui);
 
  private:
+  // The current branch, even while the screen plays another run.
+  const Frame& own_frame(const PanelRoom& room);
+  bool has_branch_button(const PanelRoom& room) const;
   SettingsRoom settings_room(const PanelRoom& room);
 
   Workbench& bench_;
   Catalog& catalog_;
   StudentWork& work_;
+  ViewManager& views_;
 };
 
 }  // namespace raftarium::viz

@@ -60,8 +60,8 @@ void LessonActivity::begin() {
 void LessonActivity::end() {
   bench().sight() = {};
   Selection& selection = bench().selection();
-  selection.led = selection.plain = selection.votes = selection.values = false;
-  selection.asked_acts = 0;
+  selection.guide.led = selection.guide.plain = selection.guide.votes = selection.guide.values = false;
+  selection.guide.asked_acts = 0;
   bench().playback().set_speed(kDefaultSpeed);
   navigator().lesson_left(is_at_last_step());
 }
@@ -85,8 +85,8 @@ const lab::LessonStep* LessonActivity::comparing_step() const {
 }
 
 std::optional<lab::BranchId> LessonActivity::branch_of_b() const {
-  const SideBySide* runs = bench().side_by_side();
-  return runs != nullptr ? std::optional(runs->b().branch()) : std::nullopt;
+  const SideBySide* runs = bench().runs();
+  return runs != nullptr ? std::optional(runs->other().branch()) : std::nullopt;
 }
 
 void LessonActivity::begin_comparison() {
@@ -144,29 +144,29 @@ void LessonActivity::arrange_screen() {
     sight.dock = true;
     selection.tab = tab.tab;
   }
-  selection.led = true;
+  selection.guide.led = true;
   const int signs = state_of("signs", steps, at_ + 1);
-  selection.plain = signs < 0 || (signs == 0 && state_of("signs", steps, steps.size()) != 0);
-  selection.votes = shows("votes");
-  selection.values = shows("values");
-  if (selection.plain) selection.clear();
+  selection.guide.plain = signs < 0 || (signs == 0 && state_of("signs", steps, steps.size()) != 0);
+  selection.guide.votes = shows("votes");
+  selection.guide.values = shows("values");
+  if (selection.guide.plain) selection.clear();
   // Open the side panel that the lesson has introduced last.
   std::size_t story_since = 0;
   std::size_t server_since = 0;
   state_of("story", steps, at_ + 1, &story_since);
   state_of("server", steps, at_ + 1, &server_since);
   selection.side = shows_server_ && server_since >= story_since ? Tab::Member : Tab::Story;
-  if (SideBySide* runs = bench().side_by_side()) {
+  if (SideBySide* runs = bench().runs()) {
     Selection& of_b = runs->selection();
-    of_b.led = true;
-    of_b.plain = selection.plain;
-    of_b.votes = selection.votes;
-    of_b.values = selection.values;
+    of_b.guide.led = true;
+    of_b.guide.plain = selection.guide.plain;
+    of_b.guide.votes = selection.guide.votes;
+    of_b.guide.values = selection.guide.values;
   }
-  selection.asked_acts = 0;
+  selection.guide.asked_acts = 0;
   static_assert(sim::kCommandKinds <= 64);
   for (const sim::Command& act : now().acts) {
-    if (now().by_hand) selection.asked_acts |= std::uint64_t{1} << static_cast<unsigned>(act.kind);
+    if (now().by_hand) selection.guide.asked_acts |= std::uint64_t{1} << static_cast<unsigned>(act.kind);
   }
 }
 
@@ -269,11 +269,11 @@ void LessonActivity::show_answers(Card& card) const {
 
 void LessonActivity::do_acts() {
   if (!now().compares.empty()) begin_comparison();
-  SideBySide* runs = bench().side_by_side();
+  SideBySide* runs = bench().runs();
   if (runs != nullptr) runs->keep_up(timeline());
   for (const sim::Command& command : now().acts) {
     if (const base::Status done = timeline().act(command); !done) bench().say(done.error().message, true);
-    if (runs != nullptr) bench().notices().report(runs->change_b().act(command));
+    if (runs != nullptr) bench().notices().report(runs->change_other().act(command));
   }
 }
 

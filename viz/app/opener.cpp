@@ -3,15 +3,16 @@
 #include <utility>
 #include <vector>
 
+#include "base/encoding.h"
 #include "classroom/former.h"
 #include "classroom/library.h"
 #include "json/given_text.h"
 #include "json/json_reader.h"
 #include "lab/scenario/link.h"
-#include "lab/timeline/present_cluster.h"
 #include "viz/actions/link_view.h"
 #include "viz/actions/log_table.h"
 #include "viz/app/activity.h"
+#include "viz/app/document_link.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -29,49 +30,15 @@ bool is_experiment(std::string_view bytes) {
 
 }  // namespace
 
-base::Status Opener::measure(const ExperimentRequest& request) {
-  return host_.measure ? host_.measure(request) : base::Error{"Experiments cannot be opened here."};
-}
-
-base::Status Opener::measure_cluster() {
-  const Activity& activity = bench_.activity();
-  const std::string experiment = activity.experiment();
-  if (experiment.empty() && activity.settings().kind != SettingsAccess::Kind::All)
-    return base::Error{"This works only in free play."};
-  auto scenario = replay_with_settings(bench_.timeline(), "");
-  if (!scenario) return scenario.error();
-  if (sim::WorldConfig now = lab::cluster_now(bench_.timeline());
-      experiment.empty() && !lab::is_same_cluster(now, scenario->cluster)) {
-    scenario->cluster = std::move(now);
-    scenario->actions.clear();  // they belong to the cluster as it began
-  }
-  bench_.playback().pause();
-  return measure({chrome_.scenario, experiment, lab::to_json(*scenario, false), activity.task().kind});
-}
-
-base::Status Opener::edit_logs(const std::string& table) {
-  if (!host_.edit_logs) return base::Error{"Logs cannot be edited here."};
-  // The editor would give the answer away.
-  if (bench_.is_exercising() || bench_.selection().asked)
-    return base::Error{"This works only in free play."};
-  bench_.playback().pause();
-  host_.edit_logs(table);
-  return {};
-}
-
 base::Status Opener::open_built_in(const std::string& name) {
-  // The page's address names it after New cluster and after the first visit.
-  if (name == new_cluster().name) {
-    sessions_.open(name, new_cluster());
-    return {};
-  }
-  auto scenario = classroom::built_in_scenario(name);
+  auto scenario = name == kNewClusterName ? new_cluster() : classroom::built_in_scenario(name);
   if (!scenario.ok()) return scenario.error();
   sessions_.open(name, std::move(scenario).value(), true);
   return {};
 }
 
 base::Status Opener::open_linked_scenario(const std::string& query) {
+  if (LinkParts{query, {}}.value("scenario") == kNewClusterName) return open_built_in(kNewClusterName);
   auto scenario = classroom::linked_scenario(query);
   if (!scenario.ok()) return scenario.error();
   const std::string name = scenario->name;
@@ -82,8 +49,10 @@ base::Status Opener::open_linked_scenario(const std::string& query) {
 base::Status Opener::open_text(const std::string& name, const std::string& text) {
   if (lab::is_lesson(text)) return open_lesson_text(name, text);
   if (classroom::is_exercise(text)) return open_exercise_text(name, text);
-  if (is_experiment(text)) return measure({name, text});
-  if (is_log_table(text)) return edit_logs(text);
+  if (is_any_link(text) && (!document_in_link(text).empty() || is_experiment(text) || is_log_table(text)))
+    return open_link(text);
+  if (is_experiment(text)) return views_.open_experiment(name, text);
+  if (is_log_table(text)) return views_.open_table(text);
   if (classroom::brings_tasks(text)) return open_link(text);
   if (classroom::is_task_set(text)) return open_task_set(text);
   if (classroom::is_submission(text)) {
@@ -99,9 +68,19 @@ base::Status Opener::open_text(const std::string& name, const std::string& text)
 }
 
 base::Status Opener::open_link(const std::string& link) {
-  if (is_experiment(link)) return measure({.text = link});
-  if (is_log_table(link)) return edit_logs(link);
+  if (!document_in_link(link).empty()) return open_document_link(link);
   const LinkParts parts = parts_of_link(link);
+  if (is_experiment(link)) {
+    base::Status opened = views_.open_experiment("experiment", link);
+    if (opened) seek_as_linked(link);
+    return opened;
+  }
+  if (is_log_table(link)) {
+    const bool has_cluster = parts.has("scenario") || lab::is_link(parts.fragment);
+    if (base::Status opened = has_cluster ? open_cluster_link(link) : base::Status(); !opened)
+      return opened;
+    return views_.open_table("?" + parts.query);
+  }
   const bool brings = classroom::brings_tasks(link);
   if (brings) {
     if (base::Status imported = catalog_.import_link(link); !imported.ok()) return imported;
@@ -121,20 +100,44 @@ base::Status Opener::open_link(const std::string& link) {
   }
   if (parts.has("lesson")) return tasks_.open_lesson(parts.value("lesson"));
   if (parts.has("exercise")) return open_linked_exercise(parts.value("exercise"));
-  base::Status opened = open_linked_scenario(parts.query);
-  if (!opened) return opened;
-  const auto time_us = parts.time_us();
-  if (time_us) bench_.seek(*time_us);
+  base::Status opened = open_cluster_link(link);
+  if (opened && parts.has("t") && !parts.has("nonstop")) bench_.greet();
+  return opened;
+}
+
+base::Status Opener::open_cluster_link(const std::string& link) {
+  const LinkParts parts = parts_of_link(link);
+  if (lab::is_link(parts.fragment)) return open_text("shared", parts.fragment);
+  if (base::Status opened = open_linked_scenario(parts.query); !opened) return opened;
+  seek_as_linked(link);
   bench_.playback().set_playing(!parts.has("paused"));
   look_as(parts.query);
-  if (parts.has("t") && !parts.has("nonstop")) bench_.greet();
+  if (const auto time_us = parts.time_us(); !time_us) bench_.say(time_us.error().message, true);
+  return {};
+}
+
+void Opener::seek_as_linked(const std::string& link) {
+  const auto time_us = parts_of_link(link).time_us();
+  if (time_us) bench_.seek(*time_us);
   if (!time_us) bench_.say(time_us.error().message, true);
+}
+
+base::Status Opener::open_document_link(const std::string& link) {
+  auto session = read_document_link(link);
+  if (base::Status opened = session ? open_foreign_session(std::move(*session)) : session.error(); !opened)
+    return opened;
+  bench_.notices().report(
+      look_as_linked(parts_of_link(link).query, bench_.screen().frame(), bench_.selection()));
   return {};
 }
 
 void Opener::look_as(const std::string& query) {
   if (!bench_.has_cluster()) return;
-  bench_.notices().report(settings_.follow_link(query));
+  const LinkParts parts{query, {}};
+  base::Status changed = parts.has("with") ? settings_.change(parts.value("with"), true) : base::Status();
+  if (!changed) changed = base::Error{"link: with: " + changed.error().message};
+  if (changed && parts.has("compare")) changed = comparer_.follow_link(parts.value("compare"));
+  bench_.notices().report(changed);
   bench_.notices().report(look_as_linked(query, bench_.screen().frame(), bench_.selection()));
   bench_.refresh();
 }
@@ -180,8 +183,8 @@ base::Status Opener::open_task_set(const std::string& link) {
   classroom::LinkedTasks read = classroom::read_task_set(link, known);
   if (read.set.names.empty()) return base::Error{std::move(read.wrong)};
   chrome_.set = std::move(read.set);
-  bench_.selection().gallery_whole = false;
-  bench_.selection().making.on = false;
+  bench_.selection().gallery.whole = false;
+  bench_.selection().gallery.making.on = false;
   if (bench_.has_cluster()) bench_.open_popup("gallery");
   if (!read.wrong.empty()) bench_.say(read.wrong, true);
   bench_.refresh();
@@ -202,23 +205,29 @@ bool Opener::resume(std::size_t number) {
 base::Status Opener::open_stored(const SessionStore::Place& place) {
   auto kept = sessions_.store().take(place);
   if (!kept) return kept.error();
-  continue_session(std::move(*kept), place);
-  return {};
+  return continue_session(std::move(*kept), place);
 }
 
-// A file may come from anyone, so it opens in free play and is not taken for a built-in scenario.
 base::Status Opener::open_session_text(const std::string& name, const std::string& json) {
   auto kept = lab::read_session(name, json);
-  if (!kept) return kept.error();
-  continue_session({.name = kept->name,
-                    .scenario = std::move(kept->scenario),
-                    .branches = std::move(kept->branches),
-                    .lesson = {}},
-                   {});
-  return {};
+  return kept ? open_foreign_session(std::move(*kept)) : kept.error();
 }
 
-void Opener::continue_session(lab::KeptSession session, const SessionStore::Place& place) {
+// A file or a link may come from anyone, so it opens in free play and is not taken for a built-in scenario.
+base::Status Opener::open_foreign_session(lab::KeptSession session) {
+  session.built_in = session.playing = false;
+  session.lesson = {};
+  session.exercise = session.brings = "";
+  return continue_session(std::move(session), {});
+}
+
+base::Status Opener::continue_session(lab::KeptSession session, const SessionStore::Place& place) {
+  auto notes = notes_in(session);
+  if (!notes) return notes.error();
+  const std::optional<View> view = session.view.empty() ? View::Watch : view_named(session.view);
+  if (!view)
+    return base::Error{"view: expected watch, compare, measure or logs, got \"" +
+                       base::printable(session.view) + '"'};
   sessions_.leave();
   if (!session.brings.empty()) bench_.notices().report(catalog_.import_link(session.brings));
   const bool in_lesson = !session.lesson.name.empty() &&
@@ -233,11 +242,17 @@ void Opener::continue_session(lab::KeptSession session, const SessionStore::Plac
   sessions_.set_place(place);
   bench_.put({std::move(timeline), session.name, session.built_in});
   bench_.playback().set_playing(session.playing);
+  if (session.other && !bench_.is_led())  // a lesson begins its own comparison again
+    bench_.set_runs({bench_.timeline(), static_cast<lab::BranchId>(*session.other), session.other_is_a});
   bench_.activity().restore(session);
+  bench_.set_notes(std::move(*notes));
+  if (views_.can_show(*view) && (!bench_.is_led() || (*view == View::Measure && bench_.notes().question)))
+    bench_.set_view(*view);
   sessions_.announce();
   bench_.refresh();
   if (!same)
     bench_.say("This version replays your session differently, so it may not look as you left it.", true);
+  return {};
 }
 
 }  // namespace raftarium::viz

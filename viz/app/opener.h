@@ -7,28 +7,30 @@
 
 #include "base/result.h"
 #include "viz/app/catalog.h"
-#include "viz/app/host.h"
 #include "viz/app/session_manager.h"
 #include "viz/app/settings_editor.h"
 #include "viz/app/submission_desk.h"
 #include "viz/app/task_runner.h"
+#include "viz/app/view_manager.h"
 
 namespace raftarium::viz {
 
 class Opener {
  public:
   // REQUIRES: all of them outlive this.
-  Opener(const Host& host, Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog,
-         StudentWork& work, TaskRunner& tasks, SubmissionDesk& desk, SettingsEditor& settings)
-      : host_(host),
-        chrome_(chrome),
+  Opener(Chrome& chrome, Workbench& bench, SessionManager& sessions, Catalog& catalog, StudentWork& work,
+         TaskRunner& tasks, SubmissionDesk& desk, SettingsEditor& settings, Comparer& comparer,
+         ViewManager& views)
+      : chrome_(chrome),
         bench_(bench),
         sessions_(sessions),
         catalog_(catalog),
         work_(work),
         tasks_(tasks),
         desk_(desk),
-        settings_(settings) {}
+        settings_(settings),
+        comparer_(comparer),
+        views_(views) {}
 
   base::Status open_built_in(const std::string& name);
   // The built-in scenario that a link's query names, or its former copy (classroom/former.h).
@@ -48,20 +50,17 @@ class Opener {
   // is told what is wrong with it.
   void look_as(const std::string& query);
 
-  // Opens the experiment of the lesson or exercise, or else one about the open cluster. REQUIRES: there is a cluster.
-  base::Status measure_cluster();
-  // Opens a table of logs, given as text or as a link.
-  base::Status edit_logs(const std::string& table);
-
  private:
-  base::Status measure(const ExperimentRequest& request);
+  base::Status open_cluster_link(const std::string& link);
+  base::Status open_document_link(const std::string& link);
+  void seek_as_linked(const std::string& link);
   base::Status open_lesson_text(const std::string& name, const std::string& markdown);
   base::Status open_task_set(const std::string& link);
   base::Status open_stored(const SessionStore::Place& place);
   base::Status open_session_text(const std::string& name, const std::string& json);
-  void continue_session(lab::KeptSession session, const SessionStore::Place& place);
+  base::Status open_foreign_session(lab::KeptSession session);
+  base::Status continue_session(lab::KeptSession session, const SessionStore::Place& place);
 
-  const Host& host_;
   Chrome& chrome_;
   Workbench& bench_;
   SessionManager& sessions_;
@@ -70,6 +69,8 @@ class Opener {
   TaskRunner& tasks_;
   SubmissionDesk& desk_;
   SettingsEditor& settings_;
+  Comparer& comparer_;
+  ViewManager& views_;
 };
 
 }  // namespace raftarium::viz

@@ -12,35 +12,32 @@
 
 namespace raftarium::viz {
 
-bool RuleRunner::steer(const Steering& steering) {
-  using Kind = Steering::Kind;
+void RuleRunner::carry_out(const cmd::RuleCommand& command) {
   // Anything but the source code would give away the answer to a task, or change its cluster.
-  const bool is_free = bench_.activity().allows_edits();
-  const auto rule = static_cast<raft::Rule>(steering.number);
-  const auto bug = static_cast<raft::Bug>(steering.number);
-  switch (steering.kind) {
-    case Kind::RunToRule:
-      if (is_free) run_to(rule);
-      return true;
-    case Kind::ToggleBug:
-      if (!is_free) return true;
-      bench_.playback().pause();  // so that the rule's card stays
-      return settings_.steer(
-          {Kind::ChangeSetting, 0, bug_toggled(bench_.timeline().scenario().cluster.bugs, bug)});
-    case Kind::ShowCounterexample:
-      if (is_free) show_counterexample(bug);
-      return true;
-    case Kind::ShowRuleSource:
-      show_source(rule);
-      return true;
-    case Kind::CopyRuleSource:
-      if (!host_.copy) return true;
-      host_.copy(chrome_.source.text);
-      bench_.say("Code copied.", false);
-      return true;
-    default:
-      return false;
-  }
+  const bool is_free = bench_.activity().allows_edits() && !bench_.shows_preview();
+  match(
+      command,
+      [&](const cmd::RunToRule& run) {
+        if (is_free) run_to(run.rule);
+      },
+      [&](const cmd::ToggleBug& toggle) {
+        if (!is_free) return;
+        bench_.playback().pause();  // so that the rule's card stays
+        // In Compare the change applies to B, so the card goes on with B.
+        const SideBySide* runs = bench_.side_by_side();
+        const lab::Timeline& changed = runs != nullptr ? runs->b(bench_.timeline()) : bench_.timeline();
+        bench_.notices().report(settings_.change(bug_toggled(changed.scenario().cluster.bugs, toggle.bug)));
+        if (runs != nullptr && bench_.has_variant() && !runs->other_is_a()) bench_.focus_other_run();
+      },
+      [&](const cmd::ShowCounterexample& show) {
+        if (is_free) show_counterexample(show.bug);
+      },
+      [&](const cmd::ShowRuleSource& show) { show_source(show.rule); },
+      [&](const cmd::CopyRuleSource&) {
+        if (!host_.copy) return;
+        host_.copy(chrome_.source.text);
+        bench_.say("Code copied.", false);
+      });
 }
 
 void RuleRunner::run_to(raft::Rule rule) {
@@ -93,7 +90,6 @@ void RuleRunner::show_counterexample(raft::Bug bug) {
   const bool can_return = sessions_.leave();
   bench_.load(name, std::move(*healthy));
   sessions_.announce();
-  settings_.forget_comparison();
   bench_.begin(std::make_unique<CounterexampleActivity>(bench_, std::move(*broken), bug, can_return));
 }
 

@@ -18,8 +18,8 @@ class RuleRunner {
              SettingsEditor& settings)
       : host_(host), chrome_(chrome), bench_(bench), sessions_(sessions), settings_(settings) {}
 
-  // Returns false if the steering is of another kind. REQUIRES: a cluster is open.
-  bool steer(const Steering& steering);
+  // REQUIRES: a cluster is open.
+  void carry_out(const cmd::RuleCommand& command);
   // Does one picture's share of a run to a rule.
   void advance();
   void cancel() { search_.reset(); }

@@ -6,14 +6,16 @@
 
 #include "base/encoding.h"
 #include "base/sort.h"
+#include "lab/scenario/settings.h"
 #include "lab/telling/action_words.h"
 #include "viz/actions/exports.h"
-#include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
 #include "viz/panels/timeline_parts.h"
 
 namespace raftarium::viz {
 namespace {
+
+constexpr std::size_t kMaxLabelBytes = 60;  // of an action in a notice
 
 // "Split brain!" becomes "split_brain".
 std::string name_from_title(const std::string& title) {
@@ -34,59 +36,41 @@ std::string name_from_title(const std::string& title) {
 
 }  // namespace
 
-bool ScenarioEditor::carry_out(const Steering& steering) {
-  if (!is_edit(steering.kind)) return false;
-  if (bench_.activity().allows_edits()) {
-    edit(steering);
-  } else {
-    bench_.say("A scenario can only be edited in free play.", false);
-  }
-  return true;
-}
-
-void ScenarioEditor::edit(const Steering& steering) {
-  using Edit = Steering::Kind;
-  if (steering.kind == Edit::SaveScenario) return save();
-  bench_.playback().pause();
+void ScenarioEditor::carry_out(const cmd::ScriptCommand& command) {
+  if (!bench_.activity().allows_edits())
+    return bench_.say("A scenario can only be edited in free play.", false);
+  if (!std::holds_alternative<cmd::SaveScenario>(command)) bench_.playback().pause();
   const lab::Timeline& timeline = bench_.timeline();
   const lab::Scenario script = timeline.script();
   const auto marks = timeline.action_marks();
-  const auto index = static_cast<std::size_t>(steering.number);
-  const std::optional<ScriptForm> form = bench_.selection().script_form;
+  const std::optional<ScriptForm> form = bench_.selection().script.form;
   // Other commands may have changed the scenario since the form was opened.
   const bool is_current =
       form &&
       (!form->can_delete() ||
        form->index < (form->part == ScriptForm::Part::Action ? marks->size() : script.moments.size()));
-  switch (steering.kind) {
-    case Edit::ListScript:
-      return show_list();
-    case Edit::EditAction:
-      if (index < marks->size())
-        show_form(action_form(script, index, (*marks)[index], timeline.world().members().size()));
-      return;
-    case Edit::MoveAction:
-      if (const auto time_us = number_in(steering.text); time_us && index < marks->size())
-        move_action(index, static_cast<sim::TimeUs>(*time_us));
-      return;
-    case Edit::EditMoment:
-      if (index < script.moments.size()) show_form(moment_form(script, index));
-      return;
-    case Edit::AddMoment:
-      return show_form(new_moment_form(timeline.now_us()));
-    case Edit::EditHeading:
-      return show_form(heading_form(script));
-    case Edit::ApplyEdit:
-      if (is_current) apply(*form);
-      return;
-    case Edit::DeleteEdited:
-      if (is_current && form->can_delete()) remove(*form);
-      return;
-    case Edit::AddToSet:
-      return add_to_set();
-    default:
-      return;
-  }
+  match(
+      command, [&](const cmd::ListScript&) { show_list(); },
+      [&](const cmd::EditAction& edit) {
+        if (edit.index < marks->size())
+          show_form(
+              action_form(script, edit.index, (*marks)[edit.index], timeline.world().members().size()));
+      },
+      [&](const cmd::MoveAction& move) {
+        if (move.index < marks->size()) move_action(move.index, move.time_us);
+      },
+      [&](const cmd::EditMoment& edit) {
+        if (edit.index < script.moments.size()) show_form(moment_form(script, edit.index));
+      },
+      [&](const cmd::AddMoment&) { show_form(new_moment_form(timeline.now_us())); },
+      [&](const cmd::EditHeading&) { show_form(heading_form(script)); },
+      [&](const cmd::ApplyEdit&) {
+        if (is_current) apply(*form);
+      },
+      [&](const cmd::DeleteEdited&) {
+        if (is_current && form->can_delete()) remove(*form);
+      },
+      [&](const cmd::AddToAssignment&) { add_to_set(); }, [&](const cmd::SaveScenario&) { save(); });
 }
 
 void ScenarioEditor::show_list() {
@@ -115,12 +99,12 @@ void ScenarioEditor::show_list() {
   base::sort_stably(rows, [](const ScriptRow& a, const ScriptRow& b) {
     return a.time_us.value_or(lab::kMaxDurationUs) < b.time_us.value_or(lab::kMaxDurationUs);
   });
-  bench_.selection().script_rows = std::move(rows);
+  bench_.selection().script.rows = std::move(rows);
   bench_.open_popup("script");
 }
 
 void ScenarioEditor::show_form(ScriptForm form) {
-  bench_.selection().script_form = std::move(form);
+  bench_.selection().script.form = std::move(form);
   bench_.open_popup("script_form");
 }
 
@@ -129,10 +113,10 @@ void ScenarioEditor::apply(const ScriptForm& form) {
   const lab::Scenario before = bench_.timeline().script();
   auto changed = with_form(before, form);
   if (!changed) {
-    if (auto& open = bench_.selection().script_form) open->form.error = changed.error().message;
+    if (auto& open = bench_.selection().script.form) open->form.error = changed.error().message;
     return;
   }
-  bench_.selection().script_form.reset();
+  bench_.selection().script.form.reset();
   if (lab::to_json(*changed, false) == lab::to_json(before, false)) return;
   if (form.part == ScriptForm::Part::Action) return revise(std::move(*changed), "Edited", form.index);
   annotate(std::move(*changed), form.part == ScriptForm::Part::Heading
@@ -141,7 +125,7 @@ void ScenarioEditor::apply(const ScriptForm& form) {
 }
 
 void ScenarioEditor::remove(const ScriptForm& form) {
-  bench_.selection().script_form.reset();
+  bench_.selection().script.form.reset();
   lab::Scenario script = bench_.timeline().script();
   const auto place = static_cast<std::ptrdiff_t>(form.index);
   if (form.part == ScriptForm::Part::Action) {
@@ -166,10 +150,42 @@ void ScenarioEditor::move_action(std::size_t index, sim::TimeUs time_us) {
 void ScenarioEditor::revise(lab::Scenario script, const std::string& verb, std::size_t index) {
   const auto marks = bench_.timeline().action_marks();
   const std::string label = kept(action_label((*marks)[index], script.cluster.names));
-  const std::string name = verb + ": " + std::string(base::beginning(label, RenameState::kLongest));
-  bench_.revise(std::move(script), name);
-  bench_.say(name + ". Undo reverts it.", false);
-  sessions_.keep();
+  const std::string name = verb + ": " + std::string(base::beginning(label, kMaxLabelBytes));
+  const bool is_in_both = !bench_.has_variant() || revise_other(script, index);
+  bench_.revise(std::move(script));
+  bench_.say(name +
+                 (is_in_both                    ? ""
+                  : bench_.runs()->other_is_a() ? ", only in B"
+                                                : ", only in A") +
+                 ". Undo reverts it.",
+             false);
+}
+
+// Returns false if the other run has other actions, or lacks the action's server. An action that is only moved keeps
+// its own server there.
+bool ScenarioEditor::revise_other(const lab::Scenario& script, std::size_t index) {
+  const std::vector<lab::Action> before = bench_.timeline().script().actions;
+  lab::Scenario other = bench_.runs()->other().script();
+  const auto is_alike = [](const lab::Action& a, const lab::Action& b) {
+    return a.command.kind == b.command.kind;
+  };
+  if (!std::equal(before.begin(), before.end(), other.actions.begin(), other.actions.end(), is_alike))
+    return false;
+  if (script.actions.size() < before.size()) {
+    other.actions.erase(other.actions.begin() + static_cast<std::ptrdiff_t>(index));
+  } else {
+    lab::Action& action = other.actions[index];
+    const lab::Action own = std::exchange(action, script.actions[index]);
+    if (action.command == before[index].command) {
+      action.command = own.command;
+      action.skip = own.skip;
+    }
+  }
+  other.duration_us = std::max(other.duration_us, script.duration_us);
+  other = lab::with_cluster(other, other.cluster);
+  if (!lab::parse_scenario(other.name, lab::to_json(other, false))) return false;
+  bench_.revise_other(std::move(other));
+  return true;
 }
 
 void ScenarioEditor::annotate(lab::Scenario script, const std::string& notice) {
@@ -179,7 +195,6 @@ void ScenarioEditor::annotate(lab::Scenario script, const std::string& notice) {
   bench_.begin_free_play();  // removes the card, which may show the old text
   bench_.source().rebuild();
   bench_.say(notice, false);
-  sessions_.keep();
 }
 
 void ScenarioEditor::save() {
@@ -195,7 +210,7 @@ void ScenarioEditor::add_to_set() {
   const auto name =
       catalog_.import_file(name_from_title(script.title) + ".json", lab::to_json(script, false));
   if (!name) return bench_.say(name.error().message, true);
-  Selection::MakingSet& making = bench_.selection().making;
+  MakingSet& making = bench_.selection().gallery.making;
   if (making.set.place(*name) == 0) making.set.toggle(*name);
   making.copied = false;
   bench_.open_popup("make_set");

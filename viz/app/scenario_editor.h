@@ -1,6 +1,6 @@
 #pragma once
-// ScenarioEditor: carries out the edits of the open scenario. A change of an action starts a new branch, so Undo takes
-// it back. A change of a text stays on the branch.
+// ScenarioEditor: carries out the edits of the open scenario. A change of an action applies to B too, if that has the
+// same actions.
 
 #include <cstddef>
 #include <string>
@@ -13,28 +13,27 @@ namespace raftarium::viz {
 
 class ScenarioEditor {
  public:
-  // REQUIRES: all four outlive this.
-  ScenarioEditor(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog)
-      : host_(host), bench_(bench), sessions_(sessions), catalog_(catalog) {}
+  // REQUIRES: all three outlive this.
+  ScenarioEditor(const Host& host, Workbench& bench, Catalog& catalog)
+      : host_(host), bench_(bench), catalog_(catalog) {}
 
-  // Returns false if the steering is not an edit. REQUIRES: a cluster is open.
-  bool carry_out(const Steering& steering);
+  // REQUIRES: a cluster is open.
+  void carry_out(const cmd::ScriptCommand& command);
 
  private:
-  void edit(const Steering& steering);
   void show_list();
   void show_form(ScriptForm form);
   void apply(const ScriptForm& form);
   void remove(const ScriptForm& form);
   void move_action(std::size_t index, sim::TimeUs time_us);
   void revise(lab::Scenario script, const std::string& verb, std::size_t index);
+  bool revise_other(const lab::Scenario& script, std::size_t index);
   void annotate(lab::Scenario script, const std::string& notice);
   void save();
   void add_to_set();
 
   const Host& host_;
   Workbench& bench_;
-  SessionManager& sessions_;
   Catalog& catalog_;
 };
 

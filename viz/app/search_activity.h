@@ -24,6 +24,7 @@ class SearchActivity : public FreePlay {
   void play(std::int64_t to_us) override;
   void acted(const sim::Command& command, bool on_new_branch) override;
   void follow() override;
+  void reverted() override { leave(); }  // the branches of the search may be gone
   bool allows_edits() const override { return stage_ == Stage::Shown; }
 
  private:

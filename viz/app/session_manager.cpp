@@ -17,15 +17,20 @@ std::string how_far(const lab::KeptSession& session) {
   return place + ", left at " + kept(text::seconds(session.branches.time_us, 1)) + " s";
 }
 
+// Anything else opens again from its link.
+bool is_worth_storing(Workbench& bench) {
+  return bench.is_edited() || !bench.timeline().plays_original() || bench.timeline().kept().has_acts();
+}
+
 }  // namespace
 
 void SessionManager::open(const std::string& name, lab::Scenario scenario, bool built_in) {
+  const bool has_work = bench_.has_cluster() && is_worth_storing(bench_);
+  const std::string title = has_work ? bench_.timeline().root_scenario().title : "";
   const bool can_return = leave();
   bench_.load(name, std::move(scenario), built_in);
-  if (can_return)
-    bench_.say("Your session in “" + previous_->cluster.timeline.root_scenario().title +
-                   "” is saved. Undo returns to it.",
-               false);
+  if (can_return && has_work)
+    bench_.say("Your session in “" + title + "” is saved. Undo returns to it.", false);
   if (!warning_.empty()) bench_.say(std::exchange(warning_, {}), true);
   announce();
 }
@@ -46,6 +51,14 @@ lab::KeptSession SessionManager::session() const {
   session.playing = bench_.playback().playing();
   session.scenario = bench_.timeline().root_scenario();
   session.branches = bench_.timeline().kept();
+  if (const SideBySide* runs = bench_.runs(); bench_.has_variant()) {
+    for (std::size_t at = 0; at < session.branches.all.size(); ++at) {
+      if (session.branches.all[at].id == runs->other().branch()) session.other = at;
+    }
+    session.other_is_a = runs->other_is_a();
+  }
+  store_notes(bench_.notes(), session);
+  if (bench_.view() != View::Watch) session.view = view_info(bench_.view()).name;
   if (!bench_.is_led()) return session;
   auto brings = imported_.link_to({bench_.activity().task().name});
   if (!brings) return session;  // a lesson or exercise from a file that is too long to be stored
@@ -62,9 +75,9 @@ void SessionManager::put(bool is_over) {
   const Activity& activity = bench_.activity();
   const lab::KeptSession now = session();
   if (!activity.shares_cluster() && now.exercise.empty()) return;
-  // No link leads to a new cluster, so only its session can bring it back after a reload.
-  const bool has_link = now.name != kNewClusterName || bench_.is_led();
-  if (has_link && !now.branches.has_acts() && bench_.timeline().plays_original() && now.lesson.at == 0) {
+  // The first visit's cluster has no link, so only its session can bring it back after a reload.
+  const bool has_link = now.name != kNewClusterName || now.built_in || bench_.is_led();
+  if (has_link && place_.number == 0 && !is_worth_storing(bench_) && now.lesson.at == 0) {
     if (host_.unkept && !bench_.is_led())
       host_.unkept(moment_in_link(now.scenario.cluster.version, bench_.timeline().now_us(), now.playing,
                                   bench_.selection()));
@@ -85,18 +98,30 @@ bool SessionManager::leave() {
   bench_.begin_free_play();
   if (was_led || bench_.is_finished_lesson()) place_ = {};  // the cluster on its own is another session
   if (!shares_cluster) bench_.take();
-  if (!bench_.has_cluster() || bench_.is_finished_lesson()) return false;
-  if (!bench_.timeline().kept().has_acts() && bench_.timeline().plays_original()) return false;
-  previous_.emplace(Previous{*bench_.take(), std::exchange(place_, {})});
+  if (!bench_.has_cluster() || bench_.is_finished_lesson() || (was_led && !is_worth_storing(bench_)))
+    return false;
+  bench_.history().record({.document = bench_.document(), .place = std::exchange(place_, {})}, false);
+  bench_.take();
   return true;
 }
 
-void SessionManager::return_to_previous() {
-  keep();
-  bench_.begin_free_play();
-  Previous previous = *std::exchange(previous_, std::nullopt);
-  place_ = previous.place;
-  bench_.put(std::move(previous.cluster));
+void SessionManager::travel(Direction direction) {
+  const Document present = bench_.document();
+  const bool leaves = bench_.history().steps(direction).back().document.serial != present.serial;
+  if (leaves) keep();
+  // Settings show in every view. Any other edit is taken back in the view in which it was made.
+  const UndoHistory::Step& ahead = bench_.history().steps(direction).back();
+  const bool stays = !ahead.setting.empty() && (present.view != View::Compare || ahead.document.other);
+  UndoHistory::Step next = bench_.history().travel(direction, present, place_, stays);
+  if (stays) next.document.view = present.view;
+  if (leaves) {
+    bench_.begin_free_play();
+    place_ = next.place;
+  }
+  bench_.revert(next.document);
+  bench_.notices().dismiss();
+  bench_.activity().reverted();
+  if (!leaves) return;
   if (bench_.selection().shows_rules()) bench_.screen().mark_violations_seen();
   announce();
 }

@@ -2,7 +2,6 @@
 // SessionManager: makes sure that nothing the user has done is lost. It stores the open session when they open
 // something else or leave, lets Undo return to it, and tells the host which session is open.
 
-#include <optional>
 #include <string>
 #include <utility>
 
@@ -25,8 +24,10 @@ class SessionManager {
   // Stores the session and ends its activity, so that something else can be opened. Returns true if Undo leads back to
   // it; then there is no cluster until something is opened.
   bool leave();
-  bool has_previous() const { return previous_.has_value(); }
-  void return_to_previous();  // REQUIRES: has_previous().
+  // Undo and Redo, which may lead into another session. REQUIRES: Workbench::can_travel().
+  void travel(Direction direction);
+  // The open document, as it is stored. REQUIRES: there is one.
+  lab::KeptSession session() const;
   // Calls Host::opened. `stays`: see Opened::stays.
   void announce(bool stays = false) const;
 
@@ -38,21 +39,13 @@ class SessionManager {
   void warn_after_open(std::string warning) { warning_ = std::move(warning); }
 
  private:
-  lab::KeptSession session() const;
   void put(bool is_over);
-
-  // The session before this one, if something was done in it.
-  struct Previous {
-    Workbench::Cluster cluster;
-    SessionStore::Place place;
-  };
 
   const Host& host_;
   Workbench& bench_;
   const ImportedTasks& imported_;
   SessionStore store_;
   SessionStore::Place place_;
-  std::optional<Previous> previous_;
   bool fits_ = true;  // false once the user was told that the session is too large
   std::string warning_;
 };

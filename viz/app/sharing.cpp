@@ -1,12 +1,16 @@
 #include "viz/app/sharing.h"
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "base/encoding.h"
+#include "classroom/own_tasks.h"
 #include "lab/scenario/link.h"
 #include "viz/actions/exports.h"
 #include "viz/actions/link_view.h"
 #include "viz/app/activity.h"
+#include "viz/app/document_link.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -38,57 +42,164 @@ void Sharing::share_task() {
 }
 
 void Sharing::share_task_set() {
-  const TaskSet& set = bench_.selection().making.set;
+  const TaskSet& set = bench_.selection().gallery.making.set;
   if (!host_.share || set.names.empty()) return;
   const auto brings = imported_.link_to(set.names);
   if (!brings) return bench_.say(brings.error().message, true);
   host_.share(to_link(set) + *brings);
 }
 
-// A built-in scenario without manual acts needs only its name, its version and the time. Any other link
-// contains the current branch up to the current time.
+// A built-in scenario without manual acts needs only its name, its version and the time. Any other link contains the
+// branch up to the current time. `more`: further parts of the query, each after an ampersand.
+base::Result<Sharing::ViewLink> Sharing::link_of_cluster(const lab::Timeline& run, bool is_address,
+                                                         const std::string& more) const {
+  const lab::Journal& acts = run.journal();
+  const bool is_whole = acts.empty() || acts.back().step < run.world().steps();
+  const bool is_touched = !acts.empty() && acts.front().step < run.world().steps();
+  // A time alone does not tell how many of its events have happened.
+  const bool is_between_events = run.has_more_now() && run.event_count() > 0 && !is_address;
+  if (bench_.is_built_in() && run.plays_original() && !is_touched && !is_between_events) {
+    const int version = run.scenario().cluster.version;
+    const std::string when = !is_address                       ? "&" + moment()
+                             : version < lab::kScenarioVersion ? "&v=" + std::to_string(version)
+                                                               : "";
+    return ViewLink{"?scenario=" + bench_.chrome().scenario + when + more, is_whole};
+  }
+  std::string view = (is_address ? "" : view_in_link(bench_.selection())) + more;
+  if (view.starts_with('&')) view.erase(0, 1);
+  const auto link = lab::to_link(run.recording(false));
+  if (!link) return link.error();
+  return ViewLink{(view.empty() ? "" : "?" + view) + "#s=" + *link, is_whole};
+}
+
+base::Result<Sharing::ViewLink> Sharing::link_of_view(bool is_address) {
+  views_.follow();
+  const lab::Timeline& current = bench_.timeline();
+  const Notes& notes = bench_.notes();
+  const std::vector<lab::BranchView> branches = current.branches();
+  const bool is_single = branches.size() == 1 && branches.front().name == "main";
+  const auto only_if = [](base::Result<ViewLink> link, bool has_all) {
+    if (link) link->is_whole = link->is_whole && has_all;
+    return link;
+  };
+  switch (bench_.view()) {
+    case View::Watch:
+      break;
+    case View::Compare: {
+      SideBySide& runs = *bench_.runs();
+      runs.keep_up(current);
+      const auto compared = comparison();
+      if (!compared) return compared.error();
+      const bool is_pair = branches.size() == 2 && current.branch() == 0 &&
+                           branches.front().name == "main" && bench_.has_variant() && !runs.other_is_a() &&
+                           runs.other().journal().empty() && current.journal().empty() &&
+                           !compared->ends_with('=') &&
+                           runs.other().scenario().title == current.scenario().title;
+      return only_if(link_of_cluster(runs.a(current), is_address, *compared),
+                     (is_single || is_pair) && notes == Notes{});
+    }
+    case View::Measure: {
+      // The link of an experiment that cannot run would be refused.
+      if (views_.chart().is_refused()) return only_if(link_of_cluster(current, is_address, ""), false);
+      const auto link = to_link(views_.chart().experiment());
+      if (!link) return link.error();
+      const bool is_same = current.journal().empty() && !current.has_more_now() &&
+                           lab::to_json(views_.chart().experiment().scenario, false) ==
+                               lab::to_json(current.scenario(), false);
+      const std::string time = current.now_us() == 0 ? "" : "?t=" + std::to_string(current.now_us());
+      return ViewLink{time + *link, is_single && is_same && !notes.table};
+    }
+    case View::Logs: {
+      const std::string table = views_.editor().link();
+      const bool is_new = bench_.chrome().scenario == kNewClusterName && bench_.is_built_in() &&
+                          current.plays_original() && current.journal().empty() &&
+                          (is_address || (current.event_count() == 0 && current.now_us() == 0));
+      return only_if(
+          is_new ? ViewLink{table, true} : link_of_cluster(current, is_address, "&" + table.substr(1)),
+          is_single && !notes.question);
+    }
+  }
+  return only_if(link_of_cluster(current, is_address, ""), is_single && notes == Notes{});
+}
+
+// If the document is too large, this is only the link of its view.
+base::Result<Sharing::ViewLink> Sharing::link_of_document(bool is_address) {
+  base::Result<ViewLink> link = link_of_view(is_address);
+  if (!link || link->is_whole) return link;
+  const auto whole = with_document(link->text, sessions_.session());
+  return whole ? ViewLink{*whole, true} : link;
+}
+
+void Sharing::tell_changes() {
+  const std::pair now(bench_.revision(), views_.editor().revision());
+  if (!host_.changed || !bench_.has_cluster() || std::exchange(told_, now) == now) return;
+  const auto link =
+      bench_.activity().shares_cluster() && !bench_.is_led() ? link_of_document(true) : base::Error{};
+  // A lesson opens its comparisons by itself, so they are no places to go back to.
+  const View view = bench_.is_led() && bench_.view() == View::Compare ? View::Watch : bench_.view();
+  host_.changed(link ? link->text : "",
+                view_info(view).name + std::string(bench_.shows_preview() ? " run" : ""));
+}
+
 void Sharing::share() {
   if (!host_.share) return;
-  if (bench_.is_led()) return share_task();
-  const auto compared = comparison();
-  if (!compared) return bench_.say(compared.error().message, true);
-  const lab::Scenario session = bench_.timeline().recording(false);
-  const bool touched = std::any_of(session.actions.begin(), session.actions.end(),
-                                   [](const lab::Action& action) { return action.step.has_value(); });
-  if (bench_.is_built_in() && bench_.timeline().plays_original() && !touched) {
-    host_.share("?scenario=" + bench_.chrome().scenario + "&" + moment() + *compared);
-  } else {
-    std::string view = view_in_link(bench_.selection()) + *compared;
-    if (view.starts_with('&')) view.erase(0, 1);
-    const auto link = lab::to_link(session);
-    if (!link.ok()) return bench_.say(link.error().message, true);
-    host_.share((view.empty() ? "" : "?" + view) + "#s=" + *link);
-  }
-  const bool has_all = !compared->empty() && bench_.timeline().branches().size() == 2;
-  const std::string note = has_all             ? ""
-                           : compared->empty() ? other_branches_note(bench_.timeline())
-                                               : ". It has A and B, but not the other branches.";
-  bench_.say(note.empty() ? text::kLinkCopied : "Link copied" + note, false);
+  if (bench_.is_led() && bench_.view() != View::Measure) return share_task();
+  const auto link = bench_.is_led() ? link_of_view(false) : link_of_document(false);
+  if (!link) return bench_.say(link.error().message, true);
+  host_.share(link->text);
+  bench_.say(link->is_whole || bench_.is_led()
+                 ? text::kLinkCopied
+                 : "Link copied. It has only what this view shows, because the rest is too large. "
+                   "Save \"Everything\" to keep all of it.",
+             false);
+}
+
+base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
+  if (!host_.save || !host_.share) return base::Error{"Exercises cannot be saved here."};
+  const auto task = classroom::read_own_task(exercise.file, exercise.json);
+  const auto saved = task ? host_.save(exercise.file, exercise.json) : task.error();
+  if (!saved) return saved.error();
+  const auto brings = classroom::to_link(std::vector{*task});
+  if (!brings) return base::Error{"Saved " + *saved + ", but it has no link: " + brings.error().message};
+  host_.share("?exercise=" + base::query_encoded(task->name) + *brings);
+  bench_.say("The link for your students is copied. Saved " + *saved + ", for grading.", false);
+  return {};
+}
+
+base::Result<std::string> Sharing::file_of(const std::string& word) {
+  if (word == "table") return tables::to_text(views_.editor().table().table) + '\n';
+  if (word != "branches") return export_text(bench_.timeline(), word, bench_.selection().space_time);
+  std::string text = lab::to_json(sessions_.session());
+  if (const auto read = lab::read_session(bench_.chrome().scenario, text); !read)
+    return base::Error{"Not saved, because the file could not be opened again: " + read.error().message};
+  return text;
 }
 
 void Sharing::export_file(const std::string& word) {
   const std::string& name = bench_.chrome().scenario;
-  if (word == "film" && host_.film) {
+  if ((word == "film" && host_.film) || (word == "embed" && host_.embed)) {
     bench_.playback().pause();
     const auto compared = comparison();
     if (!compared) return bench_.say(compared.error().message, true);
-    return host_.film(name, whole_branch(bench_.timeline()), moment() + *compared);
+    const SideBySide* runs = bench_.side_by_side();
+    lab::Timeline& a =
+        runs != nullptr && runs->other_is_a() ? bench_.runs()->change_other() : bench_.timeline();
+    if (word == "film") return host_.film(name, whole_branch(a), moment() + *compared);
+    const auto link = link_of_cluster(a, false, *compared);
+    return link ? host_.embed(link->text) : bench_.say(link.error().message, true);
   }
   if (!host_.save) return;
-  const lab::Timeline& timeline = bench_.timeline();
-  const bool has_all = word == "branches";
-  const base::Result<std::string> text =
-      has_all ? all_branches(timeline, name) : export_text(timeline, word, bench_.selection().space_time);
+  const auto* const choice = std::find_if(kExports.begin(), kExports.end(),
+                                          [&](const ExportChoice& one) { return word == one.word; });
+  if (choice == kExports.end()) return bench_.say("export: unknown kind \"" + word + "\"", true);
+  const bool is_result = choice->view == View::Measure;
+  const base::Result<std::string> text = is_result ? views_.chart().file(word) : file_of(word);
   if (!text) return bench_.say(text.error().message, true);
-  if (text->empty()) return bench_.say("export: unknown kind \"" + word + "\"", true);
-  const auto saved = host_.save(export_name(name, word), *text);
+  const auto saved =
+      host_.save((is_result ? views_.chart().file_stem(word) : name) + choice->ending, *text);
   if (!saved) return bench_.say(saved.error().message, true);
-  bench_.say("Saved " + *saved + (has_all ? "" : other_branches_note(timeline)), false);
+  const bool is_of_branch = choice->view == View::Watch && !choice->is_everywhere;
+  bench_.say("Saved " + *saved + (is_of_branch ? other_branches_note(bench_.timeline()) : ""), false);
 }
 
 }  // namespace raftarium::viz

@@ -1,30 +1,44 @@
 #pragma once
-// Sharing: gives the host links and files of what is open.
+// Sharing: gives the host links and files of the open document, and keeps the page's address up to date.
 
 #include <string>
 
 #include "viz/app/host.h"
 #include "viz/app/imported_tasks.h"
-#include "viz/app/workbench.h"
+#include "viz/app/view_manager.h"
 
 namespace raftarium::viz {
 
 class Sharing {
  public:
-  // REQUIRES: all three outlive this.
-  Sharing(const Host& host, Workbench& bench, const ImportedTasks& imported)
-      : host_(host), bench_(bench), imported_(imported) {}
+  // REQUIRES: all of them outlive this.
+  Sharing(const Host& host, Workbench& bench, const ImportedTasks& imported, SessionManager& sessions,
+          ViewManager& views)
+      : host_(host), bench_(bench), imported_(imported), sessions_(sessions), views_(views) {}
 
   // A link to the tasks that a teacher has chosen in the gallery.
   void share_task_set();
+  // Calls Host::changed if the document or its view has changed.
+  void tell_changes();
   // REQUIRES for the following: a cluster is open.
   //
-  // A link to the open lesson or exercise, or else to the present moment.
+  // A link to the open lesson or exercise, or else to the document as it is shown.
   void share();
-  // `word`: one of export_words() (exports.h).
+  base::Status share_exercise(const cmd::ShareExercise& exercise);
+  // `word`: of kExports (exports.h), or "embed".
   void export_file(const std::string& word);
 
  private:
+  struct ViewLink {
+    std::string text;
+    bool is_whole = false;  // it opens the same document
+  };
+  // An address has no time and no selection where it can do without them.
+  base::Result<ViewLink> link_of_view(bool is_address);
+  base::Result<ViewLink> link_of_cluster(const lab::Timeline& run, bool is_address,
+                                         const std::string& more) const;
+  base::Result<ViewLink> link_of_document(bool is_address);
+  base::Result<std::string> file_of(const std::string& word);
   void share_task();
   std::string moment() const;
   base::Result<std::string> comparison() const;
@@ -32,6 +46,9 @@ class Sharing {
   const Host& host_;
   Workbench& bench_;
   const ImportedTasks& imported_;
+  SessionManager& sessions_;
+  ViewManager& views_;
+  std::pair<std::uint64_t, std::uint64_t> told_;  // revisions of the workbench and of the log editor
 };
 
 }  // namespace raftarium::viz

@@ -20,7 +20,7 @@ std::string in_file_name(std::string id) {
 }  // namespace
 
 void SubmissionDesk::ask_for_id(const std::string& exercise) {
-  bench_.selection().for_whom = exercise;
+  bench_.selection().submission.for_whom = exercise;
   bench_.open_popup("hand_in");
 }
 
@@ -36,7 +36,7 @@ bool SubmissionDesk::asks_for_id_first(const std::string& exercise, bool anonymo
 void SubmissionDesk::set_student(const std::string& id) {
   work_.set_student(id);
   bench_.activity().student_changed();
-  bench_.selection().student = work_.student();
+  bench_.selection().submission.student = work_.student();
   if (bench_.chrome().card) bench_.show(bench_.chrome().card);  // it names the student
 }
 
@@ -64,7 +64,7 @@ void SubmissionDesk::hand_in(bool as_link) {
 
 void SubmissionDesk::save_work() {
   work_.catch_up();
-  if (work_.to_submission().exercises.empty()) return bench_.steer({Steering::Kind::Export, 0, "session"});
+  if (work_.to_submission().exercises.empty()) return bench_.steer(cmd::Export{"session"});
   bench_.open_popup("hand_in");
 }
 

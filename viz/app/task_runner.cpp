@@ -63,7 +63,7 @@ void TaskRunner::lesson_left(bool finished) {
 
 bool TaskRunner::open_next_lesson(const std::string& after) {
   if (after.empty()) {
-    bench_.steer({Steering::Kind::OpenLesson, 0, "first_steps"});
+    bench_.steer(cmd::OpenLesson{"first_steps"});
     return true;
   }
   catalog_.refresh();
@@ -73,7 +73,7 @@ bool TaskRunner::open_next_lesson(const std::string& after) {
                          [&](const ScenarioInfo& info) { return is_lesson(info) && info.name == after; });
   if (at != all.end()) at = std::find_if(at + 1, all.end(), is_lesson);
   if (at == all.end()) return false;
-  bench_.steer({Steering::Kind::OpenLesson, 0, at->name});
+  bench_.steer(cmd::OpenLesson{at->name});
   return true;
 }
 
@@ -152,7 +152,7 @@ bool TaskRunner::open_next_task(const std::string& after) {
     const auto info =
         std::find_if(bench_.chrome().scenarios.begin(), bench_.chrome().scenarios.end(),
                      [&](const ScenarioInfo& one) { return one.is_task() && one.name == name; });
-    bench_.steer({opening(info->kind), 0, name});
+    bench_.steer(opening(*info));
     return true;
   }
   const bool hands_in = !work_.to_submission().exercises.empty();
@@ -182,6 +182,7 @@ base::Status TaskRunner::review(classroom::Submission submission) {
 
 void TaskRunner::ask_question() {
   bench_.playback().pause();
+  bench_.set_view(View::Watch);
   auto question = classroom::ask_anything(bench_.timeline().world(), ++questions_);
   if (!question) return bench_.say(text::kNoQuestion, false);
   bench_.begin(std::make_unique<QuestionActivity>(bench_, std::move(*question)));

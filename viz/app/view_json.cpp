@@ -24,23 +24,32 @@ std::string view_json(const Workbench& bench, const Appearance& appearance, cons
   json.field("breakpoints", chrome.breakpoints & ~kStopAtMoment);
   json.field("stops_at_moments", (chrome.breakpoints & kStopAtMoment) != 0);
   json.field("slow_motion", chrome.slow_motion);
-  json.field("lingers", playback.lingers()).field("cutting", selection.cutting);
+  json.field("lingers", playback.lingers()).field("cutting", selection.stage.cutting);
   json.field("filter", std::string_view(selection.palette.filter));
-  json.field("search", std::string_view(selection.gallery_filter));
+  json.field("search", std::string_view(selection.gallery.filter));
   json.key("link").open('[').value(selection.link.from.value()).value(selection.link.to.value()).close(']');
-  json.field("record", std::string_view(selection.record)).field("arranging", selection.arranging);
+  json.field("record", std::string_view(selection.dock.record))
+      .field("arranging", selection.stage.arranging);
   json.field("request", selection.request.value_or(0));
-  json.field("story_line", selection.story.value_or(frame.story.size()));
+  json.field("story_line", selection.story.line.value_or(frame.story.size()));
   json.field("entry", selection.entry.value_or(raft::Index()).value());
   json.field("zoom", selection.stage.zoom).field("settled", settled);
-  json.field("dock_high", selection.dock_high).field("presenting", selection.presenting);
+  json.field("dock_high", selection.dock.high).field("presenting", selection.presenting);
   json.field("blank", selection.blank).field("pointed", selection.pointed.value_or(raft::kNone).value());
   json.field("pointed_entry", selection.pointed_entry.value_or(raft::Index()).value());
-  json.field("drawn", pacer.is_drawn(frame.version)).field("rules", selection.rules);
+  json.field("drawn", pacer.is_drawn(frame.version)).field("rules", selection.story.names_rules);
   json.field("span_us", selection.space_time.span_us).field("from_us", selection.space_time.from_us);
-  json.key("led_to").value(selection.causes.past).key("follow").value(selection.causes.future);
+  json.key("led_to")
+      .value(selection.space_time.causes.past)
+      .key("follow")
+      .value(selection.space_time.causes.future);
   json.key("pan").open('[').value(selection.stage.pan.x).value(selection.stage.pan.y).close(']');
-  json.field("compares", chrome.compares);
+  json.field("view", view_info(chrome.view).name).field("compares", chrome.view == View::Compare);
+  json.field("experiment", chrome.view == View::Measure).field("table", chrome.view == View::Logs);
+  json.field("can_undo", chrome.can_undo)
+      .field("can_redo", chrome.can_redo)
+      .field("run", bench.shows_preview());
+  json.field("other_run", !chrome.other_run ? "" : chrome.other_run->is_a ? "A" : "B");
   if (chrome.comparison) {
     const lab::BranchComparison& what = chrome.comparison->what;
     json.key("comparison").open('{').field("a", chrome.comparison->a).field("b", chrome.comparison->b);

@@ -49,7 +49,7 @@ void WelcomeActivity::open_cluster() {
   bench().load(kNewClusterName, lab::parse_scenario("new_cluster.json", kWelcomeCluster).value());
   Selection& selection = bench().selection();
   selection.clear();
-  selection.led = selection.plain = selection.values = true;
+  selection.guide.led = selection.guide.plain = selection.guide.values = true;
   round_ = 0;
   while (!has_role(timeline().world(), raft::Role::Candidate))
     timeline().run_until(timeline().world().next_due_us());
@@ -59,7 +59,7 @@ void WelcomeActivity::open_cluster() {
 
 void WelcomeActivity::end() {
   Selection& selection = bench().selection();
-  selection.led = selection.plain = selection.values = false;
+  selection.guide.led = selection.guide.plain = selection.guide.values = false;
   bench().playback().set_speed(kDefaultSpeed);
 }
 

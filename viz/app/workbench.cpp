@@ -7,6 +7,7 @@
 #include "lab/scenario/rollout.h"
 #include "lab/telling/leases.h"
 #include "lab/timeline/play.h"
+#include "lab/timeline/present_cluster.h"
 #include "viz/app/free_play.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/summary.h"
@@ -25,9 +26,9 @@ Workbench::~Workbench() = default;
 
 void Workbench::clear() {
   cleared_();
-  end_comparison();
+  take();
+  history_.forget_tasks();
   if (std::exchange(has_fitted_speed_, false)) playback().set_speed(kDefaultSpeed);
-  source_.close();
   screen_.commands().clear();
   built_in_ = greets_ = is_finished_lesson_ = false;
   chrome_.card.reset();
@@ -37,9 +38,9 @@ void Workbench::clear() {
   Selection& old = selection();
   Selection fresh;
   fresh.tab = old.tab;
-  fresh.dock_high = old.dock_high;
+  fresh.dock.high = old.dock.high;
   fresh.presenting = old.presenting;
-  fresh.making.set = std::move(old.making.set);
+  fresh.gallery.making.set = std::move(old.gallery.making.set);
   old = std::move(fresh);
 }
 
@@ -64,7 +65,8 @@ void Workbench::load(const std::string& name, lab::Scenario scenario, bool built
 }
 
 void Workbench::put(Cluster cluster) {
-  end_comparison();
+  take();
+  serial_ = ++serials_;
   source_.open(std::move(cluster.timeline));
   chrome_.scenario = std::move(cluster.name);
   chrome_.card.reset();
@@ -73,34 +75,160 @@ void Workbench::put(Cluster cluster) {
 }
 
 std::optional<Workbench::Cluster> Workbench::take() {
-  end_comparison();
+  runs_.reset();
+  set_view(View::Watch);
+  preview_.close();
+  set_notes({});
+  is_edited_ = false;
   std::optional<lab::Timeline> timeline = source_.close();
   if (!timeline) return std::nullopt;
   return Cluster{std::move(*timeline), chrome_.scenario, built_in_};
 }
 
-void Workbench::begin_comparison(SideBySide runs) {
-  side_by_side_.emplace(std::move(runs));
-  chrome_.compares = true;
-  show(std::nullopt);
+Document Workbench::document() const {
+  Document document{serial_, chrome_.scenario, built_in_, source_.timeline().state(), std::nullopt,
+                    false,   notes_,           view()};
+  if (!has_variant()) return document;
+  document.other = runs_->other().branch();
+  document.other_is_a = runs_->other_is_a();
+  return document;
+}
+
+void Workbench::revert(const Document& document) {
+  const std::int64_t timeout_us = has_cluster() ? timeline().scenario().cluster.shortest_election_us() : 0;
+  runs_.reset();
+  if (has_cluster() && document.serial == serial_) {
+    source_.cancel_seek();
+    const sim::WorldConfig cluster = timeline().scenario().cluster;
+    timeline().revert(document.runs);
+    source_.rebuild();
+    if (!lab::is_same_cluster(cluster, timeline().scenario().cluster)) forget_ids();
+  } else {
+    forget_ids();
+    put({lab::Timeline(document.runs), document.name, document.built_in});
+    serial_ = document.serial;
+  }
+  if (has_fitted_speed_ && timeout_us != timeline().scenario().cluster.shortest_election_us())
+    playback().fit_to(timeline().scenario().cluster.shortest_election_us());
+  is_edited_ = true;
+  show_preview(false);
+  playback().pause();
+  set_notes(document.notes);
+  if (document.other) set_runs({timeline(), *document.other, document.other_is_a});
+  set_view(document.view);
+}
+
+void Workbench::edit(const std::function<void()>& change, const std::string& setting, bool continues) {
+  if (!has_cluster()) return change();
+  Document before = document();
+  change();
+  // Opening another cluster is a step too, which SessionManager records.
+  if (!has_cluster() || serial_ != before.serial) return;
+  if (has_variant() && runs_->other().branch() == timeline().branch()) runs_.reset();
+  const Document after = document();
+  if (after.runs.branch != before.runs.branch) note_change();
+  if (!after.has_same_content(before)) {
+    history_.record({std::move(before), setting, is_led()}, continues || !setting.empty());
+    is_edited_ = true;
+    note_change();
+  }
+  if (!has_variant() && view() == View::Compare) set_runs({timeline(), timeline().branch()});
+}
+
+// A lesson or an exercise keeps the user within its own cluster.
+bool Workbench::can_travel(Direction direction) const {
+  const std::vector<UndoHistory::Step>& steps = history_.steps(direction);
+  if (steps.empty() || !has_cluster()) return false;
+  return !is_led() || (steps.back().is_in_task && steps.back().document.serial == serial_);
+}
+
+void Workbench::set_notes(Notes notes) {
+  notes_ = std::move(notes);
+  note_change();
+}
+
+void Workbench::set_view(View view) {
+  show_preview(false);
+  if (view != chrome_.view && !is_about_runs(view)) playback().pause();
+  if (std::exchange(chrome_.view, view) != view) note_change();
+  if (view != View::Compare && !has_variant()) runs_.reset();
+  if (view == View::Compare && !runs_) set_runs({timeline(), timeline().branch()});
   source_.invalidate();
-  follow_with_b();
+  pacer_.invalidate();
+}
+
+void Workbench::show_preview(bool shown) {
+  if (!shown && !shows_preview_) return;
+  if (!shows_preview_) own_speed_ = playback().speed();
+  shows_preview_ = shown;
+  screen_.show(shown ? preview_.source() : source_);
+  playback().pause();
+  playback().set_speed(own_speed_);
+  selection().clear();
+  selection().chosen = false;
+  if (shown) playback().fit_to(preview_.run()->scenario.cluster.shortest_election_us());
+  forget_ids();
+  note_change();
+}
+
+void Workbench::set_runs(SideBySide runs) {
+  is_copy_ = runs.other().branch() == timeline().branch();
+  runs_.emplace(std::move(runs));
+}
+
+void Workbench::begin_comparison(SideBySide runs) {
+  set_runs(std::move(runs));
+  set_view(View::Compare);
+  show(std::nullopt);
+  note_change();
 }
 
 void Workbench::end_comparison() {
-  side_by_side_.reset();
-  chrome_.compares = false;
+  runs_.reset();
+  if (view() == View::Compare) set_view(View::Watch);
+  note_change();
 }
 
-void Workbench::follow_with_b() {
-  if (!side_by_side_) return;
-  side_by_side_->follow(timeline(), screen_.frame(), kStepsPerFrame);
-  if (side_by_side_->is_behind()) pacer_.invalidate();
+// Each run keeps what was selected and arranged on its stage.
+void Workbench::focus_other_run() {
+  const std::optional<std::int64_t> target_us = source_.seek_target_us();
+  runs_->swap_with(timeline());
+  source_.rebuild();
+  Selection& current = selection();
+  Selection& other = runs_->selection();
+  forget_ids();
+  current.link = {};
+  if (other.message != 0) current.select_message(other.message);
+  if (other.link != LinkId{}) current.select_link(other.link);
+  if (other.request_shown && other.request) current.select_request(*other.request);
+  Selection fresh;
+  fresh.chosen = true;
+  fresh.stage = std::exchange(current.stage, other.stage);
+  other = std::move(fresh);
+  if (target_us) seek(*target_us);
+  note_change();
+}
+
+void Workbench::follow_with_other() {
+  if (side_by_side() == nullptr) return;
+  runs_->follow(timeline(), screen_.frame(), kStepsPerFrame);
+  if (runs_->is_behind()) pacer_.invalidate();
+}
+
+// Ids of messages and requests mean others in another run.
+void Workbench::forget_ids() {
+  selection().message = 0;
+  selection().request.reset();
+  selection().request_shown = false;
 }
 
 // The activity before may be the caller, so it is deleted later.
 void Workbench::begin(std::unique_ptr<Activity> activity) {
-  end_comparison();
+  if (is_led() || *activity->task().kind != 0) {
+    end_comparison();
+    set_view(View::Watch);
+    set_notes({.table = notes_.table});  // a task's question may have a cluster of its own
+  }
   activity_->end();
   show(std::nullopt);
   ended_.push_back(std::exchange(activity_, std::move(activity)));
@@ -117,7 +245,7 @@ bool Workbench::is_exercising() const { return std::string_view(activity_->task(
 void Workbench::show(std::optional<Card> card) {
   if (card) card->id = ++cards_;
   if (card && (is_exercising() || (is_led() && chrome_.set))) card->whose = chrome_.student;
-  selection().asked = card && !card->choices.empty() && (card->verdict.empty() || card->still);
+  selection().guide.asked = card && !card->choices.empty() && (card->verdict.empty() || card->still);
   chrome_.card = std::move(card);
   pacer_.invalidate();
 }
@@ -133,21 +261,38 @@ bool Workbench::carry_out(const sim::Command& command) {
   return true;
 }
 
-void Workbench::revise(lab::Scenario scenario, const std::string& name, bool replace) {
+void Workbench::revise(lab::Scenario scenario, const std::string& name) {
   const std::int64_t time_us = source_.seek_target_us().value_or(timeline().now_us());
   const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
   if (timeout_us != timeline().scenario().cluster.shortest_election_us()) {
     playback().fit_to(timeout_us);
     has_fitted_speed_ = true;
   }
-  timeline().revise(std::move(scenario), name, replace);
+  // A lesson notices by the branch that the user has left its path.
+  if (name.empty() && !is_led()) {
+    timeline().rewrite(std::move(scenario));
+  } else {
+    const std::string called = name.empty() ? name_of_revision(timeline(), scenario) : name;
+    timeline().revise(std::move(scenario), called, name.empty());
+  }
+  source_.rebuild();
+  if (runs_) runs_->change_other();  // so that its titles and the first difference are found again
   is_finished_lesson_ = false;
-  // Ids of messages and requests mean others now.
-  selection().message = 0;
-  selection().request.reset();
-  selection().request_shown = false;
+  forget_ids();
   if (selection().member.value() > lab::most_servers(timeline().scenario())) selection().clear();
   seek(time_us);
+}
+
+void Workbench::revise_other(lab::Scenario scenario) {
+  lab::Timeline& other = runs_->change_other();
+  if (is_copy_ || is_led()) {
+    const std::string name = name_of_revision(timeline(), scenario);
+    other.revise(std::move(scenario), name, !is_copy_);
+  } else {
+    other.rewrite(std::move(scenario));
+  }
+  is_copy_ = false;
+  source_.invalidate();
 }
 
 void Workbench::seek(std::int64_t time_us) {
@@ -188,23 +333,27 @@ void Workbench::refresh() {
 void Workbench::advance(double real_s) {
   ended_.clear();
   if (!has_cluster()) return;
-  activity_->begin_picture(real_s);
+  if (is_about_runs(view())) activity_->begin_picture(real_s);
   if (is_seeking()) {
     continue_seek();
+  } else if (shows_preview_) {
+    preview_.advance(playback(), real_s);
   } else if (const std::int64_t forward_us = playback().advance(real_s); forward_us > 0 && !greets_) {
     // The cards of named moments describe a single run.
-    if (side_by_side_ && !is_led()) {
+    if (view() != View::Watch && !is_led()) {
       timeline().run_until(timeline().now_us() + forward_us, kStepsPerFrame);
     } else {
       activity_->play(timeline().now_us() + forward_us);
     }
   }
-  if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card && !side_by_side_ &&
-      (chrome_.breakpoints & kStopAtMoment) != 0)
+  if (!is_seeking() && std::exchange(greets_, false) && !is_led() && !chrome_.card &&
+      view() == View::Watch && (chrome_.breakpoints & kStopAtMoment) != 0)
     activity_->greet(kept(summary_of(screen_.frame())));
-  activity_->follow();
-  chrome_.settings = activity_->settings();
-  follow_with_b();
+  if (is_about_runs(view())) activity_->follow();
+  // The experiment of a task has a cluster of its own, which may be changed.
+  chrome_.settings =
+      view() == View::Measure ? SettingsAccess{SettingsAccess::Kind::All} : activity_->settings();
+  follow_with_other();
 }
 
 }  // namespace raftarium::viz

@@ -1,6 +1,6 @@
 #pragma once
-// Workbench: the open cluster, and the activity (activity.h) that decides how the user works with it. There is always
-// exactly one activity, even while no cluster is open.
+// Workbench: the open document (document.h) with its simulations, and the activity (activity.h) that decides how the
+// user works with it. There is always exactly one activity, even while no cluster is open.
 
 #include <cstdint>
 #include <functional>
@@ -13,16 +13,15 @@
 #include "viz/app/navigator.h"
 #include "viz/app/notices.h"
 #include "viz/app/pacer.h"
+#include "viz/app/undo_history.h"
 #include "viz/screen/cluster_screen.h"
+#include "viz/screen/run_preview.h"
 #include "viz/screen/side_by_side.h"
 #include "viz/screen/timeline_source.h"
 
 namespace raftarium::viz {
 
 class Activity;
-
-// The name of a cluster that comes from neither a file nor a built-in scenario.
-inline constexpr const char* kNewClusterName = "new_cluster";
 
 class Workbench {
  public:
@@ -72,10 +71,40 @@ class Workbench {
   bool is_finished_lesson() const { return is_finished_lesson_; }
   void set_finished_lesson(bool finished) { is_finished_lesson_ = finished; }
 
-  // A second run beside the cluster, or null. It ends with the cluster and with the activity.
-  SideBySide* side_by_side() { return side_by_side_ ? &*side_by_side_ : nullptr; }
+  // The document. REQUIRES for the first one: has_cluster().
+  Document document() const;
+  // Makes it the open one.
+  void revert(const Document& document);
+  // Calls `change`, and makes what that did to the document a step of the undo history. Consecutive changes of one
+  // `setting` are one step.
+  void edit(const std::function<void()>& change, const std::string& setting = {}, bool continues = false);
+  UndoHistory& history() { return history_; }
+  bool can_travel(Direction direction) const;
+  bool is_edited() const { return is_edited_; }  // since it was opened
+  // Grows whenever the document or its view changes.
+  std::uint64_t revision() const { return revision_; }
+  void note_change() { ++revision_; }
+  const Notes& notes() const { return notes_; }
+  void set_notes(Notes notes);
+
+  View view() const { return chrome_.view; }
+  // Compare shows a copy of the cluster if there is no second run.
+  void set_view(View view);
+  // A run beside the chart or the table. While it is shown, the screen plays it instead of the document.
+  RunPreview& preview() { return preview_; }
+  bool shows_preview() const { return shows_preview_; }
+  void show_preview(bool shown);
+
+  // The second run, in any view, or null. It ends with the cluster, and with a lesson.
+  SideBySide* runs() { return runs_ ? &*runs_ : nullptr; }
+  const SideBySide* runs() const { return runs_ ? &*runs_ : nullptr; }
+  // The same, but null outside of Compare.
+  SideBySide* side_by_side() { return view() == View::Compare ? runs() : nullptr; }
+  bool has_variant() const { return runs_ && !is_copy_; }  // B is a branch of its own
+  void set_runs(SideBySide runs);
   void begin_comparison(SideBySide runs);
   void end_comparison();
+  void focus_other_run();  // REQUIRES: has_variant().
 
   // The activity.
   Activity& activity() const { return *activity_; }
@@ -91,8 +120,11 @@ class Workbench {
 
   // Returns false if the command was refused. The user was told why. REQUIRES: has_cluster().
   bool carry_out(const sim::Command& command);
-  // Plays a changed scenario up to the present moment, on a new branch: see lab::Timeline::revise().
-  void revise(lab::Scenario scenario, const std::string& name, bool replace = false);
+  // Plays a changed scenario up to the present moment: on a new branch if `name` is not empty, otherwise in place of
+  // the current one.
+  void revise(lab::Scenario scenario, const std::string& name = {});
+  // The same for the other run. A copy becomes a branch of its own. REQUIRES: runs().
+  void revise_other(lab::Scenario scenario);
   // Goes to this moment. If it is far away, each picture goes a part of the way, until the user acts.
   void seek(std::int64_t time_us);
   bool is_seeking() const { return source_.seek_target_us().has_value(); }
@@ -105,7 +137,8 @@ class Workbench {
 
  private:
   void continue_seek();
-  void follow_with_b();
+  void follow_with_other();
+  void forget_ids();
   void compare_with_recording();
 
   Chrome& chrome_;
@@ -117,7 +150,17 @@ class Workbench {
   Navigator* navigator_ = nullptr;
   std::unique_ptr<Activity> activity_;            // never null
   std::vector<std::unique_ptr<Activity>> ended_;  // since the last picture; their functions may still run
-  std::optional<SideBySide> side_by_side_;
+  std::optional<SideBySide> runs_;
+  bool is_copy_ = false;  // B is A's own branch
+  Notes notes_;
+  UndoHistory history_;
+  std::uint64_t serial_ = 0;
+  std::uint64_t serials_ = 0;  // the highest so far
+  std::uint64_t revision_ = 0;
+  bool is_edited_ = false;
+  RunPreview preview_;
+  bool shows_preview_ = false;
+  int own_speed_ = kDefaultSpeed;  // while the preview is shown
   std::uint64_t cards_ = 0;
   bool has_fitted_speed_ = false;  // to a changed election timeout
   bool built_in_ = false;

@@ -44,7 +44,7 @@ raftarium_executable(
     follower.cpp icon.cpp main.cpp manual.cpp open_view.cpp opengl.cpp opening.cpp preferences.cpp searcher.cpp
     state_folder.cpp
     system_services.cpp thread_runner.cpp user_files.cpp window.cpp ${sources}
-  DEPENDS ${modules} experiment hunt incident log_editor watch viz measure check logs output platform imgui_glfw
+  DEPENDS ${modules} hunt incident watch viz measure check logs output platform imgui_glfw
     desktop_icon
   EXCEPTIONS)
 target_link_libraries(raftarium-desktop PRIVATE ${libraries})

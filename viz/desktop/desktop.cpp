@@ -20,8 +20,6 @@
 #include "viz/desktop/user_files.h"
 #include "viz/desktop/video_dialog.h"
 #include "viz/desktop/window.h"
-#include "viz/experiment/experiment_view.h"
-#include "viz/log_editor/log_editor.h"
 #include "viz/video/capture_options.h"
 #include "viz/watch/watch.h"
 
@@ -32,10 +30,10 @@ constexpr const char* kTourIsDone = "met";  // stored once the tour was finished
 constexpr const char* kHowToOpenLink =
     " To open it, paste it into a Raftarium window, or after the address of a Raftarium page.";
 
-std::int64_t nearest_speed(double factor) {
-  std::int64_t speed = 0;
+int nearest_speed(double factor) {
+  int speed = 0;
   for (std::size_t i = 0; i < kSpeeds.size(); ++i) {
-    if (kSpeeds[i].factor <= factor * 1.0001) speed = static_cast<std::int64_t>(i);
+    if (kSpeeds[i].factor <= factor * 1.0001) speed = static_cast<int>(i);
   }
   return speed;
 }
@@ -54,7 +52,7 @@ class Desktop {
     const bool says = options_.file.empty() || is_any_link(options_.file);
     if (!app_.is_led() && (options_.paused || !says)) app_.set_playing(!options_.paused);
     if (at_us > 0) app_.seek(at_us);
-    if (options_.speed > 0) app_.steer({Steering::Kind::SetSpeed, nearest_speed(options_.speed), {}});
+    if (options_.speed > 0) app_.steer(cmd::SetSpeed{nearest_speed(options_.speed)});
     window_.run(app_, hooks());
     app_.keep_session();
     return {};
@@ -87,11 +85,7 @@ class Desktop {
     host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };
     host.kept = [this](const std::string& name) { return state_.read(name); };
     host.search = [this](const std::string& request) { searcher_.search(request); };
-    host.measure = [this](const ExperimentRequest& request) { return show_experiment(request); };
-    host.edit_logs = [this](const std::string& table) {
-      const auto remember = [this](const std::string& link) { last_table_ = link; };
-      app_.receive(make_log_editor(table, {last_table_, remember, save_, share_}));
-    };
+    host.runner = std::make_shared<ThreadRunner>(news_);
     return host;
   }
 
@@ -116,7 +110,7 @@ class Desktop {
     if (options_.check) return watch_program();
     if (!options_.lesson.empty()) return app_.open_lesson(options_.lesson);
     if (!options_.exercise.empty()) return app_.open_exercise(options_.exercise);
-    if (!options_.experiment.empty()) return show_experiment({.text = options_.experiment});
+    if (!options_.experiment.empty()) return app_.open_experiment(options_.experiment);
     if (!options_.logs.empty()) return app_.open_link("?logs=" + base::query_encoded(options_.logs));
     if (!options_.attach.empty()) return show(attach_to_cluster(options_.attach, news_));
     if (!options_.follow.empty()) return follow_files(app_, options_.follow, news_);
@@ -161,10 +155,6 @@ class Desktop {
     auto live = start_live_program(options_.program, options_.file);
     if (!live) return live.error();
     return show(make_watch(std::move(*live), save_));
-  }
-
-  base::Status show_experiment(const ExperimentRequest& request) {
-    return show(make_experiment_view(request, {std::make_unique<ThreadRunner>(news_), save_, share_}));
   }
 
   base::Status show(base::Result<std::unique_ptr<FullScreenView>> view) {
@@ -212,7 +202,6 @@ class Desktop {
   decltype(Host::save) save_ = [this](const std::string& name, const std::string& text) {
     return files_.save(name, text);
   };
-  std::string last_table_;      // the link of the table of logs that was edited last
   bool keeping_fails_ = false;  // the last session or submission could not be stored
   bool has_app_ = false;        // App's constructor may already store something
   Searcher searcher_{news_};

@@ -52,9 +52,11 @@ base::Status follow_files(App& app, const std::vector<std::string>& names,
 }
 
 void open_pasted(App& app) {
-  if (app.shows_view() || ImGui::GetIO().WantTextInput) return;
+  if (app.is_covered() || ImGui::GetIO().WantTextInput) return;
   const char* const text = ImGui::GetClipboardText();
   if (text == nullptr || (!is_log_table(text) && !is_any_link(text))) return;
+  if (app.view() == View::Logs && (is_log_table(text) || !is_any_link(text)))
+    return;  // the editor takes it
   const base::Status opened = is_any_link(text) ? app.open_link(text) : app.open_text("pasted", text);
   if (!opened) app.say(opened.error().message, true);
 }

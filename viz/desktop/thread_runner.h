@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "viz/experiment/experiment_host.h"
+#include "viz/experiment/runner.h"
 
 namespace raftarium::viz {
 

@@ -77,14 +77,28 @@ void draw_icon(ImDrawList* list, Icon icon, Vec2 c, float s, ImU32 color) {
       for (const float x : {-s * 0.8F, 0.0F, s * 0.8F})
         list->AddCircleFilled({c.x + x, c.y}, 1.9F, color, 12);
       break;
-    case Icon::Undo: {  // an arrow that turns back
-      list->PathArcTo({c.x, c.y + s * 0.15F}, s * 0.8F, -2.6F, 2.0F, 20);
+    case Icon::Undo:
+    case Icon::Redo: {  // an arrow that turns back, or its mirror image
+      const float way = icon == Icon::Undo ? s : -s;
+      const float turn = icon == Icon::Undo ? 0 : 3.7416F;
+      list->PathArcTo({c.x, c.y + s * 0.15F}, s * 0.8F, turn - 2.6F, turn + 2.0F, 20);
       stroke_path(list, color, 1.75F);
-      const Vec2 tip = c + Vec2{-s * 1.05F, s * 0.1F};
-      polygon(list, std::array{tip, tip + Vec2{-s * 0.1F, -s}, tip + Vec2{s * 0.85F, -s * 0.35F}}, color, 0,
-              0);
+      const Vec2 tip = c + Vec2{-way * 1.05F, s * 0.1F};
+      std::array head{tip, tip + Vec2{-way * 0.1F, -s}, tip + Vec2{way * 0.85F, -s * 0.35F}};
+      if (icon == Icon::Redo) std::swap(head[1], head[2]);  // corners go clockwise
+      polygon(list, head, color, 0, 0);
       break;
     }
+    case Icon::Dots:
+      for (const Vec2 dot : {Vec2{-1, 0},
+                             {-0.3F, -0.75F},
+                             {-0.3F, 0},
+                             {-0.3F, 0.75F},
+                             {0.4F, -0.4F},
+                             {0.4F, 0.4F},
+                             {1.2F, 0}})
+        list->AddCircleFilled(im(c + dot * s), s * 0.27F, color, 10);
+      break;
     case Icon::Close:
       cross(list, c, s * 0.7F, color, 1.5F);
       break;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <utility>
 
 namespace raftarium::viz {
 namespace {
@@ -14,6 +15,7 @@ constexpr float kNarrowSettingsBar = kTouchTarget + 6;
 constexpr float kLeastStage = 260;  // px of height, under an enlarged dock
 
 constexpr float kTimeline = 70;
+constexpr float kPlayback = 276;  // px of width, beside the timeline
 constexpr float kLowTimeline = 52;
 constexpr float kDockTabRow = 30;
 constexpr float kSideTabRow = 40;
@@ -82,13 +84,18 @@ void place_side(Layout& out, Rect column, float card, const Sight& sight) {
   out.side = column;
 }
 
+void place_time(Layout& out, Rect& rest, float height, const Sight& sight) {
+  out.timeline = rest.cut_bottom(height);
+  if (sight.playback) out.transport = out.timeline.cut_left(kPlayback);
+}
+
 Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   Layout out;
   window.y = std::max(window.y, 400.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
   if (sight.settings) out.settings = rest.cut_top(kSettingsBar);
-  if (sight.timeline) out.timeline = rest.cut_bottom(timeline_height(sight, kTimeline, window));
+  if (sight.timeline) place_time(out, rest, timeline_height(sight, kTimeline, window), sight);
   if (sight.side() || card > 0) place_side(out, rest.cut_right(side_width(window, sight)), card, sight);
   if (sight.dock) {
     out.dock = rest.cut_bottom(dock_height(window, rest, dock_high, sight));
@@ -241,23 +248,55 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
   return out;
 }
 
-// The two runs share `stage`.
-Layout comparing(Vec2 window, float card, const Sight& sight) {
-  Layout out;
+// Places the two bars, and returns the rest of the window.
+Rect place_bars(Layout& out, Vec2 window, const Sight& sight) {
   out.narrow = window.x < kNarrowBelow;
   Rect rest{0, 0, std::max(window.x, kLeastTransport), std::max(window.y, 300.0F)};
   out.top_bar = rest.cut_top(out.narrow ? 56 : 48);
   if (sight.settings) out.settings = rest.cut_top(out.narrow ? kNarrowSettingsBar : kSettingsBar);
-  // On a phone, a lesson's card takes the place of the timeline and the transport.
-  const bool has_time = card <= 0 || !out.narrow;
-  if (has_time && !lies(window)) out.timeline = rest.cut_bottom(sight.timeline_height);
-  if (has_time && out.narrow) out.transport = rest.cut_bottom(kTransport);
-  if (card > 0 && out.narrow && !lies(window)) {
-    out.card = rest.cut_bottom(std::min(card, std::max(kLeastCard, rest.h * 0.4F)));
-  } else if (card > 0) {
-    out.card = rest.cut_right(card_width(window, sight));
+  return rest;
+}
+
+// The two runs share `stage`. In a narrow window, tabs choose what it shows of them.
+Layout comparing(Vec2 window, float card, const Sight& sight) {
+  Layout out;
+  Rect rest = place_bars(out, window, sight);
+  if (!out.narrow) {
+    place_time(out, rest, sight.timeline_height, sight);
+    if (sight.side() || card > 0) place_side(out, rest.cut_right(side_width(window)), card, sight);
+  } else if (card > 0) {  // it takes the place of the timeline and the transport
+    out.card = lies(window) ? rest.cut_right(side_width(window))
+                            : rest.cut_bottom(std::min(card, std::max(kLeastCard, rest.h * 0.44F)));
+  } else {
+    if (!lies(window)) out.timeline = rest.cut_bottom(sight.timeline_height);
+    out.transport = rest.cut_bottom(kTransport);
+    out.tabs = lies(window) ? out.transport.cut_right(window.x - side_width(window))
+                            : rest.cut_bottom(kTouchTarget);
   }
   out.stage = rest;
+  return out;
+}
+
+// A chart or a table of logs. In a narrow window, a run takes its place.
+Layout working(Vec2 window, bool dock_high, Sight sight) {
+  const bool has_run = sight.work == Sight::Work::BesideRun;
+  if (has_run && window.x < kNarrowBelow) {
+    sight.settings = true;
+    sight.hall = false;
+    Layout out = narrow(window, dock_high, 0, sight);
+    out.heading = lies(window) ? out.stage.cut_top(kNarrowSettingsBar) : std::exchange(out.settings, {});
+    return out;
+  }
+  Layout out;
+  Rect rest = place_bars(out, window, sight);
+  if (has_run) {
+    place_time(out, rest, kTimeline, sight);
+    Rect run = rest.cut_right(std::floor(std::clamp(window.x * 0.36F, 340.0F, 720.0F)));
+    out.heading = run.cut_top(56);
+    place_side(out, run.cut_bottom(std::floor(run.h * 0.38F)), 0, sight);
+    out.stage = run;
+  }
+  out.work = rest;
   return out;
 }
 
@@ -276,6 +315,7 @@ float card_width(Vec2 window, const Sight& sight) {
 }
 
 Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sight) {
+  if (sight.work != Sight::Work::None) return working(window, dock_high, sight);
   if (sight.compares) return comparing(window, card, sight);
   if (window.x < kNarrowBelow) return narrow(window, dock_high, card, sight);
   return (sight.hall ? hall : wide)(window, dock_high, card, sight);

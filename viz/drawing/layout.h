@@ -15,14 +15,20 @@ struct Sight {
   bool inspector = true;
   bool properties = true;
   bool timeline = true;
-  bool dock = true;           // in a narrow window it contains all the others
-  bool acts = false;          // the buttons of a selected server are shown, however long the card is
-  bool still = false;         // time waits for an answer, so a narrow window has no transport
-  float servers = 3;          // number of servers on the stage
-  bool steady = false;        // the card's buttons have to stay in place when its text changes
-  bool hall = false;          // presentation mode: the stage gets most of the room
-  bool settings = false;      // the settings bar
-  bool compares = false;      // two runs take the place of the stage and of all panels
+  bool dock = true;       // in a narrow window it contains all the others
+  bool acts = false;      // the buttons of a selected server are shown, however long the card is
+  bool still = false;     // time waits for an answer, so a narrow window has no transport
+  float servers = 3;      // number of servers on the stage
+  bool steady = false;    // the card's buttons have to stay in place when its text changes
+  bool hall = false;      // presentation mode: the stage gets most of the room
+  bool settings = false;  // the settings bar
+  bool compares = false;  // two runs take the place of the stage and of the dock
+  bool playback = false;  // a wide window has the transport beside the timeline
+  enum class Work : unsigned char {
+    None,
+    Alone,
+    BesideRun
+  } work = Work::None;        // a chart, or a table of logs
   float logs = 0;             // px of height that the logs ask for; 0: the dock shows something else
   float timeline_height = 0;  // px that the timeline asks for; 0: its usual height
   // Where a narrow window shows the stage. If it is a tab, either the stage or the dock is shown below the tabs.
@@ -37,7 +43,9 @@ struct Layout {
   bool narrow = false;  // everything that can be touched is as large as a finger
   Rect top_bar;
   Rect settings;
-  Rect transport;  // narrow only: a row of its own; otherwise part of the top bar
+  Rect transport;  // if a wide window has none, it is part of the top bar
+  Rect work;       // a chart, or a table of logs
+  Rect heading;    // of the run that is shown beside or instead of them
   Rect stage;
   Rect tabs;       // of the dock; in a narrow window, of all panels
   Rect dock;       // the content under the tabs

@@ -114,15 +114,13 @@ inline constexpr const char* kMakeSet =
 inline constexpr const char* kOpenFiles =
     "A scenario, a lesson, or the logs of a real cluster. They stay on this device.";
 inline constexpr const char* kShare =
-    "Copy a link to this cluster at this moment, with all your actions on this branch. A link to a lesson or an "
+    "Copy a link to this view, with all your actions, branches and settings. A link to a lesson or an "
     "exercise opens it from the start.";
-inline constexpr const char* kExport = "Save this session, its story or its diagram as a file.";
 inline constexpr const char* kExportSvg = "Save the visible part of the diagram as an SVG image.";
 inline constexpr const char* kHelp = "Keyboard shortcuts, gestures and symbols.";
-inline constexpr const char* kMore = "More: all commands, breakpoints, export, help.";
+inline constexpr const char* kMore = "More commands.";
 inline constexpr const char* kFindAction = "Search all commands.";
 inline constexpr const char* kSlowMotion = "Slows time down at elections, crashes and violations.";
-inline constexpr const char* kBreakpoint = "Pauses the simulation when this happens.";
 inline constexpr const char* kToLight = "Switch to the light theme.";
 inline constexpr const char* kToDark = "Switch to the dark theme.";
 
@@ -143,8 +141,8 @@ inline constexpr const char* kTransfer =
 inline constexpr const char* kPropose =
     "A client sends a write to this server. A follower forwards it to the leader.";
 inline constexpr const char* kHealAll = "Restores every link, in both directions.";
-inline constexpr const char* kUndo =
-    "Goes back to just before your last action. Nothing is deleted: a different action starts a new branch.";
+inline constexpr const char* kUndo = "Takes back your last edit, in any view.";
+inline constexpr const char* kRedo = "Repeats the edit that you took back.";
 inline constexpr const char* kCutLink =
     "Cuts this direction of the link, so its messages are lost. The reverse direction is not affected.";
 inline constexpr const char* kHealLink = "Restores this direction of the link.";

@@ -105,6 +105,8 @@ enum class Icon : unsigned char {
   Chevron,
   More,
   Undo,
+  Redo,
+  Dots,
   Close,
   Branch,
   Pencil,

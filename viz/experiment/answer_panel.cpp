@@ -6,6 +6,7 @@
 #include <numeric>
 #include <string>
 
+#include "lab/scenario/settings.h"
 #include "measure/numbers.h"
 #include "viz/experiment/experiment_parts.h"
 
@@ -38,7 +39,7 @@ void draw_violations(const StudyRoom& room, Rect& rest) {
   draw_wrapped(ui.list(), pen, {box.x + 10, box.y + 10}, width, words);
   Rect link = ui.narrow() ? box.cut_bottom(kTouchTarget) : box.cut_right(140).inset(0, box.h / 2 - 15);
   if (link_button(ui, link, "experiment.violation", "Watch a violation"))
-    room.desk.watched = room.study.detail(*run);
+    room.watch(room.study.detail(*run));
 }
 
 void draw_assumptions(const StudyRoom& room, Rect& rest) {
@@ -166,9 +167,9 @@ void draw_chart_legend(const StudyRoom& room, Rect area) {
   Rect links = ui.narrow() ? area.cut_bottom(kTouchTarget) : area.cut_right(276);
   const bool is_time = study.plan().metrics()[study.metric()].unit == measure::Unit::Microseconds;
   if (link_button(ui, links, "experiment.median", "Watch a median run"))
-    room.desk.watched = study.detail(study.median_run());
+    room.watch(study.detail(study.median_run()));
   if (link_button(ui, links, "experiment.highest", is_time ? "Watch the longest" : "Watch the highest"))
-    room.desk.watched = study.detail(study.highest_run());
+    room.watch(study.detail(study.highest_run()));
   const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
   Vec2 at{area.x + 10, ui.narrow() ? area.y + kLegendLine / 2 : area.center().y};
   for (const measure::Cause cause : study.chart().causes) {
@@ -181,46 +182,41 @@ void draw_chart_legend(const StudyRoom& room, Rect area) {
   }
 }
 
-void draw_description(const StudyRoom& room, Rect& rest) {
-  Ui& ui = room.ui;
-  const std::string& description = room.study.experiment().description;
-  if (description.empty()) return;
-  rest.cut_top(10);
-  ui.read(description);
-  draw_paragraph(ui, rest, ui.regular(type::kBody, ui.theme().muted), description, 1,
-                 "experiment.description");
+// The first warning about the settings, or else what the experiment says about itself.
+std::string_view remark_of(const Study& study) {
+  const std::vector<std::string>& warnings = study.plan().warnings;
+  if (!study.experiment().description.empty() || warnings.empty()) return study.experiment().description;
+  // A warning may begin with its setting's key.
+  const std::string_view first = warnings.front();
+  const std::size_t colon = first.find(": ");
+  const bool has_key = colon != first.npos && lab::setting_named(first.substr(0, colon)) != nullptr;
+  return has_key ? first.substr(colon + 2) : first;
 }
 
-// Returns the height that it took.
-float draw_answer_footer(const StudyRoom& room, const Rect& area) {
+// Returns the height that it takes. It draws nothing if `rest` is null.
+float draw_answer_footer(const StudyRoom& room, float width, Rect* rest) {
   Ui& ui = room.ui;
-  const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
-  Rect rest = area;
+  const Study& study = room.study;
+  const Pen note = ui.regular(type::kSmall, ui.theme().muted);
+  const Pen pen = ui.regular(
+      type::kSmall, study.experiment().description.empty() ? ui.theme().warning : ui.theme().muted);
+  const std::string_view remark = remark_of(study);
+  const float link = ui.narrow() ? 0 : 150;
+  const float above = remark.empty() ? 0 : wrapped_height(pen, width - 20, remark) + 6;
+  const float height = std::max(wrapped_height(note, width - link - 20, measure::kSimulatedNote) + 6,
+                                ui.narrow() ? 0.0F : 26.0F);
+  if (rest == nullptr) return above + height + 8;
+  if (!remark.empty()) {
+    ui.read(remark);
+    draw_paragraph(ui, *rest, pen, remark, 1, "experiment.description");
+  }
+  Rect row = rest->cut_top(height);
+  Rect button = ui.narrow() ? rest->cut_top(kTouchTarget) : row.cut_right(link).cut_top(20).inset(0, -3);
   ui.read(measure::kSimulatedNote);
-  Rect buttons = rest.cut_top(room.control());
-  Rect note = buttons;
-  constexpr std::array kLabels{"Variants …", "Save CSV", "Save SVG"};
-  constexpr std::array kNames{"experiment.variants", "experiment.csv", "experiment.svg"};
-  if (!ui.narrow()) buttons = note.cut_right(300);
-  for (std::size_t i = 0; i < kLabels.size(); ++i) {
-    const char* tip = i == 0 ? "Compare several values of a setting, or change the number of runs." : "";
-    if (!ui.button(share_of(buttons, i, kLabels.size()), {kNames[i], kLabels[i], tip, ""})) continue;
-    if (i == 0) room.selection.open_popup = "variants";
-    if (i > 0) room.desk.saved = i == 1 ? ResultFile::Csv : ResultFile::Svg;
-  }
-  Rect link;
-  if (ui.narrow()) {
-    rest.cut_top(8);
-    draw_paragraph(ui, rest, pen, measure::kSimulatedNote, 1, "experiment.note");
-    link = rest.cut_top(kTouchTarget);
-  } else {
-    draw_text(ui.list(), pen, {note.x + 10, note.y + 3}, fitted(pen, measure::kSimulatedNote, note.w - 20));
-    ui.region("experiment.note", note);
-    link = {note.x, note.y + 12, note.w, 22};
-  }
-  if (link_button(ui, link, "experiment.limits", "Limits of the model"))
+  draw_paragraph(ui, row, note, measure::kSimulatedNote, 1, "experiment.note");
+  if (link_button(ui, button, "experiment.limits", "Limits of the model"))
     room.selection.open_popup = "limits";
-  return rest.y - area.y;
+  return above + height + 8;
 }
 
 }  // namespace
@@ -229,14 +225,13 @@ void draw_answer(const StudyRoom& room, Rect area) {
   constexpr float kUnbounded = 100'000;
   Ui& ui = room.ui;
   fill(ui.list(), area, ink(ui.theme().panel));
-  const float margin = ui.narrow() ? 6 : 22;
-  const Rect footer = ui.narrow() ? Rect{} : area.cut_bottom(62).inset(margin, 16);
+  const float margin = ui.narrow() ? 6 : 14;
   ImGui::SetCursorScreenPos(im(area.min()));
   ImGui::BeginChild("answer", {area.w, area.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
   ui.begin_drawing();
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   Rect rest{origin.x + margin, origin.y, area.w - 2 * margin - (ui.narrow() ? 6.0F : 0.0F), kUnbounded};
-  rest.cut_top(ui.narrow() ? 10 : 24);
+  rest.cut_top(ui.narrow() ? 10 : 16);
   draw_violations(room, rest);
   draw_heading(room, rest);
   draw_metrics_row(room, rest);
@@ -246,19 +241,16 @@ void draw_answer(const StudyRoom& room, Rect area) {
   } else {
     draw_variant_slider(room, rest);
     draw_request_bar(room, rest);
-    const float left = area.h - (rest.y - origin.y) - legend_height(room) - 1;
+    const float left = area.h - (rest.y - origin.y) - legend_height(room) -
+                       (ui.narrow() ? 1 : draw_answer_footer(room, rest.w, nullptr));
     draw_chart(room, rest.cut_top(std::max(left, chart_height(room))), area);
     draw_chart_legend(room, rest.cut_top(legend_height(room)));
   }
-  if (ui.narrow()) {
-    rest.cut_top(8);
-    rest.cut_top(draw_answer_footer(room, rest));
-    draw_description(room, rest);
-  }
+  rest.cut_top(6);
+  draw_answer_footer(room, rest.w, &rest);
   ImGui::SetCursorScreenPos(im(origin));
   ImGui::Dummy({1, rest.y - origin.y});
   ImGui::EndChild();
-  if (!ui.narrow()) draw_answer_footer(room, footer);
 }
 
 }  // namespace raftarium::viz

@@ -264,8 +264,7 @@ void draw_chart(const StudyRoom& room, Rect area, const Rect& visible) {
   ui.region("experiment.chart", area);
   Rect& callout = ui.kept<TappedCallout>().box;
   // Made before the rows, so that it gets the pointer.
-  if (tapped && ui.item("experiment.watch", callout, false).clicked)
-    room.desk.watched = study.detail(*tapped);
+  if (tapped && ui.item("experiment.watch", callout, false).clicked) room.watch(study.detail(*tapped));
   const ShownRows rows = shown_rows(study);
   const float labels =
       ui.narrow() ? 0 : label_width(room, area.w * (has_notes(study.plan()) ? 0.34F : 0.26F));
@@ -296,7 +295,7 @@ void draw_chart(const StudyRoom& room, Rect area, const Rect& visible) {
     } else if (!ui.narrow() && (it.hovered || it.clicked)) {
       pointed = dot_near(room, row, places, lane);
       if (pointed) ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-      if (pointed && it.clicked) room.desk.watched = study.detail(pointed->id);
+      if (pointed && it.clicked) room.watch(study.detail(pointed->id));
     }
     if (tapped && tapped->row == row && tapped->run < dots.size())
       pointed = {*tapped, places.of(dots[static_cast<std::size_t>(tapped->run)], lane)};

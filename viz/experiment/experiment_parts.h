@@ -1,18 +1,18 @@
 #pragma once
-// The panels of the experiment's view. They read and change the study directly. All else they ask of the view.
+// The panels of the experiment's view. They choose what the study shows, and change the question by commands.
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "viz/experiment/study.h"
 #include "viz/panels/settings_parts.h"
 
 namespace raftarium::viz {
-
-enum class ResultFile : std::uint8_t { Experiment, Csv, Json, Svg };
 
 // Texts that the user is typing, and why they were refused.
 struct ExperimentDraft {
@@ -25,22 +25,33 @@ struct ExperimentDraft {
   std::string error{};
 };
 
-// The state of the panels, and what they ask for in this picture.
+// The state of the panels.
 struct StudyDesk {
   std::optional<RunId> tapped{};  // by a finger, which cannot hover
   ExperimentDraft draft{};
-  std::optional<measure::Experiment> next{};
-  std::optional<measure::RunDetail> watched{};
-  std::optional<ResultFile> saved{};
 };
 
-struct StudyRoom {
-  Study& study;
+struct QuestionRoom {
+  const measure::Experiment& question;  // with A's scenario, and without the rows of B
   StudyDesk& desk;
   Selection& selection;  // for its `open_popup`
+  CommandSink& commands;
   Ui& ui;
 
   float control() const { return ui.narrow() ? kTouchTarget : 30; }  // the height of a button
+  void ask(measure::Experiment next) const {
+    commands.steer(cmd::SetQuestion{std::make_shared<const measure::Experiment>(std::move(next))});
+  }
+};
+
+struct StudyRoom : QuestionRoom {
+  Study& study;
+
+  void watch(const measure::RunDetail& run) const {
+    commands.steer(
+        cmd::ShowRun{std::make_shared<const ShownRun>(ShownRun{run.scenario, run.story, run.begin_us}),
+                     ui.reduced_motion()});
+  }
 };
 
 // The sentence, the chart or the losses, and the buttons below them.
@@ -57,13 +68,15 @@ void draw_run_mark(Ui& ui, Vec2 at, float radius, measure::Cause cause, float op
 // Returns the height that it took.
 float draw_losses(const StudyRoom& room, const Rect& area);
 
-float question_list_height(const StudyRoom& room);
-// Returns true if something was chosen.
-bool draw_question_list(const StudyRoom& room, Rect area);
+float question_list_height(const QuestionRoom& room);
+// Returns true if a question without options was chosen.
+bool draw_question_list(const QuestionRoom& room, Rect area);
+// "The leader crashes"; empty if the question has no options.
+Words options_in_words(const measure::Experiment& question);
 // The same experiment with another question. It loses what only fits the former one.
 measure::Experiment with_question(measure::Experiment experiment, measure::Question question);
 
-// "experiments", "questions", "variants", "own", "save" and "limits".
-void draw_experiment_popups(const StudyRoom& room);
+// "questions", "variants", "own" and "limits".
+void draw_experiment_popups(const QuestionRoom& room);
 
 }  // namespace raftarium::viz

@@ -20,7 +20,7 @@ constexpr float kFieldLabel = 22;
 constexpr float kRemarkHeight = 66;
 
 // Returns the area inside its margins, or nullopt while it is closed. Otherwise call Ui::close_popup().
-std::optional<Rect> open_dialog(const StudyRoom& room, const char* name, const char* title, Vec2 size) {
+std::optional<Rect> open_dialog(const QuestionRoom& room, const char* name, const char* title, Vec2 size) {
   Ui& ui = room.ui;
   size = {std::min(size.x, ImGui::GetIO().DisplaySize.x - 16), size.y + room.control() + 32};
   if (!ui.open_popup(name, room.selection.open_popup == name, {}, size, true)) return std::nullopt;
@@ -39,7 +39,7 @@ std::optional<Rect> open_dialog(const StudyRoom& room, const char* name, const c
 }
 
 // Returns true if Enter was pressed in it.
-bool labelled_field(const StudyRoom& room, Rect& rest, const char* name, const char* label,
+bool labelled_field(const QuestionRoom& room, Rect& rest, const char* name, const char* label,
                     const char* hint, std::string& text) {
   Ui& ui = room.ui;
   const Rect above = rest.cut_top(kFieldLabel);
@@ -51,7 +51,7 @@ bool labelled_field(const StudyRoom& room, Rect& rest, const char* name, const c
 }
 
 // The error, or else the help, and the button that runs the experiment. Returns true if that was pressed.
-bool end_form(const StudyRoom& room, Rect rest, std::string_view help) {
+bool end_form(const QuestionRoom& room, Rect rest, std::string_view help) {
   Ui& ui = room.ui;
   const std::string& error = room.desk.draft.error;
   const bool runs = ui.button(rest.cut_bottom(room.control()).cut_right(110),
@@ -64,10 +64,12 @@ bool end_form(const StudyRoom& room, Rect rest, std::string_view help) {
 }
 
 // Closes the pop-up unless the experiment is refused.
-void submit_experiment(const StudyRoom& room, base::Result<measure::Experiment> experiment) {
-  const base::Status changed = experiment ? room.study.change(std::move(*experiment)) : experiment.error();
-  room.desk.draft.error = changed ? "" : changed.error().message;
-  if (changed) ImGui::CloseCurrentPopup();
+void submit_experiment(const QuestionRoom& room, base::Result<measure::Experiment> experiment) {
+  const auto plan = experiment ? measure::plan_of(*experiment) : experiment.error();
+  room.desk.draft.error = plan ? "" : plan.error().message;
+  if (!plan) return;
+  room.ask(std::move(*experiment));
+  ImGui::CloseCurrentPopup();
 }
 
 // "election_timeout=300ms,1s" if the variants are such a sweep, otherwise empty.
@@ -130,14 +132,16 @@ std::array<Suggestion, 6> suggestions_for(const sim::WorldConfig& cluster) {
            {"none", "None", ""}}};
 }
 
-void draw_variants_popup(const StudyRoom& room) {
-  const measure::Experiment& experiment = room.study.experiment();
+void draw_variants_popup(const QuestionRoom& room) {
+  const measure::Experiment& experiment = room.question;
   ExperimentDraft& draft = room.desk.draft;
   if (room.selection.open_popup == "variants")
-    draft = {.sweeps = sweep_of(experiment.variants), .runs = base::grouped(room.study.plan().runs)};
+    draft = {.sweeps = sweep_of(experiment.variants),
+             .runs = base::grouped(experiment.runs > 0 ? experiment.runs
+                                                       : measure::info_of(experiment.question).usual_runs)};
   const float row = room.control() + 6;
   std::optional<Rect> rest =
-      open_dialog(room, "variants", "Variants", {480, 5 * row + 2 * kFieldLabel + kRemarkHeight});
+      open_dialog(room, "variants", "Rows", {480, 5 * row + 2 * kFieldLabel + kRemarkHeight});
   if (!rest) return;
   const std::array<Suggestion, 6> suggestions = suggestions_for(experiment.scenario.cluster);
   Rect buttons;
@@ -164,9 +168,9 @@ void draw_variants_popup(const StudyRoom& room) {
   room.ui.close_popup();
 }
 
-void draw_own_popup(const StudyRoom& room) {
+void draw_own_popup(const QuestionRoom& room) {
   using measure::Question;
-  const measure::Experiment& experiment = room.study.experiment();
+  const measure::Experiment& experiment = room.question;
   ExperimentDraft& draft = room.desk.draft;
   if (room.selection.open_popup == "own") {
     draft = {.question = measure::plays_actions(experiment.question) ? experiment.question : Question::Time,
@@ -210,58 +214,11 @@ void draw_own_popup(const StudyRoom& room) {
   room.ui.close_popup();
 }
 
-void draw_questions_popup(const StudyRoom& room) {
+void draw_questions_popup(const QuestionRoom& room) {
   const std::optional<Rect> rest =
       open_dialog(room, "questions", "Question", {400, question_list_height(room)});
   if (!rest) return;
   if (draw_question_list(room, *rest)) ImGui::CloseCurrentPopup();
-  room.ui.close_popup();
-}
-
-// Returns true if it was pressed, and closes the pop-up then.
-bool popup_row(const StudyRoom& room, Rect& rest, std::string_view name, std::string_view label) {
-  if (!room.ui.button(rest.cut_top(room.control() + 2),
-                      {name, label, "", "", Icon::None, Button::Style::Row}))
-    return false;
-  ImGui::CloseCurrentPopup();
-  return true;
-}
-
-struct BuiltInExperiments {
-  std::vector<std::pair<std::string, measure::Experiment>> all;
-};
-
-void draw_experiments_popup(const StudyRoom& room) {
-  auto& all = room.ui.kept<BuiltInExperiments>().all;
-  if (room.selection.open_popup == "experiments" && all.empty()) {
-    for (const std::string& name : measure::built_in_experiments()) {
-      if (auto one = measure::open_experiment({.text = name})) all.emplace_back(name, std::move(*one));
-    }
-  }
-  std::optional<Rect> rest = open_dialog(room, "experiments", "Experiments",
-                                         {440, (room.control() + 2) * static_cast<float>(all.size())});
-  if (!rest) return;
-  for (const auto& [name, experiment] : all) {
-    if (popup_row(room, *rest, Words("experiment.open.") + name, experiment.title))
-      room.desk.next = experiment;
-  }
-  room.ui.close_popup();
-}
-
-void draw_save_popup(const StudyRoom& room) {
-  // By ResultFile.
-  constexpr std::array<std::pair<const char*, const char*>, 4> kFiles{
-      {{"experiment", "The experiment, to run it again"},
-       {"csv", "Every run, as CSV"},
-       {"json", "The figures, as JSON"},
-       {"svg", "The chart, as SVG"}}};
-  std::optional<Rect> rest =
-      open_dialog(room, "save", "Export", {340, (room.control() + 2) * kFiles.size()});
-  if (!rest) return;
-  for (std::size_t i = 0; i < kFiles.size(); ++i) {
-    if (popup_row(room, *rest, Words("experiment.save.") + kFiles[i].first, kFiles[i].second))
-      room.desk.saved = static_cast<ResultFile>(i);
-  }
   room.ui.close_popup();
 }
 
@@ -273,7 +230,7 @@ constexpr const char* kModelLimits =
     "Clients find a new leader at once. Load balancers, DNS and back-off add to a real outage.\n\n"
     "The round trips between regions are medians of one provider. Type in your own.";
 
-void draw_limits_popup(const StudyRoom& room) {
+void draw_limits_popup(const QuestionRoom& room) {
   const Pen pen = room.ui.regular(type::kBody, room.ui.theme().text);
   const float width = std::min(520.0F, ImGui::GetIO().DisplaySize.x - 16);
   const std::optional<Rect> rest = open_dialog(room, "limits", "Limits of the model",
@@ -285,12 +242,10 @@ void draw_limits_popup(const StudyRoom& room) {
 
 }  // namespace
 
-void draw_experiment_popups(const StudyRoom& room) {
-  draw_experiments_popup(room);
+void draw_experiment_popups(const QuestionRoom& room) {
   draw_questions_popup(room);
   draw_variants_popup(room);
   draw_own_popup(room);
-  draw_save_popup(room);
   draw_limits_popup(room);
 }
 

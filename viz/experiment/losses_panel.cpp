@@ -63,7 +63,7 @@ float draw_losses(const StudyRoom& room, const Rect& area) {
     for (std::size_t i = 0; i < losses.size(); ++i, y += kTouchRow) {
       if (draw_loss(ui, losses[i], "experiment.loss." + digits(row) + "." + digits(i),
                     {area.x, y, area.w, kTouchRow}))
-        room.desk.watched = inspect_loss(plan, row, losses[i]);
+        room.watch(inspect_loss(plan, row, losses[i]));
     }
   }
   return y - area.y;

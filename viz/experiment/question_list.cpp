@@ -75,17 +75,17 @@ void drop_changes(measure::Experiment& experiment, const Predicate& is_dropped) 
   if (experiment.variants.empty()) experiment.slider.clear();
 }
 
-bool all_rows_have(const measure::Plan& plan, const char* name, const char* value) {
-  return std::all_of(plan.rows.begin(), plan.rows.end(), [&](const measure::Row& row) {
-    measure::RunOptions its = row.options;
-    if (its.via.empty()) its.via = "leader";
-    measure::RunOptions chosen = its;
-    return set_run_option(name, value, chosen) && chosen == its;
-  });
+bool all_rows_have(const measure::Experiment& experiment, const char* name, const char* value) {
+  measure::RunOptions its = experiment.options;
+  if (its.via.empty()) its.via = "leader";
+  its.writes_per_second =
+      its.writes_per_second.value_or(measure::info_of(experiment.question).usual_writes_per_second);
+  measure::RunOptions chosen = its;
+  return !measure::varies_option(experiment, name) && set_run_option(name, value, chosen) && chosen == its;
 }
 
-void draw_option(const StudyRoom& room, Question question, const OptionRow& option, Rect row) {
-  const measure::Experiment& experiment = room.study.experiment();
+void draw_option(const QuestionRoom& room, Question question, const OptionRow& option, Rect row) {
+  const measure::Experiment& experiment = room.question;
   Ui& ui = room.ui;
   row.cut_left(38);
   draw_text(ui.list(), ui.regular(type::kSmall, ui.theme().muted), {row.cut_left(56).x, row.center().y},
@@ -93,7 +93,7 @@ void draw_option(const StudyRoom& room, Question question, const OptionRow& opti
   for (std::size_t i = 0; i < option.choices.size() && option.choices[i].value != nullptr; ++i) {
     const OptionRow::Choice& choice = option.choices[i];
     const bool is_chosen =
-        experiment.question == question && all_rows_have(room.study.plan(), option.name, choice.value);
+        experiment.question == question && all_rows_have(experiment, option.name, choice.value);
     if (!choice_button(ui, share_of(row, i, option.choices.size()),
                        Words("experiment.") + option.name + "." + choice.value, choice.label, choice.tip,
                        is_chosen) ||
@@ -103,7 +103,7 @@ void draw_option(const StudyRoom& room, Question question, const OptionRow& opti
     next.description.clear();
     drop_changes(next,
                  [&](const std::string& change) { return measure::option_name_in(change) == option.name; });
-    if (set_run_option(option.name, choice.value, next.options)) room.desk.next = std::move(next);
+    if (set_run_option(option.name, choice.value, next.options)) room.ask(std::move(next));
   }
 }
 
@@ -127,13 +127,26 @@ measure::Experiment with_question(measure::Experiment experiment, Question quest
   return asked;
 }
 
-float question_list_height(const StudyRoom& room) {
+Words options_in_words(const measure::Experiment& question) {
+  Words words;
+  if (question.question > Question::Stability) return words;
+  for (const OptionRow& option : kOptionRows.at(static_cast<std::size_t>(question.question))) {
+    for (const OptionRow::Choice& choice : option.choices) {
+      if (choice.value != nullptr && all_rows_have(question, option.name, choice.value))
+        words += Words(words.empty() ? "" : " · ") + (*option.label != 0 ? option.label : "Failure") +
+                 ": " + choice.label;
+    }
+  }
+  return words;
+}
+
+float question_list_height(const QuestionRoom& room) {
   return question_row(room.ui) * kListedQuestions.size() + option_row(room.ui) * kOptionRows.front().size();
 }
 
-bool draw_question_list(const StudyRoom& room, Rect area) {
+bool draw_question_list(const QuestionRoom& room, Rect area) {
   Ui& ui = room.ui;
-  const measure::Experiment& experiment = room.study.experiment();
+  const measure::Experiment& experiment = room.question;
   const Question with_options =
       experiment.question <= Question::Stability ? experiment.question : Question::Failover;
   bool has_chosen = false;
@@ -144,15 +157,15 @@ bool draw_question_list(const StudyRoom& room, Rect area) {
     const measure::QuestionInfo& info = measure::info_of(question);
     if (draw_question(ui, area.cut_top(question_row(ui)), is_own ? "own" : info.name,
                       is_own ? "My own scenario and measure …" : info.words, is_asked)) {
-      has_chosen = true;
+      has_chosen = question > Question::Stability;
       if (is_own) room.selection.wanted_popup = "own";
-      if (!is_own && !is_asked) room.desk.next = with_question(experiment, question);
+      if (!is_own && !is_asked) room.ask(with_question(experiment, question));
     }
     if (question != with_options) continue;
     for (const OptionRow& option : kOptionRows.at(static_cast<std::size_t>(question)))
       draw_option(room, question, option, area.cut_top(option_row(ui)).inset(0, 4));
   }
-  return has_chosen || room.desk.next.has_value();
+  return has_chosen;
 }
 
 }  // namespace raftarium::viz

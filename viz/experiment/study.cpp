@@ -5,7 +5,6 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
-#include "lab/scenario/settings.h"
 
 namespace raftarium::viz {
 
@@ -15,19 +14,7 @@ Study::Study(Runner& runner, measure::Plan plan)
   show(plan_);
 }
 
-base::Status Study::change(measure::Experiment experiment, bool replaces) {
-  auto plan = measure::plan_of(std::move(experiment));
-  if (!plan) return plan.error();
-  if (!replaces || earlier_.empty()) earlier_.push_back(plan_);
-  show(std::make_shared<const measure::Plan>(std::move(*plan)));
-  return {};
-}
-
-void Study::undo() {
-  if (earlier_.empty()) return;
-  show(earlier_.back());
-  earlier_.pop_back();
-}
+void Study::change(measure::Plan plan) { show(std::make_shared<const measure::Plan>(std::move(plan))); }
 
 void Study::show(std::shared_ptr<const measure::Plan> plan) {
   if (plan->experiment.question != experiment().question) metric_ = 0;
@@ -38,18 +25,10 @@ void Study::show(std::shared_ptr<const measure::Plan> plan) {
                   has_same_label))
     row_ = plan->main_row;
   plan_ = std::move(plan);
-  ++number_;
   assumptions_.clear();
   for (std::size_t row = 0; row < plan_->rows.size(); ++row) {
     const std::string caveats = caveats_of(*plan_, row);
     assumptions_.push_back(assumptions_of(*plan_, row) + (caveats.empty() ? "" : " ") + caveats);
-  }
-  varied_.clear();
-  for (const measure::Variant& variant : experiment().variants) {
-    for (const std::string& change : variant.changes) {
-      if (const auto parsed = lab::parse_setting_change(change, experiment().scenario.cluster))
-        varied_.push_back(parsed->name);
-    }
   }
   restart();
 }

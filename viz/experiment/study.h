@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "measure/chart.h"
-#include "viz/experiment/experiment_host.h"
+#include "viz/experiment/runner.h"
 
 namespace raftarium::viz {
 
@@ -29,10 +29,8 @@ class Study {
   Study& operator=(const Study&) = delete;
   ~Study() { runner_.run(nullptr); }
 
-  // Runs another experiment instead. After an error nothing has changed. `replaces`: undo() skips the present one.
-  base::Status change(measure::Experiment experiment, bool replaces = false);
-  bool can_undo() const { return !earlier_.empty(); }
-  void undo();
+  // Runs another experiment instead. The chosen row and metric stay if it has them too.
+  void change(measure::Plan plan);
   // Keeps the runs that have ended.
   void cancel();
   void restart();
@@ -43,10 +41,6 @@ class Study {
   const measure::Experiment& experiment() const { return plan_->experiment; }
   const measure::Results& results() const { return results_; }
   bool is_running() const { return is_running_; }
-  // Counts the experiments that were shown.
-  std::uint64_t number() const { return number_; }
-  // The settings that the variants change.
-  const std::vector<std::string>& varied() const { return varied_; }
 
   // While a large experiment runs, the following lag behind results() a little.
   std::uint64_t shown_runs() const { return shown_runs_; }
@@ -58,7 +52,7 @@ class Study {
   std::string violations(std::size_t row) const { return violations_of(*plan_, row, summaries_); }
   // Of the chosen row, followed by its caveats.
   const std::string& assumptions() const { return assumptions_[row_]; }
-  // As ExperimentHost::tabulate takes it.
+  // As Host::tabulate takes it.
   std::string table() const;
 
   // The row that the sentence is about.
@@ -85,12 +79,9 @@ class Study {
 
   Runner& runner_;
   std::shared_ptr<const measure::Plan> plan_;
-  std::vector<std::shared_ptr<const measure::Plan>> earlier_;
-  std::vector<std::string> varied_;
   std::vector<std::string> assumptions_;  // by row
   measure::Results results_;
   bool is_running_ = false;
-  std::uint64_t number_ = 0;
   std::uint64_t shown_runs_ = 0;
   std::vector<measure::RowSummary> summaries_;
   measure::Chart chart_;

@@ -163,7 +163,7 @@ base::Status Figure::perform(std::string_view action) {
 
 base::Status Figure::carry_out(const sim::Command& command) {
   if (base::Status done = timeline_->act(command); !done) return done;
-  if (side_by_side_ && command.message == 0 && !side_by_side_->change_b().act(command))
+  if (side_by_side_ && command.message == 0 && !side_by_side_->change_other().act(command))
     say("This was possible only in A.");
   touched_ = true;
   until_us_ = std::max(until_us_, std::min(timeline_->now_us() + kAftermathUs, kLatestUs));
@@ -198,14 +198,14 @@ void Figure::choose(std::size_t offer) {
 }
 
 void Figure::steer(Steering steering) {
-  if (steering.kind == Steering::Kind::Say) say(steering.text);
-  if (steering.kind == Steering::Kind::ChangeSetting) changes_.push_back(std::move(steering));
+  if (const auto* said = std::get_if<cmd::Say>(&steering)) say(said->notice);
+  if (const auto* change = std::get_if<cmd::ChangeSettings>(&steering)) changes_.push_back(change->lines);
 }
 
 // A figure has no way back to other branches, so each change replaces the last one.
-base::Status Figure::change_setting(const Steering& steering) {
-  lab::Timeline& changed = side_by_side_ ? side_by_side_->change_b() : *timeline_;
-  auto scenario = replay_with_settings(changed, steering.text);
+base::Status Figure::change_setting(const std::string& lines) {
+  lab::Timeline& changed = side_by_side_ ? side_by_side_->change_other() : *timeline_;
+  auto scenario = replay_with_settings(changed, lines);
   if (!scenario) return scenario.error();
   const std::int64_t time_us = timeline_->now_us();
   changed.revise(std::move(*scenario), "B", true);
@@ -236,7 +236,7 @@ void Figure::say(const std::string& notice) {
 void Figure::refresh() {
   from_us_ = std::min(from_us_, timeline_->now_us());
   until_us_ = std::max(until_us_, timeline_->now_us());
-  frame_ = build_frame(*timeline_, {raft::kNone, selection_.log_from, false, false}, std::move(frame_));
+  frame_ = build_frame(*timeline_, {raft::kNone, selection_.logs.from, false, false}, std::move(frame_));
   if (side_by_side_) side_by_side_->follow(*timeline_, frame_);
   wake();
 }
@@ -253,7 +253,7 @@ void Figure::draw_panels(const Rect& window) {
   Rect stage = window;
   const bool has_bar = !settings_.names.empty();
   const Rect bar = stage.cut_top(!has_bar ? 0 : ui_.narrow() ? kTouchTarget + 6 : kTouchTarget);
-  const raft::Index first = selection_.log_from;
+  const raft::Index first = selection_.logs.from;
   if (side_by_side_) {
     draw_sides(side_by_side_->sides(), selection_, side_by_side_->selection(), *this, ui_, stage);
     side_by_side_->selection().open_popup.clear();
@@ -273,10 +273,10 @@ void Figure::draw_panels(const Rect& window) {
     draw_setting_popup(room);
   }
   draw_all_signs(selection_, ui_);
-  if (selection_.log_from != first) refresh();
+  if (selection_.logs.from != first) refresh();
   // The offers take the place of the laboratory's menu.
   if (selection_.open_popup == "menu") {
-    offers_network_ = selection_.menu_member == raft::kNone;
+    offers_network_ = selection_.menu.member == raft::kNone;
   } else if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     offers_network_ = false;
   }
@@ -296,7 +296,7 @@ void Figure::draw(double real_s) {
   draw_panels(window);
   ImGui::End();
   ui_.end();
-  for (const Steering& change : std::exchange(changes_, {})) {
+  for (const std::string& change : std::exchange(changes_, {})) {
     if (const base::Status done = change_setting(change); !done) say(done.error().message);
   }
   for (const sim::Command& command : std::exchange(acts_, {})) {

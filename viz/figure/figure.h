@@ -77,7 +77,7 @@ class Figure : private CommandSink {
   base::Status carry_out(const sim::Command& command);
   std::vector<Offered> offers() const;
   double speed() const { return kSpeeds[static_cast<std::size_t>(playback_.speed())].factor; }
-  base::Status change_setting(const Steering& steering);
+  base::Status change_setting(const std::string& lines);
   void play_on(double real_s);
   void draw_panels(const Rect& window);
   void refresh();
@@ -88,7 +88,7 @@ class Figure : private CommandSink {
   std::optional<lab::Timeline> timeline_;
   std::optional<SideBySide> side_by_side_;
   SettingsAccess settings_;
-  std::vector<Steering> changes_;  // of settings, since the last picture
+  std::vector<std::string> changes_;  // of settings, since the last picture
   std::int64_t from_us_ = 0;
   std::int64_t opened_us_ = 0;
   std::int64_t until_us_ = 0;

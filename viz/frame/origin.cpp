@@ -71,16 +71,6 @@ ValueReading reading_of(const sim::World& world, const ServerValue& value) {
 
 }  // namespace
 
-std::int64_t ServerValue::packed() const {
-  return static_cast<std::int64_t>(static_cast<std::uint64_t>(kind) | server.value() << 8U |
-                                   peer.value() << 16U);
-}
-
-ServerValue ServerValue::unpacked(std::int64_t number, std::string key) {
-  const auto byte = [&](unsigned at) { return static_cast<std::uint64_t>(number) >> (8 * at) & 0xFFU; };
-  return {static_cast<Kind>(byte(0)), raft::NodeId(byte(1)), raft::NodeId(byte(2)), std::move(key)};
-}
-
 std::string in_words(const ServerValue& value, const sim::Names& names) {
   static constexpr std::array kValueNames = {"role",       "currentTerm", "votedFor",    "leader",
                                              "last index", "commitIndex", "lastApplied", "configuration",

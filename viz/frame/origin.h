@@ -30,10 +30,6 @@ struct ServerValue {
   raft::NodeId server;
   raft::NodeId peer{};
   std::string key{};
-
-  // Everything except the key as one number, for Steering::Kind::SeekOrigin.
-  std::int64_t packed() const;
-  static ServerValue unpacked(std::int64_t number, std::string key);
 };
 
 // "commitIndex of S3", "matchIndex[S2] of S1"

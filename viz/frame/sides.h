@@ -23,6 +23,7 @@ struct SideView {
 
 struct Sides {
   std::array<SideView, 2> runs;  // A and B
+  std::size_t current = 0;       // the one that the timeline and the side panel are about
   std::optional<lab::FirstDifference> difference;
 };
 

@@ -71,29 +71,29 @@ class Incident : public GrowingIncident, private PanelSet {
 
  private:
   const logs::Account& account() const { return source_.model().account; }
-  void steer(Steering::Kind kind) { screen_.commands().steer({kind, 0, {}}); }
+  void steer(const cmd::Move& move) { screen_.commands().steer(move); }
 
   // Most of the laboratory's keys would act on the cluster, so only these work here.
   void handle_keys() {
-    using Kind = Steering::Kind;
     const auto pressed = [](ImGuiKey key) { return ImGui::IsKeyPressed(key); };
     const ImGuiIO& io = ImGui::GetIO();
     if (io.WantTextInput || source_.history().members().empty()) return;
     for (const bool forward : {false, true}) {
       if (!pressed(forward ? ImGuiKey_RightArrow : ImGuiKey_LeftArrow)) continue;
+      const Direction direction = forward ? Direction::Forward : Direction::Back;
       if (io.KeyCtrl) {
-        lanes_.scroll(forward ? Direction::Forward : Direction::Back);
+        lanes_.scroll(direction);
       } else if (io.KeyShift) {
-        steer(forward ? Kind::NextMark : Kind::PreviousMark);
+        steer(cmd::ToMark{direction});
       } else {
-        steer(forward ? Kind::StepForward : Kind::StepBack);
+        steer(cmd::Step{direction});
       }
     }
     if (pressed(ImGuiKey_Equal) || pressed(ImGuiKey_KeypadAdd)) lanes_.zoom(0.5F);
     if (pressed(ImGuiKey_Minus) || pressed(ImGuiKey_KeypadSubtract)) lanes_.zoom(2);
-    if (pressed(ImGuiKey_Home)) steer(Kind::ToStart);
+    if (pressed(ImGuiKey_Home)) steer(cmd::ToStart{});
     if (pressed(ImGuiKey_End)) {
-      if (!grows_) steer(Kind::ToEnd);
+      if (!grows_) steer(cmd::ToEnd{});
       lanes_.show_newest();
     }
   }
@@ -102,11 +102,11 @@ class Incident : public GrowingIncident, private PanelSet {
   void draw_step_buttons(Ui& ui, Rect& row) {
     if (ui.button(row.cut_right(row.h),
                   {"incident.next", "", "Next event.", "Right", Icon::Step, Button::Style::Ghost}))
-      steer(Steering::Kind::StepForward);
+      steer(cmd::Step{Direction::Forward});
     ui.call("Next event");
     if (ui.button(row.cut_right(row.h),
                   {"incident.previous", "", "Previous event.", "Left", Icon::Back, Button::Style::Ghost}))
-      steer(Steering::Kind::StepBack);
+      steer(cmd::Step{Direction::Back});
     ui.call("Previous event");
   }
 

@@ -40,7 +40,7 @@ void explain_occurrence(Reasons& out) {
   if (!answers.occurrence || !answers.contradictions.empty()) return;
   out.say(answers.occurrence->why);
   if (answers.occurrence->history && out.button("table.history", "Play the history"))
-    out.room.to_play = *answers.occurrence->history;
+    out.room.play(*answers.occurrence->history);
   for (const std::string& step : answers.occurrence->steps) out.detail(step);
 }
 
@@ -100,7 +100,7 @@ void explain_safety(Reasons& out) {
                 out.room.ui.theme().text);
     out.detail(unsafe.why);
     if (out.button(base::text("table.loss.", unsafe.entry.index, '.', unsafe.entry.term), "Show me"))
-      out.room.to_play = tables::run_that_loses(out.room.draft.table(), unsafe.entry);
+      out.room.play(tables::run_that_loses(out.room.draft.table(), unsafe.entry));
   }
 }
 
@@ -109,7 +109,7 @@ void explain_repair(Reasons& out) {
   out.detail("To choose another leader, click its row.");
   if (!repair) return;
   if (!*repair) return out.say(repair->error().message);
-  if (out.button("table.repair", "Play it")) out.room.to_play = (*repair)->run;
+  if (out.button("table.repair", "Play it")) out.room.play((*repair)->run);
   for (const tables::FollowerRepair& follower : (*repair)->followers) {
     out.heading(out.room.draft.table().name(follower.row), out.room.ui.theme().text);
     out.detail(follower.words);

@@ -2,7 +2,9 @@
 // The panels of the log editor, and the answers that they show.
 
 #include <algorithm>
+#include <memory>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "tables/commits.h"
@@ -30,11 +32,19 @@ struct TableAnswers {
 struct EditorRoom {
   TableDraft& draft;
   const TableAnswers& answers;
-  TableQuestion& question;                              // the one whose reasons are shown
-  std::optional<base::Result<lab::Scenario>>& to_play;  // set by a button that plays a run
+  TableQuestion& question;  // the one whose reasons are shown
+  CommandSink& commands;
   Ui& ui;
 
   float control() const { return ui.narrow() ? kTouchTarget : 30; }  // the height of a button
+  void report(const base::Status& done) const {
+    if (!done) commands.steer(cmd::Say{done.error().message, true});
+  }
+  void play(base::Result<lab::Scenario> run) const {
+    if (!run) return report(run.error());
+    commands.steer(
+        cmd::ShowRun{std::make_shared<const ShownRun>(ShownRun{std::move(*run)}), ui.reduced_motion()});
+  }
 };
 
 // Buttons from left to right, in as many rows as they need.

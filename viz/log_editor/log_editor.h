@@ -1,36 +1,72 @@
 #pragma once
-// The log editor: a table of logs as a grid, beside the answers to four questions about it (engine/world/tables).
+// LogEditor: the view Edit logs. It shows the document's table as a grid, beside the answers to four questions about it
+// (engine/world/tables).
 
+#include <cstdint>
 #include <functional>
-#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/result.h"
-#include "viz/screen/full_screen_view.h"
+#include "viz/log_editor/editor_parts.h"
+#include "viz/log_editor/paste_report.h"
 
 namespace raftarium::viz {
 
-struct LogEditorHost {
-  std::string earlier_table;                          // the last link that `keep` got; may be empty
-  std::function<void(const std::string& link)> keep;  // called after each edit. It must not be empty
-  // As in Host (viz/app/host.h). It must not be empty.
-  std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
-  // A browser guards its clipboard, so the page has these. Without them the editor uses Dear ImGui's clipboard.
-  std::function<void(const std::string& link)> share{};
-  std::function<void(const std::string& text)> copy{};
-  std::function<void()> request_paste{};  // the host calls LogEditorView::paste() later
-  // Gets the link to what is shown, whenever that changes. May be empty.
-  std::function<void(const std::string& link)> changed{};
-};
-
-class LogEditorView : public FullScreenView {
+class LogEditor {
  public:
-  // Replaces the table, or says why `text` is none.
-  virtual void paste(std::string_view text) = 0;
-};
+  // Both are those of Host (viz/app/host.h). Without them the editor uses Dear ImGui's clipboard.
+  LogEditor(std::function<void(const std::string&)> copy, std::function<void()> request_paste)
+      : copy_(std::move(copy)), request_paste_(std::move(request_paste)) {}
 
-// `table` is a table's text or its link. If it cannot be read, the editor says why and shows an example.
-std::unique_ptr<LogEditorView> make_log_editor(const std::string& table, LogEditorHost host);
+  // Reads a table's text or link into table(). If it cannot be read, the editor says why and shows an example, unless
+  // it `is_shown` already: then nothing changes.
+  base::Status open(const std::string& text, bool is_shown);
+  // Both follow the document: its own table, or else the link to the logs of its present moment.
+  void show(const EditedTable& table) { draft_.show(table); }
+  void show_logs(const std::string& link);
+
+  EditedTable table() const { return draft_.edited(); }
+  std::string link() const;  // with the open question
+  std::uint64_t revision() const {
+    return static_cast<std::uint64_t>(question_) + (question_ == TableQuestion::Repair ? draft_.row() : 0);
+  }  // of that question
+  bool is_busy() const { return search_ || answered_ != draft_.version(); }
+
+  // Call before Ui::begin(). Returns true if the grid has the keyboard.
+  bool take_keys(Ui& ui, CommandSink& commands);
+  // A run may take the place of the answers.
+  void draw(CommandSink& commands, Ui& ui, const Rect& area, bool has_answers);
+  void draw_popups(CommandSink& commands, Ui& ui);
+
+ private:
+  void take_grid_keys(Ui& ui);
+  void press_in_grid(Ui& ui, ImGuiKey key);
+  void answer();
+  void draw_panels(const EditorRoom& room, Rect rest, bool has_answers);
+  float draw_grid(const EditorRoom& room, Rect area, float most_height);
+  float draw_tools(const EditorRoom& room, const Rect& area);
+  void draw_keypad(Ui& ui, const Rect& area);
+  base::Status make_exercise(TableQuestion question, CommandSink& commands);
+  void paste_clipboard(const EditorRoom& room);
+  void copy(CommandSink& commands);
+  void show_example(const base::Error& refusal);
+
+  std::function<void(const std::string&)> copy_;
+  std::function<void()> request_paste_;
+  TableDraft draft_;
+  PasteReport pasted_;
+  std::string refusal_;         // why the table that was asked for is not shown
+  std::uint64_t refused_ = 0;   // version of the draft that is shown instead
+  std::uint64_t answered_ = 0;  // version of the draft
+  TableAnswers answers_;
+  std::optional<tables::HistorySearch> search_;  // nullopt once it has its answer
+  TableQuestion question_ = TableQuestion::Occur;
+  std::size_t leader_ = 0;
+  int drawn_in_ = 0;             // number of the last picture that showed it
+  bool wants_exercise_ = false;  // its button was pressed in this picture
+};
 
 }  // namespace raftarium::viz

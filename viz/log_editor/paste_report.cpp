@@ -5,6 +5,7 @@
 #include "base/strings.h"
 #include "base/text.h"
 #include "tables/table_link.h"
+#include "viz/actions/log_table.h"
 
 namespace raftarium::viz {
 
@@ -19,7 +20,7 @@ base::Status PasteReport::paste(std::string_view text, TableDraft& draft) {
 base::Status PasteReport::read(std::string_view text, tables::Corrections corrections, TableDraft& draft) {
   auto reading = tables::read_table(text, corrections);
   if (!reading) return reading.error();
-  draft.replace(reading->table);
+  draft.replace(reading->table, inherits_terms(text));
   reading->table = draft.table();
   // The lines that may be servers come first, and borders last.
   const auto rank = [](const tables::TextPart& part) {

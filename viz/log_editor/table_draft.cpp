@@ -1,7 +1,6 @@
 #include "viz/log_editor/table_draft.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace raftarium::viz {
@@ -17,10 +16,18 @@ std::size_t moved_by(std::size_t from, int steps) {
 
 }  // namespace
 
-TableDraft::TableDraft(tables::Table table, bool inherits_terms) {
-  replace(std::move(table));
-  inherits_terms_ = inherits_terms;
-  past_.clear();
+void TableDraft::show(EditedTable table) {
+  if (!table_.rows.empty() && table == edited()) return;
+  const std::size_t row = row_;
+  const std::size_t column = column_;
+  replace(std::move(table.table), table.inherits_terms);
+  edits_.clear();
+  move_to(row, column);
+}
+
+std::vector<cmd::SetTable> TableDraft::take_edits() {
+  if (!edits_.empty()) edits_.back().table = edited();
+  return std::exchange(edits_, {});
 }
 
 void TableDraft::move_to(std::size_t row, std::size_t column) {
@@ -36,7 +43,7 @@ void TableDraft::move_by(int rows, int columns) {
 void TableDraft::type(char32_t character) {
   if (character >= '0' && character <= '9') {
     const std::uint64_t before = is_typing_ ? term_here() : 0;
-    if (!is_typing_) remember();
+    begin_edit(is_typing_);
     put(before * 10 + (character - '0'));
     is_typing_ = before == 0;  // a term has at most two digits
     is_touched_ = true;
@@ -44,7 +51,7 @@ void TableDraft::type(char32_t character) {
     erase();
     is_touched_ = true;
   } else if (character == '?') {
-    remember();
+    begin_edit();
     tables::Row& row = table_.rows[row_];
     row.unknown = !row.unknown;
     row.log.clear();
@@ -63,7 +70,7 @@ void TableDraft::next_row() { move_to(row_ + 1, 1); }
 void TableDraft::erase() {
   is_typing_ = false;
   if (term_here() == 0) return;
-  remember();
+  begin_edit();
   put(0);
 }
 
@@ -74,48 +81,40 @@ void TableDraft::backspace() {
 
 void TableDraft::add_server() {
   if (table_.rows.size() == tables::kMaxServers) return;
-  remember();
+  begin_edit();
   table_.rows.emplace_back();
   move_to(table_.rows.size() - 1, 1);
 }
 
 void TableDraft::remove_server() {
   if (table_.rows.size() == 1) return;
-  remember();
+  begin_edit();
   table_.rows.erase(table_.rows.begin() + static_cast<std::ptrdiff_t>(row_));
   move_by(0, 0);
 }
 
 void TableDraft::toggle_crash() {
-  remember();
+  begin_edit();
   table_.rows[row_].crashed = !table_.rows[row_].crashed;
 }
 
-void TableDraft::replace(tables::Table table) {
-  remember();
+void TableDraft::replace(tables::Table table, bool inherits_terms) {
+  begin_edit();
   table_ = std::move(table);
-  inherits_terms_ = false;
+  inherits_terms_ = inherits_terms;
   if (table_.rows.empty()) table_.rows.emplace_back();
   for (tables::Row& row : table_.rows) drop_last_holes(row);
   move_to(0, 1);
 }
 
-void TableDraft::undo() {
-  if (past_.empty()) return;
-  std::tie(table_, inherits_terms_) = std::move(past_.back());
-  past_.pop_back();
-  ++version_;
-  move_by(0, 0);
-}
-
-void TableDraft::remember() {
-  past_.emplace_back(table_, inherits_terms_);
+void TableDraft::begin_edit(bool continues) {
+  if (!edits_.empty()) edits_.back().table = edited();
+  edits_.push_back({{}, continues});
   ++version_;
 }
 
 void TableDraft::put(std::uint64_t term) {
   tables::Row& row = table_.rows[row_];
-  ++version_;
   if (column_ == 0) {
     row.term = term == 0 ? std::nullopt : std::optional(raft::Term(term));
     inherits_terms_ = false;

@@ -1,21 +1,25 @@
 #pragma once
-// TableDraft: the table that is being edited, with its cursor and its undo history. Pure.
+// TableDraft: the table that is being edited, with its cursor. Its edits become commands. Pure.
 
 #include <cstddef>
 #include <cstdint>
 #include <utility>
 #include <vector>
 
-#include "tables/table.h"
+#include "viz/actions/commands.h"
 
 namespace raftarium::viz {
 
 // Invariant: the table has a row, and no log ends in a hole.
 class TableDraft {
  public:
-  // `inherits_terms`: the current terms come from a run and not from the user, so they give way to a later entry.
-  explicit TableDraft(tables::Table table, bool inherits_terms = false);
+  TableDraft() { show({}); }
 
+  // Takes the document's table. That is no edit, and the cursor stays.
+  void show(EditedTable table);
+  // The table after each edit since the last call.
+  std::vector<cmd::SetTable> take_edits();
+  EditedTable edited() const { return {table_, inherits_terms_}; }
   const tables::Table& table() const { return table_; }
   std::uint64_t version() const { return version_; }  // changes with the table
   // The cursor. Column 0 is the server's current term; the others are indexes.
@@ -33,18 +37,16 @@ class TableDraft {
   void add_server();
   void remove_server();  // the one under the cursor, unless it is the only one
   void toggle_crash();   // of the one under the cursor
-  void replace(tables::Table table);
-  bool can_undo() const { return !past_.empty(); }
-  void undo();
+  void replace(tables::Table table, bool inherits_terms = false);
 
  private:
-  void remember();
+  void begin_edit(bool continues = false);
   void put(std::uint64_t term);  // 0 empties the cell
   std::uint64_t term_here() const;
 
   tables::Table table_;
   bool inherits_terms_ = false;
-  std::vector<std::pair<tables::Table, bool>> past_;  // the two above, before each edit
+  std::vector<cmd::SetTable> edits_;  // the last one lacks its table, which is still changing
   std::uint64_t version_ = 1;
   std::size_t row_ = 0;
   std::size_t column_ = 1;

@@ -86,7 +86,7 @@ bool draw_assignment_buttons(const Tasks& tasks, const ScenarioInfo* next, const
     selection.wanted_popup = "hand_in";
   if (ui.button(row.cut_right(ui.button_width("Browse all")),
                 {"gallery.whole", "Browse all", text::kWholeGallery, "", Icon::None, Style::Ghost}))
-    selection.gallery_whole = true;
+    selection.gallery.whole = true;
   return starts;
 }
 

@@ -79,7 +79,7 @@ void draw_whose(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
   draw_text(ui.list(), pen, {row.x, row.center().y}, fitted(pen, card.whose, row.w));
   ui.region("card.whose", row);
   if (ui.button(other, {"card.other", text::kSomebodyElse, "", "", Icon::None, Button::Style::Ghost, true}))
-    commands.steer({Steering::Kind::AskStudent, 0, {}});
+    commands.steer(cmd::SwitchStudent{});
 }
 
 // Presentation mode has a wide and low card under the stage. Its title and its buttons share one row.
@@ -184,7 +184,7 @@ void draw_card_field(const Card& card, CommandSink& commands, Ui& ui, Rect row) 
   outline(ui.list(), row, ink(written.active ? theme.accent : theme.line), kCorner);
   if (ui.button(go, {"card.go", "Search", "", "Enter", Icon::None, Button::Style::Plain, !text.empty()}) ||
       written.entered)
-    commands.steer({Steering::Kind::CardWrite, 0, text});
+    commands.steer(cmd::WriteAnswer{text});
 }
 
 void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
@@ -197,7 +197,7 @@ void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
     const Rect row = rest.cut_top(height_of_card_button(ui.narrow()));
     if (ui.button({row.x, row.y, std::min(row.w, 340.0F), row.h},
                   {"card.measure", card.measure, "", "", Icon::None, Button::Style::Primary}))
-      commands.steer({Steering::Kind::Measure, 0, {}});
+      commands.steer(cmd::ShowView{View::Measure});
   }
   if (!card.goals.empty()) rest.cut_top(kBetweenParts);
   for (const Card::Goal& goal : card.goals)
@@ -212,7 +212,7 @@ void draw_body(const Card& card, CommandSink& commands, Ui& ui, Rect rest) {
       row = rest.cut_top(height_of_choice(card.choices[i], ui, ui.narrow(), rest.w) + 6);
     const Rect cell{row.x + column * static_cast<float>(i % columns), row.y, column - 6, row.h - 6};
     if (draw_choice(card.choices[i], "card.choice." + std::to_string(i), ui, cell))
-      commands.steer({Steering::Kind::CardChoose, static_cast<std::int64_t>(i), {}});
+      commands.steer(cmd::ChooseAnswer{i});
     // Tab passes over answers that can no longer be changed.
     if (!card.verdict.empty() && (card.shape == Card::Shape::Slide ||
                                   (card.shape == Card::Shape::Task && card.is_good && !card.waits)))
@@ -244,9 +244,8 @@ bool leaves_by_corner(const Card& card, const Ui& ui, float width) {
 // Labels of a fixed width come first, so that no button moves when another one changes.
 void draw_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect row, const Rect& corner) {
   using Style = Button::Style;
-  using Kind = Steering::Kind;
-  const auto press = [&](const Rect& at, const Button& button, Kind kind) {
-    if (ui.button(at, button)) commands.steer({kind, 0, {}});
+  const auto press = [&](const Rect& at, const Button& button, cmd::CardButton which) {
+    if (ui.button(at, button)) commands.steer(which);
   };
   const auto place = [&](std::string_view label, float more = 0) {
     const Rect at = row.cut_left(std::min(row.w, ui.button_width(label) + more));
@@ -263,12 +262,12 @@ void draw_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect row, con
           {"card.next", card.button, "", "Enter", Icon::None,
            card.busy || (!card.measure.empty() && is_slide) ? Style::Plain : Style::Primary, !card.busy,
            card.busy},
-          Kind::CardNext);
+          cmd::CardButton::Next);
   }
   if (!is_task) hint = place(card.hint, card.button.empty() ? 12 : 0);
-  if (!card.hint.empty()) press(hint, {"card.hint", card.hint, "", ""}, Kind::CardHint);
+  if (!card.hint.empty()) press(hint, {"card.hint", card.hint, "", ""}, cmd::CardButton::Hint);
   if (has_back) {
-    press(back, {"card.back", card.back, "", ""}, Kind::CardBack);
+    press(back, {"card.back", card.back, "", ""}, cmd::CardButton::Back);
   } else if (is_slide) {
     ui.button(back, {"card.first", text::kCardBack, "", "", Icon::None, Style::Plain, false});
   }
@@ -278,11 +277,12 @@ void draw_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect row, con
                                           : "card.next");
   if (card.leave.empty()) return;
   if (corner.w > 0 && corner.w == corner.h)
-    return press(corner, {"card.leave", "", card.leave, "", Icon::Close, Style::Ghost}, Kind::CardLeave);
+    return press(corner, {"card.leave", "", card.leave, "", Icon::Close, Style::Ghost},
+                 cmd::CardButton::Leave);
   press(corner.w > 0 ? corner : row.cut_right(ui.button_width(card.leave)),
         {"card.leave", card.leave, exits_lesson(card) ? text::kLeaveLessonTip : "", "", Icon::None,
          Style::Ghost},
-        Kind::CardLeave);
+        cmd::CardButton::Leave);
 }
 
 // Lists the texts whole, also those that a phone has no room for.

@@ -65,8 +65,8 @@ void draw_switch(Selection& selection, Ui& ui, Rect row) {
   const auto choice = [&](const char* name, const char* label, const char* tip, bool stores) {
     const Rect place = row.cut_left(ui.button_width(label));
     row.cut_left(6);
-    const auto style = selection.stores == stores ? Button::Style::Plain : Button::Style::Ghost;
-    if (ui.button(place, {name, label, tip, "", Icon::None, style, true})) selection.stores = stores;
+    const auto style = selection.dock.stores == stores ? Button::Style::Plain : Button::Style::Ghost;
+    if (ui.button(place, {name, label, tip, "", Icon::None, style, true})) selection.dock.stores = stores;
   };
   choice("clients.requests", "Requests", text::kShowRequests, false);
   choice("clients.stores", "Stores", text::kShowStores, true);
@@ -118,7 +118,7 @@ void draw_clients(const Frame& frame, Selection& selection, CommandSink&, Ui& ui
   Rect area = whole;
   const float head = ui.narrow() ? kTouchTarget : 28;
   draw_switch(selection, ui, area.cut_top(head + 6).inset(14, 3));
-  if (selection.stores) return draw_stores(frame, selection, ui, area);
+  if (selection.dock.stores) return draw_stores(frame, selection, ui, area);
   if (frame.requests.empty()) {
     draw_wrapped(ui.list(), ui.regular(type::kSmall, theme.muted), area.min() + Vec2{20, 18}, area.w - 40,
                  text::kNoRequests);

@@ -81,7 +81,7 @@ void draw_record(const RecordView& record, bool chosen, Selection& selection, Ui
   } else if (it.hovered) {
     ui.tooltip(kept);
   }
-  if (it.clicked) selection.record = place;
+  if (it.clicked) selection.dock.record = place;
 }
 
 // The newest record is at the top, so Down moves to an older one.
@@ -93,7 +93,7 @@ List walk_records(const DiskView& disk, const RecordView*& chosen, Selection& se
   const auto last = static_cast<std::ptrdiff_t>(disk.records.size()) - 1;
   const std::ptrdiff_t at = chosen - disk.records.data() - keys.moved;
   chosen = &disk.records[static_cast<std::size_t>(std::clamp<std::ptrdiff_t>(at, 0, last))];
-  selection.record = place_of(*chosen);
+  selection.dock.record = place_of(*chosen);
   return keys;
 }
 
@@ -249,7 +249,7 @@ void draw_disk(const Frame& frame, Selection& selection, CommandSink& commands, 
   const bool cut = wrapped_height(summary, rest.w - 8, words) > high;
   if (cut && line_area.contains(vec(ImGui::GetIO().MousePos))) ui.tooltip_now(words);
 
-  const RecordView* chosen = chosen_record(disk, selection.record);
+  const RecordView* chosen = chosen_record(disk, selection.dock.record);
   if (ui.narrow() || rest.w < 640) {
     Rect list = rest.cut_top(rest.h / 2);
     draw_records(disk, chosen, selection, ui, list);

@@ -102,7 +102,8 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
       gap + text_width(widest, dock_tab(Tab::Disk).brief) >= kTouchTarget;  // the shortest
   for (const DockTab& entry : kDockTabs) {
     if (ui.narrow() ? entry.tab == left_out : entry.side) continue;
-    if (selection.plain && selection.tab != entry.tab) continue;  // the lesson has not introduced it yet
+    if (selection.guide.plain && selection.tab != entry.tab)
+      continue;  // the lesson has not introduced it yet
     const bool now = selection.tab == entry.tab && !(ui.narrow() && selection.violation);
     const char* label = ui.narrow() ? entry.brief : entry.label;
     const float width = !ui.narrow() ? tab_width(ui, entry)
@@ -112,20 +113,20 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
                                   small && !by_label ? type::kSmall : type::kBody);
     ui.call(entry.label, now);
     // In a narrow window, tapping the open tab resizes the dock.
-    if (clicked && now && ui.narrow()) selection.dock_high = !selection.dock_high;
+    if (clicked && now && ui.narrow()) selection.dock.high = !selection.dock.high;
     if (clicked) selection.open(entry.tab);
     x += width;
   }
   if (ui.narrow()) return;
   const Rect room{area.right() - 36, area.center().y - 14, 28, 28};
-  const Icon icon = selection.dock_high ? Icon::Minus : Icon::Plus;
+  const Icon icon = selection.dock.high ? Icon::Minus : Icon::Plus;
   const Control& dock = control_named("dock");
   if (ui.button(room, {"tab.room", "", dock.tooltip, dock.key, icon, Button::Style::Ghost, true}))
-    selection.dock_high = !selection.dock_high;
+    selection.dock.high = !selection.dock.high;
 }
 
 void draw_side_tabs(const Frame& frame, Selection& selection, Ui& ui, const Rect& area, const Sight& sight,
-                    std::optional<Tab> open) {
+                    std::optional<Tab> open, std::string_view run) {
   fill(ui.list(), area, ink(ui.theme().panel));
   Rect row = area.inset(6, 4);
   for (const DockTab& entry : kDockTabs) {
@@ -135,7 +136,7 @@ void draw_side_tabs(const Frame& frame, Selection& selection, Ui& ui, const Rect
                  open == entry.tab))
       selection.open(entry.tab);
   }
-  if (sight.properties) draw_safety_mark(frame, selection, ui, row);
+  if (sight.properties) draw_safety_mark(frame, selection, ui, row, run);
 }
 
 }  // namespace raftarium::viz

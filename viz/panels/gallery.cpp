@@ -90,7 +90,7 @@ struct Outcome {
 void draw_card(const ScenarioInfo& info, const Chrome& chrome, const Showcase& showcase, Ui& ui,
                const Rect& card, Outcome& outcome) {
   TileState state{.number = info.number,
-                  .is_current = info.name == chrome.scenario,
+                  .is_current = info.name == chrome.scenario && info.kind != ScenarioInfo::Kind::Experiment,
                   .is_done = info.is_task() && chrome.is_done(info.name)};
   if (showcase.making != nullptr) {
     const std::size_t place = showcase.making->place(info.name);
@@ -216,11 +216,11 @@ void draw_description(const ScenarioInfo& info, Ui& ui, const Rect& area) {
 
 Showcase showcase_of(const Chrome& chrome, const Selection& selection) {
   Showcase showcase;
-  showcase.shown = matching(chrome.scenarios, selection.gallery_filter);
-  if (!selection.making.on) return showcase;
+  showcase.shown = matching(chrome.scenarios, selection.gallery.filter);
+  if (!selection.gallery.making.on) return showcase;
   showcase.title = "New assignment";
   showcase.hint = text::kMakingSet;
-  showcase.making = &selection.making.set;
+  showcase.making = &selection.gallery.making.set;
   std::erase_if(showcase.shown, [](const ScenarioInfo* info) { return !info->is_task(); });
   return showcase;
 }
@@ -234,11 +234,12 @@ void draw_gallery_buttons(const Chrome& chrome, Selection& selection, CommandSin
     return ui.button(at, {name, label, tip, ""});
   };
   if (chrome.can_choose_files && press("gallery.open", "Open …", text::kOpenFiles))
-    commands.steer({Steering::Kind::ChooseFiles, 0, {}});
+    commands.steer(cmd::ChooseFiles{});
   if (chrome.set) {
-    if (press("gallery.set", text::kAssignment, text::kSetHint)) selection.gallery_whole = false;
+    if (press("gallery.set", text::kAssignment, text::kSetHint)) selection.gallery.whole = false;
   } else if (chrome.can_share && !ui.narrow()) {
-    if (press("gallery.make_set", "Create assignment …", text::kMakeSet)) selection.making.on = true;
+    if (press("gallery.make_set", "Create assignment …", text::kMakeSet))
+      selection.gallery.making.on = true;
   }
 }
 
@@ -261,7 +262,7 @@ Written draw_search(const Shown& shown, Selection& selection, Ui& ui, Rect& head
   const Written written = ui.text_field(
       field,
       {"gallery.field", ui.regular(type::kBody, theme.text), theme.panel, text::kGallerySearch, take},
-      selection.gallery_filter);
+      selection.gallery.filter);
   outline(ui.list(), field, ink(written.active ? theme.accent : theme.line), kCorner);
   if (written.active) leave_field(shown, ui);
   return written;
@@ -301,17 +302,17 @@ const ScenarioInfo* draw_showcase(const Chrome& chrome, Selection& selection, Co
 
 bool draw_gallery_cards(const Chrome& chrome, Selection& selection, CommandSink& commands, Ui& ui,
                         const Rect& area) {
-  const bool is_making = selection.making.on;
-  const ScenarioInfo* chosen = chrome.set && !selection.gallery_whole && !is_making
+  const bool is_making = selection.gallery.making.on;
+  const ScenarioInfo* chosen = chrome.set && !selection.gallery.whole && !is_making
                                    ? draw_assignment(chrome, selection, ui, area)
                                    : draw_showcase(chrome, selection, commands, ui, area);
   if (chosen == nullptr) return false;
   if (is_making) {
-    selection.making.set.toggle(chosen->name);
-    selection.making.copied = false;
+    selection.gallery.making.set.toggle(chosen->name);
+    selection.gallery.making.copied = false;
     return false;
   }
-  commands.steer({opening(chosen->kind), 0, chosen->name});
+  commands.steer(opening(*chosen));
   return true;
 }
 
@@ -321,9 +322,9 @@ void draw_gallery(const Chrome& chrome, Selection& selection, CommandSink& comma
   const bool makes_set = selection.open_popup == "make_set";
   const bool asked = makes_set || selection.open_popup == "gallery";
   if (asked) {
-    selection.gallery_filter.clear();
-    selection.gallery_whole = false;
-    selection.making.on = makes_set;
+    selection.gallery.filter.clear();
+    selection.gallery.whole = false;
+    selection.gallery.making.on = makes_set;
   }
   if (!ui.open_popup("gallery", asked, {(window.x - size.x) / 2, 56}, size)) return;
   const Vec2 at = vec(ImGui::GetCursorScreenPos());

@@ -34,9 +34,10 @@ void draw_task_badge(TileKind kind, const TileState& state, Ui& ui, Vec2 at) {
     draw_text(ui.list(), ui.semibold(type::kLarge, state.is_next ? theme.on_accent : color), at,
               digits(state.number), Align::Center);
   } else {
-    const Icon icon = kind == TileKind::Lesson ? Icon::Play
-                      : kind == TileKind::Kept ? Icon::Branch
-                                               : Icon::Pencil;
+    const Icon icon = kind == TileKind::Lesson       ? Icon::Play
+                      : kind == TileKind::Kept       ? Icon::Branch
+                      : kind == TileKind::Experiment ? Icon::Dots
+                                                     : Icon::Pencil;
     draw_icon(ui.list(), icon, at, 7, ink(color));
   }
 }
@@ -87,10 +88,11 @@ void draw_miniature(const Miniature& picture, Ui& ui, const Rect& area) {
 }
 
 Words tile_name(const ScenarioInfo& info) {
-  const char* kind = info.kind == TileKind::Lesson     ? "lesson."
-                     : info.kind == TileKind::Exercise ? "exercise."
-                     : info.kind == TileKind::Kept     ? "kept."
-                                                       : "scenario.";
+  const char* kind = info.kind == TileKind::Lesson       ? "lesson."
+                     : info.kind == TileKind::Exercise   ? "exercise."
+                     : info.kind == TileKind::Kept       ? "kept."
+                     : info.kind == TileKind::Experiment ? "experiment."
+                                                         : "scenario.";
   return Words(kind) + info.name;
 }
 

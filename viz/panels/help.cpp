@@ -31,7 +31,7 @@ constexpr std::array<HelpRow, 22> kFirst = {{
     {"start end", "", "go to the start, the end"},
     {"slower faster", "", "slower, faster"},
     {"slow_motion", "", "slow motion at key events"},
-    {"undo", "", "undo"},
+    {"undo redo", "", "undo, redo"},
     {"", "", "Selection"},
     {"", "1 … 9", "select a server, S1 to S9"},
     {"", "Shift + 0 … 5", "select a server, S10 to S15"},

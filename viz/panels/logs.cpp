@@ -166,7 +166,7 @@ float scroll_logs(LogMatrix& matrix, Selection& selection) {
   const float most = std::max(0.0F, matrix.x(matrix.last + 1) + matrix.tail - matrix.clip.right());
   bool follows = ImGui::GetScrollX() >= ImGui::GetScrollMaxX() - 4;
   float scrolled = follows ? most : std::min(most, ImGui::GetScrollX());
-  const bool to_entry = std::exchange(selection.entry_wanted, false) && selection.entry;
+  const bool to_entry = std::exchange(selection.logs.scrolls_to_entry, false) && selection.entry;
   if (to_entry) {
     const float x = matrix.x(*selection.entry) - matrix.left;
     if (x < scrolled || x + matrix.column > scrolled + matrix.clip.w)
@@ -176,7 +176,7 @@ float scroll_logs(LogMatrix& matrix, Selection& selection) {
   if (follows || to_entry) ImGui::SetScrollX(scrolled);
   matrix.left -= scrolled;
   // The next frame gets the entries that are in view now.
-  selection.log_from = follows ? raft::Index() : matrix.index_at(matrix.clip.x);
+  selection.logs.from = follows ? raft::Index() : matrix.index_at(matrix.clip.x);
   return most;
 }
 
@@ -197,7 +197,7 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
   const List keys = ui.list("logs");
   for (int i = keys.moved; i != 0; i -= i > 0 ? 1 : -1)
     selection.select(member_beside(frame, selection.member, i > 0 ? 1 : -1));
-  if (keys.entered) selection.menu_wanted = true;
+  if (keys.entered) selection.menu.wanted = true;
 
   const MemberView* leader = shown_leader(frame, selection);
   const Rect& clip = matrix.clip;

@@ -101,7 +101,7 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
   constexpr float kMinRow = 12;
   const bool is_wide = area.w >= kWideLogs;
   LogMatrix matrix;
-  matrix.first = raft::Index(selection.plain && hides_setup(frame) ? 3 : 1);
+  matrix.first = raft::Index(selection.guide.plain && hides_setup(frame) ? 3 : 1);
   find_columns(frame, matrix);
 
   const auto rows = static_cast<float>(std::max<std::size_t>(1, frame.members.size()));
@@ -116,7 +116,7 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
 
   const float wanted = is_wide ? wanted_column(frame, 76, 132) : wanted_column(frame, 60, 96);
   const auto take = [&](float width) {
-    if (selection.plain || (!is_wide && room - width < count * wanted)) return 0.0F;
+    if (selection.guide.plain || (!is_wide && room - width < count * wanted)) return 0.0F;
     room -= width;
     return width;
   };

@@ -65,6 +65,9 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
       return notes.push_back({"diverges at index " + index_words(entry.index), "diverges", theme.muted});
     if (conflict == Conflict::WithLeader)
       return notes.push_back({"conflicts with the leader", "conflict", theme.bad});
+    // After a violation, the committed entry may be the one that is overwritten.
+    if (!entry.is_committed() && row.frame.violations > 0)
+      return notes.push_back({"conflicts with a committed entry", "conflict", theme.bad});
     if (!entry.is_committed()) return notes.push_back(same_note("will be overwritten", theme.bad));
     return notes.push_back({"two different entries committed at index " + index_words(entry.index),
                             "committed entries differ", theme.bad});
@@ -107,7 +110,7 @@ bool shows_applied(const LogRow& row) {
   const MemberView& member = row.member;
   const ReadView* read = shown_read(member);
   if (read != nullptr && read->phase == ReadView::Phase::Applying) return true;
-  return !row.selection.plain && row.frame.cluster != nullptr && member.process != Process::Crashed &&
+  return !row.selection.guide.plain && row.frame.cluster != nullptr && member.process != Process::Crashed &&
          member.status.applied < member.status.hard_state.commit;
 }
 
@@ -136,7 +139,7 @@ Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
     const Words retry = "retry from " + index_words(past.probes.front().next);
     notes.push_back({"rejected, " + retry, retry, is_probed ? theme.text : theme.muted});
   }
-  if (!row.selection.asked) add_conflict_note(row, theme, notes);
+  if (!row.selection.guide.asked) add_conflict_note(row, theme, notes);
   if (read == nullptr && shows_applied(row))
     notes.push_back(same_note("applied " + index_words(member.status.applied), theme.warning));
   add_membership_note(row, theme, notes);

@@ -155,7 +155,7 @@ void draw_entries(const LogRow& row, Ui& ui) {
     if (cell.x > row.area.right()) break;
     draw_entry(row, entry, cell, ui);
     const Conflict conflict = conflict_of(row.frame, entry);
-    if (conflict != Conflict::None && !selection.asked) {
+    if (conflict != Conflict::None && !selection.guide.asked) {
       const Vec2 corner{cell.right(), cell.y};
       const float size = cell.w < 40 || cell.h < 18 ? 6 : 8;
       ui.list()->AddTriangleFilled(im(corner), im(corner + Vec2{0, size}), im(corner + Vec2{-size, 0}),

@@ -17,7 +17,7 @@ float making_set_height(const Ui& ui) {
 
 void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& commands, Ui& ui, Rect area) {
   const Theme& theme = ui.theme();
-  Selection::MakingSet& making = selection.making;
+  MakingSet& making = selection.gallery.making;
   const std::size_t count = making.set.names.size();
   const float row = row_height(ui);
   line(ui.list(), area.min(), {area.right(), area.y}, ink(theme.line));
@@ -30,7 +30,7 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
     return ui.button({at.x, at.y, at.w, row}, {name, label, tip, "", Icon::None, style, enabled});
   };
   if (press("set.copy", "Copy link", "", Button::Style::Primary, count > 0 && chrome.can_share)) {
-    commands.steer({Steering::Kind::ShareSet, 0, {}});
+    commands.steer(cmd::ShareAssignment{});
     making.copied = true;
   }
   if (press("set.clear", "Clear", "", Button::Style::Plain, count > 0)) making = {true, false, {}};

@@ -8,7 +8,9 @@ constexpr const char* kOpensManual = "Open this page of the manual in the browse
 }  // namespace
 
 const ManualTopic& laboratory_topic(const Chrome& chrome, const Selection& selection) {
-  if (chrome.compares) return topic::kComparisons;
+  if (chrome.view == View::Compare) return topic::kComparisons;
+  if (chrome.view == View::Measure) return topic::kExperiments;
+  if (chrome.view == View::Logs) return topic::kTables;
   if (selection.shows_rules()) return topic::kRules;
   if (chrome.card && chrome.card->shape == Card::Shape::Slide) return topic::kLessons;
   return topic::kScreen;

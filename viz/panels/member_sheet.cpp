@@ -332,7 +332,7 @@ void draw_acts(const Frame& frame, const MemberView& member, Selection& selectio
     acts.push_back(act);
     measure(act == Act::Crash ? "Restart" : act == Act::Pause ? "Resume" : control_of(act).words());
   }
-  const std::span<const Page> pages(kPages.data(), selection.plain ? 0 : kPages.size());
+  const std::span<const Page> pages(kPages.data(), selection.guide.plain ? 0 : kPages.size());
   for (const Page& page : pages) measure(page.label);
   if (widths.empty()) return;
   const Passing<Rect> places =
@@ -370,7 +370,7 @@ void draw_member_sheet(const Frame& frame, const MemberView& member, Selection& 
   draw_state(frame, member, links, sheet);
   draw_timer(member, sheet);
   draw_conditions(frame, member, links, sheet);
-  if (is_leader(member) && !selection.plain) draw_progress_table(frame, member, links, sheet);
+  if (is_leader(member) && !selection.guide.plain) draw_progress_table(frame, member, links, sheet);
   draw_store_table(member, links, sheet);
   sheet.y += 12;
 }

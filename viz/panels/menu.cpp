@@ -108,7 +108,7 @@ void add_acts(const Frame& frame, const MemberView& member, std::vector<MenuRow>
 
 // If a lesson asks for one of these acts, the menu has only that one.
 void keep_asked(const Selection& selection, std::vector<MenuRow>& rows) {
-  if (!selection.plain || selection.asked_acts == 0) return;
+  if (!selection.guide.plain || selection.guide.asked_acts == 0) return;
   for (MenuRow& row : rows) {
     if (!row.command || !selection.offers(row.command->kind)) continue;
     std::swap(row, rows.front());
@@ -153,9 +153,9 @@ void add_site_acts(const Frame& frame, raft::NodeId member, std::vector<MenuRow>
 // Empty if its subject has disappeared.
 Menu menu_of(const Frame& frame, const Selection& selection) {
   Menu menu;
-  const MemberView* member = find_member(frame, selection.menu_member);
+  const MemberView* member = find_member(frame, selection.menu.member);
   const std::string who = member == nullptr ? "" : kept(server_name(frame, member->id));
-  switch (selection.menu_page) {
+  switch (selection.menu.page) {
     case MenuPage::Acts:
       menu.title = member == nullptr ? "Cluster" : who;
       if (member != nullptr) {
@@ -167,7 +167,7 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
       break;
     case MenuPage::Ask:
       menu.title = "Request to " + (member == nullptr ? "the leader" : who);
-      add(client_offers(frame, selection.menu_member), menu.rows);
+      add(client_offers(frame, selection.menu.member), menu.rows);
       break;
     case MenuPage::Disk:
       menu.title = "Disk of " + who;
@@ -186,12 +186,12 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
       add(disk_chance_offers(*member), menu.rows);
       break;
     case MenuPage::Record: {
-      const RecordView* record = frame.disk && frame.disk->member == selection.menu_member
-                                     ? chosen_record(*frame.disk, selection.record)
+      const RecordView* record = frame.disk && frame.disk->member == selection.menu.member
+                                     ? chosen_record(*frame.disk, selection.dock.record)
                                      : nullptr;
       if (record == nullptr) break;
       menu.title = kept(place_of(*record));
-      add(damage_offers(selection.menu_member, *record), menu.rows);
+      add(damage_offers(selection.menu.member, *record), menu.rows);
       break;
     }
     case MenuPage::EveryLink:
@@ -229,7 +229,7 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
       }
       break;
     case MenuPage::Link: {
-      const LinkView* link = find_link(frame, selection.menu_link.from, selection.menu_link.to);
+      const LinkView* link = find_link(frame, selection.menu.link.from, selection.menu.link.to);
       if (link == nullptr) break;
       menu.title = kept(link_name(frame, link->from, link->to));
       add(link_offers(*link), menu.rows);
@@ -237,7 +237,7 @@ Menu menu_of(const Frame& frame, const Selection& selection) {
     }
     case MenuPage::Message:
       for (const MessageView& message : frame.messages) {
-        if (message.id != selection.menu_message) continue;
+        if (message.id != selection.menu.message) continue;
         menu.title = paper_name(message.message.type);
         add(message_offers(message), menu.rows);
       }
@@ -285,7 +285,7 @@ void draw_stage_menu(const Frame& frame, Selection& selection, CommandSink& comm
   float height = 38 + 6;
   for (const MenuRow& row : menu.rows) height += height_of_row(row, ui);
   const bool asked = selection.open_popup == "menu";
-  if (!ui.open_popup("menu", asked, selection.menu_at, {kWidth, height})) return;
+  if (!ui.open_popup("menu", asked, selection.menu.at, {kWidth, height})) return;
   if (menu.rows.empty()) ImGui::CloseCurrentPopup();
   const Vec2 at = vec(ImGui::GetCursorScreenPos());
   Rect rest{at.x, at.y, kWidth, height};
@@ -299,7 +299,7 @@ void draw_stage_menu(const Frame& frame, Selection& selection, CommandSink& comm
     const MenuChoice choice = draw_row(ui, rest.cut_top(height_of_row(row, ui)).inset(4, 1), row);
     if (choice == MenuChoice::None) continue;
     if (row.page) {
-      selection.menu_page = *row.page;
+      selection.menu.page = *row.page;
       ui.clear_focus();
       continue;
     }
@@ -313,7 +313,7 @@ void draw_stage_menu(const Frame& frame, Selection& selection, CommandSink& comm
     } else if (!row.batch.empty()) {
       for (const sim::Command& command : row.batch) commands.act(command);
     } else {
-      selection.placed.clear();
+      selection.stage.placed.clear();
       selection.stage = {};
     }
     ImGui::CloseCurrentPopup();

@@ -20,10 +20,17 @@ namespace raftarium::viz {
 void draw_top_bar(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Layout&);
 void draw_mark(Ui&, Vec2 center, float radius);  // the program's
 void draw_top_bar_ground(Ui&, const Rect& bar);
-// Lists that the top bar opens. Draw them after every panel, so that only they are in the Tab order.
-void draw_top_bar_lists(const Frame&, Selection&, CommandSink&, Ui&);
-void draw_branch_list(const Frame&, Selection&, CommandSink&, Ui&, const Rect& from);
+// A box with a title, a muted detail and a chevron. Returns true if it was clicked.
+bool draw_picker(Ui&, const Rect& area, std::string_view name, std::string_view title,
+                 std::string_view detail, std::string_view tip, Icon icon = Icon::None);
 void draw_transport(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&, const Rect& area);
+void draw_branch_button(const Frame&, Selection&, Ui&, const Rect& area);
+// The pop-ups of those three. Draw them after every panel, so that only they are in the Tab order.
+void draw_top_menus(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
+void draw_speed_menu(const Chrome&, const Selection&, CommandSink&, Ui&, bool has_pauses);
+void draw_branch_list(const Frame&, const Selection&, CommandSink&, Ui&);
+// The corner of a pop-up that opens below its button, or above it in the lower half of the window.
+Vec2 beside_button(const Rect& button, Vec2 size);
 // The stage fits any rectangle. To draw several, give each a Selection and a Ui::Scope of its own.
 // `offers_membership`: it has buttons that add and remove servers.
 void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area,
@@ -41,7 +48,8 @@ struct DockRoom {
 void draw_dock(const DockRoom&);  // the panel of the selected tab
 void draw_tabs(Selection&, Ui&, const Rect& area);
 // The tabs of the side panel that are in sight, and the safety mark. `open`: nullopt while a violation is shown.
-void draw_side_tabs(const Frame&, Selection&, Ui&, const Rect& area, const Sight&, std::optional<Tab> open);
+void draw_side_tabs(const Frame&, Selection&, Ui&, const Rect& area, const Sight&, std::optional<Tab> open,
+                    std::string_view run);
 // The parts of a row of tabs. draw_tab() returns true if it was clicked.
 void draw_tabs_ground(Ui&, const Rect& area);
 bool draw_tab(Ui&, const Rect& area, std::string_view name, std::string_view label, bool open,
@@ -89,15 +97,13 @@ void draw_tick_or_cross(Ui&, bool holds, Vec2 at, ImU32 color);
 // The story's latest line in large type, for presentation mode.
 void draw_caption(const Frame&, const Chrome&, const Selection&, Ui&, const Rect& area);
 // "safe" or "violated", at the right end of `row`. It opens the list of safety checks, or the violation.
-void draw_safety_mark(const Frame&, Selection&, Ui&, Rect row);
+// `run`: "A " or "B " in a comparison.
+void draw_safety_mark(const Frame&, Selection&, Ui&, Rect row, std::string_view run = {});
 // The gravest violation and the others. REQUIRES: there is one.
 void draw_violation(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
 // A list with the explanation of every property.
 void draw_property_list(const Frame&, Selection&, CommandSink&, Ui&);
 void draw_timeline(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
-// Everything without a button in small windows, and the breakpoints. Opens below the top bar, or in a narrow window
-// from the lower edge.
-void draw_more(const Frame&, const Chrome&, Selection&, CommandSink&, Ui&);
 // All signs of the stage with their names, in rows.
 float signs_height(const Ui&, float width);
 void draw_signs(Ui&, const Rect& area);

@@ -16,9 +16,7 @@ Words seen_in_words(const ViolationView& violation) {
          " s";
 }
 
-void go_to_violation(std::uint64_t event, CommandSink& commands) {
-  commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(event), {}});
-}
+void go_to_violation(std::uint64_t event, CommandSink& commands) { commands.steer(cmd::SeekEvent{event}); }
 
 constexpr float kPropertyGap = 9;  // px between rows
 
@@ -127,11 +125,11 @@ void draw_tick_or_cross(Ui& ui, bool holds, Vec2 at, ImU32 color) {
   line(ui.list(), at + Vec2{-1.5F, 4}, at + Vec2{5, -4.5F}, color, 2);
 }
 
-void draw_safety_mark(const Frame& frame, Selection& selection, Ui& ui, Rect row) {
+void draw_safety_mark(const Frame& frame, Selection& selection, Ui& ui, Rect row, std::string_view run) {
   const Theme& theme = ui.theme();
   const bool safe = frame.broken.empty();
   const Pen pen = ui.semibold(type::kBody, safe ? theme.good : theme.bad);
-  const char* word = safe ? "safe" : "violated";
+  const Words word = safe ? Words(run) + "safe" : Words("violated");
   const Rect mark = row.cut_right(text_width(pen, word) + 42);
   const Item it = ui.item("safety", mark);
   ui.call(safe ? "Safe: all " + digits(frame.properties.size()) + " safety checks hold"

@@ -16,7 +16,7 @@ void draw_ways(const RequestView& request, CommandSink& commands, Ui& ui, Sheet&
     const Rect place = row.cut_left(ui.button_width(label));
     row.cut_left(6);
     if (ui.button(place, {name, label, tip, "", Icon::None, Button::Style::Plain, true}))
-      commands.steer({Steering::Kind::SeekTime, time_us, {}});
+      commands.steer(cmd::SeekTime{time_us});
   };
   way("request.asked", "Go to request", text::kToQuestion, request.sent_us);
   if (!request.open) way("request.answered", "Go to reply", text::kToAnswer, request.done_us);

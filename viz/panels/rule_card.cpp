@@ -26,9 +26,9 @@ struct RuleCard {
   RulebookView& view = room.selection.rulebook;
   float target = ui.narrow() ? kTouchTarget : 24;
 
-  void steer(Steering::Kind kind, auto number) const {
+  void steer(const cmd::RuleCommand& command) const {
     view.chosen = rule.rule;
-    room.commands.steer({kind, static_cast<std::int64_t>(number), {}});
+    room.commands.steer(command);
   }
 
   void paragraph(const Pen& pen, std::string_view words, const char* region) {
@@ -149,9 +149,9 @@ struct RuleCard {
                   {Words("rules.breaks.") + bug, "Show what breaks",
                    "Open a short run with and without this rule, side by side.", "", Icon::None,
                    Button::Style::Primary}))
-      steer(Steering::Kind::ShowCounterexample, one.bug);
+      steer(cmd::ShowCounterexample{one.bug});
     if (ui.button(row.cut_right(width * 0.46F - 3), {Words("rules.on.") + bug, "Switch on again", "", ""}))
-      steer(Steering::Kind::ToggleBug, one.bug);
+      steer(cmd::ToggleBug{one.bug});
   }
 
   void switch_choice(const lab::RuleSwitch& one) {
@@ -167,7 +167,7 @@ struct RuleCard {
     draw_wrapped(ui.list(), pen, {x + 10, area.center().y - words / 2}, width - 20, one.label);
     if (!it.clicked) return;
     view.lists_switches = false;
-    steer(Steering::Kind::ToggleBug, one.bug);
+    steer(cmd::ToggleBug{one.bug});
   }
 
   void foot() {
@@ -183,14 +183,14 @@ struct RuleCard {
     if (!ui.kept<Pointing>().is_interactive()) return;
     const bool lists = view.lists_switches && view.chosen == rule.rule;
     if (link("rules.source", "Source code", rule.function, Align::Left))
-      steer(Steering::Kind::ShowRuleSource, rule.rule);
+      steer(cmd::ShowRuleSource{rule.rule});
     const bool has_one = switches.size() == 1;
     if (!std::all_of(switches.begin(), switches.end(), is_off) &&
         link("rules.switch", has_one ? "Switch this rule off" : "Switch this rule off …",
              has_one ? switches.front().label : "There are several ways to break it.", Align::Right)) {
       view.choose(rule.rule);
       view.lists_switches = !has_one && !lists;
-      if (has_one) steer(Steering::Kind::ToggleBug, switches.front().bug);
+      if (has_one) steer(cmd::ToggleBug{switches.front().bug});
     }
     y += target;
     for (const lab::RuleSwitch& one : switches) {
@@ -216,7 +216,7 @@ Item rule_item(const DockRoom& room, const lab::RuleText& rule, const Rect& area
   room.ui.tooltip(runs ? "Run until this rule next fires." : "");
   if (!it.clicked) return it;
   room.selection.rulebook.choose(rule.rule);
-  if (runs) room.commands.steer({Steering::Kind::RunToRule, static_cast<std::int64_t>(rule.rule), {}});
+  if (runs) room.commands.steer(cmd::RunToRule{rule.rule});
   return it;
 }
 

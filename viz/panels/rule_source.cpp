@@ -55,7 +55,7 @@ void draw_rule_source(const Chrome& chrome, const Selection& selection, CommandS
   draw_text(ui.list(), place, {row.x, origin.y + kTop - 12},
             fitted_in_middle(place, Words(source.path) + ":" + digits(source.line), room));
   if (chrome.can_copy && ui.button({copy.x, copy.y, copy.w - 6, copy.h}, {"source.copy", "Copy", "", ""}))
-    commands.steer({Steering::Kind::CopyRuleSource, 0, {}});
+    commands.steer(cmd::CopyRuleSource{});
   if (ui.button(close, {"source.close", "", "Close.", "Esc", Icon::Close, Button::Style::Ghost}))
     ImGui::CloseCurrentPopup();
   ui.region("source", {origin.x, origin.y, width, height});

@@ -22,9 +22,7 @@ bool draw_script_rows(const std::vector<ScriptRow>& rows, CommandSink& commands,
     if (ImGui::IsItemVisible())
       draw_text(ui.list(), pen, {area.x + 8, area.center().y}, fitted(pen, row.label, area.w - 16));
     if (!it.clicked) continue;
-    commands.steer({row.is_action ? Steering::Kind::EditAction : Steering::Kind::EditMoment,
-                    static_cast<std::int64_t>(row.index),
-                    {}});
+    commands.steer(row.is_action ? Steering(cmd::EditAction{row.index}) : cmd::EditMoment{row.index});
     chosen = true;
   }
   return chosen;
@@ -36,7 +34,7 @@ void draw_script_list(const Frame& frame, const Chrome& chrome, Selection& selec
   const bool asked = selection.open_popup == "script";
   if (!asked && !ImGui::IsPopupOpen("script")) return;
   const float row = ui.narrow() ? kTouchTarget : 30;
-  const std::size_t count = std::max<std::size_t>(selection.script_rows.size(), 1);
+  const std::size_t count = std::max<std::size_t>(selection.script.rows.size(), 1);
   const float height = kHead + 2 * (row + 6) + static_cast<float>(count) * row + 12;
   if (!ui.open_popup("script", asked, {}, {460, height}, true)) return;
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
@@ -60,11 +58,11 @@ void draw_script_list(const Frame& frame, const Chrome& chrome, Selection& selec
   Rect second = rest.cut_top(row + 6).cut_top(row);
   press(second.cut_left(half), "edit.save", chrome.can_export);
   press(second.cut_right(half), "edit.assign", chrome.can_share);
-  if (selection.script_rows.empty()) {
+  if (selection.script.rows.empty()) {
     draw_text(ui.list(), ui.regular(type::kBody, ui.theme().muted), {rest.x + 8, rest.y + row / 2},
               "Your actions will be listed here.");
   }
-  if (draw_script_rows(selection.script_rows, commands, ui, rest, row) || closes)
+  if (draw_script_rows(selection.script.rows, commands, ui, rest, row) || closes)
     ImGui::CloseCurrentPopup();
   ImGui::SetCursorScreenPos(im(origin));
   ImGui::Dummy({1, height});
@@ -73,7 +71,7 @@ void draw_script_list(const Frame& frame, const Chrome& chrome, Selection& selec
 
 void draw_script_form(Selection& selection, CommandSink& commands, Ui& ui) {
   const bool asked = selection.open_popup == "script_form";
-  if (!selection.script_form) {
+  if (!selection.script.form) {
     // The edit has been carried out.
     if (ImGui::IsPopupOpen("script_form") && ui.open_popup("script_form", false, {}, {1, 1})) {
       ImGui::CloseCurrentPopup();
@@ -81,15 +79,15 @@ void draw_script_form(Selection& selection, CommandSink& commands, Ui& ui) {
     }
     return;
   }
-  ScriptForm& edit = *selection.script_form;
+  ScriptForm& edit = *selection.script.form;
   const FormLook look{"script_form", "Apply", edit.can_delete(), edit.part != ScriptForm::Part::Action};
   const FormAnswer answer = begin_form(edit.form, look, asked, ui);
   if (answer == FormAnswer::Closed) {
-    if (!asked && selection.wanted_popup != "script_form") selection.script_form.reset();
+    if (!asked && selection.wanted_popup != "script_form") selection.script.form.reset();
     return;
   }
-  if (answer == FormAnswer::Accepted) commands.steer({Steering::Kind::ApplyEdit, 0, {}});
-  if (answer == FormAnswer::Deleted) commands.steer({Steering::Kind::DeleteEdited, 0, {}});
+  if (answer == FormAnswer::Accepted) commands.steer(cmd::ApplyEdit{});
+  if (answer == FormAnswer::Deleted) commands.steer(cmd::DeleteEdited{});
   ui.close_popup();
 }
 

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "lab/scenario/sites.h"
-#include "viz/actions/controls.h"
 #include "viz/panels/settings_parts.h"
 
 namespace raftarium::viz {
@@ -49,6 +48,7 @@ struct Chips {
   std::vector<Chip> all;
   std::size_t main = 0;  // the first ones are always shown
   std::vector<std::string> varied{};
+  bool is_of_table = false;
 };
 
 Chip chip_of(const lab::SettingInfo& info, std::string_view brief, const Chips& chips) {
@@ -87,9 +87,9 @@ Chip chip_of(const lab::SettingInfo& info, std::string_view brief, const Chips& 
   return chip;
 }
 
-// Free play shows the settings of this moment. Tasks and experiments are about those at the start.
+// Free play shows the settings of this moment. Tasks are about those at the start.
 const std::shared_ptr<const sim::WorldConfig>& shown_cluster(const SettingsRoom& room, const Frame& frame) {
-  const bool is_free = room.access.kind == SettingsAccess::Kind::All && room.varied == nullptr;
+  const bool is_free = room.access.kind == SettingsAccess::Kind::All && !room.is_of_table;
   return is_free && frame.cluster_now ? frame.cluster_now : frame.cluster;
 }
 
@@ -107,10 +107,12 @@ const Chips& chips_of(const SettingsRoom& room) {
       room.other != nullptr ? shown_cluster(room, *room.other) : nullptr;
   if (chips.cluster == shown_cluster(room, room.frame) && chips.other == other &&
       chips.access.kind == room.access.kind && chips.access.names == room.access.names &&
-      chips.narrow == room.ui.narrow() && (room.varied == nullptr || chips.varied == *room.varied))
+      chips.narrow == room.ui.narrow() && chips.is_of_table == room.is_of_table &&
+      (room.varied == nullptr ? chips.varied.empty() : chips.varied == *room.varied))
     return chips;
   chips = {shown_cluster(room, room.frame), other, room.access, room.ui.narrow(), {}};
   if (room.varied != nullptr) chips.varied = *room.varied;
+  chips.is_of_table = room.is_of_table;
   for (const std::string& name : room.access.names) {
     if (const lab::SettingInfo* info = lab::setting_named(name))
       chips.all.push_back(chip_of(*info, info->label, chips));
@@ -143,6 +145,8 @@ const Chips& chips_of(const SettingsRoom& room) {
         chips.all.push_back(chip_of(*one.setting, one.setting->label, chips));
     }
   }
+  if (room.is_of_table)
+    chips.main -= std::erase_if(chips.all, [](const Chip& chip) { return chip.is_size(); });
   return chips;
 }
 
@@ -182,9 +186,9 @@ bool take_chip(const SettingsRoom& room, const Chip& chip, const Rect& area, con
   if (it.clicked && chip.is_varied) {
     room.selection.open_popup = "variants";
   } else if (it.clicked && chip.is_switch()) {
-    room.commands.steer(
-        {is_rolled_out(room, info) ? Steering::Kind::RollOutSetting : Steering::Kind::ChangeSetting, 0,
-         info.name + (chip.on ? "=false" : "=true")});
+    const std::string change = info.name + (chip.on ? "=false" : "=true");
+    room.commands.steer(is_rolled_out(room, info) ? Steering(cmd::RollOutSettings{change})
+                                                  : cmd::ChangeSettings{change});
   } else if (it.clicked && is_rolled_out(room, info)) {
     room.selection.settings = {.filter = info.name, .opens_from_now_on = true};
     room.selection.open_popup = "settings";
@@ -232,7 +236,7 @@ void draw_size_chip(const SettingsRoom& room, const Chip& chip, const Rect& area
     if (it.hovered && is_possible) fill(ui.list(), at.inset(3, 3), ink(ui.theme().hover), at.h / 2);
     draw_icon(ui.list(), icon, at.center(), 5.5F, ink(ui.theme().text, is_possible ? 1.0F : 0.4F));
     if (it.clicked && is_possible)
-      room.commands.steer({Steering::Kind::ChangeSetting, 0, "members=" + std::to_string(to)});
+      room.commands.steer(cmd::ChangeSettings{"members=" + std::to_string(to)});
   };
   const float button = has_size_buttons(room, chip) ? area.h : 0;
   const Rect more = middle.cut_right(button);
@@ -274,32 +278,39 @@ float main_chips_width(const SettingsRoom& room, const Chips& chips, bool is_bri
   return width;
 }
 
-// From the right end of `row`. The experiment's button, which is also in the menu, gives way to the main chips.
-void draw_comparison_buttons(const SettingsRoom& room, const Chips& chips, Rect& row) {
-  Ui& ui = room.ui;
-  const auto width_of = [&](const char* label) { return ui.button_width(label) + 8; };
-  const auto press = [&](const char* name, const char* label, std::string_view tip) {
-    const Rect at = row.cut_right(width_of(label));
+// Both take their room from the right end of `row`.
+void draw_keep_buttons(const SettingsRoom& room, Rect& row) {
+  for (const bool b : {true, false}) {
+    const char* label = b ? "Keep B" : "Keep A";
+    const Rect at = row.cut_right(room.ui.button_width(label));
     row.cut_right(kChipGap);
-    return ui.button(at, {name, label, tip, ""});
-  };
-  if (room.other == nullptr) {
-    const auto offer = [&](const char* name, const Control& control) {
-      if (press(name, control.words(), control.tooltip))
-        perform(control, room.frame, room.selection, room.commands);
-    };
-    const Control& measure = control_named("measure");
-    const Control& compare = control_named("side_by_side");
-    const float buttons = width_of(measure.words()) + width_of(compare.words()) + 2 * kChipGap;
-    if (main_chips_width(room, chips, true) + kShortestLink + buttons <= row.w)
-      offer("settings.measure", measure);
-    offer("settings.compare", compare);
-    return;
+    if (room.ui.button(at, {b ? "settings.keep_b" : "settings.keep_a", label,
+                            "End the comparison. The other run stays as a branch.", ""}))
+      room.commands.steer(cmd::KeepRun{b});
   }
-  if (press("settings.keep_b", "Keep B", "Go on with B alone. A stays as a branch."))
-    room.commands.steer({Steering::Kind::KeepSide, 1, {}});
-  if (press("settings.keep_a", "Keep A", "Go on with A alone. B stays as a branch."))
-    room.commands.steer({Steering::Kind::KeepSide, 0, {}});
+}
+
+void draw_other_run(const SettingsRoom& room, const OtherRun& other, Rect& row) {
+  Ui& ui = room.ui;
+  const Theme& theme = ui.theme();
+  const Pen pen = ui.semibold(type::kBody, theme.accent);
+  const char* letter = other.is_a ? "A" : "B";
+  const Words words = fitted(pen, other.difference, std::min(kLongestChipValue, row.w * 0.12F));
+  Rect chip = row.cut_right(text_width(pen, words) + 2 * kChipPadding + 10 + row.h);
+  row.cut_right(kChipGap);
+  fill(ui.list(), chip, ink(theme.raised), chip.h / 2);
+  outline(ui.list(), chip, ink(theme.accent), chip.h / 2, 1.5F);
+  const Rect close = chip.cut_right(chip.h);
+  if (ui.item("settings.other", chip).clicked) room.commands.steer(cmd::ShowView{View::Compare});
+  ui.call(Words("Compare with ") + letter + ": " + other.difference);
+  ui.tooltip(Words(letter) + ": " + other.difference + ". Your other changes apply to both runs.");
+  draw_text(ui.list(), ui.medium(type::kBody, theme.muted), {chip.x + kChipPadding, chip.center().y},
+            letter);
+  draw_text(ui.list(), pen, {chip.right(), chip.center().y}, words, Align::Right);
+  if (ui.item("settings.drop_other", close).clicked) room.commands.steer(cmd::KeepRun{other.is_a});
+  ui.call("End the comparison");
+  ui.tooltip("End the comparison. The other run stays as a branch.");
+  draw_icon(ui.list(), Icon::Close, close.center(), 5, ink(theme.muted));
 }
 
 void open_all_settings(Selection& selection) {
@@ -311,7 +322,8 @@ void draw_wide_bar(const SettingsRoom& room, const Chips& chips, Rect row) {
   Ui& ui = room.ui;
   const bool is_free = room.access.kind == SettingsAccess::Kind::All;
   const Pen link = ui.medium(type::kBody, ui.theme().accent);
-  if (is_free && room.varied == nullptr) draw_comparison_buttons(room, chips, row);
+  if (is_free && room.other != nullptr) draw_keep_buttons(room, row);
+  if (is_free && room.other_run != nullptr) draw_other_run(room, *room.other_run, row);
   const float reserved = is_free ? text_width(link, "All settings …  +99") + 8 : 0;
   const bool is_brief = main_chips_width(room, chips, false) + reserved > row.w;
   std::size_t shown = 0;

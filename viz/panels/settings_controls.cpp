@@ -58,10 +58,7 @@ void draw_setting_slider(const SettingsRoom& room, const lab::SettingInfo& info,
       static_cast<std::size_t>(std::lower_bound(stops.begin(), stops.end(), value) - stops.begin());
   const std::size_t above = below < stops.size() && stops[below] == value ? below + 1 : below;
   const Slid slid = step_slider(room.ui, "setting", area, {below, above, stops.size()});
-  bool& has_slid = room.selection.settings.has_slid;
-  has_slid = has_slid && slid.is_gripped;
-  if (slid.to && submit_settings(room, info.name, change_to_stop(info, stops[*slid.to]), has_slid))
-    has_slid = slid.is_gripped;
+  if (slid.to) submit_settings(room, info.name, change_to_stop(info, stops[*slid.to]));
 }
 
 }  // namespace
@@ -149,8 +146,7 @@ bool switch_item(Ui& ui, const Rect& area, std::string_view name, std::string_vi
   return it.clicked;
 }
 
-bool submit_settings(const SettingsRoom& room, std::string_view of, const std::string& changes,
-                     bool continues_drag) {
+bool submit_settings(const SettingsRoom& room, std::string_view of, const std::string& changes) {
   SettingsView& view = room.selection.settings;
   const auto parsed = lab::parse_setting_changes(changes, *room.frame.cluster);
   const auto changed = parsed ? lab::with_settings(*room.frame.cluster, *parsed) : parsed.error();
@@ -162,8 +158,8 @@ bool submit_settings(const SettingsRoom& room, std::string_view of, const std::s
     return false;
   }
   view.error_of.clear();
-  room.commands.steer({view.from_now_on ? Steering::Kind::RollOutSetting : Steering::Kind::ChangeSetting,
-                       continues_drag ? 1 : 0, changes});
+  room.commands.steer(view.from_now_on ? Steering(cmd::RollOutSettings{changes})
+                                       : cmd::ChangeSettings{changes});
   return true;
 }
 

@@ -21,7 +21,10 @@ struct SettingsRoom {
   CommandSink& commands;
   Ui& ui;
   const std::vector<std::string>* varied =
-      nullptr;  // only in an experiment: the settings that its variants change
+      nullptr;  // the settings that an experiment's variants change; null if the view is about runs
+  const OtherRun* other_run = nullptr;  // A or B, while it is not shown
+  bool is_of_table =
+      false;  // a table of logs has its own servers, and is played with the settings at the start
 };
 
 // REQUIRES for all: the frame's cluster is not null.
@@ -55,8 +58,7 @@ struct Slid {
 Slid step_slider(Ui& ui, std::string_view name, Rect area, const SliderStops& stops);
 
 // Sends the changes, one per line, or notes why they are refused under the name `of`.
-bool submit_settings(const SettingsRoom& room, std::string_view of, const std::string& changes,
-                     bool continues_drag = false);
+bool submit_settings(const SettingsRoom& room, std::string_view of, const std::string& changes);
 // A text field that submits `change` followed by its text. `of` names it, as in submit_settings().
 void draw_setting_field(const SettingsRoom& room, std::string_view of, std::string_view label,
                         const std::string& shown, const std::string& change, const Rect& area);

@@ -160,18 +160,10 @@ void draw_setting_rows(const SettingsRoom& room, SettingsColumn& column) {
 bool draw_cluster_buttons(const SettingsRoom& room, SettingsColumn& column) {
   Ui& ui = room.ui;
   const Rect first = column.next(column.row, 8);
-  const Rect second = ui.narrow() ? column.next(column.row, 8) : share_of(first, 1, 2);
-  const Rect row = ui.narrow() ? first : share_of(first, 0, 2);
-  bool closes = false;
-  const auto press = [&](const Rect& at, const char* name) {
-    const Control& control = control_named(name);
-    if (!ui.button(at, {Words("settings.") + name, control.words(), control.tooltip, ""})) return;
-    perform(control, room.frame, room.selection, room.commands);
-    closes = true;
-  };
-  press(share_of(row, 0, 2), "new_cluster");
-  press(share_of(row, 1, 2), room.other == nullptr ? "side_by_side" : "keep_a");
-  return draw_membership_buttons(room, second) || closes;
+  const Control& control = control_named("new_cluster");
+  const bool begins = ui.button(first, {"settings.new_cluster", control.words(), control.tooltip, ""});
+  if (begins) perform(control, room.frame, room.selection, room.commands);
+  return draw_membership_buttons(room, column.next(column.row, 8)) || begins;
 }
 
 }  // namespace

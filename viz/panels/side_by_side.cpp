@@ -6,6 +6,7 @@
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
+#include "viz/panels/settings_parts.h"
 #include "viz/panels/timeline_parts.h"
 
 namespace raftarium::viz {
@@ -14,13 +15,13 @@ namespace {
 constexpr std::array kSideLetters{"A", "B"};
 constexpr float kOutcomeRow = 22;
 
-// Messages have other numbers in each run, and only those of A reach the world.
-class ActsOfB : public CommandSink {
+// Messages have other numbers in each run, so an act on one makes its run the current one first.
+class ActsOfOther : public CommandSink {
  public:
-  explicit ActsOfB(CommandSink& both) : both_(both) {}
+  explicit ActsOfOther(CommandSink& both) : both_(both) {}
   void act(sim::Command command) override {
-    if (command.message == 0) return both_.act(std::move(command));
-    both_.steer({Steering::Kind::Say, 0, "Keep B to act on its messages."});
+    if (command.message != 0) both_.steer(cmd::FocusOtherRun{});
+    both_.act(std::move(command));
   }
   void steer(Steering steering) override { both_.steer(std::move(steering)); }
 
@@ -67,14 +68,17 @@ Words caption_of(const SideView& side, const SideView& other) {
 
 void draw_side_heading(const SideView& side, const SideView& other, std::size_t which, Ui& ui, Rect area) {
   const Theme& theme = ui.theme();
-  fill(ui.list(), area, ink(theme.ground));
   area = area.inset(ui.narrow() ? 10 : 20, 0);
   const bool is_low = area.h < 50;
   const Pen title = ui.semibold(is_low ? type::kBody : type::kLarge + 1, theme.text);
   const Pen story = ui.regular(is_low ? type::kSmall : type::kBody, theme.muted);
   const bool is_copy = side.title.empty() && which == 1;
-  const Words words =
-      Words(kSideLetters.at(which)) + "   " + (is_copy ? "The same as A" : side.title.c_str());
+  const Frame& frame = *side.frame;
+  const bool was_resized = side.title.ends_with(" servers") && frame.cluster_now &&
+                           frame.cluster_now->members != frame.cluster->members;
+  const Words words = Words(kSideLetters.at(which)) + "   " +
+                      (is_copy ? "The same as A" : side.title.c_str()) +
+                      (was_resized ? " at the start" : "");
   draw_text(ui.list(), title, {area.x, area.y + area.h * 0.36F}, fitted(title, words, area.w));
   draw_text(
       ui.list(), story, {area.x, area.y + area.h * 0.78F},
@@ -95,22 +99,23 @@ void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect are
   const bool is_row = area.h < 3 * kOutcomeRow;
   const Pen label = ui.regular(is_row ? type::kSmall : type::kBody, theme.muted);
   ui.region("side.outcomes", area.inset(-4, 0));
-  // A row has room only for three, so the last two take the place of others when they are not zero.
-  const auto is_shown = [&](std::size_t i) {
-    return !is_row || i < 3 || side.outcomes[i].value + other.outcomes[i].value > 0;
-  };
+  // A row that lacks room leaves out the later outcomes that are zero in both runs.
+  const auto width_of = [&](std::size_t i) { return text_width(label, side.outcomes[i].label) + 8; };
+  std::vector<bool> is_shown(count, true);
   float wanted = 0;
-  for (std::size_t i = 0; i < count; ++i)
-    wanted += is_shown(i) ? text_width(label, side.outcomes[i].label) + 8 : 0;
+  for (std::size_t i = 0; i < count; ++i) wanted += width_of(i);
+  for (std::size_t i = 3; i < count && is_row && wanted > area.w; ++i) {
+    is_shown[i] = side.outcomes[i].value + other.outcomes[i].value > 0;
+    if (!is_shown[i]) wanted -= width_of(i);
+  }
   const float stretch = area.w / wanted;
   const float height = std::min(kOutcomeRow + 4, area.h / static_cast<float>(count));
   for (std::size_t i = 0; i < count; ++i) {
-    if (!is_shown(i)) continue;
+    if (!is_shown[i]) continue;
     const lab::OutcomeRow& row = side.outcomes[i];
     const Pen value = ui.semibold(is_row ? type::kBody : type::kLarge - 1,
                                   is_worse(row, other.outcomes[i]) ? theme.bad : theme.text);
-    const Rect cell =
-        is_row ? area.cut_left((text_width(label, row.label) + 8) * stretch) : area.cut_top(height);
+    const Rect cell = is_row ? area.cut_left(width_of(i) * stretch) : area.cut_top(height);
     const float y = cell.center().y;
     if (is_row) {
       draw_text(ui.list(), label, {cell.x, y - 8}, fitted(label, row.label, cell.w - 4));
@@ -123,28 +128,77 @@ void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect are
   }
 }
 
-void draw_run(const Sides& sides, std::size_t which, Selection& selection, CommandSink& commands, Ui& ui,
+struct SidesRoom {
+  const Sides& sides;
+  CommandSink& commands;
+  Ui& ui;
+  bool can_focus;
+  std::optional<Tab> tab;  // of a narrow window
+};
+
+// The current run is marked, because the side panel is about it.
+void draw_side_top(const SidesRoom& room, std::size_t which, const Rect& area) {
+  Ui& ui = room.ui;
+  const bool is_current = which == room.sides.current;
+  fill(ui.list(), area, ink(ui.theme().ground));
+  if (room.can_focus && is_current) fill(ui.list(), {area.x, area.y, area.w, 2}, ink(ui.theme().accent));
+  if (room.can_focus && !is_current) {
+    const Words name = Words("Inspect ") + kSideLetters.at(which);
+    const Item it = ui.narrow() ? ui.unseen_item("side.focus", name) : ui.item("side.focus", area);
+    ui.call(name);
+    if (it.hovered) fill(ui.list(), area, ink(ui.theme().hover));
+    if (it.clicked) room.commands.steer(cmd::FocusOtherRun{});
+  }
+  draw_side_heading(room.sides.runs.at(which), room.sides.runs.at(1 - which), which, ui, area);
+}
+
+void draw_run(const SidesRoom& room, std::size_t which, Selection& selection, CommandSink& commands,
               Rect area) {
-  constexpr float kMinForLogs = 400;  // px of width and of height
+  constexpr float kMinForLogs = 400;  // px of height
   constexpr float kOutcomesWidth = 268;
-  const SideView& side = sides.runs.at(which);
-  const SideView& other = sides.runs.at(1 - which);
-  const bool has_logs = area.h >= kMinForLogs && area.w >= kMinForLogs;
+  constexpr float kOutcomesHeight = 40;
+  Ui& ui = room.ui;
+  const SideView& side = room.sides.runs.at(which);
+  const SideView& other = room.sides.runs.at(1 - which);
+  const bool is_high = area.h >= kMinForLogs && area.w >= 280;
+  const bool is_wide = is_high && area.w >= 600;  // the outcomes stand beside the logs
   const auto servers =
       static_cast<float>(std::max(side.frame->members.size(), other.frame->members.size()));
-  const float least = kOutcomeRow * static_cast<float>(side.outcomes.size()) + 16;
+  const float least =
+      is_wide ? kOutcomeRow * static_cast<float>(side.outcomes.size()) + 16 : 22 + 12 * servers;
+  const float logs =
+      std::clamp(32 + 24 * servers, least, std::max(least, area.h * (is_wide ? 0.34F : 0.24F)));
+  draw_side_top(room, which, area.cut_top(is_high ? 58 : 38));
   Rect below = area.cut_bottom(
-      has_logs ? std::clamp(32 + 24 * servers, least, std::max(least, area.h * 0.34F)) : 40);
-  draw_side_heading(side, other, which, ui, area.cut_top(has_logs ? 58 : 38));
-  const bool asked = std::exchange(selection.asked, true);  // no hints for new users
-  draw_stage(*side.frame, selection, commands, ui, area);
-  selection.asked = asked;
+      room.tab == Tab::Logs ? area.h : (is_high ? logs : 0) + (is_wide ? 0 : kOutcomesHeight));
+  if (area.h > 0) {
+    const bool asked = std::exchange(selection.guide.asked, true);  // no hints for new users
+    draw_stage(*side.frame, selection, commands, ui, area);
+    selection.guide.asked = asked;
+  }
   fill(ui.list(), below, ink(ui.theme().panel));
   line(ui.list(), below.min(), {below.right(), below.y}, ink(ui.theme().line));
   below.cut_top(1);
-  if (!has_logs) return draw_outcomes(side, other, ui, below.inset(10, 0));
-  draw_outcomes(side, other, ui, below.cut_right(kOutcomesWidth).inset(14, 8));
-  draw_logs(*side.frame, selection, commands, ui, below);
+  draw_outcomes(side, other, ui,
+                is_wide ? below.cut_right(kOutcomesWidth).inset(14, 8)
+                        : below.cut_bottom(kOutcomesHeight - 1).inset(10, 0));
+  if (below.h > 1) draw_logs(*side.frame, selection, commands, ui, below);
+}
+
+void draw_other_run(const SidesRoom& room, Selection& current, Selection& other, const Rect& area) {
+  const std::size_t which = 1 - room.sides.current;
+  ActsOfOther acts(room.commands);
+  other.member = find_member(*room.sides.runs.at(which).frame, current.member) != nullptr ? current.member
+                                                                                          : raft::kNone;
+  other.pointed = current.pointed;
+  other.pointed_entry = current.pointed_entry;
+  const raft::NodeId shared = other.member;
+  draw_run(room, which, other, acts, area);
+  if (other.member != shared) current.select(other.member);
+  // Selecting something opens its inspector. A gesture or a menu belongs to this selection until it has ended.
+  const bool is_busy = other.stage.gesture.kind != Gesture::Kind::None || !other.open_popup.empty() ||
+                       ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopupId);
+  if (room.can_focus && other.side == Tab::Member && !is_busy) room.commands.steer(cmd::FocusOtherRun{});
 }
 
 // A click goes there.
@@ -165,46 +219,67 @@ void draw_first_difference(const Sides& sides, const TimeScale& scale, CommandSi
   const Rect box{std::max(row.x, std::min(x + 10, row.right() - width)), row.y, width, row.h};
   const Item it =
       ui.narrow() ? ui.unseen_item("first_difference", sentence) : ui.item("first_difference", box);
-  if (it.clicked) commands.steer({Steering::Kind::SeekTime, sides.difference->time_us, {}});
+  if (it.clicked) commands.steer(cmd::SeekTime{sides.difference->time_us});
   polygon(ui.list(), triangle({x, row.y + 3}, 5), ink(theme.accent), 0, 0);
   draw_text(ui.list(), pen, {box.x, y + 3}, words);
 }
 
 }  // namespace
 
-void draw_sides(const Sides& sides, Selection& a, Selection& b, CommandSink& commands, Ui& ui,
-                const Rect& area) {
-  const bool is_stacked = area.h > area.w;
+void draw_sides(const Sides& sides, Selection& current, Selection& other, CommandSink& commands, Ui& ui,
+                const Rect& area, bool can_focus) {
+  const SidesRoom room{sides, commands, ui, can_focus, ui.narrow() ? current.compared : std::nullopt};
+  const bool is_stacked = area.h > area.w && area.w < 600;
   Rect second = area;
   const Rect first = is_stacked ? second.cut_top(area.h / 2) : second.cut_left(area.w / 2);
-  draw_run(sides, 0, a, commands, ui, first);
-  {
-    const Ui::Scope scope(ui, "b.");
-    ActsOfB acts(commands);
-    const raft::NodeId shared =
-        find_member(*sides.runs[1].frame, a.member) != nullptr ? a.member : raft::kNone;
-    b.member = shared;
-    b.pointed = a.pointed;
-    b.pointed_entry = a.pointed_entry;
-    draw_run(sides, 1, b, acts, ui, second);
-    if (b.member != shared) a.select(b.member);
+  for (std::size_t which = 0; which < 2; ++which) {
+    std::optional<Ui::Scope> scope;
+    if (which == 1) scope.emplace(ui, "b.");
+    const Rect& place = which == 0 ? first : second;
+    which == sides.current ? draw_run(room, which, current, commands, place)
+                           : draw_other_run(room, current, other, place);
   }
   line(ui.list(), second.min(),
        is_stacked ? Vec2{second.right(), second.y} : Vec2{second.x, second.bottom()}, ink(ui.theme().line));
 }
 
-void draw_menu_of_b(const Sides& sides, Selection& b, CommandSink& commands, Ui& ui) {
-  const Ui::Scope scope(ui, "b.");
-  ActsOfB acts(commands);
-  draw_stage_menu(*sides.runs[1].frame, b, acts, ui);
-  b.open_popup = std::exchange(b.wanted_popup, {});
-  draw_form(b, acts, ui);
-  b.open_popup.clear();
+void draw_side_by_side_tabs(Selection& current, Ui& ui, Rect area) {
+  constexpr std::array<std::optional<Tab>, 5> kTabs{std::nullopt, Tab::Logs, Tab::Story, Tab::Member,
+                                                    Tab::Rules};
+  draw_tabs_ground(ui, area);
+  const float width = area.w / kTabs.size();
+  for (const std::optional<Tab> tab : kTabs) {
+    if (!draw_tab(ui, area.cut_left(width), Words("tab.") + (tab ? dock_tab(*tab).name : "stages"),
+                  tab ? dock_tab(*tab).brief : "Stages", tab == current.compared))
+      continue;
+    current.compared = tab;
+    if (tab) current.open(*tab);
+  }
+}
+
+void draw_side_choice(const Sides& sides, CommandSink& commands, Ui& ui, const Rect& area) {
+  draw_top_bar_ground(ui, area);
+  for (std::size_t which = 0; which < 2; ++which) {
+    const Words label = Words(kSideLetters.at(which)) + "   " + sides.runs.at(which).title;
+    if (choice_button(ui, share_of(area.inset(6, 4), which, 2), which == 0 ? "side.a" : "side.b", label, "",
+                      which == sides.current) &&
+        which != sides.current)
+      commands.steer(cmd::FocusOtherRun{});
+  }
+}
+
+void draw_other_menu(const Sides& sides, Selection& other, CommandSink& commands, Ui& ui) {
+  const Ui::Scope scope(ui, sides.current == 0 ? "b." : "a.");
+  ActsOfOther acts(commands);
+  draw_stage_menu(*sides.runs.at(1 - sides.current).frame, other, acts, ui);
+  other.open_popup = std::exchange(other.wanted_popup, {});
+  draw_form(other, acts, ui);
+  other.open_popup.clear();
 }
 
 void draw_lanes(const Sides& sides, CommandSink& commands, Ui& ui, const Rect& area, bool hides_future) {
   const Theme& theme = ui.theme();
-  const Frame& frame = *sides.runs[0].frame;
+  const Frame& frame = *sides.runs.at(sides.current).frame;
   fill(ui.list(), area, ink(theme.panel));
   line(ui.list(), area.min(), {area.right(), area.y}, ink(theme.line));
   Rect rest = area.inset(ui.narrow() ? 10 : 20, 3);
@@ -214,12 +289,13 @@ void draw_lanes(const Sides& sides, CommandSink& commands, Ui& ui, const Rect& a
   if (!hides_future || !sides.difference || sides.difference->time_us <= frame.time_us)
     draw_first_difference(sides, scale, commands, ui, below);
   const Item it = ui.item("timeline", rest.inset(-8, 0), false);
-  if (it.dragged || it.clicked)
-    commands.steer({Steering::Kind::SeekTime, scale.time(ImGui::GetIO().MousePos.x), {}});
+  const Rect band = Rect(rest).cut_top(18).inset(-2, 0);
+  const bool is_taken = draw_actions(frame, scale, horizon_of(frame, hides_future), it, commands, ui, band);
+  if (!is_taken && (it.dragged || it.clicked))
+    commands.steer(cmd::SeekTime{scale.time(ImGui::GetIO().MousePos.x)});
   const float x = scale.x(frame.time_us);
   const Rect playhead{x - 1.5F, rest.y + 12, 3, rest.h - 10};
-  draw_actions(frame, scale, horizon_of(frame, hides_future), {}, commands, ui,
-               rest.cut_top(18).inset(-2, 0));
+  rest.cut_top(band.h);
   const float height = rest.h / 2;
   for (std::size_t which = 0; which < 2; ++which) {
     const Rect lane = rest.cut_top(height).inset(0, 1.5F);

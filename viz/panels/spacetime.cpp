@@ -80,7 +80,7 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
   const Item save = offered ? ui.item("space_time.export", corner) : Item{};
   if (offered) ui.tooltip(text::kExportSvg);
   ui.begin_drawing();
-  if (save.clicked) commands.steer({Steering::Kind::Export, 0, "svg"});
+  if (save.clicked) commands.steer(cmd::Export{"svg"});
   const Item it = ui.item("space_time", plot, false);
   const Vec2 mouse = vec(ImGui::GetIO().MousePos);
 
@@ -90,7 +90,7 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
   Pointed under = point_at(d, mouse, it.hovered && !it.held);
   if (keys.focused && !under.moment) under = chosen_moment(d, selection);
   const Causality causes = under.moment ? causality_of(*under.moment, frame.trace) : Causality{};
-  selection.causes = {causes.past.size(), causes.future.size()};
+  selection.space_time.causes = {causes.past.size(), causes.future.size()};
   draw_arrows(d, ui, selection, under, causes);
   if (under.moment) draw_causes(d, ui, *under.moment, causes);
   draw_marks(d, ui);
@@ -102,12 +102,13 @@ void draw_space_time(const Frame& frame, const Chrome& chrome, Selection& select
 
   move_and_zoom(d, selection, it);
   if (keys.focused) ui.ring(plot.inset(2, 2));
-  explain_pointed(frame, under, selection.causes, keys.focused ? std::optional(plot) : std::nullopt, ui);
+  explain_pointed(frame, under, selection.space_time.causes,
+                  keys.focused ? std::optional(plot) : std::nullopt, ui);
   if (!it.clicked || it.dragged) return;
   if (under.message != nullptr) {
     selection.select_message(under.message->id);
   } else {
-    commands.steer({Steering::Kind::SeekTime, std::max<std::int64_t>(0, d.time(mouse.x)), {}});
+    commands.steer(cmd::SeekTime{std::max<std::int64_t>(0, d.time(mouse.x))});
   }
 }
 

@@ -23,8 +23,8 @@ void keep_apart(Stage& stage, const Selection& selection) {
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
     const raft::NodeId id = stage.frame.members[i].id;
     const bool in_hand =
-        selection.gesture.kind == Gesture::Kind::MoveMember && selection.gesture.member == id;
-    if (in_hand || selection.placed.count(id.value()) == 0) continue;
+        selection.stage.gesture.kind == Gesture::Kind::MoveMember && selection.stage.gesture.member == id;
+    if (in_hand || selection.stage.placed.count(id.value()) == 0) continue;
     for (std::size_t j = 0; j < stage.at.size(); ++j) {
       const Vec2 apart = stage.at[i] - stage.at[j];
       const float least = 2 * outer_radius(stage.plain_radius);
@@ -51,21 +51,21 @@ const LinkView* link_beside(const Stage& stage, Vec2 at) {
 }
 
 void ask_about_link(Selection& selection, const LinkView& link, Vec2 at) {
-  selection.menu_link = {link.from, link.to};
-  selection.select_link(selection.menu_link);
+  selection.menu.link = {link.from, link.to};
+  selection.select_link(selection.menu.link);
   selection.ask_for_menu(MenuPage::Link, raft::kNone, at);
 }
 
 // Opens the menu of the thing under the pointer, or of the network.
 void ask_for_menu(const Stage& stage, const Under& under, Vec2 at) {
   Selection& selection = stage.selection;
-  selection.gesture = {};
+  selection.stage.gesture = {};
   if (under.member != SIZE_MAX) {
     const raft::NodeId member = stage.frame.members[under.member].id;
     selection.ask_for_menu(MenuPage::Acts, member, at);
     selection.select(member);
   } else if (under.message != nullptr) {
-    selection.menu_message = under.message->id;
+    selection.menu.message = under.message->id;
     selection.select_message(under.message->id);
     selection.ask_for_menu(MenuPage::Message, raft::kNone, at);
   } else if (under.request != nullptr) {
@@ -86,7 +86,7 @@ void ask_for_menu(const Stage& stage, const Under& under, Vec2 at) {
 void zoom_and_pan(const Stage& stage, const Item& item, Vec2 pointer) {
   StageView& view = stage.selection.stage;
   const ImGuiIO& io = ImGui::GetIO();
-  if (item.hovered && io.MouseWheel != 0 && stage.selection.gesture.kind == Gesture::Kind::None) {
+  if (item.hovered && io.MouseWheel != 0 && stage.selection.stage.gesture.kind == Gesture::Kind::None) {
     const Vec2 place = stage.place_of(pointer);
     view.zoom = std::clamp(view.zoom * std::exp2(io.MouseWheel * 0.25F), 1.0F, StageView::kMostZoom);
     view.pan = pointer - stage.field.center() - (place - stage.field.center()) * view.zoom;
@@ -94,7 +94,7 @@ void zoom_and_pan(const Stage& stage, const Item& item, Vec2 pointer) {
   const bool grabbed = item.hovered && ImGui::IsMouseDragging(ImGuiMouseButton_Middle, 0);
   if (grabbed) view.pan = view.pan + vec(io.MouseDelta);
   // Measured from the start of the drag, because a quick drag may end between two pictures.
-  const Gesture& gesture = stage.selection.gesture;
+  const Gesture& gesture = stage.selection.stage.gesture;
   if (gesture.kind == Gesture::Kind::Pan) view.pan = gesture.grip + pointer - gesture.start;
   // Keeps a part of the field in sight.
   const Vec2 most = Vec2{stage.field.w, stage.field.h} * ((view.zoom - 1) * 0.6F);
@@ -118,7 +118,7 @@ void click(const Stage& stage, const Under& under, CommandSink& commands) {
   if (under.member != SIZE_MAX) {
     selection.select(stage.frame.members[under.member].id);
     // If a card leaves no room for the tab, open the menu instead, which has the acts.
-    if (stage.ui.narrow() && (!selection.docked || selection.plain))
+    if (stage.ui.narrow() && (!selection.dock.is_shown || selection.guide.plain))
       return ask_for_menu(stage, under, stage.at[under.member]);
     if (stage.ui.narrow() && !selection.shows_rules()) selection.tab = Tab::Member;
   } else if (under.message != nullptr) {
@@ -164,7 +164,7 @@ int island_across(const Stage& stage, const Gesture& gesture, Vec2 to) {
 
 void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 pointer,
                     CommandSink& commands) {
-  Gesture& gesture = stage.selection.gesture;
+  Gesture& gesture = stage.selection.stage.gesture;
   if (item.held && gesture.kind == Gesture::Kind::None && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     gesture = {};
     gesture.kind = Gesture::Kind::Press;
@@ -193,8 +193,8 @@ void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 poi
   if (gesture.kind == Gesture::Kind::MoveMember) {
     Vec2 to = stage.place_of(pointer + gesture.grip);
     keep_inside(to, stage.field, stage.plain_radius);
-    stage.selection.placed[gesture.member.value()] = {(to.x - stage.field.x) / stage.field.w,
-                                                      (to.y - stage.field.y) / stage.field.h};
+    stage.selection.stage.placed[gesture.member.value()] = {(to.x - stage.field.x) / stage.field.w,
+                                                            (to.y - stage.field.y) / stage.field.h};
   }
   if (gesture.kind == Gesture::Kind::DrawCut && length(pointer - gesture.stroke.back()) > 4) {
     gesture.stroke.push_back(pointer);
@@ -212,14 +212,14 @@ void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 poi
     const int to = island_across(stage, gesture, pointer + gesture.grip);
     if (to >= 0 && member < stage.island.size() && to != stage.island[member]) {
       commands.act(move_to_island(stage.frame, gesture.member, static_cast<std::size_t>(to)));
-      stage.selection.placed.erase(gesture.member.value());  // its new region makes room for it
+      stage.selection.stage.placed.erase(gesture.member.value());  // its new region makes room for it
     }
   }
   gesture = {};
 }
 
 void draw_gesture(const Stage& stage) {
-  const Gesture& gesture = stage.selection.gesture;
+  const Gesture& gesture = stage.selection.stage.gesture;
   ImDrawList* list = stage.ui.list();
   const Theme& theme = stage.ui.theme();
   if (gesture.kind == Gesture::Kind::MoveMember) {
@@ -356,11 +356,11 @@ void update_layout(const Stage& stage, const ClusterRoom& room, StageKept& kept)
 
 // Members that were moved by hand stay there, unless that is outside their region or site. `group` indexes `regions`.
 void apply_hand_places(Stage& stage, const std::vector<Rect>& regions, const std::vector<int>& group) {
-  const Gesture& gesture = stage.selection.gesture;
+  const Gesture& gesture = stage.selection.stage.gesture;
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
     const raft::NodeId id = stage.frame.members[i].id;
-    const auto moved = stage.selection.placed.find(id.value());
-    if (moved == stage.selection.placed.end()) continue;
+    const auto moved = stage.selection.stage.placed.find(id.value());
+    if (moved == stage.selection.stage.placed.end()) continue;
     Vec2 at{stage.field.x + moved->second.x * stage.field.w,
             stage.field.y + moved->second.y * stage.field.h};
     keep_inside(at, stage.field, stage.plain_radius);
@@ -529,7 +529,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   // After a single step, messages glide to their new positions. While time runs, they move anyway.
   const std::int64_t shown_us =
       frame.time_us - static_cast<std::int64_t>(ui.lag(static_cast<double>(frame.time_us)));
-  if (selection.stage.wanted || !(selection.nudge == Vec2{})) {
+  if (selection.stage.wanted || !(selection.stage.nudge == Vec2{})) {
     Stage before = make_stage(frame, selection, ui, area, buttons);
     before.shown_us = shown_us;
     place_messages(before);
@@ -564,7 +564,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_gesture(stage);
   if (!frame.read_only) draw_client(stage, input.client);
   mark_stage_lists(stage, input.lists);
-  if (input.stage.hovered && selection.gesture.kind == Gesture::Kind::None) hint(stage, under);
+  if (input.stage.hovered && selection.stage.gesture.kind == Gesture::Kind::None) hint(stage, under);
   list->PopClipRect();
 }
 

@@ -62,8 +62,8 @@ void nudge(const Stage& stage, Vec2 steps) {
   const float step = kNudge * std::min(stage.field.w, stage.field.h);
   Vec2 to = stage.place_of(stage.at[member]) + steps * step;
   keep_inside(to, stage.field, stage.plain_radius);
-  stage.selection.placed[stage.selection.member.value()] = {(to.x - stage.field.x) / stage.field.w,
-                                                            (to.y - stage.field.y) / stage.field.h};
+  stage.selection.stage.placed[stage.selection.member.value()] = {(to.x - stage.field.x) / stage.field.w,
+                                                                  (to.y - stage.field.y) / stage.field.h};
 }
 
 // Position of the selection on the stage, or nullopt if it is not shown.
@@ -83,10 +83,10 @@ void ask_for_menu_of(const Stage& stage, const Subject& subject) {
   const auto box = box_of(stage, subject);
   const Vec2 at = box ? Vec2{box->right(), box->center().y} : stage.area.center();
   if (subject.message != 0) {
-    selection.menu_message = subject.message;
+    selection.menu.message = subject.message;
     selection.ask_for_menu(MenuPage::Message, raft::kNone, at);
   } else if (subject.link != LinkId{}) {
-    selection.menu_link = subject.link;
+    selection.menu.link = subject.link;
     selection.ask_for_menu(MenuPage::Link, raft::kNone, at);
   } else {
     selection.ask_for_menu(MenuPage::Acts, subject.member, at);
@@ -98,7 +98,7 @@ void ask_for_menu_of(const Stage& stage, const Subject& subject) {
 void turn_stage_view(const Stage& stage) {
   Selection& selection = stage.selection;
   if (const auto subject = std::exchange(selection.stage.wanted, std::nullopt)) show_large(stage, *subject);
-  if (const Vec2 steps = std::exchange(selection.nudge, {}); !(steps == Vec2{})) nudge(stage, steps);
+  if (const Vec2 steps = std::exchange(selection.stage.nudge, {}); !(steps == Vec2{})) nudge(stage, steps);
 }
 
 StageLists walk_stage(const Stage& stage) {
@@ -109,7 +109,7 @@ StageLists walk_stage(const Stage& stage) {
     const List keys = stage.ui.list(name);
     for (int i = keys.moved; i != 0; i -= i > 0 ? 1 : -1) go(i > 0 ? 1 : -1);
     if (keys.entered && none) go(1);
-    if (keys.entered) selection.menu_wanted = true;
+    if (keys.entered) selection.menu.wanted = true;
     return keys;
   };
   const Subject at = selection.subject();
@@ -126,7 +126,7 @@ StageLists walk_stage(const Stage& stage) {
       selection.select_link(link_beside(frame, selection.link, selection.member, way));
     });
   }
-  if (std::exchange(selection.menu_wanted, false)) ask_for_menu_of(stage, selection.subject());
+  if (std::exchange(selection.menu.wanted, false)) ask_for_menu_of(stage, selection.subject());
   return lists;
 }
 

@@ -38,8 +38,10 @@ void place_in_corner(Stage& stage, const char* name, const Words& text, const Pe
 bool wants_first_hint(const Stage& stage) {
   const Selection& selection = stage.selection;
   const auto is_cut = [](const LinkView& link) { return link.cut; };
-  return !selection.chosen && !selection.led && !selection.asked && !selection.presenting &&
-         has_pointer() && !stage.frame.read_only && stage.frame.members.size() >= 2 &&
+  const bool is_beside_chart = !stage.ui.narrow() && stage.area.w < 520;
+  return !is_beside_chart && !selection.chosen && !selection.guide.led && !selection.guide.asked &&
+         !selection.presenting && has_pointer() && !stage.frame.read_only &&
+         stage.frame.members.size() >= 2 &&
          std::none_of(stage.frame.links.begin(), stage.frame.links.end(), is_cut);
 }
 
@@ -61,8 +63,8 @@ void place_corner_labels(Stage& stage) {
     place_in_corner(stage, "joint.label", halves, ui.medium(type::kSmall * scale, theme.text), third);
   }
   // On a phone the card is near enough.
-  if (!stage.selection.line.empty() && !ui.narrow() && stage.area.h >= 320)
-    place_in_corner(stage, kLineLabel, Words(stage.selection.line),
+  if (!stage.selection.guide.line.empty() && !ui.narrow() && stage.area.h >= 320)
+    place_in_corner(stage, kLineLabel, Words(stage.selection.guide.line),
                     ui.semibold(type::kLarge * scale, theme.text), third);
   if (wants_first_hint(stage)) {
     place_in_corner(stage, "stage.hint", ui.narrow() ? text::kFirstHintTouch : text::kFirstHint,

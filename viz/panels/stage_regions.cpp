@@ -42,7 +42,7 @@ void place_region_label(Stage& stage, const Rect& region, const RegionLabel& lab
 }  // namespace
 
 Rect heal_button(const Stage& stage, const Border& cut) {
-  const bool offered = has_pointer() && !stage.frame.read_only && !stage.selection.asked &&
+  const bool offered = has_pointer() && !stage.frame.read_only && !stage.selection.guide.asked &&
                        stage.selection.offers(sim::Command::Kind::HealAll);
   if (!offered || stage.cuts.size() > kMaxHealButtons) return {};
   const Vec2 at = cut.line.back() - normalised(cut.line.back() - cut.line.front()) * 28;

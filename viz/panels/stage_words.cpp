@@ -66,7 +66,7 @@ void list_stage(const Stage& stage) {
     const Item it = ui.unseen_item(id, name);
     ui.listed().current = is_selected && ui.has_focus(list);
     if (it.focused) ui.focus_on(list);
-    if (it.clicked) selection.menu_wanted = true;
+    if (it.clicked) selection.menu.wanted = true;
     return it.focused || it.clicked;
   };
   ui.read("At " + text::seconds(frame.time_us) + " s. " + summary_of(frame));

@@ -77,12 +77,13 @@ struct StoryRows {
   std::uint64_t version = 0;  // of the frame
 
   void follow(const Frame& frame, const Selection& selection, const Ui& ui, float now_width, float room) {
-    if (version == frame.version && width == now_width && rules == selection.rules) return;
-    if (width != now_width || rules != selection.rules || !(names == frame.names)) lines.clear();
+    if (version == frame.version && width == now_width && rules == selection.story.names_rules) return;
+    if (width != now_width || rules != selection.story.names_rules || !(names == frame.names))
+      lines.clear();
     names = frame.names;
     version = frame.version;
     width = now_width;
-    rules = selection.rules;
+    rules = selection.story.names_rules;
     const auto& story = frame.story;
     const std::size_t both = std::min(lines.size(), story.size());
     const std::size_t settled = both - std::min(both, lab::StoryFold::kReach);
@@ -109,8 +110,8 @@ struct StoryRows {
 
 void go_to(const Frame& frame, std::size_t at, Selection& selection, CommandSink& commands) {
   const lab::StoryLine& line = frame.story[at];
-  selection.story = at;
-  commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(line.event), {}});
+  selection.story.line = at;
+  commands.steer(cmd::SeekEvent{line.event});
   if (line.node != raft::kNone) selection.select(line.node);
 }
 
@@ -217,7 +218,7 @@ void draw_line(const StoryRoom& room, std::size_t at, StoryRows::Line& kept_row,
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
   const Item it = ui.item("story." + digits(at), row, false);
-  const bool here = room.keys.focused && room.selection.story == at;
+  const bool here = room.keys.focused && room.selection.story.line == at;
   ui.listed().current = here;
   const bool is_on_rule = it.hovered && room.selection.rulebook.offered && kept_row.heights.rule > 0 &&
                           ImGui::GetIO().MousePos.y > row.y + kLinePad + kept_row.heights.above_rule() &&
@@ -271,7 +272,7 @@ void draw_line(const StoryRoom& room, std::size_t at, StoryRows::Line& kept_row,
     explain_terms(ui, what, what_at, room.text_room, line.what);
     explain_terms(ui, pen_of_why(ui), why_at, room.text_room, line.why);
   }
-  if (room.selection.rules)
+  if (room.selection.story.names_rules)
     draw_wrapped(list, pen_of_rule(ui), what_at + Vec2{0, kept_row.heights.above_rule() + 3},
                  room.text_room, line.rule);
 }
@@ -305,9 +306,9 @@ List walk_lines(const Frame& frame, Selection& selection, Ui& ui) {
   if (count == 0) return keys;
   keys = ui.list("story");
   if (!keys.focused) return keys;
-  const auto at = static_cast<std::ptrdiff_t>(std::min(selection.story.value_or(count), count - 1));
+  const auto at = static_cast<std::ptrdiff_t>(std::min(selection.story.line.value_or(count), count - 1));
   const std::ptrdiff_t to = at + keys.moved;
-  selection.story =
+  selection.story.line =
       static_cast<std::size_t>(std::clamp<std::ptrdiff_t>(to, 0, static_cast<std::ptrdiff_t>(count) - 1));
   return keys;
 }
@@ -315,7 +316,7 @@ List walk_lines(const Frame& frame, Selection& selection, Ui& ui) {
 // The row above the lines: whose lines are marked, and the switch for the rules behind the events.
 void draw_story_head(const Frame& frame, Selection& selection, Ui& ui, Rect row) {
   const Control& rules = control_named("rules");
-  const Button button{"story.rules", selection.rules ? "Hide rules" : "Show rules",
+  const Button button{"story.rules", selection.story.names_rules ? "Hide rules" : "Show rules",
                       rules.tooltip, rules.key,
                       Icon::None,    Button::Style::Ghost,
                       true};
@@ -325,7 +326,7 @@ void draw_story_head(const Frame& frame, Selection& selection, Ui& ui, Rect row)
   const Words words =
       marked == raft::kNone ? "Time (s), term, event" : "Marked: events of " + server_name(frame, marked);
   draw_text(ui.list(), pen, {row.x, row.center().y}, fitted(pen, words, row.w));
-  if (ui.button(place, button)) selection.rules = !selection.rules;
+  if (ui.button(place, button)) selection.story.names_rules = !selection.story.names_rules;
 }
 
 // The description of the scenario, above the events. Returns its height.
@@ -365,7 +366,7 @@ void draw_story(const Frame& frame, Selection& selection, CommandSink& commands,
   }
   y += draw_about(frame, ui, {x, y}, width);
   if (frame.story.empty()) {
-    const char* empty = selection.asked ? text::kStoryWaits : text::kNoStory;
+    const char* empty = selection.guide.asked ? text::kStoryWaits : text::kNoStory;
     y += draw_wrapped(ui.list(), pen_of_why(ui), {x, y + 4}, width, empty) + 12;
   }
   StoryRows& rows = ui.kept<StoryRows>();
@@ -379,15 +380,15 @@ void draw_story(const Frame& frame, Selection& selection, CommandSink& commands,
   };
   for (std::size_t i = rows.at(body.y - y); i < rows.lines.size() && y + rows.start(i) < body.bottom(); ++i)
     draw_line(room, i, rows.lines[i], row_of(i));
-  if (keys.focused && selection.story) {
-    ui.mark(keys, row_of(*selection.story).inset(-6, 2));  // even if it is not in sight
-    if (keys.entered) go_to(frame, *selection.story, selection, commands);
+  if (keys.focused && selection.story.line) {
+    ui.mark(keys, row_of(*selection.story.line).inset(-6, 2));  // even if it is not in sight
+    if (keys.entered) go_to(frame, *selection.story.line, selection, commands);
   }
   const float above = y - origin.y;
   y += rows.height();
   for (const lab::ActionOutcome& outcome : frame.undone)
     y += draw_coming(room, "undone", "Undone", undone_in_words(outcome), {x, y});
-  if (!selection.asked) {
+  if (!selection.guide.asked) {
     y += draw_coming(room, "next", "Next", ahead_in_words(frame), {x, y});
     y += draw_coming(room, "timers", "Timer", frame.next, {x, y});
   }

@@ -89,7 +89,7 @@ bool draw_field(bool asked, bool is_new, const char* example, Selection& selecti
   const Written written = ui.text_field(
       row,
       {"hand_in.student", ui.mono(type::kBody, theme.text), theme.ground, example, asked, "Student ID"},
-      selection.student);
+      selection.submission.student);
   outline(ui.list(), row, ink(written.active ? theme.accent : theme.line), kCorner);
   const Button me{"hand_in.me", "Use this ID", "", "Enter", Icon::None, Button::Style::Plain, is_new};
   return ui.button(set, me) || (written.entered && is_new);
@@ -100,7 +100,7 @@ void draw_ways(const Chrome& chrome, bool ready, CommandSink& commands, Ui& ui, 
     const Rect at = row.cut_left(ui.button_width(label) + 8);
     row.cut_left(8);
     if (ui.button(at, {name, label, "", "", Icon::None, style, ready && can}))
-      commands.steer({Steering::Kind::HandIn, link ? 1 : 0, {}});
+      commands.steer(cmd::Submit{link});
   };
   give("hand_in.file", "Save file", false, chrome.can_export, Button::Style::Primary);
   give("hand_in.link", "Copy link", true, chrome.can_share, Button::Style::Plain);
@@ -111,7 +111,7 @@ void draw_ways(const Chrome& chrome, bool ready, CommandSink& commands, Ui& ui, 
 void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& commands, Ui& ui) {
   const bool asked = selection.open_popup == "hand_in";
   if (!asked && !ImGui::IsPopupOpen("hand_in")) {
-    if (selection.wanted_popup != "hand_in") selection.for_whom.clear();
+    if (selection.wanted_popup != "hand_in") selection.submission.for_whom.clear();
     return;
   }
   const float target = ui.narrow() ? kTouchTarget : 32;
@@ -120,14 +120,14 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   const Pen words = ui.regular(type::kBody, ui.theme().text);
   const Tally tally = tally_of(chrome);
   Says says = says_of(chrome, tally);
-  if (!selection.for_whom.empty() && !chrome.set)
+  if (!selection.submission.for_whom.empty() && !chrome.set)
     says.after.emplace_back("This link opens the exercise itself. It is not a submission.");
   const bool known = !chrome.student.empty();
-  const bool buttons = known || !selection.for_whom.empty();
+  const bool buttons = known || !selection.submission.for_whom.empty();
   const float height = kSubmissionHead + height_of(says.before, words, room) + target + kSubmissionGap +
                        height_of(says.after, words, room) + (buttons ? target : -kSubmissionGap) +
                        kSubmissionMargin;
-  if (asked) selection.student = chrome.student;
+  if (asked) selection.submission.student = chrome.student;
   if (!ui.open_popup("hand_in", asked, {}, {width, height}, true)) return;
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   const Rect whole{origin.x, origin.y, width, height};
@@ -138,14 +138,14 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   draw(says.before, words, ui, rest);
   // Opens the exercise that was waiting for the id, even if none was given.
   const auto go_on = [&] {
-    if (selection.for_whom.empty()) return;
-    commands.steer({Steering::Kind::OpenExercise, 1, selection.for_whom});
+    if (selection.submission.for_whom.empty()) return;
+    commands.steer(cmd::OpenExercise{selection.submission.for_whom, false});
     ImGui::CloseCurrentPopup();
   };
-  const bool is_new = classroom::normal_id(selection.student) != chrome.student;
+  const bool is_new = classroom::normal_id(selection.submission.student) != chrome.student;
   const char* example = chrome.set && !chrome.set->id.empty() ? "" : "ada@example.org";
   if (draw_field(asked, is_new, example, selection, ui, rest.cut_top(target))) {
-    commands.steer({Steering::Kind::SetStudent, 0, selection.student});
+    commands.steer(cmd::SetStudent{selection.submission.student});
     go_on();
   }
   rest.cut_top(kSubmissionGap);

@@ -13,12 +13,12 @@ namespace {
 // A click near the beginning of a leader's term goes to its election.
 Steering seek_to(const Frame& frame, const TimeScale& scale, const TimeHorizon& horizon, float x,
                  float reach) {
-  Steering seek{Steering::Kind::SeekTime, scale.time(x), {}};
+  Steering seek = cmd::SeekTime{scale.time(x)};
   for (const lab::LeaderTerm& leader : frame.leaders) {
     const float away = std::fabs(scale.x(leader.from_us) - x);
     if (away >= reach || leader.from_event > horizon.event) continue;
     reach = away;
-    seek = {Steering::Kind::SeekEvent, static_cast<std::int64_t>(leader.from_event), {}};
+    seek = cmd::SeekEvent{leader.from_event};
   }
   return seek;
 }
@@ -47,7 +47,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   line(list, area.min(), {area.right(), area.y}, ink(theme.line));
   const float margin = ui.narrow() ? 16 : 24;
   const TimeScale scale{area.x + margin, area.w - 2 * margin, rounded_end(frame)};
-  const TimeHorizon horizon = horizon_of(frame, selection.asked);
+  const TimeHorizon horizon = horizon_of(frame, selection.guide.asked);
 
   Rect below = area.inset(2, 0);
   below.cut_top(2);
@@ -73,8 +73,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
                            : ui.narrow() ? kTouchTarget / 2
                                          : 6));
   const float wheel = it.hovered ? ImGui::GetIO().MouseWheel : 0;
-  if (wheel != 0)
-    commands.steer({wheel > 0 ? Steering::Kind::StepBack : Steering::Kind::StepForward, 0, {}});
+  if (wheel != 0) commands.steer(cmd::Step{wheel > 0 ? Direction::Back : Direction::Forward});
 
   draw_leader_lanes(frame, scale, horizon, ui, lanes);
   draw_branches(branches, ui, lanes);

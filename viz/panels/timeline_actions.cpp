@@ -245,9 +245,7 @@ void drag_action(const TimeTick& held, const TimeScale& scale, const Item& grip,
                  Ui& ui, const Rect& band) {
   const ImGuiIO& io = ImGui::GetIO();
   const sim::TimeUs time_us = dragged_time(scale, held.x + io.MousePos.x - io.MouseClickedPos[0].x);
-  if (!grip.held)
-    return commands.steer(
-        {Steering::Kind::MoveAction, static_cast<std::int64_t>(held.index), std::to_string(time_us)});
+  if (!grip.held) return commands.steer(cmd::MoveAction{held.index, time_us});
   const float x = scale.x(time_us);
   const Pen pen = tick_pen(ui, ui.theme().accent);
   const Words words = "to " + text::seconds(time_us) + " s";
@@ -292,10 +290,9 @@ bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon&
   if (held != nullptr && grip.dragged) {
     drag_action(*held, scale, grip, commands, ui, band);
   } else if (held != nullptr && grip.clicked) {
-    commands.steer({Steering::Kind::EditAction, static_cast<std::int64_t>(held->index), {}});
+    commands.steer(cmd::EditAction{held->index});
   } else if (pointed != nullptr && !pointed->is_action && grip.clicked) {
-    commands.steer(
-        {Steering::Kind::SeekEvent, static_cast<std::int64_t>(frame.marks[pointed->index].event), {}});
+    commands.steer(cmd::SeekEvent{frame.marks[pointed->index].event});
     return true;
   }
   return placed.held.has_value();

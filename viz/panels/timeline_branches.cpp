@@ -81,8 +81,7 @@ Passing<BranchChip> branch_chips(const Frame& frame, Selection& selection, Comma
     if (place.empty()) break;
     const Item it = ui.item("timeline.branch." + digits(branch->id), place, false);
     if (it.hovered) ui.tooltip("Switch to this branch. The current one is kept.", branch->name);
-    if (it.clicked)
-      commands.steer({Steering::Kind::SwitchBranch, static_cast<std::int64_t>(branch->id), {}});
+    if (it.clicked) commands.steer(cmd::SwitchBranch{branch->id});
     chips.push_back({name, place, fork, it.hovered});
   }
   if (chips.size() == others.size()) return chips;

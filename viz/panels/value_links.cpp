@@ -36,8 +36,7 @@ bool ValueLinks::add(const Link& link, const Rect& area, float corner) {
   if (item.clicked || (is_current && keys_.entered)) {
     ui_.hush();                        // the tooltip would cover the event
     asked_.selection.select(server_);  // otherwise the selection would follow the leader of that time
-    asked_.commands.steer({Steering::Kind::SeekOrigin, ServerValue{link.kind, server_, link.peer}.packed(),
-                           std::string(link.key)});
+    asked_.commands.steer(cmd::SeekOrigin{{link.kind, server_, link.peer, std::string(link.key)}});
   }
   return item.hovered || is_current;
 }

@@ -39,10 +39,10 @@ void draw_choices(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
   row.cut_left((row.w - tour - play - 2 * more - kBetween) / 2);
   if (ui.button(row.cut_left(tour + more),
                 {"card.next", card.button, "", "Enter", Icon::None, Button::Style::Primary}))
-    commands.steer({Steering::Kind::CardNext, 0, {}});
+    commands.steer(cmd::CardButton::Next);
   row.cut_left(kBetween);
   if (ui.button(row.cut_left(play + more), {"card.leave", card.leave, "", ""}))
-    commands.steer({Steering::Kind::CardLeave, 0, {}});
+    commands.steer(cmd::CardButton::Leave);
   ui.set_first_stop("card.next");
 }
 
@@ -72,7 +72,7 @@ void draw_caption(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row)
   const Rect button = row.cut_left(width).inset(0, (row.h - kTouchTarget) / 2);
   const Button pause{"transport.play", "", text::kPause, "Space", Icon::Pause, Button::Style::Ghost};
   if (ui.button(button, chrome.playing ? pause : Button{"transport.play", "Play", "", "Space"}))
-    commands.steer({Steering::Kind::TogglePlay, 0, {}});
+    commands.steer(cmd::TogglePlay{});
   ui.call(chrome.playing ? "Pause" : "Play");
   row.cut_left(8);
   if (!ui.narrow()) row.cut_right(width + 8);
@@ -113,7 +113,7 @@ void draw_welcome(const Frame& frame, const Chrome& chrome, Selection& selection
   // A click on a server asks for the inspector. The keyboard's focus selects servers too, but only passes by.
   if (ImGui::IsMouseReleased(ImGuiMouseButton_Left) && selection.subject() != Subject{} &&
       rest.contains(vec(ImGui::GetIO().MousePos)))
-    commands.steer({Steering::Kind::CardLeave, 0, {}});
+    commands.steer(cmd::CardButton::Leave);
 }
 
 }  // namespace raftarium::viz

@@ -4,14 +4,13 @@
 #include <array>
 #include <utility>
 
-#include "viz/actions/keyboard.h"
 #include "viz/frame/find.h"
 #include "viz/screen/pointing.h"
 
 namespace raftarium::viz {
 
 void refuse_other_popups(const Selection& selection, DrawResult& result) {
-  static constexpr std::array<std::string_view, 6> kOfEveryScreen{"",     "menu",  "form",
+  static constexpr std::array<std::string_view, 7> kOfEveryScreen{"",     "speed", "menu",      "form",
                                                                   "help", "signs", "properties"};
   if (std::find(kOfEveryScreen.begin(), kOfEveryScreen.end(), selection.open_popup) == kOfEveryScreen.end())
     result.refuse(kOnlyInTheLaboratory);
@@ -20,13 +19,13 @@ void refuse_other_popups(const Selection& selection, DrawResult& result) {
 const Frame& ClusterScreen::frame() {
   const DockTab::Needs needs = dock_tab(selection_.tab).needs;
   const bool trace = needs == DockTab::Needs::Trace || selection_.message != 0;
-  return source_.frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
-                        selection_.log_from, trace, !playback_.playing(), selection_.settings.from_now_on,
-                        rules_looking()});
+  return source_->frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
+                         selection_.logs.from, trace, !playback_.playing(), selection_.settings.from_now_on,
+                         rules_looking()});
 }
 
 RulesLooking ClusterScreen::rules_looking() const {
-  if (!selection_.shows_rules() || chrome_.compares) return {};
+  if (!selection_.shows_rules()) return {};
   const bool plays = playback_.playing();
   return {true, selection_.chosen && selection_.message == 0 ? selection_.member : raft::kNone,
           selection_.message,
@@ -34,28 +33,28 @@ RulesLooking ClusterScreen::rules_looking() const {
           plays && selection_.rulebook.frozen};
 }
 
-void ClusterScreen::handle_keys(Ui& ui) {
+void ClusterScreen::handle_keys(Ui& ui, KeyScope keys) {
   const Frame& shown = frame();
   if (!selection_.chosen) {
     // Show the leader until the user selects something.
     const MemberView* leader = current_leader(shown);
     selection_.member = leader != nullptr ? leader->id : raft::kNone;
   }
-  viz::handle_keys(shown, selection_, commands_, ui);
+  viz::handle_keys(shown, selection_, commands_, ui, keys);
   // Dear ImGui closes what opens in its first picture, when the window under it takes the keyboard.
   if (!selection_.wanted_popup.empty() && ImGui::GetFrameCount() > 1)
     selection_.open_popup = std::exchange(selection_.wanted_popup, {});
 }
 
 Sight ClusterScreen::arrange(PanelSet& panels, const Frame& frame, const Ui& ui) const {
-  const std::optional<Card>& card = chrome_.card;
+  const Card* card = chrome_.card && is_about_runs(chrome_.view) ? &*chrome_.card : nullptr;
   Sight sight = sight_;
   if (selection_.tab == Tab::Logs) sight.logs = logs_height(frame, ui.narrow());
   panels.arrange(sight, frame, ui);
   if (sight.texts_first()) sight.logs = 0;
-  sight.steady = card && card->shape != Card::Shape::Free;
+  sight.steady = card != nullptr && card->shape != Card::Shape::Free;
   sight.acts = sight.inspector && selection_.chosen && selection_.side == Tab::Member;
-  sight.still = card && card->still;
+  sight.still = card != nullptr && card->still;
   sight.servers = static_cast<float>(frame.members.size());
   return sight;
 }
@@ -78,7 +77,7 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   const Frame& shown = frame();
   chrome_.playing = playback_.playing();
   chrome_.speed = playback_.speed();
-  selection_.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
+  selection_.guide.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
   selection_.narrow = ui.narrow();
   if (!ui.narrow() && dock_tab(selection_.tab).side) selection_.tab = Tab::Logs;
   selection_.rulebook.offered = shown.rule_access != RuleAccess::None;
@@ -88,8 +87,8 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   const Sight sight = arrange(panels, shown, ui);
   const float card =
       chrome_.card ? card_height(*chrome_.card, ui, ui.narrow(), card_width(window, sight)) : 0;
-  const Layout layout = compute_layout(window, selection_.dock_high, card, sight);
-  selection_.docked = layout.dock.h > 0;
+  const Layout layout = compute_layout(window, selection_.dock.high, card, sight);
+  selection_.dock.is_shown = layout.dock.h > 0;
   begin_pointing(shown, selection_, ui);
   draw_panels(panels, {shown, chrome_, selection_, commands_, ui, layout}, sight);
   end_pointing(shown, selection_, ui);
@@ -102,88 +101,44 @@ void ClusterScreen::carry_out_commands(DrawResult& result) {
     if (!done) result.refuse(done.error().message);
   };
   for (const Steering& steering : batch.steerings) {
-    if (moves_in_time(steering.kind)) {
-      report(move(steering));
-    } else if (!control_playback(steering)) {
-      result.refuse(steering.kind == Steering::Kind::Say ? steering.text : kOnlyInTheLaboratory);
-    }
+    match(
+        steering, [&](const cmd::Move& wanted) { report(move(wanted)); },
+        [&](const cmd::Pace& pace) { control_playback(pace); },
+        [&](const cmd::Undo&) {
+          playback_.pause();
+          report(source_->undo());
+        },
+        [&](const cmd::Say& said) { result.refuse(said.notice); },
+        [&](const auto&) { result.refuse(kOnlyInTheLaboratory); });
   }
   for (const sim::Command& command : batch.acts) report(act(command));
   result.moves = result.moves || !batch.empty();
 }
 
-bool ClusterScreen::moves_in_time(Steering::Kind kind) {
-  using Kind = Steering::Kind;
-  static constexpr std::array kMoves = {Kind::StepForward, Kind::StepBack,     Kind::NextMessage,
-                                        Kind::NextMark,    Kind::PreviousMark, Kind::ToStart,
-                                        Kind::ToEnd,       Kind::SeekEvent,    Kind::SeekTime,
-                                        Kind::SeekOrigin,  Kind::Undo};
-  return std::find(kMoves.begin(), kMoves.end(), kind) != kMoves.end();
-}
-
-base::Status ClusterScreen::move(const Steering& steering) {
-  using Kind = Steering::Kind;
+base::Status ClusterScreen::move(const cmd::Move& move) {
   playback_.pause();
   selection_.rulebook.chosen.reset();
-  const std::uint32_t marks = steering.number == 0 ? kNotable : static_cast<std::uint32_t>(steering.number);
-  switch (steering.kind) {
-    case Kind::StepForward:
-      source_.step(Direction::Forward);
-      break;
-    case Kind::StepBack:
-      source_.step(Direction::Back);
-      break;
-    case Kind::NextMessage:
-      source_.step_to_message();
-      break;
-    case Kind::NextMark:
-      return source_.step_to_mark(Direction::Forward, marks);
-    case Kind::PreviousMark:
-      return source_.step_to_mark(Direction::Back, marks);
-    case Kind::ToStart:
-      source_.seek_start();
-      break;
-    case Kind::ToEnd:
-      source_.seek_end();
-      break;
-    case Kind::SeekEvent:
-      source_.seek_event(static_cast<std::uint64_t>(steering.number));
-      break;
-    case Kind::SeekTime:
-      source_.seek_time(steering.number);
-      break;
-    case Kind::SeekOrigin:
-      source_.seek_origin(ServerValue::unpacked(steering.number, steering.text));
-      break;
-    case Kind::Undo:
-      return source_.undo();
-    default:
-      break;
-  }
-  return {};
+  base::Status done;
+  match(
+      move, [&](const cmd::Step& step) { source_->step(step.direction); },
+      [&](const cmd::NextMessage&) { source_->step_to_message(); },
+      [&](const cmd::ToMark& to) { done = source_->step_to_mark(to.direction, to.kinds); },
+      [&](const cmd::ToStart&) { source_->seek_start(); }, [&](const cmd::ToEnd&) { source_->seek_end(); },
+      [&](const cmd::SeekEvent& seek) { source_->seek_event(seek.event); },
+      [&](const cmd::SeekTime& seek) { source_->seek_time(seek.time_us); },
+      [&](const cmd::SeekOrigin& seek) { source_->seek_origin(seek.value); });
+  return done;
 }
 
-bool ClusterScreen::control_playback(const Steering& steering) {
-  switch (steering.kind) {
-    case Steering::Kind::TogglePlay:
-      playback_.set_playing(!playback_.playing());
-      return true;
-    case Steering::Kind::SetSpeed:
-      playback_.set_speed(static_cast<int>(steering.number));
-      return true;
-    case Steering::Kind::Faster:
-      playback_.set_speed(playback_.speed() + 1);
-      return true;
-    case Steering::Kind::Slower:
-      playback_.set_speed(playback_.speed() - 1);
-      return true;
-    default:
-      return false;
-  }
+void ClusterScreen::control_playback(const cmd::Pace& pace) {
+  match(
+      pace, [&](const cmd::TogglePlay&) { playback_.set_playing(!playback_.playing()); },
+      [&](const cmd::SetSpeed& set) { playback_.set_speed(set.speed); },
+      [&](const cmd::ChangeSpeed& change) { playback_.set_speed(playback_.speed() + change.steps); });
 }
 
 base::Status ClusterScreen::act(const sim::Command& command) {
-  base::Status done = source_.act(command);
+  base::Status done = source_->act(command);
   selection_.rulebook.chosen.reset();
   // Keep this member selected, so that pressing the same button again does not hit the next leader.
   if (done && command.node != raft::kNone && command.node == selection_.member) selection_.chosen = true;

@@ -4,6 +4,7 @@
 
 #include "base/result.h"
 #include "viz/actions/chrome.h"
+#include "viz/actions/keyboard.h"
 #include "viz/actions/playback.h"
 #include "viz/actions/selection.h"
 #include "viz/drawing/layout.h"
@@ -21,7 +22,9 @@ void refuse_other_popups(const Selection& selection, DrawResult& result);
 class ClusterScreen {
  public:
   // REQUIRES: both outlive this.
-  ClusterScreen(FrameSource& source, Chrome& chrome) : source_(source), chrome_(chrome) {}
+  ClusterScreen(FrameSource& source, Chrome& chrome) : source_(&source), chrome_(chrome) {}
+  // Shows another source from now on. REQUIRES: it outlives this.
+  void show(FrameSource& source) { source_ = &source; }
 
   Selection& selection() { return selection_; }
   const Selection& selection() const { return selection_; }
@@ -38,7 +41,7 @@ class ClusterScreen {
   const Frame& frame();
 
   // Call before Ui::begin().
-  void handle_keys(Ui& ui);
+  void handle_keys(Ui& ui, KeyScope keys = KeyScope::All);
   // Fills the window. What the user asks for waits in commands().
   void draw(PanelSet& panels, Ui& ui);
   // For a screen with no commands of its own: carries out everything in commands(). Sets `moves` and `notice`.
@@ -46,12 +49,9 @@ class ClusterScreen {
 
   // The parts of carry_out_commands(), for a screen that adds commands and rules.
   //
-  // Whether move() takes this kind.
-  static bool moves_in_time(Steering::Kind kind);
   // Pauses, and changes the source's position.
-  base::Status move(const Steering& steering);
-  // Plays, pauses or changes the speed. Returns false for other kinds.
-  bool control_playback(const Steering& steering);
+  base::Status move(const cmd::Move& move);
+  void control_playback(const cmd::Pace& pace);
   base::Status act(const sim::Command& command);
 
  private:
@@ -59,7 +59,7 @@ class ClusterScreen {
   Sight arrange(PanelSet& panels, const Frame& frame, const Ui& ui) const;
   void follow_violations(const Frame& frame);
 
-  FrameSource& source_;
+  FrameSource* source_;
   Chrome& chrome_;
   Selection selection_;
   Playback playback_;

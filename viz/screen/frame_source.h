@@ -6,12 +6,11 @@
 
 #include "base/result.h"
 #include "sim/command.h"
+#include "viz/actions/commands.h"
 #include "viz/frame/frame.h"
 #include "viz/frame/origin.h"
 
 namespace raftarium::viz {
-
-enum class Direction : std::uint8_t { Back, Forward };
 
 class FrameSource {
  public:
@@ -39,7 +38,8 @@ class FrameSource {
 
   // Applies the command at the current position. Errors tell the user why it is refused.
   virtual base::Status act(const sim::Command& command) = 0;
-  virtual base::Status undo() = 0;
+  // For a source that is not part of the laboratory's document, which has an undo history of its own.
+  virtual base::Status undo() { return base::Error{"There is nothing to undo."}; }
 };
 
 }  // namespace raftarium::viz

@@ -13,8 +13,12 @@ void draw_side(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   ui.region("panel.side", layout.side);
   if (layout.side_tabs.h > 0) {
     ui.begin_area(Area::Inspector);
+    const std::optional<OtherRun>& other = room.chrome.other_run;
     draw_side_tabs(frame, selection, ui, layout.side_tabs, sight,
-                   violation ? std::nullopt : std::optional(open));
+                   violation ? std::nullopt : std::optional(open),
+                   room.chrome.view != View::Compare || !other ? ""
+                   : other->is_a                               ? "B "
+                                                               : "A ");
   }
   if (violation) {
     ui.begin_area(Area::Properties);
@@ -34,7 +38,9 @@ void draw_side(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
     // A click on a line selects its server, but the reader stays in the story.
     if (selection.side == Tab::Member) selection.side = wanted;
   }
-  const float top = layout.card.x == layout.side.x && layout.card.h > 0 ? layout.card.y : layout.stage.y;
+  const float top = layout.card.x == layout.side.x && layout.card.h > 0 ? layout.card.y
+                    : layout.heading.empty()                            ? layout.stage.y
+                                                                        : layout.heading.y;
   line(ui.list(), {layout.side.x, top}, {layout.side.x, layout.side.bottom()}, ink(ui.theme().line));
 }
 
@@ -46,7 +52,12 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   if (!layout.stage.empty()) {
     ui.begin_area(Area::Stage);
     panels.stage(room);
-    draw_notice(chrome, ui, layout.stage);
+    if (layout.work.empty()) draw_notice(chrome, ui, layout.stage);
+  }
+  if (!layout.heading.empty()) panels.run_heading(room);
+  if (!layout.work.empty()) {
+    panels.work(room);
+    draw_notice(chrome, ui, layout.work);
   }
   ui.begin_area(Area::TopBar);
   panels.top_bar(room);
@@ -57,6 +68,7 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   if (layout.transport.h > 0) {
     ui.begin_area(Area::Transport);
     fill(ui.list(), layout.transport, ink(ui.theme().panel));
+    if (!layout.narrow) draw_tabs_ground(ui, layout.transport);
     panels.transport(room);
   }
   if (layout.card.h > 0) {
@@ -89,6 +101,7 @@ void draw_popups(PanelSet& panels, const PanelRoom& room) {
   const auto& [frame, chrome, selection, commands, ui, layout] = room;
   draw_stage_menu(frame, selection, commands, ui);
   panels.popups(room);
+  draw_speed_menu(chrome, selection, commands, ui, panels.pauses());
   draw_form(selection, commands, ui);
   draw_help(selection, ui, panels.manual_topic(room));
   draw_all_signs(selection, ui);

@@ -29,6 +29,8 @@ class PanelSet {
   // and the story take turns in `side`.
   virtual void top_bar(const PanelRoom& room) = 0;
   virtual void settings(const PanelRoom& /*room*/) {}
+  virtual void work(const PanelRoom& /*room*/) {}
+  virtual void run_heading(const PanelRoom& /*room*/) {}
   virtual void stage(const PanelRoom& room);
   virtual void transport(const PanelRoom& room);
   virtual void tabs(const PanelRoom& room);
@@ -38,6 +40,8 @@ class PanelSet {
   virtual void timeline(const PanelRoom& room);
   // Pop-ups besides those that every screen has: the stage's menu, forms and help.
   virtual void popups(const PanelRoom& /*room*/) {}
+  // Whether time stops at breakpoints.
+  virtual bool pauses() const { return false; }
   // The page of the manual that the help dialog offers.
   virtual const ManualTopic& manual_topic(const PanelRoom& room) const {
     return laboratory_topic(room.chrome, room.selection);

@@ -52,7 +52,7 @@ void end_pointing(const Frame& frame, Selection& selection, Ui& ui) {
   if (!clicked.entry.is_zero()) {
     selection.open(Tab::Logs);
     selection.entry = clicked.entry;
-    selection.entry_wanted = true;
+    selection.logs.scrolls_to_entry = true;
   }
   pointing.lit = pointing.pointed == Mentioned{} ? pointing.pinned : pointing.pointed;
   selection.pointed.reset();

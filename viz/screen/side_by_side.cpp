@@ -25,11 +25,6 @@ void update_side(const lab::Timeline& timeline, const Frame& frame, SideView& si
   side.end_us = std::max(frame.time_us, current_of(frame).end_us);
 }
 
-// The text of a scenario without anything that has no effect on its run.
-std::string run_of(const lab::Scenario& scenario) {
-  return lab::to_json({.cluster = scenario.cluster, .actions = scenario.actions}, false);
-}
-
 // The value of "logs" has semicolons too, but no equals sign follows those.
 std::string changes_in_link(std::string_view value) {
   std::string lines(value);
@@ -72,18 +67,33 @@ base::Result<lab::Scenario> replay_with_link(const lab::Timeline& timeline, std:
   return replay_resolved(timeline, changes_in_link(value), true, keeps);
 }
 
-std::string name_of_revision(const lab::Timeline& timeline, const lab::Scenario& revised) {
-  const std::string name = lab::describe_differences(revised.cluster, timeline.root_scenario().cluster);
-  return name.empty() ? "first settings" : name;
+std::vector<std::string> changes_between(const sim::WorldConfig& from, const sim::WorldConfig& to) {
+  std::vector<std::string> changes;
+  for (const lab::SettingDifference& one : lab::setting_differences(from, to)) {
+    if (lab::is_replaced(*one.setting, to, one.server)) continue;
+    changes.push_back((one.server == raft::kNone ? "" : sim::name(one.server) + '.') + one.setting->name +
+                      '=' + lab::setting_value(to, one.setting->name, one.server));
+  }
+  return changes;
 }
 
-SideBySide::SideBySide(const lab::Timeline& a, lab::BranchId b) : b_(a.cursor(b)) {
+std::string run_of(const lab::Scenario& scenario) {
+  return lab::to_json({.cluster = scenario.cluster, .actions = scenario.actions}, false);
+}
+
+std::string name_of_revision(const lab::Timeline& timeline, const lab::Scenario& revised) {
+  const std::string name = lab::describe_differences(revised.cluster, timeline.scenario().cluster);
+  return name.empty() ? "copy" : name;
+}
+
+SideBySide::SideBySide(const lab::Timeline& current, lab::BranchId other, bool other_is_a)
+    : other_(current.cursor(other)), other_is_a_(other_is_a) {
   selection_.chosen = true;
 }
 
 SideBySide::SideBySide(const lab::Timeline& a, lab::Scenario b, const std::string& name)
     : SideBySide(a, a.branch()) {
-  b_.revise(std::move(b), name);
+  other_.revise(std::move(b), name);
 }
 
 base::Result<lab::Scenario> SideBySide::linked(const lab::Timeline& a, const std::string& value,
@@ -98,34 +108,36 @@ base::Result<lab::Scenario> SideBySide::linked(const lab::Timeline& a, const std
   return scenario;
 }
 
-base::Result<std::string> SideBySide::link_value(const lab::Timeline& a) const {
+base::Result<std::string> SideBySide::link_value(const lab::Timeline& current) const {
   std::string changes;
-  for (const lab::SettingDifference& one :
-       lab::setting_differences(a.scenario().cluster, b_.scenario().cluster)) {
-    if (lab::is_replaced(*one.setting, b_.scenario().cluster, one.server)) continue;
-    changes +=
-        (changes.empty() ? "" : ";") + (one.server == raft::kNone ? "" : sim::name(one.server) + '.');
-    changes +=
-        one.setting->name + '=' + lab::setting_value(b_.scenario().cluster, one.setting->name, one.server);
-  }
-  const auto replayed = replay_with_link(a, changes);
-  if (replayed && run_of(*replayed) == run_of(b_.script())) return changes;
-  lab::Scenario whole = b_.recording(false);
+  for (const std::string& change :
+       changes_between(a(current).scenario().cluster, b(current).scenario().cluster))
+    changes += (changes.empty() ? "" : ";") + change;
+  const auto replayed = replay_with_link(a(current), changes);
+  if (replayed && run_of(*replayed) == run_of(b(current).script())) return changes;
+  lab::Scenario whole = b(current).recording(false);
   whole.moments.clear();
   const auto link = lab::to_link(whole);
   if (!link) return link.error();
   return std::string(kWholeScenario) + *link;
 }
 
-lab::Timeline& SideBySide::change_b() {
+lab::Timeline& SideBySide::change_other() {
   search_.reset();  // its cursor may be on a branch that is about to go
   is_behind_ = true;
-  return b_;
+  frame_ = Frame();
+  return other_;
 }
 
-void SideBySide::update_titles(const lab::Timeline& a) {
-  const std::array<const lab::Scenario*, 2> scenarios{&a.scenario(), &b_.scenario()};
-  const bool is_copy = run_of(a.script()) == run_of(b_.script());
+void SideBySide::swap_with(lab::Timeline& current) {
+  keep_up(current);
+  std::swap(current, change_other());
+  other_is_a_ = !other_is_a_;
+}
+
+void SideBySide::update_titles(const lab::Timeline& current) {
+  const std::array<const lab::Scenario*, 2> scenarios{&a(current).scenario(), &b(current).scenario()};
+  const bool is_copy = run_of(current.script()) == run_of(other_.script());
   for (std::size_t which = 0; which < 2; ++which) {
     SideView& side = sides_.runs.at(which);
     const lab::Scenario& own = *scenarios.at(which);
@@ -139,27 +151,29 @@ void SideBySide::update_titles(const lab::Timeline& a) {
   }
 }
 
-// While A has more to do at its time, as after Undo, B stays just before that time. Otherwise B would be ahead.
-bool SideBySide::keep_up(const lab::Timeline& a, std::uint64_t most_steps) {
-  const std::int64_t time_us = std::max<std::int64_t>(0, a.now_us() - (a.has_more_now() ? 1 : 0));
-  if (time_us < b_.now_us()) b_.seek_time(time_us);
-  return b_.run_until(time_us, most_steps);
+// While the current run has more to do at its time, the other one stays just before that time, so that it is not ahead.
+bool SideBySide::keep_up(const lab::Timeline& current, std::uint64_t most_steps) {
+  const std::int64_t time_us =
+      std::max<std::int64_t>(0, current.now_us() - (current.has_more_now() ? 1 : 0));
+  if (time_us < other_.now_us()) other_.seek_time(time_us);
+  return other_.run_until(time_us, most_steps);
 }
 
-void SideBySide::follow(const lab::Timeline& a, const Frame& frame, std::uint64_t most_steps) {
+void SideBySide::follow(const lab::Timeline& current, const Frame& frame, std::uint64_t most_steps) {
   const bool is_current =
-      !is_behind_ && followed_version_ == frame.version && followed_entry_ == selection_.log_from;
+      !is_behind_ && followed_version_ == frame.version && followed_entry_ == selection_.logs.from;
   if (is_current) return;
   followed_version_ = frame.version;
-  followed_entry_ = selection_.log_from;
-  is_behind_ = !keep_up(a, most_steps);
-  frame_ = build_frame(b_, {raft::kNone, selection_.log_from, false, false}, std::move(frame_));
-  update_side(a, frame, sides_.runs[0]);
-  update_side(b_, frame_, sides_.runs[1]);
-  if (!search_ || searched_a_ != a.branch()) {
-    search_.emplace(a, b_);
-    searched_a_ = a.branch();
-    update_titles(a);
+  followed_entry_ = selection_.logs.from;
+  is_behind_ = !keep_up(current, most_steps);
+  frame_ = build_frame(other_, {raft::kNone, selection_.logs.from, false, false}, std::move(frame_));
+  sides_.current = other_is_a_ ? 1 : 0;
+  update_side(current, frame, sides_.runs.at(sides_.current));
+  update_side(other_, frame_, sides_.runs.at(1 - sides_.current));
+  if (!search_ || searched_ != current.branch()) {
+    search_.emplace(a(current), b(current));
+    searched_ = current.branch();
+    update_titles(current);
   }
   // Stays before the end of both, because an action there must not start a new branch.
   const std::int64_t until_us = std::min(sides_.runs[0].end_us, sides_.runs[1].end_us) - 1;

@@ -1,12 +1,13 @@
 #pragma once
-// SideBySide: a second run, B, that keeps to the time of a first one, A. Both are branches of one timeline. The
-// laboratory, figures and videos each own A, and call follow() before they draw.
+// SideBySide: two runs, A and B, as branches of one timeline. The laboratory, figures and videos each own the current
+// one, which is A at first, and call follow() before they draw. The other one keeps to its time.
 
 #include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/result.h"
 #include "lab/timeline/timeline.h"
@@ -25,15 +26,19 @@ base::Result<lab::Scenario> replay_with_settings(
 base::Result<lab::Scenario> replay_with_link(
     const lab::Timeline& timeline, std::string_view value,
     const std::function<bool(const lab::NamedMoment&)>& keeps = {});
-// A branch's name: how its settings differ from those of the first branch.
+// The changes that turn the settings of `from` into those of `to`: "pre_vote=false".
+std::vector<std::string> changes_between(const sim::WorldConfig& from, const sim::WorldConfig& to);
+// The text of a scenario without anything that has no effect on its run.
+std::string run_of(const lab::Scenario& scenario);
+// A branch's name: how its settings differ from those of the current branch.
 std::string name_of_revision(const lab::Timeline& timeline, const lab::Scenario& revised);
 
 class SideBySide {
  public:
   using BuiltIn = std::function<base::Result<lab::Scenario>(const std::string& name)>;
 
-  // REQUIRES: the branch exists and is not A's current one.
-  SideBySide(const lab::Timeline& a, lab::BranchId b);
+  // If `other` is the current branch, B is a copy of A. REQUIRES: the branch exists.
+  SideBySide(const lab::Timeline& current, lab::BranchId other, bool other_is_a = false);
   // B is a new branch that plays this scenario.
   SideBySide(const lab::Timeline& a, lab::Scenario b, const std::string& name);
   // The scenario of B for a link's "compare": changed settings, a scenario as link_value() writes it, or the name of a
@@ -41,32 +46,38 @@ class SideBySide {
   static base::Result<lab::Scenario> linked(const lab::Timeline& a, const std::string& value,
                                             const BuiltIn& built_in);
   // The value of "compare" that leads to this comparison, not encoded yet.
-  base::Result<std::string> link_value(const lab::Timeline& a) const;
+  base::Result<std::string> link_value(const lab::Timeline& current) const;
 
-  const lab::Timeline& b() const { return b_; }
-  // For changes to B.
-  lab::Timeline& change_b();
-  Selection& selection() { return selection_; }
+  const lab::Timeline& other() const { return other_; }
+  bool other_is_a() const { return other_is_a_; }
+  const lab::Timeline& a(const lab::Timeline& current) const { return other_is_a_ ? other_ : current; }
+  const lab::Timeline& b(const lab::Timeline& current) const { return other_is_a_ ? current : other_; }
+  // For changes to the other run.
+  lab::Timeline& change_other();
+  // Makes the other run the current one.
+  void swap_with(lab::Timeline& current);
+  Selection& selection() { return selection_; }  // on the other run's stage
 
-  // Takes B at most `most_steps` towards A's time. Returns whether it has arrived.
-  bool keep_up(const lab::Timeline& a, std::uint64_t most_steps = raft::kNoLimit);
-  // The same, and brings sides() up to date. `frame`: A's, which must stay valid
-  // as long as sides() is used.
-  void follow(const lab::Timeline& a, const Frame& frame, std::uint64_t most_steps = raft::kNoLimit);
+  // Takes the other run at most `most_steps` towards the current one's time. Returns whether it has arrived.
+  bool keep_up(const lab::Timeline& current, std::uint64_t most_steps = raft::kNoLimit);
+  // The same, and brings sides() up to date. `frame`: the current run's, which must stay valid as long as sides() is
+  // used.
+  void follow(const lab::Timeline& current, const Frame& frame, std::uint64_t most_steps = raft::kNoLimit);
   // Whether the last follow() left work for the next one.
   bool is_behind() const { return is_behind_; }
   const Sides& sides() const { return sides_; }
 
  private:
-  void update_titles(const lab::Timeline& a);
+  void update_titles(const lab::Timeline& current);
 
-  lab::Timeline b_;
+  lab::Timeline other_;
+  bool other_is_a_ = false;
   Selection selection_;
   Frame frame_;
   Sides sides_;
   std::optional<lab::DifferenceSearch> search_;
-  lab::BranchId searched_a_ = 0;
-  std::uint64_t followed_version_ = 0;  // of A's frame
+  lab::BranchId searched_ = 0;          // the current branch when the search began
+  std::uint64_t followed_version_ = 0;  // of the current run's frame
   raft::Index followed_entry_;
   bool is_behind_ = true;
 };

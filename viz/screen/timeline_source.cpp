@@ -22,7 +22,6 @@ void TimelineSource::open(lab::Timeline timeline) {
 
 std::optional<lab::Timeline> TimelineSource::close() {
   seek_target_us_.reset();
-  groups_.clear();
   frame_ = Frame();
   invalidate();
   return std::exchange(timeline_, std::nullopt);
@@ -134,21 +133,6 @@ base::Status TimelineSource::act(const sim::Command& command) {
     return base::Error{lab::refusal_in_words(command.kind, why)};
   }
   return timeline_->act(command);
-}
-
-void TimelineSource::group_acts(std::size_t count) {
-  if (count > 1) groups_.push_back({timeline_->branch(), timeline_->event_count(), count});
-}
-
-base::Status TimelineSource::undo() {
-  const lab::BranchId branch = timeline_->branch();
-  if (!timeline_->undo()) return base::Error{"There is nothing to undo on this branch."};
-  if (groups_.empty()) return {};
-  const ActGroup last = groups_.back();
-  if (last.branch != branch || timeline_->event_count() + 1 != last.event) return {};
-  groups_.pop_back();
-  for (std::size_t i = 1; i < last.count; ++i) timeline_->undo();
-  return {};
 }
 
 }  // namespace raftarium::viz

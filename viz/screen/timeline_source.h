@@ -1,11 +1,9 @@
 #pragma once
 // TimelineSource: frames of a simulated cluster. It is empty until a timeline is opened.
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "lab/timeline/timeline.h"
 #include "viz/screen/frame_source.h"
@@ -65,9 +63,6 @@ class TimelineSource : public FrameSource {
   void step_to_message() override;
   base::Status step_to_mark(Direction direction, std::uint32_t kinds) override;
   base::Status act(const sim::Command& command) override;
-  base::Status undo() override;
-  // Makes undo() take back the last `count` acts together, because one gesture made them.
-  void group_acts(std::size_t count);
 
   // Seeks without freezing the window: simulates for one picture at most, and keeps the target if it is not reached.
   void seek_gradually(std::int64_t time_us);
@@ -83,11 +78,6 @@ class TimelineSource : public FrameSource {
     RuleAccess rule_access = RuleAccess::None;
     friend bool operator==(const Position&, const Position&) = default;
   };
-  struct ActGroup {
-    lab::BranchId branch = 0;
-    std::uint64_t event = 0;  // after its last act
-    std::size_t count = 0;
-  };
 
   std::optional<std::uint64_t> find_mark(Direction direction, std::uint32_t kinds,
                                          std::uint64_t from) const;
@@ -95,7 +85,6 @@ class TimelineSource : public FrameSource {
   std::optional<lab::Timeline> timeline_;
   const FrameFilter* filter_ = nullptr;
   std::optional<std::int64_t> seek_target_us_;
-  std::vector<ActGroup> groups_;
   Frame frame_;
   std::optional<Position> built_for_;
   bool was_quiet_ = false;  // the filter has removed parts of `frame_`

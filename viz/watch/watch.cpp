@@ -78,7 +78,7 @@ class Watch : public FullScreenView, private PanelSet {
     if (save_ && press("watch.save", "Save", "Save this run as a recording.", Icon::None)) save();
     if (!ui.narrow())
       draw_transport(room.frame, room.chrome, room.selection, room.commands, ui,
-                     row.cut_right(std::min(560.0F, row.w)));
+                     row.cut_right(std::min(276.0F, row.w)));
     const Pen pen = ui.medium(type::kBody, ui.theme().text);
     const Words title = Words(room.frame.scenario_title) + " · " + room.frame.scenario_description;
     draw_text(ui.list(), pen, {row.x + 4, row.center().y}, fitted(pen, title, row.w - 16));
@@ -95,7 +95,8 @@ class Watch : public FullScreenView, private PanelSet {
           room.ui, area,
           "The logs are unknown, because the program has reported no \"appended\" event. A solution of MIT 6.5840 "
           "cannot report one: select an AppendEntries message to see its entries.");
-    if (std::exchange(room.selection.stores, false)) result_.refuse("The stores of a program are unknown.");
+    if (std::exchange(room.selection.dock.stores, false))
+      result_.refuse("The stores of a program are unknown.");
     PanelSet::dock(room);
   }
 

@@ -124,8 +124,7 @@ void draw_verdict_sheet(const WatchRoom& room, Sheet& sheet) {
     draw_wrapped(ui.list(), pen, {row.x + kTime, row.y + 3}, width, words);
     if (!remark.empty())
       draw_wrapped(ui.list(), note_pen, {row.x + kTime, row.y + 3 + words_height}, width, remark);
-    if (it.clicked)
-      room.asked.commands.steer({Steering::Kind::SeekEvent, static_cast<std::int64_t>(at + 1), {}});
+    if (it.clicked) room.asked.commands.steer(cmd::SeekEvent{at + 1});
     sheet.y += row.h;
   }
   draw_paragraph(sheet, ui.regular(type::kSmall, theme.muted),

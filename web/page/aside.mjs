@@ -1,23 +1,9 @@
-// Views that take the laboratory's place on the canvas for a while: the log reader, experiments and the log editor.
-// Each runs in an instance of its own, so the laboratory stays unchanged behind it, and leaving frees its memory.
-
-import { openEditor } from './editor.mjs';
-import { openExperiment } from './experiments.mjs';
-import { startLaboratory } from './load.mjs';
-
-/**
- * @typedef {object} ViewHost
- * @property {(calls: object) => Promise<any>} start starts an instance that can call these functions too
- * @property {(refused: string) => void} tell
- * @property {() => void} wake
- */
+// The log reader takes the laboratory's place on the canvas for a while. It is a program of its own, so the laboratory
+// stays unchanged behind it, and leaving frees its memory.
 
 export class Aside {
   #parts;
-  #end; // of the program that is shown; undefined while the laboratory is
-  #visit = 0;
-  /** @type {((text: string) => void) | undefined} takes pasted text while the log editor is shown */
-  paste;
+  #isShown = false;
 
   /**
    * @param {object} parts
@@ -34,20 +20,15 @@ export class Aside {
     this.onleave = () => {};
   }
 
-  /**
-   * @param {object} module em++'s
-   * @param {() => void} end called when something else is shown
-   */
-  show(module, end = () => {}) {
+  /** @param {object} module em++'s */
+  show(module) {
     const { shown, screen, link, preferences: { dark, reducedMotion, mac } } = this.#parts;
-    if (!this.#end) {
+    if (!this.#isShown) {
       // The laboratory will not see the release of pressed keys, so take its focus away.
       shown.focus(false);
       shown.draw(0);
     }
-    this.#end?.();
-    this.#end = end;
-    this.paste = undefined;
+    this.#isShown = true;
     link.showsAside();
     shown.become(module);
     module._show_view(dark, reducedMotion, mac);
@@ -56,48 +37,13 @@ export class Aside {
 
   // Returns to the laboratory, and gives up what is being loaded.
   leave() {
-    this.#visit += 1;
     this.onleave();
-    if (!this.#end) return;
-    this.#end();
-    this.#end = this.paste = undefined;
+    if (!this.#isShown) return;
+    this.#isShown = false;
     const { shown, screen, laboratory, preferences } = this.#parts;
     shown.become(laboratory);
     shown.prefer(preferences.dark, preferences.reducedMotion);
     shown.renewGraphics();
     screen.wake();
-  }
-
-  /**
-   * Shows an experiment, or says why it cannot.
-   * @param {string[]} request the fields of a viz::ExperimentRequest
-   */
-  measure(request) {
-    performance.mark('raftarium:experiment');
-    return this.#open(openExperiment, request, (address) => this.#parts.link.measures(address, request[3]));
-  }
-
-  /**
-   * Shows a table of logs in the editor.
-   * @param {string} table its text or its link
-   */
-  edit(table) {
-    if (this.paste) return this.paste(table);
-    return this.#open(openEditor, table, (address) => this.#parts.link.edits(address));
-  }
-
-  async #open(open, request, changed) {
-    const { shown, screen } = this.#parts;
-    const visit = (this.#visit += 1);
-    const tell = (refused) => shown.say(refused, true);
-    const opened = await open(request, {
-      start: (calls) => startLaboratory({ page: { ...this.calls, ...calls, changed } }),
-      tell,
-      wake: () => screen.wake(),
-    });
-    if (typeof opened === 'string') return tell(opened);
-    if (visit !== this.#visit) return opened.end();
-    this.show(opened.module, opened.end);
-    this.paste = opened.paste;
   }
 }

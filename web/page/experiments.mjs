@@ -1,32 +1,35 @@
 // Experiments in the page (web/programs/experiments.cpp).
 
-import { give } from './instance.mjs';
 import { laboratoryBinary, newWorker } from './load.mjs';
 
 const maxWorkers = 12;
 
 // Plays one experiment at a time on all cores. Workers take a while to start, so they wait for the next experiment.
-class Workers {
+export class Workers {
   /** @type {{ worker: Worker, busy: boolean }[]} */
-  #all;
+  #all = [];
+  #hasRuns = false;
   #report;
 
   /** @param {(news: [number, string][] | string) => void} report gets batches, or an error message */
   constructor(report) {
     this.#report = report;
-    this.#all = Array.from({ length: Math.min(navigator.hardwareConcurrency || 2, maxWorkers) }, () => this.#hire());
   }
 
   // Ends the runs that go on, and begins those of this experiment unless it is empty.
   run(experiment) {
     this.#all = this.#all.map((one) => (one.busy ? (dismiss(one), this.#hire()) : one));
     if (!experiment) return;
+    performance.mark('raftarium:experiment');
+    this.#hasRuns = false;
+    while (this.#all.length < Math.min(navigator.hardwareConcurrency || 2, maxWorkers)) this.#all.push(this.#hire());
     this.#all.forEach((one, place) => {
       one.busy = true;
       one.worker.postMessage([laboratoryBinary, 'runs', experiment, place, this.#all.length]);
     });
   }
 
+  // Frees their memory.
   end() {
     this.#all.splice(0).forEach(dismiss);
   }
@@ -35,6 +38,9 @@ class Workers {
     const one = { worker: newWorker(), busy: false };
     one.worker.onmessage = ({ data: [news, done] }) => {
       one.busy = !done;
+      if (typeof news === 'string') this.end();
+      else if (!this.#hasRuns) performance.mark('raftarium:first-runs');
+      this.#hasRuns = true;
       this.#report(news);
     };
     one.worker.onerror = () => this.#report('The runs could not be started. Check your network.');
@@ -47,8 +53,8 @@ function dismiss({ worker }) {
   worker.terminate();
 }
 
-// The chart's figures for screen readers. `text`: as viz::ExperimentHost::tabulate gets it.
-function tabulate(text) {
+// The chart's figures for screen readers. `text`: as viz::Host::tabulate gets it.
+export function tabulate(text) {
   document.getElementById('figures')?.remove();
   if (!text) return;
   const table = document.createElement('table');
@@ -61,43 +67,4 @@ function tabulate(text) {
   holder.append(table);
   document.getElementById('beside').after(holder);
   performance.mark('raftarium:all-runs');
-}
-
-/**
- * Begins the runs. Returns the module to show and a function that ends everything, or else an error message.
- * @param {string[]} request the fields of a viz::ExperimentRequest
- * @param {import('./aside.mjs').ViewHost} host
- */
-export async function openExperiment(request, { start, tell, wake }) {
-  let hasRuns = false;
-  const workers = new Workers((news) => {
-    if (typeof news === 'string') {
-      workers.end();
-      tell(news);
-      return;
-    }
-    for (const [first, packed] of news) {
-      give(module, packed);
-      module._add_runs(first);
-    }
-    if (!hasRuns) performance.mark('raftarium:first-runs');
-    hasRuns = true;
-    wake();
-  });
-  const end = () => {
-    workers.end();
-    tabulate('');
-  };
-  const calls = { run: (experiment) => workers.run(experiment), tabulate };
-  const module = await start(calls).catch((error) => {
-    workers.end();
-    throw error;
-  });
-  for (const field of request) {
-    give(module, field);
-    module._add_to_request();
-  }
-  const refused = module.UTF8ToString(module._open_request());
-  if (refused) workers.end();
-  return refused || { module, end };
 }

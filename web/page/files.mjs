@@ -54,13 +54,14 @@ export function connectFiles({ program, link, logs, aside, typing, tell, wake })
   addEventListener('paste', (event) => {
     const whole = event.clipboardData?.getData('text/plain') ?? ''; // a spreadsheet's first cell may be empty
     const text = whole.trim();
-    const [shared] = /\S*(#[ste]=|[?&](set|experiment|logs)=)\S*/.exec(text) ?? [];
+    const [shared] = /\S*(#[sted]=|[?&](set|experiment|logs)=)\S*/.exec(text) ?? [];
     if (shared && !text.startsWith('{')) {
       const link = / /.test(text) ? shared : text.replace(/\s/g, ''); // mails break links into lines
       const said = link.slice(link.search(/[?#]/));
       tell(open('shared', said, said));
-    } else if (aside.paste && !text.startsWith('{')) {
-      aside.paste(whole);
+    } else if (link.view === 'logs' && !text.startsWith('{') && !program.writes()) {
+      program.pasteTable(whole);
+      wake();
     } else if (/^\{|\n/.test(text) || (/\d *;.*\d/.test(text) && !document.activeElement.matches('input, textarea'))) {
       take([{ name: text.startsWith('{') ? 'pasted.json' : 'pasted.txt', file: new Blob([text]) }]);
     } else {
@@ -94,7 +95,7 @@ export function connectFiles({ program, link, logs, aside, typing, tell, wake })
     if (given.length === 0) return `${name}: the file is empty`;
     const refused = link.bring(program, name, given, address);
     if (refused) return refused;
-    if (!link.broughtAside) aside.leave();
+    aside.leave();
     wake();
     return '';
   }
@@ -113,7 +114,7 @@ const named = (file) => ({ name: file.name.normalize(), file });
 // logs.
 function isOurs(bytes) {
   const beginning = new TextDecoder().decode(bytes.subarray(0, 4096));
-  return bytes.length === 0 || /"(raftarium|exercise|experiment|hand_in)"\s*:|```raftarium|#[shte]=/.test(beginning);
+  return bytes.length === 0 || /"(raftarium|exercise|experiment|hand_in)"\s*:|```raftarium|#[shted]=/.test(beginning);
 }
 
 // Includes the files in dropped folders, named by their paths.

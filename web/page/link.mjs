@@ -1,5 +1,5 @@
 // The page's address and the tab's history. Each scenario, lesson, exercise or file that the user opens gets a
-// history entry; actions in it do not.
+// history entry, and so does each change of the view. Edits only update the address.
 //
 //   nothing                 the welcome screen for new visitors; later the last session, or the first scenario
 //   ?lesson=first_steps     a built-in lesson
@@ -18,6 +18,7 @@
 //   ?experiment=figure_16   a built-in experiment
 //   #e=...                  an experiment, contained in the link
 //   ?logs=1.1.2-1.1         a table of logs (tables/table_link.h)
+//   #d=... or &d=...        the whole document, after one of the links above (viz/app/document_link.h)
 //   #h=...                  a student's hand-in
 //   #t=...                  custom lessons and exercises, which the query names
 
@@ -27,22 +28,17 @@ import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
  * An entry of the history.
  * @typedef {object} Entry
  * @property {string} at its link, also in the address bar unless the frame forbids that
- * @property {number} id equal for entries that show the same
+ * @property {number} id equal for entries that show views of the same document
  * @property {string} [session] the session with its actions, as sessionIn() names it
  * @property {{ name: string, given: string | Uint8Array }} [file] an opened file, which no link can contain
- * @property {boolean} [aside] shows logs, an experiment or a table; the laboratory is unchanged
- * @property {string[]} [experiment] the request that opens it (aside.mjs)
- * @property {string} [table] the link of the table of logs that is edited
+ * @property {string} [view] as the program names it: "measure"
+ * @property {boolean} [aside] shows the logs of a real cluster; the laboratory is unchanged
  * @property {boolean} [came] opened by a link or a typed address
  */
 
-const holds = (link) => /#[sh]=/.test(link);
+const holds = (link) => /#[shed]=|[?&](experiment|logs)=/.test(link);
 const broughtBy = (link) => /#t=.*/.exec(link)?.[0] ?? '';
-const experimentOf = (link) => {
-  const [text] = /#e=.*|[?&]experiment=[^&#]*/.exec(link) ?? [];
-  return text && ['experiment', text.replace('&', '?'), '', ''];
-};
-const view = ['tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'with', 'compare'];
+const ofView = ['tab', 'side', 'server', 'link', 'message', 'request', 'entry', 'with', 'compare'];
 // Parts that may mean the former copy of a scenario. The program decides whether they do.
 const ofRun = ['v', 't', 'from', 'until', 'moment', 'entry', 'message', 'request'];
 const firstScenario = 'first_election';
@@ -55,7 +51,9 @@ export class Link {
   #here = history.state ?? entryOfAddress();
   #follows = false; // opened() must add no entry: there is one, or the caller adds it
   #toOwn = ''; // the link to the task opened last, if it is a custom one
-  broughtAside = false; // bring() got an experiment or a table, so the laboratory stays as it is
+  #replaces = false; // changed() must add no entry: this one is new, or the user has just gone to it
+  /** @type {{ link?: string, view?: string, isNew?: boolean }} */
+  #told = {}; // what the program has reported while #follows was set
 
   constructor() {
     this.#toMoment();
@@ -88,43 +86,47 @@ export class Link {
 
   // Does what the link says. Errors are reported, and the valid parts still apply.
   follow(program) {
-    const { at, file } = this.#here;
+    const { at, file, view } = this.#here;
     this.#follows = true;
+    this.#told = {};
     const tasks = this.#set.replace('&', '?') + broughtBy(at);
     const notices = [tasks && program.open('shared', tasks)];
     const session = this.#session;
-    if (session === undefined && this.#here.session) notices.push(noLongerKept);
-    if (session === undefined || !program.resume(session)) {
-      const given = file ?? (holds(at) && { name: 'shared', given: at });
+    if (session === undefined && this.#here.session && !holds(at)) notices.push(noLongerKept);
+    const resumes = session !== undefined && program.resume(session);
+    if (!resumes) {
+      const given = holds(at) ? { name: 'shared', given: at.replace(/([?&])(set|title|id)=[^&#]*/g, '$1') } : file;
       notices.push(given ? this.#followGiven(program, given) : this.#followQuery(program));
     }
+    if (view && view !== this.#told.view) program.showAgain(view);
     const notice = notices.filter(Boolean).join('; ');
     if (notice) program.say(notice, true);
     this.#follows = false;
-    this.#note();
+    this.#here = { ...this.#here, view: this.#told.view };
+    this.#note(resumes && this.#told.link); // the session may have changed since this entry was written
   }
 
   // Called after going back or forward, and after the address was edited or replaced by another link.
   travel(program) {
     const { state } = history;
     if (state?.id === this.#here.id) {
-      this.#here = state;
+      this.#here = { ...state, session: this.#here.session };
+      this.#replaces = true;
+      if (state.view) program.showAgain(state.view);
+      this.#replaces = false;
     } else if (state) {
       this.#follows = true;
       program.close();
       document.title = this.#title;
-      this.#here = state;
+      this.#here = { ...state, session: state.session ?? recall(`visit session ${state.id}`) };
       this.#toMoment();
       this.follow(program);
-    } else if (experimentOf(location.hash)) {
-      this.#here = { ...this.#here, aside: true, experiment: experimentOf(location.hash) };
-      this.#note();
     } else if (holds(location.hash) || broughtBy(location.hash)) {
       this.#follows = true;
       const notice = program.open('shared', location.search + location.hash);
       this.#follows = false;
       if (notice) program.say(notice, true); // nothing has changed
-      else this.#here = entryOfAddress();
+      else this.#here = { ...entryOfAddress(), view: this.#told.view };
       if (!notice && location.hash.startsWith('#s=')) this.#greet(program);
       this.#note();
     }
@@ -136,7 +138,7 @@ export class Link {
     if (notices[0]) program.open(firstScenario);
     notices.push(this.#goToTime(program));
     if (this.#query.has('paused')) program.play(false);
-    if (!notices[0] && this.#here.at.includes('#s=')) this.#greet(program);
+    if (!notices[0] && /#s=|\bt=.*#d=/.test(this.#here.at)) this.#greet(program);
     return notices.filter(Boolean).join('; ');
   }
 
@@ -144,7 +146,7 @@ export class Link {
   get #welcomes() {
     const asks = ['scenario', 'exercise', 'set', 't', 'paused', 'nonstop', 'grade']
       .some((name) => this.#query.has(name));
-    return !asks && !this.experiment && !this.table && !recall('met');
+    return !asks && !recall('met');
   }
 
   #followQuery(program) {
@@ -169,7 +171,7 @@ export class Link {
     if (notices[0]) program.open(firstScenario);
     notices.push(this.#goToTime(program));
     program.play(!query.has('paused'));
-    if (view.some((name) => query.has(name))) program.lookAs(query.toString());
+    if (ofView.some((name) => query.has(name))) program.lookAs(query.toString());
     if (query.has('t')) this.#greet(program);
     return notices.filter(Boolean).join('; ');
   }
@@ -197,11 +199,30 @@ export class Link {
     this.#toOwn = brings && link;
     const session = sessionIn(place);
     if (this.#follows) {
+      this.#told.isNew = true;
       this.#here = { ...this.#here, at: this.#here.at || link, session };
     } else {
-      const same = stays || (query.get(kind) === name && !this.#here.session);
+      const same = stays || (query.get(kind) === name && !this.#here.session && this.view === 'watch');
       this.#enter(link, { session }, same);
+      this.#replaces = true;
     }
+  }
+
+  // Called after opened(), and whenever the document or its view has changed (viz::Host::changed).
+  changed(link, view) {
+    if (this.#follows) {
+      Object.assign(this.#told, { link, view });
+      return;
+    }
+    const isNew = !this.#replaces && view !== this.view;
+    this.#replaces = false;
+    this.#here = { ...this.#here, view };
+    if (isNew) this.#write('pushState');
+    this.#note(link);
+  }
+
+  get view() {
+    return this.#here.view ?? 'watch';
   }
 
   // Called when the program has stored a text under this name. If it is a session, this entry leads to it from now
@@ -210,6 +231,7 @@ export class Link {
     const session = sessionIn(/^session (\d+)$/.exec(name)?.[1]);
     if (this.#follows || !session || session === this.#here.session) return;
     this.#here = { ...this.#here, session };
+    remember(`visit session ${this.#here.id}`, session); // for the entries of its other views
     this.#note();
   }
 
@@ -223,7 +245,7 @@ export class Link {
     if (!moment) return;
     const { at } = this.#here;
     const query = this.#query;
-    for (const name of ['v', 't', 'paused', ...view]) query.delete(name);
+    for (const name of ['v', 't', 'paused', ...ofView]) query.delete(name);
     this.#here = { ...this.#here, at: `?${query}&${moment}${at.slice(at.split('#')[0].length)}` };
   }
 
@@ -231,57 +253,38 @@ export class Link {
   bring(program, name, given, address = '') {
     this.#follows = true;
     this.#toOwn = '';
-    this.broughtAside = false;
+    this.#told = {};
     const refused = program.open(name, given);
     this.#follows = false;
     const at = address || this.#toOwn;
-    if (!refused && !this.broughtAside) this.#enter(at, at ? {} : { file: { name, given } });
-    return refused ?? '';
+    const { link, view, isNew } = this.#told;
+    if (refused) return refused;
+    if (view === 'logs' && !isNew) this.changed(link, view); // a table joins the open document
+    else this.#enter(at, at ? { view } : { view, file: { name, given } });
+    return '';
   }
 
   // Puts the shared link into the address bar, unless it is a hand-in, which the teacher opens, or comes from an
   // experiment or a table, whose link is there already. Returns the whole address.
   remember(link) {
-    if (/#[he]=/.test(link) || this.table) return new URL(this.#address(link), location.href).href;
-    this.#enter(link, { session: this.#here.session }, true);
-    return location.href;
+    if (!link.includes('#h=') && ['watch', 'compare'].includes(this.view)) this.#note(link, '');
+    return this.whole(link);
   }
 
-  // True if this history entry shows logs, an experiment or a table.
+  whole(link) {
+    return new URL(this.#address(link), location.href).href;
+  }
+
+  // True if this history entry shows the logs of a real cluster.
   get aside() {
     return Boolean(this.#here.aside);
   }
 
-  get experiment() {
-    return this.#here.experiment;
-  }
-
-  get table() {
-    return this.#here.table;
-  }
-
   // Adds a history entry, so that going back leads to the unchanged laboratory.
   showsAside() {
-    const { aside, at } = this.#here;
-    if (this.experiment || this.table) {
-      this.#here = { ...this.#here, experiment: undefined, table: undefined };
-      this.#write('replaceState', this.#address(at));
-    }
-    if (aside) return;
+    if (this.aside) return;
     this.#here = { ...this.#here, aside: true };
     this.#write('pushState');
-  }
-
-  // Called for each experiment that is shown, so that a reload returns to it. `task`: as in its request.
-  measures(link, task) {
-    this.#here = { ...this.#here, experiment: ['experiment', link, '', task] };
-    this.#write('replaceState', this.#address(link));
-  }
-
-  // The same for each table.
-  edits(table) {
-    this.#here = { ...this.#here, table };
-    this.#write('replaceState', this.#address(table));
   }
 
   // Goes back if the entry was left by a button of the program, not by the browser's.
@@ -291,7 +294,7 @@ export class Link {
 
   #enter(link, more, same = false) {
     const address = this.#address(link);
-    const instead = same || (this.#here.aside && !this.table); // going back returns to a table
+    const instead = same || this.#here.aside;
     this.#here = { ...more, at: address.slice(location.pathname.length), id: Math.random() };
     this.#write(instead ? 'replaceState' : 'pushState', address);
   }
@@ -305,9 +308,13 @@ export class Link {
     return location.pathname + (text && `?${text}`) + link.slice(query.length);
   }
 
-  // Updates this history entry, unless the user has gone to another one while the page was loading.
-  #note() {
-    if (!history.state || history.state.id === this.#here.id) this.#write('replaceState');
+  // Updates this history entry, and its address if there is a `link`, unless the user has gone to another entry while
+  // the page was loading.
+  #note(link = '', set = this.#set) {
+    const [query] = link ? link.split('#') : [''];
+    const address = link ? this.#address((query || '?') + set + link.slice(query.length)) : undefined;
+    if (address) this.#here = { ...this.#here, at: address.slice(location.pathname.length), came: false };
+    if (!history.state || history.state.id === this.#here.id) this.#write('replaceState', address);
   }
 
   #write(how, address) {
@@ -321,8 +328,5 @@ export class Link {
 
 function entryOfAddress() {
   const { search, hash } = location;
-  const table = /[?&]logs=/.test(search) ? search : undefined;
-  const ofLaboratory = search.replace(/([?&])(experiment|logs|names|ask|leader)=[^&]*/g, '$1');
-  const at = ofLaboratory + (holds(hash) ? hash : broughtBy(hash));
-  return { at, id: Math.random(), came: true, table, experiment: experimentOf(search + hash) };
+  return { at: search + (holds(hash) ? hash : broughtBy(hash)), id: Math.random(), came: true };
 }

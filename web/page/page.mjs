@@ -4,7 +4,9 @@
 import { Aside } from './aside.mjs';
 import { Beside } from './beside.mjs';
 import { closeDialogs } from './dialog.mjs';
+import { tabulate, Workers } from './experiments.mjs';
 import { showCapture } from './export/capture.mjs';
+import { showEmbedCode } from './export/embed_code.mjs';
 import { connectFiles, download } from './files.mjs';
 import { Keys } from './keys.mjs';
 import { Link } from './link.mjs';
@@ -40,13 +42,11 @@ async function run() {
   const link = new Link();
   const preferences = new Preferences(link.theme);
   const teller = new Teller(document.getElementById('told'));
-  const sharing = new Sharing({ link, saveFile: () => (program.saveSession(), screen.wake()) });
+  const sharing = new Sharing({ link, saveFile: (whole) => (program.saveSession(whole), screen.wake()) });
   /** @type {Program} */
   let program; // the laboratory's
   /** @type {Program} */
   let shown; // draws on the canvas: the laboratory, or a program in its place
-  /** @type {Aside} */
-  let aside;
   /** @type {Screen} */
   let screen;
   let toldUnkept = false;
@@ -89,6 +89,12 @@ async function run() {
     save: download,
     copy: (text) => copy(text).then((copied) => copied || shown.say('The browser did not allow copying.', true)),
   };
+  const complain = (notice) => (program.say(notice, true), screen.wake());
+  const workers = new Workers((news) => {
+    if (typeof news === 'string') return complain(news);
+    for (const [first, packed] of news) program.addRuns(first, packed);
+    screen.wake();
+  });
   const module = {
     // Functions that the program calls (web/programs/page_calls.h).
     page: {
@@ -102,8 +108,17 @@ async function run() {
       keep,
       recall: (name) => program.hand(recall(name) ?? ''),
       search: (request) => search(request, (...report) => (program.searched(...report), screen.wake())),
-      measure: (request) => ((link.broughtAside = true), aside?.measure(request)),
-      editLogs: (table) => ((link.broughtAside = true), aside?.edit(table)),
+      changed: (address, view) => {
+        link.changed(address, view);
+        if (!view.startsWith('measure')) workers.end();
+      },
+      embed: (query) => showEmbedCode(link.whole(query)),
+      run: (experiment) => workers.run(experiment),
+      tabulate,
+      // Pages loaded over http from another machine have no navigator.clipboard.
+      requestPaste: () => (navigator.clipboard?.readText?.() ?? Promise.reject()).then(
+        (text) => (program.pasteTable(text), screen.wake()),
+        () => complain('The browser did not allow reading the clipboard. Paste with the keyboard instead.')),
       chooseFiles: () => document.getElementById('files').click(),
       mark: (name) => performance.mark(`raftarium:${name}`),
     },
@@ -120,7 +135,8 @@ async function run() {
   program = new Program(laboratory);
   shown = new Program(laboratory);
   performance.mark('raftarium:program');
-  if (!program.start(preferences.dark, preferences.reducedMotion, preferences.mac)) {
+  const canEmbed = !document.documentElement.hasAttribute('data-whole'); // a single file has no figure
+  if (!program.start(preferences.dark, preferences.reducedMotion, preferences.mac, canEmbed)) {
     throw new Trouble(
       'This browser does not support WebGL 2.',
       'Raftarium needs it. Turn on hardware acceleration in the settings, or try another browser.',
@@ -145,7 +161,7 @@ async function run() {
     link.bring(program, name, scenario);
     aside.leave();
   };
-  aside = new Aside({ shown, laboratory, screen, preferences, link, calls: { ...calls, reproduce } });
+  const aside = new Aside({ shown, laboratory, screen, preferences, link, calls: { ...calls, reproduce } });
   const logs = new Logs(shown, aside);
   const tell = (refused) => refused && shown.say(refused, true);
   connectFiles({ program, link, logs, aside, typing, tell, wake });
@@ -155,9 +171,7 @@ async function run() {
     closeDialogs();
     link.travel(program);
     wake();
-    if (link.experiment) aside.measure(link.experiment);
-    else if (link.table) aside.edit(link.table);
-    else if (link.aside) tell(await logs.openAgain());
+    if (link.aside) tell(await logs.openAgain());
   };
   addEventListener('popstate', travel);
   addEventListener('visibilitychange', () => document.hidden && program.keepSession());

@@ -50,8 +50,8 @@ export class Program {
     this.#module._resize(...size);
   }
 
-  start(dark, reducedMotion, mac) {
-    return Boolean(this.#module._start(dark, reducedMotion, mac));
+  start(dark, reducedMotion, mac, canEmbed) {
+    return Boolean(this.#module._start(dark, reducedMotion, mac, canEmbed));
   }
 
   // Opens a built-in scenario, or a given file: as text, or as bytes in any encoding. Returns an error message, or
@@ -96,6 +96,23 @@ export class Program {
   lookAs(query) {
     this.#give(query);
     this.#module._look_as();
+  }
+
+  // Returns to a view of the open document, as the program has named it.
+  showAgain(view) {
+    this.#give(view);
+    this.#module._show_again();
+  }
+
+  pasteTable(text) {
+    this.#give(text);
+    this.#module._paste_table();
+  }
+
+  // Passes on a batch of an experiment's runs.
+  addRuns(first, packed) {
+    this.#give(packed);
+    this.#module._add_runs(first);
   }
 
   // Gives the program a text that it has asked for.

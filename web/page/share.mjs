@@ -1,8 +1,6 @@
 // Copies the link to a moment. If the clipboard is refused, or the link is too long for chats, a dialog offers the
 // link to copy by hand, and a file.
 
-import { offerEmbedCode } from './export/embed_code.mjs';
-
 const maxInChats = 2000; // characters in a Discord message; others allow more
 
 export class Sharing {
@@ -16,7 +14,7 @@ export class Sharing {
   /**
    * @param {object} parts
    * @param {import('./link.mjs').Link} parts.link
-   * @param {() => void} parts.saveFile saves the session as a file
+   * @param {(whole: boolean) => void} parts.saveFile saves the branch, or the whole document, as a file
    */
   constructor({ link, saveFile }) {
     this.#link = link;
@@ -25,7 +23,7 @@ export class Sharing {
     on('share-copy', () => this.#copyAgain());
     on('share-file', () => {
       this.close();
-      this.#saveFile();
+      this.#saveFile(/[#&]d=/.test(this.#field.value));
     });
     on('share-close', () => this.close());
   }
@@ -43,11 +41,10 @@ export class Sharing {
     if (this.#keeping) return;
     const copied = await copy(address);
     const long = address.length > maxInChats;
-    const isOfMoment = /^\?scenario=|#s=/.test(query); // the session's file has no tasks or submissions
+    const isOfMoment = /^\?scenario=|#[sd]=|&d=/.test(query); // the session's file has no tasks or submissions
     // Students cannot reach a page on their teacher's computer.
-    const isForClass = query.startsWith('?set=') || (this.#link.table && query.includes('#t='));
+    const isForClass = query.startsWith('?set=') || (this.#link.view === 'logs' && query.includes('#t='));
     const isLocal = isForClass && /^(localhost|127\.[\d.]+|\[::1]|)$/.test(location.hostname);
-    if (isOfMoment) queueMicrotask(() => offerEmbedCode(address)); // after the dialog below has opened
     if (copied && !long && !isLocal) return;
     const tells = [copied ? 'Link copied.' : 'The browser did not allow copying. Here is the link.'];
     if (isLocal) tells.push('It works only on this computer. For a class, put the page on a server.');

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "viz/app/app.h"
+#include "web/programs/experiments.h"
 #include "web/programs/page_calls.h"
 #include "web/programs/screen_reader.h"
 #include "web/programs/surface.h"
@@ -16,7 +17,6 @@
 namespace {
 
 using raftarium::viz::App;
-using raftarium::viz::Steering;
 using raftarium::web::surface;
 using raftarium::web::text_out;
 namespace viz = raftarium::viz;
@@ -72,7 +72,7 @@ const char* why_not(const raftarium::base::Status& opened) {
 extern "C" {
 
 // Returns false without WebGL 2.
-EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
+EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac, bool can_embed) {
   if (!surface().create(mac)) return false;
   viz::Host host;
   host.dark = dark;
@@ -90,12 +90,13 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac) {
   host.lesson_left = page_lesson_left;
   host.unkept = [](const std::string& moment) { page_unkept(moment.c_str()); };
   host.search = [](const std::string& request) { page_search(request.c_str()); };
-  host.measure = [](const viz::ExperimentRequest& request) {
-    page_measure(request.name.c_str(), request.text.data(), request.text.size(), request.scenario.c_str(),
-                 request.task.c_str());
-    return raftarium::base::Status();
+  host.changed = [](const std::string& link, const std::string& view) {
+    page_changed(link.c_str(), view.c_str());
   };
-  host.edit_logs = [](const std::string& table) { page_edit_logs(table.c_str()); };
+  if (can_embed) host.embed = [](const std::string& query) { page_embed(query.c_str()); };
+  host.runner = raftarium::web::worker_runner();
+  host.tabulate = [](const std::string& table) { page_tabulate(table.c_str()); };
+  host.request_paste = page_request_paste;
   host.keep = [](const std::string& name, const std::string& text) {
     page_keep(name.c_str(), text.c_str());
   };
@@ -146,6 +147,10 @@ EMSCRIPTEN_KEEPALIVE void keep_session() { app().keep_session(); }
 // Applies the view settings (tab, selection) of the link's query in text_in().
 EMSCRIPTEN_KEEPALIVE void look_as() { app().look_as(surface().in); }
 
+// Both take text_in(), as a copy, because page_recall() overwrites it.
+EMSCRIPTEN_KEEPALIVE void show_again() { app().show_again(std::string(surface().in)); }
+EMSCRIPTEN_KEEPALIVE void paste_table() { app().paste_table(std::string(surface().in)); }
+
 EMSCRIPTEN_KEEPALIVE void seek(double time_us) { app().seek(static_cast<std::int64_t>(time_us)); }
 EMSCRIPTEN_KEEPALIVE void play(bool playing) { app().set_playing(playing); }
 EMSCRIPTEN_KEEPALIVE void set_nonstop() { app().set_nonstop(); }
@@ -157,7 +162,9 @@ EMSCRIPTEN_KEEPALIVE void save_work() { app().save_work(); }
 EMSCRIPTEN_KEEPALIVE void searched(bool done) { app().searched(surface().in, done); }
 
 // These call page_share() and page_save() when the next picture is drawn.
-EMSCRIPTEN_KEEPALIVE void share() { app().steer({Steering::Kind::Share, 0, {}}); }
-EMSCRIPTEN_KEEPALIVE void save_session() { app().steer({Steering::Kind::Export, 0, "session"}); }
+EMSCRIPTEN_KEEPALIVE void share() { app().steer(viz::cmd::Share{}); }
+EMSCRIPTEN_KEEPALIVE void save_session(bool whole) {
+  app().steer(viz::cmd::Export{whole ? "branches" : "session"});
+}
 
 }  // extern "C"

@@ -24,13 +24,13 @@ EM_JS(void, page_keep, (const char* name, const char* text), {
 })
 EM_JS(void, page_recall, (const char* name), { Module["page"]["recall"](UTF8ToString(name)); })
 EM_JS(void, page_search, (const char* request), { Module["page"]["search"](UTF8ToString(request)); })
-EM_JS(void, page_measure, (const char* name, const char* text, size_t size, const char* scenario,
-                           const char* task), {
-  Module["page"]["measure"](
-      [UTF8ToString(name), HEAPU8.slice(text, text + size), UTF8ToString(scenario), UTF8ToString(task)]);
+EM_JS(void, page_changed, (const char* link, const char* view), {
+  Module["page"]["changed"](UTF8ToString(link), UTF8ToString(view));
 })
-EM_JS(void, page_edit_logs, (const char* table), { Module["page"]["editLogs"](UTF8ToString(table)); })
-EM_JS(void, page_changed, (const char* link), { Module["page"]["changed"](UTF8ToString(link)); })
+EM_JS(void, page_embed, (const char* query), { Module["page"]["embed"](UTF8ToString(query)); })
+EM_JS(void, page_run, (const char* experiment), { Module["page"]["run"](UTF8ToString(experiment)); })
+EM_JS(void, page_tabulate, (const char* table), { Module["page"]["tabulate"](UTF8ToString(table)); })
+EM_JS(void, page_request_paste, (void), { Module["page"]["requestPaste"](); })
 EM_JS(bool, page_has_manual, (void), { return !!Module["page"]["manual"]; })
 EM_JS(void, page_manual, (const char* page), { Module["page"]["manual"](UTF8ToString(page)); })
 EM_JS(void, page_cursor, (int cursor), { Module["page"]["cursor"](cursor); })

@@ -2,7 +2,6 @@
 // Calls from the program to the page script, implemented in JavaScript (page_calls.cpp). Texts are valid only during
 // the call.
 
-#include <cstddef>
 #include <string>
 
 #include "base/result.h"
@@ -22,10 +21,11 @@ void page_lesson_left(void);                         // the lesson was finished 
 void page_keep(const char* name, const char* text);  // stores a text for the next visit
 void page_recall(const char* name);                  // writes the stored text to text_in(); empty if none
 void page_search(const char* request);               // viz::Host
-// A viz::ExperimentRequest. Its text may be in any encoding.
-void page_measure(const char* name, const char* text, size_t size, const char* scenario, const char* task);
-void page_edit_logs(const char* table);  // viz::Host
-void page_changed(const char* link);     // the address of the experiment or table that is shown
+void page_changed(const char* link, const char* view);  // viz::Host
+void page_embed(const char* query);                     // viz::Host
+void page_run(const char* experiment);                  // gives the workers this JSON; empty: stops them
+void page_tabulate(const char* table);                  // viz::Host
+void page_request_paste(void);                          // viz::Host
 bool page_has_manual(void);
 void page_manual(const char* page);  // viz::Host::open_manual
 void page_cursor(int cursor);        // an ImGuiMouseCursor

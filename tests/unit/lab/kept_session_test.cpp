@@ -48,13 +48,13 @@ std::string told(Timeline& t) {
 }
 
 Timeline again(Timeline& t) {
-  const KeptSession session{"s", true, false, t.scenario(), t.kept(), {}, "returning_server"};
+  const KeptSession session{"s", true, false, t.root_scenario(), t.kept(), {}, "returning_server"};
   const auto read = read_session("kept", to_json(session));
   REQUIRE_MESSAGE(read.ok(), read.error().message);
   EXPECT(read->name == "s");
   EXPECT(read->built_in);
   EXPECT(read->exercise == "returning_server");
-  EXPECT(to_json(read->scenario, false) == to_json(t.scenario(), false));
+  EXPECT(to_json(read->scenario, false) == to_json(t.root_scenario(), false));
   Timeline back(read->scenario);
   back.restore(read->branches);
   EXPECT(back.digest() == read->branches.digest);
@@ -90,10 +90,12 @@ TEST_CASE("random sessions are restored exactly") {
     INFO("seed ", seed);
     std::minstd_rand random(seed);
     Timeline t(scenario());
+    std::vector<TimelineState> states;
     for (int i = 0; i < 25; ++i) {
       const sim::TimeUs now = t.now_us();
       const raft::NodeId node(1 + random() % 3);
-      switch (random() % 7) {
+      states.push_back(t.state());
+      switch (random() % 8) {
         case 0:
           t.run_until(now + 300'000);
           break;
@@ -104,7 +106,11 @@ TEST_CASE("random sessions are restored exactly") {
           t.step_event();
           break;
         case 3:
-          t.undo();
+          t.revert(states[random() % states.size()]);
+          break;
+        case 6:
+          t.rewrite(t.script());
+          t.seek_time(now);
           break;
         case 4:
           t.switch_branch(static_cast<BranchId>(random() % t.branches().size()));

@@ -34,7 +34,7 @@ Timeline stored_and_restored(const Timeline& t) {
   return restored;
 }
 
-TEST_CASE("a revision is a new branch, and undo returns to the old one at the same time") {
+TEST_CASE("a revision is a new branch, and the old one stays") {
   Timeline t(three_with_a_write());
   t.run_until(2'000'000);
   const std::uint64_t digest = t.digest();
@@ -44,11 +44,28 @@ TEST_CASE("a revision is a new branch, and undo returns to the old one at the sa
   EXPECT(t.root_scenario().cluster.members == 3);
   EXPECT_FALSE(t.plays_original());
   EXPECT(t.branches().back().revised);
-  REQUIRE(t.undo());
+  t.switch_branch(0);
   EXPECT(t.plays_original());
   EXPECT(t.now_us() == 2'000'000);
   EXPECT(t.digest() == digest);
   EXPECT(t.branches().size() == 2);
+}
+
+TEST_CASE("a rewritten branch keeps its place, and its children keep their runs") {
+  Timeline t(three_with_a_write());
+  t.run_until(2'000'000);
+  t.seek_time(1'000'000);
+  REQUIRE(t.act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(1)}).ok());
+  t.run_until(2'000'000);
+  const std::uint64_t of_child = t.digest();
+  t.switch_branch(0);
+  t.rewrite(changed_by(t.script(), "members=5"));
+  EXPECT(t.branches().size() == 2);
+  EXPECT(t.root_scenario().cluster.members == 5);
+  Timeline restored = stored_and_restored(t);
+  restored.switch_branch(1);
+  restored.seek_time(2'000'000);
+  EXPECT(restored.digest() == of_child);
 }
 
 TEST_CASE("a dragged slider leaves one branch, but never replaces one with an action") {

@@ -186,23 +186,48 @@ TEST_CASE("an action in the past makes a branch, and the old future is kept") {
   (void)fork;
 }
 
-TEST_CASE("undo returns to the moment before the last action, on the previous branch") {
+TEST_CASE("reverting takes actions and their branches back, and brings them again") {
   Timeline t = timeline();
-  EXPECT_FALSE(t.undo());
   t.run_until(2'000'000);
+  const std::uint64_t untouched = t.digest();
   t.seek_time(1'000'000);
-  const std::uint64_t before = t.digest();
+  const TimelineState at_first = t.state();
   REQUIRE(t.act({.kind = Kind::Crash, .node = raft::NodeId(2)}).ok());
   t.run_until(1'500'000);
+  const TimelineState crashed = t.state();
   REQUIRE(t.act({.kind = Kind::Restart, .node = raft::NodeId(2)}).ok());
-  REQUIRE(t.undo());
+  t.run_until(2'000'000);
+  const TimelineState restarted = t.state();
+  const std::uint64_t at_last = t.digest();
+  EXPECT_FALSE(restarted.has_same_branches(crashed));
+
+  t.revert(crashed);
   EXPECT(t.branch() == 1);
   EXPECT(t.now_us() == 1'500'000);
+  t.run_until(2'000'000);
   EXPECT(t.world().process(raft::NodeId(2)) == sim::ProcessState::Crashed);
-  REQUIRE(t.undo());
-  EXPECT(t.branch() == 0);
-  EXPECT(t.digest() == before);
-  EXPECT_FALSE(t.undo());
+  EXPECT(t.state().has_same_branches(crashed));
+  t.revert(at_first);
+  EXPECT(t.branches().size() == 1);
+  t.run_until(2'000'000);
+  EXPECT(t.digest() == untouched);
+  t.revert(restarted);
+  EXPECT(t.digest() == at_last);
+  EXPECT(Timeline(restarted).digest() == at_last);
+}
+
+TEST_CASE("an action before those of a recording makes a branch, even if they were never played") {
+  Timeline recorded = timeline();
+  recorded.run_until(1'500'000);
+  REQUIRE(recorded.act({.kind = Kind::Crash, .node = raft::NodeId(2)}).ok());
+  Timeline t(recorded.recording(false));
+  t.run_until(1'000'000);
+  REQUIRE(t.act({.kind = Kind::Crash, .node = raft::NodeId(3)}).ok());
+  EXPECT(t.journal().size() == 1);
+  REQUIRE(t.branches().size() == 2);
+  t.switch_branch(0);
+  t.seek_last_act();
+  EXPECT(t.digest() == recorded.digest());
 }
 
 TEST_CASE("an impossible action changes nothing") {

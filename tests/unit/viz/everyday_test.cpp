@@ -107,7 +107,8 @@ TEST_SUITE("everyday") {
   TEST_CASE("with three branches, a link and each export keep all of them or say that they do not") {
     std::string file;
     Host host;
-    host.share = [](const std::string&) {};
+    std::string link;
+    host.share = [&](const std::string& shared) { link = shared; };
     host.save = [&](const std::string& name, const std::string& text) -> base::Result<std::string> {
       file = text;
       return name;
@@ -118,17 +119,21 @@ TEST_SUITE("everyday") {
       user.menu(server, {"crash"});
     }
     REQUIRE(user.frame().branches.size() == 3);
-    const auto notice_of = [&](Steering::Kind kind, const char* word) {
-      user.app().steer({kind, 0, word});
+    const auto notice_of = [&](const Steering& steering) {
+      user.app().steer(steering);
       user.draw(2);
       return user.app().notice();
     };
-    EXPECT(notice_of(Steering::Kind::Share, "").find("only this branch of 3") != std::string::npos);
+    EXPECT(notice_of(cmd::Share{}).find("only") == std::string::npos);
     for (const char* word : {"session", "markdown", "svg"})
-      EXPECT(notice_of(Steering::Kind::Export, word).find("only this branch of 3") != std::string::npos);
-    EXPECT(notice_of(Steering::Kind::Export, "branches").find("only") == std::string::npos);
+      EXPECT(notice_of(cmd::Export{word}).find("only this branch of 3") != std::string::npos);
+    EXPECT(notice_of(cmd::Export{"branches"}).find("only") == std::string::npos);
     REQUIRE(user.app().open("split_brain").ok());
     REQUIRE(user.app().open_text("all.branches.json", file).ok());
+    user.draw(2);
+    EXPECT(user.frame().branches.size() == 3);
+    REQUIRE(user.app().open("split_brain").ok());
+    REQUIRE(user.app().open_link(link).ok());
     user.draw(2);
     EXPECT(user.frame().branches.size() == 3);
   }

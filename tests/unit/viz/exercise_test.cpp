@@ -51,7 +51,7 @@ struct Student : Screen {
     app().set_playing(!by_steps);
     wait();
     for (int i = 0; by_steps && i < 2000 && !solved(); ++i) {
-      app().steer({Steering::Kind::StepForward, 0, {}});
+      app().steer(cmd::Step{Direction::Forward});
       draw(1);
     }
     REQUIRE(solved());
@@ -222,7 +222,7 @@ TEST_SUITE("exercises on the screen") {
     Student ada(kept, &handed_in);
     REQUIRE(ada.app().open_exercise("returning_server").ok());
     ada.draw(3);
-    ada.app().steer({Steering::Kind::SetStudent, 0, " Ada@example.org"});
+    ada.app().steer(cmd::SetStudent{" Ada@example.org"});
     ada.draw(3);
     EXPECT(kept["student"] == "ada@example.org");
     // Forbidden acts are refused with a message.
@@ -314,7 +314,7 @@ TEST_SUITE("exercises on the screen") {
     is_solved(ada, std::to_string(tries));
     EXPECT(ada.frame().time_us == time_us);
     // The user wants to do it again.
-    ada.app().steer({Steering::Kind::OpenExercise, 0, "votes_in_figure_7"});
+    ada.app().steer(cmd::OpenExercise{"votes_in_figure_7"});
     ada.draw(3);
     EXPECT_FALSE(ada.solved());
   }
@@ -403,7 +403,7 @@ TEST_SUITE("exercises on the screen") {
     std::string handed_in;
     Student ada(kept, &handed_in);
     REQUIRE(ada.app().open_exercise_text("of_my_own.json", like->text).ok());
-    ada.app().steer({Steering::Kind::SetStudent, 0, "ada@example.org"});
+    ada.app().steer(cmd::SetStudent{"ada@example.org"});
     ada.draw(3);
     for (std::size_t i = 0; i < own->answers.size() && !ada.solved(); ++i) {
       ada.click("card.choice." + std::to_string(i));
@@ -529,7 +529,7 @@ TEST_SUITE("exercises on the screen") {
       Student student(kept);
       REQUIRE(student.app().open_exercise("votes_in_figure_7").ok());
       student.draw(3);
-      student.app().steer({Steering::Kind::HandIn, 0, {}});
+      student.app().steer(cmd::Submit{});
       student.draw(3);
       return student.view("notice");
     };
@@ -617,7 +617,7 @@ TEST_SUITE("exercises on the screen") {
     ada.draw(3);
     EXPECT(ada.view("scenario") == "three_terms");
     ada.answer("Half of the votes are enough");
-    ada.app().steer({Steering::Kind::HandIn, 0, {}});
+    ada.app().steer(cmd::Submit{});
     ada.draw(3);
     EXPECT(gradebook::grade({{"ada.json", handed_in}}, {}, nullptr).grades.at(0).solved);
     REQUIRE(ada.app().open_text("ada.json", handed_in).ok());

@@ -83,7 +83,7 @@ sim::Command crash_of_first() {
 }  // namespace
 
 TEST_SUITE("frame sources") {
-  TEST_CASE("a timeline seeks, steps, acts and undoes") {
+  TEST_CASE("a timeline seeks, steps and acts") {
     TimelineSource source;
     source.open(lab::Timeline(classroom::built_in_scenario("first_election").value()));
     source.seek_time(2'000'000);
@@ -91,7 +91,7 @@ TEST_SUITE("frame sources") {
     REQUIRE(source.act(crash_of_first()).ok());
     EXPECT(source.frame({}).members[0].process == Process::Crashed);
     EXPECT_FALSE(source.act(crash_of_first()).ok());
-    REQUIRE(source.undo().ok());
+    source.step(Direction::Back);
     EXPECT(source.frame({}).members[0].process == Process::Running);
   }
 

@@ -15,7 +15,7 @@ namespace {
 constexpr std::int64_t kAfterTheHarmUs = 2'500'000;
 
 void seek_and_draw(Screen& screen, std::int64_t time_us) {
-  screen.app().steer({Steering::Kind::SeekTime, time_us, ""});
+  screen.app().steer(cmd::SeekTime{time_us});
   screen.draw(4);
 }
 
@@ -46,7 +46,7 @@ TEST_CASE("a card names the known bug, and its button replays everything with th
     EXPECT(screen.frame().broken.empty());
     EXPECT_FALSE(screen.has("panel.card"));
 
-    screen.app().steer({Steering::Kind::Undo, 0, ""});
+    screen.app().steer(cmd::Undo{});
     screen.draw(4);
     EXPECT(screen.frame().cluster->version == 7);
     EXPECT(screen.has("panel.card"));
@@ -67,7 +67,7 @@ TEST_CASE("the current engine also replays the user's actions, and a link to it 
   EXPECT(screen.frame().cluster->version == lab::kScenarioVersion);
   EXPECT(screen.frame().members[2].process == Process::Crashed);
   const std::uint64_t digest = screen.frame().digest;
-  screen.app().steer({Steering::Kind::Share, 0, ""});
+  screen.app().steer(cmd::Share{});
   screen.draw(2);
   REQUIRE(screen.app().open_link(link).ok());
   screen.draw(2);

@@ -157,11 +157,13 @@ TEST_SUITE("listing") {
         screen.click(std::string("tab.") + tab.name);
         screen.expect_all_named();
       }
-      for (const char* button : {"Scenarios", "Branches", "Help", "Command palette"}) {
+      for (const char* button : {"scenarios", "branches", "help", "more.palette"}) {
         CAPTURE(button);
         screen.use("More");
         screen.expect_all_named();
-        screen.use(button);
+        const bool is_in_menu = !screen.has(button) || std::string_view(button).starts_with("more.");
+        if (!is_in_menu) screen.key(ImGuiKey_Escape);
+        screen.click(screen.has(button) ? button : std::string("more.") + button);
         screen.draw(3);
         screen.expect_all_named();
         EXPECT(screen.read(Area::Stage).empty());

@@ -1,7 +1,5 @@
 // The log editor: typing, pasting, its answers, its runs, and the ways to it.
 
-#include "viz/log_editor/log_editor.h"
-
 #include <string>
 
 #include "screen.h"
@@ -28,21 +26,20 @@ struct TableUser {
   }
   Host host() {
     Host made;
-    const auto save = [this](const std::string& name, const std::string& text) {
+    made.save = [this](const std::string& name, const std::string& text) {
       file = text;
       return base::Result<std::string>(name);
     };
-    made.edit_logs = [this, save](const std::string& table) {
-      screen.app().receive(
-          make_log_editor(table, {last, [this](const std::string& link) { last = link; }, save}));
-    };
+    made.share = [this](const std::string& link) { clipboard = link; };
+    made.changed = [this](const std::string& link, const std::string&) { last = link; };
     return made;
   }
   bool says(const std::string& region, const std::string& part) {
     return screen.words_in(region).find(part) != std::string::npos;
   }
   std::string link() {
-    screen.click("table.share");
+    screen.app().steer(cmd::Share{});
+    screen.draw(2);
     return clipboard;
   }
 
@@ -104,13 +101,13 @@ TEST_SUITE("log editor") {
       user.screen.click("table.ignored");
       EXPECT(user.says("table.pasted", "a border"));
       user.screen.click("table.use.5");
-      EXPECT(user.last == "?logs=1.1.2-1.1-1.3-4&names=S1+S2+S3+spare");
+      EXPECT(user.last == "?scenario=first_election&logs=1.1.2-1.1-1.3-4&names=S1+S2+S3+spare");
       user.screen.click("table.drop.2");
-      EXPECT(user.last == "?logs=1.1.2-1.3-4&names=S1+S3+spare");
+      EXPECT(user.last == "?scenario=first_election&logs=1.1.2-1.3-4&names=S1+S3+spare");
       EXPECT(user.says("table.pasted", "dropped by you"));
-      user.screen.click("table.undo");
+      user.screen.click("transport.undo");
       user.screen.click("table.drop.4");
-      EXPECT(user.last == "?logs=1.1.2-1.1-1.3");
+      EXPECT(user.last == "?scenario=first_election&logs=1.1.2-1.1-1.3");
       user.screen.click("table.dismiss");
       EXPECT(!user.screen.has("table.pasted"));
     }
@@ -150,14 +147,15 @@ TEST_SUITE("log editor") {
   TEST_CASE("log editor: it opens with the matrix's logs, but not in an exercise") {
     TableUser user("?scenario=first_election&t=2s&paused");
     const MemberView first = user.screen.frame().members.at(0);
-    user.screen.click("edit_logs");
+    user.screen.click("view.logs");
     const auto table = tables::read_table(user.link());
     REQUIRE(table.ok());
     EXPECT(table->table.rows.at(0).log.size() == first.entries.size());
     EXPECT(table->table.rows.at(0).term == first.status.hard_state.term);
     REQUIRE(user.screen.app().open_exercise("split_vote").ok());
     user.screen.draw(3);
-    EXPECT(!user.screen.has("edit_logs"));
+    user.screen.click("view.logs");
+    EXPECT(user.screen.view("view") == "watch");
     EXPECT(!user.screen.app().open_text("pasted", "1 1 2; 1 1; 1 3").ok());
     EXPECT(!is_log_table("2024-05-01 12:00:01 raft: 1 became leader at term 2\n"));
   }
@@ -165,7 +163,7 @@ TEST_SUITE("log editor") {
   TEST_CASE("log editor: the terms of a run give way to a later entry, and given terms do not") {
     for (const bool is_given : {false, true}) {
       TableUser user(is_given ? "?logs=1.t1-1.t1-1.t1" : "?scenario=first_election&t=2s&paused");
-      if (!is_given) user.screen.click("edit_logs");
+      if (!is_given) user.screen.click("view.logs");
       user.screen.key(ImGuiKey_End);
       user.screen.type("2");
       for (int i = 0; i < 200 && !user.screen.has("table.history"); ++i) user.screen.draw();

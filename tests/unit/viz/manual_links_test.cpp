@@ -8,7 +8,6 @@
 #include "support/test.h"
 #include "unit/logs/cluster.h"
 #include "viz/incident/incident.h"
-#include "viz/log_editor/log_editor.h"
 
 namespace raftarium::viz {
 namespace {
@@ -35,8 +34,8 @@ struct ManualReader {
     screen.click("help.close");
     return page;
   }
-  void edit_logs() {
-    screen.app().receive(make_log_editor("1 1 2; 1 1; 1 3", {"", [](const std::string&) {}, {}}));
+  void show_incident() {
+    screen.app().receive(make_incident(logs::account_of(logs::first_election("a"))));
     screen.draw(3);
   }
 
@@ -60,9 +59,11 @@ TEST_SUITE("manual") {
 
   TEST_CASE("the help dialog offers the page about the current activity") {
     ManualReader reader;
-    reader.screen.app().steer({Steering::Kind::SideBySide, 0, {}});
+    reader.screen.app().steer(cmd::ShowView{View::Compare});
     reader.screen.draw(3);
     EXPECT(reader.current_topic() == topic::kComparisons.page);
+    reader.screen.click("view.logs");
+    EXPECT(reader.current_topic() == topic::kTables.page);
     REQUIRE(reader.screen.app().open_lesson("elections").ok());
     reader.screen.draw(3);
     EXPECT(reader.current_topic() == topic::kLessons.page);
@@ -70,10 +71,7 @@ TEST_SUITE("manual") {
 
   TEST_CASE("a view without a help dialog has a button for its own page") {
     ManualReader reader;
-    reader.edit_logs();
-    EXPECT(reader.follow("manual") == topic::kTables.page);
-    reader.screen.app().receive(make_incident(logs::account_of(logs::first_election("a"))));
-    reader.screen.draw(3);
+    reader.show_incident();
     EXPECT(reader.follow("manual") == topic::kIncidents.page);
   }
 
@@ -83,8 +81,8 @@ TEST_SUITE("manual") {
     EXPECT(reader.screen.has("help.close"));
     EXPECT_FALSE(reader.screen.has("help.manual"));
     reader.screen.click("help.close");
-    reader.edit_logs();
-    EXPECT(reader.screen.has("table.close"));
+    reader.show_incident();
+    EXPECT(reader.screen.has("incident.next"));
     EXPECT_FALSE(reader.screen.has("manual"));
   }
 }

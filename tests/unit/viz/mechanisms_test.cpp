@@ -118,7 +118,8 @@ TEST_SUITE("mechanisms") {
     MechanismScreen screen("split_brain");
     screen.find([](const Frame& now) { return now.islands.size() == 2; });
     EXPECT(screen.words_in("region.0").starts_with("Minority: 2 of 5\ncannot commit\n"));
-    EXPECT(screen.words_in("region.1").starts_with("Majority: 3 of 5\n"));
+    EXPECT(screen.words_in("region.label") == "Majority: 3 of 5\n");
+    EXPECT(screen.region("region.1").contains(screen.region("region.label").center()));
     Frame frame = screen.frame();
     frame.members.back().process = Process::Crashed;
     EXPECT(label_of_region(frame, frame.islands[1]).title == "Only 2 of 5 running");

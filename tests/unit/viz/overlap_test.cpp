@@ -173,9 +173,9 @@ TEST_SUITE("overlap") {
       REQUIRE(screen.app().open(name).ok());
       screen.app().set_playing(false);
       screen.check("scenario " + name, kViews[0]);
-      const lab::Scenario scenario = classroom::built_in_scenario(name).value();
+      const lab::Scenario scenario = screen.app().session().scenario;
       for (std::size_t moment = 0; moment < scenario.moments.size(); ++moment) {
-        screen.app().steer({Steering::Kind::NextMoment, 0, {}});
+        screen.app().steer(cmd::ToMoment{Direction::Forward});
         screen.draw();
         screen.check("scenario " + name + ", moment " + std::to_string(moment + 1));
       }

@@ -102,8 +102,8 @@ TEST_SUITE("palette") {
     EXPECT(selection.tab == Tab::Metrics);
     perform_named("open.first_election", selection, heard);
     REQUIRE(heard.steered.size() == 1);
-    EXPECT(heard.steered[0].kind == Steering::Kind::OpenScenario);
-    EXPECT(heard.steered[0].text == "first_election");
+    EXPECT(std::holds_alternative<cmd::OpenScenario>(std::get<cmd::Opening>(heard.steered[0])));
+    EXPECT(std::get<cmd::OpenScenario>(std::get<cmd::Opening>(heard.steered[0])).name == "first_election");
   }
 
   TEST_CASE("the palette can select the next message and link, as the keys do") {
@@ -130,9 +130,9 @@ TEST_SUITE("palette") {
     perform_named("show");
     EXPECT(selection.stage.wanted == Subject{{}, selection.link, 0});
     perform_named("menu");
-    EXPECT(selection.menu_wanted);
+    EXPECT(selection.menu.wanted);
     perform_named("arrange");
-    EXPECT(selection.arranging);
+    EXPECT(selection.stage.arranging);
   }
 }
 

@@ -177,7 +177,7 @@ TEST_SUITE("pointing") {
         while (origin > 0 && read(history[origin - 1][server - 1]) == read(history.back()[server - 1]))
           --origin;
         timeline.seek_event(end);
-        seek_origin(timeline, ServerValue::unpacked(value.packed(), value.key));
+        seek_origin(timeline, value);
         EXPECT(origin > 0);
         EXPECT(timeline.event_count() == origin);
       }
@@ -200,7 +200,7 @@ TEST_SUITE("pointing") {
     const auto expect_set = [&](const auto& holds) {
       EXPECT(screen.view("selected") == "4");
       EXPECT(holds(screen.frame().members[3].status));
-      screen.app().steer({Steering::Kind::StepBack, 0, {}});
+      screen.app().steer(cmd::Step{Direction::Back});
       screen.draw(2);
       EXPECT_FALSE(holds(screen.frame().members[3].status));
     };

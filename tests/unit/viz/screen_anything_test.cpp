@@ -101,10 +101,9 @@ Session leave_alone(std::uint64_t seed) {
   child.app().set_playing(false);
   for (int i = 0; i < 1000 && child.app().seeking(); ++i) child.draw();
   session.link.clear();
-  if (child.app().is_led())
-    child.app().steer({Steering::Kind::CardLeave, 0, ""});  // otherwise it would share the task
+  if (child.app().is_led()) child.app().steer(cmd::CardButton::Leave);  // otherwise it would share the task
   child.draw(2);
-  child.app().steer({Steering::Kind::Share, 0, ""});
+  child.app().steer(cmd::Share{});
   child.draw(2);
   session.digest = child.frame().digest;
   session.event = child.frame().event;

@@ -123,7 +123,7 @@ TEST_SUITE("cards") {
     for (const double frame_s : {1.0 / 30, Screen::kLongPictureS}) {
       Screen screen;
       REQUIRE(screen.app().open("first_steps").ok());
-      screen.app().steer({Steering::Kind::ToggleSlowMotion, 0, {}});
+      screen.app().steer(cmd::ToggleSlowMotion{});
       for (screen.draw(); screen.view("playing") == "true";) screen.draw(1, frame_s);
       screen.click("member.2");
       screen.key(ImGuiKey_C);

@@ -94,7 +94,7 @@ TEST_SUITE("editing") {
       editing.draw(3);
       EXPECT(editing.action(0).action.at_us > 600'000);
       EXPECT(editing.frame().time_us == 1'000'000);
-      EXPECT(editing.frame().branches.size() == 2);
+      EXPECT(editing.frame().branches.size() == 1);
       editing.key(ImGuiKey_U);
       EXPECT(editing.action(0).action.at_us == 600'000);
     }
@@ -185,21 +185,29 @@ TEST_SUITE("editing") {
     EXPECT(editing.saved().moments.empty());
   }
 
-  TEST_CASE("a link says that it has one branch, and the export of all branches opens again") {
+  TEST_CASE("the link and the export of all branches open with all of them") {
     Editing editing;
-    editing.app().steer({Steering::Kind::MoveAction, 0, "800000"});
-    editing.app().steer({Steering::Kind::Share, 0, {}});
-    editing.draw(2);
-    EXPECT(editing.app().notice().find("only this branch of 2") != std::string::npos);
-    editing.app().steer({Steering::Kind::Export, 0, "branches"});
+    editing.app().steer(cmd::MoveAction{0, 800000});
+    for (const std::int64_t time_us : {1'100'000, 1'000'000}) {
+      editing.go_to(time_us);
+      editing.key(ImGuiKey_P);
+    }
+    editing.go_to(1'050'000);
+    editing.app().steer(cmd::Share{});
+    editing.app().steer(cmd::Export{"branches"});
     editing.draw(2);
     const std::uint64_t digest = editing.frame().digest;
-    REQUIRE(editing.app().open("first_election").ok());
-    REQUIRE(editing.app().open_text(editing.file, editing.text).ok());
-    editing.draw(2);
-    EXPECT(editing.frame().branches.size() == 2);
-    EXPECT(editing.frame().digest == digest);
-    EXPECT(editing.action(0).action.at_us == 800'000);
+    for (const bool by_link : {true, false}) {
+      CAPTURE(by_link);
+      REQUIRE(editing.app().open("first_election").ok());
+      REQUIRE((by_link ? editing.app().open_link(editing.link)
+                       : editing.app().open_text(editing.file, editing.text))
+                  .ok());
+      editing.draw(2);
+      EXPECT(editing.frame().branches.size() == 2);
+      EXPECT(editing.frame().digest == digest);
+      EXPECT(editing.action(0).action.at_us == 800'000);
+    }
   }
 
   TEST_CASE("a student opens the teacher's scenario from a set") {
@@ -214,7 +222,7 @@ TEST_SUITE("editing") {
     REQUIRE(student.app().open_link(link).ok());
     student.draw(3);
     student.click("lesson.draft_scenario");
-    student.app().steer({Steering::Kind::CardLeave, 0, {}});
+    student.app().steer(cmd::CardButton::Leave);
     student.draw(3);
     EXPECT(student.frame().scenario_title == "Draft");
     REQUIRE(student.frame().actions != nullptr);
@@ -235,10 +243,10 @@ TEST_SUITE("editing") {
       Editing editing;
       if (activity == 0) REQUIRE(editing.app().open_lesson("first_steps").ok());
       if (activity == 1) REQUIRE(editing.app().open_exercise("split_vote").ok());
-      if (activity == 2) editing.app().steer({Steering::Kind::Ask, 0, {}});
+      if (activity == 2) editing.app().steer(cmd::Quiz{});
       editing.draw(3);
       EXPECT(editing.frame().actions == nullptr);
-      editing.app().steer({Steering::Kind::MoveAction, 0, "1000"});
+      editing.app().steer(cmd::MoveAction{0, 1000});
       editing.draw(2);
       EXPECT(editing.app().notice() == "A scenario can only be edited in free play.");
       EXPECT(editing.frame().branches.size() == 1);
@@ -253,8 +261,8 @@ TEST_SUITE("editing") {
                   .open_link(pause == "greeting" ? "?scenario=leader_crash&v=8&t=900000"
                                                  : "?scenario=leader_crash&v=8")
                   .ok());
-      if (pause == "next moment") screen.app().steer({Steering::Kind::NextMoment, 0, {}});
-      if (pause == "breakpoint") screen.app().steer({Steering::Kind::ToggleBreakpoint, kStopAtLeader, {}});
+      if (pause == "next moment") screen.app().steer(cmd::ToMoment{Direction::Forward});
+      if (pause == "breakpoint") screen.app().steer(cmd::ToggleBreakpoint{kStopAtLeader});
       screen.draw(2);
       if (pause == "slow motion") {
         for (int i = 0; i < 1000 && screen.view("lingers") != "true"; ++i)

@@ -6,35 +6,15 @@
 #include <utility>
 
 #include "classroom/library.h"
+#include "manual_runner.h"
 #include "measure/chart.h"
 #include "measure/result_files.h"
 #include "screen.h"
 #include "support/test.h"
 #include "text_faults.h"
-#include "viz/experiment/experiment_view.h"
 
 namespace raftarium::viz {
 namespace {
-
-// Plays only when the test says so.
-struct ManualRuns {
-  std::shared_ptr<const measure::Plan> plan;
-  std::uint64_t played = 0;
-  std::vector<RunBatch> ended;
-  const Runner* newest = nullptr;  // the view before it ends after it has begun
-};
-
-class ManualRunner : public Runner {
- public:
-  explicit ManualRunner(ManualRuns& runs) : runs_(runs) { runs_.newest = this; }
-  void run(std::shared_ptr<const measure::Plan> plan) override {
-    if (runs_.newest == this) runs_ = {std::move(plan), 0, {}, this};
-  }
-  std::vector<RunBatch> take() override { return std::exchange(runs_.ended, {}); }
-
- private:
-  ManualRuns& runs_;
-};
 
 struct Experimenter {
   explicit Experimenter(Vec2 size = {1280, 800}) : screen(size, host()) {
@@ -43,19 +23,13 @@ struct Experimenter {
 
   Host host() {
     Host made;
-    made.measure = [this](const ExperimentRequest& request) -> base::Status {
-      ExperimentHost its{std::make_unique<ManualRunner>(runs)};
-      its.save = [this](const std::string& name, const std::string& text) {
-        files[name] = text;
-        return base::Result<std::string>(name);
-      };
-      its.share = [this](const std::string& shared) { link = shared; };
-      its.tabulate = [this](const std::string& text) { table = text; };
-      auto view = make_experiment_view(request, std::move(its));
-      if (!view) return view.error();
-      screen.app().receive(std::move(*view));
-      return {};
+    made.runner = runner;
+    made.save = [this](const std::string& name, const std::string& text) {
+      files[name] = text;
+      return base::Result<std::string>(name);
     };
+    made.share = [this](const std::string& shared) { link = shared; };
+    made.tabulate = [this](const std::string& text) { table = text; };
     return made;
   }
 
@@ -65,9 +39,14 @@ struct Experimenter {
   }
   void play(std::uint64_t count) {
     REQUIRE(runs.plan != nullptr);
-    runs.ended.push_back({runs.played, measure::play_runs(*runs.plan, runs.played, count)});
-    runs.played += count;
+    runs.play(count);
     screen.draw(3);
+  }
+  // An entry in the list of questions and their options.
+  void choose(const std::string& name) {
+    screen.click("experiment.question");
+    screen.click("experiment." + name);
+    if (screen.has("experiment.question.own")) screen.key(ImGuiKey_Escape);
   }
   std::string words(const std::string& region) { return screen.words_in(region); }
   bool says(const std::string& region, const std::string& part) {
@@ -78,7 +57,8 @@ struct Experimenter {
     screen.draw(3);
   }
 
-  ManualRuns runs;
+  std::shared_ptr<ManualRunner> runner = std::make_shared<ManualRunner>();
+  ManualRunner& runs = *runner;
   std::map<std::string, std::string> files;
   std::string link;
   std::string table;
@@ -88,11 +68,11 @@ struct Experimenter {
 constexpr const char* kFortyFailovers = R"({"experiment": 1, "question": "failover", "runs": 40,
   "variants": [{"set": ["election_timeout=150ms"]}, {"set": ["election_timeout=600ms"]}]})";
 
-TEST_CASE("experiment: the bar runs the open cluster a thousand times, and dots appear while it does") {
+TEST_CASE("experiment: Measure runs the open cluster a thousand times, and dots appear while it does") {
   Experimenter one;
   REQUIRE(one.screen.app().open("three_sites").ok());
   one.screen.draw(3);
-  one.screen.click("settings.measure");
+  one.screen.click("view.measure");
   REQUIRE(one.runs.plan != nullptr);
   EXPECT(one.runs.plan->runs == 1000);
   EXPECT(one.runs.plan->rows.front().scenario.cluster.sites.table().names.size() == 3);
@@ -111,9 +91,9 @@ TEST_CASE("experiment: the bar runs the open cluster a thousand times, and dots 
   one.screen.click("experiment.restart");
   EXPECT(one.runs.plan != nullptr);
 
-  one.screen.click("experiment.back");
+  one.screen.click("view.watch");
   EXPECT(one.runs.plan == nullptr);
-  EXPECT(one.screen.has("settings.measure"));
+  EXPECT(one.screen.view("view") == "watch");
   EXPECT(one.screen.frame().branches.size() == 1);
 }
 
@@ -128,14 +108,17 @@ TEST_CASE("experiment: a dot tells of its run, and a click plays it from just be
   EXPECT(one.says("experiment.callout", detail.story));
   one.screen.click("experiment.first_dot.1");
   EXPECT(one.says("run.title", detail.scenario.title));
-  EXPECT(one.screen.has("member.1"));
+  EXPECT(one.screen.region("member.1").x > one.screen.region("experiment.chart").right());
   one.screen.key(ImGuiKey_Escape);
+  EXPECT(!one.screen.has("run.back"));
   EXPECT(one.says("experiment.caption", "40 simulated runs"));
 
   one.screen.click("experiment.first_dot.1");
   one.screen.click("run.open");
   EXPECT(one.screen.frame().scenario_title == detail.scenario.title);
   EXPECT(one.screen.frame().cluster->seed == plan->seed_of(0));
+  one.screen.click("transport.undo");
+  EXPECT(one.says("experiment.caption", "40 simulated runs"));
 }
 
 TEST_CASE("experiment: a finger taps a dot, and then its callout") {
@@ -173,9 +156,9 @@ TEST_CASE("experiment: settings, questions and variants run it again, and Undo t
   one.screen.key(ImGuiKey_Escape);
   one.screen.click("settings.fewer");
   EXPECT(one.runs.plan->rows.back().scenario.cluster.members == 4);
-  one.screen.click("experiment.fault.pause");
+  one.choose("fault.pause");
   EXPECT(one.runs.plan->rows.back().options.fault == measure::LeaderFault::Pause);
-  one.screen.click("experiment.question.latency");
+  one.choose("question.latency");
   EXPECT(one.runs.plan->experiment.question == measure::Question::Latency);
   EXPECT(one.runs.plan->rows.size() == 1);
 
@@ -189,9 +172,9 @@ TEST_CASE("experiment: settings, questions and variants run it again, and Undo t
   EXPECT(one.runs.plan->rows.size() == 4);
   EXPECT(one.runs.plan->runs == 2000);
 
-  for (int i = 0; i < 3; ++i) one.screen.click("experiment.undo");
+  for (int i = 0; i < 3; ++i) one.screen.click("transport.undo");
   EXPECT(one.runs.plan->rows.back().options.fault == measure::LeaderFault::Crash);
-  one.screen.click("experiment.back");
+  one.screen.click("view.watch");
   EXPECT(one.screen.frame().members.size() == 4);
 }
 
@@ -215,14 +198,14 @@ TEST_CASE("experiment: the buttons of an option replace the variants that set it
   Experimenter one;
   one.open(
       R"({"experiment": 1, "question": "latency", "variants": [{"set": ["via=S1"]}, {"set": ["via=S2"]}]})");
-  one.screen.click("experiment.writes_per_second.100");
+  one.choose("writes_per_second.100");
   EXPECT(one.runs.plan->rows.size() == 2);
   EXPECT(one.says("experiment.assumptions", "100 writes a second"));
-  one.screen.click("experiment.via.follower");
+  one.choose("via.follower");
   EXPECT(one.runs.plan->rows.size() == 1);
   EXPECT(one.says("experiment.caption", "to a follower and back"));
-  one.screen.click("experiment.question.failover");
-  one.screen.click("experiment.fault.graceful");
+  one.choose("question.failover");
+  one.choose("fault.graceful");
   EXPECT(one.says("experiment.caption", "the request to stop the leader"));
 }
 
@@ -244,8 +227,8 @@ TEST_CASE("experiment: a question of one's own plays the scenario's actions") {
   Experimenter one;
   REQUIRE(one.screen.app().open("split_brain").ok());
   one.screen.draw(3);
-  one.screen.click("settings.measure");
-  one.screen.click("experiment.question.own");
+  one.screen.click("view.measure");
+  one.choose("question.own");
   one.screen.click("experiment.own.count");
   one.screen.click("experiment.apply");
   EXPECT(one.says("experiment.error", "expected an event"));
@@ -259,7 +242,7 @@ TEST_CASE("experiment: a question of one's own plays the scenario's actions") {
 TEST_CASE("experiment: each loss opens as a run") {
   Experimenter one;
   one.open("?experiment=three_sites");
-  one.screen.click("experiment.question.tolerance");
+  one.choose("question.tolerance");
   EXPECT(one.runs.plan == nullptr);
   EXPECT(one.says("experiment.sentence", "any one site"));
   EXPECT(one.says("experiment.loss.0.1", "stops"));
@@ -286,17 +269,20 @@ TEST_CASE("experiment: its files have the module's numbers, and its file and its
   one.play(40);
   measure::Results results(*plan);
   results.add(0, measure::play_runs(*plan, 0, 40));
-  for (const char* kind : {"experiment", "csv", "json", "svg"}) {
-    one.screen.click("experiment.export");
-    one.screen.click(std::string("experiment.save.") + kind);
+  for (const char* kind : {"experiment", "csv", "figures", "chart"}) {
+    one.screen.click("share");
+    one.screen.click(std::string("share.") + kind);
   }
-  one.screen.click("experiment.share");
+  one.screen.click("share");
+  one.screen.click("share.share");
   const std::string name = plan->experiment.name + "_failover";
   EXPECT(one.files[name + ".csv"] == to_csv(*plan, results));
   EXPECT(one.files[name + ".json"] == to_json(*plan, results) + '\n');
   EXPECT(one.files[name + ".svg"] == to_svg(*plan, results, 0, 0));
   for (const std::string& given : {one.files[name + ".experiment.json"], one.files[name + ".json"],
                                    "https://example.org/lab/" + one.link}) {
+    one.screen.app().steer(cmd::OpenExperiment{"slow_disk"});
+    one.screen.draw(3);
     one.open(given);
     REQUIRE(one.runs.plan != nullptr);
     EXPECT(to_json(one.runs.plan->experiment, false) == to_json(plan->experiment, false));
@@ -365,7 +351,7 @@ TEST_CASE("experiment: no text overlaps or is clipped, in any built-in experimen
     check(one, name);
   }
   one.open("?experiment=three_sites");
-  one.screen.click("experiment.question.tolerance");
+  one.choose("question.tolerance");
   check(one, "tolerance");
   one.screen.click("experiment.loss.0.2");
   check(one, "a run");

@@ -310,7 +310,7 @@ TEST_SUITE("keys") {
   TEST_CASE("the focused item is scrolled into sight") {
     Screen low({960, 340});
     REQUIRE(low.app().open("split_brain").ok());
-    low.app().steer({Steering::Kind::NextMoment, 0, {}});  // its card takes room from the inspector
+    low.app().steer(cmd::ToMoment{Direction::Forward});  // its card takes room from the inspector
     low.draw(3);
     low.key(ImGuiKey_1);
     constexpr float kWhole = 28;  // height of a button

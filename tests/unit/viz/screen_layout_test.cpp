@@ -137,7 +137,7 @@ TEST_SUITE("layout") {
   TEST_CASE("a card takes the height of its text, above the tabs") {
     Screen screen;
     open_paused(screen, "split_brain", 0);
-    screen.app().steer({Steering::Kind::NextMoment, 0, {}});
+    screen.app().steer(cmd::ToMoment{Direction::Forward});
     screen.draw(3);
     const Rect card = screen.region("panel.card");
     EXPECT(card.h - screen.region("card.text").h < 140);
@@ -180,7 +180,9 @@ TEST_SUITE("layout") {
       EXPECT_FALSE(screen.has("card.more"));
       EXPECT(stage_share(screen) >= 0.65F);
       screen.click("more");
-      screen.click("more.tab.space_time");
+      screen.click("more.palette");
+      screen.type("space-time");
+      screen.click("palette.tab.space_time");
       EXPECT(screen.has("tab.logs"));
     }
   }

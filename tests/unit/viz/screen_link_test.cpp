@@ -16,7 +16,10 @@ struct SharingScreen : Screen {
     host.share = [&link](const std::string& shared) { link = shared; };
     return host;
   }
-  void share() { click("share"); }
+  void share() {
+    click("share");
+    click("share.share");
+  }
 };
 
 // Everything that a link has to preserve.
@@ -143,7 +146,7 @@ TEST_SUITE("links") {
     REQUIRE(teacher.app().open_lesson("first_steps").ok());
     teacher.draw(3);
     teacher.click("card.next");
-    teacher.app().steer({Steering::Kind::Share, 0, {}});
+    teacher.app().steer(cmd::Share{});
     teacher.draw(2);
     EXPECT(link == "?lesson=first_steps");
     friend_sees("1 of 7", "first_steps");

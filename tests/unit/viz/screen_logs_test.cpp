@@ -28,7 +28,7 @@ struct LogScreen : Screen {
   // Steps until the region is there.
   bool reaches(const std::string& name) {
     for (int i = 0; i < 400 && !has(name); ++i) {
-      app().steer({Steering::Kind::StepForward, 0, {}});
+      app().steer(cmd::Step{Direction::Forward});
       draw(2);
     }
     return has(name);

@@ -129,17 +129,18 @@ TEST_SUITE("moments") {
     }
   }
 
-  TEST_CASE("the speed is set on its track; narrow, by two buttons") {
+  TEST_CASE("the speed is set on its track, or by two buttons") {
     Moments moments;
-    const Rect track = moments.region("speed");
+    moments.click("speed");
+    const Rect track = moments.region("speed.slider");
     moments.click_at({track.right() - 3, track.center().y});
     EXPECT(moments.view("speed") == kSpeeds.back().name);
     moments.click_at({track.x + 3, track.center().y});
     EXPECT(moments.view("speed") == kSpeeds.front().name);
     moments.resize({390, 844});
-    moments.click("speed.faster");
+    moments.click("speed.more");
     EXPECT(moments.view("speed") == kSpeeds[1].name);
-    moments.click("speed.slower");
+    moments.click("speed.less");
     EXPECT(moments.view("speed") == kSpeeds.front().name);
   }
 
@@ -202,9 +203,10 @@ TEST_SUITE("moments") {
     };
     Moments moments(host);
     for (const ExportChoice& choice : kExports) {
+      if (!choice.is_of(View::Watch)) continue;
       CAPTURE(std::string(choice.word));
-      moments.click("export");
-      moments.click(std::string("exports.") + choice.word);
+      moments.click("share");
+      moments.click(std::string("share.") + choice.word);
       const auto listed = std::exchange(saved, {});
       EXPECT(listed.first == std::string("lying_sync") + choice.ending);
       EXPECT_FALSE(listed.second.empty());

@@ -216,7 +216,8 @@ TEST_SUITE("pointer") {
     cluster.quick_drag({{line.x + line.w * 0.3F, line.center().y}, {line.x + 14, line.y - 40}});
     EXPECT(cluster.frame().time_us < 20'000);
 
-    const Rect track = cluster.region("speed");
+    cluster.click("speed");
+    const Rect track = cluster.region("speed.slider");
     cluster.quick_drag({{track.x + 3, track.center().y}, {track.right() - 3, track.center().y}});
     EXPECT(cluster.view("speed") == kSpeeds.back().name);
   }
@@ -356,8 +357,7 @@ TEST_SUITE("pointer") {
     const std::uint64_t digest = cluster.frame().digest;
     cluster.click("client");
     EXPECT(cluster.frame().digest != digest);
-    cluster.click("branches");
-    cluster.click("branches.undo");
+    cluster.click("transport.undo");
     EXPECT(cluster.frame().digest == digest);
     EXPECT(cluster.frame().requests.empty());
   }

@@ -13,7 +13,6 @@
 #include "screen.h"
 #include "support/test.h"
 #include "viz/frame/find.h"
-#include "viz/log_editor/log_editor.h"
 
 namespace raftarium::viz {
 namespace {
@@ -73,10 +72,10 @@ void expect_linked_run(const nlohmann::json& then) {
     REQUIRE(screen.app().open_link(opened).ok());
     expect_run(screen, then);
     EXPECT(screen.app().notice() == "");
-    screen.app().steer({Steering::Kind::Share, 0, ""});
+    screen.app().steer(cmd::Share{});
     screen.draw(1, kNoTimeS);
     if (!then.contains("b")) continue;
-    screen.app().steer({Steering::Kind::KeepSide, 1, ""});
+    screen.app().steer(cmd::KeepRun{true});
     expect_run(screen, then["b"]);
   }
 }
@@ -106,7 +105,7 @@ TEST_CASE("sessions and work that the second release has kept open whole") {
   EXPECT(screen.app().is_led());
   EXPECT(find_member(screen.frame(), raft::NodeId(1))->status.hard_state.term == raft::Term(1));
 
-  screen.app().steer({Steering::Kind::HandIn, 0, ""});
+  screen.app().steer(cmd::Submit{});
   screen.draw(3);
   const auto submission = classroom::read_submission("saved", saved);
   REQUIRE(submission.ok());
@@ -162,21 +161,13 @@ TEST_CASE(
 
 TEST_CASE("links of the fourth release to tables open the same table and question") {
   for (const std::string& link : released("fourth", "table_links.json").get<std::vector<std::string>>()) {
-    std::string table;
     std::string shared;
     Host host;
-    host.edit_logs = [&table](const std::string& given) { table = given; };
+    host.share = [&shared](const std::string& given) { shared = given; };
     Screen screen({1280, 800}, host);
     REQUIRE(screen.app().open_link("https://example.org/" + link).ok());
-    LogEditorHost editor;
-    editor.keep = [](const std::string&) {};
-    editor.save = [](const std::string& name, const std::string&) {
-      return base::Result<std::string>(name);
-    };
-    editor.share = [&shared](const std::string& given) { shared = given; };
-    screen.app().receive(make_log_editor(table, editor));
+    screen.app().steer(cmd::Share{});
     screen.draw(3);
-    screen.click("table.share");
     EXPECT(shared == link);
   }
 }
@@ -246,7 +237,7 @@ TEST_CASE("work that the fourth release has stored is submitted with the revisio
   std::string saved;
   Screen screen({1280, 800}, device_with(kept, saved));
   REQUIRE(screen.app().open_exercise("split_vote").ok());
-  screen.app().steer({Steering::Kind::HandIn, 0, ""});
+  screen.app().steer(cmd::Submit{});
   screen.draw(3);
   EXPECT(nlohmann::json::parse(saved)["exercises"] == then["exercises"]);
 }
@@ -270,7 +261,7 @@ TEST_CASE("names and new links open today's content") {
   Screen screen({1280, 800}, host);
   for (const char* query : {"?lesson=first_steps", "?exercise=split_vote", "?scenario=split_brain&paused"})
     REQUIRE(screen.app().open_link(query).ok());
-  screen.app().steer({Steering::Kind::Share, 0, ""});
+  screen.app().steer(cmd::Share{});
   screen.draw(1, kNoTimeS);
   EXPECT(link.starts_with("?scenario=split_brain&v=" + std::to_string(sim::kNewestVersion) + "&t="));
   REQUIRE(screen.app().open_link(link).ok());

@@ -133,12 +133,12 @@ TEST_SUITE("rules tab") {
     EXPECT(reader.frame().rules == shown);
   }
 
-  TEST_CASE("a rule is switched off on a branch, and on again") {
+  TEST_CASE("a rule is switched off, and on again") {
     RuleReader reader("scenario=first_election&t=1s");
     reader.push(raft::Rule::NoOp);
     reader.click("rules.switch");
     EXPECT(reader.frame().cluster->bugs.contains(raft::Bug::NoOwnEntry));
-    EXPECT(reader.frame().branches.size() == 2);
+    EXPECT(reader.frame().branches.size() == 1);
     reader.click("rules.on.no_own_entry");
     EXPECT_FALSE(reader.frame().cluster->bugs.any());
     reader.use("Undo");
@@ -241,6 +241,7 @@ TEST_SUITE("rules tab") {
     {
       RuleReader reader("scenario=first_election&t=1s&server=S2", {1280, 800}, std::move(host));
       reader.click("share");
+      reader.click("share.share");
     }
     Screen phone({390, 844});
     REQUIRE(phone.app().open_link(link + "&nonstop").ok());

@@ -113,7 +113,7 @@ TEST_CASE("exercises and sets do not offer Break this") {
       REQUIRE(one.screen.app().open_exercise("split_vote").ok());
     }
     one.screen.draw(3);
-    one.screen.app().steer({Steering::Kind::Search, 0, {}});
+    one.screen.app().steer(cmd::BreakThis{});
     one.screen.draw(3);
     EXPECT(!one.screen.has("card.field"));
     one.screen.click("more");

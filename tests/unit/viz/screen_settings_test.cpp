@@ -3,6 +3,7 @@
 #include <string>
 
 #include "lab/scenario/settings.h"
+#include "manual_runner.h"
 #include "screen.h"
 #include "support/test.h"
 #include "viz/frame/find.h"
@@ -53,15 +54,14 @@ struct Dials : Screen {
 };
 
 TEST_SUITE("settings") {
-  TEST_CASE("a change replays up to the same moment on a new branch, and Undo goes back") {
+  TEST_CASE("a change replays up to the same moment, and repeated clicks are one step of Undo") {
     Dials lab;
     const std::uint64_t digest = lab.frame().digest;
     lab.click("settings.more");
     lab.click("settings.more");
     EXPECT(lab.frame().members.size() == 7);
     EXPECT(lab.frame().time_us == 1'000'000);
-    EXPECT(lab.frame().branches.back().name.starts_with("7 servers"));
-    lab.click("transport.undo");
+    EXPECT(lab.frame().branches.size() == 1);
     lab.click("transport.undo");
     EXPECT(lab.frame().digest == digest);
     EXPECT(lab.frame().branch == 0);
@@ -98,8 +98,9 @@ TEST_SUITE("settings") {
     }
   }
 
-  TEST_CASE("a slider changes the stage during the drag, and makes one branch") {
+  TEST_CASE("a slider changes the stage during the drag, and is one step of Undo") {
     Dials lab;
+    const std::string before = lab.setting("latency");
     lab.click("settings.latency");
     lab.move(lab.on_slider(0.2F));
     lab.press();
@@ -108,7 +109,9 @@ TEST_SUITE("settings") {
     EXPECT(lab.setting("latency") == "50 ms");
     EXPECT(lab.frame().time_us == 1'000'000);
     lab.release();
-    EXPECT(lab.frame().branches.size() == 2);
+    EXPECT(lab.frame().branches.size() == 1);
+    lab.key(ImGuiKey_Z, ImGuiMod_Ctrl);
+    EXPECT(lab.setting("latency") == before);
   }
 
   TEST_CASE("a timeout below the round trip gets a warning, and no leader lasts") {
@@ -167,14 +170,14 @@ TEST_SUITE("settings") {
     lab.click("settings.server");
     lab.click("setting.pre_vote");
     lab.play_until(1'500'000);
-    EXPECT(lab.frame().branches.size() == 2);
+    EXPECT(lab.frame().branches.size() == 1);
     EXPECT(lab.setting("pre_vote", raft::NodeId(2)) == all);
     EXPECT(lab::setting_text(*lab.frame().running_cluster, "pre_vote", raft::NodeId(2)) != all);
   }
 
   TEST_CASE("after a rolling restart, the bar has the new value and changes it from now on") {
     Dials lab;
-    lab.app().steer({Steering::Kind::RollOutSetting, 0, "pre_vote=false\nheartbeat=20ms"});
+    lab.app().steer(cmd::RollOutSettings{"pre_vote=false\nheartbeat=20ms"});
     lab.play_until(4'000'000);
     EXPECT_FALSE(lab.element(Listed::Role::Button, "PreVote")->on);
     EXPECT(lab.shows("panel.timeline", "rolling restart\n"));
@@ -182,7 +185,7 @@ TEST_SUITE("settings") {
     lab.click("settings.pre_vote");
     lab.play_until(7'000'000);
     EXPECT(lab.element(Listed::Role::Button, "PreVote")->on);
-    lab.app().steer({Steering::Kind::RollOutSetting, 0, "latency=5ms"});
+    lab.app().steer(cmd::RollOutSettings{"latency=5ms"});
     lab.draw(3);
     EXPECT(lab.shows("settings.latency", "5 ms"));
     lab.click("settings.latency");
@@ -197,7 +200,7 @@ TEST_SUITE("settings") {
 
   TEST_CASE("with TiKV's timers, the split brain is still partitioned before it heals") {
     Dials lab("split_brain");
-    lab.app().steer({Steering::Kind::ChangeSetting, 0, "preset=tikv"});
+    lab.app().steer(cmd::ChangeSettings{"preset=tikv"});
     lab.draw(3);
     EXPECT(lab.app().notice().find("to keep their order") != std::string::npos);
     lab.app().seek(40'000'000);
@@ -235,20 +238,17 @@ TEST_SUITE("settings") {
   }
 
   TEST_CASE("the bar and experiments get the servers that are left") {
-    std::string measured;
+    const auto runner = std::make_shared<ManualRunner>();
     Host host;
-    host.measure = [&](const ExperimentRequest& request) {
-      measured = request.scenario;
-      return base::Status();
-    };
+    host.runner = runner;
     Screen screen({1280, 800}, host);
     REQUIRE(screen.app().open("new_cluster").ok());
     screen.play_until(1'000'000);
     for (int i = 0; i < 2; ++i) screen.app().act({.kind = sim::Command::Kind::RemoveServer});
     screen.play_until(2'000'000);
     EXPECT(screen.words_in("settings.members") == "3 servers\n");
-    screen.click("settings.measure");
-    EXPECT(lab::parse_scenario("s.json", measured).value().cluster.members == 3);
+    screen.click("view.measure");
+    EXPECT(runner->plan->rows.front().scenario.cluster.members == 3);
   }
 
   TEST_CASE("a sixth server joins a running cluster") {
@@ -275,8 +275,8 @@ TEST_SUITE("settings") {
     lab.draw(3);
     const std::string before = lab.setting("pre_vote");
     lab.click("settings.pre_vote");
-    lab.app().steer({Steering::Kind::ChangeSetting, 0, "members=3"});
-    lab.app().steer({Steering::Kind::SideBySide, 0, ""});
+    lab.app().steer(cmd::ChangeSettings{"members=3"});
+    lab.app().steer(cmd::ShowView{View::Compare});
     lab.draw(3);
     EXPECT(lab.setting("pre_vote") == before);
     EXPECT(lab.frame().branches.size() == 1);
@@ -320,7 +320,7 @@ Done.
 TEST_SUITE("side by side") {
   TEST_CASE("a scenario opens beside its twin in one click") {
     Dials lab("disruptive_returner", 6'000'000);
-    lab.click("settings.compare");
+    lab.click("view.compare");
     EXPECT(lab.shows("side.heading", "PreVote off"));
     EXPECT(lab.shows("b.side.heading", "PreVote on"));
     EXPECT(lab.shows("settings.pre_vote", "A off · B on"));
@@ -335,7 +335,7 @@ TEST_SUITE("side by side") {
 
   TEST_CASE("a setting changes B alone, an action applies to both, and Undo takes back each") {
     Dials lab;
-    lab.click("settings.compare");
+    lab.click("view.compare");
     EXPECT(lab.shows("panel.timeline", "No difference so far."));
     lab.click("settings.more");
     EXPECT(lab.frame().members.size() == 5);
@@ -348,12 +348,13 @@ TEST_SUITE("side by side") {
     EXPECT(lab.frame().members[1].process == Process::Running);
     EXPECT_FALSE(lab.shows("b.side.heading", "S2 crashes"));
     lab.click("transport.undo");
-    EXPECT(lab.view("compares") == "false");
+    EXPECT_FALSE(lab.has("b.member.6"));
+    EXPECT(lab.frame().branches.size() == 1);
   }
 
   TEST_CASE("an unchanged copy leaves no branch behind") {
     Dials lab;
-    lab.click("settings.compare");
+    lab.click("view.compare");
     lab.click("settings.keep_b");
     EXPECT(lab.frame().branches.size() == 1);
   }
@@ -361,15 +362,16 @@ TEST_SUITE("side by side") {
   TEST_CASE("after a change, Compare shows the runs before and after it") {
     Dials lab;
     lab.click("settings.fewer");
-    lab.click("settings.compare");
+    lab.click("settings.fewer");
+    lab.click("view.compare");
     EXPECT(lab.shows("side.heading", "5 servers"));
-    EXPECT(lab.shows("b.side.heading", "4 servers"));
+    EXPECT(lab.shows("b.side.heading", "3 servers"));
   }
 
   TEST_CASE("on a phone the stages stack") {
     Dials lab("disruptive_returner", 1'000'000, {390, 844});
-    lab.click("settings.all");
-    lab.click("settings.side_by_side");
+    lab.click("views");
+    lab.click("views.side_by_side");
     EXPECT(lab.region("b.stage").y >= lab.region("stage").bottom());
     EXPECT(lab.region("b.stage").w == 390);
   }
@@ -380,9 +382,10 @@ TEST_SUITE("side by side") {
       std::string seen;
       {
         Dials lab(name, 3'000'000);
-        lab.click("settings.compare");
+        lab.click("view.compare");
         seen = lab.words_in("b.stage") + lab.words_in("b.side.outcomes") + lab.words_in("side.outcomes");
         lab.click("share");
+        lab.click("share.share");
       }
       Dials other;
       REQUIRE(other.app().open_link(Dials::link()).ok());

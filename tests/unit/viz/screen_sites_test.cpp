@@ -20,11 +20,11 @@ constexpr const char* kThreeRegions = "sites=frankfurt,amsterdam,virginia";
 struct SiteScreen : Screen {
   explicit SiteScreen(const std::string& settings = "", Vec2 size = {1280, 800}) : Screen(size) {
     app().set_reduced_motion(true);
-    app().steer({Steering::Kind::NewCluster, 0, {}});
+    app().steer(cmd::OpenScenario{kNewClusterName});
     draw();
     app().set_nonstop();
     app().set_playing(false);
-    app().steer({Steering::Kind::ChangeSetting, 0, "election_timeout=1s\n" + settings});
+    app().steer(cmd::ChangeSettings{"election_timeout=1s\n" + settings});
     draw();
     go_to(3'000'000);
   }
@@ -226,7 +226,7 @@ TEST_SUITE("sites on the screen") {
       for (const bool is_link : {true, false}) {
         REQUIRE(
             screen.app().open_link(link + (is_link ? escaped : "sync_median=1ms;latency_median=1ms")).ok());
-        if (!is_link) screen.app().steer({Steering::Kind::ChangeSetting, 0, change});
+        if (!is_link) screen.app().steer(cmd::ChangeSettings{change});
         screen.draw(2);
         EXPECT(lab::setting_value(*screen.frame().cluster, info.name) == value);
         EXPECT_FALSE(lab::is_replaced(info, *screen.frame().cluster));

@@ -62,10 +62,11 @@ TEST_SUITE("screen") {
       screen.play_until(1'200'000);
       for (const char* name :
            {"stage", "timeline", "playhead", "time", "transport.play", "transport.back", "transport.step",
-            "scenarios", "branches", "more", "client", "member.1", "member.5", "tab.logs"}) {
+            "scenarios", "more", "client", "member.1", "member.5", "tab.logs"}) {
         EXPECT_MESSAGE(screen.has(name), name);
       }
       // On a phone these are under "More".
+      EXPECT(screen.has("branches") == (size.x >= 376));
       for (const char* name : {"help", "theme"}) EXPECT_MESSAGE(screen.has(name) == (size.x >= 600), name);
       std::vector<std::pair<std::string, Rect>> controls;
       for (const std::string& name : screen.regions()) {

@@ -34,8 +34,8 @@ void open_at(Screen& screen, const char* scenario, std::int64_t time_us) {
 // Acts at each of these moments on the first branch, which makes a new branch each time.
 void fork_at(Screen& screen, const std::vector<std::int64_t>& moments) {
   for (const std::int64_t time_us : moments) {
-    screen.app().steer({Steering::Kind::SwitchBranch, 0, {}});
-    screen.app().steer({Steering::Kind::SeekTime, time_us, {}});
+    screen.app().steer(cmd::SwitchBranch{0});
+    screen.app().steer(cmd::SeekTime{time_us});
     screen.draw(2);
     screen.app().act(about(sim::Command::Kind::Crash, raft::NodeId(1)));
     screen.draw(2);

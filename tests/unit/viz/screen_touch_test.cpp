@@ -8,6 +8,7 @@
 #include "support/seeds.h"
 #include "support/test.h"
 #include "viz/actions/breakpoints.h"
+#include "viz/actions/controls.h"
 #include "viz/frame/find.h"
 
 namespace raftarium::viz {
@@ -118,7 +119,7 @@ TEST_SUITE("touch") {
     telephone.click("tab.member");
     walk.scroll(dock());
 
-    for (const char* list : {"more", "branches", "scenarios"}) {
+    for (const char* list : {"more", "branches", "scenarios", "views", "speed"}) {
       telephone.click(list);
       walk.popup();
     }
@@ -132,16 +133,16 @@ TEST_SUITE("touch") {
     }
     telephone.click("branches");
     telephone.click("branch.compare.0");
-    telephone.app().steer({Steering::Kind::ShowDifferences, 0, ""});
+    telephone.app().steer(cmd::ShowDifferences{});
     telephone.draw(3);
     walk.popup();
-    telephone.click("settings.all");
-    telephone.click("settings.keep_a");
+    telephone.click("views");
+    telephone.click("views.keep_a");
     for (const char* opener : {"settings.all", "settings.members", "settings.latency"}) {
       telephone.click(opener);
       walk.popup();
     }
-    for (const char* list : {"more.palette", "more.help", "more.branches", "more.gallery"}) {
+    for (const char* list : {"more.palette", "more.help", "more.sharing"}) {
       telephone.click("more");
       telephone.click(list);
       walk.popup();
@@ -243,29 +244,33 @@ TEST_SUITE("touch") {
     EXPECT(telephone.frame().event == first.event);
   }
 
-  TEST_CASE("more: breakpoints, slow motion, export, the link, every list") {
+  TEST_CASE("the menus: breakpoints, slow motion, export, the link, every list") {
     for (const Vec2 size : test::some_of({Vec2{320, 568}, kTelephone, Vec2{1000, 700}, Vec2{1280, 800}})) {
       CAPTURE(size.x);
       Telephone screen(size);
-      const auto more = [&](const std::string& name) {
-        if (screen.view("popup") == "false") screen.click("more");
-        for (int i = 0; i < 12 && !screen.has("more." + name); ++i) {
-          screen.move({size.x - 40, size.y / 2});
-          screen.wheel(-2);
-        }
-        screen.click("more." + name);
+      const auto choose = [&](const std::string& list, const std::string& name) {
+        if (screen.view("popup") == "false") screen.click(screen.has(list) ? list : "more");
+        if (list == "share" && screen.has("more.sharing")) screen.click("more.sharing");
+        screen.click(list + "." + name);
       };
-      for (const Breakpoint& point : kBreakpoints) more(std::string("stop.") + point.name);
-      more("slow_motion");
+      // The palette has what the lists do not.
+      const auto more = [&](const std::string& name) {
+        choose("more", "palette");
+        screen.type(control_named(name).label);
+        screen.click("palette." + name);
+      };
+      for (const Breakpoint& point : kBreakpoints) choose("speed", std::string("stop.") + point.name);
+      choose("speed", "slow_motion");
       EXPECT(screen.view("breakpoints") == "31");
       EXPECT(screen.view("slow_motion") == "false");
       EXPECT(screen.view("stops_at_moments") == "false");
-      screen.click("more.stop.commit");
+      screen.click("speed.stop.commit");
       EXPECT(screen.view("breakpoints") == "27");
-      more("export.svg");
+      screen.key(ImGuiKey_Escape);
+      choose("share", "svg");
       EXPECT(screen.saved == "split_brain.svg");
       EXPECT(screen.view("popup") == "false");
-      more("share");
+      choose("share", "share");
       // Time is paused, and the link says so.
       EXPECT(screen.link ==
              "?scenario=split_brain&v=8&t=" + std::to_string(screen.frame().time_us) + "&paused");
@@ -299,9 +304,8 @@ TEST_SUITE("touch") {
       const std::string dark = screen.view("dark");
       more("theme");
       EXPECT(screen.view("dark") != dark);
-      for (const auto& list :
-           {std::pair{"palette", "palette.field"}, std::pair{"help", "help.close"},
-            std::pair{"gallery", "lesson.first_steps"}, std::pair{"branches", "branch.rename.0"}}) {
+      for (const auto& list : {std::pair{"help", "help.close"}, std::pair{"gallery", "lesson.first_steps"},
+                               std::pair{"branches", "branch.rename.0"}}) {
         more(list.first);
         screen.draw(3);
         EXPECT_MESSAGE(screen.has(list.second), list.second);

@@ -69,10 +69,10 @@ TEST_SUITE("walking") {
       }
       EXPECT(walker.view("focus") == seen.front());
       const std::vector<std::string> wanted = {
-          "scenarios", "branches",   "transport.start", "transport.play", "speed",       "transport.undo",
-          "help",      "theme",      "stage.members",   "stage.messages", "stage.links", "client",
-          "tab.story", "tab.member", "safety",          side.second,      "tab.logs",    "tab.metrics",
-          "logs"};
+          "scenarios",      "view.watch",     "view.logs",   "help",       "theme",
+          "stage.members",  "stage.messages", "stage.links", "client",     "transport.start",
+          "transport.play", "speed",          "tab.story",   "tab.member", "safety",
+          side.second,      "tab.logs",       "tab.metrics", "logs",       "branches"};
       auto from = seen.begin();
       for (const std::string& name : wanted) {
         const auto at = std::find(from, seen.end(), name);

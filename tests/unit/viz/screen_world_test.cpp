@@ -144,12 +144,12 @@ TEST_SUITE("the world through the interface") {
     EXPECT(saved.name == "first_election.svg");
     EXPECT(saved.text.rfind("<svg", 0) == 0);
     EXPECT(cluster.view("notice") == "Saved somewhere");
-    cluster.click("export");
-    cluster.click("exports.markdown");
+    cluster.click("share");
+    cluster.click("share.markdown");
     EXPECT(saved.name == "first_election.md");
     EXPECT(saved.text.find("wins term") != std::string::npos);
-    cluster.click("export");
-    cluster.click("exports.session");
+    cluster.click("share");
+    cluster.click("share.session");
     const std::uint64_t digest = cluster.frame().digest;
     REQUIRE(cluster.app().open_text(saved.name, saved.text).ok());
     EXPECT(cluster.frame().digest == digest);
@@ -160,8 +160,8 @@ TEST_SUITE("the world through the interface") {
     Saved saved;
     Cluster cluster(saving(saved));
     cluster.run(2'500'000);
-    cluster.click("export");
-    cluster.click("exports.svg");
+    cluster.click("share");
+    cluster.click("share.svg");
     EXPECT(saved.text.find(">3.000 s<") != std::string::npos);
     EXPECT(saved.text.find(">1.000 s<") == std::string::npos);
   }
@@ -169,8 +169,8 @@ TEST_SUITE("the world through the interface") {
   TEST_CASE("a session that this build replays differently is reported with the event") {
     Saved saved;
     Cluster cluster(saving(saved));
-    cluster.click("export");
-    cluster.click("exports.session");
+    cluster.click("share");
+    cluster.click("share.session");
     const std::string was = "\"seed\": " + std::to_string(cluster.frame().seed);
     const std::size_t at = saved.text.find(was);
     REQUIRE(at != std::string::npos);
@@ -357,7 +357,7 @@ TEST_SUITE("the world through the interface") {
     Screen screen;
     REQUIRE(screen.app().open("first_election").ok());
     REQUIRE(screen.view("slow_motion") == "true");
-    screen.app().steer({Steering::Kind::ToggleBreakpoint, kStopAtMoment, {}});
+    screen.app().steer(cmd::ToggleBreakpoint{kStopAtMoment});
     for (int i = 0; i < 1000 && current_leader(screen.frame()) == nullptr; ++i) screen.draw(1, 0.05);
     REQUIRE(current_leader(screen.frame()) != nullptr);
     EXPECT(screen.view("lingers") == "true");

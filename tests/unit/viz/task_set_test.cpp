@@ -279,7 +279,7 @@ TEST_SUITE("sets of tasks") {
     student.draw(3);
     EXPECT(student.has("hand_in.student"));
     student.click("hand_in.nobody");
-    student.app().steer({Steering::Kind::Share, 0, {}});
+    student.app().steer(cmd::Share{});
     student.draw(2);
     EXPECT(device.link == link);
     EXPECT_FALSE(student.app().open_link(link.substr(0, link.size() - 5)).ok());

@@ -74,7 +74,7 @@ TEST_SUITE("film") {
     screen.draw();
     screen.app().seek(500'000);
     const std::uint64_t digest = screen.frame().digest;
-    screen.app().steer({Steering::Kind::Export, 0, "film"});
+    screen.app().steer(cmd::Export{"film"});
     screen.draw(2);
     EXPECT(moment.starts_with("v=8&t=500000&paused"));
     EXPECT(screen.frame().digest == digest);

@@ -43,6 +43,69 @@ std::shared_ptr<BranchTree> new_tree(Scenario scenario) {
   return tree;
 }
 
+Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t moments_before,
+               std::size_t most_messages) {
+  Branch child;
+  child.scenario = parent.scenario;
+  child.edition = parent.edition;
+  child.actions = parent.actions.until(item.step);
+  for (const LeaderChange& change : parent.leaders) {
+    if (change.event <= moments_before) child.leaders.push_back(change);
+  }
+  child.history = parent.history.until(moments_before);
+  child.fork = {item.step, item.time_us};
+  child.end_step = item.step;
+  child.spacing = parent.spacing;
+  for (const JournalItem& earlier : parent.journal) {
+    if (earlier.step < item.step) child.journal.push_back(earlier);
+  }
+  child.inherited = child.journal.size();
+  for (const Checkpoint& checkpoint : parent.checkpoints) {
+    if (checkpoint->world().steps() <= item.step && checkpoint->world().now_us() <= item.time_us) {
+      child.checkpoints.push_back(checkpoint);
+    }
+  }
+  for (const Mark& mark : parent.marks) {
+    if (mark.event <= moments_before) child.marks.push_back(mark);
+  }
+  for (const StoryLine& line : parent.story) {
+    if (line.event <= moments_before && line.time_us <= item.time_us) child.story.push_back(line);
+  }
+  for (const DiskWork& work : parent.disk_work) {
+    if (work.event <= moments_before && work.time_us <= item.time_us) child.disk_work.push_back(work);
+  }
+  for (const VoteRejection& rejection : parent.rejections) {
+    if (rejection.event <= moments_before) child.rejections.push_back(rejection);
+  }
+  child.messages = messages_until(parent, moments_before, most_messages);
+  return child;
+}
+
+Branch outline_of(const Branch& branch) {
+  Branch outline;
+  outline.view = branch.view;
+  outline.scenario = branch.scenario;
+  outline.end_step = branch.end_step;
+  outline.fork = branch.fork;
+  outline.inherited = branch.inherited;
+  outline.journal = branch.journal;
+  outline.deleted = branch.deleted;
+  return outline;
+}
+
+bool plays_the_same(const Branch& a, const Branch& b) {
+  return a.scenario == b.scenario && a.journal == b.journal;
+}
+
+const Scenario& TimelineState::scenario() const { return *tree->branches[branch].scenario; }
+
+bool TimelineState::has_same_branches(const TimelineState& other) const {
+  return std::equal(tree->branches.begin(), tree->branches.end(), other.tree->branches.begin(),
+                    other.tree->branches.end(), [](const Branch& a, const Branch& b) {
+                      return plays_the_same(a, b) && a.view.name == b.view.name;
+                    });
+}
+
 std::vector<TracedMessage> messages_until(const Branch& branch, std::uint64_t event, std::size_t limit,
                                           std::vector<TracedMessage> found) {
   const std::vector<TracedMessage>& all = branch.messages;

@@ -52,6 +52,13 @@ struct BranchTree {
 Branch new_branch(std::shared_ptr<const Scenario> scenario);
 std::shared_ptr<BranchTree> new_tree(Scenario scenario);
 
+// What a branch that begins with `item` inherits from its parent. It has no view yet.
+Branch past_of(const Branch& parent, const JournalItem& item, std::uint64_t moments_before,
+               std::size_t most_messages);
+// The branch without what the simulation has recorded.
+Branch outline_of(const Branch& branch);
+bool plays_the_same(const Branch& a, const Branch& b);
+
 // Messages that were sent by then. They are shown as in flight if they ended later.
 std::vector<TracedMessage> messages_until(const Branch& branch, std::uint64_t event, std::size_t limit,
                                           std::vector<TracedMessage> found = {});

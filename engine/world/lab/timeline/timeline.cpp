@@ -37,6 +37,13 @@ void note_leader(const sim::World& world, std::vector<LeaderChange>& changes) {
     changes.push_back({world.now_us(), world.moments(), leader, term});
 }
 
+// The branch no longer shares its past with its parent.
+void detach(BranchView& view) {
+  view.revised = true;
+  view.fork_us = 0;
+  view.fork_event = 0;
+}
+
 std::size_t in_flight_of(const std::vector<Checkpoint>& checkpoints) {
   std::size_t bytes = 0;
   for (const Checkpoint& checkpoint : checkpoints) bytes += checkpoint->world().bytes_in_flight();
@@ -106,19 +113,25 @@ struct Timeline::Impl {
     run = *here().checkpoints.front();
   }
 
-  // Plays the current branch again as far as it was simulated, with a scenario that differs only in its texts.
-  void replay_with(const std::shared_ptr<const Scenario>& scenario) {
-    Branch& b = here();
-    const Position end{b.end_step, b.view.end_us};
-    Branch fresh = new_branch(scenario);
-    fresh.view = b.view;
-    fresh.fork = b.fork;
-    fresh.inherited = b.inherited;
-    fresh.journal = std::move(b.journal);
-    fresh.edition = edition = b.edition + 1;
-    b = std::move(fresh);
-    seek_step(end);
-    b.view.end_us = end.time_us;
+  // Makes `outline` the current branch, and plays it as far as it was simulated.
+  void replay(Branch outline) {
+    Branch fresh = new_branch(outline.scenario);
+    fresh.view = outline.view;
+    fresh.fork = outline.fork;
+    fresh.inherited = outline.inherited;
+    fresh.journal = std::move(outline.journal);
+    fresh.edition = edition = here().edition + 1;
+    here() = std::move(fresh);
+    forget_caches();
+    seek_step({outline.end_step, outline.view.end_us});
+    here().view.end_us = outline.view.end_us;
+  }
+
+  // Call this when a branch's past has changed.
+  void forget_caches() {
+    written_to.reset();
+    folded = {};
+    observed.reset();
   }
 
   // Records the last step if it is new on this branch.
@@ -234,7 +247,7 @@ struct Timeline::Impl {
   // The world has just executed `item` in the past of this branch, which starts a new branch.
   void fork(const JournalItem& item, std::uint64_t moments_before) {
     const Branch& parent = here();
-    Branch child;
+    Branch child = past_of(parent, item, moments_before, kMaxMessages);
     child.view = {static_cast<BranchId>(branches.size()),
                   parent.view.id,
                   item.time_us,
@@ -242,38 +255,6 @@ struct Timeline::Impl {
                   item.time_us,
                   moments_before,
                   describe_last(run.world(), item.command)};
-    child.scenario = parent.scenario;
-    child.edition = parent.edition;
-    child.actions = parent.actions.until(item.step);
-    for (const LeaderChange& change : parent.leaders) {
-      if (change.event <= moments_before) child.leaders.push_back(change);
-    }
-    child.history = parent.history.until(moments_before);
-    child.fork = {item.step, item.time_us};
-    child.end_step = item.step;
-    child.spacing = parent.spacing;
-    for (const JournalItem& earlier : parent.journal) {
-      if (earlier.step < item.step) child.journal.push_back(earlier);
-    }
-    child.inherited = child.journal.size();
-    for (const Checkpoint& checkpoint : parent.checkpoints) {
-      if (checkpoint->world().steps() <= item.step && checkpoint->world().now_us() <= item.time_us) {
-        child.checkpoints.push_back(checkpoint);
-      }
-    }
-    for (const Mark& mark : parent.marks) {
-      if (mark.event <= moments_before) child.marks.push_back(mark);
-    }
-    for (const StoryLine& line : parent.story) {
-      if (line.event <= moments_before && line.time_us <= item.time_us) child.story.push_back(line);
-    }
-    for (const DiskWork& work : parent.disk_work) {
-      if (work.event <= moments_before && work.time_us <= item.time_us) child.disk_work.push_back(work);
-    }
-    for (const VoteRejection& rejection : parent.rejections) {
-      if (rejection.event <= moments_before) child.rejections.push_back(rejection);
-    }
-    child.messages = messages_until(parent, moments_before, kMaxMessages);
     branch = child.view.id;
     branches.push_back(std::move(child));
   }
@@ -320,6 +301,7 @@ struct Timeline::Impl {
 };
 
 Timeline::Timeline(Scenario scenario) : impl_(std::make_shared<Impl>(new_tree(std::move(scenario)), 0)) {}
+Timeline::Timeline(const TimelineState& state) : Timeline(*state.tree->original) { revert(state); }
 Timeline::Timeline(std::shared_ptr<Impl> impl) : impl_(std::move(impl)) {}
 
 Timeline Timeline::cursor(BranchId branch) const {
@@ -363,6 +345,18 @@ void Timeline::revise(Scenario scenario, const std::string& name, bool replace) 
   i.branches[old].deleted = true;
 }
 
+void Timeline::rewrite(Scenario scenario) {
+  Impl& i = *impl_;
+  for (Branch& child : i.branches) {
+    if (!child.deleted && child.view.id != 0 && child.view.parent == i.branch) detach(child.view);
+  }
+  Branch outline = new_branch(std::make_shared<const Scenario>(std::move(scenario)));
+  const BranchView& old = i.here().view;
+  outline.view = {.id = old.id, .parent = old.parent, .name = old.name, .revised = old.id != 0};
+  i.replay(std::move(outline));
+  i.here().spacing = kRevisionSpacing;
+}
+
 void Timeline::annotate(std::string title, std::string description, std::vector<NamedMoment> moments) {
   Impl& i = *impl_;
   const std::shared_ptr<const Scenario> old = i.here().scenario;
@@ -376,10 +370,12 @@ void Timeline::annotate(std::string title, std::string description, std::vector<
   const BranchId current = i.branch;
   const Position position{world().steps(), now_us()};
   for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
-    if (i.here().scenario == old) i.replay_with(changed);
+    if (i.here().scenario != old) continue;
+    Branch outline = outline_of(i.here());
+    outline.scenario = changed;
+    i.replay(std::move(outline));
   }
   i.branch = current;
-  i.folded = {};
   i.seek_step(position);
 }
 
@@ -437,7 +433,8 @@ base::Status Timeline::act(const sim::Command& command) {
   actions.before(item, world());
   i.prepare_history();
   if (auto status = i.run.act(command); !status) return status;
-  if (item.step < i.here().end_step) i.fork(item, moments_before);
+  const bool has_later_acts = !journal().empty() && journal().back().step >= item.step;  // of a recording
+  if (item.step < i.here().end_step || has_later_acts) i.fork(item, moments_before);
   i.here().actions = std::move(actions);
   i.forget_later_waits();
   i.here().journal.push_back(item);
@@ -457,23 +454,33 @@ void Timeline::branch_off(const Journal& acts) {
     impl_->here().journal.push_back({item.step, item.time_us, item.command});
 }
 
-bool Timeline::undo() {
+TimelineState Timeline::state() const {
+  auto tree = std::make_shared<BranchTree>();
+  tree->original = impl_->tree->original;
+  for (const Branch& b : impl_->branches) tree->branches.push_back(outline_of(b));
+  return {std::move(tree), branch(), world().steps(), now_us()};
+}
+
+void Timeline::revert(const TimelineState& state) {
   Impl& i = *impl_;
-  const Branch& b = i.here();
-  std::size_t last = b.journal.size();
-  while (last > 0 && b.journal[last - 1].step >= i.world().steps()) --last;
-  if (last == 0 && b.view.revised) {
-    const sim::TimeUs time_us = now_us();
-    switch_branch(b.view.parent);
-    i.seek_time(time_us);
-    return true;
+  i.tree->original = state.tree->original;
+  i.branches.resize(state.tree->branches.size());
+  for (i.branch = 0; i.branch < i.branches.size(); ++i.branch) {
+    const Branch& wanted = state.tree->branches[i.branch];
+    if (wanted.deleted) {
+      i.here() = wanted;
+    } else if (plays_the_same(i.here(), wanted)) {
+      const BranchView played = std::exchange(i.here().view, wanted.view);
+      i.here().view.end_us = played.end_us;
+      i.here().view.end_event = played.end_event;
+      i.here().inherited = wanted.inherited;
+    } else {
+      i.replay(wanted);
+    }
   }
-  if (last == 0) return false;
-  const JournalItem item = b.journal[last - 1];
-  const bool made_the_branch = b.view.id != b.view.parent && !b.view.revised && last - 1 == b.inherited;
-  if (made_the_branch) i.branch = b.view.parent;
-  i.seek_step({item.step, item.time_us});
-  return true;
+  i.branch = state.branch;
+  i.forget_caches();
+  i.seek_step({state.step, state.time_us});
 }
 
 Scenario Timeline::recording(bool trail) const {
@@ -543,8 +550,8 @@ void Timeline::restore(const KeptBranches& kept) {
       } else {
         i.fork_again(branch.acts.front());
       }
-      i.here().view.name = branch.name;
     }
+    i.here().view.name = branch.name;
     Journal& journal = i.here().journal;
     journal.insert(journal.end(), branch.acts.begin(), branch.acts.end());
     i.load([](const sim::World&) { return true; });
@@ -553,7 +560,7 @@ void Timeline::restore(const KeptBranches& kept) {
   }
   i.branch = static_cast<BranchId>(kept.at);
   i.load([](const sim::World&) { return false; });
-  i.seek_event(kept.event);
+  i.seek_event(std::min(kept.event, i.here().view.end_event));
   i.run_until(std::max(kept.time_us, now_us()));
   if (event_count() > kept.event)
     i.seek_event(kept.event);  // the position was between two events of the same time
@@ -574,10 +581,7 @@ base::Status Timeline::delete_branch(BranchId branch) {
   for (Branch& b : i.branches) {
     if (b.view.parent != branch) continue;
     b.view.parent = parent;
-    if (!i.branches[branch].view.revised) continue;
-    b.view.revised = true;
-    b.view.fork_us = 0;
-    b.view.fork_event = 0;
+    if (i.branches[branch].view.revised) detach(b.view);
   }
   i.branches[branch] = Branch{};
   i.branches[branch].deleted = true;

@@ -28,6 +28,7 @@
 namespace raftarium::lab {
 
 class Run;
+struct BranchTree;     // branch.h
 struct TimedDecision;  // decisions.h
 
 using BranchId = std::uint32_t;
@@ -79,10 +80,24 @@ struct Upcoming {
   std::string told;  // as the story says it; empty if nothing happens for a long time
 };
 
+// A timeline as a value: what was done on each branch, and the position. It is small: it has nothing that can be
+// simulated again.
+struct TimelineState {
+  std::shared_ptr<const BranchTree> tree;
+  BranchId branch = 0;
+  std::uint64_t step = 0;
+  sim::TimeUs time_us = 0;
+
+  const Scenario& scenario() const;  // of the current branch
+  // Ignores the positions, and how far the branches were simulated.
+  bool has_same_branches(const TimelineState& other) const;
+};
+
 class Timeline {
  public:
   // REQUIRES: parse_scenario() returned the scenario.
   explicit Timeline(Scenario scenario);
+  explicit Timeline(const TimelineState& state);
   // Not copyable, because a copy would refer to the same timeline.
   Timeline(Timeline&&) noexcept = default;
   Timeline& operator=(Timeline&&) noexcept = default;
@@ -104,6 +119,9 @@ class Timeline {
   // Starts a new branch that plays `scenario`, and goes to its beginning. With `replace`, it takes the place of the
   // current branch if that is a revision on which nothing was done, as while a slider is dragged.
   void revise(Scenario scenario, const std::string& name, bool replace = false);
+  // Makes the current branch play `scenario` instead of its own and its commands, and goes to its beginning. Branches
+  // that forked from it stay as they are. REQUIRES: no other cursor is on it.
+  void rewrite(Scenario scenario);
   // Changes the texts of the scenario on all branches that play it. The position stays.
   void annotate(std::string title, std::string description, std::vector<NamedMoment> moments);
 
@@ -146,9 +164,10 @@ class Timeline {
   // Starts a new branch with these commands, and goes to just before the first one. REQUIRES: there is at least one,
   // and they were recorded on this branch, after its own.
   void branch_off(const Journal& acts);
-  // Returns to just before the last command that precedes the position. That is on the parent branch if the command
-  // started this one. If there is no such command on a revised branch, returns to the same time on its parent.
-  bool undo();
+
+  TimelineState state() const;
+  // Returns to a state of any timeline. Only the branches that differ are played again. Other cursors become invalid.
+  void revert(const TimelineState& state);
 
   // The current branch up to the position, as a scenario that repeats it. It contains the digest of what happened and,
   // if `trail`, every event in words.

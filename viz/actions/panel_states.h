@@ -1,0 +1,216 @@
+#pragma once
+// The state of each panel. Selection holds one of each, because keys, the palette and links reach them too. What only a
+// panel itself reads is in Ui::kept().
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "classroom/task_set.h"
+#include "raft/decision.h"
+#include "raft/types.h"
+#include "viz/actions/script_forms.h"
+#include "viz/drawing/geometry.h"
+
+namespace raftarium::viz {
+
+using classroom::TaskSet;
+
+// Number of messages that led to the event under the pointer, and of those that follow from it.
+struct CausesView {
+  std::size_t past = 0;
+  std::size_t future = 0;
+};
+
+// The visible part of the space-time diagram.
+struct SpaceTimeView {
+  static constexpr double kLeastSpanUs = 2'000;
+  static constexpr double kMostSpanUs = 60'000'000;
+  double from_us = 0;
+  double span_us = 1'000'000;
+  bool follows = true;  // keeps the present in view
+  CausesView causes{};
+
+  // The left edge, if the present is `now_us`.
+  double begins_us(double now_us) const {
+    const double before = now_us - span_us * 0.92;
+    return !follows ? from_us : before > 0 ? before : 0;
+  }
+
+  // `about_us` keeps its place on the screen, unless the present comes into view: then the view follows the present.
+  void enlarge(double times, double about_us, double now_us) {
+    const double wanted = span_us / times;
+    const double span = wanted < kLeastSpanUs ? kLeastSpanUs : wanted > kMostSpanUs ? kMostSpanUs : wanted;
+    from_us = about_us - (about_us - from_us) * span / span_us;
+    span_us = span;
+    follows = from_us <= now_us && now_us <= from_us + span_us;
+  }
+  void move(double by_us) {
+    from_us += by_us;
+    follows = false;
+  }
+};
+
+// The text in the command palette and its selected line.
+struct PaletteState {
+  std::string filter;
+  int at = 0;  // Enter performs this line
+};
+
+// The page of the Rules tab.
+struct RulebookView {
+  bool offered = false;              // the screen has this tab
+  std::optional<raft::Rule> chosen;  // shown in full instead of the most telling rule
+  std::optional<raft::Rule> silent;  // a search has found that it does not fire soon
+  std::uint32_t opened = 0;          // a bit for each section that the user has opened
+  bool hides_card = false;           // the user has folded the section of the rule that is shown in full
+  bool lists_switches = false;       // of the chosen rule
+  bool frozen = false;               // the user is in the panel, so playing must not change it
+
+  void choose(raft::Rule rule) {
+    chosen = rule;
+    silent.reset();
+    lists_switches = false;
+  }
+};
+
+struct LinkId {
+  raft::NodeId from;
+  raft::NodeId to;
+  friend bool operator==(const LinkId&, const LinkId&) = default;
+};
+
+// The pages of the stage's menu.
+enum class MenuPage : std::uint8_t {
+  Acts,
+  Ask,
+  Disk,
+  DiskRare,
+  Clock,
+  Members,
+  Sides,
+  Link,
+  Message,
+  Record,
+  EveryLink,
+  EveryDisk,
+  EveryProcess,
+  Site  // of `menu_member`
+};
+
+// The thing that the inspector shows: a message, a link, a member or nothing.
+struct Subject {
+  raft::NodeId member;
+  LinkId link;
+  std::uint64_t message = 0;
+  friend bool operator==(const Subject&, const Subject&) = default;
+};
+
+// A click or drag on the stage while the button is down.
+struct Gesture {
+  enum class Kind : std::uint8_t { None, Press, MoveMember, DrawCut, Pan };
+  Kind kind = Kind::None;
+  raft::NodeId member;
+  Vec2 start;
+  Vec2 grip;  // from the pointer to the member's centre
+  Polyline stroke;
+  double held_s = 0;
+};
+
+// The stage is enlarged about its centre, then moved by `pan` pixels of the interface.
+struct StageView {
+  static constexpr float kMostZoom = 6;
+  float zoom = 1;
+  Vec2 pan;
+  std::optional<Subject> wanted;         // the next picture enlarges it
+  Subject about;                         // enlarged last
+  std::map<std::uint64_t, Vec2> placed;  // members moved by hand, as shares of the stage
+  Gesture gesture;
+  bool cutting = false;    // the next number key cuts the selected member off from that member
+  bool arranging = false;  // the arrow keys move the selected member
+  Vec2 nudge;              // steps by which the next picture moves it
+
+  // Enlarges around the middle. 0 shows the whole stage again.
+  void enlarge(float times) {
+    const float to = times == 0                 ? 1
+                     : zoom * times < 1         ? 1
+                     : zoom * times > kMostZoom ? kMostZoom
+                                                : zoom * times;
+    pan = to == 1 ? Vec2{} : pan * (to / zoom);
+    zoom = to;
+    about = {};
+  }
+  // Enlarges the subject. Shows the whole stage if there is none, or if it is enlarged already.
+  void show(const Subject& subject) {
+    if (subject == Subject{} || (zoom > 1 && about == subject)) return enlarge(0);
+    wanted = subject;
+  }
+};
+inline constexpr float kZoomStep = 1.25F;
+
+// The stage's menu.
+struct MenuState {
+  Vec2 at;
+  MenuPage page = MenuPage::Acts;
+  raft::NodeId member;        // that it is about; kNone: the network
+  LinkId link;                // for MenuPage::Link
+  std::uint64_t message = 0;  // for MenuPage::Message
+  bool wanted = false;        // the next picture opens the menu of the selection, or of the network
+};
+
+struct LogsState {
+  raft::Index from;               // first visible column; 0: it shows the end of the logs
+  bool scrolls_to_entry = false;  // with the next picture
+};
+
+struct StoryState {
+  std::optional<std::size_t> line;  // that the arrow keys have selected
+  bool names_rules = false;         // behind each line
+};
+
+struct DockState {
+  bool is_shown = true;
+  bool high = false;    // as high as the stage allows
+  bool stores = false;  // the clients' tab shows the members' stores instead of the requests
+  std::string record;   // highlighted in the disk's tab, "00000001.wal+128"; empty: the last one
+};
+
+// A teacher's choice of tasks in the gallery.
+struct MakingSet {
+  bool on = false;
+  bool copied = false;  // the link to the present set was copied
+  TaskSet set;
+};
+
+struct GalleryState {
+  std::string filter;
+  bool whole = false;  // it shows everything, not only the teacher's set
+  MakingSet making;
+};
+
+struct SubmissionForm {
+  std::string student;   // text in the field for the student's id
+  std::string for_whom;  // exercise to open when the student has entered an id
+};
+
+// The contents of the pop-ups "script" and "script_form".
+struct ScriptState {
+  std::vector<ScriptRow> rows;
+  std::optional<ScriptForm> form;
+};
+
+// What a lesson, an exercise or a card asks of the panels.
+struct Guidance {
+  bool led = false;              // a lesson leads the user
+  bool plain = false;            // a lesson shows only the basics so far
+  bool votes = false;            // the stage shows who has voted for whom
+  bool values = false;           // the stage shows each member's store
+  std::uint64_t asked_acts = 0;  // a bit for each kind of command that a lesson asks the user for
+  bool asked = false;            // a card asks what happens next, so nothing may show it
+  std::string line;              // Card::line
+};
+
+}  // namespace raftarium::viz
