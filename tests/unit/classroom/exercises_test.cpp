@@ -199,7 +199,7 @@ TEST_CASE("Manual actions are counted and limited") {
   const Judgement judgement = judge(exercise, *work);
   EXPECT(judgement.acts == 2);
   EXPECT_FALSE(judgement.solved);
-  EXPECT(judgement.says == "\"timeout\" is allowed once here, and was used 2 times.");
+  EXPECT(judgement.says == "\"time out\" is allowed once here, and was used 2 times.");
 
   Sample other;
   other.acts.push_back(timeout_of(1));
