@@ -122,6 +122,9 @@ void ExperimentView::draw_choosers(const QuestionRoom& room, Rect& rest, std::st
       room.commands.steer(cmd::ShowView{View::Watch});
     if (ui.narrow()) row = next_row();
   }
+  if (!ui.narrow() && press({"experiment.variants", "Add rows …",
+                             "Compare several values of a setting, or change the number of runs.", ""}))
+    room.selection.open_popup = "variants";
   if (study_ && study_->results().runs() < study_->plan().runs) {
     const bool runs = study_->is_running();
     const Words done = Words(base::grouped(study_->results().runs())) + " of " +
@@ -131,9 +134,6 @@ void ExperimentView::draw_choosers(const QuestionRoom& room, Rect& rest, std::st
   } else if (ui.narrow() && press({"experiment.variants", "Rows …", "", ""})) {
     room.selection.open_popup = "variants";
   }
-  if (!ui.narrow() && press({"experiment.variants", "Add rows …",
-                             "Compare several values of a setting, or change the number of runs.", ""}))
-    room.selection.open_popup = "variants";
   const char* words = measure::info_of(question_.question).words;
   const Words options = options_in_words(question_);
   const float width =
