@@ -154,8 +154,8 @@ std::vector<Control> make_controls() {
 }  // namespace
 
 std::span<const Control> controls() {
-  static const std::vector<Control> all = make_controls();
-  return all;
+  static const std::vector<Control> kControls = make_controls();
+  return kControls;
 }
 
 const Control& control_named(std::string_view name) {

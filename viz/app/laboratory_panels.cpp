@@ -49,7 +49,7 @@ void LaboratoryPanels::top_bar(const PanelRoom& room) {
 }
 
 SettingsRoom LaboratoryPanels::settings_room(const PanelRoom& room) {
-  static const std::vector<std::string> none;
+  static const std::vector<std::string> kNoneVaried;
   const Chrome& chrome = room.chrome;
   if (const SideBySide* runs = bench_.side_by_side()) {
     const std::array<SideView, 2>& sides = runs->sides().runs;
@@ -63,7 +63,7 @@ SettingsRoom LaboratoryPanels::settings_room(const PanelRoom& room) {
           room.commands,
           room.ui,
           measures                    ? &views_.chart().varied()
-          : chrome.view == View::Logs ? &none
+          : chrome.view == View::Logs ? &kNoneVaried
                                       : nullptr,
           chrome.other_run && !bench_.is_led() ? &*chrome.other_run : nullptr,
           chrome.view == View::Logs};

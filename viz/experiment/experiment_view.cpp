@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/text.h"
 #include "lab/scenario/settings.h"
 #include "measure/result_files.h"
 #include "viz/screen/side_by_side.h"
@@ -36,7 +37,7 @@ std::string add_rows_of_b(const lab::Scenario& b, measure::Experiment& experimen
           variant.changes.push_back(change);
       }
       variant.label = is_plain ? letter : variant.label.empty() ? "" : letter + ", " + variant.label;
-      variant.note = base::beginning(is_plain ? difference : letter + ": " + difference, 100);
+      variant.note = base::beginning(is_plain ? difference : base::text(letter, ": ", difference), 100);
       experiment.variants.push_back(std::move(variant));
     }
   }

@@ -42,7 +42,10 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
     const auto style = name == "play" ? Button::Style::Primary
                        : is_quiet     ? Button::Style::Ghost
                                       : Button::Style::Plain;
-    const Rect at = row.cut_left(ui.narrow() ? kTouchTarget : name == "play" ? 40 : is_quiet ? 26 : 32);
+    const Rect at = row.cut_left(ui.narrow()      ? kTouchTarget
+                                 : name == "play" ? 40.0F
+                                 : is_quiet       ? 26.0F
+                                                  : 32.0F);
     row.cut_left(is_quiet ? 2 : 4);
     if (ui.button(at, {Words("transport.") + name, "", tip.empty() ? control.tooltip : tip, control.key,
                        icon, style, true}))
