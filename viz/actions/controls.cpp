@@ -1,6 +1,7 @@
 #include "viz/actions/controls.h"
 
 #include <algorithm>
+#include <map>
 #include <vector>
 
 #include "base/check.h"
@@ -159,10 +160,14 @@ std::span<const Control> controls() {
 }
 
 const Control& control_named(std::string_view name) {
-  const auto found = std::find_if(controls().begin(), controls().end(),
-                                  [&](const Control& control) { return name == control.name; });
-  CHECK(found != controls().end(), "no control is called ", name);
-  return *found;
+  static const auto kByName = [] {
+    std::map<std::string_view, const Control*> all;
+    for (const Control& control : controls()) all.emplace(control.name, &control);
+    return all;
+  }();
+  const auto found = kByName.find(name);
+  CHECK(found != kByName.end(), "no control is called ", name);
+  return *found->second;
 }
 
 const Control& control_of(Act act) {

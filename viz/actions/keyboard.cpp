@@ -215,6 +215,9 @@ bool pressed(const Control& control, const Chord& chord, const Frame& frame, con
 
 void control_keys(const Frame& frame, Selection& selection, CommandSink& commands, const Ui& ui,
                   KeyScope keys) {
+  const auto& states = ImGui::GetIO().KeysData;
+  if (std::none_of(std::begin(states), std::end(states), [](const ImGuiKeyData& key) { return key.Down; }))
+    return;
   Passing<ImGuiKey> taken;
   for (const Control& control : controls()) {
     if (keys != KeyScope::All && control.needs == Needs::Run) continue;
