@@ -75,6 +75,25 @@ TEST_CASE("progress is owed only by a healthy majority that nobody disturbs") {
   EXPECT(outcome_of(scenario_with(R"("members": 3)", deaf)) == "nothing");
 }
 
+TEST_CASE(
+    "no leader is owed while a candidate with an old log resets the timer of the member that could win") {
+  const std::string behind =
+      R"({"at_ms": 0, "do": "isolate", "node": "S3"}, {"at_ms": 0, "do": "timeout", "node": "S1"},
+      {"at_ms": 1000, "do": "crash", "node": "S1"}, {"at_ms": 1000, "do": "heal_all"})";
+  const auto outcome_with = [&](const std::string& settings) {
+    lab::Scenario scenario = scenario_with(
+        R"("members": 3, "check_quorum": false, "own": {"S2": {"election_ticks": 40}}, )" + settings,
+        behind);
+    scenario.duration_us = 30'000'000;
+    return outcome_of(scenario);
+  };
+  EXPECT(outcome_with(R"("pre_vote": false)") == "unjudged");
+  EXPECT(outcome_with(R"("pre_vote": true)") == "nothing");
+  EXPECT(outcome_with(R"("pre_vote": false, "term_resets_timer": false)") == "nothing");
+  const RandomRun by_chance = play_random_run({profile_named("liveness")}, 2164);
+  EXPECT_MESSAGE(!by_chance.failure, by_chance.failure.value_or(Failure{}).why);
+}
+
 TEST_CASE("no progress is owed while something that began before the repair holds the cluster up") {
   const std::string led =
       R"({"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 1100, "do": "put", "key": "x", "value": "1"}, )";

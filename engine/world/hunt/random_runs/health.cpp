@@ -212,10 +212,29 @@ bool ProgressJudge::can_elect(const sim::World& later) const {
   });
 }
 
+// Where any higher term resets the timer, a candidate whose log cannot win postpones the members that could. Without
+// PreVote it may do so any number of times.
+bool ProgressJudge::is_election_held_back(const sim::World& later) const {
+  if (!later.config().uses(raft::DialectOption::TermResetsTimer)) return false;
+  if (leader_within(later, core_) != raft::kNone) return false;
+  const auto log_of = [&](NodeId node) {
+    const raft::Status status = later.member(node).status();
+    return std::pair(status.last_term, status.last_index);
+  };
+  return std::any_of(core_.begin(), core_.end(), [&](NodeId node) {
+    const raft::Term before = before_[static_cast<std::size_t>(node.value() - 1)].hard_state.term;
+    const auto would_grant = [&](NodeId voter) {
+      return contains(core_, voter) && log_of(voter) <= log_of(node);
+    };
+    return configuration_.has_voter(node) && !later.config().of(node).pre_vote &&
+           later.member(node).node().term() > before && !sim::is_quorum(configuration_, would_grant);
+  });
+}
+
 bool ProgressJudge::applies(const sim::World& later) const {
   if (core_.empty() || newest_configuration(later) != configuration_) return false;
   if (healthy_core(later, configuration_) != core_) return false;
-  if (leader_ == raft::kNone && !can_elect(later)) return false;
+  if (leader_ == raft::kNone && (!can_elect(later) || is_election_held_back(later))) return false;
   const auto counts = [&](NodeId node) { return contains(core_, node) && !contains(blank_, node); };
   const Nodes all = later.members();
   return sim::is_quorum(configuration_, counts) && std::all_of(all.begin(), all.end(), [&](NodeId node) {

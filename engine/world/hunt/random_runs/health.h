@@ -47,6 +47,7 @@ class ProgressJudge {
 
  private:
   bool can_elect(const sim::World& later) const;
+  bool is_election_held_back(const sim::World& later) const;
   bool has_moved(const sim::World& later, raft::NodeId node) const;
   std::optional<Failure> judge_followers(const sim::World& later) const;
 
