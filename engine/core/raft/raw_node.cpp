@@ -129,7 +129,11 @@ RawNode::~RawNode() = default;
 
 void RawNode::rebind(const Storage& storage, Observer* observer) { raft_->rebind(storage, observer); }
 
-void RawNode::set_hook(std::shared_ptr<const RuleHook> hook) { raft_->set_hook(std::move(hook)); }
+void RawNode::set_hook(std::shared_ptr<const RuleHook> hook) {
+  CHECK(hook == nullptr || raft_->config().dialect == Dialect::paper(),
+        "a hook needs the paper's dialect, without options");
+  raft_->set_hook(std::move(hook));
+}
 
 base::Status RawNode::bootstrap(const std::vector<NodeId>& peers) {
   if (peers.empty()) return base::Error{"bootstrap: expected at least one peer, got none"};
