@@ -244,6 +244,14 @@ def test_the_link_of_ask_has_leader_and_dialect(call):
     assert [one["final_log"] for one in told["repair"]["followers"]] == [[1, 3, 4], [1, 3, 4]]
 
 
+def test_ask_reports_the_settings_of_a_link_that_it_does_not_use(call):
+    link = "?logs=1.1.2-1.3-1&ask=repair&leader=2&with=pre_vote=false;dialect=etcd"
+    told = call.json(f"ask --json --logs '{link}'", 0)
+    assert [part["text"] for part in told["ignored"]] == ["pre_vote=false"]
+    assert [one["final_log"] for one in told["repair"]["followers"]] == [[1, 3, 4], [1, 3, 4]]
+    call("ask --logs '?logs=1.1.2-1.3-1&with=bugs=log_not_compared'", 0, "bugs=log_not_compared", "unchanged Raft")
+
+
 def test_ask_refuses_wrong_options(call):
     call("ask", 2, "expected either --logs")
     call("ask --logs '1; 1 x'", 2, "--logs: row 2: expected a term")

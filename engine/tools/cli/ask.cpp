@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <ostream>
+#include <sstream>
 #include <utility>
 
 #include <nlohmann/json.hpp>
@@ -13,6 +14,7 @@
 #include "json/field_reader.h"
 #include "json/given_file.h"
 #include "json/given_text.h"
+#include "lab/timeline/replay_settings.h"
 #include "output/files.h"
 #include "tables/commits.h"
 #include "tables/contradictions.h"
@@ -49,6 +51,21 @@ struct TableAnswers {
 base::Error wrong_for_ask(const char* option, const std::string& expected, const std::string& got) {
   return {base::text(option, ": expected ", expected, ", got \"", base::printable(base::beginning(got, 40)),
                      '"')};
+}
+
+// The answers are those of Raft itself, so the dialect is the only setting that counts.
+void use_linked_settings(const std::string& link, TableAnswers& answers) {
+  std::istringstream lines(lab::changes_in_link(base::query_value(link, "with").value_or("")));
+  for (std::string line; std::getline(lines, line);) {
+    const auto change = lab::parse_setting_change(line, lab::paper_cluster());
+    if (change && change->name == "dialect" && (change->value == "etcd" || change->value == "paper")) {
+      answers.as_etcd = change->value == "etcd";
+    } else if (!base::trimmed(line).empty()) {
+      answers.ignored.push_back({.line = 1,
+                                 .text = base::printable(base::beginning(line, 40)),
+                                 .why = "a setting; these answers are for unchanged Raft"});
+    }
+  }
 }
 
 base::Status set_current_terms(const std::string& text, tables::Table& table) {
@@ -140,10 +157,10 @@ base::Result<TableAnswers> answers_to(const AskRequest& request) {
                        tables::highest_commits(table),
                        reading->ignored,
                        reading->assumptions};
+  use_linked_settings(link, answers);
   if (leader == names.end()) return answers;
   answers.leader = static_cast<std::size_t>(leader - names.begin());
-  answers.as_etcd = request.dialect.empty() ? base::query_value(link, "with") == "dialect=etcd"
-                                            : request.dialect == "etcd";
+  if (!request.dialect.empty()) answers.as_etcd = request.dialect == "etcd";
   answers.repair = tables::repair(table, answers.leader,
                                   answers.as_etcd ? lab::default_cluster() : lab::paper_cluster());
   return answers;

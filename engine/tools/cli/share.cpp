@@ -104,16 +104,16 @@ std::string link_in(std::string_view text) {
 }
 
 base::Result<lab::Scenario> scenario_in(const std::string& name, const std::string& text) {
-  if (lab::is_kept_session(text))
-    return base::Error{name +
-                       ": expected a scenario, got a whole document; "
-                       "open it in the page or the window, and save one of its runs there"};
   const std::string link = link_in(text);
   const bool is_built_in = link.find("#s=") == std::string::npos && base::query_value(link, "scenario");
   const std::size_t query = link.find('?') + 1;
   auto scenario = is_built_in ? classroom::linked_scenario(link.substr(query, link.find('#') - query))
                               : lab::open_given(name, text);
-  return scenario ? lab::with_linked_settings(std::move(*scenario), link) : scenario;
+  if (scenario) return lab::with_linked_settings(std::move(*scenario), link);
+  if (!lab::is_kept_session(text)) return scenario;
+  return base::Error{name +
+                     ": expected a scenario, got a whole document; "
+                     "open it in the page or the window, and save one of its runs there"};
 }
 
 base::Result<lab::Scenario> open_scenario(const std::string& path) {

@@ -11,15 +11,6 @@
 namespace raftarium::lab {
 namespace {
 
-// The value of "logs" has semicolons too, but no equals sign follows those.
-std::string changes_in_link(std::string_view value) {
-  std::string lines(value);
-  for (std::size_t at = lines.find(';'); at != std::string::npos; at = lines.find(';', at + 1)) {
-    if (lines.find('=', at) < lines.find(';', at + 1)) lines[at] = '\n';
-  }
-  return lines;
-}
-
 base::Result<Scenario> replay_resolved(const Timeline& timeline, std::string_view changes, bool is_link,
                                        const std::function<bool(const NamedMoment&)>& keeps) {
   const Scenario script = timeline.script();
@@ -43,6 +34,15 @@ base::Result<Scenario> replay_resolved(const Timeline& timeline, std::string_vie
 }
 
 }  // namespace
+
+// The value of "logs" has semicolons too, but no equals sign follows those.
+std::string changes_in_link(std::string_view value) {
+  std::string lines(value);
+  for (std::size_t at = lines.find(';'); at != std::string::npos; at = lines.find(';', at + 1)) {
+    if (lines.find('=', at) < lines.find(';', at + 1)) lines[at] = '\n';
+  }
+  return lines;
+}
 
 base::Result<Scenario> replay_with_settings(const Timeline& timeline, std::string_view changes,
                                             const std::function<bool(const NamedMoment&)>& keeps) {

@@ -10,6 +10,9 @@
 
 namespace raftarium::lab {
 
+// The changes in the value of a link's parameter, one per line.
+std::string changes_in_link(std::string_view value);
+
 // Returns the scenario that plays the current branch again with these changes, one per line. The texts of named moments
 // may be false then, so only those are kept that `keeps` accepts.
 base::Result<Scenario> replay_with_settings(const Timeline& timeline, std::string_view changes,
