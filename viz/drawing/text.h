@@ -413,8 +413,11 @@ inline constexpr const char* kNoDisk =
     "Select a server to see its disk: the records of its WAL, which of them are synced, and which a power failure "
     "would lose.";
 
-// "4.382 s"
+// "4.382", cut to at most six digits like the times that commands print.
 inline Words seconds(std::int64_t us, int digits = 3) {
+  std::int64_t unit_us = 1'000'000;
+  for (int digit = 0; digit < digits; ++digit) unit_us /= 10;
+  us -= us % unit_us;
   char buffer[48];
   std::snprintf(buffer, sizeof buffer, "%.*f", digits, static_cast<double>(us) / 1e6);
   return buffer;

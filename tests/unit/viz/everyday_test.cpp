@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/encoding.h"
 #include "classroom/library.h"
 #include "screen.h"
 #include "support/test.h"
@@ -165,6 +166,11 @@ TEST_SUITE("everyday") {
     EXPECT(then.y == place(last.what).y);
     EXPECT(then.x < place(last.what).x);
     EXPECT(place("0.900 s").x == place("now").x);
+  }
+
+  TEST_CASE("the screen writes a time as the commands do") {
+    for (const std::int64_t us : {0, 999, 1'234'499, 1'234'500, 1'999'999, 70'000})
+      EXPECT(kept(text::seconds(us) + " s") == base::seconds(us));
   }
 }
 
