@@ -7,6 +7,17 @@ const test = suite('touch');
 
 const telephone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 3, hasTouch: true, isMobile: true };
 
+test('a swipe across a table shows its later indexes', async ({ open }) => {
+  const lab = await open('?logs=figure_7', { ...telephone, deviceScaleFactor: 1 });
+  const at = await lab.place('table.cell.3.5');
+  const touch = await fingers(lab);
+  const swipe = () => [40, 120, 200].map((by) => touch('touchMove', { x: at.x - by, y: at.y }));
+  await Promise.all([touch('touchStart', at), ...swipe()]);
+  await touch('touchEnd');
+  await lab.place('table.cell.1.9');
+  assert.equal((await lab.regions())['table.cell.1.1'], undefined);
+});
+
 test('a tap presses once, a long press opens the menu', async ({ open, picture }) => {
   const lab = await open('?t=600000&paused', telephone);
   assert.deepEqual(await size(lab), { css: [390, 844], pixels: [1170, 2532] });

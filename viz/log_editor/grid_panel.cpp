@@ -3,6 +3,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
+#include <tuple>
 
 #include "viz/log_editor/editor_parts.h"
 #include "viz/panels/stage_shapes.h"
@@ -16,8 +18,39 @@ constexpr float kGridTwoLines = 38;  // the height from which a cell has room fo
 constexpr float kGridMore = 26;      // room for "+12": the entries that are out of view
 
 struct GridScroll {
-  std::size_t first = 1;  // the index in the first column
+  using Cursor = std::tuple<std::size_t, std::size_t, tables::Row>;  // row, column, and the row's content
+
+  std::size_t first = 1;               // the index in the first column
+  std::optional<std::size_t> gripped;  // `first` when the grid was pressed
+  std::optional<Cursor> left_behind;   // after a swipe; the view returns to the cursor when this changes
 };
+
+// Follows a sideways drag, and otherwise the cursor. Returns the first of the `shown` indexes, which end by `last`.
+std::size_t scroll_grid(const EditorRoom& room, const Rect& grid, float width, std::size_t shown,
+                        std::size_t last) {
+  GridScroll& scroll = room.ui.kept<GridScroll>();
+  const ImGuiIO& io = ImGui::GetIO();
+  const std::size_t row = room.draft.row();
+  const std::size_t column = room.draft.column();
+  const tables::Row& content = room.draft.table().rows[row];
+  if (scroll.left_behind != std::tie(row, column, content)) scroll.left_behind.reset();
+  if (io.MouseClicked[0] && ImGui::IsWindowHovered() && grid.contains(vec(io.MousePos)))
+    scroll.gripped = scroll.first;
+  if (scroll.gripped && ImGui::IsMousePosValid() && shown < last) {
+    const float columns = std::trunc((io.MouseClickedPos[0].x - io.MousePos.x) / width);
+    const auto first =
+        static_cast<std::size_t>(std::max(1.0F, static_cast<float>(*scroll.gripped) + columns));
+    if (first != scroll.first) scroll.left_behind.emplace(row, column, content);
+    scroll.first = first;
+  }
+  if (!io.MouseDown[0]) scroll.gripped.reset();
+  if (!scroll.left_behind) {
+    // A column on each side of the cursor stays in view, so that a finger can go on.
+    const std::size_t cursor = std::max<std::size_t>(column, 2);
+    scroll.first = std::min(std::max(scroll.first + shown, cursor + 2) - shown, cursor - 1);
+  }
+  return scroll.first = std::min(scroll.first, last + 1 - shown);
+}
 
 bool is_contradicting(const TableAnswers& answers, std::size_t row, std::size_t column) {
   for (const tables::Contradiction& contradiction : answers.contradictions) {
@@ -49,7 +82,7 @@ void draw_grid_cell(const EditorRoom& room, std::size_t row, std::size_t column,
                           : column == 0 ? server.term.value_or(raft::Term())
                                         : raft::Term();
   const Item it = ui.item("table.cell." + digits(row + 1) + "." + digits(column), place, false);
-  if (it.clicked) {
+  if (it.clicked && !(it.dragged && ui.kept<GridScroll>().left_behind)) {
     room.draft.move_to(row, column);
     ui.clear_focus();
   }
@@ -125,10 +158,9 @@ float draw_table_grid(const EditorRoom& room, const Rect& area) {
                                                                std::max(width, 32.0F), 68.0F}));
   const std::size_t shown =
       std::min(last, static_cast<std::size_t>(std::max(2.0F, room_for_cells / width)) - 1);
-  // A column on each side of the cursor stays in view, so that a finger can go on.
-  std::size_t& first = ui.kept<GridScroll>().first;
-  const std::size_t cursor = std::max<std::size_t>(room.draft.column(), 2);
-  first = std::min({std::max(first + shown, cursor + 2) - shown, cursor - 1, last + 1 - shown});
+  const Rect grid{area.x, area.y, area.w, kGridHeader + height * rows};
+  const std::size_t first = scroll_grid(room, grid, width, shown, last);
+  ui.region(kGridStop, grid);
 
   ui.begin_drawing();
   const List keys = ui.list(kGridStop);
@@ -165,9 +197,8 @@ float draw_table_grid(const EditorRoom& room, const Rect& area) {
     draw_dots(ui, {candidacy.votes, table.rows.size()}, {strip.right(), strip.center().y}, 1,
               candidacy.wins ? theme.good : theme.muted);
   }
-  const float total = kGridHeader + height * rows;
-  ui.mark(keys, Rect{area.x, area.y, area.w, total}.inset(-4, -2));
-  return total;
+  ui.mark(keys, grid.inset(-4, -2));
+  return grid.h;
 }
 
 }  // namespace raftarium::viz

@@ -138,7 +138,8 @@ export class Pointers {
     const { x, y } = this.#place(event);
     if (finger.mode === 'undecided' && Math.hypot(x - finger.startX, y - finger.startY) > slackPx) {
       clearTimeout(finger.timer);
-      finger.mode = this.#program.fingerDrags(finger.startX, finger.startY) ? 'drag' : 'scroll';
+      const sideways = Math.abs(x - finger.startX) > Math.abs(y - finger.startY);
+      finger.mode = this.#program.fingerDrags(finger.startX, finger.startY, sideways) ? 'drag' : 'scroll';
       if (finger.mode === 'drag') this.#queueButton(Source.touch, Button.left, true);
     }
     if (finger.mode === 'drag') this.#queueMove(Source.touch, x, y);

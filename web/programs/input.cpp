@@ -9,13 +9,13 @@
 
 namespace raftarium::web {
 
-bool finger_drags(const viz::Regions& regions, viz::Vec2 at) {
+bool finger_drags(const viz::Regions& regions, viz::Vec2 at, bool sideways) {
   if (ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopupId | ImGuiPopupFlags_AnyPopupLevel)) return false;
-  for (const char* name : {"stage", "timeline", "speed"}) {
+  const auto is_on = [&](const char* name) {
     const viz::Rect* found = regions.find(name);
-    if (found != nullptr && found->contains(at)) return true;
-  }
-  return false;
+    return found != nullptr && found->contains(at);
+  };
+  return is_on("stage") || is_on("timeline") || is_on("speed") || (sideways && is_on("table.grid"));
 }
 
 bool finger_writes(const viz::Regions& fields, viz::Vec2 at) {

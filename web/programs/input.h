@@ -8,9 +8,9 @@
 
 namespace raftarium::web {
 
-// True if a finger that moves at `at` drags something (a member, a cut, the playhead, the speed), false if it
-// scrolls. Pop-ups always scroll.
-bool finger_drags(const viz::Regions& regions, viz::Vec2 at);
+// True if a finger that moves at `at` drags something (a member, a cut, the playhead, the speed, a table's columns),
+// false if it scrolls. Pop-ups always scroll.
+bool finger_drags(const viz::Regions& regions, viz::Vec2 at, bool sideways);
 // True if a text field is at `at`, so that a phone has to show its keyboard. `fields`: all text fields.
 bool finger_writes(const viz::Regions& fields, viz::Vec2 at);
 // Scrolls the content at `at` by this many pixels, so that it follows the finger.

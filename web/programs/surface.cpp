@@ -129,9 +129,9 @@ EMSCRIPTEN_KEEPALIVE const char* copied() {
 EMSCRIPTEN_KEEPALIVE void focus(bool focused) { ImGui::GetIO().AddFocusEvent(focused); }
 
 // True if a finger that moves here drags something, false if it scrolls.
-EMSCRIPTEN_KEEPALIVE bool finger_drags(float x, float y) {
+EMSCRIPTEN_KEEPALIVE bool finger_drags(float x, float y, bool sideways) {
   const float k = 1 / web::surface().scale;
-  return web::finger_drags(web::surface().picture->regions(), {x * k, y * k});
+  return web::finger_drags(web::surface().picture->regions(), {x * k, y * k}, sideways);
 }
 // True if a tap here is on a text field.
 EMSCRIPTEN_KEEPALIVE bool finger_writes(float x, float y) {

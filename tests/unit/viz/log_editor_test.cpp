@@ -74,6 +74,22 @@ TEST_SUITE("log editor") {
     EXPECT(user.screen.has("table.cell.1.8"));
   }
 
+  TEST_CASE("log editor: a swipe shows other indexes, and typing returns to the cursor") {
+    TableUser user("?logs=figure_7", {390, 844});
+    const std::string before = user.link();
+    const Vec2 from = user.screen.region("table.cell.3.5").center();
+    user.screen.drag({from, from - Vec2{100, 0}, from - Vec2{4.5F * kTouchTarget, 0}});
+    user.screen.draw(2);
+    EXPECT_FALSE(user.screen.has("table.cell.1.4"));
+    EXPECT(user.screen.has("table.cell.1.5"));
+    EXPECT(user.screen.has("table.cell.1.9"));
+    EXPECT(user.link() == before);
+    user.screen.click("table.key.2");
+    user.screen.draw(2);
+    EXPECT(user.screen.has("table.cell.1.1"));
+    EXPECT(user.link().starts_with("?logs=2.1.1."));
+  }
+
   TEST_CASE("log editor: a pasted table is answered, and a bad one changes nothing") {
     TableUser user("?logs=figure_7");
     EXPECT(user.says("table.elect", "leader, a, c and d"));
