@@ -3,9 +3,8 @@
 # The groups. suites.sh reads these lines too. Plain `ctest` runs the first three.
 set(quick_suites style unit transcripts scenarios kill)
 set(default_suites visit)
-set(full_suites lint launcher tidy-new tools systems hunt check desktop cluster incidents golden consumer wasm web
-  asan fuzz)
-set(long_suites safety bugs etcd o3 asan-unit tsan windows wine macos conda)
+set(full_suites lint launcher tidy-new tools systems hunt check desktop cluster incidents golden consumer wasm web)
+set(long_suites safety bugs etcd o3 asan fuzz asan-unit tsan windows wine macos conda)
 set(named_suites debug tidy)
 
 # Within a run, these start first and in this order: the tests that mostly wait, so that builds run beside them, and
@@ -30,7 +29,7 @@ endif()
 set(clang "clang++-14|clang++")
 set(mingw "x86_64-w64-mingw32-g++-posix|x86_64-w64-mingw32-g++")
 other_build(page      wasm    NEEDS em++ node esbuild    TARGETS page)
-other_build(wasm      wasm    NEEDS em++ node esbuild    TARGETS cli tools-tests)
+other_build(wasm      wasm    NEEDS em++ node esbuild    TARGETS cli)
 other_build(wasm-long wasm    NEEDS em++ node esbuild    TARGETS tests)
 other_build(asan      asan    NEEDS ${clang}             TARGETS cli transcripts)
 other_build(asan-unit asan    NEEDS ${clang}             TARGETS tests)
@@ -68,6 +67,7 @@ suite(check     PYTEST check                 TARGETS cli engine-node)
 suite(incidents PYTEST incidents             TARGETS cli)
 suite(desktop   PYTEST desktop               TARGETS cli cluster desktop)
 suite(consumer  PYTEST consumer              TARGETS cli cluster desktop)
+suite(launcher  PYTEST launcher/counting_test.py ONLY_LONG)
 suite(launcher  PYTEST launcher              TARGETS cli)
 suite(systems   PYTEST systems)
 suite(wine      PYTEST windows               TARGETS cli desktop AFTER zip
@@ -79,6 +79,7 @@ suite(transcripts NAME etcd TARGETS transcripts COMMAND ${etcd_transcripts} ${bi
 
 # The page.
 suite(visit BROWSER web/visit_test.mjs IN page ALSO web)
+suite(web   BROWSER web/week_test.mjs  IN page TARGETS cli ONLY_LONG)
 suite(web   BROWSER web                IN page TARGETS cli)
 # An installation includes the page if there is one, so it must not see a half-written page.
 set_tests_properties(consumer/consumer_test.py PROPERTIES DEPENDS build/page)
@@ -94,8 +95,7 @@ suite(debug ${digests} AFTER debug ENV RAFTARIUM_OTHER_CLI='${trees}/debug/bin/r
 # WebAssembly, but not the log reader.
 set(not_long ENV -u RAFTARIUM_LONG)
 set(few ${not_long} SHORT RAFTARIUM_BRIEF=1 RAFTARIUM_STORMS=1-16 LONG RAFTARIUM_STORMS=1-50)
-suite(wasm DOCTEST logs                 IN wasm      ${not_long})
-suite(wasm DOCTEST base raft kv storage IN wasm-long ${not_long} ONLY_LONG)
+suite(wasm DOCTEST base raft kv storage logs IN wasm-long ${not_long} ONLY_LONG)
 suite(asan-unit DOCTEST ${engine_tests} ${screen_tests} ${tools_tests} IN asan-unit ${few})
 suite(asan NAME etcd AFTER asan COMMAND ${etcd_transcripts} ${trees}/asan/bin)
 suite(fuzz PYTEST fuzz IN fuzzers)

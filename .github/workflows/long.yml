@@ -1,4 +1,4 @@
-# `./raftarium test --long` every Sunday, in three parts, because GitHub ends a job after six hours.
+# `./raftarium test --long` every Sunday, in several parts, because GitHub ends a job after six hours.
 name: Long tests
 on:
   schedule:
@@ -12,7 +12,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suites: [--quick visit, --full, safety bugs etcd o3 asan-unit tsan windows wine macos conda]
+        suites: [--quick visit, --full, safety bugs etcd o3, asan fuzz, asan-unit tsan windows wine macos conda]
     uses: ./.github/workflows/test.yml
     with:
       arguments: --long ${{ matrix.suites }}

@@ -28,6 +28,9 @@ jobs:
   full-test:
     uses: ./.github/workflows/test.yml
     with: { arguments: --full }
+  sanitizers:
+    uses: ./.github/workflows/test.yml
+    with: { arguments: asan fuzz }
 
   packages:
     runs-on: ubuntu-latest
