@@ -1,6 +1,7 @@
 """`cmake -B build`, without a preset and without the launcher, in a source archive."""
 
 import json
+import os
 import pathlib
 import shlex
 import shutil
@@ -12,7 +13,9 @@ ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
 def run(folder, *words):
-    done = subprocess.run(words, cwd=folder, capture_output=True, text=True, check=False)
+    # The inner tests take their usual sizes, because the outer run has the long ones already.
+    usual = {name: value for name, value in os.environ.items() if name not in ("RAFTARIUM_LONG", "CMAKE_CONFIG_TYPE")}
+    done = subprocess.run(words, cwd=folder, env=usual, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     return done.stdout
 
@@ -20,7 +23,7 @@ def run(folder, *words):
 @pytest.fixture(scope="module")
 def sources(tmp_path_factory, deps):
     folder = tmp_path_factory.mktemp("archive")
-    for name in ("assets", "engine", "tests", "viz", "web"):
+    for name in (".github", "assets", "engine", "tests", "viz", "web"):
         shutil.copytree(ROOT / name, folder / name, ignore=shutil.ignore_patterns("node_modules"))
     for file in filter(pathlib.Path.is_file, ROOT.glob("[!.]*")):
         shutil.copy(file, folder)
