@@ -47,7 +47,9 @@ def test_it_compiles_what_the_preset_does_but_allows_warnings(sources):
 
 def test_ctest_has_all_suites(sources):
     labels = run(sources, "ctest", "--test-dir", "plain", "--print-labels").split()
-    assert {"unit", "scenarios", "kill", "cluster", "desktop", "web", "asan"} <= set(labels)
+    assert {"unit", "scenarios", "kill", "cluster", "desktop", "web", "wasm"} <= set(labels)
+    named = run(sources, "ctest", "--test-dir", "plain", "-C", "named", "--print-labels").split()
+    assert {"asan", "fuzz"} <= set(named) - set(labels)
 
 
 @pytest.mark.parametrize("target, tests", [
