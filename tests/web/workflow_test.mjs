@@ -45,8 +45,8 @@ test('calls only commands that the launcher has', async () => {
   assert.ok(tests.includes('run: ./raftarium test ${{ inputs.arguments }}\n'));
   const inlined = workflow.replace(/uses: \S+\/test\.yml(?:\s+with: { arguments:(.*) })?/g, 'run: ./raftarium test$1');
   const commands = commandsIn(inlined, /\brun: ([^|].*)/g);
-  assert.deepEqual(commands.map((line) => line.replace('./raftarium ', '')), ['test', 'test --full', 'package',
-    'package --windows', 'package --npm', 'web --single build/packages/raftarium.html',
+  assert.deepEqual(commands.map((line) => line.replace('./raftarium ', '')), ['test', 'test --full',
+    'test asan fuzz', 'package', 'package --windows', 'package --npm', 'web --single build/packages/raftarium.html',
     'web --release site --previous "$PAGE_URL"']);
   const ofGitlab = commandsIn(gitlab, /^ {4}- (?!if:)(.*)/gm);
   assert.deepEqual(ofGitlab, ['./raftarium web --release public --previous "$CI_PAGES_URL"']);
@@ -80,7 +80,8 @@ test('a tag attaches every package to its release, whether or not that exists', 
 
 test('the scheduled run has every suite of --long', async () => {
   const group = (name) => read('tests/suites.cmake').match(`set\\(${name}_suites ([^)]*)`)[1];
-  assert.ok(long.includes(`suites: [--quick ${group('default')}, --full, ${group('long')}]`));
+  const [quick, full, ...others] = long.match(/suites: \[(.*)\]/)[1].split(', ');
+  assert.deepEqual([quick, full, others.join(' ')], [`--quick ${group('default')}`, '--full', group('long')]);
 });
 
 test("etcd's transcripts come from the pinned commit", async () => {
