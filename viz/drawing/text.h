@@ -4,6 +4,7 @@
 
 #include <cstdio>
 
+#include "base/strings.h"
 #include "viz/drawing/words.h"
 
 namespace raftarium::viz::text {
@@ -415,12 +416,8 @@ inline constexpr const char* kNoDisk =
 
 // "4.382", cut to at most six digits like the times that commands print.
 inline Words seconds(std::int64_t us, int digits = 3) {
-  std::int64_t unit_us = 1'000'000;
-  for (int digit = 0; digit < digits; ++digit) unit_us /= 10;
-  us -= us % unit_us;
-  char buffer[48];
-  std::snprintf(buffer, sizeof buffer, "%.*f", digits, static_cast<double>(us) / 1e6);
-  return buffer;
+  for (int digit = digits; digit < 6; ++digit) us /= 10;
+  return Words(base::fixed_decimal(us, digits));
 }
 // "340 ms", or "1.2 s" when long.
 inline Words duration(std::int64_t us) {
