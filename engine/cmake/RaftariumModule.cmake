@@ -140,7 +140,7 @@ function(raftarium_test)
   set_property(GLOBAL APPEND PROPERTY RAFTARIUM_TESTS_${group} ${target})
 endfunction()
 
-# Called once, after all folders. Adds the targets `raftarium-tests` and `raftarium-GROUP-tests`. The target
+# Called once, after all folders. Adds the target `raftarium-tests`. The target
 # `raftarium-generated` makes generated and precompiled headers, for tools that read sources without building them.
 function(raftarium_finish)
   get_property(targets GLOBAL PROPERTY RAFTARIUM_TARGETS)
@@ -154,10 +154,8 @@ function(raftarium_finish)
   foreach(group engine screen tools)
     get_property(tests GLOBAL PROPERTY RAFTARIUM_TESTS_${group})
     raftarium_drop_root(${tests})
-    add_custom_target(raftarium-${group}-tests)
-    add_dependencies(raftarium-tests raftarium-${group}-tests)
     if(tests)
-      add_dependencies(raftarium-${group}-tests ${tests})
+      add_dependencies(raftarium-tests ${tests})
     endif()
   endforeach()
 endfunction()
