@@ -171,6 +171,8 @@ float draw_table_grid(const EditorRoom& room, const Rect& area) {
   draw_text(ui.list(), small, {area.x + names + width / 2, y}, "term", Align::Center);
   for (std::size_t column = first; column < first + shown; ++column)
     draw_text(ui.list(), small, {x_of(column) + width / 2, y}, digits(column), Align::Center);
+  if (first > 1)
+    draw_text(ui.list(), ui.regular(type::kSmall, theme.accent), {left - 4, y}, "←", Align::Center);
   if (!ui.narrow()) draw_text(ui.list(), small, {area.right(), y}, "votes", Align::Right);
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
     const Rect strip{area.x, area.y + kGridHeader + height * static_cast<float>(row), area.w, height};
@@ -184,7 +186,12 @@ float draw_table_grid(const EditorRoom& room, const Rect& area) {
     draw_grid_cell(room, row, 0, {strip.x + names, strip.y, width, height});
     for (std::size_t column = first; column < first + shown; ++column)
       draw_grid_cell(room, row, column, {x_of(column), strip.y, width, height});
-    if (const std::size_t length = table.rows[row].log.size(); length >= first + shown) {
+    const std::size_t length = table.rows[row].log.size();
+    if (length > 0 && length < first) {  // it would look empty
+      draw_text(ui.list(), small, {left + 8, strip.center().y}, "ends at index " + digits(length));
+      ui.region("table.ended." + digits(row + 1), {left, strip.y, width, height});
+    }
+    if (length >= first + shown) {
       const Rect more{x_of(first + shown), strip.y, kTouchTarget, height};
       if (ui.item("table.more." + digits(row + 1), more, false).clicked)
         room.draft.move_to(row, std::min(length, std::max(first + shown, first + 2 * shown - 3)));

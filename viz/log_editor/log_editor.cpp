@@ -252,10 +252,11 @@ float LogEditor::draw_tools(const EditorRoom& room, const Rect& area) {
     room.commands.steer(cmd::TakeLogs{});
   const Vec2 below{area.x, flow.bottom() + 14};
   return below.y - area.y +
-         draw_wrapped(ui.list(), ui.regular(type::kBody, ui.theme().muted), below, area.w,
-                      base::text("Type a term into a cell. ", ui.narrow() ? "→" : "Space",
-                                 " goes to the next index, and Enter to the next server. "
-                                 "Filled entries are safe; red cells cannot occur."));
+         draw_wrapped(
+             ui.list(), ui.regular(type::kBody, ui.theme().muted), below, area.w,
+             base::text("Type a term into a cell. ", ui.narrow() ? "→" : "Space",
+                        " goes to the next index, and Enter to the next server. "
+                        "Filled entries are safe, dashed ones may not be, and red cells cannot occur."));
 }
 
 // For a screen without a keyboard.

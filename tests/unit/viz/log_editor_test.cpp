@@ -83,6 +83,8 @@ TEST_SUITE("log editor") {
     EXPECT_FALSE(user.screen.has("table.cell.1.4"));
     EXPECT(user.screen.has("table.cell.1.5"));
     EXPECT(user.screen.has("table.cell.1.9"));
+    EXPECT(user.screen.has("table.ended.3"));
+    EXPECT_FALSE(user.screen.has("table.ended.1"));
     EXPECT(user.link() == before);
     user.screen.click("table.key.2");
     user.screen.draw(2);
