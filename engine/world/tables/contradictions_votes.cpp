@@ -1,6 +1,7 @@
 #include "tables/contradictions_votes.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <string>
 #include <utility>
 #include <vector>
@@ -12,62 +13,73 @@ namespace raftarium::tables {
 
 namespace {
 
-// A log that some server must have held. The table shows it in `row`, perhaps as a prefix.
+// A log that some server must have held, or have extended. The table shows it in `row`, perhaps as a prefix.
 struct HeldLog {
   LogId log = 0;
   std::size_t row = 0;
   raft::Term elected_in{};  // the term whose leader needed it; zero if it is the row's whole log
+  // The server's log was at least as up to date as this one. If that is another log, the server needed more entries to
+  // win an election, and an earlier leader must have made them.
+  LogId at_least = log;
 };
+using HeldLogs = std::vector<HeldLog>;
 
-// The ends of the branches that were alive before the period, among the servers that reached it.
-std::vector<LogId> branches_before(const LogTree& tree, const Period& period) {
-  std::vector<LogId> ends;
-  for (std::size_t row = 0; row < tree.servers(); ++row) {
-    LogId log = tree.reaches(row, period.last) ? tree.log_of(row) : 0;
-    while (tree.entry(log).term >= period.first) log = tree.parent(log);
-    std::erase_if(ends, [&](LogId end) { return tree.is_prefix(end, log); });
-    if (std::none_of(ends.begin(), ends.end(), [&](LogId end) { return tree.is_prefix(log, end); }))
-      ends.push_back(log);
-  }
-  return ends;
+bool needs_more_entries(const HeldLogs& held) {
+  return std::any_of(held.begin(), held.end(), [](const HeldLog& one) { return one.at_least != one.log; });
 }
 
-// By period without entries, and by log: whether a leader that left no trace may have sent that log. Such a leader may
-// also have appended entries that were overwritten later, and these make its log more up to date in later periods.
-std::vector<std::vector<bool>> sendable_logs(const LogTree& tree) {
-  std::vector<raft::EntryId> best(tree.size());
-  for (LogId log = 0; log < tree.size(); ++log) best[log] = tree.entry(log);
-  std::vector<std::vector<bool>> all;
-  for (const Period& period : tree.periods()) {
-    std::vector<bool>& sendable = all.emplace_back(tree.size());
-    if (period.tip != 0) continue;
-    std::size_t present = 0;
-    for (std::size_t row = 0; row < tree.servers(); ++row)
-      present += tree.reaches(row, period.last) ? 1 : 0;
-    const std::vector<LogId> ends = branches_before(tree, period);
-    for (LogId log = tree.size(); log-- > 1;) {
-      if (tree.entry(log).term >= period.first) continue;
-      const auto ahead = std::count_if(ends.begin(), ends.end(),
-                                       [&](LogId end) { return is_behind(best[log], tree.entry(end)); });
-      if (present >= tree.majority() + static_cast<std::size_t>(ahead)) {
-        sendable[log] = true;
-        best[log] = {period.last, raft::Index()};
+// Whether each log of `fewer` has its own log in `more` that asks for as much.
+bool includes(const HeldLogs& more, const HeldLogs& fewer) {
+  return fewer.size() <= more.size() && std::all_of(fewer.begin(), fewer.end(), [&](const HeldLog& one) {
+           const auto covers = [&](const HeldLog& other) {
+             return other.log == one.log && other.at_least >= one.at_least;
+           };
+           return std::count_if(fewer.begin(), fewer.end(), covers) <=
+                  std::count_if(more.begin(), more.end(), covers);
+         });
+}
+
+// Keeps only the cases that ask for least. Returns false if `held` is not one of them.
+bool add_case(std::vector<HeldLogs>& cases, HeldLogs held) {
+  if (std::any_of(cases.begin(), cases.end(), [&](const HeldLogs& other) { return includes(held, other); }))
+    return false;
+  std::erase_if(cases, [&](const HeldLogs& other) { return includes(other, held); });
+  cases.push_back(std::move(held));
+  return true;
+}
+
+// Takes `held` back to before a term without entries, whose leader could do without `spare_votes` votes.
+HeldLogs before_term(const LogTree& tree, const HeldLogs& held, const HeldLog& leader,
+                     std::size_t spare_votes) {
+  HeldLogs before = held;
+  std::erase_if(before, [&](const HeldLog& one) { return tree.is_prefix(one.log, leader.log); });
+  std::vector<LogId> voters;
+  voters.reserve(before.size());
+  for (const HeldLog& one : before) voters.push_back(one.at_least);
+  std::sort(voters.rbegin(), voters.rend());
+  before.push_back(leader);
+  before.back().at_least = std::max(leader.log, spare_votes < voters.size() ? voters[spare_votes] : 0);
+  return before;
+}
+
+// Takes the cases back through a period without entries, with one leader for each term. Returns true if one more term
+// would have explained more copies.
+bool undo_period(const LogTree& tree, const Period& period, std::size_t spare_votes,
+                 std::vector<HeldLogs>& cases) {
+  std::vector<HeldLogs> newest = cases;
+  for (std::uint64_t later = 0; !newest.empty(); ++later) {
+    const bool is_extra = later > period.last - period.first;
+    for (const HeldLogs& held : std::exchange(newest, {})) {
+      for (const HeldLog& leader : held) {
+        HeldLogs before = before_term(tree, held, leader, spare_votes);
+        const bool has_copied =
+            leader.log != 0 && before.size() < held.size() && !needs_more_entries(before);
+        if (is_extra && has_copied) return true;
+        if (!is_extra && add_case(cases, before)) newest.push_back(std::move(before));
       }
-      if (sendable[log]) sendable[tree.parent(log)] = true;
     }
   }
-  return all;
-}
-
-// Keeps one holder for each branch: it can have sent the other copies.
-void drop_sendable(const LogTree& tree, const std::vector<bool>& sendable, std::vector<HeldLog>& held) {
-  for (std::size_t i = held.size(); i-- > 0;) {
-    const auto covers = [&](const HeldLog& other) {
-      return &other != &held[i] && tree.is_prefix(held[i].log, other.log);
-    };
-    if (sendable[held[i].log] && std::any_of(held.begin(), held.end(), covers))
-      held.erase(held.begin() + static_cast<std::ptrdiff_t>(i));
-  }
+  return false;
 }
 
 std::string entry_in_words(raft::EntryId id) {
@@ -75,7 +87,8 @@ std::string entry_in_words(raft::EntryId id) {
 }
 
 Contradiction lost_election(const Table& table, const LogTree& tree, const Period& period, std::size_t row,
-                            const std::vector<std::size_t>& absent, const std::vector<HeldLog>& ahead) {
+                            const std::vector<std::size_t>& absent, const HeldLogs& ahead,
+                            bool lacks_terms) {
   const raft::EntryId last = tree.entry(period.base);
   Contradiction found{ahead.empty() ? "Majority vote (§5.2)" : "Election restriction (§5.4.1)",
                       "",
@@ -109,8 +122,12 @@ Contradiction lost_election(const Table& table, const LogTree& tree, const Perio
   }
   found.why +=
       base::text(" By then ", ahead.size() == 1 ? "a server" : base::text(ahead.size(), " servers"),
-                 " had a more up-to-date log, with ", base::listed(logs), ".",
-                 has_copies ? " No later leader can have made these copies." : "");
+                 " had a more up-to-date log, with ", base::listed(logs), ".");
+  if (has_copies && lacks_terms)
+    found.why +=
+        " A term has only one leader, so the later terms are too few to make the copies of every branch.";
+  else if (has_copies)
+    found.why += " No later leader can have made these copies.";
   return found;
 }
 
@@ -118,29 +135,45 @@ Contradiction lost_election(const Table& table, const LogTree& tree, const Perio
 
 std::optional<Contradiction> impossible_election(const Table& table) {
   const LogTree tree(table);
-  const auto sendable = sendable_logs(tree);
-  std::vector<HeldLog> held;
+  std::vector<HeldLogs> cases(1);
+  bool lacks_terms = false;
+  std::optional<Contradiction> found;
   std::vector<std::size_t> absent(tree.servers());
   for (std::size_t row = 0; row < absent.size(); ++row) absent[row] = row;
   for (std::size_t at = tree.periods().size(); at-- > 0;) {
     const Period& period = tree.periods()[at];
     const auto reaches = [&](std::size_t row) { return tree.reaches(row, period.last); };
     for (const std::size_t row : absent) {
-      if (reaches(row)) held.push_back({tree.log_of(row), row});
+      if (!reaches(row)) continue;
+      for (HeldLogs& held : cases) held.push_back({tree.log_of(row), row});
     }
     std::erase_if(absent, reaches);
+    const std::size_t present = tree.servers() - absent.size();
     if (period.tip == 0) {
-      drop_sendable(tree, sendable[at], held);
+      if (present >= tree.majority())
+        lacks_terms |= undo_period(tree, period, present - tree.majority(), cases);
       continue;
     }
     std::size_t row = 0;
     while (!tree.is_prefix(period.tip, tree.log_of(row))) ++row;
-    std::erase_if(held, [&](const HeldLog& one) { return tree.is_prefix(one.log, period.tip); });
-    std::vector<HeldLog> ahead = held;
-    std::erase_if(ahead, [&](const HeldLog& one) { return one.log <= period.base; });
-    if (absent.size() + ahead.size() + tree.majority() > tree.servers())
-      return lost_election(table, tree, period, row, absent, ahead);
-    held.push_back({period.base, row, period.first});
+    std::optional<HeldLogs> fewest_ahead;
+    for (HeldLogs& held : std::exchange(cases, {})) {
+      std::erase_if(held, [&](const HeldLog& one) { return tree.is_prefix(one.log, period.tip); });
+      // No earlier leader can make an entry that is as recent as one of this term.
+      if (std::any_of(held.begin(), held.end(),
+                      [&](const HeldLog& one) { return tree.entry(one.at_least).term >= period.first; }))
+        continue;
+      HeldLogs ahead = held;
+      std::erase_if(ahead, [&](const HeldLog& one) { return one.at_least <= period.base; });
+      if (!needs_more_entries(held) && (!fewest_ahead || ahead.size() < fewest_ahead->size()))
+        fewest_ahead = ahead;
+      held.push_back({period.base, row, period.first});
+      if (ahead.size() + tree.majority() <= present) add_case(cases, std::move(held));
+    }
+    // The reason is the failure of the plainest case: one without entries that the table does not show.
+    if (fewest_ahead && fewest_ahead->size() + tree.majority() > present)
+      found = lost_election(table, tree, period, row, absent, *fewest_ahead, lacks_terms);
+    if (cases.empty()) return found;
   }
   return std::nullopt;
 }

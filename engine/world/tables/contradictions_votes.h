@@ -5,7 +5,8 @@
 // any run can be sorted by term, which covers delayed messages and deposed leaders that go on. The proof then walks
 // back from the table, and keeps a list of logs that different servers must have held, or have extended. A leader can
 // have sent any prefix of its log to anybody, so its term replaces all such prefixes by the one log with which it was
-// elected. Every other log is older than that term. Whatever is in doubt is dropped from the list.
+// elected. Every other log is older than that term. Whatever is in doubt is dropped from the list. If a term has no
+// entries, each log that its leader may have had is a case with its own list, and the election must fail in all cases.
 
 #include <optional>
 

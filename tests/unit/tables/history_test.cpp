@@ -91,6 +91,21 @@ TEST_CASE("an impossible table names its rule") {
   EXPECT(can_occur(parse_table("1 1; 2 2; 3 3").value()).why.ends_with("in a cluster of 5."));
 }
 
+TEST_CASE("a term without entries has one leader, so it explains the copies of one branch only") {
+  for (const char* text :
+       {"2 @3; 2 @5; 1 1 @3; 1 1 @4", "2 @3; 1 @5; 2 @5; 1 @4", "1 3 @5; - @2; 1 3 @4; 1 2 @4; 1 2 @4",
+        "1 1 @3; 1 1 @2; 1 1 @5; 1 2 @4; 1 2 @3"}) {
+    INFO(text);
+    const std::vector<Contradiction> found = contradictions(parse_table(text).value());
+    REQUIRE(found.size() == 1);
+    EXPECT(found[0].rule.starts_with("Election restriction"));
+  }
+  const auto why = [](const char* text) { return contradictions(parse_table(text).value()).at(0).why; };
+  EXPECT(why("2 @3; 2 @3; 1 @3; 1 @3").ends_with("too few to make the copies of every branch."));
+  EXPECT(why("1 1 @2; 1 1 @2; 1 2 @2").ends_with("No later leader can have made these copies."));
+  played_answer("2 @4; 2 @4; 1 @4; 1 @4");
+}
+
 TEST_CASE("a history that is too long to play is undecided") {
   const Occurrence answer = can_occur(parse_table("1 99999; 1; 1").value());
   EXPECT_FALSE(answer.possible.has_value());
