@@ -409,7 +409,8 @@ bool acted(const sim::World& world, sim::Command::Kind kind, NodeId node) {
 }
 
 bool may_retry_from(const Said& s, const raft::ProgressView& peer, std::uint64_t index) {
-  const bool has_lost = status(s.before, peer.id).last_index < peer.match &&
+  const raft::Term matched = term_at(s.before, s.line.node, peer.match.value());
+  const bool has_lost = !has_saved(s.before, peer.id, peer.match.value(), matched) &&
                         !s.after.config().uses(raft::DialectOption::Pipelining);
   return peer.next.value() >= index && (peer.match.value() < index || has_lost);
 }

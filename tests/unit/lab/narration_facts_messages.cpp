@@ -80,9 +80,10 @@ Fate fate_of(const Said& s) {
   while (world.flights().count(id) > 0 && world.next_due_us() <= s.after.now_us()) {
     const sim::Flight due = world.flights().at(id);
     world.step();
-    // The next action may hold back a message that was about to arrive.
-    const bool is_delayed = acted(world, Kind::Delay) && world.events().front().command->message == id;
-    if (is_delayed && due.deliver_us <= world.now_us())
+    // The next action may hold back or drop a message that was about to arrive.
+    const bool is_stopped = (acted(world, Kind::Delay) || acted(world, Kind::Drop)) &&
+                            world.events().front().command->message == id;
+    if (is_stopped && due.deliver_us <= world.now_us())
       return due.fate == sim::LossReason::None ? Fate::Arrives : Fate::Lost;
   }
   if (const auto flight = world.flights().find(id); flight != world.flights().end()) {

@@ -2,6 +2,7 @@
 //
 // RAFTARIUM_STORMS=FIRST-LAST chooses the seeds of the random runs.
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
@@ -72,6 +73,22 @@ TEST_CASE("the story is true in storms with wiped candidates, removed candidates
   std::map<std::string, std::size_t> seen;
   for (const std::uint64_t seed : {2191U, 2503U, 2822U, 3041U, 4534U, 5905U})
     judge(text("storm ", seed), RandomRun(seed).json(), seen);
+}
+
+TEST_CASE(
+    "the story is true of late rejections, of lost logs, and of leaders that halt or win while they catch up") {
+  std::map<std::string, std::size_t> seen;
+  judge("storm 3157", RandomRun(3157).json(), seen);
+  for (const std::uint64_t seed : {291U, 482U, 1096U, 6518U, 7006U, 8257U, 8949U, 9927U})
+    judge(text("paper storm ", seed), RandomRun(seed).on_paper().json(kScenarioVersion), seen);
+  for (const std::uint64_t seed : {2088U, 2392U})
+    judge(text("lopsided storm ", seed), RandomRun(seed, seed % 3 == 0).lopsided().json(kScenarioVersion),
+          seen);
+  for (const char* begin :
+       {"A rejection from {S} arrived late", "One attempt of {S}", "It was still the leader"})
+    EXPECT_MESSAGE(std::any_of(seen.begin(), seen.end(),
+                               [&](const auto& one) { return one.first.starts_with(begin); }),
+                   begin);
 }
 
 TEST_CASE("the story of 150 lopsided storms is true") {

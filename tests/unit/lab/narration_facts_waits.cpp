@@ -373,7 +373,10 @@ constexpr Sentence kWaiting[] = {
          return message.type == raft::MessageType::MsgVote && message.from == s.line.node &&
                 message.term == term(s.after, s.line.node) && !s.before.flights().contains(flight.first);
        };
-       return s.after.sync_ends_us(s.line.node).has_value() &&
+       // With group commit, the sync begins only after the queued work.
+       const bool is_grouped =
+           s.after.config().of(s.line.node).blocking_storage && s.after.backlog(s.line.node) > 0;
+       return (s.after.sync_ends_us(s.line.node).has_value() || is_grouped) &&
               std::none_of(s.after.flights().begin(), s.after.flights().end(), is_request);
      }},
     {"The RequestVote to {S&} waits for the disk of {S}.",

@@ -389,6 +389,8 @@ constexpr Sentence kWorld[] = {
        };
        return index(s.after) == index(s.before);
      }},
+    {"One attempt of {S} to take a snapshot fails: {*}.",
+     [](const Said& s) { return told(s, sim::Event::Kind::SnapshotRefused); }},
     {"It cannot compact its log, which keeps growing.",
      [](const Said& s) { return told(s, sim::Event::Kind::SnapshotRefused); }},
     {"It replaces all entries up to that index, so the log can be compacted.",

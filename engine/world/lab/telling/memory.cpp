@@ -49,6 +49,8 @@ void Memory::note(const sim::World& world) {
   for (const sim::Event& event : world.events()) {
     if (event.kind == sim::Event::Kind::Raft) note_core(world, event.raft);
     if (!world.config().uses(raft::DialectOption::SeparateHeartbeats)) note_attempt(world, event);
+    if (event.kind == sim::Event::Kind::Acted && event.command->kind == sim::Command::Kind::Restart)
+      members_[event.node.value() - 1].leads_in.reset();
     if (event.kind == sim::Event::Kind::Acted && event.command->kind == sim::Command::Kind::Wipe) {
       Known& wiped = members_[event.node.value() - 1];
       wiped.is_joining = event.command->joins;
@@ -101,6 +103,12 @@ void Memory::note_core(const sim::World& world, const raft::Event& event) {
     case RaftKind::SnapshotRestored:
       known.discarded = {event.entry.index, known.commit + 1, known.last};
       known.commit = known.last = event.entry.index;
+      return;
+    case RaftKind::BecameLeader:
+      known.leads_in = event.term;
+      return;
+    case RaftKind::BecameFollower:
+      known.leads_in.reset();
       return;
     case RaftKind::TransferAborted:
       if (!contains(known.gave_up, event.peer)) known.gave_up.push_back(event.peer);

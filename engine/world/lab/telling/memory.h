@@ -3,6 +3,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "sim/world.h"
@@ -38,6 +39,8 @@ class Memory {
   bool has_kept_vote(raft::NodeId node, raft::NodeId candidate, raft::Term term) const {
     return of(node).kept_vote == candidate && of(node).kept_in == term;
   }
+  // True if `node` is the leader of `term`, or was until its process ended.
+  bool has_led_to_the_end(raft::NodeId node, raft::Term term) const { return of(node).leads_in == term; }
   // The term in which `node` last started as a cluster of its own, or 0.
   raft::Term forced_in(raft::NodeId node) const { return of(node).forced_in; }
   // True if the event only repeats the last one of its kind on its link: an AppendEntries is lost, or a snapshot is
@@ -62,6 +65,7 @@ class Memory {
     raft::NodeId kept_vote;
     raft::Term kept_in;
     raft::Term forced_in;
+    std::optional<raft::Term> leads_in;
     std::map<raft::NodeId, Attempt> attempts;  // to reach this member, by leader
     bool is_joining = false;                   // wiped, and since then outside its own configuration
   };

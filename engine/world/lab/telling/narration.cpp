@@ -160,6 +160,12 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
       return Told{text(world.name(event.node), " halts: ", event.text, "."),
                   "A server that cannot trust its disk must not vote or acknowledge anything."};
     case Kind::SnapshotRefused:
+      if (std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& other) {
+            return other.kind == Kind::SnapshotMade && other.node == event.node;
+          }))
+        return Told{
+            text("One attempt of ", world.name(event.node), " to take a snapshot fails: ", event.text, "."),
+            ""};
       return Told{text(world.name(event.node), " cannot take a snapshot: ", event.text, "."),
                   "It cannot compact its log, which keeps growing."};
     case Kind::Violated:

@@ -261,7 +261,7 @@ Line refused_vote(const sim::World& world, const Memory& memory, const sim::Even
     case raft::Refusal::LeaderLease:
       if (leads_term(world, e.node, e.term))
         return Told{what, text("It is the leader of term ", e.term, " itself.")};
-      if (Around(world, event).steps_down_later(e.term))
+      if (Around(world, event).steps_down_later(e.term) || memory.has_led_to_the_end(e.node, e.term))
         return Told{what, text("It was still the leader of term ", e.term, " at the time.")};
       if (!same_state)
         return Told{
@@ -357,8 +357,17 @@ Line about_commit(const sim::World& world, const sim::Event& event) {
       what, text("It is known to be replicated on ", holders, "; this also commits all earlier entries.")};
 }
 
+// Whether the follower has the leader's entry at `index`, and the leader knows it. The paper's leader goes back all the
+// same if a rejection arrives late, because the follower might have lost its log.
+bool still_holds(const sim::World& world, const raft::Event& e, raft::Index index) {
+  const member::Member& leader = world.member(e.node);
+  return leads_term(world, e.node, e.term) && is_known_to_hold(leader.status(), e.peer, index) &&
+         has_on_disk(world, e.peer, {leader.node().term_of(index).term, index});
+}
+
 // If there is nothing to find, the member has lost its log. narration_waits.h tells that once.
-Line about_probe(const sim::World& world, const raft::Event& e) {
+Line about_probe(const sim::World& world, const sim::Event& event) {
+  const raft::Event& e = event.raft;
   const member::Member& peer = world.member(e.peer);
   if (world.config().uses(raft::DialectOption::Pipelining) && peer.running() &&
       peer.node().last_index() + 1 < e.entry.index) {
@@ -368,10 +377,15 @@ Line about_probe(const sim::World& world, const raft::Event& e) {
     });
     if (had_it) return std::nullopt;
   }
-  return Told{text(world.name(e.node), " probes for the last index at which ", world.name(e.peer),
-                   "'s log matches its own."),
-              text(world.name(e.peer), " rejected an AppendEntries that does not match its log, so ",
-                   world.name(e.node), " retries from index ", e.entry.index, " (§5.3).")};
+  const std::string what = text(world.name(e.node), " probes for the last index at which ",
+                                world.name(e.peer), "'s log matches its own.");
+  const sim::Event* rejection = Around(world, event).cause();
+  if (rejection != nullptr && still_holds(world, e, rejection->message_index))
+    return Told{
+        what, text("A rejection from ", world.name(e.peer), " arrived late, when its log already matched. ",
+                   world.name(e.node), " cannot tell, so it retries from index ", e.entry.index, ".")};
+  return Told{what, text(world.name(e.peer), " rejected an AppendEntries that does not match its log, so ",
+                         world.name(e.node), " retries from index ", e.entry.index, " (§5.3).")};
 }
 
 std::string why_snapshot(const sim::World& world, const raft::Event& e) {
@@ -383,6 +397,8 @@ std::string why_snapshot(const sim::World& world, const raft::Event& e) {
   if (beyond)
     return text(world.name(e.peer), " claims to have entries beyond the end of the log of ",
                 world.name(e.node), ".");
+  if (still_holds(world, e, status.first_index - 1))
+    return "The follower already has the compacted entries, but a late rejection made the leader go back to them.";
   return "The entries that the follower needs have been compacted.";
 }
 
@@ -499,7 +515,7 @@ Line about_raft(const sim::World& world, const Memory& memory, const sim::Event&
     case RaftKind::LogTruncated:
       return about_truncation(world, e);
     case RaftKind::ProbeBack:
-      return about_probe(world, e);
+      return about_probe(world, event);
     case RaftKind::CommitAdvanced:
       return about_commit(world, event);
     case RaftKind::ConfigurationChanged:
