@@ -518,9 +518,12 @@ constexpr Sentence kCore[] = {
      }},
     {"A rejection from {S} arrived late, when its log already matched. {S} cannot tell, so it retries from index {n}.",
      [](const Said& s) {
+       const raft::Status was = status(s.before, s.who(1));
+       const auto* peer = progress(was, s.who());
+       if (peer == nullptr) return false;
        return was_coming(s.before, raft::MessageType::MsgAppResp, s.who(), s.who(1),
                          [&](const raft::Message& m) {
-                           return m.reject && s.n() <= m.index.value() &&
+                           return m.reject && s.n() <= std::max(m.index, peer->match + 1).value() &&
                                   has_saved(s.after, s.who(), m.index.value(),
                                             term_at(s.after, s.who(1), m.index.value()));
                          });
