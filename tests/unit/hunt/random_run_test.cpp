@@ -94,6 +94,11 @@ TEST_CASE(
   EXPECT_MESSAGE(!by_chance.failure, by_chance.failure.value_or(Failure{}).why);
 }
 
+TEST_CASE("no other leader is owed for the time in which a removed leader still sends its log") {
+  const RandomRun run = play_random_run({profile_named("swarm")}, 169040);
+  EXPECT_MESSAGE(!run.failure, run.failure.value_or(Failure{}).why);
+}
+
 TEST_CASE("no progress is owed while something that began before the repair holds the cluster up") {
   const std::string led =
       R"({"at_ms": 0, "do": "timeout", "node": "S1"}, {"at_ms": 1100, "do": "put", "key": "x", "value": "1"}, )";

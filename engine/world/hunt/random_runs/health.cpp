@@ -193,6 +193,9 @@ ProgressJudge::ProgressJudge(const sim::World& earlier, Nodes blank)
   for (const NodeId node : earlier.members()) {
     before_.push_back(earlier.member(node).status());
     parts_.push_back(snapshot_part_for(earlier, node));
+    const bool leads = before_.back().soft_state.role == raft::Role::Leader;
+    if (leads && !contains(core_, node) && !is_harmless(earlier, node, core_, configuration_, false))
+      outsider_led_ = true;
   }
   all_followed_ = leader_ != raft::kNone && std::all_of(core_.begin(), core_.end(), [&](NodeId node) {
                     return earlier.member(node).node().leader() == leader_;
@@ -234,7 +237,8 @@ bool ProgressJudge::is_election_held_back(const sim::World& later) const {
 bool ProgressJudge::applies(const sim::World& later) const {
   if (core_.empty() || newest_configuration(later) != configuration_) return false;
   if (healthy_core(later, configuration_) != core_) return false;
-  if (leader_ == raft::kNone && (!can_elect(later) || is_election_held_back(later))) return false;
+  if (leader_ == raft::kNone && (outsider_led_ || !can_elect(later) || is_election_held_back(later)))
+    return false;
   const auto counts = [&](NodeId node) { return contains(core_, node) && !contains(blank_, node); };
   const Nodes all = later.members();
   return sim::is_quorum(configuration_, counts) && std::all_of(all.begin(), all.end(), [&](NodeId node) {
