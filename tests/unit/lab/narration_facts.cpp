@@ -116,8 +116,8 @@ bool read(std::string_view pattern, const std::string& in, std::size_t at, Words
 const std::vector<Sentence>& all_sentences() {
   static const std::vector<Sentence> kAll = [] {
     std::vector<Sentence> list;
-    for (const auto part : {of_violations(), of_the_core(), of_clients(), of_messages(), of_the_world(),
-                            of_waiting(), of_mistakes(), of_settings()})
+    for (const auto part : {of_violations(), of_the_core(), of_probes(), of_clients(), of_messages(),
+                            of_the_world(), of_waiting(), of_mistakes(), of_settings()})
       list.insert(list.end(), part.begin(), part.end());
     return list;
   }();

@@ -77,6 +77,7 @@ struct Sentence {
   bool (*holds)(const Said&);
 };
 std::span<const Sentence> of_the_core();
+std::span<const Sentence> of_probes();
 std::span<const Sentence> of_clients();
 std::span<const Sentence> of_messages();
 std::span<const Sentence> of_violations();
@@ -90,6 +91,8 @@ std::span<const Sentence> of_settings();
 std::string faults_of(const Scenario& scenario, std::map<std::string, std::size_t>& seen);
 
 // Functions that several checks use.
+// Returns the members named in the line, without the first `from`.
+Nodes named(const StoryLine& line, std::size_t from);
 raft::Status status(const sim::World& world, NodeId node);
 bool runs(const sim::World& world, NodeId node);
 raft::Term term(const sim::World& world, NodeId node);

@@ -39,15 +39,6 @@ bool timer_ran_out(const Said& s) {
   return was.election_elapsed_ticks + jumped_ticks(s, s.line.node) >= was.randomized_election_timeout_ticks;
 }
 
-// Returns the members named in the line, without the first `from`.
-Nodes named(const StoryLine& line, std::size_t from) {
-  Nodes nodes;
-  for (std::size_t at = line.what.find('S'); at != std::string::npos; at = line.what.find('S', at + 1))
-    nodes.emplace_back(std::strtoull(line.what.c_str() + at + 1, nullptr, 10));
-  nodes.erase(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(std::min(from, nodes.size())));
-  return nodes;
-}
-
 std::uint64_t number_after(const std::string& in, const std::string& word) {
   const std::size_t at = in.find(word);
   return at == std::string::npos ? 0 : std::strtoull(in.c_str() + at + word.size(), nullptr, 10);
@@ -243,19 +234,6 @@ bool overwrites_uncommitted(const Said& s) {
 bool follows_in_term(const Said& s) {
   const raft::Status now = status(s.after, s.line.node);
   return now.soft_state.leader == s.who() && now.hard_state.term.value() == s.n();
-}
-
-bool is_sent_entries(const Said& s, NodeId from, NodeId to) {
-  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& e) {
-    return e.kind == sim::Event::Kind::Sent && e.node == from && e.peer == to &&
-           (e.message_entries > 0 || e.message_type == raft::MessageType::MsgSnap);
-  });
-}
-
-// True if the follower has saved what the line's member has compacted.
-bool has_compacted_entries(const Said& s, NodeId follower) {
-  const std::uint64_t last = status(s.after, s.line.node).first_index.value() - 1;
-  return has_saved(s.after, follower, last, term_at(s.after, s.line.node, last));
 }
 
 constexpr Sentence kCore[] = {
@@ -507,36 +485,6 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        return overwrites_uncommitted(s) && has_led(s, s.who(), s.n()) && !leads(s.after, s.who(), s.n());
      }},
-    {"{S} probes for the last index at which {S}'s log matches its own.",
-     [](const Said& s) {
-       const auto was = status(s.before, s.who());
-       const auto* peer = progress(was, s.who(1));
-       // The paper's leader does not rely on matchIndex.
-       return peer != nullptr &&
-              (peer->match < was.last_index || (!s.after.config().uses(raft::DialectOption::Pipelining) &&
-                                                is_sent_entries(s, s.who(), s.who(1))));
-     }},
-    {"A rejection from {S} arrived late, when its log already matched. {S} cannot tell, so it retries from index {n}.",
-     [](const Said& s) {
-       const raft::Status was = status(s.before, s.who(1));
-       const auto* peer = progress(was, s.who());
-       if (peer == nullptr) return false;
-       return was_coming(s.before, raft::MessageType::MsgAppResp, s.who(), s.who(1),
-                         [&](const raft::Message& m) {
-                           return m.reject && s.n() <= std::max(m.index, peer->match + 1).value() &&
-                                  has_saved(s.after, s.who(), m.index.value(),
-                                            term_at(s.after, s.who(1), m.index.value()));
-                         });
-     }},
-    {"{S} rejected an AppendEntries that does not match its log, so {S} retries from index {n} (§5.3).",
-     [](const Said& s) {
-       const raft::Status was = status(s.before, s.who(1));
-       const auto* peer = progress(was, s.who());
-       const bool fits = peer != nullptr && may_retry_from(s, *peer, s.n());
-       return (fits || caught_up(s, s.who(1))) &&
-              was_coming(s.before, Type::MsgAppResp, s.who(), s.who(1),
-                         [](const raft::Message& m) { return m.reject; });
-     }},
     // Commits.
     {"{S} commits entry {n} of term {n}.",
      [](const Said& s) {
@@ -670,31 +618,6 @@ constexpr Sentence kCore[] = {
        return status(s.before, s.line.node).conf_state == status(s.after, s.line.node).conf_state;
      }},
     // Snapshots and handovers.
-    {"{S} sends {S} a snapshot through index {n}.",
-     [](const Said& s) {
-       return s.after.member(s.who()).storage().snapshot().snapshot->index.value() >= s.n() &&
-              role(ended(s, s.who()) ? s.before : s.after, s.who()) == raft::Role::Leader;
-     }},
-    {"The entries that the follower needs have been compacted.",
-     [](const Said& s) {
-       // In the same step, the leader may halt, or remove the follower.
-       const NodeId follower = named(s.line, 1).front();
-       const raft::Status was = status(s.before, s.line.node);
-       const raft::Status now = status(s.after, s.line.node);
-       const auto* peer = progress(progress(now, follower) != nullptr ? now : was, follower);
-       return peer != nullptr && (peer->match + 1 < now.first_index || !has_compacted_entries(s, follower));
-     }},
-    {"The follower already has the compacted entries, but a late rejection made the leader go back to them.",
-     [](const Said& s) {
-       return !s.after.config().uses(raft::DialectOption::Pipelining) &&
-              has_compacted_entries(s, named(s.line, 1).front());
-     }},
-    {"{S} claims to have entries beyond the end of the log of {S}.",
-     [](const Said& s) {
-       const raft::Status now = status(s.after, s.who(1));
-       const auto* peer = progress(now, s.who());
-       return peer != nullptr && peer->match > now.last_index && !s.after.violations().empty();
-     }},
     {"{S} installs a snapshot through index {n}.",
      [](const Said& s) {
        return status(s.before, s.who()).hard_state.commit.value() < s.n() &&
@@ -735,6 +658,14 @@ constexpr Sentence kCore[] = {
 };
 
 }  // namespace
+
+Nodes named(const StoryLine& line, std::size_t from) {
+  Nodes nodes;
+  for (std::size_t at = line.what.find('S'); at != std::string::npos; at = line.what.find('S', at + 1))
+    nodes.emplace_back(std::strtoull(line.what.c_str() + at + 1, nullptr, 10));
+  nodes.erase(nodes.begin(), nodes.begin() + static_cast<std::ptrdiff_t>(std::min(from, nodes.size())));
+  return nodes;
+}
 
 std::span<const Sentence> of_the_core() { return kCore; }
 
