@@ -85,7 +85,7 @@ void ExperimentView::hide() {
 }
 
 void ExperimentView::tell_results(const std::string& table) {
-  if (table.empty()) tabulated_ = {};
+  if (table.empty()) tabulated_ = {0, 0};
   if (std::exchange(told_, table) != table && tabulate_) tabulate_(table);
 }
 
