@@ -124,7 +124,7 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
   if (frame.cluster != nullptr) matrix.progress = take(is_wide ? 124 : 84);
   matrix.commit = take(is_wide ? 60 : 48);
   const raft::Term term = frame.leaders.empty() ? raft::Term() : frame.leaders.back().term;
-  const float least = term.value() < 100 ? 22 : 32;
+  const float least = std::min(wanted, term.value() < 100 ? 22.0F : 32.0F);
   matrix.column = std::clamp(std::floor(room / std::max(1.0F, count)), least, wanted);
   matrix.clip = {area.x + matrix.names - 4, area.y,
                  area.w - matrix.names - matrix.commit - matrix.progress + 4, area.h};
@@ -135,8 +135,9 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
   matrix.header = is_low ? 17 : kLogHeader;
   const float height = whole - matrix.header - (is_wide || is_low ? 4 : kLogFooter);
   // Showing all rows matters more than rows as high as a finger. A tap selects the nearest row.
-  matrix.row = std::clamp(std::floor(height / rows), std::max(kMinRow, std::ceil(kTouchTarget / rows)),
-                          ui.narrow() ? kTouchTarget : 36);
+  const float highest = ui.narrow() ? kTouchTarget : 36;
+  const float lowest = std::min(highest, std::max(kMinRow, std::ceil(kTouchTarget / rows)));
+  matrix.row = std::clamp(std::floor(height / rows), lowest, highest);
   return matrix;
 }
 
