@@ -49,7 +49,7 @@ constexpr Sentence kProbes[] = {
        const auto* peer = progress(was, s.who());
        const bool fits = peer != nullptr && may_retry_from(s, *peer, s.n());
        return (fits || caught_up(s, s.who(1))) &&
-              was_coming(s.before, Type::MsgAppResp, s.who(), s.who(1),
+              was_coming(s.before, raft::MessageType::MsgAppResp, s.who(), s.who(1),
                          [](const raft::Message& m) { return m.reject; });
      }},
     {"{S} sends {S} a snapshot through index {n}.",

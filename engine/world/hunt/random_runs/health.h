@@ -59,8 +59,8 @@ class ProgressJudge {
   std::vector<std::uint64_t> parts_;  // by member: how far a snapshot to it had come
   raft::NodeId leader_;               // within the core; none if it had none
   bool all_followed_ = false;
-  bool outsider_led_ =
-      false;  // a removed leader holds off elections until its followers know of the change
+  // A removed leader holds off elections until its followers know of the change.
+  bool outsider_led_ = false;
 };
 
 }  // namespace raftarium::hunt
