@@ -4,13 +4,19 @@
 #include <map>
 
 namespace raftarium::tables {
+namespace {
+
+// The order of §5.4.1.
+bool is_less_up_to_date(raft::EntryId a, raft::EntryId b) { return !is_up_to_date(a, b); }
+
+}  // namespace
 
 LogTree::LogTree(const Table& table) : entries_(1) {
   constexpr raft::Term kOpen(raft::kNoLimit);
   for (const Row& row : table.rows) {
     for (std::size_t i = 0; i < row.log.size(); ++i) entries_.push_back({row.log[i], raft::Index(i + 1)});
   }
-  std::sort(entries_.begin(), entries_.end(), is_behind);
+  std::sort(entries_.begin(), entries_.end(), is_less_up_to_date);
   entries_.erase(std::unique(entries_.begin(), entries_.end()), entries_.end());
   parents_.resize(size());
 
@@ -20,7 +26,7 @@ LogTree::LogTree(const Table& table) : entries_(1) {
     for (std::size_t i = 0; i < row.log.size(); ++i) {
       const raft::EntryId id{row.log[i], raft::Index(i + 1)};
       const auto next = static_cast<LogId>(
-          std::lower_bound(entries_.begin(), entries_.end(), id, is_behind) - entries_.begin());
+          std::lower_bound(entries_.begin(), entries_.end(), id, is_less_up_to_date) - entries_.begin());
       parents_[next] = log;
       Period& period = by_end[id.term];
       if (entries_[log].term != id.term) period.base = log;

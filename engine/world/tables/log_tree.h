@@ -50,7 +50,4 @@ class LogTree {
   std::vector<Period> periods_;
 };
 
-// The order of §5.4.1.
-inline bool is_behind(raft::EntryId a, raft::EntryId b) { return !is_up_to_date(a, b); }
-
 }  // namespace raftarium::tables
