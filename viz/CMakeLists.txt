@@ -44,7 +44,8 @@ raftarium_module(
     actions/acts.cpp actions/controls.cpp actions/exports.cpp actions/forms.cpp
     actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp actions/offers.cpp
     actions/log_table.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp actions/walk.cpp
-    drawing/draw.cpp drawing/geometry.cpp drawing/icons.cpp drawing/layout.cpp drawing/listing.cpp
+    drawing/draw.cpp drawing/geometry.cpp drawing/icons.cpp drawing/layout.cpp drawing/line_breaks.cpp
+    drawing/listing.cpp
     drawing/cluster_layout.cpp drawing/prose.cpp drawing/style.cpp drawing/theme.cpp drawing/ui.cpp drawing/words.cpp
     panels/branches.cpp panels/card.cpp panels/clients.cpp panels/comparison.cpp panels/disk.cpp panels/dock.cpp
     panels/form.cpp panels/gallery.cpp panels/submission.cpp panels/help.cpp panels/inspector.cpp panels/link_sheet.cpp

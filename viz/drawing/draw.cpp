@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "base/encoding.h"
-#include "base/writing_systems.h"
+#include "viz/drawing/line_breaks.h"
 
 namespace raftarium::viz {
 namespace {
@@ -97,14 +97,6 @@ struct LineBreak {
   std::size_t next;  // greater than `end` unless the text is empty
 };
 
-// Whether the space at this offset joins a number to its unit: "99 %", "1.37 s".
-bool is_before_unit(std::string_view text, std::size_t space) {
-  if (space == 0 || space >= text.size() || text[space - 1] < '0' || text[space - 1] > '9') return false;
-  const std::string_view rest = text.substr(space + 1);
-  const std::string_view word = rest.substr(0, rest.find_first_of(" .,;:)"));
-  return word == "%" || word == "s" || word == "ms";
-}
-
 // Breaks at a space or between ideographs, and within a word only if the word is longer than a line. Dear ImGui would
 // also break "00000001.wal", and a closing quote from its comma.
 LineBreak first_line(const Pen& pen, std::string_view text, float width) {
@@ -112,8 +104,7 @@ LineBreak first_line(const Pen& pen, std::string_view text, float width) {
   const std::size_t fits = fitting_bytes(pen, text.substr(0, whole), width);
   if (fits >= whole) return {whole, std::min(whole + 1, text.size())};
   std::size_t end = fits;
-  while (end > 0 && (text[end] == ' ' ? is_before_unit(text, end) : !base::breaks_without_space(text, end)))
-    --end;
+  while (end > 0 && !may_break_line(text, end)) --end;
   if (end == 0) end = fits;
   std::size_t next = end;
   while (next < text.size() && text[next] == ' ') ++next;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/writing_systems.h"
+#include "viz/drawing/line_breaks.h"
 #include "viz/drawing/mentions.h"
 
 namespace raftarium::viz {
@@ -32,7 +32,7 @@ void explain(Ui& ui, const Rect& area, const lab::Term& term) {
 std::size_t word_bytes(const Pen& pen, std::string_view text, float line_width) {
   const std::size_t fits = fitting_bytes(pen, text, line_width);
   std::size_t end = 0;
-  while (end < fits && text[end] != ' ' && !base::breaks_without_space(text, end)) ++end;
+  while (end < fits && !may_break_line(text, end)) ++end;
   return end;
 }
 

@@ -1,6 +1,8 @@
 // The tabs of the dock and of the side panel, and their contents.
 
 #include <algorithm>
+#include <functional>
+#include <numeric>
 
 #include "viz/actions/controls.h"
 #include "viz/panels/panels.h"
@@ -24,6 +26,31 @@ void draw_story_and_safety(const DockRoom& room) {
 
 float tab_width(const Ui& ui, const DockTab& tab) {
   return text_width(ui.medium(type::kBody, 0), tab.label) + 24;
+}
+
+// The tabs of a narrow window fill their row. Each is its label and an equal gap, but wide enough for a finger.
+struct NarrowTabs {
+  float size;
+  Pen pen;
+  float least;
+  float gap;
+
+  float width(const DockTab& tab) const { return std::max(least, text_width(pen, tab.brief) + gap); }
+};
+
+NarrowTabs narrow_tabs(const Ui& ui, float size, float row, std::optional<Tab> left_out) {
+  const Pen pen = ui.medium(size, 0);
+  Passing<float> labels;
+  for (const DockTab& tab : kDockTabs) {
+    if (tab.tab != left_out) labels.push_back(text_width(pen, tab.brief));
+  }
+  std::sort(labels.begin(), labels.end(), std::greater());
+  const float least = std::min(kTouchTarget, row / static_cast<float>(labels.size()));
+  for (;; labels.pop_back(), row -= least) {
+    const float gap =
+        (row - std::accumulate(labels.begin(), labels.end(), 0.0F)) / static_cast<float>(labels.size());
+    if (labels.size() == 1 || labels.back() + gap >= least) return {size, pen, least, gap};
+  }
 }
 
 }  // namespace
@@ -82,35 +109,24 @@ bool link_button(Ui& ui, Rect& row, std::string_view name, std::string_view word
 }
 
 void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
-  const Theme& theme = ui.theme();
   draw_tabs_ground(ui, area);
   float x = area.x + (ui.narrow() ? 0.0F : 6.0F);
   // The smallest windows have no room for one of the tabs. The palette still opens it.
   std::optional<Tab> left_out;
   if (!selection.rulebook.offered || area.w < kTouchTarget * static_cast<float>(kDockTabs.size()))
     left_out = selection.tab == Tab::Rules ? Tab::Metrics : Tab::Rules;
-  const auto count = static_cast<float>(kDockTabs.size() - (left_out ? 1 : 0));
-  const float share = area.w / count;  // width of a tab in a narrow window
-  // The smallest windows get smaller labels, so that these do not touch.
-  const Pen widest = ui.medium(type::kBody, theme.text);
-  const bool small = ui.narrow() && text_width(widest, "Metrics") > share - 8;
-  // If the labels have room, the gaps between them are equal instead.
-  float gap = share;
-  for (const DockTab& entry : kDockTabs)
-    gap -= entry.tab == left_out ? 0 : text_width(widest, entry.brief) / count;
-  const bool by_label =
-      gap + text_width(widest, dock_tab(Tab::Disk).brief) >= kTouchTarget;  // the shortest
+  constexpr float kLeastGap = 16;
+  NarrowTabs narrow = narrow_tabs(ui, type::kBody, area.w, left_out);
+  if (ui.narrow() && narrow.gap < kLeastGap) narrow = narrow_tabs(ui, type::kSmall, area.w, left_out);
   for (const DockTab& entry : kDockTabs) {
     if (ui.narrow() ? entry.tab == left_out : entry.side) continue;
     if (selection.guide.plain && selection.tab != entry.tab)
       continue;  // the lesson has not introduced it yet
     const bool now = selection.tab == entry.tab && !(ui.narrow() && selection.violation);
     const char* label = ui.narrow() ? entry.brief : entry.label;
-    const float width = !ui.narrow() ? tab_width(ui, entry)
-                        : by_label   ? text_width(widest, label) + gap
-                                     : share;
+    const float width = ui.narrow() ? narrow.width(entry) : tab_width(ui, entry);
     const bool clicked = draw_tab(ui, {x, area.y, width, area.h}, Words("tab.") + entry.name, label, now,
-                                  small && !by_label ? type::kSmall : type::kBody);
+                                  ui.narrow() ? narrow.size : type::kBody);
     ui.call(entry.label, now);
     // In a narrow window, tapping the open tab resizes the dock.
     if (clicked && now && ui.narrow()) selection.dock.high = !selection.dock.high;

@@ -279,6 +279,36 @@ TEST_SUITE("panels") {
     EXPECT(std::string_view(two).substr(two.size() - 3) == "…");
     EXPECT(std::string_view(two).find("\n ") == std::string_view::npos);
     EXPECT(std::string_view(fitted_lines(pen, "one", width, 2)) == "one");
+
+    const auto broken_after = [&](std::string_view fits, const std::string& rest) {
+      return kept(fitted_lines(pen, std::string(fits) + rest, text_width(pen, fits) + 1, 9));
+    };
+    EXPECT(broken_after("S1 leads term", " 3.") == "S1 leads\nterm 3.");
+    EXPECT(broken_after("It is lost (entry", " 12)") == "It is lost\n(entry 12)");
+    EXPECT(broken_after("It waits for 150", " ms.") == "It waits for\n150 ms.");
+    EXPECT(broken_after("S1 starts a term", " again") == "S1 starts a term\nagain");
+    EXPECT(broken_after("See the midterm", " 3") == "See the midterm\n3");
+  }
+
+  TEST_CASE("a phone's tabs fill their row, fit a finger, and keep their labels apart") {
+    for (const auto& [width, least_gap] : {std::pair{320.0F, 8.0F}, {390.0F, 14.0F}, {430.0F, 15.0F}}) {
+      CAPTURE(width);
+      Screen screen({width, 844});
+      REQUIRE(screen.app().open_link("?paused&nonstop&scenario=split_brain").ok());
+      screen.draw(3);
+      const Rect row = screen.region("tab.logs");
+      EXPECT(screen.region("tab.metrics").right() == doctest::Approx(width).epsilon(0.005));
+      EXPECT(screen.region("tab.disk").w >= kTouchTarget);
+      float end = -least_gap;
+      int labels = 0;
+      for (const NotedText& text : screen.written()) {
+        if (text.at.y < row.y || text.at.y > row.bottom() || text.lines.empty()) continue;
+        EXPECT(text.lines[0].x - end >= least_gap);
+        end = text.lines[0].right();
+        ++labels;
+      }
+      EXPECT(labels == (width < 352 ? 7 : 8));
+    }
   }
 
   TEST_CASE("the legend is a help page that names every sign, and the stage has none") {
