@@ -139,6 +139,16 @@ struct RuleCard : CardColumn {
     steer(cmd::ToggleBug{one.bug});
   }
 
+  // A phone's card fills the panel, so the panel's own button has scrolled away.
+  void change_link() {
+    constexpr float kAfterSource = 90;
+    constexpr float kThreeLinks = 312;
+    if (width < kThreeLinks || !can_change_rules(room)) return;
+    const CardColumn rest{room, draws, x + kAfterSource, width - kAfterSource, y};
+    if (rest.link("rules.card.change", kChangeRuleLabel, kChangeRuleTip, Align::Left))
+      edit_changed_rule(cluster_of_rules(room.frame), room.selection);
+  }
+
   void foot() {
     const auto switches =
         room.frame.editable ? lab::switches_of(rule.rule) : std::span<const lab::RuleSwitch>();
@@ -153,6 +163,7 @@ struct RuleCard : CardColumn {
     const bool lists = view.lists_switches && view.chosen == rule.rule;
     if (link("rules.source", "Source code", rule.function, Align::Left))
       steer(cmd::ShowRuleSource{rule.rule});
+    if (ui.narrow()) change_link();
     const bool has_one = switches.size() == 1;
     if (!std::all_of(switches.begin(), switches.end(), is_off) &&
         link("rules.switch", has_one ? "Switch this rule off" : "Switch this rule off …",

@@ -28,11 +28,6 @@ struct RulesScroll {
   double touched_s = -1e9;
 };
 
-// An exported image has no controls.
-bool can_change_rules(const DockRoom& room) {
-  return room.frame.editable && room.chrome.can_edit && room.ui.kept<Pointing>().is_interactive();
-}
-
 // Lays out the page from the top. If `draws` is false, only measures it.
 struct RulesPage {
   const DockRoom& room;
@@ -243,11 +238,9 @@ void draw_rules_head(const DockRoom& room, Rect row) {
   }
   if (room.selection.rulebook.edited && can_change_rules(room)) {
     words = "Type a condition, or try one.";
-  } else if (const char* label = "Change a rule";
-             can_change_rules(room) &&
-             ui.button(row.cut_right(ui.button_width(label) - 8),
-                       {"rules.change", label, "Rewrite a condition, and see what breaks.", "", Icon::None,
-                        Button::Style::Ghost})) {
+  } else if (can_change_rules(room) && ui.button(row.cut_right(ui.button_width(kChangeRuleLabel) - 8),
+                                                 {"rules.change", kChangeRuleLabel, kChangeRuleTip, "",
+                                                  Icon::None, Button::Style::Ghost})) {
     edit_changed_rule(cluster_of_rules(room.frame), room.selection);
   }
   const char* everyone = "All servers";
@@ -273,6 +266,11 @@ bool is_in_use(const DockRoom& room, RulesScroll& scroll) {
 }
 
 }  // namespace
+
+// An exported image has no controls.
+bool can_change_rules(const DockRoom& room) {
+  return room.frame.editable && room.chrome.can_edit && room.ui.kept<Pointing>().is_interactive();
+}
 
 void edit_changed_rule(const sim::WorldConfig& cluster, Selection& selection) {
   const auto changed = lab::changed_rules(cluster);

@@ -7,6 +7,10 @@
 
 namespace raftarium::viz {
 
+inline constexpr const char* kChangeRuleLabel = "Change a rule";
+inline constexpr const char* kChangeRuleTip = "Rewrite a condition, and see what breaks.";
+
+bool can_change_rules(const DockRoom& room);
 // The cluster whose rules are in force. A student's program is shown with the paper's.
 const sim::WorldConfig& cluster_of_rules(const Frame& frame);
 // Whether a bug switch of the rule is on. False where the frame must not tell.
