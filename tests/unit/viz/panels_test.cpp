@@ -265,7 +265,7 @@ TEST_SUITE("panels") {
   TEST_CASE("a long store has a row for each key, and long texts are cut to their lines") {
     Lab lab("fifty_clients", 2'500'000);  // a store with many keys
     lab.click("member.4");
-    const std::vector<kv::KeyValue>& store = lab.frame().members[3].store;
+    const std::vector<kv::KeyValue> store = lab.frame().members[3].store;
     REQUIRE(store.size() > 2);
     for (const std::size_t i : {0U, 1U, 2U})
       EXPECT(lab.words_in("value.key." + std::to_string(i)) == store[i].key + "\n" + store[i].value + "\n");

@@ -253,7 +253,7 @@ TEST_SUITE("dock") {
         REQUIRE(screen.app().open(scenario).ok());
         screen.app().set_playing(false);
         screen.draw(3);
-        for (const MemberView& member : screen.frame().members) {
+        for (const MemberView& member : std::vector(screen.frame().members)) {
           const std::string id = std::to_string(member.id.value());
           const std::string name = "row." + id;
           if (!screen.has(name)) continue;  // in a list that scrolls

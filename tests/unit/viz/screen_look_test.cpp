@@ -375,7 +375,7 @@ TEST_SUITE("look") {
     REQUIRE(screen.app().open("fifty_clients").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);
-    const MemberView& leader = *current_leader(screen.frame());
+    const MemberView leader = *current_leader(screen.frame());
     const std::string cell =
         "log." + std::to_string(leader.id.value()) + "." + std::to_string(leader.status.last_index.value());
     EXPECT(screen.words_in(cell) == std::to_string(leader.status.last_term.value()) + "\n");
