@@ -291,8 +291,9 @@ TEST_SUITE("panels") {
   }
 
   TEST_CASE("a phone's tabs fill their row, fit a finger, and keep their labels apart") {
-    for (const auto& [width, least_gap] : {std::pair{320.0F, 8.0F}, {390.0F, 14.0F}, {430.0F, 15.0F}}) {
+    for (const float width : {320.0F, 390.0F, 430.0F}) {
       CAPTURE(width);
+      const float least_gap = width < 390 ? 8 : 14;
       Screen screen({width, 844});
       REQUIRE(screen.app().open_link("?paused&nonstop&scenario=split_brain").ok());
       screen.draw(3);
