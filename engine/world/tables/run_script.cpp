@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/text.h"
 
 namespace raftarium::tables {
 
@@ -49,7 +50,7 @@ bool RunScript::play_until(base::FunctionRef<bool()> is_done, sim::TimeUs most_u
   return false;
 }
 
-bool RunScript::elect(std::size_t row) {
+bool RunScript::stand_for_election(std::size_t row) {
   // The first attempt may only teach the candidate the others' term.
   for (int attempt = 0; attempt < 3; ++attempt) {
     act({.kind = sim::Command::Kind::Timeout, .node = node_of(row)});
@@ -57,6 +58,34 @@ bool RunScript::elect(std::size_t row) {
     if (leads() || play_until(leads, 5 * kScriptLatencyUs)) return true;
   }
   return false;
+}
+
+bool RunScript::learn_term(std::size_t row, std::size_t teacher) {
+  const raft::Term term = node(teacher).term();
+  name_moment("A later term",
+              base::text(name(row), " could win an earlier term, but ", name(teacher), " is in term ", term,
+                         " and would depose it. So its first request reaches only ", name(teacher), '.'));
+  for (const raft::NodeId other : world_.members()) {
+    if (other != node_of(row) && other != node_of(teacher))
+      act({.kind = sim::Command::Kind::Cut, .node = node_of(row), .peer = other});
+  }
+  act({.kind = sim::Command::Kind::Timeout, .node = node_of(row)});
+  if (!play_until([&] { return node(row).term() == term; })) return false;
+  act({.kind = sim::Command::Kind::HealAll});
+  return true;
+}
+
+bool RunScript::elect(std::size_t row) {
+  RunScript before = *this;
+  if (!stand_for_election(row)) return false;
+  // A majority may have voted before a server in a later term has replied.
+  std::size_t latest = row;
+  for (std::size_t other = 0; other < scenario_.cluster.members; ++other) {
+    if (world_.member(node_of(other)).running() && node(other).term() > node(latest).term()) latest = other;
+  }
+  if (latest == row) return true;
+  *this = std::move(before);
+  return learn_term(row, latest) && stand_for_election(row);
 }
 
 void RunScript::name_moment(std::string name, const std::string& say) {

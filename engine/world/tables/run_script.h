@@ -25,7 +25,7 @@ class RunScript {
   void act(const sim::Command& command);
   // Plays until `is_done`, which is called after each step. Returns false if that takes more than `most_us`.
   bool play_until(base::FunctionRef<bool()> is_done, sim::TimeUs most_us = 10'000'000);
-  // Lets the server time out until it leads, and stops before its first AppendEntries arrive.
+  // Lets the server time out until it leads the latest term, and stops before its first AppendEntries arrive.
   bool elect(std::size_t row);
   void name_moment(std::string name, const std::string& say);
   // REQUIRES: `predicate` is valid.
@@ -33,6 +33,9 @@ class RunScript {
   lab::Scenario finish(std::string title, std::string description) &&;
 
  private:
+  bool stand_for_election(std::size_t row);
+  // Brings the server to the term of `teacher`, without letting it win an election.
+  bool learn_term(std::size_t row, std::size_t teacher);
   void expect(lab::Expectation::Kind kind, const std::string& predicate, sim::TimeUs from_us);
 
   lab::Scenario scenario_;

@@ -155,6 +155,14 @@ TEST_CASE("every unsafe entry is lost in a run that can be saved, and no safe on
   EXPECT_FALSE(run_that_loses(typed("1; 1; -"), {raft::Term(1), raft::Index(1)}).ok());
 }
 
+TEST_CASE("a leader's term is the latest, even if the server that knows it replies last") {
+  const Table table = typed("1 2; 1; 1; 1; 1 @9");
+  const Repair done = repair(table, 1).value();
+  EXPECT(done.term == raft::Term(10));
+  expect_saved_run_passes(done.run);
+  expect_saved_run_passes(run_that_loses(table, safety(table).unsafe.at(0).entry).value());
+}
+
 TEST_CASE("a crashed server does not vote and is not repaired, but may come back") {
   const Table table = typed("1 2; 1 2; 1 3 (crashed)");
   EXPECT(short_answer(table) == "S1 and S2, safe through 1");

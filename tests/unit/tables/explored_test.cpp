@@ -11,6 +11,7 @@
 #include "tables/elections.h"
 #include "tables/history.h"
 #include "tables/loss.h"
+#include "tables/repair.h"
 #include "tables/safety.h"
 
 namespace raftarium::tables {
@@ -112,6 +113,29 @@ TEST_CASE("on random small tables, all answers agree with exhaustive exploration
             " random ones");
     EXPECT(possible > 0);
     EXPECT(possible < count);
+  }
+}
+
+TEST_CASE("whatever the current terms, every winner repairs the logs, and every unsafe entry is lost") {
+  base::Prng prng(1);
+  for (std::size_t count = 0; count < test::sized(10, 200, 5000); ++count) {
+    Table table = table_of_explored(
+        servers_on_branches({explored::Log()}, raft::Term(1), {2 + count % 6, 6, 4}, prng));
+    for (Row& row : table.rows) {
+      if (prng.below(3) > 0) row.term = row.last().term + prng.below(prng.below(2) == 0 ? 3 : 40);
+      row.crashed = prng.below(10) == 0;
+    }
+    INFO(to_text(table));
+    if (!scenario_of(table)) {
+      EXPECT(can_occur(table).possible == std::optional(false));
+      continue;
+    }
+    const std::vector<Candidacy> answers = elections(table);
+    for (std::size_t row = 0; row < answers.size(); ++row) {
+      for (const sim::WorldConfig& rules : {lab::paper_cluster(), lab::default_cluster()})
+        EXPECT(repair(table, row, rules).ok() == answers[row].wins);
+    }
+    for (const UnsafeEntry& unsafe : safety(table).unsafe) EXPECT(run_that_loses(table, unsafe.entry).ok());
   }
 }
 
