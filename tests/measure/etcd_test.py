@@ -17,6 +17,8 @@ pytestmark = pytest.mark.long
 
 ETCD = f"--preset etcd --set members={MEMBERS} --json"
 LOAD_SECONDS = 20
+# The 90th percentile of 400 failovers has a standard error of 1.5 %, and that of 100 of 3 %.
+KILLS = int(os.environ.get("RAFTARIUM_ETCD_KILLS") or 400)
 BODY = b'{"key": "eA==", "value": "MQ=="}'
 PUT = b"POST /v3/kv/put HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: %d\r\n\r\n%s" % (len(BODY), BODY)
 
@@ -91,7 +93,7 @@ def links(latency_ms):
 def test_simulated_failovers_match_real_ones(call):
     simulated = call.json(f"measure failover {ETCD} --set latency=0.5ms --runs 2000")["variants"][0]
     with real_etcd() as cluster:
-        real = [failover_ms(cluster, signal.SIGKILL) for _ in range(int(os.environ.get("RAFTARIUM_ETCD_KILLS") or 100))]
+        real = [failover_ms(cluster, signal.SIGKILL) for _ in range(KILLS)]
     assert max(compared(f"p{one}", simulated[f"p{one}_ms"], percentile(real, one)) for one in (50, 90)) <= 0.10
 
 
