@@ -396,14 +396,19 @@ void draw_narrow_bar(const SettingsRoom& room, const Chips& chips, Rect row) {
   Ui& ui = room.ui;
   const Pen label = ui.regular(type::kSmall, ui.theme().muted);
   const Rect all = row.cut_right(room.access.kind == SettingsAccess::Kind::All ? kTouchTarget : 0);
+  float padding = 10;
   const auto wanted = [&](const Chip& chip) {
     const float value = text_width(chip_value_pen(chip, ui, type::kSmall), chip.text);
-    return std::max({0.0F, text_width(label, chip.brief) + 10 - kTouchTarget, value + 10 - kTouchTarget}) +
-           1;
+    return std::max(0.0F, std::max(text_width(label, chip.brief), value) + padding - kTouchTarget) + 1;
   };
-  float total = 0;
-  for (std::size_t i = 0; i < chips.main; ++i) total += wanted(chips.all[i]);
+  const auto wanted_by_all = [&] {
+    float sum = 0;
+    for (std::size_t i = 0; i < chips.main; ++i) sum += wanted(chips.all[i]);
+    return sum;
+  };
   const float spare = std::max(0.0F, row.w - kTouchTarget * static_cast<float>(chips.main));
+  while (padding > 4 && wanted_by_all() > spare) --padding;  // before any text is cut off
+  const float total = wanted_by_all();
   for (std::size_t i = 0; i < chips.main; ++i) {
     const Chip& chip = chips.all[i];
     const Rect cell = row.cut_left(std::min(kTouchTarget + spare * wanted(chip) / total, kWidest));

@@ -312,6 +312,15 @@ TEST_SUITE("panels") {
     }
   }
 
+  TEST_CASE("the settings bar of a small phone cuts nothing off") {
+    Screen screen({360, 800});
+    REQUIRE(screen.app().open_link("?paused&nonstop&scenario=split_brain").ok());
+    screen.draw(3);
+    const std::string words = screen.words_in("panel.settings");
+    EXPECT(words.find("CheckQuorum\n") != std::string::npos);
+    EXPECT(words.find("250–500 ms\n") != std::string::npos);
+  }
+
   TEST_CASE("the legend is a help page that names every sign, and the stage has none") {
     for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
       Screen screen(size);
