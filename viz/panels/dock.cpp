@@ -30,15 +30,15 @@ float tab_width(const Ui& ui, const DockTab& tab) {
 
 // The tabs of a narrow window fill their row. Each is its label and an equal gap, but wide enough for a finger.
 struct NarrowTabs {
-  float size;
-  Pen pen;
-  float least;
-  float gap;
+  float size = type::kBody;
+  Pen pen{};
+  float least = 0;
+  float gap = 0;
 
   float width(const DockTab& tab) const { return std::max(least, text_width(pen, tab.brief) + gap); }
 };
 
-NarrowTabs narrow_tabs(const Ui& ui, float size, float row, std::optional<Tab> left_out) {
+NarrowTabs narrow_tabs_in_size(const Ui& ui, float size, float row, std::optional<Tab> left_out) {
   const Pen pen = ui.medium(size, 0);
   Passing<float> labels;
   for (const DockTab& tab : kDockTabs) {
@@ -51,6 +51,12 @@ NarrowTabs narrow_tabs(const Ui& ui, float size, float row, std::optional<Tab> l
         (row - std::accumulate(labels.begin(), labels.end(), 0.0F)) / static_cast<float>(labels.size());
     if (labels.size() == 1 || labels.back() + gap >= least) return {size, pen, least, gap};
   }
+}
+
+NarrowTabs narrow_tabs(const Ui& ui, float row, std::optional<Tab> left_out) {
+  constexpr float kLeastGap = 16;
+  const NarrowTabs usual = narrow_tabs_in_size(ui, type::kBody, row, left_out);
+  return usual.gap >= kLeastGap ? usual : narrow_tabs_in_size(ui, type::kSmall, row, left_out);
 }
 
 }  // namespace
@@ -115,9 +121,7 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
   std::optional<Tab> left_out;
   if (!selection.rulebook.offered || area.w < kTouchTarget * static_cast<float>(kDockTabs.size()))
     left_out = selection.tab == Tab::Rules ? Tab::Metrics : Tab::Rules;
-  constexpr float kLeastGap = 16;
-  NarrowTabs narrow = narrow_tabs(ui, type::kBody, area.w, left_out);
-  if (ui.narrow() && narrow.gap < kLeastGap) narrow = narrow_tabs(ui, type::kSmall, area.w, left_out);
+  const NarrowTabs narrow = ui.narrow() ? narrow_tabs(ui, area.w, left_out) : NarrowTabs();
   for (const DockTab& entry : kDockTabs) {
     if (ui.narrow() ? entry.tab == left_out : entry.side) continue;
     if (selection.guide.plain && selection.tab != entry.tab)
@@ -125,8 +129,8 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
     const bool now = selection.tab == entry.tab && !(ui.narrow() && selection.violation);
     const char* label = ui.narrow() ? entry.brief : entry.label;
     const float width = ui.narrow() ? narrow.width(entry) : tab_width(ui, entry);
-    const bool clicked = draw_tab(ui, {x, area.y, width, area.h}, Words("tab.") + entry.name, label, now,
-                                  ui.narrow() ? narrow.size : type::kBody);
+    const bool clicked =
+        draw_tab(ui, {x, area.y, width, area.h}, Words("tab.") + entry.name, label, now, narrow.size);
     ui.call(entry.label, now);
     // In a narrow window, tapping the open tab resizes the dock.
     if (clicked && now && ui.narrow()) selection.dock.high = !selection.dock.high;

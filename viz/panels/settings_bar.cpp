@@ -396,14 +396,17 @@ void draw_narrow_bar(const SettingsRoom& room, const Chips& chips, Rect row) {
   Ui& ui = room.ui;
   const Pen label = ui.regular(type::kSmall, ui.theme().muted);
   const Rect all = row.cut_right(room.access.kind == SettingsAccess::Kind::All ? kTouchTarget : 0);
+  Passing<float> widths;
+  for (std::size_t i = 0; i < chips.main; ++i) {
+    const Chip& chip = chips.all[i];
+    widths.push_back(std::max(text_width(label, chip.brief),
+                              text_width(chip_value_pen(chip, ui, type::kSmall), chip.text)));
+  }
   float padding = 10;
-  const auto wanted = [&](const Chip& chip) {
-    const float value = text_width(chip_value_pen(chip, ui, type::kSmall), chip.text);
-    return std::max(0.0F, std::max(text_width(label, chip.brief), value) + padding - kTouchTarget) + 1;
-  };
+  const auto wanted = [&](float width) { return std::max(0.0F, width + padding - kTouchTarget) + 1; };
   const auto wanted_by_all = [&] {
     float sum = 0;
-    for (std::size_t i = 0; i < chips.main; ++i) sum += wanted(chips.all[i]);
+    for (const float width : widths) sum += wanted(width);
     return sum;
   };
   const float spare = std::max(0.0F, row.w - kTouchTarget * static_cast<float>(chips.main));
@@ -411,7 +414,7 @@ void draw_narrow_bar(const SettingsRoom& room, const Chips& chips, Rect row) {
   const float total = wanted_by_all();
   for (std::size_t i = 0; i < chips.main; ++i) {
     const Chip& chip = chips.all[i];
-    const Rect cell = row.cut_left(std::min(kTouchTarget + spare * wanted(chip) / total, kWidest));
+    const Rect cell = row.cut_left(std::min(kTouchTarget + spare * wanted(widths[i]) / total, kWidest));
     draw_chip_ground(chip, ui, cell.inset(1.5F, 1), take_chip(room, chip, cell, cell));
     const Vec2 middle = cell.center();
     draw_text(ui.list(), label, middle - Vec2{0, 10}, fitted(label, chip.brief, cell.w - 4), Align::Center);
