@@ -22,9 +22,10 @@ struct Reasons {
   }
   void heading(std::string_view text, Rgb color) { write(room.ui.semibold(type::kBody, color), text, 3); }
   void say(std::string_view text) { write(room.ui.regular(type::kBody, room.ui.theme().text), text, 10); }
-  void detail(std::string_view text) {
-    write(room.ui.regular(type::kBody, room.ui.theme().muted), text, 5);
+  void detail(std::string_view text, float gap = 5) {
+    write(room.ui.regular(type::kBody, room.ui.theme().muted), text, gap);
   }
+  void message(std::string_view text) { write(room.ui.mono(type::kSmall, room.ui.theme().text), text, 5); }
   bool button(std::string_view name, std::string_view label) {
     Rect row = rest.cut_top(room.control());
     rest.cut_top(12);
@@ -108,13 +109,14 @@ void explain_safety(Reasons& out) {
 void explain_repair(Reasons& out) {
   const auto& repair = out.room.answers.repair;
   if (repair) out.say(*repair ? describe(**repair) : repair->error().message);
-  out.detail("To choose another leader, select its row.");
-  if (!repair || !*repair) return;
-  if (out.button("table.repair", "Play it")) out.room.play((*repair)->run);
+  const bool is_done = repair && *repair;
+  if (is_done && out.button("table.repair", "Play it")) out.room.play((*repair)->run);
+  out.detail("To choose another leader, select its row.", 12);
+  if (!is_done) return;
   for (const tables::FollowerRepair& follower : (*repair)->followers) {
     out.heading(out.room.draft.table().name(follower.row), out.room.ui.theme().text);
     out.detail(follower.words);
-    for (const tables::Probe& probe : follower.probes) out.detail(describe(probe));
+    for (const tables::Probe& probe : follower.probes) out.message(describe(probe));
     std::string log = "Final log:";
     for (const raft::Term term : follower.final_log) log += base::text("  ", term);
     out.say(log);

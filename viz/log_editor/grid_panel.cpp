@@ -113,9 +113,9 @@ void draw_grid_cell(const EditorRoom& room, std::size_t row, std::size_t column,
               Align::Center);
   }
   draw_text(ui.list(),
-            ui.semibold(size, is_safe    ? kOnTerm
-                              : is_entry ? theme.text
-                                         : theme.muted),
+            ui.semibold(size, is_safe          ? kOnTerm
+                              : term.is_zero() ? theme.muted
+                                               : theme.text),
             {cell.center().x, cell.center().y - (command.empty() ? 0.0F : 8.0F)}, words, Align::Center);
   if (column == 0 && term.is_zero())
     draw_text(ui.list(), ui.regular(type::kSmall, theme.muted), cell.center(), cell.w < 26 ? "-" : "any",
