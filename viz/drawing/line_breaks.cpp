@@ -9,8 +9,8 @@ namespace raftarium::viz {
 namespace {
 
 constexpr std::string_view kUnitsAfterNumbers[] = {"%", "s", "ms"};
-constexpr std::string_view kNounsBeforeNumbers[] = {"term",  "Term",  "index", "Index",
-                                                    "entry", "Entry", "Figure"};
+constexpr std::string_view kNounsBeforeNumbers[] = {
+    "term", "Term", "index", "Index", "entry", "Entry", "Figure", "prevLogIndex", "prevLogTerm"};
 
 bool joins_number(std::string_view before, std::string_view after) {
   if (before.empty() || after.empty()) return false;

@@ -25,7 +25,9 @@ struct Reasons {
   void detail(std::string_view text, float gap = 5) {
     write(room.ui.regular(type::kBody, room.ui.theme().muted), text, gap);
   }
-  void message(std::string_view text) { write(room.ui.mono(type::kSmall, room.ui.theme().text), text, 5); }
+  void message(std::string_view text) {
+    write(room.ui.regular(type::kSmall, room.ui.theme().text), text, 5);
+  }
   bool button(std::string_view name, std::string_view label) {
     Rect row = rest.cut_top(room.control());
     rest.cut_top(12);
