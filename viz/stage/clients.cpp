@@ -14,20 +14,16 @@ namespace {
 
 constexpr float kDotRadius = 7;  // px of a mark without a label
 
-// The request shown in the clients' box: the newest open one, or else the one that ended last. A stale read stays until
-// another request ends, because it must not be missed.
+// The request shown in the clients' box: that of the decision, the newest open one, or the one that ended last. A stale
+// read stays until another request ends, because it must not be missed.
 const RequestView* shown_request(const Frame& frame) {
   const DecisionMark* decision = frame.decision.get();
-  const bool appends =
-      decision != nullptr && decision->cause == DecisionMark::Cause::Request && !decision->cells.empty();
-  const EntryView* appended =
-      appends ? entry_at(*find_member(frame, decision->server), decision->cells.front().last) : nullptr;
   const RequestView* open = nullptr;
   const RequestView* ended = nullptr;
   for (const RequestView& request : frame.requests) {
-    if (frame.decision && frame.decision->request == request.id && frame.decision->time_us == frame.time_us)
+    if (decision != nullptr && decision->request == request.id &&
+        (request.open || decision->time_us == frame.time_us))
       return &request;
-    if (request.open && appended != nullptr && request.text.ends_with(appended->text)) return &request;
     if (request.open) open = &request;
     if (!request.open && (ended == nullptr || request.done_us >= ended->done_us)) ended = &request;
   }
@@ -110,6 +106,31 @@ void place_mark(Stage& stage, RequestMark& mark) {
   mark.box = {edge.x - kDotRadius, edge.y - kDotRadius, dot.x, dot.y};
 }
 
+// A path through another server would look like a message of that server. It stays straight if no arc is clear.
+Flightpath bent_around_servers(const Stage& stage, const Flightpath& straight, std::size_t to) {
+  const float clearance = outer_radius(stage.radius) + 6;
+  const auto is_clear = [&](const Flightpath& path) {
+    for (std::size_t other = 0; other < stage.at.size(); ++other) {
+      const Vec2 away = stage.at[other] - path.from;
+      const float along = away.x * path.way.x + away.y * path.way.y;
+      if (other != to && along > 0 && along < path.total &&
+          length(path.at(along) - stage.at[other]) < clearance)
+        return false;
+    }
+    return stage.area.contains(path.at(path.total / 2));
+  };
+  // A server's log is below it, so arcs above come first.
+  const float up = left_of(straight.way).y > 0 ? 1 : -1;
+  for (const float side : {up, -up}) {
+    for (int step = 0; step <= 12; ++step) {
+      Flightpath path = straight;
+      path.bend = side * static_cast<float>(step) * path.total / 60;
+      if (is_clear(path)) return path;
+    }
+  }
+  return straight;
+}
+
 }  // namespace
 
 void choose_request(const RequestView& request, Selection& selection) {
@@ -175,8 +196,8 @@ Flightpath path_from_client(const Stage& stage, std::size_t to) {
   const Vec2 tip = server - (stage.rows ? Vec2{0.9F, 0.45F} : normalised(server - from)) *
                                 (outer_radius(stage.radius) + 2);
   const float total = length(tip - from);
-  return {from, normalised(tip - from), total,
-          stage.rows ? std::min(total * 0.3F, stage.matrix.lane * 0.6F) : 0};
+  if (!stage.rows) return bent_around_servers(stage, {from, normalised(tip - from), total}, to);
+  return {from, normalised(tip - from), total, std::min(total * 0.3F, stage.matrix.lane * 0.6F)};
 }
 
 void draw_request_lines(const Stage& stage) {

@@ -240,6 +240,24 @@ TEST_SUITE("look") {
     EXPECT(std::unique(seen.begin(), seen.end()) == seen.end());
   }
 
+  TEST_CASE("of two waiting requests, the clients' box names the one of the decision") {
+    Screen screen(kLookDesk);
+    REQUIRE(screen.app().open("split_brain").ok());
+    screen.draw(3);
+    if (screen.view("playing") == "true") screen.key(ImGuiKey_Space);
+    const auto box = [&] {
+      screen.draw(3);
+      return screen.words_in("client");
+    };
+    screen.app().seek(2'890'100);  // just after S1 has rejected the older write
+    EXPECT(box().starts_with("2 clients wait\nwrite x=5"));
+    screen.app().seek(3'004'900);
+    EXPECT(box().starts_with("2 clients wait\nwrite y=1"));
+    screen.key(ImGuiKey_RightArrow);  // S1 gets the older write again
+    EXPECT(box().starts_with("2 clients wait\nwrite x=5"));
+    EXPECT(screen.frame().time_us == 3'005'000);
+  }
+
   TEST_CASE("callouts stay in their region, and cover no member, no client and no other callout") {
     std::size_t seen = 0;
     for (const char* scenario : {"split_brain", "leader_checks_quorum", "leader_without_quorum",

@@ -127,6 +127,16 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
     mark.verdict = base::text("Stale: ", missed, " was acknowledged before this read began.");
 }
 
+// The request that a server has taken from a client in this step; 0: none of the recent ones.
+std::uint64_t taken_request(const ReplayedStep& step) {
+  constexpr std::size_t kRecent = 100;
+  const sim::RequestList& before = step.before.requests();
+  for (std::size_t i = before.size() - std::min(before.size(), kRecent); i < before.size(); ++i) {
+    if (before[i].read_in_start == 0 && step.after.requests()[i].read_in_start != 0) return before[i].id;
+  }
+  return 0;
+}
+
 // Steps without a message, by a rule that they apply. The first match counts.
 struct OwnCause {
   raft::Rule rule;
@@ -178,6 +188,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
   using Kind = sim::Event::Kind;
   const sim::World& world = step.after;
   const sim::Event& first = world.events().front();
+  mark.request = taken_request(step);
   if (first.kind == Kind::Acted || first.kind == Kind::ActRefused) {
     describe_as_told(step, mark);
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Restart &&
