@@ -265,6 +265,18 @@ base::Result<bool> transpose(Sheet& sheet, std::size_t header) {
   return true;
 }
 
+// Rows of state that lead to a row "log" show that the headings are servers, whatever their names.
+bool has_log_row(const Sheet& sheet, std::size_t header, const Texts& headings) {
+  const auto top = sheet.rows.begin() + static_cast<std::ptrdiff_t>(header);
+  if (means(headings[0], {Meaning::Term, Meaning::Variable, Meaning::Index})) return false;
+  for (auto row = top + 1; row != sheet.rows.end(); ++row) {
+    const Texts cells = top->separator == ' ' ? cut_at_wide_gaps(*row) : row->cells;
+    if (top->separator == ' ' && cells.size() != headings.size()) break;
+    if (!means(cells[0], {Meaning::Term, Meaning::Variable})) return meaning_of(cells[0]) == Meaning::Log;
+  }
+  return false;
+}
+
 // A column for each server, and lines such as "currentTerm", "votedFor" and "log".
 base::Result<bool> transpose_state(Sheet& sheet, std::size_t header) {
   const TextRow& top = sheet.rows[header];
@@ -272,9 +284,12 @@ base::Result<bool> transpose_state(Sheet& sheet, std::size_t header) {
     return can_head_server(cell) && !label_of_heading(cell).series.empty();
   };
   Texts headings = headings_of(top);
-  if (!headings.empty() && is_server(headings[0])) headings.insert(headings.begin(), "");
+  const bool is_indented = top.separator == ' ' && top.plain.starts_with("  ") &&
+                           cut_at_wide_gaps(sheet.rows[header + 1]).size() == headings.size() + 1;
+  if (!headings.empty() && (is_server(headings[0]) || is_indented)) headings.insert(headings.begin(), "");
   if (headings.size() < 3 || headings.size() > kMaxServers + 1 ||
-      !std::all_of(headings.begin() + 1, headings.end(), is_server))
+      !(std::all_of(headings.begin() + 1, headings.end(), is_server) ||
+        has_log_row(sheet, header, headings)))
     return false;
   std::vector<TextRow> columns;
   columns.reserve(headings.size());

@@ -99,20 +99,27 @@ void remove_line_marks(std::vector<TextRow>& lines, Sheet& sheet) {
   }
 }
 
-// Makes one line of a list that is printed over several.
+// Makes one line of a list or a quoted cell that is printed over several.
 std::vector<TextRow> with_lists_joined(const std::vector<TextRow>& lines) {
   std::vector<TextRow> result;
   std::ptrdiff_t depth = 0;
+  bool is_quoted = false;
   for (const TextRow& line : lines) {
-    if (depth > 0) {
+    if (depth > 0 || is_quoted) {
       result.back().plain += base::text(' ', base::trimmed(line.plain));
     } else {
       result.push_back(line);
     }
-    for (const char c : line.plain)
+    char before = ' ';
+    for (const char c : line.plain) {
       depth += c == '[' || c == '{' ? 1 : (c == ']' || c == '}') && depth > 0 ? -1 : 0;
+      if (c == '"') is_quoted = !is_quoted && (before == ',' || before == ';' || before == '\t');
+      before = c;
+    }
+    is_quoted =
+        is_quoted && std::count(result.back().plain.begin(), result.back().plain.end(), '"') % 2 == 1;
   }
-  return depth == 0 ? result : lines;
+  return depth == 0 && !is_quoted ? result : lines;
 }
 
 bool has_two_numbers(const std::string& text) {
@@ -249,15 +256,14 @@ std::optional<std::pair<std::size_t, TextRow>> find_state_header(const std::vect
   return std::nullopt;
 }
 
-// Below "Server - term - log", a dash separates cells and is not a hole. Replaces such dashes with bars.
-base::Status replace_dash_separators(std::vector<TextRow>& lines) {
-  constexpr std::string_view kDash = " - ";
+// Below "Server - term - log", a dash separates cells and is not a hole. Replaces such a separator with bars.
+base::Status replace_rare_separator(std::vector<TextRow>& lines, std::string_view separator) {
   std::size_t width = 0;
   for (TextRow& line : lines) {
     TextRow row = line;
-    for (std::size_t at = row.plain.find(kDash, row.plain.find_first_not_of(' ')); at != std::string::npos;
-         at = row.plain.find(kDash, at + kDash.size()))
-      row.plain[at + 1] = '|';
+    for (std::size_t at = row.plain.find(separator, row.plain.find_first_not_of(' '));
+         at != std::string::npos; at = row.plain.find(separator, at + separator.size()))
+      row.plain[at + separator.size() / 2] = '|';
     if (row.plain == line.plain || has_any(line.plain, "|")) continue;
     cut_into_cells(row, "|");
     if (width == 0 && row.cells.size() > 2 && is_state_header(row)) width = row.cells.size();
@@ -330,7 +336,9 @@ base::Result<Sheet> sheet_of(std::string_view text) {
   Sheet sheet;
   std::vector<TextRow> lines = with_lists_joined(plain_lines(text, sheet));
   if (auto status = check_brackets(lines); !status) return status.error();
-  if (auto status = replace_dash_separators(lines); !status) return status.error();
+  for (const std::string_view separator : {" - ", " / ", "/", ":"}) {
+    if (auto status = replace_rare_separator(lines, separator); !status) return status.error();
+  }
   // Under "votedFor", a dash at the start of a line is a cell, not a bullet.
   auto header = find_state_header(lines);
   if (!header || !(is_letter(header->second.cells[0][0]) || is_digit(header->second.cells[0][0])) ||

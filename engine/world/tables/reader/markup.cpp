@@ -7,6 +7,7 @@
 #include "base/strings.h"
 #include "base/text.h"
 #include "tables/reader/words.h"
+#include "tables/table.h"
 
 namespace raftarium::tables::reader {
 
@@ -58,13 +59,40 @@ std::size_t skip_command(std::string& line, std::size_t at, std::string& plain) 
     while (close() != std::string::npos) end = close() + 1;
   } else if (kFontCommands.find(name) != std::string_view::npos || line[at] == '_') {
     if (close() != std::string::npos) {
-      line.erase(close(), 1);
+      line.replace(close(), 1, name.find("box") == std::string::npos ? "" : " ");  // each box is an entry
       ++end;
     }
   } else if (end > at + 1) {
     plain += line.substr(at, end - at);
   }
   return end;
+}
+
+// "\multicolumn{3}{c}{log}" becomes a heading and two empty cells. One with a number stays, so that its row is refused.
+void spread_wide_headings(std::string& line) {
+  constexpr std::string_view kCommand = "\\multicolumn";
+  constexpr std::size_t kMaxLength = 80;
+  for (std::size_t at = line.find(kCommand); at != std::string::npos; at = line.find(kCommand, at + 1)) {
+    const Tokens arguments(line.substr(at + kCommand.size(), kMaxLength));
+    const std::uint64_t width = number_in(arguments[0].text).value_or(0);
+    if (width > 0 && width <= kMaxEntries && arguments[2].is_group() &&
+        !has_any(arguments[2].text, kDigits))
+      line.replace(at, kCommand.size() + arguments[2].end,
+                   arguments[2].text + std::string(static_cast<std::size_t>(width - 1), '&'));
+  }
+}
+
+// Jira doubles the bars of a header: "||Server||log||".
+std::string with_single_bars(std::string_view line) {
+  const std::string_view bare = base::trimmed(line);
+  if (!bare.starts_with("||") || !bare.ends_with("||") || Tokens(bare)[0].is_term())
+    return std::string(line);
+  std::string single;
+  for (std::size_t at = 0; at < bare.size(); ++at) {
+    single += bare[at];
+    if (bare[at] == '|' && !bare.substr(at++).starts_with("||")) return std::string(line);
+  }
+  return single;
 }
 
 // The length of the type with which a literal of Go begins: "[]*pb.Entry{", "&Entry{". Otherwise 0.
@@ -85,7 +113,8 @@ std::string without_markup(std::string_view line) {
   if (bare.starts_with("sep=") || bare.starts_with('%') ||
       (bare.starts_with("```") && !has_any(bare, kDigits)))
     return "";
-  std::string text(line);
+  std::string text = with_single_bars(line);
+  spread_wide_headings(text);
   std::string plain;
   for (std::size_t at = 0; at < text.size();) {
     at += go_type_length(std::string_view(text).substr(at));

@@ -36,6 +36,8 @@ class ServerFinder {
           !corrections.contains(at) ? judge(at) : Verdict(corrections.at(at) ? kServer : "dropped by you");
       if (!why) return why.error();
       if (*why != kServer) {
+        if (!corrections.contains(at) && is_log_beside_terms(at))
+          return sheet_.error(at, "expected a header with a name such as S1 above each of these logs");
         sheet_.ignore(text.line, text.source, *why);
         if (corrections.contains(at) || (row.error.empty() && !row.is_prose() &&
                                          (row.has_log || (row.label.words == 1 && at != header_.row))))
@@ -85,6 +87,12 @@ class ServerFinder {
     const Label& label = parsed_[at].label;
     return label.meaning == Meaning::Command || label.meaning == Meaning::Index ||
            label.meaning == Meaning::Variable || meaning_of(stem_of(label.name)) == Meaning::Caption;
+  }
+
+  // With a column for each server, the row "term" must not be read as a log in place of the row "log".
+  bool is_log_beside_terms(std::size_t at) const {
+    return at >= first_ && parsed_[at].label.meaning == Meaning::Log && parsed_[at].has_log &&
+           !core_.empty() && Tokens(sheet_.rows[core_[0]].cells[0])[0].meaning == Meaning::Term;
   }
 
   void find_core() {

@@ -57,6 +57,9 @@ StateHeadings checked_headings(const TextRow& row, const Texts& texts, bool are_
   for (const std::string& text : texts) {
     StateHeading one = state_heading(text);
     if (text.empty() && !all.empty() && all.back().is_log() && indexes.empty()) one.meaning = Meaning::Log;
+    if (const Tokens words(text);
+        !all.empty() && words[0].meaning == Meaning::Server && meaning_of(words.text(1)) == Meaning::Term)
+      one.meaning = Meaning::Term;  // "Server's term"
     if (!one.is_known() && (has_any(text, "0123456789:=") || (are_words && !all.empty() && !one.is_note())))
       return {};
     if (one.is_log()) logs.push_back(all.size());
@@ -118,6 +121,11 @@ std::vector<PlacedWord> placed_words(std::string line) {
   return words;
 }
 
+bool is_list_of_terms(const std::string& cell) {
+  const Tokens tokens(cell);
+  return tokens[0].bracket == '[' || (tokens[0].is_term() && tokens[1].is_term());
+}
+
 class ColumnSorter {
  public:
   ColumnSorter(Sheet& sheet, std::size_t header)
@@ -138,10 +146,14 @@ class ColumnSorter {
     if (column_with(headings_, Meaning::Log) == headings_.size())
       return sheet_.error(header_, "expected a column with the logs, or one for each index, got none");
     drop_header_prefix();
+    if (has_unheaded_row_numbers()) headings_.emplace(headings_.begin());
     find_names();
     if (has_spaces()) {
       if (auto status = cut_at_spaces(); !status) return status;
     }
+    if (top_.separator == '\t') drop_aligning_tabs();
+    if (auto status = check_shifted_cells(); !status) return status;
+    if (auto status = check_spilled_logs(); !status) return status;
     Texts sorted = {"server", "term", "state"};
     for (std::size_t at = 0; at < headings_.size(); ++at) {
       const StateHeading& one = headings_[at];
@@ -178,6 +190,73 @@ class ColumnSorter {
                                ? !label_of(row, {}).series.empty()
                                : row[0].is_name() || !row[1].is_name() || row[1].meaning == Meaning::Role;
     if (is_prefix) headings_.erase(headings_.begin());
+  }
+
+  // As pandas prints them.
+  bool has_unheaded_row_numbers() const {
+    if (!has_spaces() || body_.empty() || headings_[0].meaning != Meaning::Server) return false;
+    const Tokens row(sheet_.rows[body_[0]].plain);
+    return row[0].text == "0" && row[1].is_name() && row[0].end < top_.plain.find_first_not_of(' ') &&
+           row[1].end == top_.plain.find(headings_[0].text) + headings_[0].text.size();
+  }
+
+  // If each log is a single cell, a row that is too wide only by empty cells was aligned with tabs.
+  void drop_aligning_tabs() {
+    const auto has_list = [&](std::size_t at) {
+      Texts cells = sheet_.rows[at].cells;
+      std::erase(cells, "");
+      return cells.size() == headings_.size() &&
+             is_list_of_terms(cells[column_with(headings_, Meaning::Log)]);
+    };
+    if (std::none_of(body_.begin(), body_.end(), has_list)) return;
+    for (const std::size_t at : body_) {
+      Texts& cells = sheet_.rows[at].cells;
+      if (std::ssize(cells) - std::count(cells.begin(), cells.end(), "") == std::ssize(headings_))
+        std::erase(cells, "");
+    }
+  }
+
+  // A missing or surplus separator shifts a log into a column of single values, which would be ignored.
+  base::Status check_shifted_cells() const {
+    const std::size_t log = column_with(headings_, Meaning::Log);
+    for (const std::size_t at : body_) {
+      const Texts& cells = sheet_.rows[at].cells;
+      if (cells.size() >= headings_.size() && !cells[log].empty()) continue;
+      for (std::size_t column = 0; column < std::min(cells.size(), headings_.size()); ++column) {
+        const StateHeading& heading = headings_[column];
+        if (heading.meaning != Meaning::Variable || heading.may_have_list() ||
+            lower_case(heading.text) == "votes")
+          continue;
+        const auto has_name = [&](std::size_t other) {
+          const Texts& others = sheet_.rows[other].cells;
+          return column < others.size() && !label_of(Tokens(others[column]), {}).series.empty();
+        };
+        if ((is_list_of_terms(cells[column]) && has_any(cells[column], kDigits)) ||
+            (number_in(cells[column]) > 0U && std::any_of(body_.begin(), body_.end(), has_name)))
+          return sheet_.error(
+              at,
+              expected("a value of " + excerpt(heading.text) + ", or an empty cell for it", cells[column]));
+      }
+    }
+    return {};
+  }
+
+  // In "S1,3,1,1,2" above "S2,3,1", the numbers after the log's cell may be its entries.
+  base::Status check_spilled_logs() const {
+    const std::size_t next = column_with(headings_, Meaning::Log) + 1;
+    if (top_.separator != ',' || next == headings_.size() || headings_[next].is_log()) return {};
+    std::optional<std::size_t> short_row;
+    bool goes_on = false;
+    for (const std::size_t at : body_) {
+      const TextRow& row = sheet_.rows[at];
+      if (row.cells.size() < next) continue;
+      if (!term_in(row.cells[next - 1])) return {};
+      goes_on = goes_on || (row.cells.size() > next && term_in(row.cells[next]));
+      if (!short_row && cut_at(row.plain, ',').size() < headings_.size()) short_row = at;
+    }
+    if (!goes_on || !short_row) return {};
+    return sheet_.error(*short_row,
+                        "expected a cell under each heading, and spaces between the entries of a log");
   }
 
   // Without a heading such as "server", the names come first, or there are none.
@@ -331,13 +410,17 @@ class ColumnSorter {
       const std::string& cell = row.cells[column];
       const StateHeading& heading = headings_[std::min(column, headings_.size() - 1)];
       if (heading.is_log()) {
-        sorted.push_back(cell);
+        sorted.push_back(consists_of(cell, "0123456789; ") && cell.find(";;") == std::string::npos
+                             ? joined(cut_at(cell, ';'), " ")
+                             : cell);
         has_log = has_log || !cell.empty();
       } else if (column >= headings_.size()) {
-        return sheet_.error(
-            at, expected(base::text("at most the header's ", headings_.size(), " cells"), cell));
+        return sheet_.error(at, base::text("expected at most the header's ", headings_.size(),
+                                           " cells, got ", row.cells.size()));
       } else if (column == names_) {
-        sorted[0] = cell;
+        const bool is_address =
+            has_any(cell, ".:") && !has_any(cell, " ") && is_digit(cell.back()) && !number_in(cell);
+        sorted[0] = is_address ? cell + ':' : cell;
       } else if (heading.meaning == Meaning::Term) {
         sorted[kTermCell] = joined({sorted[kTermCell], cell}, " ");
       } else if (const auto crashed = cell_says_crashed(heading.text, cell); !crashed) {
@@ -351,6 +434,9 @@ class ColumnSorter {
       sorted.resize(kFirstLogCell);
       sorted.emplace_back("-");
     }
+    if (lower_case(sorted[kTermCell]) == "n/a" && sorted.size() == kFirstLogCell + 1 &&
+        sorted.back() == sorted[kTermCell])
+      sorted.back() = "?";
     row.plain = joined(sorted, " ");
     row.cells = std::move(sorted);
     if (has_spaces()) row.separator = '\t';
