@@ -351,3 +351,53 @@ TEST_CASE("a voter whose term keeps rising has seen trouble") {
        logs::etcd(0, "raft.node: aa11 elected leader cc33 at term 90")},
       {"saw the term rise several times"}, {"no trouble"});
 }
+
+TEST_CASE("a leader that steps down after its last complaint has not stayed") {
+  const std::string leads = warns(1, "raft: Node at 10.0.0.1:8300 [Leader] entering Leader state");
+  const std::string refused = append_fails(40, "dial tcp 10.0.0.2:8300: connect: connection refused");
+  const std::string falls = warns(42, "raft: failed to contact quorum of nodes, stepping down");
+  expect_answer({leads, refused, falls}, {"stepped down"}, {"the leader stayed"});
+  expect_answer(
+      {warns(
+           0,
+           R"(raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:10.0.0.1:8300} )"
+           R"({Suffrage:Voter ID:b Address:10.0.0.2:8300}]")"),
+       leads, refused, falls},
+      {"b was down or unreachable, which left the leader a without a majority"}, {"the leader stayed"});
+}
+
+TEST_CASE("the error of one peer is not given for all") {
+  const std::string fails = "raft: Failed to make RequestVote RPC to ";
+  expect_answer({warns(0, "raft: Election timeout reached, restarting election"),
+                 warns(0, "raft: Node at 10.0.0.1:8300 [Candidate] entering Candidate state"),
+                 warns(1, fails + "10.0.0.2:8300: dial tcp 10.0.0.2:8300: connection refused"),
+                 warns(3, fails + "10.0.0.3:8300: dial tcp 10.0.0.3:8300: no route to host")},
+                {"cannot reach 10.0.0.2:8300 and 10.0.0.3:8300"}, {"(connection refused)", "(no route)"});
+}
+
+TEST_CASE("the slow disk of a follower does not explain another's election") {
+  expect_answer(
+      {"2026-03-01 10:00:00.000000 I | raft: raft.node: aa11 elected leader bb22 at term 5",
+       "2026-03-01 10:00:57.000000 W | wal: sync duration of 1.2s, expected less than 1s",
+       "2026-03-01 10:01:01.000000 I | raft: aa11 [term: 5] received a MsgVote message with higher term from cc33 [term: 6]",
+       "2026-03-01 10:01:01.100000 I | raft: raft.node: aa11 elected leader cc33 at term 6"},
+      {"do not say why", "took 1.2 s for one sync"}, {"then lost leadership"});
+}
+
+TEST_CASE("a cluster that was called can lack a leader while the caller has one") {
+  expect_answer({warns(0, "raft: Node at 10.0.0.1:8300 [Leader] entering Leader state"),
+                 warns(30,
+                       "agent.server.rpc: RPC failed to server in DC: datacenter=dc2 "
+                       R"(error="rpc error making call: No cluster leader")")},
+                {"the datacenter dc2 reported no leader"}, {"No writes"});
+}
+
+TEST_CASE("a failed connection without a reason is not denied") {
+  expect_answer(
+      {"[2026-03-01 10:00:00,000] INFO [RaftManager id=1] Completed transition to FollowerState("
+       "fetchTimeoutMs=2000, epoch=5, leaderId=2, voters=[1, 2, 3])",
+       "[2026-03-01 10:01:00,000] WARN [RaftManager id=1] Connection to node 2 (n2/10.0.0.2:9093) could not be established.",
+       "[2026-03-01 10:01:02,000] INFO [RaftManager id=1] Become candidate due to fetch timeout",
+       "[2026-03-01 10:01:02,100] INFO [RaftManager id=1] Completed transition to Leader(localId=1, epoch=6, epochStartOffset=10)"},
+      {"node 1 reported trouble reaching node 2"});
+}

@@ -109,7 +109,7 @@ class Doctor {
   }
 
   // Whether the draft of an earlier cause accounts for this case.
-  static bool accounts_for(const Draft& draft, const Cause& cause, const Case& one, const Fact& scope) {
+  bool accounts_for(const Draft& draft, const Cause& cause, const Case& one, const Fact& scope) const {
     const bool by_fall = cause.about == "outage" && draft.worst.leader_term != nullptr && !cause.planned;
     const bool graver = cause.symptom != Symptom::None && draft.cause->explains >= cause.symptom;
     const bool both_fell = one.leader_term != nullptr && draft.worst.leader_term != nullptr;
@@ -120,7 +120,11 @@ class Doctor {
     const TimeUs before_us = by_fall ? kBecauseUs : kNearbyUs;
     const TimeUs from_us = scope.from_us - before_us;
     const TimeUs until_us = scope.until_us + std::min(before_us, after_us);
+    // A slow follower does not make another one start an election.
+    const bool is_slow = one.leader_term != nullptr && draft.cause->symptom == Symptom::Slowness;
+    const Answer bystander = is_slow ? ask(one, "bystander") : Answer();
     return any_of(draft.scope_index.find(draft.scopes, from_us, until_us), [&](const Fact& known) {
+      if (bystander && known.members == bystander->members) return false;
       const bool shared =
           any_of(scope.members, [&](MemberId member) { return is_in(known.members, member); });
       return (shared || cause.symptom == Symptom::Election) && touches(known, from_us, until_us);

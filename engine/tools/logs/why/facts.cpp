@@ -74,6 +74,15 @@ Answer lines_with(In in, MemberId Event::*side) {
   }
   return all;
 }
+// The members wrote a matching line about each peer with which a connection failed.
+Answer lines_for_each_peer(In in) {
+  const Answer all = lines_with(in, &Event::self);
+  const auto lacks_line = [&](const Event& event) {
+    return is_broken_connection(event) && is_in(in.about.members, event.self) && event.peer != kNobody &&
+           !is_in(all->others, event.peer);
+  };
+  return holds(all && !any_of(nearby(in), lacks_line));
+}
 Answer lines_earlier(In in) { return gather(in, in.history.until(in.about.from_us - 1)); }
 Answer lines_later(In in) { return gather(in, in.history.since(in.about.until_us + 1)); }
 
@@ -555,6 +564,7 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"missing_logs", missing_logs},
     {"was_alone", was_alone},
     {"pre_vote", [](In in) { return holds(in.chronicle.uses_pre_vote); }},
+    {"each_peer", lines_for_each_peer, Takes::Events},
     {"only_closed", only_closed},
     {"only_connected", only_connected},
     {"missed_leader", missed_leader},

@@ -61,9 +61,12 @@ Answer heard_again(In in) {
 Answer majority_down(In in) {
   const TimeUs fell_us = in.leader_term->until_us;
   Fact down{{}, 0, fell_us};
-  for (const Outage& outage : in.chronicle.outages_in(fell_us, fell_us)) {
+  // The last complaint may come shortly before the leader gives up.
+  const TimeUs recent_us = fell_us - (in.leader_term->ending == Ending::NoQuorum ? kBecauseUs : 0);
+  for (const Outage& outage : in.chronicle.outages_in(recent_us, fell_us)) {
+    const bool lasts = touches(outage, outage.came_back ? fell_us : recent_us, fell_us);
     const bool is_gone = is_one_of(outage.kind, Outage::Kind::Down, Outage::Kind::Unknown);
-    if (!is_gone || !covers(outage, fell_us) || !outage.is_beginning_seen()) continue;
+    if (!is_gone || !lasts || !outage.is_beginning_seen()) continue;
     add_members(down.members, outage.members);
     for (const Event* sign : outage.signs) down.prove(sign);
     down.from_us = std::max(down.from_us, outage.from_us);
@@ -317,6 +320,16 @@ Answer term_sender(In in) {
   return sent;
 }
 
+// That follower only learned of the election: it had not missed the leader, which still had its majority.
+Answer bystander(In in) {
+  const Answer sent = term_sender(in);
+  if (!sent || in.leader_term->ending == Ending::NoQuorum) return std::nullopt;
+  const auto stands = [&](const Event& event) {
+    return seeks_votes(event) && is_in(sent->others, event.self);
+  };
+  return holds(!shortly_before(in, stands), {sent->others});
+}
+
 // That sender was more than one term ahead. A leadership transfer raises the term by one.
 Answer skipped_terms(In in) {
   const Answer sent = term_sender(in);
@@ -488,6 +501,7 @@ constexpr NamedFact kFactsOfFalls[] = {
     {"deposed_by_loser", deposed_by_loser},
     {"slow_votes", slow_votes},
     {"challenger", challenger},
+    {"bystander", bystander},
     {"skipped_terms", skipped_terms},
     {"stale_challenger", stale_challenger},
     {"still_sends", still_sends},

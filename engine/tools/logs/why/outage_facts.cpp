@@ -84,6 +84,8 @@ Answer leader_stayed(In in) {
            leader_term.until_us + kBecauseUs > outage.from_us;
   });
   if (leader == nullptr || leader->until_us < outage.until_us || has_just_led) return std::nullopt;
+  // Without a return, the outage may have lasted beyond its last sign.
+  if (!outage.came_back && leader->ending != Ending::GoesOn) return std::nullopt;
   const auto& processes = in.history.processes();
   std::vector<bool> follows(processes.size(), false);
   for (const Event& event : in.history.events()) {
