@@ -268,7 +268,8 @@ base::Result<bool> transpose(Sheet& sheet, std::size_t header) {
 // Rows of state that lead to a row "log" show that the headings are servers, whatever their names.
 bool has_log_row(const Sheet& sheet, std::size_t header, const Texts& headings) {
   const auto top = sheet.rows.begin() + static_cast<std::ptrdiff_t>(header);
-  if (means(headings[0], {Meaning::Term, Meaning::Variable, Meaning::Index})) return false;
+  const bool is_corner = top->is_underlined && lower_case(headings[0]) == "state";
+  if (!is_corner && means(headings[0], {Meaning::Term, Meaning::Variable, Meaning::Index})) return false;
   for (auto row = top + 1; row != sheet.rows.end(); ++row) {
     const Texts cells = top->separator == ' ' ? cut_at_wide_gaps(*row) : row->cells;
     if (top->separator == ' ' && cells.size() != headings.size()) break;

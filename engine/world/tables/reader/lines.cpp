@@ -99,6 +99,29 @@ void remove_line_marks(std::vector<TextRow>& lines, Sheet& sheet) {
   }
 }
 
+// A quote that is alone in its cell is a ditto mark.
+bool ends_in_quoted_cell(const std::string& line) {
+  const std::size_t quote = line.rfind('"');
+  return std::count(line.begin(), line.end(), '"') % 2 == 1 && quote > 0 &&
+         has_any(line.substr(quote - 1, 1), ",;\t") &&
+         (is_letter(line[quote + 1]) || is_digit(line[quote + 1]));
+}
+
+// pandas numbers its rows from 0, to the left of the header, and aligns the names on the right. Blanks those numbers.
+void remove_unheaded_row_numbers(std::vector<TextRow>& lines, Sheet& sheet) {
+  for (std::size_t top = 0; top + 1 < lines.size(); ++top) {
+    const Token heading = Tokens(lines[top].plain)[0];
+    for (std::size_t at = top + 1; heading.meaning == Meaning::Server && at < lines.size(); ++at) {
+      const Tokens row(lines[at].plain);
+      if (number_in(row[0].text) != at - top - 1 || row[0].end >= heading.begin ||
+          row[1].end != heading.end)
+        break;
+      lines[at].plain.replace(0, row[0].end, row[0].end, ' ');
+      sheet.assume("The first column only numbers the rows.");
+    }
+  }
+}
+
 // Makes one line of a list or a quoted cell that is printed over several.
 std::vector<TextRow> with_lists_joined(const std::vector<TextRow>& lines) {
   std::vector<TextRow> result;
@@ -110,14 +133,9 @@ std::vector<TextRow> with_lists_joined(const std::vector<TextRow>& lines) {
     } else {
       result.push_back(line);
     }
-    char before = ' ';
-    for (const char c : line.plain) {
+    for (const char c : line.plain)
       depth += c == '[' || c == '{' ? 1 : (c == ']' || c == '}') && depth > 0 ? -1 : 0;
-      if (c == '"') is_quoted = !is_quoted && (before == ',' || before == ';' || before == '\t');
-      before = c;
-    }
-    is_quoted =
-        is_quoted && std::count(result.back().plain.begin(), result.back().plain.end(), '"') % 2 == 1;
+    is_quoted = has_any(line.plain, "\"") ? ends_in_quoted_cell(result.back().plain) : is_quoted;
   }
   return depth == 0 && !is_quoted ? result : lines;
 }
@@ -266,7 +284,9 @@ base::Status replace_rare_separator(std::vector<TextRow>& lines, std::string_vie
       row.plain[at + separator.size() / 2] = '|';
     if (row.plain == line.plain || has_any(line.plain, "|")) continue;
     cut_into_cells(row, "|");
-    if (width == 0 && row.cells.size() > 2 && is_state_header(row)) width = row.cells.size();
+    const bool is_legend =
+        separator.size() == 1 && meaning_of(row.cells[0]) == Meaning::Log;  // "Log: index:term"
+    if (width == 0 && row.cells.size() > 2 && !is_legend && is_state_header(row)) width = row.cells.size();
     if (width == 0) continue;
     if (row.cells.size() != width)
       return base::Error{
@@ -336,6 +356,7 @@ base::Result<Sheet> sheet_of(std::string_view text) {
   Sheet sheet;
   std::vector<TextRow> lines = with_lists_joined(plain_lines(text, sheet));
   if (auto status = check_brackets(lines); !status) return status.error();
+  remove_unheaded_row_numbers(lines, sheet);
   for (const std::string_view separator : {" - ", " / ", "/", ":"}) {
     if (auto status = replace_rare_separator(lines, separator); !status) return status.error();
   }

@@ -43,7 +43,7 @@ constexpr std::pair<std::string_view, std::string_view> kPlainSpellings[] = {
 constexpr std::string_view kLayoutCommands =
     " begin end hline cline toprule midrule cmidrule centering caption label cellcolor rowcolor color ";
 constexpr std::string_view kFontCommands =
-    " textbf textit texttt textsf text emph mathbf mathrm underline fbox boxed bf small item ";
+    " textbf textit texttt textsf text emph mathbf mathrm underline fbox framebox boxed bf small item ";
 
 // Removes the command at `at`. An unknown one stays, so that its row is refused. Returns where to go on.
 std::size_t skip_command(std::string& line, std::size_t at, std::string& plain) {
@@ -110,7 +110,8 @@ std::size_t go_type_length(std::string_view text) {
 
 std::string without_markup(std::string_view line) {
   const std::string_view bare = base::trimmed(base::without_byte_order_mark(line));
-  if (bare.starts_with("sep=") || bare.starts_with('%') ||
+  if (bare.starts_with("sep=") || bare.starts_with('%') || bare == R"(""")" ||
+      (bare.starts_with('[') && bare.ends_with(" columns]")) ||
       (bare.starts_with("```") && !has_any(bare, kDigits)))
     return "";
   std::string text = with_single_bars(line);

@@ -246,6 +246,10 @@ class ServerFinder {
                  : Verdict(kServer);
     if (!row.error.empty()) return row.entries.size() > 1 && begins_like_another(at) ? kServer : kNoLog;
     if (!row.label.exists()) {
+      const TextRow& text = sheet_.rows[at];
+      if (header_.row && text.cells[0].empty() && row.entries.size() == 1 &&
+          (text.is_sorted || at < core_.back()))
+        return sheet_.error(at, "expected each log on one line with its name, got an entry without a name");
       if (core_.size() > 1 && row.entries.size() == 1 && !begins_like_another(at)) return kUnlike;
       if (usual.has_role || core_.size() == 1) return doubted_server(at);
       if (repeats_indexes(at)) return "indexes";

@@ -68,6 +68,9 @@ StateHeadings checked_headings(const TextRow& row, const Texts& texts, bool are_
   }
   const auto states =
       std::count_if(all.begin() + 1, all.end(), [](const auto& one) { return one.is_state(); });
+  if (!are_words && indexes.empty() && lower_case(texts[0]) == "follower" &&
+      column_with(all, Meaning::Server) == all.size())
+    all[0].meaning = Meaning::Server;
   const bool has_names = column_with(all, Meaning::Server) < all.size();
   if (!has_names && (all[0].meaning == Meaning::Role || has_any(texts[0], ":") ||
                      !label_of(Tokens(texts[0]), {}).series.empty()))
@@ -146,7 +149,6 @@ class ColumnSorter {
     if (column_with(headings_, Meaning::Log) == headings_.size())
       return sheet_.error(header_, "expected a column with the logs, or one for each index, got none");
     drop_header_prefix();
-    if (has_unheaded_row_numbers()) headings_.emplace(headings_.begin());
     find_names();
     if (has_spaces()) {
       if (auto status = cut_at_spaces(); !status) return status;
@@ -190,14 +192,6 @@ class ColumnSorter {
                                ? !label_of(row, {}).series.empty()
                                : row[0].is_name() || !row[1].is_name() || row[1].meaning == Meaning::Role;
     if (is_prefix) headings_.erase(headings_.begin());
-  }
-
-  // As pandas prints them.
-  bool has_unheaded_row_numbers() const {
-    if (!has_spaces() || body_.empty() || headings_[0].meaning != Meaning::Server) return false;
-    const Tokens row(sheet_.rows[body_[0]].plain);
-    return row[0].text == "0" && row[1].is_name() && row[0].end < top_.plain.find_first_not_of(' ') &&
-           row[1].end == top_.plain.find(headings_[0].text) + headings_[0].text.size();
   }
 
   // If each log is a single cell, a row that is too wide only by empty cells was aligned with tabs.

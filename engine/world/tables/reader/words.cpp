@@ -17,7 +17,7 @@ constexpr std::pair<Meaning, std::string_view> kVocabulary[] = {
     {Meaning::Log, " log logs entries terms logentries logterms logcontents rf.log "},
     {Meaning::Term,
      " term currentterm curterm currterm rf.currentterm cur.term curr.term term# latesttermseen"
-     " epoch currentepoch "},
+     " current.term epoch currentepoch "},
     {Meaning::Index, " index indexes indices idx logindex # slot entry logentry position pos "},
     {Meaning::Command, " command commands cmd op "},
     {Meaning::Variable,
