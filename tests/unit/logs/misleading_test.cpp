@@ -401,3 +401,48 @@ TEST_CASE("a failed connection without a reason is not denied") {
        "[2026-03-01 10:01:02,100] INFO [RaftManager id=1] Completed transition to Leader(localId=1, epoch=6, epochStartOffset=10)"},
       {"node 1 reported trouble reaching node 2"});
 }
+
+TEST_CASE("a third member that deposes the leader during a transfer is not its successor") {
+  const std::string begins = logs::etcd(5, "aa11 [term 2] starts to transfer leadership to bb22");
+  const auto hears = [](const std::string& type, const char* term) {
+    return logs::etcd(5.5, "aa11 [term: 2] received a " + type +
+                               " message with higher term from cc33 [term: " + term + ']');
+  };
+  expect_answer({etcd_leads(), begins, hears("MsgAppResp", "9")}, {"cc33 had a higher term"},
+                {"transfers leadership"});
+  expect_answer({etcd_leads(), begins, hears("MsgHeartbeat", "3")}, {"only from its winner"},
+                {"transfers leadership"});
+  expect_answer({etcd_leads(), begins, hears("MsgAppResp", "3")}, {"aa11 transfers leadership to bb22"});
+}
+
+TEST_CASE("the sender of a heartbeat has won its election") {
+  expect_answer(
+      {etcd_leads(),
+       logs::etcd(50,
+                  "aa11 [term: 2] received a MsgHeartbeat message with higher term from bb22 [term: 7]")},
+      {"only from its winner"}, {"without winning", "healthy"});
+}
+
+TEST_CASE("refused candidacies and a deposed controller are trouble") {
+  const std::string refuses =
+      "raft: rejecting vote request since we have a leader: from=10.0.0.3:8300 leader=10.0.0.2:8300";
+  expect_answer({warns(0, refuses), warns(7, refuses), warns(15, refuses)},
+                {"10.0.0.3:8300 hears no leader"});
+  expect_answer(
+      {"[2026-03-01 10:01:00,000] INFO [RaftManager id=1] Completed transition to Unattached(epoch=9, "
+       "voters=[1, 2, 3], electionTimeoutMs=1500) from Leader(localId=1, epoch=5)",
+       "[2026-03-01 10:01:01,500] INFO [RaftManager id=1] Completed transition to FollowerState("
+       "fetchTimeoutMs=2000, epoch=10, leaderId=2, voters=[1, 2, 3])"},
+      {"moved from node 1 to node 2"}, {"no trouble"});
+}
+
+TEST_CASE("a member that granted its vote is not among those that gave none") {
+  expect_answer({logs::etcd(0, "aa11 is starting a new election at term 5"),
+                 logs::etcd(0, "aa11 became candidate at term 6"),
+                 logs::etcd(0, "aa11 [logterm: 5, index: 90] sent MsgVote request to bb22 at term 6"),
+                 logs::etcd(0, "aa11 [logterm: 5, index: 90] sent MsgVote request to cc33 at term 6"),
+                 logs::etcd(0, "aa11 [logterm: 5, index: 90] sent MsgVote request to dd44 at term 6"),
+                 logs::etcd(0.1, "aa11 received MsgVoteResp from bb22 at term 6"),
+                 logs::etcd(2, "aa11 became candidate at term 7")},
+                {"why cc33 and dd44 gave no vote"});
+}

@@ -423,6 +423,14 @@ Answer only_connected(In in) {
   return holds(fail_after_connecting(in.history, in.about.members, in.about.from_us, in.about.until_us));
 }
 
+// The members that were asked for their vote, and never gave one.
+Answer withheld_votes(In in) {
+  const MemberList granted = ask(in, "by:got_vote").value_or(Fact()).others;
+  const MemberList rest = filtered(ask(in, "by:asked_vote").value_or(Fact()).others,
+                                   [&](MemberId one) { return !is_in(granted, one); });
+  return holds(!rest.empty(), {rest});
+}
+
 // A member has met more new terms than a cluster's first election and one split vote explain.
 Answer rising_terms(In in) {
   std::map<MemberId, std::set<std::uint64_t>> terms;
@@ -565,6 +573,7 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"was_alone", was_alone},
     {"pre_vote", [](In in) { return holds(in.chronicle.uses_pre_vote); }},
     {"each_peer", lines_for_each_peer, Takes::Events},
+    {"withheld_votes", withheld_votes},
     {"only_closed", only_closed},
     {"only_connected", only_connected},
     {"missed_leader", missed_leader},

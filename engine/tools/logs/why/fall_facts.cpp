@@ -232,7 +232,8 @@ Answer returner(In in) {
   }
   if (found.term > leader_term.term + 1) fact.number = found.term;
   fact.other_number = leader_term.term;
-  if (outage == nullptr) return holds(fact.number > 0 || fact.count > 1, fact);
+  const bool has_won = in.history.collection().sign(*leader_term.ended) == "from_leader";
+  if (outage == nullptr) return holds(!has_won && (fact.number > 0 || fact.count > 1), fact);
   fact.amount_us = outage->until_us - outage->from_us;
   if (outage->from_us < in.history.begin_us() + kSecondUs) fact.bound = Bound::AtLeast;
   for (const Event* sign : outage->signs) fact.prove(sign);

@@ -79,6 +79,7 @@ class LeaderTerms {
       case Kind::Follows:
         return hear_of(event);
       case Kind::Follower:
+        if (history_.collection().sign(event) == "was_leader") led_before(event, event.self);
         // hashicorp/raft names the leader it follows in this line.
         if (has_peer(event)) hear_of(event);
         if (hands_over) return end(own, event, Ending::HandedOver, own.heir);
@@ -92,8 +93,9 @@ class LeaderTerms {
         if (peer != kNobody && is_hashicorp(event) && own.last == nullptr)
           return led_before(event, event.self);
         if (own.leads == nullptr) return explain_end(own.last, event);
-        return hands_over ? end(own, event, Ending::HandedOver, own.heir)
-                          : end(own, event, Ending::HigherTerm, peer);
+        return hands_over && may_come_from_heir(event, own.heir)
+                   ? end(own, event, Ending::HandedOver, own.heir)
+                   : end(own, event, Ending::HigherTerm, peer);
       case Kind::TimedOut:
         // hashicorp/raft names the previous leader in this line.
         if (!has_peer(event) || of_[peer].last != nullptr) return;
@@ -146,6 +148,13 @@ class LeaderTerms {
       default:
         return;
     }
+  }
+
+  // A third member may pass the successor's term on, but neither a later one nor one in which it leads itself.
+  bool may_come_from_heir(const Event& higher, MemberId heir) const {
+    if (heir == kNobody || is_one_of(higher.peer, heir, kNobody)) return true;
+    return (higher.term == 0 || higher.other_term <= higher.term + 1) &&
+           history_.collection().sign(higher) != "from_leader";
   }
 
   static void date_back(LeaderTerm& leader_term, TimeUs first_us) {
