@@ -376,12 +376,12 @@ TEST_CASE("the error of one peer is not given for all") {
 }
 
 TEST_CASE("the slow disk of a follower does not explain another's election") {
-  expect_answer(
-      {"2026-03-01 10:00:00.000000 I | raft: raft.node: aa11 elected leader bb22 at term 5",
-       "2026-03-01 10:00:57.000000 W | wal: sync duration of 1.2s, expected less than 1s",
-       "2026-03-01 10:01:01.000000 I | raft: aa11 [term: 5] received a MsgVote message with higher term from cc33 [term: 6]",
-       "2026-03-01 10:01:01.100000 I | raft: raft.node: aa11 elected leader cc33 at term 6"},
-      {"do not say why", "took 1.2 s for one sync"}, {"then lost leadership"});
+  expect_answer({"2026-03-01 10:00:00.000000 I | raft: raft.node: aa11 elected leader bb22 at term 5",
+                 "2026-03-01 10:00:57.000000 W | wal: sync duration of 1.2s, expected less than 1s",
+                 "2026-03-01 10:01:01.000000 I | raft: aa11 [term: 5] received a MsgVote message "
+                 "with higher term from cc33 [term: 6]",
+                 "2026-03-01 10:01:01.100000 I | raft: raft.node: aa11 elected leader cc33 at term 6"},
+                {"do not say why", "took 1.2 s for one sync"}, {"then lost leadership"});
 }
 
 TEST_CASE("a cluster that was called can lack a leader while the caller has one") {
@@ -396,9 +396,11 @@ TEST_CASE("a failed connection without a reason is not denied") {
   expect_answer(
       {"[2026-03-01 10:00:00,000] INFO [RaftManager id=1] Completed transition to FollowerState("
        "fetchTimeoutMs=2000, epoch=5, leaderId=2, voters=[1, 2, 3])",
-       "[2026-03-01 10:01:00,000] WARN [RaftManager id=1] Connection to node 2 (n2/10.0.0.2:9093) could not be established.",
+       "[2026-03-01 10:01:00,000] WARN [RaftManager id=1] Connection to node 2 (n2/10.0.0.2:9093) "
+       "could not be established.",
        "[2026-03-01 10:01:02,000] INFO [RaftManager id=1] Become candidate due to fetch timeout",
-       "[2026-03-01 10:01:02,100] INFO [RaftManager id=1] Completed transition to Leader(localId=1, epoch=6, epochStartOffset=10)"},
+       "[2026-03-01 10:01:02,100] INFO [RaftManager id=1] Completed transition to Leader("
+       "localId=1, epoch=6, epochStartOffset=10)"},
       {"node 1 reported trouble reaching node 2"});
 }
 

@@ -19,91 +19,9 @@ using Takes = NamedFact::Takes;
 
 constexpr TimeUs kCalmAgainUs = 120 * kSecondUs;  // a complaint that is not repeated for this long is over
 
-// Whether any item of a list with commas passes the test.
-template <class Test>
-bool any_item(std::string_view list, const Test& test) {
-  const auto [first, rest] = split_at(list, ',');
-  return test(first) || (first.size() < list.size() && any_item(rest, test));
-}
-
-// Patterns are "kind", "kind/reason", "/reason" and "#sign".
-bool matches(In in, const Event& event) {
-  return any_item(in.argument, [&](std::string_view pattern) {
-    if (pattern[0] == '#') return pattern.substr(1) == in.history.collection().sign(event);
-    const auto [kind, reason] = split_at(pattern, '/');
-    return (kind.empty() || kind == name_of(event.kind)) &&
-           (reason.empty() || reason == name_of(event.reason));
-  });
-}
-
-bool is_no_pattern(std::string_view pattern) {
-  if (pattern.size() < 2 || pattern[0] == '#') return pattern.size() < 2;
-  const auto [kind, reason] = split_at(pattern, '/');
-  return (!kind.empty() && !kind_named(kind)) || (!reason.empty() && !reason_named(reason));
-}
-
-bool concerns(const MemberList& members, const Event& event) {
-  return is_in(members, event.self) || is_in(members, event.peer);
-}
-
-// Joins the matching lines into one fact: those by or about these members, if there are any.
-Answer gather(In in, std::span<const Event> events, const MemberList* members = nullptr) {
-  Answer all;
-  for (const Event& event : events) {
-    if (matches(in, event) && (members == nullptr || concerns(*members, event)))
-      join(all, fact_of(in.history, event));
-  }
-  return all;
-}
-
-std::span<const Event> nearby(In in) {
-  return in.history.between(in.about.from_us - kNearbyUs, in.about.until_us + kNearbyUs);
-}
 // The events of the case, and those within an election timeout after it.
 std::span<const Event> during(In in) {
   return in.history.between(in.about.from_us, in.about.until_us + in.history.timeout_us());
-}
-
-Answer line_is(In in) { return holds(!in.about.lines.empty() && matches(in, *in.about.lines[0])); }
-Answer lines_near(In in) { return gather(in, nearby(in), &in.about.members); }
-// Nearby lines in which a member of the case is on this side: their writer, or the peer that they name.
-Answer lines_with(In in, MemberId Event::*side) {
-  Answer all;
-  for (const Event& event : nearby(in)) {
-    if (is_in(in.about.members, event.*side) && matches(in, event)) join(all, fact_of(in.history, event));
-  }
-  return all;
-}
-// The members wrote a matching line about each peer with which a connection failed.
-Answer lines_for_each_peer(In in) {
-  const Answer all = lines_with(in, &Event::self);
-  const auto lacks_line = [&](const Event& event) {
-    return is_broken_connection(event) && is_in(in.about.members, event.self) && event.peer != kNobody &&
-           !is_in(all->others, event.peer);
-  };
-  return holds(all && !any_of(nearby(in), lacks_line));
-}
-Answer lines_earlier(In in) { return gather(in, in.history.until(in.about.from_us - 1)); }
-Answer lines_later(In in) { return gather(in, in.history.since(in.about.until_us + 1)); }
-
-// The two parts of lines_near(): before the case begins, and from then on.
-Answer lines_just_before(In in) {
-  return gather(in, in.history.between(in.about.from_us - kNearbyUs, in.about.from_us - 1),
-                &in.about.members);
-}
-Answer lines_from_start(In in) {
-  return gather(in, in.history.between(in.about.from_us, in.about.until_us + kNearbyUs), &in.about.members);
-}
-
-// Lines of the process that wrote the case's line, at any time.
-Answer lines_in_run(In in) {
-  Answer all;
-  if (in.about.lines.empty()) return all;
-  for (const Event& event : in.history.events()) {
-    if (event.process == in.about.lines[0]->process && matches(in, event))
-      join(all, fact_of(in.history, event));
-  }
-  return all;
 }
 
 // The case with its sides exchanged, if its lines name a peer.
@@ -130,16 +48,6 @@ Answer wildcard_address(In in) {
     return process.dialect == Dialect::Hashicorp && is_anywhere(in.history.text(process.address));
   });
   return found == nullptr ? Answer() : Fact{.detail = in.history.text(found->address)};
-}
-
-// The time from the case to the next matching line, or to the end of the logs.
-Answer time_until(In in) {
-  const Answer end = lines_later(in);
-  Fact time{{}, in.about.from_us, end ? end->from_us : in.history.end_us()};
-  time.amount_us = time.until_us - time.from_us;
-  time.goes_on = !end;
-  time.bound = end ? Fact::Bound::Exact : Fact::Bound::AtLeast;
-  return time;
 }
 
 // The members reached the others again, or found a leader, or went on for long without the complaint.
@@ -307,22 +215,6 @@ Answer moved(In in) {
     fact.other_detail = in.history.text(before);
   }
   return holds(!any_of(in.history.since(line.time_us), settles), fact);
-}
-
-// The members with matching lines are at least half of the known voters, and no leader was elected afterwards.
-Answer majority_says(In in) {
-  Answer all;
-  MemberList saying;  // they have not known a leader since
-  for (const Event& event : in.history.events()) {
-    if (matches(in, event) && is_in(in.chronicle.voters, event.self)) {
-      join(all, fact_of(in.history, event));
-      add_member(saying, event.self);
-    }
-    if (knows_leader(event)) std::erase(saying, event.self);
-  }
-  if (saying.size() < 2 || saying != all->members || saying.size() * 2 < in.chronicle.voters.size())
-    return std::nullopt;
-  return holds(!any_of(in.history.since(all->until_us), knows_leader), *all);
 }
 
 // A member ignores a pre-vote as if it had a leader, although it has just said that it has none.
@@ -525,17 +417,6 @@ Answer the_group(In in) {
 
 constexpr NamedFact kFactsOfAnyCase[] = {
     {"case", [](In in) { return Answer(in.about); }},
-    {"is", line_is, Takes::Events},
-    {"near", lines_near, Takes::Events},
-    {"earlier", lines_earlier, Takes::Events},
-    {"by", [](In in) { return lines_with(in, &Event::self); }, Takes::Events},
-    {"about", [](In in) { return lines_with(in, &Event::peer); }, Takes::Events},
-    {"later", lines_later, Takes::Events},
-    {"just_before", lines_just_before, Takes::Events},
-    {"from_start", lines_from_start, Takes::Events},
-    {"in_run", lines_in_run, Takes::Events},
-    {"time_until", time_until, Takes::Events},
-    {"majority_says", majority_says, Takes::Events},
     {"at_least", [](In in) { return holds(in.about.amount_us >= duration_in(in.argument)); },
      Takes::Duration},
     {"times", [](In in) { return holds(in.about.count >= number_in(in.argument)); }, Takes::Number},
@@ -572,7 +453,6 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"missing_logs", missing_logs},
     {"was_alone", was_alone},
     {"pre_vote", [](In in) { return holds(in.chronicle.uses_pre_vote); }},
-    {"each_peer", lines_for_each_peer, Takes::Events},
     {"withheld_votes", withheld_votes},
     {"only_closed", only_closed},
     {"only_connected", only_connected},
@@ -637,10 +517,6 @@ Fact fact_of(const Outage& outage) {
   return fact;
 }
 
-bool lists(std::string_view words, std::string_view word) {
-  return any_item(words, [&](std::string_view item) { return item == word; });
-}
-
 bool fail_after_connecting(const History& history, const MemberList& members, TimeUs from_us,
                            TimeUs until_us) {
   static const WordList& phrases = word_list("after_connecting");
@@ -672,7 +548,8 @@ bool tell_of_leaders(const History& history) {
 Answer ask(Inquiry inquiry, std::string_view question) {
   const auto [name, argument] = split_at(question, ':');
   inquiry.argument = argument;
-  const NamedFact* fact = fact_named(kFactsOfAnyCase, name);
+  const NamedFact* fact = fact_named(facts_of_lines(), name);
+  if (fact == nullptr) fact = fact_named(kFactsOfAnyCase, name);
   if (fact == nullptr && inquiry.leader_term != nullptr) fact = fact_named(facts_of_falls(), name);
   if (fact == nullptr && inquiry.outage != nullptr) fact = fact_named(facts_of_outages(), name);
   return fact == nullptr ? std::nullopt : fact->find(inquiry);
@@ -681,16 +558,15 @@ Answer ask(Inquiry inquiry, std::string_view question) {
 std::string check_question(std::string_view question) {
   const auto [name, argument] = split_at(question, ':');
   std::vector<std::string> known;
-  for (const auto facts :
-       {std::span<const NamedFact>(kFactsOfAnyCase), facts_of_falls(), facts_of_outages()}) {
+  for (const auto facts : {std::span<const NamedFact>(kFactsOfAnyCase), facts_of_lines(), facts_of_falls(),
+                           facts_of_outages()}) {
     for (const NamedFact& fact : facts) known.emplace_back(fact.name);
     const NamedFact* fact = fact_named(facts, name);
     if (fact == nullptr) continue;
     static constexpr const char* kExpected[] = {"no argument", "lines such as peer_down/refused or #sign",
                                                 "a duration such as 1s", "a number", "words"};
-    const bool valid[] = {argument.empty(), !any_item(argument, is_no_pattern),
-                          duration_in(argument).has_value(), number_in(argument).has_value(),
-                          !argument.empty()};
+    const bool valid[] = {argument.empty(), are_patterns(argument), duration_in(argument).has_value(),
+                          number_in(argument).has_value(), !argument.empty()};
     const auto takes = static_cast<std::size_t>(fact->takes);
     return valid[takes]
                ? ""

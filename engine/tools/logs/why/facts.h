@@ -1,7 +1,7 @@
 #pragma once
 // Facts: named questions to the logs. An answer has times, members, amounts and lines, but no sentence. The causes in
 // assets/logs refer to facts by the names in the tables at the ends of facts.cpp, fall_facts.cpp and
-// outage_facts.cpp.
+// outage_facts.cpp; those that look for lines are in line_facts.cpp.
 
 #include <cstdint>
 #include <map>
@@ -90,12 +90,21 @@ struct NamedFact {
   Answer (*find)(const Inquiry&);
   Takes takes = Takes::Nothing;
 };
+std::span<const NamedFact> facts_of_lines();
 std::span<const NamedFact> facts_of_falls();    // asked only with a leader term
 std::span<const NamedFact> facts_of_outages();  // asked only with an outage
 
 inline Answer holds(bool truth, Fact fact = {}) { return truth ? Answer(std::move(fact)) : std::nullopt; }
 Fact fact_of(const History& history, const Event& event);
 Fact fact_of(const Outage& outage);
+inline bool concerns(const MemberList& members, const Event& event) {
+  return is_in(members, event.self) || is_in(members, event.peer);
+}
+inline std::span<const Event> nearby(In in) {
+  return in.history.between(in.about.from_us - kNearbyUs, in.about.until_us + kNearbyUs);
+}
+// Whether each item of a list with commas is a valid pattern for lines.
+bool are_patterns(std::string_view list);
 // Whether a list with commas contains the word.
 bool lists(std::string_view words, std::string_view word);
 // Whether the logs would show an election that succeeded. Filtered logs may not.
