@@ -284,9 +284,10 @@ base::Status replace_rare_separator(std::vector<TextRow>& lines, std::string_vie
       row.plain[at + separator.size() / 2] = '|';
     if (row.plain == line.plain || has_any(line.plain, "|")) continue;
     cut_into_cells(row, "|");
-    const bool is_legend =
-        separator.size() == 1 && meaning_of(row.cells[0]) == Meaning::Log;  // "Log: index:term"
-    if (width == 0 && row.cells.size() > 2 && !is_legend && is_state_header(row)) width = row.cells.size();
+    // "Log: index:term" is a legend, and "leader: 2:id" a log.
+    const bool is_other =
+        separator.size() == 1 && (meaning_of(row.cells[0]) == Meaning::Log || has_any(line.plain, kDigits));
+    if (width == 0 && row.cells.size() > 2 && !is_other && is_state_header(row)) width = row.cells.size();
     if (width == 0) continue;
     if (row.cells.size() != width)
       return base::Error{
