@@ -201,8 +201,12 @@ Flightpath path_from_client(const Stage& stage, std::size_t to) {
 }
 
 void draw_request_lines(const Stage& stage) {
-  for (const RequestMark& mark : stage.asked)
+  const bool shows_reply = stage.decision != nullptr && stage.decision->cause == DecisionMark::Cause::Reply;
+  for (const RequestMark& mark : stage.asked) {
+    // A reply takes the same path, and would seem to point both ways.
+    if (shows_reply && stage.decision->server == mark.request->node) continue;
     draw_path(stage, mark.path, ink(stage.ui.theme().dim, 0.75F), 1.5F, 8);
+  }
 }
 
 void draw_requests(const Stage& stage, const Under& under) {
