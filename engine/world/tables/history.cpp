@@ -91,7 +91,8 @@ class HistorySearch::Stages {
     }
     const HistoryPlan& plan = *planner_->plan();
     result_.possible = true;
-    result_.why = "The engine has played a history from empty logs to this table.";
+    result_.why =
+        "The engine has played a history that leads to these logs and terms. No other state is checked.";
     if (std::any_of(plan.begin(), plan.end(),
                     [](const PlannedTerm& term) { return term.wins && term.base == term.tip; }))
       result_.why += " It has a leader that appends no entry of its own.";

@@ -16,6 +16,7 @@ struct StateHeading {
   std::string text{};
   Meaning meaning = Meaning::None;  // Log also for an index
   std::optional<std::uint64_t> index{};
+  std::optional<std::size_t> term_part{};  // of a heading such as "term/votedFor"
 
   bool is_log() const { return meaning == Meaning::Log; }
   bool is_state() const { return meaning == Meaning::Term || meaning == Meaning::Variable; }
@@ -30,6 +31,21 @@ struct StateHeading {
 };
 using StateHeadings = std::vector<StateHeading>;
 
+// "last index/term" describes an entry, so it has no current term.
+std::optional<std::size_t> term_part_of(const std::string& heading) {
+  const Texts parts = cut_at(heading, '/');
+  std::optional<std::size_t> term;
+  for (std::size_t at = 0; at < parts.size() && parts.size() > 1; ++at) {
+    if (!term && meaning_of(parts[at]) == Meaning::Term) {
+      term = at;
+    } else if (meaning_of(parts[at]) != Meaning::Variable ||
+               (!term && lower_case(parts[at]).find("index") != std::string::npos)) {
+      return std::nullopt;
+    }
+  }
+  return term;
+}
+
 // "voted-for", "nextIndex[]", "3", "log[3]"
 StateHeading state_heading(const std::string& text) {
   std::string key = text;
@@ -38,6 +54,7 @@ StateHeading state_heading(const std::string& text) {
   const auto index = number_in(key.substr(stem.size()));
   if (index && (stem.empty() ? key == text : means(stem, {Meaning::Index, Meaning::Log})))
     return {text, Meaning::Log, index};
+  if (const auto part = term_part_of(text)) return {text, Meaning::Term, {}, part};
   const bool is_variable = meaning_of(text.substr(0, text.find('['))) == Meaning::Variable;
   return {text, is_variable ? Meaning::Variable : meaning_of(key)};
 }
@@ -129,6 +146,10 @@ bool is_list_of_terms(const std::string& cell) {
   return tokens[0].bracket == '[' || (tokens[0].is_term() && tokens[1].is_term());
 }
 
+bool is_crash_note(const std::string& cell) {
+  return parse_row({.cells = {"1 (" + cell + ')'}}, {}).crashed;
+}
+
 class ColumnSorter {
  public:
   ColumnSorter(Sheet& sheet, std::size_t header)
@@ -161,6 +182,8 @@ class ColumnSorter {
       const StateHeading& one = headings_[at];
       if (one.is_log()) {
         sorted.push_back(one.index ? std::to_string(*one.index) : "log");
+      } else if (one.term_part) {
+        sheet_.ignore(top_.line, one.text, "all of this column but the term");
       } else if (one.meaning != Meaning::Term && at != names_ && !asks_about_crash(one.text)) {
         sheet_.ignore(top_.line, one.text.empty() ? base::text("column ", at + 1) : one.text,
                       "a column that is not part of the logs");
@@ -415,11 +438,17 @@ class ColumnSorter {
         const bool is_address =
             has_any(cell, ".:") && !has_any(cell, " ") && is_digit(cell.back()) && !number_in(cell);
         sorted[0] = is_address ? cell + ':' : cell;
+      } else if (heading.term_part) {
+        const Texts parts = cut_at(cell, '/');
+        if (parts.size() != cut_at(heading.text, '/').size())
+          return sheet_.error(at, expected(excerpt(heading.text), cell));
+        sorted[kTermCell] = joined({sorted[kTermCell], parts[*heading.term_part]}, " ");
+        if (std::any_of(parts.begin(), parts.end(), is_crash_note)) sorted[kCrashCell] = "crashed";
       } else if (heading.meaning == Meaning::Term) {
         sorted[kTermCell] = joined({sorted[kTermCell], cell}, " ");
       } else if (const auto crashed = cell_says_crashed(heading.text, cell); !crashed) {
         return sheet_.error(at, crashed.error().message);
-      } else if (*crashed || parse_row({.cells = {"1 (" + cell + ')'}}, {}).crashed) {
+      } else if (*crashed || is_crash_note(cell)) {
         sorted[kCrashCell] = "crashed";
       }
     }
