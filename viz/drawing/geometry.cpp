@@ -55,15 +55,14 @@ Rect common(const Rect& a, const Rect& b) {
 
 namespace {
 
-float dot(Vec2 a, Vec2 b) { return a.x * b.x + a.y * b.y; }
 float cross_product(Vec2 a, Vec2 b) { return a.x * b.y - a.y * b.x; }
 
 }  // namespace
 
 float distance_to_segment(Vec2 p, Vec2 a, Vec2 b) {
   const Vec2 ab = b - a;
-  const float square = dot(ab, ab);
-  const float t = square > 0 ? std::clamp(dot(p - a, ab) / square, 0.0F, 1.0F) : 0;
+  const float square = dot_product(ab, ab);
+  const float t = square > 0 ? std::clamp(dot_product(p - a, ab) / square, 0.0F, 1.0F) : 0;
   return length(p - mix(a, b, t));
 }
 

@@ -17,6 +17,7 @@ struct Vec2 {
   friend constexpr bool operator==(Vec2 a, Vec2 b) { return a.x == b.x && a.y == b.y; }
 };
 
+constexpr float dot_product(Vec2 a, Vec2 b) { return a.x * b.x + a.y * b.y; }
 float length(Vec2 v);
 Vec2 normalised(Vec2 v);  // zero stays zero
 constexpr Vec2 left_of(Vec2 v) { return {v.y, -v.x}; }

@@ -24,7 +24,6 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kRequests = 60;
 constexpr std::size_t kTraced = 3000;
 constexpr std::size_t kDiskWork = 3000;
 
@@ -238,7 +237,7 @@ RequestView view_of(const sim::World& world, const sim::Request& request) {
 // `before`: requests in another frame of the same branch.
 void add_requests(const sim::World& world, std::vector<RequestView> before, Frame& frame) {
   const sim::RequestList& all = world.requests();
-  const std::size_t first = all.size() > kRequests ? all.size() - kRequests : 0;
+  const std::size_t first = all.size() > kRequestsShown ? all.size() - kRequestsShown : 0;
   auto old = before.begin();
   for (std::size_t i = first; i < all.size(); ++i) {
     const sim::Request& request = all[i];

@@ -283,6 +283,7 @@ struct Looking {
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log
 inline constexpr std::size_t kKeysShown = 200;       // of each store
+inline constexpr std::size_t kRequestsShown = 60;
 
 inline std::string text_of(const kv::KeyValue& pair) { return pair.key + "=" + pair.value; }
 

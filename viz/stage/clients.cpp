@@ -111,8 +111,7 @@ Flightpath bent_around_servers(const Stage& stage, const Flightpath& straight, s
   const float clearance = outer_radius(stage.radius) + 6;
   const auto is_clear = [&](const Flightpath& path) {
     for (std::size_t other = 0; other < stage.at.size(); ++other) {
-      const Vec2 away = stage.at[other] - path.from;
-      const float along = away.x * path.way.x + away.y * path.way.y;
+      const float along = dot_product(stage.at[other] - path.from, path.way);
       if (other != to && along > 0 && along < path.total &&
           length(path.at(along) - stage.at[other]) < clearance)
         return false;

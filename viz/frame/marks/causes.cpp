@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "lab/telling/rulebook.h"
 #include "viz/frame/entry_words.h"
+#include "viz/frame/frame.h"
 #include "viz/frame/marks/harm.h"
 #include "viz/frame/marks/step.h"
 #include "viz/frame/message_names.h"
@@ -129,9 +130,8 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
 
 // The request that a server has taken from a client in this step; 0: none of the recent ones.
 std::uint64_t taken_request(const ReplayedStep& step) {
-  constexpr std::size_t kRecent = 100;
   const sim::RequestList& before = step.before.requests();
-  for (std::size_t i = before.size() - std::min(before.size(), kRecent); i < before.size(); ++i) {
+  for (std::size_t i = before.size() - std::min(before.size(), kRequestsShown); i < before.size(); ++i) {
     if (before[i].read_in_start == 0 && step.after.requests()[i].read_in_start != 0) return before[i].id;
   }
   return 0;
