@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "classroom/task_set.h"
+#include "lab/scenario/stage_details.h"
 #include "raft/decision.h"
 #include "raft/types.h"
 #include "viz/actions/script_forms.h"
@@ -232,17 +233,17 @@ struct Guidance {
   bool values = false;           // the stage shows each member's store
   bool is_answer = false;        // an answer's player has the screen
   bool is_calm = false;          // an answer or the tour: few controls, and the text stands under the stage
-  std::string sentences;         // of all steps of an answer; the stage leaves out what they do not name
   std::uint64_t asked_acts = 0;  // a bit for each kind of command that a lesson asks the user for
   bool asked = false;            // a card asks what happens next, so nothing may show it
   std::string line;              // Card::line
+  // Of an answer's run, whose stage leaves out the other ones.
+  std::optional<lab::StageDetails> details;
 
   void begin_answer() { led = is_calm = is_answer = true; }
-  bool speaks_of(std::string_view word) const { return sentences.find(word) != std::string::npos; }
-  bool hides_client() const {
-    return !sentences.empty() && !speaks_of("lient") && !speaks_of(" write") && !speaks_of(" read") &&
-           !speaks_of("acknowledge");
+  bool shows(lab::StageDetail detail, bool usually = false) const {
+    return details ? details->has(detail) : usually;
   }
+  bool hides_client() const { return !shows(lab::StageDetail::Client, true); }
   bool basics() const { return plain || quiet; }
 };
 

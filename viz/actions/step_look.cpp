@@ -12,18 +12,17 @@ namespace {
 
 // A server applies several rules at once. The card begins with the one that the step is about.
 void put_rule_first(const lab::AnswerStep& step, DecisionMark& mark) {
-  const bool is_of_timer =
-      step.rule == "append_consistency" && step.says.find("timer") != std::string::npos;
+  const bool is_of_timer = step.rule == "append_consistency" && step.shows_timer;
   if (is_of_timer || step.rule == "higher_term")
     std::erase_if(mark.fields, [](const auto& field) { return field.first != "term"; });
   const auto own = std::find_if(mark.sentences.begin(), mark.sentences.end(), [&](const auto& one) {
-    return one.first == (is_of_timer ? "timer" : step.rule);
+    return one.rule == (is_of_timer ? "timer" : step.rule);
   });
   if (step.rule.empty() || own == mark.sentences.end()) return;
-  const std::string said = std::exchange(mark.verdict, own->second) + std::exchange(mark.besides, {});
-  for (const auto& [rule, text] : mark.sentences) {
-    const bool matters = rule == "timer" ? step.says.find("time") != std::string::npos
-                                         : said.find(text) != std::string::npos;
+  mark.verdict = own->text;
+  mark.besides.clear();
+  for (const auto& [rule, text, is_shown] : mark.sentences) {
+    const bool matters = rule == "timer" ? step.shows_timer : is_shown;
     // Applying comes last, so the others would put a cause after its effect.
     if (matters && !is_of_timer && step.rule != "apply" && text != mark.verdict)
       mark.besides += (mark.besides.empty() ? "" : " ") + text;
@@ -39,11 +38,7 @@ void arrange_for_answer(const lab::AnswerRunSpec& run, Selection& selection) {
   for (const DockTab& tab : kDockTabs) {
     if (tab.name == run.shows) selection.tab = tab.tab;
   }
-  std::string said;
-  for (const lab::AnswerVariant& variant : run.variants) {
-    for (const lab::AnswerStep& step : variant.steps) said += step.says;
-  }
-  selection.guide.sentences = std::move(said);
+  selection.guide.details = run.details;
 }
 
 void select_for_step(const lab::AnswerStep& step, Selection& selection) {

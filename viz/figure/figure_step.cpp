@@ -17,7 +17,8 @@ std::string figure_step_query(const lab::AnswerRunSpec& spec, std::size_t varian
                                  spec.has_rows ? "&rows" : "", "&begin=", begin.time_us,
                                  "&begin_event=", begin.event.value_or(0), "&end=", run.ends[step].time_us,
                                  "&end_event=", run.ends[step].event.value_or(0), "&rule=", marks.rule,
-                                 "&server=", marks.server.value(), marks.shows_decision ? "&decision" : "");
+                                 "&server=", marks.server.value(), marks.shows_decision ? "&decision" : "",
+                                 marks.shows_timer ? "&timer" : "", "&details=", spec.details.bits);
   for (std::size_t i = 0; i < marks.points.size(); ++i) {
     const lab::StepPoint& point = marks.points[i];
     query += base::text("&point", i, '=', point.server.value(), "&first", i, '=', point.first.value(),
@@ -41,11 +42,12 @@ FigureStep read_figure_step(const std::string& query, std::size_t servers) {
   FigureStep step;
   step.look.has_rows = parts.has("rows");
   step.look.shows = parts.value("show");
-  step.look.variants.emplace_back().steps.emplace_back().says = parts.value("said");
+  step.look.details.bits = number_in(parts.value("details")).value_or(0);
   step.marks.says = parts.value("say");
   step.marks.rule = parts.value("rule");
   step.marks.server = raft::NodeId(number("server", servers));
   step.marks.shows_decision = parts.has("decision");
+  step.marks.shows_timer = parts.has("timer");
   for (std::size_t i = 0;; ++i) {
     const std::uint64_t server = number(base::text("point", i), servers);
     if (server == 0) break;

@@ -17,7 +17,7 @@ struct FigureStep {
   bool plays = false;    // from its beginning, instead of standing at its end
 };
 
-// The page adds "say" with the step's sentence, "said" with all sentences of the answer, and "plays".
+// The page adds "say" with the step's sentence, and "plays".
 std::string figure_step_query(const lab::AnswerRunSpec& spec, std::size_t variant,
                               const classroom::AnswerRun& run, std::size_t step);
 // Leaves out servers that a cluster of this size lacks.

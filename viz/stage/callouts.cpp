@@ -185,20 +185,18 @@ void fit_rows(const Stage& stage, const DecisionCard& card, CalloutPanel& panel)
   std::erase_if(panel.rows, [&](const Callout& row) {
     const std::string_view name = row.name;
     return name == counted || (!counted.empty() && row.tally.voters.any()) ||
-           (has_card && name == "ignores") ||
-           (name == "your_rule" && !stage.selection.guide.sentences.empty()) ||
+           (has_card && name == "ignores") || (name == "your_rule" && stage.selection.guide.details) ||
            (stage.rows && (name == "incoming" || name == "learner"));
   });
   const auto add_first = [&](Callout row) { panel.rows.insert(panel.rows.begin(), std::move(row)); };
   const Guidance& guide = stage.selection.guide;
   for (Callout& row : panel.rows) {  // a new reader would count the copies on the stage
-    if (!guide.sentences.empty() && std::string_view(row.name) == "copies" &&
-        row.tone == Callout::Tone::Normal)
+    if (guide.details && std::string_view(row.name) == "copies" && row.tone == Callout::Tone::Normal)
       row.text.insert(0, "known copies of ");
   }
   // A candidate's timer has just run out and begun again, so its time would suggest the opposite.
-  if (guide.speaks_of("timer") && stage.decision != nullptr && member.process == Process::Running &&
-      member.status.soft_state.role == raft::Role::Follower)
+  if (guide.shows(lab::StageDetail::Timers) && stage.decision != nullptr &&
+      member.process == Process::Running && member.status.soft_state.role == raft::Role::Follower)
     panel.rows.push_back({"timer",
                           "timer: " + text::duration(member.timer_left_us / 1000 * 1000) + " left",
                           {},

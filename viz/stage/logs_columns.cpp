@@ -109,8 +109,7 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
   const float wanted = (is_wide ? wanted_column(frame, 76, 132) : wanted_column(frame, 60, 96)) *
                        (matrix.lane > 0 && matrix.row > 36 ? 1.2F * matrix.scale : 1);
   const auto take = [&](float width) {
-    if (selection.guide.basics() ||
-        (!selection.guide.sentences.empty() && !selection.guide.speaks_of("Index")) ||
+    if (selection.guide.basics() || (selection.guide.details && !selection.guide.details->has_indexes()) ||
         matrix.has_pointers() || (!is_wide && room - width < count * wanted))
       return 0.0F;
     room -= width;

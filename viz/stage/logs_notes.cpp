@@ -66,11 +66,13 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
     if (conflict == Conflict::None) continue;
     if (conflict == Conflict::WithOthers)
       return notes.push_back({"diverges at index " + index_words(entry.index), "diverges", theme.muted});
-    if (conflict == Conflict::WithLeader)
-      return notes.push_back({"conflicts with the leader", "conflict", theme.muted});
+    if (conflict == Conflict::WithLeader)  // by name, because an old leader may remain
+      return notes.push_back(
+          {"conflicts with leader " + server_name(row.frame, current_leader(row.frame)->id), "conflict",
+           theme.muted});
     // After a violation, and with changed rules, the committed entry may be the one that is overwritten.
     if (!entry.is_committed() &&
-        (row.frame.violations > 0 || row.frame.bends_rules || !row.selection.guide.sentences.empty()))
+        (row.frame.violations > 0 || row.frame.bends_rules || row.selection.guide.details))
       return notes.push_back({"conflicts with a committed entry", "conflict",
                               row.frame.violations > 0 ? theme.bad : theme.muted});
     if (!entry.is_committed()) return notes.push_back(same_note("will be overwritten", theme.muted));
@@ -190,7 +192,7 @@ Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
   if (!row.selection.guide.asked && member.harm.kept.is_zero()) add_conflict_note(row, theme, notes);
   if (read == nullptr && shows_applied(row) && !row.matrix.has_pointers())
     notes.push_back(same_note("applied " + index_words(member.status.applied), theme.warning));
-  if (row.selection.guide.speaks_of("commit") && !member.harm.any())
+  if (row.selection.guide.shows(lab::StageDetail::Commits) && !member.harm.any())
     add_forgotten_commit_note(row, theme, notes);
   add_membership_note(row, theme, notes);
   if (row.selection.guide.quiet) add_reading_note(row, theme, notes);

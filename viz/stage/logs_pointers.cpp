@@ -33,18 +33,16 @@ Passing<LogPointer> pointers_of(const LogRow& row, const MemberView* leader, con
   const bool has_restarted =
       row.decision != nullptr && row.decision->server == member.id && row.decision->has_restarted;
   const Guidance& guide = row.selection.guide;
-  const auto shows = [&](const char* name, bool usually) {
-    return guide.sentences.empty() ? usually : guide.speaks_of(name);
-  };
   Passing<LogPointer> all;
   if (member.known.commit && member.process != Process::Crashed) {
-    if (shows("commitIndex", row.progress == nullptr || is_leader(member) || is_selected || has_restarted ||
-                                 before.hard_state.commit != now.hard_state.commit))
+    if (guide.shows(lab::StageDetail::CommitIndex, row.progress == nullptr || is_leader(member) ||
+                                                       is_selected || has_restarted ||
+                                                       before.hard_state.commit != now.hard_state.commit))
       all.push_back({"commit.", "commitIndex", "commit", now.hard_state.commit, before.hard_state.commit,
                      theme.text});
     if (row.frame.cluster != nullptr &&
-        shows("lastApplied",
-              is_selected || has_restarted || shows_applied(row) || before.applied != now.applied))
+        guide.shows(lab::StageDetail::LastApplied,
+                    is_selected || has_restarted || shows_applied(row) || before.applied != now.applied))
       all.push_back({"applied.", "lastApplied", "applied", now.applied, before.applied, theme.text});
   }
   if (all.size() == 2 && all[0].index == all[1].index && all[0].before == all[1].before) {
@@ -68,9 +66,9 @@ Passing<LogPointer> pointers_of(const LogRow& row, const MemberView* leader, con
                                       ? progress_of(of_leader->before, member.id)
                                       : nullptr;
   if (old == nullptr) old = row.progress;
-  if (shows("nextIndex", true))
+  if (guide.shows(lab::StageDetail::NextIndex, true))
     all.push_back({"next.", "nextIndex", "next", row.progress->next, old->next, color});
-  if (shows("matchIndex", true))
+  if (guide.shows(lab::StageDetail::MatchIndex, true))
     all.push_back({"match.", "matchIndex", "match", row.progress->match, old->match, color});
   return all;
 }
@@ -110,7 +108,7 @@ bool draw_pointers(const LogRow& row, Passing<LogPointer> all, bool is_brief, co
   }
   if (edge + kApart < room.x - 0.5F) return false;
   // An answer needs all of its pointers, and their numbers tell them apart.
-  for (std::size_t i = 0; i < all.size() && row.selection.guide.sentences.empty(); ++i) {
+  for (std::size_t i = 0; i < all.size() && !row.selection.guide.details; ++i) {
     const Vec2 tip{tip_of(all[i]), room.y};
     if (tip.x > row.area.x && tip.x < row.area.right() && distance_to(tip, labels[i].second) > kApart + 4)
       return false;

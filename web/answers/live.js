@@ -135,9 +135,8 @@ class Player {
   get #scene() {
     const { scenario, steps } = this.#run.variants[this.#variant];
     const { query, says: say } = steps[this.#step];
-    const said = this.#run.variants.flatMap((variant) => variant.steps.map(({ says }) => says)).join(' ');
     const plays = this.#phase === 'running' ? '&plays' : '';
-    return { scenario, answer_step: `${query}&${new URLSearchParams({ say, said })}${plays}` };
+    return { scenario, answer_step: `${query}&${new URLSearchParams({ say })}${plays}` };
   }
 
   #send() {

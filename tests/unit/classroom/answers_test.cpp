@@ -128,6 +128,21 @@ TEST_SUITE("answers") {
       EXPECT_MESSAGE(text.find(property) != text.npos, std::string(property));
   }
 
+  TEST_CASE("a run lists the details that its sentences name") {
+    for (const lab::Answer* answer : all_answers()) {
+      if (!answer->run) continue;
+      std::string said;
+      for (const lab::AnswerVariant& variant : answer->run->variants) {
+        for (const lab::AnswerStep& step : variant.steps) said += step.says;
+      }
+      for (std::size_t i = 0; i < lab::kStageDetailNames.size(); ++i) {
+        if (said.find(lab::kStageDetailNames[i]) == said.npos) continue;
+        const std::string told = base::text(answer->id, ": ", lab::kStageDetailNames[i]);
+        EXPECT_MESSAGE(answer->run->details.has(static_cast<lab::StageDetail>(i)), told);
+      }
+    }
+  }
+
   TEST_CASE("a false claim is reported") {
     const auto run = [](const std::string& step) {
       return R"("open": "first_steps", "steps": [{"say": "Look.", )" + step + "}]";
@@ -153,6 +168,7 @@ TEST_SUITE("answers") {
              {run(wins + R"(, "point": ["S1[2"])"), "expected S2, S2[3]"},
              {run(wins + R"(, "point": ["S4"])"), "a server that does not exist"},
              {elected + R"(, "rule": "be_nice")", "unknown rule: be_nice"},
+             {elected + R"(, "details": ["client", "pointers"])", "details[1]"},
              {elected + R"(, "code": "nowhere")", "no such subject: nowhere"},
              {off(R"("set": "pre_vote=true")"), "this also holds with the rule"},
              {off(R"("set": "pre_vote=true", "same": 2)"), "at most the number of steps"},

@@ -50,8 +50,12 @@ struct DecisionMark {
   std::string outcome;                                      // the same without its reason: "Rejects S5."
   std::string besides;                                      // what else it did: "Adopts the higher term 2."
   std::string mistake;                                      // what a bug or a changed rule has altered
-  // All that could be said, each with the name of its rule, or with "timer".
-  std::vector<std::pair<std::string_view, std::string>> sentences;
+  struct Sentence {
+    std::string_view rule;  // its name, or "timer"
+    std::string text;
+    bool is_shown = false;  // in `verdict` or `besides`
+  };
+  std::vector<Sentence> sentences;  // all that could be said
 
   // Of `server`, if it ran both before and after the step.
   struct Change {

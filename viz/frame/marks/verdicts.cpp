@@ -296,7 +296,7 @@ void add_verdict(const ReplayedStep& step, DecisionMark& mark) {
   }
   add_other_sentences(step, mark, all);
   for (const VerdictSentence& one : all)
-    mark.sentences.emplace_back(one.is_of_timer ? "timer" : one.rule, one.text);
+    mark.sentences.push_back({one.is_of_timer ? "timer" : one.rule, one.text});
   mark.outcome = mark.title;
   if (all.empty()) return;
   const auto tells_less = [](const VerdictSentence& a, const VerdictSentence& b) {
@@ -312,6 +312,10 @@ void add_verdict(const ReplayedStep& step, DecisionMark& mark) {
     all.erase(std::min_element(all.rbegin(), all.rend(), tells_less).base() - 1);
   for (const VerdictSentence& one : all) {
     if (one.text != gist.text) mark.besides += (mark.besides.empty() ? "" : " ") + one.text;
+  }
+  for (DecisionMark::Sentence& sentence : mark.sentences) {
+    const auto is_same = [&](const VerdictSentence& one) { return one.text == sentence.text; };
+    sentence.is_shown = is_same(gist) || std::any_of(all.begin(), all.end(), is_same);
   }
 }
 

@@ -50,11 +50,14 @@ AnswerStep read_answer_step(json::FieldReader& reader, const json::Json& one, co
   for (const std::string& word : read_words(reader, one, "point", kMaxAnswerList)) {
     if (word == "decision") {
       step.shows_decision = true;
+    } else if (word == "timer") {
+      step.shows_decision = step.shows_timer = true;
     } else if (const auto point = parse_step_point(word)) {
       step.points.push_back(*point);
     } else {
-      reader.complain(path + ".point",
-                      base::text("expected S2, S2[3], S2[3-5], S2.value or decision, got \"", word, '"'));
+      reader.complain(
+          path + ".point",
+          base::text("expected S2, S2[3], S2[3-5], S2.value, decision or timer, got \"", word, '"'));
     }
   }
   return step;
@@ -116,6 +119,17 @@ void read_answer_slider(json::FieldReader& reader, const json::Json& slider, Ans
     reader.complain("slider", R"(expected several "positions", of which one has only its "value")");
 }
 
+StageDetails read_stage_details(json::FieldReader& reader, const json::Json& root) {
+  const json::Words names(kStageDetailNames.begin(), kStageDetailNames.end());
+  StageDetails details;
+  const json::Json* list = reader.array(root, "", "details", names.size());
+  for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
+    if (const auto which = reader.choice((*list)[i], json::FieldReader::item("details", i), names))
+      details.add(static_cast<StageDetail>(*which));
+  }
+  return details;
+}
+
 void read_answer_run(json::FieldReader& reader, const json::Json& root, AnswerRunSpec& run) {
   run.opens = reader.text(root, "", "open", kMaxAnswerName, !run.scenario);
   if (run.scenario && !run.opens.empty()) reader.complain("open", "expected no scenario block too");
@@ -126,6 +140,7 @@ void read_answer_run(json::FieldReader& reader, const json::Json& root, AnswerRu
   };
   run.has_rows = word("stage", {"ring", "rows"}) == "rows";
   run.shows = word("show", {"space_time", "disk", "clients", "metrics"});
+  run.details = read_stage_details(reader, root);
   run.variants.push_back({.name = "on", .acts = read_answer_actions(reader, root, "")});
   add_answer_steps(reader, root, "", run.variants.front().steps);
 
@@ -145,7 +160,8 @@ void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answe
                      "related", "explains", "rule",       "code"};
   if (root.contains("open") && !answer.run) answer.run.emplace();
   if (answer.run)
-    fields.insert(fields.end(), {"open", "from", "do", "stage", "show", "steps", "switch", "slider"});
+    fields.insert(fields.end(),
+                  {"open", "from", "do", "stage", "show", "details", "steps", "switch", "slider"});
   if (!reader.is_object(root, "", fields)) return;
   answer.id = reader.text(root, "", "id", kMaxAnswerName, true);
   if (answer.id.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)

@@ -24,6 +24,7 @@
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/predicate.h"
 #include "lab/scenario/scenario.h"
+#include "lab/scenario/stage_details.h"
 
 namespace raftarium::lab {
 
@@ -47,6 +48,7 @@ struct AnswerStep {
   std::optional<Predicate> holds;  // the claims of that sentence
   std::vector<StepPoint> points;
   bool shows_decision = true;
+  bool shows_timer = false;  // the decision's card says whether the election timer restarts
 };
 
 // The run at one position of the answer's switch or slider.
@@ -69,6 +71,7 @@ struct AnswerRunSpec {
   bool has_slider = false;
   std::vector<AnswerVariant> variants;  // at least one; a switch has "on" and "off"
   std::size_t usual = 0;                // the variant that opens first
+  StageDetails details;
 };
 
 struct Answer {
