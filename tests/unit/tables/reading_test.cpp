@@ -98,6 +98,7 @@ TEST_CASE("a table without the whole logs of voters, or at odds with its own wor
            {"Server,Term,Last entry\nS1,3,5\nS2,2,7", "whole logs"},
            {"Node,Term,Entries\nA,3,5\nB,2,7", "whole logs"},
            {"Node,Term,Log (length)\nA,3,2\nB,3,1", "whole logs"},
+           {"Server,Term 1,Term 2,Term 3\nA,3,2,1\nB,3,2,0", "one for each term"},
            {"The last entries are:\nA: (3,5)\nB: (2,7)", "whole logs"},
            {"Server,Role,Log\nS1,leader,1 1 3\nS2,learner,1 1", "voters"},
            {"Server,Voter,Log\nS1,yes,1 1 3\nS2,no,1 1", "line 3"},
@@ -112,6 +113,12 @@ TEST_CASE("a table without the whole logs of voters, or at odds with its own wor
     EXPECT(!reading.ok());
     EXPECT(said.find(why) != std::string::npos);
   }
+}
+
+TEST_CASE("columns that may be terms are read as indexes only with a warning") {
+  const auto reading = reading_of("server,term1,term2,term3\nA,1,1,2\nB,1,1,0");
+  EXPECT(reading.ok());
+  EXPECT(all_said(reading).find("not a count of entries") != std::string::npos);
 }
 
 TEST_CASE("a column that says who has crashed is not reported as ignored") {

@@ -25,6 +25,23 @@ bool has_summaries(const std::string& heading, const std::vector<ServerRow>& ser
          (size == 1 && (exceeds_term || has_any(heading, "#")) && mentions(heading, " entries "));
 }
 
+// Under "Term 1" and "Term 2", a cell may say how many entries have that term.
+bool has_term_columns(const TextRow& row, const Header& header) {
+  if (header.indexes.size() < 2) return false;
+  std::string text = lower_case(row.source);
+  std::erase(text, ' ');
+  return std::all_of(header.indexes.begin(), header.indexes.end(), [&](std::uint64_t index) {
+    return text.find("term" + std::to_string(index)) != std::string::npos;
+  });
+}
+
+bool has_falling_terms(const ServerRow& server) {
+  const auto& entries = server.parsed.entries;
+  return std::adjacent_find(entries.begin(), entries.end(), [](const auto& entry, const auto& next) {
+           return next.term > 0U && next.term < entry.term;
+         }) != entries.end();
+}
+
 bool tells_unmarked_crash(const std::string& text, const std::vector<ServerRow>& servers) {
   if (!mentions(text, " crash crashed crashes fails failed dies died down dead ")) return false;
   const auto is_down = [](const ServerRow& server) { return server.parsed.crashed; };
@@ -45,6 +62,11 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
   if (header.indexes.empty() && has_summaries(sheet.log_heading, servers))
     return sheet.error(header.row.value_or(servers[0].row),
                        expected("whole logs, with the term of each entry", sheet.log_heading));
+  if (header.row && has_term_columns(sheet.rows[*header.row], header)) {
+    if (std::any_of(servers.begin(), servers.end(), has_falling_terms))
+      return sheet.error(*header.row, "expected a column for each index, got one for each term");
+    sheet.assume("The numbers in the header are indexes, and each cell is a term, not a count of entries.");
+  }
   for (std::size_t at = 0; at < sheet.rows.size(); ++at) {
     const std::string& text = sheet.rows[at].source;
     const auto server =
