@@ -163,6 +163,15 @@ TEST_CASE("no start, time or certificate is invented") {
                 {"other's certificate"});
 }
 
+TEST_CASE("a refused connection at the end of a log is not put down to a pause") {
+  expect_answer({logs::etcd(0, "raft.node: bb22 elected leader aa11 at term 2"),
+                 logs::etcd(45, "lost the TCP streaming connection with peer aa11 (stream Message reader)"),
+                 logs::etcd(45.1, "failed to dial aa11 on stream Message (connect: connection refused)"),
+                 logs::etcd(46.1, "raft.node: bb22 lost leader aa11 at term 3"),
+                 logs::etcd(46.11, "raft.node: bb22 elected leader cc33 at term 3")},
+                {"aa11 refused a connection from bb22"}, {"a pause"});
+}
+
 TEST_CASE("a member that refuses a vote is not taken for one that is refused") {
   const auto after_refusal = [](const std::string& by, const std::string& of) {
     return LogLines{logs::etcd(0.5, by + " [logterm: 8, index: 120, vote: 0] ignored MsgVote from " + of +
