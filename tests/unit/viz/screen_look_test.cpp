@@ -481,7 +481,7 @@ TEST_SUITE("look") {
     screen.click("client");
     const std::string next = screen.words_in("story.next");
     CAPTURE(next);
-    EXPECT(next.find("S1 rejects a client's request: there is no") != std::string::npos);
+    EXPECT(next.find("S1 rejects a client's request. It knows of no") != std::string::npos);
   }
 
   TEST_CASE("the gallery lists its groups beside the cards if all of them fit") {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "lab/telling/narration.h"
+#include "lab/telling/narration_parts.h"
 #include "lab/timeline/play.h"
 
 namespace raftarium::lab {
@@ -56,8 +57,7 @@ std::string sentence(const sim::World& world, const sim::Event& event) {
       return message(event.node, event.peer) + " is lost: " + sim::describe(event.loss) + ".";
     case sim::Event::Kind::Raft:
       if (event.raft.kind == raft::Event::Kind::ProposalRefused)
-        return world.name(event.node) +
-               " rejects a client's request: " + raft::describe(event.raft.refusal) + ".";
+        return world.name(event.node) + " rejects a client's request. " + because(event.raft.refusal);
       return world.name(event.node) + ": " + raft::describe(event.raft.kind) + ".";
     default:
       return sim::describe(event, world.config().names) + ".";
