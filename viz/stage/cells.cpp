@@ -94,17 +94,19 @@ Words newest_values(const MemberView& member, const Pen& pen, float width) {
     return pair.value.size() > kLongest ? Words(pair.key)
                                         : without_padding(Words(pair.key) + "=" + pair.value);
   };
+  // Long values often differ only at their ends. In a narrow box, the key matters more.
+  const auto fit = width >= 6 * pen.size ? fitted_in_middle : fitted;
   if (store.size() <= 3) {
     Words all;
     for (const kv::KeyValue& pair : store) all += (all.empty() ? "" : " ") + words_of(pair);
-    if (store.size() == 1 || text_width(pen, all) <= width) return fitted(pen, all, width);
+    if (store.size() == 1 || text_width(pen, all) <= width) return fit(pen, all, width);
   }
   const Words newest =
       words_of(*std::max_element(store.begin(), store.end(), [](const auto& a, const auto& b) {
         return a.mod_revision < b.mod_revision;
       }));
   const Words both = newest + " …";
-  return text_width(pen, both) <= width ? both : fitted(pen, newest, width);
+  return text_width(pen, both) <= width ? both : fit(pen, newest, width);
 }
 
 }  // namespace
