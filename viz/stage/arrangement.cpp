@@ -157,7 +157,8 @@ void arrange_ring(Stage& stage, StageKept& kept) {
   stage.field = is_small ? area.inset(4, 4) : area.inset(16, 8);
   if (!stage.selection.guide.hides_client()) stage.client = client_box(stage.frame, stage.ui, area);
   plan_sites(stage, kept.next_plan);
-  Rect room = stage.field;
+  // The regions of a partition reach around the switcher, which would otherwise lie on a border.
+  Rect room = stage.frame.islands.size() > 1 && stage.sites.empty() ? area.inset(4, 4) : stage.field;
   // A narrow ring has no corner that is large enough for a decision.
   const bool has_band = area.w < 560 && area.h >= 380 && stage.frame.cluster != nullptr;
   const float band = has_band ? room.cut_bottom(76).h : 0;

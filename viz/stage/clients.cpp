@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 
 #include "viz/actions/acts.h"
 #include "viz/drawing/text.h"
@@ -63,6 +64,12 @@ ClientWords words_of_box(const Frame& frame, const RequestView* request) {
   return {"Client: done", what};
 }
 
+// The path would seem to point both ways, and a label on it would seem to be the reply's.
+bool shares_path_with_reply(const Stage& stage, const RequestMark& mark) {
+  return stage.decision != nullptr && stage.decision->cause == DecisionMark::Cause::Reply &&
+         stage.decision->server == mark.request->node;
+}
+
 // Puts the mark at the first free place on its way, with a label if there is room for one.
 void place_mark(Stage& stage, RequestMark& mark) {
   constexpr float kStep = 10;
@@ -90,7 +97,7 @@ void place_mark(Stage& stage, RequestMark& mark) {
     return false;
   };
   const Vec2 dot{2 * kDotRadius, 2 * kDotRadius};
-  if (take_on_line(message_label_size(stage.ui, label, scale))) {
+  if (!shares_path_with_reply(stage, mark) && take_on_line(message_label_size(stage.ui, label, scale))) {
     mark.label = label;
     return;
   }
@@ -118,16 +125,27 @@ Flightpath bent_around_servers(const Stage& stage, const Flightpath& straight, s
     }
     return stage.area.contains(path.at(path.total / 2));
   };
+  const auto crosses_log = [&](const Flightpath& path) {
+    for (const Vec2 point : path.points()) {
+      for (std::size_t other = 0; other < stage.states.size(); ++other) {
+        if (other != to && stage.states[other].whole.contains(point)) return true;
+      }
+    }
+    return false;
+  };
+  std::optional<Flightpath> across_log;
   // A server's log is below it, so arcs above come first.
   const float up = left_of(straight.way).y > 0 ? 1 : -1;
   for (const float side : {up, -up}) {
     for (int step = 0; step <= 12; ++step) {
       Flightpath path = straight;
       path.bend = side * static_cast<float>(step) * path.total / 60;
-      if (is_clear(path)) return path;
+      if (!is_clear(path)) continue;
+      if (!crosses_log(path)) return path;
+      if (!across_log) across_log = path;
     }
   }
-  return straight;
+  return across_log.value_or(straight);
 }
 
 }  // namespace
@@ -200,10 +218,8 @@ Flightpath path_from_client(const Stage& stage, std::size_t to) {
 }
 
 void draw_request_lines(const Stage& stage) {
-  const bool shows_reply = stage.decision != nullptr && stage.decision->cause == DecisionMark::Cause::Reply;
   for (const RequestMark& mark : stage.asked) {
-    // A reply takes the same path, and would seem to point both ways.
-    if (shows_reply && stage.decision->server == mark.request->node) continue;
+    if (shares_path_with_reply(stage, mark)) continue;
     draw_path(stage, mark.path, ink(stage.ui.theme().dim, 0.75F), 1.5F, 8);
   }
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -131,8 +132,14 @@ std::optional<Flightpath> decided_path(const Stage& stage) {
              : Flightpath{path.at(path.total), path.way * -1, path.total, -path.bend};
 }
 
-Words arrived_label(const Stage& stage, const raft::Message& message) {
+// Returns an empty text if the arrow needs no label.
+Words arrived_label(const Stage& stage) {
   const DecisionMark& mark = *stage.decision;
+  // The arrow may pass other servers, so the label names the sender.
+  if (mark.cause == DecisionMark::Cause::Reply)
+    return server_name(stage.frame, mark.server) + (mark.is_rejected ? " rejects" : " replies");
+  if (!mark.message) return {};
+  const raft::Message& message = *mark.message;
   const bool brings_term = mark.change && mark.change->before.hard_state.term < message.term &&
                            (message.reject || message.type == raft::MessageType::MsgAppResp);
   const Words label =
@@ -145,9 +152,9 @@ Words arrived_label(const Stage& stage, const raft::Message& message) {
 // The message stays on its arrow. It leaves the place next to its receiver to the reply.
 Rect place_arrived(Stage& stage) {
   const std::optional<Flightpath> path = decided_path(stage);
-  const std::optional<raft::Message>& message = stage.decision->message;
-  if (!path || !message) return {};
-  const Vec2 size = message_label_size(stage.ui, arrived_label(stage, *message), stage.scale);
+  const Words label = arrived_label(stage);
+  if (!path || label.empty()) return {};
+  const Vec2 size = message_label_size(stage.ui, label, stage.scale);
   for (const float share : {0.5F, 0.62F, 0.38F, 0.75F, 0.25F}) {
     const Vec2 corner = path->at(path->total * share) - size * 0.5F;
     const Rect box{std::max(corner.x, stage.area.x + 3), corner.y, size.x, size.y};
@@ -250,6 +257,27 @@ DecisionCard find_card_beside_labels(const Stage& stage) {
   return is_cramped && labelled.taken.size() > stage.taken.size() ? find_card(stage) : card;
 }
 
+Rgb arrow_color(const Stage& stage) {
+  return stage.decision->is_rejected ? stage.ui.theme().bad : stage.ui.theme().text;
+}
+
+// Thick for a timer that has run out, and open where it would run into the server's log.
+void draw_decision_ring(const Stage& stage, float outside) {
+  constexpr float kHalfTurn = std::numbers::pi_v<float>;
+  const std::size_t server = stage.index_of(stage.decision->server);
+  const Vec2 middle = stage.at[server];
+  const Rect& plate = stage.states[server].whole;
+  const float width = stage.decision->cause == DecisionMark::Cause::Timer ? 6 : 2;
+  const float below = plate.y - middle.y;
+  const ImU32 color = ink(stage.ui.theme().text);
+  ImDrawList* list = stage.ui.list();
+  if (stage.rows || plate.empty() || below >= outside - 1)
+    return list->AddCircle(im(middle), outside - width / 2, color, 0, width);
+  const float gap = std::acos((below - 2) / outside);
+  list->PathArcTo(im(middle), outside - width / 2, kHalfTurn / 2 + gap, kHalfTurn * 5 / 2 - gap);
+  stroke_path(list, color, width);
+}
+
 }  // namespace
 
 DecisionCard place_decision(Stage& stage) {
@@ -277,7 +305,7 @@ void draw_decision_lines(const Stage& stage, const DecisionCard& card) {
   const ImU32 color = ink(ui.theme().text, 0.75F);
   const bool is_lost = stage.decision->cause == DecisionMark::Cause::Loss;
   if (const auto path = decided_path(stage)) {
-    draw_path(stage, *path, color, 2, is_lost ? 0 : 12, is_lost);
+    draw_path(stage, *path, ink(arrow_color(stage), 0.75F), 2, is_lost ? 0 : 12, is_lost);
     if (is_lost) draw_lost_cross(ui, path->at(path->total / 2));
   }
   const std::optional<Vec2> anchor = card_anchor(stage);
@@ -287,9 +315,7 @@ void draw_decision_lines(const Stage& stage, const DecisionCard& card) {
                            server->status.soft_state.role != raft::Role::Follower;
   const float around = outer_radius(stage.radius) + (has_corners ? 6.0F : 1.0F);
   if (is_at_client(stage)) draw_spotlight(ui, stage.client, ui.theme().text);
-  if (!is_at_client(stage)) ui.list()->AddCircle(im(*anchor), around, ink(ui.theme().text), 0, 2);
-  if (stage.decision->cause == DecisionMark::Cause::Timer)
-    ui.list()->AddCircle(im(*anchor), around - 1, ink(ui.theme().text), 0, 6);
+  if (!is_at_client(stage)) draw_decision_ring(stage, around + 1);
   const Rect& box = card.box;
   if (box.empty()) return;
   const Vec2 nearest{std::clamp(anchor->x, box.x + 4, box.right() - 4),
@@ -325,10 +351,10 @@ void draw_decision(const Stage& stage, const DecisionCard& card) {
     if (stage.decision->marked_values[id] && !stage.states[i].values.empty())
       draw_spotlight(ui, stage.states[i].values, theme.text);
   }
-  if (!card.message.empty() && stage.decision->message) {
-    fill(ui.list(), card.message, ink(theme.text), card.message.h / 2);
+  if (!card.message.empty() && stage.decision != nullptr) {
+    fill(ui.list(), card.message, ink(arrow_color(stage)), card.message.h / 2);
     draw_text(ui.list(), ui.semibold(type::kSmall * stage.scale, theme.ground), card.message.center(),
-              arrived_label(stage, *stage.decision->message), Align::Center);
+              arrived_label(stage), Align::Center);
     ui.region("stage.arrived", card.message);
   }
   if (card.box.empty()) return;

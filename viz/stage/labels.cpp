@@ -80,6 +80,7 @@ void place_corner_labels(Stage& stage) {
 
 void draw_labels(const Stage& stage) {
   for (const StageLabel& label : stage.labels) {
+    fill(stage.ui.list(), label.box.inset(-2, -1), label.background);
     draw_wrapped(stage.ui.list(), label.pen, label.box.min(), label.box.w, label.text);
     stage.ui.region(label.name, label.box);
     if (std::string_view(label.name) == kCutLabel) annotate(stage, {Annotated::Partition}, label.box);

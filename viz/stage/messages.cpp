@@ -44,6 +44,8 @@ void bundle_messages(Stage& stage) {
   }
 }
 
+bool has_pill(const MessageBundle& bundle) { return !bundle.label.empty() && !bundle.lost; }
+
 Flightpath path_of(const Stage& stage, const MessageBundle& bundle) {
   const raft::Message& m = bundle.first->message;
   return flightpath(stage, stage.index_of(m.from), stage.index_of(m.to));
@@ -113,11 +115,10 @@ void draw_trail(const Stage& stage, const MessageBundle& bundle, Rgb color) {
   const float head = from_sender.x * path.way.x + from_sender.y * path.way.y;
   const Vec2 off_path = bundle.at - path.at(head);
   const float scale = stage.scale;
-  const float hidden = bundle.label.empty() || bundle.lost
-                           ? 5
-                           : std::min(bundle.box.w / std::max(0.01F, std::fabs(path.way.x)),
-                                      bundle.box.h / std::max(0.01F, std::fabs(path.way.y))) *
-                                 0.4F;
+  const float hidden = !has_pill(bundle) ? 5
+                                         : std::min(bundle.box.w / std::max(0.01F, std::fabs(path.way.x)),
+                                                    bundle.box.h / std::max(0.01F, std::fabs(path.way.y))) *
+                                               0.4F;
   const float piece = (bundle.label.empty() ? 5.0F : 9.0F) * scale;
   for (int i = 0; i < kPieces; ++i) {
     const float near = head - (i == 0 ? 0 : hidden + piece * static_cast<float>(i));
@@ -135,20 +136,19 @@ void draw_bundle(const Stage& stage, const MessageBundle& bundle, const Under& u
   const MessageView& message = *bundle.first;
   const raft::Message& m = message.message;
   const Faded faded(ui, strength_of(stage, message));
-  const bool has_pill = !bundle.label.empty() && !bundle.lost;
   const bool chosen = stage.selection.message == message.id;
   const bool pointed =
       annotate(stage, {Annotated::Message, {}, {}, message.id}, bundle.at, kMessageRadius + 2);
   if (chosen || pointed || under.message == &message) {
     const Rect around =
-        has_pill ? bundle.box.inset(-4, -4) : Rect{bundle.at.x - 13, bundle.at.y - 13, 26, 26};
+        has_pill(bundle) ? bundle.box.inset(-4, -4) : Rect{bundle.at.x - 13, bundle.at.y - 13, 26, 26};
     outline(ui.list(), around, ink(theme.accent), around.h / 2, chosen ? 2.0F : 1.25F);
   }
   if (bundle.lost) {
     draw_lost_cross(ui, bundle.at);
     draw_text(ui.list(), ui.semibold(type::kSmall * stage.scale, theme.bad), bundle.box.center(),
               bundle.label, Align::Center);
-  } else if (has_pill) {
+  } else if (has_pill(bundle)) {
     draw_message_label(ui, bundle.box, bundle.label, color_of_message(theme, m), raft::is_response(m.type),
                        stage.scale);
   } else {
@@ -191,11 +191,14 @@ void draw_messages(const Stage& stage, const Under& under) {
     for (const MessageBundle& bundle : stage.bundles)
       draw_trail(stage, bundle, color_of_message(stage.ui.theme(), bundle.first->message));
   }
-  // Labels lie on top of shapes, so that they can be read.
-  for (const bool labelled : {false, true}) {
-    for (const MessageBundle& bundle : stage.bundles) {
-      if (bundle.label.empty() != labelled) draw_bundle(stage, bundle, under);
-    }
+  for (const MessageBundle& bundle : stage.bundles) {
+    if (!has_pill(bundle)) draw_bundle(stage, bundle, under);
+  }
+}
+
+void draw_message_labels(const Stage& stage, const Under& under) {
+  for (const MessageBundle& bundle : stage.bundles) {
+    if (has_pill(bundle)) draw_bundle(stage, bundle, under);
   }
 }
 

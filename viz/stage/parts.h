@@ -87,6 +87,7 @@ struct StageLabel {
   Words text;
   Pen pen;
   Rect box;
+  ImU32 background = 0;  // hides the lines that cross it
 };
 
 struct SiteBox {
@@ -317,6 +318,8 @@ void draw_labels(const Stage& stage);
 void place_callouts(Stage& stage, bool urgent, const DecisionCard& card = {});
 void draw_callouts(const Stage& stage);
 void draw_messages(const Stage& stage, const Under& under);
+// They lie on top of shapes and moving entries, so that they can be read.
+void draw_message_labels(const Stage& stage, const Under& under);
 void draw_members(const Stage& stage, const Under& under);
 void draw_badges(const Stage& stage);                  // for disks and clocks with faults
 bool hint_of_badge(const Stage& stage, Vec2 pointer);  // false: there is no badge

@@ -12,6 +12,10 @@ constexpr std::size_t kMaxHealButtons = 2;
 
 bool is_small_region(const Rect& region) { return region.w < 230 || region.h < 290; }
 
+ImU32 region_color(const Theme& theme, bool can_commit) {
+  return ink(can_commit ? theme.panel : blend(theme.ground, theme.bad, 0.06F));
+}
+
 // In the first free corner. A minority gets a second line if there is room.
 void place_region_label(Stage& stage, const Rect& region, const RegionLabel& label, const char* name) {
   const Theme& theme = stage.ui.theme();
@@ -24,20 +28,21 @@ void place_region_label(Stage& stage, const Rect& region, const RegionLabel& lab
                           ? label.title
                           : fitted(pen, label.can_commit ? "Majority" : "No majority", in.w);
   const float width = text_width(pen, title) + 1;
+  const ImU32 background = stage.rows ? 0 : region_color(theme, label.can_commit);
   for (const Vec2 corner :
        {in.min(), Vec2{in.right() - width, in.y}, Vec2{in.x, in.bottom() - pen.size},
         in.max() - Vec2{width, pen.size}, Vec2{in.x, std::max(in.y, stage.switcher.bottom() + 3)}}) {
     const Rect box{corner.x, corner.y, width, pen.size};
     if (!stage.is_free(box)) continue;
     stage.taken.push_back(box);
-    stage.labels.push_back({name, title, pen, box});
+    stage.labels.push_back({name, title, pen, box, background});
     const Pen quiet = stage.ui.regular(is_small ? type::kSmall : type::kBody * scale, theme.muted);
     const char* const consequence = "cannot commit";
     const Rect second{box.x, box.bottom() + 2, text_width(quiet, consequence) + 1, quiet.size};
     if (!label.is_stuck || second.w > in.w || second.bottom() > region.bottom() || !stage.is_free(second))
       return;
     stage.taken.push_back(second);
-    return stage.labels.push_back({"region.consequence", consequence, quiet, second});
+    return stage.labels.push_back({"region.consequence", consequence, quiet, second, background});
   }
 }
 
@@ -89,8 +94,7 @@ void draw_regions(const Stage& stage) {
     const float corner = stage.rows ? 0 : is_small_region(region) ? 12.0F : 20.0F;
     const bool can_commit =
         label_of_region(stage.frame, stage.frame.islands[stage.regions[i].island]).can_commit;
-    fill(stage.ui.list(), region, ink(can_commit ? theme.panel : blend(theme.ground, theme.bad, 0.06F)),
-         corner);
+    fill(stage.ui.list(), region, region_color(theme, can_commit), corner);
     if (!stage.rows)
       outline(stage.ui.list(), region, can_commit ? ink(theme.line) : ink(theme.bad, 0.4F), corner);
     stage.ui.region("region." + digits(i), region);

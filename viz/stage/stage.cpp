@@ -59,6 +59,7 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_badges(stage);
   draw_states(stage);
   draw_cargo(stage);
+  draw_message_labels(stage, under);
   draw_callouts(stage);
   draw_decision(stage, card);
   if (!frame.read_only && !selection.guide.hides_client()) draw_client(stage, input.client);

@@ -93,6 +93,32 @@ TEST_SUITE("stage") {
     screen.expect_in("stage.decision", {"from its disk: currentTerm 1", "votedFor"});
   }
 
+  TEST_CASE("the arrow to a client says whether its request was rejected") {
+    StageScreen screen("split_brain", "ring");
+    screen.step_to("replies:");
+    screen.expect_in("stage.arrived", {"S1 replies"});
+    screen.go_to(2'891'000);
+    screen.expect_in("stage.decision", {"S1 has rejected write x=5"});
+    screen.expect_in("stage.arrived", {"S1 rejects"});
+    EXPECT(screen.words_in("asked.1").empty());
+  }
+
+  TEST_CASE("a long value keeps its key and its end") {
+    StageScreen screen("lock_with_fence", "rows");
+    screen.go_to(3'270'000);
+    screen.expect_in("values.1", {"file=", "by B"});
+  }
+
+  TEST_CASE("the switcher does not lie on the border of a region") {
+    for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {1920, 1080}, {390, 844}}) {
+      StageScreen screen("split_brain", "ring", size);
+      screen.go_to(2'891'000);
+      const Rect region = screen.region("region.0");
+      const Rect button = screen.region(size.x < 900 ? "stage.rows" : "stage.ring");
+      EXPECT_MESSAGE((!overlap(region, button) || region.inset(6, 6).contains(button.min())), size.x);
+    }
+  }
+
   TEST_CASE("servers glide between the arrangements, which links remember") {
     StageScreen screen("first_election", "ring");
     const float ring = screen.region("member.2").x;

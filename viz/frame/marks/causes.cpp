@@ -114,7 +114,8 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
   const std::string what = kept_without_padding(sim::describe(request));
   const bool is_answered =
       event.kind == sim::Event::Kind::RequestDone && request.state == sim::RequestState::Committed;
-  mark.cause = is_answered || event.kind == sim::Event::Kind::RequestRefused ? Cause::Reply : Cause::Client;
+  mark.is_rejected = event.kind == sim::Event::Kind::RequestRefused;
+  mark.cause = is_answered || mark.is_rejected ? Cause::Reply : Cause::Client;
   mark.change.reset();
   mark.request = request.id;
   describe_as_told(step, mark);

@@ -41,6 +41,7 @@ struct DecisionMark {
   bool is_ignored = false;               // that message
   bool has_restarted = false;
   std::uint64_t request = 0;  // of the client; 0: none
+  bool is_rejected = false;   // that request
   const char* rule = "";      // the most telling one, as in lab::RuleText::name
 
   std::string title;                                        // "RequestVote from S5"
