@@ -134,7 +134,7 @@ def test_two_runs_are_compared(open_window):
 
 
 def test_an_exercise_is_solved_submitted_and_graded_on_linux(open_window, cli):
-    screen = open_window("?exercise=returning_server")
+    screen = open_window("?exercise=returning_server&set=returning_server+four_servers")
     screen.click("hand_in.student")
     screen.xdotool("type", "--delay", 50, "ada@example.org")
     screen.click("hand_in.me")
@@ -146,7 +146,7 @@ def test_an_exercise_is_solved_submitted_and_graded_on_linux(open_window, cli):
     screen.click("act.isolate")
     screen.until("its term has grown", lambda s: driver.member_of(s, follower)["term"] >= 2)
     screen.key("h")
-    screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next exercise")
+    screen.until("it is solved", lambda s: s["view"]["card"]["button"] == "Next task")
     screen.look("exercise")
     screen.click("card.hint")
     screen.click("hand_in.file")
