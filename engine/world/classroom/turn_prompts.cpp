@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "classroom/turn_parts.h"
+#include "lab/telling/vote_grounds.h"
 
 namespace raftarium::classroom {
 
@@ -130,7 +131,9 @@ class PromptWriter {
     if (because_it_is_stale()) return;
     const raft::Decision& vote = *handling_.by(Rule::Vote);
     const raft::Status& mine = turn_.before;
-    if (!vote.holds[0]) {
+    const lab::VoteGrounds grounds(vote);
+    using Log = lab::VoteGrounds::Log;
+    if (!grounds.is_free) {
       return because(Situation::VoteTaken, say("You have already voted in term ", state_.term,
                                                ". A second vote could elect a second leader."));
     }
@@ -139,8 +142,8 @@ class PromptWriter {
     const std::string lengths =
         say("Both logs end in term ", mine.last_term, ", so the length decides: ", sender_,
             "'s ends at index ", message_.index, ", and yours at ", mine.last_index, ".");
-    if (!vote.taken && message_.log_term == mine.last_term) return because(Situation::LogBehind, lengths);
-    if (!vote.taken && message_.index.is_zero())
+    if (!vote.taken && grounds.log() == Log::Shorter) return because(Situation::LogBehind, lengths);
+    if (!vote.taken && grounds.log() == Log::Empty)
       return because(Situation::LogBehind, say(sender_, "'s log is empty, and yours is not."));
     if (!vote.taken && message_.index <= mine.last_index)
       return because(Situation::LogBehind, say(sender_, "'s log ", terms, ". Yours is more up to date."));

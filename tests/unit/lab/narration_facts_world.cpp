@@ -152,7 +152,7 @@ constexpr Sentence kWorld[] = {
     // Processes.
     {"{S} loses power.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},
-    {"Any part of the unfinished write may have reached the disk.", done<Kind::Crash>},
+    {"If it was writing to its disk, any part of that write may be lost.", done<Kind::Crash>},
     {"{S}'s process is killed.",
      [](const Said& s) { return runs(s.before, s.who()) && s.after.process(s.who()) == Process::Crashed; }},
     {"Its memory is lost; unsynced writes survive in the page cache.", done<Kind::Crash>},

@@ -236,7 +236,8 @@ Told about_kind(const sim::World& world, const Memory& memory, const sim::Comman
         return {text(who, " is shut down to apply its new settings."),
                 "Its memory is lost; unsynced writes survive in the page cache."};
       if (command.unsynced == member::Unsynced::Torn)
-        return {text(who, " loses power."), "Any part of the unfinished write may have reached the disk."};
+        return {text(who, " loses power."),
+                "If it was writing to its disk, any part of that write may be lost."};
       if (command.unsynced == member::Unsynced::Kept)
         return {text(who, "'s process is killed."),
                 "Its memory is lost; unsynced writes survive in the page cache."};

@@ -4,6 +4,7 @@
 //   {0}    value 0            {@0}  the server in value 0    {t0}  the ticks in value 0, as a time
 //   {0?1}  both values, with <, = or > between them          {p}   the decision's peer
 //   {q}    "3 of 5": a majority of the voters                {c}   the voters that are in favour
+//   {e01}  "entry 3" or "entries 3–5", from value 0 to 1     {n}   the server that decides
 
 #include <algorithm>
 #include <string>
@@ -25,6 +26,12 @@ std::string placeholder_value(std::string_view key, const raft::Decision& decisi
   switch (key.front()) {
     case 'p':
       return name(decision.peer);
+    case 'n':
+      return name(decision.node);
+    case 'e':
+      return value(key[1]) == value(key[2])
+                 ? "entry " + std::to_string(value(key[1]))
+                 : "entries " + std::to_string(value(key[1])) + "–" + std::to_string(value(key[2]));
     case '@':
       return name(raft::NodeId(value(key[1])));
     case 't': {

@@ -43,6 +43,9 @@ struct RuleText {
   const char* lines;
   const char* taken;
   const char* not_taken;
+  // The same two as a caption: what the server does, and after a tab why. Empty if that is not worth a sentence.
+  const char* taken_caption;
+  const char* not_taken_caption;
   RuleWeight if_taken;
   RuleWeight if_not_taken;
   bool differs_from_paper = false;           // `note` or `option` says how

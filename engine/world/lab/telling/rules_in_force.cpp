@@ -20,6 +20,7 @@ struct RuleVariant {
   const char* says = nullptr;
   const char* lines = nullptr;
   const char* taken = nullptr;
+  const char* taken_caption = nullptr;
 };
 
 constexpr std::array<RuleVariant, 19> kRuleVariants{{
@@ -38,7 +39,8 @@ constexpr std::array<RuleVariant, 19> kRuleVariants{{
     {Rule::HigherTerm, DialectOption::TermResetsTimer},
     {Rule::FollowerTimeout, DialectOption::CoarseTimers},
     {Rule::Forward, DialectOption::ForwardRequests, "Pass writes and reads on to the leader.", nullptr,
-     "Forwards the request."},
+     "Forwards the request.",
+     "{n} forwards a client's request to the leader.\tOnly the leader may handle it."},
     {Rule::CountVotes, DialectOption::CandidateConcedes},
     {Rule::SendHeartbeats, DialectOption::SeparateHeartbeats,
      "Send heartbeats regularly, so that no follower times out."},
@@ -80,6 +82,7 @@ RuleText rule_in_force(Rule rule, const sim::WorldConfig& cluster) {
     if (variant.says != nullptr) text.says = variant.says;
     if (variant.lines != nullptr) text.lines = variant.lines;
     if (variant.taken != nullptr) text.taken = variant.taken;
+    if (variant.taken_caption != nullptr) text.taken_caption = variant.taken_caption;
   }
   return text;
 }
