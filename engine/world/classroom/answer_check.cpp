@@ -46,6 +46,12 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
     for (const lab::StepPoint& point : step.points) {
       if (point.server.value() > timeline.world().members().size())
         report("step ", i + 1, " points at a server that does not exist");
+      const auto is_it = [&](const auto& flight) {
+        return flight.second.message.from == point.server && flight.second.message.to == point.to;
+      };
+      if (point.to != raft::kNone &&
+          std::none_of(timeline.world().flights().begin(), timeline.world().flights().end(), is_it))
+        report("step ", i + 1, " points at a message that is not on its way");
     }
   }
   if (number == answer.run->usual) {

@@ -156,17 +156,19 @@ TEST_SUITE("answers") {
       EXPECT_MESSAGE(text.find(property) != text.npos, std::string(property));
   }
 
-  TEST_CASE("a run lists the details that its sentences name") {
+  TEST_CASE("a step shows the variables that its sentence names") {
     for (const lab::Answer* answer : all_answers()) {
       if (!answer->run) continue;
-      std::string said;
       for (const lab::AnswerVariant& variant : answer->run->variants) {
-        for (const lab::AnswerStep& step : variant.steps) said += step.says;
-      }
-      for (std::size_t i = 0; i < lab::kStageDetailNames.size(); ++i) {
-        if (said.find(lab::kStageDetailNames[i]) == said.npos) continue;
-        const std::string told = base::text(answer->id, ": ", lab::kStageDetailNames[i]);
-        EXPECT_MESSAGE(answer->run->details.has(static_cast<lab::StageDetail>(i)), told);
+        for (const lab::AnswerStep& step : variant.steps) {
+          for (const auto detail : {lab::StageDetail::CommitIndex, lab::StageDetail::LastApplied,
+                                    lab::StageDetail::MatchIndex, lab::StageDetail::NextIndex}) {
+            const std::string_view name = lab::kStageDetailNames.at(static_cast<std::size_t>(detail));
+            if (step.says.find(name) == step.says.npos) continue;
+            const std::string told = base::text(answer->id, ": ", name);
+            EXPECT_MESSAGE((answer->run->details.has(detail) || step.details.has(detail)), told);
+          }
+        }
       }
     }
   }

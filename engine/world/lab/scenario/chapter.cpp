@@ -17,9 +17,10 @@ constexpr std::size_t kMaxAnswerList = 50;
 const Servers kAnyServers{sim::kMaxMembers};
 
 std::optional<StepPoint> parse_step_point(std::string_view text) {
-  const std::size_t end = std::min(text.find_first_of("[."), text.size());
+  const std::size_t end = std::min(text.find_first_of("[.>"), text.size());
   StepPoint point{kAnyServers.find(text.substr(0, end))};
   text.remove_prefix(end);
+  if (text.starts_with('>')) point.to = kAnyServers.find(text.substr(1));
   const auto index_after = [&](char sign) {
     std::uint64_t number = 0;
     if (text.starts_with(sign))
@@ -30,7 +31,8 @@ std::optional<StepPoint> parse_step_point(std::string_view text) {
   point.is_value = text == ".value";
   point.first = index_after('[');
   point.last = std::max(point.first, index_after('-'));
-  const bool is_whole = point.is_value || text == (point.first.is_zero() ? "" : "]");
+  const bool is_whole =
+      point.is_value || point.to != raft::kNone || text == (point.first.is_zero() ? "" : "]");
   return point.server != raft::kNone && is_whole ? std::optional(point) : std::nullopt;
 }
 
@@ -52,12 +54,16 @@ AnswerStep read_answer_step(json::FieldReader& reader, const json::Json& one, co
       step.shows_decision = true;
     } else if (word == "timer") {
       step.shows_decision = step.shows_timer = true;
+    } else if (const auto detail = std::find(kStageDetailNames.begin(), kStageDetailNames.end(), word);
+               detail != kStageDetailNames.end()) {
+      step.details.add(static_cast<StageDetail>(detail - kStageDetailNames.begin()));
     } else if (const auto point = parse_step_point(word)) {
       step.points.push_back(*point);
     } else {
       reader.complain(
           path + ".point",
-          base::text("expected S2, S2[3], S2[3-5], S2.value, decision or timer, got \"", word, '"'));
+          base::text("expected S2, S2[3], S2[3-5], S2.value, S2>S1, decision, timer or a detail, got \"",
+                     word, '"'));
     }
   }
   return step;

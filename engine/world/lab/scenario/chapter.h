@@ -30,12 +30,13 @@ namespace raftarium::lab {
 
 inline constexpr std::size_t kMaxAnswerSteps = 5;
 
-// Something that a step marks on the stage: "S2", "S2[3]", "S2[3-5]" or "S2.value".
+// Something that a step marks on the stage: "S2", "S2[3]", "S2[3-5]", "S2.value" or "S2>S1".
 struct StepPoint {
   raft::NodeId server;
   raft::Index first{};  // 0: no entries
   raft::Index last{};
   bool is_value = false;
+  raft::NodeId to{};  // marks the message that is on its way from `server` to this one
 };
 
 // A step ends with the first event, after the step before it, at which `until` holds and `server` applies `rule`.
@@ -48,7 +49,8 @@ struct AnswerStep {
   std::optional<Predicate> holds;  // the claims of that sentence
   std::vector<StepPoint> points;
   bool shows_decision = true;
-  bool shows_timer = false;  // the decision's card says whether the election timer restarts
+  bool shows_timer = false;  // whether the decision restarts the election timer
+  StageDetails details{};    // besides those of the whole run
 };
 
 // The run at one position of the answer's switch or slider.

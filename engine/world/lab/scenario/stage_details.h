@@ -1,5 +1,5 @@
 #pragma once
-// StageDetails: the parts of the stage that an answer shows only if its "details" list them.
+// StageDetails: the parts of the stage that an answer shows only if its "details", or a step's "point", list them.
 
 #include <array>
 #include <cstdint>
@@ -13,21 +13,21 @@ enum class StageDetail : std::uint8_t {
   CommitIndex,
   LastApplied,
   NextIndex,
-  MatchIndex
+  MatchIndex,
+  Votes,
+  Fields
 };
 
 // In the order of StageDetail.
-inline constexpr std::array kStageDetailNames{"client",      "timers",    "commits",   "commitIndex",
-                                              "lastApplied", "nextIndex", "matchIndex"};
+inline constexpr std::array kStageDetailNames{"client",      "timers",      "commits",
+                                              "commitIndex", "lastApplied", "nextIndex",
+                                              "matchIndex",  "votes",       "fields"};
 
 struct StageDetails {
   std::uint64_t bits = 0;
 
   void add(StageDetail detail) { bits |= std::uint64_t{1} << static_cast<unsigned>(detail); }
   bool has(StageDetail detail) const { return ((bits >> static_cast<unsigned>(detail)) & 1U) != 0; }
-  bool has_indexes() const {
-    return has(StageDetail::CommitIndex) || has(StageDetail::NextIndex) || has(StageDetail::MatchIndex);
-  }
 };
 
 }  // namespace raftarium::lab
