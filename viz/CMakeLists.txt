@@ -16,22 +16,23 @@ raftarium_module(
     frame/find.cpp frame/frame.cpp frame/frame_json.cpp frame/health.cpp frame/linearization.cpp frame/lit_rules.cpp
     frame/log_past.cpp frame/mechanisms.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/origin.cpp
     frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/summary.cpp frame/veil.cpp
-    frame/marks/callouts.cpp frame/marks/causes.cpp frame/marks/decision.cpp frame/marks/evidence.cpp
-    frame/marks/harm.cpp frame/marks/verdicts.cpp
+    frame/marks/callouts.cpp frame/marks/caption.cpp frame/marks/causes.cpp frame/marks/decision.cpp
+    frame/marks/evidence.cpp frame/marks/harm.cpp frame/marks/verdicts.cpp
     actions/acts.cpp actions/auto_speed.cpp actions/commands.cpp actions/controls.cpp actions/exports.cpp
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp
     actions/script_forms.cpp actions/search_results.cpp actions/site_acts.cpp actions/step_look.cpp actions/walk.cpp
-    stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/callouts.cpp stage/cargo.cpp stage/cells.cpp
-    stage/clients.cpp stage/cluster_layout.cpp stage/decision.cpp stage/input.cpp stage/keys.cpp stage/labels.cpp
-    stage/legend.cpp stage/links.cpp stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_pointers.cpp
-    stage/logs_row.cpp stage/members.cpp stage/membership.cpp stage/message_places.cpp stage/messages.cpp
-    stage/plates.cpp stage/regions.cpp stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp
-    stage/stage.cpp stage/tally.cpp stage/words.cpp
+    stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/buttons.cpp stage/callouts.cpp stage/caption.cpp
+    stage/cells.cpp stage/clients.cpp stage/input.cpp stage/keys.cpp stage/labels.cpp stage/legend.cpp stage/links.cpp
+    stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
+    stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/room.cpp
+    stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
+    stage/words.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp panels/cards/card_suggestions.cpp
     panels/cards/step_bar.cpp panels/cards/welcome.cpp
     panels/compare/comparison.cpp panels/compare/side_by_side.cpp
+    panels/dialogs/details.cpp
     panels/dialogs/fields.cpp panels/dialogs/file_prompt.cpp panels/dialogs/form.cpp panels/dialogs/help.cpp
     panels/dialogs/manual_links.cpp panels/dialogs/menu.cpp panels/dialogs/palette.cpp panels/dialogs/report.cpp
     panels/dock/clients.cpp panels/dock/disk.cpp panels/dock/dock.cpp panels/dock/metrics.cpp panels/dock/spacetime.cpp

@@ -50,7 +50,7 @@ def test_a_running_program_takes_actions_also_in_the_past(open_window):
     actions, earlier = saved_lines(desktop)
     assert [action["do"] for action in actions] == ["crash", "put"]
 
-    desktop.key("Home", "Right", "Right")
+    desktop.key("Home", "greater", "greater")
     desktop.click("act.isolate")
     actions, lines = saved_lines(desktop)
     assert [action["do"] for action in actions] == ["isolate"]

@@ -66,7 +66,7 @@ test('a teacher\'s tasks are there again, and a moment at which nothing was done
   await lab.open('?scenario=split_brain&v=8&paused&t=900000');
   await lab.press('ArrowRight');
   await lab.click('tab.disk');
-  const { time_us: time } = await lab.until('it is one event on', ({ frame, view }) =>
+  const { time_us: time } = await lab.until('it is one step on', ({ frame, view }) =>
     view.tab === 'disk' && frame.time_us > 900_000 && frame);
   const isThere = async (what) => {
     await lab.until(what, ({ frame, view, wanted }) =>

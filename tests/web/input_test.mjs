@@ -73,8 +73,10 @@ test('keys of every kind, of other layouts too', async ({ open, picture }) => {
   await lab.press('Space');
   await lab.until('it is paused', ({ view }) => !view.playing);
   const { event } = await lab.frame();
-  await lab.press('ArrowRight');
+  await lab.press('Shift+Period');
   await lab.until('it is one event on', ({ frame, wanted }) => frame.event === wanted, event + 1);
+  await lab.press('ArrowRight');
+  await lab.until('it is at the next change', ({ frame, wanted }) => frame.event > wanted, event + 1);
   await lab.press('4');
   await lab.press('ContextMenu');
   await lab.until('the menu of S4', ({ view, regions }) => view.selected === 4 && regions['menu.crash']);
@@ -161,7 +163,7 @@ test('a link is copied with its moment and its actions, and opens there', async 
   const theirs = await friend.frame();
   assert.deepEqual([theirs.digest, theirs.time_us], [digest, time]);
   assert.equal((await friend.view()).playing, false);
-  await friend.page.keyboard.press('ArrowLeft');
+  await friend.page.keyboard.press('Shift+Comma');
   await friend.until('they step back', ({ frame, wanted }) => frame.event === wanted - 1, event);
 
   // Open the link in a page that is already open: in the address bar, truncated, and pasted.

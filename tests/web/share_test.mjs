@@ -139,5 +139,5 @@ test('a link that is too long for chats says so', async ({ origin, context, lab 
   await page.press('Home');
   await page.until('it stands at the beginning', ({ frame }) => frame.event === 0);
   await page.press('ArrowRight');
-  await page.until('the keys are the cluster\'s again', ({ frame }) => frame.event === 1);
+  await page.until('the keys are the cluster\'s again', ({ frame }) => frame.event > 0);
 });

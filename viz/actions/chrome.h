@@ -86,7 +86,7 @@ struct Card {
   std::string whose{};     // the id of the student whose work this is; may be empty
   std::string leave{};     // label of the button to leave; empty: no button
   bool busy = false;       // the main button waits for time, and cannot be pressed
-  std::string line{};      // one line about this moment, shown on the stage; may be empty
+  std::string line{};      // the stage's caption; may be empty
   // In a wide window, slides and an exercise's tasks have their buttons above the text or in the player's bar, so that
   // the buttons stay in place. The first visit's card takes the whole window, and that of a game the whole side. The
   // step of an answer is one sentence, its title.

@@ -43,7 +43,7 @@ struct ShownRun {
 // clang-format off
 namespace cmd {
 
-struct Step { Direction direction; };
+struct Step { Direction direction; bool by_event = false; };  // otherwise to the next change
 struct NextMessage {};
 struct ToMark { Direction direction; std::uint32_t kinds = kNotable; };  // bits of breakpoints.h
 struct ToStart {};

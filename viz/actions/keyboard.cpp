@@ -336,8 +336,7 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
   const bool enter = pressed(ImGuiKey_Enter) || pressed(ImGuiKey_KeypadEnter);
   if (!ui.focus().empty() && (enter || pressed(ImGuiKey_Space))) ui.activate_focus();
   if (popup) {
-    focus_keys(ui,
-               ui.regions().find("gallery") != nullptr || ui.regions().find("course.contents") != nullptr);
+    focus_keys(ui, ui.popup_name() == "gallery" || ui.popup_name() == "course");
     if (pressed(ImGuiKey_Escape)) ui.close_popups();
     if (pressed(ImGuiKey_Z))
       control_keys(frame, selection, commands, ui, KeyScope::WithCtrl);  // Undo and Redo
@@ -348,13 +347,13 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
     return;
   }
   // Presses the card's button, unless the user has selected something and Enter belongs to that.
-  const bool for_card = selection.guide.led || !selection.chosen;
-  if (enter && for_card && ui.focus().empty() && ui.regions().find("card.next") != nullptr)
+  const bool for_card = selection.guide.leads() || !selection.chosen;
+  if (enter && for_card && ui.focus().empty() && selection.guide.enter == Guidance::Enter::Button)
     return commands.steer(cmd::CardButton::Next);
-  if (enter && selection.guide.is_lesson && ui.focus().empty() &&
-      ui.regions().find("card.choice.0") != nullptr)
+  if (enter && selection.guide.is_lesson() && ui.focus().empty() &&
+      selection.guide.enter == Guidance::Enter::Choices)
     return ui.focus_on("card.choice.0");
-  if (selection.guide.is_answer &&
+  if (selection.guide.is_answer() &&
       (ui.focus().empty() || ui.focus() == "card.next" || ui.focus().starts_with("answer."))) {
     if (plain(ImGuiKey_RightArrow)) return commands.steer(cmd::CardButton::Next);
     if (plain(ImGuiKey_LeftArrow)) return commands.steer(cmd::CardButton::Back);

@@ -33,7 +33,6 @@ cmd::Opening opening(const ScenarioInfo& info) {
 std::vector<ScenarioInfo> library() {
   std::vector<ScenarioInfo> all;
   for (const search::GalleryEntry& entry : search::gallery_entries()) {
-    const std::size_t number = entry.kind == search::Kind::Lesson ? all.size() : 0;
     all.push_back({*gallery_kind(entry.kind),
                    entry.name,
                    entry.title,
@@ -42,7 +41,7 @@ std::vector<ScenarioInfo> library() {
                    entry.line,
                    entry.twin,
                    {},
-                   number});
+                   entry.kind == search::Kind::Lesson});
   }
   return all;
 }

@@ -37,7 +37,7 @@ struct ScenarioInfo {
   std::string line{};  // a short description
   bool twin = false;   // the scenario before it, with a remedy
   Miniature picture{};
-  std::size_t number = 0;  // of a lesson in the course; 0: it comes before the course
+  bool is_in_course = false;  // a built-in lesson
 };
 
 // Returns nullopt for items that are not in the gallery.

@@ -46,6 +46,7 @@ bool take_tab(std::string_view value, bool only_side, Selection& selection) {
     if (tab.name != value || (only_side && !tab.side)) continue;
     if (tab.side) selection.side = tab.tab;
     if (!only_side) selection.tab = tab.tab;
+    if (!tab.side) selection.dock.is_open = true;
     return true;
   }
   return false;
@@ -147,7 +148,7 @@ std::string view_in_link(const Selection& selection) {
   const Tab tab = is_usual && (selection.shows_decisions() || selection.shows_answer()) ? selection.side
                                                                                         : selection.tab;
   if (selection.answer != nullptr) add("answer", selection.answer->answer->id);
-  if (tab != Selection().tab) add("tab", dock_tab(tab).name);
+  if (tab != Selection().tab || selection.dock.is_open) add("tab", dock_tab(tab).name);
   if (selection.stage.rows) add("stage", "rows");
   if (selection.chosen) {
     if (selection.message != 0) {

@@ -2,6 +2,7 @@
 // The state of each panel. Selection holds one of each, because keys, the palette and links reach them too. What only a
 // panel itself reads is in Ui::kept().
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -149,9 +150,11 @@ struct StageView {
   Subject about;                         // enlarged last
   std::map<std::uint64_t, Vec2> placed;  // members moved by hand, as shares of the stage
   Gesture gesture;
-  bool cutting = false;    // the next number key cuts the selected member off from that member
-  bool arranging = false;  // the arrow keys move the selected member
-  Vec2 nudge;              // steps by which the next picture moves it
+  bool offers_actions = true;  // false if its host has buttons for them
+  Subject offers_for;          // was clicked, so its main actions stand at it for as long as it is selected
+  bool cutting = false;        // the next number key cuts the selected member off from that member
+  bool arranging = false;      // the arrow keys move the selected member
+  Vec2 nudge;                  // steps by which the next picture moves it
 
   // Enlarges around the middle. 0 shows the whole stage again.
   void enlarge(float times) {
@@ -193,10 +196,11 @@ struct StoryState {
 };
 
 struct DockState {
-  bool is_shown = true;
-  bool high = false;    // as high as the stage allows
-  bool stores = false;  // the clients' tab shows the members' stores instead of the requests
-  std::string record;   // highlighted in the disk's tab, "00000001.wal+128"; empty: the last one
+  bool is_open = false;   // with the logs. Any other tab is open as soon as it is selected.
+  bool is_shown = false;  // in the last layout
+  bool high = false;      // as high as the stage allows
+  bool stores = false;    // the clients' tab shows the members' stores instead of the requests
+  std::string record;     // highlighted in the disk's tab, "00000001.wal+128"; empty: the last one
 };
 
 // A teacher's choice of tasks in the gallery.
@@ -225,26 +229,48 @@ struct ScriptState {
 
 // What a lesson, an exercise or a card asks of the panels.
 struct Guidance {
-  bool led = false;              // a lesson, a game or an exercise leads the user
-  bool is_lesson = false;        // it is a lesson, which may have no side panel
-  bool plain = false;            // a lesson shows only the basics so far
-  bool quiet = false;            // the card of the first play is open, so panels leave out their details
+  enum class Mode : std::uint8_t { FreePlay, FirstPlay, Task, Lesson, Tour, Answer };
+  struct Traits {
+    bool leads;      // the user follows a text, so the stage invites nothing
+    bool is_lesson;  // it may have no side panel
+    bool is_calm;    // few controls, and the text stands under the stage
+  };
+  // In the order of Mode.
+  static constexpr std::array<Traits, 6> kTraits{{{false, false, false},
+                                                  {false, false, false},
+                                                  {true, false, false},
+                                                  {true, true, false},
+                                                  {true, true, true},
+                                                  {true, false, true}}};
+
+  Mode mode = Mode::FreePlay;
+  // What a lesson has introduced so far.
+  bool plain = false;            // only the basics
   bool votes = false;            // the stage shows who has voted for whom
   bool values = false;           // the stage shows each member's store
-  bool is_answer = false;        // an answer's player has the screen
-  bool is_calm = false;          // an answer or the tour: few controls, and the text stands under the stage
-  std::uint64_t asked_acts = 0;  // a bit for each kind of command that a lesson asks the user for
+  std::uint64_t asked_acts = 0;  // a bit for each kind of command that it asks the user for
   bool asked = false;            // a card asks what happens next, so nothing may show it
   std::string line;              // Card::line
+  enum class Enter : std::uint8_t {
+    Nothing,
+    Button,
+    Choices
+  } enter = Enter::Nothing;  // what it does on the card
   // Of an answer's run, whose stage leaves out the other ones.
   std::optional<lab::StageDetails> details;
 
-  void begin_answer() { led = is_calm = is_answer = true; }
+  const Traits& traits() const { return kTraits.at(static_cast<std::size_t>(mode)); }
+  bool leads() const { return traits().leads; }
+  bool is_lesson() const { return traits().is_lesson; }
+  bool is_calm() const { return traits().is_calm; }
+  bool is_answer() const { return mode == Mode::Answer; }
   bool shows(lab::StageDetail detail, bool usually = false) const {
     return details ? details->has(detail) : usually;
   }
   bool hides_client() const { return !shows(lab::StageDetail::Client, true); }
-  bool basics() const { return plain || quiet; }
+  bool basics() const { return plain || mode == Mode::FirstPlay; }
+  // The last event is rarely what a lesson's text is about.
+  bool hides_decision() const { return is_lesson() && !line.empty(); }
 };
 
 }  // namespace raftarium::viz

@@ -60,12 +60,18 @@ struct Selection {
     const bool is_side = dock_tab(wanted).side;
     if (is_side) side = wanted;
     if (!is_side || narrow) tab = wanted;
+    if (!is_side || narrow) dock.is_open = true;
     if (is_side && compared) compared = wanted;
     if (is_side || narrow) violation = false;
   }
   bool shows_rules() const { return (narrow ? tab : side) == Tab::Rules; }
   bool shows_code() const { return (narrow ? tab : side) == Tab::Code; }
   bool shows_answer() const { return (narrow ? tab : side) == Tab::Answer; }
+  bool wants_dock() const { return dock.is_open || dock.high || tab != Tab::Logs || (narrow && violation); }
+  void close_dock() {
+    tab = Tab::Logs;
+    dock.is_open = dock.high = false;
+  }
   bool shows_decisions() const { return shows_rules() || shows_code(); }
   bool has_tab(Tab which) const {
     if (which == Tab::Answer) return answer != nullptr;
@@ -75,7 +81,7 @@ struct Selection {
   void toggle(Tab which) {
     if ((narrow ? tab : side) != which) return open(which);
     open(Tab::Story);
-    if (narrow) tab = Tab::Logs;
+    if (narrow) close_dock();
   }
   // Lets the tabs Rules and Code show the latest decision again.
   void follow_decisions() {
@@ -146,6 +152,7 @@ struct Selection {
     link = {};
     entry.reset();
     stage.gesture = {};
+    stage.offers_for = {};
     stage.cutting = stage.arranging = false;
   }
 };

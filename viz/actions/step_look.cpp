@@ -4,34 +4,11 @@
 #include <string>
 #include <utility>
 
+#include "lab/telling/rulebook.h"
 #include "viz/drawing/mentions.h"
 #include "viz/frame/marks/decision.h"
 
 namespace raftarium::viz {
-namespace {
-
-// A server applies several rules at once. The card begins with the one that the step is about.
-void put_rule_first(const lab::AnswerStep& step, DecisionMark& mark) {
-  const bool is_of_timer = step.rule == "append_consistency" && step.shows_timer;
-  if (is_of_timer || step.rule == "higher_term")
-    std::erase_if(mark.fields, [](const auto& field) { return field.first != "term"; });
-  const auto own = std::find_if(mark.sentences.begin(), mark.sentences.end(), [&](const auto& one) {
-    return one.rule == (is_of_timer ? "timer" : step.rule);
-  });
-  if (step.rule.empty() || own == mark.sentences.end()) return;
-  mark.verdict = own->text;
-  mark.besides.clear();
-  for (const auto& [rule, text, is_shown] : mark.sentences) {
-    const bool matters = rule == "timer" ? step.shows_timer : is_shown;
-    // Applying comes last, so the others would put a cause after its effect.
-    if (matters && !is_of_timer && step.rule != "apply" && text != mark.verdict)
-      mark.besides += (mark.besides.empty() ? "" : " ") + text;
-  }
-  if (step.rule.starts_with("read") && std::string_view(mark.counted) == "copies") mark.tally = {};
-}
-
-}  // namespace
-
 void arrange_for_answer(const lab::AnswerRunSpec& run, Selection& selection) {
   selection.stage.rows = run.has_rows;
   selection.tab = Tab::Logs;
@@ -53,15 +30,31 @@ void mark_answer_step(const lab::AnswerStep& step, Frame& frame) {
     mark.event = frame.decision->event;
     mark.time_us = frame.time_us;
   }
-  put_rule_first(step, mark);
+  // A server may count copies and confirm a read in one step.
+  const std::optional<raft::Rule> rule = lab::rule_named(step.rule);
+  if (rule && lab::section_of(*rule).first == raft::Rule::ReadAfterCommit &&
+      mark.counted == Counted::Copies)
+    mark.tally = {};
+  // The step's own marks replace those of the decision, unless these compare two logs.
+  const auto is_of_entries = [](const lab::StepPoint& point) { return !point.first.is_zero(); };
+  if (mark.comparison.empty() &&
+      (step.shows_timer || std::any_of(step.points.begin(), step.points.end(), is_of_entries)))
+    mark.cells.clear();
+  mark.pointed.details = step.details;
+  mark.pointed.timer = step.shows_timer;
   for (const Mention& mention : mentions_in(step.says, frame.names, frame.members.size())) {
     if (mention.what.server != raft::kNone)
-      mark.named.set(static_cast<std::size_t>(mention.what.server.value()));
+      mark.pointed.named.set(static_cast<std::size_t>(mention.what.server.value()));
   }
   for (const lab::StepPoint& point : step.points) {
     const auto id = static_cast<std::size_t>(point.server.value());
-    mark.named.set(id);
-    if (point.first.is_zero()) (point.is_value ? mark.marked_values : mark.marked_servers).set(id);
+    mark.pointed.named.set(id);
+    if (point.to != raft::kNone) {
+      mark.pointed.named.set(static_cast<std::size_t>(point.to.value()));
+      mark.pointed.messages.emplace_back(point.server, point.to);
+      continue;
+    }
+    if (point.first.is_zero()) (point.is_value ? mark.pointed.values : mark.pointed.servers).set(id);
     if (!point.first.is_zero()) mark.cells.push_back({point.server, point.first, point.last});
   }
   frame.decision = std::make_shared<const DecisionMark>(std::move(mark));

@@ -34,7 +34,7 @@ void AnswerActivity::open_run() {
   selection.clear();
   selection.side = Tab::Answer;
   selection.dock.high = false;  // a phone begins with the run, not the text
-  selection.guide.begin_answer();
+  selection.guide.mode = Guidance::Mode::Answer;
   bench().sight() = Sight::nothing();
   if (spec) arrange_for_answer(*spec, selection);
 }

@@ -45,7 +45,7 @@ base::Status AnswerRunner::open(const std::string& id, const lab::LinkParts& lin
 
 base::Status AnswerRunner::ask(const std::string& id) {
   const lab::Answer* answer = classroom::find_answer(id).answer;
-  const bool has_own_run = !bench_.selection().guide.quiet;
+  const bool has_own_run = bench_.selection().guide.mode != Guidance::Mode::FirstPlay;
   if (answer == nullptr || !has_room_for_answer(bench_) ||
       (!bench_.is_led() && (answer->run || !has_own_run)))
     return open(id);
@@ -74,7 +74,7 @@ void AnswerRunner::open_in_course(const cmd::OpenCourseItem& command) {
 
 // The code is shown with the values of the step that applies the answer's rule.
 void AnswerRunner::open_laboratory(const AnswerCard& card, bool at_code) {
-  if (bench_.selection().guide.is_answer) {
+  if (bench_.selection().guide.is_answer()) {
     if (at_code && card.answer->run) {
       if (card.variant().harms) {  // the reader looks for the line that prevents the harm
         const std::size_t step = bench_.activity().step();

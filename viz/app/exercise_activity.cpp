@@ -15,19 +15,19 @@ constexpr double kLongestGapS = 0.1;  // a longer gap between two pictures was n
 void ExerciseActivity::begin() {
   bench().playback().pause();
   bench().playback().set_speed(kUsualSpeed);
-  bench().selection().guide.led =
-      own().goals.empty();       // the stage must not invite actions where the task is to watch
-  if (own().states_answers()) {  // the logs are the question
-    bench().selection().open(Tab::Logs);
-    bench().selection().dock.high = true;
-  }
+  // The stage must not invite actions where the task is to watch.
+  bench().selection().guide.mode = own().goals.empty() ? Guidance::Mode::Task : Guidance::Mode::FreePlay;
+  // The ring shows only the end of each log.
+  const bool lacks_logs = !timeline().scenario().cluster.logs.empty() && !bench().selection().stage.rows;
+  if (own().states_answers() || lacks_logs) bench().selection().open(Tab::Logs);
+  if (own().states_answers()) bench().selection().dock.high = true;  // the logs are the question
   show();
 }
 
 void ExerciseActivity::end() {
   bench().playback().set_speed(kAutoSpeed);
-  bench().selection().guide.led = false;
-  if (own().states_answers()) bench().selection().dock.high = false;
+  bench().selection().guide.mode = Guidance::Mode::FreePlay;
+  if (own().states_answers() || bench().selection().tab == Tab::Logs) bench().selection().close_dock();
 }
 
 void ExerciseActivity::show() {

@@ -40,6 +40,11 @@ raft::NodeId first_crashed_server(const Frame& frame) {
 
 }  // namespace
 
+void FirstPlay::begin() {
+  bench().selection().guide.mode = Guidance::Mode::FirstPlay;
+  follow();
+}
+
 void FirstPlay::leave() {
   navigator().leave_activity(false);
   navigator().keep_session();

@@ -14,7 +14,8 @@ class FirstPlay : public FreePlay {
  public:
   using FreePlay::FreePlay;
 
-  void begin() override { follow(); }
+  void begin() override;
+  void end() override { bench().selection().guide.mode = Guidance::Mode::FreePlay; }
   void leave() override;
   void next() override;  // opens the answer to the card's question
   void hint() override;

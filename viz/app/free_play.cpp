@@ -108,6 +108,7 @@ void FreePlay::stop_at(const lab::MomentPlace& moment) {
     card.text.push_back({{{text::kOutdatedCaption, lab::Phrase::Face::Strong}}});
   } else {
     card.line = named.name;
+    card.part_of = timeline().scenario().title;
   }
   card.text.push_back(lab::paragraph(named.say));
   card.button = text::kContinue;

@@ -58,8 +58,8 @@ void retell_for_game(const classroom::MistakeText& mistake, lab::RuleVerdict& ve
 void GameActivity::begin() {
   Selection& selection = bench().selection();
   selection.clear();
-  selection.tab = Tab::Logs;
-  selection.guide.led = true;
+  selection.close_dock();
+  selection.guide.mode = Guidance::Mode::Task;
   bench().playback().pause();
   bench().note_change();
   if (!is_other_run(timeline().scenario())) show();  // otherwise restore() follows
@@ -68,7 +68,7 @@ void GameActivity::begin() {
 void GameActivity::end() {
   stop_search();
   bench().note_change();
-  bench().selection().guide.led = false;
+  bench().selection().guide.mode = Guidance::Mode::FreePlay;
   if (phase_ == Phase::Harm) bench().playback().set_speed(own_speed_);
 }
 
@@ -346,7 +346,7 @@ void GameActivity::return_to_game() {
   harm_branch_.reset();
   bench().source().rebuild();
   bench().selection().clear();
-  bench().selection().tab = Tab::Logs;
+  bench().selection().close_dock();
   enter(Phase::Judged);
 }
 

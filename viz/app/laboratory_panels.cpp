@@ -13,14 +13,15 @@ constexpr float kBranchButton = 84;  // px of width
 
 }  // namespace
 
-// In presentation mode a caption tells the story, and the side panel opens only while something is selected.
+// In presentation mode the side panel opens only while something is selected.
 void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& ui) {
   const Guidance& guide = bench_.selection().guide;
-  if (guide.is_answer) {
+  if (guide.is_answer()) {
     const std::optional<lab::AnswerRunSpec>& run = bench_.selection().answer->answer->run;
     sight = Sight::nothing();
     sight.dock = bench_.selection().tab != Tab::Logs;
     sight.step_bar = true;
+    sight.caption = false;  // its card is the caption
     sight.player = !run                   ? Sight::Player::Text
                    : run->control.empty() ? Sight::Player::Run
                                           : Sight::Player::RunAndControl;
@@ -31,14 +32,21 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
   sight.settings =
       access != SettingsAccess::Kind::Hidden && (access != SettingsAccess::Kind::Locked || !ui.narrow());
   sight.compares = bench_.side_by_side() != nullptr;
-  sight.step_bar = guide.is_lesson && !ui.narrow() && !bench_.selection().presenting;
-  sight.text_below = sight.step_bar && guide.is_calm && !sight.needs_side();
-  sight.playback = !guide.is_lesson || (sight.step_bar && !guide.is_calm);
+  sight.step_bar = guide.is_lesson() && !ui.narrow() && !bench_.selection().presenting;
+  sight.text_below = sight.step_bar && guide.is_calm() && !sight.needs_side();
+  sight.playback = !guide.is_lesson() || (!bench_.selection().presenting && !guide.is_calm());
+  // A card at the foot of the stage takes the place of the caption.
+  const bool has_card_below =
+      bench_.chrome().card && (bench_.selection().presenting || (guide.is_lesson() && ui.narrow()));
+  sight.caption = !sight.text_below && !has_card_below && !sight.compares;
+  sight.fixed_card = guide.is_lesson();
   if (!is_about_runs(bench_.view())) {
     sight = {.settings = true,
              .playback = true,
              .work = bench_.chrome().plays ? Sight::Work::BesideRun : Sight::Work::Alone,
-             .logs = sight.logs};
+             .logs = sight.logs,
+             .dock_open = sight.dock_open,
+             .caption = true};
     return;
   }
   if (sight.compares) sight.timeline_height = kLanesHeight;
@@ -51,6 +59,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
     constexpr float kHighWindow = 720;  // px
     const bool has_room = !ui.narrow() && !selection.presenting;
     sight.game = true;
+    sight.caption = false;  // the card tells all
     sight.story = sight.inspector = sight.properties = sight.code = sight.reading = false;
     sight.dock = sight.timeline = has_room;
     sight.settings = has_room && ImGui::GetIO().DisplaySize.y >= kHighWindow;
@@ -67,7 +76,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
 }
 
 bool LaboratoryPanels::lesson_shows_logs() const {
-  return bench_.is_led() && bench_.sight().dock && bench_.selection().tab == Tab::Logs;
+  return bench_.selection().guide.is_lesson() && bench_.sight().dock && bench_.selection().tab == Tab::Logs;
 }
 
 const Frame& LaboratoryPanels::own_frame(const PanelRoom& room) {
@@ -155,7 +164,7 @@ void LaboratoryPanels::stage(const PanelRoom& room) {
 }
 
 bool LaboratoryPanels::has_branch_button(const PanelRoom& room) const {
-  return !bench_.shows_preview() && (!room.selection.guide.basics() || room.frame.branches.size() > 1);
+  return !bench_.shows_preview() && (!room.selection.guide.plain || room.frame.branches.size() > 1);
 }
 
 void LaboratoryPanels::transport(const PanelRoom& room) {
@@ -185,7 +194,7 @@ void LaboratoryPanels::tabs(const PanelRoom& room) {
   if (bench_.side_by_side() != nullptr)
     return draw_side_by_side_tabs(room.selection, room.ui, room.layout.tabs);
   PanelSet::tabs(room);
-  if (!room.chrome.can_ask || room.layout.narrow || room.selection.guide.quiet) return;
+  if (!room.chrome.can_ask || room.layout.narrow) return;
   // Beside the Code tab, the dock may have no room for these. The palette has both.
   constexpr float kWidthForButtons = 600;
   if (room.selection.shows_code() && room.layout.tabs.w < kWidthForButtons) return;
@@ -194,7 +203,8 @@ void LaboratoryPanels::tabs(const PanelRoom& room) {
   const Rect at = row.cut_right(room.ui.button_width(ask.words()));
   if (room.ui.button(at, {"ask", ask.words(), ask.tooltip, ask.key, Icon::None, Button::Style::Ghost}))
     perform(ask, room.frame, room.selection, room.commands);
-  if (!room.chrome.can_show(View::Logs) || room.selection.tab != Tab::Logs) return;
+  if (!room.chrome.can_show(View::Logs) || room.selection.tab != Tab::Logs || room.layout.dock.empty())
+    return;
   const Control& edit = control_named("take_logs");
   Rect link = row.cut_right(room.ui.button_width(edit.words()));
   if (link_button(room.ui, link, edit.name, edit.words()))

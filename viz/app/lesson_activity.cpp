@@ -140,8 +140,9 @@ void LessonActivity::arrange_screen() {
   Sight& sight = bench().sight();
   Selection& selection = bench().selection();
   sight = {shows("story"), shows_server_ = shows("server"), shows("properties"), shows("timeline"), false};
-  selection.guide.is_calm =
+  const bool is_tour =
       state_of("signs", steps, 1) < 0 && std::none_of(steps.begin(), steps.end(), needs_laboratory);
+  selection.guide.mode = is_tour ? Guidance::Mode::Tour : Guidance::Mode::Lesson;
   if (at_ == 0 && dock_tab(selection.tab).side) selection.tab = Tab::Logs;
   std::size_t newest = 0;
   for (const DockTab& tab : kDockTabs) {
@@ -151,7 +152,7 @@ void LessonActivity::arrange_screen() {
     sight.dock = true;
     selection.tab = tab.tab;
   }
-  selection.guide.led = selection.guide.is_lesson = true;
+  selection.dock.is_open = sight.dock;
   const int signs = state_of("signs", steps, at_ + 1);
   selection.guide.plain = signs < 0 || (signs == 0 && state_of("signs", steps, steps.size()) != 0);
   selection.guide.votes = shows("votes");
@@ -166,7 +167,7 @@ void LessonActivity::arrange_screen() {
     selection.side = shows_server_ && server_since >= story_since ? Tab::Member : Tab::Story;
   if (SideBySide* runs = bench().runs()) {
     Selection& of_b = runs->selection();
-    of_b.guide.led = true;
+    of_b.guide.mode = Guidance::Mode::Task;
     of_b.guide.plain = selection.guide.plain;
     of_b.guide.votes = selection.guide.votes;
     of_b.guide.values = selection.guide.values;
@@ -235,6 +236,7 @@ void LessonActivity::show_step() {
                                                                                              : text::kDone;
       break;
   }
+  if (phase() != Phase::Detour) card.line = card.title;
   bench().show(std::move(card));
 }
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/text.h"
 #include "classroom/library.h"
 #include "lab/scenario/rollout.h"
 #include "lab/scenario/settings.h"
@@ -30,10 +31,18 @@ std::function<bool(const lab::NamedMoment&)> moments_to_keep(const Workbench& be
   };
 }
 
-// Tells of the warnings and skipped actions that the change has brought.
-void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, Workbench& bench) {
+// Tells of the warnings and skipped actions that the change has brought, and that it has rewritten the past.
+void tell_consequences(const lab::Scenario& before, const lab::Scenario& after, bool has_past,
+                       Workbench& bench) {
   // Actions that have moved are among these, so no other notice may replace them.
   std::string warnings;
+  // Otherwise a new server would seem to have joined the running cluster.
+  if (const std::size_t size = after.cluster.members; has_past && size != before.cluster.members) {
+    warnings = base::text(" Replayed from the start with ", size, size == 1 ? " server." : " servers.",
+                          " Add server and Remove server change the running cluster.");
+  } else if (has_past) {
+    warnings = " Replayed from the start with the new setting.";
+  }
   for (const std::string& warning : after.warnings) warnings += " Warning: " + warning + '.';
   const auto is_skipped = [](const lab::Action& action) { return !action.skip.empty(); };
   const auto skipped = std::count_if(after.actions.begin(), after.actions.end(), is_skipped);
@@ -113,7 +122,8 @@ base::Status SettingsEditor::change(const std::string& changes, bool is_link) {
         !kept && bench_.view() == View::Measure)
       return kept;
   }
-  tell_consequences(timeline.scenario(), *scenario, bench_);
+  tell_consequences(timeline.scenario(), *scenario,
+                    timeline.now_us() > 0 && bench_.view() == View::Watch && !is_link, bench_);
   const RunNames names(bench_);
   is_of_other ? bench_.revise_other(std::move(*scenario)) : bench_.revise(std::move(*scenario));
   if (compared == nullptr && bench_.has_variant()) change_other_too(changes, before);

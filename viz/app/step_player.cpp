@@ -8,6 +8,7 @@ namespace raftarium::viz {
 void StepPlayer::end() {
   bench().sight() = {};
   bench().selection().guide = {};
+  bench().selection().dock.is_open = false;
   Playback& playback = bench().playback();
   const bool plays = playback.playing();
   playback = {};

@@ -37,6 +37,7 @@ std::string view_json(const Workbench& bench, const Appearance& appearance, cons
   json.field("entry", selection.entry.value_or(raft::Index()).value());
   json.field("stage", selection.stage.rows ? "rows" : "ring");
   json.field("zoom", selection.stage.zoom).field("settled", settled);
+  json.field("dock_open", selection.dock.is_shown);
   json.field("dock_high", selection.dock.high).field("presenting", selection.presenting);
   json.field("blank", selection.blank).field("pointed", selection.pointed.value_or(raft::kNone).value());
   json.field("pointed_entry", selection.pointed_entry.value_or(raft::Index()).value());

@@ -51,7 +51,8 @@ void WelcomeActivity::open_cluster() {
   bench().load(kNewClusterName, lab::parse_scenario("new_cluster.json", kWelcomeCluster).value());
   Selection& selection = bench().selection();
   selection.clear();
-  selection.guide.led = selection.guide.plain = selection.guide.values = true;
+  selection.guide.mode = Guidance::Mode::Task;
+  selection.guide.plain = true;
   selection.stage.rows = false;
   round_ = 0;
   while (!has_role(timeline().world(), raft::Role::Candidate))
@@ -62,7 +63,7 @@ void WelcomeActivity::open_cluster() {
 
 void WelcomeActivity::end() {
   Selection& selection = bench().selection();
-  selection.guide.led = selection.guide.plain = selection.guide.values = false;
+  selection.guide = {};
   // As in any new cluster, the keys act on the leader until the user selects something.
   selection.chosen = selection.subject() != Subject{};
   bench().playback().set_speed(kAutoSpeed);

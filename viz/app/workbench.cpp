@@ -42,6 +42,7 @@ void Workbench::clear() {
   fresh.tab = old.tab;
   fresh.stage.rows = old.stage.rows;
   fresh.dock.high = old.dock.high;
+  fresh.dock.is_open = old.dock.is_open;
   fresh.presenting = old.presenting;
   fresh.gallery.making.set = std::move(old.gallery.making.set);
   old = std::move(fresh);

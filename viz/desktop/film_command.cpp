@@ -198,7 +198,7 @@ int film_command(int count, char** words) {
   line.add_option("--panel", options.capture.target, "One of: " + targets)->capture_default_str();
   line.add_option("--select", options.view, "The selection, as in a link: server=S3");
   line.add_flag("--captions", options.capture.captions,
-                "Add the story's latest line and the time as a caption");
+                "Give a video a caption with the time. An image of the stage always has one");
   line.add_flag("--light", options.light, "Light theme");
   line.add_option("--size", options.size,
                   "WIDTHxHEIGHT of the layout; the file is --scale times as large "

@@ -18,6 +18,7 @@ namespace {
 constexpr float kPi = std::numbers::pi_v<float>;
 
 std::vector<NotedText>* writing = nullptr;  // see note_writing()
+std::vector<NotedLine>* noted_lines = nullptr;
 std::function<void(std::string_view, Vec2)> reading;
 
 const char* end_of(std::string_view text) { return text.data() + text.size(); }
@@ -182,6 +183,8 @@ std::size_t fitting_bytes(const Pen& pen, std::string_view text, float width) {
 
 void note_writing(std::vector<NotedText>* into) { writing = into; }
 
+void note_lines(std::vector<NotedLine>* into) { noted_lines = into; }
+
 void read_writing(std::function<void(std::string_view, Vec2)> reader) { reading = std::move(reader); }
 
 void draw_text(ImDrawList* list, const Pen& pen, Vec2 at, std::string_view text, Align align) {
@@ -303,6 +306,8 @@ void outline(ImDrawList* list, const Rect& r, ImU32 color, float corner, float w
 }
 
 void stroke_path(ImDrawList* list, ImU32 color, float width, ImDrawFlags flags) {
+  for (int i = 1; noted_lines != nullptr && i < list->_Path.Size; ++i)
+    noted_lines->push_back({vec(list->_Path[i - 1]), vec(list->_Path[i])});
 #if IMGUI_VERSION_NUM >= 19280
   list->PathStroke(color, width, flags);
 #else
@@ -319,6 +324,7 @@ void dashed_outline(ImDrawList* list, const Rect& r, ImU32 color, float width) {
 
 void line(ImDrawList* list, Vec2 a, Vec2 b, ImU32 color, float width) {
   const Stroke stroke(list, color, width);
+  if (noted_lines != nullptr) noted_lines->push_back({a, b});
   if (!stroke.baked()) {
     list->AddLine(im(a), im(b), color, width);
     return;
@@ -338,6 +344,7 @@ void dashed(ImDrawList* list, std::span<const Vec2> points, ImU32 color, float w
     const Vec2 a = points[i - 1];
     const float total = length(points[i] - a);
     if (total <= 0) continue;
+    if (noted_lines != nullptr) noted_lines->push_back({a, points[i]});
     const Vec2 way = (points[i] - a) * (1 / total);
     const Stretch seen = in_sight(list, a, way, total, width);
     // Draws only the dashes that are at least partly visible. They begin at multiples of the period.
@@ -425,6 +432,17 @@ void polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32
   if (width <= 0) return;
   for (const ImVec2 point : p) list->PathLineTo(point);
   stroke_path(list, edge, width, ImDrawFlags_Closed);
+}
+
+void fill_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 color) {
+  Passing<ImVec2> p = converted(points);
+  float area = 0;
+  for (std::size_t i = 0; i < p.size(); ++i)
+    area += dot_product(left_of(points[(i + 1) % p.size()]), points[i]);
+  if (area < 0) std::reverse(p.begin(), p.end());  // Dear ImGui needs them in clockwise order
+  const ImDrawListFlags flags = std::exchange(list->Flags, list->Flags & ~ImDrawListFlags_AntiAliasedFill);
+  list->AddConcavePolyFilled(p.data(), static_cast<int>(p.size()), color);
+  list->Flags = flags;
 }
 
 void dashed_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width) {

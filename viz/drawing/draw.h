@@ -44,6 +44,12 @@ struct NotedText {
   std::string whole{};               // the text in full if it was shortened, and otherwise empty
 };
 void note_writing(std::vector<NotedText>* into);
+// The same for every stretch of a line.
+struct NotedLine {
+  Vec2 from;
+  Vec2 to;
+};
+void note_lines(std::vector<NotedLine>* into);
 // Calls `reader` with every text that is drawn, and its position. An empty function ends that.
 void read_writing(std::function<void(std::string_view, Vec2)> reader);
 
@@ -95,6 +101,8 @@ std::array<Vec2, 6> hexagon(Vec2 center, float r);  // point up
 std::array<Vec2, 4> diamond(Vec2 center, float r);
 std::array<Vec2, 3> triangle(Vec2 center, float r);  // point up
 void polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width);
+// It may be concave, and its edges are not smoothed.
+void fill_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 color);
 void dashed_polygon(ImDrawList* list, std::span<const Vec2> points, ImU32 inside, ImU32 edge, float width);
 
 }  // namespace raftarium::viz

@@ -2,9 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <numbers>
-
-#include "viz/drawing/words.h"
 
 namespace raftarium::viz {
 
@@ -102,113 +99,58 @@ std::optional<float> first_crossing(const Polyline& line, Vec2 a, Vec2 b) {
   return first;
 }
 
-void spread(std::span<float> places, float from, float to, float gap) {
-  if (places.empty()) return;
-  const std::size_t last = places.size() - 1;
-  if (last > 0) gap = std::min(gap, std::max(0.0F, to - from) / static_cast<float>(last));
-  const auto gaps = [&](std::size_t count) { return static_cast<float>(count) * gap; };
-  // One pass pushes places back, the other forward. The mean of both keeps the gaps.
-  Passing<float> backward(places.begin(), places.end());
-  for (std::size_t i = last + 1; i-- > 0;) {
-    const float next = i == last ? to : backward[i + 1] - gap;
-    backward[i] = std::max(std::min(backward[i], next), from + gaps(i));
+Rect bounds_of(const Rect& a, const Rect& b) {
+  if (a.empty() || b.empty()) return a.empty() ? b : a;
+  const Vec2 min{std::min(a.x, b.x), std::min(a.y, b.y)};
+  return {min.x, min.y, std::max(a.right(), b.right()) - min.x, std::max(a.bottom(), b.bottom()) - min.y};
+}
+
+Vec2 nearest_in(const Rect& area, Vec2 p) {
+  return {std::max(area.x, std::min(p.x, area.right())), std::max(area.y, std::min(p.y, area.bottom()))};
+}
+
+std::optional<std::pair<float, float>> part_within(Vec2 a, Vec2 b, const Rect& area) {
+  if (std::max(a.x, b.x) <= area.x || std::min(a.x, b.x) >= area.right() || std::max(a.y, b.y) <= area.y ||
+      std::min(a.y, b.y) >= area.bottom())
+    return std::nullopt;
+  std::pair<float, float> part{0, 1};
+  const auto narrow = [&](float at, float step, float low, float high) {
+    if (step == 0) return;
+    part = {std::max(part.first, ((step > 0 ? low : high) - at) / step),
+            std::min(part.second, ((step > 0 ? high : low) - at) / step)};
+  };
+  narrow(a.x, b.x - a.x, area.x, area.right());
+  narrow(a.y, b.y - a.y, area.y, area.bottom());
+  return part.first < part.second ? std::optional(part) : std::nullopt;
+}
+
+bool encloses(const Polyline& polygon, Vec2 p) {
+  bool is_inside = false;
+  for (std::size_t i = 0; i < polygon.size(); ++i) {
+    const Vec2 a = polygon[i];
+    const Vec2 b = polygon[(i + 1) % polygon.size()];
+    if ((a.y > p.y) != (b.y > p.y) && p.x < a.x + (b.x - a.x) * (p.y - a.y) / (b.y - a.y))
+      is_inside = !is_inside;
   }
-  float ahead = from - gap;
-  for (std::size_t i = 0; i <= last; ++i) {
-    ahead = std::min(std::max(places[i], ahead + gap), to - gaps(last - i));
-    places[i] = (ahead + backward[i]) / 2;
-  }
+  return is_inside;
 }
 
-namespace {
-
-constexpr int kCrowd = 10;  // from this number on, members are spaced evenly along the ring, not by angle
-
-Vec2 on_unit_circle(float turn) {  // 0..1, clockwise from the top
-  const float angle = (2 * turn - 0.5F) * std::numbers::pi_v<float>;
-  return {std::cos(angle), std::sin(angle)};
+Vec2 Curve::at(float share) const {
+  const Vec2 middle = mix(after_from, before_to, share);
+  return mix(mix(mix(from, after_from, share), middle, share),
+             mix(middle, mix(before_to, to, share), share), share);
 }
 
-// Points on the unit circle that have equal distances once it is stretched to `half_axes`.
-std::vector<Vec2> evenly_along(Vec2 half_axes, int count) {
-  constexpr int kPieces = 360;
-  const auto point = [](int piece) { return on_unit_circle(static_cast<float>(piece) / kPieces); };
-  std::vector<float> gone{0};
-  for (int i = 0; i < kPieces; ++i) {
-    const Vec2 step = point(i + 1) - point(i);
-    gone.push_back(gone.back() + length({step.x * half_axes.x, step.y * half_axes.y}));
-  }
-  std::vector<Vec2> at;
-  for (int i = 0; i < count; ++i) {
-    const float wanted = gone.back() * static_cast<float>(i) / static_cast<float>(count);
-    at.push_back(
-        point(static_cast<int>(std::lower_bound(gone.begin(), gone.end(), wanted) - gone.begin())));
-  }
-  return at;
-}
-
-// Positions of members of radius r on a ring that fills `area`, unless that would make it too flat or too tall.
-std::vector<Vec2> ring_in(int count, const Rect& area, float r) {
-  if (count == 1) return {area.center()};
-  const float edge = outer_radius(r) + 4;
-  // Two rows of callouts fit above and below the ring if the area is high enough.
-  const float for_callouts = std::clamp((area.h - 6.5F * r) * 0.25F, 0.0F, 44.0F);
-  Vec2 half{std::max(0.0F, area.w / 2 - edge), std::max(0.0F, area.h / 2 - edge - for_callouts)};
-  if (count == 2) {
-    const bool across = half.x >= 1.5F * half.y;
-    const Vec2 out = across ? Vec2{std::min(half.x, 4.5F * r), 0} : Vec2{0, std::min(half.y, 3.5F * r)};
-    return {area.center() - out, area.center() + out};
-  }
-  const float in_a_row = 1.2F * r * static_cast<float>(count);
-  half.x = std::min(half.x, std::max(half.y * (count <= 4 ? 1.8F : 2.0F), in_a_row));
-  half.y = std::min(half.y, std::max(half.x * 1.3F, in_a_row * 0.8F));
-  std::vector<Vec2> at;
-  if (count >= kCrowd) at = evenly_along(half, count);
-  for (int i = static_cast<int>(at.size()); i < count; ++i)
-    at.push_back(on_unit_circle(static_cast<float>(i) / static_cast<float>(count)));
-  // An odd number has no member at the bottom of the circle, so stretch it.
-  Vec2 most{0, 0};
-  for (const Vec2 p : at) most = {std::max(most.x, std::fabs(p.x)), std::max(most.y, p.y)};
-  for (Vec2& p : at)
-    p = area.center() + Vec2{p.x / most.x * half.x, (2 * (p.y + 1) / (most.y + 1) - 1) * half.y};
-  return at;
-}
-
-// Smallest distance between the centres of two members.
-float least_apart(const std::vector<Vec2>& at) {
-  float least = 1e9F;
-  for (std::size_t i = 0; i < at.size(); ++i) {
-    for (std::size_t j = i + 1; j < at.size(); ++j) least = std::min(least, length(at[j] - at[i]));
-  }
-  return least;
-}
-
-}  // namespace
-
-float member_radius(int count, const Rect& area) {
-  constexpr float kMost = 96;
-  const float share = std::sqrt(std::max(0.0F, area.w * area.h) / static_cast<float>(std::max(count, 4)));
-  return member_radius(count, area, std::floor(std::clamp(share * 0.155F, kRadiusForRole, kMost)));
-}
-
-float member_radius(int count, const Rect& area, float most) {
-  constexpr float kLeast = 7;
-  float r = most;
-  for (; r > kLeast; r -= std::ceil(r / 24)) {
-    // Large members leave room for the labels of messages between them; small ones only must not touch.
-    const float apart = r > kRadiusForRole ? 2.4F * r + 36 : r * (r > 24 ? 3.4F : r > 17 ? 2.6F : 2.2F);
-    const bool fits = 2 * (outer_radius(r) + 4) <= std::min(area.w, area.h);
-    if (fits && least_apart(ring_in(std::max(count, 1), area, r)) >= apart) break;
-  }
-  return r;
-}
-
-std::vector<Vec2> member_positions(int count, const Rect& area) {
-  return member_positions(count, area, member_radius(count, area));
-}
-
-std::vector<Vec2> member_positions(int count, const Rect& area, float radius) {
-  return count <= 0 ? std::vector<Vec2>() : ring_in(count, area, radius);
+Passing<Vec2> Curve::points(float begin, float end) const {
+  constexpr int kPieces = 28;
+  const bool is_straight =
+      distance_to_segment(after_from, from, to) + distance_to_segment(before_to, from, to) < 0.5F;
+  const int pieces = is_straight ? 1 : kPieces;
+  Passing<Vec2> all;
+  all.reserve(static_cast<std::size_t>(pieces) + 1);
+  for (int i = 0; i <= pieces && begin < end; ++i)
+    all.push_back(at(begin + (end - begin) * static_cast<float>(i) / static_cast<float>(pieces)));
+  return all;
 }
 
 float distance_to(Vec2 p, const Rect& area) {

@@ -3,8 +3,10 @@
 // Units are the interface's own pixels (CSS pixels in the page); y grows downwards.
 
 #include <optional>
-#include <span>
+#include <utility>
 #include <vector>
+
+#include "viz/drawing/words.h"
 
 namespace raftarium::viz {
 
@@ -40,6 +42,7 @@ struct Rect {
   constexpr bool empty() const { return w <= 0 || h <= 0; }
   constexpr bool contains(Vec2 p) const { return p.x >= x && p.x < right() && p.y >= y && p.y < bottom(); }
   constexpr Rect inset(float dx, float dy) const { return {x + dx, y + dy, w - 2 * dx, h - 2 * dy}; }
+  constexpr Rect moved(Vec2 by) const { return {x + by.x, y + by.y, w, h}; }
   // Takes a strip off one side and returns it.
   Rect cut_left(float width);
   Rect cut_right(float width);
@@ -50,7 +53,35 @@ bool overlap(const Rect& a, const Rect& b);
 // The intersection; empty if the rectangles do not overlap.
 Rect common(const Rect& a, const Rect& b);
 
+// The smallest rectangle around both. An empty one does not count.
+Rect bounds_of(const Rect& a, const Rect& b);
+constexpr Rect box_around(Vec2 center, Vec2 size) {
+  return {center.x - size.x / 2, center.y - size.y / 2, size.x, size.y};
+}
+Vec2 nearest_in(const Rect& area, Vec2 p);
+// The shares of the segment a-b at which it enters and leaves the area. Returns nullopt if it passes by.
+std::optional<std::pair<float, float>> part_within(Vec2 a, Vec2 b, const Rect& area);
+inline constexpr Vec2 kNowhere{-1e6F, -1e6F};
+
 using Polyline = std::vector<Vec2>;
+bool encloses(const Polyline& polygon, Vec2 p);
+
+// A cubic Bézier curve.
+struct Curve {
+  Vec2 from;
+  Vec2 after_from;
+  Vec2 before_to;
+  Vec2 to;
+
+  // The parabola that heads for `corner` at first, and comes from it in the end.
+  static Curve through(Vec2 from, Vec2 corner, Vec2 to) {
+    return {from, mix(from, corner, 2.0F / 3), mix(to, corner, 2.0F / 3), to};
+  }
+  Curve reversed() const { return {to, before_to, after_from, from}; }
+  Vec2 at(float share) const;
+  // A smooth line between two shares. It has two points if the curve is straight.
+  Passing<Vec2> points(float begin = 0, float end = 1) const;
+};
 
 float distance_to_segment(Vec2 p, Vec2 a, Vec2 b);
 float distance_to(Vec2 p, const Polyline& line);
@@ -60,16 +91,6 @@ int crossings(const Polyline& line, Vec2 a, Vec2 b);
 // Position on the segment a-b, 0..1, at which it first meets the line. Returns nullopt if they do not meet.
 std::optional<float> first_crossing(const Polyline& line, Vec2 a, Vec2 b);
 
-// Moves places along a line, given in order, as little as needed to keep them `gap` apart between `from` and `to`. If
-// there is too little room, they are spread evenly.
-void spread(std::span<float> places, float from, float to, float gap);
-
-// Size of the members in `area`, and their positions clockwise from the top.
-float member_radius(int count, const Rect& area);
-float member_radius(int count, const Rect& area, float most);
-std::vector<Vec2> member_positions(int count, const Rect& area);
-std::vector<Vec2> member_positions(int count, const Rect& area, float radius);
-inline constexpr float kRadiusForRole = 33;  // px; smaller members have no room for their role as a word
 // How far the largest shape of a member reaches: a leader's halo, or a candidate's corners.
 constexpr float outer_radius(float radius) { return radius * 1.34F; }
 

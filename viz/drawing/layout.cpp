@@ -24,15 +24,11 @@ constexpr float kSideTabRow = 40;
 constexpr float kLeastPanel = 60;  // px of height, under a card
 constexpr float kActs = 160;       // the same while something is selected, for its name and its buttons
 
-// The stage's share of the window, which the logs give way to. A little more than 45 % and 65 %, against rounding.
+// The stage's share of the window, which the logs give way to. A little more than 45 %, against rounding.
 constexpr float kStageShare = 0.4501F;
-constexpr float kHallShare = 0.651F;
 
 constexpr float kHallTopBar = 40;
-constexpr float kHallLogs = 0.45F;  // their share of the strip's width
-constexpr float kMostInStrip = 7;   // servers; the logs of more need a column
-constexpr float kHallCard = 104;    // with two lines of text, so that most cards are equally high
-constexpr float kNarrowCaption = 64;
+constexpr float kHallCard = 104;  // with two lines of text, so that most cards are equally high
 
 // Heights in px of a narrow window with a card. From kUsualHeight on (without the top bar), the stage and the logs
 // get their usual heights; at kLowHeight they get the least.
@@ -123,7 +119,7 @@ Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   }
   place_column(out, rest, side_width(window, sight), card, sight);
   if (sight.dock && !sight.text_below) {
-    out.dock = rest.cut_bottom(dock_height(window, rest, dock_high, sight));
+    out.dock = rest.cut_bottom(sight.dock_open ? dock_height(window, rest, dock_high, sight) : kDockTabRow);
     // The dock takes the room under a card that has no panel below it.
     if (!sight.side() && out.card.bottom() <= out.dock.y) out.dock.w = window.x;
     out.tabs = out.dock.cut_top(kDockTabRow);
@@ -132,46 +128,26 @@ Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   return out;
 }
 
-bool has_log_column(const Sight& sight) {
-  return sight.dock && sight.logs > 0 && sight.servers > kMostInStrip;
-}
-
-// Presentation mode. A strip under the stage has the logs, and beside them the card, or the caption and the timeline.
-// It grows only for what the presenter has opened, or for a card that would have to be scrolled.
+// Presentation mode. The stage has all the room that the presenter has not given to a panel or to a card.
 Layout hall(Vec2 window, bool dock_high, float card, const Sight& sight) {
   Layout out;
   window.y = std::max(window.y, 400.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(kHallTopBar);
   if (sight.settings) out.settings = rest.cut_top(kHallSettingsBar);
-  // Code needs the whole height.
-  if (sight.code && card <= 0) {
-    place_side(out, rest.cut_right(std::floor(window.x * 0.56F)), 0, sight);
-    if (sight.timeline) out.timeline = rest.cut_bottom(kLowTimeline);
-    if (sight.dock && sight.logs > 0) out.dock = rest.cut_bottom(least_logs(sight));
-    out.stage = rest;
-    return out;
+  if (sight.timeline && card <= 0) out.timeline = rest.cut_bottom(kLowTimeline);
+  const bool has_dock = sight.dock && sight.dock_open;
+  if (card > 0 || has_dock) {
+    const float least = has_dock ? dock_height(window, rest, dock_high, sight) : kHallCard;
+    out.dock = rest.cut_bottom(std::max(least, std::min(card, rest.h / 2)));
+    if (card > 0) out.card = out.dock.cut_right(card_width(window, sight));
+    out.tabs = out.dock.cut_top(has_dock ? kDockTabRow : 0);
+    if (!has_dock) out.dock = out.tabs = {};
   }
-  Rect texts;
-  if (has_log_column(sight)) {
-    texts = rest.cut_right(card_width(window, sight));
-    out.dock = texts.cut_bottom(std::min(card > 0 ? least_logs(sight) : sight.logs, texts.h * 0.6F));
-  } else {
-    const bool has_tabs = sight.dock && (sight.logs <= 0 || dock_high);
-    const float spare = std::floor(rest.h - kHallShare * window.y);
-    const float least = has_tabs                  ? dock_height(window, rest, dock_high, sight)
-                        : sight.dock || card <= 0 ? spare
-                                                  : kHallCard;
-    texts = rest.cut_bottom(std::max(least, std::min(card, rest.h / 2)));
-    if (sight.dock) out.dock = texts.cut_left(window.x - card_width(window, sight));
-    if (has_tabs) out.tabs = out.dock.cut_top(kDockTabRow);
-  }
-  if (sight.timeline && (card <= 0 || texts.h - card >= kLowTimeline))
-    out.timeline = texts.cut_bottom(kLowTimeline);
-  (card > 0 ? out.card : out.caption) = texts;
-  if (sight.side())
-    place_side(out, rest.cut_right(side_width(window, {.code = sight.code, .answer = sight.answer})), 0,
-               sight);
+  const float side = sight.code && card <= 0
+                         ? std::floor(window.x * 0.56F)
+                         : side_width(window, {.code = sight.code, .answer = sight.answer});
+  if (sight.side()) place_side(out, rest.cut_right(side), 0, sight);
   out.stage = rest;
   return out;
 }
@@ -210,6 +186,17 @@ Layout lying(Vec2 window, float card, const Sight& sight) {
 // Puts the card in place of the panels below the stage. The stage stays in sight, so a long card has to be scrolled.
 // The logs stay too, unless the window is so low that the card could not be read.
 void place_card(Layout& out, Rect& rest, float card, const Sight& sight) {
+  if (!(sight.dock && sight.dock_open) && !sight.needs_side()) {
+    const float most = std::max(kLeastCard, std::floor(rest.h * (sight.game ? 0.56F : 0.42F)));
+    // A longer card grows as far as the stage keeps its least height.
+    const float limit = std::max(most, rest.h - kLeastStage - (sight.dock ? 2.0F : 1.0F) * kTransport);
+    out.card = rest.cut_bottom(std::clamp(card, sight.fixed_card ? most : 0.0F, limit));
+    const bool has_transport = sight.fixed_card ? sight.playback : !sight.still;
+    if (sight.dock && rest.h >= kLeastStage + 2 * kTransport) out.tabs = rest.cut_bottom(kTouchTarget);
+    out.transport = rest.cut_bottom(has_transport ? kTransport : 0);
+    out.stage = rest.cut_top(rest.h);
+    return;
+  }
   const float high = std::clamp((rest.h - kLowHeight) / (kUsualHeight - kLowHeight), 0.0F, 1.0F);
   const auto between = [&](float least, float usual) {
     return least + high * std::max(0.0F, usual - least);
@@ -255,15 +242,6 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
   window.y = std::max(window.y, 480.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(56);
-  if (sight.hall && card <= 0 && sight.logs > 0 && !dock_high) {
-    out.stage =
-        rest.cut_top(std::min(std::ceil(kHallShare * window.y), rest.h - kTransport - kNarrowCaption));
-    out.transport = rest.cut_top(kTransport);
-    if (rest.h - kNarrowCaption >= 22 + 12 * sight.servers)
-      out.dock = rest.cut_bottom(rest.h - kNarrowCaption);
-    out.caption = rest;
-    return out;
-  }
   // In a low window, a card needs the room.
   if (sight.settings && (card <= 0 || rest.h >= kLowHeight + kNarrowSettingsBar))
     out.settings = rest.cut_top(kNarrowSettingsBar);
@@ -275,7 +253,8 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
     const float shared = rest.h - kTransport - kLowTimeline - kTouchTarget;  // by the stage and the dock
     const float usual =
         std::max(window.y * (sight.logs > 0 ? 0.53F : 0.42F) - given, shared - kMostNarrowDock);
-    const float stage = std::max(200.0F, std::min(usual, shared - least_logs(sight)));
+    const float stage =
+        !sight.dock_open ? shared : std::max(200.0F, std::min(usual, shared - least_logs(sight)));
     out.stage = rest.cut_top(dock_high ? std::min(stage, kLeastStage - given) : stage);
     out.transport = rest.cut_top(kTransport);
     out.timeline = rest.cut_top(kLowTimeline);
@@ -283,20 +262,6 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
   out.tabs = rest.cut_top(kTouchTarget);
   out.dock = rest;
   return out;
-}
-
-// The rows show all that the Logs tab would. Whatever stands between the two moves down.
-void give_dock_to_stage(Layout& out) {
-  if (out.stage.empty() || out.dock.empty() || out.dock.x != out.stage.x) return;
-  const Rect dock = std::exchange(out.dock, {});
-  const bool is_in_strip = dock.w < out.stage.w ||
-                           (!out.narrow && out.tabs.empty() && out.side.empty());  // of presentation mode
-  for (Rect* part : {&out.transport, &out.timeline, &out.tabs, &out.caption, &out.card}) {
-    if (part->empty() || part->y < out.stage.bottom() - 1) continue;
-    if (is_in_strip && out.tabs.empty()) *part = {dock.x, part->y, part->right() - dock.x, part->h};
-    if (!is_in_strip && part->y < dock.y) part->y += dock.h;
-  }
-  if (!is_in_strip) out.stage.h += dock.h;
 }
 
 // Places the two bars, and returns the rest of the window.
@@ -342,7 +307,7 @@ Layout answering(Vec2 window, bool reads, const Sight& sight) {
   Rect column = lies(window) ? rest.cut_right(side_width(window)) : Rect();
   Rect& texts = lies(window) ? column : rest;
   out.step_bar = texts.cut_bottom(kStepBar);
-  out.card = texts.cut_bottom(out.narrow ? 92 : window.y < 720 ? 84 : 100);
+  out.card = texts.cut_bottom(out.narrow ? 92 : window.y < 720 ? 68 : 80);
   if (out.narrow)
     out.answer = lies(window) ? texts : texts.cut_top(sight.player == Sight::Player::Run ? 58 : 114);
   if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));
@@ -380,27 +345,33 @@ bool lies(Vec2 window) {
 }
 
 float card_width(Vec2 window, const Sight& sight) {
-  if (sight.text_below) return std::floor(window.x * 0.64F);
+  if (sight.text_below) return sight.dock ? std::floor(window.x * 0.64F) : window.x;
   if (!sight.hall || sight.compares || window.x < kNarrowBelow) return side_width(window, sight);
-  if (!has_log_column(sight)) return sight.dock ? std::floor(window.x * (1 - kHallLogs)) : window.x;
-  const float height = std::max(window.y, 400.0F);
-  const float stage = height - kHallTopBar - (sight.settings ? kHallSettingsBar : 0);
-  return std::floor(window.x * (1 - kHallShare * height / stage));
+  return sight.dock && sight.dock_open ? std::floor(window.x * 0.55F) : window.x;
+}
+
+float caption_height(const Rect& area) {
+  if (area.h < 400) return area.h < 240 ? 0 : 56;
+  return area.w < 560 ? 84 : area.w >= 1300 && area.h >= 760 ? 96 : 76;
 }
 
 Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sight) {
-  if (sight.work != Sight::Work::None) return working(window, dock_high, sight);
+  const auto with_caption = [&](Layout layout) {
+    if (sight.caption && !layout.stage.empty())
+      layout.caption = layout.stage.cut_bottom(caption_height(layout.stage));
+    return layout;
+  };
+  if (sight.work != Sight::Work::None) return with_caption(working(window, dock_high, sight));
   if (sight.player != Sight::Player::None) return answering(window, dock_high, sight);
   if (sight.step_bar) window.y = std::max(window.y - kStepBar, 400.0F);
   Layout out = sight.compares            ? comparing(window, card, sight)
                : window.x < kNarrowBelow ? narrow(window, dock_high || sight.needs_side(), card, sight)
                                          : (sight.hall ? hall : wide)(window, dock_high, card, sight);
-  if (sight.rows && sight.logs > 0) give_dock_to_stage(out);
   if (sight.step_bar) out.step_bar = {0, window.y, window.x, kStepBar};
   if (sight.step_bar && sight.playback) out.transport = out.step_bar.cut_right(kPlayback);
   // If a card has left no room for the tabs, what the user reads takes the place of the stage.
   if (sight.needs_side() && out.narrow && out.tabs.empty()) out.dock = std::exchange(out.stage, {});
-  return out;
+  return with_caption(out);
 }
 
 }  // namespace raftarium::viz

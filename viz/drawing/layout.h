@@ -29,9 +29,12 @@ struct Sight {
     None,
     Alone,
     BesideRun
-  } work = Work::None;        // a chart, or a table of logs
-  float logs = 0;             // px of height that the logs ask for; 0: the dock shows something else
-  bool rows = false;          // the stage shows the logs, so it takes their room
+  } work = Work::None;    // a chart, or a table of logs
+  float logs = 0;         // px of height that the logs ask for; 0: the dock shows something else
+  bool dock_open = true;  // false: the dock has only its tabs
+  bool caption = false;   // at the foot of the stage
+  bool fixed_card =
+      false;  // a narrow window gives every card the same height, so that the stage keeps its size
   float timeline_height = 0;  // px that the timeline asks for; 0: its usual height
   // Where a narrow window shows the stage. If it is a tab, either the stage or the dock is shown below the tabs.
   enum class NarrowStage : unsigned char { Above, OpenTab, ClosedTab } narrow_stage = NarrowStage::Above;
@@ -66,7 +69,7 @@ struct Layout {
   Rect dock;       // the content under the tabs
   Rect side_tabs;  // wide only, and only if there is a choice
   Rect side;       // wide only: the story, the inspector or a violation
-  Rect caption;    // presentation mode only: the story's latest line
+  Rect caption;    // at the foot of the stage
   Rect timeline;
   Rect step_bar;
   Rect answer;  // its text, in its player
@@ -75,6 +78,9 @@ struct Layout {
 
 // Whether this is a phone in landscape, which gets two columns because it is so low.
 bool lies(Vec2 window);
+
+// The height of the caption for a stage that has this area, including the caption. 0 if it is too low for one.
+float caption_height(const Rect& area);
 
 // The width that compute_layout() gives a card. The card's height depends on it.
 float card_width(Vec2 window, const Sight& sight);

@@ -111,11 +111,12 @@ inline constexpr const char* kLinkCopied = "Link copied.";
 
 // Transport
 inline constexpr const char* kToStart = "Go to the start, before the first event.";
-inline constexpr const char* kStepBack = "Step back one event. Nothing is lost: Play repeats the same run.";
+inline constexpr const char* kStepBack =
+    "Step back to the last change. Nothing is lost: Play repeats the same run.";
 inline constexpr const char* kPlay = "Play.";
 inline constexpr const char* kPause = "Pause.";
 inline constexpr const char* kStep =
-    "Step forward one event: a message arrives, a timer fires, or an action takes effect.";
+    "Step forward to the next change. Heartbeats and lost messages are passed over; > and < step by single events.";
 inline constexpr const char* kNextMark = "Runs until the next leader is elected or the next entry commits.";
 inline constexpr const char* kLastMark = "Go back to the last election, commit or violation.";
 inline constexpr const char* kToEnd = "Go to the end of what has been simulated on this branch.";
@@ -369,8 +370,7 @@ inline constexpr const char* kDeliver = "Delivers this message at once, ahead of
 
 // Stage
 inline constexpr const char* kSelectFirst = "Select a server first: press its number, or click it.";
-inline constexpr const char* kFirstHint =
-    "Click a server to crash or pause it.\nDraw a line to cut the network.";
+inline constexpr const char* kFirstHint = "Click a server to crash it.\nDraw a line to cut the network.";
 inline constexpr const char* kFirstHintTouch = "Tap a server to crash it.\nDraw a line to cut the network.";
 inline constexpr const char* kTidy =
     "Moves every server back to its default position, and resets the zoom.";

@@ -478,6 +478,7 @@ bool Ui::open_popup(const char* name, bool asked_for, Vec2 at, Vec2 size, bool c
   ImGui::SetNextWindowSize(im(size));
   if (!ImGui::BeginPopup(name, ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoNav)) return false;
   popup_open_ = true;
+  popup_name_ = name;
   order_.clear();  // only the pop-up's items can be reached
   is_listed_ = false;
   begin_area(Area::Popup);

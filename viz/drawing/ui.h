@@ -279,6 +279,7 @@ class Ui {
   // Closes every open pop-up when it is drawn next.
   void close_popups() { close_popups_ = true; }
   bool popup_is_open() const { return popup_open_; }
+  std::string_view popup_name() const { return popup_name_; }  // of the last one that was drawn
 
   // Keyboard focus. Tab and Shift+Tab move it; Enter and Space activate the focused item. It is scrolled into sight.
   void move_focus(int direction);
@@ -327,6 +328,9 @@ class Ui {
   double lag(double now_us);
   void set_live(bool live) { live_ = live; }
   bool live() const { return live_; }
+  // The user has paused, and nothing has moved since. The picture stays as it was while time ran.
+  void set_frozen(bool frozen) { frozen_ = frozen; }
+  bool frozen() const { return frozen_; }
 
   // Host::open_manual, for the laboratory and for every full-screen view. Empty if there is no manual.
   std::function<void(const std::string& page)> open_manual;
@@ -380,9 +384,11 @@ class Ui {
   bool has_tooltip_ = false;  // in this picture
   bool focus_moved_ = false;
   bool popup_open_ = false;
+  std::string popup_name_;
   bool close_popups_ = false;
   double real_s_ = 0;
   bool live_ = false;
+  bool frozen_ = false;
   std::string focus_;
   std::string focus_before_;  // focus before a pop-up opened; restored after that
   std::string left_at_;       // if the focused item has disappeared: the stop before it

@@ -17,7 +17,6 @@
 #include "viz/actions/link_view.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
-#include "viz/frame/summary.h"
 #include "viz/panels/compare/side_by_side.h"
 #include "viz/panels/panels.h"
 #include "viz/panels/settings/settings_parts.h"
@@ -111,7 +110,7 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   until_us_ = std::max(opened_us_, goes_on ? *until_us : std::min(opened_us_ + kAftermathUs, kLatestUs));
   logs_ = parts.has("logs");
   touched_ = parts.has("with");
-  offers_network_ = false;
+  offers_network_ = is_frozen_ = false;
   notice_s_ = 0;
   playback_.pause();
   frame_ = {};
@@ -135,6 +134,7 @@ void Figure::open_step(const std::string& query) {
 
 void Figure::set_playing(bool playing) {
   wake();
+  is_frozen_ = !playing && (is_frozen_ || playback_.playing());
   if (!playing) return playback_.pause();
   if (timeline_->now_us() >= until_us_) seek(opened_us_ < until_us_ ? opened_us_ : from_us_);
   playback_.play();
@@ -147,6 +147,7 @@ void Figure::set_speed(double factor) {
 }
 
 void Figure::seek(std::int64_t time_us) {
+  is_frozen_ = false;
   timeline_->seek_time(std::clamp<std::int64_t>(time_us, 0, kLatestUs));
   refresh();
 }
@@ -280,6 +281,7 @@ void Figure::play_on(double real_s) {
 
 void Figure::draw_panels(const Rect& window) {
   Rect stage = window;
+  selection_.stage.offers_actions = false;
   const bool has_bar = !settings_.names.empty();
   const Rect bar = stage.cut_top(!has_bar ? 0 : ui_.narrow() ? kTouchTarget + 6 : kTouchTarget);
   const raft::Index first = selection_.logs.from;
@@ -291,7 +293,7 @@ void Figure::draw_panels(const Rect& window) {
     if (!panel.empty()) draw_disk(frame_, selection_, *this, ui_, panel, nullptr);
   } else {
     const Rect logs = stage.cut_bottom(logs_ && !selection_.stage.rows ? logs_share(frame_, window.h) : 0);
-    draw_stage(frame_, selection_, *this, ui_, stage);
+    draw_stage(frame_, selection_, *this, ui_, stage, {.shows_logs = logs.empty()});
     if (!logs.empty()) draw_logs(frame_, selection_, *this, ui_, logs);
   }
   if (has_bar) {
@@ -325,6 +327,8 @@ void Figure::draw(double real_s) {
   const Rect window{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
   ui_.begin(theme_, window.w < kFigureNarrowBelow, reduced_motion_, real_s);
   ui_.set_live(playback_.playing());
+  is_frozen_ = is_frozen_ && !playback_.playing();
+  ui_.set_frozen(is_frozen_);
   begin_whole_window();
   draw_panels(window);
   ImGui::End();
@@ -355,9 +359,13 @@ std::string Figure::state_json() const {
     last = &timeline_->scenario().moments[place.number];
     stands_at_it = !playback_.playing() && !touched_ && place.time_us == frame_.time_us;
   }
-  const lab::StoryLine* line = caption_of(frame_, playback_.playing() ? speed() : 0);
-  json.field("what", std::string_view(stands_at_it ? last->name + "." : line != nullptr ? line->what : ""));
-  json.field("why", std::string_view(stands_at_it ? last->say : line != nullptr ? line->why : ""));
+  const bool runs = playback_.playing() || is_frozen_;
+  const Caption caption =
+      frame_.story.empty()
+          ? Caption()
+          : caption_for(frame_, runs ? nullptr : decision_to_mark(frame_), runs ? speed() : 0);
+  json.field("what", std::string_view(stands_at_it ? last->name + "." : kept(caption.what)));
+  json.field("why", std::string_view(stands_at_it ? last->say : kept(caption.why)));
   json.field("moment", last != nullptr ? last->name.c_str() : "");
   json.field("notice", notice_s_ > 0 ? notice_.c_str() : "").key("offers").open('[');
   for (const Offered& offer : offers()) json.value(offer.label);

@@ -99,6 +99,7 @@ class Figure : private CommandSink {
   bool logs_ = false;
   bool touched_ = false;  // something was done that the scenario does not contain
   bool offers_network_ = false;
+  bool is_frozen_ = false;  // as in Ui
   Playback playback_;
   Selection selection_;
   Frame frame_;

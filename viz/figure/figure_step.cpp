@@ -13,16 +13,18 @@ std::string figure_step_query(const lab::AnswerRunSpec& spec, std::size_t varian
                               const classroom::AnswerRun& run, std::size_t step) {
   const lab::AnswerStep& marks = spec.variants[variant].steps[step];
   const classroom::StepEnd begin = step == 0 ? classroom::StepEnd{run.from_us} : run.ends[step - 1];
-  std::string query = base::text("steps=", run.ends.size(), "&show=", spec.shows,
-                                 spec.has_rows ? "&rows" : "", "&begin=", begin.time_us,
-                                 "&begin_event=", begin.event.value_or(0), "&end=", run.ends[step].time_us,
-                                 "&end_event=", run.ends[step].event.value_or(0), "&rule=", marks.rule,
-                                 "&server=", marks.server.value(), marks.shows_decision ? "&decision" : "",
-                                 marks.shows_timer ? "&timer" : "", "&details=", spec.details.bits);
+  std::string query =
+      base::text("steps=", run.ends.size(), "&show=", spec.shows, spec.has_rows ? "&rows" : "",
+                 "&begin=", begin.time_us, "&begin_event=", begin.event.value_or(0),
+                 "&end=", run.ends[step].time_us, "&end_event=", run.ends[step].event.value_or(0),
+                 "&rule=", marks.rule, "&server=", marks.server.value(),
+                 marks.shows_decision ? "&decision" : "", marks.shows_timer ? "&timer" : "",
+                 "&details=", spec.details.bits, "&step_details=", marks.details.bits);
   for (std::size_t i = 0; i < marks.points.size(); ++i) {
     const lab::StepPoint& point = marks.points[i];
     query += base::text("&point", i, '=', point.server.value(), "&first", i, '=', point.first.value(),
-                        "&last", i, '=', point.last.value(), point.is_value ? base::text("&value", i) : "");
+                        "&last", i, '=', point.last.value(), "&to", i, '=', point.to.value(),
+                        point.is_value ? base::text("&value", i) : "");
   }
   return query;
 }
@@ -43,6 +45,7 @@ FigureStep read_figure_step(const std::string& query, std::size_t servers) {
   step.look.has_rows = parts.has("rows");
   step.look.shows = parts.value("show");
   step.look.details.bits = number_in(parts.value("details")).value_or(0);
+  step.marks.details.bits = number_in(parts.value("step_details")).value_or(0);
   step.marks.says = parts.value("say");
   step.marks.rule = parts.value("rule");
   step.marks.server = raft::NodeId(number("server", servers));
@@ -53,7 +56,8 @@ FigureStep read_figure_step(const std::string& query, std::size_t servers) {
     if (server == 0) break;
     step.marks.points.push_back(
         {raft::NodeId(server), raft::Index(number(base::text("first", i), kMaxCount)),
-         raft::Index(number(base::text("last", i), kMaxCount)), parts.has(base::text("value", i))});
+         raft::Index(number(base::text("last", i), kMaxCount)), parts.has(base::text("value", i)),
+         raft::NodeId(number(base::text("to", i), servers))});
   }
   step.begin = place("begin");
   step.end = place("end");

@@ -14,7 +14,7 @@ float logs_share(const Frame& frame, float room) { return std::min(logs_height(f
 Selection answer_selection(const lab::AnswerRunSpec& run, const lab::AnswerStep& step) {
   Selection selection;
   selection.clear();
-  selection.guide.begin_answer();
+  selection.guide.mode = Guidance::Mode::Answer;
   arrange_for_answer(run, selection);
   select_for_step(step, selection);
   return selection;
@@ -36,7 +36,6 @@ Frame answer_frame(const lab::Timeline& timeline, const Selection& selection,
 Rect draw_answer_stage(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, Rect area) {
   const Rect panel = area.cut_bottom(selection.tab == Tab::Logs ? 0 : std::floor(area.h * 0.36F));
   selection.narrow = ui.narrow();
-  selection.dock.is_shown = !panel.empty();
   draw_stage(frame, selection, commands, ui, area, {.offers_rows = false});
   fill(ui.list(), panel, ink(ui.theme().panel));
   return panel;

@@ -3,22 +3,30 @@
 #include <algorithm>
 #include <array>
 
+#include "base/text.h"
 #include "kv/command.h"
 
 namespace raftarium::viz {
 namespace {
 
-std::string configuration_text(const raft::Entry& entry, const sim::Names& names) {
+void describe_change(const raft::Entry& entry, const sim::Names& names, EntryView& view) {
   static constexpr std::array kVerbs{"add voter ", "remove ", "update ", "add learner "};
+  static constexpr std::array kSigns{"+", "−", "", "+"};
   const auto change = raft::decode_conf_change(entry.data, entry.type);
-  if (!change.ok()) return "?";
-  if (change->leave_joint()) return "leave joint";
-  std::string text;
-  for (const raft::ConfChangeSingle& single : change->changes) {
-    if (!text.empty()) text += ", ";
-    text += kVerbs.at(static_cast<std::size_t>(single.type)) + names.of(single.node);
+  if (!change.ok()) return void(view.text = "?");
+  if (change->leave_joint()) {
+    view.text = "leave joint";
+    view.brief = "new";
+    return;
   }
-  return change->enter_joint().enter ? "joint: " + text : text;
+  for (const raft::ConfChangeSingle& single : change->changes) {
+    const auto type = static_cast<std::size_t>(single.type);
+    view.text += (view.text.empty() ? "" : ", ") + (kVerbs.at(type) + names.of(single.node));
+    view.brief = kSigns.at(type) + names.of(single.node);
+  }
+  if (!change->enter_joint().enter) return;
+  view.text.insert(0, "joint: ");
+  view.brief = "joint";
 }
 
 // Free of picture memory, because frames are also built between pictures.
@@ -44,11 +52,19 @@ Text unpadded(std::string_view text) {
 
 }  // namespace
 
-std::string entry_text(const raft::Entry& entry, const sim::Names& names) {
-  if (entry.type != raft::EntryType::Normal) return configuration_text(entry, names);
-  if (entry.data.size() == 0) return "–";
-  const auto command = kv::decode(entry.data);
-  return command.ok() ? kept_without_padding(kv::describe(*command)) : "?";
+EntryView view_of_entry(const raft::Entry& entry, const sim::Names& names) {
+  EntryView view{entry.term, entry.index, "?", false, entry.type, entry.data};
+  if (entry.type != raft::EntryType::Normal) {
+    view.text.clear();
+    describe_change(entry, names, view);
+  } else if (entry.data.size() == 0) {
+    view.text = "–";
+    view.kind = EntryView::Kind::NoOp;
+  } else if (const auto command = kv::decode(entry.data); command.ok()) {
+    view.text = kept_without_padding(kv::describe(*command));
+    view.brief = base::one_line(command->key);
+  }
+  return view;
 }
 
 Words without_padding(std::string_view text) { return unpadded<Words>(text); }

@@ -7,11 +7,12 @@
 #include "raft/types.h"
 #include "sim/names.h"
 #include "viz/drawing/words.h"
+#include "viz/frame/frame.h"
 
 namespace raftarium::viz {
 
-// "x=5", "add learner S4", or a dash for a leader's no-op entry.
-std::string entry_text(const raft::Entry& entry, const sim::Names& names);
+// Its text is "x=5", "add learner S4", or a dash for a leader's no-op entry. It is not marked as committed.
+EntryView view_of_entry(const raft::Entry& entry, const sim::Names& names);
 
 // Replaces a repeated letter at the end of a value by its size: "k1=vvvvvvvv" becomes "k1=[8 B]". Scenarios use such
 // values to fill logs and links.

@@ -55,7 +55,7 @@ std::vector<EntryView> views_of(const raft::Entries& entries, raft::Index commit
     if (same) {
       views.push_back(std::move(*old));
     } else {
-      views.push_back({entry.term, entry.index, entry_text(entry, names), false, entry.type, entry.data});
+      views.push_back(view_of_entry(entry, names));
     }
     views.back().committed = entry.index <= commit;
     views.back().stays = false;
@@ -77,10 +77,22 @@ bool has_committed(const sim::World& world, const std::vector<MemberView>& membe
   return !known && world.checkers().committed_term(entry.index) == entry.term;
 }
 
-void mark_committed(const sim::World& world, std::vector<MemberView>& members) {
+void mark_entries(const sim::World& world, std::vector<MemberView>& members) {
+  const sim::WorldConfig& cluster = world.config();
+  const auto is_initial = [&](const EntryView& entry) {
+    const std::uint64_t at = entry.index.value() - cluster.first_index().value();
+    return std::any_of(cluster.logs.begin(), cluster.logs.end(), [&](const std::vector<raft::Term>& log) {
+      return at < log.size() && log[static_cast<std::size_t>(at)] == entry.term;
+    });
+  };
   for (MemberView& member : members) {
     for (EntryView& entry : member.entries) {
       if (!entry.committed) entry.stays = has_committed(world, members, entry);
+    }
+    for (std::vector<EntryView>* entries : {&member.entries, &member.past.ghosts, &member.harm.lost}) {
+      for (EntryView& entry : *entries) {
+        if (!cluster.logs.empty() && is_initial(entry)) entry.kind = EntryView::Kind::Initial;
+      }
     }
   }
 }
@@ -390,7 +402,6 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   before.members.resize(world.members().size());
   for (std::size_t i = 0; i < before.members.size(); ++i)
     frame.members.push_back(view_member(world, world.members()[i], from, std::move(before.members[i])));
-  mark_committed(world, frame.members);
   add_log_past(timeline.history(), frame);
   frame.configuration = configuration_of(frame.members);
   frame.links = emptied(std::move(before.links));
@@ -409,6 +420,7 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   if (before.violations != violations.size() || has_other_checks) before.properties.clear();
   add_properties(world, violations, std::move(before.properties), frame);
   add_harm(timeline, violations, frame);
+  mark_entries(world, frame.members);
   if (looking.trace) {
     frame.trace = timeline.messages(kTraced, std::move(before.trace));
     const auto work = timeline.disk_work(kDiskWork);

@@ -28,6 +28,9 @@ struct EntryView {
   raft::EntryType type = raft::EntryType::Normal;
   base::Bytes data{};  // from which `text` is made
   bool stays = false;  // the cluster has committed it, though this member does not know
+  // A scenario's initial entries only have to differ, so their values say nothing.
+  enum class Kind : std::uint8_t { Command, NoOp, Initial } kind = Kind::Command;
+  std::string brief{};  // for a narrow cell: a write's key, or "+S4"; may be empty
   bool is_committed() const { return committed || stays; }
 };
 

@@ -121,10 +121,15 @@ void write(json::JsonWriter& json, const DiskView& disk) {
 }
 
 void write(json::JsonWriter& json, const DecisionMark& mark) {
-  json.open('{').field("event", mark.event).field("time_us", mark.time_us).field("rule", mark.rule);
+  json.open('{').field("event", mark.event).field("time_us", mark.time_us);
+  json.field("rule", mark.gist.rule ? lab::rule_text(*mark.gist.rule).name : "");
   json.field("server", mark.server.value()).field("peer", mark.peer.value());
-  json.field("title", std::string_view(mark.title)).field("verdict", std::string_view(mark.verdict));
-  json.field("besides", std::string_view(mark.besides));
+  const std::string verdict = mark.gist.what + (mark.gist.why.empty() ? "" : " ") + mark.gist.why;
+  json.field("title", std::string_view(mark.title)).field("verdict", std::string_view(verdict));
+  std::string besides;
+  for (const DecisionMark::Sentence& one : mark.side_effects)
+    besides += (besides.empty() ? "" : " ") + one.what;
+  json.field("besides", std::string_view(besides));
   json.field("mistake", std::string_view(mark.mistake)).key("fields").open('{');
   for (const auto& [name, value] : mark.fields) json.field(name, std::string_view(value));
   json.close('}').key("cells").open('[');

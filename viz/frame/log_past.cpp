@@ -22,7 +22,7 @@ void add_ghosts(const lab::LogChange& loss, const sim::Names& names, MemberView&
     if (is_back || entry.index <= member.snapshot_index) {
       past.first_lost = entry.index + 1;
     } else if (!is_out_of_frame) {
-      past.ghosts.push_back({entry.term, entry.index, entry_text(entry, names), false, entry.type});
+      past.ghosts.push_back(view_of_entry(entry, names));
     }
   }
 }

@@ -14,9 +14,9 @@ Words label_of_append(const Frame& frame, const raft::Message& m) {
     const auto probes = [&](const raft::ProgressView& peer) {
       return peer.id == m.to && peer.state != raft::ProgressState::Replicate && peer.match < m.index;
     };
-    if (leader == nullptr || leader->status.progress.empty()) return "append nothing";
+    if (leader == nullptr || leader->status.progress.empty()) return "append";
     const std::vector<raft::ProgressView>& peers = leader->status.progress;
-    return std::any_of(peers.begin(), peers.end(), probes) ? "probe at " + digits(m.index.value())
+    return std::any_of(peers.begin(), peers.end(), probes) ? "have entry " + digits(m.index.value()) + "?"
                                                            : "commit " + digits(m.commit.value());
   }
   const raft::Entry& last = m.entries.back();
@@ -32,15 +32,12 @@ Words label_of_append_reply(const Frame& frame, const raft::Message& m) {
   const MemberView* leader = find_member(frame, m.to);
   if (m.index.is_zero() && leader != nullptr && leader->status.hard_state.term < m.term)
     return "no: term is " + digits(m.term.value());
-  if (!m.reject) return m.index.is_zero() ? Words("ok") : "ok, " + digits(m.index.value());
-  // Only our own engine is known to send a hint.
-  return frame.cluster && frame.cluster->uses(raft::DialectOption::FastBacktracking)
-             ? "rejected, retry from " + digits(m.reject_hint.value() + 1)
-             : Words("rejected");
+  if (m.reject) return "rejected";
+  return m.index.is_zero() ? Words("ok") : "has entry " + digits(m.index.value());
 }
 
 Words label_of_vote_reply(const raft::Message& m, raft::Refusal reason) {
-  if (!m.reject) return m.type == raft::MessageType::MsgPreVoteResp ? "I would" : "yes";
+  if (!m.reject) return m.type == raft::MessageType::MsgPreVoteResp ? "would vote" : "yes";
   switch (reason) {
     case raft::Refusal::LogBehind:
       return "no: your log is behind";
@@ -58,8 +55,10 @@ Words label_of_vote_reply(const raft::Message& m, raft::Refusal reason) {
 Words name_of_entry(const EntryView& entry) {
   constexpr std::size_t kLongest = 14;  // bytes
   if (entry.type != raft::EntryType::Normal) return "config";
-  if (entry.text.empty() || entry.text.size() > kLongest) return "entry " + digits(entry.index.value());
-  return entry.text == "–" ? Words("no-op") : Words(entry.text);
+  if (entry.kind == EntryView::Kind::NoOp) return "no-op";
+  if (entry.kind == EntryView::Kind::Initial || entry.text.empty() || entry.text.size() > kLongest)
+    return "entry " + digits(entry.index.value());
+  return Words(entry.text);
 }
 
 Words label_of(const Frame& frame, const MessageView& view) {
@@ -103,6 +102,13 @@ Words label_of(const Frame& frame, const MessageView& view) {
     default:
       return "message";
   }
+}
+
+const char* brief_label_of(const raft::Message& message) {
+  using Type = raft::MessageType;
+  if (raft::is_response(message.type)) return message.reject ? "no" : "ok";
+  if (message.type == Type::MsgVote || message.type == Type::MsgPreVote) return "vote?";
+  return message.entries.empty() ? "" : "append";
 }
 
 bool is_routine(const MessageView& view) {

@@ -11,6 +11,8 @@ namespace raftarium::viz {
 const char* words_of_message(raft::MessageType type, bool refuses, bool has_entries, bool is_heartbeat);
 // "vote?", "append x=8", "ok, 5"
 Words label_of(const Frame& frame, const MessageView& view);
+// One word for a small stage; may be empty.
+const char* brief_label_of(const raft::Message& message);
 // "x=8", "no-op", or "entry 5" if its text is too long for a label.
 Words name_of_entry(const EntryView& entry);
 // Whether it is a plain heartbeat or its reply. These are the first to lose their labels in a crowd.

@@ -14,7 +14,7 @@ Words next_for(const MemberView& leader, const raft::ProgressView& progress) {
     return "a snapshot, because " + entry + " has been compacted";
   const EntryView* found = entry_at(leader, progress.next);
   if (found == nullptr) return entry;
-  return entry + ", " + (found->text == "–" ? std::string_view("a no-op") : found->text);
+  return entry + ", " + (found->kind == EntryView::Kind::NoOp ? std::string_view("a no-op") : found->text);
 }
 
 }  // namespace raftarium::viz

@@ -146,6 +146,7 @@ class Incident : public GrowingIncident, private PanelSet {
 
   void arrange(Sight& sight, const Frame& /*frame*/, const Ui& ui) override {
     sight.story = sight.properties = false;
+    sight.dock_open = true;
     sight.timeline_height = status_height(ui) + lanes_.wanted_height() + (ui.narrow() ? kNarrowLine : 0);
     sight.narrow_stage = shows_stage_ ? Sight::NarrowStage::OpenTab : Sight::NarrowStage::ClosedTab;
   }

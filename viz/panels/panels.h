@@ -97,8 +97,12 @@ void draw_code_links(std::initializer_list<std::string_view> topics, const char*
 void draw_disk(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area,
                decltype(draw_code_links)* links = draw_code_links);
 void draw_tick_or_cross(Ui&, bool holds, Vec2 at, ImU32 color);
-// The story's latest line in large type, for presentation mode.
-void draw_caption(const Frame&, const Chrome&, const Selection&, Ui&, const Rect& area);
+// The caption under the stage: a card's line, the last decision, or the story's latest line.
+void draw_stage_caption(const DockRoom&);
+// The same for the step of an answer. REQUIRES: the card's shape is Step.
+void draw_step_sentence(const DockRoom&);
+// The pop-up that the caption's Details opens.
+void draw_details(const Frame&, Selection&, CommandSink&, Ui&);
 // "safe" or "violated", at the right end of `row`. It opens the list of safety checks, or the violation.
 // `run`: "A " or "B " in a comparison.
 void draw_safety_mark(const Frame&, Selection&, Ui&, Rect row, std::string_view run = {});
@@ -123,7 +127,9 @@ void draw_script_editor(const Frame&, const Chrome&, Selection&, CommandSink&, U
 void draw_help(Selection&, Ui&, const ManualTopic& current);
 // The height that the card needs at this width. `has_buttons`: false if they are in the player's bar.
 float card_height(const Card&, Ui&, bool narrow, float width, bool has_buttons = true);
-void draw_card(const Card&, CommandSink&, Ui&, const Rect& area, bool has_buttons = true);
+// `has_title`: false if the caption shows it.
+void draw_card(const Card&, CommandSink&, Ui&, const Rect& area, bool has_buttons = true,
+               bool has_title = true);
 // The controls of an answer or a lesson. REQUIRES: there is a card.
 void draw_step_bar(const DockRoom&, const Layout&);
 // The pop-up with the course's table of contents.

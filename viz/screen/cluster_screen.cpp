@@ -43,6 +43,12 @@ void ClusterScreen::handle_keys(Ui& ui, KeyScope keys) {
     const MemberView* leader = current_leader(shown);
     selection_.member = leader != nullptr ? leader->id : raft::kNone;
   }
+  const std::optional<Card>& card = chrome_.card;
+  const bool has_card = card && card->shape != Card::Shape::Suggestions && is_about_runs(chrome_.view);
+  selection_.guide.enter = !has_card               ? Guidance::Enter::Nothing
+                           : !card->button.empty() ? Guidance::Enter::Button
+                           : card->choices.empty() ? Guidance::Enter::Nothing
+                                                   : Guidance::Enter::Choices;
   viz::handle_keys(shown, selection_, commands_, ui, keys);
   // Dear ImGui closes what opens in its first picture, when the window under it takes the keyboard.
   if (!selection_.wanted_popup.empty() && ImGui::GetFrameCount() > 1)
@@ -55,10 +61,11 @@ Sight ClusterScreen::arrange(PanelSet& panels, const Frame& frame, const Ui& ui)
   if (selection_.tab == Tab::Logs) sight.logs = logs_height(frame, ui.narrow());
   sight.code = selection_.shows_code();
   sight.answer = selection_.answer != nullptr;
-  sight.reading = selection_.shows_answer() || (selection_.guide.is_lesson && selection_.shows_rules());
+  sight.reading = selection_.shows_answer() || (selection_.guide.is_lesson() && selection_.shows_rules());
+  sight.dock_open = selection_.wants_dock();
+  sight.caption = frame.cluster != nullptr;
   panels.arrange(sight, frame, ui);
   if (sight.texts_first()) sight.logs = 0;
-  sight.rows = selection_.stage.rows && !(ui.narrow() && selection_.violation);
   sight.steady = card != nullptr && card->shape != Card::Shape::Free;
   sight.acts = sight.inspector && selection_.chosen && selection_.side == Tab::Member;
   sight.still = card != nullptr && card->still;
@@ -70,11 +77,11 @@ Sight ClusterScreen::arrange(PanelSet& panels, const Frame& frame, const Ui& ui)
 // from the code, from an answer, or from a rule that the user is working with.
 void ClusterScreen::follow_violations(const Frame& frame) {
   const bool broken = !frame.broken.empty();
-  // On a phone it would replace the logs that a card is about.
+  // On a phone it would take the room of the stage, whose caption tells of it.
   if (broken != std::exchange(was_broken_, broken) && !keeps_side_panel_ && !selection_.shows_code() &&
       !selection_.shows_answer() &&
       !(selection_.shows_rules() && (selection_.rulebook.chosen || selection_.rulebook.edited)))
-    selection_.violation = !(selection_.narrow && chrome_.card);
+    selection_.violation = !selection_.narrow || (selection_.dock.is_shown && !chrome_.card);
   if (!broken || !sight_.properties) selection_.violation = false;
 }
 
@@ -86,11 +93,15 @@ void ClusterScreen::draw(PanelSet& panels, Ui& ui) {
   chrome_.playing = playback_.playing();
   chrome_.speed = playback_.speed();
   chrome_.factor = playback_.factor();
+  if (playback_.playing() || frozen_at_ != std::pair(shown.event, shown.time_us)) frozen_at_.reset();
+  ui.set_frozen(frozen_at_.has_value());
   selection_.guide.line = chrome_.card ? std::string_view(chrome_.card->line) : "";
-  selection_.guide.quiet =
-      chrome_.card && chrome_.card->shape == Card::Shape::Suggestions && chrome_.view == View::Watch;
+  // The rows show all that the Logs tab would.
+  if (selection_.stage.rows != std::exchange(had_rows_, selection_.stage.rows) && had_rows_ &&
+      selection_.tab == Tab::Logs)
+    selection_.close_dock();
   selection_.narrow = ui.narrow();
-  if ((!ui.narrow() || selection_.guide.is_answer) && dock_tab(selection_.tab).side)
+  if ((!ui.narrow() || selection_.guide.is_answer()) && dock_tab(selection_.tab).side)
     selection_.tab = Tab::Logs;
   selection_.code.offered = selection_.rulebook.offered = shown.rule_access != RuleAccess::None;
   if (!selection_.has_tab(selection_.tab)) selection_.tab = Tab::Logs;
@@ -130,10 +141,14 @@ void ClusterScreen::carry_out_commands(DrawResult& result) {
 
 base::Status ClusterScreen::move(const cmd::Move& move) {
   playback_.pause();
+  frozen_at_.reset();
   selection_.follow_decisions();
   base::Status done;
   match(
-      move, [&](const cmd::Step& step) { source_->step(step.direction); },
+      move,
+      [&](const cmd::Step& step) {
+        step.by_event ? source_->step(step.direction) : source_->step_to_change(step.direction);
+      },
       [&](const cmd::NextMessage&) { source_->step_to_message(); },
       [&](const cmd::ToMark& to) { done = source_->step_to_mark(to.direction, to.kinds); },
       [&](const cmd::ToStart&) { source_->seek_start(); }, [&](const cmd::ToEnd&) { source_->seek_end(); },
@@ -145,7 +160,11 @@ base::Status ClusterScreen::move(const cmd::Move& move) {
 
 void ClusterScreen::control_playback(const cmd::Pace& pace) {
   match(
-      pace, [&](const cmd::TogglePlay&) { playback_.set_playing(!playback_.playing()); },
+      pace,
+      [&](const cmd::TogglePlay&) {
+        playback_.set_playing(!playback_.playing());
+        if (!playback_.playing()) frozen_at_ = std::pair(frame().event, frame().time_us);
+      },
       [&](const cmd::SetSpeed& set) { playback_.set_speed(set.speed); },
       [&](const cmd::ChangeSpeed& change) { playback_.change_speed(change.steps); });
 }

@@ -2,6 +2,9 @@
 // ClusterScreen: the one screen for every frame source. It holds what the user looks at and whether time runs, lays out
 // the panels, and turns the transport's commands into calls of the source.
 
+#include <optional>
+#include <utility>
+
 #include "base/result.h"
 #include "viz/actions/chrome.h"
 #include "viz/actions/keyboard.h"
@@ -65,6 +68,9 @@ class ClusterScreen {
   Playback playback_;
   Sight sight_;
   CommandQueue commands_;
+  std::optional<std::pair<std::uint64_t, std::int64_t>>
+      frozen_at_;  // the event and time at which the user paused
+  bool had_rows_ = false;
   bool was_broken_ = false;
   bool keeps_side_panel_ = false;
 };

@@ -31,7 +31,9 @@ class FrameSource {
   // Goes to the event that set the value. Only a simulation knows that.
   virtual void seek_origin(const ServerValue& /*value*/) {}
 
-  virtual void step(Direction direction) = 0;
+  virtual void step(Direction direction) = 0;  // by one event
+  // Passes over events that change nothing.
+  virtual void step_to_change(Direction direction) { step(direction); }
   virtual void step_to_message() { step(Direction::Forward); }
   // `kinds`: bits of breakpoints.h. An error says that the search for such a mark was given up.
   virtual base::Status step_to_mark(Direction direction, std::uint32_t kinds) = 0;

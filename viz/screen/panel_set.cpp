@@ -64,6 +64,8 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   if (!layout.stage.empty()) {
     ui.begin_area(Area::Stage);
     panels.stage(room);
+    if (!layout.caption.empty())
+      draw_stage_caption({frame, chrome, selection, commands, ui, layout.caption});
     if (layout.work.empty()) draw_notice(chrome, ui, layout.stage);
   }
   if (!layout.heading.empty()) panels.run_heading(room);
@@ -86,17 +88,16 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   if (layout.card.h > 0) {
     ui.begin_area(Area::Card);
     ui.region("panel.card", layout.card);
-    draw_card(*chrome.card, commands, ui, layout.card, !sight.step_bar);
+    chrome.card->shape == Card::Shape::Step
+        ? draw_step_sentence({frame, chrome, selection, commands, ui, layout.card})
+        : draw_card(*chrome.card, commands, ui, layout.card, !sight.step_bar,
+                    layout.caption.empty() || chrome.card->line.empty());
   }
   if (sight.step_bar && chrome.card) {
     ui.begin_area(Area::Card);
     draw_step_bar({frame, chrome, selection, commands, ui, layout.step_bar}, layout);
     if (!layout.answer.empty()) draw_answer({frame, chrome, selection, commands, ui, layout.answer});
     if (layout.stage.empty()) draw_notice(chrome, ui, layout.answer);
-  }
-  if (layout.caption.h > 0) {
-    ui.begin_area(Area::Story);
-    draw_caption(frame, chrome, selection, ui, layout.caption);
   }
   ui.begin_area(Area::Dock);
   if (layout.tabs.h > 0) panels.tabs(room);
@@ -118,6 +119,7 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
 void draw_popups(PanelSet& panels, const PanelRoom& room) {
   const auto& [frame, chrome, selection, commands, ui, layout] = room;
   draw_stage_menu(frame, selection, commands, ui);
+  draw_details(frame, selection, commands, ui);
   panels.popups(room);
   draw_speed_menu(chrome, selection, commands, ui, panels.pauses());
   draw_form(selection, commands, ui);
@@ -131,9 +133,9 @@ void draw_popups(PanelSet& panels, const PanelRoom& room) {
 
 void PanelSet::stage(const PanelRoom& room) {
   draw_stage(room.frame, room.selection, room.commands, room.ui, room.layout.stage,
-             {.offers_membership =
-                  room.frame.editable && !room.selection.presenting && !room.selection.guide.quiet,
-              .offers_rows = !room.selection.guide.is_calm});
+             {.offers_membership = room.frame.editable && !room.selection.presenting,
+              .offers_rows = !room.selection.guide.is_calm(),
+              .shows_logs = room.layout.dock.empty() || room.selection.tab != Tab::Logs});
 }
 
 void PanelSet::transport(const PanelRoom& room) {

@@ -8,6 +8,7 @@
 #include "viz/actions/acts.h"
 #include "viz/actions/breakpoints.h"
 #include "viz/frame/lit_rules.h"
+#include "viz/frame/step_weight.h"
 
 namespace raftarium::viz {
 namespace {
@@ -110,6 +111,13 @@ void TimelineSource::step(Direction direction) {
   } else {
     timeline_->step_back();
   }
+}
+
+// In a cluster at rest, it falls back to single events.
+void TimelineSource::step_to_change(Direction direction) {
+  const auto event =
+      direction == Direction::Forward ? next_change(*timeline_) : previous_change(*timeline_);
+  event ? seek_found_event(*timeline_, *event) : step(direction);
 }
 
 void TimelineSource::step_to_message() {

@@ -61,6 +61,7 @@ class TimelineSource : public FrameSource {
   void seek_end() override;
   void seek_origin(const ServerValue& value) override { viz::seek_origin(*timeline_, value); }
   void step(Direction direction) override;
+  void step_to_change(Direction direction) override;
   void step_to_message() override;
   base::Status step_to_mark(Direction direction, std::uint32_t kinds) override;
   base::Status act(const sim::Command& command) override;

@@ -1,37 +1,222 @@
-// Callouts on the stage: a panel beside a server, on the side that faces away from the others.
+// Callouts on the stage: what a step turns on, as a block at its server. In the ring its home is on the outside, and in
+// the rows after the logs.
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 
+#include "lab/telling/rulebook.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
-#include "viz/frame/message_words.h"
 #include "viz/frame/summary.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
 namespace {
 
-constexpr float kCalloutRow = 18;  // px
-constexpr Vec2 kCalloutPadding{9, 4};
-constexpr float kCalloutGap = 7;  // px between the parts of a row
-constexpr float kBarHeight = 8;   // px below the text of a row with a bar
+using Kind = Callout::Kind;
+using Tone = Callout::Tone;
 
-std::string_view text_of_row(const Callout& row, bool brief) {
-  return brief && !row.brief.empty() ? row.brief : row.text;
+constexpr std::size_t kMaxCallouts = 3;  // of one server
+constexpr float kCalloutGap = 8;         // px between the parts of a line
+constexpr float kBarHeight = 8;
+
+// The forms of a block, each with what it costs. It may also lose its last rows.
+struct CalloutStyle {
+  bool is_brief;
+  bool is_in_line;   // its rows stand side by side, and a tally's dots beside its text
+  std::size_t dots;  // in a line; 0: only the text
+  float cost;
+  bool is_adrift =
+      false;  // the last resort for harm: in small type, wherever there is room, with the server's name
+};
+constexpr std::array<CalloutStyle, 6> kCalloutStyles{{{false, false, 8, 0},
+                                                      {false, true, 15, 20},
+                                                      {true, false, 4, 30},
+                                                      {true, true, 15, 40},
+                                                      {true, false, 0, 150},
+                                                      {true, false, 0, 600, true}}};
+constexpr float kCostOfLostRow = 200;
+constexpr float kCostOfLostHarm = 2000;
+
+// ---- Which callouts a server has
+
+void add_losses(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
+  if (stage.rows && stage.matrix.has_pointers()) return;  // they stand below their indexes
+  if (shown_losses(stage, member).empty()) return;
+  const bool is_harm = !member.harm.lost.empty();
+  rows.push_back({Kind::Lost, loss_in_words(member), is_harm ? member.harm.how : "",
+                  is_harm ? Tone::Harm : Tone::Quiet});
 }
 
-Pen pen_of_row(const Stage& stage, const Callout& row) {
+// The variables that the step turns on.
+void add_variables(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
+  const DecisionMark* decision = stage.decision;
+  const Guidance& guide = stage.selection.guide;
+  const bool is_deciding = decision != nullptr && decision->server == member.id;
+  const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
+  const raft::NodeId vote = member.status.hard_state.vote;
+  const bool is_asked = stage.is_selected(member) ||
+                        (is_in_step && stage.asks_for(lab::StageDetail::Votes) && !is_leader(member));
+  const bool is_of_step =
+      is_deciding && decision->turns_on_vote && (vote != raft::kNone || !guide.is_answer());
+  if (member.known.last_index &&
+      (is_asked || is_of_step || (guide.votes && vote != raft::kNone && vote != member.id))) {
+    const Words name = vote == raft::kNone ? Words("none") : server_name(stage.frame, vote);
+    rows.push_back({Kind::Vote,
+                    (guide.plain ? "voted for " : "votedFor ") + name,
+                    {},
+                    is_of_step || is_in_step ? Tone::Normal : Tone::Quiet});
+  }
+  const bool has_applied = is_deciding && decision->gist.rule == raft::Rule::Apply;
+  const bool is_pointed =
+      decision != nullptr && decision->pointed.values[static_cast<std::size_t>(member.id.value())];
+  if (!stage.rows && !member.harm.value.empty()) {
+    rows.push_back(
+        {Kind::Values, Words("state: ") + member.harm.value, Words(member.harm.value), Tone::Harm});
+  } else if (!stage.rows && (is_pointed || ((guide.values || has_applied || stage.is_selected(member)) &&
+                                            !member.store.empty()))) {
+    const Words values = member.store.empty()
+                             ? Words("empty")
+                             : newest_values(member, stage.ui.medium(stage.font, 0), 9 * stage.font);
+    rows.push_back(
+        {Kind::Values, "state: " + values, values, is_pointed || has_applied ? Tone::Normal : Tone::Quiet});
+  }
+  // A candidate's timer has just run out and begun again, so its time would suggest the opposite.
+  if (stage.asks_for(lab::StageDetail::Timers) && is_in_step && member.process == Process::Running &&
+      member.status.soft_state.role == raft::Role::Follower)
+    rows.push_back(
+        {Kind::Timer, text::duration(member.timer_left_us / 1000 * 1000) + " left", {}, Tone::Quiet});
+}
+
+void add_decision(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
+  const DecisionMark& mark = *stage.decision;
+  if (!mark.gist.tag.empty() && mark.is_latest) rows.push_back({Kind::Tag, Words(mark.gist.tag)});
+  if (mark.pointed.timer && *mark.timer != '\0') rows.push_back({Kind::Tag, mark.timer});
+  // A step that is about somebody else's request has nothing to do with what the server counts for itself.
+  const bool answers_request = mark.message && !raft::is_response(mark.message->type) && mark.is_latest;
+  if (mark.tally.voters.any() || (answers_request && !stage.is_selected(member)))
+    std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any(); });
+  if (mark.tally.voters.any())
+    rows.push_back(count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
+  if (mark.gist.rule == raft::Rule::Commit)
+    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::OldTerm; });
+  std::erase_if(rows, [&](const Callout& row) { return row.kind == Kind::Ignores && mark.is_ignored; });
+  if (!stage.rows && member.saved_index > member.snapshot_index && stage.is_selected(member))
+    rows.push_back(
+        {Kind::Saved, "snapshot through " + digits(member.saved_index.value()), {}, Tone::Quiet});
+  if (!stage.asks_for(lab::StageDetail::Fields)) return;
+  Words fields;
+  for (const auto& [name, value] : mark.fields) {
+    if (name != "term" || mark.fields.size() == 1)
+      fields += (fields.empty() ? "" : "\n") + Words(name) + " " + value;
+  }
+  if (!fields.empty()) rows.push_back({Kind::Fields, fields});
+}
+
+// In a view of real logs, the server's log has an annotation that says where the numbers come from.
+void add_annotated_log(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
+  if (find_annotation(stage.frame, {Annotated::Log, member.id}) == nullptr) return;
+  const Words commit =
+      member.known.commit ? "commit " + digits(member.status.hard_state.commit.value()) : Words();
+  const Words last =
+      member.known.last_index ? "last index " + digits(member.status.last_index.value()) : Words();
+  const Words both = commit + (commit.empty() || last.empty() ? "" : " · ") + last;
+  rows.push_back({Kind::Annotation, both.empty() ? Words("log unknown") : both, commit, Tone::Quiet});
+}
+
+// What a step is not about, but would seem to be its result.
+bool is_left_over(const Stage& stage, const MemberView& member, const Callout& row) {
+  const DecisionMark& mark = *stage.decision;
+  const bool is_answer = stage.selection.guide.is_answer();
+  const bool is_decided = row.tally.voters.any() && row.tally.share(row.tally.voters).decides();
+  const auto is_own = [&](const CellMark& cell) { return cell.server == member.id; };
+  switch (row.kind) {
+    case Kind::Votes:
+      return is_decided && (!mark.cells.empty() || member.harm.any()) &&
+             !stage.asks_for(lab::StageDetail::Votes);
+    case Kind::Copies:
+      return is_decided && std::none_of(mark.cells.begin(), mark.cells.end(), is_own);
+    case Kind::Read:
+      return !is_answer && mark.request == 0 &&
+             !(mark.gist.rule && lab::section_of(*mark.gist.rule).first == raft::Rule::ReadAfterCommit);
+    case Kind::Troubles:
+      return is_answer && !mark.pointed.servers[static_cast<std::size_t>(member.id.value())];
+    case Kind::Harm:
+      return is_answer && !member.harm.lost.empty();
+    default:
+      return false;
+  }
+}
+
+// Two servers that contradict each other both say so. Of more, only one does: the deciding one, or else the first.
+bool is_harm_said_elsewhere(const Stage& stage, const MemberView& member) {
+  const MemberView* speaker = nullptr;
+  int count = 0;
+  for (const MemberView& other : stage.frame.members) {
+    if (other.harm.note.empty() || other.harm.note != member.harm.note) continue;
+    if (++count == 1 || (stage.decision != nullptr && stage.decision->server == other.id)) speaker = &other;
+  }
+  return count > 2 && speaker != &member;
+}
+
+Passing<Callout> shown_callouts(const Stage& stage, const MemberView& member) {
+  const DecisionMark* decision = stage.decision;
+  const Guidance& guide = stage.selection.guide;
+  const bool is_selected = stage.is_selected(member);
+  const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
+  const bool is_in_focus = decision == nullptr || !decision->is_latest || is_in_step;
+  Passing<Callout> rows =
+      callouts_of(stage.frame, member,
+                  {guide.basics(), guide.votes || (is_in_step && stage.asks_for(lab::StageDetail::Votes)),
+                   is_selected, is_selected && decision != nullptr});
+  if (!is_selected && is_harm_said_elsewhere(stage, member))
+    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Harm; });
+  if (!is_selected && decision != nullptr && decision->is_latest)
+    std::erase_if(rows, [&](const Callout& row) { return is_left_over(stage, member, row); });
+  if (stage.rows) add_log_notes(stage, member, rows);
+  add_losses(stage, member, rows);
+  if (stage.frame.player == raft::kNone) add_variables(stage, member, rows);
+  if (decision != nullptr && decision->server == member.id) add_decision(stage, member, rows);
+  if (const DecisionMark* differing = stage.options.differing;
+      differing != nullptr && differing->server == member.id && differing != decision) {
+    const Words when = text::seconds(differing->time_us) + " s";
+    rows.push_back({Kind::Differs, "First difference, at " + when + ":\n" + differing->gist.what,
+                    "differs at " + when, Tone::Warning});
+  }
+  add_annotated_log(stage, member, rows);
+  std::erase_if(rows, [&](const Callout& row) {
+    const CalloutShown shown = about(row.kind).shown;
+    const bool is_wanted =
+        is_selected || shown == CalloutShown::Always || (shown == CalloutShown::InFocus && is_in_focus);
+    // An answer's sentence says which rule is changed, and the rows show how far a log has come.
+    return !is_wanted || (row.kind == Kind::ChangedRule && guide.is_answer()) ||
+           (stage.rows && (row.kind == Kind::Incoming || row.kind == Kind::Learner));
+  });
+  Passing<Callout> sorted;
+  for (Callout& row : rows) {
+    const auto is_later = [&](const Callout& other) {
+      return std::pair(other.tone != Tone::Harm, other.kind) > std::pair(row.tone != Tone::Harm, row.kind);
+    };
+    const auto has_tally = [](const Callout& other) { return other.tally.voters.any(); };
+    if (has_tally(row) && !is_selected && std::any_of(sorted.begin(), sorted.end(), has_tally)) continue;
+    sorted.insert(std::find_if(sorted.begin(), sorted.end(), is_later), std::move(row));
+  }
+  if (!is_selected && sorted.size() > kMaxCallouts) sorted.resize(kMaxCallouts);
+  return sorted;
+}
+
+// ---- Their layout
+
+Pen pen_of_callout(const Stage& stage, const Callout& row) {
   const Theme& theme = stage.ui.theme();
-  const float size = type::kSmall * stage.scale;
-  if (row.tone == Callout::Tone::Quiet) return stage.ui.regular(size, theme.muted);
-  if (row.tone == Callout::Tone::Harm) return stage.ui.semibold(size, theme.bad);
-  if (row.tone == Callout::Tone::Player) return stage.ui.semibold(size, theme.on_accent);
-  return stage.ui.semibold(size, row.tone == Callout::Tone::Warning ? theme.warning : theme.text);
+  if (row.tone == Tone::Quiet) return stage.ui.regular(stage.small, theme.muted);
+  if (row.tone == Tone::Harm) return stage.ui.semibold(stage.font, theme.bad);
+  if (row.tone == Tone::Player) return stage.ui.semibold(stage.font, theme.accent);
+  return row.tone == Tone::Warning ? stage.ui.medium(stage.small, theme.warning)
+                                   : stage.ui.medium(stage.font, theme.text);
 }
 
-// Counts all digits as wide ones, so that a panel does not tremble while a time runs down.
+// Counts all digits as wide ones, so that a block does not tremble while a time runs down.
 float steady_width(const Pen& pen, std::string_view text) {
   Words widest(text);
   std::replace_if(
@@ -39,285 +224,183 @@ float steady_width(const Pen& pen, std::string_view text) {
   return text_width(pen, widest);
 }
 
-constexpr Vec2 kLostCell{70, 20};  // px
-bool has_lost_entry(const Callout& row) { return std::string_view(row.name) == "lost"; }
-
-// A brief tally is narrow in the ring. In the rows it is low, and stands beside its text.
-float tally_width(const Stage& stage, bool brief) {
-  return (!brief ? 196.0F : stage.rows ? 420.0F : 120.0F) * stage.scale;
-}
-
-Vec2 size_of_row(const Stage& stage, const Callout& row, bool brief) {
-  const float scale = stage.scale;
-  const Pen pen = pen_of_row(stage, row);
-  const float text = steady_width(pen, text_of_row(row, brief));
-  if (!row.reply.empty()) {
-    const Vec2 pill = message_label_size(stage.ui, row.reply, scale);
-    return {pill.x + kCalloutGap + text, pill.y + 4};
-  }
-  if (has_lost_entry(row)) return {kLostCell.x * scale + 2 * kCalloutGap + text, kLostCell.y * scale + 4};
-  const Vec2 dots = draw_tally(stage, row.tally, tally_width(stage, brief));
-  if (dots.x > 0 && stage.rows && brief) return {text + kCalloutGap + dots.x, dots.y - 3};
-  return {std::max(text, dots.x), dots.y + (kCalloutRow + (row.bar >= 0 ? kBarHeight : 0)) * scale};
-}
-
-Vec2 size_of_panel(const Stage& stage, const CalloutPanel& panel) {
-  Vec2 size;
-  for (const Callout& row : panel.rows) {
-    const Vec2 own = size_of_row(stage, row, panel.brief);
-    size = {std::max(size.x, own.x), size.y + own.y};
-  }
-  return size + kCalloutPadding * 2;
-}
-
-// Away from the middle of the member's island, where its links are.
-Vec2 outwards(const Stage& stage, std::size_t member) {
-  Vec2 sum;
-  for (std::size_t i = 0; i < stage.at.size(); ++i) {
-    if (stage.island[i] == stage.island[member]) sum = sum + (stage.at[member] - stage.at[i]);
-  }
-  return length(sum) < 1 ? Vec2{0, 1} : normalised(sum);
-}
-
-// Always false while time runs, or the panel would jump whenever a message passes.
-bool hides_notable_message(const Stage& stage, const Rect& box) {
-  const auto is_hidden = [&](const MessageView& message) {
-    return !is_routine(message) && box.inset(-4, -4).contains(message_at(stage, message));
-  };
-  return !stage.ui.live() &&
-         std::any_of(stage.frame.messages.begin(), stage.frame.messages.end(), is_hidden);
-}
-
-// At the end of the server's row, or else under it.
-bool find_place_in_row(const Stage& stage, CalloutPanel& panel) {
-  const Vec2 size = size_of_panel(stage, panel);
-  const Rect row = stage.matrix.row_of(panel.member);
-  for (const float y : {row.center().y - size.y / 2, row.y - 4, row.bottom() + 1, row.bottom() - size.y,
-                        row.bottom() + 28 * stage.scale}) {
-    for (const float right : {row.right() - 2, stage.area.right() - 6}) {
-      panel.box = {right - size.x, y, size.x, size.y};
-      // Further away, it would seem to belong to the next row.
-      if (std::fabs(panel.box.center().y - row.center().y) < stage.matrix.pitch * 0.6F &&
-          stage.is_free(panel.box))
-        return true;
-    }
-  }
-  return false;
-}
-
-// Looks for a free place around the member whose direction scores at least `least`: 1 is straight outwards.
-bool find_place(const Stage& stage, CalloutPanel& panel, float least) {
-  static constexpr std::array<Vec2, 8> kSides{
-      {{0, -1}, {0, 1}, {-1, 0}, {1, 0}, {-1, -1}, {1, -1}, {-1, 1}, {1, 1}}};
-  const Vec2 size = size_of_panel(stage, panel);
-  const Vec2 at = stage.at[panel.member];
-  const Vec2 out = outwards(stage, panel.member);
-  const Vec2 to_client = normalised(stage.client.center() - at);
-  const Rect room = common(stage.regions.empty()
-                               ? stage.area
-                               : stage.regions[static_cast<std::size_t>(stage.island[panel.member])].box,
-                           stage.area)
-                        .inset(3, 3);
-  if (size.x > room.w || size.y > room.h) return false;
-  const float away = outer_radius(stage.radius) + (stage.frame.members[panel.member].lease ? 8.0F : 4.0F);
-  constexpr float kCostOfHiding = 0.7F;
-  float best = least - kCostOfHiding;
-  panel.box = {};
-  for (const Vec2 side : kSides) {
-    const Vec2 way = normalised(side);
-    const bool faces_client = !stage.client.empty() && way.x * to_client.x + way.y * to_client.y > 0.85F;
-    const float score = way.x * out.x + way.y * out.y + (side.x == 0 || side.y == 0 ? 0.2F : 0) -
-                        (faces_client ? 0.25F : 0);
-    if (score <= std::max(least, best)) continue;
-    Vec2 corner = at + way * away + Vec2{size.x * (side.x - 1) / 2, size.y * (side.y - 1) / 2};
-    if (const Rect& plate = stage.states[panel.member].whole; !plate.empty()) {
-      if (side.y == 0) corner.y = std::min(corner.y, plate.y - size.y - 2);
-      if (side.y > 0 && side.x == 0) corner.y = plate.bottom() + 2;
-      if (side.y > 0 && side.x != 0)
-        corner = {side.x > 0 ? plate.right() + 1 : plate.x - size.x - 1, plate.y - size.y / 2};
-    }
-    const Rect box{std::clamp(corner.x, room.x, std::max(room.x, room.right() - size.x)),
-                   std::clamp(corner.y, room.y, std::max(room.y, room.bottom() - size.y)), size.x, size.y};
-    if (!stage.is_free(box)) continue;
-    const float worth = score - (hides_notable_message(stage, box) ? kCostOfHiding : 0);
-    if (worth <= best) continue;
-    best = worth;
-    panel.box = box;
-  }
-  return !panel.box.empty();
-}
-
-// If there is too little room, the rows get brief, and then the least important ones are left out.
-void place_panel(Stage& stage, CalloutPanel panel) {
-  constexpr float kOutside = -0.15F;
-  constexpr float kAnywhere = -2;
-  const auto fits = [&](bool brief, float least) {
-    panel.brief = brief;
-    return stage.rows ? find_place_in_row(stage, panel) : find_place(stage, panel, least);
-  };
-  for (; !panel.rows.empty(); panel.rows.pop_back()) {
-    // Only something that matters may cover the links.
-    const bool may_cover = panel.rows.size() <= 2 && panel.rows.back().tone != Callout::Tone::Quiet;
-    if (fits(false, kOutside) || fits(true, kOutside) ||
-        (may_cover && (fits(false, kAnywhere) || fits(true, kAnywhere)))) {
-      stage.taken.push_back(panel.box.inset(-2, -2));
-      return stage.callouts.push_back(std::move(panel));
-    }
-  }
-}
-
-// In a view of logs, the server's log has an annotation that says where the numbers come from.
-void add_annotated_log(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
-  if (find_annotation(stage.frame, {Annotated::Log, member.id}) == nullptr) return;
-  const Words commit =
-      "commit " + (member.known.commit ? digits(member.status.hard_state.commit.value()) : "?");
-  const Words last = member.known.last_index ? digits(member.status.last_index.value()) : "?";
-  rows.push_back({"caption", commit + " · last index " + last, commit, Callout::Tone::Quiet});
-}
-
-// Adds what this stage lacks elsewhere, and takes out what it shows elsewhere.
-void fit_rows(const Stage& stage, const DecisionCard& card, CalloutPanel& panel) {
-  const MemberView& member = stage.frame.members[panel.member];
-  const StatePlaces& state = stage.states[panel.member];
-  const bool has_card =
-      !card.box.empty() && stage.decision->server == member.id && card.detail < DecisionCard::Detail::Gist;
-  const std::string_view counted = has_card ? stage.decision->counted : "";
-  std::erase_if(panel.rows, [&](const Callout& row) {
-    const std::string_view name = row.name;
-    return name == counted || (!counted.empty() && row.tally.voters.any()) ||
-           (has_card && name == "ignores") || (name == "your_rule" && stage.selection.guide.details) ||
-           (stage.rows && (name == "incoming" || name == "learner"));
-  });
-  const auto add_first = [&](Callout row) { panel.rows.insert(panel.rows.begin(), std::move(row)); };
-  const Guidance& guide = stage.selection.guide;
-  for (Callout& row : panel.rows) {  // a new reader would count the copies on the stage
-    if (guide.details && std::string_view(row.name) == "copies" && row.tone == Callout::Tone::Normal)
-      row.text.insert(0, "known copies of ");
-  }
-  // A candidate's timer has just run out and begun again, so its time would suggest the opposite.
-  if (guide.shows(lab::StageDetail::Timers) && stage.decision != nullptr &&
-      member.process == Process::Running && member.status.soft_state.role == raft::Role::Follower)
-    panel.rows.push_back({"timer",
-                          "timer: " + text::duration(member.timer_left_us / 1000 * 1000) + " left",
-                          {},
-                          Callout::Tone::Quiet});
-  if (guide.values && state.values.empty() && !member.store.empty())
-    add_first({"note", values_in_words(member)});
-  if (const raft::NodeId vote = member.status.hard_state.vote;
-      guide.votes && state.words.empty() && vote != raft::kNone && vote != member.id)
-    panel.rows.push_back({"note", "voted for " + server_name(stage.frame, vote)});
-  if (const Harm& harm = member.harm; !harm.lost.empty() && !stage.rows) {
-    add_first({"lost", Words("committed, but ") + harm.how, harm.how, Callout::Tone::Harm});
-  } else if (!stage.rows && !member.past.ghosts.empty() && stage.decision != nullptr &&
-             member.past.lost_us == stage.decision->time_us) {
-    const char* how =
-        member.past.loss == lab::LogChange::Kind::Overwritten ? "overwritten" : "not on its disk";
-    add_first({"lost", Words(member.past.ghosts.size() > 1 ? "and later ones " : "") + how, how});
-  }
-  if (has_card && !stage.rows && member.saved_index > member.snapshot_index)
-    panel.rows.push_back(
-        {"saved", "snapshot through " + digits(member.saved_index.value()), {}, Callout::Tone::Quiet});
-  const DecisionMark* differing = stage.options.differing;
-  if (differing != nullptr && differing->server == member.id && differing != stage.decision) {
-    const Words who = server_name(stage.frame, member.id);
-    const Words when = text::seconds(differing->time_us) + " s: ";
-    add_first({"differs", who + " differed at " + when + differing->outcome,
-               (stage.rows ? when : who + " earlier: ") + differing->outcome, Callout::Tone::Warning});
-  }
-  add_annotated_log(stage, member, panel.rows);
-}
-
-Rgb color_of_row(const Theme& theme, const Callout& row, const MemberView& member) {
-  switch (row.tone) {
-    case Callout::Tone::Question:
-      return theme.text;
-    case Callout::Tone::Quiet:
-      return theme.muted;
-    case Callout::Tone::Warning:
-      return theme.warning;
-    default:
-      return theme.dark ? term_fill(member.status.hard_state.term)
-                        : blend(term_fill(member.status.hard_state.term), 0, 0.15F);
-  }
-}
-
-void draw_row(const Stage& stage, const CalloutPanel& panel, const Callout& row, Rect area) {
+// Draws nothing if `area` is empty. Returns the size.
+Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& row,
+                  const CalloutStyle& style, const Rect& area = {}) {
   Ui& ui = stage.ui;
+  const Pen pen = style.is_adrift ? ui.semibold(stage.small, ui.theme().bad) : pen_of_callout(stage, row);
+  Words text = style.is_brief && !row.brief.empty() && (row.tally.old_voters.none() || style.dots == 0)
+                   ? row.brief
+                   : row.text;
+  if (style.is_adrift) text = server_name(stage.frame, member.id) + ": " + row.text;
+  if (style.is_brief && row.tone == Tone::Harm) text = fitted_lines(pen, text, 12 * stage.small, 3);
+  const Vec2 words{steady_width(pen, text), wrapped_height(pen, 1e6F, text) + 2};
+  const bool has_cell = row.kind == Kind::Lost && !stage.rows && !style.is_adrift;
+  const Vec2 sign = has_cell         ? Vec2{76, 24} * stage.scale()
+                    : row.bar >= 0   ? Vec2{100, kBarHeight}
+                    : style.dots > 0 ? draw_tally(stage, row.tally, style.dots)
+                                     : Vec2{};
+  const Vec2 size = style.is_in_line
+                        ? Vec2{words.x + sign.x + (sign.x > 0 ? kCalloutGap : 0), std::max(words.y, sign.y)}
+                        : Vec2{std::max(words.x, sign.x), words.y + sign.y + (sign.y > 0 ? 2.0F : 0.0F)};
+  if (area.empty()) return size;
+  const float align = stage.rows ? 0 : 0.5F;
+  const Vec2 text_at = style.is_in_line ? Vec2{area.x, area.center().y - words.y / 2}
+                                        : Vec2{area.x + (area.w - text_width(pen, text)) * align, area.y};
+  const Vec2 sign_at = style.is_in_line ? Vec2{area.right() - sign.x, area.center().y - sign.y / 2}
+                                        : Vec2{area.x + (area.w - sign.x) * align, area.bottom() - sign.y};
+  draw_wrapped(ui.list(), pen, text_at + Vec2{0, 1}, 1e6F, text);
+  const Rgb color = row.tone == Tone::Question || member.status.soft_state.role == raft::Role::PreCandidate
+                        ? ui.theme().muted
+                        : term_fill(member.status.hard_state.term);
+  Rect box{sign_at.x, sign_at.y, sign.x, sign.y};
+  if (has_cell) {
+    draw_lost_cell(ui, ghosts_of(member).front(), box, stage.small);
+  } else if (row.bar >= 0) {
+    fill(ui.list(), box, ink(ui.theme().line), box.h / 2);
+    fill(ui.list(), box.cut_left(box.w * static_cast<float>(row.bar)), ink(color), box.h / 2);
+  } else if (sign.x > 0) {
+    draw_tally(stage, row.tally, style.dots, &sign_at, color);
+  }
+  ui.region(Words(about(row.kind).region) + "." + digits(member.id.value()), area);
+  if (row.kind == Kind::Annotation) annotate(stage, {Annotated::Log, member.id}, area);
+  return size;
+}
+
+// After the logs, or else at the end of this one, or else under it.
+Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
+  const LogMatrix& matrix = stage.matrix;
+  const Rect row = matrix.row_of(member);
+  const float own = std::max(row.x + 4, matrix.x(last_drawn(stage.frame.members[member]) + 1));
+  const float right = stage.area.right() - size.x - 6;
+  Passing<Rect> places;
+  if (size.y > matrix.pitch + 2) return places;  // it would seem to belong to the next row too
+  // A word or two stand under the server's own words.
+  if (const Rect& words = stage.states[member].words;
+      size.x <= row.x - words.x + 40 && size.y <= matrix.below && words.x < row.x)
+    places.push_back({words.x, words.bottom() + 3, size.x, size.y});
+  for (const float y : {row.center().y - size.y / 2, row.y, row.bottom() + 1, row.y - size.y - 1}) {
+    if ((y > row.bottom() && size.y > matrix.below + 4) ||
+        (y < row.y - size.y && size.y > matrix.pitch - matrix.row - matrix.below))
+      continue;
+    for (const float x :
+         {std::max(own, matrix.x(matrix.last + 1)) + 10, own + 8, row.right() - size.x, right, row.x + 4})
+      places.push_back({std::min(x, right), y, size.x, size.y});
+  }
+  return places;
+}
+
+// Beside the server on the outside of the ring, or next to its plate. Then all around it.
+Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) {
+  const Vec2 at = stage.at[member];
+  const StatePlaces& state = stage.states[member];
+  const float away = outer_radius(stage.radius) + 8;
+  const Rect plate = state.whole.empty() ? box_around(at, {2 * away, 2 * away}) : state.whole;
+  const float out = at.x < stage.area.center().x + 1 ? -1 : 1;  // the clients are on the right
+  const float up = at.y < stage.area.center().y ? -1 : 1;
+  const Vec2 beside{away + size.x / 2, away + size.y / 2};
+  const Vec2 beyond{(plate.w + size.x) / 2 + 6, (plate.h + size.y) / 2 + 6};
+  const float level = at.y + up * (away - 8 - size.y / 2) * (size.y > 2 * away - 16 ? 1 : 0.3F);
+  Passing<Vec2> centers;
+  if (state.side == Seat::Side::Left || state.side == Seat::Side::Right) {
+    const float x = plate.center().x + out * (size.x - plate.w) / 2;
+    centers = {{x, plate.center().y + up * beyond.y}, {x, plate.center().y - up * beyond.y}};
+  }
+  centers.insert(centers.end(), {{at.x + out * beside.x, level},
+                                 {plate.center().x + out * beyond.x, plate.center().y},
+                                 {plate.center().x, plate.center().y + up * beyond.y},
+                                 {at.x - out * beside.x, level},
+                                 {plate.center().x - out * beyond.x, plate.center().y},
+                                 {at.x, at.y + up * beside.y},
+                                 {at.x, at.y - up * beside.y},
+                                 {plate.center().x, plate.center().y - up * beyond.y},
+                                 {at.x - out * beside.x * 0.8F, at.y - up * beside.y * 0.9F}});
+  Passing<Rect> places;
+  for (const Vec2 center : centers) {
+    const Rect box = stage.room.inside(box_around(center, size + Vec2{12, 4})).inset(6, 2);
+    // Behind a wall or nearer to another server, it would seem to be about that one.
+    const float own = std::min(distance_to(at, box), distance_to(plate.center(), box));
+    if (region_at(stage, box.center()) == region_at(stage, at) &&
+        std::none_of(stage.at.begin(), stage.at.end(),
+                     [&](Vec2 other) { return distance_to(other, box) < own - 1; }))
+      places.push_back(box);
+  }
+  return places;
+}
+
+// On a grid around the server, the nearest first.
+Passing<Rect> places_adrift(const Stage& stage, std::size_t member, Vec2 size) {
+  constexpr int kSteps = 14;
+  const Vec2 at = stage.rows ? stage.matrix.row_of(member).center() : stage.at[member];
+  Passing<Rect> places;
+  for (int ring = 0; ring <= kSteps; ++ring) {
+    for (int x = -ring; x <= ring; ++x) {
+      for (int y = -ring; y <= ring; y += std::abs(x) == ring ? 1 : 2 * ring)
+        places.push_back(stage.room.inside(box_around(
+            at + Vec2{24 * static_cast<float>(x), 12 * static_cast<float>(y)} * stage.scale(), size)));
+    }
+  }
+  return places;
+}
+
+void wish_for_callouts(Stage& stage, CalloutPanel& panel) {
   const MemberView& member = stage.frame.members[panel.member];
-  const float scale = stage.scale;
-  const Pen pen = pen_of_row(stage, row);
-  const Rgb color = color_of_row(ui.theme(), row, member);
-  ui.region(Words(row.name) + "." + digits(member.id.value()), area);
-  if (std::string_view(row.name) == "caption") annotate(stage, {Annotated::Log, member.id}, area);
-  if (row.tone == Callout::Tone::Player)
-    fill(ui.list(), panel.box, ink(ui.theme().accent), panel.box.h / 2);
-  if (has_lost_entry(row))
-    draw_lost_cell(ui, stage.frame, ghosts_of(member).front(),
-                   area.cut_left(kLostCell.x * scale + 2 * kCalloutGap).inset(kCalloutGap, 2), 1);
-  if (row.tally.voters.any()) {
-    const Vec2 dots = stage.rows && panel.brief
-                          ? area.min() + Vec2{steady_width(pen, text_of_row(row, true)) + kCalloutGap, 0}
-                          : area.cut_bottom(area.h - kCalloutRow * scale).min();
-    draw_tally(stage, row.tally, tally_width(stage, panel.brief), &dots, color);
+  const Callout& first = panel.rows.front();
+  const bool is_deciding = stage.decision != nullptr && stage.decision->server == member.id;
+  Wish wish{about(first.kind).region, first.tone == Tone::Harm    ? Priority::Harm
+                                      : is_deciding               ? Priority::Decision
+                                      : first.tone == Tone::Quiet ? Priority::Note
+                                                                  : Priority::Count};
+  for (std::size_t style = 0; style < kCalloutStyles.size(); ++style) {
+    const CalloutStyle& form = kCalloutStyles.at(style);
+    if ((form.is_in_line && !stage.rows) || (form.is_adrift && first.tone != Tone::Harm)) continue;
+    Vec2 size;
+    for (std::size_t count = 1; count <= panel.rows.size(); ++count) {
+      const Vec2 own = flow_callout(stage, member, panel.rows[count - 1], form);
+      size = form.is_in_line
+                 ? Vec2{size.x + own.x + (count > 1 ? 2 * kCalloutGap : 0), std::max(size.y, own.y)}
+                 : Vec2{std::max(size.x, own.x), size.y + own.y};
+      if (form.is_adrift && panel.rows[count - 1].tone != Tone::Harm) break;
+      float cost = form.cost;
+      for (const Callout& lost : std::span(panel.rows).subspan(count))
+        cost += lost.tone == Tone::Harm ? kCostOfLostHarm : kCostOfLostRow;
+      for (const Rect& box : (form.is_adrift ? places_adrift
+                              : stage.rows   ? places_in_row
+                                             : places_in_ring)(stage, panel.member, size)) {
+        wish.candidates.push_back({box, cost, style + count * kCalloutStyles.size()});
+        cost += form.is_adrift ? 1.0F : stage.rows ? 3.0F : 12.0F;
+      }
+    }
   }
-  if (!row.reply.empty()) {
-    const Rect pill = area.cut_left(message_label_size(ui, row.reply, scale).x).inset(0, 2);
-    draw_message_label(ui, pill, row.reply, color_of_message(ui.theme(), member.held_replies.back()), true,
-                       scale);
-    area.cut_left(kCalloutGap);
-  }
-  if (row.bar >= 0) {
-    Rect bar = area.cut_bottom(kBarHeight * scale).inset(0, 1.5F);
-    fill(ui.list(), bar, ink(ui.theme().line), bar.h / 2);
-    bar.w *= static_cast<float>(row.bar);
-    if (bar.w >= 1) fill(ui.list(), bar, ink(color), bar.h / 2);
-  }
-  draw_text(ui.list(), pen, {area.x, area.center().y}, text_of_row(row, panel.brief));
+  panel.ticket = stage.room.wish(std::move(wish));
 }
 
 }  // namespace
 
-void place_callouts(Stage& stage, bool urgent, const DecisionCard& card) {
-  const Selection& selection = stage.selection;
-  // Leaders and candidates get the first choice of places.
-  for (const bool follows : {false, true}) {
-    for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
-      const MemberView& member = stage.frame.members[i];
-      const bool is_deciding = stage.decision != nullptr && stage.decision->server == member.id;
-      const bool differs =
-          stage.options.differing != nullptr && stage.options.differing->server == member.id;
-      // Harm comes before the card. The other rows of the card's server depend on what the card says.
-      const bool is_split = is_deciding && member.harm.any();
-      if ((member.status.soft_state.role == raft::Role::Follower) != follows ||
-          (!is_split && ((member.harm.any() || differs) && !is_deciding) != urgent))
-        continue;
-      const CalloutChoice choice{selection.guide.basics(), selection.guide.votes,
-                                 selection.chosen && selection.member == member.id, !stage.ui.live(),
-                                 !selection.guide.quiet};
-      CalloutPanel panel{i, callouts_of(stage.frame, member, choice)};
-      fit_rows(stage, card, panel);
-      if (is_split)
-        std::erase_if(panel.rows,
-                      [&](const Callout& row) { return (row.tone == Callout::Tone::Harm) != urgent; });
-      place_panel(stage, std::move(panel));
-    }
+void lay_out_callouts(Stage& stage) {
+  for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
+    CalloutPanel panel{i, shown_callouts(stage, stage.frame.members[i])};
+    if (panel.rows.empty()) continue;
+    wish_for_callouts(stage, panel);
+    stage.callouts.push_back(std::move(panel));
   }
 }
 
 void draw_callouts(const Stage& stage) {
-  const Theme& theme = stage.ui.theme();
   for (const CalloutPanel& panel : stage.callouts) {
-    const Faded faded(stage.ui, strength_of(stage.decision, stage.frame.members[panel.member]));
-    const auto is_quiet = [](const Callout& row) { return row.tone == Callout::Tone::Quiet; };
-    const float corner = std::min(panel.box.h / 2, 12 * stage.scale);
-    if (!stage.sites.empty() || !std::all_of(panel.rows.begin(), panel.rows.end(), is_quiet)) {
-      fill(stage.ui.list(), panel.box, ink(theme.dark ? theme.raised : theme.panel), corner);
-      outline(stage.ui.list(), panel.box, ink(theme.line), corner);
+    const MemberView& member = stage.frame.members[panel.member];
+    const Candidate& placed = stage.room.placed(panel.ticket);
+    if (placed.box.empty()) continue;
+    const Faded faded(stage.ui, stage.strength_of(member));
+    stage.ui.region("callouts." + digits(member.id.value()), placed.box);
+    const CalloutStyle& style = kCalloutStyles.at(placed.form % kCalloutStyles.size());
+    Rect rest = placed.box;
+    for (const Callout& row : std::span(panel.rows).first(placed.form / kCalloutStyles.size())) {
+      const Vec2 size = flow_callout(stage, member, row, style);
+      flow_callout(stage, member, row, style,
+                   style.is_in_line ? rest.cut_left(size.x) : rest.cut_top(size.y));
+      if (style.is_in_line) rest.cut_left(2 * kCalloutGap);
     }
-    stage.ui.region("callouts." + digits(stage.frame.members[panel.member].id.value()), panel.box);
-    Rect rest = panel.box.inset(kCalloutPadding.x, kCalloutPadding.y);
-    for (const Callout& row : panel.rows)
-      draw_row(stage, panel, row, rest.cut_top(size_of_row(stage, row, panel.brief).y));
   }
 }
 

@@ -1,16 +1,15 @@
 #include "viz/stage/cells.h"
 
 #include <algorithm>
-#include <array>
 
 #include "viz/frame/entry_words.h"
 
 namespace raftarium::viz {
 namespace {
 
-void dashed_cell(ImDrawList* list, const Rect& cell, float corner, ImU32 color) {
+void dashed_cell(ImDrawList* list, const Rect& cell, ImU32 color) {
   const Rect r = cell.inset(0.25F, 0.25F);
-  const float c = corner * 0.6F;
+  const float c = kCellCorner * 0.6F;
   const float right = r.right() - 1;
   const float bottom = r.bottom() - 1;
   dashed(list,
@@ -26,67 +25,43 @@ void dashed_cell(ImDrawList* list, const Rect& cell, float corner, ImU32 color) 
          color, 1.5F, 4, 3);
 }
 
-// "+S4 −S1" for "joint: add voter S4, remove S1".
-Words abbreviated_change(std::string_view text) {
-  static constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kShort{
-      {{"joint: ", ""},
-       {"add voter ", "+"},
-       {"add learner ", "learner "},
-       {"remove ", "−"},
-       {",", ""},
-       {"leave joint", "leave"}}};
-  Words words(text);
-  for (const auto& [whole, brief] : kShort) {
-    for (std::size_t at = 0; (at = words.find(whole, at)) != Words::npos;)
-      words.replace(at, whole.size(), brief);
-  }
-  return words;
+// As much of the entry's text as fits; may be empty.
+Words text_in_cell(const EntryView& entry, const Pen& pen, float width) {
+  if (entry.kind == EntryView::Kind::Initial) return {};
+  const std::string_view text =
+      entry.kind == EntryView::Kind::NoOp ? std::string_view("no-op") : entry.text;
+  if (text_width(pen, text) <= width) return Words(text);
+  // Long values often differ only at their ends. In a narrow cell, the key says more.
+  if (entry.type == raft::EntryType::Normal && width >= 4 * pen.size)
+    return fitted_in_middle(pen, text, width);
+  return text_width(pen, entry.brief) <= width ? Words(entry.brief)
+         : width < 2 * pen.size                ? Words()
+                                               : fitted(pen, entry.brief, width);
 }
 
-// The text beside the term; may be empty.
-std::string_view cell_text(const Frame& frame, const EntryView& entry) {
-  if (entry.text == "–") return "no-op";
-  // The initial entries of a scenario only have to differ, so their values repeat their term and position.
-  const bool is_initial =
-      frame.cluster != nullptr && !frame.cluster->logs.empty() &&
-      std::string_view(entry.text) == "x=" + digits(entry.term.value()) + "." +
-                                          digits(entry.index.value() + 1 - frame.first_index.value());
-  return is_initial ? std::string_view() : entry.text;
-}
-
-float size_in_cell(const Rect& cell) {
-  if (cell.h >= 33 && cell.w >= 60) return cell.h >= 44 ? type::kLarge : type::kBody;
-  return cell.h < 13 ? 9 : cell.h < 15 ? 10 : type::kSmall;
-}
-
-// The term, and the entry's text if there is room.
-void write_cell(Ui& ui, const Frame& frame, const EntryView& entry, const Rect& cell, Rgb color) {
-  constexpr float kMinForText = 40;
-  const Pen bold = ui.semibold(size_in_cell(cell), color);
+// The term above the entry's text, or in a low cell before it.
+void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
+  const Pen bold = ui.semibold(size, color);
   const Words term = digits(entry.term.value());
-  if (cell.w < kMinForText) return draw_text(ui.list(), bold, cell.center(), term, Align::Center);
-  const std::string_view text = cell_text(frame, entry);
-  Pen pen = ui.medium(size_in_cell(cell), color);
-  const bool is_tight = text_width(pen, text) + text_width(bold, term) + 20 > cell.w;
-  if (is_tight) pen = ui.medium(std::min(type::kSmall, size_in_cell(cell)), color);
-  const float margin = is_tight ? 4.0F : cell.w < 64 ? 5.0F : 8.0F;
-  const float room = cell.w - 2 * margin - text_width(bold, term) - 4;
-  Words words(text);
-  if (text_width(pen, words) > room) {
-    // "k12" says more than "k1…". Most runs write only x, so then the value tells the entries apart.
-    words = entry.type != raft::EntryType::Normal
-                ? abbreviated_change(text)
-                : Words(text.starts_with("x=") ? text.substr(1) : text.substr(0, text.find('=')));
-    if (entry.type != raft::EntryType::Normal && text.starts_with("joint") && text_width(pen, words) > room)
-      words = "joint";
-    words = room < 36 && text_width(pen, words) > room ? Words() : fitted(pen, words, room);
-  }
+  const bool has_two_lines = cell.h >= 2.6F * size;
+  const float before = has_two_lines ? 0 : text_width(bold, term) + 0.45F * size;
+  const float room = cell.w - before - (!has_two_lines ? 6.0F : cell.w < 4 * size ? 2.0F : 8.0F);
+  Pen pen = ui.medium(cell.h >= 3.4F * size ? size + 2 : size, color);
+  if (text_width(pen, entry.text) > room) pen = ui.medium(size, color);
+  const Words words = text_in_cell(entry, pen, room);
   if (words.empty()) return draw_text(ui.list(), bold, cell.center(), term, Align::Center);
-  draw_text(ui.list(), bold, {cell.x + margin, cell.center().y}, term);
-  draw_text(ui.list(), pen, {cell.right() - margin, cell.center().y}, words, Align::Right);
+  if (has_two_lines) {
+    const Vec2 step{0, std::min(cell.h * 0.21F, 0.85F * size)};
+    draw_text(ui.list(), bold, cell.center() - step, term, Align::Center);
+    return draw_text(ui.list(), pen, cell.center() + step, words, Align::Center);
+  }
+  const Vec2 left{cell.center().x - (before + text_width(pen, words)) / 2, cell.center().y};
+  draw_text(ui.list(), bold, left, term);
+  draw_text(ui.list(), pen, left + Vec2{before, 0}, words);
 }
 
-// "x=2 y=5", or "y=5 …" if only the newer one fits.
+}  // namespace
+
 Words newest_values(const MemberView& member, const Pen& pen, float width) {
   const std::vector<kv::KeyValue>& store = member.store;
   const auto words_of = [](const kv::KeyValue& pair) {
@@ -98,7 +73,7 @@ Words newest_values(const MemberView& member, const Pen& pen, float width) {
   const auto fit = width >= 6 * pen.size ? fitted_in_middle : fitted;
   if (store.size() <= 3) {
     Words all;
-    for (const kv::KeyValue& pair : store) all += (all.empty() ? "" : " ") + words_of(pair);
+    for (const kv::KeyValue& pair : store) all += (all.empty() ? "" : "  ") + words_of(pair);
     if (store.size() == 1 || text_width(pen, all) <= width) return fit(pen, all, width);
   }
   const Words newest =
@@ -109,67 +84,35 @@ Words newest_values(const MemberView& member, const Pen& pen, float width) {
   return text_width(pen, both) <= width ? both : fit(pen, newest, width);
 }
 
-}  // namespace
-
-void hatch(ImDrawList* list, const Rect& cell, ImU32 color) {
-  constexpr float kApart = 6;
-  const Rect r = cell.inset(1.5F, 1.5F);
-  for (int i = 1; kApart * static_cast<float>(i) < r.w + r.h; ++i) {
-    const float along = kApart * static_cast<float>(i);
-    line(list, {r.x + std::min(along, r.w) - 0.5F, r.y + std::max(0.0F, along - r.w) - 0.5F},
-         {r.x + std::max(0.0F, along - r.h) - 0.5F, r.y + std::min(along, r.h) - 0.5F}, color, 2);
-  }
-}
-
-void draw_cell(Ui& ui, const Frame& frame, const EntryView& entry, const Rect& cell, bool is_synced,
-               bool has_text) {
+void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size) {
   const Theme& theme = ui.theme();
-  ImDrawList* list = ui.list();
   const Rgb color = term_fill(entry.term);
-  // A change of the configuration is a pill.
-  const float corner = entry.type == raft::EntryType::Normal ? kCellCorner : std::min(cell.w, cell.h) / 2;
-  const bool is_solid = entry.committed && is_synced;
-  fill(list, cell, ink(blend(theme.ground, color, is_solid ? 1 : is_synced ? 0.2F : 0)), corner);
-  if (!is_synced) hatch(list, cell, ink(color, theme.dark ? 0.3F : 0.45F));
   const ImU32 edge = ink(term_color(theme, entry.term));
-  if (!entry.committed) dashed_cell(list, cell, corner, edge);
-  if (entry.committed && !is_synced) outline(list, cell, edge, corner, 1.5F);
-  const float dot = cell.h >= 18 ? 2 : 1.5F;
-  if (entry.stays) list->AddCircleFilled(im(cell.max() - Vec2{dot, dot} * 2.2F), dot, edge, 8);
-  if (has_text) write_cell(ui, frame, entry, cell, is_solid ? kOnTerm : theme.text);
+  if (entry.is_committed())
+    fill(ui.list(), cell, ink(blend(theme.ground, color, entry.committed ? 1 : 0.24F)), kCellCorner);
+  if (entry.stays && !entry.committed) outline(ui.list(), cell.inset(0.5F, 0.5F), edge, kCellCorner, 2);
+  if (!entry.is_committed()) dashed_cell(ui.list(), cell, edge);
+  if (size > 0) write_cell(ui, entry, cell, size, entry.committed ? kOnTerm : theme.text);
 }
 
-void draw_lost_cell(Ui& ui, const Frame& frame, const EntryView& entry, const Rect& cell, float strength,
-                    bool has_text) {
+void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size) {
   const Theme& theme = ui.theme();
   const bool is_harm = entry.is_committed();
-  if (is_harm) fill(ui.list(), cell, ink(blend(theme.ground, term_fill(entry.term), 0.3F)), kCellCorner);
-  outline(ui.list(), cell, is_harm ? ink(theme.bad) : ink(term_color(theme, entry.term), 0.7F * strength),
-          kCellCorner, is_harm ? 2 : 1);
-  const float out = is_harm ? 4 : -2;
-  line(ui.list(), {cell.x - out, cell.bottom() - 3}, {cell.right() + out, cell.y + 2},
-       is_harm ? ink(theme.bad) : ink(theme.muted, strength), is_harm && cell.h > 24 ? 2.5F : 1.25F);
-  if (has_text) write_cell(ui, frame, entry, cell, is_harm ? theme.text : theme.muted);
+  if (is_harm) fill(ui.list(), cell, ink(blend(theme.ground, theme.bad, 0.16F)), kCellCorner);
+  if (is_harm) outline(ui.list(), cell, ink(theme.bad), kCellCorner, 2);
+  if (!is_harm) dashed_cell(ui.list(), cell, ink(theme.dim));
+  if (size > 0)
+    write_cell(ui, entry, cell.inset(0, std::max(0.0F, cell.h / 2 - size)), size,
+               is_harm ? theme.text : theme.muted);
 }
 
-void draw_values(Ui& ui, const MemberView& member, const Rect& box) {
-  const Theme& theme = ui.theme();
-  const bool differs = !member.harm.value.empty();
-  fill(ui.list(), box, ink(theme.panel), kCellCorner);
-  outline(ui.list(), box, ink(differs ? theme.bad : theme.line), kCellCorner, differs ? 2 : 1);
-  const Pen pen = ui.medium(size_in_cell(box), differs                ? theme.bad
-                                               : member.store.empty() ? theme.muted
-                                                                      : theme.text);
-  const Words words = differs                ? fitted(pen, member.harm.value, box.w - 4)
-                      : member.store.empty() ? Words("–")
-                                             : newest_values(member, pen, box.w - 4);
-  draw_text(ui.list(), pen, box.center(), words, Align::Center);
-  ui.region("values." + digits(member.id.value()), box);
-}
-
-void draw_spotlight(Ui& ui, const Rect& around, Rgb color) {
-  const float out = around.h >= 28 && around.w >= 40 ? 3.5F : 2;
+void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out) {
   outline(ui.list(), around.inset(-out, -out), ink(color), kCellCorner + out, 2);
+}
+
+void draw_cell_mark(Ui& ui, const CellMark& mark, const Rect& cells, float out) {
+  draw_spotlight(ui, cells, ui.theme().text, out);
+  ui.region("marked." + digits(mark.server.value()) + "." + digits(mark.last.value()), cells);
 }
 
 Faded::~Faded() {

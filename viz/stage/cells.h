@@ -1,32 +1,35 @@
 #pragma once
-// The small parts of a server's state. They look the same in the ring, in the rows, on a card and on their way.
+// The small parts of a server's state. They look the same in the ring, in the rows and in the Logs tab.
+
+#include <span>
 
 #include "viz/drawing/ui.h"
 #include "viz/frame/marks/decision.h"
 
 namespace raftarium::viz {
 
-inline constexpr float kCellCorner = 4;
+inline constexpr float kCellCorner = 5;
 
-// Solid only if its server knows it to be committed, and otherwise dashed. A dot says that others have committed it.
-// Hatched until it is synced. `has_text`: false for a cell that is partly out of view.
-void draw_cell(Ui& ui, const Frame& frame, const EntryView& entry, const Rect& cell, bool is_synced = true,
-               bool has_text = true);
-// An entry that its log has lost, struck through. `strength`: its opacity, 0..1.
-void draw_lost_cell(Ui& ui, const Frame& frame, const EntryView& entry, const Rect& cell, float strength,
-                    bool has_text = true);
-// Diagonal stripes: the sign for data that is not synced.
-void hatch(ImDrawList* list, const Rect& cell, ImU32 color);
+// A cell has three looks. Dashed: not committed. A solid outline with a tint: committed. Filled: its server knows that.
+// `size`: of its type; 0: no text, for a cell that is partly out of view.
+void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
+// An entry that its log has lost: red if it was committed, and otherwise grey.
+void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
+inline Rgb snapshot_color(const Theme& theme) { return blend(theme.panel, theme.muted, 0.24F); }
 
 // Only a simulation knows the values in a state machine, and a player knows only their own.
 inline bool knows_values(const Frame& frame, const MemberView& member) {
   return frame.cluster != nullptr && member.known.last_index;
 }
-// The values that were written last, as far as they fit.
-void draw_values(Ui& ui, const MemberView& member, const Rect& box);
+// "x=2 y=5", or "y=5 …" if only the one that was written last fits. REQUIRES: there is a value.
+Words newest_values(const MemberView& member, const Pen& pen, float width);
 
-// The ring around something that a decision or a violation is about.
-void draw_spotlight(Ui& ui, const Rect& around, Rgb color);
+// The frame around something that a decision or a violation is about, `out` px away from it.
+void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out);
+void draw_cell_mark(Ui& ui, const CellMark& mark, const Rect& cells, float out);
+inline std::span<const CellMark> marks_of(const DecisionMark* decision) {
+  return decision != nullptr ? std::span(decision->cells) : std::span<const CellMark>();
+}
 // Null unless the decision has changed this server.
 inline const DecisionMark::Change* change_of(const DecisionMark* decision, raft::NodeId server) {
   return decision != nullptr && decision->server == server && decision->change ? &*decision->change
@@ -46,10 +49,6 @@ class Faded {
   int first_;
   float strength_;
 };
-inline constexpr float kSteppedBack = 0.68F;
-// A server steps back if the decision is not about it, unless it is harmed.
-inline float strength_of(const DecisionMark* decision, const MemberView& member) {
-  return decision == nullptr || decision->involves(member.id) || member.harm.any() ? 1 : kSteppedBack;
-}
+inline constexpr float kSteppedBack = 0.62F;
 
 }  // namespace raftarium::viz

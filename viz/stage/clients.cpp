@@ -1,24 +1,25 @@
-// The clients on the stage: their box, and a mark for waiting requests on the way to each member.
+// The clients on the stage: their box, and a line to each member that a request waits for.
 
 #include <algorithm>
-#include <cmath>
-#include <optional>
 
+#include "base/encoding.h"
 #include "viz/actions/acts.h"
 #include "viz/drawing/text.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
+#include "viz/frame/message_words.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
 namespace {
 
-constexpr float kDotRadius = 7;  // px of a mark without a label
+constexpr float kDotRadius = 5;  // px
 
 // The request shown in the clients' box: that of the decision, the newest open one, or the one that ended last. A stale
 // read stays until another request ends, because it must not be missed.
-const RequestView* shown_request(const Frame& frame) {
-  const DecisionMark* decision = frame.decision.get();
+const RequestView* shown_request(const Stage& stage) {
+  const Frame& frame = stage.frame;
+  const DecisionMark* decision = stage.decision;
   const RequestView* open = nullptr;
   const RequestView* ended = nullptr;
   for (const RequestView& request : frame.requests) {
@@ -35,12 +36,6 @@ bool waits_for(const RequestView& request, raft::NodeId member) {
   return request.open && request.node == member;
 }
 
-// Without a read's mode or a write's token.
-Words in_short(const RequestView& request) {
-  if (request.read) return Words("read ") + request.key;
-  return request.written ? Words("write ") + request.key + "=" + *request.written : Words(request.text);
-}
-
 // The two lines of the clients' box.
 struct ClientWords {
   Words title;
@@ -51,10 +46,18 @@ struct ClientWords {
 ClientWords words_of_box(const Frame& frame, const RequestView* request) {
   if (request == nullptr)
     return {"Client", !has_pointer() ? "idle" : is_touched() ? "tap to write" : "click to write"};
-  const Words what = in_short(*request);
+  const Words what = request_in_short(*request);
   const std::size_t waiting = count_waiting(frame);
-  if (request->open)
-    return {waiting > 1 ? digits(waiting) + " clients wait" : Words("Client waits"), what + " …"};
+  const auto other = std::find_if(frame.requests.begin(), frame.requests.end(),
+                                  [&](const RequestView& one) { return one.open && &one != request; });
+  if (request->open && waiting == 2 && other != frame.requests.end() && request->written &&
+      other->written) {
+    constexpr std::size_t kRoom = 14;  // bytes
+    const Words both =
+        Words(other->key) + "=" + *other->written + ", " + request->key + "=" + *request->written;
+    if (both.size() <= kRoom) return {"2 clients wait", both};
+  }
+  if (request->open) return {waiting > 1 ? digits(waiting) + " clients wait" : Words("Client waits"), what};
   if (request->status != sim::RequestState::Committed)
     return {request->status == sim::RequestState::Refused ? "Client: rejected" : "Client: no reply", what,
             true};
@@ -64,91 +67,33 @@ ClientWords words_of_box(const Frame& frame, const RequestView* request) {
   return {"Client: done", what};
 }
 
-// The path would seem to point both ways, and a label on it would seem to be the reply's.
-bool shares_path_with_reply(const Stage& stage, const RequestMark& mark) {
-  return stage.decision != nullptr && stage.decision->cause == DecisionMark::Cause::Reply &&
-         stage.decision->server == mark.request->node;
+// The decision's arrow takes its place.
+bool shares_path(const Stage& stage, const RequestMark& mark) {
+  const DecisionMark* decision = stage.decision;
+  return !stage.arrived.arrows.empty() && decision->server == mark.request->node &&
+         (decision->cause == DecisionMark::Cause::Reply || decision->cause == DecisionMark::Cause::Request);
 }
 
-// Puts the mark at the first free place on its way, with a label if there is room for one.
-void place_mark(Stage& stage, RequestMark& mark) {
-  constexpr float kStep = 10;
-  const Vec2 way = mark.path.way;
-  const float total = mark.path.total;
-  const float scale = stage.scale;
-  const Words label = mark.count > 1 ? digits(mark.count) + " requests"
-                                     : fitted(stage.ui.semibold(type::kSmall * scale, 0),
-                                              in_short(*mark.request), 110 * scale);
-  // The box would get a touch that is meant for the mark.
-  const Rect near_client = stage.client.inset(-kTouchTarget / 2, -kTouchTarget / 2);
-  const auto take = [&](Vec2 at, Vec2 size) {
-    const Rect box{at.x - size.x / 2, at.y - size.y / 2, size.x, size.y};
-    if (near_client.contains(at) || !stage.is_free(box.inset(-6, -4))) return false;
-    mark.box = box;
-    stage.taken.push_back(box);
-    return true;
-  };
-  const auto take_on_line = [&](Vec2 size) {
-    for (int step = 0; static_cast<float>(step) * kStep < total; ++step) {
-      // In the rows, the beginning of the way is beside another server.
-      const float along = static_cast<float>(step) * kStep;
-      if (take(mark.path.at(stage.rows ? total - along : along), size)) return true;
-    }
-    return false;
-  };
-  const Vec2 dot{2 * kDotRadius, 2 * kDotRadius};
-  if (!shares_path_with_reply(stage, mark) && take_on_line(message_label_size(stage.ui, label, scale))) {
-    mark.label = label;
-    return;
-  }
-  if (take_on_line(dot)) return;
-  // Goes around the server, beginning on the clients' side.
-  for (int step = 1; step <= 12; ++step) {
-    const int turns = step % 2 == 0 ? step / 2 : -(step + 1) / 2;
-    const float angle = static_cast<float>(turns) * 0.5F;
-    const Vec2 out = way * -std::cos(angle) + left_of(way) * std::sin(angle);
-    if (take(stage.at[mark.member] + out * (stage.radius * 1.2F + 20), dot)) return;
-  }
-  const Vec2 edge = stage.at[mark.member] - way * outer_radius(stage.radius);
-  mark.box = {edge.x - kDotRadius, edge.y - kDotRadius, dot.x, dot.y};
-}
-
-// A path through another server would look like a message of that server. It stays straight if no arc is clear.
-Flightpath bent_around_servers(const Stage& stage, const Flightpath& straight, std::size_t to) {
-  const float clearance = outer_radius(stage.radius) + 6;
-  const auto is_clear = [&](const Flightpath& path) {
-    for (std::size_t other = 0; other < stage.at.size(); ++other) {
-      const float along = dot_product(stage.at[other] - path.from, path.way);
-      if (other != to && along > 0 && along < path.total &&
-          length(path.at(along) - stage.at[other]) < clearance)
-        return false;
-    }
-    return stage.area.contains(path.at(path.total / 2));
-  };
-  const auto crosses_log = [&](const Flightpath& path) {
-    for (const Vec2 point : path.points()) {
-      for (std::size_t other = 0; other < stage.states.size(); ++other) {
-        if (other != to && stage.states[other].whole.contains(point)) return true;
-      }
-    }
-    return false;
-  };
-  std::optional<Flightpath> across_log;
-  // A server's log is below it, so arcs above come first.
-  const float up = left_of(straight.way).y > 0 ? 1 : -1;
-  for (const float side : {up, -up}) {
-    for (int step = 0; step <= 12; ++step) {
-      Flightpath path = straight;
-      path.bend = side * static_cast<float>(step) * path.total / 60;
-      if (!is_clear(path)) continue;
-      if (!crosses_log(path)) return path;
-      if (!across_log) across_log = path;
-    }
-  }
-  return across_log.value_or(straight);
+// The clients step back while a step is about the servers alone.
+float strength_of_clients(const Stage& stage) {
+  const DecisionMark* decision = stage.decision;
+  return decision == nullptr || !decision->is_latest || decision->title.empty() || decision->request != 0 ||
+                 decision->cause == DecisionMark::Cause::Client ||
+                 decision->cause == DecisionMark::Cause::Request
+             ? 1
+             : kSteppedBack;
 }
 
 }  // namespace
+
+// Without a read's mode or a write's token.
+Words request_in_short(const RequestView& request) {
+  constexpr std::size_t kMaxText = 24;  // bytes
+  const Words words = request.read      ? Words("read ") + request.key
+                      : request.written ? Words("write ") + request.key + "=" + *request.written
+                                        : Words(request.text);
+  return words.size() <= kMaxText ? words : Words(base::beginning(words, kMaxText)) + " …";
+}
 
 void choose_request(const RequestView& request, Selection& selection) {
   if (request.node != raft::kNone) selection.select(request.node);
@@ -156,8 +101,8 @@ void choose_request(const RequestView& request, Selection& selection) {
   if (!request.index.is_zero()) selection.entry = request.index;
 }
 
-void place_requests(Stage& stage) {
-  if (stage.frame.read_only) return;
+void lay_out_requests(Stage& stage) {
+  if (stage.frame.read_only || stage.client.empty()) return;
   Passing<bool> asked(stage.at.size(), false);
   for (const RequestView& request : stage.frame.requests) {
     const std::size_t member = request.open ? stage.index_of(request.node) : asked.size();
@@ -166,7 +111,7 @@ void place_requests(Stage& stage) {
   for (std::size_t member = 0; member < stage.at.size(); ++member) {
     const raft::NodeId id = stage.frame.members[member].id;
     if (!asked[member]) continue;
-    RequestMark mark{member, nullptr, 0, path_from_client(stage, member), {}};
+    RequestMark mark{member, nullptr, 0, stage.route_from_client(member).curve.at(0.72F)};
     for (const RequestView& request : stage.frame.requests) {
       if (!waits_for(request, id)) continue;
       ++mark.count;
@@ -174,8 +119,6 @@ void place_requests(Stage& stage) {
                          stage.selection.request == mark.request->id;
       if (!shown) mark.request = &request;  // the selected request, or else the newest
     }
-    place_mark(stage, mark);
-    mark.at = mark.box.center();
     stage.asked.push_back(mark);
   }
 }
@@ -204,46 +147,31 @@ void hint_of_mark(const Stage& stage, const RequestMark& mark) {
   stage.ui.tooltip_now(words, "client → " + server_name(stage.frame, request.node));
 }
 
-Flightpath path_from_client(const Stage& stage, std::size_t to) {
-  const Rect& box = stage.client;
-  const Vec2 server = stage.at[to];
-  const Vec2 from = stage.rows ? Vec2{box.x, box.bottom()}
-                               : Vec2{std::clamp(server.x, box.x, box.right()),
-                                      std::clamp(server.y, box.y, box.bottom())};
-  const Vec2 tip = server - (stage.rows ? Vec2{0.9F, 0.45F} : normalised(server - from)) *
-                                (outer_radius(stage.radius) + 2);
-  const float total = length(tip - from);
-  if (!stage.rows) return bent_around_servers(stage, {from, normalised(tip - from), total}, to);
-  return {from, normalised(tip - from), total, std::min(total * 0.3F, stage.matrix.lane * 0.6F)};
-}
-
-void draw_request_lines(const Stage& stage) {
-  for (const RequestMark& mark : stage.asked) {
-    if (shares_path_with_reply(stage, mark)) continue;
-    draw_path(stage, mark.path, ink(stage.ui.theme().dim, 0.75F), 1.5F, 8);
-  }
-}
-
+// The clients' box says what they wait for, so the line needs no label. It gives way to a step about something else.
 void draw_requests(const Stage& stage, const Under& under) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  ImDrawList* list = ui.list();
+  const bool is_busy = strength_of_clients(stage) < 1 || !stage.arrived.arrows.empty() ||
+                       (stage.leading.message != nullptr && !is_routine(*stage.leading.message) &&
+                        stage.decision != nullptr);
   for (const RequestMark& mark : stage.asked) {
-    const Rect& box = mark.box;
     const bool chosen = stage.selection.request_shown && stage.selection.request == mark.request->id;
+    ui.reachable("asked." + digits(stage.frame.members[mark.member].id.value()),
+                 box_around(mark.at, {14, 14}), reach_of(stage, kRequestRadius));
+    if (shares_path(stage, mark) || (is_busy && !chosen && under.request != &mark)) continue;
+    draw_stage_line(stage, stage.route_from_client(mark.member).curve.points(), {ink(theme.dim), 1.5F, 9});
+    if (!stage.room.is_free(box_around(mark.at, Vec2{2, 2} * kDotRadius))) continue;
+    ui.list()->AddCircleFilled(im(mark.at), kDotRadius, ink(theme.muted));
     if (chosen || under.request == &mark)
-      outline(list, box.inset(-4, -4), ink(theme.accent), box.h, chosen ? 2.0F : 1.25F);
-    draw_message_label(ui, box, mark.label, color_of_message(theme, {}), false, stage.scale);
-    ui.reachable("asked." + digits(stage.frame.members[mark.member].id.value()), box,
-                 reach_of(stage, kRequestRadius));
+      ui.list()->AddCircle(im(mark.at), 2 * kDotRadius, ink(theme.accent), 0, chosen ? 2.0F : 1.25F);
   }
 }
 
 Item client_item(const Stage& stage, CommandSink& commands) {
-  if (stage.client.empty()) return {};
+  if (stage.client.empty() || stage.selection.guide.hides_client()) return {};
   const Item it = stage.ui.item("client", stage.client);
   stage.ui.call("Write");
-  const RequestView* shown = shown_request(stage.frame);
+  const RequestView* shown = shown_request(stage);
   stage.ui.tooltip(shown == nullptr ? Words(text::kClient)
                                     : Words(shown->text) + ": " + shown->state + ". " + text::kClient,
                    "P");
@@ -251,22 +179,29 @@ Item client_item(const Stage& stage, CommandSink& commands) {
   return it;
 }
 
+bool shows_client(const Stage& stage) {
+  if (stage.client.empty() || stage.frame.read_only || stage.selection.guide.hides_client()) return false;
+  if (has_pointer() || !stage.sites.empty()) return true;
+  // In an image, the box is not a control, so it is shown only if it counts.
+  const RequestView* shown = shown_request(stage);
+  return shown != nullptr && (words_of_box(stage.frame, shown).is_bad || strength_of_clients(stage) == 1 ||
+                              stage.selection.guide.is_answer());
+}
+
 void draw_client(const Stage& stage, const Item& item) {
+  if (!shows_client(stage)) return;
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
   const Rect box = stage.client;
-  const RequestView* shown = shown_request(stage.frame);
-  if (box.empty() || (shown == nullptr && !has_pointer() && stage.sites.empty())) return;
+  const RequestView* shown = shown_request(stage);
   const ClientWords words = words_of_box(stage.frame, shown);
+  const Faded faded(ui, words.is_bad || item.hovered ? 1 : strength_of_clients(stage));
   fill(list, box, ink(item.hovered ? theme.hover : theme.raised), 10);
   outline(list, box, ink(words.is_bad ? theme.bad : theme.line), 10, words.is_bad ? 2.0F : 1.0F);
-  const float scale = box.h > 60 ? 1.3F : 1;
-  const bool is_small = box.w < 120;
-  const Pen title = ui.medium(type::kSmall * scale, words.is_bad ? theme.bad : theme.muted);
-  const Pen state = ui.semibold(is_small ? type::kSmall : type::kBody * scale,
-                                shown == nullptr ? theme.accent : theme.text);
-  const float step = box.h * 0.19F;
+  const Pen title = ui.regular(stage.small, words.is_bad ? theme.bad : theme.muted);
+  const Pen state = ui.semibold(stage.small, shown == nullptr ? theme.accent : theme.text);
+  const float step = box.h * 0.2F;
   draw_text(list, title, box.center() - Vec2{0, step}, fitted(title, words.title, box.w - 4),
             Align::Center);
   draw_text(list, state, box.center() + Vec2{0, step}, fitted(state, words.state, box.w - 8),

@@ -22,7 +22,9 @@ const LinkView* link_beside(const Stage& stage, Vec2 at) {
   const LinkView* found = nullptr;
   float nearest = kLinkReach;
   for (const LinkView& link : stage.frame.links) {
-    const auto points = link_path(stage, link).points();
+    const Route* route = route_of(stage, link.from, link.to);
+    if (route == nullptr) continue;
+    const Passing<Vec2> points = route->curve.points();
     const float away = distance_to(at, Polyline(points.begin(), points.end()));
     if (away >= nearest) continue;
     nearest = away;
@@ -41,6 +43,7 @@ void ask_about_link(Selection& selection, const LinkView& link, Vec2 at) {
 void ask_for_menu(const Stage& stage, const Under& under, Vec2 at) {
   Selection& selection = stage.selection;
   selection.stage.gesture = {};
+  selection.stage.offers_for = {};
   if (under.member != SIZE_MAX) {
     const raft::NodeId member = stage.frame.members[under.member].id;
     selection.ask_for_menu(MenuPage::Acts, member, at);
@@ -70,7 +73,7 @@ void zoom_and_pan(const Stage& stage, const Item& item, Vec2 pointer) {
   if (item.hovered && io.MouseWheel != 0 && stage.selection.stage.gesture.kind == Gesture::Kind::None) {
     const Vec2 place = stage.place_of(pointer);
     view.zoom = std::clamp(view.zoom * std::exp2(io.MouseWheel * 0.25F), 1.0F, StageView::kMostZoom);
-    view.pan = pointer - stage.field.center() - (place - stage.field.center()) * view.zoom;
+    view.pan = pointer - stage.area.center() - (place - stage.area.center()) * view.zoom;
   }
   const bool grabbed = item.hovered && ImGui::IsMouseDragging(ImGuiMouseButton_Middle, 0);
   if (grabbed) view.pan = view.pan + vec(io.MouseDelta);
@@ -78,7 +81,7 @@ void zoom_and_pan(const Stage& stage, const Item& item, Vec2 pointer) {
   const Gesture& gesture = stage.selection.stage.gesture;
   if (gesture.kind == Gesture::Kind::Pan) view.pan = gesture.grip + pointer - gesture.start;
   // Keeps a part of the field in sight.
-  const Vec2 most = Vec2{stage.field.w, stage.field.h} * ((view.zoom - 1) * 0.6F);
+  const Vec2 most = Vec2{stage.area.w, stage.area.h} * ((view.zoom - 1) * 0.6F);
   view.pan = {std::clamp(view.pan.x, -most.x, most.x), std::clamp(view.pan.y, -most.y, most.y)};
 }
 
@@ -96,19 +99,18 @@ std::uint64_t next_under(const Stage& stage, const MessageView& message) {
 
 void click(const Stage& stage, const Under& under, CommandSink& commands) {
   Selection& selection = stage.selection;
+  selection.stage.offers_for = {};
   if (under.member != SIZE_MAX) {
     selection.select(stage.frame.members[under.member].id);
-    // If a card leaves no room for the tab, open the menu instead, which has the acts.
-    if (selection.guide.is_answer ||
-        (stage.ui.narrow() && (!selection.dock.is_shown || selection.guide.plain)))
-      return ask_for_menu(stage, under, stage.at[under.member]);
-    if (stage.ui.narrow() && !selection.shows_decisions()) selection.tab = Tab::Member;
+    selection.stage.offers_for = selection.subject();
   } else if (under.message != nullptr) {
     selection.select_message(next_under(stage, *under.message));
-    if (stage.ui.narrow() && !selection.shows_rules()) selection.tab = Tab::Member;
+    selection.stage.offers_for = selection.subject();
+    // Otherwise it would arrive before the user has chosen.
+    if (stage.ui.live()) commands.steer(cmd::TogglePlay{});
   } else if (under.request != nullptr) {
     choose_mark(stage, *under.request);
-    if (stage.ui.narrow()) selection.tab = Tab::Member;
+    if (stage.ui.narrow()) selection.open(Tab::Member);
   } else if (under.link_end != nullptr && stage.ui.narrow()) {
     // A tap is too imprecise to cut a link at once.
     ask_for_menu(stage, under, link_end(stage, *under.link_end));
@@ -138,12 +140,9 @@ const char* what_click_does(const Under& under) {
 // The island into whose region a dragged member has been moved, or -1 if it is still in its own.
 int island_across(const Stage& stage, const Gesture& gesture, Vec2 to) {
   const std::size_t member = stage.index_of(gesture.member);
-  if (member >= stage.island.size() || stage.regions.empty()) return -1;
-  const auto nearer = [&](const IslandRegion& a, const IslandRegion& b) {
-    return distance_to(to, a.box) < distance_to(to, b.box);
-  };
-  const auto island =
-      static_cast<int>(std::min_element(stage.regions.begin(), stage.regions.end(), nearer)->island);
+  const IslandRegion* region = region_at(stage, nearest_in(stage.area.inset(1, 1), to));
+  if (member >= stage.island.size() || region == nullptr) return -1;
+  const auto island = static_cast<int>(region->island);
   return island == stage.island[member] ? -1 : island;
 }
 
@@ -188,9 +187,9 @@ void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 poi
   // A quick drag may end between two pictures, so the position at its end counts too.
   if (gesture.kind == Gesture::Kind::MoveMember && !stage.rows) {
     Vec2 to = stage.place_of(pointer + gesture.grip);
-    keep_inside(to, stage.field, stage.plain_radius);
-    stage.selection.stage.placed[gesture.member.value()] = {(to.x - stage.field.x) / stage.field.w,
-                                                            (to.y - stage.field.y) / stage.field.h};
+    keep_inside(to, stage.area, stage.plain_radius);
+    stage.selection.stage.placed[gesture.member.value()] = {(to.x - stage.area.x) / stage.area.w,
+                                                            (to.y - stage.area.y) / stage.area.h};
   }
   if (gesture.kind == Gesture::Kind::DrawCut && length(pointer - gesture.stroke.back()) > 4) {
     gesture.stroke.push_back(pointer);
@@ -224,7 +223,7 @@ void draw_gesture(const Stage& stage) {
     if (member >= stage.at.size() || island_across(stage, gesture, stage.at[member]) < 0) return;
     dashed_circle(list, stage.at[member], outer_radius(stage.radius) + 6, ink(theme.bad), 2);
     const Vec2 below = stage.at[member] + Vec2{0, outer_radius(stage.radius) + 22};
-    draw_text(list, stage.ui.medium(type::kSmall, theme.bad), below, "joins this side", Align::Center);
+    draw_text(list, stage.ui.medium(stage.small, theme.bad), below, "joins this side", Align::Center);
     return;
   }
   if (gesture.kind != Gesture::Kind::DrawCut) return;
@@ -257,15 +256,9 @@ void hint(const Stage& stage, const Under& under) {
   } else if (under.request != nullptr) {
     hint_of_mark(stage, *under.request);
   } else if (under.site != nullptr &&
-             under.site->name.box.inset(-12, -6).contains(vec(ImGui::GetIO().MousePos))) {
+             under.site->name.inset(-12, -6).contains(vec(ImGui::GetIO().MousePos))) {
     hint_of_site(stage, *under.site);
   }
-}
-
-}  // namespace
-
-float reach_of(const Stage& stage, float radius) {
-  return stage.ui.narrow() ? std::max(radius + 10, kTouchTarget / 2) : radius + 4;
 }
 
 // Members come first, then whatever is nearest. At equal distances a message wins over a request, a request over the
@@ -280,13 +273,9 @@ Under pick(const Stage& stage, Vec2 pointer) {
     under.member = i;
   }
   if (under.member != SIZE_MAX) return under;
-  for (const MessageBundle& bundle : stage.bundles) {
-    if (bundle.box.contains(pointer)) return {.message = bundle.first};
-  }
-  for (const RequestMark& mark : stage.asked) {
-    if (mark.box.contains(pointer)) return {.request = &mark};
-  }
-  for (const Border& cut : stage.cuts) {
+  if (stage.leading.message != nullptr && stage.room.placed(stage.leading.ticket).box.contains(pointer))
+    return {.message = stage.leading.message};
+  for (const Border& cut : stage.kept.cuts) {
     if (heal_button(stage, cut).contains(pointer)) return {.cut = &cut};
   }
   nearest = reach_of(stage, kMessageRadius);
@@ -313,7 +302,7 @@ Under pick(const Stage& stage, Vec2 pointer) {
     under.link_end = &link;
   }
   nearest = std::min(nearest, reach_of(stage, kCutRadius));
-  for (const Border& cut : stage.cuts) {
+  for (const Border& cut : stage.kept.cuts) {
     const float away = distance_to(pointer, cut.line);
     if (away >= nearest) continue;
     nearest = away;
@@ -322,7 +311,7 @@ Under pick(const Stage& stage, Vec2 pointer) {
   }
   // The ends of links are not drawn until the pointer is near, so a site's name wins over them.
   for (const SiteBox& site : stage.sites) {
-    const Rect& box = under.link_end != nullptr ? site.name.box : site.box;
+    const Rect& box = under.link_end != nullptr ? site.name : site.box;
     if (under.message == nullptr && under.request == nullptr && site.server != SIZE_MAX &&
         box.contains(pointer))
       return {.site = &site};
@@ -330,9 +319,16 @@ Under pick(const Stage& stage, Vec2 pointer) {
   return under;
 }
 
+}  // namespace
+
+float reach_of(const Stage& stage, float radius) {
+  return stage.ui.narrow() ? std::max(radius + 10, kTouchTarget / 2) : radius + 4;
+}
+
 StageInput take_input(Stage& stage, CommandSink& commands) {
   StageInput input;
   list_stage(stage);
+  press_offers(stage, commands);
   input.lists = walk_stage(stage);
   input.client = client_item(stage, commands);
   draw_membership(stage, commands);

@@ -31,7 +31,9 @@ std::optional<Spot> spot_of(const Stage& stage, const Subject& subject) {
   if (subject.message != 0) {
     const MessageView* message = flying(stage, subject.message);
     if (message == nullptr) return std::nullopt;
-    return Spot{stage.place_of(message_at(stage, *message)), 2 * r};
+    return Spot{stage.place_of(
+                    stage.message_at.at(static_cast<std::size_t>(message - stage.frame.messages.data()))),
+                2 * r};
   }
   const std::size_t count = stage.at.size();
   const std::size_t from = stage.index_of(subject.link.from);
@@ -50,20 +52,20 @@ void show_large(const Stage& stage, const Subject& subject) {
   const auto spot = spot_of(stage, subject);
   if (!spot) return;
   StageView& view = stage.selection.stage;
-  const float room = std::min(stage.field.w, stage.field.h) / 2;
+  const float room = std::min(stage.area.w, stage.area.h) / 2;
   view.zoom = std::clamp(room / spot->reach, kZoomStep, StageView::kMostZoom);
-  view.pan = (stage.field.center() - spot->place) * view.zoom;
+  view.pan = (stage.area.center() - spot->place) * view.zoom;
   view.about = subject;
 }
 
 void nudge(const Stage& stage, Vec2 steps) {
   const std::size_t member = stage.index_of(stage.selection.member);
   if (member >= stage.at.size() || stage.rows) return;
-  const float step = kNudge * std::min(stage.field.w, stage.field.h);
+  const float step = kNudge * std::min(stage.area.w, stage.area.h);
   Vec2 to = stage.place_of(stage.at[member]) + steps * step;
-  keep_inside(to, stage.field, stage.plain_radius);
-  stage.selection.stage.placed[stage.selection.member.value()] = {(to.x - stage.field.x) / stage.field.w,
-                                                                  (to.y - stage.field.y) / stage.field.h};
+  keep_inside(to, stage.area, stage.plain_radius);
+  stage.selection.stage.placed[stage.selection.member.value()] = {(to.x - stage.area.x) / stage.area.w,
+                                                                  (to.y - stage.area.y) / stage.area.h};
 }
 
 // Position of the selection on the stage, or nullopt if it is not shown.

@@ -1,8 +1,6 @@
-// Texts on the stage that belong to no server: a lesson's line, a joint configuration, a hint for new users. Each
-// takes a free corner, or is left out.
+// Plain texts that wish for a place, and those among them that belong to no server.
 
 #include <algorithm>
-#include <array>
 
 #include "viz/drawing/text.h"
 #include "viz/frame/find.h"
@@ -11,79 +9,111 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr const char* kLineLabel = "stage.line";
-constexpr const char* kCutLabel = "cut.label";
-
-// Tries narrower and narrower boxes in each corner, beginning with the upper left.
-void place_in_corner(Stage& stage, const char* name, const Words& text, const Pen& pen, float widest) {
-  const Rect in =
-      stage.area.w < 560 || stage.area.h < 320 ? stage.area.inset(10, 6) : stage.area.inset(28, 24);
-  for (const float share : {1.0F, 0.75F, 0.55F, 0.3F}) {
-    const float width = std::min({text_width(pen, text) + 1, std::max(widest * share, 100.0F), in.w});
-    const float height = wrapped_height(pen, width, text);
-    const float right = in.right() - width;
-    const float low = in.bottom() - height;
-    for (const Vec2 corner : {in.min(), Vec2{in.x, low}, Vec2{right, low}, Vec2{right, in.y}}) {
-      const Rect box{corner.x, corner.y, width, height};
-      const auto is_under = [&](const SiteBox& site) { return overlap(site.box, box); };
-      if (!stage.is_free(box.inset(-6, -3)) ||
-          std::any_of(stage.sites.begin(), stage.sites.end(), is_under))
-        continue;
-      stage.taken.push_back(box.inset(-6, -3));
-      return stage.labels.push_back({name, text, pen, box});
-    }
-  }
-}
+constexpr float kPointerTip = 7;     // px of height
+constexpr float kPointerMargin = 5;  // px, so that two do not read as one
 
 bool wants_first_hint(const Stage& stage) {
   const Selection& selection = stage.selection;
+  if (!stage.options.gives_hints || stage.rows || !has_pointer() || stage.frame.read_only) return false;
+  const bool is_beside_chart = !stage.ui.narrow() && stage.area.w < kSmallStage;
+  const bool is_invited = !selection.guide.leads() && !selection.guide.asked && !selection.presenting;
   const auto is_cut = [](const LinkView& link) { return link.cut; };
-  const bool is_beside_chart = !stage.ui.narrow() && stage.area.w < 520;
-  return stage.options.gives_hints && !stage.rows && !is_beside_chart &&
-         (!selection.chosen || selection.guide.quiet) && !selection.guide.led && !selection.guide.asked &&
-         !selection.presenting && has_pointer() && !stage.frame.read_only &&
-         stage.frame.members.size() >= 2 &&
-         std::none_of(stage.frame.links.begin(), stage.frame.links.end(), is_cut);
+  const bool has_tried =
+      selection.chosen || std::any_of(stage.frame.links.begin(), stage.frame.links.end(), is_cut);
+  return is_invited && !has_tried && !is_beside_chart && stage.at.size() >= 2 &&
+         (stage.decision == nullptr || !stage.decision->is_stepped_to);
+}
+
+Words names_of(const Frame& frame, const std::vector<raft::NodeId>& servers) {
+  Words names;
+  for (const raft::NodeId id : servers) names += (names.empty() ? "" : ", ") + server_name(frame, id);
+  return names;
 }
 
 }  // namespace
 
-bool has_urgent_labels(const Stage& stage) {
-  return stage.selection.guide.quiet ||
-         (!stage.frame.configuration.voters_outgoing.empty() && !stage.rows && !stage.ui.narrow());
+Vec2 size_of_label(const StageLabel& label, std::string_view text) {
+  const Vec2 size{text_width(label.pen, text) + 1, wrapped_height(label.pen, 1e6F, text)};
+  return size + (label.pill != 0 ? Vec2{14, 6}
+                 : label.tip     ? Vec2{2 * kPointerMargin, kPointerTip}
+                                 : Vec2{});
 }
 
-void place_corner_labels(Stage& stage) {
+Passing<Vec2> places_at_edges(const Stage& stage, Vec2 size) {
+  constexpr float kStep = 12;
+  const float margin = stage.area.w < kSmallStage ? 8 : 16;
+  const Rect in = stage.area.inset(size.x / 2 + margin, size.y / 2 + margin * 0.75F);
+  Passing<Vec2> places;
+  if (in.w < 0) return places;
+  const auto steps = static_cast<int>(in.h / 2 / kStep);
+  for (int step = 0; step <= steps; ++step) {
+    const float inwards = kStep * static_cast<float>(step);
+    for (const float x : {in.right(), in.x})
+      places.insert(places.end(), {{x, in.y + inwards}, {x, in.bottom() - inwards}});
+  }
+  for (const float share : {0.75F, 0.25F, 0.5F}) {
+    for (const float y : {in.y, in.bottom()}) places.push_back({in.x + in.w * share, y});
+  }
+  return places;
+}
+
+void lay_out_corner_labels(Stage& stage) {
   const Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
   const Frame& frame = stage.frame;
-  const float scale = stage.scale;
-  const float third = std::max(stage.area.w * 0.3F, 150.0F);
-  if (const Annotation* partition = find_annotation(frame, {Annotated::Partition}))
-    place_in_corner(stage, kCutLabel, Words(partition->label), ui.medium(type::kSmall * scale, theme.bad),
-                    third);
-  if (!frame.configuration.voters_outgoing.empty()) {
-    const Words halves = "Joint configuration: old " +
-                         server_set(frame, frame.configuration.voters_outgoing) + ", new " +
-                         server_set(frame, frame.configuration.voters);
-    place_in_corner(stage, "joint.label", halves, ui.medium(type::kSmall * scale, theme.text), third);
+  // The lower left corner is the furthest from the buttons.
+  const auto at_foot = [&stage](Vec2 size) {
+    Passing<Vec2> places = places_at_edges(stage, size);
+    if (places.size() >= 4) std::reverse(places.begin(), places.begin() + 4);
+    return places;
+  };
+  if (const Annotation* partition = find_annotation(frame, {Annotated::Partition})) {
+    const Pen pen = ui.medium(stage.small, theme.bad);
+    const float width = std::max(stage.area.w * 0.3F, 150.0F);
+    add_label(stage,
+              {"cut.label", 0, pen, fitted_lines(pen, partition->label, width, 6),
+               fitted_lines(pen, partition->label, 100, 9)},
+              {"partition", Priority::Count}, at_foot);
   }
-  // On a phone the card is near enough.
-  if (!stage.selection.guide.line.empty() && !ui.narrow() && stage.area.h >= 320)
-    place_in_corner(stage, kLineLabel, Words(stage.selection.guide.line),
-                    ui.semibold(type::kLarge * scale, theme.text), third);
-  if (wants_first_hint(stage)) {
-    place_in_corner(stage, "stage.hint", ui.narrow() ? text::kFirstHintTouch : text::kFirstHint,
-                    ui.regular(ui.narrow() ? type::kSmall : type::kBody, theme.muted), stage.area.w * 0.5F);
+  const auto counts_both = [](const CalloutPanel& panel) {
+    return panel.rows.front().tally.old_voters.any();
+  };
+  if (const raft::ConfState& now = frame.configuration;
+      !now.voters_outgoing.empty() &&
+      std::none_of(stage.callouts.begin(), stage.callouts.end(), counts_both)) {
+    const Words halves =
+        "old: " + names_of(frame, now.voters_outgoing) + "\nnew: " + names_of(frame, now.voters);
+    add_label(stage,
+              {"joint.label", 0, ui.regular(stage.small, theme.text), "Joint configuration\n" + halves,
+               "Joint\nconfiguration"},
+              {"joint", Priority::Corner}, at_foot);
   }
+  if (wants_first_hint(stage))
+    add_label(stage,
+              {"stage.hint", 0, ui.regular(type::kBody, theme.muted),
+               ui.narrow() ? text::kFirstHintTouch : text::kFirstHint,
+               ui.narrow() ? "Tap a server." : "Click a server."},
+              {"hint", Priority::Corner}, at_foot);
 }
 
 void draw_labels(const Stage& stage) {
+  ImDrawList* list = stage.ui.list();
   for (const StageLabel& label : stage.labels) {
-    fill(stage.ui.list(), label.box.inset(-2, -1), label.background);
-    draw_wrapped(stage.ui.list(), label.pen, label.box.min(), label.box.w, label.text);
-    stage.ui.region(label.name, label.box);
-    if (std::string_view(label.name) == kCutLabel) annotate(stage, {Annotated::Partition}, label.box);
+    const Candidate& placed = stage.room.placed(label.ticket);
+    Rect box = placed.box;
+    if (box.empty()) continue;
+    stage.ui.region(label.region, box);
+    if (label.region == "cut.label") annotate(stage, {Annotated::Partition}, box);
+    if (label.pill != 0) {
+      fill(list, box, label.pill, box.h / 2);
+      box = box.inset(7, 3);
+    }
+    if (label.tip && label.tip->x >= box.x && label.tip->x <= box.right() &&
+        box.y - label.tip->y < kPointerTip)
+      arrow_head(list, {label.tip->x, box.y}, {0, -1}, kPointerTip, label.pen.color);
+    if (label.tip)
+      box = Rect{box.x, box.y + kPointerTip, box.w, box.h - kPointerTip}.inset(kPointerMargin, 0);
+    draw_wrapped(list, label.pen, box.min(), box.w + 1, placed.form == 0 ? label.text : label.brief);
   }
 }
 

@@ -32,12 +32,11 @@ Sign server_sign(const char* name) {
           }};
 }
 
-template <bool kKnown, bool kStays, bool kSynced>
+template <bool kKnown, bool kStays, auto kDraw = draw_cell>
 Sign cell_sign(const char* name) {
   return {name, SignGroup::Entries, [](Ui& ui, Vec2 at) {
-            draw_cell(ui, {},
-                      {.term = kSampleTerm, .index = {}, .text = {}, .committed = kKnown, .stays = kStays},
-                      {at.x - 10, at.y - 10, 20, 20}, kSynced);
+            kDraw(ui, {.term = kSampleTerm, .index = {}, .text = {}, .committed = kKnown, .stays = kStays},
+                  box_around(at, {20, 20}), type::kSmall);
           }};
 }
 
@@ -53,14 +52,13 @@ Sign clock_sign() {
           [](Ui& ui, Vec2 at) { draw_clock_badge(ui, kState, at, 6.5F); }};
 }
 
-template <MessageType kType, bool kRejected = false>
+template <MessageType kType>
 Sign message_sign(const char* name) {
   return {name, SignGroup::Messages, [](Ui& ui, Vec2 at) {
             raft::Message sample;
             sample.type = kType;
-            sample.reject = kRejected;
             sample.term = kSampleTerm;
-            draw_message_shape(ui, sample, at, color_of_message(ui.theme(), sample));
+            draw_message_dot(ui, sample, at, 5);
           }};
 }
 
@@ -73,10 +71,10 @@ const std::array kSigns = {
     server_sign<raft::Role::Follower, Process::Crashed>("crashed"),
     Sign{"election timer", SignGroup::Members,
          [](Ui& ui, Vec2 at) { draw_election_timer(ui, {}, at, kSignRadius - 3, 0.7F); }},
-    cell_sign<true, false, true>("entry that its server knows to be committed"),
-    cell_sign<false, true, true>("committed, but its server does not know"),
-    cell_sign<false, false, true>("not known to be committed"),
-    cell_sign<false, false, false>("not synced"),
+    cell_sign<false, false>("not committed"),
+    cell_sign<false, true>("committed"),
+    cell_sign<true, false>("committed, and its server knows"),
+    cell_sign<true, false, draw_lost_cell>("committed, and lost"),
     Sign{"paused", SignGroup::Troubles, draw_pause_badge},
     Sign{"slow process", SignGroup::Troubles, [](Ui& ui, Vec2 at) { draw_hourglass(ui, at); }},
     disk_sign<DiskState::Lying>(),
@@ -86,13 +84,9 @@ const std::array kSigns = {
     clock_sign<ClockState::Fast>(),
     clock_sign<ClockState::Slow>(),
     clock_sign<ClockState::Still>(),
-    message_sign<MessageType::MsgApp>("AppendEntries and other requests"),
-    message_sign<MessageType::MsgHeartbeat>("heartbeat"),
-    message_sign<MessageType::MsgVote>("RequestVote"),
-    message_sign<MessageType::MsgPreVote>("pre-vote"),
+    message_sign<MessageType::MsgApp>("request"),
     message_sign<MessageType::MsgAppResp>("reply"),
-    message_sign<MessageType::MsgAppResp, true>("rejection"),
-    Sign{"lost", SignGroup::Messages, [](Ui& ui, Vec2 at) { draw_lost_cross(ui, at); }},
+    Sign{"lost", SignGroup::Messages, [](Ui& ui, Vec2 at) { draw_lost_cross(ui, at, 5.5F); }},
 };
 
 // Lays out the signs in rows of `width`, each group from a new row, and calls `place` with each sign and its position.

@@ -13,15 +13,6 @@
 namespace raftarium::viz {
 namespace {
 
-// A leader that takes part in the decision or is selected, so that an old leader's view can be seen too.
-const MemberView* shown_leader(const Frame& frame, const Selection& selection,
-                               const DecisionMark* decision) {
-  const MemberView* deciding = decision != nullptr ? find_member(frame, decision->server) : nullptr;
-  if (deciding != nullptr && is_leader(*deciding)) return deciding;
-  const MemberView* selected = find_member(frame, selection.member);
-  return selected != nullptr && is_leader(*selected) ? selected : current_leader(frame);
-}
-
 const raft::ProgressView* progress_in(const MemberView* leader, raft::NodeId id) {
   if (leader == nullptr || leader->id == id) return nullptr;
   for (const raft::ProgressView& progress : leader->status.progress) {
@@ -35,7 +26,7 @@ void draw_indexes(const LogMatrix& matrix, const Selection& selection, Ui& ui, f
   const Theme& theme = ui.theme();
   const Pen pen = ui.regular(matrix.text_size(), theme.muted);
   const bool is_crowded = text_width(pen, digits(matrix.last.value())) + 5 > matrix.column;
-  const float end = std::min(matrix.clip.right(), matrix.x(matrix.last + 3));
+  const float end = std::min(matrix.clip.right(), matrix.x(matrix.last + 1));
   for (raft::Index index = matrix.index_at(matrix.clip.x); matrix.x(index) < end; ++index) {
     const LogMatrix::Fold* fold = matrix.fold_of(index);
     Words words = digits(index.value());
@@ -109,10 +100,14 @@ void draw_row_numbers(const LogRow& row, const MemberView* leader, Ui& ui) {
 void draw_log_headings(const Frame& frame, const LogMatrix& matrix, const MemberView* leader, Ui& ui,
                        float y) {
   const Pen pen = ui.regular(matrix.text_size(), ui.theme().muted);
-  draw_text(ui.list(), pen, {matrix.clip.x + 4 - matrix.names + matrix.margin, y}, "index");
-  if (matrix.values > 0)
+  if (matrix.last >= matrix.first || matrix.lane == 0)
+    draw_text(ui.list(), pen, {matrix.clip.x + 4 - matrix.names + matrix.margin, y}, "index");
+  const auto has_values = [](const MemberView& member) {
+    return !member.store.empty() || !member.harm.value.empty();
+  };
+  if (matrix.values > 0 && std::any_of(frame.members.begin(), frame.members.end(), has_values))
     draw_text(ui.list(), pen, {matrix.values_in({}).center().x, y},
-              matrix.values > 90 ? "state machine" : "values", Align::Center);
+              matrix.values > 90 ? "state machine" : "state", Align::Center);
   const float x = matrix.clip.right();
   if (matrix.commit > 0) draw_text(ui.list(), pen, {x + matrix.commit / 2, y}, "commit", Align::Center);
   if (matrix.progress == 0 || leader == nullptr) return;
@@ -133,7 +128,7 @@ float draw_note_ghosts(const LogRow& row, std::span<const EntryView> ghosts, flo
   for (const EntryView& ghost : ghosts) {
     Rect cell = matrix.cells(row.area, ghost.index, ghost.index);
     cell.x = x - 6;
-    draw_ghost(row, ghost, cell, 1, ui);
+    draw_ghost(ui, ghost, cell, matrix.text_size());
     ui.region("replaced." + digits(row.member.id.value()) + "." + digits(ghost.index.value()), cell);
     x += matrix.column;
   }
@@ -159,10 +154,9 @@ void draw_row_notes(const LogRow& row, float x, Passing<Footnote>& footnotes, Ui
     x += text_width(pen, words) + 14;
     if (has_ghosts) x = draw_note_ghosts(row, note.ghosts, x, ui);
   }
-  if (x > from) {
-    row.taken.push_back({from - 1, row.area.y, x - from, row.area.h});
-    return ui.region("logs.note." + digits(row.member.id.value()), row.taken.back());
-  }
+  if (x > from)
+    return ui.region("logs.note." + digits(row.member.id.value()),
+                     {from - 1, row.area.y, x - from, row.area.h});
   for (Footnote& other : footnotes) {
     if (other.note.text == notes.front().text) return void(other.servers += ", " + name);
   }
@@ -187,19 +181,34 @@ void draw_footnotes(const Passing<Footnote>& footnotes, Ui& ui, Rect line) {
   }
 }
 
-// Returns the x at which they end.
-float draw_cell_marks(const LogRow& row, Ui& ui) {
-  float end = 0;
-  for (const CellMark& mark : row.decision->cells) {
-    const Rect cells = row.matrix.cells(row.area, mark.first, mark.last);
-    if (mark.server != row.member.id || mark.first < row.matrix.first ||
-        row.matrix.fold_of(mark.last) != nullptr)
-      continue;
-    draw_spotlight(ui, cells, ui.theme().text);
-    ui.region("marked." + digits(mark.server.value()) + "." + digits(mark.last.value()), cells);
-    end = std::max(end, cells.right());
-  }
-  return end;
+void draw_values(const LogRow& row, Ui& ui) {
+  const MemberView& member = row.member;
+  const Rect box = row.matrix.values_in(row.area);
+  const bool differs = !member.harm.value.empty();
+  const bool is_marked =
+      row.decision != nullptr && row.decision->pointed.values[static_cast<std::size_t>(member.id.value())];
+  const float size = row.matrix.text_size() + (box.h >= 34 && box.w >= 90 ? 2.0F : 0.0F);
+  const Pen pen = differs ? ui.semibold(size, ui.theme().bad)
+                          : ui.medium(size, member.store.empty() ? ui.theme().muted : ui.theme().text);
+  const Words words = differs                 ? fitted(pen, member.harm.value, box.w - 4)
+                      : !member.store.empty() ? newest_values(member, pen, box.w - 4)
+                                              : Words(is_marked ? "empty" : "");
+  draw_text(ui.list(), pen, box.center(), words, Align::Center);
+  if (is_marked)
+    draw_spotlight(ui, box_around(box.center(), {box.w, std::min(box.h, 2 * size)}), ui.theme().text, 2);
+  ui.region("values." + digits(member.id.value()), box);
+}
+
+LogRow row_in(const Frame& frame, const Selection& selection, const LogMatrix& matrix,
+              const DecisionMark* decision, std::size_t i) {
+  const MemberView& member = frame.members[i];
+  return {frame,
+          member,
+          matrix,
+          selection,
+          progress_in(shown_leader(frame, selection, decision), member.id),
+          matrix.row_of(i),
+          decision};
 }
 
 struct LogScrolling {
@@ -209,6 +218,14 @@ struct LogScrolling {
 };
 
 }  // namespace
+
+const MemberView* shown_leader(const Frame& frame, const Selection& selection,
+                               const DecisionMark* decision) {
+  const MemberView* deciding = decision != nullptr ? find_member(frame, decision->server) : nullptr;
+  if (deciding != nullptr && is_leader(*deciding)) return deciding;
+  const MemberView* selected = find_member(frame, selection.member);
+  return selected != nullptr && is_leader(*selected) ? selected : current_leader(frame);
+}
 
 // The view follows the end of the logs until the user scrolls away.
 float scroll_logs(LogMatrix& matrix, Selection& selection, const DecisionMark* decision, Ui& ui) {
@@ -244,42 +261,23 @@ bool click_on_logs(const LogMatrix& matrix, Selection& selection) {
   return is_entry;
 }
 
-Passing<Rect> draw_log_table(const Frame& frame, const Selection& selection, Ui& ui,
-                             const LogMatrix& matrix, const DecisionMark* decision, const Rect& footer) {
-  const Rect& clip = matrix.clip;
+void draw_log_table(const Frame& frame, const Selection& selection, Ui& ui, const LogMatrix& matrix,
+                    const DecisionMark* decision, const std::function<float(const MemberView&)>& strength) {
   const MemberView* leader = shown_leader(frame, selection, decision);
-  Passing<Rect> taken;
-  const auto row_of = [&](std::size_t i) {
-    const MemberView& member = frame.members[i];
-    return LogRow{frame,    member, matrix, selection, progress_in(leader, member.id), matrix.row_of(i),
-                  decision, taken};
-  };
-  const float heading = std::min(clip.y, matrix.top - matrix.header) + matrix.header / 2 + 1;
-  draw_log_headings(frame, matrix, leader, ui, heading);
+  draw_log_headings(frame, matrix, leader, ui, matrix.heading);
   for (std::size_t i = 0; i < frame.members.size(); ++i) {
-    const LogRow row = row_of(i);
-    const Faded faded(ui, strength_of(decision, row.member));
+    const LogRow row = row_in(frame, selection, matrix, decision, i);
+    const Faded faded(ui, strength(row.member));
     draw_row_numbers(row, leader, ui);
-    if (matrix.values > 0 && knows_values(frame, row.member))
-      draw_values(ui, row.member, matrix.values_in(row.area));
-    taken.push_back(
-        {clip.right(), row.area.y, matrix.commit + matrix.progress + matrix.values, row.area.h});
-    if (matrix.has_pointers()) draw_under_log(row, leader, ui);
+    if (matrix.values > 0 && knows_values(frame, row.member)) draw_values(row, ui);
   }
-  Passing<Footnote> footnotes;
-  ImGui::PushClipRect(im(clip.min()), im(clip.max()), true);
-  draw_indexes(matrix, selection, ui, heading);
+  ImGui::PushClipRect(im(matrix.clip.min()), im(matrix.clip.max()), true);
+  draw_indexes(matrix, selection, ui, matrix.heading);
   for (std::size_t i = 0; i < frame.members.size(); ++i) {
-    const LogRow row = row_of(i);
-    const Faded faded(ui, strength_of(decision, row.member));
-    float end = draw_log_row(row, ui);
-    if (decision != nullptr) end = std::max(end, draw_cell_marks(row, ui));
-    taken.push_back({clip.x, row.area.y, std::clamp(end + 4, clip.x, clip.right()) - clip.x, row.area.h});
-    if (matrix.last >= matrix.first || matrix.pitch > matrix.row) draw_row_notes(row, end, footnotes, ui);
+    const Faded faded(ui, strength(frame.members[i]));
+    draw_log_row(row_in(frame, selection, matrix, decision, i), ui);
   }
   ImGui::PopClipRect();
-  draw_footnotes(footnotes, ui, footer);
-  return taken;
 }
 
 void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, const Rect& area) {
@@ -301,6 +299,7 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
 
   matrix.top = origin.y + matrix.header;
   const Rect& clip = matrix.clip;
+  matrix.heading = std::min(clip.y, origin.y) + matrix.header / 2 + 1;
   const Rect names{area.x, origin.y + matrix.header, matrix.names,
                    matrix.row * static_cast<float>(frame.members.size())};
   const Item it = ui.item("rows", names, false);
@@ -318,7 +317,14 @@ void draw_logs(const Frame& frame, Selection& selection, CommandSink&, Ui& ui, c
   }
 
   const float bar = scrollable > 0 ? ImGui::GetStyle().ScrollbarSize : 0;
-  draw_log_table(frame, selection, ui, matrix, frame.decision.get(),
+  const DecisionMark* decision = shown_decision(frame, selection, ui);
+  draw_log_table(frame, selection, ui, matrix, decision, [](const MemberView&) { return 1.0F; });
+  Passing<Footnote> footnotes;
+  for (std::size_t i = 0; i < frame.members.size() && matrix.last >= matrix.first; ++i) {
+    const LogRow row = row_in(frame, selection, matrix, decision, i);
+    draw_row_notes(row, end_of_row(row), footnotes, ui);
+  }
+  draw_footnotes(footnotes, ui,
                  {area.x + 8, names.bottom(), area.w - 16, area.bottom() - names.bottom() - bar});
   constexpr float kMinHintWidth = 80;  // any narrower, and words break in the middle
   if (matrix.last < matrix.first && clip.w >= kMinHintWidth) {

@@ -23,7 +23,8 @@ float columns_between(raft::Index from, raft::Index to) {
 bool hides_setup(const Frame& frame) {
   const auto has_early_write = [](const MemberView& member) {
     const EntryView* second = entry_at(member, raft::Index(2));
-    return member.snapshot_index.value() != 1 || (second != nullptr && second->text != "–");
+    return member.snapshot_index.value() != 1 ||
+           (second != nullptr && second->kind != EntryView::Kind::NoOp);
   };
   return frame.first_index.value() == 2 &&
          std::none_of(frame.members.begin(), frame.members.end(), has_early_write);
@@ -52,7 +53,8 @@ float wanted_column(const Frame& frame, float least, float most) {
   constexpr float kBesideText = 28;
   std::size_t longest = 0;
   for (const MemberView& member : frame.members) {
-    for (const EntryView& entry : member.entries) longest = std::max(longest, entry.text.size());
+    for (const EntryView& entry : member.entries)
+      longest = std::max(longest, entry.kind == EntryView::Kind::Initial ? 0 : entry.text.size());
   }
   return std::clamp(std::ceil(kBesideText + kLetter * static_cast<float>(longest)), least, most);
 }
@@ -90,7 +92,7 @@ const LogMatrix::Fold* LogMatrix::fold_of(raft::Index index) const {
 }
 
 Rect LogMatrix::cells(const Rect& in, raft::Index from, raft::Index to) const {
-  const float inset = row < 18 ? 1 : row < 22 ? 1.5F : row < 36 ? 2 : 4;
+  const float inset = row < 18 ? 1 : row < 22 ? 1.5F : 2;
   const float at = x(from);
   return {at, in.y + inset, x(to + 1) - at - gap(), in.h - 2 * inset};
 }
@@ -102,28 +104,36 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
   matrix.fold = is_wide ? 124 : 84;
   float count = columns_between(matrix.first, matrix.last + 1);
   for (const LogMatrix::Fold& fold : matrix.folds) count -= columns_between(fold.first, fold.last + 1);
-  matrix.tail = is_wide ? 168 * matrix.scale : matrix.has_pointers() ? 30 : 6;
+  matrix.tail = matrix.has_pointers() ? 30 : is_wide ? 180 * matrix.scale : 6;
   float room = area.w - matrix.names - matrix.values - matrix.tail -
                matrix.fold * static_cast<float>(matrix.folds.size());
 
-  const float wanted = (is_wide ? wanted_column(frame, 76, 132) : wanted_column(frame, 60, 96)) *
-                       (matrix.lane > 0 && matrix.row > 36 ? 1.2F * matrix.scale : 1);
+  const float wanted =
+      (is_wide ? wanted_column(frame, 76, 132) : wanted_column(frame, 60, 96)) *
+      (matrix.lane > 0 && matrix.row > 36 ? (is_wide && matrix.row > 50 ? 1.3F : 1.15F) * matrix.scale : 1);
+  // What a step turns on stands after the logs, as long as the cells stay readable.
+  if (matrix.has_pointers() && is_wide) {
+    const float spare =
+        std::clamp(room - count * std::min(wanted, 58 * matrix.scale), 0.0F, 140 * matrix.scale);
+    matrix.tail += spare;
+    room -= spare;
+  }
   const auto take = [&](float width) {
-    if (selection.guide.basics() || (selection.guide.details && !selection.guide.details->has_indexes()) ||
-        matrix.has_pointers() || (!is_wide && room - width < count * wanted))
-      return 0.0F;
+    // Rows that are too low for pointers have the numbers while a server is selected.
+    const bool is_wanted =
+        matrix.lane == 0 || (!matrix.has_pointers() && selection.chosen && selection.member != raft::kNone);
+    if (selection.guide.basics() || !is_wanted || (!is_wide && room - width < count * wanted)) return 0.0F;
     room -= width;
     return width;
   };
   // Only a simulation knows a leader's match and next indexes.
-  if (frame.cluster != nullptr) matrix.progress = take(is_wide ? 124 : 84);
+  if (frame.cluster != nullptr) matrix.progress = take(is_wide ? 132 : 92);
   if (matrix.lane == 0) matrix.commit = take(is_wide ? 60 : 48);
   const raft::Term term = frame.leaders.empty() ? raft::Term() : frame.leaders.back().term;
   const float least = std::min(wanted, term.value() < 100 ? 22.0F : 32.0F);
-  // Notes give way if the logs then need no scrolling, and by half if the cells then show their values.
-  for (const auto& [column, spare] : {std::pair(least, matrix.tail - least), {60.0F, matrix.tail / 2}}) {
-    const float lacking = count * column - room;
-    if (matrix.lane <= 0 || lacking <= 0 || lacking >= std::min(spare, matrix.tail - least)) continue;
+  // Notes give way if the logs then need no scrolling.
+  if (const float lacking = count * least - room;
+      matrix.lane > 0 && lacking > 0 && lacking < matrix.tail - least) {
     matrix.tail -= lacking + 1;
     room += lacking + 1;
   }

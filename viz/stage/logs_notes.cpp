@@ -12,7 +12,11 @@ namespace {
 
 Words index_words(raft::Index index) { return digits(index.value()); }
 
-LogNote same_note(const Words& text, Rgb color) { return {text, text, color}; }
+using Shown = LogNote::Shown;
+
+LogNote same_note(const Words& text, Rgb color, Shown shown = Shown::InTab) {
+  return {text, text, color, shown};
+}
 
 LogNote transfer_note(const SnapshotTransfer& transfer, const Theme& theme) {
   if (transfer.share >= 1) return same_note("installing the snapshot", theme.good);
@@ -34,15 +38,14 @@ LogNote read_note(const ReadView& read, const MemberView& member, const Theme& t
   return {index + ": waiting for apply, " + applied, index + ", " + applied, theme.text};
 }
 
+bool may_return(const MemberView& member) {
+  return member.past.loss == lab::LogChange::Kind::MaybeLost && member.process == Process::Crashed;
+}
+
 LogNote loss_note(const MemberView& member, const Theme& theme) {
   using Kind = lab::LogChange::Kind;
   const LogPast& past = member.past;
-  const bool may_return = past.loss == Kind::MaybeLost && member.process == Process::Crashed;
-  const char* cause = past.loss == Kind::Overwritten      ? "overwritten"
-                      : past.loss == Kind::Wiped          ? "lost with the disk"
-                      : past.loss == Kind::MissingAtStart ? "missing after the restart"
-                      : may_return                        ? "not synced, may be lost"
-                                                          : "lost in the crash";
+  const Words cause = loss_in_words(member);
   const raft::Index last = past.ghosts.back().index;
   const Words which = past.first_lost == last
                           ? "entry " + index_words(last)
@@ -52,9 +55,9 @@ LogNote loss_note(const MemberView& member, const Theme& theme) {
   const bool are_replaced = last <= member.status.last_index;  // otherwise their own columns show them
   return {which + (names_term ? " of term " + digits(term.value()) : Words()) + " " + cause, cause,
           past.loss == Kind::Overwritten ? theme.muted
-          : may_return                   ? theme.warning
+          : may_return(member)           ? theme.warning
                                          : theme.bad,
-          std::span(past.ghosts).first(are_replaced ? past.ghosts.size() : 0)};
+          Shown::InTab, std::span(past.ghosts).first(are_replaced ? past.ghosts.size() : 0)};
 }
 
 // An entry that conflicts only with the leader may still survive, if that leader fails (Figure 8).
@@ -65,20 +68,22 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
     const Conflict conflict = conflict_of(row.frame, entry);
     if (conflict == Conflict::None) continue;
     if (conflict == Conflict::WithOthers)
-      return notes.push_back({"diverges at index " + index_words(entry.index), "diverges", theme.muted});
+      return notes.push_back(
+          {"diverges at index " + index_words(entry.index), "diverges", theme.muted, Shown::OnDemand});
     if (conflict == Conflict::WithLeader)  // by name, because an old leader may remain
       return notes.push_back(
           {"conflicts with leader " + server_name(row.frame, current_leader(row.frame)->id), "conflict",
-           theme.muted});
+           theme.muted, Shown::OnDemand});
     // After a violation, and with changed rules, the committed entry may be the one that is overwritten.
     if (!entry.is_committed() &&
         (row.frame.violations > 0 || row.frame.bends_rules || row.selection.guide.details))
       return notes.push_back({"conflicts with a committed entry", "conflict",
-                              row.frame.violations > 0 ? theme.bad : theme.muted});
-    if (!entry.is_committed()) return notes.push_back(same_note("will be overwritten", theme.muted));
+                              row.frame.violations > 0 ? theme.bad : theme.muted, Shown::OnDemand});
+    if (!entry.is_committed())
+      return notes.push_back(same_note("will be overwritten", theme.muted, Shown::OnDemand));
     if (!entry.committed) return;  // the servers that have committed them say so
     return notes.push_back({"two different entries committed at index " + index_words(entry.index),
-                            "committed entries differ", theme.bad});
+                            "committed entries differ", theme.bad, Shown::Everywhere});
   }
 }
 
@@ -89,8 +94,8 @@ void add_membership_note(const LogRow& row, const Theme& theme, Passing<LogNote>
         member.entries.rbegin(), member.entries.rend(),
         [](const EntryView& entry) { return entry.committed || entry.type != raft::EntryType::Normal; });
     if (change != member.entries.rend() && !change->committed)
-      notes.push_back(
-          {"index " + index_words(change->index) + ": " + change->text, Words(change->text), theme.text});
+      notes.push_back({"index " + index_words(change->index) + ": " + change->text, Words(change->text),
+                       theme.text, Shown::OnDemand});
   }
   if (row.frame.configuration.voters.empty()) return;
   const Standing standing = standing_of(row.frame.configuration, member.id);
@@ -98,8 +103,8 @@ void add_membership_note(const LogRow& row, const Theme& theme, Passing<LogNote>
   if (own_standing(row.frame.configuration, member) == Standing::Outside) {
     notes.push_back({"not in the configuration", "not a member", theme.muted});
   } else if (standing == Standing::Outside && leader != nullptr) {
-    notes.push_back(
-        same_note("not in " + Words(row.frame.names.of(leader->id)) + "'s configuration", theme.muted));
+    notes.push_back(same_note("not in " + Words(row.frame.names.of(leader->id)) + "'s configuration",
+                              theme.muted, Shown::Everywhere));
   }
   if (standing != Standing::Learner) return;
   if (leader == nullptr || member.status.last_index >= leader->status.hard_state.commit)
@@ -107,30 +112,6 @@ void add_membership_note(const LogRow& row, const Theme& theme, Passing<LogNote>
   const Words share =
       index_words(member.status.last_index) + " of " + index_words(leader->status.last_index);
   notes.push_back({"learner, catching up: " + share + " entries", "learner: " + share, theme.text});
-}
-
-// After its leader's crash, every copy of a committed entry may be dashed.
-void add_forgotten_commit_note(const LogRow& row, const Theme& theme, Passing<LogNote>& notes) {
-  const std::vector<EntryView>& entries = row.member.entries;
-  const auto last =
-      std::find_if(entries.rbegin(), entries.rend(), [](const EntryView& one) { return one.stays; });
-  if (last == entries.rend() || row.member.process == Process::Crashed) return;
-  const auto knows = [&](const MemberView& one) { return one.status.hard_state.commit >= last->index; };
-  if (std::none_of(row.frame.members.begin(), row.frame.members.end(), knows))
-    notes.push_back({name_of_entry(*last) + " is committed, but no server knows",
-                     name_of_entry(*last) + " is committed", theme.muted});
-}
-
-// Tells a new user how to read an entry, after the first of the longest logs.
-void add_reading_note(const LogRow& row, const Theme& theme, Passing<LogNote>& notes) {
-  const auto longest = std::max_element(
-      row.frame.members.begin(), row.frame.members.end(),
-      [](const MemberView& a, const MemberView& b) { return a.status.last_index < b.status.last_index; });
-  if (&*longest != &row.member || row.member.entries.empty()) return;
-  const EntryView& last = row.member.entries.back();
-  const Words brief = "the number on an entry is its term";
-  const Words text = "← entry " + index_words(last.index) + ". The number on it is its term.";
-  notes.push_back({row.selection.narrow ? brief : text, brief, theme.muted});
 }
 
 }  // namespace
@@ -142,12 +123,16 @@ const ReadView* shown_read(const MemberView& member) {
   return nullptr;
 }
 
-bool shows_applied(const LogRow& row) {
-  const MemberView& member = row.member;
-  const ReadView* read = shown_read(member);
-  if (read != nullptr && read->phase == ReadView::Phase::Applying) return true;
-  return !row.selection.guide.basics() && row.frame.cluster != nullptr &&
-         member.process != Process::Crashed && member.status.applied < member.status.hard_state.commit;
+Words loss_in_words(const MemberView& member) {
+  using Kind = lab::LogChange::Kind;
+  const LogPast& past = member.past;
+  if (!member.harm.lost.empty()) return Words("committed, but ") + member.harm.how;
+  if (past.loss == Kind::Overwritten)
+    return past.ghosts.front().index > member.status.last_index ? "deleted" : "overwritten";
+  return past.loss == Kind::Wiped            ? "lost with the disk"
+         : past.loss == Kind::MissingAtStart ? "missing after the restart"
+         : may_return(member)                ? "not synced, may be lost"
+                                             : "lost in the crash";
 }
 
 Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
@@ -158,46 +143,42 @@ Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
   if (row.frame.player != raft::kNone) {
     const raft::NodeId first_other(row.frame.player == raft::NodeId(1) ? 2 : 1);
     const char* words = member.id == first_other ? "hidden: a server cannot see another's log" : "hidden";
-    if (member.id != row.frame.player) notes.push_back({words, "hidden", theme.muted});
+    if (member.id != row.frame.player) notes.push_back({words, "hidden", theme.muted, Shown::Everywhere});
     return notes;
   }
   if (const Harm& harm = member.harm; !harm.lost.empty()) {
-    const bool are_replaced = harm.lost.back().index <= last && !row.matrix.has_pointers();
-    notes.push_back({Words("committed, but ") + harm.how, name_of_entry(harm.lost.front()) + " " + harm.how,
-                     theme.bad, std::span(harm.lost).first(are_replaced ? harm.lost.size() : 0)});
-    if (row.matrix.has_pointers()) notes.clear();  // it stands under the log
-    return notes;
+    const bool are_replaced = harm.lost.back().index <= last;
+    return {{loss_in_words(member), name_of_entry(harm.lost.front()) + " " + harm.how, theme.bad,
+             Shown::InTab, std::span(harm.lost).first(are_replaced ? harm.lost.size() : 0)}};
   }
   if (member.snapshot_transfer) {
     notes.push_back(transfer_note(*member.snapshot_transfer, theme));
   } else if (last >= row.matrix.first && row.matrix.x(last) < row.area.x) {
     notes.push_back({"← out of view: ends at index " + index_words(last), "← ends at " + index_words(last),
-                     theme.muted});
+                     theme.muted, Shown::Everywhere});
   }
   const ReadView* read = shown_read(member);
-  if (read != nullptr && !row.matrix.has_pointers()) notes.push_back(read_note(*read, member, theme));
+  if (read != nullptr) notes.push_back(read_note(*read, member, theme));
   if (member.durable < last) notes.push_back({"written, not synced yet", "not synced", theme.warning});
   if (past.snapshot == lab::LogChange::Kind::Restored) {
-    notes.push_back({"log replaced by the leader's snapshot", "log replaced", theme.good});
+    notes.push_back({"log replaced by the leader's snapshot", "log replaced", theme.good, Shown::OnDemand});
   } else if (past.snapshot) {
     notes.push_back({"compacted through " + index_words(member.snapshot_index), "compacted", theme.muted});
   }
-  const bool is_under_log = row.matrix.has_pointers() && past.loss == lab::LogChange::Kind::Overwritten;
-  if (!past.ghosts.empty() && !is_under_log) notes.push_back(loss_note(member, theme));
+  if (!past.ghosts.empty()) notes.push_back(loss_note(member, theme));
   const bool is_probed = row.progress != nullptr && row.progress->state == raft::ProgressState::Probe;
-  if (!past.probes.empty() && !member.snapshot_transfer && !past.snapshot && !row.matrix.has_pointers()) {
+  if (!past.probes.empty() && !member.snapshot_transfer && !past.snapshot) {
     const Words retry = "retry from " + index_words(past.probes.front().next);
     notes.push_back({"rejected, " + retry, retry, is_probed ? theme.text : theme.muted});
   }
   if (!row.selection.guide.asked && member.harm.kept.is_zero()) add_conflict_note(row, theme, notes);
-  if (read == nullptr && shows_applied(row) && !row.matrix.has_pointers())
+  if (read == nullptr && !row.selection.guide.basics() && row.frame.cluster != nullptr &&
+      member.process != Process::Crashed && member.status.applied < member.status.hard_state.commit)
     notes.push_back(same_note("applied " + index_words(member.status.applied), theme.warning));
-  if (row.selection.guide.shows(lab::StageDetail::Commits) && !member.harm.any())
-    add_forgotten_commit_note(row, theme, notes);
   add_membership_note(row, theme, notes);
-  if (row.selection.guide.quiet) add_reading_note(row, theme, notes);
   if (notes.empty() && (last < row.matrix.first || !member.known.last_index))
-    notes.push_back(same_note(member.known.last_index ? "no entries" : "unknown", theme.muted));
+    notes.push_back(same_note(member.known.last_index ? "no entries" : "unknown", theme.muted,
+                              member.known.last_index ? Shown::InTab : Shown::Everywhere));
   return notes;
 }
 

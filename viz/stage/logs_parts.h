@@ -1,6 +1,7 @@
 #pragma once
 // Shared by the parts of the log matrix: its columns and rows, and the notes that follow a log.
 
+#include <functional>
 #include <span>
 #include <utility>
 
@@ -28,6 +29,7 @@ struct LogMatrix {
   float progress = 0;  // the same
   float tail = 0;      // kept free after the longest log, for notes
   float header = 0;
+  float heading = 0;  // y of its texts
   float row = 0;
   float values = 0;  // 0: no column for the state machines
   float top = 0;     // of the first row
@@ -37,10 +39,13 @@ struct LogMatrix {
   Rect clip;         // the visible part of the logs, with their header
   float left = 0;    // of the first column, which may be scrolled out of `clip`
 
-  // Otherwise a bar and two columns of numbers say the same.
-  bool has_pointers() const { return below >= 22 * scale; }
+  // Otherwise columns of numbers and notes say the same.
+  bool has_pointers() const { return below >= 24 * scale; }
   float gap() const { return column < 40 ? 3.0F : lane > 0 && row > 36 ? 8.0F : 4.0F; }
-  float text_size() const { return row < 15 ? 9 : row < 18 ? 10 : type::kSmall * scale; }
+  float text_size() const {
+    if (lane > 0) return row < 14 ? 10 : type::kBody * scale;
+    return row < 15 ? 9 : row < 18 ? 10 : row < 26 ? type::kSmall : type::kBody;
+  }
   Rect row_of(std::size_t member) const {
     return {clip.x, top + pitch * static_cast<float>(member), clip.w, row};
   }
@@ -77,36 +82,40 @@ struct LogRow {
   const raft::ProgressView* progress;  // the leader's view of this server; may be null
   Rect area;                           // inside the matrix's `clip`
   const DecisionMark* decision;        // may be null
-  Passing<Rect>& taken;                // gets the places of what is drawn
 };
 
+// A leader that takes part in the decision or is selected, so that an old leader's view can be seen too.
+const MemberView* shown_leader(const Frame& frame, const Selection& selection,
+                               const DecisionMark* decision);
 // Sets the matrix's `left` from the scrolling of the current window. Returns the width that can be scrolled.
 float scroll_logs(LogMatrix& matrix, Selection& selection, const DecisionMark* decision, Ui& ui);
-// Draws everything to the right of the names, and returns its places. `footer`: for notes without room in their rows.
-Passing<Rect> draw_log_table(const Frame& frame, const Selection& selection, Ui& ui,
-                             const LogMatrix& matrix, const DecisionMark* decision,
-                             const Rect& footer = {});
+// Draws everything to the right of the names, except notes and pointers. `strength`: how bright a row is, as for Faded.
+void draw_log_table(const Frame& frame, const Selection& selection, Ui& ui, const LogMatrix& matrix,
+                    const DecisionMark* decision, const std::function<float(const MemberView&)>& strength);
 // Selects the column under the pointer, or none. Returns whether there is one.
 bool click_on_logs(const LogMatrix& matrix, Selection& selection);
-// The named pointers under a log, and the entries that others have replaced.
-void draw_under_log(const LogRow& row, const MemberView* leader, Ui& ui);
 
-// Returns the x at which the row's drawings end.
-float draw_log_row(const LogRow& row, Ui& ui);
-
-// An entry that the log no longer has, struck through. `strength`: its opacity, 0..1.
-void draw_ghost(const LogRow& row, const EntryView& ghost, const Rect& cell, float strength, Ui& ui);
+void draw_log_row(const LogRow& row, Ui& ui);
+// The x at which its cells end.
+float end_of_row(const LogRow& row);
+// An entry in its log, with its marks and its tooltip. `size`: as for draw_cell().
+void draw_log_cell(const Frame& frame, const Selection& selection, Ui& ui, const MemberView& member,
+                   const EntryView& entry, const Rect& cell, float size);
+// The same for an entry that the log no longer has.
+void draw_ghost(Ui& ui, const EntryView& ghost, const Rect& cell, float size);
+// What has become of ghosts_of(member): "committed, and now lost". REQUIRES: there is one.
+Words loss_in_words(const MemberView& member);
 
 // The oldest read on this server that has its index, or null.
 const ReadView* shown_read(const MemberView& member);
-// The applied index is marked while it is behind the commit index or a read's index.
-bool shows_applied(const LogRow& row);
 
 // Says what is happening to a log.
 struct LogNote {
   Words text;
   Words brief;  // for little room
   Rgb color;
+  // The Logs tab shows them all. The stage has other signs for some, and shows others only for the selected server.
+  enum class Shown : std::uint8_t { Everywhere, OnDemand, InTab } shown = Shown::InTab;
   std::span<const EntryView> ghosts{};  // overwritten entries, drawn after the text if there is room
 };
 // The most important one comes first.

@@ -16,7 +16,9 @@ const char* role_word(const MemberView& member, Standing standing) {
   // A server that was removed may still lead or campaign.
   if (member.status.soft_state.role != raft::Role::Follower)
     return role_word(member.status.soft_state.role);
-  return standing == Standing::Learner ? "learner" : standing == Standing::Outside ? "standby" : "follower";
+  return standing == Standing::Learner   ? "learner"
+         : standing == Standing::Outside ? "non-member"
+                                         : "follower";
 }
 
 const char* role_word(raft::Role role) {
@@ -58,7 +60,7 @@ void draw_spreading_term(Ui& ui, const MemberView& member, Vec2 at, float r) {
   constexpr float kSpreadS = 0.45F;
   const raft::Term term = member.status.hard_state.term;
   const float share = ui.changed("term." + digits(member.id.value()), term.value(), kSpreadS);
-  if (share < 1)
+  if (share < 1 && ui.live())
     ui.list()->AddCircleFilled(im(at), r * (1 + 1.2F * share), ink(term_fill(term), 0.45F * (1 - share)));
 }
 
@@ -85,9 +87,14 @@ void draw_members(const Stage& stage, const Under& under) {
     if (under.member == i || pointed)
       ui.list()->AddCircleFilled(im(at), around + 5, ink(theme.accent, pointed ? 0.3F : 0.12F));
     // The leader is selected until the user chooses something, and it needs no further emphasis.
-    if ((selection.member == member.id && selection.chosen) || pointed)
-      ui.list()->AddCircle(im(at), around, ink(theme.accent), 0, 2);
-    const Faded faded(ui, pointed ? 1 : strength_of(stage.decision, member));
+    if (stage.is_selected(member) || pointed) ui.list()->AddCircle(im(at), around, ink(theme.accent), 0, 2);
+    const Faded faded(ui, pointed ? 1 : stage.strength_of(member));
+    // A glow, because a ring would look like a timer that has run out.
+    if (stage.decision != nullptr &&
+        stage.decision->pointed.servers[static_cast<std::size_t>(member.id.value())]) {
+      for (const float share : {1.2F, 1.3F, 1.4F})
+        ui.list()->AddCircleFilled(im(at), r * share, ink(theme.text, 0.1F));
+    }
     draw_spreading_term(ui, member, at, r);
     const Standing standing = own_standing(stage.frame.configuration, member);
     const ServerShape shape = shape_of(member, standing);
@@ -103,8 +110,7 @@ void draw_members(const Stage& stage, const Under& under) {
                              : member.known.term            ? digits(term.value())
                                                             : "?";
     if (!stage.has_name_beside(i))
-      draw_server_words(
-          ui, shape, {role_word(member, standing), server_name(stage.frame, member.id), term_words}, at, r);
+      draw_server_name(ui, shape, server_name(stage.frame, member.id), term_words, at, r);
     ui.reachable("member." + digits(member.id.value()),
                  {at.x - r * 0.6F, at.y - r * 0.6F, r * 1.2F, r * 1.2F}, reach_of(stage, r));
   }

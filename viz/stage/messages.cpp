@@ -1,204 +1,362 @@
-// Messages in flight at their current position: a label with a trail, in the colour of the term. In a crowd they fall
-// back to shapes, and heartbeats do so first.
+// Messages. One leads, with a label and an arrow to its server: the one that has just arrived, or else the most telling
+// one in flight. A broadcast leads as a whole. All others are small dots.
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 
+#include "viz/frame/find.h"
 #include "viz/frame/message_words.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
 namespace {
 
-constexpr float kApart = 17;              // px between shapes that do not overlap
-constexpr std::size_t kMostLabels = 14;   // more could not be read while they move
-constexpr std::size_t kMostRoutine = 12;  // bundles; beyond that, heartbeats have no labels
-constexpr std::size_t kMostTrails = 40;
+using Cause = DecisionMark::Cause;
 
-void bundle_messages(Stage& stage) {
-  Passing<MessageBundle>& all = stage.bundles;
-  const std::size_t count = stage.at.size();
-  const bool is_crowded = stage.frame.messages.size() > kMostRoutine;
-  Passing<Passing<std::size_t>> on_link(count * count);  // for each direction: positions in `all`
-  for (const MessageView& message : stage.frame.messages) {
-    const Vec2 at = message_at(stage, message);
-    if (!stage.area.contains(at)) continue;
-    const raft::Message& m = message.message;
-    const bool lost = message.doomed && travelled(stage, message) >= lost_at(stage, message);
-    auto& here = on_link[stage.index_of(m.from) * count + stage.index_of(m.to)];
-    const auto joined = std::find_if(here.begin(), here.end(), [&](std::size_t i) {
-      const raft::Message& other = all[i].first->message;
-      return same_shape(other, m) && (is_crowded || other.index == m.index) && all[i].lost == lost &&
-             length(all[i].at - at) < kApart;
-    });
-    if (joined == here.end()) {
-      here.push_back(all.size());
-      all.push_back({&message, at, 1, lost});
+constexpr float kDropsAt = 0.55F;          // share of the way at which the network drops a message
+constexpr std::size_t kMaxQuietLines = 6;  // in a crowd, dots have no lines
+constexpr float kCostOfCoveringArrow = 25;
+constexpr int kPointedRank = 8;
+
+// How far a message has come, and where it ends. Reduced motion has three steps.
+Lead::Arrow arrow_of(const Stage& stage, const MessageView& message, const Route& route,
+                     std::int64_t shown_us) {
+  const double total = std::max(1.0, static_cast<double>(message.deliver_us - message.sent_us));
+  float share = std::clamp(
+      static_cast<float>(message.times_known ? static_cast<double>(shown_us - message.sent_us) / total
+                                             : message.travelled),
+      0.0F, 1.0F);
+  if (stage.ui.reduced_motion()) share = (std::floor(std::min(share, 0.99F) * 3) + 0.5F) / 3;
+  const float end = !message.doomed ? 1 : message.link_cut ? route.cut_at : kDropsAt;
+  // A dot keeps clear of both servers, so that it can be told whose it is.
+  return {route.curve, std::min(0.08F + 0.82F * share, end), end};
+}
+
+bool shows_step(const Stage& stage) {
+  return stage.decision != nullptr && !stage.decision->title.empty() && stage.decision->is_latest;
+}
+
+bool is_sent_in_step(const Stage& stage, const MessageView& view) {
+  return view.sent_us == stage.decision->time_us && view.message.from == stage.decision->server;
+}
+
+// Of the messages on one link, the oldest that is more than a heartbeat.
+bool is_pointed_at(const Stage& stage, const MessageView& view) {
+  const std::pair link(view.message.from, view.message.to);
+  if (stage.decision == nullptr) return false;
+  const auto& links = stage.decision->pointed.messages;
+  if (std::find(links.begin(), links.end(), link) == links.end()) return false;
+  const auto order = [](const MessageView& one) {
+    return std::pair(is_routine(one) || one.message.heartbeat, one.id);
+  };
+  return std::none_of(
+      stage.frame.messages.begin(), stage.frame.messages.end(), [&](const MessageView& other) {
+        return std::pair(other.message.from, other.message.to) == link && order(other) < order(view);
+      });
+}
+
+// 0 for a message that may not lead.
+int rank_of(const Stage& stage, const MessageView& view) {
+  const raft::Message& m = view.message;
+  const DecisionMark* decision = stage.decision;
+  if (stage.selection.message == view.id) return kPointedRank + 1;
+  if (decision != nullptr && !decision->pointed.messages.empty())
+    return is_pointed_at(stage, view) ? kPointedRank : 0;
+  const bool is_reply = raft::is_response(m.type);
+  const bool is_verdict =
+      m.reject || m.type == raft::MessageType::MsgVoteResp || m.type == raft::MessageType::MsgPreVoteResp;
+  if (shows_step(stage) && (!stage.arrived.arrows.empty() || !is_sent_in_step(stage, view))) return 0;
+  if (decision != nullptr && decision->title.empty()) {
+    // A step of an answer is rarely about heartbeats or acknowledgements, or about messages if it marks entries.
+    const bool is_chatter = m.heartbeat || is_routine(view) || (is_reply && !is_verdict) ||
+                            (!decision->cells.empty() && m.entries.empty());
+    const bool is_asked = view.confirms_read || stage.asks_for(lab::StageDetail::Timers) ||
+                          stage.asks_for(lab::StageDetail::Fields);
+    if (!decision->involves(m.from) || (is_chatter && !is_asked)) return 0;
+  }
+  if (is_routine(view)) return is_reply || view.doomed ? 0 : 1;
+  return (is_reply && !is_verdict ? 2 : is_reply ? 4 : 6) + (view.doomed ? 0 : 1);
+}
+
+// A step shows only the requests that it has sent. The others appear when the pointer comes near.
+bool is_in_sight(const Stage& stage, const MessageView& view, Vec2 at) {
+  constexpr float kNear = 70;  // px
+  const bool is_still = stage.decision != nullptr && stage.decision->is_latest;
+  if (!is_still || length(vec(ImGui::GetIO().MousePos) - at) < kNear) return true;
+  if (!shows_step(stage) || !stage.decision->pointed.messages.empty()) return rank_of(stage, view) > 0;
+  return is_sent_in_step(stage, view) && !raft::is_response(view.message.type) && !is_routine(view) &&
+         !view.message.heartbeat && !stage.rows;
+}
+
+// What a step is about is drawn from end to end, however far it has come. It is dashed, since it has not arrived.
+bool has_whole_arrows(const Stage& stage) {
+  const MessageView& view = *stage.leading.message;
+  return stage.selection.message != view.id &&
+         (is_pointed_at(stage, view) || (shows_step(stage) && is_sent_in_step(stage, view)));
+}
+
+bool is_same_broadcast(const MessageView& a, const MessageView& b) {
+  return a.sent_us == b.sent_us && a.message.from == b.message.from && a.message.type == b.message.type &&
+         a.message.index == b.message.index && a.message.entries.size() == b.message.entries.size() &&
+         !raft::is_response(a.message.type);
+}
+
+Pen lead_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage.font, color); }
+
+// On the first arrow, as near to `share` as there is room, or else on another arrow.
+void wish_for_label(Stage& stage, Lead& lead, float share, Priority priority) {
+  constexpr int kSteps = 24;
+  Wish wish{&lead == &stage.arrived ? "arrived" : "message", priority, {}, true};
+  for (const std::string_view text : {std::string_view(lead.label), std::string_view(lead.brief)}) {
+    const std::size_t form = text.data() == lead.brief ? 1 : 0;
+    const Vec2 size{text_width(lead_pen(stage), text) + 1.3F * stage.font, 1.8F * stage.font};
+    for (std::size_t i = 0; i < std::min<std::size_t>(lead.arrows.size(), 3) && !text.empty(); ++i) {
+      const Lead::Arrow& arrow = lead.arrows[i];
+      for (int step = 0; step <= 2 * kSteps; ++step) {
+        const int away = step % 2 == 0 ? step / 2 : -(step + 1) / 2;
+        const float at = share * arrow.end + static_cast<float>(away) / kSteps;
+        const Rect box = stage.room.inside(box_around(arrow.curve.at(at), size + Vec2{12, 0})).inset(6, 0);
+        // It must hide neither the arrowhead nor the cross.
+        if (at < 0 || at > arrow.end || distance_to(arrow.curve.at(arrow.end), box) < 13) continue;
+        wish.candidates.push_back(
+            {box, static_cast<float>(step + 100 * static_cast<int>(i + 4 * form)), form});
+      }
+      // A short arrow has its label beside it.
+      for (const Vec2 side : {Vec2{0, -1}, {0, 1}, {-1, 0}, {1, 0}}) {
+        const Vec2 at =
+            arrow.curve.at(arrow.end / 2) + Vec2{side.x * (size.x / 2 + 8), side.y * (size.y / 2 + 8)};
+        wish.candidates.push_back(
+            {stage.room.inside(box_around(at, size)), 350 + 400 * static_cast<float>(form), form});
+      }
+    }
+  }
+  lead.ticket = stage.room.wish(std::move(wish));
+}
+
+Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
+  if (mark.cause == Cause::Loss)
+    return mark.message ? label_of(stage.frame, {.message = *mark.message}) + ": lost" : Words("lost");
+  const auto request = std::find_if(stage.frame.requests.begin(), stage.frame.requests.end(),
+                                    [&](const RequestView& one) { return one.id == mark.request; });
+  const bool is_known = request != stage.frame.requests.end();
+  if (mark.cause == Cause::Request) return is_known ? request_in_short(*request) : Words("request");
+  if (mark.redirects_to != raft::kNone) return "ask " + server_name(stage.frame, mark.redirects_to);
+  if (mark.cause == Cause::Reply)
+    return mark.is_rejected            ? "rejected"
+           : is_known && request->read ? Words(request->value)
+                                       : Words("done");
+  if (!mark.message) return "snapshot part";
+  const raft::Message& message = *mark.message;
+  const bool brings_term = mark.change && mark.change->before.hard_state.term < message.term &&
+                           (message.reject || message.type == raft::MessageType::MsgAppResp);
+  const Words label =
+      brings_term ? "no: term is " + digits(message.term.value())
+                  : label_of(stage.frame,
+                             {.message = message,
+                              .is_probe = message.heartbeat && !mark.comparison.empty(),
+                              .confirms_read =
+                                  mark.counted == Counted::Read && mark.tally.voters.any() &&
+                                  raft::apparent_type(message) == raft::MessageType::MsgHeartbeatResp});
+  const bool brings_commit =
+      mark.gist.rule == raft::Rule::AppendCommit || mark.gist.rule == raft::Rule::HeartbeatCommit;
+  if (brings_commit && message.entries.empty() && mark.change &&
+      mark.change->before.hard_state.commit < mark.change->after.hard_state.commit)
+    return "commit " + digits(message.commit.value());
+  const MemberView* sender = find_member(stage.frame, message.from);
+  const bool is_late =
+      (message.type == raft::MessageType::MsgVote || message.type == raft::MessageType::MsgPreVote) &&
+      sender != nullptr && sender->process == Process::Running &&
+      sender->status.soft_state.role == raft::Role::Follower && stage.frame.player == raft::kNone;
+  if (is_late) return label + (mark.is_ignored ? " (late, ignored)" : " (late)");
+  if (!mark.is_ignored) return label;
+  const bool is_stale = mark.change && message.term < mark.change->before.hard_state.term;
+  return label + (is_stale ? " (term " + digits(message.term.value()) + ": ignored)" : Words(" (ignored)"));
+}
+
+void lay_out_arrived(Stage& stage) {
+  const DecisionMark* mark = stage.decision;
+  const std::size_t server = mark != nullptr ? stage.index_of(mark->server) : SIZE_MAX;
+  if (server >= stage.at.size() || !mark->is_latest || stage.arrival < 1) return;
+  Lead& lead = stage.arrived;
+  const bool is_lost = mark->cause == Cause::Loss;
+  if (const Route* route =
+          is_lost ? route_of(stage, mark->server, mark->peer) : route_of(stage, mark->peer, mark->server)) {
+    const bool at_wall = stage.island[server] != stage.island[stage.index_of(mark->peer)];
+    const float end = !is_lost ? 1 : at_wall ? route->cut_at : 0.8F;
+    lead.arrows.push_back({route->curve, end, end});
+  } else if (!stage.client.empty() && (mark->cause == Cause::Request || mark->cause == Cause::Reply)) {
+    const Curve& curve = stage.route_from_client(server).curve;
+    lead.arrows.push_back({mark->cause == Cause::Reply ? curve.reversed() : curve, 1, 1});
+  } else {
+    return;
+  }
+  lead.label = label_of_arrived(stage, *mark);
+  lead.brief = is_lost ? "lost" : mark->message ? brief_label_of(*mark->message) : "";
+  lead.color = is_lost ? stage.ui.theme().bad : stage.ui.theme().text;
+  stage.room.reserve(lead.arrows.front().curve.points(), kCostOfCoveringArrow);
+  wish_for_label(stage, lead, 0.5F, Priority::Decision);
+}
+
+// A request is filled, and a reply hollow.
+void draw_lead_label(const Stage& stage, const Lead& lead, bool is_hollow, const char* region) {
+  const Candidate& placed = stage.room.placed(lead.ticket);
+  if (placed.box.empty()) return;
+  Ui& ui = stage.ui;
+  fill(ui.list(), placed.box, ink(is_hollow ? ui.theme().panel : lead.color), placed.box.h / 2);
+  if (is_hollow) outline(ui.list(), placed.box, ink(lead.color), placed.box.h / 2, 1.5F);
+  draw_text(ui.list(), lead_pen(stage, is_hollow ? ui.theme().text : ink_on(lead.color)),
+            placed.box.center(), placed.form == 0 ? std::string_view(lead.label) : lead.brief,
+            Align::Center);
+  ui.region(region, placed.box);
+}
+
+void draw_loss(const Stage& stage, const Lead::Arrow& arrow, float radius) {
+  const Vec2 at = arrow.curve.at(arrow.end);
+  if (stage.room.is_free(box_around(at, {2 * radius, 2 * radius}))) draw_lost_cross(stage.ui, at, radius);
+}
+
+void draw_arrived(const Stage& stage) {
+  const Lead::Arrow& arrow = stage.arrived.arrows.front();
+  const bool is_lost = arrow.end < 1;
+  draw_stage_line(stage, arrow.curve.points(0, arrow.end),
+                  {ink(stage.arrived.color), 2.5F * stage.scale(), is_lost ? 0 : 13 * stage.scale()});
+  if (is_lost) draw_loss(stage, arrow, 7);
+  draw_lead_label(stage, stage.arrived, false, "stage.arrived");
+}
+
+// The way behind a message is bright, and the way ahead faint.
+void draw_leading(const Stage& stage) {
+  const Lead& lead = stage.leading;
+  const raft::Message& message = lead.message->message;
+  const Rgb color = message_line_color(stage.ui.theme(), message);
+  const Rgb faint = blend(stage.ui.theme().ground, color, 0.45F);
+  for (const Lead::Arrow& arrow : lead.arrows) {
+    const bool is_lost = arrow.end < 1;
+    if (has_whole_arrows(stage)) {
+      draw_stage_line(stage, arrow.curve.points(0, arrow.end),
+                      {ink(color), 2, is_lost ? 0 : 11 * stage.scale(), true});
+      if (is_lost) draw_loss(stage, arrow, 5.5F);
       continue;
     }
-    ++all[*joined].count;
-    if (all[*joined].first->message.index != m.index) all[*joined].is_mixed = true;
-    // Draws the selected message on top.
-    if (stage.selection.message == message.id) all[*joined].first = &message;
+    draw_stage_line(stage, arrow.curve.points(arrow.head, arrow.end),
+                    {ink(faint), 1.5F, is_lost ? 0 : 10 * stage.scale()});
+    draw_stage_line(stage, arrow.curve.points(0, arrow.head), {ink(color), 2});
+    const Vec2 head = arrow.curve.at(arrow.head);
+    const bool has_label = &arrow == &lead.arrows.front() && !stage.room.placed(lead.ticket).box.empty();
+    if (is_lost && arrow.head == arrow.end) {
+      draw_loss(stage, arrow, 5.5F);
+    } else if (!has_label && stage.room.is_free(box_around(head, {4, 4}))) {
+      draw_message_dot(stage.ui, message, head, 5 * stage.scale());
+    }
   }
+  draw_lead_label(stage, lead, raft::is_response(message.type),
+                  message.entries.empty() ? "stage.leading" : "cargo");
 }
 
-bool has_pill(const MessageBundle& bundle) { return !bundle.label.empty() && !bundle.lost; }
-
-Flightpath path_of(const Stage& stage, const MessageBundle& bundle) {
-  const raft::Message& m = bundle.first->message;
-  return flightpath(stage, stage.index_of(m.from), stage.index_of(m.to));
-}
-
-// Takes the nearest free place for a label: on the message's position, or else just above or below another label.
-// Returns false if there is none.
-bool place_label(Stage& stage, MessageBundle& bundle) {
-  const float scale = stage.scale;
-  Words label = bundle.lost ? Words("lost") : label_of(stage.frame, *bundle.first);
-  // "append x=8" would be wrong for the others, so keep only the verb.
-  if (bundle.is_mixed) label.resize(std::min(label.size(), label.find_first_of(" ,")));
-  if (bundle.count > 1 && !bundle.lost) label += " ×" + digits(bundle.count);
-  const Vec2 size = message_label_size(stage.ui, label, scale);
-  // The word for a lost message stands beside its cross, clear of its trail.
-  const Vec2 way = path_of(stage, bundle).way;
-  const Vec2 beside{std::copysign(size.x / 2 + 2, way.x), way.y < -0.2F ? size.y / 2 : -size.y / 2};
-  Vec2 middle = bundle.lost ? bundle.at + beside : bundle.at;
-  if (stage.rows)
-    middle.x = std::max(stage.area.x + 3,
-                        std::min(middle.x - size.x / 2, stage.area.x + stage.matrix.lane - size.x)) +
-               size.x / 2;
-  static constexpr std::array<Vec2, 9> kShifts{{{0, 0},
-                                                {0.2F, 0},
-                                                {-0.2F, 0},
-                                                {0, 0.45F},
-                                                {0, -0.45F},
-                                                {0.4F, 0},
-                                                {-0.4F, 0},
-                                                {0, 1.05F},
-                                                {0, -1.05F}}};
-  for (const Vec2 shift : kShifts) {
-    if (std::fabs(shift.y) > 1 && is_routine(*bundle.first)) break;
-    const Rect box{middle.x + size.x * (shift.x - 0.5F), middle.y + size.y * (shift.y - 0.5F), size.x,
-                   size.y};
-    // With reduced motion, messages stand side by side so that each can be clicked.
-    const auto is_covered = [&](const MessageBundle& other) {
-      return &other != &bundle && distance_to(other.at, box) < 6;
-    };
-    if (!stage.is_free(box) ||
-        (stage.ui.reduced_motion() && std::any_of(stage.bundles.begin(), stage.bundles.end(), is_covered)))
-      continue;
-    stage.taken.push_back(box);
-    bundle.label = std::move(label);
-    bundle.box = box;
-    return true;
-  }
-  return false;
-}
-
-// Only what the decision has sent stays in front.
-float strength_of(const Stage& stage, const MessageView& view) {
-  const DecisionMark* decision = stage.decision;
-  return decision == nullptr ||
-                 (decision->title.empty() && !is_routine(view) && decision->involves(view.message.from)) ||
-                 (view.sent_us == decision->time_us && view.message.from == decision->server) ||
-                 stage.selection.message == view.id
-             ? 1
-             : kSteppedBack;
-}
-
-// Fades towards the sender, so that a still picture shows the direction too.
-void draw_trail(const Stage& stage, const MessageBundle& bundle, Rgb color) {
-  constexpr int kPieces = 5;
-  const Flightpath path = path_of(stage, bundle);
-  const Vec2 from_sender = bundle.at - path.from;
-  const float head = from_sender.x * path.way.x + from_sender.y * path.way.y;
-  const Vec2 off_path = bundle.at - path.at(head);
-  const float scale = stage.scale;
-  const float hidden = !has_pill(bundle) ? 5
-                                         : std::min(bundle.box.w / std::max(0.01F, std::fabs(path.way.x)),
-                                                    bundle.box.h / std::max(0.01F, std::fabs(path.way.y))) *
-                                               0.4F;
-  const float piece = (bundle.label.empty() ? 5.0F : 9.0F) * scale;
-  for (int i = 0; i < kPieces; ++i) {
-    const float near = head - (i == 0 ? 0 : hidden + piece * static_cast<float>(i));
-    const float far = std::max(0.0F, head - hidden - piece * static_cast<float>(i + 1));
-    if (near <= far) break;
-    const float strength = 1 - static_cast<float>(i) / kPieces;
-    line(stage.ui.list(), path.at(near) + off_path, path.at(far) + off_path,
-         ink(color, 0.75F * strength * strength_of(stage, *bundle.first)), (1 + 3.5F * strength) * scale);
-  }
-}
-
-void draw_bundle(const Stage& stage, const MessageBundle& bundle, const Under& under) {
+void draw_quiet(const Stage& stage) {
   Ui& ui = stage.ui;
-  const Theme& theme = ui.theme();
-  const MessageView& message = *bundle.first;
-  const raft::Message& m = message.message;
-  const Faded faded(ui, strength_of(stage, message));
-  const bool chosen = stage.selection.message == message.id;
-  const bool pointed =
-      annotate(stage, {Annotated::Message, {}, {}, message.id}, bundle.at, kMessageRadius + 2);
-  if (chosen || pointed || under.message == &message) {
-    const Rect around =
-        has_pill(bundle) ? bundle.box.inset(-4, -4) : Rect{bundle.at.x - 13, bundle.at.y - 13, 26, 26};
-    outline(ui.list(), around, ink(theme.accent), around.h / 2, chosen ? 2.0F : 1.25F);
-  }
-  if (bundle.lost) {
-    draw_lost_cross(ui, bundle.at);
-    draw_text(ui.list(), ui.semibold(type::kSmall * stage.scale, theme.bad), bundle.box.center(),
-              bundle.label, Align::Center);
-  } else if (has_pill(bundle)) {
-    draw_message_label(ui, bundle.box, bundle.label, color_of_message(theme, m), raft::is_response(m.type),
-                       stage.scale);
-  } else {
-    draw_message_shape(ui, m, bundle.at, color_of_message(theme, m));
+  const Faded faded(ui, stage.arrived.arrows.empty() && stage.leading.arrows.empty() ? 1 : kSteppedBack);
+  const bool has_lines = stage.quiet.size() <= (stage.rows ? kMaxQuietLines / 2 : kMaxQuietLines);
+  for (const QuietMessage& one : stage.quiet) {
+    const Vec2 at = one.arrow.curve.at(one.arrow.head);
+    if (has_lines)
+      draw_stage_line(stage, one.arrow.curve.points(0, one.arrow.end), {ink(ui.theme().line), 1});
+    if (!stage.room.is_free(box_around(at, {6, 6}))) continue;
+    const bool is_lost = one.arrow.end < 1 && one.arrow.head == one.arrow.end;
+    if (is_lost) cross(ui.list(), at, 3.5F, ink(ui.theme().bad, 0.7F), 1.5F);
+    if (!is_lost) draw_message_dot(ui, one.first->message, at, 4 * stage.scale());
   }
 }
 
 }  // namespace
 
-void place_message_labels(Stage& stage) {
-  bundle_messages(stage);
-  const bool routine_too = stage.bundles.size() <= (stage.rows ? stage.at.size() - 1 : kMostRoutine);
-  const auto rank_of = [&](const MessageBundle& bundle) {
-    if (stage.selection.message == bundle.first->id) return 0;
-    if (bundle.lost) return 3;
-    if (is_routine(*bundle.first)) return 2;
-    return stage.decision != nullptr && strength_of(stage, *bundle.first) == 1 ? 0 : 1;
-  };
-  // In a crowd, other labels would bury the decision.
-  const bool only_decided = stage.decision != nullptr && stage.decision->time_us == stage.frame.time_us &&
-                            stage.bundles.size() > (stage.rows ? 4 : kMostRoutine);
-  std::size_t tried = 0;
-  for (int rank = 0; rank <= (only_decided ? 0 : routine_too ? 3 : 1); ++rank) {
-    for (MessageBundle& bundle : stage.bundles) {
-      if (rank_of(bundle) != rank || tried++ >= (stage.rows ? kMostLabels / 2 : kMostLabels)) continue;
-      // One word is enough for all messages that end at a cut.
-      if (place_label(stage, bundle) && bundle.lost) return;
+Vec2 message_at(const Stage& stage, const MessageView& message) {
+  const Rect& label = &message == stage.leading.message && stage.room.is_placed()
+                          ? stage.room.placed(stage.leading.ticket).box
+                          : Rect();
+  return label.empty()
+             ? stage.message_at.at(static_cast<std::size_t>(&message - stage.frame.messages.data()))
+             : label.center();
+}
+
+void lay_out_messages(Stage& stage) {
+  constexpr float kDotsOnLink = 16;
+  const Frame& frame = stage.frame;
+  // After a step, messages glide to their new positions. While time runs, they move anyway.
+  const std::int64_t shown_us =
+      frame.time_us - static_cast<std::int64_t>(stage.ui.lag(static_cast<double>(frame.time_us)));
+  lay_out_arrived(stage);
+  Lead& lead = stage.leading;
+  int best = 0;
+  for (const MessageView& view : frame.messages) {
+    const int rank = stage.arrival < 1 ? 0 : rank_of(stage, view);
+    if (rank <= best || route_of(stage, view.message.from, view.message.to) == nullptr) continue;
+    best = rank;
+    lead.message = &view;
+  }
+  Passing<std::uint32_t> dotted(
+      stage.kept.routes.size());  // for each route: a bit for each stretch with a dot
+  stage.message_at.reserve(frame.messages.size());
+  for (const MessageView& view : frame.messages) {
+    const Route* route = route_of(stage, view.message.from, view.message.to);
+    stage.message_at.push_back(kNowhere);
+    if (route == nullptr) continue;
+    const Lead::Arrow arrow = arrow_of(stage, view, *route, shown_us);
+    stage.message_at.back() = arrow.curve.at(arrow.head);
+    std::uint32_t& dots = dotted[static_cast<std::size_t>(route - stage.kept.routes.data())];
+    const std::uint32_t bit = 1U << static_cast<unsigned>(arrow.head * kDotsOnLink);
+    if (&view == lead.message) {
+      lead.arrows.insert(lead.arrows.begin(), arrow);
+    } else if (lead.message != nullptr && stage.selection.message != lead.message->id &&
+               (is_pointed_at(stage, view) ||
+                (best != kPointedRank && is_same_broadcast(view, *lead.message)))) {
+      lead.arrows.push_back(arrow);
+    } else if (is_in_sight(stage, view, stage.message_at.back()) &&
+               (std::exchange(dots, dots | bit) & bit) == 0) {
+      stage.quiet.push_back({&view, arrow});
     }
   }
+  if (lead.message == nullptr) return;
+  const raft::Message& message = lead.message->message;
+  lead.label = label_of(frame, *lead.message);
+  // Its sender has moved on, and would not say that now.
+  if (!message.term.is_zero() &&
+      message.term < frame.members[stage.index_of(message.from)].status.hard_state.term &&
+      frame.player == raft::kNone)
+    lead.label += " (term " + digits(message.term.value()) + ")";
+  if (!stage.arrived.arrows.empty() && lead.label == stage.arrived.label &&
+      stage.decision->peer == message.from)
+    lead.label += " (copy)";
+  lead.brief = brief_label_of(message);
+  lead.color = color_of_message(stage.ui.theme(), message);
+  const bool is_whole = has_whole_arrows(stage);
+  for (const Lead::Arrow& arrow : std::span(lead.arrows).first(is_whole ? lead.arrows.size() : 0))
+    stage.room.reserve(arrow.curve.points(0, arrow.end), kCostOfCoveringArrow);
+  wish_for_label(stage, lead, is_whole ? 0.5F : lead.arrows.front().head / lead.arrows.front().end,
+                 is_whole ? Priority::Decision : Priority::Message);
 }
 
 void draw_messages(const Stage& stage, const Under& under) {
+  Ui& ui = stage.ui;
+  draw_quiet(stage);
+  if (stage.leading.message != nullptr) draw_leading(stage);
+  if (!stage.arrived.arrows.empty()) draw_arrived(stage);
+  const float reach = reach_of(stage, kMessageRadius);
+  Words name = "message.";
+  const std::size_t prefix = name.size();
   for (const MessageView& message : stage.frame.messages) {
     const Vec2 at = message_at(stage, message);
-    if (stage.area.contains(at))
-      stage.ui.reachable("message." + digits(message.id), {at.x - 8, at.y - 8, 16, 16},
-                         reach_of(stage, kMessageRadius));
-  }
-  if (stage.bundles.size() <= kMostTrails) {
-    for (const MessageBundle& bundle : stage.bundles)
-      draw_trail(stage, bundle, color_of_message(stage.ui.theme(), bundle.first->message));
-  }
-  for (const MessageBundle& bundle : stage.bundles) {
-    if (!has_pill(bundle)) draw_bundle(stage, bundle, under);
-  }
-}
-
-void draw_message_labels(const Stage& stage, const Under& under) {
-  for (const MessageBundle& bundle : stage.bundles) {
-    if (has_pill(bundle)) draw_bundle(stage, bundle, under);
+    if (!stage.area.contains(at)) continue;
+    name.resize(prefix);
+    ui.reachable(name += digits(message.id), box_around(at, {16, 16}), reach);
+    const bool pointed = !stage.frame.annotations.empty() &&
+                         annotate(stage, {Annotated::Message, {}, {}, message.id}, at, kMessageRadius + 2);
+    const bool chosen = stage.selection.message == message.id;
+    if (!chosen && !pointed && under.message != &message) continue;
+    const Rect label =
+        &message == stage.leading.message ? stage.room.placed(stage.leading.ticket).box : Rect();
+    const Rect around = label.empty() ? box_around(at, {22, 22}) : label.inset(-3, -3);
+    outline(ui.list(), around, ink(ui.theme().accent), around.h / 2, chosen ? 2.0F : 1.25F);
   }
 }
 

@@ -1,235 +1,223 @@
-// A server's state beside it: its role, term and vote in words, and in the ring also the end of its log and its values.
+// A server's plate: its role and term in words, and in the ring also the end of its log.
 
 #include <algorithm>
 
 #include "viz/actions/site_acts.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
-#include "viz/frame/message_words.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
 namespace {
 
-struct StateWord {
-  Words text;
-  bool has_changed = false;
-};
+using Side = Seat::Side;
 
-// `is_marked`: with what the decision has changed. REQUIRES for that: it is this server's.
-Passing<StateWord> state_words(const Stage& stage, const MemberView& member, bool is_marked) {
-  const DecisionMark::Change* change = is_marked ? change_of(stage.decision, member.id) : nullptr;
-  const Frame& frame = stage.frame;
-  const raft::Status& now = member.status;
-  const raft::Status& before =
-      change != nullptr && change->after.hard_state.term == now.hard_state.term ? change->before : now;
-  Passing<StateWord> words;
-  const auto add = [&](const char* name, const Words& old, const Words& value) {
-    words.push_back({name + (old == value ? value : old + " → " + value), old != value});
-  };
-  const auto vote_in = [&](const raft::Status& status) {
-    return status.hard_state.vote == raft::kNone ? Words("none")
-                                                 : server_name(frame, status.hard_state.vote);
-  };
-  const char* role = role_word(member, own_standing(frame.configuration, member));
-  if (stage.has_name_beside(stage.index_of(member.id)) ||
-      (stage.rows && server_name(frame, member.id).size() > 4))
-    words.push_back({server_name(frame, member.id)});
-  const bool has_restarted = is_marked && stage.decision->has_restarted;
-  add("",
-      has_restarted                                   ? "crashed"
-      : before.soft_state.role != now.soft_state.role ? role_word(before.soft_state.role)
-                                                      : role,
-      role);
-  if (member.known.term)
-    add("term ", digits(before.hard_state.term.value()), digits(now.hard_state.term.value()));
-  const bool is_introduced = !stage.selection.guide.plain || stage.selection.guide.votes;
-  if (is_introduced && (knows_values(frame, member) || now.hard_state.vote != raft::kNone))
-    add("votedFor ", vote_in(before), vote_in(now));
-  if (const sim::Sites* sites = stage.rows ? sites_in(frame) : nullptr)
-    words.push_back({Words(sites->table().names[sites->of(member.id)])});
-  return words;
+constexpr float kStripGap = 3;    // px between cells
+constexpr float kStripRest = 18;  // px for the sign of earlier entries
+
+// "term 1 → 2" only right after the change.
+Words term_in_words(const Stage& stage, const MemberView& member, bool with_change) {
+  if (!member.known.term) return {};
+  const raft::Term term = member.status.hard_state.term;
+  const DecisionMark::Change* change = with_change ? change_of(stage.decision, member.id) : nullptr;
+  const bool has_changed =
+      change != nullptr && change->after.hard_state.term == term && change->before.hard_state.term != term;
+  return "term " + (has_changed ? digits(change->before.hard_state.term.value()) + " → " : Words()) +
+         digits(term.value());
 }
 
-// Returns false, and draws nothing, if they need more lines than the box has.
-bool draw_state_words(const Stage& stage, const MemberView& member, const Passing<StateWord>& words,
-                      const Rect& box) {
-  constexpr float kApart = 8;
-  Ui& ui = stage.ui;
-  const float size = type::kSmall * stage.scale;
-  const auto pen_of = [&](const StateWord& word) {
-    if (word.has_changed) return ui.semibold(size, ui.theme().text);
-    if (&word != &words.front()) return ui.regular(size, ui.theme().muted);
-    return ui.medium(size, member.process == Process::Crashed ? ui.theme().bad : ui.theme().text);
+// On a small stage, harm that has found no place takes that of the role and the term.
+bool draw_harm_in_words(const Stage& stage, std::size_t i) {
+  const auto is_dropped = [&](const CalloutPanel& panel) {
+    return panel.member == i && panel.rows.front().tone == Callout::Tone::Harm &&
+           stage.room.placed(panel.ticket).box.empty();
   };
-  Passing<float> widths{-kApart};                 // of the lines
-  Passing<std::pair<float, std::size_t>> places;  // of the words: x and line
-  for (const StateWord& word : words) {
-    const float width = text_width(pen_of(word), word.text);
-    if (width > box.w) return false;
-    if (widths.back() + kApart + width > box.w) widths.push_back(-kApart);
-    places.emplace_back(widths.back() + kApart, widths.size() - 1);
-    widths.back() += kApart + width;
-  }
-  const float line = 14 * stage.scale;
-  const float height = line * static_cast<float>(widths.size());
-  if (height > box.h + 1) return false;
-  const float top = (stage.rows ? box.center().y - height / 2 : box.y) + line / 2;
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    const auto [x, row] = places[i];
-    draw_text(
-        ui.list(), pen_of(words[i]),
-        {x + (stage.rows ? box.x : box.center().x - widths[row] / 2), top + line * static_cast<float>(row)},
-        words[i].text);
-  }
-  ui.region("note." + digits(member.id.value()), box);
+  const auto panel = std::find_if(stage.callouts.begin(), stage.callouts.end(), is_dropped);
+  if (panel == stage.callouts.end()) return false;
+  const MemberView& member = stage.frame.members[i];
+  const Harm& harm = member.harm;
+  const Rect& box = stage.states[i].words;
+  const Pen pen = stage.ui.semibold(stage.small, stage.ui.theme().bad);
+  const Words words = harm.lost.empty()
+                          ? panel->rows.front().text
+                          : "entry " + digits(harm.lost.front().index.value()) + " " + harm.how;
+  draw_text(stage.ui.list(), pen, {box.x, box.center().y}, fitted(pen, words, box.w));
+  stage.ui.region("harm." + digits(member.id.value()), box);
   return true;
 }
 
-// If there is too little room, the old vote is left out first, then the old role and term, and then whole words.
-void draw_state(const Stage& stage, const MemberView& member, const Rect& box) {
-  const bool is_marked = stage.decision != nullptr && stage.decision->server == member.id;
-  Passing<StateWord> words = state_words(stage, member, is_marked);
-  for (const std::size_t shortened : {2U, 0U, 1U, 3U}) {
-    if (!is_marked || shortened >= words.size()) continue;
-    if (draw_state_words(stage, member, words, box)) return;
-    words[shortened].text = state_words(stage, member, false)[shortened].text;
-  }
-  while (!words.empty() && !draw_state_words(stage, member, words, box)) words.pop_back();
-}
-
-// A log that does not fit has the index of its first cell before it, as in "#12", and its last index after it.
-Words index_label(const char* sign, raft::Index index) {
-  return index.value() <= 1 ? Words() : sign + digits(index.value());
-}
-
-// Chooses the entries: the last ones, unless a mark is elsewhere.
-void place_strip(const Stage& stage, const MemberView& member, Rect room, StatePlaces& state) {
-  const Pen pen = stage.ui.regular(type::kSmall, 0);
-  const auto width_of = [&](std::uint64_t index) {
-    return index <= 1 ? 0 : text_width(pen, index_label("…", raft::Index(index))) + 3;
-  };
-  raft::Index end = member.harm.lost.empty() ? member.status.last_index : last_drawn(member);
-  raft::Index marked = member.harm.lost.empty() ? member.harm.kept : member.harm.lost.front().index;
-  for (const CellMark& mark :
-       stage.decision != nullptr ? std::span(stage.decision->cells) : std::span<const CellMark>()) {
-    if (mark.server != member.id || mark.last > end + 1 || member.harm.any()) continue;
-    end = std::max(end, mark.last);
-    marked = mark.first;
-  }
-  float values = knows_values(stage.frame, member) ? std::floor(room.w * (room.w > 150 ? 0.3F : 0.38F)) : 0;
-  const float pitch = room.h + (member.status.last_term.value() < 100 ? 3.0F : 10.0F);
-  const float free = room.w - values - 4;
-  const auto fitting = [&](float labels) {
-    return static_cast<std::uint64_t>(std::max(0.0F, (free - labels) / pitch));
-  };
-  std::uint64_t count = end.value() <= fitting(0) ? end.value() : fitting(width_of(end.value()));
-  if (count == 0 && !end.is_zero()) {  // the values give way to one entry
-    values = 0;
-    count = 1;
-  }
-  if (!marked.is_zero() && marked + count <= end && fitting(2 * width_of(end.value())) > 0) {
-    count = std::min(marked.value(), fitting(2 * width_of(end.value())));
-    end = marked;
-  }
-  state.last = end;
-  state.first = std::max(end + 1 - count, std::min(end, member.snapshot_index));
-  const float before = width_of(state.first.value());
-  const float after = end < member.status.last_index ? width_of(member.status.last_index.value()) : 0;
-  const float cells = end.is_zero() ? pitch : pitch * static_cast<float>(end + 1 - state.first);
-  room = room.inset(std::floor(std::max(0.0F, room.w - values - 4 - before - cells - after) / 2), 0);
-  state.cell = {room.x + before, room.y, pitch - 3, room.h};
-  state.values = room.cut_right(values);
-}
-
-void draw_strip_cell(const Stage& stage, const MemberView& member, raft::Index index, const Rect& cell) {
+void draw_state_words(const Stage& stage, std::size_t i) {
   Ui& ui = stage.ui;
-  const raft::Status& status = member.status;
-  const auto lost = std::find_if(member.harm.lost.begin(), member.harm.lost.end(),
-                                 [&](const EntryView& one) { return one.index == index; });
-  const EntryView* entry = entry_at(member, index);
-  if (index <= member.snapshot_index) {
-    fill(ui.list(), cell, ink(blend(ui.theme().panel, ui.theme().muted, 0.24F)), kCellCorner);
-    for (const float x : {-5.0F, -1.0F, 3.0F})
-      fill(ui.list(), {cell.center().x + x, cell.y + 4, 2, cell.h - 8}, ink(ui.theme().muted));
-  } else if (lost != member.harm.lost.end() && index > status.last_index) {
-    draw_lost_cell(ui, stage.frame, *lost, cell, 1);
-  } else if (entry != nullptr && !entry->term.is_zero()) {
-    draw_cell(ui, stage.frame, *entry, cell, index <= member.durable);
-  } else if (index == status.last_index &&
-             !status.last_term.is_zero()) {  // the frame has another part of the logs
-    draw_cell(ui, stage.frame, {status.last_term, index, {}, index <= status.hard_state.commit}, cell);
-  } else if (index < status.last_index) {
-    fill(ui.list(), cell, ink(ui.theme().line), kCellCorner);
+  const Theme& theme = ui.theme();
+  const MemberView& member = stage.frame.members[i];
+  const Rect& box = stage.states[i].words;
+  Words role = role_word(member, own_standing(stage.frame.configuration, member));
+  const Words name = server_name(stage.frame, member.id);
+  if (stage.has_name_beside(i) || (stage.rows && name.size() > kShortName)) role = name + " " + role;
+  Words term = term_in_words(stage, member, true);
+  const bool has_changed = term != term_in_words(stage, member, false);
+  const Rgb color = member.process == Process::Crashed ? theme.bad : theme.text;
+  ui.region("note." + digits(member.id.value()), box);
+  if (box.h >= 2.2F * stage.font) {
+    if (const sim::Sites* sites = sites_in(stage.frame))
+      term += Words(", ") + sites->table().names[sites->of(member.id)];
+    const Pen upper =
+        ui.regular(text_width(ui.regular(stage.font, 0), role) <= box.w ? stage.font : stage.small, color);
+    const Pen lower =
+        has_changed ? ui.semibold(stage.small, theme.text) : ui.regular(stage.small, theme.muted);
+    draw_text(ui.list(), upper, {box.x, box.y + box.h * 0.25F}, fitted(upper, role, box.w));
+    return draw_text(ui.list(), lower, {box.x, box.y + box.h * 0.75F}, fitted(lower, term, box.w));
   }
-  if (index == member.harm.kept || (lost != member.harm.lost.end() && index <= status.last_index))
-    draw_spotlight(ui, cell, ui.theme().bad);
-  if (entry != nullptr && points_at(ui, cell))
-    ui.tooltip_now(name_of_entry(*entry),
-                   "index " + digits(index.value()) + ", term " + digits(entry->term.value()));
+  // If there is too little room, the type gets smaller. Then the role goes, which the shape shows too.
+  const Words both = term.empty() ? role : role + ", " + term;
+  Pen pen = has_changed ? ui.semibold(stage.font, color) : ui.regular(stage.font, color);
+  if (text_width(pen, both) > box.w || pen.size > box.h + 2) pen.size *= stage.small / stage.font;
+  const Words words =
+      text_width(pen, both) <= box.w
+          ? both
+          : fitted(pen, member.process == Process::Running && !term.empty() ? term : role, box.w);
+  const Side side = stage.rows ? Side::Right : stage.states[i].side;
+  const float share = side == Side::Right ? 0 : side == Side::Left ? 1 : 0.5F;
+  draw_text(ui.list(), pen, {box.x + (box.w - text_width(pen, words)) * share, box.center().y}, words);
+}
+
+// The last index of the longest log.
+raft::Index common_end(const Stage& stage) {
+  raft::Index end;
+  for (const MemberView& member : stage.frame.members) end = std::max(end, member.status.last_index);
+  return end;
+}
+
+Words words_after_strip(const StatePlaces& state) {
+  return state.is_apart ? "entry " + digits(state.last.value()) : Words();
+}
+
+// What stands before the first cell: an ellipsis for earlier entries, or a snapshot.
+float width_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
+  const bool has_only_snapshot = state.first > member.status.last_index && !member.snapshot_index.is_zero();
+  const float room = stage.kept.plate.size.x;
+  return has_only_snapshot         ? std::min(room, 8.5F * stage.small)
+         : state.first.value() > 1 ? kStripRest * stage.scale()
+                                   : 0;
+}
+
+// All logs show the same indexes, so that they can be compared. One that ends before them, or has a mark elsewhere,
+// shows a single entry with its index.
+void arrange_strip(const Stage& stage, const MemberView& member, const Rect& room, StatePlaces& state) {
+  const Plate& plate = stage.kept.plate;
+  const raft::Index end = common_end(stage);
+  raft::Index wanted = member.status.last_index;
+  state.last = wanted;
+  for (const CellMark& mark : marks_of(stage.decision)) {
+    if (mark.server != member.id || mark.last > std::max(end, member.status.last_index + 1)) continue;
+    wanted = std::min(wanted, mark.last);
+    state.last = std::max(state.last, mark.last);
+  }
+  state.first = end + 1 - std::min<std::uint64_t>(end.value(), plate.cells);
+  if (state.last + 1 > state.first + plate.cells) state.first = state.last + 1 - plate.cells;
+  state.is_apart = wanted < state.first && wanted > member.snapshot_index;
+  if (state.is_apart) state.first = state.last = wanted;
+  if (wanted < state.first && wanted == member.status.last_index) state.first = (state.last = wanted) + 1;
+  state.first = std::min(std::max(state.first, member.snapshot_index + 1), state.last + 1);
+  const float before = width_before_strip(stage, member, state);
+  const float width = before +
+                      (plate.cell.x + kStripGap) * static_cast<float>(state.last + 1 - state.first) +
+                      text_width(stage.ui.regular(stage.small, 0), words_after_strip(state)) -
+                      (state.is_apart ? 0 : kStripGap);
+  const float share = state.side == Side::Right ? 0 : state.side == Side::Left ? 1 : 0.5F;
+  state.cell = {std::round(room.x + (room.w - width) * share + before), room.y, plate.cell.x, plate.cell.y};
+}
+
+void draw_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
+  Ui& ui = stage.ui;
+  const float width = width_before_strip(stage, member, state);
+  if (width == 0) return;
+  const Rect box{state.cell.x - width, state.cell.y, width - kStripGap, state.cell.h};
+  const Words last = digits(state.first.value() - 1);
+  const bool is_snapshot = state.first == member.snapshot_index + 1;
+  const Pen pen = ui.regular(stage.small, is_snapshot ? ui.theme().text : ui.theme().muted);
+  if (is_snapshot) {
+    fill(ui.list(), box, ink(snapshot_color(ui.theme())), kCellCorner);
+    ui.region("snapshot." + digits(member.id.value()), box);
+  }
+  const Words whole = "snapshot to " + last;
+  draw_text(ui.list(), pen, box.center(),
+            text_width(pen, whole) <= box.w ? whole
+            : box.w > 5 * stage.small       ? "snapshot"
+                                            : "…",
+            Align::Center);
+  if (points_at(ui, box))
+    ui.tooltip_now(is_snapshot ? "A snapshot replaces the log through index " + last + "."
+                               : "The entries through index " + last + ". The rows show the whole log.");
 }
 
 void draw_strip(const Stage& stage, std::size_t i) {
   Ui& ui = stage.ui;
   const MemberView& member = stage.frame.members[i];
   const StatePlaces& state = stage.states[i];
-  const Pen pen = ui.regular(type::kSmall, ui.theme().muted);
-  const float y = state.cell.center().y;
-  if (state.last.is_zero()) outline(ui.list(), state.cell, ink(ui.theme().line), kCellCorner);
-  draw_text(ui.list(), pen, {state.cell.x - 4, y}, index_label("#", std::min(state.first, state.last)),
-            Align::Right);
-  for (raft::Index index = state.first; index <= state.last; ++index)
-    draw_strip_cell(stage, member, index, stage.cell_of(i, index));
-  if (state.last < member.status.last_index)
-    draw_text(ui.list(), pen, {stage.cell_of(i, state.last).right() + 4, y},
-              index_label("…", member.status.last_index));
-  if (!state.values.empty()) draw_values(ui, member, state.values);
-  if (stage.decision == nullptr) return;
-  for (const CellMark& mark : stage.decision->cells) {
+  draw_before_strip(stage, member, state);
+  for (raft::Index index = state.first; index <= std::min(state.last, member.status.last_index); ++index) {
+    const Rect cell = stage.cell_of(i, index);
+    if (const EntryView* entry = entry_at(member, index); entry != nullptr && !entry->term.is_zero()) {
+      draw_log_cell(stage.frame, stage.selection, ui, member, *entry, cell, stage.small);
+      ui.region("log." + digits(member.id.value()) + "." + digits(index.value()), cell);
+    } else if (index == member.status.last_index && !member.status.last_term.is_zero()) {
+      // The frame has another part of the logs.
+      draw_cell(ui, {member.status.last_term, index, {}, index <= member.status.hard_state.commit}, cell,
+                stage.small);
+    } else {
+      fill(ui.list(), cell, ink(ui.theme().line), kCellCorner);
+    }
+  }
+  draw_text(ui.list(), ui.regular(stage.small, ui.theme().muted),
+            {state.cell.right() + kStripGap + 2, state.cell.center().y}, words_after_strip(state));
+  for (const CellMark& mark : marks_of(stage.decision)) {
     const Rect first = stage.cell_of(i, std::max(mark.first, state.first));
     const Rect last = stage.cell_of(i, std::min(mark.last, state.last));
     if (mark.server == member.id && !first.empty() && !last.empty())
-      draw_spotlight(ui, {first.x, first.y, last.right() - first.x, first.h}, ui.theme().text);
+      draw_cell_mark(ui, mark, bounds_of(first, last), 2);
   }
+}
+
+// Servers that change seats pass each other, and so do their plates.
+bool has_arrived(const Stage& stage, std::size_t i) {
+  const StageKept& kept = stage.kept;
+  return stage.rows || !stage.sites.empty() || !stage.selection.stage.placed.empty() ||
+         length(kept.shown[i] - kept.layout.ring.seats[kept.seat[i]].at) < stage.plain_radius;
 }
 
 }  // namespace
 
-void place_plates(Stage& stage, const Plate& plate) {
-  for (std::size_t i = 0; plate.cell > 0 && i < stage.at.size(); ++i) {
-    const MemberView& member = stage.frame.members[i];
-    StatePlaces& state = stage.states[i];
-    state.whole = plate_under(stage.at[i], stage.radius, plate.size);
-    Rect rest{std::round(state.whole.x), std::round(state.whole.y), state.whole.w, state.whole.h};
-    if (member.known.last_index) place_strip(stage, member, rest.cut_top(plate.cell).inset(2, 0), state);
-    rest.cut_top(3);
-    if (plate.size.y > 2 * plate.cell - 12) state.words = rest;
-    stage.taken.push_back(state.whole);
+Rect Stage::cell_of(std::size_t member, raft::Index index) const {
+  if (rows) {
+    const Rect cell = matrix.cells(matrix.row_of(member), index, index);
+    return cell.x >= matrix.clip.x && cell.right() <= matrix.clip.right() ? cell : Rect();
   }
-  // The server that has decided takes more room for what has changed, if it can.
-  for (std::size_t i = 0; i < stage.at.size(); ++i) {
-    Rect& words = stage.states[i].words;
-    const Rect below{words.x, stage.states[i].whole.bottom() + 0.1F, words.w, 13 * stage.scale};
-    const DecisionMark::Change* change = change_of(stage.decision, stage.frame.members[i].id);
-    const bool has_changed = change != nullptr
-                                 ? change->before.soft_state.role != change->after.soft_state.role ||
-                                       change->before.hard_state.term != change->after.hard_state.term
-                                 : stage.decision != nullptr &&
-                                       stage.decision->server == stage.frame.members[i].id &&
-                                       stage.decision->has_restarted;
-    if (words.empty() || !has_changed || !stage.is_free(below)) continue;
-    words.h += below.h;
-    stage.states[i].whole.h += below.h;
-    stage.taken.push_back(below);
+  const StatePlaces& state = states[member];
+  if (state.cell.empty() || index < state.first || index > state.last) return {};
+  return state.cell.moved({(state.cell.w + kStripGap) * static_cast<float>(index - state.first), 0});
+}
+
+// The words are next to the server, and the log is beyond them.
+void arrange_plates(Stage& stage) {
+  const Plate& plate = stage.kept.plate;
+  for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {
+    StatePlaces& state = stage.states[i];
+    Rect rest = state.whole = plate_of({stage.at[i], state.side}, stage.radius, plate.size);
+    const Rect log = state.side == Side::Above ? rest.cut_top(plate.cell.y) : rest.cut_bottom(plate.cell.y);
+    state.words = rest;
+    if (plate.cells > 0 && stage.frame.members[i].known.last_index)
+      arrange_strip(stage, stage.frame.members[i], log, state);
+    stage.room.reserve(state.whole);
   }
 }
 
-void draw_states(const Stage& stage) {
+void draw_plates(const Stage& stage) {
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
-    const MemberView& member = stage.frame.members[i];
-    const Faded faded(stage.ui, strength_of(stage.decision, member) * stage.arrival * stage.arrival);
+    const Faded faded(stage.ui, stage.strength_of(stage.frame.members[i]) * stage.arrival * stage.arrival *
+                                    (has_arrived(stage, i) ? 1.0F : kSteppedBack));
     if (!stage.states[i].cell.empty()) draw_strip(stage, i);
-    if (!stage.states[i].words.empty()) draw_state(stage, member, stage.states[i].words);
+    if (!stage.states[i].words.empty() && !draw_harm_in_words(stage, i)) draw_state_words(stage, i);
   }
 }
 

@@ -1,6 +1,7 @@
-// A partition on the stage: a region for each group that says whether it has a majority, and the cuts between them.
+// A partition on the stage: walls between its sides, and a tint on those that have no majority.
 
 #include <algorithm>
+#include <array>
 
 #include "viz/frame/find.h"
 #include "viz/stage/parts.h"
@@ -9,119 +10,184 @@ namespace raftarium::viz {
 namespace {
 
 constexpr std::size_t kMaxHealButtons = 2;
+constexpr float kCostOfCoveringWall = 60;
+constexpr float kUnderPointers = 32;  // px below a row
 
-bool is_small_region(const Rect& region) { return region.w < 230 || region.h < 290; }
-
-ImU32 region_color(const Theme& theme, bool can_commit) {
-  return ink(can_commit ? theme.panel : blend(theme.ground, theme.bad, 0.06F));
+Polyline outline_of(const Rect& box) {
+  return {box.min(), {box.right(), box.y}, box.max(), {box.x, box.bottom()}};
 }
 
-// In the first free corner. A minority gets a second line if there is room.
-void place_region_label(Stage& stage, const Rect& region, const RegionLabel& label, const char* name) {
-  const Theme& theme = stage.ui.theme();
-  const bool is_small = stage.rows || is_small_region(region);
-  const float scale = stage.scale;
-  const Pen pen = stage.ui.semibold(is_small ? type::kSmall : type::kBody * scale,
-                                    label.can_commit ? theme.text : theme.bad);
-  const Rect in = is_small ? region.inset(8, 6) : region.inset(18, 12);
-  const Words title = text_width(pen, label.title) <= in.w
-                          ? label.title
-                          : fitted(pen, label.can_commit ? "Majority" : "No majority", in.w);
-  const float width = text_width(pen, title) + 1;
-  const ImU32 background = stage.rows ? 0 : region_color(theme, label.can_commit);
-  for (const Vec2 corner :
-       {in.min(), Vec2{in.right() - width, in.y}, Vec2{in.x, in.bottom() - pen.size},
-        in.max() - Vec2{width, pen.size}, Vec2{in.x, std::max(in.y, stage.switcher.bottom() + 3)}}) {
-    const Rect box{corner.x, corner.y, width, pen.size};
-    if (!stage.is_free(box)) continue;
-    stage.taken.push_back(box);
-    stage.labels.push_back({name, title, pen, box, background});
-    const Pen quiet = stage.ui.regular(is_small ? type::kSmall : type::kBody * scale, theme.muted);
-    const char* const consequence = "cannot commit";
-    const Rect second{box.x, box.bottom() + 2, text_width(quiet, consequence) + 1, quiet.size};
-    if (!label.is_stuck || second.w > in.w || second.bottom() > region.bottom() || !stage.is_free(second))
-      return;
-    stage.taken.push_back(second);
-    return stage.labels.push_back({"region.consequence", consequence, quiet, second, background});
+// Rows keep their order, so one side may have several bands.
+void find_bands(const Stage& stage) {
+  const LogMatrix& matrix = stage.matrix;
+  float top = std::max(stage.area.y, stage.client.bottom() + 3);
+  for (std::size_t i = 0; i < stage.at.size(); ++i) {
+    const bool is_last = i + 1 == stage.at.size();
+    if (!is_last && stage.island[i] == stage.island[i + 1]) continue;
+    const float between =
+        matrix.row_of(i).bottom() +
+        (matrix.has_pointers()
+             ? std::max(matrix.below * 0.55F, std::min(matrix.below - 10, kUnderPointers * matrix.scale))
+             : matrix.below / 2);
+    const float end =
+        is_last ? stage.area.bottom()
+                : std::min(between, matrix.row_of(i + 1).center().y - outer_radius(stage.plain_radius) - 2);
+    const Rect band{stage.area.x, top, stage.area.w, end - top};
+    stage.kept.regions.push_back({static_cast<std::size_t>(stage.island[i]), outline_of(band)});
+    if (!is_last)
+      stage.kept.cuts.push_back(
+          {stage.island[i], stage.island[i + 1], {{band.x, band.bottom()}, band.max()}});
+    top = band.bottom();
   }
+}
+
+// The walls follow the seats, so they stand still while the servers glide.
+void find_walls(const Stage& stage) {
+  StageKept& kept = stage.kept;
+  std::vector<Vec2> seats;
+  std::vector<int> groups(stage.at.size());
+  for (const Seat& seat : kept.layout.ring.seats) seats.push_back(stage.seen(seat.at));
+  for (std::size_t i = 0; i < stage.at.size(); ++i) groups[kept.seat[i]] = stage.island[i];
+  const int outer = outer_group(groups);
+  kept.regions.push_back({static_cast<std::size_t>(outer), outline_of(stage.area)});
+  for (Wall& wall :
+       walls_in_ring(seats, groups, stage.plain_radius * stage.selection.stage.zoom, stage.area)) {
+    kept.regions.push_back({static_cast<std::size_t>(wall.group), std::move(wall.inside)});
+    if (!wall.line.empty()) kept.cuts.push_back({wall.group, outer, std::move(wall.line)});
+  }
+}
+
+RegionLabel label_of(const Stage& stage, const IslandRegion& region) {
+  return label_of_region(stage.frame, stage.frame.islands.at(region.island));
+}
+
+// Near an end of the wall, where no message passes.
+void wish_for_heal_button(Stage& stage, const Border& cut) {
+  const Vec2 size = Vec2{54, 28} * stage.scale();
+  Wish wish{"heal", Priority::Button, {}, true};
+  const Polyline& line = cut.line;
+  for (int step = 0; step < 12; ++step) {
+    for (const auto& [end, next] :
+         {std::pair(line.back(), line[line.size() - 2]), {line.front(), line[1]}}) {
+      const float along = 44 + 24 * static_cast<float>(step);
+      if (along > length(next - end) + 24) continue;
+      const Vec2 at = end + normalised(next - end) * along;
+      wish.candidates.push_back({stage.room.inside(box_around(at, size)),
+                                 static_cast<float>(step) + (end.x < next.x ? 3.0F : 0.0F)});
+    }
+  }
+  stage.heal_buttons.push_back(stage.room.wish(std::move(wish)));
+}
+
+// The majority needs no label. A side with several bands is counted only once.
+void label_region(Stage& stage, const IslandRegion& region, const char* name) {
+  const RegionLabel label = label_of(stage, region);
+  const auto is_same = [&](const IslandRegion& other) { return other.island == region.island; };
+  const bool is_first =
+      &*std::find_if(stage.kept.regions.begin(), stage.kept.regions.end(), is_same) == &region;
+  const Words title =
+      is_first ? label.title
+               : "same side as " + server_name(stage.frame, stage.frame.islands[region.island].front());
+  add_label(stage,
+            {name, 0, stage.ui.medium(stage.font, stage.ui.theme().bad), title, is_first ? "minority" : ""},
+            {"region", Priority::Corner}, [&](Vec2 size) {
+              Passing<Vec2> places = places_at_edges(stage, size);
+              std::erase_if(places, [&](Vec2 at) {
+                return region_at(stage, at - size * 0.5F) != &region ||
+                       region_at(stage, at + size * 0.5F) != &region;
+              });
+              return places;
+            });
+}
+
+// In the rows, a message between two bands of one side passes the walls, which then leave its lane open.
+bool is_passed(const Stage& stage, const Border& cut) {
+  const auto passes = [&](const Lead::Arrow& arrow) {
+    return arrow.end == 1 &&
+           (arrow.curve.at(0).y < cut.line.front().y) != (arrow.curve.at(1).y < cut.line.front().y);
+  };
+  return stage.rows && (std::any_of(stage.arrived.arrows.begin(), stage.arrived.arrows.end(), passes) ||
+                        (stage.decision != nullptr &&
+                         std::any_of(stage.leading.arrows.begin(), stage.leading.arrows.end(), passes)));
 }
 
 }  // namespace
 
-Rect heal_button(const Stage& stage, const Border& cut) {
-  const bool offered = has_pointer() && !stage.frame.read_only && !stage.selection.guide.asked &&
-                       stage.options.gives_hints && stage.selection.offers(sim::Command::Kind::HealAll);
-  if (!offered || stage.cuts.size() > kMaxHealButtons) return {};
-  const Vec2 inwards = normalised(cut.line.front() - cut.line.back()) * 28;
-  const bool only_left = stage.rows && stage.matrix.pitch - stage.matrix.row < 44;  // the right has values
-  for (int step = only_left ? 8 : 0; step <= 8; step += stage.rows ? 8 : 1) {
-    const Vec2 at =
-        mix(cut.line.back() + inwards, cut.line.front() - inwards, static_cast<float>(step) / 8);
-    const Rect box{at.x - 26, at.y - 12, 52, 24};
-    const bool covers = std::any_of(stage.at.begin(), stage.at.end(),
-                                    [&](Vec2 member) { return distance_to(member, box) < stage.radius; });
-    const auto has_state = [&](const StatePlaces& state) {
-      return overlap(box, state.whole) || overlap(box, state.words);
-    };
-    const bool is_taken = std::any_of(stage.states.begin(), stage.states.end(), has_state) ||
-                          overlap(box, stage.switcher) || overlap(box, stage.client) ||
-                          overlap(box, stage.membership.add) || overlap(box, stage.membership.remove);
-    if (!covers && !is_taken && stage.area.contains(box.max())) return box;
-  }
-  return {};
+void find_regions(const Stage& stage) {
+  stage.kept.regions.clear();
+  stage.kept.cuts.clear();
+  if (stage.frame.islands.size() < 2 || !stage.sites.empty()) return;
+  stage.rows ? find_bands(stage) : find_walls(stage);
 }
 
-void place_region_labels(Stage& stage) {
-  for (const Border& cut : stage.cuts) stage.taken.push_back(heal_button(stage, cut));
-  // An annotation says how much is known about the partition, and takes the name.
-  const bool is_annotated = find_annotation(stage.frame, {Annotated::Partition}) != nullptr;
-  for (std::size_t i = 0; i < stage.regions.size(); ++i) {
-    const std::vector<raft::NodeId>& island = stage.frame.islands[stage.regions[i].island];
-    RegionLabel label = label_of_region(stage.frame, island);
-    // A side that has several bands is counted only once.
-    const auto is_same = [&](const IslandRegion& other) { return other.island == stage.regions[i].island; };
-    if (&*std::find_if(stage.regions.begin(), stage.regions.end(), is_same) != &stage.regions[i])
-      label.title = "Same side as " + server_name(stage.frame, island.front());
-    place_region_label(stage, stage.regions[i].box, label,
-                       i == 0 && !is_annotated ? "cut.label" : "region.label");
+const IslandRegion* region_at(const Stage& stage, Vec2 point) {
+  const std::vector<IslandRegion>& all = stage.kept.regions;
+  const auto found = std::find_if(all.rbegin(), all.rend(),
+                                  [&](const IslandRegion& one) { return encloses(one.outline, point); });
+  return found == all.rend() ? nullptr : &*found;
+}
+
+void lay_out_regions(Stage& stage) {
+  const bool offers_heal = has_pointer() && !stage.frame.read_only && !stage.selection.guide.asked &&
+                           stage.options.gives_hints &&
+                           stage.selection.offers(sim::Command::Kind::HealAll) &&
+                           !stage.selection.guide.is_answer() && stage.kept.cuts.size() <= kMaxHealButtons;
+  for (const Border& cut : stage.kept.cuts) {
+    stage.room.reserve(cut.line, kCostOfCoveringWall);
+    if (offers_heal) wish_for_heal_button(stage, cut);
   }
+  // An annotation says how much is known about the partition, and takes the name.
+  bool is_named = find_annotation(stage.frame, {Annotated::Partition}) != nullptr;
+  for (const IslandRegion& region : stage.kept.regions) {
+    if (!label_of(stage, region).can_commit)
+      label_region(stage, region, std::exchange(is_named, true) ? "region.label" : "cut.label");
+  }
+}
+
+Rect heal_button(const Stage& stage, const Border& cut) {
+  const auto at = static_cast<std::size_t>(&cut - stage.kept.cuts.data());
+  return at < stage.heal_buttons.size() ? stage.room.placed(stage.heal_buttons[at]).box : Rect();
 }
 
 void draw_regions(const Stage& stage) {
   const Theme& theme = stage.ui.theme();
-  for (std::size_t i = 0; i < stage.regions.size(); ++i) {
-    const Rect& region = stage.regions[i].box;
-    const float corner = stage.rows ? 0 : is_small_region(region) ? 12.0F : 20.0F;
-    const bool can_commit =
-        label_of_region(stage.frame, stage.frame.islands[stage.regions[i].island]).can_commit;
-    fill(stage.ui.list(), region, region_color(theme, can_commit), corner);
-    if (!stage.rows)
-      outline(stage.ui.list(), region, can_commit ? ink(theme.line) : ink(theme.bad, 0.4F), corner);
-    stage.ui.region("region." + digits(i), region);
+  for (const IslandRegion& region : stage.kept.regions) {
+    const Rgb color =
+        label_of(stage, region).can_commit ? theme.ground : blend(theme.ground, theme.bad, 0.07F);
+    fill_polygon(stage.ui.list(), region.outline, ink(color));
+    Rect servers;
+    for (std::size_t i = 0; i < stage.at.size(); ++i) {
+      if (region_at(stage, stage.at[i]) == &region)
+        servers = bounds_of(servers, box_around(stage.at[i], Vec2{3, 3} * stage.radius));
+    }
+    const auto number =
+        stage.rows ? static_cast<std::size_t>(&region - stage.kept.regions.data()) : region.island;
+    stage.ui.region("region." + digits(number), servers);
   }
+  // Clients reach every side, so they stand on none.
+  if (!stage.kept.regions.empty() && !stage.rows && shows_client(stage))
+    fill(stage.ui.list(),
+         {stage.client.x - 10, stage.area.y - 20, stage.client.w + 60,
+          stage.client.bottom() - stage.area.y + 30},
+         ink(theme.ground), 16);
 }
 
-void draw_cuts(const Stage& stage, const Under& under) {
+void draw_walls(const Stage& stage, const Under& under) {
   Ui& ui = stage.ui;
-  for (std::size_t i = 0; i < stage.cuts.size(); ++i) {
-    const Border& cut = stage.cuts[i];
+  for (std::size_t i = 0; i < stage.kept.cuts.size(); ++i) {
+    const Border& cut = stage.kept.cuts[i];
     const Rect button = heal_button(stage, cut);
-    const Vec2 middle = button.empty() ? mix(cut.line.front(), cut.line.back(), 0.5F) : button.center();
-    ui.reachable("cut." + digits(i), {middle.x - 4, middle.y - 4, 8, 8}, reach_of(stage, kCutRadius));
-    draw_cut_line(ui, cut.line, under.cut == &cut);
-  }
-}
-
-void draw_heal_buttons(const Stage& stage, const Under& under) {
-  Ui& ui = stage.ui;
-  for (std::size_t i = 0; i < stage.cuts.size(); ++i) {
-    const Border& cut = stage.cuts[i];
-    const Rect button = heal_button(stage, cut);
+    const Vec2 middle =
+        button.empty() ? mix(cut.line[cut.line.size() - 2], cut.line.back(), 0.5F) : button.center();
+    const std::array opened{cut.line.front() + Vec2{stage.matrix.lane, 0}, cut.line.back()};
+    ui.reachable("cut." + digits(i), box_around(middle, {8, 8}), reach_of(stage, kCutRadius));
+    draw_stage_line(stage, is_passed(stage, cut) ? opened : std::span<const Vec2>(cut.line),
+                    {ink(ui.theme().bad), under.cut == &cut ? 3.0F : 2.0F, 0, true});
     if (button.empty()) continue;
     ui.region("heal." + digits(i), button);
-    fill(ui.list(), button, ink(under.cut == &cut ? ui.theme().hover : ui.theme().raised), button.h / 2);
-    outline(ui.list(), button, ink(ui.theme().accent), button.h / 2);
-    draw_text(ui.list(), ui.medium(type::kSmall, ui.theme().text), button.center(), "Heal", Align::Center);
+    fill(ui.list(), button, ink(under.cut == &cut ? ui.theme().hover : ui.theme().raised), kCorner);
+    outline(ui.list(), button, ink(ui.theme().line), kCorner);
+    draw_text(ui.list(), ui.medium(stage.small, ui.theme().text), button.center(), "Heal", Align::Center);
   }
 }
 

@@ -48,7 +48,8 @@ int servers_at(const SitePlan& plan, int site) {
 // Converts steps from server to server into px.
 Vec2 in_pixels(Vec2 steps, const SitePlan& plan, float radius) {
   const float width = 2 * outer_radius(radius) + 2;
-  return {steps.x * std::max(width, plan.plate.x), steps.y * (width + plan.plate.y)};
+  return {steps.x * std::max(width, plan.plate.x + 6),
+          steps.y * (width + plan.plate.y + (plan.plate.y > 0 ? 3.0F : 0.0F))};
 }
 
 // The room that a site's servers and clients need.
@@ -122,7 +123,7 @@ void fill_site(const SitePlan& plan, const SiteArrangement& how, int site, float
   int next = 0;
   for (std::size_t i = 0; i < plan.of_servers.size(); ++i) {
     if (plan.of_servers[i] == site)
-      layout.cluster.at[i] =
+      layout.ring.seats[i].at =
           rest.center() - Vec2{0, plan.plate.y / 2} +
           in_pixels(place_in_rows(next++, servers_at(plan, site), how.columns), plan, how.radius);
   }
@@ -134,13 +135,12 @@ float gap_between_sites(float radius) { return std::clamp((radius - 14) * 3, 6.0
 }  // namespace
 
 SiteLayout lay_out_sites(const SitePlan& plan, const Rect& area) {
-  const int servers = static_cast<int>(plan.of_servers.size());
   const int count =
       std::max(plan.of_clients, *std::max_element(plan.of_servers.begin(), plan.of_servers.end())) + 1;
   SiteLayout layout;
   layout.boxes.resize(static_cast<std::size_t>(count));
-  layout.cluster.at.resize(plan.of_servers.size());
-  const float wanted = std::max(member_radius(servers, area), kRadiusForRole + 7);
+  layout.ring.seats.resize(plan.of_servers.size());
+  const float wanted = max_server_radius(plan.of_servers.size(), area);
   SiteArrangement best{(count + 1) / 2, 3, false, kMinSiteRadius};
   float best_score = 0;
   for (int way = count > 2 ? 0 : 10; way < 10 * (count + 1); ++way) {
@@ -162,7 +162,7 @@ SiteLayout lay_out_sites(const SitePlan& plan, const Rect& area) {
       used = less;
   }
   arrange_sites(plan, best, used, 0, layout.boxes);
-  layout.cluster.radius = best.radius;
+  layout.ring.radius = best.radius;
   for (int site = 0; site < count; ++site) fill_site(plan, best, site, area.center().x, layout);
   return layout;
 }

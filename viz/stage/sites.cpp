@@ -1,6 +1,7 @@
 // Sites on the stage: a box for each, and the round trips on lines between them.
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 
 #include "lab/scenario/sites.h"
@@ -55,26 +56,10 @@ Words all_round_trips(const Stage& stage, const SiteBox& site) {
   return words;
 }
 
-Rect box_of_words(const Pen& pen, std::string_view words, Vec2 middle) {
-  return Rect{middle.x, middle.y, 0, 0}.inset(-text_width(pen, words) / 2 - 7, -pen.size / 2 - 3);
-}
-
 // Where the way from the middle of a box to `to` leaves the box.
 Vec2 edge_towards(const Rect& box, Vec2 to) {
   const Vec2 way = to - box.center();
   return box.center() + way * (0.5F / std::max({std::fabs(way.x) / box.w, std::fabs(way.y) / box.h, 0.5F}));
-}
-
-bool take_pill(Stage& stage, const char* name, const Words& words, const Pen& pen, Vec2 at,
-               const SiteBox* on) {
-  const Rect box = box_of_words(pen, words, at);
-  for (const SiteBox& site : stage.sites) {
-    if (&site == on ? box.w > site.box.w : overlap(box, site.box)) return false;
-  }
-  if (!stage.is_free(box)) return false;
-  stage.taken.push_back(box);
-  stage.pills.push_back({name, words, pen, box});
-  return true;
 }
 
 // Moves the line sideways along its two boxes until no other box is in its way. Returns false if there is no room.
@@ -97,8 +82,7 @@ bool pass_other_sites(const Stage& stage, const SiteBox& a, const SiteBox& b, Ve
   return false;
 }
 
-// A line without its round trip would say nothing, so it is left out, unless it is cut.
-void place_site_line(Stage& stage, const SiteBox& a, const SiteBox& b, bool is_diagonal) {
+void lay_out_site_line(Stage& stage, const SiteBox& a, const SiteBox& b, bool is_diagonal) {
   // Boxes of different sizes that stand in one row or column get a straight line.
   Rect start = a.box;
   Rect end = b.box;
@@ -114,31 +98,44 @@ void place_site_line(Stage& stage, const SiteBox& a, const SiteBox& b, bool is_d
   if (!pass_other_sites(stage, a, b, from, to)) return;
   const bool is_cut =
       a.server != SIZE_MAX && b.server != SIZE_MAX && stage.island[a.server] != stage.island[b.server];
-  const Pen pen =
-      stage.ui.semibold(type::kSmall * stage.scale, is_cut ? stage.ui.theme().bad : stage.ui.theme().text);
+  const Pen pen = stage.ui.regular(stage.small, is_cut ? stage.ui.theme().bad : stage.ui.theme().muted);
   const Words words = is_cut ? Words("cut") : round_trip_words(stage, a, b);
-  bool has_pill = false;
-  // Diagonals cross in the middle, where a round trip could belong to either.
-  for (const float share : {is_diagonal ? 0.35F : 0.5F, 0.3F, 0.7F})
-    has_pill = has_pill || take_pill(stage, "site.round_trip", words, pen, mix(from, to, share), nullptr);
-  if (has_pill || is_cut) stage.site_lines.push_back({from, to, is_cut});
+  add_label(stage, {"site.round_trip", 0, pen, words}, {"round trip", Priority::Corner, {}, true},
+            [&](Vec2 size) {
+              Passing<Vec2> places;
+              // Diagonals cross in the middle, where a round trip could belong to either.
+              for (const float aside : {0.0F, -0.7F, 0.7F, -1.4F, 1.4F}) {
+                for (const float share : {is_diagonal ? 0.35F : 0.5F, 0.3F, 0.7F}) {
+                  const Vec2 at = mix(from, to, share) + Vec2{0, aside * size.y};
+                  const auto covers = [&](const SiteBox& site) {
+                    return overlap(box_around(at, size), site.box);
+                  };
+                  if (std::none_of(stage.sites.begin(), stage.sites.end(), covers)) places.push_back(at);
+                }
+              }
+              places.push_back(mix(from, to, 0.5F));  // a narrow gap: it reaches into the boxes
+              return places;
+            });
+  stage.site_lines.push_back({from, to, is_cut, stage.labels.back().ticket});
 }
 
-// During a partition, says on the box's lower edge whether its side has a majority.
-void place_side_of(Stage& stage, SiteBox& site) {
+// During a partition, says on the box's lower edge if its side has no majority.
+void label_side_of(Stage& stage, SiteBox& site) {
   if (stage.frame.islands.size() < 2 || site.server == SIZE_MAX) return;
   const RegionLabel label = label_of_region(
       stage.frame, stage.frame.islands[static_cast<std::size_t>(stage.island[site.server])]);
   site.is_bad = site.is_bad || !label.can_commit;
-  const Pen pen = stage.ui.semibold(type::kSmall * stage.scale,
-                                    label.can_commit ? stage.ui.theme().good : stage.ui.theme().bad);
-  const Vec2 at{site.box.center().x, site.box.bottom() + 2};
-  if (!take_pill(stage, "site.side", label.title, pen, at, &site))
-    take_pill(stage, "site.side", label.can_commit ? "Majority" : "No majority", pen, at, &site);
+  if (label.can_commit) return;
+  const Vec2 at{site.box.center().x, site.box.bottom() + 5};
+  add_label(stage,
+            {"site.side", 0, stage.ui.medium(stage.small, stage.ui.theme().bad), label.title, "minority",
+             ink(stage.ui.theme().raised)},
+            {"region", Priority::Count, {}, true},
+            [&](Vec2 size) { return Passing<Vec2>(size.x <= site.box.w + 8 ? 1 : 0, at); });
 }
 
-Rgb ground_of_site(const Theme& theme, const SiteBox& site) {
-  return site.is_bad ? blend(theme.ground, theme.bad, 0.07F) : theme.panel;
+Pen pen_of_site(const Stage& stage, Rgb color = 0) {
+  return stage.ui.semibold(site_heading(stage.plain_radius) > 30 ? type::kTitle : type::kBody, color);
 }
 
 }  // namespace
@@ -167,26 +164,24 @@ void plan_sites(Stage& stage, SitePlan& plan) {
   // A stage that is only looked at names the clients only if they were placed on purpose.
   const bool has_clients = !frame.read_only || sites->table().of_clients;
   plan.of_clients = has_clients ? static_cast<int>(box_of(sites->of_clients(), SIZE_MAX)) : -1;
-  plan.client_size = frame.read_only
-                         ? Vec2{56, 14}
-                         : Vec2{stage.client.w * 0.9F + 6, std::max(kTouchTarget, stage.client.h * 0.9F)};
+  plan.client_size =
+      frame.read_only ? Vec2{56, 14} : Vec2{stage.client.w, std::max(kTouchTarget, stage.client.h)};
 }
 
-void place_sites(Stage& stage) {
-  const Ui& ui = stage.ui;
-  const float heading = site_heading(stage.plain_radius);
-  const Pen pen = ui.semibold(heading > 30 ? type::kTitle : heading > 20 ? type::kBody : type::kSmall, 0);
+void lay_out_sites(Stage& stage) {
+  const Pen pen = pen_of_site(stage);
   for (SiteBox& site : stage.sites) {
-    site.name = {"site.name", fitted_in_middle(pen, site_name(stage, site), site.box.w - 4), pen, {}};
-    const Vec2 middle{site.box.center().x, site.box.y + heading * stage.selection.stage.zoom * 0.58F};
-    site.name.box = box_of_words(pen, site.name.text, middle).inset(6, 3);
-    stage.taken.push_back(site.name.box);
+    const float heading = site_heading(stage.plain_radius) * stage.selection.stage.zoom;
+    site.name =
+        box_around({site.box.center().x, site.box.y + heading * 0.56F},
+                   {std::min(text_width(pen, site_name(stage, site)) + 1, site.box.w - 4), pen.size});
+    stage.room.reserve(site.name);
+    label_side_of(stage, site);
   }
-  for (SiteBox& site : stage.sites) place_side_of(stage, site);
   const std::size_t count = stage.sites.size();
   for (std::size_t apart = 1; apart <= (count <= kMaxMeshed ? count / 2 : 1); ++apart) {
     for (std::size_t i = 0; i < (2 * apart == count ? apart : count); ++i)
-      place_site_line(stage, stage.sites[i], stage.sites[(i + apart) % count], apart > 1);
+      lay_out_site_line(stage, stage.sites[i], stage.sites[(i + apart) % count], apart > 1);
   }
 }
 
@@ -197,20 +192,26 @@ void ask_about_site(const Stage& stage, const SiteBox& site, Vec2 at) {
 void draw_sites(const Stage& stage, const Under& under) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
+  // A line without its round trip would say nothing.
   for (const SiteLine& one : stage.site_lines) {
-    if (one.is_cut) dashed(ui.list(), {one.from, one.to}, ink(theme.bad), 1.5F, 6, 5);
-    if (!one.is_cut) line(ui.list(), one.from, one.to, ink(theme.dim), 1.5F);
+    if (one.is_cut || !stage.room.placed(one.label).box.empty())
+      draw_stage_line(stage, std::array{one.from, one.to},
+                      {ink(one.is_cut ? theme.bad : theme.line), 1.5F, 0, one.is_cut});
   }
   for (const SiteBox& site : stage.sites) {
     const float corner = std::min(kSiteCorner, site.box.h / 6);
-    fill(ui.list(), site.box, ink(ground_of_site(theme, site)), corner);
+    fill(ui.list(), site.box, ink(site.is_bad ? blend(theme.ground, theme.bad, 0.07F) : theme.panel),
+         corner);
     outline(ui.list(), site.box,
             under.site == &site ? ink(theme.accent)
             : site.is_bad       ? ink(theme.bad, 0.6F)
                                 : ink(theme.line),
             corner);
     const Words id = "site." + digits(site.site + 1);
-    ui.region(id + ".name", site.name.box);
+    const Pen pen = pen_of_site(stage, site.is_bad ? theme.bad : theme.text);
+    draw_text(ui.list(), pen, site.name.center(),
+              fitted_in_middle(pen, site_name(stage, site), site.name.w), Align::Center);
+    ui.region(id + ".name", site.name);
     if (stage.frame.read_only || site.server == SIZE_MAX) {
       ui.region(id, site.box);
       continue;
@@ -225,25 +226,8 @@ void draw_sites(const Stage& stage, const Under& under) {
     }
     ui.call(words + ". " + all_round_trips(stage, site));
   }
-}
-
-void draw_site_labels(const Stage& stage) {
-  Ui& ui = stage.ui;
-  const Theme& theme = ui.theme();
-  for (const SiteBox& site : stage.sites) {
-    Pen pen = site.name.pen;
-    pen.color = ink(site.is_bad ? theme.bad : theme.text);
-    fill(ui.list(), site.name.box, ink(ground_of_site(theme, site)), 4);
-    draw_text(ui.list(), pen, site.name.box.center(), site.name.text, Align::Center);
-  }
-  for (const StageLabel& pill : stage.pills) {
-    fill(ui.list(), pill.box, ink(theme.raised), pill.box.h / 2);
-    outline(ui.list(), pill.box, ink(theme.line), pill.box.h / 2);
-    draw_text(ui.list(), pill.pen, pill.box.center(), pill.text, Align::Center);
-    ui.region(pill.name, pill.box);
-  }
   if (stage.frame.read_only && !stage.client.empty())
-    draw_text(ui.list(), ui.medium(type::kSmall, theme.muted), stage.client.center(), "clients",
+    draw_text(ui.list(), ui.medium(type::kBody, theme.muted), stage.client.center(), "clients",
               Align::Center);
 }
 

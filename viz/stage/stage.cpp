@@ -1,68 +1,65 @@
-// The order in which the parts of the stage take their room, and are drawn.
+// The stage's two phases: every part gets its place, and then all are drawn from the back to the front.
 
 #include "viz/stage/stage.h"
 
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
+namespace {
+
+Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect& area,
+                    const StageOptions& options) {
+  Stage stage = arrange_stage(frame, selection, ui, area, options);
+  lay_out_regions(stage);
+  lay_out_links(stage);
+  lay_out_sites(stage);
+  lay_out_messages(stage);
+  lay_out_requests(stage);
+  lay_out_pointers(stage);
+  lay_out_callouts(stage);
+  lay_out_corner_labels(stage);
+  lay_out_offers(stage);
+  stage.room.place();
+  std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;
+  dropped.clear();
+  for (const Wish* wish : stage.room.dropped()) dropped.emplace_back(wish->name);
+  return stage;
+}
+
+}  // namespace
+
+const DecisionMark* shown_decision(const Frame& frame, const Selection& selection, const Ui& ui,
+                                   const DecisionMark* differing) {
+  if (frame.decision == nullptr || ui.frozen() || selection.guide.hides_decision()) return nullptr;
+  return differing != nullptr && differing->time_us == frame.time_us ? differing : decision_to_mark(frame);
+}
 
 void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, const Rect& area,
                 const StageOptions& options) {
-  ImDrawList* list = ui.list();
   ImGui::PushClipRect(im(area.min()), im(area.max()), true);
-  fill(list, area, ink(ui.theme().ground));
-  // After a single step, messages glide to their new positions. While time runs, they move anyway.
-  const std::int64_t shown_us =
-      frame.time_us - static_cast<std::int64_t>(ui.lag(static_cast<double>(frame.time_us)));
-  if (selection.stage.wanted || !(selection.stage.nudge == Vec2{})) {
-    Stage before = make_stage(frame, selection, ui, area, options);
-    before.shown_us = shown_us;
-    place_messages(before);
-    turn_stage_view(before);
-  }
-  Stage stage = make_stage(frame, selection, ui, area, options);
-  stage.shown_us = shown_us;
-  for (const Rect& control :
-       {stage.client, stage.switcher, stage.membership.add, stage.membership.remove}) {
-    if (!control.empty()) stage.taken.push_back(control.inset(-2, -2));
-  }
+  if (selection.stage.wanted || !(selection.stage.nudge == Vec2{}))
+    turn_stage_view(lay_out_stage(frame, selection, ui, area, options));
+  Stage stage = lay_out_stage(frame, selection, ui, area, options);
+
+  fill(ui.list(), area, ink(ui.theme().ground));
   draw_regions(stage);  // under the buttons, which are drawn with their input
   if (stage.rows) draw_rows(stage);
-  place_messages(stage);
-  place_region_labels(stage);
-  place_sites(stage);
-  if (stage.rows) draw_comparisons(stage);
-  place_callouts(stage, true);
-  if (has_urgent_labels(stage)) place_corner_labels(stage);
-  const DecisionCard card = place_decision(stage);
-  place_callouts(stage, false, card);
-  if (!has_urgent_labels(stage)) place_corner_labels(stage);
-  if (!selection.guide.hides_client()) place_requests(stage);
-  place_message_labels(stage);
-
   draw_switcher(stage);
   if (frame.read_only) ui.region("stage", area);
   const StageInput input = frame.read_only ? StageInput() : take_input(stage, commands);
-  const Under& under = input.under;
-
-  draw_sites(stage, under);
-  draw_links(stage, under);
-  draw_request_lines(stage);
-  draw_decision_lines(stage, card);
-  draw_cuts(stage, under);
-  draw_messages(stage, under);
-  draw_labels(stage);
-  draw_heal_buttons(stage, under);
-  draw_site_labels(stage);
-  draw_requests(stage, under);
-  draw_members(stage, under);
+  draw_sites(stage, input.under);
+  draw_links(stage, input.under);
+  draw_walls(stage, input.under);
+  draw_requests(stage, input.under);
+  draw_messages(stage, input.under);
+  draw_members(stage, input.under);
   draw_badges(stage);
-  draw_states(stage);
-  draw_cargo(stage);
-  draw_message_labels(stage, under);
+  draw_plates(stage);
+  draw_pointers(stage);
   draw_callouts(stage);
-  draw_decision(stage, card);
-  if (!frame.read_only && !selection.guide.hides_client()) draw_client(stage, input.client);
+  draw_labels(stage);
+  draw_client(stage, input.client);
+  draw_offers(stage);
   mark_stage_lists(stage, input.lists);
   draw_input(stage, input);
   ImGui::PopClipRect();

@@ -1,18 +1,21 @@
 #pragma once
 // The stage: the picture of a cluster. Like a panel, it reads a frame, changes the selection, and acts only through
-// commands. What it marks is data in the frame (viz/frame/marks). This folder places and draws:
+// commands. What it marks is data in the frame (viz/frame/marks). This folder lays out first, and draws afterwards:
 //
-//   arrangement.cpp, *_layout.cpp   where the servers stand: in a ring, at sites, or in rows
-//   members.cpp, plates.cpp         a server, and its state beside it
-//   logs*.cpp, cells.cpp            the aligned logs, for the rows and the Logs tab
-//   decision.cpp, callouts.cpp      the last decision, and what a server counts or waits for
-//   input.cpp, keys.cpp, words.cpp  the pointer, the keyboard and screen readers
+//   room.cpp                              gives every label its place, and keeps lines out of them
+//   arrangement.cpp, rows.cpp, *_layout   where the servers stand: in a ring, in rows, or at sites
+//   members.cpp, plates.cpp               a server, and its words and log beside it
+//   logs*.cpp, cells.cpp, pointers.cpp    the aligned logs, for the rows and the Logs tab
+//   links.cpp, messages.cpp, regions.cpp  the network: paths, what travels on them, and walls
+//   callouts.cpp, caption.cpp             what a step turns on, and the sentence at the foot
+//   input.cpp, keys.cpp, words.cpp        the pointer, the keyboard and screen readers
 
 #include "viz/actions/commands.h"
 #include "viz/actions/selection.h"
 #include "viz/drawing/layout.h"
 #include "viz/drawing/ui.h"
 #include "viz/frame/frame.h"
+#include "viz/frame/marks/caption.h"
 
 namespace raftarium::viz {
 
@@ -20,10 +23,25 @@ struct StageOptions {
   bool offers_membership = false;           // buttons add and remove servers
   bool offers_rows = true;                  // a switch chooses between the ring and the rows
   bool gives_hints = true;                  // to new users
+  bool shows_logs = true;                   // in the ring; false if a panel shows them
   const DecisionMark* differing = nullptr;  // in a comparison: where this run has parted from the other
 };
 // The stage fits any rectangle. To draw several, give each a Selection and a Ui::Scope of its own.
 void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area, const StageOptions& = {});
+
+// The decision that a stage shows, or null. Pause freezes the picture, so it brings up none.
+const DecisionMark* shown_decision(const Frame&, const Selection&, const Ui&,
+                                   const DecisionMark* differing = nullptr);
+
+// What the last stage had no room for: Ui::kept<DroppedLabels>().
+struct DroppedLabels {
+  std::vector<std::string_view> names;
+};
+
+// The caption at the foot of a stage. With `decision`, it offers Details, Why? and Code, if there is a pointer.
+// `region`: the name of its first line.
+void draw_caption(const Caption&, const DecisionMark* decision, Selection&, CommandSink&, Ui&,
+                  const Rect& area, const char* region = "caption.what");
 
 // The Logs tab: the rows in small, without their servers.
 void draw_logs(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);

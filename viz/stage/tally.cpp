@@ -8,47 +8,48 @@
 
 namespace raftarium::viz {
 
-Vec2 draw_tally(const Stage& stage, const Tally& tally, float width, const Vec2* corner, Rgb color) {
+Vec2 draw_tally(const Stage& stage, const Tally& tally, std::size_t in_a_line, const Vec2* corner,
+                Rgb color) {
   constexpr float kApart = 3;
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  const float height = 21 * stage.scale;
-  const Pen pen = ui.semibold(10 * stage.scale, theme.muted);
-  Vec2 size;
-  Vec2 at;
-  const auto add = [&](Vec2 own) {
-    if (at.x > 0 && at.x + own.x > width) at = {0, size.y};
-    const Vec2 place = at + (corner != nullptr ? *corner : Vec2{});
-    size = {std::max(size.x, at.x + own.x), at.y + own.y + kApart};
-    at.x += own.x + kApart;
-    return Rect{place.x, place.y, own.x, own.y};
-  };
+  const float height = std::round(2.15F * stage.small);
+  const Pen pen = ui.semibold(stage.small, theme.muted);
+  const Pen label = ui.regular(stage.small, theme.text);
+  const Vec2 origin = corner != nullptr ? *corner : Vec2{};
+  const float indent = tally.old_voters.any() ? text_width(label, "new") + 2 * kApart : 0;
+  Vec2 size{0, -kApart};
   for (const ServerSet* half : {&tally.old_voters, &tally.voters}) {
-    if (tally.old_voters.any()) {
-      const Pen label = ui.regular(type::kSmall * stage.scale, theme.text);
-      const Share share = tally.share(*half);
-      const Words words =
-          (half == &tally.voters ? "new: " : "old: ") +
-          (width > 200 * stage.scale ? count_in_words(stage.frame, tally, *half) : in_words(share));
-      // Only a wide card has both in one line.
-      at = at.x > 0 && 2 * at.x + 150 < width ? at + Vec2{12, 0} : Vec2{0, size.y};
-      const Rect box = add({text_width(label, words) + kApart, height});
-      if (corner != nullptr) draw_text(ui.list(), label, {box.x, box.center().y}, words);
-    }
+    if (indent > 0 && corner != nullptr)
+      draw_text(ui.list(), label, origin + Vec2{0, size.y + kApart + height / 2},
+                half == &tally.voters ? "new" : "old");
+    std::size_t count = 0;
+    float x = 0;
     for (std::size_t id = 1; (*half >> id).any(); ++id) {
       if (!half->test(id)) continue;
-      const Words name = fitted_name(stage.frame, raft::NodeId(id), pen, 46 * stage.scale);
-      const Rect dot = add({name.size() <= 2 ? height : text_width(pen, name) + 7, height});
+      if (count++ % in_a_line == 0) {
+        x = indent;
+        size.y += kApart + height;
+      }
+      const Words name = fitted_name(stage.frame, raft::NodeId(id), pen, 4.5F * stage.small);
+      const Rect dot{origin.x + x, origin.y + size.y - height,
+                     name.size() <= 2 ? height : text_width(pen, name) + 9, height};
+      size.x = std::max(size.x, x + dot.w);
+      x += dot.w + kApart;
       if (corner == nullptr) continue;
       if (tally.yes[id]) fill(ui.list(), dot, ink(color), height / 2);
-      if (!tally.yes[id]) outline(ui.list(), dot, ink(theme.muted), height / 2);
-      if (tally.no[id])
-        line(ui.list(), {dot.x + 1, dot.bottom() - 2}, {dot.right() - 2, dot.y + 1}, ink(theme.muted));
-      draw_text(ui.list(), {pen.font, pen.size, tally.yes[id] ? ink(ink_on(color)) : pen.color},
-                dot.center(), name, Align::Center);
+      if (!tally.yes[id])
+        outline(ui.list(), dot, ink(tally.no[id] ? theme.bad : theme.muted), height / 2,
+                tally.no[id] ? 2.0F : 1.0F);
+      draw_text(ui.list(),
+                {pen.font, pen.size,
+                 ink(tally.yes[id]  ? ink_on(color)
+                     : tally.no[id] ? theme.bad
+                                    : theme.muted)},
+                dot.center(), tally.no[id] && name.size() <= 3 ? Words("no") : name, Align::Center);
     }
   }
-  return size;
+  return size.x > 0 ? size : Vec2{};
 }
 
 }  // namespace raftarium::viz

@@ -44,9 +44,10 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     const EntryView& entry = member.entries[i];
     words += separator + digits(entry.index.value()) + ": ";
     separator = "; ";
-    words += entry.text == "–" ? "no-op" : entry.text.c_str();
+    words += entry.kind == EntryView::Kind::NoOp ? "no-op" : entry.text.c_str();
     words += ", term " + digits(entry.term.value());
     if (!entry.is_committed()) words += ", not committed";
+    if (entry.index > member.durable) words += ", not on disk";
   }
   if (hard.commit.is_zero()) return words + ". It knows no entry as committed.";
   return words + ". It knows entries up to " + digits(hard.commit.value()) + " as committed.";
@@ -64,18 +65,18 @@ Words spoken(const Frame& frame, const Tally& tally) {
 }
 
 Words spoken(const Frame& frame, const MemberView& member, const Callout& row) {
-  return server_name(frame, member.id) + ": " + row.reply + (row.reply.empty() ? "" : " ") + row.text +
-         spoken(frame, row.tally);
+  return server_name(frame, member.id) + ": " + row.text + spoken(frame, row.tally);
 }
 
 Words spoken(const Frame& frame, const DecisionMark& mark) {
   Words words(mark.title);
   for (const auto& [name, value] : mark.fields) words += ", " + Words(name) + " " + value;
   if (!words.ends_with('.')) words += '.';
-  for (const std::string* more : {&mark.verdict, &mark.besides, &mark.mistake})
-    words += more->empty() ? Words() : " " + Words(*more);
+  words += Words(" ") + mark.gist.what + " " + mark.gist.why;
+  for (const DecisionMark::Sentence& more : mark.side_effects) words += Words(" ") + more.what;
+  if (*mark.timer != '\0') words += Words(" Its election ") + mark.timer + ".";
   if (mark.tally.voters.none()) return words;
-  return words + " " + mark.tally_title + ": " + count_in_words(frame, mark.tally, mark.tally.voters) +
+  return words + " " + count_callout(mark.counted, mark.tally, Words(mark.tally_title)).text +
          spoken(frame, mark.tally);
 }
 
@@ -96,8 +97,8 @@ void list_stage(const Stage& stage) {
     return it.focused || it.clicked;
   };
   ui.read("At " + text::seconds(frame.time_us) + " s. " + summary_of(frame));
-  if (stage.decision != nullptr && !stage.decision->title.empty())
-    ui.read("Last step: " + spoken(frame, *stage.decision));
+  if (frame.decision != nullptr && !frame.decision->title.empty())
+    ui.read("Last step: " + spoken(frame, *frame.decision));
   if (stage.options.differing != nullptr)
     ui.read("Where A and B differ: " + spoken(frame, *stage.options.differing));
   for (const MemberView& member : frame.members) {
@@ -110,7 +111,7 @@ void list_stage(const Stage& stage) {
       ui.read(spoken(frame, member, row));
   }
   for (std::size_t i = 0; i < frame.islands.size() && frame.islands.size() > 1; ++i)
-    ui.read("Partition " + server_set(frame, frame.islands[i]) + ". " +
+    ui.read("Partition " + server_set(frame, frame.islands[i]) + ", " +
             label_of_region(frame, frame.islands[i]).title);
   const std::size_t asked = frame.requests.size();
   for (std::size_t i = asked - std::min(asked, kMaxSpoken); i < asked; ++i)

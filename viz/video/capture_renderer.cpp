@@ -9,7 +9,6 @@
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/frame/lit_rules.h"
-#include "viz/frame/summary.h"
 #include "viz/panels/compare/side_by_side.h"
 #include "viz/panels/panels.h"
 #include "viz/video/answer_video.h"
@@ -84,54 +83,15 @@ void CaptureRenderer::draw_shot(Ui& ui, Rect area) {
   const Rect panel = draw_answer_stage(frame_, selection_, *this, ui, area);
   if (!panel.empty()) draw_dock({frame_, Chrome(), selection_, *this, ui, panel});
   if (caption.empty()) return;
-  const Theme& theme = ui.theme();
   const bool harms = variant.harms && shot.is_reached && shot.step + 1 == variant.steps.size();
-  fill(ui.list(), caption, ink(theme.panel));
   Words place = digits(shot.step + 1) + " of " + digits(variant.steps.size());
   if (!video.spec->control.empty()) place = place + " · " + video.spec->control + ": " + variant.name;
-  const Rect rest = caption.inset(16, 0);
-  const Pen small = ui.regular(type::kSmall, theme.muted);
-  draw_text(ui.list(), small, {rest.x, rest.y + 16}, fitted(small, place, rest.w));
-  draw_wrapped(ui.list(),
-               ui.semibold(ui.narrow() ? type::kBody : type::kTitle, harms ? theme.bad : theme.text),
-               {rest.x, rest.y + 28}, rest.w, variant.steps[shot.step].says);
-}
-
-void CaptureRenderer::draw_caption(Ui& ui, const Rect& area) const {
-  const Theme& theme = ui.theme();
-  fill(ui.list(), area, ink(theme.panel));
-  fill(ui.list(), {area.x, area.y, area.w, 1}, ink(theme.line));
-  Rect rest = area.inset(14, 0);
-  const float middle = area.center().y;
-  const Pen clock = ui.mono(type::kBody, theme.muted);
-  const lab::StoryLine* told = caption_of(frame_, capture_.from_us < capture_.to_us ? capture_.speed : 0);
-  // The sentence has its own time, which may be long before the picture's.
-  const Words now = text::seconds(frame_.time_us) + " s";
-  const Pen label = ui.regular(type::kSmall, theme.muted);
-  draw_text(ui.list(), label, {rest.right(), middle - 9}, "now", Align::Right);
-  draw_text(ui.list(), ui.mono(type::kBody, theme.text), {rest.right(), middle + 9}, now, Align::Right);
-  rest.cut_right(text_width(clock, now) + 16);
-  if (told == nullptr) return;
-  const Words time = text::seconds(told->time_us) + " s";
-  const float time_x = rest.cut_left(text_width(clock, time) + 12).x;
-  const Pen what = ui.medium(type::kLarge, theme.text);
-  const Pen why = ui.regular(type::kSmall, theme.muted);
-  // The reason takes a second line if it needs one.
-  const std::string_view reason = told->why;
-  std::size_t split = reason.size();
-  while (split != reason.npos && split > 0 && text_width(why, reason.substr(0, split)) > rest.w)
-    split = reason.rfind(' ', split - 1);
-  const bool wraps = split < reason.size();
-  const float y = middle - (wraps ? 15.0F : reason.empty() ? 0.0F : 9.0F);
-  draw_text(ui.list(), clock, {time_x, y}, time);
-  draw_text(ui.list(), what, {rest.x, y}, fitted(what, told->what, rest.w));
-  draw_text(ui.list(), why, {rest.x, y + (wraps ? 18.0F : 20.0F)},
-            fitted(why, reason.substr(0, split), rest.w));
-  if (wraps) draw_text(ui.list(), why, {rest.x, y + 33}, fitted(why, reason.substr(split + 1), rest.w));
+  draw_caption(
+      {Words(variant.steps[shot.step].says), place, harms ? Caption::Tone::Harm : Caption::Tone::Normal},
+      nullptr, selection_, *this, ui, caption);
 }
 
 void CaptureRenderer::draw(Ui& ui, Rect area) {
-  constexpr float kCaption = 54;
   const Ui::Scope scope(ui, "capture.");  // a preview shares its Ui with the laboratory
   if (capture_.answer) return draw_shot(ui, area);
   const CaptureTarget& target = *capture_target_named(capture_.target);
@@ -139,10 +99,19 @@ void CaptureRenderer::draw(Ui& ui, Rect area) {
     if (capture_.captions) draw_lanes(side_by_side_->sides(), *this, ui, area.cut_bottom(kLanesHeight));
     return draw_sides(side_by_side_->sides(), selection_, side_by_side_->selection(), *this, ui, area);
   }
-  if (capture_.captions) draw_caption(ui, area.cut_bottom(kCaption));
+  // An image of the stage always says what it shows.
+  const bool plays = capture_.from_us < capture_.to_us;
+  if (capture_.captions || (target.stage && !plays)) {
+    Caption caption =
+        caption_for(frame_, target.stage ? decision_to_mark(frame_) : nullptr, plays ? capture_.speed : 0);
+    if (capture_.captions)
+      caption.when += (caption.when.empty() ? "" : " · now ") + text::seconds(frame_.time_us) + " s";
+    draw_caption(caption, nullptr, selection_, *this, ui,
+                 area.cut_bottom(std::max(caption_height(area), capture_.captions ? 56.0F : 0.0F)));
+  }
   const bool has_panel = target.panel && !(target.stage && selection_.stage.rows);
   const Rect panel = area.cut_bottom(!has_panel ? 0 : target.stage ? logs_share(frame_, area.h) : area.h);
-  if (target.stage) draw_stage(frame_, selection_, *this, ui, area);
+  if (target.stage) draw_stage(frame_, selection_, *this, ui, area, {.shows_logs = !has_panel});
   if (!has_panel) return;
   const Chrome chrome;
   fill(ui.list(), panel, ink(ui.theme().panel));

@@ -33,7 +33,6 @@ class CaptureRenderer : private CommandSink {
   void act(sim::Command) override {}
   void steer(Steering) override {}
   base::Status follow_link(const std::string& view);
-  void draw_caption(Ui& ui, const Rect& area) const;
   void draw_shot(Ui& ui, Rect area);
 
   lab::Timeline timeline_;

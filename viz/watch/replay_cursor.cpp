@@ -324,6 +324,7 @@ MemberView ReplayCursor::member_view(raft::NodeId node, std::uint64_t first_entr
     view.entries.push_back({raft::Term(entry.term), raft::Index(index),
                             entry.text.empty() ? "–" : base::printable(base::beginning(entry.text, 100)),
                             index <= observed.commit, raft::EntryType::Normal, base::Bytes(entry.text)});
+    if (entry.text.empty()) view.entries.back().kind = EntryView::Kind::NoOp;
   }
   return view;
 }

@@ -14,7 +14,7 @@ namespace {
 using raft::NodeId;
 using Kind = sim::Command::Kind;
 
-constexpr Rect kStage{0, 0, 856, 412};
+std::vector<Vec2> five_seats() { return {{428, 60}, {680, 170}, {584, 350}, {272, 350}, {176, 170}}; }
 
 // The sample's cluster without cuts.
 Frame whole() {
@@ -130,7 +130,7 @@ TEST_SUITE("acts") {
 
   TEST_CASE("a stroke between two sides makes a partition") {
     const Frame frame = whole();
-    const std::vector<Vec2> at = member_positions(5, kStage);
+    const std::vector<Vec2> at = five_seats();
     const float y = (at[1].y + at[2].y) / 2;
     const auto commands = commands_for_stroke(frame, {{0, y}, {856, y}}, at, 10);
     EXPECT(words(commands) == std::vector<std::string>{"partition {S1,S2,S5} | {S3,S4}"});
@@ -138,7 +138,7 @@ TEST_SUITE("acts") {
 
   TEST_CASE("a stroke over one link cuts it both ways") {
     const Frame frame = whole();
-    const std::vector<Vec2> at = member_positions(5, kStage);
+    const std::vector<Vec2> at = five_seats();
     const Vec2 middle = mix(at[2], at[3], 0.5F);
     const auto commands = commands_for_stroke(frame, {middle + Vec2{0, -9}, middle + Vec2{0, 9}}, at, 0);
     EXPECT(words(commands) == std::vector<std::string>{"cut S3->S4", "cut S4->S3"});
@@ -149,7 +149,7 @@ TEST_SUITE("acts") {
     for (LinkView& link : frame.links) {
       if (link.from == NodeId(3) && link.to == NodeId(4)) link.cut = true;
     }
-    const std::vector<Vec2> at = member_positions(5, kStage);
+    const std::vector<Vec2> at = five_seats();
     const Vec2 middle = mix(at[2], at[3], 0.5F);
     const auto commands = commands_for_stroke(frame, {middle + Vec2{0, -9}, middle + Vec2{0, 9}}, at, 0);
     EXPECT(words(commands) == std::vector<std::string>{"cut S4->S3"});
@@ -157,8 +157,8 @@ TEST_SUITE("acts") {
 
   TEST_CASE("a stroke through nothing does nothing") {
     const Frame frame = whole();
-    EXPECT(commands_for_stroke(frame, {{2, 2}, {20, 2}}, member_positions(5, kStage), 0).empty());
-    EXPECT(commands_for_stroke(frame, {}, member_positions(5, kStage), 0).empty());
+    EXPECT(commands_for_stroke(frame, {{2, 2}, {20, 2}}, five_seats(), 0).empty());
+    EXPECT(commands_for_stroke(frame, {}, five_seats(), 0).empty());
   }
 
   TEST_CASE("healing the only border heals all; one of several joins its two sides") {

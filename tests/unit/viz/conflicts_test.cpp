@@ -104,6 +104,7 @@ TEST_SUITE("conflicts") {
     Screen screen;
     REQUIRE(screen.app().open("figure_7").ok());
     screen.app().set_playing(false);
+    screen.app().look_as("tab=logs");
     const auto marked = [&] {
       std::string all;
       for (const MemberView& member : screen.frame().members) {

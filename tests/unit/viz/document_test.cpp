@@ -534,8 +534,8 @@ TEST_SUITE("document") {
       "in Figure 8 with the bug, the leader's log is not said to be overwritten, and only A is safe") {
     Laboratory user("?scenario=new_cluster&paused");
     user.steer(cmd::ShowCounterexample{raft::Bug::OldTermCommits});
-    EXPECT(user.says("b.logs.note.5", "missing"));
-    EXPECT_FALSE(user.says("b.logs.note.5", "will be overwritten"));
+    EXPECT(user.says("b.harm.5", "lacked a committed"));
+    EXPECT_FALSE(user.says("b.stage", "will be overwritten"));
     EXPECT(user.screen.words_in("safety") == "A safe\n");
   }
 

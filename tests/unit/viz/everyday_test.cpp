@@ -161,10 +161,8 @@ TEST_SUITE("everyday") {
       REQUIRE_MESSAGE(found != all.rend(), words);
       return found->at;
     };
-    const Vec2 then = place(text::seconds(last.time_us) + " s");
-    EXPECT(then.y == place(last.what).y);
-    EXPECT(then.x < place(last.what).x);
-    EXPECT(place("0.900 s").x == place("now").x);
+    const Vec2 times = place(text::duration(900'000 - last.time_us) + " ago · now 0.900 s");
+    EXPECT(times.x > place(last.what).x);
   }
 
   TEST_CASE("the screen writes a time as the commands do") {

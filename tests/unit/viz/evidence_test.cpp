@@ -64,7 +64,9 @@ TEST_SUITE("evidence") {
       student.look_at("x = 2 is overwritten", [&] {
         EXPECT(student.has("copies.1"));
         EXPECT_FALSE(student.has("old_term.1"));
-        EXPECT(student.words_in("replaced.3.2") == "2\nx=2\n");
+        // In the ring, the lost cell stands in a callout.
+        const std::string lost = student.words_in(student.has("replaced.3.2") ? "replaced.3.2" : "lost.3");
+        EXPECT_MESSAGE(lost.ends_with("2\nx=2\n"), lost);
       });
     }
   }
@@ -100,7 +102,7 @@ TEST_SUITE("evidence") {
   TEST_CASE("a phone compares the logs that a lesson is about, and has room for a violation's sentence") {
     LessonReader student("why_each_rule", {390, 844});
     for (const char* title : {"The write is lost", "Different entries applied", "Overwritten"}) {
-      CAPTURE(title);
+      CAPTURE(std::string(title));
       student.look_at(title, [&] {
         for (const char* name : {"log.3.2", "b.log.3.2", "member.3", "b.member.3"})
           EXPECT_MESSAGE(student.has(name), std::string(name));
@@ -125,7 +127,7 @@ TEST_SUITE("evidence") {
     }
   }
 
-  TEST_CASE("the client and the buttons for servers are outside the regions of a partition") {
+  TEST_CASE("the client and the buttons for servers cover no server of a partition, nor its Heal button") {
     for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}, {844, 390}}) {
       for (const View view : {View::Watch, View::Measure}) {
         if (view == View::Measure && size.x < kNarrowBelow) continue;  // the chart has no stage beside it
@@ -138,7 +140,7 @@ TEST_SUITE("evidence") {
         screen.draw(3);
         REQUIRE(screen.app().view() == view);
         for (const char* name : {"client", "stage.add_server", "stage.remove_server"}) {
-          for (const char* other : {"region.0", "region.1", "heal.0"})
+          for (const char* other : {"member.1", "member.2", "member.3", "member.4", "member.5", "heal.0"})
             EXPECT_MESSAGE(!overlap(screen.region(name), screen.region(other)), std::string(name), " and ",
                            std::string(other));
         }
@@ -187,7 +189,7 @@ TEST_SUITE("evidence") {
       const std::vector<NotedText> texts = screen.written();
       const std::string words = screen.has(row) ? screen.words_in(row, texts) : "";
       EXPECT(words.find("nobody") == std::string::npos);
-      has_waited = words.find("heard from: 1 of ") != std::string::npos;
+      has_waited = words.find("1 of 5 replied") != std::string::npos;
     }
     EXPECT(has_waited);
   }

@@ -129,7 +129,7 @@ TEST_SUITE("exercises on the screen") {
     student.click("card.hint");
     student.click("card.hint");
     student.click("member.1");
-    student.click("act.timeout");
+    student.click("offer.timeout");
     student.draw(3);
     EXPECT(term() == 1);
     student.click("card.back");  // "Start over"
@@ -138,19 +138,24 @@ TEST_SUITE("exercises on the screen") {
     REQUIRE_FALSE(student.has("tab.member"));
     REQUIRE(term() == 0);
     student.click("member.1");
+    student.click("offer.more");
     student.click("menu.timeout");
     student.draw(3);
     EXPECT(term() == 1);
   }
 
-  TEST_CASE("on a phone an exercise keeps the logs in sight, and its last answer can be reached") {
+  TEST_CASE(
+      "on a phone an exercise keeps the logs that it gives in sight, and its last answer can be reached") {
     for (const classroom::Exercise& exercise : classroom::exercises()) {
       if (!exercise.level.empty()) continue;  // its card has the log, see game_test.cpp
       CAPTURE(exercise.name);
       Screen student({390, 844});
       REQUIRE(student.app().open_exercise(exercise.name).ok());
       student.draw(3);
-      EXPECT(student.words_in("panel.dock").find("S1\n") != std::string::npos);
+      EXPECT(student.has("tab.logs"));
+      // The ring has only the ends of the logs.
+      if (!student.frame().cluster->logs.empty())
+        EXPECT(student.words_in("panel.dock").find("S1\n") != std::string::npos);
       for (int i = 0; i < 5 && student.has("card.more"); ++i) student.click("card.more");
       EXPECT_FALSE(student.has("card.more"));
       if (!exercise.goals.empty()) continue;  // its question comes after the goals

@@ -120,7 +120,7 @@ TEST_SUITE("frame sources") {
     REQUIRE(screen.has("incident.server.b.leads"));
     EXPECT(screen.has("cut.0"));
     EXPECT(screen.words_in("incident.cut").find("a is cut off") != std::string::npos);
-    EXPECT(screen.words_in("incident.log.c").find("last index ?") != std::string::npos);
+    EXPECT(screen.words_in("incident.log.c") == "log unknown\n");
     EXPECT_FALSE(screen.has("client"));
     screen.click("incident.link.c.a");
     EXPECT(screen.words_in("incident.line").find("peer_down peer=a") != std::string::npos);

@@ -86,13 +86,14 @@ TEST_SUITE("be the server") {
                                                              {"play_leader", {390, 844}},
                                                              {"play_everything", {1366, 650}}}};
     for (const auto& game : games) {
-      CAPTURE(game.first);
+      CAPTURE(std::string(game.first));
       StudentDevice device;
       GamePlayer ada(device, game.first, game.second);
       for (const classroom::Turn& turn : ada.own.turns) {
         ada.go_to_turn();
         expect_veiled(ada.screen.frame(), ada.own.player);
-        EXPECT_FALSE(ada.screen.has("card.more"));  // every question is in sight
+        // Every question is in sight.
+        EXPECT_MESSAGE(!ada.screen.has("card.more"), ada.screen.words_in("panel.card"));
         for (const std::string& fault : text_faults(ada.screen.written())) EXPECT_MESSAGE(false, fault);
         ada.decide(turn, turn.right);
         REQUIRE(ada.reads("Right."));

@@ -58,11 +58,11 @@ TEST_CASE("moving the playhead updates the stage: another member leads") {
   Shown shown;
   shown.click(shown.sentence("a leads in term 1"));
   EXPECT(shown.leader() == "a");
-  EXPECT(shown.words_in("incident.server.a").find("term 1") != std::string::npos);
+  EXPECT(shown.words_in("note.1").find("term 1") != std::string::npos);
   EXPECT(shown.words_in("incident.line").find("leader") != std::string::npos);
   shown.click(shown.sentence("b leads in term 2"));
   EXPECT(shown.leader() == "b");
-  EXPECT(shown.words_in("incident.server.a").find("down") != std::string::npos);
+  EXPECT(shown.words_in("note.1").find("down") != std::string::npos);
 
   // Drag the playhead along the time axis.
   const Rect lanes = shown.region("incident.lanes");
@@ -124,7 +124,7 @@ TEST_CASE("a vote in flight can be reached with the keys") {
   shown.key(ImGuiKey_LeftArrow, ImGuiMod_Shift);
   EXPECT(shown.leader() == "a");
   shown.key(ImGuiKey_Home);
-  EXPECT(shown.words_in("incident.server.a").find("term ?") != std::string::npos);
+  EXPECT(shown.words_in("note.1") == "unknown\n");  // and no term
 }
 
 TEST_CASE("a member whose end is in no log is shown as unknown until it restarts") {
@@ -132,7 +132,7 @@ TEST_CASE("a member whose end is in no log is shown as unknown until it restarts
   lines.push_back(logs::at(30, "b", R"("event":"started")"));
   lines.push_back(logs::at(40, "c", R"("event":"peer_up","peer":"b")"));
   Shown shown({1280, 800}, lines);
-  const auto words = [&] { return shown.words_in("incident.server.b"); };
+  const auto words = [&] { return shown.words_in("note.2"); };
   EXPECT(shown.words_in("incident.lanes").find("down for at most 29 s") != std::string::npos);
   shown.click(shown.sentence("b goes down, now or later."));
   EXPECT(words().find("unknown") != std::string::npos);

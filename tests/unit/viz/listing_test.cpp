@@ -79,6 +79,7 @@ TEST_SUITE("listing") {
       student.click("member.1");
     };
     open("7");
+    student.click("tab.logs");
     EXPECT(student.hears(Area::Stage, "Its log is empty."));
     EXPECT(student.words_in("panel.dock").find("No entries yet") != std::string::npos);
     EXPECT(student.words_in("panel.inspector").find("last index\n0\n") != std::string::npos);

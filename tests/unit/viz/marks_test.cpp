@@ -45,9 +45,9 @@ struct MarkClaim {
 };
 using Facts = const StepFacts&;
 const std::vector<MarkClaim> kMarkClaims{
-    {"Votes for S#",
+    {" votes for S#",
      [](Facts f) { return f.after.hard_state.vote.value() == f.n[0] && f.message.from.value() == f.n[0]; }},
-    {"its vote was free",
+    {"Its vote was free",
      [](Facts f) {
        return f.before.hard_state.vote == raft::kNone || f.message.term > f.before.hard_state.term;
      }},
@@ -56,69 +56,86 @@ const std::vector<MarkClaim> kMarkClaims{
      [](Facts f) {
        return f.message.index == f.before.last_index && f.message.log_term == f.before.last_term;
      }},
-    {"last term is lower, # < #",
-     [](Facts f) { return f.message.log_term.value() == f.n[0] && f.before.last_term.value() == f.n[1]; }},
-    {"last term is higher, # > #",
-     [](Facts f) { return f.message.log_term.value() == f.n[0] && f.before.last_term.value() == f.n[1]; }},
+    {"log ends in term #, and its own in term #, which is later",
+     [](Facts f) {
+       return f.message.log_term.value() == f.n[0] && f.before.last_term.value() == f.n[1] &&
+              f.n[0] < f.n[1];
+     }},
+    {"log ends in term #, which is later than its own",
+     [](Facts f) { return f.message.log_term.value() == f.n[0] && f.before.last_term.value() < f.n[0]; }},
     {"log is empty, and its own is not",
      [](Facts f) { return f.message.index.is_zero() && !f.before.last_index.is_zero(); }},
-    {"log is shorter, # < #",
+    {"is shorter: # < #",
      [](Facts f) {
        return f.message.index.value() == f.n[0] && f.before.last_index.value() == f.n[1] &&
               f.message.log_term == f.before.last_term;
      }},
-    {"term # is older than its own term #",
+    {"term # is older than S#'s own term #",
      [](Facts f) {
-       return f.message.term.value() == f.n[0] && f.before.hard_state.term.value() == f.n[1] &&
-              f.n[0] < f.n[1];
+       return f.message.term.value() == f.n[0] && f.before.id.value() == f.n[1] &&
+              f.before.hard_state.term.value() == f.n[2] && f.n[0] < f.n[2];
      }},
-    {"own vote or acknowledgement of term # comes too late for term #",
+    {"own vote or acknowledgement. It is of term #, and comes too late for term #",
      [](Facts f) { return f.n[0] < f.n[1] && f.before.hard_state.term.value() == f.n[1]; }},
-    {"Adopts the higher term #",
+    {"moves on to term #",
      [](Facts f) {
        return f.message.term.value() == f.n[0] && f.before.hard_state.term < f.after.hard_state.term;
      }},
-    {"Steps down",
+    {"steps down",
      [](Facts f) {
        return f.before.soft_state.role == raft::Role::Leader &&
               f.after.soft_state.role != raft::Role::Leader;
      }},
-    {"it has no entry at index #",
+    {"It has no entry at index #",
      [](Facts f) { return f.message.index.value() == f.n[0] && f.after.last_index.value() < f.n[0]; }},
-    {"its entry at index # has term #, not #",
-     [](Facts f) { return f.has_term(f.n[0], f.n[1]) && f.message.log_term.value() == f.n[2]; }},
-    {"Accepted: entry # matches",
+    {"Its entry # must have term #, as on S#, but has term #",
+     [](Facts f) {
+       return f.has_term(f.n[0], f.n[3]) && f.message.log_term.value() == f.n[1] &&
+              f.message.from.value() == f.n[2];
+     }},
+    {"'s through entry #",
      [](Facts f) {
        return f.n[0] != f.message.index.value() ? f.n[0] < f.before.first_index.value()
                                                 : f.has_term(f.n[0], f.message.log_term.value());
      }},
-    {"Deletes its entries from index #",
+    {"deletes its entries from index #",
      [](Facts f) { return f.n[0] <= f.before.last_index.value() && f.n[0] > f.message.index.value(); }},
-    {"Learns that index # is committed",
+    {"learns that entry # is committed",
      [](Facts f) {
        return f.before.hard_state.commit.value() < f.n[0] && f.after.hard_state.commit.value() == f.n[0];
      }},
-    {"Commits index #: a majority",
+    {"commits entry #. A majority",
      [](Facts f) {
        return f.after.hard_state.commit.value() >= f.n[0] &&
               (f.mark.tally.voters.none() || f.has_majority());
      }},
-    {"Index # waits for a majority", [](Facts f) { return f.after.hard_state.commit.value() < f.n[0]; }},
-    {"Does not commit index #: it has enough copies, but its term #",
+    {"does not commit entry # yet", [](Facts f) { return f.after.hard_state.commit.value() < f.n[0]; }},
+    {"commit entry # yet. The entry has enough copies, but is of term #",
      [](Facts f) { return f.has_term(f.n[0], f.n[1]) && f.n[1] != f.after.hard_state.term.value(); }},
-    {"Becomes the leader",
-     [](Facts f) { return f.after.soft_state.role == raft::Role::Leader && f.has_majority(); }},
-    {"It has no majority", [](Facts f) { return !f.has_majority(); }},
-    {"no majority has replied", [](Facts f) { return !f.has_majority(); }},
-    {"Starts an election for term #",
+    {"wins term #",
+     [](Facts f) {
+       return f.after.soft_state.role == raft::Role::Leader && f.after.hard_state.term.value() == f.n[0] &&
+              f.has_majority();
+     }},
+    {"has not won yet", [](Facts f) { return !f.has_majority(); }},
+    {"No majority has replied", [](Facts f) { return !f.has_majority(); }},
+    {"starts an election for term #",
      [](Facts f) {
        return f.after.hard_state.term.value() == f.n[0] && f.after.hard_state.vote == f.after.id;
      }},
-    {"Applies entry #",
+    {"applies entry #",
      [](Facts f) { return f.before.applied.value() < f.n[0] && f.n[0] <= f.after.applied.value(); }},
-    {"it still follows S#", [](Facts f) { return f.after.soft_state.leader.value() == f.n[0]; }},
-    {"Appends entry # of term #",
-     [](Facts f) { return f.before.last_index.value() < f.n[0] && f.has_term(f.n[0], f.n[1]); }},
+    {"has heard from the leader, S#", [](Facts f) { return f.after.soft_state.leader.value() == f.n[0]; }},
+    {"appends a client's write as entry #",
+     [](Facts f) {
+       return f.before.last_index.value() < f.n[0] && f.has_term(f.n[0], f.after.hard_state.term.value());
+     }},
+    {"It has voted for itself", [](Facts f) { return f.after.hard_state.vote == f.after.id; }},
+    {"is longer: # > #",
+     [](Facts f) {
+       return f.message.index.value() == f.n[0] && f.before.last_index.value() == f.n[1] &&
+              f.message.log_term == f.before.last_term;
+     }},
 };
 
 bool reads_as(const std::string& text, std::string_view words, std::array<std::uint64_t, 4>& numbers) {
@@ -134,6 +151,12 @@ bool reads_as(const std::string& text, std::string_view words, std::array<std::u
     at = end;
   }
   return true;
+}
+
+std::string all_said_by(const DecisionMark& mark) {
+  std::string words = mark.gist.what + " " + mark.gist.why;
+  for (const DecisionMark::Sentence& one : mark.side_effects) words += " " + one.what + " " + one.why;
+  return words;
 }
 
 class MarkChecker {
@@ -166,7 +189,7 @@ class MarkChecker {
       REQUIRE(frame.decision != nullptr);
       const DecisionMark& mark = *frame.decision;
       INFO(scenario.title, ", seed ", scenario.cluster.seed, ", event ", event, ": ", mark.title, " | ",
-           mark.verdict, " ", mark.besides);
+           all_said_by(mark));
       EXPECT(mark.event == event);
       EXPECT_FALSE(mark.title.empty());
       if (now.size() <= 1) check_decision(frame, now.empty() ? raft::Message() : now.front());
@@ -182,8 +205,7 @@ class MarkChecker {
 
  private:
   // Each counted voter has sent a reply of this kind, and that has arrived.
-  void check_tally(const Frame& frame, const MemberView& server, std::string_view name,
-                   const Tally& tally) {
+  void check_tally(const Frame& frame, const MemberView& server, Callout::Kind kind, const Tally& tally) {
     const bool is_sound = frame.cluster->bugs == raft::Bugs();
     for (const MemberView& voter : frame.members) {
       if (voter.id == server.id || !tally.yes[static_cast<std::size_t>(voter.id.value())]) continue;
@@ -191,20 +213,23 @@ class MarkChecker {
         using Type = raft::MessageType;
         if (is_sound && reply.term < server.status.hard_state.term && reply.type != Type::MsgPreVoteResp)
           return false;
-        if (name == "votes")
+        if (kind == Callout::Kind::Votes)
           return !reply.reject && (reply.type == Type::MsgVoteResp || reply.type == Type::MsgPreVoteResp);
-        return name == "copies" ? reply.type == Type::MsgAppResp : raft::is_response(reply.type);
+        return kind == Callout::Kind::Copies ? reply.type == Type::MsgAppResp
+                                             : raft::is_response(reply.type);
       };
       const std::vector<raft::Message>& replies = arrived_[{voter.id, server.id}];
-      EXPECT_MESSAGE(std::any_of(replies.rbegin(), replies.rend(), counts), std::string(name), " counts ",
-                     voter.id.value());
+      EXPECT_MESSAGE(std::any_of(replies.rbegin(), replies.rend(), counts), std::string(about(kind).region),
+                     " counts ", voter.id.value());
     }
   }
 
   void check_callout(const Frame& frame, const MemberView& server, const Callout& row) {
-    if (row.text.find("or new") == Words::npos) check_tally(frame, server, row.name, row.tally);
+    if (row.text.find("or new") == Words::npos) check_tally(frame, server, row.kind, row.tally);
     if (row.tally.voters.any()) EXPECT(row.tally.voters == set_of(server.status.conf_state.voters));
-    if (row.tone == Callout::Tone::Done && frame.cluster->bugs == raft::Bugs())
+    if (row.tally.voters.any() && row.tally.old_voters.none())
+      EXPECT(row.text.starts_with(in_words(row.tally.share(row.tally.voters))));
+    if (row.kind == Callout::Kind::Votes && is_leader(server) && frame.cluster->bugs == raft::Bugs())
       EXPECT_MESSAGE(row.tally.share(row.tally.voters).decides(), kept(row.text));
     const bool has_cut =
         std::any_of(frame.links.begin(), frame.links.end(), [](const LinkView& link) { return link.cut; });
@@ -218,7 +243,7 @@ class MarkChecker {
     EXPECT(mark.change->after.hard_state == server.status.hard_state);
     if (message.to != raft::kNone && mark.cause == DecisionMark::Cause::Message) {
       EXPECT((mark.server == message.to && mark.peer == message.from));
-      EXPECT_FALSE((mark.verdict + mark.mistake).empty());
+      EXPECT_FALSE(mark.gist.what.empty());
       const std::map<std::string, std::uint64_t> sent{{"term", message.term.value()},
                                                       {"prevLogIndex", message.index.value()},
                                                       {"prevLogTerm", message.log_term.value()},
@@ -229,10 +254,11 @@ class MarkChecker {
         if (sent.contains(name)) EXPECT(value == std::to_string(sent.at(name)));
       }
     }
-    if (!mark.tally_title.ends_with("or new")) check_tally(frame, server, mark.counted, mark.tally);
+    if (!mark.tally_title.ends_with("or new"))
+      check_tally(frame, server, count_callout(mark.counted, mark.tally, {}).kind, mark.tally);
     StepFacts facts{mark.change->before, mark.change->after, message, mark, server};
     for (const MarkClaim& claim : kMarkClaims) {
-      if (!reads_as(mark.verdict + " " + mark.besides, claim.words, facts.n)) continue;
+      if (!reads_as(all_said_by(mark), claim.words, facts.n)) continue;
       claimed.insert(claim.words);
       EXPECT_MESSAGE(claim.holds(facts), std::string(claim.words));
     }

@@ -48,6 +48,16 @@ class MechanismScreen : public Screen {
       });
     });
   }
+  void select(raft::NodeId id) {
+    app().workbench().selection().select(id);
+    draw(2);
+  }
+  void select_labelled(const std::string& label) {
+    for (const MessageView& view : frame().messages) {
+      if (kept(label_of(frame(), view)) == label) app().workbench().selection().select_message(view.id);
+    }
+    draw(2);
+  }
   std::string row(const std::string& name, const MemberView& member) {
     return words_in(name + "." + std::to_string(member.id.value()));
   }
@@ -69,14 +79,14 @@ TEST_SUITE("mechanisms") {
     MechanismScreen screen(five_servers(R"(, "pre_vote": false)", ""));
     screen.find_label("vote?");
     EXPECT(screen.shows("vote?"));
-    EXPECT(screen.shows("votes: 1 of 5, needs 3"));
+    EXPECT(screen.shows("1 of 5 votes"));
     EXPECT(screen.row("votes", screen.find_server([](const MemberView& m) {
       return m.status.votes_granted.size() == 2 && has_role(m, raft::Role::Candidate);
-    })) == "S1\nS2\nS3\nS4\nS5\nvotes: 2 of 5, needs 3\n");
-    EXPECT(screen.row("votes", screen.find_server(is_leader)) == "S1\nS2\nS3\nS4\nS5\nelected\n");
+    })) == "2 of 5 votes\nS1\nS2\nS3\nS4\nS5\n");
+    EXPECT(screen.row("votes", screen.find_server(is_leader)) == "3 of 5 votes\nS1\nS2\nS3\nS4\nS5\n");
     screen.app().seek(screen.frame().time_us + 500'000);
     screen.draw(3);
-    EXPECT_FALSE(screen.shows("elected"));
+    EXPECT_FALSE(screen.shows("votes"));
   }
 
   TEST_CASE("a leader without a majority shows the votes that it had") {
@@ -84,14 +94,15 @@ TEST_SUITE("mechanisms") {
       "cluster": {"members": 4, "pre_vote": false, "bugs": ["half_is_enough"]}})");
     const MemberView& leader = screen.find_server(is_leader);
     const Callout elected = callouts_of(screen.frame(), leader, {}).front();
-    EXPECT(std::string_view(elected.text) == "elected");
+    EXPECT(std::string_view(elected.text) == "2 of 4 votes");
     EXPECT(elected.tally.yes.count() == 2);
   }
 
   TEST_CASE("a pre-vote is only a question, without the colour of a term") {
     MechanismScreen screen(five_servers(R"(, "pre_vote": true)", ""));
     screen.find_label("pre-vote?");
-    EXPECT(screen.shows("pre-votes: 1 of 5"));
+    EXPECT(screen.shows("1 of 5 pre-votes"));
+    screen.select(screen.frame().messages.front().message.from);
     EXPECT(screen.shows("only asking"));
     const raft::Message& question = screen.frame().messages.front().message;
     REQUIRE(question.term == raft::Term(1));
@@ -104,35 +115,39 @@ TEST_SUITE("mechanisms") {
     EXPECT(split.shows("no: already voted"));
     MechanismScreen behind("impatient_and_behind");
     behind.find_label("no: your log is behind");
-    EXPECT(behind.shows("no: your log is behind"));
+    behind.select_labelled("no: your log is behind");  // another message leads
+    EXPECT(behind.words_in("stage.leading") == "no: your log is behind\n");
   }
 
   TEST_CASE("the copies of a write are counted until it commits") {
     MechanismScreen screen(five_servers("", R"({"at": "2s", "do": "put", "key": "x", "value": "8"})"));
     screen.find_label("append x=8");
     EXPECT(screen.shows("append x=8"));
-    EXPECT(screen.shows("x=8: 1 of 5, needs 3"));
+    EXPECT(screen.shows("1 of 5 confirm x=8"));
     screen.find([](const Frame& now) { return current_leader(now)->entries.back().committed; });
-    EXPECT(screen.row("copies", *current_leader(screen.frame())) == "S1\nS2\nS3\nS4\nS5\nx=8 committed\n");
+    EXPECT(screen.row("copies", *current_leader(screen.frame())) ==
+           "3 of 5 confirm x=8\nS1\nS2\nS3\nS4\nS5\n");
   }
 
-  TEST_CASE("a partition's regions say which side has the majority") {
+  TEST_CASE("a partition's side without a majority says so") {
     MechanismScreen screen("split_brain");
     screen.find([](const Frame& now) { return now.islands.size() == 2; });
-    EXPECT(screen.words_in("region.0").find("Minority: 2 of 5\ncannot commit\n") != std::string::npos);
-    EXPECT(screen.words_in("region.label") == "Majority: 3 of 5\n");
-    EXPECT(screen.region("region.1").contains(screen.region("region.label").center()));
+    EXPECT(screen.words_in("cut.label") == "minority: 2 of 5\n");
+    EXPECT_FALSE(screen.has("region.label"));
+    const Vec2 label = screen.region("cut.label").center();
+    EXPECT(distance_to(label, screen.region("region.0")) < distance_to(label, screen.region("region.1")));
+    EXPECT(label_of_region(screen.frame(), screen.frame().islands[1]).title == "majority: 3 of 5");
     Frame frame = screen.frame();
     frame.members.back().process = Process::Crashed;
-    EXPECT(label_of_region(frame, frame.islands[1]).title == "Only 2 of 5 running");
+    EXPECT(label_of_region(frame, frame.islands[1]).title == "only 2 of 5 running");
     EXPECT_FALSE(label_of_region(frame, frame.islands[1]).can_commit);
     EXPECT(label_of_region(frame, frame.islands[0]).is_stuck);
     frame.configuration.voters_outgoing = frame.islands[0];
     for (MemberView& member : frame.members) member.status.conf_state.voters = frame.islands[0];
     EXPECT(label_of_region(frame, frame.islands[0]).title ==
-           "Majority: 2 of 2");  // as its own leader counts
+           "majority: 2 of 2");  // as its own leader counts
     for (MemberView& member : frame.members) member.status.soft_state.role = raft::Role::Follower;
-    EXPECT(label_of_region(frame, frame.islands[0]).title == "Minority: 2 of 2 old, 2 of 5 new");
+    EXPECT(label_of_region(frame, frame.islands[0]).title == "minority: 2 of 2 old, 2 of 5 new");
     EXPECT_FALSE(label_of_region(frame, frame.islands[0]).is_stuck);
   }
 
@@ -144,9 +159,13 @@ TEST_SUITE("mechanisms") {
       };
       return m.leads_minority && std::none_of(m.status.progress.begin(), m.status.progress.end(), heard);
     });
-    EXPECT(screen.row("check_quorum", leader) ==
-           "CheckQuorum in " + std::to_string((leader.timer_left_us + 999) / 1000) + " ms\n");
-    EXPECT(screen.row("heard", leader).find("heard from: 1 of ") != std::string::npos);
+    EXPECT_FALSE(screen.shows("CheckQuorum"));
+    const raft::NodeId id = leader.id;
+    const std::int64_t left_us = leader.timer_left_us;
+    screen.select(id);
+    EXPECT(screen.row("check_quorum", *find_member(screen.frame(), id)) ==
+           "CheckQuorum in " + std::to_string((left_us + 999) / 1000) + " ms\n");
+    EXPECT(screen.row("heard", *find_member(screen.frame(), id)).starts_with("1 of 3 replied"));
   }
 
   TEST_CASE("a ReadIndex round is counted, and the client gets the value") {
@@ -154,7 +173,7 @@ TEST_SUITE("mechanisms") {
                                                {"at": "3s", "do": "read", "key": "x"})"));
     const MemberView& leader =
         screen.find_server([](const MemberView& m) { return m.read_round.has_value(); });
-    EXPECT(screen.row("read", leader) == "S1\nS2\nS3\nS4\nS5\nReadIndex 2: 1 of 5, needs 3\n");
+    EXPECT(screen.row("read", leader) == "1 of 5 confirm the leader\nS1\nS2\nS3\nS4\nS5\n");
     screen.find_label("still leader?");
     EXPECT(screen.shows("still leader?"));
     screen.find([](const Frame& now) { return !now.requests.back().open; });
@@ -221,8 +240,7 @@ TEST_SUITE("mechanisms") {
     const MemberView& follower = screen.find_server([](const MemberView& m) {
       return !m.held_replies.empty() && m.held_replies.back().type == raft::MessageType::MsgAppResp;
     });
-    const std::string index = std::to_string(follower.held_replies.back().index.value());
-    EXPECT(screen.row("sync", follower).starts_with("ok, " + index + "\nwaits for fsync"));
+    EXPECT(screen.row("sync", follower).starts_with("reply waits for fsync"));
   }
 
   TEST_CASE("a RequestVote waits for the sync beside its candidate, whose timer stands still") {
@@ -230,7 +248,7 @@ TEST_SUITE("mechanisms") {
                                         R"({"at": "1ms", "do": "timeout", "node": "S1"})"));
     const MemberView& candidate = screen.find_server([](const MemberView& m) { return m.timer_waits; });
     const std::int64_t left_us = candidate.timer_left_us;
-    EXPECT(screen.row("sync", candidate).starts_with("vote?\nwaits for fsync"));
+    EXPECT(screen.row("sync", candidate).starts_with("requests wait for fsync"));
     EXPECT(screen.frame().story.back().why.ends_with("Its RequestVote waits for the sync."));
     screen.app().seek(45'000);
     EXPECT(screen.frame().messages.empty());
@@ -284,8 +302,8 @@ TEST_SUITE("mechanisms") {
     MechanismScreen joint("joint_replacement");
     joint.find([](const Frame& now) { return !now.configuration.voters_outgoing.empty(); });
     joint.find([](const Frame& now) { return !current_leader(now)->entries.back().committed; });
-    EXPECT(joint.shows("old: "));
-    EXPECT(joint.shows("new: "));
+    EXPECT(joint.shows("\nold\nS1\n"));
+    EXPECT(joint.shows("\nnew\nS"));
   }
 }
 

@@ -82,7 +82,7 @@ TEST_SUITE("names") {
     EXPECT(lab.read(Area::Popup).find("fra") != std::string::npos);
     lab.click("menu.isolate");
     EXPECT(lab.view("notice").find("fra") != std::string::npos);
-    EXPECT(lab.read(Area::Stage).find("Partition {ams,iad}. Majority: 2 of 3") != std::string::npos);
+    EXPECT(lab.read(Area::Stage).find("Partition {ams,iad}, majority: 2 of 3") != std::string::npos);
     lab.expect_only_names("isolated");
     lab.key(ImGuiKey_K, ImGuiMod_Ctrl);
     lab.type("select ia");
@@ -155,6 +155,7 @@ TEST_SUITE("names") {
         EXPECT(end - (words.rfind('\n', ellipsis) + 1) <= most_bytes);
       };
       expect_short("member.2", 16);
+      lab.click("tab.logs");
       expect_short("row.2", 36);
       lab.key(ImGuiKey_1);
       lab.key(ImGuiKey_I);

@@ -1,6 +1,6 @@
-// No text or control overlaps another or is clipped, and pointing at a shortened text shows all of it: in every
-// built-in scenario, lesson and exercise at five sizes and in both arrangements of the stage, and in every view and
-// dialog at three sizes.
+// No text or control overlaps another or is clipped, no line runs through a text or a server, and pointing at a
+// shortened text shows all of it: in every built-in scenario, lesson and exercise at five sizes and in both
+// arrangements of the stage, and in every view and dialog at three sizes.
 // RAFTARIUM_OVERLAP=NAME,NAME checks only the scenarios, lessons and exercises with these names.
 
 #include <array>
@@ -66,11 +66,13 @@ class Proofreader : public Screen {
         draw(1, kInstantS);
       }
       REQUIRE(app().fit(window.size, window.size) == doctest::Approx(window.presents ? 1.8 : 1));
-      if (!link.empty()) app().look_as(link);
+      if (!link.empty()) {
+        app().workbench().selection().close_dock();
+        app().look_as(link);
+      }
       draw(2, kInstantS);  // a list knows its length one picture later, and scrolls in the next
       check_picture(what + ", " + window.name + (link.empty() ? link : ", " + link));
-      if (view("tab") != "logs" || (!link.empty() && !link.starts_with("tab=logs")) || !has("stage"))
-        continue;
+      if (view("tab") != "logs" || link.starts_with("tab=") || !has("stage")) continue;
       bool& rows = app().workbench().selection().stage.rows;
       rows = true;
       draw(2, kInstantS);
@@ -82,8 +84,12 @@ class Proofreader : public Screen {
 
   // Checks the present picture at its own size.
   void check_picture(const std::string& what) {
+    std::vector<NotedLine> lines;
+    note_lines(&lines);
     const std::vector<NotedText> texts = written();
+    note_lines(nullptr);
     std::string faults;
+    for (const std::string& fault : line_faults(texts, lines, app().regions())) faults += "\n    " + fault;
     for (const std::string& fault : text_faults(texts)) faults += "\n    " + fault;
     for (const std::string& fault : control_faults(app().ui())) faults += "\n    " + fault;
     for (const NotedText& text : texts) {
@@ -247,8 +253,11 @@ std::vector<std::string> faults_of(const std::function<void(Ui&, const Pen&)>& p
   screen.draw();
   Ui& ui = screen.app().ui();
   std::vector<NotedText> texts;
+  std::vector<NotedLine> lines;
   for (int picture = 0; picture < 3; ++picture) {
     texts.clear();
+    lines.clear();
+    note_lines(&lines);
     note_writing(&texts);
     ImGui::NewFrame();
     ui.begin(dark_theme(), false, true, 0);
@@ -258,8 +267,10 @@ std::vector<std::string> faults_of(const std::function<void(Ui&, const Pen&)>& p
     ui.end();
     ImGui::Render();
     note_writing(nullptr);
+    note_lines(nullptr);
   }
   std::vector<std::string> faults = text_faults(texts);
+  for (std::string& fault : line_faults(texts, lines, ui.regions())) faults.push_back(std::move(fault));
   for (std::string& fault : control_faults(ui)) faults.push_back(std::move(fault));
   return faults;
 }
@@ -331,6 +342,21 @@ TEST_SUITE("overlap") {
            }).empty());
   }
 
+  TEST_CASE("planted lines through a text or a server are found, and lines that pass them are not") {
+    const auto line_at = [](float y, float end) {
+      return faults_of([=](Ui& ui, const Pen& pen) {
+        ui.region("stage", {0, 0, 400, 300});
+        ui.region("member.1", box_around({200, 150}, {36, 36}));
+        draw_text(ui.list(), pen, {50, 50}, "heartbeat");
+        dashed(ui.list(), {{10, y}, {end, y}}, ink(0), 1, 4, 3);
+      });
+    };
+    expect_one_fault(line_at(50, 390), {"runs through", "\"heartbeat\""});
+    expect_one_fault(line_at(160, 390), {"runs through member.1"});
+    EXPECT(line_at(62, 390).empty());
+    EXPECT(line_at(160, 165).empty());
+  }
+
   TEST_CASE("planted controls that overlap are found, and so is a text that is shortened by hand") {
     const auto second_at = [](float x) {
       return faults_of([=](Ui& ui, const Pen& /*pen*/) {
@@ -374,9 +400,9 @@ TEST_SUITE("overlap") {
 
   TEST_CASE("scenarios, at their named moments and at other times") {
     // The first view is checked at every time, and the others take turns.
-    static constexpr std::array kViews = {"tab=logs&side=story", "tab=member", "tab=story",
-                                          "tab=space_time",      "tab=disk",   "tab=clients",
-                                          "tab=metrics",         "tab=rules",  "tab=code"};
+    static constexpr std::array kViews = {"side=story",     "tab=logs", "tab=member",  "tab=story",
+                                          "tab=space_time", "tab=disk", "tab=clients", "tab=metrics",
+                                          "tab=rules",      "tab=code"};
     Proofreader screen;
     for (const std::string& name : names_to_check(ScenarioInfo::Kind::Scenario)) {
       REQUIRE(screen.app().open(name).ok());
@@ -391,8 +417,8 @@ TEST_SUITE("overlap") {
       // By default each scenario takes every second time, and its name decides which.
       const std::size_t stride = test::sized(2, 2, 1);
       for (std::size_t view = name.size() % stride; view < kViews.size(); view += stride) {
-        // 79 is a prime, so that these times fall between the round times of actions and heartbeats.
-        screen.go_to(scenario.duration_us * static_cast<std::int64_t>(view + 1) * 10 / 79);
+        // 89 is a prime, so that these times fall between the round times of actions and heartbeats.
+        screen.go_to(scenario.duration_us * static_cast<std::int64_t>(view + 1) * 10 / 89);
         screen.check("scenario " + name, kViews[0]);
         if (view > 0)
           screen.check("scenario " + name, kViews.at(1 + (view + name.size()) % (kViews.size() - 1)));

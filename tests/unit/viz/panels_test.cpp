@@ -116,6 +116,7 @@ TEST_SUITE("panels") {
     }
     REQUIRE(leader != raft::kNone);
     const std::string other = leader == NodeId(1) ? "2" : "1";
+    lab.click("tab.logs");
     lab.click("row." + std::to_string(leader.value()));
     EXPECT(lab.has("match." + other));
     EXPECT(lab.has("next." + other));
@@ -332,10 +333,11 @@ TEST_SUITE("panels") {
       screen.key(ImGuiKey_Enter);
       screen.draw(5);
       std::vector<Rect> names;
-      for (const char* name : {"leader", "candidate", "pre-candidate", "follower", "learner", "crashed",
-                               "paused", "election timer", "heartbeat", "RequestVote", "pre-vote", "reply",
-                               "rejection", "lost", "full disk", "slow clock", "slow process"}) {
-        CAPTURE(name);
+      for (const char* name :
+           {"leader", "candidate", "pre-candidate", "follower", "learner", "crashed", "paused",
+            "election timer", "not committed", "committed", "committed, and its server knows",
+            "committed, and lost", "request", "reply", "lost", "full disk", "slow clock", "slow process"}) {
+        CAPTURE(std::string(name));
         REQUIRE(screen.has(std::string("legend.") + name));
         const Rect place = screen.region(std::string("legend.") + name);
         EXPECT(place.right() <= size.x);

@@ -20,6 +20,7 @@ TEST_SUITE("progress") {
     progress.next = Index(9);
     EXPECT(next_for(leader, progress) == "entry 9, x=8");
     progress.next = Index(8);
+    leader.entries[7].kind = EntryView::Kind::NoOp;
     EXPECT(next_for(leader, progress) == "entry 8, a no-op");
     progress.next = Index(10);
     EXPECT(next_for(leader, progress) == "entry 10, once it exists");
@@ -45,7 +46,7 @@ TEST_SUITE("progress") {
       EXPECT(words.find(ahead.told) != std::string::npos);
       EXPECT(screen.words_in("panel.story").find(words) != std::string::npos);
       const std::uint64_t before = screen.frame().event;
-      screen.key(ImGuiKey_RightArrow);
+      screen.type(">");
       EXPECT(screen.frame().event == before + 1);
       EXPECT(screen.frame().time_us == ahead.time_us);
       if (!screen.frame().story.empty() && screen.frame().story.back().event == before + 1)

@@ -215,7 +215,7 @@ TEST_SUITE("answers on the screen") {
     EXPECT(student.view("answer") == "life-of-a-write");
     student.click("member.2");
     student.draw(3);
-    EXPECT(student.view("popup") == "true");  // there is no inspector
+    EXPECT(student.has("offer.crash"));  // there is no inspector
   }
 
   TEST_CASE("the answers lead from one to the next") {
@@ -343,6 +343,7 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE("a server's menu takes the keys that it lists") {
     Asker student("?answer=longest-log&step=2");
     student.click("member.3");
+    student.click("offer.more");
     REQUIRE(student.has("menu.crash"));
     student.key(ImGuiKey_C);
     EXPECT(student.frame().members[2].process == Process::Crashed);

@@ -64,8 +64,9 @@ TEST_SUITE("cards") {
       const std::vector<NotedText> all = screen.written();
       EXPECT(std::count_if(all.begin(), all.end(),
                            [&](const NotedText& one) { return one.text.starts_with(stop[1]); }) == 1);
-      EXPECT(screen.words_in("panel.card").find(stop[0]) != std::string::npos);
-      EXPECT(screen.words_in("panel.card").find("Before") == std::string::npos);
+      EXPECT(screen.words_in("stage.line").starts_with(stop[0]));
+      for (const char* panel : {"panel.card", "panel.caption"})
+        EXPECT(screen.words_in(panel).find("Before") == std::string::npos);
     }
   }
 

@@ -22,6 +22,43 @@ struct Dock : Screen {
 }  // namespace
 
 TEST_SUITE("dock") {
+  TEST_CASE("the dock starts closed; a tab opens it, and the open tab closes it") {
+    Dock dock;
+    const float whole = dock.region("stage").h;
+    for (const char* tab : {"tab.logs", "tab.clients"}) {
+      EXPECT(dock.view("dock_open") == "false");
+      EXPECT_FALSE(dock.has("panel.dock"));
+      EXPECT(dock.region("stage").h == whole);
+      dock.click(tab);
+      EXPECT(dock.view("dock_open") == "true");
+      EXPECT(dock.region("stage").h + dock.region("panel.dock").h == doctest::Approx(whole));
+      dock.click(tab);
+    }
+    EXPECT(dock.view("dock_open") == "false");
+  }
+
+  TEST_CASE("narrow, the open tab enlarges the dock first, and then closes it") {
+    Dock dock({390, 844});
+    EXPECT(dock.view("dock_open") == "false");
+    dock.click("tab.logs");
+    const float usual = dock.region("panel.dock").h;
+    dock.click("tab.logs");
+    EXPECT(dock.region("panel.dock").h > usual);
+    dock.click("tab.logs");
+    EXPECT(dock.view("dock_open") == "false");
+  }
+
+  TEST_CASE("a link opens the dock only if it names a tab") {
+    for (const std::string tab : {"", "&tab=logs", "&tab=metrics"}) {
+      CAPTURE(tab);
+      Screen screen;
+      REQUIRE(screen.app().open_link("?scenario=first_election&t=700000&paused" + tab).ok());
+      screen.draw(3);
+      EXPECT(screen.has("panel.dock") == !tab.empty());
+      EXPECT(screen.has("metric.heartbeats") == (tab == "&tab=metrics"));
+    }
+  }
+
   TEST_CASE("each tab shows its panel") {
     Dock dock;
     dock.click("tab.space_time");
@@ -78,6 +115,7 @@ TEST_SUITE("dock") {
                     "every_us": 50, "count": 20000, "keys": 50}]})")
             .ok());
     screen.app().set_playing(false);
+    screen.app().workbench().selection().open(Tab::Logs);
     screen.app().seek(4'000'000);
     while (screen.app().seeking()) screen.draw();
     screen.draw(3);
@@ -253,6 +291,7 @@ TEST_SUITE("dock") {
         REQUIRE(screen.app().open(scenario).ok());
         screen.app().set_playing(false);
         screen.draw(3);
+        screen.click("tab.logs");
         for (const MemberView& member : std::vector(screen.frame().members)) {
           const std::string id = std::to_string(member.id.value());
           const std::string name = "row." + id;
@@ -271,6 +310,7 @@ TEST_SUITE("dock") {
     Screen screen;
     REQUIRE(screen.app().open("figure_8_overwritten").ok());
     screen.app().set_playing(false);
+    screen.app().workbench().selection().open(Tab::Logs);
     std::size_t seen = 0;
     for (std::int64_t at = 0; at < 4'000'000; at += 50'000) {
       screen.app().seek(at);
@@ -300,6 +340,7 @@ TEST_SUITE("dock") {
     Screen screen;
     REQUIRE(screen.app().open("first_election").ok());
     screen.play_until(700'000);
+    screen.click("tab.logs");
     screen.key(ImGuiKey_P);
     screen.play_until(screen.frame().time_us + 400'000);
     const raft::Index last = screen.frame().members[0].status.last_index;

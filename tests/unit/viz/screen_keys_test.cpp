@@ -1,12 +1,14 @@
 // Everything by keyboard.
 
 #include <algorithm>
+#include <tuple>
 
 #include "screen.h"
 #include "support/test.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/playback.h"
 #include "viz/frame/find.h"
+#include "viz/frame/step_weight.h"
 
 namespace raftarium::viz {
 namespace {
@@ -85,7 +87,8 @@ TEST_SUITE("keys") {
     Keys keys;
     keys.key(ImGuiKey_Home);
     keys.quick_key(ImGuiKey_RightArrow);
-    EXPECT(keys.frame().event == 1);
+    EXPECT(keys.frame().event > 0);
+    EXPECT(current_leader(keys.frame()) == nullptr);
     keys.quick_key(ImGuiKey_RightArrow, ImGuiMod_Shift);  // the next mark is the election
     EXPECT(current_leader(keys.frame()) != nullptr);
     keys.quick_key(ImGuiKey_P, ImGuiMod_Ctrl);  // only P without Ctrl writes
@@ -173,13 +176,13 @@ TEST_SUITE("keys") {
     EXPECT(keys.frame().branches.size() == 1);
   }
 
-  TEST_CASE("arrows step, Home and End go to the ends, U undoes") {
+  TEST_CASE("< and > go by single events, Home and End go to the ends, U undoes") {
     Keys keys;
     const std::uint64_t end = keys.frame().event;
     const std::uint64_t digest = keys.frame().digest;
-    keys.key(ImGuiKey_LeftArrow);
+    keys.type("<");
     EXPECT(keys.frame().event == end - 1);
-    keys.key(ImGuiKey_RightArrow);
+    keys.type(">");
     EXPECT(keys.frame().event == end);
     EXPECT(keys.frame().digest == digest);
     keys.key(ImGuiKey_Home);
@@ -189,6 +192,67 @@ TEST_SUITE("keys") {
     keys.key(ImGuiKey_P);
     keys.key(ImGuiKey_U);
     EXPECT(keys.frame().requests.empty());
+  }
+
+  TEST_CASE("an arrow passes over the events that change nothing, and over no other") {
+    Screen keys;
+    REQUIRE(keys.app()
+                .open_text("crash.json", R"({"raftarium": 8, "title": "Crash", "seed": 1, "duration": "3s",
+                           "cluster": {"members": 3}, "actions": [{"at": "1.5s", "do": "crash", "node": "leader"}]})")
+                .ok());
+    keys.app().set_playing(false);
+    keys.app().seek(1'200'000);
+    keys.draw(3);
+    const auto states = [&] {
+      std::vector<std::tuple<Process, raft::Role, raft::HardState, raft::Index>> all;
+      for (const MemberView& one : keys.frame().members)
+        all.emplace_back(one.process, one.status.soft_state.role, one.status.hard_state,
+                         one.status.last_index);
+      return all;
+    };
+    const auto at_rest = states();
+    const std::uint64_t from = keys.frame().event;
+    keys.key(ImGuiKey_RightArrow);
+    const std::uint64_t crash = keys.frame().event;
+    EXPECT(keys.frame().time_us == 1'500'000);
+    EXPECT(keys.words_in("caption.what").find("crashes") != std::string::npos);
+    REQUIRE(crash > from + 8);  // heartbeats and their replies
+    for (std::uint64_t event = crash - 1; event > from; --event) {
+      keys.type("<");
+      EXPECT(keys.frame().event == event);
+      EXPECT((states() == at_rest));
+    }
+    keys.key(ImGuiKey_RightArrow);
+    keys.key(ImGuiKey_RightArrow);
+    EXPECT(keys.frame().event > crash);
+    keys.key(ImGuiKey_LeftArrow);
+    EXPECT(keys.frame().event == crash);
+  }
+
+  TEST_CASE("Details shows the fields of the message and the side effects, and goes by single events") {
+    Keys keys;
+    keys.key(ImGuiKey_Home);
+    const auto says = [&](const char* region, const char* words) {
+      return keys.words_in(region).find(words) != std::string::npos;
+    };
+    for (int i = 0; !says("caption.what", " votes for "); ++i) {
+      REQUIRE(i < 20);
+      keys.key(ImGuiKey_RightArrow);
+    }
+    EXPECT_FALSE(says("panel.caption", "lastLogTerm"));
+    keys.click("caption.details");
+    EXPECT(says("details.title", "RequestVote"));
+    for (const char* field : {"term 1", "lastLogIndex 0", "lastLogTerm 0"})
+      EXPECT_MESSAGE(says("details.fields", field), keys.words_in("details.fields"));
+    for (const char* effect : {"term 1", "timer restarts", "votedFor is now S"})
+      EXPECT_MESSAGE(says("details.effects", effect), keys.words_in("details.effects"));
+    const std::uint64_t vote = keys.frame().event;
+    keys.click("details.next_event");
+    EXPECT(keys.frame().event == vote + 1);
+    keys.click("details.previous_event");
+    EXPECT(keys.frame().event == vote);
+    keys.key(ImGuiKey_Escape);
+    EXPECT_FALSE(keys.has("details.title"));
   }
 
   TEST_CASE("with Shift the arrows go from mark to mark") {
@@ -255,7 +319,7 @@ TEST_SUITE("keys") {
     };
     for (const Opened& opened : {Opened{ImGuiKey_Enter, ImGuiKey_None, "menu.crash"},
                                  Opened{ImGuiKey_F10, ImGuiMod_Shift, "menu.crash"},
-                                 Opened{ImGuiKey_G, ImGuiKey_None, "lesson.agreement"},
+                                 Opened{ImGuiKey_G, ImGuiKey_None, "gallery.field"},
                                  Opened{ImGuiKey_B, ImGuiKey_None, "branch.0"}}) {
       keys.key(opened.key, opened.modifier);
       EXPECT(keys.view("popup") == "true");
@@ -293,13 +357,13 @@ TEST_SUITE("keys") {
       EXPECT_MESSAGE(std::find(seen.begin(), seen.end(), name) != seen.end(), name);
     }
     while (keys.view("focus") != "transport.back") keys.key(ImGuiKey_Tab);
-    const std::uint64_t event = keys.frame().event;
-    keys.key(ImGuiKey_Enter);
-    EXPECT(keys.frame().event == event - 1);
-    keys.key(ImGuiKey_Space);
-    EXPECT(keys.frame().event == event - 2);
-    keys.key(ImGuiKey_KeypadEnter);
-    EXPECT(keys.frame().event == event - 3);
+    for (const ImGuiKey key : {ImGuiKey_Enter, ImGuiKey_Space, ImGuiKey_KeypadEnter}) {
+      const std::uint64_t event = keys.frame().event;
+      const std::optional<std::uint64_t> before = previous_change(keys.app().workbench().timeline());
+      keys.key(key);
+      EXPECT(keys.frame().event < event);
+      EXPECT(keys.frame().event == before);
+    }
     EXPECT(keys.view("playing") == "false");
     keys.key(ImGuiKey_Tab, ImGuiMod_Shift);
     EXPECT(keys.view("focus") == "transport.start");

@@ -74,16 +74,19 @@ TEST_SUITE("links") {
     };
     screen.click("tab.disk");
     opens_alike("&paused&tab=disk");
+    screen.finish_gliding();
     screen.click("member.3");
     opens_alike("&tab=disk&server=S3");
     screen.click("tab.logs");
+    screen.finish_gliding();
     screen.click("log.2.1");
     opens_alike("entry=1");
     screen.app().look_as("link=S1-S2");
     opens_alike("&link=S1-S2");
     // After any act, the link contains the whole session.
     screen.key(ImGuiKey_P);
-    opens_alike("?link=S1-S2&entry=1#s=");
+    opens_alike("?tab=logs&link=S1-S2&entry=1#s=");
+    screen.click("tab.logs");  // closes the dock
     screen.click_at(screen.region("stage").min() + Vec2{6, 6});
     opens_alike("?server=none#s=");
   }

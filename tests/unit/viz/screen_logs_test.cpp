@@ -19,6 +19,7 @@ struct LogScreen : Screen {
     REQUIRE(
         (scenario.starts_with("{") ? app().open_text("logs.json", scenario) : app().open(scenario)).ok());
     app().set_playing(false);
+    app().look_as("tab=logs");
   }
   void go_to(std::int64_t time_us) {
     app().seek(time_us);
@@ -28,7 +29,7 @@ struct LogScreen : Screen {
   // Steps until the region is there.
   bool reaches(const std::string& name) {
     for (int i = 0; i < 400 && !has(name); ++i) {
-      app().steer(cmd::Step{Direction::Forward});
+      app().steer(cmd::Step{Direction::Forward, true});
       draw(2);
     }
     return has(name);
@@ -82,8 +83,7 @@ TEST_SUITE("log matrix") {
     screen.go_to(200'000);
     REQUIRE(screen.reaches("probe.3.10"));
     EXPECT(screen.words_in("logs.note.3") == "rejected, retry from 5\n");
-    screen.draw(3, Screen::kLongPictureS);  // the arrow grows
-    EXPECT(screen.region("probe.3.10").x < screen.region("log.1.6").x);
+    EXPECT(screen.region("probe.3.10").x == screen.region("log.1.10").x);
     screen.go_to(2'000'000);
     EXPECT_FALSE(screen.has("probe.3.10"));
     EXPECT(screen.has("ghost.5.12"));
@@ -138,9 +138,13 @@ TEST_SUITE("log matrix") {
         log_scenario(R"("members": 3)", R"(, {"at": "300ms", "do": "put", "key": "x", "value": "1"},
         {"at": "600ms", "do": "read", "key": "x", "through": "S1"})"));
     screen.go_to(600'000);
-    REQUIRE(screen.reaches("read_index.1"));
-    EXPECT(screen.region("read_index.1") == screen.region("log.1.2"));
+    REQUIRE(screen.reaches("logs.note.1"));
     EXPECT(screen.words_in("logs.note.1") == "read index 2: waiting for a majority\n");
+    screen.app().look_as("stage=rows");
+    screen.draw(5, Screen::kLongPictureS);
+    EXPECT(screen.words_in("read_index.1") == "readIndex 2\n");
+    EXPECT(screen.region("read_index.1").center().x ==
+           doctest::Approx(screen.region("log.1.2").center().x));
     EXPECT_FALSE(screen.has("read_index.2"));
   }
 

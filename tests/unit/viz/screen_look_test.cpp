@@ -8,6 +8,7 @@
 #include "support/test.h"
 #include "viz/drawing/layout.h"
 #include "viz/frame/find.h"
+#include "viz/stage/parts.h"
 
 namespace raftarium::viz {
 namespace {
@@ -154,15 +155,19 @@ TEST_SUITE("look") {
     EXPECT_FALSE(screen.has("story.violated"));
   }
 
-  TEST_CASE("the panel under the stage is enlarged and shrunk") {
+  TEST_CASE("the panel under the stage is opened, enlarged, shrunk and closed") {
     Screen screen(kLookDesk);
     REQUIRE(screen.app().open("split_brain").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);
+    EXPECT_FALSE(screen.has("panel.dock"));
+    screen.click("tab.logs");
     const float low = screen.region("panel.dock").h;
     screen.key(ImGuiKey_O);
     EXPECT(screen.region("panel.dock").h > 1.7F * low);
     EXPECT(screen.view("dock_high") == "true");
+    screen.app().set_playing(false);
+    screen.finish_gliding();
     for (int i = 1; i <= 5; ++i)
       EXPECT(overlap(screen.region("member." + std::to_string(i)), screen.region("stage")));
     screen.click("tab.room");
@@ -174,6 +179,8 @@ TEST_SUITE("look") {
     EXPECT(screen.region("panel.dock").h == phone);
     screen.click("tab.disk");  // a tap on the open tab enlarges it
     EXPECT(screen.region("panel.dock").h > 1.3F * phone);
+    screen.click("tab.disk");  // and another one closes it
+    EXPECT_FALSE(screen.has("panel.dock"));
   }
 
   TEST_CASE("the selected message is marked in the diagram, too") {
@@ -240,7 +247,7 @@ TEST_SUITE("look") {
     EXPECT(std::unique(seen.begin(), seen.end()) == seen.end());
   }
 
-  TEST_CASE("of two waiting requests, the clients' box names the one of the decision") {
+  TEST_CASE("of two waiting requests, the clients' box ends with the one of the decision") {
     Screen screen(kLookDesk);
     REQUIRE(screen.app().open("split_brain").ok());
     screen.draw(3);
@@ -250,27 +257,26 @@ TEST_SUITE("look") {
       return screen.words_in("client");
     };
     screen.app().seek(2'890'100);  // just after S1 has rejected the older write
-    EXPECT(box().starts_with("2 clients wait\nwrite x=5"));
+    EXPECT(box() == "2 clients wait\ny=1, x=5\n");
     screen.app().seek(3'004'900);
-    EXPECT(box().starts_with("2 clients wait\nwrite y=1"));
-    screen.key(ImGuiKey_RightArrow);  // S1 gets the older write again
-    EXPECT(box().starts_with("2 clients wait\nwrite x=5"));
+    EXPECT(box() == "2 clients wait\nx=5, y=1\n");
+    screen.app().steer(cmd::Step{Direction::Forward, true});  // S1 gets the older write again
+    EXPECT(box() == "2 clients wait\ny=1, x=5\n");
     EXPECT(screen.frame().time_us == 3'005'000);
   }
 
-  TEST_CASE("callouts stay in their region, and cover no member, no client and no other callout") {
+  TEST_CASE("callouts stay on their side of a wall, and cover no member, no client and no other callout") {
     std::size_t seen = 0;
     for (const char* scenario : {"split_brain", "leader_checks_quorum", "leader_without_quorum",
                                  "lease_read_slow_clock", "nemesis"}) {
       for (const Vec2 size : test::some_of({kLookPhone, kLookDesk, Vec2{960, 600}, Vec2{844, 390}})) {
-        CAPTURE(scenario);
-        CAPTURE(size.x);
+        INFO(std::string(scenario), ", ", size.x, " px");
         Screen screen(size);
         REQUIRE(screen.app().open(scenario).ok());
         screen.app().set_playing(false);
         for (std::int64_t at = 1'000'000; at <= 6'000'000; at += 250'000) {
           screen.app().seek(at);
-          screen.draw(2);
+          screen.draw(4, Screen::kLongPictureS);  // servers may glide
           CAPTURE(at);
           std::vector<Rect> others{screen.region("client")};
           for (const MemberView& member : screen.frame().members)
@@ -282,10 +288,10 @@ TEST_SUITE("look") {
             for (const Rect& other : others) EXPECT_FALSE(overlap(box, other));
             others.push_back(box);
             ++seen;
-            for (std::size_t i = 0; screen.has("region." + std::to_string(i)); ++i) {
-              const Rect region = screen.region("region." + std::to_string(i));
-              EXPECT(overlap(box, region) == region.contains(screen.region("member." + id).center()));
-            }
+            for (const Border& cut : screen.app().ui().kept<StageKept>().cuts)
+              EXPECT_MESSAGE(
+                  crossings(cut.line, box.center(), screen.region("member." + id).center()) % 2 == 0, "S",
+                  id);
           }
         }
       }
@@ -376,7 +382,11 @@ TEST_SUITE("look") {
       REQUIRE(screen.app().open("joint_replacement").ok());
       screen.app().seek(2'000'000);
       screen.draw(3);
-      const Rect label = screen.region("joint.label");
+      // The leader's tally names both halves too, and takes the label's place.
+      const std::string name = screen.has("joint.label") ? "joint.label" : "callouts.2";
+      const std::string words = screen.words_in(name);
+      EXPECT((words.find("old") != std::string::npos && words.find("new") != std::string::npos));
+      const Rect label = screen.region(name);
       EXPECT_FALSE(overlap(label, screen.region("client")));
       for (int id = 1; id <= 4; ++id) {
         CAPTURE(id);
@@ -390,9 +400,12 @@ TEST_SUITE("look") {
     REQUIRE(screen.app().open("split_brain").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);
+    screen.click("tab.logs");
     EXPECT(screen.region("log.1.2").w == 72);
     REQUIRE(screen.app().open("fifty_clients").ok());
     screen.app().seek(2'000'000);
+    screen.draw(3);
+    screen.app().workbench().selection().open(Tab::Logs);
     screen.draw(3);
     const MemberView leader = *current_leader(screen.frame());
     const std::string cell =

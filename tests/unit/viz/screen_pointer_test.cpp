@@ -82,37 +82,7 @@ TEST_SUITE("pointer") {
     EXPECT(cluster.view("selected") == "0");
   }
 
-  TEST_CASE("with reduced motion no message hides a different one on the same link") {
-    for (const Vec2 size : {Vec2{1280, 800}, Vec2{390, 844}}) {
-      Host host;
-      host.reduced_motion = true;
-      Screen screen(size, host);
-      REQUIRE(screen.app().open("fifty_clients").ok());
-      screen.app().set_playing(false);
-      screen.app().seek(2'000'000);
-      screen.draw(10);
-      const std::vector<MessageView>& all = screen.frame().messages;
-      std::map<std::uint64_t, Vec2> places;
-      for (const MessageView& m : all) {
-        const std::string name = "message." + std::to_string(m.id);
-        places[m.id] = screen.has(name) ? screen.region(name).center() : Vec2{-1000, -1000};
-      }
-      std::size_t hidden = 0;
-      std::size_t pairs = 0;
-      for (const MessageView& a : all) {
-        for (const MessageView& b : all) {
-          if (a.id >= b.id || a.message.from != b.message.from || a.message.to != b.message.to) continue;
-          if (a.message.type == b.message.type) continue;
-          ++pairs;
-          hidden += length(places[a.id] - places[b.id]) < 14 ? 1 : 0;
-        }
-      }
-      EXPECT(pairs > 100);
-      EXPECT(hidden == 0);
-    }
-  }
-
-  TEST_CASE("clicking the selected message of a bundle selects the next one") {
+  TEST_CASE("with reduced motion, clicks reach every message of a bundle, whatever its type") {
     Host host;
     host.reduced_motion = true;
     Screen screen({1280, 800}, host);
@@ -125,12 +95,18 @@ TEST_SUITE("pointer") {
       const Vec2 at = screen.region("message." + std::to_string(m.id)).center();
       places[{at.x, at.y}].push_back(m.id);
     }
-    const auto bundle = std::find_if(places.begin(), places.end(),
-                                     [](const auto& place) { return place.second.size() == 3; });
+    const auto is_mixed = [&](const auto& place) {
+      std::set<raft::MessageType> types;
+      for (const MessageView& m : screen.frame().messages) {
+        if (std::count(place.second.begin(), place.second.end(), m.id) > 0) types.insert(m.message.type);
+      }
+      return types.size() > 1;
+    };
+    const auto bundle = std::find_if(places.begin(), places.end(), is_mixed);
     REQUIRE(bundle != places.end());
     const Vec2 at{bundle->first.first, bundle->first.second};
     std::set<std::string> seen;
-    for (int i = 0; i < 3; ++i) {
+    for (std::size_t i = 0; i < bundle->second.size(); ++i) {
       screen.click_at(at);
       seen.insert(screen.view("message"));
     }
@@ -405,7 +381,8 @@ TEST_SUITE("pointer") {
     ClusterUnderPointer cluster({390, 844});
     cluster.click("member.3");
     EXPECT(cluster.view("selected") == "3");
-    REQUIRE(cluster.has("act.crash"));
+    EXPECT(cluster.has("offer.crash"));
+    cluster.click("tab.member");
     cluster.click("act.crash");
     EXPECT(cluster.member(NodeId(3)).process == Process::Crashed);
   }
@@ -431,8 +408,13 @@ TEST_SUITE("pointer") {
     EXPECT(cut_links(cluster.frame()) == before);
     // Quick clicks to step on all count.
     const std::uint64_t event = cluster.frame().event;
+    for (int i = 0; i < 2; ++i) cluster.click("transport.step");
+    const std::uint64_t second = cluster.frame().event;
+    cluster.app().steer(cmd::SeekEvent{event});
+    cluster.draw(2);
     twice("transport.step");
-    EXPECT(cluster.frame().event == event + 2);
+    EXPECT(second >= event + 2);
+    EXPECT(cluster.frame().event == second);
   }
 
   TEST_CASE("a double click on a card does not skip the next card") {

@@ -55,6 +55,19 @@ struct Dials : Screen {
 };
 
 TEST_SUITE("settings") {
+  TEST_CASE("a change says that the run was replayed, unless the run has not begun") {
+    Dials lab;
+    lab.click("settings.more");
+    EXPECT(lab.view("notice").find("Replayed from the start with 6 servers. Add server and") !=
+           std::string::npos);
+    lab.click("settings.pre_vote");
+    EXPECT(lab.view("notice").starts_with("Replayed from the start with the new setting."));
+    Dials fresh("first_election", 0);
+    fresh.click("settings.more");
+    EXPECT(fresh.frame().members.size() == 6);
+    EXPECT(fresh.view("notice").find("Replayed") == std::string::npos);
+  }
+
   TEST_CASE("a change replays up to the same moment, and repeated clicks are one step of Undo") {
     Dials lab;
     const std::uint64_t digest = lab.frame().digest;

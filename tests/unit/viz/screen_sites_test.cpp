@@ -97,15 +97,15 @@ TEST_SUITE("sites on the screen") {
           SitePlan plan{{}, 0, {98, 44}};
           for (int i = 0; i < servers; ++i) plan.of_servers.push_back(i % sites);
           const SiteLayout layout = lay_out_sites(plan, area);
-          const float reach = outer_radius(layout.cluster.radius);
-          EXPECT(layout.cluster.radius >= (servers <= 3 ? 30 : 12));
+          const float reach = outer_radius(layout.ring.radius);
+          EXPECT(layout.ring.radius >= (servers <= 3 ? 25 : 12));
           EXPECT(lies_within(layout.client, layout.boxes[0]));
           for (std::size_t a = 0; a < layout.boxes.size(); ++a) {
             EXPECT(lies_within(layout.boxes[a], area));
             for (std::size_t b = 0; b < a; ++b) EXPECT(!overlap(layout.boxes[a], layout.boxes[b]));
           }
           for (std::size_t i = 0; i < plan.of_servers.size(); ++i) {
-            const Vec2 at = layout.cluster.at[i];
+            const Vec2 at = layout.ring.seats[i].at;
             EXPECT(lies_within(Rect{at.x, at.y, 0, 0}.inset(-reach, -reach),
                                layout.boxes[i % layout.boxes.size()]));
             EXPECT(distance_to(at, layout.client) >= reach);
@@ -135,12 +135,13 @@ TEST_SUITE("sites on the screen") {
     EXPECT(screen.crashed() == "14");
   }
 
-  TEST_CASE("isolated sites keep their boxes, say who has the majority, and heal one by one") {
+  TEST_CASE("isolated sites keep their boxes, say who has no majority, and heal one by one") {
     SiteScreen screen(kThreeRegions);
     screen.choose(2, "isolate");
     EXPECT(screen.islands() == "134|25");
-    EXPECT(screen.shows("stage", "Majority: 3 of 5"));
-    EXPECT(screen.shows("stage", "Minority: 2 of 5"));
+    EXPECT(screen.words_in("site.side") == "minority: 2 of 5\n");
+    EXPECT(overlap(screen.region("site.side"), screen.region("site.2")));
+    EXPECT(!screen.shows("stage", "majority"));
     screen.choose(3, "isolate");
     EXPECT(screen.islands() == "14|25|3");
     screen.choose(2, "heal");

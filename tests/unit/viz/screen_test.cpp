@@ -46,7 +46,8 @@ TEST_SUITE("screen") {
       if (size.x > 900) {
         screen.click("link.1.2");
         EXPECT_FALSE(screen.has("stage.hint"));
-        screen.click("link.1.2");  // heals it
+        screen.click("link.1.2");                             // heals it
+        screen.play_until(screen.frame().time_us + 500'000);  // a step has the stage to itself
         EXPECT(screen.has("stage.hint"));
       }
       screen.click("member.1");

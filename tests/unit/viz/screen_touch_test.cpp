@@ -37,7 +37,7 @@ struct Telephone : Screen {
     app().seek(1'200'000);
     draw(2);
     click("member.2");
-    click("act.crash");
+    click("offer.crash");
     app().seek(2'000'000);
     draw(60);
   }
@@ -96,6 +96,9 @@ TEST_SUITE("touch") {
     Telephone telephone;
     TouchWalk walk{{}, telephone};
     telephone.fork();
+    telephone.click("member.3");
+    REQUIRE(telephone.has("offer.more"));
+    walk.look();
     const auto dock = [&] { return telephone.region("panel.dock").center(); };
     for (const char* tab :
          {"logs", "member", "story", "rules", "space_time", "disk", "clients", "metrics"}) {
@@ -308,11 +311,11 @@ TEST_SUITE("touch") {
       const std::string dark = screen.view("dark");
       more("theme");
       EXPECT(screen.view("dark") != dark);
-      for (const auto& list : {std::pair{"help", "help.close"}, std::pair{"gallery", "lesson.first_steps"},
+      for (const auto& list : {std::pair{"help", "help.close"}, std::pair{"gallery", "gallery.field"},
                                std::pair{"branches", "branch.rename.0"}}) {
         more(list.first);
         screen.draw(3);
-        EXPECT_MESSAGE(screen.has(list.second), list.second);
+        EXPECT_MESSAGE(screen.has(list.second), std::string(list.second));
         screen.key(ImGuiKey_Escape);
         screen.draw(30);
       }

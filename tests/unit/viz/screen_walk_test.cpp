@@ -18,7 +18,7 @@ struct Walker : Screen {
     REQUIRE(app().open("first_election").ok());
     play_until(700'000);
     REQUIRE(current_leader(frame()) != nullptr);
-    for (int i = 0; i < 200 && frame().messages.size() < 3; ++i) key(ImGuiKey_RightArrow);
+    for (int i = 0; i < 200 && frame().messages.size() < 3; ++i) type(">");
     REQUIRE(frame().messages.size() >= 3);  // with only two, next and previous would be the same
   }
   void tab_to(const std::string& name) {
@@ -60,6 +60,7 @@ TEST_SUITE("walking") {
   TEST_CASE("Tab goes from the top bar over the stage to what is beside and under it") {
     for (const auto& side : {std::pair{"tab.story", "story"}, std::pair{"tab.member", "act.crash"}}) {
       Walker walker;
+      walker.click("tab.logs");
       walker.click(side.first);
       std::vector<std::string> seen;
       for (int i = 0; i < 80; ++i) {
@@ -306,6 +307,7 @@ TEST_SUITE("walking") {
     Walker walker;
     walker.key(ImGuiKey_P);
     walker.play_until(walker.frame().time_us + 600'000);
+    walker.click("tab.logs");
     walker.tab_to("logs");
     walker.key(ImGuiKey_1);
     walker.key(ImGuiKey_DownArrow);

@@ -199,25 +199,30 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.has("welcome.purpose"));
   }
 
-  TEST_CASE("the first play has the paper's dialect, a hint, and few controls until its card is closed") {
+  TEST_CASE("the first play has the paper's dialect and a hint, and closing its card changes no controls") {
     for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}}) {
       CAPTURE(size.x);
       FirstPlayer visitor(size);
       EXPECT(visitor.frame().cluster->base_dialect == sim::BaseDialect::Paper);
       EXPECT(visitor.has("stage.hint"));
-      EXPECT(visitor.has("row.5"));
-      std::vector<std::string> settings = visitor.regions_like("settings.");
-      std::erase_if(settings,
-                    [](const auto& name) { return name == "settings.fewer" || name == "settings.more"; });
-      EXPECT(settings == std::vector<std::string>{"settings.all", "settings.dialect", "settings.members"});
-      for (const char* name :
-           {"stage.add_server", "ask", "branches", "commit.1", "story.rules", "story.next"})
-        EXPECT_MESSAGE(!visitor.has(name), std::string(name));
+      const auto controls = [&] {
+        std::vector<std::string> all;
+        for (const char* prefix :
+             {"settings.", "transport.", "tab.", "view.", "stage.", "branches", "ask"}) {
+          const std::vector<std::string> names = visitor.regions_like(prefix);
+          all.insert(all.end(), names.begin(), names.end());
+        }
+        return all;
+      };
+      visitor.app().set_playing(false);
+      visitor.draw(3);
+      const std::vector<std::string> with_card = controls();
+      for (const char* name : {"settings.pre_vote", "stage.add_server", "transport.step", "tab.logs"})
+        EXPECT_MESSAGE(visitor.has(name), std::string(name));
 
       visitor.click("card.leave");
       EXPECT_FALSE(visitor.has("panel.card"));
-      for (const char* name : {"stage.hint", "settings.pre_vote", "stage.add_server", "branches"})
-        EXPECT_MESSAGE(visitor.has(name), std::string(name));
+      EXPECT(controls() == with_card);
     }
   }
 
@@ -228,8 +233,8 @@ TEST_SUITE("the first visit") {
       visitor.click("card.try.0");
       double real_s = visitor.wait_until([&] { return count_waiting(visitor.frame()) == 0; });
       EXPECT(visitor.frame().requests.at(0).status == sim::RequestState::Committed);
-      EXPECT(visitor.regions_like("marked.story.").empty());  // a suggestion selects no server
-      EXPECT(visitor.words_in("panel.dock").find("is its term") != std::string::npos);
+      EXPECT(visitor.regions_like("marked.story.").empty());     // a suggestion selects no server
+      EXPECT(visitor.words_in("log.1.1").starts_with("1\nx="));  // its term above its value
 
       visitor.click("card.try.1");
       EXPECT(current_leader(visitor.frame()) == nullptr);
@@ -318,7 +323,7 @@ TEST_SUITE("the first visit") {
       REQUIRE(visitor.app().resume(0));
       visitor.draw(3);
       REQUIRE(visitor.has("card.verdict") == is_open);
-      EXPECT(visitor.has("settings.pre_vote") != is_open);
+      EXPECT(visitor.has("panel.card") == is_open);
       if (!is_open) break;
       EXPECT(visitor.read(Area::Card).find("Write a value\nCrash the leader (done)") != std::string::npos);
       visitor.click("card.leave");

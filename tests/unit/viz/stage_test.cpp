@@ -34,13 +34,23 @@ struct StageScreen : Screen {
       REQUIRE_MESSAGE(step < 3000, words);
       timeline.step_event();
       const auto mark = last_decision(timeline);
-      if ((mark->title + mark->verdict).find(words) != std::string::npos) return come_to_rest();
+      if ((mark->title + " " + mark->gist.what + " " + mark->gist.why).find(words) != std::string::npos)
+        return come_to_rest();
     }
   }
   void expect_in(const std::string& name, std::initializer_list<const char*> texts) {
-    const std::string words = words_in(name);
+    std::string words = words_in(name);
+    std::replace(words.begin(), words.end(), '\n', ' ');
     for (const std::string text : texts)
       EXPECT_MESSAGE(words.find(text) != std::string::npos, text, " is not in ", words);
+  }
+  void expect_details(std::initializer_list<const char*> texts) {
+    click("caption.details");
+    const std::string words =
+        words_in("details.title") + words_in("details.fields") + words_in("details.effects");
+    for (const std::string text : texts)
+      EXPECT_MESSAGE(words.find(text) != std::string::npos, text, " is not in ", words);
+    key(ImGuiKey_Escape);
   }
 };
 
@@ -54,15 +64,21 @@ TEST_SUITE("stage") {
         StageScreen screen("impatient_and_behind", arrangement, size);
         screen.app().ui().set_reads(true);
         const Rect place = screen.region("member.4");
-        screen.step_to("Rejected");
-        screen.expect_in("stage.decision",
-                         {"S4 gets S3's RequestVote", "lastLogIndex 1", "shorter, 1 < 2"});
-        screen.expect_in("note.4", {"term 1 → 2", "none"});
-        screen.expect_in("values.4", {"x=1"});
+        screen.step_to("refuses");
+        screen.expect_in("caption.what", {"S4 refuses S3 its vote."});
+        screen.expect_in("caption.why", {"shorter:", "1 < 2"});
+        screen.expect_in("stage.arrived", {"vote?"});
+        screen.expect_in("note.4", {"term 1 → 2"});
+        screen.expect_details({"S4 gets S3's RequestVote", "lastLogIndex 1", "moves on to term 2"});
         EXPECT((screen.has("marked.3.1") && screen.has("marked.4.2")));
         EXPECT(screen.region("member.4") == place);
         EXPECT(screen.read(Area::Stage).find("Last step: S4 gets S3's RequestVote, term 2") !=
                std::string::npos);
+        EXPECT_FALSE(screen.has("vote.4"));
+        screen.app().workbench().selection().select(raft::NodeId(4));
+        screen.come_to_rest();
+        screen.expect_in("vote.4", {"votedFor none"});
+        screen.expect_in("values.4", {"x=1"});
         screen.app().set_playing(true);
         screen.draw();
         EXPECT_FALSE(screen.has("stage.decision"));
@@ -72,34 +88,44 @@ TEST_SUITE("stage") {
 
   TEST_CASE("the rows name their pointers, and join the cells that were compared") {
     StageScreen screen("figure_7", "rows");
-    screen.step_to("has term 3, not 6");
+    screen.step_to("must have term 6, as on S1, but has term 3");
     screen.expect_in("stage.comparison", {"term 6 ≠ term 3"});
     screen.expect_in("stage.arrived", {"have 10 of term 6?"});
-    screen.expect_in("match.7", {"matchIndex 0"});
-    screen.step_to("S7 has rejected");
-    screen.expect_in("next.7", {"nextIndex 11 → 10"});
-    screen.step_to("Commits index");
-    screen.expect_in("commit.1", {"commitIndex, lastApplied 0 → "});
-    screen.expect_in("stage.decision", {"4 of 7, needs 4", "S7"});
+    EXPECT_FALSE(screen.has("match.7"));
+    screen.step_to("tries S7 again");
+    screen.expect_in("next.7", {"S1's nextIndex 11 → 10"});
+    screen.step_to("commits entry");
+    screen.expect_in("commit.1", {"commitIndex 0 → "});
+    screen.expect_in("copies.1", {"4 of 7"});
+    if (screen.words_in("copies.1").find("S7") == std::string::npos) screen.expect_details({"Counted: S1"});
+    screen.click("member.2");
+    const MemberView& follower = screen.frame().members[1];
+    const raft::Index match = screen.frame().members[0].status.progress[1].match;
+    EXPECT(screen.words_in("match.2").ends_with(" " + std::to_string(match.value()) + "\n"));
+    EXPECT(screen.words_in("applied.2")
+               .ends_with(" " + std::to_string(follower.status.applied.value()) + "\n"));
   }
 
-  TEST_CASE("a timer, a client's reply and a restart have their cards") {
+  TEST_CASE("a timer, a client's reply and a restart have their captions and details") {
     StageScreen screen("leader_crash", "ring");
     screen.step_to("replies:");
     screen.expect_in("stage.decision", {"is acknowledged"});
     screen.step_to("election timer runs out");
-    screen.expect_in("stage.decision", {"timeout "});
+    screen.expect_in("stage.decision", {"election timeout"});
+    screen.expect_details({"election timer runs out", "timeout "});
     screen.step_to(" restarts.");
-    screen.expect_in("stage.decision", {"from its disk: currentTerm 1", "votedFor"});
+    screen.expect_in("stage.decision", {" restarts."});
+    screen.expect_in("stage", {"votedFor"});
+    screen.expect_details({"from its disk: currentTerm 1", "votedFor"});
   }
 
   TEST_CASE("the arrow to a client says whether its request was rejected") {
     StageScreen screen("split_brain", "ring");
     screen.step_to("replies:");
-    screen.expect_in("stage.arrived", {"S1 replies"});
+    screen.expect_in("stage.arrived", {"done"});
     screen.go_to(2'891'000);
     screen.expect_in("stage.decision", {"S1 has rejected write x=5"});
-    screen.expect_in("stage.arrived", {"S1 rejects"});
+    screen.expect_in("stage.arrived", {"rejected"});
     EXPECT(screen.words_in("asked.1").empty());
   }
 
@@ -109,13 +135,17 @@ TEST_SUITE("stage") {
     screen.expect_in("values.1", {"file=", "by B"});
   }
 
-  TEST_CASE("the switcher does not lie on the border of a region") {
+  TEST_CASE("no wall runs through the switcher") {
     for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {1920, 1080}, {390, 844}}) {
       StageScreen screen("split_brain", "ring", size);
       screen.go_to(2'891'000);
-      const Rect region = screen.region("region.0");
-      const Rect button = screen.region(size.x < 900 ? "stage.rows" : "stage.ring");
-      EXPECT_MESSAGE((!overlap(region, button) || region.inset(6, 6).contains(button.min())), size.x);
+      REQUIRE(screen.has("cut.0"));
+      std::vector<NotedLine> lines;
+      note_lines(&lines);
+      screen.draw();
+      note_lines(nullptr);
+      for (const NotedLine& line : lines)
+        EXPECT_MESSAGE(!part_within(line.from, line.to, screen.region("stage.rows").inset(2, 2)), size.x);
     }
   }
 
@@ -160,7 +190,7 @@ TEST_SUITE("stage") {
     EXPECT(screen.frame().members[2].process == Process::Crashed);
   }
 
-  TEST_CASE("a lost entry is struck through, and the values that differ are marked") {
+  TEST_CASE("a lost entry stays readable, and the values that differ are marked") {
     for (const std::string arrangement : {"ring", "rows"}) {
       StageScreen screen(std::string(lab::counterexample_of(raft::Bug::OldTermCommits)), arrangement);
       screen.go_to(9'000'000);
@@ -179,12 +209,11 @@ TEST_SUITE("stage") {
                              "&compare=up_to_date%3DlastLogIndex%3E%3DmyLastIndex")
                   .ok());
       screen.come_to_rest();
-      screen.expect_in("differs.3", {"Rejects S1."});
-      screen.expect_in("b.differs.3", {"Votes for S1."});
+      for (const char* name : {"differs.3", "b.differs.3"}) screen.expect_in(name, {"at 0.480 s"});
       if (arrangement == "ring") screen.expect_in("b.lost.1", {"missing"});
       screen.go_to(480'000);
-      screen.expect_in("stage.decision", {"A and B differ here.", "last term is lower"});
-      screen.expect_in("b.stage.decision", {"A and B differ here.", "Votes for S1."});
+      screen.expect_in("stage.decision", {"S3 refuses S1 its vote.", "A and B differ here.", "log ends"});
+      screen.expect_in("b.stage.decision", {"S3 votes for S1.", "A and B differ here."});
     }
   }
 
@@ -198,15 +227,20 @@ TEST_SUITE("stage") {
               std::to_string(entries) + R"(}, {"at": "50s", "do": "put", "key": "x", "value": "1"}]})",
           "ring");
       screen.go_to(50'000'000);
-      screen.step_to("Commits index");
+      screen.step_to("commits entry");
       for (const std::string arrangement : {"ring", "rows"}) {
         for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
           INFO(screen.frame().members.size(), " servers, ", arrangement, ", ", size.x);
           screen.resize(size);
           screen.app().look_as("stage=" + arrangement);
           screen.come_to_rest();
-          screen.expect_in("stage.decision", {"Commits index"});
+          screen.expect_in("stage.decision", {"commits entry"});
           const MemberView& leader = *current_leader(screen.frame());
+          // A phone's ring of 15 has no room for cells.
+          if (servers == 15 && arrangement == "ring" && size.x < 400) {
+            screen.click("tab.logs");
+            screen.come_to_rest();
+          }
           EXPECT(screen.has("marked." + std::to_string(leader.id.value()) + "." +
                             std::to_string(leader.status.last_index.value())));
           for (const std::string& fault : text_faults(screen.written())) EXPECT(fault == "");

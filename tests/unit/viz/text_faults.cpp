@@ -131,9 +131,12 @@ bool is_inside(const Rect& inner, const Rect& outer) {
          inner.bottom() <= outer.bottom();
 }
 
+std::string place_in_words(Vec2 at) {
+  return std::to_string(std::lround(at.x)) + "," + std::to_string(std::lround(at.y));
+}
+
 std::string text_and_place(const NotedText& text, const Rect& box) {
-  return "\"" + text.text.substr(0, 60) + "\" at " + std::to_string(std::lround(box.x)) + "," +
-         std::to_string(std::lround(box.y));
+  return "\"" + text.text.substr(0, 60) + "\" at " + place_in_words(box.min());
 }
 
 // "Open …" and "1 … 9" are whole, and "Violat…" is not. The story names a long value by its start and its size, as in
@@ -179,6 +182,77 @@ std::vector<std::string> control_faults(const Ui& ui) {
       if (controls[i].first != controls[j].first && overlap(controls[i].second, controls[j].second))
         faults.push_back(controls[i].first + " overlaps " + controls[j].first);
     }
+  }
+  return faults;
+}
+
+std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
+                                     const std::vector<NotedLine>& lines, const Regions& regions) {
+  constexpr float kCoreOfServer =
+      0.8F / 1.2F;  // of its region's width: the circle inside a candidate's diamond
+  // Pop-ups, tooltips and notices may hide anything, and their own lines cannot be told from the stage's.
+  if (std::any_of(texts.begin(), texts.end(), [](const NotedText& text) { return is_floating(text.list); }))
+    return {};
+  std::vector<Rect> stages;
+  std::vector<Rect> badges;  // they lie on their servers
+  std::vector<Rect> cells;
+  std::vector<std::pair<std::string, Rect>> servers;
+  for (const auto& [whole_name, area] : regions.sorted()) {
+    const std::string name = whole_name.substr(whole_name.starts_with("b.") ? 2 : 0);
+    if (name == "stage") stages.push_back(area.inset(-1, -1));
+    if (name.starts_with("badge.")) badges.push_back(area.inset(-2, -2));
+    if (name.starts_with("log.")) cells.push_back(area);
+    if (name.starts_with("member.")) servers.emplace_back(whole_name, area);
+  }
+  const auto is_in_any = [](const NotedLine& line, const std::vector<Rect>& areas) {
+    return std::any_of(areas.begin(), areas.end(), [&](const Rect& area) {
+      return area.contains(line.from) && area.contains(line.to);
+    });
+  };
+  // The outline of a cell is noted even where its log is scrolled out of sight.
+  const auto is_side_of_cell = [&](const NotedLine& line) {
+    const Vec2 way{std::fabs(line.to.x - line.from.x), std::fabs(line.to.y - line.from.y)};
+    const bool is_corner = way.x < 5 && std::fabs(way.x - way.y) < 0.01F;
+    return (way.x == 0 || way.y == 0 || is_corner) &&
+           std::any_of(cells.begin(), cells.end(), [&](const Rect& cell) {
+             const auto is_at_edge = [&](Vec2 at) {
+               return std::fabs(std::fabs(at.y - cell.center().y) - cell.h / 2) < 6;
+             };
+             return is_at_edge(line.from) && is_at_edge(line.to);
+           });
+  };
+  std::vector<NotedLine> on_stage;
+  for (const NotedLine& line : lines) {
+    if (is_in_any(line, stages) && !is_in_any(line, badges) && !is_side_of_cell(line))
+      on_stage.push_back(line);
+  }
+  std::vector<std::string> faults;
+  const auto report = [&](const std::string& what, const auto& is_hit) {
+    const auto line = std::find_if(on_stage.begin(), on_stage.end(), is_hit);
+    if (line == on_stage.end()) return;
+    faults.push_back("the line from " + place_in_words(line->from) + " to " + place_in_words(line->to) +
+                     " runs through " + what);
+  };
+  for (const NotedText& text : texts) {
+    for (const Rect& glyphs : text.lines) {
+      const Rect box = common(glyphs.inset(kGlyphFringe, kGlyphFringe), text.clip);
+      const auto is_on = [&](const Rect& stage) { return stage.contains(box.center()); };
+      if (box.empty() || alpha_of(text.color) < kVisibleFrom ||
+          std::none_of(stages.begin(), stages.end(), is_on))
+        continue;
+      // A small candidate's outline touches its name. Other lines are found at the server.
+      if (std::any_of(servers.begin(), servers.end(),
+                      [&](const auto& one) { return one.second.contains(box.center()); }))
+        continue;
+      report(text_and_place(text, box),
+             [&](const NotedLine& line) { return part_within(line.from, line.to, box).has_value(); });
+    }
+  }
+  for (const auto& server : servers) {
+    const Rect& area = server.second;
+    report(server.first, [&](const NotedLine& line) {
+      return distance_to_segment(area.center(), line.from, line.to) < area.w * kCoreOfServer;
+    });
   }
   return faults;
 }

@@ -20,6 +20,9 @@ bool is_floating(const ImDrawList* list);
 
 // One sentence for each fault. REQUIRES: `texts` were noted in the picture that Dear ImGui rendered last.
 std::vector<std::string> text_faults(const std::vector<NotedText>& texts);
+// The same for lines on a stage that run through a text or a server. A line ends before the servers that it joins.
+std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
+                                     const std::vector<NotedLine>& lines, const Regions& regions);
 // The same for buttons and fields that overlap. While a pop-up is open, only its own count. REQUIRES: Ui::reads().
 std::vector<std::string> control_faults(const Ui& ui);
 

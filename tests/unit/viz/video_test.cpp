@@ -5,6 +5,8 @@
 #include "lab/scenario/action.h"
 #include "screen.h"
 #include "support/test.h"
+#include "viz/actions/step_look.h"
+#include "viz/figure/figure_step.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/summary.h"
 #include "viz/video/capture_options.h"
@@ -58,6 +60,51 @@ TEST_SUITE("film") {
     EXPECT(caption_of(frame, 0.2) == &frame.story.front());
     frame.time_us = 310'000;
     EXPECT(caption_of(frame, 0.2) == &frame.story.back());
+  }
+
+  TEST_CASE("a step of an answer reaches its figure with every field") {
+    lab::AnswerStep step;
+    step.server = raft::NodeId(3);
+    step.rule = "append_consistency";
+    step.shows_timer = true;
+    step.details.add(lab::StageDetail::NextIndex);
+    step.points = {{raft::NodeId(2), raft::Index(4), raft::Index(6)}, {raft::NodeId(5), {}, {}, true}};
+    lab::AnswerRunSpec spec;
+    spec.has_rows = true;
+    spec.shows = "disk";
+    spec.details.add(lab::StageDetail::Votes);
+    spec.variants.resize(2);
+    spec.variants[1].steps.resize(5);
+    spec.variants[1].steps[1] = step;
+    spec.variants[1].steps[0].shows_decision = false;
+    const classroom::AnswerRun run{{}, 50, {{100, 7}, {200, 9}, {300}, {400}, {500}}};
+
+    const FigureStep read = read_figure_step(figure_step_query(spec, 1, run, 1) + "&say=Why&plays", 5);
+    EXPECT(read.look.has_rows);
+    EXPECT(read.look.shows == "disk");
+    EXPECT(read.look.details.bits == spec.details.bits);
+    EXPECT(read.marks.server == step.server);
+    EXPECT(read.marks.rule == step.rule);
+    EXPECT(read.marks.says == "Why");
+    EXPECT(read.marks.shows_decision);
+    EXPECT(read.marks.shows_timer);
+    EXPECT(read.marks.details.bits == step.details.bits);
+    REQUIRE(read.marks.points.size() == step.points.size());
+    for (std::size_t i = 0; i < step.points.size(); ++i) {
+      EXPECT(read.marks.points[i].server == step.points[i].server);
+      EXPECT(read.marks.points[i].first == step.points[i].first);
+      EXPECT(read.marks.points[i].last == step.points[i].last);
+      EXPECT(read.marks.points[i].is_value == step.points[i].is_value);
+    }
+    EXPECT((read.begin.time_us == 100 && read.begin.event == 7U));
+    EXPECT((read.end.time_us == 200 && read.end.event == 9U));
+    EXPECT(read.longest_s == longest_step_s(5));
+    EXPECT(read.plays);
+
+    const FigureStep first = read_figure_step(figure_step_query(spec, 1, run, 0), 5);
+    EXPECT((first.begin.time_us == 50 && !first.begin.event));
+    EXPECT_FALSE((first.marks.shows_decision || first.marks.shows_timer || first.plays));
+    EXPECT(first.marks.points.empty());
   }
 
   TEST_CASE("a film has the acts after the position too, and the position stays") {

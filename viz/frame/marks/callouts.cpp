@@ -1,6 +1,7 @@
 #include "viz/frame/marks/callouts.h"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "viz/drawing/text.h"
@@ -8,14 +9,50 @@
 #include "viz/frame/find.h"
 #include "viz/frame/health.h"
 #include "viz/frame/message_words.h"
-#include "viz/frame/summary.h"
 
 namespace raftarium::viz {
 namespace {
 
+using Kind = Callout::Kind;
 using Tone = Callout::Tone;
 
-constexpr std::int64_t kShortSyncUs = 10'000;
+// In the order of Callout::Kind.
+constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1> kCalloutKinds{{
+    {"you", CalloutShown::Always},
+    {"harm", CalloutShown::Always},
+    {"lost", CalloutShown::Always},
+    {"differs", CalloutShown::Always},
+    {"tag", CalloutShown::Always},
+    {"your_rule", CalloutShown::InFocus},
+    {"your_decision", CalloutShown::InFocus},
+    {"incoming", CalloutShown::Always},
+    {"votes", CalloutShown::InFocus},
+    {"copies", CalloutShown::InFocus},
+    {"read", CalloutShown::InFocus},
+    {"heard", CalloutShown::InFocus},
+    {"old_term", CalloutShown::InFocus},
+    {"vote", CalloutShown::Always},
+    {"fields", CalloutShown::Always},
+    {"values", CalloutShown::Always},
+    {"timer", CalloutShown::Always},
+    {"sync", CalloutShown::InFocus},
+    {"troubles", CalloutShown::InFocus},
+    {"handover", CalloutShown::InFocus},
+    {"lease", CalloutShown::InFocus},
+    {"check_quorum", CalloutShown::OnDemand},
+    {"ignores", CalloutShown::InFocus},
+    {"one_way", CalloutShown::Always},
+    {"slow", CalloutShown::Always},
+    {"fault", CalloutShown::Always},
+    {"logs.note", CalloutShown::InFocus},
+    {"learner", CalloutShown::InFocus},
+    {"saved", CalloutShown::Always},
+    {"own_vote", CalloutShown::OnDemand},
+    {"asking", CalloutShown::OnDemand},
+    {"joint", CalloutShown::OnDemand},
+    {"half", CalloutShown::OnDemand},
+    {"caption", CalloutShown::Always},
+}};
 
 const raft::ProgressView* progress_on(const MemberView& leader, raft::NodeId peer) {
   for (const raft::ProgressView& progress : leader.status.progress) {
@@ -32,12 +69,13 @@ class CalloutList {
 
   Passing<Callout> all() {
     if (const Harm& harm = member_.harm; !harm.note.empty())
-      rows_.push_back({"harm", Words(harm.note), {}, Tone::Harm});
+      rows_.push_back({Kind::Harm, Words(harm.note), {}, Tone::Harm});
     if (member_.process == Process::Crashed) return std::move(rows_);
     if (frame_.bends_rules && just_did(lab::Mark::Kind::Mistake)) {
-      rows_.push_back(frame_.cluster->changed_rules != nullptr
-                          ? Callout{"your_rule", "changed rule decided", "changed rule", Tone::Warning}
-                          : Callout{"your_decision", "your decision", "", Tone::Warning});
+      rows_.push_back(
+          frame_.cluster->changed_rules != nullptr
+              ? Callout{Kind::ChangedRule, "changed rule decided", "changed rule", Tone::Warning}
+              : Callout{Kind::YourDecision, "your decision", "", Tone::Warning});
     }
     add_snapshot();
     add_election();
@@ -52,15 +90,10 @@ class CalloutList {
   }
 
  private:
-  // Adds a row that counts the voters for which `has` is true: "votes: 2 of 5, needs 3".
+  // Adds a row that counts the voters for which `has` is true.
   template <class Has>
-  Callout& add_count(const char* name, const Words& what, Tone tone, const Has& has) {
-    const Tally tally = tally_of(status_.conf_state, has);
-    // Each half of a joint configuration has its own numbers.
-    const bool has_numbers = tone != Tone::Done && tally.old_voters.none();
-    return rows_.emplace_back(
-        Callout{name, has_numbers ? what + ": " + count_in_words(frame_, tally, tally.voters) : what,
-                has_numbers ? what + ": " + in_words(tally.share(tally.voters)) : what, tone, tally});
+  Callout& add_count(Counted counted, const Words& what, const Has& has) {
+    return rows_.emplace_back(count_callout(counted, tally_of(status_.conf_state, has), what));
   }
 
   bool just_did(lab::Mark::Kind kind) const {
@@ -84,12 +117,16 @@ class CalloutList {
       return peer.id != member_.id && peer.recent_active;
     };
     const auto is_change = [&](const EntryView& entry) { return entry.type != raft::EntryType::Normal; };
-    const bool is_new = std::none_of(status_.progress.begin(), status_.progress.end(), has_replied) &&
+    const EntryView* last = entry_at(member_, status_.last_index);
+    const bool has_written =
+        last != nullptr && last->term == status_.hard_state.term && last->kind != EntryView::Kind::NoOp;
+    const bool is_new = !has_written &&
+                        std::none_of(status_.progress.begin(), status_.progress.end(), has_replied) &&
                         just_did(lab::Mark::Kind::Leader) && !just_did(lab::Mark::Kind::Commit);
     const bool is_asked_for =
         choice_.votes && std::none_of(member_.entries.begin(), member_.entries.end(), is_change);
     if (won == frame_.leaders.rend() || !(is_new || is_asked_for)) return;
-    add_count("votes", "elected", Tone::Done,
+    add_count(Counted::Votes, "votes",
               [&](raft::NodeId id) { return won->voters.test(static_cast<std::size_t>(id.value())); });
   }
 
@@ -101,12 +138,14 @@ class CalloutList {
       return;
     const bool asks = role == raft::Role::PreCandidate;
     const auto granted = [&](raft::NodeId id) { return contains(status_.votes_granted, id); };
-    add_count("votes", asks ? "pre-votes" : "votes", asks ? Tone::Question : Tone::Normal, granted)
-        .tally.no = set_of(status_.votes_rejected);
+    Callout& votes = add_count(Counted::Votes, asks ? "pre-votes" : "votes", granted);
+    votes.tally.no = set_of(status_.votes_rejected);
+    if (asks) votes.tone = Tone::Question;
     if (!asks && member_.sync_ends_us != 0 && !granted(member_.id))
-      rows_.push_back({"own_vote", "its own vote counts after fsync", "own vote not synced", Tone::Quiet});
+      rows_.push_back(
+          {Kind::OwnVote, "its own vote counts after fsync", "own vote not synced", Tone::Quiet});
     if (asks)
-      rows_.push_back({"asking", "only asking: term stays " + digits(status_.hard_state.term.value()),
+      rows_.push_back({Kind::Asking, "only asking: term stays " + digits(status_.hard_state.term.value()),
                        "only asking", Tone::Quiet});
   }
 
@@ -129,28 +168,27 @@ class CalloutList {
                                  share_of(status_.conf_state, holds(status_.hard_state.commit)).decides();
       if (is_same_count && last != nullptr && last->type == raft::EntryType::Normal &&
           last->term == status_.hard_state.term && just_did(lab::Mark::Kind::Commit))
-        add_count("copies", name_of_entry(*last) + " committed", Tone::Done, holds(last->index)).brief =
-            "committed";
+        add_count(Counted::Copies, "confirm " + name_of_entry(*last), holds(last->index));
       return;
     }
-    add_count("copies", name_of_entry(*own), Tone::Normal, holds(own->index));
+    add_count(Counted::Copies, "confirm " + name_of_entry(*own), holds(own->index));
     // Counting never commits an entry of an earlier term (§5.4.2). A leader that has restarted may not know that
     // such an entry is committed already, and then there is nothing to warn of.
     const EntryView* oldest = entry_at(member_, status_.hard_state.commit + 1);
-    if (oldest != nullptr && oldest != &*own && !oldest->is_committed() && choice_.old_terms &&
+    if (oldest != nullptr && oldest != &*own && !oldest->is_committed() && !choice_.basics &&
         !frame_.bends_rules && share_of(status_.conf_state, holds(oldest->index)).decides()) {
       raft::Index last = own->index - 1;
       while (!share_of(status_.conf_state, holds(last)).decides()) last = last - 1;
       const Words entry = "entry " + digits(last.value());
       rows_.push_back(
-          {"old_term", entry + " has a majority, but an old term", entry + ": old term", Tone::Warning});
+          {Kind::OldTerm, entry + " has a majority, but an old term", entry + ": old term", Tone::Warning});
     }
   }
 
   void add_read() {
     if (const auto& round = member_.read_round) {
       const auto confirmed = [&](raft::NodeId id) { return contains(round->confirmed, id); };
-      add_count("read", "ReadIndex " + digits(round->read_index.value()), Tone::Normal, confirmed);
+      add_count(Counted::Read, "confirm the leader", confirmed);
       return;
     }
     if (member_.reads.empty()) return;
@@ -161,45 +199,42 @@ class CalloutList {
     const Words index = digits(read.index.value());
     if (read.phase == ReadView::Phase::Applying) {
       rows_.push_back(
-          {"read", "read waits to apply " + index + " (applied " + digits(status_.applied.value()) + ")",
+          {Kind::Read,
+           "read waits to apply " + index + " (applied " + digits(status_.applied.value()) + ")",
            "read waits for " + index});
     } else if (read.phase != ReadView::Phase::Answered) {
-      rows_.push_back({"read",
+      rows_.push_back({Kind::Read,
                        is_leader(member_) ? "read waits for a commit in this term"
                                           : "read waits for the leader's index",
                        "read waits"});
     } else if (read.mode == member::ReadMode::Serializable) {
-      rows_.push_back({"read", "local read: nobody was asked", "local read", Tone::Warning});
+      rows_.push_back({Kind::Read, "local read: nobody was asked", "local read", Tone::Warning});
     } else if (read.by_lease) {
-      rows_.push_back({"read",
+      rows_.push_back({Kind::Read,
                        is_leader(member_) ? "lease read: nobody was asked" : "read on the leader's lease",
                        "lease read"});
     } else if (frame_.cluster->bugs.contains(raft::Bug::ReadWithoutQuorum)) {
-      rows_.push_back({"read", "answered: no majority was asked", "unconfirmed", Tone::Warning});
+      rows_.push_back({Kind::Read, "answered: no majority was asked", "unconfirmed", Tone::Warning});
     } else {
-      rows_.push_back({"read", "ReadIndex " + index + " confirmed", "read confirmed"});
+      rows_.push_back({Kind::Read, "ReadIndex " + index + " confirmed", "read confirmed"});
     }
   }
 
   void add_sync() {
-    const bool is_short = member_.disk.sync_min_us + member_.disk.sync_mean_us < kShortSyncUs;
-    if (member_.sync_ends_us == 0 || (is_short && (choice_.basics || !choice_.short_syncs))) return;
+    if (member_.sync_ends_us == 0 || !(has_slow_disk(member_) || choice_.short_syncs)) return;
     const Words left = text::duration(std::max<std::int64_t>(0, member_.sync_ends_us - frame_.time_us));
-    Callout row{"sync", "fsync: " + left + " left", "fsync", Tone::Quiet};
-    if (!member_.held_replies.empty()) {
-      MessageView reply;
-      reply.message = member_.held_replies.back();
-      row = {"sync", "waits for fsync, " + left, "waits for fsync", Tone::Normal, {},
-             -1,     label_of(frame_, reply)};
-    }
-    rows_.push_back(std::move(row));
+    if (member_.held_replies.empty())
+      return rows_.push_back({Kind::Sync, "fsync: " + left + " left", "fsync", Tone::Quiet});
+    const char* what =
+        raft::is_response(member_.held_replies.back().type) ? "reply waits" : "requests wait";
+    rows_.push_back({Kind::Sync, what + (" for fsync, " + left), "waits for fsync"});
   }
 
   void add_snapshot() {
     const auto& transfer = member_.snapshot_transfer;
     if (!transfer) return;
     const Words what = transfer->share < 1 ? "receiving a snapshot" : "installing a snapshot";
-    rows_.push_back({"incoming", what, "snapshot", Tone::Normal, {}, transfer->share});
+    rows_.push_back({Kind::Incoming, what, "snapshot", Tone::Normal, {}, transfer->share});
   }
 
   void add_leadership() {
@@ -207,21 +242,21 @@ class CalloutList {
     if (member_.leads_minority && frame_.islands.size() < 2)
       rows_.push_back(
           counts_majorities(frame_)
-              ? Callout{"troubles", "the leader cannot reach a majority", "no majority", Tone::Warning}
-              : Callout{"troubles", "the leader reaches too few servers", "too few", Tone::Warning});
+              ? Callout{Kind::Troubles, "the leader cannot reach a majority", "no majority", Tone::Warning}
+              : Callout{Kind::Troubles, "the leader reaches too few servers", "too few", Tone::Warning});
     if (status_.lead_transferee != raft::kNone)
-      rows_.push_back({"handover",
+      rows_.push_back({Kind::Handover,
                        "transferring leadership to " + server_name(frame_, status_.lead_transferee),
                        "transferring"});
     if (const auto& lease = member_.lease) {
       rows_.push_back(
-          {"lease",
+          {Kind::Lease,
            lease->left_us > 0 ? "lease: " + text::duration(lease->left_us) + " left" : Words("no lease"),
            lease->left_us > 0 ? "lease" : "no lease"});
     }
     if (!status_.conf_state.voters_outgoing.empty() && !frame_.read_only && counts_majorities(frame_) &&
         (frame_.cluster == nullptr || !frame_.cluster->bugs.contains(raft::Bug::JointUnion)))
-      rows_.push_back({"joint", "now needs both majorities", "needs both", Tone::Quiet});
+      rows_.push_back({Kind::Joint, "now needs both majorities", "needs both", Tone::Quiet});
     add_check_quorum();
   }
 
@@ -234,8 +269,8 @@ class CalloutList {
     };
     const Tone tone = counted_by(frame_, member_).decides() ? Tone::Quiet : Tone::Warning;
     const Words left = text::duration((member_.timer_left_us + 999) / 1000 * 1000);
-    rows_.push_back({"check_quorum", "CheckQuorum in " + left, "CheckQuorum", tone});
-    add_count("heard", title_of_check_quorum(status_), tone, heard);
+    rows_.push_back({Kind::CheckQuorum, "CheckQuorum in " + left, "CheckQuorum", tone});
+    if (choice_.is_selected) add_count(Counted::Heard, title_of_check_quorum(status_), heard);
   }
 
   void add_ignored_candidate() {
@@ -243,7 +278,7 @@ class CalloutList {
          at != frame_.rejections.rend() && is_recent(frame_, at->time_us); ++at) {
       if (at->voter != member_.id || at->reason != raft::Refusal::LeaderLease) continue;
       const Words ignored = "ignores " + server_name(frame_, at->candidate);
-      rows_.push_back({"ignores",
+      rows_.push_back({Kind::Ignores,
                        ignored + (is_leader(member_) ? ", as the leader" : ": a leader may be alive"),
                        ignored});
       break;
@@ -259,13 +294,14 @@ class CalloutList {
     // Its region looks the same as after a cut in both directions.
     if (frame_.islands.size() > 1 && has_link(&LinkView::from) != has_link(&LinkView::to))
       rows_.push_back(
-          {"one_way", has_link(&LinkView::from) ? "can send, but not receive" : "can receive, but not send",
-           "one way", Tone::Warning});
+          {Kind::OneWay,
+           has_link(&LinkView::from) ? "can send, but not receive" : "can receive, but not send", "one way",
+           Tone::Warning});
     if (member_.process == Process::Running && member_.pace.is_slow())
       rows_.push_back(
-          {"slow", "slow process: " + digits(member_.backlog) + " waiting", "slow", Tone::Warning});
+          {Kind::Slow, "slow process: " + digits(member_.backlog) + " waiting", "slow", Tone::Warning});
     for (const char* fault : {name_of(disk_state(member_.disk)), name_of(clock_state(member_.drift_ppm))}) {
-      if (*fault != '\0') rows_.push_back({"fault", fault, {}, Tone::Quiet});
+      if (*fault != '\0') rows_.push_back({Kind::Fault, fault, {}, Tone::Quiet});
     }
   }
 
@@ -276,7 +312,7 @@ class CalloutList {
       const char* half = standing == Standing::Voter      ? "old and new"
                          : standing == Standing::Incoming ? "new"
                                                           : "old";
-      rows_.push_back({"half", Words(half) + " voter", {}, Tone::Quiet});
+      rows_.push_back({Kind::Half, Words(half) + " voter", {}, Tone::Quiet});
     }
     const MemberView* leader = current_leader(frame_);
     const raft::ProgressView* own = leader != nullptr ? progress_on(*leader, member_.id) : nullptr;
@@ -284,8 +320,8 @@ class CalloutList {
     const std::uint64_t have = own->match.value();
     const std::uint64_t all = leader->status.hard_state.commit.value();
     if (have >= all)
-      return rows_.push_back({"learner", "caught up, has no vote", "caught up", Tone::Quiet});
-    rows_.push_back({"learner",
+      return rows_.push_back({Kind::Learner, "caught up, has no vote", "caught up", Tone::Quiet});
+    rows_.push_back({Kind::Learner,
                      "catching up: " + digits(have) + " of " + digits(all),
                      "catching up",
                      Tone::Normal,
@@ -306,8 +342,25 @@ Passing<Callout> callouts_of(const Frame& frame, const MemberView& member, const
   if (frame.player == raft::kNone) return CalloutList(frame, member, choice).all();
   // Any other row would answer the player's questions.
   Passing<Callout> rows;
-  if (member.id == frame.player) rows.push_back({"you", "you", "", Callout::Tone::Player});
+  if (member.id == frame.player) rows.push_back({Kind::You, "you", "", Callout::Tone::Player});
   return rows;
+}
+
+const CalloutKind& about(Callout::Kind kind) { return kCalloutKinds.at(static_cast<std::size_t>(kind)); }
+
+Callout count_callout(Counted counted, const Tally& tally, const Words& what) {
+  static constexpr std::array kKinds{Kind::Votes, Kind::Copies, Kind::Read, Kind::Heard};
+  const Words count = in_words(tally.share(tally.voters));
+  const bool is_joint = tally.old_voters.any();
+  return {
+      kKinds.at(static_cast<std::size_t>(counted)), is_joint ? what : count + " " + what,
+      is_joint ? in_words(tally.share(tally.old_voters)) + " old, " + count + " new" : count + " " + what,
+      Tone::Normal, tally};
+}
+
+bool has_slow_disk(const MemberView& member) {
+  constexpr std::int64_t kSlowSyncUs = 10'000;
+  return member.disk.sync_min_us + member.disk.sync_mean_us >= kSlowSyncUs;
 }
 
 Words count_in_words(const Frame& frame, const Tally& tally, const ServerSet& half) {
@@ -345,16 +398,16 @@ RegionLabel label_of_region(const Frame& frame, const std::vector<raft::NodeId>&
     return in_words(share_among(configuration.voters_outgoing, has)) + " old, " +
            in_words(share_among(configuration.voters, has)) + " new";
   };
-  if (running.decides()) return {"Majority: " + count(running, runs_here), true};
+  if (running.decides()) return {"majority: " + count(running, runs_here), true};
   const auto counts_others = [&](const MemberView& member) {
     return runs_here(member.id) && share_of(member.status.conf_state, runs_here).decides();
   };
   const bool is_stuck = counts_majorities(frame) && frame.violations == 0 &&
                         std::none_of(frame.members.begin(), frame.members.end(), counts_others);
   if (here.decides() && std::none_of(group.begin(), group.end(), runs_here))
-    return {"All crashed", false, is_stuck};
-  if (here.decides()) return {"Only " + count(running, runs_here) + " running", false, is_stuck};
-  return {(2 * here.have == here.of ? "Half: " : "Minority: ") + count(here, is_here), false, is_stuck};
+    return {"all crashed", false, is_stuck};
+  if (here.decides()) return {"only " + count(running, runs_here) + " running", false, is_stuck};
+  return {(2 * here.have == here.of ? "half: " : "minority: ") + count(here, is_here), false, is_stuck};
 }
 
 }  // namespace raftarium::viz

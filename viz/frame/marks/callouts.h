@@ -8,27 +8,78 @@
 namespace raftarium::viz {
 
 struct Callout {
-  // Normal and Done have the colour of the server's term. A Question changes no term, so it has none.
-  enum class Tone : std::uint8_t { Normal, Done, Question, Quiet, Warning, Harm, Player };
-  const char* name = "";  // of its region: "votes" gives "votes.3"
+  // From the most important one. kCalloutKinds has a row for each.
+  enum class Kind : std::uint8_t {
+    You,
+    Harm,
+    Lost,
+    Differs,
+    Tag,
+    ChangedRule,
+    YourDecision,
+    Incoming,
+    Votes,
+    Copies,
+    Read,
+    Heard,
+    OldTerm,
+    Vote,
+    Fields,
+    Values,
+    Timer,
+    Sync,
+    Troubles,
+    Handover,
+    Lease,
+    CheckQuorum,
+    Ignores,
+    OneWay,
+    Slow,
+    Fault,
+    LogNote,
+    Learner,
+    Saved,
+    OwnVote,
+    Asking,
+    Joint,
+    Half,
+    Annotation
+  };
+  // The dots of a Normal tally have the colour of the server's term. A Question changes no term, so it has none.
+  enum class Tone : std::uint8_t { Normal, Question, Quiet, Warning, Harm, Player };
+  Kind kind = Kind::Tag;
   Words text{};
   Words brief{};  // for a crowded stage; empty: the text
   Tone tone = Tone::Normal;
   Tally tally{};
   double bar = -1;  // progress, 0..1; negative: no bar
-  Words reply{};    // the label of a reply that has not left yet, drawn before the text
 };
+
+// When the stage shows a kind of callout. It always does for the selected server.
+enum class CalloutShown : std::uint8_t {
+  Always,
+  InFocus,  // while time runs, and if a step is about its server
+  OnDemand
+};
+struct CalloutKind {
+  const char* region;  // "votes" gives "votes.3"
+  CalloutShown shown;
+};
+const CalloutKind& about(Callout::Kind kind);
 
 struct CalloutChoice {
   bool basics = false;       // only elections, writes and reads, for new users
   bool votes = false;        // a leader's votes, even after the election
   bool is_selected = false;  // the user asks about this server, so routine counts are shown too
   bool short_syncs = false;  // syncs that are over so soon that they would only blink
-  bool old_terms = true;     // entries that have a majority, but cannot be committed by counting
 };
 
-// The most important row comes first.
+// What the frame alone tells. The stage adds what a step turns on.
 Passing<Callout> callouts_of(const Frame& frame, const MemberView& member, const CalloutChoice& choice);
+// "3 of 5 votes". `what` follows the numbers, which each half of a joint configuration has for itself.
+Callout count_callout(Counted counted, const Tally& tally, const Words& what);
+// Whether its syncs take long enough to matter in the picture.
+bool has_slow_disk(const MemberView& member);
 
 // "2 of 5, needs 3". `half`: of the tally's voters.
 Words count_in_words(const Frame& frame, const Tally& tally, const ServerSet& half);

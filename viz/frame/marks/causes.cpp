@@ -22,8 +22,7 @@ void add_field(DecisionMark& mark, const char* name, const Value& value) {
 }
 
 void add_given_entry(const ReplayedStep& step, const raft::Entry& entry, DecisionMark& mark) {
-  mark.entries.push_back({entry.term, entry.index, entry_text(entry, step.after.config().names),
-                          entry.index <= step.message->commit, entry.type});
+  mark.entries.push_back(view_of_entry(entry, step.after.config().names));
 }
 
 void add_append_fields(const ReplayedStep& step, const raft::Message& m, DecisionMark& mark) {
@@ -57,7 +56,7 @@ void add_message_fields(const ReplayedStep& step, const raft::Message& m, Decisi
       add_field(mark, "success", m.reject ? "false" : "true");
       add_field(mark, "index", m.index);
       if (m.reject && step.after.config().uses(raft::DialectOption::FastBacktracking))
-        add_field(mark, "hint", m.reject_hint);
+        add_field(mark, "may match through", m.reject_hint);
       return;
     case Type::MsgHeartbeat:
       return add_field(mark, "leaderCommit", m.commit);
@@ -78,8 +77,27 @@ void describe_loss(const sim::World& world, const sim::Event& lost, DecisionMark
                           world.name(lost.peer));
   const bool has_healed =
       lost.loss == sim::LossReason::LinkCut && world.network().connected(lost.node, lost.peer);
-  mark.verdict = has_healed ? "Lost: the link was cut when it was sent."
-                            : base::text("Lost: ", sim::describe(lost.loss), ".");
+  mark.gist = {base::text("The ", mark.title, " is lost."),
+               has_healed ? "The link was cut when it was sent." : as_sentence(sim::describe(lost.loss))};
+}
+
+// The server's shape does not show that the change is new.
+const char* tag_of_action(sim::Command::Kind kind) {
+  using Kind = sim::Command::Kind;
+  return kind == Kind::Crash    ? "crashes now"
+         : kind == Kind::Pause  ? "pauses now"
+         : kind == Kind::Resume ? "resumes"
+                                : "";
+}
+
+// A message that the user drops is shown like any other that is lost.
+void describe_drop(const ReplayedStep& step, const sim::Command& drop, DecisionMark& mark) {
+  const auto flight = step.before.flights().find(drop.message);
+  if (flight == step.before.flights().end()) return;
+  mark.cause = Cause::Loss;
+  mark.message = flight->second.message;
+  mark.server = mark.message->from;
+  mark.peer = mark.message->to;
 }
 
 // The story has the words for actions and for what happens outside the core.
@@ -90,7 +108,7 @@ void describe_as_told(const ReplayedStep& step, DecisionMark& mark) {
   });
   if (line == story.end() || line->event != mark.event || line->time_us != mark.time_us) return;
   mark.title = kept_without_padding(line->what);
-  mark.verdict = line->why;
+  mark.gist = {mark.title, line->why};
 }
 
 void describe_restart(const ReplayedStep& step, DecisionMark& mark) {
@@ -102,11 +120,10 @@ void describe_restart(const ReplayedStep& step, DecisionMark& mark) {
   add_field(mark, "votedFor", state.vote == raft::kNone ? "none" : step.after.name(state.vote));
   add_field(mark, "log", last.is_zero() ? "empty" : base::text("through ", last));
   if (!state.commit.is_zero()) add_field(mark, "commitIndex", state.commit);
-  mark.has_restarted = true;
-  if (last >= member.node().first_index())
-    mark.cells.push_back({mark.server, member.node().first_index(), last});
+  mark.has_restarted = mark.turns_on_vote = true;
+  mark.gist.tag = "restarts";
   if (step.find(sim::Event::Kind::Recovered) != nullptr)
-    mark.verdict += " It has repaired its log.";  // the story says how
+    mark.side_effects.push_back({"It has repaired its log."});  // the story says how
 }
 
 void describe_client(const ReplayedStep& step, const sim::Event& event, DecisionMark& mark) {
@@ -116,6 +133,9 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
       event.kind == sim::Event::Kind::RequestDone && request.state == sim::RequestState::Committed;
   mark.is_rejected = event.kind == sim::Event::Kind::RequestRefused;
   mark.cause = is_answered || mark.is_rejected ? Cause::Reply : Cause::Client;
+  if (mark.is_rejected && request.refusal == raft::Refusal::NotLeader &&
+      contains(step.after.members(), request.redirected_to))
+    mark.redirects_to = request.redirected_to;
   mark.change.reset();
   mark.request = request.id;
   describe_as_told(step, mark);
@@ -123,10 +143,11 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
   if (!is_answered) return;
   mark.server = request.answered_by;
   mark.title = step.after.name(mark.server) + " replies: " + mark.title;
+  mark.gist.what = mark.title;
   if (const raft::Index index = request.effect_index(); entry_in(step.after, mark.server, index))
     mark.cells.push_back({mark.server, index, index});
   if (const std::string missed = missed_write(step.after, request); !missed.empty())
-    mark.verdict = base::text("Stale: ", missed, " was acknowledged before this read began.");
+    mark.gist.why = base::text("That is stale: ", missed, " was acknowledged before this read began.");
 }
 
 // The request that a server has taken from a client in this step; 0: none of the recent ones.
@@ -195,6 +216,10 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
     if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Restart &&
         mark.server != raft::kNone)
       describe_restart(step, mark);
+    if (first.kind == Kind::Acted && mark.gist.tag.empty())
+      mark.gist.tag = tag_of_action(first.command->kind);
+    if (first.kind == Kind::Acted && first.command->kind == sim::Command::Kind::Drop)
+      describe_drop(step, *first.command, mark);
     if (step.find(Kind::RequestSent) != nullptr && step.decisions.empty()) mark.cause = Cause::Client;
   } else if (step.message != nullptr) {
     mark.cause = Cause::Message;
@@ -218,7 +243,7 @@ void add_cause(const ReplayedStep& step, DecisionMark& mark) {
     mark.peer = first.peer;
     mark.title = base::text(world.name(mark.server), " gets part ", first.part, " of ", first.parts,
                             " of a snapshot");
-    mark.verdict = "Waits for the rest.";
+    mark.gist = {mark.title + '.', "It waits for the rest."};
   } else if (first.kind == Kind::Sent) {
     mark.title = base::text(world.name(first.node), " sends its ", paper_name(first.apparent_type()));
   } else if (first.raft.kind == raft::Event::Kind::ProposalRefused ||

@@ -14,28 +14,31 @@ namespace {
 
 constexpr std::uint64_t kEventsLookedBack = 64;
 
-// Returns the number of the most telling step in the last instant that has one, or else of the last step. Returns 0 if
-// `counts` is true after none.
+struct ChosenStep {
+  std::uint64_t number = 0;  // 0: none
+  int weight = 0;
+};
+
+// The step that matters most: the most telling one of the last instant at which something notable happened. An
+// acknowledgement does not displace it, and nothing displaces a violation. Only steps after which `counts` is true.
 template <class Counts>
-std::uint64_t choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t last_event,
-                          const Counts& counts) {
+ChosenStep choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t last_event,
+                       const Counts& counts) {
   const sim::World& world = run.world();
-  std::uint64_t chosen = 0;
+  ChosenStep chosen;
   std::int64_t chosen_us = 0;
-  int most = 0;
   while (world.moments() < last_event) {
     const int weight = weigh_next_step(run, journal);
-    const bool replaces = weight >= most || (weight > 0 && world.now_us() > chosen_us);
-    if (world.events().empty() || !replaces || !counts(world)) continue;
-    chosen = world.steps();
+    const bool is_news =
+        weight >= kNotableStep && world.now_us() > chosen_us && chosen.weight < kViolatingStep;
+    if (world.events().empty() || (weight < chosen.weight && !is_news) || !counts(world)) continue;
+    chosen = {world.steps(), weight};
     chosen_us = world.now_us();
-    most = weight;
   }
   return chosen;
 }
 
-std::shared_ptr<const DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run run,
-                                              std::uint64_t number) {
+std::shared_ptr<DecisionMark> mark_step(const lab::Timeline& timeline, lab::Run run, std::uint64_t number) {
   if (number == 0) return nullptr;
   while (run.world().steps() + 1 < number) run.step(timeline.journal());
   const sim::World before = run.world();
@@ -70,7 +73,7 @@ std::shared_ptr<const DecisionMark> mark_step(const lab::Timeline& timeline, lab
   add_cause(step, mark);
   add_verdict(step, mark);
   add_evidence(step, mark);
-  return std::make_shared<const DecisionMark>(std::move(mark));
+  return std::make_shared<DecisionMark>(std::move(mark));
 }
 
 // The most telling step of `server` in an instant that has been played.
@@ -83,13 +86,13 @@ std::shared_ptr<const DecisionMark> decision_at(const lab::Timeline& timeline, s
   const auto is_its = [&](const sim::World& world) {
     return server == raft::kNone || world.events().front().node == server;
   };
-  if (auto mark =
-          mark_step(cursor, start, choose_step(start, cursor.journal(), cursor.event_count(), is_its)))
+  if (auto mark = mark_step(cursor, start,
+                            choose_step(start, cursor.journal(), cursor.event_count(), is_its).number))
     return mark;
   DecisionMark nothing;
   nothing.time_us = time_us;
   nothing.server = contains(cursor.world().members(), server) ? server : raft::kNone;
-  nothing.title = nothing.outcome = "Nothing happens here.";
+  nothing.title = nothing.gist.what = "Nothing happens here.";
   return std::make_shared<const DecisionMark>(std::move(nothing));
 }
 
@@ -125,8 +128,14 @@ std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline)
   if (timeline.is_at_event())
     return mark_step(timeline, timeline.run_at(last - 1), timeline.world().steps());
   const lab::Run start = timeline.run_at(last - std::min(last, kEventsLookedBack));
-  return mark_step(timeline, start,
-                   choose_step(start, timeline.journal(), last, [](const sim::World&) { return true; }));
+  const ChosenStep chosen =
+      choose_step(start, timeline.journal(), last, [](const sim::World&) { return true; });
+  const std::shared_ptr<DecisionMark> mark = mark_step(timeline, start, chosen.number);
+  if (mark == nullptr) return nullptr;
+  mark->is_stepped_to = false;
+  mark->is_routine = chosen.weight == 0;
+  mark->is_latest = mark->event == last || mark->time_us == timeline.now_us();
+  return mark;
 }
 
 std::array<std::shared_ptr<const DecisionMark>, 2> differing_decisions(
@@ -145,7 +154,7 @@ std::array<std::shared_ptr<const DecisionMark>, 2> differing_decisions(
   const auto in_a = decision_at(a, time_us, server);
   const auto in_b = decision_at(b, time_us, server);
   const auto words_of = [](const DecisionMark& mark) {
-    return std::tie(mark.title, mark.fields, mark.verdict, mark.besides, mark.mistake);
+    return std::tie(mark.title, mark.fields, mark.gist.what, mark.gist.why, mark.mistake);
   };
   if (words_of(*in_a) == words_of(*in_b)) return {};
   return {in_a, in_b};

@@ -10,7 +10,9 @@
 #include <utility>
 #include <vector>
 
+#include "lab/scenario/stage_details.h"
 #include "lab/timeline/difference.h"
+#include "raft/decision.h"
 #include "viz/frame/marks/tally.h"
 
 namespace raftarium::viz {
@@ -42,21 +44,27 @@ struct DecisionMark {
   bool has_restarted = false;
   std::uint64_t request = 0;  // of the client; 0: none
   bool is_rejected = false;   // that request
-  const char* rule = "";      // the most telling one, as in lab::RuleText::name
+  raft::NodeId redirects_to;  // with that rejection; may be kNone
+  bool is_stepped_to = true;  // false: it was chosen from the recent steps, as the one that matters
+  bool is_routine = false;    // it has changed nothing
+  bool is_latest = true;      // nothing has happened at a later time
 
-  std::string title;                                        // "RequestVote from S5"
+  // What the server was given.
+  std::string title;                                        // "S4 gets S5's RequestVote"
   std::vector<std::pair<std::string, std::string>> fields;  // that counted: "lastLogTerm", "1"
-  std::vector<EntryView> entries;                           // the first few that it was given
-  std::string verdict;                                      // "Rejected: it has already voted for S1."
-  std::string outcome;                                      // the same without its reason: "Rejects S5."
-  std::string besides;                                      // what else it did: "Adopts the higher term 2."
-  std::string mistake;                                      // what a bug or a changed rule has altered
+  std::vector<EntryView> entries;                           // the first few
+
   struct Sentence {
-    std::string_view rule;  // its name, or "timer"
-    std::string text;
-    bool is_shown = false;  // in `verdict` or `besides`
+    std::string what;  // "S4 refuses S5 its vote."
+    std::string why{};
+    std::optional<raft::Rule> rule{};
+    std::string tag{};  // stands at the server, if nothing else would show it: "steps down"
   };
-  std::vector<Sentence> sentences;  // all that could be said
+  Sentence gist;                       // the most telling one
+  std::vector<Sentence> side_effects;  // the others, in their order
+  const char* timer = "";              // what became of a follower's election timer: "timer restarts"
+  std::string mistake;                 // what a bug or a changed rule has altered
+  bool turns_on_vote = false;          // on votedFor
 
   // Of `server`, if it ran both before and after the step.
   struct Change {
@@ -65,24 +73,33 @@ struct DecisionMark {
   };
   std::optional<Change> change;
   std::vector<CellMark> cells;
-  std::string
-      comparison;  // of the first two cells, the lower server first: "term 3 ≠ term 2"; may be empty
-  const char* counted = "";  // what the tally counts, as in Callout::name
-  std::string tally_title;   // "votes"
+  // Of the first two cells, the lower server first: "term 3 ≠ term 2". Empty if they do not differ.
+  std::string comparison;
+  Counted counted = Counted::Votes;
+  std::string tally_title;  // after the count: "votes"
   Tally tally;
 
   // Set only by a step of an answer (step_look.h). If that hides the decision itself, there is no title.
-  ServerSet named;
-  ServerSet marked_servers;
-  ServerSet marked_values;
+  struct Pointed {
+    ServerSet named;
+    ServerSet servers;
+    ServerSet values;
+    std::vector<std::pair<raft::NodeId, raft::NodeId>> messages;  // sender and receiver
+    lab::StageDetails details;
+    bool timer = false;
+  } pointed;
 
   bool involves(raft::NodeId id) const {
-    return (server == raft::kNone && !title.empty()) || id == server || id == peer ||
-           (tally.yes | named)[static_cast<std::size_t>(id.value())];
+    const bool is_of_all = server == raft::kNone && (!title.empty() || pointed.named.none());
+    return is_of_all || id == server || id == peer || pointed.named[static_cast<std::size_t>(id.value())];
+  }
+  // Whether it is about this server's own state, and not only about its message.
+  bool centers_on(raft::NodeId id) const {
+    return id == server || pointed.named[static_cast<std::size_t>(id.value())];
   }
 };
 
-// After a step, that step. Otherwise the last one that was more than routine. Null if nothing has happened yet.
+// After a step, that step. Otherwise the recent one that matters most. Null if nothing has happened yet.
 std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline);
 // The step in which two runs part, in each of them. Both are null if the instant's most telling step is the same.
 std::array<std::shared_ptr<const DecisionMark>, 2> differing_decisions(

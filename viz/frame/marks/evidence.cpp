@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/text.h"
+#include "lab/telling/vote_grounds.h"
 #include "raft/inspection.h"
 #include "viz/frame/marks/step.h"
 
@@ -25,30 +26,35 @@ void add_comparison(const char* noun, std::uint64_t own, std::uint64_t theirs, b
   const auto side = [&](std::uint64_t value) {
     return value == 0 ? "no entry" : base::text(noun, ' ', value);
   };
-  mark.comparison = side(own) +
-                    (own == theirs  ? " = "
-                     : !is_ordered  ? " ≠ "
-                     : own < theirs ? " < "
-                                    : " > ") +
-                    side(theirs);
+  mark.comparison = side(own) + (!is_ordered ? " ≠ " : own < theirs ? " < " : " > ") + side(theirs);
 }
 
+// Logs that agree leave nothing in doubt, so they are not marked.
 void add_compared_cells(const ReplayedStep& step, DecisionMark& mark) {
   const raft::Decision* vote = step.find(raft::Rule::Vote);
   if (vote == nullptr) vote = step.find(raft::Rule::PreVote);
-  // If only its vote was spent, the logs did not decide.
-  if (vote != nullptr && (vote->holds[0] || !vote->holds[1])) {
-    const auto value = [&](std::size_t i) { return vote->values.at(i).number; };
-    mark_if_unchanged(step, mark.server, index_in(*vote, 4), value(2), mark);
-    mark_if_unchanged(step, vote->peer, index_in(*vote, 3), value(1), mark);
-    if (value(1) != value(2)) return add_comparison("term", value(2), value(1), true, mark);
-    return add_comparison("index", value(4), value(3), true, mark);
+  if (vote != nullptr) {
+    const lab::VoteGrounds grounds(*vote);
+    mark.turns_on_vote = vote->rule == raft::Rule::Vote && !grounds.is_free;
+    // If only its vote was spent, the logs did not decide.
+    if ((!grounds.is_free && grounds.is_up_to_date) || grounds.log() == lab::VoteGrounds::Log::Equal)
+      return;
+    const raft::EntryId own = grounds.voter;
+    const raft::EntryId theirs = grounds.candidate;
+    mark_if_unchanged(step, mark.server, own.index, own.term.value(), mark);
+    mark_if_unchanged(step, vote->peer, theirs.index, theirs.term.value(), mark);
+    if (own.term != theirs.term)
+      return add_comparison("term", own.term.value(), theirs.term.value(), true, mark);
+    return add_comparison("index", own.index.value(), theirs.index.value(), true, mark);
   }
   const raft::Decision* check = step.find(raft::Rule::AppendConsistency);
   if (check == nullptr) return;
-  mark_if_unchanged(step, mark.server, index_in(*check, 0), check->values[2].number, mark);
-  mark_if_unchanged(step, check->peer, index_in(*check, 0), check->values[3].number, mark);
-  add_comparison("term", check->values[2].number, check->values[3].number, false, mark);
+  const std::uint64_t own_term = check->values[2].number;
+  const std::uint64_t prev_log_term = check->values[3].number;
+  if (own_term == prev_log_term) return;
+  mark_if_unchanged(step, mark.server, index_in(*check, 0), own_term, mark);
+  mark_if_unchanged(step, check->peer, index_in(*check, 0), prev_log_term, mark);
+  add_comparison("term", own_term, prev_log_term, false, mark);
 }
 
 // The entries that a rule is about, by their places among its values. The first rule that applies counts.
@@ -76,6 +82,8 @@ void add_changed_cells(const ReplayedStep& step, DecisionMark& mark) {
   for (const RuleCells& row : kRuleCells) {
     const raft::Decision* decision = step.find(row.rule);
     if (decision == nullptr || (row.only_if_taken && !decision->taken)) continue;
+    if (row.rule == raft::Rule::NoOp && step.find(raft::Rule::CountVotes) != nullptr)
+      return;  // the votes count
     const raft::Index last = index_in(*decision, row.last);
     if (entry_in(step.timeline.world(), mark.server, last))
       mark.cells.push_back({mark.server, index_in(*decision, row.first), last});
@@ -105,15 +113,15 @@ bool was_in_favour(const ReplayedStep& step, const raft::Decision& count, const 
 
 struct CountingRule {
   raft::Rule rule;
-  const char* name;
+  Counted counted;
   const char* title;
 };
 constexpr std::array<CountingRule, 5> kCountingRules{{
-    {raft::Rule::CountVotes, "votes", "votes"},
-    {raft::Rule::CountPreVotes, "votes", "pre-votes"},
-    {raft::Rule::CheckQuorum, "check_quorum", ""},
-    {raft::Rule::ReadConfirm, "read", "confirmed by"},
-    {raft::Rule::Commit, "copies", "known copies of entry "},
+    {raft::Rule::CountVotes, Counted::Votes, "votes"},
+    {raft::Rule::CountPreVotes, Counted::Votes, "pre-votes"},
+    {raft::Rule::CheckQuorum, Counted::Heard, ""},
+    {raft::Rule::ReadConfirm, Counted::Read, "confirm the leader"},
+    {raft::Rule::Commit, Counted::Copies, "confirm entry "},
 }};
 
 const CountingRule* counting_rule(const raft::Decision& decision) {
@@ -129,6 +137,8 @@ void add_tally(const ReplayedStep& step, DecisionMark& mark) {
     if (counting_rule(one) != nullptr && (count == nullptr || !count->taken)) count = &one;
   }
   if (count == nullptr || !mark.change) return;
+  // A new leader's first entry is not what the step is about.
+  if (count->rule == raft::Rule::Commit && !count->taken && step.find(raft::Rule::NoOp) != nullptr) return;
   // The copies of an earlier entry would seem to be those of the new one.
   const raft::Decision* write = step.find(raft::Rule::ClientWrite);
   if (write != nullptr && count->rule == raft::Rule::Commit && !count->taken &&
@@ -151,7 +161,7 @@ void add_tally(const ReplayedStep& step, DecisionMark& mark) {
     if (step.message->reject) tally.no |= set_of({step.message->from}) & ~tally.yes;
   }
   mark.tally = tally;
-  mark.counted = counting_rule(*count)->name;
+  mark.counted = counting_rule(*count)->counted;
   mark.tally_title =
       count->rule == raft::Rule::CheckQuorum ? title_of_check_quorum(before) : counting_rule(*count)->title;
   if (count->rule == raft::Rule::Commit) mark.tally_title += base::text(index_in(*count, 0));

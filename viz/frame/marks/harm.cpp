@@ -55,9 +55,10 @@ class HarmFinder {
                           change.kind == Kind::Wiped || is_named(change.node, sim::Property::Durability);
       for (const raft::Entry& entry : change.entries) {
         if (counts && lacks_committed(member(change.node), entry.id())) {
-          add_lost(member(change.node),
-                   {entry.term, entry.index, entry_text(entry, frame_.names), true, entry.type, entry.data},
-                   change.kind == Kind::Overwritten ? "overwritten" : "lost");
+          add_lost(member(change.node), view_of_entry(entry, frame_.names),
+                   change.kind != Kind::Overwritten                                       ? "lost"
+                   : change.entries.front().index > member(change.node).status.last_index ? "deleted"
+                                                                                          : "overwritten");
         }
       }
     }

@@ -26,6 +26,9 @@ inline raft::Index index_in(const raft::Decision& decision, std::size_t value) {
 // Returns nullopt if the log has no such entry, or has compacted it.
 std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server, raft::Index index);
 
+// "the link is cut" becomes "The link is cut."
+std::string as_sentence(std::string clause);
+
 // Each fills its part of the mark, and may read the parts before it.
 void add_cause(const ReplayedStep& step, DecisionMark& mark);     // causes.cpp: title, fields and entries
 void add_verdict(const ReplayedStep& step, DecisionMark& mark);   // verdicts.cpp

@@ -11,6 +11,8 @@ namespace raftarium::viz {
 
 using ServerSet = std::bitset<64>;  // by id
 
+enum class Counted : std::uint8_t { Votes, Copies, Read, Heard };
+
 struct Tally {
   ServerSet voters;      // none: nothing is counted
   ServerSet old_voters;  // of a joint configuration
@@ -34,8 +36,8 @@ inline const char* title_of_check_quorum(const raft::Status& leader) {
     return peer.id != leader.id && peer.recent_active && peer.match.is_zero() &&
            !leader.hard_state.commit.is_zero();
   };
-  return std::any_of(leader.progress.begin(), leader.progress.end(), may_be_new) ? "heard from, or new"
-                                                                                 : "heard from";
+  return std::any_of(leader.progress.begin(), leader.progress.end(), may_be_new) ? "replied, or new"
+                                                                                 : "replied";
 }
 
 // Counts the voters for which `has` is true.

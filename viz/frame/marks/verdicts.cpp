@@ -1,4 +1,4 @@
-// What a server did in a step, and why, in a few short sentences with the values that decided.
+// What a server did in a step, and why, in short sentences with the values that decided.
 
 #include <algorithm>
 #include <array>
@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "lab/telling/rulebook.h"
+#include "lab/telling/vote_grounds.h"
 #include "sim/placeholders.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/marks/step.h"
@@ -13,78 +14,28 @@
 namespace raftarium::viz {
 namespace {
 
-// Gives the reason that the rulebook's outcome lacks, with the placeholders of rule_values.cpp. Null keeps the
-// rulebook's words, and an empty text says nothing.
-struct Reasoned {
-  raft::Rule rule;
-  const char* taken;
-  const char* not_taken = nullptr;
+struct WeighedSentence : DecisionMark::Sentence {
+  lab::RuleWeight weight = lab::RuleWeight::Normal;
 };
-constexpr const char* kStaleRequest = "Rejected: term {0} is older than its own term {1}.";
-constexpr std::array<Reasoned, 32> kReasoned{{
-    {raft::Rule::VoteStaleTerm, kStaleRequest},
-    {raft::Rule::AppendStaleTerm, kStaleRequest},
-    {raft::Rule::SnapshotStaleTerm, kStaleRequest},
-    {raft::Rule::PreVoteStaleTerm, kStaleRequest},
-    {raft::Rule::StaleReply, "Ignored: term {0} is older than its own term {1}."},
-    {raft::Rule::AppendOutdated, "Appends nothing: it has already committed index {1}."},
-    {raft::Rule::AppendConflict, "Deletes its entries from index {0}: they conflict with {p}'s."},
-    {raft::Rule::HeartbeatCommit, "Learns that index {0} is committed.",
-     "Nothing new: it keeps following {p}."},
-    {raft::Rule::SnapshotSend, "Sends {p} its snapshot: {p} needs entry {0}, but the log begins at {1}."},
-    {raft::Rule::SnapshotCovered, "It already has entry {0}, so it keeps what follows."},
-    {raft::Rule::SnapshotInstall, "Replaces its log with the snapshot: it lacks entry {0} of term {1}."},
-    {raft::Rule::ImpossibleMessage, ""},  // its event has the reason
-    {raft::Rule::UnknownPeer, "Ignored: it is from a removed server, or for an earlier machine."},
-    {raft::Rule::ClientWrite, "Appends entry {0} of term {1}.", ""},
-    {raft::Rule::AppendSucceeded, "Learns that {p} has index {1}.",
-     "Nothing new: {p} acknowledges index {1}."},
-    {raft::Rule::HeartbeatReply, "{p} may be behind: its matchIndex is {0} of {1}.", "{p} is up to date."},
-    {raft::Rule::TimeoutNow, "{p} is handing over."},
-    {raft::Rule::FollowerTimeout, "No leader and no vote has restarted it in time."},
-    {raft::Rule::CandidateTimeout, "Its last attempt has ended without a result."},
-    {raft::Rule::StartElection, "Starts an election for term {0}, and votes for itself."},
-    {raft::Rule::StartPreVote, "Starts a pre-vote: asks whether it could win term {1}."},
-    {raft::Rule::CountVotes, "Becomes the leader: a majority has voted for it.", "It has no majority."},
-    {raft::Rule::CountPreVotes, "A majority would vote for it.", "It has no majority."},
-    {raft::Rule::CandidateYields, "Gives up: {p} has already won term {0}."},
-    {raft::Rule::NoOp, "Appends a no-op entry.", ""},
-    {raft::Rule::AppendFailed, "{p} has rejected prevLogIndex {0}, so the leader retries from index {3}.",
-     "Ignored: the rejection is outdated."},
-    {raft::Rule::CheckQuorum, "Stays the leader: it counts a majority as active.",
-     "Steps down: no majority has replied in time."},
-    {raft::Rule::ReadAfterCommit, nullptr, "The read waits: no entry of term {2} is committed yet."},
-    {raft::Rule::ReadConfirm, "A majority confirms that it leads, so the read may use index {0}.",
-     "The read waits for a majority to confirm the leader."},
-    {raft::Rule::LeaseRead, "Serves the read without asking the others."},
-    {raft::Rule::JointQuorum, "", ""},
-    {raft::Rule::ApplyChange, ""},
-}};
 
-std::string vote_verdict(const raft::Decision& vote) {
-  const auto value = [&](std::size_t i) { return vote.values.at(i).number; };
-  if (vote.taken) {
-    return base::text(vote.rule == raft::Rule::Vote ? "Votes" : "Would vote", " for {p}: ",
-                      vote.rule == raft::Rule::Vote && value(0) == 0 ? "its vote was free, and " : "",
-                      value(1) > value(2)   ? "{p}'s last term is higher, {1?2}."
-                      : value(3) > value(4) ? "{p}'s log is longer, {3?4}, with the same last term."
-                                            : "their logs are equally up to date.");
-  }
-  const bool is_spent = value(0) != 0 && value(0) != vote.peer.value();
-  return base::text("Rejected: ",
-                    vote.holds[0]                   ? ""
-                    : value(0) == vote.node.value() ? "it has voted for itself"
-                    : is_spent                      ? "it has already voted for {@0}"
-                                                    : "it knows a leader of this term",
-                    vote.holds[0] || vote.holds[1] ? "" : ", and ",
-                    vote.holds[1]         ? "."
-                    : value(3) == 0       ? "{p}'s log is empty, and its own is not."
-                    : value(1) < value(2) ? "{p}'s last term is lower, {1?2}."
-                                          : "{p}'s log is shorter, {3?4}, with the same last term.");
-}
-
-std::string entries_in_words(raft::Index first, raft::Index last) {
-  return first == last ? base::text("entry ", last) : base::text("entries ", first, "–", last);
+// The reasons below have the placeholders of rule_values.cpp.
+std::string reason_of_vote(const raft::Decision& vote) {
+  // In the order of VoteGrounds::Log.
+  static constexpr std::array kLogs{"{p}'s log is empty, and its own is not.",
+                                    "{p}'s log ends in term {1}, and its own in term {2}, which is later.",
+                                    "Both logs end in term {1}, and {p}'s is shorter: {3?4}.",
+                                    "Their logs are equally up to date.",
+                                    "Both logs end in term {1}, and {p}'s is longer: {3?4}.",
+                                    "{p}'s log ends in term {1}, which is later than its own."};
+  const lab::VoteGrounds grounds(vote);
+  const char* logs = kLogs.at(static_cast<std::size_t>(grounds.log()));
+  const bool is_first = vote.rule == raft::Rule::Vote && grounds.voted_for == raft::kNone;
+  if (grounds.is_free) return base::text(vote.taken && is_first ? "Its vote was free. " : "", logs);
+  const bool is_spent = grounds.voted_for != raft::kNone && grounds.voted_for != vote.peer;
+  return base::text(grounds.voted_for == vote.node ? "It has voted for itself."
+                    : is_spent                     ? "It has already voted for {@0}."
+                                                   : "It knows a leader of this term.",
+                    grounds.is_up_to_date ? "" : " ", grounds.is_up_to_date ? "" : logs);
 }
 
 bool skips_duplicate(const ReplayedStep& step, const raft::Decision& apply) {
@@ -97,76 +48,117 @@ bool skips_duplicate(const ReplayedStep& step, const raft::Decision& apply) {
          kv::Store(before.store()).apply(*command).repeated;
 }
 
-const char* commit_verdict(const raft::Decision& commit) {
-  if (commit.taken) return "Commits index {0}: a majority has confirmed it.";
-  if (!commit.holds[0] && !commit.holds[1])
-    return "Commits nothing yet: no entry of term {2} has enough copies.";
-  return commit.holds[1]
-             ? "Does not commit index {0}: it has enough copies, but its term {1} is not the current term {2}."
-             : "Index {0} waits for a majority.";
+bool has_led(const DecisionMark& mark) {
+  return mark.change && mark.change->before.soft_state.role == raft::Role::Leader;
 }
 
-// The sentence of a decision that follows the rules, with placeholders. Returns nullopt for the rulebook's.
-std::optional<std::string> reasoned(const ReplayedStep& step, const raft::Decision& decision,
-                                    const DecisionMark& mark) {
-  const bool led = mark.change && mark.change->before.soft_state.role == raft::Role::Leader;
+void refine_election(const raft::Decision& decision, const DecisionMark& mark,
+                     DecisionMark::Sentence& one) {
+  const bool follows = mark.change && mark.change->after.soft_state.role == raft::Role::Follower;
   switch (decision.rule) {
     case raft::Rule::Vote:
     case raft::Rule::PreVote:
-      return vote_verdict(decision);
-    case raft::Rule::AppendConsistency:
-      if (!decision.holds[0]) return "Rejected: it has no entry at index {0}.";
-      if (!decision.taken) return "Rejected: its entry at index {0} has term {2}, not {3}.";
-      return index_in(decision, 0).is_zero() ? "Accepted: it starts at the beginning of the log."
-                                             : "Accepted: entry {0} matches.";
-    case raft::Rule::AppendNew:
-      return "Appends " + entries_in_words(index_in(decision, 0), index_in(decision, 1)) + ".";
-    case raft::Rule::AppendCommit:
-      return index_in(decision, 3) > index_in(decision, 1) ? "Learns that index {3} is committed." : "";
+      one.why = reason_of_vote(decision);
+      one.tag = !decision.taken ? (lab::VoteGrounds(decision).is_free ? "refuses: log is behind"
+                                                                      : "refuses: vote is taken")
+                : decision.rule == raft::Rule::PreVote ? "would vote for {p}"
+                                                       : "votes for {p}";
+      break;
     case raft::Rule::HigherTerm:
-      return led ? "Steps down: term {0} is higher than its own term {1}." : "Adopts the higher term {0}.";
+      if (has_led(mark))
+        one = {"{n} steps down.", "The message has term {0}, which is higher than its own term {1}."};
+      break;
     case raft::Rule::LeaderStickiness:
-      if (led) return "Ignored: it is the leader itself.";
-      return index_in(decision, 0).is_zero()
-                 ? "Ignored: a leader may still be alive."
-                 : "Ignored: it still follows {@0}, and its timer is at {t1} of {t2}.";
-    case raft::Rule::Commit:
-      return commit_verdict(decision);
-    case raft::Rule::Apply:
-      if (skips_duplicate(step, decision))
-        return "Skips entry {2}: it is a duplicate of a request that was applied.";
-      return "Applies " + entries_in_words(index_in(decision, 1) + 1, index_in(decision, 2)) + ".";
+      if (!decision.taken) break;
+      if (mark.message && mark.message->type == raft::MessageType::MsgPreVote)
+        one.what = "{n} ignores {p}'s request for a pre-vote.";
+      if (has_led(mark)) one.why = "With CheckQuorum, a leader does not let such a request disrupt it.";
+      if (!has_led(mark) && !index_in(decision, 0).is_zero())
+        one.why = "It has heard from the leader, {@0}, within the last {t2}.";
+      break;
     case raft::Rule::CountVotes:
     case raft::Rule::CountPreVotes:
-      if (decision.taken || !mark.change || mark.change->after.soft_state.role != raft::Role::Follower)
-        break;
-      return "Gives up: too many have rejected it.";
+      if (decision.taken && decision.rule == raft::Rule::CountVotes)
+        one.what = base::text("{n} wins term ", decision.term, '.');
+      if (!decision.taken && mark.message && raft::is_response(mark.message->type)) {
+        const char* vote = decision.rule == raft::Rule::CountVotes ? "vote" : "pre-vote";
+        one.what = base::text(mark.message->reject ? "{n} is refused a " : "{n} gets a ", vote, '.');
+        one.why = base::text("It has no majority: it needs the ", vote, "s of {q} servers.");
+      }
+      if (!decision.taken && follows) one = {"{n} gives up.", "Too many have rejected it.", {}, "gives up"};
+      break;
     case raft::Rule::StaleReply:
-      if (decision.peer != decision.node) break;
-      return "Its own vote or acknowledgement of term {0} comes too late for term {1}.";
-    case raft::Rule::OneChange:
-      return "";  // a refusal has an event with the reason
+      if (decision.peer == decision.node)
+        one = {"{n} ignores its own vote or acknowledgement.",
+               "It is of term {0}, and comes too late for term {1}."};
+      break;
     default:
       break;
   }
-  const auto row = std::find_if(kReasoned.begin(), kReasoned.end(),
-                                [&](const Reasoned& one) { return one.rule == decision.rule; });
-  const char* words = row == kReasoned.end() ? nullptr : decision.taken ? row->taken : row->not_taken;
-  return words == nullptr ? std::nullopt : std::optional<std::string>(words);
 }
 
-struct VerdictSentence {
-  std::string text;
-  lab::RuleWeight weight;
-  const char* rule = "";
-  std::string outcome{};
-  bool is_of_timer = false;
-};
+// Where the rulebook's caption depends on more than the outcome. An empty `what` says nothing.
+void refine(const ReplayedStep& step, const raft::Decision& decision, const DecisionMark& mark,
+            DecisionMark::Sentence& one) {
+  switch (decision.rule) {
+    case raft::Rule::AppendConsistency:
+      one.why = !decision.holds[0] ? "It has no entry at index {0}, where the leader's message continues."
+                : !decision.taken  ? "Its entry {0} must have term {3}, as on {p}, but has term {2}."
+                : index_in(decision, 0).is_zero() ? "{p} has sent its log from the beginning."
+                                                  : "Its log matches {p}'s through entry {0}.";
+      if (!decision.taken) one.tag = "rejects";
+      break;
+    case raft::Rule::VoteStaleTerm:
+    case raft::Rule::AppendStaleTerm:
+    case raft::Rule::SnapshotStaleTerm:
+    case raft::Rule::PreVoteStaleTerm:
+      if (decision.taken) one.tag = "rejects: old term {0}";
+      break;
+    case raft::Rule::AppendOutdated:
+      one.tag = "appends nothing";
+      break;
+    case raft::Rule::SnapshotInstall:
+      one.tag = decision.taken ? "installs it" : "ignores it";
+      break;
+    case raft::Rule::AppendCommit:
+      if (index_in(decision, 3) <= index_in(decision, 1)) one = {};
+      break;
+    case raft::Rule::Commit:
+      if (!decision.holds[0] && !decision.holds[1] && !decision.taken)
+        one = {"{n} commits nothing yet.", "No entry of its term {2} has enough copies."};
+      if (!decision.holds[0] && decision.holds[1] && !decision.taken)
+        one = {one.what,
+               "The entry has enough copies, but is of term {1}, and the current term is {2}.",
+               {},
+               "old term: no commit"};
+      break;
+    case raft::Rule::Apply:
+      one.what = base::text("{n} applies ", index_in(decision, 1) + 1 == index_in(decision, 2)
+                                                ? "entry {2}."
+                                                : "the entries through {2}.");
+      if (skips_duplicate(step, decision))
+        one = {"{n} skips entry {2}.",
+               "It repeats a request that was already applied.",
+               {},
+               "skips the duplicate"};
+      break;
+    case raft::Rule::SnapshotCovered:
+      one.tag = "keeps its log";
+      break;
+    case raft::Rule::Forward:
+      one.tag = "not the leader";
+      if (decision.peer == raft::kNone) one = {};  // its event has the reason
+      break;
+    default:
+      refine_election(decision, mark, one);
+  }
+}
 
-lab::RuleWeight weight_on_card(const ReplayedStep& step, const raft::Decision& decision,
-                               const DecisionMark& mark) {
-  const bool led = mark.change && mark.change->before.soft_state.role == raft::Role::Leader;
-  if (decision.rule == raft::Rule::HigherTerm && led) return lab::RuleWeight::Decisive;
+lab::RuleWeight weight_in_caption(const ReplayedStep& step, const raft::Decision& decision,
+                                  const DecisionMark& mark) {
+  if (decision.rule == raft::Rule::HigherTerm && has_led(mark)) return lab::RuleWeight::Decisive;
+  if (decision.rule == raft::Rule::AppendCommit && step.find(raft::Rule::AppendNew) != nullptr)
+    return lab::RuleWeight::Normal;
   if (decision.rule == raft::Rule::Apply && skips_duplicate(step, decision))
     return lab::RuleWeight::Decisive;
   if (decision.rule == raft::Rule::CheckQuorum && decision.taken) return lab::RuleWeight::Normal;
@@ -192,130 +184,164 @@ bool goes_unsaid(const ReplayedStep& step, const raft::Decision& decision, const
 }
 
 std::string voters_in_words(const sim::World& world, const raft::ConfState& configuration) {
-  std::string words = "Its configuration is now";
-  const char* separator = ":";
-  for (const auto& [kind, ids] : {std::pair("voters", &configuration.voters),
-                                  {"old voters", &configuration.voters_outgoing},
-                                  {"learners", &configuration.learners}}) {
-    if (!ids->empty()) words += base::text(std::exchange(separator, ";"), ' ', kind);
+  std::string words;
+  for (const auto& [kind, ids] : {std::pair("Voters:", &configuration.voters),
+                                  {"Old voters:", &configuration.voters_outgoing},
+                                  {"Learners:", &configuration.learners}}) {
+    if (ids->empty()) continue;
+    words += base::text(words.empty() ? "" : " ", kind);
     for (const raft::NodeId id : *ids) words += (id == ids->front() ? " " : ", ") + world.name(id);
+    words += '.';
   }
-  return words + '.';
+  return words;
 }
 
-// What only the step's events and the server's state tell.
-void add_other_sentences(const ReplayedStep& step, const DecisionMark& mark,
-                         std::vector<VerdictSentence>& all) {
-  using Kind = raft::Event::Kind;
+void add_rule_sentences(const ReplayedStep& step, const DecisionMark& mark,
+                        std::vector<WeighedSentence>& all) {
+  const sim::WorldConfig& cluster = step.after.config();
+  for (const raft::Decision& decision : step.decisions) {
+    if (goes_unsaid(step, decision, mark)) continue;
+    const lab::RuleText rule = lab::rule_in_force(decision.rule, cluster);
+    const std::string_view caption = decision.taken ? rule.taken_caption : rule.not_taken_caption;
+    const std::size_t tab = std::min(caption.find('\t'), caption.size());
+    DecisionMark::Sentence one{std::string(caption.substr(0, tab)),
+                               std::string(caption.substr(std::min(tab + 1, caption.size())))};
+    refine(step, decision, mark, one);
+    if (one.what.empty()) continue;
+    // After a mistake, the paper's reason would not be this server's.
+    const bool is_against_rule =
+        decision.rule != raft::Rule::NoOp && lab::explain(decision, cluster).against_rule;
+    if (decision.rule != raft::Rule::Apply &&
+        (!mark.mistake.empty() || cluster.hides_mistakes || is_against_rule)) {
+      one.why.clear();
+      if (!decision.taken && !one.tag.empty()) one.tag = "refuses";
+    }
+    const auto value = [&](std::string_view key) { return lab::placeholder_value(key, decision, cluster); };
+    all.push_back({{sim::fill_placeholders(one.what, value), sim::fill_placeholders(one.why, value),
+                    decision.rule, sim::fill_placeholders(one.tag, value)},
+                   weight_in_caption(step, decision, mark)});
+  }
+}
+
+// What a server does if the core reports one of these events, each with its reason.
+struct Refusing {
+  raft::Event::Kind kind;
+  const char* what;  // after the server's name
+  const char* tag;
+  bool only_if_alone = false;  // no rule has said anything
+};
+constexpr std::array<Refusing, 5> kRefusings{{
+    {raft::Event::Kind::ProposalRefused, " refuses the request.", "refuses"},
+    {raft::Event::Kind::ConfChangeRefused, " refuses the membership change.", "refuses the change"},
+    {raft::Event::Kind::CampaignRefused, " starts no election.", "starts no election"},
+    {raft::Event::Kind::ReadHeld, " cannot serve the read yet.", "", true},
+    {raft::Event::Kind::MessageIgnored, " ignores the message.", "", true},
+}};
+
+std::string reason_of_refusal(raft::Refusal refusal) {
+  if (refusal == raft::Refusal::NoLeader) return "It knows of no leader.";
+  if (refusal == raft::Refusal::ConfChangePending) return "The previous change has not taken effect yet.";
+  return as_sentence(raft::describe(refusal));
+}
+
+// What only the step's events tell.
+void add_event_sentences(const ReplayedStep& step, const DecisionMark& mark,
+                         std::vector<WeighedSentence>& all) {
+  using Kind = sim::Event::Kind;
+  constexpr lab::RuleWeight kDecisive = lab::RuleWeight::Decisive;
   bool has_voters = false;
   for (const sim::Event& event : step.after.events()) {
-    const raft::Event& core = event.raft;
-    const char* refused = core.kind == Kind::ProposalRefused || core.kind == Kind::ConfChangeRefused
-                              ? "Refused: "
-                          : core.kind == Kind::CampaignRefused ? "Starts no election: "
-                          : !all.empty()                       ? nullptr
-                          : core.kind == Kind::ReadHeld        ? "Cannot read yet: "
-                          : core.kind == Kind::MessageIgnored  ? "Ignored: "
-                                                               : nullptr;
-    if (event.kind == sim::Event::Kind::Raft && refused != nullptr) {
-      const char* why =
-          core.refusal == raft::Refusal::NoLeader ? "it knows of no leader" : raft::describe(core.refusal);
-      all.push_back({base::text(refused, why, "."), lab::RuleWeight::Decisive});
+    if (event.node == raft::kNone || !contains(step.after.members(), event.node)) continue;
+    const std::string who = step.after.name(event.node);
+    for (const Refusing& row : kRefusings) {
+      if (event.kind == Kind::Raft && event.raft.kind == row.kind && (all.empty() || !row.only_if_alone))
+        all.push_back({{who + row.what, reason_of_refusal(event.raft.refusal), {}, row.tag}, kDecisive});
     }
-    if (&event == &step.after.events().front() && step.decisions.empty()) continue;  // it is the title
-    if (event.kind == sim::Event::Kind::SnapshotMade)
-      all.push_back({base::text("Takes a snapshot through index ", event.message_index,
-                                ", so that it can compact its log."),
+    const bool is_received = mark.message && mark.message->type == raft::MessageType::MsgSnap;
+    if (event.kind == Kind::SnapshotMade && !is_received)
+      all.push_back({{base::text(who, " takes a snapshot through entry ", event.message_index, '.'),
+                      "With it, it can compact its log.",
+                      {},
+                      "takes a snapshot"},
                      lab::RuleWeight::Notable});
-    if (event.kind == sim::Event::Kind::Raft && core.kind == Kind::ConfigurationChanged && mark.change &&
-        step.find(raft::Rule::ApplyChange) != nullptr && !std::exchange(has_voters, true))
-      all.push_back(
-          {voters_in_words(step.after, mark.change->after.conf_state), lab::RuleWeight::Decisive});
-    if (event.kind == sim::Event::Kind::StorageFailed)
-      all.push_back({"Halts: " + event.text + ".", lab::RuleWeight::Decisive});
+    if (event.kind == Kind::Raft && event.raft.kind == raft::Event::Kind::ConfigurationChanged &&
+        mark.change && step.find(raft::Rule::ApplyChange) != nullptr && !std::exchange(has_voters, true))
+      all.push_back({{who + " switches to a new configuration.",
+                      voters_in_words(step.after, mark.change->after.conf_state), raft::Rule::ApplyChange,
+                      "new configuration"},
+                     kDecisive});
+    if (event.kind == Kind::StorageFailed)
+      all.push_back({{who + " halts.", as_sentence(event.text), {}, "halts"}, kDecisive});
   }
-  if (step.message == nullptr || !mark.change) return;
+}
+
+// For a message to which no rule has applied.
+DecisionMark::Sentence sentence_without_rule(const ReplayedStep& step, const DecisionMark& mark) {
+  using Type = raft::MessageType;
+  const Type type = step.message->type;
+  const std::string ignores =
+      base::text(step.after.name(mark.server), " ignores ", step.after.name(mark.peer), "'s reply.");
+  if (type == Type::MsgVoteResp || type == Type::MsgPreVoteResp)
+    return {ignores, has_led(mark) ? "It has already won." : "It no longer counts these votes."};
+  if ((type == Type::MsgAppResp || type == Type::MsgHeartbeatResp) && !has_led(mark))
+    return {ignores, "It is no longer the leader."};
+  return {mark.title + '.', "Nothing changes."};
+}
+
+const char* effect_on_timer(const ReplayedStep& step, const DecisionMark& mark) {
+  if (step.message == nullptr || !mark.change || raft::is_response(step.message->type)) return "";
   const auto& [before, after] = *mark.change;
-  const raft::MessageType type = step.message->type;
-  if (all.empty() &&
-      (type == raft::MessageType::MsgVoteResp || type == raft::MessageType::MsgPreVoteResp)) {
-    all.push_back({before.soft_state.role == raft::Role::Leader
-                       ? "Not needed: it has already won."
-                       : "Ignored: it no longer counts these replies.",
-                   lab::RuleWeight::Normal});
-  }
-  if (all.empty() &&
-      (type == raft::MessageType::MsgAppResp || type == raft::MessageType::MsgHeartbeatResp) &&
-      before.soft_state.role != raft::Role::Leader)
-    all.push_back({"Ignored: it is no longer the leader.", lab::RuleWeight::Normal});
-  if (all.empty()) all.push_back({"No rule applies.", lab::RuleWeight::Routine});
-  if (raft::is_response(type) || after.soft_state.role != raft::Role::Follower ||
-      before.election_elapsed_ticks == 0)
-    return;
-  all.push_back({after.election_elapsed_ticks == 0 ? "Restarts its election timer."
-                                                   : "Its election timer keeps running.",
-                 type == raft::MessageType::MsgVote ? lab::RuleWeight::Normal : lab::RuleWeight::Routine,
-                 "",
-                 {},
-                 true});
+  if (after.soft_state.role != raft::Role::Follower || before.election_elapsed_ticks == 0) return "";
+  return after.election_elapsed_ticks == 0 ? "timer restarts" : "timer keeps running";
+}
+
+// The shape of a server shows its new role, but not that the role is new.
+const char* tag_of_new_role(const ReplayedStep& step, const DecisionMark& mark) {
+  if (!mark.change) return "";
+  if (mark.change->before.soft_state.role == raft::Role::Candidate &&
+      step.find(raft::Rule::CandidateYields) != nullptr)
+    return "gives up";
+  if (has_led(mark) && mark.change->after.soft_state.role != raft::Role::Leader) return "steps down";
+  const bool campaigns =
+      step.find(raft::Rule::StartElection) != nullptr || step.find(raft::Rule::StartPreVote) != nullptr;
+  return campaigns && step.message == nullptr ? "times out" : "";
 }
 
 }  // namespace
 
+std::string as_sentence(std::string clause) {
+  if (!clause.empty() && clause.front() >= 'a' && clause.front() <= 'z')
+    clause.front() = static_cast<char>(clause.front() - 'a' + 'A');
+  return clause.ends_with('.') ? clause : clause + '.';
+}
+
 void add_verdict(const ReplayedStep& step, DecisionMark& mark) {
-  constexpr std::size_t kMaxSentences = 3;
-  const sim::WorldConfig& cluster = step.after.config();
-  std::vector<VerdictSentence> all;
-  if (!mark.verdict.empty()) all.push_back({std::exchange(mark.verdict, {}), lab::RuleWeight::Notable});
-  for (const raft::Decision& decision : step.decisions) {
-    if (goes_unsaid(step, decision, mark)) continue;
-    lab::Explanation plain = lab::explain(decision, cluster);
-    const bool counts_votes =
-        decision.rule == raft::Rule::CountVotes || decision.rule == raft::Rule::CountPreVotes;
-    if (counts_votes && !decision.taken)
-      plain.outcome = "Does not win.";  // a changed rule may ask for more than a majority
-    if (decision.rule == raft::Rule::AppendSucceeded &&
-        decision.taken)  // after a mistake, its log may not match
-      plain.outcome = base::text("Counts on ", step.after.name(decision.peer), " having index ",
-                                 index_in(decision, 1), '.');
-    if (decision.rule == raft::Rule::Commit)
-      plain.outcome =
-          base::text(decision.taken ? "Commits" : "Does not commit", " index ", index_in(decision, 0), '.');
-    const auto words = reasoned(step, decision, mark);
-    if (words && words->empty()) continue;
-    // After a mistake, the paper's reason would not be this server's.
-    const bool is_as_ruled = mark.mistake.empty() && !cluster.hides_mistakes &&
-                             (!plain.against_rule || decision.rule == raft::Rule::NoOp);
-    if (!is_as_ruled && plain.outcome.empty()) continue;
-    const auto value = [&](std::string_view key) { return lab::placeholder_value(key, decision, cluster); };
-    all.push_back({words && (is_as_ruled || decision.rule == raft::Rule::Apply)
-                       ? sim::fill_placeholders(*words, value)
-                       : plain.outcome,
-                   weight_on_card(step, decision, mark), lab::rule_text(decision.rule).name,
-                   plain.outcome});
+  std::vector<WeighedSentence> all;
+  if (!mark.gist.what.empty()) all.push_back({std::exchange(mark.gist, {}), lab::RuleWeight::Notable});
+  const std::size_t first_of_server = all.size();
+  add_rule_sentences(step, mark, all);
+  add_event_sentences(step, mark, all);
+  if (all.empty() && step.message != nullptr && mark.change)
+    all.push_back({sentence_without_rule(step, mark)});
+  if (all.empty()) all.push_back({{mark.title.ends_with('.') ? mark.title : mark.title + '.'}});
+  mark.timer = effect_on_timer(step, mark);
+
+  // Of equally telling ones, the last is the effect of the others.
+  const auto gist = std::max_element(all.rbegin(), all.rend(),
+                                     [](const auto& a, const auto& b) { return a.weight < b.weight; })
+                        .base() -
+                    1;
+  mark.gist = *gist;
+  if (!mark.mistake.empty()) mark.gist.why = mark.mistake;
+  // An election, for example, has its reason in the timeout before it.
+  const bool is_as_ruled = !step.after.config().hides_mistakes && !step.after.bends_rules();
+  if (mark.gist.why.empty() && gist != all.begin() && (is_as_ruled || gist->weight == (gist - 1)->weight)) {
+    const bool is_action = first_of_server == 1 && gist - 1 == all.begin();
+    mark.gist.why = is_action ? all.front().what : (gist - 1)->why;
   }
-  add_other_sentences(step, mark, all);
-  for (const VerdictSentence& one : all)
-    mark.sentences.push_back({one.is_of_timer ? "timer" : one.rule, one.text});
-  mark.outcome = mark.title;
-  if (all.empty()) return;
-  const auto tells_less = [](const VerdictSentence& a, const VerdictSentence& b) {
-    return a.weight < b.weight;
-  };
-  const VerdictSentence gist = *std::max_element(all.rbegin(), all.rend(), tells_less);
-  mark.verdict = gist.text;
-  mark.rule = gist.rule;
-  if (!gist.outcome.empty()) mark.outcome = gist.outcome;
-  if (gist.weight != lab::RuleWeight::Routine)
-    std::erase_if(all, [](const VerdictSentence& one) { return one.weight == lab::RuleWeight::Routine; });
-  while (all.size() > kMaxSentences)
-    all.erase(std::min_element(all.rbegin(), all.rend(), tells_less).base() - 1);
-  for (const VerdictSentence& one : all) {
-    if (one.text != gist.text) mark.besides += (mark.besides.empty() ? "" : " ") + one.text;
-  }
-  for (DecisionMark::Sentence& sentence : mark.sentences) {
-    const auto is_same = [&](const VerdictSentence& one) { return one.text == sentence.text; };
-    sentence.is_shown = is_same(gist) || std::any_of(all.begin(), all.end(), is_same);
+  if (mark.gist.tag.empty()) mark.gist.tag = tag_of_new_role(step, mark);
+  for (auto one = all.begin(); one != all.end(); ++one) {
+    if (one != gist) mark.side_effects.push_back(*one);
   }
 }
 

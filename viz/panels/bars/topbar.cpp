@@ -74,7 +74,7 @@ struct TopBar {
               "Share"))
       selection.open_popup = "share";
     // A lesson usually has no side panel, and so no tabs for the rules and the code. The other buttons make room.
-    const bool has_tabs = in_words && selection.guide.is_lesson && is_about_runs(chrome.view);
+    const bool has_tabs = in_words && selection.guide.is_lesson() && is_about_runs(chrome.view);
     // A phone has no room for both, and seldom anything to redo.
     const bool has_redo = width >= 600 || chrome.can_redo;
     if (has_redo) offer("redo", Icon::Redo, in_words && !has_tabs, chrome.can_redo);
@@ -93,7 +93,7 @@ struct TopBar {
   // An answer and the tour have only the ways out.
   void draw_calm() {
     const Theme& theme = ui.theme();
-    const AnswerCard* card = selection.guide.is_answer ? selection.answer.get() : nullptr;
+    const AnswerCard* card = selection.guide.is_answer() ? selection.answer.get() : nullptr;
     if (press({"more", "", text::kMore, "", Icon::More, Button::Style::Ghost}, "More"))
       selection.open_popup = "more";
     Words place(chrome.card->part_of);
@@ -230,7 +230,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   if (area.w >= 1200 && !has_file)
     draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text),
               {bar.row.cut_left(92).x + 2, row.center().y}, "Raftarium");
-  if (selection.guide.is_calm && chrome.card && !chrome.can_show(View::Logs)) return bar.draw_calm();
+  if (selection.guide.is_calm() && chrome.card && !chrome.can_show(View::Logs)) return bar.draw_calm();
   if (!layout.step_bar.empty() && area.w >= 1200 && !chrome.set &&
       link_button(ui, bar.row, "course", "Course"))
     selection.open_popup = "course";
@@ -239,7 +239,7 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   const Words count = digits(frame.members.size()) + (frame.members.size() == 1 ? " server" : " servers");
   const Words detail = selection.guide.plain ? count : count + ", seed " + digits(frame.seed);
   if (draw_picker(ui, bar.row.cut_left(std::min(bar.row.w, 420.0F)), "scenarios", frame.scenario_title,
-                  selection.guide.quiet ? Words() : detail, text::kScenario))
+                  detail, text::kScenario))
     selection.open_popup = "gallery";
 }
 

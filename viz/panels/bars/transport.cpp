@@ -5,7 +5,6 @@
 #include "viz/actions/controls.h"
 #include "viz/actions/playback.h"
 #include "viz/drawing/text.h"
-#include "viz/frame/next.h"
 #include "viz/panels/settings/settings_parts.h"
 
 namespace raftarium::viz {
@@ -35,9 +34,9 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
   const auto press = [&](std::string_view name, Icon icon, std::string_view tip = {}) {
     const Control& control = control_named(name);
     const bool is_quiet = !ui.narrow() && (name == "start" || name == "end");
-    const auto style = name == "play" && !selection.guide.is_lesson ? Button::Style::Primary
-                       : is_quiet                                   ? Button::Style::Ghost
-                                                                    : Button::Style::Plain;
+    const auto style = name == "play" && !selection.guide.is_lesson() ? Button::Style::Primary
+                       : is_quiet                                     ? Button::Style::Ghost
+                                                                      : Button::Style::Plain;
     const Rect at = row.cut_left(ui.narrow()      ? kTouchTarget
                                  : name == "play" ? 40.0F
                                  : is_quiet       ? 26.0F
@@ -48,15 +47,12 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
       perform(control, frame, selection, commands);
     ui.call(name != "play" ? control.label : chrome.playing ? "Pause time" : "Play time");
   };
-  // Small windows and the first play leave out the buttons to the start and the end. The timeline and the
-  // palette have them too.
-  const bool has_ends = !selection.guide.quiet;
-  if (has_ends && (!ui.narrow() || area.w >= 270)) press("start", Icon::ToStart);
+  // Small windows leave out the buttons to the start and the end. The timeline and the palette have them too.
+  if (!ui.narrow() || area.w >= 270) press("start", Icon::ToStart);
   press("back", Icon::Back);
   press("play", chrome.playing ? Icon::Pause : Icon::Play, chrome.playing ? text::kPause : text::kPlay);
-  const Words ahead = ahead_in_words(frame);
-  press("step", Icon::Step, ahead.empty() ? Words() : "One event forward. " + ahead);
-  if (has_ends && (!ui.narrow() || area.w >= 330)) press("end", Icon::ToEnd);
+  press("step", Icon::Step);
+  if (!ui.narrow() || area.w >= 330) press("end", Icon::ToEnd);
   if (ui.narrow()) return draw_speed_button(chrome, selection, ui, row.cut_right(std::min(row.w, 110.0F)));
   const Rect time{row.x + 6, area.center().y - 18, 80, 17};
   draw_text(ui.list(), ui.mono(type::kBody, ui.theme().text), {time.x, time.center().y + 1},

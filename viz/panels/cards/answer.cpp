@@ -212,7 +212,7 @@ void draw_answer(const DockRoom& room) {
   Ui& ui = room.ui;
   const Theme& theme = ui.theme();
   const lab::Answer& answer = *room.selection.answer->answer;
-  const bool is_player = room.selection.guide.is_answer;
+  const bool is_player = room.selection.guide.is_answer();
   fill(ui.list(), room.area, ink(theme.panel));
   ui.region("panel.answer", room.area);
   ui.begin_drawing();

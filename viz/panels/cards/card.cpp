@@ -388,8 +388,8 @@ float card_height(const Card& card, Ui& ui, bool narrow, float width, bool has_b
   return height_around(card, narrow, width) - spared + height_of_body(card, ui, room);
 }
 
-void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area, bool has_buttons) {
-  if (card.shape == Card::Shape::Step) return draw_step_sentence(card, ui, area);
+void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area, bool has_buttons,
+               bool has_title) {
   if (card.shape == Card::Shape::Suggestions) return draw_suggestions(card, commands, ui, area);
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
@@ -422,7 +422,7 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   const bool brief =
       ui.narrow() && card.dots.empty() && height_around(card, true, area.w) + wanted > area.h + kSpare;
   Rect corner;
-  if (!card.part_of.empty() && !brief) {
+  if (!card.part_of.empty() && !brief && has_title) {
     const Rect above = rest.cut_top(kPartOf);
     const float corner_size = height_of_card_button(ui.narrow()) - 8;  // of its sign
     draw_dots(card, ui,
@@ -439,7 +439,7 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   const Pen small = ui.mono(type::kSmall, theme.muted);
   const float room = head.w - (card.progress.empty() ? 0 : text_width(small, card.progress) + 12);
   const Pen title = ui.semibold(type::kLarge + 2, theme.text);
-  draw_text(list, title, {head.x, head.y + 10}, fitted(title, card.title, room));
+  draw_text(list, title, {head.x, head.y + 10}, fitted(title, has_title ? card.title : card.part_of, room));
   draw_text(list, small, {head.right(), head.y + 10}, card.progress, Align::Right);
   rest.cut_bottom(16);
   const float high = height_of_card_button(ui.narrow());

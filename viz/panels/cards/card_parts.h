@@ -28,7 +28,5 @@ void lay_out_finding(const Card& card, Column& column);
 // Cuts Back, the main button and the hint's off the left end of `row`. If `reads` is given, the main button sets it
 // instead of going on.
 void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row, bool* reads = nullptr);
-// The whole card, if its shape is Step.
-void draw_step_sentence(const Card& card, Ui& ui, const Rect& area);
 
 }  // namespace raftarium::viz

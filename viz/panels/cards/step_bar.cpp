@@ -1,4 +1,4 @@
-// The controls of the player that answers and lessons share, and the sentence of an answer's step.
+// The controls of the player that answers and lessons share.
 
 #include <algorithm>
 
@@ -66,7 +66,7 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
   const Card& card = *chrome.card;
   const bool is_answer = card.shape == Card::Shape::Step;
   const bool has_run = !layout.stage.empty();
-  is_answer&& has_run ? fill(ui.list(), area, ink(ui.theme().ground)) : draw_tabs_ground(ui, area);
+  is_answer&& has_run ? fill(ui.list(), area, ink(ui.theme().panel)) : draw_tabs_ground(ui, area);
   ui.region("panel.steps", area);
   ui.begin_drawing();
   Rect row = area.inset(ui.narrow() ? 8 : 18, ui.narrow() ? 6 : 9);
@@ -92,7 +92,9 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
                 {"card.leave", card.leave, tip, "", Icon::None, Button::Style::Ghost}))
     commands.steer(cmd::CardButton::Leave);
   ui.set_each_alone(false);
-  if (layout.transport.empty() && has_run && row.w >= row.h) {
+  // At a stop, the main button plays on.
+  const bool is_on_course = is_answer ? card.steps > 0 : !card.line.empty();
+  if (layout.transport.empty() && has_run && row.w >= row.h && (chrome.playing || !is_on_course)) {
     const char* name = chrome.playing ? "Pause" : "Play";
     if (ui.button(row.cut_right(row.h), {"transport.play", "", name, "Space",
                                          chrome.playing ? Icon::Pause : Icon::Play, Button::Style::Ghost}))
@@ -101,28 +103,6 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
   }
   if (!ui.narrow()) row.cut_left(std::clamp(area.x + 360 - row.x, 0.0F, row.w));
   draw_step_dots(card, commands, ui, row);
-}
-
-// The sentence is faint until the run has reached what it says.
-void draw_step_sentence(const Card& card, Ui& ui, const Rect& area) {
-  const Theme& theme = ui.theme();
-  fill(ui.list(), area, ink(theme.ground));
-  const Rect box = area.inset(ui.narrow() ? 8 : 18, 2);
-  fill(ui.list(), box, ink(card.harms ? blend(theme.panel, theme.bad, 0.1F) : theme.panel), 10);
-  outline(ui.list(), box, ink(card.harms ? theme.bad : theme.line), 10);
-  const Rect room = box.inset(ui.narrow() ? 12 : 20, 4);
-  const Pen small = ui.regular(ui.narrow() ? type::kSmall : type::kBody, theme.muted);
-  float below = card.verdict.empty() ? 0 : 4 + wrapped_height(small, room.w, card.verdict);
-  const Rgb color = card.waits ? theme.muted : theme.text;
-  Pen pen = ui.semibold(type::kTitle, color);
-  if (ui.narrow() || wrapped_height(pen, room.w, card.title) + below > room.h)
-    pen = ui.semibold(type::kLarge, color);
-  const float height = wrapped_height(pen, room.w, card.title);
-  if (height + below > room.h) below = 0;
-  ui.begin_drawing();
-  Column column{ui, true, room.x, room.w, room.center().y - (height + below) / 2};
-  column.paragraph(pen, card.title, "card.text");
-  if (below > 0) column.paragraph(small, card.verdict, "card.verdict");
 }
 
 }  // namespace raftarium::viz

@@ -82,7 +82,7 @@ void draw_heading(const Card& card, Selection& selection, CommandSink& commands,
   rest.cut_top(is_roomy ? 16 : 4);
 }
 
-void draw_caption(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row) {
+void draw_welcome_caption(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row) {
   const Card& card = *chrome.card;
   const Pen pen = ui.medium(ui.narrow() ? type::kLarge : type::kTitle, ui.theme().text);
   const float width = chrome.playing ? kTouchTarget : ui.button_width("Play") + 20;
@@ -123,7 +123,7 @@ void draw_welcome(const Frame& frame, const Chrome& chrome, Selection& selection
   ui.set_each_alone(false);
   rest = rest.inset(std::max(0.0F, (rest.w - rest.h * kWidestStage) / 2), 0);
   ui.begin_area(Area::Transport);
-  draw_caption(chrome, commands, ui, rest.cut_bottom(rest.h > 480 ? 72 : 60).inset(12, 0));
+  draw_welcome_caption(chrome, commands, ui, rest.cut_bottom(rest.h > 480 ? 72 : 60).inset(12, 0));
   ui.begin_area(Area::Stage);
   draw_stage(frame, selection, commands, ui, rest);
   draw_notice(chrome, ui, rest);

@@ -13,7 +13,6 @@ namespace raftarium::viz {
 namespace {
 
 constexpr std::array kSideLetters{"A", "B"};
-constexpr float kOutcomeRow = 22;
 // Heights of a run's heading in px. On a phone, the sentence under the title has two lines.
 constexpr float kHighHeading = 58;
 constexpr float kTwoLineHeading = 52;
@@ -106,7 +105,7 @@ constexpr OutcomeKeys kUsualOutcomes{"elections_won", "leaderless_us", "slowest_
 constexpr OutcomeKeys kDialectOutcomes{"messages",    "rejected_appends", "entries_sent",
                                        "lost_writes", "violations",       "slowest_write_us"};
 
-// In a column, or in a row if `area` is low. The worse value of the two is red.
+// In a row. The worse value of the two is red.
 void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect area) {
   const Theme& theme = ui.theme();
   const bool compares_dialects = side.frame->cluster->dialect != other.frame->cluster->dialect;
@@ -116,13 +115,12 @@ void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect are
                          [&](const lab::OutcomeRow& row) { return row.key == keys.at(i); });
   };
   const std::size_t count = keys.size();
-  const bool is_row = area.h < 3 * kOutcomeRow;
-  const Pen label = ui.regular(is_row ? type::kSmall : type::kBody, theme.muted);
+  const Pen label = ui.regular(type::kSmall, theme.muted);
   ui.region("side.outcomes", area.inset(-4, 0));
   // A row that lacks room leaves out the later outcomes that are zero in both runs, and then the last one.
   float of_first_five = 0;
   for (std::size_t i = 0; i + 1 < count; ++i) of_first_five += text_width(label, row_of(side, i).label) + 8;
-  const bool is_brief = is_row && of_first_five > area.w;
+  const bool is_brief = of_first_five > area.w;
   const auto label_of = [&](std::size_t i) {
     return is_brief ? row_of(side, i).brief : row_of(side, i).label;
   };
@@ -133,29 +131,21 @@ void draw_outcomes(const SideView& side, const SideView& other, Ui& ui, Rect are
   std::vector<bool> is_shown(count, true);
   float wanted = 0;
   for (std::size_t i = 0; i < count; ++i) wanted += width_of(i);
-  for (std::size_t i = 3; i < count && is_row && wanted > area.w; ++i) {
+  for (std::size_t i = 3; i < count && wanted > area.w; ++i) {
     is_shown[i] = i + 1 < count && row_of(side, i).value + row_of(other, i).value > 0;
     if (!is_shown[i]) wanted -= width_of(i);
   }
   const float stretch = area.w / wanted;
-  const float height = std::min(kOutcomeRow + 4, area.h / static_cast<float>(count));
   for (std::size_t i = 0; i < count; ++i) {
     if (!is_shown[i]) continue;
     const lab::OutcomeRow& row = row_of(side, i);
     // A cluster that is down sends the fewest messages.
     const bool is_judged = compares_dialects || keys.at(i) != "messages";
-    const Pen value = ui.semibold(is_row ? type::kBody : type::kLarge - 1,
-                                  is_judged && is_worse(row, row_of(other, i)) ? theme.bad : theme.text);
-    const Rect cell = is_row ? area.cut_left(width_of(i) * stretch) : area.cut_top(height);
-    const float y = cell.center().y;
-    if (is_row) {
-      draw_text(ui.list(), label, {cell.x, y - 8}, fitted(label, label_of(i), cell.w - 4));
-      draw_text(ui.list(), value, {cell.x, y + 8}, row.text);
-    } else {
-      draw_text(ui.list(), label, {cell.x, y},
-                fitted(label, row.label, cell.w - text_width(value, row.text) - 6));
-      draw_text(ui.list(), value, {cell.right(), y}, row.text, Align::Right);
-    }
+    const Pen value =
+        ui.semibold(type::kBody, is_judged && is_worse(row, row_of(other, i)) ? theme.bad : theme.text);
+    const Rect cell = area.cut_left(width_of(i) * stretch);
+    draw_text(ui.list(), label, {cell.x, cell.center().y - 8}, fitted(label, label_of(i), cell.w - 4));
+    draw_text(ui.list(), value, {cell.x, cell.center().y + 8}, row.text);
   }
 }
 
@@ -165,6 +155,7 @@ struct SidesRoom {
   Ui& ui;
   bool can_focus;
   bool needs_logs;
+  bool has_captions;       // false if a card tells the story
   std::optional<Tab> tab;  // of a narrow window
 };
 
@@ -190,49 +181,51 @@ bool has_entries(const SideView& side) {
                      [](const MemberView& one) { return !one.entries.empty(); });
 }
 
+void draw_side_caption(const SidesRoom& room, std::size_t which, Selection& selection,
+                       CommandSink& commands, const Rect& area) {
+  constexpr double kUsualCaptionSpeed = 0.1;
+  if (area.empty()) return;
+  const SideView& side = room.sides.runs.at(which);
+  const DecisionMark* decision = shown_decision(*side.frame, selection, room.ui, side.differing.get());
+  Caption caption =
+      caption_for(*side.frame, decision, room.ui.live() || room.ui.frozen() ? kUsualCaptionSpeed : 0);
+  if (decision != nullptr && decision == side.differing.get())
+    caption.why = "A and B differ here. " + caption.why;
+  draw_caption(caption, nullptr, selection, commands, room.ui, area);
+  if (decision != nullptr) room.ui.region("stage.decision", area);
+}
+
 void draw_run(const SidesRoom& room, std::size_t which, Selection& selection, CommandSink& commands,
               Rect area) {
   constexpr float kMinForLogs = 400;  // px of height
   constexpr float kMinStage = 150;
-  constexpr float kOutcomesWidth = 268;
   constexpr float kOutcomesHeight = 40;
   Ui& ui = room.ui;
   const SideView& side = room.sides.runs.at(which);
   const SideView& other = room.sides.runs.at(1 - which);
   const bool is_high = area.h >= kMinForLogs && area.w >= 280;
-  const bool has_rows = selection.stage.rows;
-  const bool is_wide = is_high && area.w >= 600 && !has_rows;  // the outcomes stand beside the logs
   const auto servers =
       static_cast<float>(std::max(side.frame->members.size(), other.frame->members.size()));
-  const float least =
-      is_wide ? kOutcomeRow * static_cast<float>(kUsualOutcomes.size()) + 16 : 22 + 12 * servers;
-  const float logs =
-      std::clamp(32 + 24 * servers, least, std::max(least, area.h * (is_wide ? 0.34F : 0.24F)));
   draw_side_top(room, which,
                 area.cut_top(is_high                        ? kHighHeading
                              : ui.narrow() && area.h >= 240 ? kTwoLineHeading
                                                             : kLowHeading));
-  // In a low run, the logs that a lesson is about take the place of the outcomes, unless the stage has room to spare.
-  const bool adds_logs = room.needs_logs && !is_high && (has_entries(side) || has_entries(other));
-  const float low_logs = adds_logs ? 22 + 15 * servers : 0;
-  const bool has_outcomes = !adds_logs || area.h - low_logs - kOutcomesHeight >= kMinStage;
+  // The logs that a lesson is about take the place of the outcomes, unless the stage has room to spare.
+  const bool adds_logs =
+      room.needs_logs && !selection.stage.rows && (has_entries(side) || has_entries(other));
+  const float logs = !adds_logs ? 0 : 22 + servers * (is_high ? 20.0F : 15.0F);
+  const bool has_outcomes = !adds_logs || area.h - logs - kOutcomesHeight >= kMinStage;
   Rect below =
-      area.cut_bottom(room.tab == Tab::Logs ? area.h
-                                            : (has_rows  ? 0
-                                               : is_high ? logs
-                                                         : low_logs) +
-                                                  (is_wide || !has_outcomes ? 0 : kOutcomesHeight));
+      area.cut_bottom(room.tab == Tab::Logs ? area.h : logs + (has_outcomes ? kOutcomesHeight : 0));
+  const Rect caption = area.cut_bottom(room.has_captions && is_high ? caption_height(area) : 0);
   if (area.h > 0)
     draw_stage(*side.frame, selection, commands, ui, area,
-               {.gives_hints = false, .differing = side.differing.get()});
+               {.gives_hints = false, .shows_logs = !adds_logs, .differing = side.differing.get()});
+  draw_side_caption(room, which, selection, commands, caption);
   fill(ui.list(), below, ink(ui.theme().panel));
   line(ui.list(), below.min(), {below.right(), below.y}, ink(ui.theme().line));
   below.cut_top(1);
-  if (has_outcomes) {
-    draw_outcomes(side, other, ui,
-                  is_wide ? below.cut_right(kOutcomesWidth).inset(14, 8)
-                          : below.cut_bottom(kOutcomesHeight - 1).inset(10, 0));
-  }
+  if (has_outcomes) draw_outcomes(side, other, ui, below.cut_bottom(kOutcomesHeight - 1).inset(10, 0));
   if (below.h > 1) draw_logs(*side.frame, selection, commands, ui, below);
 }
 
@@ -243,11 +236,13 @@ void draw_other_run(const SidesRoom& room, Selection& current, Selection& other,
                                                                                           : raft::kNone;
   other.pointed = current.pointed;
   other.pointed_entry = current.pointed_entry;
+  other.chosen = current.chosen;
   const raft::NodeId shared = other.member;
   other.stage.rows = current.stage.rows;
+  other.stage.offers_actions = current.stage.offers_actions;
   draw_run(room, which, other, acts, area);
   current.stage.rows = other.stage.rows;
-  if (other.member != shared) current.select(other.member);
+  if (other.member != shared || other.chosen != current.chosen) current.select(other.member);
   // Selecting something opens its inspector. A gesture or a menu belongs to this selection until it has ended.
   const bool is_busy = other.stage.gesture.kind != Gesture::Kind::None || !other.open_popup.empty() ||
                        ImGui::IsPopupOpen("", ImGuiPopupFlags_AnyPopupId);
@@ -281,8 +276,13 @@ void draw_first_difference(const Sides& sides, const TimeScale& scale, CommandSi
 
 void draw_sides(const Sides& sides, Selection& current, Selection& other, CommandSink& commands, Ui& ui,
                 const Rect& area, bool can_focus, bool needs_logs) {
-  const SidesRoom room{sides,     commands,   ui,
-                       can_focus, needs_logs, ui.narrow() ? current.compared : std::nullopt};
+  const SidesRoom room{sides,
+                       commands,
+                       ui,
+                       can_focus,
+                       needs_logs,
+                       !current.guide.leads(),
+                       ui.narrow() ? current.compared : std::nullopt};
   const bool is_stacked = area.h > area.w && area.w < 600;
   Rect second = area;
   const Rect first = is_stacked ? second.cut_top(area.h / 2) : second.cut_left(area.w / 2);

@@ -13,7 +13,6 @@
 #include "viz/panels/inspector/offer_row.h"
 #include "viz/panels/inspector/sheet.h"
 #include "viz/panels/panels.h"
-#include "viz/stage/cells.h"
 #include "viz/stage/server_names.h"
 
 namespace raftarium::viz {
@@ -40,7 +39,7 @@ float draw_row(const std::vector<Offer>& offers, const Asked& asked, Ui& ui, con
                         {.height = ui.narrow() ? kTouchTarget : 26, .slack = 1});
 }
 
-// Solid if the record would survive a power failure, hatched if it is only in the page cache, as in the log matrix;
+// Solid if the record would survive a power failure, hollow if it is only in the page cache;
 // crossed out if it cannot be read.
 void draw_record(const RecordView& record, bool chosen, Selection& selection, Ui& ui, const Rect& row) {
   const Theme& theme = ui.theme();
@@ -57,8 +56,7 @@ void draw_record(const RecordView& record, bool chosen, Selection& selection, Ui
   } else if (record.durable) {
     fill(list, mark, ink(theme.good, 0.8F), 2);
   } else {
-    hatch(list, mark, ink(theme.warning));
-    outline(list, mark, ink(theme.warning), 2);
+    outline(list, mark, ink(theme.warning), 2, 1.5F);
   }
   const Pen mono = ui.mono(type::kSmall, theme.muted);
   draw_text(list, mono, {row.x + 78, y}, "+" + digits(record.offset), Align::Right);
@@ -236,7 +234,7 @@ void draw_disk(const Frame& frame, Selection& selection, CommandSink& commands, 
     kept = {frame.version, member->id, pressed_at_once(disk_offers(*member)), std::nullopt, {}};
   const std::vector<Offer>& offers = kept.disk;
   const float after_name = rest.x + text_width(name, who) + 18;
-  const float end = ui.narrow() || selection.guide.is_answer
+  const float end = ui.narrow() || selection.guide.is_answer()
                         ? rest.y + 24
                         : draw_row(offers, asked, ui, rest, after_name);
   rest.cut_top(end - rest.y + 4);
@@ -254,7 +252,7 @@ void draw_disk(const Frame& frame, Selection& selection, CommandSink& commands, 
   if (cut && line_area.contains(vec(ImGui::GetIO().MousePos))) ui.tooltip_now(words);
 
   const RecordView* chosen = chosen_record(disk, selection.dock.record);
-  if (selection.guide.is_answer) {
+  if (selection.guide.is_answer()) {
     draw_records(disk, chosen, selection, ui, rest);
   } else if (ui.narrow() || rest.w < 640) {
     Rect list = rest.cut_top(rest.h / 2);

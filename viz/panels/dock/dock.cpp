@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <numeric>
+#include <utility>
 
 #include "viz/actions/controls.h"
 #include "viz/panels/panels.h"
@@ -134,18 +135,20 @@ void draw_tabs(Selection& selection, Ui& ui, const Rect& area) {
     if (selection.guide.plain && selection.tab != tab &&
         (!dock_tab(selection.tab).side || tab != Tab::Logs))
       continue;  // the lesson has not introduced it yet
-    const bool now = selection.tab == entry.tab && !(ui.narrow() && selection.violation);
+    const bool now =
+        selection.tab == entry.tab && selection.dock.is_shown && !(ui.narrow() && selection.violation);
     const char* label = ui.narrow() ? entry.brief : entry.label;
     const float width = ui.narrow() ? narrow.width(entry) : tab_width(ui, entry);
     const bool clicked =
         draw_tab(ui, {x, area.y, width, area.h}, Words("tab.") + entry.name, label, now, narrow.size);
     ui.call(entry.label, now);
-    // In a narrow window, tapping the open tab resizes the dock.
-    if (clicked && now && ui.narrow()) selection.dock.high = !selection.dock.high;
-    if (clicked) selection.open(entry.tab);
+    // The open tab closes the dock. In a narrow window, it enlarges the dock first.
+    if (clicked && !now) selection.open(entry.tab);
+    if (clicked && now && (!ui.narrow() || std::exchange(selection.dock.high, true)))
+      selection.close_dock();
     x += width;
   }
-  if (ui.narrow() || (selection.guide.quiet && !selection.dock.high)) return;
+  if (ui.narrow() || !selection.dock.is_shown) return;
   const Rect room{area.right() - 36, area.center().y - 14, 28, 28};
   const Icon icon = selection.dock.high ? Icon::Minus : Icon::Plus;
   const Control& dock = control_named("dock");

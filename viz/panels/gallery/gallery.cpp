@@ -63,8 +63,7 @@ struct Outcome {
 
 void draw_card(const ScenarioInfo& info, const Chrome& chrome, const Showcase& showcase, Ui& ui,
                const Rect& card, Outcome& outcome) {
-  TileState state{.number = info.number,
-                  .is_current = info.name == chrome.scenario && info.kind != ScenarioInfo::Kind::Experiment,
+  TileState state{.is_current = info.name == chrome.scenario && info.kind != ScenarioInfo::Kind::Experiment,
                   .is_done = info.is_task() && chrome.is_done(info.name)};
   if (showcase.making != nullptr) {
     const std::size_t place = showcase.making->place(info.name);
@@ -217,7 +216,10 @@ void draw_description(const ScenarioInfo& info, Ui& ui, const Rect& area) {
 Showcase showcase_of(const Chrome& chrome, const Selection& selection, Ui& ui) {
   Showcase showcase;
   if (base::trimmed(selection.gallery.filter).empty()) {
-    for (const ScenarioInfo& info : chrome.scenarios) showcase.shown.push_back(&info);
+    // The course has the only table of contents. Its lessons are here to be found, or chosen for an assignment.
+    for (const ScenarioInfo& info : chrome.scenarios) {
+      if (!info.is_in_course || selection.gallery.making.on) showcase.shown.push_back(&info);
+    }
   } else if (!search::is_prepared()) {
     showcase.is_loading = true;
   } else {

@@ -27,7 +27,6 @@ constexpr std::array<MainSetting, 7> kMainSettings{{{sim::kDialectField, "Raft a
                                                     {"election_timeout", "Timeout"},
                                                     {"latency", "Latency"},
                                                     {"sites", "Sites"}}};
-constexpr std::size_t kQuietSettings = 2;  // the first play has only the dialect and the size
 constexpr float kChipPadding = 12;
 constexpr float kChipGap = 8;
 
@@ -58,7 +57,6 @@ struct Chips {
   std::size_t main = 0;  // the first ones are always shown
   std::vector<std::string> varied{};
   bool is_of_table = false;
-  bool is_quiet = false;
 };
 
 Chip chip_of(const lab::SettingInfo& info, std::string_view brief, const Chips& chips) {
@@ -139,13 +137,11 @@ const Chips& chips_of(const SettingsRoom& room) {
   if (chips.cluster == shown_cluster(room, room.frame) && chips.other == other &&
       chips.access.kind == room.access.kind && chips.access.names == room.access.names &&
       chips.narrow == room.ui.narrow() && chips.is_of_table == room.is_of_table &&
-      chips.is_quiet == room.selection.guide.quiet &&
       (room.varied == nullptr ? chips.varied.empty() : chips.varied == *room.varied))
     return chips;
   chips = {shown_cluster(room, room.frame), other, room.access, room.ui.narrow(), {}};
   if (room.varied != nullptr) chips.varied = *room.varied;
   chips.is_of_table = room.is_of_table;
-  chips.is_quiet = room.selection.guide.quiet;
   for (const std::string& name : room.access.names) {
     if (const lab::SettingInfo* info = lab::setting_named(name))
       chips.all.push_back(chip_of(*info, info->label, chips));
@@ -161,8 +157,7 @@ const Chips& chips_of(const SettingsRoom& room) {
     const std::string_view left_out = !chips.cluster->sites.empty() ? "latency"
                                       : offers_sites                ? ""
                                                                     : "sites";
-    for (const MainSetting& main :
-         std::span(kMainSettings).first(chips.is_quiet ? kQuietSettings : kMainSettings.size())) {
+    for (const MainSetting& main : kMainSettings) {
       if (main.name != left_out && !(chips.narrow && main.name == std::string_view("latency")))
         chips.all.push_back(chip_of(*lab::setting_named(main.name), main.brief, chips));
     }
@@ -174,7 +169,6 @@ const Chips& chips_of(const SettingsRoom& room) {
   if (room.access.kind != SettingsAccess::Kind::All) return chips;  // an exercise must not show its bugs
   if (has_bugs)
     chips.all.push_back(chip_of(*lab::setting_named("bugs"), "Bugs", chips));  // before all others
-  if (chips.is_quiet) return chips;
   sim::WorldConfig defaults = lab::default_of_dialect(*chips.cluster);
   lab::set_sites(chips.cluster->sites, defaults);  // the chip "Sites" stands for all that comes with them
   for (const sim::WorldConfig* usual : {other.get(), &std::as_const(defaults)}) {

@@ -373,7 +373,7 @@ void draw_story(const Frame& frame, Selection& selection, CommandSink& commands,
   fill(ui.list(), area, ink(theme.panel));
   Rect body = area;
   // An exported image has no controls. On a phone the row scrolls away.
-  const bool has_head = ui.kept<Pointing>().is_interactive() && !selection.guide.quiet;
+  const bool has_head = ui.kept<Pointing>().is_interactive();
   if (has_head && !ui.narrow()) {
     const Rect head = body.cut_top(30);
     draw_story_head(frame, selection, ui, {head.x + 18, head.y + 3, head.w - 28, 24});
@@ -413,7 +413,7 @@ void draw_story(const Frame& frame, Selection& selection, CommandSink& commands,
   y += rows.height();
   for (const lab::ActionOutcome& outcome : frame.undone)
     y += draw_coming(room, "undone", "Undone", undone_in_words(outcome), {x, y});
-  if (!selection.guide.asked && !selection.guide.quiet) {
+  if (!selection.guide.asked) {
     y += draw_coming(room, "next", "Next", ahead_in_words(frame), {x, y});
     y += draw_coming(room, "timers", "Timer", frame.next, {x, y});
   }

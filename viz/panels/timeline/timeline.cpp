@@ -73,7 +73,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
                            : ui.narrow() ? kTouchTarget / 2
                                          : 6));
   const float wheel = it.hovered ? ImGui::GetIO().MouseWheel : 0;
-  if (wheel != 0) commands.steer(cmd::Step{wheel > 0 ? Direction::Back : Direction::Forward});
+  if (wheel != 0) commands.steer(cmd::Step{wheel > 0 ? Direction::Back : Direction::Forward, true});
 
   draw_leader_lanes(frame, scale, horizon, ui, lanes);
   draw_branches(branches, ui, lanes);

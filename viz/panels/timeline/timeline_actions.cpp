@@ -62,7 +62,8 @@ struct PlacedTicks {
   Source source;
   std::size_t marks = 0;  // number of the frame's marks that were looked at
   std::uint64_t last_event = 0;
-  std::vector<TimeTick> all;  // by time
+  std::vector<TimeTick> all;       // by time
+  std::vector<std::size_t> drawn;  // indexes in `all`: those with words, and at most one more for each px
   bool is_gripped = false;
   std::optional<std::size_t> held;  // index of the action on which the present press began
 
@@ -82,7 +83,12 @@ struct PlacedTicks {
       last_event = frame.marks[marks].event;
       is_changed = add_mark(frame, marks) || is_changed;
     }
-    if (is_changed) place(pen, band);
+    if (!is_changed) return;
+    place(pen, band);
+    drawn.clear();
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      if (drawn.empty() || all[i].x - all[drawn.back()].x >= 1 || !all[i].words.empty()) drawn.push_back(i);
+    }
   }
 
   void add_actions(const Frame& frame, const TimeHorizon& horizon) {
@@ -274,13 +280,11 @@ bool draw_actions(const Frame& frame, const TimeScale& scale, const TimeHorizon&
   const TimeTick* pointed =
       grip.hovered && !grip.dragged ? placed.at(vec(io.MousePos), reached, reach) : nullptr;
   const TimeTick* held = nullptr;
-  float last_x = -1;
-  for (const TimeTick& one : placed.all) {
-    if (one.is_action && placed.held == one.index) held = &one;
-    if (one.x - last_x < 1 && one.words.empty()) continue;
-    last_x = one.x;
-    draw_tick(one, &one == pointed || &one == held, ui, band);
+  for (std::size_t i = 0; placed.held && i < placed.all.size(); ++i) {
+    if (placed.all[i].is_action && placed.held == placed.all[i].index) held = &placed.all[i];
   }
+  for (const std::size_t i : placed.drawn)
+    draw_tick(placed.all[i], &placed.all[i] == pointed || &placed.all[i] == held, ui, band);
   if (pointed != nullptr && !ui.popup_is_open() && io.MouseSource != ImGuiMouseSource_TouchScreen) {
     ui.tooltip_now(!pointed->is_action ? Words(frame.marks[pointed->index].text)
                    : frame.editable    ? Words(pointed->label) + ". Click to edit, or drag to another time."

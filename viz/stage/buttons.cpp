@@ -1,0 +1,99 @@
+// The buttons along the top of the stage: ring or rows, adding and removing a server, and the home of the clients.
+
+#include <algorithm>
+
+#include "viz/actions/acts.h"
+#include "viz/drawing/text.h"
+#include "viz/frame/find.h"
+#include "viz/stage/parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+// They are rarely needed, so they are quiet. On a phone their two words stand on two lines.
+bool membership_button(Ui& ui, const Rect& area, const char* name, const char* verb, const Words& object,
+                       const char* tooltip, bool enabled) {
+  const Words label = verb + (" " + object);
+  const bool pressed = ui.button(area, {name, "", tooltip, "", Icon::None, Button::Style::Ghost, enabled});
+  ui.call(label);
+  const Pen pen = ui.regular(type::kBody, ui.theme().muted, enabled ? 1.0F : 0.5F);
+  if (ui.narrow()) draw_text(ui.list(), pen, area.center() - Vec2{0, 8}, verb, Align::Center);
+  draw_text(ui.list(), pen, area.center() + Vec2{0, ui.narrow() ? 8.0F : 0.0F},
+            fitted(pen, ui.narrow() ? object : label, area.w - 4), Align::Center);
+  return pressed;
+}
+
+}  // namespace
+
+void arrange_buttons(Stage& stage) {
+  constexpr Vec2 kMinForSwitcher{700, 240};
+  const Frame& frame = stage.frame;
+  const bool narrow = stage.ui.narrow();
+  const bool is_small = narrow || stage.area.w < kSmallStage;
+  Rect row{stage.area.x + (is_small ? 4.0F : 12.0F), stage.area.y + (is_small ? 6.0F : 10.0F), 0,
+           narrow ? kTouchTarget : 30};
+  row.w = stage.area.w - 2 * (row.x - stage.area.x);
+  const bool has_room =
+      stage.rows || stage.area.w >= kMinForSwitcher.x || stage.area.h >= kMinForSwitcher.y;
+  if (stage.options.offers_rows && has_pointer() && has_room &&
+      (stage.rows || !stage.selection.guide.plain))
+    stage.switcher = row.cut_left(narrow ? 50 : 112);
+  row.cut_left(stage.switcher.empty() ? 0 : 6);
+  // An image of a run without requests needs no clients.
+  const bool has_client = !frame.read_only && !stage.selection.guide.hides_client() &&
+                          (has_pointer() || !frame.requests.empty() || !frame.scripted.empty());
+  const float width = (is_small ? 116.0F : 140.0F) * stage.scale();
+  // In the rows, their requests pass to the left of the servers.
+  if (has_client) stage.client = stage.rows ? row.cut_left(width) : row.cut_right(width);
+  stage.client.h = has_client ? std::round(kTouchTarget * stage.scale()) : 0;
+  const Vec2 widths = narrow ? Vec2{52, 60} : Vec2{88, 108};
+  if (!stage.options.offers_membership || row.w < widths.x + widths.y + 4) return;
+  if (stage.rows) row.cut_left(row.w - widths.x - widths.y);
+  stage.add_server = row.cut_left(widths.x);
+  stage.remove_server = row.cut_left(widths.y);
+}
+
+void draw_switcher(const Stage& stage) {
+  Ui& ui = stage.ui;
+  Rect area = stage.switcher;
+  if (area.empty()) return;
+  if (!ui.narrow()) {
+    fill(ui.list(), area, ink(ui.theme().ground), kCorner + 2);
+    outline(ui.list(), area, ink(ui.theme().line), kCorner + 2);
+    area = area.inset(3, 3);
+  }
+  const float width = ui.narrow() ? area.w : area.w / 2;
+  for (const bool rows : {false, true}) {
+    // A phone has room only for the other one.
+    if (ui.narrow() && rows == stage.rows) continue;
+    const char* label = rows ? "Rows" : "Ring";
+    const Button::Style style =
+        ui.narrow() || rows == stage.rows ? Button::Style::Plain : Button::Style::Ghost;
+    if (ui.button(area.cut_left(width), {rows ? "stage.rows" : "stage.ring", label,
+                                         rows ? "Aligns the logs, as in the paper's figures."
+                                              : "Shows elections and the network.",
+                                         "Shift + O", Icon::None, style}))
+      stage.selection.stage.rows = rows;
+    ui.call(label, rows == stage.rows);
+  }
+}
+
+void draw_membership(const Stage& stage, CommandSink& commands) {
+  if (stage.add_server.empty()) return;
+  const Frame& frame = stage.frame;
+  const raft::ConfState& now = frame.configuration;
+  if (membership_button(stage.ui, stage.add_server, "stage.add_server", "Add", "server",
+                        text::kAddServerTip, can_add_server(frame)))
+    commands.act(about(sim::Command::Kind::AddServer, raft::kNone));
+  const raft::NodeId selected = stage.selection.chosen ? stage.selection.member : raft::kNone;
+  const bool has_one = now.has(selected);
+  const bool has_spare_voter = now.voters.size() > 1;
+  if (membership_button(
+          stage.ui, stage.remove_server, "stage.remove_server", "Remove",
+          has_one ? server_name(frame, selected) : Words("server"),
+          has_one ? text::kRemoveServerTip : "Removes a follower. Select a server to remove that one.",
+          has_spare_voter || (has_one ? !now.has_voter(selected) : !now.learners.empty())))
+    commands.act(about(sim::Command::Kind::RemoveServer, has_one ? selected : raft::kNone));
+}
+
+}  // namespace raftarium::viz

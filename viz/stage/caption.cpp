@@ -1,0 +1,90 @@
+// The caption at the foot of the stage: what has happened, and why.
+
+#include <algorithm>
+#include <array>
+
+#include "viz/stage/parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr float kCaptionGap = 4;
+
+// Sizes of type for the two parts, from the largest. The first pair that fits is used.
+constexpr std::array<Vec2, 6> kCaptionTypes{{{24, 19}, {19, 15}, {19, 13}, {15, 15}, {15, 13}, {13, 13}}};
+
+bool caption_link(Ui& ui, Rect& row, const char* name, const char* words, const char* tip) {
+  const Pen pen = ui.medium(type::kBody, ui.theme().accent);
+  const Rect at = box_around(row.cut_right(text_width(pen, words) + 18).center(),
+                             {text_width(pen, words) + 18, ui.narrow() ? kTouchTarget : 30});
+  const Item it = ui.item(name, at);
+  ui.call(words);
+  if (it.hovered) fill(ui.list(), at, ink(ui.theme().hover), kCorner);
+  draw_text(ui.list(), pen, at.center(), words, Align::Center);
+  ui.tooltip(tip);
+  return it.clicked;
+}
+
+// A narrow caption has only Details.
+void draw_caption_links(const Caption& caption, Selection& selection, CommandSink& commands, Ui& ui,
+                        Rect& row) {
+  if (row.w >= 700 && *caption.citation != '\0' && selection.story.offers_answers &&
+      !selection.guide.is_calm()) {
+    if (selection.code.offered &&
+        caption_link(ui, row, "caption.code", "Code", "The line of the engine that has decided."))
+      selection.open(Tab::Code);
+    if (caption_link(ui, row, "caption.answer", "Why?", "Read the answer that explains this."))
+      commands.steer(cmd::ExplainLine{caption.citation});
+  }
+  if (caption_link(ui, row, "caption.details", "Details",
+                   "The fields of the message, and what else the server did."))
+    selection.open_popup = "details";
+}
+
+}  // namespace
+
+void draw_caption(const Caption& caption, const DecisionMark* decision, Selection& selection,
+                  CommandSink& commands, Ui& ui, const Rect& area, const char* region) {
+  if (area.empty()) return;
+  const Theme& theme = ui.theme();
+  const bool is_harm = caption.tone == Caption::Tone::Harm;
+  fill(ui.list(), area, ink(is_harm ? blend(theme.panel, theme.bad, 0.08F) : theme.panel));
+  fill(ui.list(), {area.x, area.y, area.w, 1}, ink(is_harm ? theme.bad : theme.line));
+  ui.region("panel.caption", area);
+  Rect room = area.inset(area.w < kSmallStage ? 10 : 22, 4);
+  if (decision != nullptr && !decision->title.empty()) {
+    ui.region("stage.decision", area);
+    if (has_pointer()) draw_caption_links(caption, selection, commands, ui, room);
+  }
+  if (const Pen pen = ui.regular(type::kBody, theme.muted); !caption.when.empty() && room.w >= 300)
+    draw_text(ui.list(), pen,
+              {room.cut_right(text_width(pen, caption.when) + 16).right() - 6, room.center().y},
+              caption.when, Align::Right);
+  const Rgb color = is_harm ? theme.bad : caption.tone == Caption::Tone::Pending ? theme.muted : theme.text;
+  const auto pens_of = [&](Vec2 sizes) {
+    return std::pair(ui.semibold(sizes.x, color), ui.regular(sizes.y, theme.text));
+  };
+  const auto fits = [&](Vec2 sizes) {
+    const auto [what, why] = pens_of(sizes);
+    const Vec2 heights{wrapped_height(what, room.w, caption.what),
+                       wrapped_height(why, room.w, caption.why)};
+    // Two lines at most, unless the stage is too narrow for that.
+    const bool is_short = heights.x / what.size + heights.y / why.size < 2.5F ||
+                          (room.w < kSmallStage && sizes.x <= type::kLarge);
+    return is_short && heights.x + kCaptionGap + heights.y <= room.h && (sizes.x < 24 || area.h >= 96) &&
+           (sizes.x <= type::kLarge || room.w >= 440);
+  };
+  const auto [what, why] = pens_of(*std::find_if(kCaptionTypes.begin(), kCaptionTypes.end() - 1, fits));
+  const Words first = fitted_lines(what, caption.what, room.w, static_cast<int>(room.h / what.size));
+  const float above = wrapped_height(what, room.w + 1, first);
+  const int lines = static_cast<int>((room.h - above - kCaptionGap) / why.size);
+  const Words second = lines > 0 ? fitted_lines(why, caption.why, room.w, lines) : Words();
+  const float below = wrapped_height(why, room.w + 1, second);
+  const float y = room.center().y - (above + (below > 0 ? kCaptionGap + below : 0)) / 2;
+  draw_wrapped(ui.list(), what, {room.x, y}, room.w + 1, first);
+  draw_wrapped(ui.list(), why, {room.x, y + above + kCaptionGap}, room.w + 1, second);
+  ui.region(region, {room.x, y, room.w, above});
+  ui.region("caption.why", {room.x, y + above + kCaptionGap, room.w, below});
+}
+
+}  // namespace raftarium::viz

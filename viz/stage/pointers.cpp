@@ -1,0 +1,250 @@
+// What stands under a log in the rows: the entries that it has lost, how it compares with another log, and Figure 2's
+// indexes as named pointers. Each appears if the step turns on it, or for the selected server.
+
+#include <algorithm>
+
+#include "viz/frame/find.h"
+#include "viz/stage/parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+using lab::StageDetail;
+
+const raft::ProgressView* progress_of(const raft::Status& leader, raft::NodeId peer) {
+  const auto found = std::find_if(leader.progress.begin(), leader.progress.end(),
+                                  [&](const raft::ProgressView& one) { return one.id == peer; });
+  return found == leader.progress.end() || peer == leader.id ? nullptr : &*found;
+}
+
+// Places in the gap under a row: at `x` on one of two lines, or else as near to it as there is room.
+Passing<Vec2> places_under(const Stage& stage, const Rect& row, float x, Vec2 size) {
+  constexpr int kSteps = 24;
+  Passing<Vec2> places;
+  for (int step = 0; step <= 2 * kSteps; ++step) {
+    const int away = step % 2 == 0 ? -step / 2 : (step + 1) / 2;
+    const float at = x + 10 * static_cast<float>(away);
+    if (at - size.x / 2 < row.x - (stage.area.w < kSmallStage ? 0.0F : 60.0F)) continue;
+    for (const float line : {0.0F, size.y + 2}) {
+      if (line + size.y <= stage.matrix.below + 2)
+        places.push_back({at, row.bottom() + 1 + line + size.y / 2});
+    }
+  }
+  return places;
+}
+
+struct LogPointer {
+  const char* region;
+  Words name;
+  const char* brief;
+  raft::Index index;
+  raft::Index before;  // the decision
+};
+
+void add_pointer(Stage& stage, std::size_t i, const LogPointer& pointer, Rgb color) {
+  const LogMatrix& matrix = stage.matrix;
+  const Rect row = matrix.row_of(i);
+  // Index 0 has no column.
+  const float tip = pointer.index < matrix.first
+                        ? matrix.left - 8
+                        : matrix.cells(row, pointer.index, pointer.index).center().x;
+  const bool has_changed = pointer.before != pointer.index;
+  const Words value = " " + (has_changed ? digits(pointer.before.value()) + " → " : Words()) +
+                      digits(pointer.index.value());
+  const Pen pen =
+      has_changed ? stage.ui.semibold(stage.small, color) : stage.ui.regular(stage.small, color);
+  const float x = std::clamp(tip, row.x, row.right());
+  add_label(stage,
+            {pointer.region + digits(stage.frame.members[i].id.value()), 0, pen, pointer.name + value,
+             pointer.brief + value, 0, Vec2{tip, row.bottom()}},
+            {"pointer", Priority::Count},
+            [&stage, i, x](Vec2 size) { return places_under(stage, stage.matrix.row_of(i), x, size); });
+}
+
+bool turns_on(const Stage& stage, const MemberView& member, std::initializer_list<raft::Rule> rules) {
+  const DecisionMark* decision = stage.decision;
+  return decision != nullptr && decision->server == member.id && decision->gist.rule &&
+         !stage.selection.guide.details && !stage.selection.guide.basics() &&
+         std::find(rules.begin(), rules.end(), *decision->gist.rule) != rules.end();
+}
+
+void add_own_pointers(Stage& stage, std::size_t i) {
+  const MemberView& member = stage.frame.members[i];
+  const Theme& theme = stage.ui.theme();
+  const raft::Status& now = member.status;
+  const DecisionMark::Change* change = change_of(stage.decision, member.id);
+  const raft::Status& before = change != nullptr ? change->before : now;
+  const bool is_selected = stage.is_selected(member);
+  const bool is_in_step = stage.decision != nullptr && stage.decision->centers_on(member.id);
+  const auto is_asked = [&](StageDetail detail) {
+    return is_selected || (is_in_step && stage.asks_for(detail));
+  };
+  if (member.durable < now.last_index &&
+      (has_slow_disk(member) || is_selected || stage.selection.tab == Tab::Disk))
+    add_pointer(stage, i, {"durable.", "on disk through", "on disk", member.durable, member.durable},
+                theme.warning);
+  if (!member.known.commit || member.process == Process::Crashed) return;
+  const raft::Index commit = now.hard_state.commit;
+  if (is_asked(StageDetail::CommitIndex) ||
+      (commit != before.hard_state.commit &&
+       turns_on(stage, member,
+                {raft::Rule::Commit, raft::Rule::AppendCommit, raft::Rule::HeartbeatCommit})))
+    add_pointer(stage, i, {"commit.", "commitIndex", "commit", commit, before.hard_state.commit},
+                theme.text);
+  const ReadView* read = shown_read(member);
+  const bool waits_to_apply = read != nullptr && read->phase == ReadView::Phase::Applying;
+  if (stage.frame.cluster != nullptr && (is_asked(StageDetail::LastApplied) || waits_to_apply ||
+                                         turns_on(stage, member, {raft::Rule::Apply})))
+    add_pointer(stage, i, {"applied.", "lastApplied", "applied", now.applied, before.applied}, theme.text);
+  if (read != nullptr && read->mode != member::ReadMode::Serializable &&
+      (stage.decision == nullptr || is_in_step || is_selected)) {
+    const raft::Index index = member.read_round ? member.read_round->read_index : read->index;
+    add_pointer(stage, i, {"read_index.", "readIndex", "read", index, index}, theme.text);
+  }
+  if (member.saved_index > member.snapshot_index &&
+      (is_selected || (is_in_step && (stage.selection.guide.is_answer() ||
+                                      (!stage.decision->gist.rule && !stage.decision->gist.tag.empty())))))
+    add_pointer(stage, i,
+                {"saved.", "snapshot through", "snapshot", member.saved_index, member.saved_index},
+                theme.text);
+}
+
+// They stand under the follower's log, but are the leader's, so they have its name.
+void add_leaders_pointers(Stage& stage, std::size_t i, const MemberView& leader) {
+  const MemberView& member = stage.frame.members[i];
+  const raft::ProgressView* now = progress_of(leader.status, member.id);
+  if (now == nullptr) return;
+  const DecisionMark* decision = stage.decision;
+  const DecisionMark::Change* change = change_of(decision, leader.id);
+  const bool is_peer = change != nullptr && decision->peer == member.id;
+  const raft::ProgressView* before = is_peer ? progress_of(change->before, member.id) : now;
+  if (before == nullptr) before = now;
+  const auto is_other = [&](const MemberView& one) {
+    return &one != &leader && decision->involves(one.id);
+  };
+  const bool is_in_step = decision != nullptr &&
+                          (decision->involves(member.id) ||
+                           std::none_of(stage.frame.members.begin(), stage.frame.members.end(), is_other));
+  const bool is_selected =
+      (stage.is_selected(member) || stage.is_selected(leader)) && !stage.selection.guide.basics();
+  const Words whose = server_name(stage.frame, leader.id) + "'s ";
+  if (is_selected || (is_in_step && stage.asks_for(StageDetail::MatchIndex)) ||
+      (is_peer && turns_on(stage, leader, {raft::Rule::AppendSucceeded})))
+    add_pointer(stage, i, {"match.", whose + "matchIndex", "match", now->match, before->match},
+                stage.ui.theme().text);
+  if (is_selected || (is_in_step && stage.asks_for(StageDetail::NextIndex)) ||
+      (is_peer && turns_on(stage, leader, {raft::Rule::AppendFailed})))
+    add_pointer(stage, i, {"next.", whose + "nextIndex", "next", now->next, before->next},
+                stage.ui.theme().text);
+}
+
+void add_lost_cells(Stage& stage, std::size_t i) {
+  const MemberView& member = stage.frame.members[i];
+  const Rect row = stage.matrix.row_of(i);
+  const bool is_harm = !member.harm.lost.empty();
+  const Priority priority = is_harm ? Priority::Harm : Priority::Decision;
+  Rect all;
+  for (const EntryView& entry : shown_losses(stage, member)) {
+    const Rect above = stage.cell_of(i, entry.index);
+    if (above.empty()) continue;
+    const Rect cell =
+        Rect{above.x, row.bottom() + 2, above.w, std::min(stage.matrix.below - 5, 34 * stage.scale())};
+    stage.lost.push_back(
+        {i, &entry,
+         stage.room.wish({is_harm ? "lost" : "overwritten", priority, {{cell.inset(1, 0)}}, true})});
+    all = bounds_of(all, cell);
+  }
+  // Several logs that have lost the same entry share the words.
+  const auto has_lost_it = [&](const MemberView& other) {
+    return !shown_losses(stage, other).empty() &&
+           ghosts_of(other).front().index == ghosts_of(member).front().index &&
+           other.harm.lost.empty() != is_harm;
+  };
+  if (shown_losses(stage, member).empty() ||
+      (!all.empty() && std::any_of(stage.frame.members.data(), &member, has_lost_it)))
+    return;
+  if (all.empty()) all = {row.x, row.bottom() + 2, 1, 20};  // they are scrolled out of view
+  const Theme& theme = stage.ui.theme();
+  const Pen pen =
+      is_harm ? stage.ui.semibold(stage.font, theme.bad) : stage.ui.regular(stage.small, theme.muted);
+  add_label(stage,
+            {"lost." + digits(member.id.value()), 0, pen, loss_in_words(member),
+             is_harm ? member.harm.how : "lost"},
+            {is_harm ? "lost" : "overwritten", priority}, [&all](Vec2 size) {
+              return Passing<Vec2>{{all.right() + 10 + size.x / 2, all.center().y},
+                                   {all.x - 10 - size.x / 2, all.center().y}};
+            });
+}
+
+// Between the two cells if they are neighbours, and otherwise at the deciding server's.
+void add_comparison(Stage& stage) {
+  const DecisionMark& mark = *stage.decision;
+  const std::size_t own = stage.index_of(mark.cells[0].server);
+  const std::size_t other = stage.index_of(mark.cells[1].server);
+  const Rect cell = stage.cell_of(own, mark.cells[0].last);
+  if (cell.empty()) return;
+  const Rect row = stage.matrix.row_of(own);
+  const float gap = stage.matrix.pitch - stage.matrix.row;
+  const Vec2 at{cell.center().x,
+                other < own ? row.y - gap + stage.matrix.below / 2 : row.bottom() + stage.matrix.below / 2};
+  add_label(
+      stage,
+      {"stage.comparison", 0, stage.ui.semibold(stage.font, stage.ui.theme().text), Words(mark.comparison)},
+      {"comparison", Priority::Decision}, [&at](Vec2) {
+        return Passing<Vec2>{at, at + Vec2{20, 0}, at + Vec2{40, 0}, at - Vec2{20, 0}, at - Vec2{40, 0}};
+      });
+}
+
+}  // namespace
+
+std::span<const EntryView> shown_losses(const Stage& stage, const MemberView& member) {
+  const DecisionMark* decision = stage.decision;
+  const bool is_news =
+      decision != nullptr
+          ? decision->centers_on(member.id) &&
+                (decision->time_us == member.past.lost_us || stage.selection.guide.is_answer())
+          : is_recent(stage.frame, member.past.lost_us) || member.process == Process::Crashed;
+  if (member.harm.lost.empty() && !is_news && !stage.is_selected(member)) return {};
+  return ghosts_of(member);
+}
+
+void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
+  const LogMatrix& matrix = stage.matrix;
+  const LogRow row{stage.frame,     member,  matrix,
+                   stage.selection, nullptr, matrix.row_of(stage.index_of(member.id)),
+                   stage.decision};
+  for (const LogNote& note : notes_of(row, stage.ui.theme())) {
+    if (note.shown == LogNote::Shown::InTab ||
+        (note.shown == LogNote::Shown::OnDemand && !stage.is_selected(member)))
+      continue;
+    const bool is_harm = note.color == stage.ui.theme().bad;
+    rows.push_back({is_harm ? Callout::Kind::Harm : Callout::Kind::LogNote, note.text, note.brief,
+                    is_harm ? Callout::Tone::Harm : Callout::Tone::Quiet});
+  }
+}
+
+void lay_out_pointers(Stage& stage) {
+  if (!stage.rows || !stage.matrix.has_pointers() || stage.arrival < 1) return;
+  const MemberView* leader = shown_leader(stage.frame, stage.selection, stage.decision);
+  if (stage.decision != nullptr && !stage.decision->comparison.empty()) add_comparison(stage);
+  for (std::size_t i = 0; i < stage.at.size(); ++i) {
+    add_lost_cells(stage, i);
+    if (stage.matrix.last < stage.matrix.first) continue;
+    add_own_pointers(stage, i);
+    if (leader != nullptr) add_leaders_pointers(stage, i, *leader);
+  }
+}
+
+void draw_pointers(const Stage& stage) {
+  for (const LostCell& lost : stage.lost) {
+    const Rect& cell = stage.room.placed(lost.ticket).box;
+    if (cell.empty()) continue;
+    const Words which =
+        digits(stage.frame.members[lost.member].id.value()) + "." + digits(lost.entry->index.value());
+    draw_ghost(stage.ui, *lost.entry, cell, stage.small);
+    stage.ui.region("ghost." + which, cell);
+    stage.ui.region("replaced." + which, cell);
+  }
+}
+
+}  // namespace raftarium::viz

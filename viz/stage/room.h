@@ -1,0 +1,79 @@
+#pragma once
+// Room: who stands where on the stage. Things with a fixed home reserve it. All others wish for one of several places,
+// and place() decides. Lines pass behind whatever has a place. Pure.
+
+#include <cstdint>
+#include <span>
+
+#include "viz/drawing/geometry.h"
+#include "viz/drawing/words.h"
+
+namespace raftarium::viz {
+
+// A moving label comes late, so that it displaces nothing.
+enum class Priority : std::uint8_t { Harm, Button, Decision, Count, Note, Corner, Message, Offer };
+
+struct Candidate {
+  Rect box;
+  float cost = 0;
+  std::size_t form = 0;  // which of the label's forms this is, such as a brief one
+};
+
+struct Wish {
+  const char* name;  // for dropped()
+  Priority priority;
+  Passing<Candidate> candidates{};
+  bool is_on_line = false;  // it labels a line, so covering one costs nothing
+};
+
+class Room {
+ public:
+  using Ticket = std::size_t;
+
+  explicit Room(const Rect& bounds) : bounds_(bounds) {}
+
+  void reserve(const Rect& box);
+  void reserve(Vec2 center, float radius) { discs_.push_back({center, radius}); }
+  // A label may cover a line, at this cost.
+  void reserve(std::span<const Vec2> line, float cost);
+
+  Ticket wish(Wish wish);
+  // Gives each wish its cheapest free candidate, in the order of priority. REQUIRES: it is called once.
+  void place();
+  // Its box is empty if the wish was dropped. REQUIRES: place() was called.
+  const Candidate& placed(Ticket ticket) const { return placed_.at(ticket); }
+  bool is_placed() const { return placed_.size() == wishes_.size(); }
+  Passing<const Wish*> dropped() const;
+
+  // Whether the box is within the bounds, and touches no rectangle and no disc.
+  bool is_free(const Rect& box) const;
+  // The parts of a line that run through no rectangle and no disc.
+  Passing<Passing<Vec2>> visible_parts(std::span<const Vec2> line) const;
+  bool is_clear(std::span<const Vec2> line) const;
+  // Moves the box into the bounds.
+  Rect inside(Rect box) const;
+
+ private:
+  struct Disc {
+    Vec2 center;
+    float radius;
+  };
+  struct Segment {
+    Vec2 from;
+    Vec2 to;
+    float cost;
+  };
+  using Interval = std::pair<float, float>;  // shares of a segment
+
+  Passing<Interval> hidden_parts(Vec2 from, Vec2 to) const;
+  float cost_of_lines(const Rect& box) const;
+
+  Rect bounds_;
+  Passing<Rect> boxes_;
+  Passing<Disc> discs_;
+  Passing<Segment> segments_;
+  Passing<Wish> wishes_;
+  Passing<Candidate> placed_;
+};
+
+}  // namespace raftarium::viz
