@@ -23,10 +23,15 @@ test('a tap presses once, a long press opens the menu', async ({ open, picture }
   assert.deepEqual(await size(lab), { css: [390, 844], pixels: [1170, 2532] });
   await picture(lab, 'page-telephone');
   const { event } = await lab.frame();
+  const twin = await open('?t=600000&paused', telephone);
+  await twin.press('ArrowRight');
+  const next = await twin.until('a key has made one step', ({ frame, wanted }) =>
+    frame.event > wanted && frame.event, event);
+  await twin.page.close();
   await lab.tap('transport.step');
-  await lab.until('it is one event on', ({ frame, wanted }) => frame.event === wanted, event + 1);
+  await lab.until('it is one step on', ({ frame, wanted }) => frame.event === wanted, next);
   await lab.settled();
-  assert.equal((await lab.frame()).event, event + 1);
+  assert.equal((await lab.frame()).event, next);
 
   await lab.tap('member.5');
   await lab.until('it is selected', ({ view }) => view.selected === 5);

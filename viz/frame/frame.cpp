@@ -69,6 +69,10 @@ bool has_committed(const sim::World& world, const std::vector<MemberView>& membe
                    const EntryView& entry) {
   bool known = false;
   for (const MemberView& member : members) {
+    const auto is_it = [&](const EntryView& lost) {
+      return lost.index == entry.index && same_entry(lost, entry);
+    };
+    if (std::any_of(member.harm.lost.begin(), member.harm.lost.end(), is_it)) return true;
     const EntryView* there = entry_at(member, entry.index);
     if (there == nullptr || !there->committed) continue;
     if (same_entry(*there, entry)) return true;
@@ -86,11 +90,9 @@ void mark_entries(const sim::World& world, std::vector<MemberView>& members) {
     });
   };
   for (MemberView& member : members) {
-    for (EntryView& entry : member.entries) {
-      if (!entry.committed) entry.stays = has_committed(world, members, entry);
-    }
     for (std::vector<EntryView>* entries : {&member.entries, &member.past.ghosts, &member.harm.lost}) {
       for (EntryView& entry : *entries) {
+        if (!entry.committed) entry.stays = has_committed(world, members, entry);
         if (!cluster.logs.empty() && is_initial(entry)) entry.kind = EntryView::Kind::Initial;
       }
     }

@@ -98,6 +98,14 @@ void add_decision(const Stage& stage, const MemberView& member, Passing<Callout>
     std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any(); });
   if (mark.tally.voters.any())
     rows.push_back(count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
+  // The ring has no indexes.
+  for (const CellMark& cell : mark.cells) {
+    const std::size_t i = stage.index_of(member.id);
+    if (!stage.rows && mark.is_latest && mark.gist.tag.empty() && mark.tally.voters.none() &&
+        mark.cells.size() == 1 && cell.server == member.id && !stage.states[i].is_apart &&
+        stage.states[i].first.value() > 1 && !stage.cell_of(i, cell.last).empty())
+      rows.push_back({Kind::Tag, "entry " + digits(cell.last.value()), {}, Tone::Quiet});
+  }
   if (mark.gist.rule == raft::Rule::Commit)
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::OldTerm; });
   std::erase_if(rows, [&](const Callout& row) { return row.kind == Kind::Ignores && mark.is_ignored; });
@@ -267,7 +275,7 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
   return size;
 }
 
-// After the logs, or else at the end of this one, or else under it.
+// At the end of its log, or else under it.
 Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
   const LogMatrix& matrix = stage.matrix;
   const Rect row = matrix.row_of(member);
@@ -283,8 +291,7 @@ Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
     if ((y > row.bottom() && size.y > matrix.below + 4) ||
         (y < row.y - size.y && size.y > matrix.pitch - matrix.row - matrix.below))
       continue;
-    for (const float x :
-         {std::max(own, matrix.x(matrix.last + 1)) + 10, own + 8, row.right() - size.x, right, row.x + 4})
+    for (const float x : {own + 10, row.right() - size.x, right, row.x + 4})
       places.push_back({std::min(x, right), y, size.x, size.y});
   }
   return places;
@@ -340,6 +347,9 @@ Passing<Rect> places_adrift(const Stage& stage, std::size_t member, Vec2 size) {
             at + Vec2{24 * static_cast<float>(x), 12 * static_cast<float>(y)} * stage.scale(), size)));
     }
   }
+  if (!stage.rows)
+    std::erase_if(places,
+                  [&](const Rect& box) { return region_at(stage, box.center()) != region_at(stage, at); });
   return places;
 }
 

@@ -8,7 +8,7 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kCaptionGap = 4;
+constexpr float kWhyGap = 4;
 
 // Sizes of type for the two parts, from the largest. The first pair that fits is used.
 constexpr std::array<Vec2, 6> kCaptionTypes{{{24, 19}, {19, 15}, {19, 13}, {15, 15}, {15, 13}, {13, 13}}};
@@ -71,20 +71,20 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
     // Two lines at most, unless the stage is too narrow for that.
     const bool is_short = heights.x / what.size + heights.y / why.size < 2.5F ||
                           (room.w < kSmallStage && sizes.x <= type::kLarge);
-    return is_short && heights.x + kCaptionGap + heights.y <= room.h && (sizes.x < 24 || area.h >= 96) &&
+    return is_short && heights.x + kWhyGap + heights.y <= room.h && (sizes.x < 24 || area.h >= 96) &&
            (sizes.x <= type::kLarge || room.w >= 440);
   };
   const auto [what, why] = pens_of(*std::find_if(kCaptionTypes.begin(), kCaptionTypes.end() - 1, fits));
   const Words first = fitted_lines(what, caption.what, room.w, static_cast<int>(room.h / what.size));
   const float above = wrapped_height(what, room.w + 1, first);
-  const int lines = static_cast<int>((room.h - above - kCaptionGap) / why.size);
+  const int lines = static_cast<int>((room.h - above - kWhyGap) / why.size);
   const Words second = lines > 0 ? fitted_lines(why, caption.why, room.w, lines) : Words();
   const float below = wrapped_height(why, room.w + 1, second);
-  const float y = room.center().y - (above + (below > 0 ? kCaptionGap + below : 0)) / 2;
+  const float y = room.center().y - (above + (below > 0 ? kWhyGap + below : 0)) / 2;
   draw_wrapped(ui.list(), what, {room.x, y}, room.w + 1, first);
-  draw_wrapped(ui.list(), why, {room.x, y + above + kCaptionGap}, room.w + 1, second);
+  draw_wrapped(ui.list(), why, {room.x, y + above + kWhyGap}, room.w + 1, second);
   ui.region(region, {room.x, y, room.w, above});
-  ui.region("caption.why", {room.x, y + above + kCaptionGap, room.w, below});
+  ui.region("caption.why", {room.x, y + above + kWhyGap, room.w, below});
 }
 
 }  // namespace raftarium::viz

@@ -97,10 +97,12 @@ void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size) {
 
 void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size) {
   const Theme& theme = ui.theme();
-  const bool is_harm = entry.is_committed();
+  const bool is_harm = entry.committed;
   if (is_harm) fill(ui.list(), cell, ink(blend(theme.ground, theme.bad, 0.16F)), kCellCorner);
   if (is_harm) outline(ui.list(), cell, ink(theme.bad), kCellCorner, 2);
-  if (!is_harm) dashed_cell(ui.list(), cell, ink(theme.dim));
+  // It is committed, but other logs keep it safe so far.
+  if (!is_harm && entry.stays) outline(ui.list(), cell, ink(theme.muted), kCellCorner, 2);
+  if (!entry.is_committed()) dashed_cell(ui.list(), cell, ink(theme.dim));
   if (size > 0)
     write_cell(ui, entry, cell.inset(0, std::max(0.0F, cell.h / 2 - size)), size,
                is_harm ? theme.text : theme.muted);

@@ -102,11 +102,13 @@ void draw_link_fault(const Stage& stage, const LinkView& link, const Route& rout
   // One line is enough for both directions.
   const LinkView* back = find_link(stage.frame, link.to, link.from);
   const bool is_one_way = back == nullptr || !back->cut;
+  // It steps back while a message that has arrived is the point.
+  const bool is_aside = !stage.arrived.arrows.empty() && stage.arrived.arrows.front().end == 1;
   if (is_one_way || link.from < link.to)
     draw_stage_line(stage, route.curve.points(),
-                    {ink(theme.bad, 0.6F), 1.5F, is_one_way ? 8.0F : 0.0F, true});
+                    {ink(theme.bad, is_aside ? 0.25F : 0.6F), 1.5F, is_one_way ? 8.0F : 0.0F, true});
   if (const Vec2 end = link_end(stage, link); stage.room.is_free(box_around(end, {9, 9})))
-    cross(stage.ui.list(), end, 4, ink(theme.bad), 2);
+    cross(stage.ui.list(), end, 4, ink(theme.bad, is_aside ? 0.45F : 1), 2);
 }
 
 }  // namespace

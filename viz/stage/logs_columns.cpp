@@ -105,6 +105,12 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
   float count = columns_between(matrix.first, matrix.last + 1);
   for (const LogMatrix::Fold& fold : matrix.folds) count -= columns_between(fold.first, fold.last + 1);
   matrix.tail = matrix.has_pointers() ? 30 : is_wide ? 180 * matrix.scale : 6;
+  const auto is_harmed = [](const MemberView& one) {
+    return !one.harm.lost.empty() || !one.harm.note.empty();
+  };
+  if (matrix.lane > 0 && !matrix.has_pointers() &&
+      std::any_of(frame.members.begin(), frame.members.end(), is_harmed))
+    matrix.tail = std::max(matrix.tail, 130.0F);
   float room = area.w - matrix.names - matrix.values - matrix.tail -
                matrix.fold * static_cast<float>(matrix.folds.size());
 

@@ -159,9 +159,9 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
                                   raft::apparent_type(message) == raft::MessageType::MsgHeartbeatResp});
   const bool brings_commit =
       mark.gist.rule == raft::Rule::AppendCommit || mark.gist.rule == raft::Rule::HeartbeatCommit;
-  if (brings_commit && message.entries.empty() && mark.change &&
+  if (brings_commit && mark.change &&
       mark.change->before.hard_state.commit < mark.change->after.hard_state.commit)
-    return "commit " + digits(message.commit.value());
+    return (message.entries.empty() ? Words() : label + ", ") + "commit " + digits(message.commit.value());
   const MemberView* sender = find_member(stage.frame, message.from);
   const bool is_late =
       (message.type == raft::MessageType::MsgVote || message.type == raft::MessageType::MsgPreVote) &&

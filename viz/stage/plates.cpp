@@ -26,7 +26,7 @@ Words term_in_words(const Stage& stage, const MemberView& member, bool with_chan
          digits(term.value());
 }
 
-// On a small stage, harm that has found no place takes that of the role and the term.
+// On a small stage, harm that has found no place takes that of the role and the term, or the end of the row.
 bool draw_harm_in_words(const Stage& stage, std::size_t i) {
   const auto is_dropped = [&](const CalloutPanel& panel) {
     return panel.member == i && panel.rows.front().tone == Callout::Tone::Harm &&
@@ -36,7 +36,9 @@ bool draw_harm_in_words(const Stage& stage, std::size_t i) {
   if (panel == stage.callouts.end()) return false;
   const MemberView& member = stage.frame.members[i];
   const Harm& harm = member.harm;
-  const Rect& box = stage.states[i].words;
+  Rect box = stage.states[i].words;
+  if (box.empty() && stage.rows) box = stage.matrix.row_of(i).cut_right(stage.matrix.tail - 12).inset(0, 2);
+  if (box.empty() || (stage.states[i].words.empty() && !stage.room.is_free(box))) return false;
   const Pen pen = stage.ui.semibold(stage.small, stage.ui.theme().bad);
   const Words words = harm.lost.empty()
                           ? panel->rows.front().text
@@ -217,7 +219,7 @@ void draw_plates(const Stage& stage) {
     const Faded faded(stage.ui, stage.strength_of(stage.frame.members[i]) * stage.arrival * stage.arrival *
                                     (has_arrived(stage, i) ? 1.0F : kSteppedBack));
     if (!stage.states[i].cell.empty()) draw_strip(stage, i);
-    if (!stage.states[i].words.empty() && !draw_harm_in_words(stage, i)) draw_state_words(stage, i);
+    if (!draw_harm_in_words(stage, i) && !stage.states[i].words.empty()) draw_state_words(stage, i);
   }
 }
 

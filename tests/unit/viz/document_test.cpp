@@ -534,7 +534,9 @@ TEST_SUITE("document") {
       "in Figure 8 with the bug, the leader's log is not said to be overwritten, and only A is safe") {
     Laboratory user("?scenario=new_cluster&paused");
     user.steer(cmd::ShowCounterexample{raft::Bug::OldTermCommits});
-    EXPECT(user.says("b.harm.5", "lacked a committed"));
+    std::string harm = user.screen.words_in("b.harm.5");
+    std::replace(harm.begin(), harm.end(), '\n', ' ');
+    EXPECT_MESSAGE(harm.find("lacked a committed") != harm.npos, harm);
     EXPECT_FALSE(user.says("b.stage", "will be overwritten"));
     EXPECT(user.screen.words_in("safety") == "A safe\n");
   }

@@ -550,6 +550,7 @@ The end.
       for (const lab::LessonStep& step : lesson.steps) {
         CAPTURE(step.title);
         for (const std::string& part : step.shows) shows_logs = shows_logs || part == "logs";
+        for (const std::string& part : step.hides) shows_logs = shows_logs && part != "logs";
         // Two runs take the place of all panels.
         const bool docked = shows_logs && student.view("compares") == "false";
         EXPECT(student.has("panel.dock") == docked);

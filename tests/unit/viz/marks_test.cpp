@@ -115,9 +115,9 @@ const std::vector<MarkClaim> kMarkClaims{
     {"wins term #",
      [](Facts f) {
        return f.after.soft_state.role == raft::Role::Leader && f.after.hard_state.term.value() == f.n[0] &&
-              f.has_majority();
+              (f.has_majority() || !f.mark.mistake.empty());
      }},
-    {"has not won yet", [](Facts f) { return !f.has_majority(); }},
+    {"It has no majority", [](Facts f) { return !f.has_majority(); }},
     {"No majority has replied", [](Facts f) { return !f.has_majority(); }},
     {"starts an election for term #",
      [](Facts f) {

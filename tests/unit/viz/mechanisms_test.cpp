@@ -139,7 +139,7 @@ TEST_SUITE("mechanisms") {
     EXPECT(label_of_region(screen.frame(), screen.frame().islands[1]).title == "majority: 3 of 5");
     Frame frame = screen.frame();
     frame.members.back().process = Process::Crashed;
-    EXPECT(label_of_region(frame, frame.islands[1]).title == "only 2 of 5 running");
+    EXPECT(label_of_region(frame, frame.islands[1]).title == "only 2 of 5 running here");
     EXPECT_FALSE(label_of_region(frame, frame.islands[1]).can_commit);
     EXPECT(label_of_region(frame, frame.islands[0]).is_stuck);
     frame.configuration.voters_outgoing = frame.islands[0];

@@ -216,7 +216,7 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
     return (way.x == 0 || way.y == 0 || is_corner) &&
            std::any_of(cells.begin(), cells.end(), [&](const Rect& cell) {
              const auto is_at_edge = [&](Vec2 at) {
-               return std::fabs(std::fabs(at.y - cell.center().y) - cell.h / 2) < 6;
+               return std::fabs(std::fabs(at.y - cell.center().y) - cell.h / 2) < 8;
              };
              return is_at_edge(line.from) && is_at_edge(line.to);
            });

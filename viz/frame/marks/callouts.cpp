@@ -405,8 +405,8 @@ RegionLabel label_of_region(const Frame& frame, const std::vector<raft::NodeId>&
   const bool is_stuck = counts_majorities(frame) && frame.violations == 0 &&
                         std::none_of(frame.members.begin(), frame.members.end(), counts_others);
   if (here.decides() && std::none_of(group.begin(), group.end(), runs_here))
-    return {"all crashed", false, is_stuck};
-  if (here.decides()) return {"only " + count(running, runs_here) + " running", false, is_stuck};
+    return {"this side has crashed", false, is_stuck};
+  if (here.decides()) return {"only " + count(running, runs_here) + " running here", false, is_stuck};
   return {(2 * here.have == here.of ? "half: " : "minority: ") + count(here, is_here), false, is_stuck};
 }
 

@@ -146,6 +146,11 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
   mark.gist.what = mark.title;
   if (const raft::Index index = request.effect_index(); entry_in(step.after, mark.server, index))
     mark.cells.push_back({mark.server, index, index});
+  const member::Member& server = step.after.member(mark.server);
+  if (request.kind == sim::Request::Kind::Put && !mark.cells.empty() && server.running() &&
+      server.status().soft_state.role != raft::Role::Leader)
+    mark.gist.why =
+        "It is not the leader now, but the client was waiting there, and it has applied the entry.";
   if (const std::string missed = missed_write(step.after, request); !missed.empty())
     mark.gist.why = base::text("That is stale: ", missed, " was acknowledged before this read began.");
 }

@@ -59,8 +59,9 @@ void refine_election(const raft::Decision& decision, const DecisionMark& mark,
     case raft::Rule::Vote:
     case raft::Rule::PreVote:
       one.why = reason_of_vote(decision);
-      one.tag = !decision.taken ? (lab::VoteGrounds(decision).is_free ? "refuses: log is behind"
-                                                                      : "refuses: vote is taken")
+      one.tag = !decision.taken ? (lab::VoteGrounds(decision).is_free  ? "refuses: {p}'s log is behind"
+                                   : decision.rule == raft::Rule::Vote ? "refuses"
+                                                                       : "refuses: vote is taken")
                 : decision.rule == raft::Rule::PreVote ? "would vote for {p}"
                                                        : "votes for {p}";
       break;
@@ -124,6 +125,8 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
       if (index_in(decision, 3) <= index_in(decision, 1)) one = {};
       break;
     case raft::Rule::Commit:
+      if (decision.taken && decision.holds[0] && decision.holds[1])
+        one.why = "A majority has stored it, and it is of the current term.";
       if (!decision.holds[0] && !decision.holds[1] && !decision.taken)
         one = {"{n} commits nothing yet.", "No entry of its term {2} has enough copies."};
       if (!decision.holds[0] && decision.holds[1] && !decision.taken)
@@ -267,8 +270,9 @@ void add_event_sentences(const ReplayedStep& step, const DecisionMark& mark,
     if (event.kind == Kind::Raft && event.raft.kind == raft::Event::Kind::ConfigurationChanged &&
         mark.change && step.find(raft::Rule::ApplyChange) != nullptr && !std::exchange(has_voters, true))
       all.push_back({{who + " switches to a new configuration.",
-                      voters_in_words(step.after, mark.change->after.conf_state), raft::Rule::ApplyChange,
-                      "new configuration"},
+                      "As in etcd, it does so when it applies the entry. " +
+                          voters_in_words(step.after, mark.change->after.conf_state),
+                      raft::Rule::ApplyChange, "new configuration"},
                      kDecisive});
     if (event.kind == Kind::StorageFailed)
       all.push_back({{who + " halts.", as_sentence(event.text), {}, "halts"}, kDecisive});

@@ -215,8 +215,8 @@ void draw_run(const SidesRoom& room, std::size_t which, Selection& selection, Co
       room.needs_logs && !selection.stage.rows && (has_entries(side) || has_entries(other));
   const float logs = !adds_logs ? 0 : 22 + servers * (is_high ? 20.0F : 15.0F);
   const bool has_outcomes = !adds_logs || area.h - logs - kOutcomesHeight >= kMinStage;
-  Rect below =
-      area.cut_bottom(room.tab == Tab::Logs ? area.h : logs + (has_outcomes ? kOutcomesHeight : 0));
+  const bool has_only_logs = room.tab == Tab::Logs || (adds_logs && area.h - logs < 20 + 14 * servers);
+  Rect below = area.cut_bottom(has_only_logs ? area.h : logs + (has_outcomes ? kOutcomesHeight : 0));
   const Rect caption = area.cut_bottom(room.has_captions && is_high ? caption_height(area) : 0);
   if (area.h > 0)
     draw_stage(*side.frame, selection, commands, ui, area,
