@@ -25,12 +25,14 @@ test('clicks, the wheel, and a step back to the old leader', async ({ open, pict
   assert.notEqual(next.id, leader.id);
   await picture(lab, 'page-new-term');
 
-  // The story line about the crash leads to the moment after it; one step back is before it.
+  // The story line about the crash leads to the moment after it; one event back is before it.
   await clickStory(lab, (line) => new RegExp(`S${leader.id}\\b.*crash`, 'i').test(line.what));
   await lab.until('it is just after the crash', ({ frame, wanted }) => frame.event === wanted + 1, before.event);
-  await lab.click('transport.back');
+  await lab.press('Shift+Comma');
   await lab.until('it is before the crash', ({ frame, wanted }) => frame.event === wanted, before.event);
   assert.equal((await lab.frame()).digest, before.digest);
+  await lab.click('transport.back');
+  await lab.until('it is at an earlier change', ({ frame, wanted }) => frame.event < wanted, before.event);
 });
 
 test('a stroke partitions the cluster, and with Shift a drag moves the stage', async ({ open, picture }) => {

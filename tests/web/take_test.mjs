@@ -61,7 +61,7 @@ test('a picture, a drawing and two films are saved', async ({ open, picture }) =
   assert.deepEqual(await read('png', 'image/png'), { width: 1600, height: 900, length: 1, isDrawn: true });
   await field('size').selectOption('640x360');
   assert.deepEqual(await read('png', 'image/png'), { width: 640, height: 360, length: 1, isDrawn: true });
-  assert.match(String(await save('svg')), />Minority: 2 of 5<\/text>/);
+  assert.match(String(await save('svg')), />minority: 2 of 5<\/text>/);
 
   await field('at').fill('-1');
   await field('at').blur();

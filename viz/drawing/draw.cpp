@@ -344,9 +344,9 @@ void dashed(ImDrawList* list, std::span<const Vec2> points, ImU32 color, float w
     const Vec2 a = points[i - 1];
     const float total = length(points[i] - a);
     if (total <= 0) continue;
-    if (noted_lines != nullptr) noted_lines->push_back({a, points[i]});
     const Vec2 way = (points[i] - a) * (1 / total);
     const Stretch seen = in_sight(list, a, way, total, width);
+    if (noted_lines != nullptr && seen.from < seen.to) noted_lines->push_back({a, points[i]});
     // Draws only the dashes that are at least partly visible. They begin at multiples of the period.
     const float first = std::floor((before + seen.from) / period);
     const float last = std::ceil((before + seen.to) / period);

@@ -98,14 +98,6 @@ void add_decision(const Stage& stage, const MemberView& member, Passing<Callout>
     std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any(); });
   if (mark.tally.voters.any())
     rows.push_back(count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
-  // The ring has no indexes.
-  for (const CellMark& cell : mark.cells) {
-    const std::size_t i = stage.index_of(member.id);
-    if (!stage.rows && mark.is_latest && mark.gist.tag.empty() && mark.tally.voters.none() &&
-        mark.cells.size() == 1 && cell.server == member.id && !stage.states[i].is_apart &&
-        stage.states[i].first.value() > 1 && !stage.cell_of(i, cell.last).empty())
-      rows.push_back({Kind::Tag, "entry " + digits(cell.last.value()), {}, Tone::Quiet});
-  }
   if (mark.gist.rule == raft::Rule::Commit)
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::OldTerm; });
   std::erase_if(rows, [&](const Callout& row) { return row.kind == Kind::Ignores && mark.is_ignored; });
@@ -137,14 +129,26 @@ bool is_left_over(const Stage& stage, const MemberView& member, const Callout& r
   const DecisionMark& mark = *stage.decision;
   const bool is_answer = stage.selection.guide.is_answer();
   const bool is_decided = row.tally.voters.any() && row.tally.share(row.tally.voters).decides();
-  const auto is_own = [&](const CellMark& cell) { return cell.server == member.id; };
+  const auto is_counted = [&](const CellMark& cell) {
+    raft::Index index = member.status.hard_state.commit;
+    const auto is_own = [&](const EntryView& entry) {
+      return entry.index > index && entry.term == member.status.hard_state.term;
+    };
+    if (const auto own = std::find_if(member.entries.begin(), member.entries.end(), is_own);
+        own != member.entries.end())
+      index = own->index;
+    return cell.first <= index && index <= cell.last;
+  };
   switch (row.kind) {
     case Kind::Votes:
       return is_decided && (!mark.cells.empty() || member.harm.any()) &&
              !stage.asks_for(lab::StageDetail::Votes);
     case Kind::Copies:
-      return is_decided && std::none_of(mark.cells.begin(), mark.cells.end(), is_own);
+      return (is_decided || (is_answer && !mark.cells.empty())) &&
+             std::none_of(mark.cells.begin(), mark.cells.end(), is_counted);
     case Kind::Read:
+      if (mark.counted == Counted::Read && mark.tally.voters.any())
+        return true;  // it may be of another read
       return !is_answer && mark.request == 0 &&
              !(mark.gist.rule && lab::section_of(*mark.gist.rule).first == raft::Rule::ReadAfterCommit);
     case Kind::Troubles:

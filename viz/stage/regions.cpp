@@ -88,8 +88,13 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
   const Words title =
       is_first ? label.title
                : "same side as " + server_name(stage.frame, stage.frame.islands[region.island].front());
+  const bool is_aside =
+      stage.decision != nullptr && stage.decision->is_latest && stage.decision->server != raft::kNone;
   add_label(stage,
-            {name, 0, stage.ui.medium(stage.font, stage.ui.theme().bad), title, is_first ? "minority" : ""},
+            {name, 0,
+             is_aside ? stage.ui.regular(stage.small, stage.ui.theme().muted)
+                      : stage.ui.medium(stage.font, stage.ui.theme().bad),
+             title, is_first ? "minority" : ""},
             {"region", Priority::Corner}, [&](Vec2 size) {
               Passing<Vec2> places = places_at_edges(stage, size);
               std::erase_if(places, [&](Vec2 at) {

@@ -134,9 +134,10 @@ TEST_SUITE("calm stage") {
           {calm_scenario(
                9, partition_for_a_while(R"([["S1", "S4", "S7"], ["S2", "S3", "S5", "S6", "S8", "S9"]])")),
            480'000}}) {
+      const std::string name = scenario.substr(0, 20);
       for (const std::string arrangement : {"ring", "rows"}) {
         for (const Vec2 size : test::some_of({kCalmWindows[0], kCalmWindows[1]})) {
-          INFO(scenario.substr(0, 20), ", ", arrangement, ", ", size.x, " px");
+          INFO(name, ", ", arrangement, ", ", size.x, " px");
           screen.resize(size);
           screen.open(scenario, arrangement, time_us);
           screen.play();
@@ -244,8 +245,9 @@ TEST_SUITE("calm stage") {
                                             {"snapshot_catch_up", 5'000'000},
                                             {"fifty_clients", 500'000},
                                             {calm_scenario(15, ""), 60'000}}) {
+      const std::string name = scenario.substr(0, 20);
       for (const std::string arrangement : {"ring", "rows"}) {
-        INFO(scenario.substr(0, 20), ", ", arrangement);
+        INFO(name, ", ", arrangement);
         screen.open(scenario, arrangement, time_us);
         screen.step();
         screen.app().workbench().selection().select(raft::NodeId(1));

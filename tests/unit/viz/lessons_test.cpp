@@ -79,6 +79,12 @@ void do_step(Screen& student, void (*look)(Screen&) = nullptr) {
 void expect_apart(Screen& student) {
   constexpr float kOfRadius = 1.2F;  // side of a server's region, in radii
   student.finish_gliding();
+  // Two runs of many servers leave a phone room only for their logs.
+  if (student.view("compares") == "true" && !student.has("stage")) {
+    EXPECT(student.frame().members.size() > 5);
+    EXPECT(student.has("log.1.1"));
+    return;
+  }
   std::vector<Rect> all;
   for (const MemberView& member : student.frame().members)
     all.push_back(student.region("member." + std::to_string(member.id.value())));

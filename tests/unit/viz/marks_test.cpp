@@ -329,6 +329,23 @@ TEST_SUITE("marks") {
     }
   }
 
+  TEST_CASE("a rejection is not shown once its server has the entries") {
+    const auto scenario =
+        lab::parse_scenario("run.json", R"({"raftarium": 8, "title": "Run", "seed": 748836,
+      "duration_ms": 5000, "cluster": {"members": 7, "dialect": "etcd", "latency_min": "15ms"}, "actions": [
+      {"at_ms": 400, "do": "load", "key": "k", "count": 12, "clients": 1, "every_us": 400000, "keys": 3,
+       "reads_per_million": 200000},
+      {"at_ms": 700, "do": "nemesis", "faults": ["partition"], "strikes": 5, "between_us": 700000,
+       "lasts_us": 900000}]})");
+    REQUIRE(scenario.ok());
+    lab::Timeline timeline(*scenario);
+    timeline.seek_time(2'925'096);
+    EXPECT(last_decision(timeline)->gist.what == "S4 rejects S1's AppendEntries.");
+    timeline.seek_time(3'010'437);  // S4 rejects one message, and accepts the next
+    EXPECT(last_decision(timeline)->server == raft::NodeId(4));
+    EXPECT(last_decision(timeline)->gist.what.find("rejects") == std::string::npos);
+  }
+
   TEST_CASE("a pause between events shows the last step that tells, and leaves the run as it is") {
     lab::Timeline timeline(*classroom::built_in_scenario("impatient_and_behind"));
     EXPECT(last_decision(timeline) == nullptr);

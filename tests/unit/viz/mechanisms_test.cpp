@@ -147,7 +147,7 @@ TEST_SUITE("mechanisms") {
     EXPECT(label_of_region(frame, frame.islands[0]).title ==
            "majority: 2 of 2");  // as its own leader counts
     for (MemberView& member : frame.members) member.status.soft_state.role = raft::Role::Follower;
-    EXPECT(label_of_region(frame, frame.islands[0]).title == "minority: 2 of 2 old, 2 of 5 new");
+    EXPECT(label_of_region(frame, frame.islands[0]).title == "no joint majority: 2 of 2 old, 2 of 5 new");
     EXPECT_FALSE(label_of_region(frame, frame.islands[0]).is_stuck);
   }
 

@@ -209,14 +209,14 @@ std::vector<std::string> line_faults(const std::vector<NotedText>& texts,
       return area.contains(line.from) && area.contains(line.to);
     });
   };
-  // The outline of a cell is noted even where its log is scrolled out of sight.
+  // A side of a cell is noted whole, even if its log is partly scrolled out of sight.
   const auto is_side_of_cell = [&](const NotedLine& line) {
     const Vec2 way{std::fabs(line.to.x - line.from.x), std::fabs(line.to.y - line.from.y)};
     const bool is_corner = way.x < 5 && std::fabs(way.x - way.y) < 0.01F;
     return (way.x == 0 || way.y == 0 || is_corner) &&
            std::any_of(cells.begin(), cells.end(), [&](const Rect& cell) {
              const auto is_at_edge = [&](Vec2 at) {
-               return std::fabs(std::fabs(at.y - cell.center().y) - cell.h / 2) < 8;
+               return std::fabs(std::fabs(at.y - cell.center().y) - cell.h / 2) < 6;
              };
              return is_at_edge(line.from) && is_at_edge(line.to);
            });

@@ -407,7 +407,11 @@ RegionLabel label_of_region(const Frame& frame, const std::vector<raft::NodeId>&
   if (here.decides() && std::none_of(group.begin(), group.end(), runs_here))
     return {"this side has crashed", false, is_stuck};
   if (here.decides()) return {"only " + count(running, runs_here) + " running here", false, is_stuck};
-  return {(2 * here.have == here.of ? "half: " : "minority: ") + count(here, is_here), false, is_stuck};
+  return {(!configuration.voters_outgoing.empty() ? "no joint majority: "
+           : 2 * here.have == here.of             ? "half: "
+                                                  : "minority: ") +
+              count(here, is_here),
+          false, is_stuck};
 }
 
 }  // namespace raftarium::viz

@@ -27,13 +27,24 @@ ChosenStep choose_step(lab::Run run, const lab::Journal& journal, std::uint64_t 
   const sim::World& world = run.world();
   ChosenStep chosen;
   std::int64_t chosen_us = 0;
+  raft::NodeId rejecter;  // if the chosen step has rejected entries
+  const auto server_with = [&](raft::Event::Kind kind) {
+    const auto found = std::find_if(
+        world.events().begin(), world.events().end(),
+        [&](const sim::Event& one) { return one.kind == sim::Event::Kind::Raft && one.raft.kind == kind; });
+    return found == world.events().end() ? raft::kNone : found->node;
+  };
   while (world.moments() < last_event) {
     const int weight = weigh_next_step(run, journal);
-    const bool is_news =
-        weight >= kNotableStep && world.now_us() > chosen_us && chosen.weight < kViolatingStep;
+    // The picture would contradict a rejection once its server has the entries.
+    const bool is_outdated =
+        rejecter != raft::kNone && rejecter == server_with(raft::Event::Kind::EntriesAppended);
+    const bool is_news = (is_outdated || (weight >= kNotableStep && world.now_us() > chosen_us)) &&
+                         chosen.weight < kViolatingStep;
     if (world.events().empty() || (weight < chosen.weight && !is_news) || !counts(world)) continue;
     chosen = {world.steps(), weight};
     chosen_us = world.now_us();
+    rejecter = server_with(raft::Event::Kind::AppendRejected);
   }
   return chosen;
 }

@@ -335,7 +335,7 @@ void add_verdict(const ReplayedStep& step, DecisionMark& mark) {
                                      [](const auto& a, const auto& b) { return a.weight < b.weight; })
                         .base() -
                     1;
-  mark.gist = *gist;
+  mark.gist = static_cast<const DecisionMark::Sentence&>(*gist);
   if (!mark.mistake.empty()) mark.gist.why = mark.mistake;
   // An election, for example, has its reason in the timeout before it.
   const bool is_as_ruled = !step.after.config().hides_mistakes && !step.after.bends_rules();
