@@ -274,4 +274,6 @@ def test_types_a_table_of_logs(open_window):
     desktop.until("a history", lambda s: "table.history" in s["regions"])
     desktop.picture("desktop_table")
     desktop.click("table.play")
-    desktop.until("the cluster in the laboratory", lambda s: "take_logs" in s["regions"])
+    desktop.until("the cluster in the laboratory", lambda s: "tab.logs" in s["regions"])
+    desktop.click("tab.logs")
+    desktop.until("the way back to the table", lambda s: "take_logs" in s["regions"])

@@ -73,7 +73,7 @@ def test_an_image_has_twice_the_pixels(studio):
 
 
 def test_a_video_ends_with_the_image_of_its_last_moment(studio):
-    usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1"]
+    usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1", "--captions"]
     done = studio.call(*usual, "--from", "2.6", "--to", "2.7", "--out", "a.gif")
     assert done.stdout == "a.gif: 480x320, 11 frames from 2.600 s to 2.700 s\n", done
     assert done.stderr.endswith("film: 100 %\n") and done.stderr.count("\n") > 5, done.stderr
@@ -87,7 +87,7 @@ def test_a_video_ends_with_the_image_of_its_last_moment(studio):
 
 
 def test_each_panel_is_drawn_with_its_texts(studio):
-    expected = {"stage": "Minority: 2 of 5", "stage_and_logs": "x=5", "logs": "x=5", "space_time": "S5",
+    expected = {"stage": "minority: 2 of 5", "stage_and_logs": "x=5", "logs": "x=5", "space_time": "S5",
                 "story": "S4 wins term 2 with votes from S3, S4, S5.", "server": "leader",
                 "rules": " at 2.", "disk": "00000001.wal", "clients": "write y=1", "metrics": "ms"}
     listed = re.search(r"one of (.*); got", studio.call(SPLIT_BRAIN, "--panel", "?", "-o", "a.svg").stderr)[1]
@@ -112,7 +112,8 @@ def test_what_people_write_stays_text(studio):
     (studio.folder / "s.json").write_text("""{"raftarium": 2, "title": "T", "duration_ms": 2000,
         "cluster": {"members": 3}, "actions": [{"at_ms": 1500, "do": "put", "key": "<b>&", "value": "é"}]}""")
     texts = studio.texts("s.json", "--captions", "--light")
-    assert "write <b>&=é is acknowledged." in texts and "2.000 s" in texts, texts
+    assert "S1 replies: write <b>&=é is acknowledged." in texts, texts
+    assert any(text.endswith("now 2.000 s") for text in texts), texts
     (studio.folder / "s.json").write_text(r"""{"raftarium": 6, "title": "t", "duration_ms": 1000,
         "actions": [{"at_ms": 500, "do": "put", "key": "k", "value": "\u001b[31m\uffff"}]}""")
     assert any("[31m" in text for text in studio.texts("s.json", "--panel", "server"))
@@ -181,7 +182,7 @@ def test_the_window_opens_one_thing(studio):
 def test_ffmpeg_makes_webm(studio):
     if shutil.which("ffmpeg") is None:
         pytest.skip("ffmpeg is not installed")
-    usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1"]
+    usual = [SPLIT_BRAIN, "--size", "480x320", "--scale", "1", "--captions"]
     video = studio.make("a.webm", *usual, "--from", "2.6", "--to", "2.7")
     subprocess.run(["ffmpeg", "-loglevel", "error", "-i", video, studio.folder / "%d.png"], check=True)
     assert len(list(studio.folder.glob("*.png"))) == 11
@@ -190,7 +191,7 @@ def test_ffmpeg_makes_webm(studio):
 
 def test_a_step_of_a_lesson_is_drawn(studio):
     texts = studio.texts(ROOT / "assets/lessons/elections.md", "--captions")
-    assert "candidate → leader" in texts, texts
+    assert "S1 wins term 4." in texts, texts
 
 
 @pytest.mark.long

@@ -30,10 +30,19 @@ std::string progress(Screen& student) {
              : view.substr(at + field.size(), view.find('"', at + field.size()) - at - field.size());
 }
 
+// Two runs of many servers leave a phone room only for their logs.
+bool has_only_logs(Screen& student) {
+  if (student.view("compares") != "true" || student.has("stage")) return false;
+  EXPECT(student.frame().members.size() > 5);
+  EXPECT(student.has("log.1.1"));
+  return true;
+}
+
 // The stage's labels cover neither each other nor a server, and keep off its edges.
 void expect_legible(Screen& student) {
   CAPTURE(student.view("card"));
   student.finish_gliding();
+  if (has_only_logs(student)) return;
   std::vector<std::string> names;
   for (const std::string& name : student.regions()) {
     for (const char* kind : {"note.", "asked.", "member.", "cut.label"}) {
@@ -79,12 +88,7 @@ void do_step(Screen& student, void (*look)(Screen&) = nullptr) {
 void expect_apart(Screen& student) {
   constexpr float kOfRadius = 1.2F;  // side of a server's region, in radii
   student.finish_gliding();
-  // Two runs of many servers leave a phone room only for their logs.
-  if (student.view("compares") == "true" && !student.has("stage")) {
-    EXPECT(student.frame().members.size() > 5);
-    EXPECT(student.has("log.1.1"));
-    return;
-  }
+  if (has_only_logs(student)) return;
   std::vector<Rect> all;
   for (const MemberView& member : student.frame().members)
     all.push_back(student.region("member." + std::to_string(member.id.value())));

@@ -118,7 +118,7 @@ TEST_SUITE("cards") {
     EXPECT(student.words_in("b.side.heading").find("PreVote on") != std::string::npos);
 
     take_step(student);  // heals both
-    EXPECT(student.words_in("b.stage").find("Minority") == std::string::npos);
+    EXPECT(student.words_in("b.stage").find("minority") == std::string::npos);
     take_step(student);
     EXPECT(student.view("compares") == "false");
     take_step(student);
