@@ -36,7 +36,7 @@ test('a tap presses once, a long press opens the menu', async ({ open, picture }
   await lab.tap('member.5');
   await lab.until('it is selected', ({ view }) => view.selected === 5);
   await picture(lab, 'page-telephone-member');
-  await lab.tap('act.crash');
+  await lab.tap('offer.crash');
   await lab.until('it has crashed', ({ frame }) => frame.members[4].process === 'crashed');
 
   const touch = await fingers(lab);
