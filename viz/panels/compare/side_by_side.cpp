@@ -338,7 +338,7 @@ void draw_lanes(const Sides& sides, CommandSink& commands, Ui& ui, const Rect& a
   line(ui.list(), area.min(), {area.right(), area.y}, ink(theme.line));
   Rect rest = area.inset(ui.narrow() ? 10 : 20, 3);
   const Rect letters = rest.cut_left(20);
-  const TimeScale scale{rest.x, rest.w, rounded_end(frame)};
+  const TimeScale scale{rest.x, rest.w, rounded_end(frame, ui)};
   const Rect below = rest.cut_bottom(22);
   if (!hides_future || !sides.difference || sides.difference->time_us <= frame.time_us)
     draw_first_difference(sides, scale, commands, ui, below);

@@ -25,12 +25,19 @@ Steering seek_to(const Frame& frame, const TimeScale& scale, const TimeHorizon& 
 
 }  // namespace
 
-std::int64_t rounded_end(const Frame& frame) {
-  std::int64_t end = std::max<std::int64_t>(frame.time_us, 400'000);
-  for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
-  if (frame.actions != nullptr) {
-    for (const lab::ActionMark& action : *frame.actions) end = std::max(end, action.time_us.value_or(0));
+std::int64_t rounded_end(const Frame& frame, Ui& ui) {
+  struct LastAction {
+    std::shared_ptr<const std::vector<lab::ActionMark>> among;
+    std::int64_t time_us = 0;
+  };
+  LastAction& last = ui.kept<LastAction>();
+  if (last.among != frame.actions) {
+    last = {frame.actions, 0};
+    for (std::size_t i = 0; frame.actions != nullptr && i < frame.actions->size(); ++i)
+      last.time_us = std::max(last.time_us, (*frame.actions)[i].time_us.value_or(0));
   }
+  std::int64_t end = std::max({frame.time_us, last.time_us, std::int64_t{400'000}});
+  for (const lab::BranchView& branch : frame.branches) end = std::max(end, branch.end_us);
   for (std::int64_t step = 500'000;; step *= 2) {
     if (end <= step) return step;
     if (end <= step + step / 2) return step + step / 2;
@@ -46,7 +53,7 @@ void draw_timeline(const Frame& frame, Selection& selection, CommandSink& comman
   fill(list, area, ink(theme.panel));
   line(list, area.min(), {area.right(), area.y}, ink(theme.line));
   const float margin = ui.narrow() ? 16 : 24;
-  const TimeScale scale{area.x + margin, area.w - 2 * margin, rounded_end(frame)};
+  const TimeScale scale{area.x + margin, area.w - 2 * margin, rounded_end(frame, ui)};
   const TimeHorizon horizon = horizon_of(frame, selection.guide.asked);
 
   Rect below = area.inset(2, 0);

@@ -25,7 +25,7 @@ struct TimeScale {
 };
 
 // A rounded length that includes all branches and actions, so that the scale rarely changes while time runs.
-std::int64_t rounded_end(const Frame& frame);
+std::int64_t rounded_end(const Frame& frame, Ui& ui);
 
 // How much of the branch the timeline shows.
 struct TimeHorizon {
