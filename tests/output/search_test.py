@@ -32,8 +32,8 @@ def test_other_commands_name_the_link_of_an_answer(call):
 
 
 def test_a_control_for_playback_comes_first(call):
-    for query, title in [("step back", "Step back one event"), ("How do I change the speed?", "Change the speed"),
-                         ("step down", "step down")]:
+    for query, title in [("step back", "Step back to the last change"),
+                         ("How do I change the speed?", "Change the speed"), ("step down", "step down")]:
         found = call.json(["search", query, "--json"])
         assert found["has_answer"]
         assert found["results"][0]["title"] == title
@@ -41,6 +41,7 @@ def test_a_control_for_playback_comes_first(call):
 
 def test_the_controls_have_the_keys_of_the_screen(call):
     controls = (ROOT / "viz/actions/controls.cpp").read_text(encoding="utf-8")
-    for name in "play", "step", "back", "start", "end", "next_message", "next", "previous":
+    for name in ("play", "step", "back", "next_event", "previous_event", "start", "end", "next_message", "next",
+                 "previous"):
         [(label, key)] = re.findall(rf'Control{{"{name}", "([^"]+)",[^,]+,[^,]+,\s+"([^"]+)"', controls)
         call(["search", label], 0, f"Command: {label}", f"press {key}.")

@@ -21,8 +21,10 @@ struct PlaybackControl {
 };
 constexpr PlaybackControl kPlaybackControls[] = {
     {"Play or pause", "Space"},
-    {"Step forward one event", "Right"},
-    {"Step back one event", "Left"},
+    {"Step forward to the next change", "Right"},
+    {"Step back to the last change", "Left"},
+    {"Step forward one event", ">"},
+    {"Step back one event", "<"},
     {"Go to the start", "Home"},
     {"Go to the end of this branch", "End"},
     {"Go to the next message", "M"},
