@@ -3,6 +3,7 @@
 #include <memory>
 
 #include "base/text.h"
+#include "classroom/answer_moves.h"
 #include "classroom/answer_run.h"
 #include "lab/code/code_page.h"
 #include "lab/scenario/settings.h"
@@ -13,12 +14,12 @@
 namespace raftarium::classroom {
 namespace {
 
-// Whether all that the step claims also holds at some time in this run, up to `until_us`.
-bool also_happens(const AnswerRun& other, std::size_t after_steps, const lab::AnswerStep& step,
+// Whether all that the step claims also holds at some time in this run, from `from_us` to `until_us`.
+bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::TimeUs from_us,
                   sim::TimeUs until_us) {
-  lab::Run run(std::make_shared<const lab::Scenario>(other.scenario));
+  lab::Run run(std::make_shared<const lab::Scenario>(other));
   run.stop_telling();
-  run.run_until(after_steps == 0 ? other.from_us : other.ends[after_steps - 1].time_us, {});
+  run.run_until(from_us, {});
   while (!step.holds->holds(run.world()) || (step.until && !step.until->holds(run.world()))) {
     if (!run.has_due(until_us, {})) return false;
     run.step();
@@ -54,15 +55,33 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
         report("step ", i + 1, " points at a message that is not on its way");
     }
   }
-  if (number == answer.run->usual) {
+  const lab::AnswerRunSpec& spec = *answer.run;
+  if (number == spec.usual && !spec.is_round()) {
     if (!lab::play(run->scenario, {}).ok) report("its scenario fails, as `raftarium run` would tell");
     return;
   }
   if (!variant.harms && !timeline.world().violations().empty())
     report(R"(it has a violation, but no "harm")");
-  const auto usual = run_of(answer, answer.run->usual);
-  if (usual && also_happens(*usual, variant.shared, variant.steps.back(), timeline.now_us()))
-    report("this also holds with the rule: ", variant.steps.back().holds->text());
+  const auto needs_difference = [&](const lab::Scenario& other, sim::TimeUs from_us) {
+    if (also_happens(other, variant.steps.back(), from_us, timeline.now_us()))
+      report("this also holds with the rule: ", variant.steps.back().holds->text());
+  };
+  if (spec.is_round()) {
+    const bool must_fail =
+        move_after(spec, {number, variant.steps.size() - 1}).kind == NextMove::Kind::Choose;
+    if (variant.harms != must_fail)
+      report(must_fail ? "it must end" : "it must not end", R"( with "harm")");
+    // A repair that lies in the scenario, such as more servers, cannot be applied to another run.
+    const lab::AnswerVariant* right = spec.right_option();
+    if (!must_fail || right->changes.empty() || right->changes == variant.changes) return;
+    lab::AnswerVariant repaired = variant;
+    repaired.changes = right->changes;
+    if (const auto scenario = scenario_of_answer(answer, repaired))
+      needs_difference(*scenario, variant.from_us);
+  } else if (const auto usual = run_of(answer, spec.usual)) {
+    needs_difference(usual->scenario,
+                     variant.shared == 0 ? usual->from_us : usual->ends[variant.shared - 1].time_us);
+  }
 }
 
 }  // namespace

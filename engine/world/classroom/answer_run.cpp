@@ -6,6 +6,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "classroom/answer_moves.h"
 #include "classroom/library.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rulebook.h"
@@ -15,21 +16,17 @@
 namespace raftarium::classroom {
 namespace {
 
-base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
-                                               const lab::AnswerVariant& variant) {
-  const lab::AnswerRunSpec& spec = *answer.run;
-  auto scenario =
-      spec.scenario ? base::Result<lab::Scenario>(*spec.scenario) : built_in_scenario(spec.opens);
-  if (!scenario) return scenario;
-  scenario->name = answer.id;
-  scenario->moments.clear();
-  // A link opens after all events of its time, so that is where a reader would act.
-  for (const sim::Command& command : variant.acts) scenario->actions.push_back({command, spec.from_us + 1});
-  if (!variant.acts.empty() || !variant.changes.empty()) scenario->expectations.clear();
-  if (variant.changes.empty()) return scenario;
-  scenario->description.clear();
-  const auto changes = lab::parse_setting_changes(variant.changes, scenario->cluster);
-  return changes ? lab::with_settings(*scenario, *changes) : changes.error();
+// Of several lines that change the same setting, the last one counts.
+std::string without_replaced_lines(std::string_view lines) {
+  std::string kept;
+  while (!lines.empty()) {
+    const std::string_view line = lines.substr(0, lines.find('\n'));
+    lines.remove_prefix(line.size());
+    if (lines.find(base::text('\n', line.substr(0, line.find('=')), '=')) == std::string_view::npos)
+      kept += base::text(line, '\n');
+    lines.remove_prefix(std::min<std::size_t>(1, lines.size()));
+  }
+  return kept;
 }
 
 // Returns false if the step does not end by `until_us`.
@@ -76,11 +73,31 @@ lab::Timeline AnswerRun::at_step(std::size_t step) const {
   return timeline;
 }
 
+base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
+                                               const lab::AnswerVariant& variant) {
+  const lab::AnswerRunSpec& spec = *answer.run;
+  const std::optional<lab::Scenario>& own = variant.scenario ? variant.scenario : spec.scenario;
+  auto scenario = own ? base::Result<lab::Scenario>(*own) : built_in_scenario(spec.opens);
+  if (!scenario) return scenario;
+  scenario->name = answer.id;
+  scenario->moments.clear();
+  // A link opens after all events of its time, so that is where a reader would act.
+  for (const sim::Command& command : variant.acts)
+    scenario->actions.push_back({command, variant.from_us + 1});
+  const bool has_changes = !spec.settings.empty() || !variant.changes.empty();
+  if (!variant.acts.empty() || has_changes) scenario->expectations.clear();
+  if (!has_changes) return scenario;
+  scenario->description.clear();
+  const auto changes = lab::parse_setting_changes(
+      without_replaced_lines(spec.settings + '\n' + variant.changes), scenario->cluster);
+  return changes ? lab::with_settings(*scenario, *changes) : changes.error();
+}
+
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
   const lab::AnswerVariant& spec = answer.run->variants.at(variant);
   auto scenario = scenario_of_answer(answer, spec);
   if (!scenario) return scenario.error();
-  AnswerRun shown{std::move(*scenario), answer.run->from_us};
+  AnswerRun shown{std::move(*scenario), spec.from_us};
   lab::Run run(std::make_shared<const lab::Scenario>(shown.scenario));
   lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
   run.stop_telling();
@@ -102,14 +119,11 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
 }
 
 base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const lab::LinkParts& link) {
-  if (link.has("without") && (!answer.run || answer.run->control.empty()))
+  if (link.has("without") && (!answer.run || answer.run->control.empty() || answer.run->has_choice))
     return base::Error{"link: without: this answer has no switch"};
   if (!answer.run) return AnswerPosition{};
   const std::vector<lab::AnswerVariant>& variants = answer.run->variants;
-  AnswerPosition position{answer.run->usual};
-  for (std::size_t i = variants.size(); link.has("without") && i-- > 0;) {
-    if (position.variant == answer.run->usual || variants[i].harms) position.variant = i;
-  }
+  AnswerPosition position{link.has("without") ? variant_without_rule(*answer.run) : answer.run->usual};
   if (link.has("position")) {
     const auto variant = ordinal_in_link(link, "position", variants.size());
     if (!variant) return variant.error();
@@ -124,7 +138,8 @@ base::Result<AnswerPosition> position_in_link(const lab::Answer& answer, const l
 std::string to_link(const lab::Answer& answer, const AnswerPosition& position) {
   std::string link;
   if (answer.run && position.variant != answer.run->usual)
-    link = answer.run->has_slider ? base::text("&position=", position.variant + 1) : "&without";
+    link = answer.run->has_slider || answer.run->has_choice ? base::text("&position=", position.variant + 1)
+                                                            : "&without";
   return position.step ? base::text(link, "&step=", *position.step + 1) : link;
 }
 

@@ -27,11 +27,15 @@ struct AnswerRun {
 
   lab::Timeline at_step(std::size_t step) const;  // counted from 0
 };
+// The error says that the scenario or a setting is unknown. REQUIRES: answer.run is set.
+base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
+                                               const lab::AnswerVariant& variant);
 // The error says that the scenario or a setting is unknown, or that a step never ends. REQUIRES: answer.run has this
 // variant.
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant);
 
-// What a link says beside "answer=": "&without" for the switch, "&position=3" for the slider, and "&step=2".
+// What a link says beside "answer=": "&without" for the switch, "&position=3" for the slider or a choice, and
+// "&step=2".
 struct AnswerPosition {
   std::size_t variant = 0;
   std::optional<std::size_t> step{};  // counted from 0; nullopt: the run plays from its beginning

@@ -21,11 +21,19 @@ AnswerPlace first_answer_that(base::FunctionRef<bool(const lab::Answer&)> fits) 
       if (fits(answer)) return {&chapter, &answer};
     }
   }
+  for (const lab::Answer& round : invent_raft().answers) {
+    if (fits(round)) return {&invent_raft(), &round};
+  }
   return {};
 }
 
-std::vector<lab::Chapter>& chapters_read() {
-  static std::vector<lab::Chapter> read;
+struct ChaptersRead {
+  std::size_t files = 0;
+  lab::Chapter rounds;
+  std::vector<lab::Chapter> others;
+};
+ChaptersRead& chapters_read() {
+  static ChaptersRead read;
   return read;
 }
 
@@ -43,18 +51,25 @@ const std::vector<lab::Chapter>& chapters() {
   static const std::vector<lab::Chapter>& all = []() -> const std::vector<lab::Chapter>& {
     while (read_next_chapter()) {
     }
-    return chapters_read();
+    return chapters_read().others;
   }();
   return all;
 }
 
+const lab::Chapter& invent_raft() {
+  chapters();
+  return chapters_read().rounds;
+}
+
 bool read_next_chapter() {
   const auto files = embedded::chapters::files();
-  if (chapters_read().size() == files.size()) return false;
-  const embedded::File& file = files[chapters_read().size()];
+  ChaptersRead& read = chapters_read();
+  if (read.files == files.size()) return false;
+  const embedded::File& file = files[read.files++];
   auto chapter = lab::parse_chapter(std::string(file.name), file.text());
   CHECK(chapter.ok(), chapter.error().message);
-  chapters_read().push_back(std::move(*chapter));
+  chapter->name == "invent_raft" ? void(read.rounds = std::move(*chapter))
+                                 : read.others.push_back(std::move(*chapter));
   return true;
 }
 
@@ -67,9 +82,10 @@ base::Error unknown_answer(const std::string& id) {
   constexpr std::size_t kMaxQuoted = 60;
   if (!has_chapters()) return {kChaptersMissing};
   std::vector<std::string> ids;
-  for (const lab::Chapter& chapter : chapters()) {
-    for (const lab::Answer& answer : chapter.answers) ids.push_back(answer.id);
-  }
+  first_answer_that([&](const lab::Answer& answer) {
+    ids.push_back(answer.id);
+    return false;
+  });
   return {base::text("unknown answer \"", base::printable(base::beginning(id, kMaxQuoted)), '"',
                      json::did_you_mean(id, ids), "; Ask about Raft lists all of them")};
 }

@@ -15,6 +15,8 @@ inline constexpr const char* kChaptersMissing = "The answers have not been loade
 
 // In reading order. Empty unless has_chapters().
 const std::vector<lab::Chapter>& chapters();
+// The rounds of Invent Raft, which come before those chapters. Has no answers unless has_chapters().
+const lab::Chapter& invent_raft();
 // Reads one chapter, so that the first call of chapters() need not read them all in one frame. Returns false if none
 // was left. Not thread-safe.
 bool read_next_chapter();
@@ -23,7 +25,7 @@ struct AnswerPlace {
   const lab::Chapter* chapter = nullptr;
   const lab::Answer* answer = nullptr;  // null if there is no such answer
 };
-// Also finds an answer by a former id.
+// Also finds a round, and an answer by a former id.
 AnswerPlace find_answer(std::string_view id);
 // Why find_answer() has found nothing.
 base::Error unknown_answer(const std::string& id);

@@ -17,13 +17,13 @@ struct ChapterTasks {
 };
 
 constexpr std::array<ChapterTasks, 13> kChapterTasks{{
-    {"basics", "agreement", "four_servers"},
-    {"elections", "elections split_votes", "split_vote longest_log play_elections repair_up_to_date"},
-    {"replication", "replication", "heartbeat_and_log play_replication"},
+    {"basics", "", "four_servers"},
+    {"elections", "split_votes", "split_vote longest_log play_elections repair_up_to_date"},
+    {"replication", "", "heartbeat_and_log play_replication"},
     {"log_repair", "figure_7",
      "votes_in_figure_7 possible_leaders deleted_entries refused_requests repair_log_matches stuck_follower"},
     {"terms_and_votes", "", "leaders_of_one_term second_leader"},
-    {"safe_writes", "safe_writes why_each_rule",
+    {"safe_writes", "",
      "safe_entries majority_overwritten old_entries three_terms missing_entry play_leader repair_may_commit"},
     {"leader_changes", "failures timeouts",
      "finished_by_the_next missing_write fastest_failover play_everything"},
@@ -39,11 +39,30 @@ constexpr std::array<ChapterTasks, 13> kChapterTasks{{
 CourseItem answer_item(const std::string& id) { return {CourseItem::Kind::Answer, id}; }
 CourseItem lesson_item(const std::string& name) { return {CourseItem::Kind::Lesson, name}; }
 
+std::vector<CourseItem> order_of_path() {
+  std::vector<CourseItem> order = first_path();
+  order.insert(order.begin(), lesson_item(kTourLesson));
+  return order;
+}
+
+// Without the tour, the exercises and the handbook.
+std::vector<CourseItem> order_of_chapters() {
+  std::vector<CourseItem> order;
+  for (const lab::Chapter& chapter : chapters()) {
+    if (is_in_handbook(chapter)) continue;
+    for (const CourseItem& item : items_of(chapter)) {
+      if (item.kind != CourseItem::Kind::Exercise && item != lesson_item(kTourLesson))
+        order.push_back(item);
+    }
+  }
+  return order;
+}
+
 }  // namespace
 
 std::vector<CourseItem> items_of(const lab::Chapter& chapter) {
   std::vector<CourseItem> items;
-  if (chapter.name == kChapterTasks.front().chapter) items.push_back(first_path().front());
+  if (chapter.name == kChapterTasks.front().chapter) items.push_back(lesson_item(kTourLesson));
   for (const lab::Answer& answer : chapter.answers) items.push_back(answer_item(answer.id));
   for (const ChapterTasks& tasks : kChapterTasks) {
     if (tasks.chapter != chapter.name) continue;
@@ -54,35 +73,64 @@ std::vector<CourseItem> items_of(const lab::Chapter& chapter) {
   return items;
 }
 
-const std::vector<CourseItem>& first_path() {
-  static const std::vector kFirstPath{
-      lesson_item("first_steps"),      answer_item("what-raft-solves"),
-      answer_item("why-a-majority"),   answer_item("term"),
-      answer_item("election"),         answer_item("heartbeats"),
-      answer_item("random-timeouts"),  answer_item("granting-a-vote"),
-      answer_item("longest-log"),      answer_item("life-of-a-write"),
-      answer_item("follower-crashes"), answer_item("followers-learn-commit"),
-      answer_item("log-matching"),     answer_item("log-repair"),
-      answer_item("on-one-server"),    answer_item("on-three-servers"),
-      answer_item("figure-8"),         answer_item("own-term-commits"),
-      answer_item("minority"),         answer_item("two-leaders"),
-      lesson_item("split_brain")};
-  return kFirstPath;
+std::vector<CourseItem> first_path() {
+  std::vector<CourseItem> path;
+  for (const lab::Answer& answer : invent_raft().answers) {
+    path.push_back(answer_item(answer.id));
+    if (answer.run && !answer.run->attack.empty()) path.push_back(answer_item("figure-2"));
+  }
+  return path;
 }
 
 bool is_on_first_path(const CourseItem& item) {
-  return std::find(first_path().begin(), first_path().end(), item) != first_path().end();
+  const std::vector<CourseItem> path = first_path();
+  return std::find(path.begin(), path.end(), item) != path.end();
+}
+
+std::string place_of_round(const lab::Chapter& chapter, const lab::Answer& answer) {
+  std::size_t number = 0;
+  std::size_t count = 0;
+  bool is_extra = false;
+  for (const lab::Answer& one : chapter.answers) {
+    if (one.run && !one.run->attack.empty()) {
+      if (number > 0) break;
+      is_extra = true;
+      count = 0;
+    }
+    if (!one.run || !one.run->has_choice) continue;
+    ++count;
+    if (&one == &answer) number = count;
+  }
+  return number == 0 ? "" : base::text(is_extra ? "Extra round " : "Round ", number, " of ", count);
 }
 
 std::optional<CourseItem> next_in_course(const CourseItem& item, bool on_first_path) {
-  bool has_passed = false;
-  for (const lab::Chapter& chapter : chapters()) {
-    if (is_in_handbook(chapter)) continue;
-    for (const CourseItem& one : items_of(chapter)) {
-      if (on_first_path ? !is_on_first_path(one) : one.kind == CourseItem::Kind::Exercise) continue;
-      if (has_passed) return one;
-      has_passed = one == item;
+  const bool is_round =
+      item.kind == CourseItem::Kind::Answer && find_answer(item.name).chapter == &invent_raft();
+  const std::vector<CourseItem> order =
+      on_first_path || is_round || item == lesson_item(kTourLesson) ? order_of_path() : order_of_chapters();
+  const auto at = std::find(order.begin(), order.end(), item);
+  return order.end() - at > 1 ? std::optional(at[1]) : std::nullopt;
+}
+
+std::optional<CourseItem> item_to_continue(const std::vector<std::string>& finished) {
+  const auto is_open = [&](const CourseItem& item) {
+    return std::find(finished.begin(), finished.end(), item.key()) == finished.end();
+  };
+  for (auto key = finished.rbegin(); key != finished.rend(); ++key) {
+    for (const std::vector<CourseItem>& order : {order_of_path(), order_of_chapters()}) {
+      const auto at = std::find_if(order.begin(), order.end(),
+                                   [&](const CourseItem& item) { return item.key() == *key; });
+      // Figure 2 is in both. It counts for the path if the reader has come that way.
+      if (at == order.end() ||
+          (at->name == "figure-2" && is_open(at[-1]) && order.front().name == kTourLesson))
+        continue;
+      if (const auto next = std::find_if(at, order.end(), is_open); next != order.end()) return *next;
     }
+  }
+  for (const std::vector<CourseItem>& order : {first_path(), order_of_chapters()}) {
+    if (const auto next = std::find_if(order.begin(), order.end(), is_open); next != order.end())
+      return *next;
   }
   return std::nullopt;
 }

@@ -15,6 +15,8 @@
 #include "classroom/library.h"
 #include "embedded/lessons.h"
 #include "embedded/scenarios.h"
+#include "lab/code/code_page.h"
+#include "lab/scenario/settings.h"
 #include "lab/telling/rules.h"
 #include "support/test.h"
 
@@ -26,6 +28,7 @@ std::vector<const lab::Answer*> all_answers() {
   for (const lab::Chapter& chapter : chapters()) {
     for (const lab::Answer& answer : chapter.answers) all.push_back(&answer);
   }
+  for (const lab::Answer& round : invent_raft().answers) all.push_back(&round);
   return all;
 }
 
@@ -66,7 +69,8 @@ TEST_SUITE("answers") {
     std::set<std::string> ids;
     for (const lab::Answer* answer : all_answers()) {
       INFO(answer->id);
-      EXPECT(base::words_in(answer->lead + ' ' + lab::plain_text(answer->text)).size() <= 260);
+      const std::size_t limit = answer->id == "figure-2" ? 850 : 260;  // it fills one printed page
+      EXPECT(base::words_in(answer->lead + ' ' + lab::plain_text(answer->text)).size() <= limit);
       // The search also finds an answer for the opposite question.
       const std::string first_word = answer->lead.substr(0, answer->lead.find_first_of(" .,:"));
       EXPECT((first_word != "Yes" && first_word != "No" && first_word != "Not"));
@@ -75,7 +79,7 @@ TEST_SUITE("answers") {
         EXPECT(ids.insert(former).second);
         EXPECT(find_answer(former).answer == answer);
       }
-      EXPECT_FALSE(answer->related.empty());
+      EXPECT(answer->related.empty() == (find_answer(answer->id).chapter == &invent_raft()));
       for (const std::string& id : answer->related) {
         const lab::Answer* other = find_answer(id).answer;
         EXPECT_MESSAGE((other != nullptr && other != answer), id);
@@ -83,12 +87,14 @@ TEST_SUITE("answers") {
     }
   }
 
-  TEST_CASE("a run has two to five short steps, and its control keeps the dialect") {
+  TEST_CASE("a run has a few short steps, and its control keeps the dialect") {
     for (const lab::Answer* answer : all_answers()) {
       INFO(answer->id);
       if (!answer->run) continue;
       for (const lab::AnswerVariant& variant : answer->run->variants) {
-        EXPECT((variant.steps.size() >= 2 && variant.steps.size() <= 5));
+        const bool is_option = answer->run->has_choice && !variant.verdict.empty();
+        EXPECT(variant.steps.size() >= (is_option ? variant.shared + 1 : 2));
+        EXPECT(variant.steps.size() - (is_option ? variant.shared : 0) <= 6);
         EXPECT(variant.changes.find("dialect") == std::string::npos);
         for (const lab::AnswerStep& step : variant.steps)
           EXPECT_MESSAGE(step.says.size() <= 112, step.says);
@@ -98,6 +104,7 @@ TEST_SUITE("answers") {
 
   TEST_CASE("the course has every lesson and exercise once, and its first path follows its order") {
     std::multiset<std::string> listed;
+    for (const std::string& name : base::words_in(kUnlistedLessons)) listed.insert(name + ".md");
     for (const lab::Chapter& chapter : chapters()) {
       for (const CourseItem& item : items_of(chapter)) {
         if (item.kind == CourseItem::Kind::Lesson) listed.insert(item.name + ".md");
@@ -117,7 +124,7 @@ TEST_SUITE("answers") {
     const auto handbook = std::find_if(chapters().begin(), chapters().end(), is_in_handbook);
     EXPECT(chapters().end() - handbook == 2);
     EXPECT(std::all_of(handbook, chapters().end(), is_in_handbook));
-    CourseItem last = first_path().front();
+    CourseItem last{CourseItem::Kind::Answer, chapters().front().answers.front().id};
     while (const auto next = next_in_course(last, false)) last = *next;
     EXPECT(last.name == "further-reading");
     EXPECT_FALSE(next_in_course({CourseItem::Kind::Answer, "bootstrap"}, false).has_value());
@@ -128,10 +135,15 @@ TEST_SUITE("answers") {
     for (const lab::Answer* answer : all_answers()) targets.insert("?answer=" + answer->id);
     for (const embedded::File& file : embedded::scenarios::files())
       targets.insert("?scenario=" + std::string(file.name.substr(0, file.name.find('.'))));
+    for (const Exercise& exercise : exercises()) targets.insert("?exercise=" + exercise.name);
+    const std::string to_code = "?answer=figure-2&code=";
     for (const lab::Answer* answer : all_answers()) {
       for (const lab::Paragraph& paragraph : answer->text) {
         for (const lab::Phrase& phrase : paragraph.phrases) {
           if (phrase.url.empty() || phrase.url.starts_with("https://")) continue;
+          if (phrase.url.starts_with(to_code) &&
+              lab::code_about(phrase.url.substr(to_code.size()), lab::default_cluster()))
+            continue;
           EXPECT_MESSAGE((targets.contains(phrase.url) && phrase.url != "?answer=" + answer->id),
                          answer->id, ": ", phrase.url);
         }

@@ -50,8 +50,7 @@ void describe_search(const lab::SearchCoverage& covered, const WhatIfLimits& lim
   if (!covered.explored.empty())
     sentences.push_back(base::text("Explored ", base::grouped(covered.states),
                                    " states of short schedules (", covered.explored, ")."));
-  sentences.emplace_back(
-      "That is not a proof: a longer run or a larger cluster may still go wrong. The change may also cost time.");
+  sentences.emplace_back("That is not a proof: a longer run or a larger cluster may still go wrong.");
 }
 
 }  // namespace
@@ -77,7 +76,7 @@ lab::RuleVerdict summarize_parts(const sim::WorldConfig& rules, const WhatIfLimi
     if (!difference) verdict.equivalent.emplace_back(rule->name);
     if (difference && !verdict.run) verdict.sentences.push_back(std::move(*difference));
   }
-  verdict.is_equivalent = !verdict.run && verdict.equivalent.size() == changed.size();
+  verdict.is_equivalent = !verdict.run && !changed.empty() && verdict.equivalent.size() == changed.size();
   if (verdict.is_equivalent) {
     verdict.headline =
         changed.size() > 1 ? "Equivalent to the paper's rules." : "Equivalent to the paper's rule.";
@@ -96,6 +95,7 @@ lab::RuleVerdict summarize_parts(const sim::WorldConfig& rules, const WhatIfLimi
                                         " equivalent to the paper's, on all values tried."));
   }
   if (!verdict.run) describe_search(coverage, limits, verdict.sentences);
+  if (!verdict.run && !changed.empty()) verdict.sentences.back() += " The change may also cost time.";
   return verdict;
 }
 

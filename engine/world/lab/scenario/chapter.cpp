@@ -91,9 +91,42 @@ std::vector<sim::Command> read_answer_actions(json::FieldReader& reader, const j
   return commands;
 }
 
+HiddenParts read_hidden_parts(json::FieldReader& reader, const json::Json& object,
+                              const std::string& path) {
+  HiddenParts hidden;
+  const json::Json* list = reader.array(object, path, "hide", 3);
+  const std::string field = json::FieldReader::join(path, "hide");
+  for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
+    if (const auto which =
+            reader.choice((*list)[i], json::FieldReader::item(field, i), {"terms", "timers", "votes"}))
+      (*which == 0 ? hidden.terms : *which == 1 ? hidden.timers : hidden.votes) = true;
+  }
+  return hidden;
+}
+
+Protocol read_protocol_lines(json::FieldReader& reader, const json::Json& object, const std::string& path,
+                             const std::string& round) {
+  constexpr std::size_t kMaxLine = 120;
+  Protocol lines;
+  const json::Json* list = reader.array(object, path, "adds", kMaxAnswerSteps);
+  for (std::size_t i = 0; list != nullptr && i < list->size(); ++i) {
+    const json::Json& one = (*list)[i];
+    const std::string place = json::FieldReader::item(json::FieldReader::join(path, "adds"), i);
+    if (!reader.is_object(one, place, {"id", "for", "say"})) continue;
+    const auto role = reader.choice(one.contains("for") ? one["for"] : json::Json(), place + ".for",
+                                    json::Words(kProtocolRoles.begin(), kProtocolRoles.end()));
+    lines.push_back({reader.text(one, place, "id", kMaxAnswerName, true), role.value_or(0),
+                     reader.text(one, place, "say", kMaxLine, true), round});
+  }
+  return lines;
+}
+
 AnswerVariant read_answer_variant(json::FieldReader& reader, const json::Json& one, const std::string& path,
                                   const AnswerVariant& usual) {
-  AnswerVariant variant{"off", reader.text(one, path, "set", kMaxWords, !one.contains("do"))};
+  AnswerVariant variant{
+      "off", reader.text(one, path, "set", kMaxWords, !one.contains("do") && !one.contains("scenario"))};
+  variant.from_us = usual.from_us;
+  variant.hidden = usual.hidden;
   variant.acts = one.contains("do") ? read_answer_actions(reader, one, path) : usual.acts;
   variant.shared =
       static_cast<std::size_t>(reader.integer(one, path, "same", 0, kMaxAnswerSteps - 1).value_or(0));
@@ -125,6 +158,57 @@ void read_answer_slider(json::FieldReader& reader, const json::Json& slider, Ans
     reader.complain("slider", R"(expected several "positions", of which one has only its "value")");
 }
 
+// Reads one run of an option. `blocks`: the section's scenarios.
+AnswerVariant read_option_run(json::FieldReader& reader, json::Json one, const std::string& path,
+                              const AnswerVariant& failure, const std::vector<Scenario>& blocks) {
+  const auto count = std::max<std::int64_t>(1, static_cast<std::int64_t>(blocks.size()));
+  const std::int64_t number = reader.integer(one, path, "scenario", 1, count).value_or(1);
+  one["scenario"] = number;  // so that "set" is optional
+  AnswerVariant variant = read_answer_variant(reader, one, path, failure);
+  if (number > 1) variant.scenario = blocks.at(static_cast<std::size_t>(number) - 1);
+  if (number > 1 && variant.shared > 0) reader.complain(path + ".same", "expected the first scenario");
+  if (number > 1 && !one.contains("do")) variant.acts.clear();
+  variant.from_us = reader.time(one, path, "from", kMaxDurationUs).value_or(failure.from_us);
+  if (one.contains("hide")) variant.hidden = read_hidden_parts(reader, one, path);
+  return variant;
+}
+
+void read_answer_choice(json::FieldReader& reader, const json::Json& choice, Answer& answer,
+                        const std::vector<Scenario>& blocks) {
+  constexpr std::size_t kMaxOptions = 4;
+  constexpr std::size_t kMaxOptionWords = 120;
+  AnswerRunSpec& run = *answer.run;
+  const AnswerVariant failure = run.variants.front();
+  const json::Words of_run{"scenario", "from", "do", "same", "hide", "harm", "steps"};
+  json::Words of_option{"value", "set", "then", "verdict", "adds"};
+  of_option.insert(of_option.end(), of_run.begin(), of_run.end());
+  run.has_choice = true;
+  std::size_t right = 0;
+  const json::Json* options = reader.array(choice, "choice", "options", kMaxOptions);
+  for (std::size_t i = 0; options != nullptr && i < options->size(); ++i) {
+    const json::Json& one = (*options)[i];
+    const std::string path = json::FieldReader::item("choice.options", i);
+    if (!reader.is_object(one, path, of_option)) continue;
+    AnswerVariant option = read_option_run(reader, one, path, failure, blocks);
+    option.name = reader.text(one, path, "value", kMaxOptionWords, true);
+    option.verdict = reader.text(one, path, "verdict", kMaxWords, true);
+    option.adds = read_protocol_lines(reader, one, path, answer.id);
+    right += option.adds.empty() ? 0U : 1U;
+    run.variants.push_back(option);
+    if (!one.contains("then") || !reader.is_object(one["then"], path + ".then", of_run)) continue;
+    AnswerVariant sequel = read_option_run(reader, one["then"], path + ".then", failure, blocks);
+    sequel.is_sequel = true;
+    sequel.name = option.name;
+    sequel.changes = option.changes;
+    sequel.verdict = option.verdict;
+    sequel.adds = option.adds;
+    if (!one["then"].contains("hide")) sequel.hidden = option.hidden;
+    run.variants.push_back(std::move(sequel));
+  }
+  if (right != 1 || options->size() < 2)
+    reader.complain("choice", R"(expected several "options", of which one has "adds")");
+}
+
 StageDetails read_stage_details(json::FieldReader& reader, const json::Json& root) {
   const json::Words names(kStageDetailNames.begin(), kStageDetailNames.end());
   StageDetails details;
@@ -136,10 +220,12 @@ StageDetails read_stage_details(json::FieldReader& reader, const json::Json& roo
   return details;
 }
 
-void read_answer_run(json::FieldReader& reader, const json::Json& root, AnswerRunSpec& run) {
+void read_answer_run(json::FieldReader& reader, const json::Json& root, Answer& answer,
+                     const std::vector<Scenario>& blocks) {
+  constexpr std::size_t kMaxSettings = 2000;
+  AnswerRunSpec& run = *answer.run;
   run.opens = reader.text(root, "", "open", kMaxAnswerName, !run.scenario);
   if (run.scenario && !run.opens.empty()) reader.complain("open", "expected no scenario block too");
-  run.from_us = reader.time(root, "", "from", kMaxDurationUs).value_or(0);
   const auto word = [&](const char* field, const json::Words& words) {
     const auto which = root.contains(field) ? reader.choice(root[field], field, words) : std::nullopt;
     return which ? words[*which] : std::string();
@@ -147,27 +233,42 @@ void read_answer_run(json::FieldReader& reader, const json::Json& root, AnswerRu
   run.has_rows = word("stage", {"ring", "rows"}) == "rows";
   run.shows = word("show", {"space_time", "disk", "clients", "metrics"});
   run.details = read_stage_details(reader, root);
-  run.variants.push_back({.name = "on", .acts = read_answer_actions(reader, root, "")});
+  run.attack = reader.text(root, "", "attack", kMaxWords, false);
+  run.settings = reader.text(root, "", "set", kMaxSettings, false);
+  run.protocol = read_protocol_lines(reader, root, "", answer.id);
+  run.variants.push_back({.name = "on",
+                          .harms = reader.truth(root, "", "harm").value_or(false),
+                          .acts = read_answer_actions(reader, root, ""),
+                          .from_us = reader.time(root, "", "from", kMaxDurationUs).value_or(0),
+                          .hidden = read_hidden_parts(reader, root, "")});
   add_answer_steps(reader, root, "", run.variants.front().steps);
 
-  const bool slides = root.contains("slider");
-  const char* field = slides ? "slider" : "switch";
-  if (slides && root.contains("switch")) reader.complain("switch", R"(expected no "slider" too)");
-  const json::Words fields = slides ? json::Words{"label", "positions"}
-                                    : json::Words{"label", "set", "do", "same", "harm", "steps"};
-  if (!root.contains(field) || !reader.is_object(root[field], field, fields)) return;
-  run.control = reader.text(root[field], field, "label", kMaxAnswerName, true);
-  if (slides) return read_answer_slider(reader, root[field], run);
+  std::string field;
+  for (const char* control : {"switch", "slider", "choice", "attack"}) {
+    if (!root.contains(control)) continue;
+    if (!field.empty()) return reader.complain(field, base::text("expected no \"", control, "\" too"));
+    field = control;
+  }
+  const json::Words fields = field == "slider" ? json::Words{"label", "positions"}
+                             : field == "choice"
+                                 ? json::Words{"label", "options"}
+                                 : json::Words{"label", "set", "do", "same", "harm", "steps"};
+  if (field.empty() || field == "attack" || !reader.is_object(root[field], field, fields)) return;
+  run.control =
+      reader.text(root[field], field, "label", field == "choice" ? kMaxWords : kMaxAnswerName, true);
+  if (field == "slider") return read_answer_slider(reader, root[field], run);
+  if (field == "choice") return read_answer_choice(reader, root[field], answer, blocks);
   run.variants.push_back(read_answer_variant(reader, root[field], field, run.variants.front()));
 }
 
-void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answer& answer) {
+void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answer& answer,
+                        const std::vector<Scenario>& blocks) {
   json::Words fields{"id",      "formerly", "moved_from", "source", "also",
                      "related", "explains", "rule",       "code"};
   if (root.contains("open") && !answer.run) answer.run.emplace();
   if (answer.run)
-    fields.insert(fields.end(),
-                  {"open", "from", "do", "stage", "show", "details", "steps", "switch", "slider"});
+    fields.insert(fields.end(), {"open", "from", "do", "stage", "show", "details", "steps", "switch",
+                                 "slider", "choice", "attack", "set", "adds", "hide", "harm"});
   if (!reader.is_object(root, "", fields)) return;
   answer.id = reader.text(root, "", "id", kMaxAnswerName, true);
   if (answer.id.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
@@ -181,7 +282,7 @@ void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answe
   answer.rule = reader.text(root, "", "rule", kMaxAnswerName, false);
   answer.code = reader.text(root, "", "code", kMaxAnswerName, false);
   if (answer.code.empty()) answer.code = answer.rule;
-  if (answer.run) read_answer_run(reader, root, *answer.run);
+  if (answer.run) read_answer_run(reader, root, answer, blocks);
 }
 
 base::Result<Answer> read_answer(const std::string& file, const LessonText& text, LessonSection section) {
@@ -196,19 +297,38 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
     return refused("the short answer first, as a bold paragraph");
   answer.lead = answer.text.front().phrases.front().text;
   answer.text.erase(answer.text.begin());
-  if (section.blocks.empty() || section.blocks.size() > 2)
-    return refused("a block of fields, perhaps after a scenario");
-  if (section.blocks.size() == 2) {
-    auto scenario = parse_scenario(file, text.only(section.blocks.front()));
+  if (section.blocks.empty()) return refused("a block of fields, perhaps after a scenario");
+  std::vector<Scenario> scenarios;
+  for (std::size_t i = 0; i + 1 < section.blocks.size(); ++i) {
+    auto scenario = parse_scenario(file, text.only(section.blocks[i]));
     if (!scenario) return scenario.error();
-    answer.run.emplace().scenario = std::move(*scenario);
+    scenarios.push_back(std::move(*scenario));
   }
+  if (!scenarios.empty()) answer.run.emplace().scenario = scenarios.front();
   const auto block = json::JsonText::read(file, text.only(section.blocks.back()));
   if (!block) return block.error();
   json::FieldReader reader(*block);
-  read_answer_fields(reader, block->root(), answer);
+  read_answer_fields(reader, block->root(), answer, scenarios);
   if (reader.complaints() > 0) return reader.error();
+  if (scenarios.size() > 1 && !answer.run->has_choice)
+    return refused("one scenario, unless there is a choice");
   return answer;
+}
+
+// Each round begins with the settings and the lines with which the one before it has ended.
+void carry_over_rounds(Chapter& chapter) {
+  std::string settings;
+  Protocol protocol;
+  for (Answer& answer : chapter.answers) {
+    if (!answer.run || !answer.run->is_round()) continue;
+    AnswerRunSpec& run = *answer.run;
+    run.settings = settings += '\n' + run.settings;
+    run.protocol = protocol = with_lines(std::move(protocol), run.protocol);
+    if (const AnswerVariant* right = run.right_option()) {
+      settings += '\n' + right->changes;
+      protocol = with_lines(std::move(protocol), right->adds);
+    }
+  }
 }
 
 // "assets/answers/03_replication.md" gives "replication".
@@ -219,6 +339,23 @@ std::string name_of_chapter(std::string_view file) {
 }
 
 }  // namespace
+
+Protocol with_lines(Protocol protocol, const Protocol& added) {
+  for (const ProtocolLine& line : added) {
+    const auto former = std::find_if(protocol.begin(), protocol.end(),
+                                     [&](const ProtocolLine& other) { return other.id == line.id; });
+    former != protocol.end() ? void(*former = line) : protocol.push_back(line);
+  }
+  std::stable_sort(protocol.begin(), protocol.end(),
+                   [](const ProtocolLine& a, const ProtocolLine& b) { return a.role < b.role; });
+  return protocol;
+}
+
+const AnswerVariant* AnswerRunSpec::right_option() const {
+  const auto right = std::find_if(variants.begin(), variants.end(),
+                                  [](const AnswerVariant& variant) { return !variant.adds.empty(); });
+  return right != variants.end() ? &*right : nullptr;
+}
 
 base::Result<Chapter> parse_chapter(const std::string& file, std::string_view markdown) {
   auto text = read_lesson_text(file, markdown, /*has_inner_links=*/true);
@@ -231,6 +368,7 @@ base::Result<Chapter> parse_chapter(const std::string& file, std::string_view ma
     if (answer) chapter.answers.push_back(std::move(*answer));
     if (!answer) mistakes.push_back(answer.error().message);
   }
+  carry_over_rounds(chapter);
   if (mistakes.empty()) return chapter;
   std::string all;
   for (const std::string& mistake : mistakes) all += (all.empty() ? "" : "\n") + mistake;

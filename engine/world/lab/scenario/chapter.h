@@ -13,8 +13,12 @@
 //     "steps": [{ "until": "leaders == 1", "say": "Only S2 has a majority.", "check": "S2.role == leader" }] }
 //   ```
 //
+// An answer with a choice is a round: its run goes wrong, and the reader chooses the repair. The right option's
+// settings and lines carry over to the chapter's later rounds.
+//
 // assets/answers/README.md has the block's fields. classroom/answer_check.h checks what they claim.
 
+#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -28,7 +32,7 @@
 
 namespace raftarium::lab {
 
-inline constexpr std::size_t kMaxAnswerSteps = 5;
+inline constexpr std::size_t kMaxAnswerSteps = 8;
 
 // Something that a step marks on the stage: "S2", "S2[3]", "S2[3-5]", "S2.value" or "S2>S1".
 struct StepPoint {
@@ -53,27 +57,55 @@ struct AnswerStep {
   StageDetails details{};    // besides those of the whole run
 };
 
-// The run at one position of the answer's switch or slider.
+// The headings of the sheet "Your protocol", in its order.
+inline constexpr std::array kProtocolRoles{"Leader", "Follower", "Candidate", "Voter", "Everyone"};
+
+struct ProtocolLine {
+  std::string id;        // a later line with this id replaces it
+  std::size_t role = 0;  // index in kProtocolRoles
+  std::string says;
+  std::string round;  // id of the answer that has added it
+};
+using Protocol = std::vector<ProtocolLine>;
+// Keeps the lines in the order of their roles.
+Protocol with_lines(Protocol protocol, const Protocol& added);
+
+// The run at one position of the answer's switch or slider, or with one option of its choice.
 struct AnswerVariant {
-  std::string name;        // "off", "150 ms"
+  std::string name;        // "off", "150 ms", the option's words
   std::string changes{};   // of settings, one per line; empty in the usual variant
   std::size_t shared = 0;  // number of steps that it has in common with the usual variant
   bool harms = false;      // its last step shows harm
   std::vector<AnswerStep> steps{};
   std::vector<sim::Command> acts{};  // carried out when playing begins
+  sim::TimeUs from_us = 0;           // where playing begins
+  HiddenParts hidden{};
+
+  // Of an option.
+  std::optional<Scenario> scenario{};  // in place of the answer's
+  bool is_sequel = false;              // a second run with the option of the variant before it
+  std::string verdict{};               // why the option is wrong or right
+  Protocol adds{};                     // empty unless it is right
 };
 
 struct AnswerRunSpec {
   std::string opens;                 // the name of a built-in scenario
   std::optional<Scenario> scenario;  // or a scenario in the chapter itself
-  sim::TimeUs from_us = 0;           // where playing begins
   bool has_rows = false;             // instead of the ring
   std::string shows;                 // the panel under the stage; may be empty
-  std::string control;               // label of the switch or slider; empty if there is neither
+  std::string control;  // label of the switch or slider, or the choice's question; may be empty
   bool has_slider = false;
   std::vector<AnswerVariant> variants;  // at least one; a switch has "on" and "off"
   std::size_t usual = 0;                // the variant that opens first
   StageDetails details;
+
+  bool has_choice = false;  // the first variant is the failure, and the others are the options
+  std::string attack;       // what to say when the search has attacked the protocol; empty if it does not
+  std::string settings;     // of all variants, one per line
+  Protocol protocol;        // when the round begins
+
+  bool is_round() const { return has_choice || !attack.empty(); }
+  const AnswerVariant* right_option() const;  // null without a choice
 };
 
 struct Answer {

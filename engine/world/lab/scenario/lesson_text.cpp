@@ -216,7 +216,8 @@ class LessonBuilder {
   }
 
   void link(std::string_view url, bool enters) {
-    if (has_inner_links_ && (url.starts_with("?answer=") || url.starts_with("?scenario="))) {
+    if (has_inner_links_ &&
+        (url.starts_with("?answer=") || url.starts_with("?scenario=") || url.starts_with("?exercise="))) {
       url_ = enters ? url : "";
       return;
     }

@@ -30,4 +30,11 @@ struct StageDetails {
   bool has(StageDetail detail) const { return ((bits >> static_cast<unsigned>(detail)) & 1U) != 0; }
 };
 
+// What the stage leaves out because the reader has not invented it yet.
+struct HiddenParts {
+  bool terms = false;
+  bool timers = false;  // and heartbeats
+  bool votes = false;
+};
+
 }  // namespace raftarium::lab
