@@ -21,7 +21,8 @@ raftarium_module(
     actions/acts.cpp actions/auto_speed.cpp actions/commands.cpp actions/controls.cpp actions/exports.cpp
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp
-    actions/script_forms.cpp actions/search_results.cpp actions/site_acts.cpp actions/step_look.cpp actions/walk.cpp
+    actions/script_forms.cpp actions/search_results.cpp actions/site_acts.cpp actions/round_look.cpp
+    actions/step_look.cpp actions/walk.cpp
     stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/buttons.cpp stage/callouts.cpp stage/caption.cpp
     stage/cells.cpp stage/clients.cpp stage/input.cpp stage/keys.cpp stage/labels.cpp stage/legend.cpp stage/links.cpp
     stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
@@ -30,7 +31,7 @@ raftarium_module(
     stage/words.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/topbar.cpp panels/bars/transport.cpp
     panels/cards/answer.cpp panels/cards/card.cpp panels/cards/card_game.cpp panels/cards/card_suggestions.cpp
-    panels/cards/step_bar.cpp panels/cards/welcome.cpp
+    panels/cards/round.cpp panels/cards/step_bar.cpp panels/cards/welcome.cpp
     panels/compare/comparison.cpp panels/compare/side_by_side.cpp
     panels/dialogs/details.cpp
     panels/dialogs/fields.cpp panels/dialogs/file_prompt.cpp panels/dialogs/form.cpp panels/dialogs/help.cpp
@@ -57,7 +58,8 @@ raftarium_module(
     experiment/experiment_view.cpp experiment/losses_panel.cpp experiment/question_list.cpp experiment/study.cpp
     log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
     log_editor/table_draft.cpp log_editor/table_exercise.cpp
-    app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/app.cpp app/assigned_scenario_activity.cpp
+    app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/round_activity.cpp
+    app/app.cpp app/assigned_scenario_activity.cpp
     app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
     app/exercise_activity.cpp app/exercising.cpp app/first_play.cpp app/free_play.cpp app/game_activity.cpp
     app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp

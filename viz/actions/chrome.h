@@ -36,6 +36,7 @@ struct Card {
   struct Choice {
     enum class Mark : std::uint8_t { None, Chosen, Right, Wrong } mark = Mark::None;
     std::string says;
+    std::string note{};  // in a round: why it has failed
   };
   struct Goal {
     std::string says;
@@ -113,7 +114,8 @@ struct Card {
   bool opens_at_top = false;  // otherwise it scrolls to its verdict
   std::size_t step = 0;       // of an answer or a lesson, from 0
   std::size_t steps = 0;
-  bool harms = false;  // the step shows what goes wrong without a rule
+  bool harms = false;     // the step shows what goes wrong without a rule
+  bool finishes = false;  // the main button leaves the answer
 };
 
 struct Chrome {

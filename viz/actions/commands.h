@@ -84,7 +84,7 @@ using RuleCommand =
 struct ExplainLine { std::string citation; };  // of a line of the story: StoryLine::rule
 // These are about the open answer.
 struct WatchAnswer {};  // in its player
-struct OpenLaboratory { bool at_code = false; };  // from its player
+struct OpenLaboratory { bool at_code = false; std::string subject{}; };  // of the Code tab; default: the answer's
 struct ReadChapter {};  // in the browser
 using AnswerCommand = std::variant<ExplainLine, WatchAnswer, OpenLaboratory, ReadChapter>;
 

@@ -350,7 +350,7 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
   const bool for_card = selection.guide.leads() || !selection.chosen;
   if (enter && for_card && ui.focus().empty() && selection.guide.enter == Guidance::Enter::Button)
     return commands.steer(cmd::CardButton::Next);
-  if (enter && selection.guide.is_lesson() && ui.focus().empty() &&
+  if (enter && (selection.guide.is_lesson() || selection.guide.round) && ui.focus().empty() &&
       selection.guide.enter == Guidance::Enter::Choices)
     return ui.focus_on("card.choice.0");
   if (selection.guide.is_answer() &&

@@ -258,6 +258,7 @@ struct Guidance {
   } enter = Enter::Nothing;  // what it does on the card
   // Of an answer's run, whose stage leaves out the other ones.
   std::optional<lab::StageDetails> details;
+  std::optional<lab::HiddenParts> round;  // set in a round of Invent Raft
 
   const Traits& traits() const { return kTraits.at(static_cast<std::size_t>(mode)); }
   bool leads() const { return traits().leads; }

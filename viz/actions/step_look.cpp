@@ -9,13 +9,15 @@
 #include "viz/frame/marks/decision.h"
 
 namespace raftarium::viz {
-void arrange_for_answer(const lab::AnswerRunSpec& run, Selection& selection) {
+void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Selection& selection) {
   selection.stage.rows = run.has_rows;
   selection.tab = Tab::Logs;
   for (const DockTab& tab : kDockTabs) {
     if (tab.name == run.shows) selection.tab = tab.tab;
   }
   selection.guide.details = run.details;
+  selection.guide.plain = run.is_round();
+  selection.guide.round = run.is_round() ? std::optional(run.variants.at(variant).hidden) : std::nullopt;
 }
 
 void select_for_step(const lab::AnswerStep& step, Selection& selection) {

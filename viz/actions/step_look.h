@@ -10,15 +10,17 @@
 
 namespace raftarium::viz {
 
-inline constexpr double kStepReadingS = 3;  // the pause after a step, if the run goes on by itself
+inline constexpr double kLongestStepS =
+    8;  // real time for one step's movement, if the reader sets the pace
+inline constexpr double kStepReadingS = 3;  // the pause after a step of a video
 
-// The real time for one step's movement, so that a whole run with its pauses stays within 30 s.
+// The real time for one step's movement in a video, so that five steps with their pauses stay within 30 s.
 inline double longest_step_s(std::size_t steps) {
-  return std::min(6.0, (28 + kStepReadingS) / static_cast<double>(steps) - kStepReadingS);
+  return std::clamp((28 + kStepReadingS) / static_cast<double>(steps) - kStepReadingS, 3.0, 6.0);
 }
 
 // Chooses the arrangement and the panel under the stage, and hides the pointers that no step speaks of.
-void arrange_for_answer(const lab::AnswerRunSpec& run, Selection& selection);
+void arrange_for_answer(const lab::AnswerRunSpec& run, std::size_t variant, Selection& selection);
 // The Disk tab shows the selected server, so this selects the step's.
 void select_for_step(const lab::AnswerStep& step, Selection& selection);
 // Marks what the step points at, and keeps the servers that its sentence names in front.

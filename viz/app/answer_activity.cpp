@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "viz/actions/round_look.h"
 #include "viz/actions/step_look.h"
 #include "viz/drawing/text.h"
 
@@ -13,10 +14,11 @@ namespace raftarium::viz {
 void AnswerActivity::begin() {
   had_rows_ = bench().selection().stage.rows;
   bench().playback().set_speed(kAutoSpeed);
-  open_run();
+  open_run(card_.position.variant);
   if (run_.ends.empty()) return arrive();
   if (card_.position.step) return skip_to(*card_.position.step);
-  run_to(0, card_.position.variant != card_.answer->run->usual);
+  if (spec().is_round() && stop().variant == spec().usual) return wait_at_start();
+  run_to({stop().variant, spec().has_choice ? card_.variant().shared : 0});
 }
 
 void AnswerActivity::end() {
@@ -25,10 +27,12 @@ void AnswerActivity::end() {
 }
 
 // Also takes back what the user has done.
-void AnswerActivity::open_run() {
-  const std::optional<lab::AnswerRunSpec>& spec = card_.answer->run;
-  if (spec) run_ = classroom::run_of(*card_.answer, card_.position.variant).value();
-  bench().load(spec ? card_.answer->id : kNewClusterName, spec ? run_.scenario : new_cluster(), !spec);
+void AnswerActivity::open_run(std::size_t variant) {
+  const bool has_run = card_.answer->run.has_value();
+  if (std::exchange(card_.position.variant, variant) != variant) card_.steps_seen = 0;
+  if (has_run) run_ = classroom::run_of(*card_.answer, variant).value();
+  bench().load(has_run ? card_.answer->id : kNewClusterName, has_run ? run_.scenario : new_cluster(),
+               !has_run);
   bench().notices().dismiss();  // a run may have dangerous settings on purpose
   Selection& selection = bench().selection();
   selection.clear();
@@ -36,56 +40,58 @@ void AnswerActivity::open_run() {
   selection.dock.high = false;  // a phone begins with the run, not the text
   selection.guide.mode = Guidance::Mode::Answer;
   bench().sight() = Sight::nothing();
-  if (spec) arrange_for_answer(*spec, selection);
+  if (has_run) arrange_for_answer(spec(), variant, selection);
 }
 
-void AnswerActivity::run_to(std::size_t step, bool plays_through) {
-  classroom::seek_step_end(timeline(), step == 0 ? classroom::StepEnd{run_.from_us} : run_.ends[step - 1]);
-  at_ = step;
-  plays_through_ = plays_through;
+void AnswerActivity::wait_at_start() {
+  open_run(spec().usual);
+  timeline().seek_time(run_.from_us);
+  at_ = 0;
+  enter(Phase::Ready);
+}
+
+void AnswerActivity::run_to(classroom::AnswerStop to) {
+  if (to.variant != stop().variant || phase() == Phase::Detour) open_run(to.variant);
+  classroom::seek_step_end(timeline(),
+                           to.step == 0 ? classroom::StepEnd{run_.from_us} : run_.ends[to.step - 1]);
+  at_ = to.step;
   enter(Phase::Running);
 }
 
-void AnswerActivity::skip_to(std::size_t step) {
+void AnswerActivity::stand_at(classroom::AnswerStop at) {
   if (run_.ends.empty()) return;
-  if (phase() == Phase::Detour) open_run();
-  at_ = std::min(step, run_.ends.size() - 1);
-  plays_through_ = false;
+  if (at.variant != stop().variant || phase() == Phase::Detour) open_run(at.variant);
+  at_ = std::min(at.step, run_.ends.size() - 1);
   classroom::seek_step_end(timeline(), target());
   arrive();
 }
 
 void AnswerActivity::arrive() {
-  const bool is_last = at_ + 1 >= run_.ends.size();
-  if (is_last) work_.note_followed(item().key());
+  using Kind = classroom::NextMove::Kind;
+  const Kind next = run_.ends.empty() ? Kind::Finish : next_move().kind;
+  if (next == Kind::Finish) work_.note_followed(item().key());
+  card_.is_solved = next == Kind::Finish;
   if (!run_.ends.empty()) select_for_step(card_.variant().steps[at_], bench().selection());
-  stopped_s_ = 0;
-  enter(is_last ? Phase::Over : Phase::Stopped);
+  enter(next == Kind::Play ? Phase::Stopped : Phase::Over);
 }
 
-double AnswerActivity::longest_way_s() const { return longest_step_s(run_.ends.size()); }
+double AnswerActivity::longest_way_s() const { return kLongestStepS; }
 
-std::string AnswerActivity::advice() const {
-  const lab::AnswerRunSpec& spec = *card_.answer->run;
-  if (plays_through_ && at_ + 1 < run_.ends.size()) return "The next step follows by itself.";
-  if (spec.control.empty() || phase() != Phase::Over) return {};
-  if (spec.has_slider) return "Move the slider to play the same run with another value.";
-  return card_.position.variant == spec.usual ? "Now turn the switch off, and watch the same run again."
-                                              : "Turn the switch on to compare.";
+const char* AnswerActivity::label_of_finish() const {
+  const bool is_on_path = follows_path_at(item());
+  const auto next = classroom::next_in_course(item(), is_on_path);
+  if (!next) return "Course";
+  if (next->kind != item().kind) return "Start the lesson";
+  const lab::Answer& answer = *classroom::find_answer(next->name).answer;
+  return answer.run && answer.run->has_choice ? "Next round" : is_on_path ? "Continue" : "Next question";
 }
 
-void AnswerActivity::show_step() {
-  card_.position.step = at_;
-  bench().selection().answer = std::make_shared<const AnswerCard>(card_);
-  bench().source().invalidate();  // for trim()
+Card AnswerActivity::make_card() const {
   Card card;
   card.shape = Card::Shape::Step;
   card.part_of = card_.answer->question;
-  card.button = text::kNext;
-  if (phase() == Phase::Over) {
-    const auto next = classroom::next_in_course(item(), follows_path_at(item()));
-    card.button = !next ? "Course" : next->kind == item().kind ? "Next question" : "Start the lesson";
-  }
+  card.finishes = phase() == Phase::Over && card_.is_solved;
+  card.button = card.finishes ? label_of_finish() : text::kNext;
   if (phase() == Phase::Detour) {
     card.title = "This run is now yours.";
     const bool has_script =
@@ -100,40 +106,48 @@ void AnswerActivity::show_step() {
     card.steps = run_.ends.size();
     card.progress = base::text(at_ + 1, " of ", card.steps);
     card.title = card_.variant().steps[at_].says;
-    card.verdict = advice();
     card.waits = phase() == Phase::Running;
-    card.harms = card_.variant().harms && phase() == Phase::Over;
+    card.harms = card_.variant().harms && at_ + 1 == card.steps && !card.waits;
     card.hint = text::kOnceMore;
-    if (at_ > 0) card.back = text::kCardBack;
+    if (classroom::stop_before(spec(), stop())) card.back = text::kCardBack;
+    if (phase() == Phase::Stopped) {
+      card.button = next_move().label;
+      card.verdict = next_move().cue;
+    }
   }
-  bench().show(std::move(card));
+  return card;
+}
+
+void AnswerActivity::show_step() {
+  card_.position.step = at_;
+  card_.steps_seen = std::max(card_.steps_seen, at_ + 1);
+  bench().selection().answer = std::make_shared<const AnswerCard>(card_);
+  bench().source().invalidate();  // for trim()
+  bench().show(make_card());
 }
 
 void AnswerActivity::next() {
   watch_user();
-  if (phase() == Phase::Over) return continue_course(item());
-  phase() == Phase::Stopped ? run_to(at_ + 1, false) : skip_to(at_);
+  if (phase() == Phase::Ready) return run_to(stop());
+  if (phase() == Phase::Stopped) return run_to(next_move().to);
+  if (phase() != Phase::Over) return stand_at(stop());
+  if (card_.is_solved) continue_course(item());
 }
 
-void AnswerActivity::back() { skip_to(phase() == Phase::Detour || at_ == 0 ? at_ : at_ - 1); }
+void AnswerActivity::back() {
+  if (run_.ends.empty()) return;
+  stand_at(phase() == Phase::Detour ? stop() : classroom::stop_before(spec(), stop()).value_or(stop()));
+}
 
 void AnswerActivity::hint() {
-  if (run_.ends.empty()) return;
-  open_run();
-  run_to(0, true);
+  if (!run_.ends.empty()) run_to({stop().variant, spec().has_choice ? card_.variant().shared : 0});
 }
 
-// Plays from the first step that differs, or from an earlier one that the reader has not seen yet.
 void AnswerActivity::choose(std::size_t variant) {
-  const std::optional<lab::AnswerRunSpec>& spec = card_.answer->run;
-  if (!spec || variant >= spec->variants.size() || variant == card_.position.variant) return;
-  std::size_t first = phase() == Phase::Running ? at_ : at_ + 1;
-  for (const std::size_t one : {card_.position.variant, variant}) {
-    if (one != spec->usual) first = std::min(first, spec->variants[one].shared);
-  }
-  card_.position.variant = variant;
-  open_run();
-  run_to(std::min(first, run_.ends.size() - 1), true);
+  if (run_.ends.empty() || variant >= spec().variants.size()) return;
+  if (variant == stop().variant && !spec().has_choice) return;
+  const std::size_t unseen = phase() == Phase::Running ? at_ : at_ + 1;
+  run_to(classroom::stop_after_choosing(spec(), {stop().variant, unseen}, variant));
 }
 
 void AnswerActivity::acted(const sim::Command& /*command*/, bool /*on_new_branch*/) {
@@ -156,21 +170,19 @@ void AnswerActivity::begin_picture(double real_s) {
     hint();
   }
   StepPlayer::begin_picture(real_s);
-  if (phase() != Phase::Stopped || !plays_through_) return;
-  bench().wake();
-  stopped_s_ += real_s;
-  if (stopped_s_ >= kStepReadingS) run_to(at_ + 1, true);
 }
 
 void AnswerActivity::trim(Frame& frame) const {
   frame.scenario_description.clear();
   if (at_ < run_.ends.size() && (phase() == Phase::Stopped || phase() == Phase::Over))
     mark_answer_step(card_.variant().steps[at_], frame);
+  if (phase() == Phase::Ready) frame.decision.reset();
+  if (const auto& hidden = bench().selection().guide.round) hide_uninvented(*hidden, frame);
 }
 
 std::string AnswerActivity::position_in_link() const {
-  const bool is_at_start =
-      run_.ends.empty() || (at_ == 0 && card_.position.variant == card_.answer->run->usual);
+  const bool is_at_start = run_.ends.empty() || phase() == Phase::Ready ||
+                           (stop() == classroom::AnswerStop{spec().usual, 0} && !spec().is_round());
   return is_at_start ? "" : classroom::to_link(*card_.answer, {card_.position.variant, at_});
 }
 

@@ -1,9 +1,10 @@
 #pragma once
-// AnswerActivity: the user reads an answer, and watches its run step by step.
+// AnswerActivity: the user reads an answer, and watches its run step by step. classroom/answer_moves.h has the rules.
 
 #include <cstddef>
 #include <string>
 
+#include "classroom/answer_moves.h"
 #include "viz/actions/answer_card.h"
 #include "viz/app/step_player.h"
 #include "viz/app/student_work.h"
@@ -23,7 +24,7 @@ class AnswerActivity : public StepPlayer {
   void next() override;
   void back() override;
   void leave() override { bench().steer(cmd::OpenLaboratory{}); }
-  void hint() override;                       // plays all steps again
+  void hint() override;                       // plays the run again, from its first step
   void choose(std::size_t variant) override;  // with the switch or the slider
   void acted(const sim::Command& command, bool on_new_branch) override;
   void reverted() override;
@@ -33,27 +34,36 @@ class AnswerActivity : public StepPlayer {
 
   bool shares_cluster() const override { return false; }
   std::size_t step() const override { return at_; }
-  void skip_to(std::size_t step) override;
+  void skip_to(std::size_t step) override { stand_at({stop().variant, step}); }
   std::string position_in_link() const override;
+
+ protected:
+  const AnswerCard& answer_card() const { return card_; }
+  // These four REQUIRE that the answer has a run.
+  const lab::AnswerRunSpec& spec() const { return *card_.answer->run; }
+  classroom::NextMove next_move() const { return classroom::move_after(spec(), stop()); }
+  void run_to(classroom::AnswerStop to);
+  void wait_at_start();
+
+  classroom::AnswerStop stop() const { return {card_.position.variant, at_}; }
+  virtual Card make_card() const;
+  void arrive() override;
+  void show_step() override;
+  void watch_user() override;
 
  private:
   classroom::CourseItem item() const { return {classroom::CourseItem::Kind::Answer, card_.answer->id}; }
   classroom::StepEnd target() const override { return run_.ends[at_]; }
   double longest_way_s() const override;
-  void arrive() override;
-  void show_step() override;
-  void watch_user() override;
-  void open_run();
-  void run_to(std::size_t step, bool plays_through);
-  std::string advice() const;
+  void open_run(std::size_t variant);
+  void stand_at(classroom::AnswerStop at);
+  const char* label_of_finish() const;
 
   StudentWork& work_;
   AnswerCard card_;
   bool had_rows_ = false;     // the user's own arrangement
   classroom::AnswerRun run_;  // has no steps if the answer is only text
   std::size_t at_ = 0;
-  bool plays_through_ = false;  // goes on by itself after each step
-  double stopped_s_ = 0;
 };
 
 }  // namespace raftarium::viz

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "viz/app/answer_activity.h"
+#include "viz/app/round_activity.h"
 
 namespace raftarium::viz {
 namespace {
@@ -17,6 +17,8 @@ bool has_room_for_answer(const Workbench& bench) {
          shape != Shape::Game && shape != Shape::Step;
 }
 
+bool is_round(const lab::Answer& answer) { return answer.run && answer.run->is_round(); }
+
 AnswerCard card_at_start(const classroom::AnswerPlace& place) {
   return {place, {place.answer->run ? place.answer->run->usual : 0}};
 }
@@ -27,7 +29,9 @@ void AnswerRunner::play(const AnswerCard& card) {
   work_.recall();
   sessions_.leave();
   sessions_.set_place({});
-  bench_.begin(std::make_unique<AnswerActivity>(bench_, work_, card));
+  if (card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
+  bench_.begin(is_round(*card.answer) ? std::make_unique<RoundActivity>(bench_, work_, host_, card)
+                                      : std::make_unique<AnswerActivity>(bench_, work_, card));
   sessions_.announce();
   bench_.refresh();
 }
@@ -37,7 +41,8 @@ base::Status AnswerRunner::open(const std::string& id, const lab::LinkParts& lin
   if (place.answer == nullptr) return classroom::unknown_answer(id);
   const auto position = classroom::position_in_link(*place.answer, link);
   AnswerCard card = position ? AnswerCard{place, *position} : card_at_start(place);
-  if (!card.position.step && (host_.reduced_motion || link.has("paused"))) card.position.step = 0;
+  if (!card.position.step && !is_round(*place.answer) && (host_.reduced_motion || link.has("paused")))
+    card.position.step = 0;
   play(card);
   if (!position) bench_.say(position.error().message, true);
   return {};
@@ -76,7 +81,8 @@ void AnswerRunner::open_in_course(const cmd::OpenCourseItem& command) {
 void AnswerRunner::open_laboratory(const AnswerCard& card, bool at_code) {
   if (bench_.selection().guide.is_answer()) {
     if (at_code && card.answer->run) {
-      if (card.variant().harms) {  // the reader looks for the line that prevents the harm
+      if (card.variant().harms &&
+          !is_round(*card.answer)) {  // the reader looks for the line that prevents the harm
         const std::size_t step = bench_.activity().step();
         bench_.activity().choose(card.answer->run->usual);
         bench_.activity().skip_to(step);
@@ -117,6 +123,7 @@ void AnswerRunner::carry_out(const cmd::AnswerCommand& command) {
       },
       [&](const cmd::OpenLaboratory& open) {
         if (card != nullptr) open_laboratory(*card, open.at_code);
+        if (!open.subject.empty()) bench_.steer(cmd::ShowCode{open.subject});
       },
       [&](const cmd::ReadChapter&) {
         if (card != nullptr && host_.open_chapter)

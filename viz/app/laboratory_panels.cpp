@@ -23,6 +23,7 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
     sight.step_bar = true;
     sight.caption = false;  // its card is the caption
     sight.player = !run                   ? Sight::Player::Text
+                   : run->is_round()      ? Sight::Player::Round
                    : run->control.empty() ? Sight::Player::Run
                                           : Sight::Player::RunAndControl;
     return;

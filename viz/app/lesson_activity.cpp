@@ -227,11 +227,9 @@ void LessonActivity::show_step() {
       break;
     case Phase::Over:
       card.button = bench().chrome().set ? text::kNextTask
-                    : is_on_path()       ? "Continue the path"
+                    : is_on_path()       ? text::kInventRaft
                                          : text::kNextLesson;
       if (!bench().chrome().set) card.hint = "Course";
-      if (is_on_path() && lesson_.name == classroom::first_path().back().name)
-        card.button = "Finish the path";
       card.leave = only_tells(step) && step.button != text::kNext && step.experiment.empty() ? step.button
                                                                                              : text::kDone;
       break;

@@ -83,11 +83,15 @@ HistoryEntry::Outcome Opener::visit(const HistoryEntry& entry) {
   if (entry.lost_session && !has_work)
     note(base::Error{"This session is no longer stored: a device keeps the last twelve"});
   const bool is_bare = content.kind == Kind::Unknown && !entry.has_file && !links_dialog(parts);
+  const auto has_progress = [&] {
+    work_.recall();
+    return !chrome_.followed.empty();
+  };
   HistoryEntry::Outcome outcome = HistoryEntry::Outcome::Opened;
   if (entry.session && resume(*entry.session)) {
     outcome = HistoryEntry::Outcome::Resumed;
     if (parts.has("answer")) note(answers_.show(parts.value("answer")));
-  } else if (is_bare && entry.welcomes &&
+  } else if (is_bare && (entry.welcomes || (entry.link.empty() && has_progress())) &&
              !has_any_part(parts, {"set", "t", "paused", "nonstop", "grade", "task"})) {
     outcome = HistoryEntry::Outcome::Welcomed;
     set_modes(parts);
@@ -225,7 +229,7 @@ base::Status Opener::open_answer_link(const std::string& link) {
   for (const char* part : {"t", "with", "compare", "tab", "side", "rule", "setting"}) {
     if (parts.has(part) && !parts.has("code")) answers_.carry_out(cmd::OpenLaboratory{});
   }
-  if (parts.has("code")) answers_.carry_out(cmd::OpenLaboratory{true});
+  if (parts.has("code")) answers_.carry_out(cmd::OpenLaboratory{true, parts.value("code")});
   if (parts.has("t")) seek_as_linked(link);
   look_as(parts.query);
   return {};

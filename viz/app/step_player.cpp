@@ -40,7 +40,7 @@ bool StepPlayer::is_on_course() const {
 }
 
 bool StepPlayer::follows_path_at(const classroom::CourseItem& item) const {
-  return item == classroom::first_path().front() ||
+  return item == classroom::CourseItem{classroom::CourseItem::Kind::Lesson, classroom::kTourLesson} ||
          (bench().chrome().follows_path && classroom::is_on_first_path(item));
 }
 

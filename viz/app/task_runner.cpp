@@ -24,6 +24,7 @@ TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessi
 }
 
 void TaskRunner::welcome(bool waits) {
+  work_.recall();
   sessions_.leave();
   bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits));
 }
@@ -71,7 +72,7 @@ void TaskRunner::lesson_left(bool finished) {
 
 bool TaskRunner::open_next_lesson(const std::string& after) {
   if (after.empty()) {
-    bench_.steer(cmd::OpenLesson{"first_steps"});
+    bench_.steer(cmd::OpenLesson{classroom::kTourLesson});
     return true;
   }
   catalog_.refresh();

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "classroom/answers.h"
 #include "viz/app/first_play.h"
 #include "viz/drawing/text.h"
 
@@ -37,6 +38,14 @@ bool has_role(const sim::World& world, raft::Role role) {
     return world.process(id) == sim::ProcessState::Running &&
            world.member(id).status().soft_state.role == role;
   });
+}
+
+std::string title_of_next(const std::optional<classroom::CourseItem>& item) {
+  if (!item) return "You have read the whole course.";
+  if (item->kind != classroom::CourseItem::Kind::Answer) return "A lesson comes next.";
+  const auto [chapter, answer] = classroom::find_answer(item->name);
+  const std::string round = classroom::place_of_round(*chapter, *answer);
+  return (round.empty() ? "Next" : round) + ": " + answer->question;
 }
 
 }  // namespace
@@ -84,11 +93,21 @@ void WelcomeActivity::acted(const sim::Command& command, bool on_new_branch) {
 void WelcomeActivity::enter(Scene scene) {
   scene_ = scene;
   since_us_ = timeline().now_us();
+  show_card();
+}
+
+void WelcomeActivity::show_card() {
+  const std::vector<std::string>& finished = bench().chrome().followed;
   Card card;
   card.shape = Card::Shape::Welcome;
   card.title = text::kPurpose;
-  card.line = kCaptions.at(static_cast<std::size_t>(scene));
-  card.button = text::kTakeTour;
+  card.line = kCaptions.at(static_cast<std::size_t>(scene_));
+  card.button = finished.empty() ? text::kInventRaft : "Continue";
+  card.verdict = "Start with one server, and add one rule at a time. About 40 minutes.";
+  names_item_ = !finished.empty() && classroom::has_chapters();
+  if (!finished.empty())
+    card.verdict = names_item_ ? title_of_next(classroom::item_to_continue(finished)) : "";
+  card.hint = "Five-minute tour";
   card.leave = text::kPlayFreely;
   bench().show(std::move(card));
 }
@@ -140,6 +159,17 @@ void WelcomeActivity::play(std::int64_t to_us) {
 // A visitor who opens a menu wants to play, and needs the panels for that.
 void WelcomeActivity::follow() {
   Selection& selection = bench().selection();
+  const std::vector<std::string>& finished = bench().chrome().followed;
+  if (wants_course_ || (!finished.empty() && !names_item_)) {
+    if (!classroom::has_chapters()) bench().wake();
+    if (classroom::has_chapters()) show_card();
+  }
+  if (wants_course_ && classroom::has_chapters()) {
+    wants_course_ = false;
+    const auto item = classroom::item_to_continue(finished);
+    if (item) return bench().steer(cmd::OpenCourseItem{*item, classroom::is_on_first_path(*item)});
+    selection.wanted_popup = "course";
+  }
   if (!selection.open_popup.empty()) selection.wanted_popup = std::exchange(selection.open_popup, {});
   if (!selection.wanted_popup.empty()) leave();
 }

@@ -19,7 +19,8 @@ class WelcomeActivity : public Activity {
   void begin() override;
   void end() override;
 
-  void next() override { navigator().open_next_lesson(""); }
+  void next() override { wants_course_ = true; }
+  void hint() override { navigator().open_next_lesson(""); }
   void leave() override;
 
   void play(std::int64_t to_us) override;
@@ -39,10 +40,13 @@ class WelcomeActivity : public Activity {
 
   void open_cluster();
   void enter(Scene scene);
+  void show_card();
   bool is_scene_over() const;
   void next_scene();
 
   bool waits_;
+  bool wants_course_ = false;  // it opens as soon as the page has the chapters
+  bool names_item_ = false;    // the button says where a returning reader goes on
   Scene scene_ = Scene::Election;
   std::int64_t since_us_ = 0;  // when the scene began
   std::size_t round_ = 0;      // leaders that have crashed

@@ -315,6 +315,25 @@ Layout answering(Vec2 window, bool reads, const Sight& sight) {
   return out;
 }
 
+// A round of Invent Raft. Its card has room for the options from the start, so that the stage keeps its size. A phone
+// shows the protocol on demand (`reads`).
+Layout inventing(Vec2 window, bool reads, const Sight& sight) {
+  Layout out;
+  Rect rest = place_bars(out, window, sight);
+  if (!out.narrow) out.answer = rest.cut_right(std::floor(std::clamp(window.x * 0.28F, 320.0F, 480.0F)));
+  out.card = lies(window) ? rest.cut_right(std::floor(window.x * 0.52F))
+             : out.narrow ? rest.cut_bottom(std::floor(std::clamp(rest.h * 0.55F, 300.0F, 430.0F)))
+                          : rest.cut_bottom(std::floor(std::clamp(window.y * 0.335F, 268.0F, 340.0F)));
+  out.step_bar = out.card.cut_bottom(kStepBar);
+  if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));
+  out.stage = rest;
+  if (!out.narrow || !reads) return out;
+  out.answer = {0, out.top_bar.bottom(), window.x, out.step_bar.y - out.top_bar.bottom()};
+  out.step_bar = {0, out.step_bar.y, window.x, kStepBar};
+  out.stage = out.dock = out.card = {};
+  return out;
+}
+
 // A chart or a table of logs. In a narrow window, a run takes its place.
 Layout working(Vec2 window, bool dock_high, Sight sight) {
   const bool has_run = sight.work == Sight::Work::BesideRun;
@@ -362,6 +381,7 @@ Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sigh
     return layout;
   };
   if (sight.work != Sight::Work::None) return with_caption(working(window, dock_high, sight));
+  if (sight.player == Sight::Player::Round) return inventing(window, dock_high, sight);
   if (sight.player != Sight::Player::None) return answering(window, dock_high, sight);
   if (sight.step_bar) window.y = std::max(window.y - kStepBar, 400.0F);
   Layout out = sight.compares            ? comparing(window, card, sight)

@@ -48,7 +48,8 @@ struct Sight {
     None,
     Text,
     Run,
-    RunAndControl
+    RunAndControl,
+    Round
   } player = Player::None;  // what an answer has
 
   static constexpr Sight nothing() { return {false, false, false, false, false}; }
@@ -72,7 +73,7 @@ struct Layout {
   Rect caption;    // at the foot of the stage
   Rect timeline;
   Rect step_bar;
-  Rect answer;  // its text, in its player
+  Rect answer;  // its text, in its player; in a round, the protocol so far
   Rect card;    // text of a lesson or an exercise, if possible as high as requested
 };
 

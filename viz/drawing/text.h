@@ -11,7 +11,7 @@ namespace raftarium::viz::text {
 
 // The first visit
 inline constexpr const char* kPurpose = "Raft keeps servers in agreement, even when some of them fail.";
-inline constexpr const char* kTakeTour = "Take the five-minute tour";
+inline constexpr const char* kInventRaft = "Invent Raft";
 inline constexpr const char* kPlayFreely = "Play freely";
 inline constexpr const char* kTryToBreakIt = "Try to break it";
 inline constexpr const char* kStepBackAnyTime = "You can always step back.";

@@ -15,6 +15,7 @@
 #include "lab/timeline/replay_settings.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/link_view.h"
+#include "viz/actions/step_look.h"
 #include "viz/figure/parts.h"
 #include "viz/frame/find.h"
 #include "viz/panels/compare/side_by_side.h"
@@ -123,7 +124,7 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
 void Figure::open_step(const std::string& query) {
   timeline_->seek_time(read_figure_step(query, 0).end.time_us);  // servers may have joined by then
   step_ = read_figure_step(query, timeline_->world().members().size());
-  selection_ = answer_selection(step_->look, step_->marks);
+  selection_ = answer_selection(step_->look, 0, step_->marks);
   if (selection_.tab != Tab::Disk)
     selection_.tab = Tab::Logs;  // each panel adds to every figure's download
   from_us_ = opened_us_ = step_->begin.time_us;
@@ -266,7 +267,7 @@ void Figure::refresh() {
 
 void Figure::play_on(double real_s) {
   const bool aims = follows_step() && playback_.playing();
-  if (aims) playback_.aim_at(*timeline_, until_us_, step_->longest_s);
+  if (aims) playback_.aim_at(*timeline_, until_us_, kLongestStepS);
   const std::int64_t forward_us = playback_.advance(real_s, &*timeline_, until_us_);
   if (aims && timeline_->now_us() + forward_us >= until_us_) {
     classroom::seek_step_end(*timeline_, step_->end);

@@ -1,10 +1,7 @@
 #include "viz/figure/figure_step.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "viz/actions/link_view.h"
-#include "viz/actions/step_look.h"
 #include "viz/figure/figure.h"
 
 namespace raftarium::viz {
@@ -14,12 +11,16 @@ std::string figure_step_query(const lab::AnswerRunSpec& spec, std::size_t varian
   const lab::AnswerStep& marks = spec.variants[variant].steps[step];
   const classroom::StepEnd begin = step == 0 ? classroom::StepEnd{run.from_us} : run.ends[step - 1];
   std::string query =
-      base::text("steps=", run.ends.size(), "&show=", spec.shows, spec.has_rows ? "&rows" : "",
-                 "&begin=", begin.time_us, "&begin_event=", begin.event.value_or(0),
-                 "&end=", run.ends[step].time_us, "&end_event=", run.ends[step].event.value_or(0),
-                 "&rule=", marks.rule, "&server=", marks.server.value(),
-                 marks.shows_decision ? "&decision" : "", marks.shows_timer ? "&timer" : "",
-                 "&details=", spec.details.bits, "&step_details=", marks.details.bits);
+      base::text("show=", spec.shows, spec.has_rows ? "&rows" : "", "&begin=", begin.time_us,
+                 "&begin_event=", begin.event.value_or(0), "&end=", run.ends[step].time_us,
+                 "&end_event=", run.ends[step].event.value_or(0), "&rule=", marks.rule,
+                 "&server=", marks.server.value(), marks.shows_decision ? "&decision" : "",
+                 marks.shows_timer ? "&timer" : "", "&details=", spec.details.bits,
+                 "&step_details=", marks.details.bits);
+  const lab::HiddenParts& hidden = spec.variants[variant].hidden;
+  if (spec.is_round())
+    query += base::text("&round", hidden.terms ? "&no_terms" : "", hidden.timers ? "&no_timers" : "",
+                        hidden.votes ? "&no_votes" : "");
   for (std::size_t i = 0; i < marks.points.size(); ++i) {
     const lab::StepPoint& point = marks.points[i];
     query += base::text("&point", i, '=', point.server.value(), "&first", i, '=', point.first.value(),
@@ -45,6 +46,9 @@ FigureStep read_figure_step(const std::string& query, std::size_t servers) {
   step.look.has_rows = parts.has("rows");
   step.look.shows = parts.value("show");
   step.look.details.bits = number_in(parts.value("details")).value_or(0);
+  step.look.has_choice = parts.has("round");
+  step.look.variants.emplace_back().hidden = {parts.has("no_terms"), parts.has("no_timers"),
+                                              parts.has("no_votes")};
   step.marks.details.bits = number_in(parts.value("step_details")).value_or(0);
   step.marks.says = parts.value("say");
   step.marks.rule = parts.value("rule");
@@ -61,8 +65,6 @@ FigureStep read_figure_step(const std::string& query, std::size_t servers) {
   }
   step.begin = place("begin");
   step.end = place("end");
-  step.longest_s = longest_step_s(
-      std::max<std::size_t>(1, static_cast<std::size_t>(number("steps", lab::kMaxAnswerSteps))));
   step.plays = parts.has("plays");
   return step;
 }

@@ -13,8 +13,7 @@ struct FigureStep {
   lab::AnswerStep marks;
   classroom::StepEnd begin;
   classroom::StepEnd end;
-  double longest_s = 0;  // real time for its movement
-  bool plays = false;    // from its beginning, instead of standing at its end
+  bool plays = false;  // from its beginning, instead of standing at its end
 };
 
 // The page adds "say" with the step's sentence, and "plays".

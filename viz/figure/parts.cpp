@@ -4,6 +4,7 @@
 #include <cmath>
 #include <utility>
 
+#include "viz/actions/round_look.h"
 #include "viz/actions/step_look.h"
 #include "viz/panels/panels.h"
 
@@ -11,11 +12,12 @@ namespace raftarium::viz {
 
 float logs_share(const Frame& frame, float room) { return std::min(logs_height(frame, true), room * 0.5F); }
 
-Selection answer_selection(const lab::AnswerRunSpec& run, const lab::AnswerStep& step) {
+Selection answer_selection(const lab::AnswerRunSpec& run, std::size_t variant,
+                           const lab::AnswerStep& step) {
   Selection selection;
   selection.clear();
   selection.guide.mode = Guidance::Mode::Answer;
-  arrange_for_answer(run, selection);
+  arrange_for_answer(run, variant, selection);
   select_for_step(step, selection);
   return selection;
 }
@@ -30,6 +32,7 @@ Frame answer_frame(const lab::Timeline& timeline, const Selection& selection,
   Frame frame = build_frame(timeline, looking, std::move(last));
   frame.scenario_description.clear();
   if (reached != nullptr) mark_answer_step(*reached, frame);
+  if (selection.guide.round) hide_uninvented(*selection.guide.round, frame);
   return frame;
 }
 

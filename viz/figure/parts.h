@@ -11,7 +11,7 @@ namespace raftarium::viz {
 float logs_share(const Frame& frame, float room);
 
 // As the player has it during this step.
-Selection answer_selection(const lab::AnswerRunSpec& run, const lab::AnswerStep& step);
+Selection answer_selection(const lab::AnswerRunSpec& run, std::size_t variant, const lab::AnswerStep& step);
 // `reached`: the step at whose end the timeline stands, or null on the way there.
 Frame answer_frame(const lab::Timeline& timeline, const Selection& selection,
                    const lab::AnswerStep* reached, Frame last);

@@ -31,6 +31,7 @@ struct EntryView {
   // A scenario's initial entries only have to differ, so their values say nothing.
   enum class Kind : std::uint8_t { Command, NoOp, Initial } kind = Kind::Command;
   std::string brief{};  // for a narrow cell: a write's key, or "+S4"; may be empty
+  bool shows_term = true;
   bool is_committed() const { return committed || stays; }
 };
 
@@ -221,6 +222,7 @@ struct Frame {
   std::shared_ptr<const sim::WorldConfig> cluster_now;      // lab::cluster_now(); null if `cluster` is
   raft::NodeId player;       // the frame has only what this server knows (veil.h); usually kNone
   bool bends_rules = false;  // see sim::World::bends_rules()
+  bool shows_terms = true;   // false: the reader has not invented them yet (round_look.h)
   std::uint64_t seed = 0;
   raft::Index first_index{1};  // of a new cluster's first entry: 2 in scenarios before version 7
   std::int64_t time_us = 0;

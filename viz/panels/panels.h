@@ -86,6 +86,8 @@ void draw_overview(const Frame&, Selection&, CommandSink&, Ui&, Sheet&);
 void draw_inspector(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
 void draw_story(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area);
 void draw_answer(const DockRoom&);  // REQUIRES: the selection has an answer
+// The card, the buttons and the protocol so far. REQUIRES: the selection's answer is a round, and is being played.
+void draw_round(const DockRoom&, const Layout&);
 void draw_rules(const DockRoom&);
 // Opens the Rules tab at the editor of the first changed rule, or else of the up-to-date rule.
 void edit_changed_rule(const sim::WorldConfig& cluster, Selection& selection);

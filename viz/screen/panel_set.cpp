@@ -85,7 +85,9 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
     if (!layout.narrow) draw_tabs_ground(ui, layout.transport);
     panels.transport(room);
   }
-  if (layout.card.h > 0) {
+  const bool is_round = sight.player == Sight::Player::Round;
+  if (is_round) draw_round({frame, chrome, selection, commands, ui, layout.card}, layout);
+  if (layout.card.h > 0 && !is_round) {
     ui.begin_area(Area::Card);
     ui.region("panel.card", layout.card);
     chrome.card->shape == Card::Shape::Step
@@ -93,7 +95,7 @@ void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
         : draw_card(*chrome.card, commands, ui, layout.card, !sight.step_bar,
                     layout.caption.empty() || chrome.card->line.empty());
   }
-  if (sight.step_bar && chrome.card) {
+  if (sight.step_bar && chrome.card && !is_round) {
     ui.begin_area(Area::Card);
     draw_step_bar({frame, chrome, selection, commands, ui, layout.step_bar}, layout);
     if (!layout.answer.empty()) draw_answer({frame, chrome, selection, commands, ui, layout.answer});

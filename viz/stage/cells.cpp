@@ -42,9 +42,9 @@ Words text_in_cell(const EntryView& entry, const Pen& pen, float width) {
 // The term above the entry's text, or in a low cell before it.
 void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
   const Pen bold = ui.semibold(size, color);
-  const Words term = digits(entry.term.value());
-  const bool has_two_lines = cell.h >= 2.6F * size;
-  const float before = has_two_lines ? 0 : text_width(bold, term) + 0.45F * size;
+  const Words term = entry.shows_term ? digits(entry.term.value()) : Words();
+  const bool has_two_lines = cell.h >= 2.6F * size && entry.shows_term;
+  const float before = has_two_lines || !entry.shows_term ? 0 : text_width(bold, term) + 0.45F * size;
   const float room = cell.w - before - (!has_two_lines ? 6.0F : cell.w < 4 * size ? 2.0F : 8.0F);
   Pen pen = ui.medium(cell.h >= 3.4F * size ? size + 2 : size, color);
   if (text_width(pen, entry.text) > room) pen = ui.medium(size, color);

@@ -51,7 +51,8 @@ LogNote loss_note(const MemberView& member, const Theme& theme) {
                           ? "entry " + index_words(last)
                           : "entries " + index_words(past.first_lost) + "–" + index_words(last);
   const raft::Term term = past.ghosts.front().term;
-  const bool names_term = past.loss == Kind::Overwritten && term == past.ghosts.back().term;
+  const bool names_term =
+      past.loss == Kind::Overwritten && term == past.ghosts.back().term && past.ghosts.back().shows_term;
   const bool are_replaced = last <= member.status.last_index;  // otherwise their own columns show them
   return {which + (names_term ? " of term " + digits(term.value()) : Words()) + " " + cause, cause,
           past.loss == Kind::Overwritten ? theme.muted

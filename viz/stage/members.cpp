@@ -106,9 +106,9 @@ void draw_members(const Stage& stage, const Under& under) {
       ui.list()->AddCircleFilled(im(badge), 11, ink(theme.ground));
       draw_hourglass(ui, badge);
     }
-    const Words term_words = !stage.states[i].words.empty() ? Words()
-                             : member.known.term            ? digits(term.value())
-                                                            : "?";
+    const Words term_words = !stage.states[i].words.empty() || !stage.frame.shows_terms ? Words()
+                             : member.known.term ? digits(term.value())
+                                                 : "?";
     if (!stage.has_name_beside(i))
       draw_server_name(ui, shape, server_name(stage.frame, member.id), term_words, at, r);
     ui.reachable("member." + digits(member.id.value()),

@@ -67,7 +67,8 @@ void draw_state_words(const Stage& stage, std::size_t i) {
         ui.regular(text_width(ui.regular(stage.font, 0), role) <= box.w ? stage.font : stage.small, color);
     const Pen lower =
         has_changed ? ui.semibold(stage.small, theme.text) : ui.regular(stage.small, theme.muted);
-    draw_text(ui.list(), upper, {box.x, box.y + box.h * 0.25F}, fitted(upper, role, box.w));
+    draw_text(ui.list(), upper, {box.x, box.y + box.h * (term.empty() ? 0.5F : 0.25F)},
+              fitted(upper, role, box.w));
     return draw_text(ui.list(), lower, {box.x, box.y + box.h * 0.75F}, fitted(lower, term, box.w));
   }
   // If there is too little room, the type gets smaller. Then the role goes, which the shape shows too.

@@ -21,7 +21,8 @@ Words whole_member(const Frame& frame, const MemberView& member) {
   const raft::HardState& hard = member.status.hard_state;
   Words words = server_name(frame, member.id) + ": ";
   words += role_word(member, own_standing(frame.configuration, member));
-  words += member.known.term ? ", term " + digits(hard.term.value()) : Words(", term unknown");
+  if (frame.shows_terms)
+    words += member.known.term ? ", term " + digits(hard.term.value()) : Words(", term unknown");
   if (member.status.soft_state.role == raft::Role::Candidate && !member.status.votes_granted.empty() &&
       frame.player == raft::kNone)
     words += ", " + in_words(votes_for(frame, member)) + " votes";
@@ -45,7 +46,7 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     words += separator + digits(entry.index.value()) + ": ";
     separator = "; ";
     words += entry.kind == EntryView::Kind::NoOp ? "no-op" : entry.text.c_str();
-    words += ", term " + digits(entry.term.value());
+    if (entry.shows_term) words += ", term " + digits(entry.term.value());
     if (!entry.is_committed()) words += ", not committed";
     if (entry.index > member.durable) words += ", not on disk";
   }

@@ -70,7 +70,7 @@ void CaptureRenderer::set_shot(const CaptureOptions& capture, std::size_t shot) 
   const auto [number, time_us, is_reached] = video.shots.at(shot);
   const lab::AnswerStep& step = video.spec->variants[video.variant].steps[number];
   classroom::seek_step_end(timeline_, is_reached ? video.run.ends[number] : classroom::StepEnd{time_us});
-  selection_ = answer_selection(*video.spec, step);
+  selection_ = answer_selection(*video.spec, video.variant, step);
   frame_ = answer_frame(timeline_, selection_, is_reached ? &step : nullptr, std::move(frame_));
 }
 
@@ -85,7 +85,9 @@ void CaptureRenderer::draw_shot(Ui& ui, Rect area) {
   if (caption.empty()) return;
   const bool harms = variant.harms && shot.is_reached && shot.step + 1 == variant.steps.size();
   Words place = digits(shot.step + 1) + " of " + digits(variant.steps.size());
-  if (!video.spec->control.empty()) place = place + " · " + video.spec->control + ": " + variant.name;
+  if (video.spec->has_choice && video.variant != video.spec->usual) place = place + " · " + variant.name;
+  if (!video.spec->control.empty() && !video.spec->has_choice)
+    place = place + " · " + video.spec->control + ": " + variant.name;
   draw_caption(
       {Words(variant.steps[shot.step].says), place, harms ? Caption::Tone::Harm : Caption::Tone::Normal},
       nullptr, selection_, *this, ui, caption);

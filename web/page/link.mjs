@@ -121,6 +121,8 @@ export class Link {
     const query = this.#query;
     const link = `?${kind}=${encodeURIComponent(name)}${this.#set}${brings}`;
     this.#toOwn = brings && link;
+    // Somebody who was last reading the course returns to the welcome screen, and not to an older session.
+    if (kind === 'answer' && !this.#follows) remember('met', '');
     const session = sessionIn(place);
     if (this.#follows) {
       this.#told.isNew = true;

@@ -19,9 +19,13 @@ Words place_in_course(const AnswerCard& card, bool follows_path, bool is_brief) 
   const auto among = [](const auto& all, const auto& one) {
     return digits(static_cast<std::size_t>(&one - all.data()) + 1) + " of " + digits(all.size());
   };
-  for (const classroom::CourseItem& item : classroom::first_path()) {
-    if (follows_path && item.kind == classroom::CourseItem::Kind::Answer && item.name == card.answer->id)
-      return (is_brief ? "" : "First path  ·  ") + among(classroom::first_path(), item);
+  if (card.chapter == &classroom::invent_raft() ||
+      (follows_path &&
+       classroom::is_on_first_path({classroom::CourseItem::Kind::Answer, card.answer->id}))) {
+    const std::string round = classroom::place_of_round(*card.chapter, *card.answer);
+    const std::string& story = classroom::invent_raft().title;
+    if (is_brief) return Words(round.empty() ? story : round);
+    return Words(story) + "  ·  " + (round.empty() ? "" : round + ": ") + card.answer->question;
   }
   if (classroom::is_in_handbook(*card.chapter))
     return is_brief ? Words("Handbook") : Words("Handbook  ·  ") + card.chapter->title;

@@ -107,7 +107,7 @@ struct AnswerPanel {
 
   void steps() const {
     const lab::AnswerVariant& variant = card.variant();
-    for (std::size_t i = 0; i < variant.steps.size(); ++i) {
+    for (std::size_t i = 0; i < std::min(card.steps_seen, variant.steps.size()); ++i) {
       const bool is_current = room.chrome.card->steps > 0 && i == room.chrome.card->step;
       const Column::Entry entry = column.entry(
           "answer.step." + digits(i + 1), ui.regular(type::kBody, is_current ? theme.text : theme.muted),
@@ -151,9 +151,12 @@ struct AnswerPanel {
   }
 
   void follow(std::string_view link) const {
-    const std::string name(link.substr(link.find('=') + 1));
-    if (link.starts_with("?answer=")) room.commands.steer(cmd::OpenAnswer{name});
-    if (link.starts_with("?scenario=")) room.commands.steer(cmd::OpenScenario{name});
+    if (link.empty()) return;
+    const lab::LinkParts parts{std::string(link.substr(1)), {}};
+    if (parts.has("code")) return room.commands.steer(cmd::OpenLaboratory{true, parts.value("code")});
+    if (parts.has("answer")) room.commands.steer(cmd::OpenAnswer{parts.value("answer")});
+    if (parts.has("scenario")) room.commands.steer(cmd::OpenScenario{parts.value("scenario")});
+    if (parts.has("exercise")) room.commands.steer(cmd::OpenExercise{parts.value("exercise"), false});
   }
 
   void text(const AnswerProse& prose) const {
@@ -179,7 +182,7 @@ struct AnswerPanel {
         column.entry("answer.page", link, "Read this chapter as a page").clicked)
       room.commands.steer(cmd::ReadChapter{});
     column.gap(10);
-    column.paragraph(small, "Related questions", "answer.related");
+    if (!answer.related.empty()) column.paragraph(small, "Related questions", "answer.related");
     for (const std::string& id : answer.related) {
       if (column.entry(Words("answer.related.") + id, link, classroom::find_answer(id).answer->question)
               .clicked)

@@ -43,10 +43,13 @@ void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& ro
   const Rect back = has_back || is_slide ? place(has_back ? card.back.c_str() : text::kCardBack) : Rect{};
   Rect hint = is_task ? place(text::kSubmit) : Rect{};
   if (reads != nullptr) {
-    *reads = ui.button(place("Back to the steps"),
+    *reads = ui.button(place("Now break the rule"),
                        {"card.next", "Read the answer", "", "", Icon::None, Style::Primary});
   } else if (!card.button.empty()) {
-    press(card.shape == Card::Shape::Step ? place("Back to the steps") : place(card.button, 12),
+    press(place(card.button,
+                card.shape == Card::Shape::Step
+                    ? std::max(0.0F, ui.button_width("Now break the rule") - ui.button_width(card.button))
+                    : 12),
           {"card.next", card.button, "", "Enter", Icon::None,
            card.busy || (!card.measure.empty() && is_slide) ? Style::Plain : Style::Primary, !card.busy,
            card.busy},
@@ -73,7 +76,7 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
   if (is_answer) ui.set_first_stop("card.next");
   if (is_answer && !has_run) row.cut_left(layout.answer.x);
   // A phone shows the answer's text instead of its run: on demand, and after the last step.
-  const bool is_at_end = card.step + 1 == card.steps && !card.waits;
+  const bool is_at_end = card.finishes;
   if (is_answer && !has_run && !card.title.empty()) {
     if (ui.button(row.cut_left(is_at_end ? row.w / 2 - 3 : row.w),
                   {"answer.run", "Back to the run", "", ""}))

@@ -1,4 +1,4 @@
-// The first visit: one line about Raft's purpose, two choices, the search, and a running cluster with a caption.
+// The first visit: one line about Raft's purpose, the ways in, the search, and a running cluster with a caption.
 
 #include <algorithm>
 #include <cmath>
@@ -31,34 +31,33 @@ float centred_lines(ImDrawList* list, const Pen& pen, const Rect& area, std::str
   return y - area.y;
 }
 
-// Cuts the choices and the search off the top of `rest`. They share a row if it is wide enough.
+// Cuts two rows off the top of `rest`: the course with a line about it, and the other ways in.
 void draw_choices(const Card& card, Selection& selection, CommandSink& commands, Ui& ui, Rect& rest) {
-  constexpr float kBetween = 10;
-  constexpr float kCourseWidth = 104;
-  constexpr float kAskWidth = kCourseWidth + kBetween + kAskButtonWidth + 32;  // with the course
-  Rect row = rest.cut_top(kTouchTarget).inset(8, 0);
-  const float tour = ui.button_width(card.button);
-  const float play = ui.button_width(card.leave);
-  const float more = std::min(28.0F, (row.w - tour - play - kBetween) / 2);
-  const float both = tour + play + 2 * more + kBetween;
-  const bool is_one_row = both + kBetween + kAskWidth <= row.w;
-  row.cut_left((row.w - both - (is_one_row ? kBetween + kAskWidth : 0)) / 2);
-  if (ui.button(row.cut_left(tour + more),
+  constexpr float kBetween = 8;
+  const Pen small = ui.regular(type::kBody, ui.theme().muted);
+  Rect row = rest.cut_top(kTouchTarget);
+  if (ui.button(row.inset(std::max(8.0F, (row.w - 240) / 2), 0),
                 {"card.next", card.button, "", "Enter", Icon::None, Button::Style::Primary}))
     commands.steer(cmd::CardButton::Next);
-  row.cut_left(kBetween);
-  if (ui.button(row.cut_left(play + more), {"card.leave", card.leave, "", ""}))
-    commands.steer(cmd::CardButton::Leave);
-  row.cut_left(kBetween);
-  if (!is_one_row) {
-    rest.cut_top(8);
-    row = rest.cut_top(kTouchTarget).inset((rest.w - both) / 2, 0);
-  }
-  if (is_one_row) row.w = kAskWidth;
-  if (ui.button(row.cut_left(kCourseWidth), {"course", "Course", "", ""}))
-    selection.wanted_popup = "course";
-  row.cut_left(kBetween);
-  if (draw_ask_button(ui, row, "ask_raft")) selection.wanted_popup = "ask_raft";
+  row = rest.cut_top(30).inset(8, 0);
+  draw_text(ui.list(), small, row.center(), fitted(small, card.verdict, row.w), Align::Center);
+  ui.region("welcome.next", row);
+  ui.read(card.verdict);
+  const std::string_view tour = rest.w < 560 ? "Tour" : std::string_view(card.hint);
+  const float ask = rest.w < 560 ? kTouchTarget : kAskButtonWidth + 16;
+  const auto width_of = [&](std::string_view label) { return ui.button_width(label) + 12; };
+  row = rest.cut_top(ui.narrow() ? kTouchTarget : 36);
+  row.cut_left((row.w - width_of(tour) - width_of(card.leave) - width_of("Course") - ask - 3 * kBetween) /
+               2);
+  const auto offer = [&](const char* name, std::string_view label) {
+    const bool is_pressed = ui.button(row.cut_left(width_of(label)), {name, label, "", ""});
+    row.cut_left(kBetween);
+    return is_pressed;
+  };
+  if (offer("card.hint", tour)) commands.steer(cmd::CardButton::Hint);
+  if (offer("card.leave", card.leave)) commands.steer(cmd::CardButton::Leave);
+  if (offer("course", "Course")) selection.wanted_popup = "course";
+  if (draw_ask_button(ui, row.cut_left(ask), "ask_raft")) selection.wanted_popup = "ask_raft";
   ui.set_first_stop("card.next");
 }
 
@@ -70,7 +69,7 @@ void draw_heading(const Card& card, Selection& selection, CommandSink& commands,
   const Rect text = rest.inset(16, 0);
   const Pen pen = ui.semibold(std::clamp(text.w / 42, type::kTitle, 36.0F), theme.text);
   const float lines = centred_lines(nullptr, pen, text, card.title);
-  rest.cut_top(is_column ? (rest.h - lines - 150) / 2 : is_roomy ? rest.h * 0.03F : 8);
+  rest.cut_top(is_column ? (rest.h - lines - 180) / 2 : is_roomy ? rest.h * 0.03F : 8);
   draw_brand(ui, rest.cut_top(32).center(), Align::Center);
   rest.cut_top(is_roomy ? 12 : 4);
   const Rect heading = rest.cut_top(lines).inset(16, 0);

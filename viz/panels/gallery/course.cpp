@@ -1,4 +1,4 @@
-// The course's table of contents: the first path, and each chapter with its answers, lessons and exercises.
+// The course's table of contents: Invent Raft, and each chapter with its answers, lessons and exercises.
 // The handbook's chapters are listed below them.
 
 #include "classroom/course.h"
@@ -9,6 +9,7 @@
 
 #include "classroom/handbook.h"
 #include "viz/actions/answer_card.h"
+#include "viz/drawing/text.h"
 #include "viz/panels/cards/card_parts.h"
 
 namespace raftarium::viz {
@@ -17,7 +18,7 @@ namespace {
 using classroom::CourseItem;
 
 struct CourseView {
-  std::optional<std::size_t> open = 0;  // 0: the first path; otherwise the number of a chapter
+  std::optional<std::size_t> open = 0;  // 0: Invent Raft; otherwise the number of a chapter
 };
 
 struct CourseContents {
@@ -27,14 +28,15 @@ struct CourseContents {
   const Theme& theme = ui.theme();
   std::optional<cmd::OpenCourseItem> chosen{};
 
-  static std::vector<CourseItem> items_in(std::size_t section) {
-    if (section > 0) return classroom::items_of(classroom::chapters()[section - 1]);
-    return classroom::first_path();
+  static const lab::Chapter& chapter_of(std::size_t section) {
+    return section == 0 ? classroom::invent_raft() : classroom::chapters()[section - 1];
   }
 
-  static bool is_handbook(std::size_t section) {
-    return section > 0 && classroom::is_in_handbook(classroom::chapters()[section - 1]);
+  static std::vector<CourseItem> items_in(std::size_t section) {
+    return section > 0 ? classroom::items_of(chapter_of(section)) : classroom::first_path();
   }
+
+  static bool is_handbook(std::size_t section) { return classroom::is_in_handbook(chapter_of(section)); }
 
   std::string_view title_of(const CourseItem& item) const {
     if (item.kind == CourseItem::Kind::Answer) return classroom::find_answer(item.name).answer->question;
@@ -46,10 +48,9 @@ struct CourseContents {
 
   void draw_item(Column& column, const CourseItem& item, bool on_path) {
     const bool is_done = chrome.is_done(item.key());
-    const char* kind = item.kind == CourseItem::Kind::Lesson           ? "lesson"
-                       : item.kind == CourseItem::Kind::Exercise       ? "exercise"
-                       : !on_path && classroom::is_on_first_path(item) ? "first path"
-                                                                       : "";
+    const char* kind = item.kind == CourseItem::Kind::Lesson     ? "lesson"
+                       : item.kind == CourseItem::Kind::Exercise ? "exercise"
+                                                                 : "";
     const Column::Entry entry =
         column.entry("course." + item.key(),
                      ui.regular(type::kBody + 1, item.name == chrome.scenario ? theme.accent : theme.text),
@@ -66,10 +67,7 @@ struct CourseContents {
   void draw_items(Column& column, std::size_t section) {
     column.gap(6);
     column.paragraph(ui.regular(type::kBody, theme.muted),
-                     section == 0 ? "The core of Raft in about an hour. Each part leads to the next. "
-                                    "Afterwards, go on with any chapter."
-                                  : lab::plain_text(classroom::chapters()[section - 1].introduction),
-                     "course.introduction");
+                     lab::plain_text(chapter_of(section).introduction), "course.introduction");
     for (const CourseItem& item : items_in(section)) draw_item(column, item, section == 0);
     column.gap(10);
   }
@@ -82,8 +80,7 @@ struct CourseContents {
       const std::vector<CourseItem> items = items_in(section);
       const auto done = static_cast<std::size_t>(std::count_if(
           items.begin(), items.end(), [&](const CourseItem& item) { return chrome.is_done(item.key()); }));
-      const std::string_view title =
-          section == 0 ? std::string_view("First path") : classroom::chapters()[section - 1].title;
+      const std::string_view title = chapter_of(section).title;
       const Pen pen = ui.semibold(type::kBody + 1, open == section ? theme.accent : theme.text);
       if (is_handbook(section) && !is_handbook(section - 1)) {
         column.gap(14);
@@ -111,13 +108,11 @@ struct CourseContents {
     draw_text(ui.list(), ui.semibold(type::kTitle, theme.text), {head.x + 4, head.center().y}, "Course");
     const Rect corner = head.cut_right(head.h);
     head.cut_right(6);
-    const auto& path = classroom::first_path();
-    const auto next = std::find_if(path.begin(), path.end(),
-                                   [&](const CourseItem& item) { return !chrome.is_done(item.key()); });
-    const char* label = next == path.begin() ? "Start the first path" : "Continue the first path";
-    if (next != path.end() && ui.button(head.cut_right(ui.button_width(label)),
-                                        {"course.path", label, "", "", Icon::None, Button::Style::Primary}))
-      chosen = {*next, true};
+    const std::optional<CourseItem> next = classroom::item_to_continue(chrome.followed);
+    const char* label = chrome.followed.empty() ? text::kInventRaft : "Continue";
+    if (next && ui.button(head.cut_right(ui.button_width(label)),
+                          {"course.path", label, "", "", Icon::None, Button::Style::Primary}))
+      chosen = {*next, classroom::is_on_first_path(*next)};
     return ui.button(corner, {"course.close", "", "Close", "Esc", Icon::Close, Button::Style::Ghost});
   }
 };
@@ -130,7 +125,7 @@ void draw_course(const Chrome& chrome, Selection& selection, CommandSink& comman
   const bool is_asked = selection.open_popup == "course";
   if (!ui.open_popup("course", is_asked, {(window.x - size.x) / 2, 56}, size)) return;
   CourseContents contents{chrome, ui};
-  if (is_asked && selection.answer != nullptr && !chrome.follows_path) {
+  if (is_asked && selection.answer != nullptr && selection.answer->chapter != &classroom::invent_raft()) {
     contents.open = static_cast<std::size_t>(selection.answer->chapter - classroom::chapters().data()) + 1;
   } else if (is_asked && ui.narrow()) {
     contents.open.reset();

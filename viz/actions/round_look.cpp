@@ -1,0 +1,66 @@
+#include "viz/actions/round_look.h"
+
+#include <memory>
+#include <utility>
+
+#include "viz/frame/marks/decision.h"
+
+namespace raftarium::viz {
+namespace {
+
+// The engine cannot lack terms. With the same one everywhere, no colour and no comparison gives them away.
+constexpr raft::Term kOnlyTerm{1};
+
+void level_terms(std::vector<EntryView>& entries) {
+  for (EntryView& entry : entries) {
+    entry.term = kOnlyTerm;
+    entry.shows_term = false;
+  }
+}
+
+void level_terms(Frame& frame, DecisionMark& mark) {
+  frame.shows_terms = false;
+  for (MemberView& member : frame.members) {
+    member.status.hard_state.term = member.status.last_term = kOnlyTerm;
+    member.known.term = false;
+    level_terms(member.entries);
+    level_terms(member.harm.lost);
+    level_terms(member.past.ghosts);
+  }
+  for (MessageView& view : frame.messages) view.message.term = kOnlyTerm;
+  for (lab::LeaderTerm& leader : frame.leaders) leader.term = kOnlyTerm;
+  if (mark.message) mark.message->term = kOnlyTerm;
+  if (mark.change) mark.change->before.hard_state.term = mark.change->after.hard_state.term = kOnlyTerm;
+  mark.comparison.clear();
+}
+
+bool is_uninvented(const lab::HiddenParts& hidden, const raft::Message& message) {
+  using Type = raft::MessageType;
+  const Type type = raft::apparent_type(message);
+  return (hidden.votes && (type == Type::MsgVote || type == Type::MsgVoteResp)) ||
+         (hidden.timers && (type == Type::MsgHeartbeat || type == Type::MsgHeartbeatResp));
+}
+
+}  // namespace
+
+void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
+  DecisionMark mark = frame.decision ? *frame.decision : DecisionMark();
+  // Tags and notes are in Raft's own words. The step's sentence says the same in the reader's.
+  mark.gist.tag.clear();
+  for (MemberView& member : frame.members) {
+    member.harm.note.clear();
+    member.known.timer = member.known.timer && !hidden.timers;
+  }
+  std::erase_if(frame.messages,
+                [&](const MessageView& view) { return is_uninvented(hidden, view.message); });
+  if (hidden.votes) {
+    frame.leaders.clear();
+    mark.turns_on_vote = false;
+    if (mark.counted == Counted::Votes) mark.tally = {};
+  }
+  if (mark.message && is_uninvented(hidden, *mark.message)) mark.cause = DecisionMark::Cause::Other;
+  if (hidden.terms) level_terms(frame, mark);
+  if (frame.decision) frame.decision = std::make_shared<const DecisionMark>(std::move(mark));
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,106 @@
+#include "viz/app/round_activity.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "viz/drawing/text.h"
+
+namespace raftarium::viz {
+
+void RoundActivity::end() {
+  if (progress_) host_.search("");
+  AnswerActivity::end();
+}
+
+std::vector<std::size_t> RoundActivity::options() const {
+  std::vector<std::size_t> found;
+  for (std::size_t i = 0; i < spec().variants.size(); ++i) {
+    if (i != spec().usual && !spec().variants[i].is_sequel) found.push_back(i);
+  }
+  return found;
+}
+
+bool RoundActivity::offers_attack() const {
+  return phase() == Phase::Over && !spec().attack.empty() && host_.search && !verdict_;
+}
+
+void RoundActivity::arrive() {
+  if (next_move().kind == classroom::NextMove::Kind::Choose) tried_.push_back(answer_card().variant().name);
+  AnswerActivity::arrive();
+}
+
+void RoundActivity::next() {
+  watch_user();
+  if (!offers_attack()) return AnswerActivity::next();
+  if (progress_) return;
+  progress_ = text::kSearchBegins;
+  host_.search(lab::verdict_request(timeline().scenario().cluster));
+  show_step();
+}
+
+void RoundActivity::back() {
+  if (phase() != Phase::Detour && !classroom::stop_before(spec(), stop())) return wait_at_start();
+  AnswerActivity::back();
+}
+
+void RoundActivity::choose(std::size_t option) {
+  if (option < options().size()) AnswerActivity::choose(options()[option]);
+}
+
+void RoundActivity::searched(const std::string& report, bool done) {
+  if (!progress_) return;
+  progress_ = report;
+  if (done) {
+    progress_.reset();
+    auto verdict = lab::parse_verdict(report);
+    verdict ? void(verdict_ = std::move(*verdict)) : bench().say(report, true);
+  }
+  if (phase() == Phase::Over) show_step();
+  bench().wake();
+}
+
+void RoundActivity::describe_attack(Card& card) const {
+  if (offers_attack()) {
+    card.button = "Attack my protocol";
+    card.busy = progress_.has_value();
+    card.verdict = progress_.value_or("");
+  } else if (verdict_) {
+    card.title = verdict_->headline;
+    card.harms = verdict_->run.has_value();
+    card.verdict = card.harms ? "" : spec().attack;
+    for (const std::string& sentence : verdict_->sentences) card.text.push_back(lab::paragraph(sentence));
+  }
+}
+
+Card RoundActivity::make_card() const {
+  Card card = AnswerActivity::make_card();
+  const lab::Answer& answer = *answer_card().answer;
+  if (phase() == Phase::Ready) {
+    card.title = answer.lead;
+    card.text = answer.text;
+    card.button = "Watch";
+    card.hint.clear();
+    card.harms = false;
+  } else if (phase() != Phase::Detour) {
+    card.back = text::kCardBack;
+  }
+  if (phase() != Phase::Over) return card;
+  if (!spec().has_choice) {
+    describe_attack(card);
+  } else if (card.finishes) {
+    card.verdict = answer_card().variant().verdict;
+    card.is_good = true;
+  } else {
+    card.button.clear();
+    card.verdict = spec().control;
+    for (const std::size_t number : options()) {
+      const lab::AnswerVariant& option = spec().variants[number];
+      const bool has_failed = std::find(tried_.begin(), tried_.end(), option.name) != tried_.end();
+      card.choices.push_back({has_failed ? Card::Choice::Mark::Wrong : Card::Choice::Mark::None,
+                              option.name, has_failed ? "You tried this: " + option.verdict : ""});
+    }
+  }
+  return card;
+}
+
+}  // namespace raftarium::viz

@@ -1,0 +1,174 @@
+// A round of Invent Raft: the sentence and the options under the stage, and the sheet "Your protocol" beside it.
+
+#include <algorithm>
+#include <utility>
+
+#include "viz/actions/answer_card.h"
+#include "viz/drawing/prose.h"
+#include "viz/panels/cards/card_parts.h"
+
+namespace raftarium::viz {
+namespace {
+
+struct RoundProse : Prose {
+  std::uint64_t card = 0;      // id of the one that is shown
+  std::uint64_t revealed = 0;  // id of the last one for which the sheet has scrolled to a new line
+  // The round explains its words itself, and the glossary would use those of later rounds.
+  std::vector<const lab::Term*> known = [] {
+    std::vector<const lab::Term*> all;
+    for (const lab::Term& term : lab::glossary()) all.push_back(&term);
+    return all;
+  }();
+};
+
+float size_in_round(const Ui& ui) {
+  return !ui.narrow() && ImGui::GetIO().DisplaySize.y >= 900 ? type::kLarge + 2 : type::kLarge - 0.5F;
+}
+
+// The reason why an option has failed stands beside its words if there is room, and else below them.
+void draw_option(const Card::Choice& option, std::size_t number, CommandSink& commands, Column& column) {
+  constexpr float kPadding = 14;
+  Ui& ui = column.ui;
+  const Theme& theme = ui.theme();
+  const bool has_failed = option.mark == Card::Choice::Mark::Wrong;
+  const Pen pen = ui.medium(size_in_round(ui) - 0.5F, has_failed ? theme.muted : theme.text);
+  const Pen small = ui.regular(type::kBody, theme.bad);
+  const float width = column.width - 2 * kPadding;
+  const float words = wrapped_height(pen, width, option.says);
+  const bool is_beside = text_width(pen, option.says) + text_width(small, option.note) + kPadding <= width;
+  const float note = has_failed && !is_beside ? wrapped_height(small, width, option.note) : 0;
+  column.row(
+      std::max(ui.narrow() ? kTouchTarget : 35, words + note + (note > 0 ? 6.0F : 10.0F)),
+      [&](const Rect& row) {
+        const Item it = ui.item("card.choice." + digits(number), row);
+        ui.call(has_failed ? option.says + ". " + option.note : option.says);
+        fill(ui.list(), row, ink(it.hovered ? theme.hover : theme.raised), kCorner);
+        outline(ui.list(), row,
+                ink(has_failed   ? theme.bad
+                    : it.hovered ? theme.accent
+                                 : theme.line),
+                kCorner);
+        const Vec2 at{row.x + kPadding, row.center().y - (words + note) / 2};
+        draw_wrapped(ui.list(), pen, at, width, option.says);
+        if (note > 0) draw_wrapped(ui.list(), small, at + Vec2{0, words}, width, option.note);
+        if (is_beside)
+          draw_text(ui.list(), small, {row.right() - kPadding, row.center().y}, option.note, Align::Right);
+        if (it.focused) ui.ring(row);
+        if (it.clicked) commands.steer(cmd::ChooseAnswer{number});
+      });
+  column.gap(6);
+}
+
+void draw_round_card(const DockRoom& room) {
+  constexpr float kWidestText = 900;
+  Ui& ui = room.ui;
+  const Theme& theme = ui.theme();
+  const Card& card = *room.chrome.card;
+  const float size = size_in_round(ui);
+  fill(ui.list(), room.area, ink(theme.panel));
+  line(ui.list(), room.area.min(), {room.area.right(), room.area.y},
+       ink(card.harms ? theme.bad : theme.line));
+  ui.region("panel.card", room.area);
+  ScrolledColumn column(ui, "round_card", room.area, {ui.narrow() ? 14.0F : 24.0F, 12});
+  ui.scroll_by_keys("round.scroll", room.area);
+  RoundProse& prose = ui.kept<RoundProse>();
+  if (std::exchange(prose.card, card.id) != card.id) ImGui::SetScrollY(0);
+  const Rgb tone = card.harms ? theme.bad : card.waits ? theme.muted : theme.text;
+  column.paragraph(ui.semibold(size + (ui.narrow() ? 1 : 2), tone), card.title, "card.text");
+  if (!card.verdict.empty())
+    column.paragraph(ui.regular(size, card.is_good ? theme.good : theme.text), card.verdict,
+                     "card.verdict");
+  column.gap(2);
+  for (std::size_t i = 0; i < card.choices.size(); ++i)
+    draw_option(card.choices[i], i, room.commands, column);
+  if (card.text.empty()) return;
+  prose.lay_out(card.id, card.text, ui, card.verdict.empty() ? size : type::kBody,
+                std::min(column.width, kWidestText));
+  column.row(prose.height(), [&](const Rect& row) {
+    prose.draw(ui, row.min(), prose.known);
+    ui.region("answer.text", row);
+  });
+  if (ui.reads()) ui.read(lab::plain_text(card.text));
+}
+
+void draw_round_buttons(const DockRoom& room) {
+  const auto& [frame, chrome, selection, commands, ui, area] = room;
+  fill(ui.list(), area, ink(ui.theme().panel));
+  ui.region("panel.steps", area);
+  Rect row = area.inset(ui.narrow() ? 8 : 24, ui.narrow() ? 6 : 9);
+  if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row);
+  const char* label = selection.dock.high ? "Back to the round" : "Protocol";
+  if (ui.button(row.cut_right(selection.dock.high ? row.w : ui.button_width(label)),
+                {"round.protocol", label, "", ""}))
+    selection.dock.high = !selection.dock.high;
+  Card brief = *chrome.card;
+  if (!brief.button.empty()) brief.hint.clear();
+  if (row.w > 0) draw_card_buttons(brief, commands, ui, row);
+}
+
+void draw_missing_line(Column& column) {
+  Ui& ui = column.ui;
+  column.row(26, [&](const Rect& row) {
+    dashed_outline(ui.list(), row.inset(-6, 1), ink(ui.theme().accent), 1);
+    draw_text(ui.list(), ui.medium(type::kBody, ui.theme().accent), {row.x + 2, row.center().y},
+              "A rule is missing");
+    ui.region("protocol.missing", row);
+  });
+}
+
+void draw_protocol(const DockRoom& room) {
+  Ui& ui = room.ui;
+  const Theme& theme = ui.theme();
+  const AnswerCard& card = *room.selection.answer;
+  const lab::AnswerRunSpec& run = *card.answer->run;
+  const bool has_grown = card.is_solved && run.has_choice && room.chrome.card->finishes;
+  const lab::Protocol lines = has_grown ? lab::with_lines(run.protocol, card.variant().adds) : run.protocol;
+  fill(ui.list(), room.area, ink(theme.panel));
+  line(ui.list(), room.area.min(), {room.area.x, room.area.bottom()}, ink(theme.line));
+  ui.region("panel.protocol", room.area);
+  ScrolledColumn column(ui, "protocol", room.area, {18, 14});
+  ui.scroll_by_keys("protocol.scroll", room.area);
+  column.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
+  const float size = size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
+  std::uint64_t& revealed = ui.kept<RoundProse>().revealed;
+  const lab::ProtocolLine* before = nullptr;
+  for (const lab::ProtocolLine& one : lines) {
+    if (before == nullptr || before->role != one.role) {
+      column.gap(6);
+      column.paragraph(ui.medium(type::kSmall, theme.muted), lab::kProtocolRoles.at(one.role),
+                       "protocol.role");
+      column.gap(-6);
+    }
+    before = &one;
+    const bool is_new =
+        has_grown && std::any_of(card.variant().adds.begin(), card.variant().adds.end(),
+                                 [&](const lab::ProtocolLine& added) { return added.id == one.id; });
+    const Pen pen = is_new ? ui.semibold(size, theme.good) : ui.regular(size, theme.text);
+    if (column.entry(Words("protocol.") + one.id, pen, one.says).clicked && one.round != card.answer->id)
+      room.commands.steer(cmd::OpenAnswer{one.round});
+    if (is_new && column.y > room.area.bottom() &&
+        std::exchange(revealed, room.chrome.card->id) != room.chrome.card->id)
+      ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.center().y);
+  }
+  column.gap(8);
+  if (!room.chrome.card->choices.empty()) return draw_missing_line(column);
+  if (lines.size() > 1)
+    column.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
+                     "protocol.tip");
+}
+
+}  // namespace
+
+void draw_round(const DockRoom& room, const Layout& layout) {
+  const auto in = [&](const Rect& area) {
+    return DockRoom{room.frame, room.chrome, room.selection, room.commands, room.ui, area};
+  };
+  room.ui.begin_area(Area::Card);
+  room.ui.begin_drawing();
+  room.ui.set_first_stop(room.chrome.card->choices.empty() ? "card.next" : "card.choice.0");
+  if (!layout.card.empty()) draw_round_card(room);
+  draw_round_buttons(in(layout.step_bar));
+  if (!layout.answer.empty()) draw_protocol(in(layout.answer));
+}
+
+}  // namespace raftarium::viz
