@@ -96,13 +96,22 @@ test('a chapter leads to the laboratory, and so do its search and the worksheet'
   assert.doesNotMatch(JSON.stringify(frame) + await page.title(), /Lost despite|overwrit/i);
 });
 
-test('a chapter\'s switch plays up to the harm, which the laboratory and the way back keep', async (tools) => {
+test('the blue button breaks the rule, and the laboratory and the way back keep the harm', async (tools) => {
   const page = await (await tools.context({ reducedMotion: 'reduce' })).context.newPage();
   await page.goto(`${tools.origin}answers/elections.html#longest-log`);
   const frame = await figureOf(page, 'longest-log');
   const section = page.locator('#longest-log');
-  await section.getByRole('switch').press('Space');
-  await section.locator('.sentence.harm').waitFor();
+  const pressUntil = async (goal) => {
+    while (await section.locator(goal).count() === 0) {
+      await section.locator('button.next').click();
+      await section.locator('.sentence.stopped').waitFor();
+    }
+  };
+  await pressUntil('button:text-is("Now break the rule")');
+  assert.match(await section.locator('.sentence small').textContent(), /^What do you expect without/);
+  assert.equal(await page.evaluate("localStorage.getItem('raftarium.lessons')"), null);
+  await pressUntil('.sentence.harm');
+  assert.ok(!await section.getByRole('switch').isChecked());
   const { digest } = (await inspect(frame)).frame;
   await frame.evaluate("document.querySelector('raft-lab').do({ do: 'isolate', node: 'S2' })");
   await section.getByRole('button', { name: 'Back to the steps' }).click();
@@ -117,7 +126,30 @@ test('a chapter\'s switch plays up to the harm, which the laboratory and the way
   await page.emulateMedia({ media: 'print' });
   assert.ok(await section.locator('.harm img').isVisible());
   await page.goto(`${tools.origin}answers/`);
-  await page.locator('#first-path .done[data-key="answer:longest-log"]').waitFor();
+  await page.locator('.done[data-key="answer:longest-log"]').waitFor();
+});
+
+test('a link shows an answer\'s figure and Next at once, and its switch plays only one step', async (tools) => {
+  const page = await (await tools.context({ reducedMotion: 'reduce' })).context.newPage();
+  await page.clock.install();
+  await page.goto(`${tools.origin}answers/safe_writes.html#figure-8`);
+  const section = page.locator('#figure-8');
+  await section.locator('iframe.ready').waitFor();
+  const [heading, next] = await Promise.all(['h2', 'button.next'].map((part) => section.locator(part).boundingBox()));
+  assert.ok(heading.y >= 0 && next.y + next.height <= 800, `from ${heading.y} to ${next.y + next.height}`);
+  await section.getByRole('switch').press('Space');
+  const sentence = await section.locator('.sentence.stopped').textContent();
+  await page.clock.fastForward(60_000);
+  assert.equal(await section.locator('.sentence.stopped').textContent(), sentence);
+  assert.ok(!await section.getByRole('switch').isChecked());
+});
+
+test('a quotation in a chapter is an aside', async ({ context, origin }) => {
+  const page = await (await context({ javaScriptEnabled: false })).context.newPage();
+  await page.goto(`${origin}answers/elections.html`);
+  const markdown = readFileSync(new URL('../../assets/answers/02_elections.md', import.meta.url), 'utf8');
+  assert.equal(await page.locator('aside').count(), markdown.match(/\n\n> /g).length);
+  assert.match(await page.locator('#heartbeats aside').textContent(), /etcd/);
 });
 
 test("a chapter loads its script and its styles from the version's folder", async ({ folder }) => {

@@ -1,21 +1,47 @@
 // Parts of the answers' pages: paragraphs, and the steps of a run as pictures.
 
 /**
- * @typedef {{ list: string, continues: boolean, phrases: { text: string, tag: string, url: string }[] }} Paragraph
- * @typedef {{ says: string, query: string, svg?: string }} Step
- * @typedef {{ name: string, shared: number, harms: boolean, scenario: string, link: string, width: number,
- *   height: number, steps: Step[] }} Variant
- * @typedef {{ control: string, has_slider: boolean, usual: number, reading_ms: number, variants: Variant[] }} Run
+ * @typedef {import('./course.mjs').Paragraph} Paragraph
+ * @typedef {import('./course.mjs').Run} Run
  */
 
 /** @param {string | number} text */
 export const escaped = (text) => String(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
+
+/** @param {Paragraph[]} text */
+export const plain = (text) => text.map(({ phrases }) => phrases.map((phrase) => phrase.text).join('')).join(' ');
+
+/**
+ * Splits a list before each item for which `begins` holds.
+ * @template Item
+ * @param {Item[]} items
+ * @param {(item: Item, before: Item) => unknown} begins
+ */
+export function splitBefore(items, begins) {
+  /** @type {Item[][]} */
+  const groups = [];
+  for (const [at, item] of items.entries()) {
+    if (at === 0 || begins(item, items[at - 1])) groups.push([]);
+    groups.at(-1).push(item);
+  }
+  return groups;
+}
 
 /**
  * @param {Paragraph[]} paragraphs
  * @param {(url: string) => string} addressOf where a link leads from this page
  */
 export function prose(paragraphs, addressOf = (url) => url) {
+  return splitBefore(paragraphs, (one, before) => one.quoted !== before.quoted).map((group) =>
+    (group[0].quoted ? `<aside class="aside" role="note">\n${blocks(group, addressOf)}\n</aside>` :
+      blocks(group, addressOf))).join('\n');
+}
+
+/**
+ * @param {Paragraph[]} paragraphs
+ * @param {(url: string) => string} addressOf
+ */
+function blocks(paragraphs, addressOf) {
   return paragraphs.map(({ list, continues, phrases }, at) => {
     // Each line of a block of code is a paragraph.
     if (!list && phrases.length === 1 && phrases[0].tag === 'code') {
@@ -46,19 +72,45 @@ export const compactSvg = (/** @type {string} */ svg) => svg.replace(/ d="M([^"]
 export const picturePath = (id, variant, step) => `answers/steps/${id}.${variant + 1}.${step + 1}.svg`;
 
 /**
- * A row of pictures for each position of the switch or slider, without the steps that the first row has already.
- * They do not load lazily, because browsers do not always wait for that before they print.
+ * The steps of one variant, without those that it shares with the usual one. The sentence of a step without a picture
+ * stands under the next picture.
+ * @param {string} id
+ * @param {Run} run
+ * @param {number} number of the variant
+ * @param {string} root
+ * @param {string} loading an attribute of the images
+ */
+export function pictureList(id, run, number, root, loading) {
+  const { shared, harms, width, height, steps } = run.variants[number];
+  const groups = splitBefore([...steps.keys()].slice(shared), (_, before) => steps[before].svg);
+  const items = groups.map((group) => `<li${harms && group === groups.at(-1) ? ' class="harm"' : ''}>` +
+    `<img src="${root}${picturePath(id, number, group.at(-1))}" alt="" width="${width}" height="${height}" ` +
+    `${loading}>${group.map((step) => `<p><b>${step + 1}</b> ${escaped(steps[step].says)}</p>`).join('')}</li>`);
+  return `<ol>\n${items.join('\n')}\n</ol>`;
+}
+
+/**
+ * A row of pictures for each position of the switch or slider. They do not load lazily, because browsers do not always
+ * wait for that before they print.
  * @param {string} id
  * @param {Run} run
  * @param {string} root
  */
-export function stepPictures(id, { control, usual, variants }, root) {
+export function stepPictures(id, run, root) {
+  const { control, usual, variants } = run;
   return [...new Set([usual, ...variants.keys()])].map((number) => {
-    const { name, shared, harms, width, height, steps } = variants[number];
-    const items = steps.map(({ says }, step) => `<li${harms && step === steps.length - 1 ? ' class="harm"' : ''}>` +
-      `<img src="${root}${picturePath(id, number, step)}" alt="" width="${width}" height="${height}" ` +
-      `fetchpriority="low"><b>${step + 1}</b> ${escaped(says)}</li>`);
+    const { name, shared } = variants[number];
     const heading = control && `<h3>${escaped(`${control}: ${name}`)}${shared ? `, after step ${shared}` : ''}</h3>`;
-    return `<div class="steps">${heading}<ol>\n${items.slice(shared).join('\n')}\n</ol></div>`;
+    return `<div class="steps">${heading}${pictureList(id, run, number, root, 'fetchpriority="low"')}</div>`;
   }).join('\n');
+}
+
+/**
+ * The run for live.js, and the pictures that its player replaces.
+ * @param {Run} run
+ * @param {string} pictures
+ */
+export function figureOf(run, pictures) {
+  const json = JSON.stringify(run, (key, value) => (key === 'svg' ? undefined : value)).replaceAll('<', '\\u003c');
+  return `<figure>\n<script type="application/json">${json}</script>\n${pictures}\n</figure>`;
 }

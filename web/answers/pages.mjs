@@ -1,142 +1,30 @@
 // The answers as plain HTML: a page for each chapter, their index, the worksheet and its solutions. All text is in the
 // pages, with pictures of the steps in place of each figure. live.js adds the live figures.
 
-import { spawnSync } from 'node:child_process';
-import { closeSync, openSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { previewTags } from '../scripts/previews.mjs';
-import { compactSvg, escaped, picturePath, prose, stepPictures } from './html.mjs';
+import { readFileSync } from 'node:fs';
+import { bundle } from '../scripts/esbuild.mjs';
+import { findAnswer, linkAddress, questionLink, questionLinks, readCourse, sourcePath } from './course.mjs';
+import { figure2Boxes, figure2Id, figure2Page } from './figure_2.mjs';
+import { compactSvg, escaped, figureOf, picturePath, plain, prose, stepPictures } from './html.mjs';
+import { wholePage } from './layout.mjs';
+import { storyPage } from './story.mjs';
 
 /**
- * What main.cpp prints.
- * @typedef {import('./html.mjs').Paragraph} Paragraph
- * @typedef {{ id: string, former_ids: string[], former_chapter: string, question: string, lead: string,
- *   text: Paragraph[], source: string, rule: string, code: string, related: string[],
- *   run?: import('./html.mjs').Run }} Answer
- * @typedef {{ kind: 'answer' | 'lesson' | 'exercise', name: string, key: string, title?: string }} Item
- * @typedef {{ name: string, title: string, is_in_handbook: boolean, text: Paragraph[], items: Item[],
- *   answers: Answer[] }} Chapter
- * @typedef {{ chapters: Chapter[], worksheet: Chapter, first_path: Item[] }} Course
+ * @typedef {import('./course.mjs').Answer} Answer
+ * @typedef {import('./course.mjs').Course} Course
+ * @typedef {import('./course.mjs').Item} Item
  */
 
-// Stands for the version's folder, whose name depends on the pages' content.
-export const versionMark = '@VERSION@';
 const courseTitle = 'Raft, question by question';
 // Earlier releases had this chapter as an example article.
 const formerAddresses = new Map([['safe_writes', 'article.html']]);
-const policy = "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; frame-src 'self'; " +
-  "form-action 'self'";
-const sourcePath = (/** @type {string} */ path) => fileURLToPath(new URL(path, import.meta.url));
-
-/**
- * @param {string} program the folder build/PRESET/bin
- * @returns {Course}
- */
-function readCourse(program) {
-  // Through a file, because Emscripten's output fails when a pipe is full.
-  const file = join(program, `answers.${process.pid}.json`);
-  const output = openSync(file, 'w');
-  try {
-    const done = spawnSync(process.execPath,
-      [join(program, 'raftarium-answers.js'), sourcePath('../../assets/answers/worksheet.md')],
-      { stdio: ['ignore', output, 'inherit'] });
-    if (done.status !== 0) throw new Error('raftarium-answers.js could not play the answers');
-    return JSON.parse(readFileSync(file, 'utf8'));
-  } finally {
-    closeSync(output);
-    rmSync(file);
-  }
-}
-
-/**
- * @param {string} root the way from this page to the laboratory
- * @param {{ title: string, description: string, body: string, canonical?: string }} page
- */
-function wholePage(root, { title, description, body, canonical }) {
-  return `<!doctype html>
-<html lang="en">
-<head>
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${policy}">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta name="color-scheme" content="light dark">
-<meta name="description" content="${escaped(description)}">
-<title>${escaped(title)}</title>
-${previewTags(title, description)}
-${canonical ? `<link rel="canonical" href="${canonical}">` : ''}
-<link rel="icon" href="${root}icon.svg" type="image/svg+xml">
-<link rel="stylesheet" href="${root}${versionMark}/answers.css">
-<script type="module" src="${root}${versionMark}/live.js"></script>
-</head>
-<body>
-<header>
-<a class="brand" href="${root}index.html"><img src="${root}icon.svg" alt="" width="28" height="28">Raftarium</a>
-<a class="course" href="${root}answers/index.html">Course</a>
-<noscript>The search needs JavaScript. <a href="${root}answers/index.html">See all questions</a></noscript>
-<form action="${root}index.html" role="search" hidden>
-<input type="search" name="q" placeholder="Ask about Raft" aria-label="Ask about Raft" required>
-</form>
-</header>
-<main>
-${body}
-</main>
-<footer>
-<p>"Paper" is Diego Ongaro and John Ousterhout, <a href="https://raft.github.io/raft.pdf">In Search of an Understandable
-Consensus Algorithm (Extended Version)</a>, 2014. "Dissertation" is Diego Ongaro,
-<a href="https://github.com/ongardie/dissertation">Consensus: Bridging Theory and Practice</a>, 2014.</p>
-<p>Each figure is a real cluster, run by <a href="${root}index.html">Raftarium</a>
-(<a href="${root}licences.txt">licences</a>).</p>
-</footer>
-</body>
-</html>
-`;
-}
-
-const plain = (/** @type {Paragraph[]} */ text) =>
-  text.map(({ phrases }) => phrases.map((phrase) => phrase.text).join('')).join(' ');
-
-/**
- * @param {Course} course
- * @param {string} id
- * @param {string} root
- */
-function placeOf(course, id, root) {
-  const chapter = course.chapters.find(({ answers }) => answers.some((answer) => answer.id === id));
-  const question = chapter?.answers.find((answer) => answer.id === id)?.question;
-  if (!chapter || !question) throw new Error(`unknown answer "${id}"`);
-  return { address: `${root}answers/${chapter.name}.html#${id}`, question };
-}
-
-/** @type {(course: Course, id: string, root: string) => string} */
-function questionLink(course, id, root) {
-  const { address, question } = placeOf(course, id, root);
-  return `<a href="${address}">${escaped(question)}</a>`;
-}
-
-/** @type {(course: Course, url: string, root: string) => string} */
-function linkAddress(course, url, root) {
-  if (url.startsWith('?answer=')) return placeOf(course, url.slice('?answer='.length), root).address;
-  return url.startsWith('?') ? `${root}index.html${url}` : url;
-}
-
-/** @type {(course: Course, ids: string[], root: string) => string} */
-const questionLinks = (course, ids, root) => ids.map((id) => `<li>${questionLink(course, id, root)}</li>`).join('\n');
 
 /** @type {(course: Course, items: Item[], root: string) => string} */
 const itemLinks = (course, items, root) => items.map(({ kind, name, key, title }) => {
-  const isMarked = items !== course.first_path && course.first_path.some((item) => item.key === key);
-  const note = kind !== 'answer' ? kind : isMarked ? 'first path' : '';
   const link = title ? `<a href="${root}index.html?${kind}=${name}">${escaped(title)}</a>` :
     questionLink(course, name, root);
-  return `<li data-key="${key}">${link}${note && ` <small>${note}</small>`}</li>`;
+  return `<li data-key="${key}">${link}${kind === 'answer' ? '' : ` <small>${kind}</small>`}</li>`;
 }).join('\n');
-
-/** @type {(answer: Answer, root: string) => string} */
-function figureOf({ id, run }, root) {
-  const json = JSON.stringify(run, (key, value) => (key === 'svg' ? undefined : value)).replaceAll('<', '\\u003c');
-  return `<figure>\n<script type="application/json">${json}</script>\n${stepPictures(id, run, root)}\n</figure>`;
-}
 
 /**
  * @param {Course} course
@@ -145,6 +33,7 @@ function figureOf({ id, run }, root) {
  */
 function answerSection(course, answer, root) {
   const laboratory = `${root}index.html?answer=${answer.id}`;
+  const addressOf = (/** @type {string} */ url) => linkAddress(course, url, root);
   const ways = [
     answer.run && `<a class="laboratory" href="${laboratory}&#38;side=answer">Open in the laboratory</a>`,
     answer.code && `<a href="${laboratory}&amp;code">Show the code</a>`].filter(Boolean);
@@ -152,8 +41,8 @@ function answerSection(course, answer, root) {
     ...answer.former_ids.map((id) => `<span id="${id}"></span>`),
     `<h2><a href="#${answer.id}">${escaped(answer.question)}</a></h2>`,
     `<p class="lead">${escaped(answer.lead)}</p>`,
-    answer.run && figureOf(answer, root),
-    prose(answer.text, (url) => linkAddress(course, url, root)),
+    answer.run && figureOf(answer.run, stepPictures(answer.id, answer.run, root)),
+    answer.id === figure2Id ? figure2Boxes(answer, addressOf, root) : prose(answer.text, addressOf),
     answer.rule && `<p class="rule"><b>The rule</b> ${escaped(answer.rule)}</p>`,
     ways.length > 0 && `<p class="ways">${ways.join('\n')}</p>`,
     `<p class="source">Sources: ${escaped(answer.source)}</p>`,
@@ -182,7 +71,7 @@ function chapterPage(course, number, root) {
     body: `${moved.join('\n')}
 <p class="above">${chapter.is_in_handbook ? 'Handbook' : `Chapter ${number + 1}`}</p>
 <h1>${escaped(chapter.title)}</h1>
-<div class="introduction">${prose(chapter.text)}</div>
+<div class="introduction">${prose(chapter.text, (url) => linkAddress(course, url, root))}</div>
 <nav aria-label="In this chapter"><ol>
 ${chapter.answers.map(({ id, question }) => `<li><a href="#${id}">${escaped(question)}</a></li>`).join('\n')}
 </ol></nav>
@@ -190,6 +79,20 @@ ${chapter.answers.map((answer) => answerSection(course, answer, root)).join('\n'
 ${tasks && `<section class="contents tasks"><h2>Practice</h2><ul>\n${tasks}\n</ul></section>`}
 <nav class="turns" aria-label="Other chapters">${turns.filter(Boolean).join('\n')}</nav>`,
   });
+}
+
+/** @param {Course} course */
+function storyOffer(course) {
+  const { name, title, text } = course.story;
+  const parts = course.first_path.map(({ name: id, key }) =>
+    `<li data-key="${key}"><a href="${name}.html#${id}">${escaped(findAnswer(course, id).answer.question)}</a></li>`);
+  return `<section class="contents offer" id="first-path">
+<h2><a href="${name}.html">${escaped(title)}</a></h2>
+<p>${escaped(plain(text.slice(0, 1)))}</p>
+<p class="ways"><a class="next" href="${name}.html">Start here</a>
+<a href="${figure2Id}.html">Figure 2 on one page</a></p>
+<ul>\n${parts.join('\n')}\n</ul>
+</section>`;
 }
 
 /** @param {Course} course */
@@ -207,11 +110,7 @@ function indexPage(course) {
 <p class="ways"><a href="../index.html">Open the laboratory</a>
 <a href="worksheet.html">A worksheet for a first hour</a>
 <a href="#handbook">Handbook</a></p>
-<section class="contents" id="first-path">
-<h2>First path</h2>
-<p>The core of Raft in about an hour.</p>
-<ol>\n${itemLinks(course, course.first_path, '../')}\n</ol>
-</section>
+${storyOffer(course)}
 ${numbered.map((chapter, number) => `<section class="contents">
 <h2><a href="${chapter.name}.html">${number + 1}. ${escaped(chapter.title)}</a></h2>
 <ul>\n${itemLinks(course, chapter.items, '../')}\n</ul>
@@ -255,7 +154,8 @@ function worksheetPage(course, solved) {
 // Returns name -> content, for the files that the pages load from the version's folder.
 export function sharedFiles() {
   const read = (/** @type {string} */ path) => readFileSync(sourcePath(path), 'utf8');
-  return new Map([['answers.css', read('../page/colours.css') + read('answers.css')], ['live.js', read('live.js')]]);
+  const styles = ['../page/colours.css', 'answers.css', 'story.css', 'figure_2.css'].map(read).join('');
+  return new Map([['answers.css', styles], ['live.js', bundle(sourcePath('.'), 'live.js')]]);
 }
 
 // What the first stage of the page has in place of answerPages().
@@ -274,6 +174,8 @@ export function answerPages(program) {
   const course = readCourse(program);
   const files = new Map([
     ['answers/index.html', indexPage(course)],
+    [`answers/${course.story.name}.html`, storyPage(course)],
+    [`answers/${figure2Id}.html`, figure2Page(course)],
     ['answers/worksheet.html', worksheetPage(course, false)],
     ['answers/solutions.html', worksheetPage(course, true)],
   ]);
@@ -282,7 +184,7 @@ export function answerPages(program) {
     const former = formerAddresses.get(name);
     if (former) files.set(former, chapterPage(course, number, ''));
   }
-  for (const { id, run } of [...course.chapters, course.worksheet].flatMap(({ answers }) => answers)) {
+  for (const { id, run } of [...course.chapters, course.story, course.worksheet].flatMap(({ answers }) => answers)) {
     run?.variants.forEach(({ steps }, variant) =>
       steps.forEach(({ svg }, step) => svg && files.set(picturePath(id, variant, step), compactSvg(svg))));
   }

@@ -11,7 +11,8 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:f
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { answerPages, sharedFiles, versionMark, waitingPages } from '../answers/pages.mjs';
+import { versionMark } from '../answers/layout.mjs';
+import { answerPages, sharedFiles, waitingPages } from '../answers/pages.mjs';
 import { writeCompressed } from './compress.mjs';
 import { compact, minify } from './esbuild.mjs';
 import { builtInScenarios, bundleOf, formerScenarios, scriptOf } from './figure_files.mjs';

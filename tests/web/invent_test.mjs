@@ -1,0 +1,177 @@
+// Invent Raft as one page, and Figure 2 on one sheet. What the pages should say is read from the chapters' files.
+
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { figureOf, until } from './figures.mjs';
+import { picturePath, suite } from './suite.mjs';
+
+const test = suite('invent', { timeout: 600_000 });
+
+const chapter = (name) => readFileSync(new URL(`../../assets/answers/${name}.md`, import.meta.url), 'utf8');
+const parts = [...chapter('00_invent_raft').matchAll(/^```raftarium\n(.*?)\n```/gms)]
+  .map((block) => JSON.parse(block[1])).filter(({ id }) => id);
+const rounds = parts.filter(({ choice }) => choice);
+const attack = parts.find((part) => part.attack);
+const rightOf = (round) => round.choice.options.find(({ adds }) => adds);
+const wrongFirst = (round) => [...round.choice.options.filter(({ adds }) => !adds), rightOf(round)];
+const sentencesOf = ({ steps = [], then = undefined }) => [...steps, ...then?.steps ?? []].map(({ say }) => say);
+const phone = { viewport: { width: 390, height: 844 } };
+
+async function openStory({ context, origin }, settings = {}, anchor = '') {
+  const page = await (await context({ reducedMotion: 'reduce', ...settings })).context.newPage();
+  await page.goto(`${origin}answers/invent_raft.html${anchor}`);
+  return page;
+}
+
+const unfolded = (page) => page.locator('section:visible').evaluateAll((all) => all.map(({ id }) => id));
+const sheetOf = async (place) => (await place.locator('.protocol:visible dd').allTextContents()).sort();
+const widthOf = (page) => page.evaluate('document.documentElement.scrollWidth');
+
+// Follows the blue button through these sentences. The first is already playing.
+async function watch(section, sentences) {
+  for (const [at, says] of sentences.entries()) {
+    if (at > 0) await section.locator('button.next').click();
+    await section.locator('.sentence.stopped').getByText(says, { exact: true }).waitFor();
+  }
+}
+
+async function watchFailure(page, round) {
+  const section = page.locator(`#${round.id}`);
+  await figureOf(page, round.id);
+  assert.ok(!await section.locator('.choice').isVisible(), round.id);
+  await section.getByRole('button', { name: 'Watch' }).click();
+  await watch(section, sentencesOf(round));
+  return section;
+}
+
+async function tryOption(section, option) {
+  await section.locator('.choice').getByText(option.value, { exact: true }).click();
+  await watch(section, sentencesOf(option));
+}
+
+test('the whole story, with every wrong choice', async (tools) => {
+  assert.ok(rounds.length >= 10);
+  const page = await openStory(tools);
+  const pictures = [];
+  page.on('request', (request) => request.url().includes('/steps/') && pictures.push(request.url()));
+  const lines = new Map();
+  for (const round of rounds) {
+    assert.equal((await unfolded(page)).at(-1), round.id);
+    const section = await watchFailure(page, round);
+    for (const { id, say } of round.adds ?? []) lines.set(id, say);
+    assert.deepEqual(await section.locator('.choice button').allTextContents(),
+      round.choice.options.map(({ value }) => value));
+    for (const option of wrongFirst(round)) {
+      assert.equal((await unfolded(page)).at(-1), round.id);
+      await section.locator('.protocol.before').waitFor();
+      assert.deepEqual(await sheetOf(page), [...lines.values()].sort());
+      await tryOption(section, option);
+      assert.equal(await section.locator('.sentence.harm').count(), option.adds ? 0 : 1, option.value);
+      if (!option.adds) await section.locator('.tried').getByText(`You tried this: ${option.verdict}`).waitFor();
+    }
+    assert.equal(await section.locator('.player .verdict').innerText(), rightOf(round).verdict);
+    for (const { id, say } of rightOf(round).adds) {
+      lines.set(id, say);
+      const line = section.locator('.protocol.after .new').getByText(say, { exact: true });
+      assert.equal(await line.getAttribute('href'), `#${round.id}`);
+    }
+    await section.locator('.protocol.after').waitFor();
+    assert.deepEqual(await sheetOf(page), [...lines.values()].sort());
+  }
+  assert.deepEqual(await unfolded(page), parts.flatMap((one) => (one === attack ? [one.id, 'figure-2'] : one.id)));
+  assert.deepEqual(pictures, []);
+  await page.goto(`${tools.origin}answers/`);
+  for (const { id } of rounds) await page.locator(`#first-path .done[data-key="answer:${id}"]`).waitFor();
+});
+
+test('on a phone, the keys lead back to the opening, and a reader who returns can continue', async (tools) => {
+  const page = await openStory(tools, phone);
+  const [first, second] = rounds;
+  const section = await watchFailure(page, first);
+  await page.locator('.choice:focus').waitFor();
+  for (let steps = first.steps.length; steps > 0; steps--) await page.keyboard.press('ArrowLeft');
+  await section.getByRole('button', { name: 'Watch' }).click();
+  await watch(section, sentencesOf(first));
+  await tryOption(section, rightOf(first));
+  const sheet = await section.locator('.protocol.after').boundingBox();
+  const player = await section.locator('.player').boundingBox();
+  assert.ok(sheet.y >= player.y + player.height);
+  assert.equal(await widthOf(page), 390);
+
+  await page.goto(`${tools.origin}answers/`);
+  await page.locator('#first-path').getByRole('link', { name: 'Start here' }).click();
+  await page.getByRole('link', { name: 'Continue with round 2' }).click();
+  assert.equal((await unfolded(page)).at(-1), second.id);
+  await until(await figureOf(page, second.id), 'it waits at its beginning',
+    ({ state }, us) => !state.playing && state.time_us === us, parseFloat(second.from) * 1000);
+});
+
+test('reading on and an anchor unfold later rounds, but do not count as solving', async (tools) => {
+  const page = await openStory(tools);
+  await page.getByRole('button', { name: 'Read on without solving' }).click();
+  assert.ok((await page.locator('.solution:visible').innerText()).includes(rightOf(rounds[0]).verdict));
+  await page.reload();
+  assert.equal((await unfolded(page)).at(-1), rounds[1].id);
+  await page.goto(`${tools.origin}answers/figure-2.html`);
+  await page.locator('.box a[href$="#invent-own-term"]').first().click();
+  await page.locator('#invent-own-term.current').waitFor();
+  assert.equal((await unfolded(page)).at(-1), 'invent-own-term');
+  assert.ok(Math.abs((await page.locator('#invent-own-term').boundingBox()).y) < 50);
+  assert.equal(await page.evaluate("localStorage.getItem('raftarium.lessons')"), null);
+});
+
+test('the attack is left to the laboratory', async (tools) => {
+  const page = await openStory(tools, {}, `#${attack.id}`);
+  assert.ok(!(await page.content()).includes(attack.attack));
+  await page.getByRole('link', { name: 'Attack my protocol' }).click();
+  await page.waitForURL((url) => !url.pathname.includes('/answers/'));
+  const lab = await tools.lab({ page }, tools.origin);
+  await lab.ready();
+  await lab.until('the attack is open', ({ view, wanted }) => view.answer === wanted, attack.id);
+});
+
+test('without JavaScript it is an essay with every sentence, and the wrong options first', async (tools) => {
+  const page = await openStory(tools, { javaScriptEnabled: false, ...phone });
+  assert.equal(await page.locator('section:visible').count(), parts.length + 1);
+  for (const round of rounds) {
+    const expected = [...sentencesOf(round), round.choice.label,
+      ...wrongFirst(round).flatMap((option) => [option.value, ...sentencesOf(option), option.verdict]),
+      'Added to your protocol'];
+    let rest = await page.locator(`#${round.id}`).innerText();
+    for (const words of expected) {
+      assert.ok(rest.includes(words), `${round.id}: ${words}`);
+      rest = rest.slice(rest.indexOf(words) + words.length);
+    }
+    assert.deepEqual(await sheetOf(page.locator(`#${round.id}`)), rightOf(round).adds.map(({ say }) => say).sort());
+    assert.equal(await page.locator(`#${round.id} .option:has(img)`).count(), round.choice.options.length);
+  }
+  const picture = new URL(await page.locator('.harm img').first().getAttribute('src'), page.url());
+  assert.match(await (await fetch(picture)).text(), />S1<\/text>/);
+  assert.equal(await widthOf(page), 390);
+});
+
+test('a round whose figure cannot start is an essay, and the reader can read on', async (tools) => {
+  const { context } = await tools.context();
+  await context.addInitScript(() => { HTMLCanvasElement.prototype.getContext = () => null; });
+  const page = await context.newPage();
+  await page.goto(`${tools.origin}answers/invent_raft.html#${rounds[0].id}`);
+  await page.locator(`#${rounds[0].id} .option.right img`).first().waitFor();
+  await page.getByRole('button', { name: 'Read on without solving' }).click();
+  assert.equal((await unfolded(page)).at(-1), rounds[1].id);
+});
+
+test('Figure 2 has its boxes and their links, and prints on one page', async ({ context, origin }) => {
+  const markdown = chapter('05_terms_and_votes').split(/^## /m).find((text) => text.includes('"id": "figure-2"'));
+  const page = await (await context()).context.newPage();
+  await page.goto(`${origin}answers/figure-2.html`);
+  assert.deepEqual(await page.locator('.box h2').allTextContents(),
+    [...markdown.matchAll(/^\*\*([^*\n]+)\*\*$/gm)].map((match) => match[1]));
+  assert.equal(await page.locator('.box li:visible').count(), markdown.match(/^(-|\d\.) /gm).length);
+  const addressOf = (name) => page.locator('.box').getByRole('link', { name }).first().getAttribute('href');
+  assert.match(await addressOf('why'), /^\.\.\/answers\/invent_raft\.html#invent-/);
+  assert.match(await addressOf('code'), /^\.\.\/index\.html\?answer=figure-2&code=\w+$/);
+  for (const format of ['A4', 'Letter']) {
+    const pdf = await page.pdf({ format, path: picturePath(`figure-2-${format}.pdf`) });
+    assert.equal(pdf.toString('latin1').match(/\/Type \/Page\b/g).length, 1, format);
+  }
+});

@@ -1,0 +1,56 @@
+// The question of a round with its options, and the verdict of the right one (viz/app/round_activity.cpp).
+
+import { make, setText } from './elements.mjs';
+
+/**
+ * @param {import('./player.mjs').Player} player of a run with a choice
+ * @param {() => void} onSolved
+ */
+export function addChoice(player, onSolved) {
+  const { control, usual, variants } = player.run;
+  /** @type {HTMLElement} */
+  const next = player.element.querySelector('button.next');
+  const options = [...variants.entries()].filter(([number, { is_sequel: isSequel }]) => number !== usual && !isSequel)
+    .map(([number, { name, verdict }]) => {
+      const note = make('small', {});
+      const button = make('button', { onclick: () => player.choose(number) }, make('span', {}, name), note);
+      return { name, verdict, note, button };
+    });
+  const question = make('div', { className: 'choice', tabIndex: -1 }, make('p', {}, control),
+    ...options.map(({ button }) => button));
+  question.setAttribute('role', 'group');
+  question.setAttribute('aria-label', control);
+  const trying = make('p', { className: 'trying' });
+  const verdict = make('p', { className: 'verdict', tabIndex: -1 });
+  player.element.querySelector('.sentence').after(trying, question, verdict);
+
+  // The figure and the options should be in the window together. A reader who has scrolled on is left alone.
+  const reveal = () => {
+    const { top, bottom } = player.element.getBoundingClientRect();
+    if (bottom > 0 && top < innerHeight) player.element.scrollIntoView({ block: 'nearest' });
+  };
+  player.element.addEventListener('click', reveal);
+
+  const update = () => {
+    const { awaits } = player;
+    const option = options.find(({ name }) => name === player.variant.name);
+    const hadFocus = [next, question, verdict].some((part) => part.contains(document.activeElement));
+    setText(trying, option && awaits !== 'choose' ? `Your choice: ${option.name}` : '');
+    question.hidden = awaits !== 'choose';
+    verdict.hidden = awaits !== 'finish';
+    if (option && awaits === 'choose') {
+      option.button.className = 'tried';
+      setText(option.note, `You tried this: ${option.verdict}`);
+    }
+    if (awaits === 'finish') {
+      setText(verdict, option.verdict);
+      onSolved();
+    }
+    // Only one of the three is visible. The focus does not go to an option, which one more key press would choose.
+    const shown = [question, verdict].find(({ hidden }) => !hidden);
+    if (hadFocus) (shown ?? next).focus({ preventScroll: true });
+    return shown;
+  };
+  player.onmove = () => update() && reveal();
+  update();
+}

@@ -1,0 +1,13 @@
+// The reader's progress. The laboratory uses the same store (viz/app/student_work.cpp).
+
+// Adds `key` to what is done, and returns all of that.
+export function progress(key = '') {
+  try {
+    const read = (/** @type {string} */ name) => localStorage.getItem(`raftarium.${name}`) ?? '';
+    const done = new Set(`${read('lessons')} ${key}`.trim().split(' '));
+    if (key) localStorage.setItem('raftarium.lessons', [...done].join(' '));
+    return [...done, ...read(`done by ${read('student')}`).split(' ')];
+  } catch {
+    return []; // this frame has no storage
+  }
+}
