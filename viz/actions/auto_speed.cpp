@@ -11,6 +11,7 @@ namespace {
 
 constexpr double kCrossingS = 1;
 constexpr double kIdleS = 0.7;
+constexpr double kTimerRaceS = 1.8;
 
 std::int64_t crossing_us(const sim::World& world, raft::NodeId from, raft::NodeId to) {
   constexpr std::int64_t kShortestUs = 100;
@@ -26,6 +27,14 @@ std::int64_t crossing_in_flight_us(const sim::World& world) {
       longest_us = std::max(longest_us, crossing_us(world, flight.from(), flight.to()));
   }
   return longest_us;
+}
+
+bool loses_leader(const sim::World& before, const sim::World& after, raft::NodeId id) {
+  const auto has_leader = [&](const sim::World& world) {
+    return id.value() <= world.members().size() && world.process(id) == sim::ProcessState::Running &&
+           world.member(id).status().soft_state.leader != raft::kNone;
+  };
+  return has_leader(before) && !has_leader(after);
 }
 
 // The next time at which the scenario or the caller has planned something. Returns nullopt if there is none.
@@ -64,7 +73,9 @@ void AutoSpeed::look_ahead(const lab::Timeline& timeline, std::int64_t stop_us) 
     const sim::Event& event = world.events().front();
     const bool arrives =
         event.kind == sim::Event::Kind::Delivered || event.kind == sim::Event::Kind::SnapshotPart;
-    target_ = Target{world.now_us(), arrives ? crossing_us(world, event.peer, event.node) : 0};
+    target_ =
+        Target{world.now_us(), arrives ? crossing_us(world, event.peer, event.node) : 0,
+               event.kind == sim::Event::Kind::Raft && loses_leader(timeline.world(), world, event.node)};
     return ahead_.reset();
   }
   // It is far away, so there is no need to wait for it.
@@ -118,9 +129,10 @@ double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int
       kCrossingS;
   const bool idles = idle_us > 0 && (sent_us == 0 || waited_s_ > kCrossingS);
   if (idles) {
+    const double idle_s = target_->is_timeout ? kTimerRaceS : kIdleS;
     waited_s_ = std::max(waited_s_, kCrossingS);
     pace_us = std::max({pace_us, static_cast<double>(target_->crossing_us),
-                        idle_us / std::max({real_s, 1e-3, kCrossingS + kIdleS - waited_s_})});
+                        idle_us / std::max({real_s, 1e-3, kCrossingS + idle_s - waited_s_})});
   }
   const double hasty_us = std::min(pace_us * quicker, kMaxHastyUs);
   factor_ = std::max(pace_us, hasty_us) / 1e6;

@@ -3,7 +3,7 @@
 // phases to get there, together under three seconds:
 //
 // 1. What the last step has sent travels for a second.
-// 2. Idle time passes, however long it is.
+// 2. Idle time passes, however long it is. The race of the election timers gets longer, so that it can be seen.
 // 3. The message that causes the next step takes a second to cross.
 //
 // If the cluster stays busy without a turning point, all phases get quicker.
@@ -29,6 +29,7 @@ class AutoSpeed {
   struct Target {
     std::int64_t time_us = 0;
     std::int64_t crossing_us = 0;  // of the message that arrives then; 0: none does
+    bool is_timeout = false;       // a follower gives up on its leader
   };
   // Takes a limited number of steps, so it may need several calls to set `target_`.
   void look_ahead(const lab::Timeline& timeline, std::int64_t stop_us);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "classroom/library.h"
 #include "support/seeds.h"
 #include "support/test.h"
@@ -56,6 +57,21 @@ TEST_SUITE("auto speed") {
       REQUIRE(player.timeline.act(crash).ok());
       const std::size_t told = player.timeline.story(SIZE_MAX).size();
       EXPECT(player.play_until([&] { return player.timeline.story(SIZE_MAX).size() > told; }) < 3);
+    }
+  }
+
+  TEST_CASE("after the leader's crash, the election timers race for about two seconds") {
+    for (const char* timeout : {"150ms", "10s"}) {
+      AutoPlayer player(base::text(R"("dialect": "paper", "election_timeout": ")", timeout, '"'));
+      player.timeline.seek_time(40'000'000);
+      const auto& world = player.timeline.world();
+      REQUIRE(player.timeline.act({.kind = sim::Command::Kind::Crash, .node = world.leader()}).ok());
+      const auto campaigns = [&](raft::NodeId id) {
+        return world.process(id) == sim::ProcessState::Running &&
+               world.member(id).status().soft_state.role == raft::Role::Candidate;
+      };
+      const std::vector<raft::NodeId> ids = world.members();
+      EXPECT(player.play_until([&] { return std::any_of(ids.begin(), ids.end(), campaigns); }) >= 1.7);
     }
   }
 
