@@ -85,7 +85,7 @@ test('a teacher\'s tasks are there again, and a moment at which nothing was done
 
 test('back from the tour is the welcome screen', async ({ open }) => {
   const lab = await open('', small);
-  await lab.press('Enter');
+  await lab.click('card.hint');
   await lab.until('the tour', ({ view }) => view.scenario === 'first_steps');
   await lab.click('card.next');
   await lab.until('its second step', () => location.search.endsWith('step=2'));

@@ -12,7 +12,7 @@ test('a new visitor sees an election, takes the tour, and is not asked again aft
   assert.equal((await lab.view()).playing, true);
   await lab.leader();
   await picture(lab, 'page-first-visit');
-  await lab.press('Enter');
+  await lab.click('card.hint');
   const first = await lab.until('the tour', ({ view }) => view.scenario === 'first_steps' && view.card.title);
   await lab.press('Enter');
   await lab.until('the second card', ({ view, wanted }) => view.card.title !== wanted && !view.playing, first);

@@ -49,6 +49,7 @@ void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
   mark.gist.tag.clear();
   for (MemberView& member : frame.members) {
     member.harm.note.clear();
+    if (hidden.votes) member.status.hard_state.vote = raft::kNone;
     member.known.timer = member.known.timer && !hidden.timers;
   }
   std::erase_if(frame.messages,

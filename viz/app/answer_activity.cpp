@@ -75,8 +75,6 @@ void AnswerActivity::arrive() {
   enter(next == Kind::Play ? Phase::Stopped : Phase::Over);
 }
 
-double AnswerActivity::longest_way_s() const { return kLongestStepS; }
-
 const char* AnswerActivity::label_of_finish() const {
   const bool is_on_path = follows_path_at(item());
   const auto next = classroom::next_in_course(item(), is_on_path);

@@ -54,7 +54,6 @@ class AnswerActivity : public StepPlayer {
  private:
   classroom::CourseItem item() const { return {classroom::CourseItem::Kind::Answer, card_.answer->id}; }
   classroom::StepEnd target() const override { return run_.ends[at_]; }
-  double longest_way_s() const override;
   void open_run(std::size_t variant);
   void stand_at(classroom::AnswerStop at);
   const char* label_of_finish() const;

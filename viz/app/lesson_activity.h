@@ -56,7 +56,6 @@ class LessonActivity : public StepPlayer {
   bool is_at_last_step() const { return at_ + 1 == lesson_.steps.size(); }
   // The next stop, or the goal.
   classroom::StepEnd target() const override;
-  double longest_way_s() const override { return 8; }
   void arrive() override;
 
   // The step that began the comparison in which the present step takes place, or null.

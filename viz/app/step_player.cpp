@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "viz/actions/step_look.h"
+
 namespace raftarium::viz {
 
 void StepPlayer::end() {
@@ -66,7 +68,7 @@ void StepPlayer::begin_picture(double /*real_s*/) {
   if (phase_ != Phase::Running) next();  // Play does the same as the card's button
   if (phase_ != Phase::Running) return;
   if (target().time_us <= timeline().now_us()) return play(timeline().now_us());
-  bench().playback().aim_at(timeline(), target().time_us, longest_way_s());
+  bench().playback().aim_at(timeline(), target().time_us, kLongestStepS);
 }
 
 void StepPlayer::follow() {

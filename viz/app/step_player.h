@@ -45,7 +45,6 @@ class StepPlayer : public Activity {
   virtual void watch_user() = 0;
 
   virtual classroom::StepEnd target() const = 0;
-  virtual double longest_way_s() const = 0;  // real time for getting there
   virtual void arrive() = 0;
   virtual void show_step() = 0;
 

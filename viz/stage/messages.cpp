@@ -168,8 +168,10 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
       sender != nullptr && sender->process == Process::Running &&
       sender->status.soft_state.role == raft::Role::Follower && stage.frame.player == raft::kNone;
   if (is_late) return label + (mark.is_ignored ? " (late, ignored)" : " (late)");
-  if (!mark.is_ignored) return label;
   const bool is_stale = mark.change && message.term < mark.change->before.hard_state.term;
+  if (is_stale && !mark.is_ignored && !mark.mistake.empty() && !message.term.is_zero())
+    return label + " (term " + digits(message.term.value()) + ")";
+  if (!mark.is_ignored) return label;
   return label + (is_stale ? " (term " + digits(message.term.value()) + ": ignored)" : Words(" (ignored)"));
 }
 

@@ -38,6 +38,11 @@ void add_answers(std::vector<Item>& items) {
                        answer.phrasings});
     }
   }
+  const lab::Chapter& story = classroom::invent_raft();
+  if (story.answers.empty()) return;
+  const std::string& first = story.answers.front().id;
+  items.push_back({Kind::Answer, first, story.title, lab::plain_text(story.introduction),
+                   "?answer=" + first, story.answers.front().phrasings});
 }
 
 // What people search for, and the lessons, scenarios and exercises about it, whose titles do not say so.

@@ -195,7 +195,7 @@ TEST_SUITE("Invent Raft") {
              {right, "expected several"},
              {right + ", " + right, R"(one has "adds")"},
              {right + ", " + option("wins_election=votes > 3", stalls), R"(it must end with "harm")"},
-             {right + ", " + option("wins_election=true", wins + R"(, "harm": true)"),
+             {right + ", " + option("wins_election=votes >= 2", wins + R"(, "harm": true)"),
               "this also holds with the rule"},
              {right + ", " + option("", stalls + R"(, "scenario": 2)"), "scenario"},
              {right + ", " + option("", stalls + R"(, "hide": ["logs"])"), "hide[0]"}}) {

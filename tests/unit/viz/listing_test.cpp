@@ -44,8 +44,8 @@ TEST_SUITE("listing") {
         student.expect_all_named();
         if (&step != &lesson.steps.back()) take_step(student);
       }
-      EXPECT(student.element(ListedRole::Button, lesson.name == "first_steps" ? "Continue the path"
-                                                                              : "Next lesson") != nullptr);
+      EXPECT(student.element(ListedRole::Button,
+                             lesson.name == "first_steps" ? "Invent Raft" : "Next lesson") != nullptr);
     }
   }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "asker.h"
 #include "classroom/answer_run.h"
 #include "classroom/answers.h"
 #include "measure/answer.h"
@@ -11,7 +12,6 @@
 #include "step_faults.h"
 #include "support/seeds.h"
 #include "support/test.h"
-#include "text_faults.h"
 #include "viz/actions/acts.h"
 #include "viz/actions/log_table.h"
 #include "viz/drawing/text.h"
@@ -19,45 +19,14 @@
 namespace raftarium::viz {
 namespace {
 
-class Asker : public Screen {
- public:
-  explicit Asker(const std::string& link, Vec2 size = {1280, 800}, Host host = {})
-      : Screen(size, std::move(host)) {
-    app().ui().set_reads(true);
-    app().set_reduced_motion(true);
-    go(link);
-  }
-
-  void go(const std::string& link) {
-    const base::Status opened = app().open_link(link);
-    REQUIRE_MESSAGE(opened.ok(), opened.error().message);
-    draw(3);
-  }
-  void ask(const std::string& question) {
-    click("ask_raft");
-    type(question);
-    draw(3);
-  }
-  void push(const std::string& id) {
-    REQUIRE_MESSAGE(app().ui().listing().stop(id) != nullptr, id);
-    app().ui().press(id);
-    draw(3);
-  }
-  const Card& card() { return *app().workbench().chrome().card; }
-  // Returns the real seconds until the last step is reached, without any input.
-  double watch_to_end() {
-    int frames = 0;
-    for (; frames < 200 && (card().waits || card().step + 1 < card().steps); ++frames) draw(1, 0.25);
-    return frames * 0.25;
-  }
-  void proofread() {
-    for (const std::string& fault : text_faults(written())) EXPECT_MESSAGE(fault.empty(), fault);
-    for (const std::string& fault : control_faults(app().ui())) EXPECT_MESSAGE(fault.empty(), fault);
-  }
-};
-
 std::int64_t end_of_step(const std::string& id, std::size_t variant, std::size_t step) {
   return classroom::run_of(*classroom::find_answer(id).answer, variant)->ends.at(step).time_us;
+}
+
+std::vector<const lab::Chapter*> all_chapters() {
+  std::vector all{&classroom::invent_raft()};
+  for (const lab::Chapter& chapter : classroom::chapters()) all.push_back(&chapter);
+  return all;
 }
 
 bool has_lost_entry(const Frame& frame) {
@@ -82,7 +51,7 @@ TEST_SUITE("answers on the screen") {
       EXPECT(student.frame().time_us == end_of_step("longest-log", 0, 0));
       student.proofread();
       student.key(ImGuiKey_Enter);
-      student.draw(30, 0.25);
+      student.watch_step();
       EXPECT(student.frame().time_us == end_of_step("longest-log", 0, 1));
 
       student.click("answer.without");
@@ -102,8 +71,8 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE("the stage shows what each step's sentence names, and every step can be read") {
     for (const Vec2 size : {Vec2{1280, 800}, {1366, 650}, {390, 844}}) {
       Asker student("?scenario=first_election&paused", size);
-      for (const lab::Chapter& chapter : classroom::chapters()) {
-        for (const lab::Answer& answer : test::some_of(chapter.answers)) {
+      for (const lab::Chapter* chapter : all_chapters()) {
+        for (const lab::Answer& answer : test::some_of(chapter->answers)) {
           INFO(answer.id, " at ", size.x);
           student.go("?answer=" + answer.id);
           EXPECT(student.view("answer") == answer.id);
@@ -128,22 +97,39 @@ TEST_SUITE("answers on the screen") {
     }
   }
 
-  TEST_CASE("every run plays to its outcome within 30 seconds") {
+  TEST_CASE("every step plays to its end within 10 seconds, and then waits for the reader") {
     Asker student("?answer=roles");
-    for (const lab::Chapter& chapter : classroom::chapters()) {
-      for (const lab::Answer& answer : test::some_of(chapter.answers)) {
+    for (const lab::Chapter* chapter : all_chapters()) {
+      for (const lab::Answer& answer : test::some_of(chapter->answers)) {
         for (std::size_t number = 0; answer.run && number < answer.run->variants.size(); ++number) {
+          INFO(answer.id, ", position ", number + 1);
           student.go("?answer=" + answer.id + classroom::to_link(answer, {number}));
           Workbench& bench = student.app().workbench();
+          const std::vector<lab::AnswerStep>& steps = answer.run->variants[number].steps;
           bench.activity().hint();
-          for (int frame = 0; frame < 300; ++frame) bench.advance(0.1);
-          EXPECT_MESSAGE((!student.card().waits && student.card().step + 1 == student.card().steps),
-                         answer.id);
-          EXPECT_MESSAGE(answer.run->variants[number].steps.back().holds->holds(bench.timeline().world()),
-                         answer.id);
+          for (std::size_t step = student.card().step; step < steps.size(); ++step) {
+            for (int frame = 0; frame < 100; ++frame) bench.advance(0.1);
+            EXPECT((!student.card().waits && student.card().step == step));
+            EXPECT(steps[step].holds->holds(bench.timeline().world()));
+            if (step + 1 < steps.size()) bench.activity().next();
+          }
         }
       }
     }
+  }
+
+  TEST_CASE("the steps to come stay hidden, and an answer is done once its rule was broken") {
+    Asker student("?answer=longest-log&step=2");
+    EXPECT((student.has("answer.step.2") && !student.has("answer.step.3")));
+    student.watch_to_end();
+    EXPECT(student.words_in("card.next") == "Now break the rule\n");
+    EXPECT(student.card().verdict.starts_with("What do you expect without"));
+    EXPECT_FALSE(student.app().workbench().chrome().is_done("answer:longest-log"));
+    student.push("card.next");
+    student.watch_to_end();
+    EXPECT(has_lost_entry(student.frame()));
+    EXPECT(student.card().button == "Next question");
+    EXPECT(student.app().workbench().chrome().is_done("answer:longest-log"));
   }
 
   TEST_CASE("the handbook is listed beside the course, its commands can be copied, and its links lead on") {
@@ -175,44 +161,22 @@ TEST_SUITE("answers on the screen") {
     }
   }
 
-  TEST_CASE("the contents lead along the first path, and the device remembers what is done") {
-    std::map<std::string, std::string> stored;
-    Host host;
-    host.keep = [&](const std::string& name, const std::string& text) { stored[name] = text; };
-    host.kept = [&](const std::string& name) { return stored[name]; };
-    {
-      Asker student("?answer=paxos", {1280, 800}, host);
-      student.click("course");
-      student.proofread();
-      student.push("course.chapter.0");
-      student.push("course.answer:what-raft-solves");
-      for (int keys = 0; keys < 12 && student.view("answer") == "what-raft-solves"; ++keys)
-        student.key(ImGuiKey_Enter);
-      EXPECT(student.view("answer") == "why-a-majority");
-    }
-    Asker again("?answer=why-a-majority", {390, 844}, host);
-    const Chrome& chrome = again.app().workbench().chrome();
-    EXPECT((chrome.follows_path && chrome.is_done("answer:what-raft-solves") &&
-            !chrome.is_done("answer:why-a-majority")));
-    again.click("course");
-    again.proofread();
-    again.push("course.path");
-    EXPECT(again.card().part_of == "First steps");
-  }
-
-  TEST_CASE(
-      "the first path goes on where the host stores nothing, and a phone shows the text before it does") {
+  TEST_CASE("the first path goes on where the host stores nothing") {
     Host host;
     host.kept = [](const std::string&) { return std::string(); };
-    Asker student("?answer=paxos", {390, 844}, host);
-    student.app().steer(cmd::OpenCourseItem{{classroom::CourseItem::Kind::Answer, "longest-log"}, true});
-    student.draw(3);
-    student.push("card.hint");
-    student.watch_to_end();
+    Asker student("?answer=invent-attack&step=3", {390, 844}, host);
+    for (const char* next : {"figure-2", "invent-done", "invent-pre-vote"}) {
+      student.push("card.next");
+      EXPECT(student.view("answer") == next);
+    }
+  }
+
+  TEST_CASE("a phone shows the text of an answer before it goes on") {
+    Asker student("?answer=longest-log&without&step=5", {390, 844});
     student.push("card.next");
     EXPECT(student.has("answer.lead"));
     student.push("card.next");
-    EXPECT(student.view("answer") == "life-of-a-write");
+    EXPECT(student.view("answer") == "election-safety");
     student.click("member.2");
     student.draw(3);
     EXPECT(student.has("offer.crash"));  // there is no inspector
@@ -220,9 +184,8 @@ TEST_SUITE("answers on the screen") {
 
   TEST_CASE("the answers lead from one to the next") {
     Asker student("?answer=what-raft-solves");
-    student.push("card.hint");
-    student.watch_to_end();
-    student.push("card.next");
+    for (int keys = 0; keys < 30 && student.view("answer") == "what-raft-solves"; ++keys)
+      student.key(ImGuiKey_Enter);
     EXPECT(student.view("answer") == "roles");
     const std::string related = classroom::find_answer("roles").answer->related.front();
     student.push("answer.related." + related);
@@ -388,7 +351,7 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE("on a projector, the remote goes from step to step") {
     Asker teacher("?answer=figure-8&step=2&present");
     teacher.key(ImGuiKey_PageDown);
-    teacher.draw(30, 0.25);
+    teacher.watch_step();
     EXPECT(teacher.frame().time_us == end_of_step("figure-8", 0, 2));
     EXPECT(teacher.words_in("panel.card").starts_with(teacher.card().title.substr(0, 12)));
   }
@@ -437,7 +400,7 @@ TEST_SUITE("answers on the screen") {
     };
     Asker teacher("?answer=figure-8", {1280, 800}, host);
     teacher.click("answer.without");
-    teacher.click("answer.step.4");
+    teacher.click("card.step.4");
     teacher.app().steer(cmd::Share{});
     teacher.draw(3);
     EXPECT(link == "?answer=figure-8&without&step=4");
@@ -461,7 +424,7 @@ TEST_SUITE("answers on the screen") {
     student.go("?scenario=new_cluster&paused&setting=pre_vote");
     EXPECT(student.has("settings.pre_vote"));
     student.go("?answer=figure-8&step=9");
-    EXPECT(student.view("notice").find("step: expected 1 to 5") != std::string::npos);
+    EXPECT(student.view("notice").find("step: expected 1 to 6") != std::string::npos);
     const base::Status refused = student.app().open_link("?answer=longest-lag");
     REQUIRE_FALSE(refused.ok());
     EXPECT(refused.error().message.find("longest-log") != std::string::npos);

@@ -84,7 +84,7 @@ class FirstPlayer : public Screen {
 }  // namespace
 
 TEST_SUITE("the first visit") {
-  TEST_CASE("the first picture shows a running election under one line of purpose, with two choices") {
+  TEST_CASE("the first picture shows a running election under one line of purpose, with the story first") {
     for (const Vec2 size : {Vec2{1280, 800}, {1920, 1080}, {390, 844}, {320, 568}, {844, 390}}) {
       CAPTURE(size.x);
       Screen visitor(size);
@@ -96,7 +96,8 @@ TEST_SUITE("the first visit") {
       EXPECT(visitor.frame().messages.size() == 4);
       EXPECT(in_one_line(visitor.words_in("welcome.purpose")) ==
              "Raft keeps servers in agreement, even when some of them fail. ");
-      EXPECT(visitor.words_in("card.next") == "Take the five-minute tour\n");
+      EXPECT(visitor.words_in("card.next") == "Invent Raft\n");
+      EXPECT(visitor.has("card.hint"));
       EXPECT(visitor.words_in("card.leave") == "Play freely\n");
       const Rect stage = visitor.region("stage");
       EXPECT(stage.w * stage.h > 0.4F * size.x * size.y);
@@ -152,13 +153,13 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.view("playing") == "false");
   }
 
-  TEST_CASE("Enter starts the tour, and leaves no session behind") {
+  TEST_CASE("the tour begins with a click, and leaves no session behind") {
     NewDevice device;
     Screen visitor({1280, 800}, device.host());
     visitor.app().welcome();
     visitor.play_until(1'500'000);
     visitor.app().keep_session();
-    visitor.key(ImGuiKey_Enter);
+    visitor.click("card.hint");
     EXPECT(visitor.view("scenario") == "first_steps");
     EXPECT(visitor.view("card").find("1 of 7") != std::string::npos);
     EXPECT_FALSE(visitor.app().resume(0));

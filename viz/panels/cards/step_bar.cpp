@@ -76,7 +76,7 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
   if (is_answer) ui.set_first_stop("card.next");
   if (is_answer && !has_run) row.cut_left(layout.answer.x);
   // A phone shows the answer's text instead of its run: on demand, and after the last step.
-  const bool is_at_end = card.finishes;
+  const bool is_at_end = card.finishes && card.steps > 0;
   if (is_answer && !has_run && !card.title.empty()) {
     if (ui.button(row.cut_left(is_at_end ? row.w / 2 - 3 : row.w),
                   {"answer.run", "Back to the run", "", ""}))

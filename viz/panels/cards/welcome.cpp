@@ -39,7 +39,7 @@ void draw_choices(const Card& card, Selection& selection, CommandSink& commands,
   if (ui.button(row.inset(std::max(8.0F, (row.w - 240) / 2), 0),
                 {"card.next", card.button, "", "Enter", Icon::None, Button::Style::Primary}))
     commands.steer(cmd::CardButton::Next);
-  row = rest.cut_top(30).inset(8, 0);
+  row = rest.cut_top(28).inset(8, 0);
   draw_text(ui.list(), small, row.center(), fitted(small, card.verdict, row.w), Align::Center);
   ui.region("welcome.next", row);
   ui.read(card.verdict);
@@ -76,9 +76,9 @@ void draw_heading(const Card& card, Selection& selection, CommandSink& commands,
   centred_lines(ui.list(), pen, heading, card.title);
   ui.region("welcome.purpose", heading);
   ui.read(card.title, Listed::Role::Heading);
-  rest.cut_top(is_roomy ? 18 : 10);
+  rest.cut_top(is_roomy ? 14 : 8);
   draw_choices(card, selection, commands, ui, rest);
-  rest.cut_top(is_roomy ? 16 : 4);
+  rest.cut_top(is_roomy ? 6 : 2);
 }
 
 void draw_welcome_caption(const Chrome& chrome, CommandSink& commands, Ui& ui, Rect row) {
