@@ -70,7 +70,7 @@ void do_step(Screen& student, void (*look)(Screen&) = nullptr) {
       if (look != nullptr) look(student);
       const bool answered = student.has("card.verdict");
       if (student.view("card").find("Next lesson") != std::string::npos ||
-          student.view("card").find("Invent Raft") != std::string::npos) {
+          student.view("card").find("\"Invent Raft\"") != std::string::npos) {
         student.click("card.leave");
       } else if (student.has("card.next")) {
         student.click("card.next");
