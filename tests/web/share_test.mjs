@@ -63,8 +63,7 @@ test('sharing an exercise copies its link and stays on the page', async ({ origi
   await page.press('2');
   await page.press('i');
   const { digest } = await page.frame();
-  await page.click('share');
-  await page.click('share.share');
+  for (const region of ['more', 'more.sharing', 'share.share']) await page.click(region);
   const link = await copied(page);
   assert.equal(new URL(link).search, '?exercise=returning_server&set=returning_server+elections');
   await page.page.reload();
@@ -110,8 +109,7 @@ test('a link to an exercise offers no file, which would contain the session', as
   await watched.context.addInitScript(noClipboard);
   const page = await lab(watched, origin, '?exercise=returning_server');
   await page.until('the exercise', ({ view }) => view.card && !view.popup);
-  await page.click('share');
-  await page.click('share.share');
+  for (const region of ['more', 'more.sharing', 'share.share']) await page.click(region);
   await offersNoFile(page, 'the exercise', /\?exercise=returning_server$/);
 });
 

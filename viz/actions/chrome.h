@@ -159,6 +159,7 @@ struct Chrome {
   std::optional<TaskSet> set;         // a teacher's set, while its link is open
 
   bool can_show(View wanted) const { return closed_views.at(static_cast<std::size_t>(wanted)) == nullptr; }
+  bool shows_exercise() const { return card && card->shape == Card::Shape::Task; }  // other than a game
   bool is_late(const std::string& task) const {
     return std::find(late.begin(), late.end(), task) != late.end();
   }

@@ -233,7 +233,7 @@ struct Guidance {
   struct Traits {
     bool leads;      // the user follows a text, so the stage invites nothing
     bool is_lesson;  // it may have no side panel
-    bool is_calm;    // few controls, and the text stands under the stage
+    bool is_calm;    // only the controls of the player
   };
   // In the order of Mode.
   static constexpr std::array<Traits, 6> kTraits{{{false, false, false},

@@ -17,6 +17,10 @@ void ExerciseActivity::begin() {
   bench().playback().set_speed(kUsualSpeed);
   // The stage must not invite actions where the task is to watch.
   bench().selection().guide.mode = own().goals.empty() ? Guidance::Mode::Task : Guidance::Mode::FreePlay;
+  // A prediction only plays its run. The other kinds move in time, and a fault is looked for in all panels.
+  using Kind = classroom::ExerciseKind;
+  bench().sight().timeline = own().kind() != Kind::Predict;
+  bench().sight().story = own().kind() == Kind::FindBug || own().kind() == Kind::Repair;
   // The ring shows only the end of each log.
   const bool lacks_logs = !timeline().scenario().cluster.logs.empty() && !bench().selection().stage.rows;
   if (own().states_answers() || lacks_logs) bench().selection().open(Tab::Logs);
@@ -25,9 +29,16 @@ void ExerciseActivity::begin() {
 }
 
 void ExerciseActivity::end() {
+  bench().sight() = {};
   bench().playback().set_speed(kAutoSpeed);
   bench().selection().guide.mode = Guidance::Mode::FreePlay;
   if (own().states_answers() || bench().selection().tab == Tab::Logs) bench().selection().close_dock();
+}
+
+// A built-in task names the settings that matter. A teacher's own task may rely on the bar.
+SettingsAccess ExerciseActivity::settings() const {
+  const bool is_built_in = classroom::find_exercise(own().name) != nullptr;
+  return {is_built_in ? SettingsAccess::Kind::Hidden : SettingsAccess::Kind::Locked};
 }
 
 void ExerciseActivity::show() {

@@ -25,6 +25,7 @@ class ExerciseActivity : public FreePlay {
   void write(const std::string& answer) override;
   void ask() override {}
   std::string experiment() const override { return own().experiment.json; }
+  SettingsAccess settings() const override;
 
   void play(std::int64_t to_us) override;
   void moved() override;

@@ -11,10 +11,19 @@ namespace {
 
 constexpr float kBranchButton = 84;  // px of width
 
+// An exercise without the story has a panel only while there is something to see in it.
+void add_wanted_panels(Sight& sight, const Frame& frame, const Selection& selection) {
+  sight.inspector = selection.chosen && selection.subject() != Subject{};
+  sight.properties = !frame.broken.empty();
+  // A phone has a server's actions in a tab.
+  sight.dock_tabs = selection.tab != Tab::Logs || (selection.narrow && sight.timeline);
+  sight.dock = sight.dock_open || sight.dock_tabs;
+}
+
 }  // namespace
 
 // In presentation mode the side panel opens only while something is selected.
-void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& ui) {
+void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   const Guidance& guide = bench_.selection().guide;
   if (guide.is_answer()) {
     const std::optional<lab::AnswerRunSpec>& run = bench_.selection().answer->answer->run;
@@ -33,14 +42,16 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
   sight.settings =
       access != SettingsAccess::Kind::Hidden && (access != SettingsAccess::Kind::Locked || !ui.narrow());
   sight.compares = bench_.side_by_side() != nullptr;
-  sight.step_bar = guide.is_lesson() && !ui.narrow() && !bench_.selection().presenting;
-  sight.text_below = sight.step_bar && guide.is_calm() && !sight.needs_side();
-  sight.playback = !guide.is_lesson() || (!bench_.selection().presenting && !guide.is_calm());
+  const Selection& selection = bench_.selection();
+  const bool is_exercise = bench_.chrome().shows_exercise() && !selection.presenting;
+  sight.fixed_card = guide.is_lesson() || is_exercise;
+  sight.step_bar = sight.fixed_card && bench_.chrome().card && !ui.narrow() && !selection.presenting;
+  sight.playback = !guide.is_lesson() || (!selection.presenting && !guide.is_calm());
   // A card at the foot of the stage takes the place of the caption.
   const bool has_card_below =
-      bench_.chrome().card && (bench_.selection().presenting || (guide.is_lesson() && ui.narrow()));
-  sight.caption = !sight.text_below && !has_card_below && !sight.compares;
-  sight.fixed_card = guide.is_lesson();
+      bench_.chrome().card && (selection.presenting || (guide.is_lesson() && ui.narrow()));
+  sight.caption = !has_card_below && !sight.compares;
+  if (is_exercise && !sight.story) add_wanted_panels(sight, frame, selection);
   if (!is_about_runs(bench_.view())) {
     sight = {.settings = true,
              .playback = true,
@@ -55,7 +66,6 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& /*frame*/, const Ui& u
   if (sight.compares && ui.narrow() && lesson_shows_logs()) sight.settings = false;
   if (sight.compares && bench_.is_led())
     sight.story = sight.inspector = sight.properties = false;  // the card tells all
-  const Selection& selection = bench_.selection();
   if (const std::optional<Card>& card = bench_.chrome().card; card && card->shape == Card::Shape::Game) {
     constexpr float kHighWindow = 720;  // px
     const bool has_room = !ui.narrow() && !selection.presenting;
@@ -165,7 +175,8 @@ void LaboratoryPanels::stage(const PanelRoom& room) {
 }
 
 bool LaboratoryPanels::has_branch_button(const PanelRoom& room) const {
-  return !bench_.shows_preview() && (!room.selection.guide.plain || room.frame.branches.size() > 1);
+  const bool is_plain = room.selection.guide.plain || room.chrome.shows_exercise();
+  return !bench_.shows_preview() && (!is_plain || room.frame.branches.size() > 1);
 }
 
 void LaboratoryPanels::transport(const PanelRoom& room) {

@@ -15,7 +15,7 @@ constexpr float kNarrowSettingsBar = kTouchTarget + 6;
 constexpr float kLeastStage = 260;  // px of height, under an enlarged dock
 
 constexpr float kStepBar = 56;
-constexpr float kTextStrip = 176;  // px of height, so that most cards under the stage are equally high
+constexpr float kStepButtons = 344;  // px of width in the step bar
 constexpr float kTimeline = 70;
 constexpr float kPlayback = 276;  // px of width, beside the timeline
 constexpr float kLowTimeline = 52;
@@ -50,10 +50,15 @@ float timeline_height(const Sight& sight, float usual, Vec2 window) {
   return sight.timeline_height > 0 ? std::min(sight.timeline_height, window.y / 2) : usual;
 }
 
+// Of answers, lessons and exercises in a wide window.
+float text_column(Vec2 window) { return std::floor(std::clamp(window.x * 0.29F, 330.0F, 460.0F)); }
+float sentence_height(Vec2 window) { return window.y < 720 ? 68 : 80; }
+
 float side_width(Vec2 window, const Sight& sight = {}) {
   if (window.x >= kNarrowBelow && sight.game) return std::clamp(window.x * 0.3F, 390.0F, 480.0F);
   if (window.x >= kNarrowBelow && sight.code)
     return std::floor(std::clamp(window.x * (sight.compares ? 0.35F : 0.485F), 320.0F, 920.0F));
+  if (window.x >= kNarrowBelow && sight.step_bar) return text_column(window);
   if (window.x >= kNarrowBelow && sight.answer)
     return std::floor(std::clamp(window.x * 0.3F, 384.0F, 520.0F));
   if (window.x >= kNarrowBelow)
@@ -92,16 +97,18 @@ void place_side(Layout& out, Rect column, float card, const Sight& sight) {
   out.side = column;
 }
 
-// A lesson's text stands above its buttons, on the left.
-void place_column(Layout& out, Rect& rest, float width, float card, const Sight& sight) {
-  if (!sight.side() && card <= 0) return;
-  if (!sight.step_bar) return place_side(out, rest.cut_right(width), card, sight);
-  place_side(out, rest.cut_left(width), sight.side() ? card : rest.h, sight);
+// The text and the buttons of a lesson or an exercise, where an answer has them.
+void place_player(Layout& out, Rect& rest, Vec2 window, float card, const Sight& sight) {
+  place_side(out, rest.cut_right(side_width(window, sight)), sight.side() ? card : rest.h, sight);
+  out.step_bar = rest.cut_bottom(kStepBar);
+  if (sight.playback && rest.w >= kStepButtons + kPlayback)
+    out.transport = out.step_bar.cut_right(kPlayback);
+  if (sight.playback && out.transport.empty() && !sight.timeline) out.transport = rest.cut_bottom(kStepBar);
 }
 
 void place_time(Layout& out, Rect& rest, float height, const Sight& sight) {
   out.timeline = rest.cut_bottom(height);
-  if (sight.playback && !sight.step_bar) out.transport = out.timeline.cut_left(kPlayback);
+  if (sight.playback && out.transport.empty()) out.transport = out.timeline.cut_left(kPlayback);
 }
 
 Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
@@ -109,20 +116,16 @@ Layout wide(Vec2 window, bool dock_high, float card, const Sight& sight) {
   window.y = std::max(window.y, 400.0F);
   Rect rest{0, 0, window.x, window.y};
   out.top_bar = rest.cut_top(48);
+  if (sight.step_bar) place_player(out, rest, window, card, sight);
   if (sight.settings) out.settings = rest.cut_top(kSettingsBar);
   if (sight.timeline) place_time(out, rest, timeline_height(sight, kTimeline, window), sight);
-  if (sight.text_below) {
-    Rect strip = rest.cut_bottom(std::min(std::max(card, kTextStrip), rest.h / 2));
-    out.card = sight.dock ? strip.cut_left(card_width(window, sight)) : strip;
-    if (sight.dock) out.dock = strip;
-    card = 0;
-  }
-  place_column(out, rest, side_width(window, sight), card, sight);
-  if (sight.dock && !sight.text_below) {
+  if (!sight.step_bar && (sight.side() || card > 0))
+    place_side(out, rest.cut_right(side_width(window, sight)), card, sight);
+  if (sight.dock) {
     out.dock = rest.cut_bottom(sight.dock_open ? dock_height(window, rest, dock_high, sight) : kDockTabRow);
     // The dock takes the room under a card that has no panel below it.
     if (!sight.side() && out.card.bottom() <= out.dock.y) out.dock.w = window.x;
-    out.tabs = out.dock.cut_top(kDockTabRow);
+    if (sight.dock_tabs) out.tabs = out.dock.cut_top(kDockTabRow);
   }
   out.stage = rest;
   return out;
@@ -259,7 +262,7 @@ Layout narrow(Vec2 window, bool dock_high, float card, const Sight& sight) {
     out.transport = rest.cut_top(kTransport);
     out.timeline = rest.cut_top(kLowTimeline);
   }
-  out.tabs = rest.cut_top(kTouchTarget);
+  if (sight.dock_tabs) out.tabs = rest.cut_top(kTouchTarget);
   out.dock = rest;
   return out;
 }
@@ -274,13 +277,13 @@ Rect place_bars(Layout& out, Vec2 window, const Sight& sight) {
 }
 
 // The two runs share `stage`. In a narrow window, tabs choose what it shows of them.
-Layout comparing(Vec2 window, float card, const Sight& sight) {
+Layout comparing(Vec2 window, float card, Sight sight) {
+  sight.timeline = true;
+  sight.dock = false;
+  if (window.x >= kNarrowBelow) return wide(window, false, card, sight);
   Layout out;
   Rect rest = place_bars(out, window, sight);
-  if (!out.narrow) {
-    place_time(out, rest, sight.timeline_height, sight);
-    place_column(out, rest, side_width(window, sight), card, sight);
-  } else if (card > 0) {  // it takes the place of the timeline and the transport
+  if (card > 0) {  // it takes the place of the timeline and the transport
     out.card = lies(window) ? rest.cut_right(side_width(window))
                             : rest.cut_bottom(std::min(card, std::max(kLeastCard, rest.h * 0.44F)));
   } else {
@@ -303,11 +306,11 @@ Layout answering(Vec2 window, bool reads, const Sight& sight) {
     out.answer = rest.inset(std::max(0.0F, std::floor((rest.w - kTextColumn) / 2)), 0);
     return out;
   }
-  if (!out.narrow) out.answer = rest.cut_right(std::floor(std::clamp(window.x * 0.29F, 330.0F, 460.0F)));
+  if (!out.narrow) out.answer = rest.cut_right(text_column(window));
   Rect column = lies(window) ? rest.cut_right(side_width(window)) : Rect();
   Rect& texts = lies(window) ? column : rest;
   out.step_bar = texts.cut_bottom(kStepBar);
-  out.card = texts.cut_bottom(out.narrow ? 92 : window.y < 720 ? 68 : 80);
+  out.card = texts.cut_bottom(out.narrow ? 92 : sentence_height(window));
   if (out.narrow)
     out.answer = lies(window) ? texts : texts.cut_top(sight.player == Sight::Player::Run ? 58 : 114);
   if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));
@@ -364,7 +367,6 @@ bool lies(Vec2 window) {
 }
 
 float card_width(Vec2 window, const Sight& sight) {
-  if (sight.text_below) return sight.dock ? std::floor(window.x * 0.64F) : window.x;
   if (!sight.hall || sight.compares || window.x < kNarrowBelow) return side_width(window, sight);
   return sight.dock && sight.dock_open ? std::floor(window.x * 0.55F) : window.x;
 }
@@ -376,19 +378,18 @@ float caption_height(const Rect& area) {
 
 Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sight) {
   const auto with_caption = [&](Layout layout) {
+    const float height = caption_height(layout.stage);
     if (sight.caption && !layout.stage.empty())
-      layout.caption = layout.stage.cut_bottom(caption_height(layout.stage));
+      layout.caption =
+          layout.stage.cut_bottom(sight.step_bar && height > 60 ? sentence_height(window) : height);
     return layout;
   };
   if (sight.work != Sight::Work::None) return with_caption(working(window, dock_high, sight));
   if (sight.player == Sight::Player::Round) return inventing(window, dock_high, sight);
   if (sight.player != Sight::Player::None) return answering(window, dock_high, sight);
-  if (sight.step_bar) window.y = std::max(window.y - kStepBar, 400.0F);
   Layout out = sight.compares            ? comparing(window, card, sight)
                : window.x < kNarrowBelow ? narrow(window, dock_high || sight.needs_side(), card, sight)
                                          : (sight.hall ? hall : wide)(window, dock_high, card, sight);
-  if (sight.step_bar) out.step_bar = {0, window.y, window.x, kStepBar};
-  if (sight.step_bar && sight.playback) out.transport = out.step_bar.cut_right(kPlayback);
   // If a card has left no room for the tabs, what the user reads takes the place of the stage.
   if (sight.needs_side() && out.narrow && out.tabs.empty()) out.dock = std::exchange(out.stage, {});
   return with_caption(out);

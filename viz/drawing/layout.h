@@ -38,12 +38,11 @@ struct Sight {
   float timeline_height = 0;  // px that the timeline asks for; 0: its usual height
   // Where a narrow window shows the stage. If it is a tab, either the stage or the dock is shown below the tabs.
   enum class NarrowStage : unsigned char { Above, OpenTab, ClosedTab } narrow_stage = NarrowStage::Above;
-  bool code = false;  // the Code tab is open, which needs more room than the others
-  bool reading =
-      false;            // an answer is open, or the Rules tab in a lesson, so a card must leave room for it
-  bool answer = false;  // there is an Answer tab, so the side panel is wider
-  bool step_bar = false;    // the card's buttons and the transport have a bar at the foot of the window
-  bool text_below = false;  // the card stands under the stage, beside the logs
+  bool code = false;      // the Code tab is open, which needs more room than the others
+  bool reading = false;   // an answer is open, or the Rules tab in a task, so a card must leave room for it
+  bool answer = false;    // there is an Answer tab, so the side panel is wider
+  bool step_bar = false;  // the card is a column, and its buttons and the transport are under the stage
+  bool dock_tabs = true;  // false: beside such a card, the dock has no tabs
   enum class Player : unsigned char {
     None,
     Text,

@@ -61,7 +61,8 @@ Sight ClusterScreen::arrange(PanelSet& panels, const Frame& frame, const Ui& ui)
   if (selection_.tab == Tab::Logs) sight.logs = logs_height(frame, ui.narrow());
   sight.code = selection_.shows_code();
   sight.answer = selection_.answer != nullptr;
-  sight.reading = selection_.shows_answer() || (selection_.guide.is_lesson() && selection_.shows_rules());
+  const bool is_task = selection_.guide.is_lesson() || (chrome_.shows_exercise() && !ui.narrow());
+  sight.reading = selection_.shows_answer() || (is_task && selection_.shows_rules());
   sight.dock_open = selection_.wants_dock();
   sight.caption = frame.cluster != nullptr;
   panels.arrange(sight, frame, ui);

@@ -50,8 +50,7 @@ void draw_side(PanelSet& panels, const PanelRoom& room, const Sight& sight) {
   const float top = layout.card.x == layout.side.x && layout.card.h > 0 ? layout.card.y
                     : layout.heading.empty()                            ? layout.stage.y
                                                                         : layout.heading.y;
-  const float x = sight.step_bar ? layout.side.right() : layout.side.x;
-  line(ui.list(), {x, top}, {x, layout.side.bottom()}, ink(ui.theme().line));
+  line(ui.list(), {layout.side.x, top}, {layout.side.x, layout.side.bottom()}, ink(ui.theme().line));
 }
 
 void draw_areas(PanelSet& panels, const PanelRoom& room, const Sight& sight) {

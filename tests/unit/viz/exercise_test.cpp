@@ -152,7 +152,7 @@ TEST_SUITE("exercises on the screen") {
       Screen student({390, 844});
       REQUIRE(student.app().open_exercise(exercise.name).ok());
       student.draw(3);
-      EXPECT(student.has("tab.logs"));
+      EXPECT(student.has("tab.logs") == (exercise.kind() != classroom::ExerciseKind::Predict));
       // The ring has only the ends of the logs.
       if (!student.frame().cluster->logs.empty())
         EXPECT(student.words_in("panel.dock").find("S1\n") != std::string::npos);
@@ -174,7 +174,8 @@ TEST_SUITE("exercises on the screen") {
     EXPECT(student.region("panel.dock").h > student.region("stage").h);
     EXPECT(student.region("card.choice.4").y == student.region("card.choice.0").y);
     EXPECT(student.region("card.choice.9").y == student.region("card.choice.5").y);
-    EXPECT(student.words_in("panel.story").find(text::kStoryWaits) != std::string::npos);
+    EXPECT_FALSE(student.has("panel.story"));
+    EXPECT(student.words_in("panel.caption") == student.frame().scenario_title + "\n");
     student.click("transport.play");
     student.draw(3);
     EXPECT(student.frame().time_us == 0);
@@ -399,7 +400,9 @@ TEST_SUITE("exercises on the screen") {
       ada.draw(3);
       const std::string task = ada.words_in("card.text");
       CAPTURE(task);
-      EXPECT(task.find("2 actions are") != std::string::npos);
+      std::string unbroken = task;
+      std::erase(unbroken, '\n');
+      EXPECT(unbroken.find("2 actions are") != std::string::npos);
       ada.solve_returning_server();
       ada.click("card.back");
       EXPECT_FALSE(ada.solved());

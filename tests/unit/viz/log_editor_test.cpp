@@ -199,7 +199,9 @@ TEST_SUITE("log editor") {
     EXPECT(table->table.rows.at(0).term == first.status.hard_state.term);
     REQUIRE(user.screen.app().open_exercise("split_vote").ok());
     user.screen.draw(3);
-    user.screen.click("view.logs");
+    EXPECT_FALSE(user.screen.has("view.logs"));
+    user.screen.app().steer(cmd::ShowView{View::Logs});
+    user.screen.draw(3);
     EXPECT(user.screen.view("view") == "watch");
     EXPECT(!user.screen.app().open_text("pasted", "1 1 2; 1 1; 1 3").ok());
     EXPECT(!is_log_table("2024-05-01 12:00:01 raft: 1 became leader at term 2\n"));

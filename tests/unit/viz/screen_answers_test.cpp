@@ -468,14 +468,17 @@ TEST_SUITE("answers on the screen") {
   TEST_CASE("a lesson has the Rules tab") {
     Asker student("?lesson=elections");
     EXPECT_FALSE(student.has("panel.rules"));
-    student.click("lesson_rules");
+    student.click("more");
+    student.click("more.rules_tab");
     EXPECT(student.has("panel.rules"));
     EXPECT(student.frame().rules != nullptr);
     EXPECT(student.has("card.next"));
     student.proofread();
     student.go("?exercise=play_elections");  // the rules would give a game away
-    EXPECT_FALSE(student.has("lesson_rules"));
-    EXPECT_FALSE(student.has("lesson_code"));
+    student.click("more");
+    REQUIRE(student.has("more.palette"));
+    EXPECT_FALSE(student.has("more.rules_tab"));
+    EXPECT_FALSE(student.has("more.code"));
   }
 }
 

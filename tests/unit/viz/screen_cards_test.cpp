@@ -70,16 +70,13 @@ TEST_SUITE("cards") {
     }
   }
 
-  TEST_CASE("a lesson's card stands above its buttons, and the way out says what it does") {
+  TEST_CASE("a lesson's card stands beside its buttons, and the way out says what it does") {
     Screen screen;
-    REQUIRE(screen.app().open_lesson("first_steps").ok());
-    screen.draw(3);
-    EXPECT(screen.region("panel.card").y == screen.region("stage").bottom());  // only the tour's is a strip
     REQUIRE(screen.app().open_lesson("replication").ok());
     screen.draw(3);
-    EXPECT(screen.region("panel.card").bottom() == screen.region("panel.steps").y);
-    EXPECT(screen.region("panel.card").x == 0);
-    EXPECT(screen.region("panel.card").right() > screen.region("card.next").right());
+    EXPECT(screen.region("panel.card").bottom() == screen.region("panel.steps").bottom());
+    EXPECT(screen.region("panel.card").x == screen.region("stage").right());
+    EXPECT(screen.region("panel.card").x > screen.region("card.next").right());
     EXPECT(screen.has("course"));
     EXPECT(screen.words_in("card.leave") == "Exit lesson\n");
     screen.click("card.leave");

@@ -148,7 +148,6 @@ TEST_SUITE("code tab") {
       REQUIRE(student.app().open_lesson("elections").ok());
       student.draw(3);
       const auto toggle = [&] {
-        if (student.has("lesson_code")) return student.click("lesson_code");
         student.click("more");
         student.push("more.code");
       };

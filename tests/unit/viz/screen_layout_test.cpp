@@ -54,6 +54,32 @@ std::string side_panel(const Screen& screen) {
   return shown;
 }
 
+void open_address(Screen& screen, const std::string& address) {
+  REQUIRE(screen.app().open_link(address).ok());
+  screen.draw(3);
+}
+
+// The card's and the transport's buttons that have the accent colour at both ends.
+std::string blue_buttons(Screen& screen) {
+  const auto is_blue_at = [&](const Rect& edge) {
+    for (const ImDrawList* list : ImGui::GetDrawData()->CmdLists) {
+      for (const ImDrawVert& vertex : list->VtxBuffer) {
+        if (vertex.col == ink(screen.app().ui().theme().accent) && edge.contains(vec(vertex.pos)))
+          return true;
+      }
+    }
+    return false;
+  };
+  std::string names;
+  for (const std::string& name : screen.regions()) {
+    const Rect at = screen.region(name);
+    if ((name.starts_with("card.") || name.starts_with("transport.")) &&
+        is_blue_at({at.x, at.y, 2, at.h}) && is_blue_at({at.right() - 2, at.y, 2, at.h}))
+      names += name;
+  }
+  return names;
+}
+
 }  // namespace
 
 TEST_SUITE("layout") {
@@ -145,7 +171,7 @@ TEST_SUITE("layout") {
     EXPECT(card.h - screen.region("card.text").h < 140);
     EXPECT(card.bottom() <= screen.region("tab.story").y);
     EXPECT(card.bottom() + 10 > screen.region("tab.story").y);
-    REQUIRE(screen.app().open_lesson("agreement").ok());
+    REQUIRE(screen.app().open_exercise("second_leader").ok());
     screen.draw(3);
     EXPECT(screen.region("panel.card").h - screen.region("card.text").h < 160);
   }
@@ -209,6 +235,78 @@ TEST_SUITE("layout") {
     screen.move({0, 0});
     REQUIRE(screen.has("menu.crash"));
     EXPECT_FALSE(is_dimmed());
+  }
+
+  TEST_CASE(
+      "the tour, answers, lessons and exercises have the stage, the text and the blue button in one place") {
+    for (const Vec2 size : {Vec2{960, 600}, {1280, 800}, {1366, 650}}) {
+      Screen reader(size);
+      open_address(reader, "?answer=term");
+      const Rect stage = reader.region("stage");
+      const Rect text = reader.region("panel.answer");
+      const Vec2 button = reader.region("card.next").min();
+      for (const std::string address :
+           {"?lesson=first_steps", "?lesson=split_brain", "?exercise=split_vote"}) {
+        CAPTURE(size.x);
+        CAPTURE(address);
+        open_address(reader, address);
+        const Rect own = reader.region("stage");
+        EXPECT((own.min() == stage.min() && own.w == stage.w));
+        if (!reader.has("panel.timeline")) EXPECT(own.h == stage.h);
+        EXPECT(reader.region("panel.caption").y == own.bottom());
+        EXPECT((reader.region("panel.card").min() == text.min() &&
+                reader.region("panel.card").max() == text.max()));
+        EXPECT(reader.region("card.next").min() == button);
+        EXPECT(blue_buttons(reader) == "card.next");
+        EXPECT(reader.region("panel.top_bar").contains(reader.region("card.leave").center()));
+        EXPECT_FALSE(reader.has("view.watch"));
+      }
+    }
+  }
+
+  TEST_CASE("an exercise has only the panels that its task needs") {
+    Screen student;
+    const auto parts = [&](const std::string& name) {
+      open_address(student, "?exercise=" + name);
+      std::string shown = student.has("panel.timeline") ? "timeline " : "";
+      for (const std::string part : {"panel.settings", "branches", "tab.disk", "tab.story", "row.1"})
+        shown += student.has(part) ? part + " " : "";
+      return shown + "blue: " + blue_buttons(student);
+    };
+    EXPECT(parts("four_servers") == "blue: ");
+    EXPECT(parts("longest_log") == "row.1 blue: ");
+    EXPECT(parts("fastest_failover") == "blue: card.measure");
+    EXPECT(parts("confirmed_and_gone") == "timeline tab.disk tab.story blue: transport.play");
+    EXPECT(parts("split_vote") == "timeline blue: card.next");
+    student.click("member.1");
+    student.click("act.timeout");
+    student.click("transport.undo");
+    EXPECT(student.view("can_undo") == "false");
+    student.click("card.leave");
+    for (const char* part : {"panel.settings", "branches", "tab.disk", "tab.story"})
+      EXPECT(student.has(part));
+  }
+
+  TEST_CASE("every top bar leads to the course, and to an open assignment") {
+    for (const Vec2 size : {Vec2{1280, 800}, {900, 600}, {390, 844}}) {
+      for (const std::string address :
+           {"?scenario=split_brain", "?scenario=split_brain&view=logs", "?answer=term",
+            "?lesson=first_steps", "?lesson=split_brain", "?exercise=split_vote",
+            "?exercise=play_elections", "?lesson=reads&set=reads+split_vote"}) {
+        CAPTURE(size.x);
+        CAPTURE(address);
+        Screen reader(size);
+        open_address(reader, address);
+        if (address.find("set=") != std::string::npos) {
+          reader.click("scenarios");
+          EXPECT(reader.has("exercise.split_vote"));
+          reader.key(ImGuiKey_Escape);
+        }
+        if (size.x < kNarrowBelow && !reader.has("course")) reader.click("more");
+        reader.click(reader.has("course") ? "course" : "more.course");
+        EXPECT(reader.has("course.contents"));
+      }
+    }
   }
 }
 

@@ -19,7 +19,9 @@ struct SharingScreen : Screen {
     return host;
   }
   void share() {
-    click("share");
+    const bool has_button = has("share");
+    click(has_button ? "share" : "more");
+    if (!has_button) click("more.sharing");
     click("share.share");
   }
 };

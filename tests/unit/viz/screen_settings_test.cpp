@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "classroom/exercise.h"
 #include "lab/scenario/settings.h"
 #include "manual_runner.h"
 #include "screen.h"
@@ -285,9 +286,9 @@ TEST_SUITE("settings") {
     EXPECT(lab.frame().actions->empty());
   }
 
-  TEST_CASE("an exercise shows its settings, but locks them") {
+  TEST_CASE("a teacher's own exercise shows its settings, but locks them") {
     Dials lab;
-    REQUIRE(lab.app().open_exercise("four_servers").ok());
+    REQUIRE(lab.app().open_exercise_text("mine.json", classroom::find_exercise("four_servers")->text).ok());
     lab.draw(3);
     const std::string before = lab.setting("pre_vote");
     lab.click("settings.pre_vote");

@@ -43,6 +43,7 @@ struct TopMenu {
   }
 
   void add_more() {
+    if (ui.find_region("course") == nullptr) add("course");
     if (chrome.file_menu.is_offered && ui.find_region("file") == nullptr)
       rows.push_back({"file", "File …", "", "", "", "", Opens{"file"}});
     if (ui.find_region("ask_raft") == nullptr) add("ask_raft");
@@ -52,10 +53,11 @@ struct TopMenu {
     if (!chrome.file_menu.is_offered) add("open");
     for (const char* name : {"ask", "search", "edit.list"}) add(name);
     if (!ui.narrow()) add("edit.moment");
-    if (selection.guide.is_lesson() && ui.find_region("lesson_rules") == nullptr)
+    const bool lacks_tabs = selection.guide.is_lesson() || chrome.shows_exercise();
+    if (lacks_tabs && selection.rulebook.offered && ui.find_region("lesson_rules") == nullptr)
       rows.push_back({"rules_tab", selection.shows_rules() ? "Hide the rules" : "Show the rules", "", "",
                       "", "", ToggleTab{Tab::Rules}});
-    if (selection.code.offered && (selection.guide.is_lesson() || (selection.presenting && !ui.narrow())))
+    if (selection.code.offered && (lacks_tabs || (selection.presenting && !ui.narrow())))
       rows.push_back({"code", selection.shows_code() ? "Hide the code" : "Show the code", "", "", "", "",
                       ToggleTab{Tab::Code}});
     add("present", selection.presenting ? "Exit presentation mode" : nullptr);

@@ -94,13 +94,35 @@ struct TopBar {
     row.cut_right(ui.narrow() ? 0 : 6);
   }
 
-  // An answer and the tour have only the ways out.
-  void draw_calm() {
+  void draw_course_link() {
+    if (link_button(ui, row, "course", "Course")) selection.open_popup = "course";
+  }
+
+  // A lesson's or an exercise's name opens the gallery, which shows the assignment if there is one.
+  void draw_task_name() {
+    const Theme& theme = ui.theme();
+    const Card& card = *chrome.card;
+    Words name(chrome.set ? text::kAssignment : chrome.shows_exercise() ? "Exercise" : "");
+    if (name.empty() || !ui.narrow())
+      name += Words(name.empty() ? "" : "  ›  ") + (chrome.shows_exercise() ? card.title : card.part_of);
+    const Pen pen = ui.regular(type::kBody, chrome.set ? theme.accent : theme.muted);
+    const Rect at = row.cut_left(std::min(row.w, std::max(text_width(pen, name) + 18, kTouchTarget)));
+    const Item it = ui.item("scenarios", at);
+    ui.call(name);
+    if (it.hovered) fill(ui.list(), at, ink(theme.hover), kCorner);
+    draw_text(ui.list(), pen, {at.x + 8, at.center().y}, fitted(pen, name, at.w - 16));
+    ui.tooltip(chrome.set ? text::kSetHint : text::kScenario);
+    if (it.clicked) selection.open_popup = "gallery";
+  }
+
+  // Answers, lessons and exercises have only the ways out, and Undo once the user has acted. `has_exit`: the card has
+  // no button to leave.
+  void draw_calm(bool has_exit) {
     const Theme& theme = ui.theme();
     const AnswerCard* card = selection.guide.is_answer() ? selection.answer.get() : nullptr;
     if (press({"more", "", text::kMore, "", Icon::More, Button::Style::Ghost}, "More"))
       selection.open_popup = "more";
-    Words place(chrome.card->part_of);
+    const std::string& leave = chrome.card->leave;
     if (card != nullptr) {
       const char* label = "Open in the laboratory";
       if (press({"answer.laboratory", width < 700 ? "Laboratory" : label,
@@ -108,13 +130,24 @@ struct TopBar {
                 label))
         commands.steer(cmd::OpenLaboratory{});
       if (ui.narrow()) row.cut_right(4);
-      if (draw_ask_button(ui, row.cut_right(ui.narrow() ? row.h : kAskButtonWidth), "ask_raft"))
-        selection.open_popup = "ask_raft";
-      place = place_in_course(*card, chrome.follows_path, ui.narrow());
+    } else if (has_exit && !leave.empty() &&
+               press({"card.leave", leave, leave == text::kLeaveLesson ? text::kLeaveLessonTip : "", ""},
+                     leave)) {
+      commands.steer(cmd::CardButton::Leave);
     }
-    if (link_button(ui, row, "course", "Course")) selection.open_popup = "course";
+    if (draw_ask_button(ui, row.cut_right(ui.narrow() ? row.h : kAskButtonWidth), "ask_raft"))
+      selection.open_popup = "ask_raft";
+    if (card == nullptr && (chrome.can_undo || chrome.can_redo)) {
+      row.cut_right(ui.narrow() ? 0 : 6);
+      if (!ui.narrow() || chrome.can_redo) offer("redo", Icon::Redo, false, chrome.can_redo);
+      offer("undo", Icon::Undo, false, chrome.can_undo);
+    }
+    draw_course_link();
     const Pen pen = ui.regular(type::kBody, theme.muted);
-    draw_text(ui.list(), pen, {row.x + 4, row.center().y}, fitted(pen, place, row.w - 8));
+    if (!ui.narrow()) draw_text(ui.list(), pen, row.cut_left(6).center(), "›", Align::Center);
+    if (card == nullptr) return draw_task_name();
+    const Words place = place_in_course(*card, chrome.follows_path, ui.narrow());
+    draw_text(ui.list(), pen, {row.x + 8, row.center().y}, fitted(pen, place, row.w - 10));
   }
 
   void toggle(const char* name, Tab tab, const char* tip) {
@@ -234,10 +267,13 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
   if (area.w >= 1200 && !has_file)
     draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text),
               {bar.row.cut_left(92).x + 2, row.center().y}, "Raftarium");
-  if (selection.guide.is_calm() && chrome.card && !chrome.can_show(View::Logs)) return bar.draw_calm();
-  if (!layout.step_bar.empty() && area.w >= 1200 && !chrome.set &&
-      link_button(ui, bar.row, "course", "Course"))
-    selection.open_popup = "course";
+  const Guidance& guide = selection.guide;
+  const bool is_task = (guide.is_lesson() || chrome.shows_exercise()) && !selection.presenting;
+  // The last step of the tour introduces the views.
+  if (chrome.card &&
+      (guide.is_calm() ? !chrome.can_show(View::Logs) : is_task && is_about_runs(chrome.view)))
+    return bar.draw_calm(!layout.step_bar.empty());
+  if (area.w >= 700) bar.draw_course_link();  // otherwise it is under More
   bar.draw_buttons();
   bar.draw_middle(!layout.narrow && chrome.plays && layout.transport.empty() && layout.step_bar.empty());
   const Words count = digits(frame.members.size()) + (frame.members.size() == 1 ? " server" : " servers");

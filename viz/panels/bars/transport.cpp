@@ -30,13 +30,18 @@ void draw_transport(const Frame& frame, const Chrome& chrome, Selection& selecti
                     Ui& ui, const Rect& area) {
   const float height = ui.narrow() ? kTouchTarget : area.h >= 60 ? 34 : 30;
   Rect row = area.inset(0, (area.h - height) / 2);
+  // Play is blue unless a task's card offers the next thing to do.
+  const std::optional<Card>& card = chrome.card;
+  const bool is_led =
+      selection.guide.is_lesson() ||
+      (chrome.shows_exercise() && (!card->button.empty() || !card->measure.empty() || card->still));
   // `tip` replaces the control's tooltip if it depends on the state.
   const auto press = [&](std::string_view name, Icon icon, std::string_view tip = {}) {
     const Control& control = control_named(name);
     const bool is_quiet = !ui.narrow() && (name == "start" || name == "end");
-    const auto style = name == "play" && !selection.guide.is_lesson() ? Button::Style::Primary
-                       : is_quiet                                     ? Button::Style::Ghost
-                                                                      : Button::Style::Plain;
+    const auto style = name == "play" && !is_led ? Button::Style::Primary
+                       : is_quiet                ? Button::Style::Ghost
+                                                 : Button::Style::Plain;
     const Rect at = row.cut_left(ui.narrow()      ? kTouchTarget
                                  : name == "play" ? 40.0F
                                  : is_quiet       ? 26.0F

@@ -215,7 +215,8 @@ float lay_out_body(const Card& card, CommandSink* commands, Ui& ui, const Rect& 
     column.gap(kBetweenParts);
     column.row(button, [&](const Rect& row) {
       if (ui.button({row.x, row.y, std::min(row.w, 340.0F), row.h},
-                    {"card.measure", card.measure, "", "", Icon::None, Button::Style::Primary}))
+                    {"card.measure", card.measure, "", "", Icon::None,
+                     measures_first(card) ? Button::Style::Primary : Button::Style::Plain}))
         commands->steer(cmd::ShowView{View::Measure});
     });
   }
@@ -393,10 +394,12 @@ void draw_card(const Card& card, CommandSink& commands, Ui& ui, const Rect& area
   if (card.shape == Card::Shape::Suggestions) return draw_suggestions(card, commands, ui, area);
   const Theme& theme = ui.theme();
   ImDrawList* list = ui.list();
-  const Rgb ground = blend(theme.panel, theme.accent, card.shape == Card::Shape::Game ? 0.0F : 0.06F);
+  const Rgb ground =
+      blend(theme.panel, theme.accent, card.shape == Card::Shape::Game || !has_buttons ? 0.0F : 0.06F);
   fill(list, area, ink(ground));
   fill(list, {area.x, area.bottom() - 1, area.w, 1}, ink(theme.line));
-  fill(list, {area.x, area.y, area.w, 3}, ink(theme.accent, card.share > 0 ? 0.22F : 1.0F));
+  if (has_buttons || card.share > 0)
+    fill(list, {area.x, area.y, area.w, 3}, ink(theme.accent, card.share > 0 ? 0.22F : 1.0F));
   fill(list, {area.x, area.y, area.w * card.share, 3}, ink(theme.accent));
   read_card(card, ui);
   const bool is_new = std::exchange(ui.kept<CardProse>().drawn, card.id) != card.id;

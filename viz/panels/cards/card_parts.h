@@ -25,8 +25,11 @@ void lay_out_turn(const Card& card, CommandSink* commands, Column& column);
 // The verdict in a box, with its heading and its rule.
 void lay_out_finding(const Card& card, Column& column);
 
-// Cuts Back, the main button and the hint's off the left end of `row`. If `reads` is given, the main button sets it
-// instead of going on.
-void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row, bool* reads = nullptr);
+// Whether the button that opens the experiment is the blue one.
+bool measures_first(const Card& card);
+// Cuts Back, the main button and the hint's off the left end of `row`. `is_bar`: the row is under the stage of a wide
+// window. If `reads` is given, the main button sets it instead of going on.
+void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row, bool is_bar = false,
+                       bool* reads = nullptr);
 
 }  // namespace raftarium::viz

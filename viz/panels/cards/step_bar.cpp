@@ -1,4 +1,4 @@
-// The controls of the player that answers and lessons share.
+// The controls of the player that answers, lessons and exercises share.
 
 #include <algorithm>
 
@@ -26,8 +26,13 @@ void draw_step_dots(const Card& card, CommandSink& commands, Ui& ui, Rect row) {
 
 }  // namespace
 
+bool measures_first(const Card& card) {
+  return !card.measure.empty() && (card.shape != Card::Shape::Task || !card.is_good);
+}
+
 // Labels of a fixed width come first, so that no button moves when another one changes.
-void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row, bool* reads) {
+void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& row, bool is_bar,
+                       bool* reads) {
   using Style = Button::Style;
   const auto press = [&](const Rect& at, const Button& button, cmd::CardButton which) {
     if (ui.button(at, button)) commands.steer(which);
@@ -38,24 +43,25 @@ void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& ro
     return at;
   };
   const bool is_task = card.shape == Card::Shape::Task;
-  const bool is_slide = card.shape == Card::Shape::Slide || card.steps > 0;
+  const bool is_slide = card.shape == Card::Shape::Slide || card.steps > 0 || (is_task && is_bar);
   const bool has_back = !card.back.empty();
-  const Rect back = has_back || is_slide ? place(has_back ? card.back.c_str() : text::kCardBack) : Rect{};
-  Rect hint = is_task ? place(text::kSubmit) : Rect{};
+  const char* first = is_bar ? text::kStartAgain : has_back ? card.back.c_str() : text::kCardBack;
+  const Rect back = has_back || is_slide ? place(first) : Rect{};
+  Rect hint = is_task && !is_bar ? place(text::kSubmit) : Rect{};
+  const float slack = std::max(0.0F, ui.button_width("Now break the rule") - ui.button_width(card.button));
+  const Rect fixed =
+      card.shape == Card::Shape::Step || (is_task && is_bar) ? place(card.button, slack) : Rect{};
   if (reads != nullptr) {
-    *reads = ui.button(place("Now break the rule"),
-                       {"card.next", "Read the answer", "", "", Icon::None, Style::Primary});
+    *reads = ui.button(fixed, {"card.next", "Read the answer", "", "", Icon::None, Style::Primary});
   } else if (!card.button.empty()) {
-    press(place(card.button,
-                card.shape == Card::Shape::Step
-                    ? std::max(0.0F, ui.button_width("Now break the rule") - ui.button_width(card.button))
-                    : 12),
+    press(fixed.empty() ? place(card.button, 12) : fixed,
           {"card.next", card.button, "", "Enter", Icon::None,
-           card.busy || (!card.measure.empty() && is_slide) ? Style::Plain : Style::Primary, !card.busy,
-           card.busy},
+           card.busy || measures_first(card) ? Style::Plain : Style::Primary, !card.busy, card.busy},
           cmd::CardButton::Next);
+  } else if (is_task && is_bar) {
+    ui.button(fixed, {"card.later", text::kNext, "", "", Icon::None, Style::Plain, false});
   }
-  if (!is_task) hint = place(card.hint, card.button.empty() ? 12 : 0);
+  if (!is_task || is_bar) hint = place(card.hint, card.button.empty() ? 12 : 0);
   if (!card.hint.empty()) press(hint, {"card.hint", card.hint, "", ""}, cmd::CardButton::Hint);
   if (has_back) {
     press(back, {"card.back", card.back, "", ""}, cmd::CardButton::Back);
@@ -87,12 +93,11 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
     return;
   }
   ui.set_each_alone(!is_answer);
-  draw_card_buttons(card, commands, ui, row,
+  draw_card_buttons(card, commands, ui, row, !ui.narrow(),
                     is_answer && is_at_end && ui.narrow() ? &selection.dock.high : nullptr);
-  const char* tip = card.leave == text::kLeaveLesson ? text::kLeaveLessonTip : "";
-  if (!card.leave.empty() &&
+  if (!card.leave.empty() && ui.find_region("card.leave") == nullptr &&
       ui.button(row.cut_right(ui.button_width(card.leave)),
-                {"card.leave", card.leave, tip, "", Icon::None, Button::Style::Ghost}))
+                {"card.leave", card.leave, "", "", Icon::None, Button::Style::Ghost}))
     commands.steer(cmd::CardButton::Leave);
   ui.set_each_alone(false);
   // At a stop, the main button plays on.
@@ -104,7 +109,7 @@ void draw_step_bar(const DockRoom& room, const Layout& layout) {
       commands.steer(cmd::TogglePlay{});
     ui.call(name);
   }
-  if (!ui.narrow()) row.cut_left(std::clamp(area.x + 360 - row.x, 0.0F, row.w));
+  if (!ui.narrow()) row.cut_left(std::clamp(area.x + 380 - row.x, 0.0F, row.w));
   draw_step_dots(card, commands, ui, row);
 }
 
