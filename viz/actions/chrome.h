@@ -160,6 +160,7 @@ struct Chrome {
 
   bool can_show(View wanted) const { return closed_views.at(static_cast<std::size_t>(wanted)) == nullptr; }
   bool shows_exercise() const { return card && card->shape == Card::Shape::Task; }  // other than a game
+  bool shows_game() const { return card && card->shape == Card::Shape::Game; }
   bool is_late(const std::string& task) const {
     return std::find(late.begin(), late.end(), task) != late.end();
   }

@@ -18,7 +18,7 @@ void AnswerActivity::begin() {
   if (run_.ends.empty()) return arrive();
   if (card_.position.step) return skip_to(*card_.position.step);
   if (spec().is_round() && stop().variant == spec().usual) return wait_at_start();
-  run_to({stop().variant, spec().has_choice ? card_.variant().shared : 0});
+  run_to(classroom::first_stop(spec(), stop().variant));
 }
 
 void AnswerActivity::end() {
@@ -138,7 +138,7 @@ void AnswerActivity::back() {
 }
 
 void AnswerActivity::hint() {
-  if (!run_.ends.empty()) run_to({stop().variant, spec().has_choice ? card_.variant().shared : 0});
+  if (!run_.ends.empty()) run_to(classroom::first_stop(spec(), stop().variant));
 }
 
 void AnswerActivity::choose(std::size_t variant) {

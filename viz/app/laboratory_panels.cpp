@@ -66,14 +66,11 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
   if (sight.compares && ui.narrow() && lesson_shows_logs()) sight.settings = false;
   if (sight.compares && bench_.is_led())
     sight.story = sight.inspector = sight.properties = false;  // the card tells all
-  if (const std::optional<Card>& card = bench_.chrome().card; card && card->shape == Card::Shape::Game) {
-    constexpr float kHighWindow = 720;  // px
-    const bool has_room = !ui.narrow() && !selection.presenting;
+  if (bench_.chrome().shows_game()) {
     sight.game = true;
     sight.caption = false;  // the card tells all
     sight.story = sight.inspector = sight.properties = sight.code = sight.reading = false;
-    sight.dock = sight.timeline = has_room;
-    sight.settings = has_room && ImGui::GetIO().DisplaySize.y >= kHighWindow;
+    sight.dock = sight.timeline = sight.settings = false;
     return;
   }
   sight.hall = selection.presenting;

@@ -181,7 +181,7 @@ Item client_item(const Stage& stage, CommandSink& commands) {
 
 bool shows_client(const Stage& stage) {
   if (stage.client.empty() || stage.frame.read_only || stage.selection.guide.hides_client()) return false;
-  if (has_pointer() || !stage.sites.empty()) return true;
+  if ((has_pointer() && !stage.selection.guide.round) || !stage.sites.empty()) return true;
   // In an image, the box is not a control, so it is shown only if it counts.
   const RequestView* shown = shown_request(stage);
   return shown != nullptr && (words_of_box(stage.frame, shown).is_bad || strength_of_clients(stage) == 1 ||

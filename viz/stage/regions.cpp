@@ -85,8 +85,10 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
   const auto is_same = [&](const IslandRegion& other) { return other.island == region.island; };
   const bool is_first =
       &*std::find_if(stage.kept.regions.begin(), stage.kept.regions.end(), is_same) == &region;
+  // The first rounds of Invent Raft have no majorities to count.
+  const bool counts = !stage.selection.guide.round || !stage.selection.guide.round->timers;
   const Words title =
-      is_first ? label.title
+      is_first ? (counts ? label.title : Words("cut off"))
                : "same side as " + server_name(stage.frame, stage.frame.islands[region.island].front());
   const bool is_aside =
       stage.decision != nullptr && stage.decision->is_latest && stage.decision->server != raft::kNone;
@@ -94,7 +96,7 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
             {name, 0,
              is_aside ? stage.ui.regular(stage.small, stage.ui.theme().muted)
                       : stage.ui.medium(stage.font, stage.ui.theme().bad),
-             title, is_first ? "minority" : ""},
+             title, is_first && counts ? "minority" : ""},
             {"region", Priority::Corner}, [&](Vec2 size) {
               Passing<Vec2> places = places_at_edges(stage, size);
               std::erase_if(places, [&](Vec2 at) {

@@ -157,7 +157,7 @@ void write_variant(JsonWriter& json, const lab::Answer& answer, std::size_t numb
   viz::Camera camera = camera_for({&spec, number, run});
   json.open('{').field("name", variant.name).field("shared", variant.shared).field("harms", variant.harms);
   json.field("is_sequel", variant.is_sequel).field("verdict", variant.verdict);
-  write_stop(json.key("replay"), {number, spec.has_choice ? variant.shared : 0});
+  write_stop(json.key("replay"), classroom::first_stop(spec, number));
   write_choices(json, spec, number);
   if (spec.is_round() && number == spec.usual) write_opening(json, spec, run);
   json.field("scenario", "#s=" + *link);

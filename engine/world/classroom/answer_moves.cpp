@@ -12,6 +12,10 @@ std::size_t variant_without_rule(const lab::AnswerRunSpec& run) {
   return variant;
 }
 
+AnswerStop first_stop(const lab::AnswerRunSpec& run, std::size_t variant) {
+  return {variant, run.has_choice ? run.variants.at(variant).shared : 0};
+}
+
 NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at) {
   using Kind = NextMove::Kind;
   const lab::AnswerVariant& variant = run.variants.at(at.variant);
@@ -19,7 +23,7 @@ NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at) {
   if (run.has_choice) {
     const std::size_t next = at.variant + 1;
     if (next < run.variants.size() && run.variants[next].is_sequel)
-      return {Kind::Play, {next, run.variants[next].shared}, "Try another run"};
+      return {Kind::Play, first_stop(run, next), "Try another run"};
     return {variant.adds.empty() ? Kind::Choose : Kind::Finish};
   }
   if (run.control.empty() || at.variant != run.usual) return {Kind::Finish};
@@ -43,7 +47,7 @@ std::optional<AnswerStop> stop_before(const lab::AnswerRunSpec& run, AnswerStop 
 }
 
 AnswerStop stop_after_choosing(const lab::AnswerRunSpec& run, AnswerStop unseen, std::size_t variant) {
-  if (run.has_choice) return {variant, run.variants.at(variant).shared};
+  if (run.has_choice) return first_stop(run, variant);
   std::size_t step = std::min(unseen.step, run.variants.at(variant).steps.size() - 1);
   for (const std::size_t one : {unseen.variant, variant}) {
     if (one != run.usual) step = std::min(step, run.variants[one].shared);

@@ -27,8 +27,10 @@ struct NextMove {
 // The position that the link's "without" and the main button lead to. REQUIRES: the run has a switch or a slider.
 std::size_t variant_without_rule(const lab::AnswerRunSpec& run);
 
+// The step with which Replay begins. An option has those before it in common with the failure.
+AnswerStop first_stop(const lab::AnswerRunSpec& run, std::size_t variant);
 NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at);
-// Returns nullopt at the first step.
+// Returns nullopt at the first step, before which a round has its opening.
 std::optional<AnswerStop> stop_before(const lab::AnswerRunSpec& run, AnswerStop at);
 // The step to play when the control moves to `variant`: the first one that differs, or an earlier one that the reader
 // has not seen yet. `unseen`: the step after the last one seen.

@@ -104,7 +104,9 @@ struct TopBar {
     const Card& card = *chrome.card;
     Words name(chrome.set ? text::kAssignment : chrome.shows_exercise() ? "Exercise" : "");
     if (name.empty() || !ui.narrow())
-      name += Words(name.empty() ? "" : "  ›  ") + (chrome.shows_exercise() ? card.title : card.part_of);
+      name += Words(name.empty() ? "" : "  ›  ") + (chrome.shows_exercise() ? card.title
+                                                    : chrome.shows_game()   ? frame.scenario_title
+                                                                            : card.part_of);
     const Pen pen = ui.regular(type::kBody, chrome.set ? theme.accent : theme.muted);
     const Rect at = row.cut_left(std::min(row.w, std::max(text_width(pen, name) + 18, kTouchTarget)));
     const Item it = ui.item("scenarios", at);
@@ -268,7 +270,8 @@ void draw_top_bar(const Frame& frame, const Chrome& chrome, Selection& selection
     draw_text(ui.list(), ui.semibold(type::kLarge, ui.theme().text),
               {bar.row.cut_left(92).x + 2, row.center().y}, "Raftarium");
   const Guidance& guide = selection.guide;
-  const bool is_task = (guide.is_lesson() || chrome.shows_exercise()) && !selection.presenting;
+  const bool is_task =
+      (guide.is_lesson() || chrome.shows_exercise() || chrome.shows_game()) && !selection.presenting;
   // The last step of the tour introduces the views.
   if (chrome.card &&
       (guide.is_calm() ? !chrome.can_show(View::Logs) : is_task && is_about_runs(chrome.view)))

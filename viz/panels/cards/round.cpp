@@ -96,7 +96,7 @@ void draw_round_buttons(const DockRoom& room) {
   fill(ui.list(), area, ink(ui.theme().panel));
   ui.region("panel.steps", area);
   Rect row = area.inset(ui.narrow() ? 8 : 24, ui.narrow() ? 6 : 9);
-  if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row);
+  if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row, true);
   const char* label = selection.dock.high ? "Back to the round" : "Protocol";
   if (ui.button(row.cut_right(selection.dock.high ? row.w : ui.button_width(label)),
                 {"round.protocol", label, "", ""}))
