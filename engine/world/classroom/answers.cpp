@@ -27,14 +27,17 @@ AnswerPlace first_answer_that(base::FunctionRef<bool(const lab::Answer&)> fits) 
   return {};
 }
 
-struct ChaptersRead {
-  std::size_t files = 0;
-  lab::Chapter rounds;
-  std::vector<lab::Chapter> others;
-};
-ChaptersRead& chapters_read() {
-  static ChaptersRead read;
+std::vector<lab::Chapter>& chapters_read() {
+  static std::vector<lab::Chapter> read;
   return read;
+}
+
+// The first file is Invent Raft.
+lab::Chapter chapter_in_file(std::size_t number) {
+  const embedded::File& file = embedded::chapters::files()[number];
+  auto chapter = lab::parse_chapter(std::string(file.name), file.text());
+  CHECK(chapter.ok(), chapter.error().message);
+  return std::move(*chapter);
 }
 
 bool lists_name(const std::vector<std::string>& names, std::string_view name) {
@@ -51,25 +54,22 @@ const std::vector<lab::Chapter>& chapters() {
   static const std::vector<lab::Chapter>& all = []() -> const std::vector<lab::Chapter>& {
     while (read_next_chapter()) {
     }
-    return chapters_read().others;
+    return chapters_read();
   }();
   return all;
 }
 
 const lab::Chapter& invent_raft() {
-  chapters();
-  return chapters_read().rounds;
+  static const lab::Chapter kNoRounds;
+  if (!has_chapters()) return kNoRounds;
+  static const lab::Chapter kRounds = chapter_in_file(0);
+  return kRounds;
 }
 
 bool read_next_chapter() {
-  const auto files = embedded::chapters::files();
-  ChaptersRead& read = chapters_read();
-  if (read.files == files.size()) return false;
-  const embedded::File& file = files[read.files++];
-  auto chapter = lab::parse_chapter(std::string(file.name), file.text());
-  CHECK(chapter.ok(), chapter.error().message);
-  chapter->name == "invent_raft" ? void(read.rounds = std::move(*chapter))
-                                 : read.others.push_back(std::move(*chapter));
+  const std::size_t next = chapters_read().size() + 1;
+  if (next >= embedded::chapters::files().size()) return false;
+  chapters_read().push_back(chapter_in_file(next));
   return true;
 }
 

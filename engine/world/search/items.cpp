@@ -38,11 +38,14 @@ void add_answers(std::vector<Item>& items) {
                        answer.phrasings});
     }
   }
-  const lab::Chapter& story = classroom::invent_raft();
-  if (story.answers.empty()) return;
-  const std::string& first = story.answers.front().id;
-  items.push_back({Kind::Answer, first, story.title, lab::plain_text(story.introduction),
-                   "?answer=" + first, story.answers.front().phrasings});
+  // The story is long, so it is not read before somebody opens it.
+  if (classroom::has_chapters())
+    items.push_back({Kind::Answer,
+                     "invent-copies",
+                     "Invent Raft",
+                     "Begin with one server, watch it fail, and add one rule at a time.",
+                     "?answer=invent-copies",
+                     {"Learn Raft from scratch", "A tutorial for beginners"}});
 }
 
 // What people search for, and the lessons, scenarios and exercises about it, whose titles do not say so.
