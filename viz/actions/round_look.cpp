@@ -45,8 +45,9 @@ bool is_uninvented(const lab::HiddenParts& hidden, const raft::Message& message)
 
 void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
   DecisionMark mark = frame.decision ? *frame.decision : DecisionMark();
-  // Tags and notes are in Raft's own words. The step's sentence says the same in the reader's.
-  mark.gist.tag.clear();
+  // In a round, only a client's write is "confirmed".
+  if (mark.counted == Counted::Copies) mark.tally_title = "copies counted";
+  // Notes of harm name Raft's properties. The step's sentence says the same in the reader's words.
   for (MemberView& member : frame.members) {
     member.harm.note.clear();
     if (hidden.votes) member.status.hard_state.vote = raft::kNone;
@@ -56,6 +57,7 @@ void hide_uninvented(const lab::HiddenParts& hidden, Frame& frame) {
                 [&](const MessageView& view) { return is_uninvented(hidden, view.message); });
   if (hidden.votes) {
     frame.leaders.clear();
+    mark.gist.tag.clear();
     mark.turns_on_vote = false;
     if (mark.counted == Counted::Votes) mark.tally = {};
   }

@@ -81,7 +81,8 @@ const char* AnswerActivity::label_of_finish() const {
   if (!next) return "Course";
   if (next->kind != item().kind) return "Start the lesson";
   const lab::Answer& answer = *classroom::find_answer(next->name).answer;
-  return answer.run && answer.run->has_choice ? "Next round" : is_on_path ? "Continue" : "Next question";
+  if (answer.run && answer.run->has_choice) return card_.answer->run ? "Next round" : "Extra rounds";
+  return is_on_path ? "Continue" : "Next question";
 }
 
 Card AnswerActivity::make_card() const {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/encoding.h"
+#include "base/text.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -65,10 +67,11 @@ void RoundActivity::describe_attack(Card& card) const {
     card.busy = progress_.has_value();
     card.verdict = progress_.value_or("");
   } else if (verdict_) {
-    card.title = verdict_->headline;
     card.harms = verdict_->run.has_value();
-    card.verdict = card.harms ? "" : spec().attack;
-    for (const std::string& sentence : verdict_->sentences) card.text.push_back(lab::paragraph(sentence));
+    card.title = card.harms ? verdict_->headline
+                            : base::text("Nothing broke in ", base::grouped(verdict_->random_runs),
+                                         " random runs. That is evidence, but not a proof.");
+    card.verdict = card.harms ? verdict_->sentences.front() : spec().attack;
   }
 }
 

@@ -103,7 +103,7 @@ void WelcomeActivity::show_card() {
   card.title = text::kPurpose;
   card.line = kCaptions.at(static_cast<std::size_t>(scene_));
   card.button = finished.empty() ? text::kInventRaft : "Continue";
-  card.verdict = "Start with one server, and add one rule at a time. About 40 minutes.";
+  card.verdict = "From one server to Raft, in about 40 minutes";
   names_item_ = !finished.empty() && classroom::has_chapters();
   if (!finished.empty())
     card.verdict = names_item_ ? title_of_next(classroom::item_to_continue(finished)) : "";

@@ -185,6 +185,8 @@ Passing<Callout> shown_callouts(const Stage& stage, const MemberView& member) {
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Harm; });
   if (!is_selected && decision != nullptr && decision->is_latest)
     std::erase_if(rows, [&](const Callout& row) { return is_left_over(stage, member, row); });
+  // A round counts copies only at the step that decides on them.
+  if (guide.round) std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Copies; });
   if (stage.rows) add_log_notes(stage, member, rows);
   add_losses(stage, member, rows);
   if (stage.frame.player == raft::kNone) add_variables(stage, member, rows);

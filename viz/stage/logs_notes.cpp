@@ -82,7 +82,8 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
                               row.frame.violations > 0 ? theme.bad : theme.muted, Shown::OnDemand});
     if (!entry.is_committed())
       return notes.push_back(same_note("will be overwritten", theme.muted, Shown::OnDemand));
-    if (!entry.committed) return;  // the servers that have committed them say so
+    if (!entry.committed) return;           // the servers that have committed them say so
+    if (row.selection.guide.round) return;  // its sentence says so, in the words that the reader has
     return notes.push_back({"two different entries committed at index " + index_words(entry.index),
                             "committed entries differ", theme.bad, Shown::Everywhere});
   }

@@ -150,7 +150,8 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
   const bool brings_term = mark.change && mark.change->before.hard_state.term < message.term &&
                            (message.reject || message.type == raft::MessageType::MsgAppResp);
   const Words label =
-      brings_term ? "no: term is " + digits(message.term.value())
+      brings_term ? (message.reject || message.index.is_zero() ? "no: term is " : "ok, but term is ") +
+                        digits(message.term.value())
                   : label_of(stage.frame,
                              {.message = message,
                               .is_probe = message.heartbeat && !mark.comparison.empty(),

@@ -49,7 +49,7 @@ TEST_SUITE("opener") {
       const lab::LinkParts link =
           lab::parts_of_link(classroom::recognise("", "?task=" + std::to_string(i + 1)).link);
       EXPECT(link.value("scenario") == worksheet.answers[i].run->opens);
-      EXPECT(*link.time_us() == worksheet.answers[i].run->from_us);
+      EXPECT(*link.time_us() == worksheet.answers[i].run->variants.front().from_us);
     }
     EXPECT_FALSE(Screen().app().open_link("?task=9").ok());
   }

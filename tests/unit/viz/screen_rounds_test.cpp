@@ -51,6 +51,7 @@ TEST_SUITE("Invent Raft on the screen") {
           if (options[i].says == right.name) right_button = button;
           if (options[i].says == right.name) continue;
           student.push(button);
+          if (size.x > 390) EXPECT(student.words_in("protocol.open").starts_with("Trying: "));
           play_to_choice(student);
           EXPECT((student.card().harms && student.card().choices.at(i).note.starts_with("You tried this")));
           student.proofread();
@@ -93,6 +94,9 @@ TEST_SUITE("Invent Raft on the screen") {
   TEST_CASE("a rule on the sheet leads to the round that demanded it") {
     Asker student("?answer=invent-better-log");
     student.push("protocol.stale");
+    EXPECT(student.words_in("protocol.reason").starts_with("Without it: "));
+    EXPECT(student.view("answer") == "invent-better-log");
+    student.push("protocol.again");
     EXPECT(student.view("answer") == "invent-stale");
   }
 
@@ -108,8 +112,8 @@ TEST_SUITE("Invent Raft on the screen") {
     const hunt::WhatIfLimits brief{.harm_steps = 50'000, .progress_runs = 20, .states = 100};
     student.app().searched(lab::to_json(hunt::what_if(asked->cluster, brief)), true);
     student.draw(3);
-    EXPECT(student.card().title == "No violation found.");
-    EXPECT(lab::plain_text(student.card().text).find("That is not a proof") != std::string::npos);
+    EXPECT(student.card().title.starts_with("Nothing broke in "));
+    EXPECT(student.card().title.ends_with("not a proof."));
     student.proofread();
     student.click("card.next");
     EXPECT(student.view("answer") == "figure-2");
@@ -131,7 +135,7 @@ TEST_SUITE("Invent Raft on the screen") {
       visitor.app().welcome();
       visitor.draw(3);
       EXPECT(visitor.words_in("card.next") == (is_new ? "Invent Raft\n" : "Continue\n"));
-      EXPECT(visitor.words_in("welcome.next").starts_with(is_new ? "Start with" : "Round 2 of 10"));
+      EXPECT(visitor.words_in("welcome.next").starts_with(is_new ? "From one server" : "Round 2 of 10"));
       visitor.key(ImGuiKey_Enter);
       visitor.draw(3);
       EXPECT(visitor.view("answer") == round);

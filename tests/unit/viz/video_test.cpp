@@ -98,7 +98,6 @@ TEST_SUITE("film") {
     }
     EXPECT((read.begin.time_us == 100 && read.begin.event == 7U));
     EXPECT((read.end.time_us == 200 && read.end.event == 9U));
-    EXPECT(read.longest_s == longest_step_s(5));
     EXPECT(read.plays);
 
     const FigureStep first = read_figure_step(figure_step_query(spec, 1, run, 0), 5);

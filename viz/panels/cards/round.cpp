@@ -13,6 +13,7 @@ namespace {
 struct RoundProse : Prose {
   std::uint64_t card = 0;      // id of the one that is shown
   std::uint64_t revealed = 0;  // id of the last one for which the sheet has scrolled to a new line
+  std::string explained;       // id of the line whose reason is shown
   // The round explains its words itself, and the glossary would use those of later rounds.
   std::vector<const lab::Term*> known = [] {
     std::vector<const lab::Term*> all;
@@ -75,15 +76,17 @@ void draw_round_card(const DockRoom& room) {
   if (std::exchange(prose.card, card.id) != card.id) ImGui::SetScrollY(0);
   const Rgb tone = card.harms ? theme.bad : card.waits ? theme.muted : theme.text;
   column.paragraph(ui.semibold(size + (ui.narrow() ? 1 : 2), tone), card.title, "card.text");
-  if (!card.verdict.empty())
-    column.paragraph(ui.regular(size, card.is_good ? theme.good : theme.text), card.verdict,
-                     "card.verdict");
+  if (!card.verdict.empty()) column.paragraph(ui.regular(size, theme.text), card.verdict, "card.verdict");
+  // A phone does not show the sheet.
+  if (card.is_good && ui.narrow()) {
+    for (const lab::ProtocolLine& added : room.selection.answer->variant().adds)
+      column.paragraph(ui.semibold(size, theme.good), "New rule: " + added.says, "card.rule");
+  }
   column.gap(2);
   for (std::size_t i = 0; i < card.choices.size(); ++i)
     draw_option(card.choices[i], i, room.commands, column);
   if (card.text.empty()) return;
-  prose.lay_out(card.id, card.text, ui, card.verdict.empty() ? size : type::kBody,
-                std::min(column.width, kWidestText));
+  prose.lay_out(card.id, card.text, ui, size, std::min(column.width, kWidestText));
   column.row(prose.height(), [&](const Rect& row) {
     prose.draw(ui, row.min(), prose.known);
     ui.region("answer.text", row);
@@ -106,14 +109,28 @@ void draw_round_buttons(const DockRoom& room) {
   if (row.w > 0) draw_card_buttons(brief, commands, ui, row);
 }
 
-void draw_missing_line(Column& column) {
+// The place of the rule that the reader is looking for, or is trying.
+void draw_open_line(Column& column, std::string_view words) {
   Ui& ui = column.ui;
-  column.row(26, [&](const Rect& row) {
-    dashed_outline(ui.list(), row.inset(-6, 1), ink(ui.theme().accent), 1);
-    draw_text(ui.list(), ui.medium(type::kBody, ui.theme().accent), {row.x + 2, row.center().y},
-              "A rule is missing");
-    ui.region("protocol.missing", row);
+  const Pen pen = ui.medium(type::kBody, ui.theme().accent);
+  column.row(wrapped_height(pen, column.width, words) + 10, [&](const Rect& row) {
+    dashed_outline(ui.list(), row.inset(-6, 0), ink(ui.theme().accent), 1);
+    draw_wrapped(ui.list(), pen, {row.x, row.y + 5}, row.w, words);
+    ui.region("protocol.open", row);
+    ui.read(words);
   });
+}
+
+// Returns true if the reader wants to play that round again.
+bool draw_reason(Column& column, const lab::Chapter& chapter, const std::string& id) {
+  Ui& ui = column.ui;
+  const lab::Answer& round = *std::find_if(chapter.answers.begin(), chapter.answers.end(),
+                                           [&](const lab::Answer& one) { return one.id == id; });
+  const std::string& failure = round.run->variants.front().steps.back().says;
+  column.paragraph(ui.regular(type::kBody, ui.theme().muted), "Without it: " + failure, "protocol.reason");
+  const bool is_clicked = column.link("protocol.again", "Play that round again", "", Align::Left);
+  column.gap(column.target);
+  return is_clicked;
 }
 
 void draw_protocol(const DockRoom& room) {
@@ -129,8 +146,19 @@ void draw_protocol(const DockRoom& room) {
   ScrolledColumn column(ui, "protocol", room.area, {18, 14});
   ui.scroll_by_keys("protocol.scroll", room.area);
   column.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
+  const float lines_top = column.y + 44;  // the same with and without the line above them
+  if (!room.chrome.card->choices.empty()) {
+    draw_open_line(column, "A rule is missing");
+  } else if (card.position.variant != run.usual && !has_grown) {
+    draw_open_line(column, "Trying: " + card.variant().name);
+  } else if (!lines.empty() && lines.front().round != card.answer->id) {
+    column.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
+                     "protocol.tip");
+  }
+  column.y = std::max(column.y, lines_top);
   const float size = size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
   std::uint64_t& revealed = ui.kept<RoundProse>().revealed;
+  std::string& explained = ui.kept<RoundProse>().explained;
   const lab::ProtocolLine* before = nullptr;
   for (const lab::ProtocolLine& one : lines) {
     if (before == nullptr || before->role != one.role) {
@@ -144,17 +172,15 @@ void draw_protocol(const DockRoom& room) {
         has_grown && std::any_of(card.variant().adds.begin(), card.variant().adds.end(),
                                  [&](const lab::ProtocolLine& added) { return added.id == one.id; });
     const Pen pen = is_new ? ui.semibold(size, theme.good) : ui.regular(size, theme.text);
-    if (column.entry(Words("protocol.") + one.id, pen, one.says).clicked && one.round != card.answer->id)
+    if (column.entry(Words("protocol.") + one.id, pen, one.says).clicked)
+      explained = explained == one.id ? "" : one.id;
+    if (explained == one.id && one.round != card.answer->id &&
+        draw_reason(column, *card.chapter, one.round))
       room.commands.steer(cmd::OpenAnswer{one.round});
     if (is_new && column.y > room.area.bottom() &&
         std::exchange(revealed, room.chrome.card->id) != room.chrome.card->id)
       ImGui::SetScrollY(ImGui::GetScrollY() + column.y - room.area.center().y);
   }
-  column.gap(8);
-  if (!room.chrome.card->choices.empty()) return draw_missing_line(column);
-  if (lines.size() > 1)
-    column.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
-                     "protocol.tip");
 }
 
 }  // namespace
