@@ -58,3 +58,18 @@ test('a link on a card opens in a new tab', async ({ open, origin }) => {
   await tab.waitForURL(url);
   assert.equal(await tab.evaluate('opener'), null);
 });
+
+test('a reader of the course returns to the welcome screen, which offers to continue', async ({ open }) => {
+  const lab = await open('', small);
+  await lab.click('card.leave'); // stores a session, which must not hide the course
+  await lab.click('card.try.0');
+  await lab.click('course');
+  await lab.click('course.path');
+  await lab.until('the first round', ({ view }) => view.answer === 'invent-copies');
+  await lab.open('?answer=invent-done');
+  await lab.open();
+  await lab.place('welcome.next');
+  assert.equal((await lab.view()).card.button, 'Continue');
+  await lab.press('Enter');
+  await lab.until('the next round', ({ view }) => view.answer === 'invent-pre-vote');
+});
