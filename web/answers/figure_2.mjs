@@ -41,7 +41,7 @@ export function figure2Page(course) {
     kind: 'one-page',
     body: `<h1>${title}</h1>
 <p class="summary">${escaped(answer.lead)}</p>
-<p class="tip">Beside each line, "why" leads to the failure in
+<p class="tip">Beside each line, "why?" leads to the failure in
 <a href="${course.story.name}.html">${escaped(course.story.title)}</a> that demands it, and "code" to its code.</p>
 ${boxes(answer, (url) => linkAddress(course, url, '../'), 'h2')}
 <p class="source">Sources: ${escaped(answer.source)}</p>`,

@@ -94,7 +94,7 @@ TEST_SUITE("Invent Raft on the screen") {
   TEST_CASE("a rule on the sheet leads to the round that demanded it") {
     Asker student("?answer=invent-better-log");
     student.push("protocol.stale");
-    EXPECT(student.words_in("protocol.reason").starts_with("Without it: "));
+    EXPECT(student.words_in("protocol.reason").starts_with("Added after this failure: "));
     EXPECT(student.view("answer") == "invent-better-log");
     student.push("protocol.again");
     EXPECT(student.view("answer") == "invent-stale");

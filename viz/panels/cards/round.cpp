@@ -127,7 +127,8 @@ bool draw_reason(Column& column, const lab::Chapter& chapter, const std::string&
   const lab::Answer& round = *std::find_if(chapter.answers.begin(), chapter.answers.end(),
                                            [&](const lab::Answer& one) { return one.id == id; });
   const std::string& failure = round.run->variants.front().steps.back().says;
-  column.paragraph(ui.regular(type::kBody, ui.theme().muted), "Without it: " + failure, "protocol.reason");
+  column.paragraph(ui.regular(type::kBody, ui.theme().muted), "Added after this failure: " + failure,
+                   "protocol.reason");
   const bool is_clicked = column.link("protocol.again", "Play that round again", "", Align::Left);
   column.gap(column.target);
   return is_clicked;
@@ -143,19 +144,21 @@ void draw_protocol(const DockRoom& room) {
   fill(ui.list(), room.area, ink(theme.panel));
   line(ui.list(), room.area.min(), {room.area.x, room.area.bottom()}, ink(theme.line));
   ui.region("panel.protocol", room.area);
-  ScrolledColumn column(ui, "protocol", room.area, {18, 14});
-  ui.scroll_by_keys("protocol.scroll", room.area);
-  column.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
-  const float lines_top = column.y + 44;  // the same with and without the line above them
+  Rect rest = room.area;
+  Column head{ui, true, rest.x + 18, rest.w - 40, rest.y + 14};
+  head.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
+  const float lines_top = head.y + 44;  // the same with and without the line above them
   if (!room.chrome.card->choices.empty()) {
-    draw_open_line(column, "A rule is missing");
+    draw_open_line(head, "A rule is missing");
   } else if (card.position.variant != run.usual && !has_grown) {
-    draw_open_line(column, "Trying: " + card.variant().name);
+    draw_open_line(head, "Trying: " + card.variant().name);
   } else if (!lines.empty() && lines.front().round != card.answer->id) {
-    column.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
-                     "protocol.tip");
+    head.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
+                   "protocol.tip");
   }
-  column.y = std::max(column.y, lines_top);
+  rest.cut_top(std::max(head.y, lines_top) - rest.y);
+  ScrolledColumn column(ui, "protocol", rest, {18, 0});
+  ui.scroll_by_keys("protocol.scroll", rest);
   const float size = size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
   std::uint64_t& revealed = ui.kept<RoundProse>().revealed;
   std::string& explained = ui.kept<RoundProse>().explained;
