@@ -191,14 +191,15 @@ TEST_SUITE("Invent Raft") {
     const std::string right = option("wins_election=paper", wins + ", " + adds);
     const std::string wrong = option("wins_election=votes > 3", stalls + R"(, "harm": true)");
     EXPECT(mistakes_of_choice(right + ", " + wrong) == "");
-    for (const auto& [options, expected] : std::vector<std::pair<std::string, std::string>>{
-             {right, "expected several"},
-             {right + ", " + right, R"(one has "adds")"},
-             {right + ", " + option("wins_election=votes > 3", stalls), R"(it must end with "harm")"},
-             {right + ", " + option("wins_election=votes >= 2", wins + R"(, "harm": true)"),
-              "this also holds with the rule"},
-             {right + ", " + option("", stalls + R"(, "scenario": 2)"), "scenario"},
-             {right + ", " + option("", stalls + R"(, "hide": ["logs"])"), "hide[0]"}}) {
+    const std::vector<std::pair<std::string, std::string>> cases{
+        {right, "expected several"},
+        {right + ", " + right, R"(one has "adds")"},
+        {right + ", " + option("wins_election=votes > 3", stalls), R"(it must end with "harm")"},
+        {right + ", " + option("wins_election=votes >= 2", wins + R"(, "harm": true)"),
+         "this also holds with the rule"},
+        {right + ", " + option("", stalls + R"(, "scenario": 2)"), "scenario"},
+        {right + ", " + option("", stalls + R"(, "hide": ["logs"])"), "hide[0]"}};
+    for (const auto& [options, expected] : cases) {
       const std::string mistakes = mistakes_of_choice(options);
       const std::string told = base::text(options, " gives: ", mistakes);
       EXPECT_MESSAGE(mistakes.find(expected) != mistakes.npos, told);

@@ -75,7 +75,7 @@ void draw_round_card(const DockRoom& room) {
   RoundProse& prose = ui.kept<RoundProse>();
   if (std::exchange(prose.card, card.id) != card.id) ImGui::SetScrollY(0);
   const Rgb tone = card.harms ? theme.bad : card.waits ? theme.muted : theme.text;
-  column.paragraph(ui.semibold(size + (ui.narrow() ? 1 : 2), tone), card.title, "card.text");
+  column.paragraph(ui.semibold(size + (ui.narrow() ? 1.0F : 2.0F), tone), card.title, "card.text");
   if (!card.verdict.empty()) column.paragraph(ui.regular(size, theme.text), card.verdict, "card.verdict");
   // A phone does not show the sheet.
   if (card.is_good && ui.narrow()) {
