@@ -44,7 +44,10 @@ void add_losses(const Stage& stage, const MemberView& member, Passing<Callout>& 
   if (stage.rows && stage.matrix.has_pointers()) return;  // they stand below their indexes
   if (shown_losses(stage, member).empty()) return;
   const bool is_harm = !member.harm.lost.empty();
-  rows.push_back({Kind::Lost, loss_in_words(member), is_harm ? member.harm.how : "",
+  // Beside the entry that has replaced it, the words must name the lost one.
+  const Words lost =
+      is_harm && stage.selection.guide.round ? Words(member.harm.lost.front().text) + " " : Words();
+  rows.push_back({Kind::Lost, lost + loss_in_words(member), is_harm ? lost + member.harm.how : Words(),
                   is_harm ? Tone::Harm : Tone::Quiet});
 }
 

@@ -45,7 +45,11 @@ void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rg
   const Words term = entry.shows_term ? digits(entry.term.value()) : Words();
   const bool has_two_lines = cell.h >= 2.6F * size && entry.shows_term;
   const float before = has_two_lines || !entry.shows_term ? 0 : text_width(bold, term) + 0.45F * size;
-  const float room = cell.w - before - (!has_two_lines ? 6.0F : cell.w < 4 * size ? 2.0F : 8.0F);
+  const float room = cell.w - before -
+                     (!entry.shows_term   ? 2.0F
+                      : !has_two_lines    ? 6.0F
+                      : cell.w < 4 * size ? 2.0F
+                                          : 8.0F);
   Pen pen = ui.medium(cell.h >= 3.4F * size ? size + 2 : size, color);
   if (text_width(pen, entry.text) > room) pen = ui.medium(size, color);
   const Words words = text_in_cell(entry, pen, room);
