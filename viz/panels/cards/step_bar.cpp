@@ -49,8 +49,9 @@ void draw_card_buttons(const Card& card, CommandSink& commands, Ui& ui, Rect& ro
   const Rect back = has_back || is_slide ? place(first) : Rect{};
   Rect hint = is_task && !is_bar ? place(text::kSubmit) : Rect{};
   const float slack = std::max(0.0F, ui.button_width("Now break the rule") - ui.button_width(card.button));
-  const Rect fixed =
-      card.shape == Card::Shape::Step || (is_task && is_bar) ? place(card.button, slack) : Rect{};
+  const Rect fixed = (card.shape == Card::Shape::Step && !card.button.empty()) || (is_task && is_bar)
+                         ? place(card.button, slack)
+                         : Rect{};
   if (reads != nullptr) {
     *reads = ui.button(fixed, {"card.next", "Read the answer", "", "", Icon::None, Style::Primary});
   } else if (!card.button.empty()) {
