@@ -215,3 +215,13 @@ def test_an_answer_has_its_steps_and_its_switch(studio):
                         (["?answer=paxos"], "has no run")):
         done = studio.call(*words, "--out", "a.png")
         assert done.returncode == 2 and said in done.stderr, done
+
+
+def test_the_guides_chapter_is_drawn_with_its_question(studio):
+    guide = (ROOT / "assets/docs/teachers/teaching.md").read_text(encoding="utf-8")
+    (studio.folder / "week3.md").write_text(guide.split("````markdown\n")[1].split("````")[0], encoding="utf-8")
+    assert "Only S1 gets a majority." in " ".join(studio.texts("week3.md"))
+    harm = " ".join(studio.texts("week3.md", "--answer", "1&without"))
+    assert "both lead term 1" in harm and "Why does a leader need a majority?" in harm
+    done = studio.call("week3.md", "--answer", "2", "--out", "a.png")
+    assert done.returncode == 2 and 'expected one of 1; got "2"' in done.stderr, done

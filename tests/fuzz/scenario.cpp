@@ -72,6 +72,8 @@ void scenario(Input input) {
   }
   const auto chapter = lab::parse_chapter("fuzz.md", json);
   CHECK(chapter.ok() || !chapter.error().message.empty(), "an error without a message");
+  if (task.ok() && task->text == json && lab::is_chapter(json))
+    CHECK(chapter.ok(), chapter.error().message);
   const auto scenario = lab::open_given("fuzz.json", json);
   CHECK(scenario.ok() || !scenario.error().message.empty(), "an error without a message");
   if (scenario.ok()) check_round_trip(*scenario);

@@ -135,3 +135,49 @@ def test_a_block_that_is_not_closed_is_reported_at_its_fence(call, rest):
     start = '# Title\n\n## One\n\n```raftarium\n{"open": "first_election", "button": "Play"}'
     call(["lesson", "check", write("open.md", start + rest)], None, "open.md:5:1: the block of line 5 is not closed")
     call(["lesson", "check", write("closed.md", start + "\n## note\n```\n")], None, "JSON has no comments")
+
+
+def test_the_guides_chapter_is_checked_and_shared(call):
+    guide = (ROOT / "assets/docs/teachers/teaching.md").read_text(encoding="utf-8")
+    chapter = guide.split("````markdown\n")[1].split("````")[0]
+    assert len(chapter.splitlines()) <= 12
+    call(["lesson", "check", write("week3.md", chapter)], 0, "ok week3  1 question: Week 3")
+    shared = call("share week3.md split_vote")
+    assert shared.stdout.startswith("?set=week3+split_vote#t=") and not shared.stderr
+    assert call(["open", shared.stdout.strip()]).stdout == chapter
+    for right, wrong, status, said in [
+        ("S1.role == leader", "S2.role == leader", 1, "at step 2, this is false: S2.role == leader"),
+        ("leaders == 2", "leaders == 4", 1, "off: step 1 never ends"),
+        ('"open"', '"related": ["nowhere"], "open"', 1, 'it links to "nowhere"'),
+        ('"open"', '"also": ["Why?"], "open"', 0, '"also" has no effect'),
+        ('"open"', '"from": "3min", "open"', 2, "from"),
+        ('"say": "Only', '"sya": "Only', 2, "week3.md:9:"),
+        ("**Two", "Two", 2, "bold paragraph"),
+    ]:
+        call(["lesson", "check", write("week3.md", chapter.replace(right, wrong))], status, said)
+    call.refused(["lesson", "check", write("long.md", chapter + chapter.split("\n", 1)[1] * 100)], "1 to 100 questions")
+
+
+def test_the_course_goes_through_the_same_check(call):
+    call(["lesson", "check", ROOT / "assets/answers/00_invent_raft.md", ROOT / "assets/answers/02_elections.md"], 0,
+         "ok 00_invent_raft", "ok 02_elections")
+
+
+def test_an_assignment_can_begin_with_reading(call):
+    shared = call("share invent_raft figure-8 chapter:elections split_vote")
+    assert shared.stdout == "?set=chapter%3Ainvent_raft+answer%3Afigure-8+chapter%3Aelections+split_vote\n"
+    assert not shared.stderr
+    graded = call(["grade", "--set", write("set.txt", shared.stdout), FIFTH / "submissions/ben.json"], None)
+    assert "no such lesson" not in graded.stderr and "split_vote" in graded.stdout + graded.stderr
+
+
+def test_share_warns_of_what_would_fail(call):
+    for link, said in [("?set=elections+nonsense", '"nonsense"'), ("?answer=figure8", 'did you mean "figure-8"'),
+                       ("?answer=figure-8&step=9", "step: expected"), ("?lesson=electoins", '"elections"')]:
+        call(["share", link], 0, "warning: ", said)
+    for link in "?course", "?answer=figure-8&without", "?set=elections+split_vote":
+        done = call(["share", link])
+        assert (done.stdout, done.stderr) == (link + "\n", "")
+    exercise = read_json(EXERCISE)
+    exercise["solution"] = exercise["solution"][:1]
+    call(["share", write("broken.json", exercise)], 0, "fails `raftarium exercise check`")

@@ -105,3 +105,24 @@ test('Back closes the dialog, because its run is no longer shown', async ({ open
   await lab.page.goBack();
   await lab.page.getByRole('dialog', { name: 'Image or video' }).waitFor({ state: 'detached' });
 });
+
+test('an answer is saved as this step, or as an image for each step', async ({ open }) => {
+  const lab = await open('?answer=longest-log&without&step=4', { pixels: true });
+  await lab.click('more');
+  await lab.click('more.sharing');
+  await lab.click('share.film');
+  const dialog = lab.page.getByRole('dialog', { name: 'Image or video' });
+  const files = [];
+  lab.page.on('download', (file) => files.push(file));
+  const save = async (count) => {
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    while (files.length < count) await lab.page.waitForEvent('download');
+    return readFile(await files.at(-1).path(), 'utf8');
+  };
+  await dialog.locator('[name=format]').selectOption('svg');
+  assert.equal(await dialog.locator('[name=at]').isVisible(), false);
+  assert.match(await save(1), /4 of 5 · Compare last terms before lengths: off/);
+  await dialog.locator('[name=steps]').selectOption('all');
+  assert.match(await save(6), /A committed write is lost/);
+  assert.equal(files.at(-1).suggestedFilename(), 'longest-log-5.svg');
+});

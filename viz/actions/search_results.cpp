@@ -126,7 +126,7 @@ GalleryMatches gallery_matches(const std::vector<ScenarioInfo>& all, const std::
   std::vector<const ScenarioInfo*> own;
   std::vector<search::Document> documents;
   for (const ScenarioInfo& info : all) {
-    if (info.group != text::kYours) continue;
+    if (info.group != text::kYours && !info.name.starts_with(classroom::kChapterPrefix)) continue;
     own.push_back(&info);
     documents.push_back({{info.title, info.name}, info.group, info.description});
   }
@@ -142,7 +142,10 @@ GalleryMatches gallery_matches(const std::vector<ScenarioInfo>& all, const std::
       matches.answers.push_back(result_of_answer(item.name, item.title));
     }
     for (const ScenarioInfo& info : all) {
-      if (info.kind == gallery_kind(item.kind) && info.name == item.name && info.group != text::kYours)
+      if (item.kind == search::Kind::Answer ? info.name.starts_with(classroom::kAnswerPrefix) &&
+                                                  info.name.substr(info.name.find(':') + 1) == item.name
+                                            : info.kind == gallery_kind(item.kind) &&
+                                                  info.name == item.name && info.group != text::kYours)
         tiles.emplace_back(result.score, &info);
     }
   }

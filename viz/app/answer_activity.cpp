@@ -11,6 +11,11 @@
 
 namespace raftarium::viz {
 
+Activity::Task AnswerActivity::task() const {
+  if (card_.reading != nullptr) return {"lesson", card_.reading->name, card_.reading->title};
+  return {"answer", card_.answer->id, card_.answer->question};
+}
+
 void AnswerActivity::begin() {
   had_rows_ = bench().selection().stage.rows;
   bench().playback().set_speed(kAutoSpeed);
@@ -31,8 +36,8 @@ void AnswerActivity::open_run(std::size_t variant) {
   const bool has_run = card_.answer->run.has_value();
   if (std::exchange(card_.position.variant, variant) != variant) card_.steps_seen = 0;
   if (has_run) run_ = classroom::run_of(*card_.answer, variant).value();
-  bench().load(has_run ? card_.answer->id : kNewClusterName, has_run ? run_.scenario : new_cluster(),
-               !has_run);
+  bench().load(has_run ? (card_.is_built_in() ? card_.answer->id : card_.reading->name) : kNewClusterName,
+               has_run ? run_.scenario : new_cluster(), !has_run);
   bench().notices().dismiss();  // a run may have dangerous settings on purpose
   Selection& selection = bench().selection();
   selection.clear();
@@ -69,13 +74,21 @@ void AnswerActivity::stand_at(classroom::AnswerStop at) {
 void AnswerActivity::arrive() {
   using Kind = classroom::NextMove::Kind;
   const Kind next = run_.ends.empty() ? Kind::Finish : next_move().kind;
-  if (next == Kind::Finish) work_.note_followed(item().key());
+  if (next == Kind::Finish && card_.is_built_in()) work_.note_followed(item().key());
+  if (next == Kind::Finish && card_.reading != nullptr &&
+      card_.reading->after(*card_.answer).answer == nullptr)
+    work_.note_followed(card_.reading->name);
   card_.is_solved = next == Kind::Finish;
   if (!run_.ends.empty()) select_for_step(card_.variant().steps[at_], bench().selection());
   enter(next == Kind::Play ? Phase::Stopped : Phase::Over);
 }
 
 const char* AnswerActivity::label_of_finish() const {
+  if (card_.reading != nullptr) {
+    const lab::Answer* next = card_.reading->after(*card_.answer).answer;
+    if (next == nullptr) return bench().chrome().set ? text::kNextTask : "Course";
+    return next->run && next->run->has_choice ? "Next round" : "Continue";
+  }
   const bool is_on_path = follows_path_at(item());
   const auto next = classroom::next_in_course(item(), is_on_path);
   if (!next) return "Course";
@@ -130,7 +143,15 @@ void AnswerActivity::next() {
   if (phase() == Phase::Ready) return run_to(stop());
   if (phase() == Phase::Stopped) return run_to(next_move().to);
   if (phase() != Phase::Over) return stand_at(stop());
-  if (card_.is_solved) continue_course(item());
+  if (card_.is_solved) finish();
+}
+
+void AnswerActivity::finish() {
+  if (card_.reading == nullptr) return continue_course(item());
+  if (const lab::Answer* next = card_.reading->after(*card_.answer).answer)
+    return bench().steer(cmd::OpenAnswer{next->id});
+  bench().chrome().set ? void(navigator().open_next_task(card_.reading->name))
+                       : bench().open_popup("course");
 }
 
 void AnswerActivity::back() {
@@ -182,7 +203,9 @@ void AnswerActivity::trim(Frame& frame) const {
 std::string AnswerActivity::position_in_link() const {
   const bool is_at_start = run_.ends.empty() || phase() == Phase::Ready ||
                            (stop() == classroom::AnswerStop{spec().usual, 0} && !spec().is_round());
-  return is_at_start ? "" : classroom::to_link(*card_.answer, {card_.position.variant, at_});
+  const bool is_first = card_.reading == nullptr || card_.reading->answers.front().answer == card_.answer;
+  return (is_first ? "" : "&answer=" + card_.answer->id) +
+         (is_at_start ? "" : classroom::to_link(*card_.answer, {card_.position.variant, at_}));
 }
 
 }  // namespace raftarium::viz

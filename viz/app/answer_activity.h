@@ -13,11 +13,11 @@ namespace raftarium::viz {
 
 class AnswerActivity : public StepPlayer {
  public:
-  // REQUIRES: the answer is built in, so a test has played its runs.
+  // REQUIRES: its runs can be played: a test has done so, or classroom::own_reading().
   AnswerActivity(Workbench& bench, StudentWork& work, const AnswerCard& card)
       : StepPlayer(bench), work_(work), card_(card) {}
 
-  Task task() const override { return {"answer", card_.answer->id, card_.answer->question}; }
+  Task task() const override;
   void begin() override;
   void end() override;
 
@@ -57,6 +57,7 @@ class AnswerActivity : public StepPlayer {
   void open_run(std::size_t variant);
   void stand_at(classroom::AnswerStop at);
   const char* label_of_finish() const;
+  void finish();
 
   StudentWork& work_;
   AnswerCard card_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <utility>
 #include <vector>
 
 #include "viz/app/round_activity.h"
@@ -29,7 +30,7 @@ void AnswerRunner::play(const AnswerCard& card) {
   work_.recall();
   sessions_.leave();
   sessions_.set_place({});
-  if (card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
+  if (card.reading == nullptr && card.chapter == &classroom::invent_raft()) work_.set_follows_path(true);
   bench_.begin(is_round(*card.answer) ? std::make_unique<RoundActivity>(bench_, work_, host_, card)
                                       : std::make_unique<AnswerActivity>(bench_, work_, card));
   sessions_.announce();
@@ -39,16 +40,36 @@ void AnswerRunner::play(const AnswerCard& card) {
 base::Status AnswerRunner::open(const std::string& id, const lab::LinkParts& link) {
   const classroom::AnswerPlace place = classroom::find_answer(id);
   if (place.answer == nullptr) return classroom::unknown_answer(id);
-  const auto position = classroom::position_in_link(*place.answer, link);
-  AnswerCard card = position ? AnswerCard{place, *position} : card_at_start(place);
-  if (!card.position.step && !is_round(*place.answer) && (host_.reduced_motion || link.has("paused")))
-    card.position.step = 0;
-  play(card);
-  if (!position) bench_.say(position.error().message, true);
+  play_as_linked(card_at_start(place), link);
   return {};
 }
 
+base::Status AnswerRunner::open(classroom::Reading reading, const lab::LinkParts& link) {
+  const auto place = reading.answer_in(link);
+  AnswerCard card = card_at_start(place ? *place : reading.answers.front());
+  card.reading = std::make_shared<const classroom::Reading>(std::move(reading));
+  play_as_linked(std::move(card), place ? link : lab::LinkParts{});
+  if (!place) bench_.say("link: " + place.error().message, true);
+  return {};
+}
+
+void AnswerRunner::play_as_linked(AnswerCard card, const lab::LinkParts& link) {
+  const auto position = classroom::position_in_link(*card.answer, link);
+  if (position) card.position = *position;
+  if (!card.position.step && !is_round(*card.answer) && (host_.reduced_motion || link.has("paused")))
+    card.position.step = 0;
+  play(card);
+  if (!position) bench_.say(position.error().message, true);
+}
+
 base::Status AnswerRunner::ask(const std::string& id) {
+  if (const auto shown = bench_.selection().answer;
+      shown && shown->reading && shown->reading->find(id).answer != nullptr) {
+    AnswerCard card = card_at_start(shown->reading->find(id));
+    card.reading = shown->reading;
+    play_as_linked(std::move(card), {});
+    return {};
+  }
   const lab::Answer* answer = classroom::find_answer(id).answer;
   const bool has_own_run = bench_.selection().guide.mode != Guidance::Mode::FirstPlay;
   if (answer == nullptr || !has_room_for_answer(bench_) ||

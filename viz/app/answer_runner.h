@@ -18,6 +18,8 @@ class AnswerRunner {
 
   // Opens the player, at the step and with the switch that `link` names.
   base::Status open(const std::string& id, const lab::LinkParts& link = {});
+  // The same for the first answer of a reading, or the one that `link` names.
+  base::Status open(classroom::Reading reading, const lab::LinkParts& link);
   // The same, but a lesson or an exercise stays open, with the answer's text beside it. So does the user's own cluster
   // if the answer has no run.
   base::Status ask(const std::string& id);
@@ -29,6 +31,7 @@ class AnswerRunner {
 
  private:
   void play(const AnswerCard& card);
+  void play_as_linked(AnswerCard card, const lab::LinkParts& link);
   void open_laboratory(const AnswerCard& card, bool at_code);
 
   const Host& host_;

@@ -158,14 +158,14 @@ class App : public CommandSink {
   Workbench bench_{chrome_, pacer_, [this] { view_.reset(); }};
   SessionManager sessions_{host_, bench_, imported_};
   Catalog catalog_{chrome_, imported_, work_, sessions_};
-  TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_};
+  AnswerRunner answers_{host_, bench_, sessions_, work_};
+  TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_, answers_};
   SubmissionDesk desk_{host_, bench_, work_};
   ScenarioEditor editor_{host_, bench_, catalog_};
   SettingsEditor settings_{bench_};
   Comparer comparer_{chrome_, bench_};
   ViewManager views_{host_, chrome_, bench_, sessions_, comparer_};
   RuleRunner rules_{host_, chrome_, bench_, sessions_, settings_};
-  AnswerRunner answers_{host_, bench_, sessions_, work_};
   Opener opener_{chrome_, bench_,    sessions_, catalog_, work_,   tasks_,
                  desk_,   settings_, comparer_, views_,   answers_};
   Sharing sharing_{host_, bench_, imported_, sessions_, views_};

@@ -5,6 +5,7 @@
 
 #include "base/check.h"
 #include "classroom/library.h"
+#include "classroom/reading.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -27,6 +28,16 @@ void Catalog::refresh() {
     mine.push_back(std::move(own));
   }
   all.insert(all.begin(), mine.begin(), mine.end());
+}
+
+void Catalog::add_readings() {
+  if (!is_listed()) refresh();
+  if (classroom::names_reading(chrome_.scenarios.back().name)) return;
+  for (classroom::Reading& reading : classroom::built_in_readings()) {
+    chrome_.scenarios.push_back({ScenarioInfo::Kind::Lesson, std::move(reading.name),
+                                 std::move(reading.title), reading.description, "Reading",
+                                 first_sentence(reading.description)});
+  }
 }
 
 bool Catalog::add_miniature() {

@@ -19,6 +19,8 @@ class Catalog {
 
   // The first call takes a while, so the list stays empty until something needs it.
   void refresh();
+  // Adds the course's chapters and answers as tasks. Only assignments need them.
+  void add_readings();
   bool is_listed() const { return !chrome_.scenarios.empty(); }
   // A scenario has to be played for its miniature, so each call adds only one. Returns false if none was missing.
   bool add_miniature();

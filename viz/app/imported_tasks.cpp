@@ -17,15 +17,14 @@ classroom::Exercise exercise_in(const classroom::OwnTask& task) {
   return std::move(*exercise);
 }
 
-// A short description for a card of the gallery.
+}  // namespace
+
 std::string first_sentence(const std::string& text) {
   constexpr std::size_t kMaxLength = 100;
   const std::string sentence = text.substr(0, text.find(". ")) + (text.find(". ") == text.npos ? "" : ".");
   const std::string shown(base::first_characters(sentence, kMaxLength));
   return shown == sentence ? shown : shown + " …";
 }
-
-}  // namespace
 
 void ImportedTasks::add(classroom::OwnTask task) {
   std::erase_if(all_, [&](const classroom::OwnTask& one) { return one.name == task.name; });
@@ -59,7 +58,12 @@ std::vector<ScenarioInfo> ImportedTasks::offers() const {
   for (const classroom::OwnTask& task : all_) {
     ScenarioInfo& info = offers.emplace_back();
     info.name = task.name;
-    if (task.is_lesson) {
+    if (task.is_lesson && lab::is_chapter(task.text)) {
+      const lab::Chapter chapter = lab::parse_chapter(task.name + ".md", task.text).value();
+      info.kind = ScenarioInfo::Kind::Lesson;
+      info.title = chapter.title;
+      info.description = lab::plain_text(chapter.introduction);
+    } else if (task.is_lesson) {
       const auto lesson = lab::parse_lesson(task.name + ".md", task.text);
       CHECK(lesson.ok(), lesson.error().message);
       info.kind = ScenarioInfo::Kind::Lesson;

@@ -35,6 +35,9 @@ class ImportedTasks {
   std::vector<classroom::OwnTask> all_;
 };
 
+// A short description for a card of the gallery.
+std::string first_sentence(const std::string& text);
+
 // Finds an imported or built-in exercise. Returns nullopt if there is none.
 std::optional<classroom::Exercise> find_exercise(const ImportedTasks& imported, std::string_view name);
 

@@ -230,6 +230,7 @@ void LaboratoryPanels::popups(const PanelRoom& room) {
   for (const char* name : {"gallery", "make_set", "palette", "ask_raft", "hand_in", "course"}) {
     if (selection.open_popup == name) catalog_.refresh();
   }
+  if (selection.gallery.making.on) catalog_.add_readings();
   draw_setting_popup(settings_room(room));
   draw_all_settings(settings_room(room));
   if (SideBySide* runs = bench_.side_by_side())
@@ -257,6 +258,7 @@ void LaboratoryPanels::gallery(Ui& ui) {
   Selection& selection = bench_.selection();
   CommandSink& commands = bench_.screen().commands();
   if (!catalog_.is_listed()) catalog_.refresh();
+  if (selection.gallery.making.on) catalog_.add_readings();
   if (selection.wanted_popup == "course") selection.open_popup = std::exchange(selection.wanted_popup, {});
   const Rect window{0, 0, ImGui::GetIO().DisplaySize.x, ImGui::GetIO().DisplaySize.y};
   fill(ui.list(), window, ink(ui.theme().ground));

@@ -246,6 +246,8 @@ base::Status Opener::open_task_link(const std::string& link) {
   const LinkParts parts = parts_of_link(link);
   base::Status opened = import_tasks(link);
   if (!opened) return opened;
+  if (parts.has("lesson") && tasks_.is_reading(parts.value("lesson")))
+    return tasks_.open_reading(parts.value("lesson"), parts);
   if (parts.has("lesson")) {
     opened = tasks_.open_lesson(parts.value("lesson"));
     if (opened && parts.has("step")) bench_.notices().report(go_to_step(parts));
@@ -330,7 +332,11 @@ base::Status Opener::open_lesson_text(const std::string& name, const std::string
 
 base::Status Opener::reopen_lesson(const std::string& name, const std::string& markdown) {
   const std::size_t step = bench_.activity().step();
-  base::Status opened = open_lesson_text(name, markdown);
+  const LinkParts place = parts_of_link('?' + bench_.activity().position_in_link());
+  const auto imported = catalog_.import_file(name, markdown);
+  if (!imported) return imported.error();
+  if (tasks_.is_reading(*imported)) return tasks_.open_reading(*imported, place);
+  base::Status opened = tasks_.open_lesson(*imported);
   if (opened.ok()) bench_.activity().skip_to(step);
   return opened;
 }
@@ -359,6 +365,8 @@ base::Status Opener::open_exercise_text(const std::string& name, const std::stri
 base::Status Opener::open_task_set(const std::string& link) {
   catalog_.refresh();
   work_.recall();
+  const std::vector<std::string> names = classroom::names_in_set(link);
+  if (std::any_of(names.begin(), names.end(), classroom::names_reading)) catalog_.add_readings();
   std::vector<std::string> known;
   for (const ScenarioInfo& info : chrome_.scenarios) {
     if (info.is_task()) known.push_back(info.name);

@@ -81,7 +81,7 @@ base::Result<Sharing::ViewLink> Sharing::link_of_cluster(const lab::Timeline& ru
     return ViewLink{"?scenario=" + bench_.chrome().scenario + when + more, is_whole};
   }
   const std::shared_ptr<const AnswerCard>& card = bench_.selection().answer;
-  const std::string answer = card != nullptr ? "&answer=" + card->answer->id : "";
+  const std::string answer = card != nullptr && card->is_built_in() ? "&answer=" + card->answer->id : "";
   std::string view = (is_address ? answer : view_in_link(bench_.selection())) + more;
   if (view.starts_with('&')) view.erase(0, 1);
   const auto link = lab::to_link(run.recording(false));
@@ -219,6 +219,11 @@ void Sharing::export_file(const std::string& word) {
     return bench_.say("Finish this first. The file would give it away.", false);
   if ((word == "film" && host_.film) || (word == "embed" && host_.embed)) {
     bench_.playback().pause();
+    // A run that the reader has changed has no steps.
+    if (const auto card = bench_.selection().answer;
+        word == "film" && bench_.selection().guide.is_answer() && bench_.chrome().card->steps > 0)
+      return host_.film(card->answer->id, card->chapter->markdown,
+                        "answer=" + card->answer->id + classroom::to_link(*card->answer, card->position));
     const auto compared = comparison();
     if (!compared) return bench_.say(compared.error().message, true);
     const SideBySide* runs = bench_.side_by_side();

@@ -18,8 +18,8 @@
 namespace raftarium::viz {
 
 TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog,
-                       StudentWork& work)
-    : host_(host), bench_(bench), sessions_(sessions), catalog_(catalog), work_(work) {
+                       StudentWork& work, AnswerRunner& answers)
+    : host_(host), bench_(bench), sessions_(sessions), catalog_(catalog), work_(work), answers_(answers) {
   bench_.set_navigator(*this);
 }
 
@@ -29,7 +29,22 @@ void TaskRunner::welcome(bool waits) {
   bench_.begin(std::make_unique<WelcomeActivity>(bench_, waits));
 }
 
+bool TaskRunner::is_reading(const std::string& name) const {
+  const classroom::OwnTask* own = catalog_.imported().find(name);
+  return own != nullptr ? own->is_lesson && lab::is_chapter(own->text) : classroom::names_reading(name);
+}
+
+base::Status TaskRunner::open_reading(const std::string& name, const lab::LinkParts& link) {
+  const classroom::OwnTask* own = catalog_.imported().find(name);
+  auto reading =
+      own != nullptr ? classroom::own_reading(name + ".md", own->text) : classroom::built_in_reading(name);
+  if (!reading) return reading.error();
+  reading->name = name;
+  return answers_.open(std::move(*reading), link);
+}
+
 base::Status TaskRunner::open_lesson(const std::string& name, int version) {
+  if (is_reading(name)) return open_reading(name);
   if (const classroom::OwnTask* own = catalog_.imported().find(name); own != nullptr && own->is_lesson) {
     begin_lesson(lab::parse_lesson(name + ".md", own->text).value());
     return {};
@@ -76,7 +91,9 @@ bool TaskRunner::open_next_lesson(const std::string& after) {
     return true;
   }
   catalog_.refresh();
-  const auto is_lesson = [](const ScenarioInfo& info) { return info.kind == ScenarioInfo::Kind::Lesson; };
+  const auto is_lesson = [](const ScenarioInfo& info) {
+    return info.kind == ScenarioInfo::Kind::Lesson && !classroom::names_reading(info.name);
+  };
   const auto& all = bench_.chrome().scenarios;
   auto at = std::find_if(all.begin(), all.end(),
                          [&](const ScenarioInfo& info) { return is_lesson(info) && info.name == after; });

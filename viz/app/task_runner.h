@@ -7,6 +7,7 @@
 
 #include "base/result.h"
 #include "classroom/submission.h"
+#include "viz/app/answer_runner.h"
 #include "viz/app/catalog.h"
 #include "viz/app/navigator.h"
 #include "viz/app/session_manager.h"
@@ -16,9 +17,9 @@ namespace raftarium::viz {
 
 class TaskRunner final : private Navigator {
  public:
-  // Becomes the workbench's navigator. REQUIRES: all five outlive this.
+  // Becomes the workbench's navigator. REQUIRES: all of them outlive this.
   TaskRunner(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog,
-             StudentWork& work);
+             StudentWork& work, AnswerRunner& answers);
   TaskRunner(const TaskRunner&) = delete;
   TaskRunner& operator=(const TaskRunner&) = delete;
 
@@ -27,6 +28,9 @@ class TaskRunner final : private Navigator {
   // By name, built in or imported. The error lists the known names.
   // A session of an earlier release passes its scenario's `version`, to get the lesson of that time.
   base::Status open_lesson(const std::string& name, int version = lab::kScenarioVersion);
+  // The same for a lesson that is a chapter or another reading, at the place that `link` names.
+  bool is_reading(const std::string& name) const;
+  base::Status open_reading(const std::string& name, const lab::LinkParts& link = {});
   // Unless `anew` is set, an exercise that is solved already is shown with the student's answer.
   base::Status open_exercise(const std::string& name, bool anew);
   // Opens the version of the exercise that begins with this scenario. Returns false if the exercise no longer exists,
@@ -60,6 +64,7 @@ class TaskRunner final : private Navigator {
   SessionManager& sessions_;
   Catalog& catalog_;
   StudentWork& work_;
+  AnswerRunner& answers_;
   std::uint64_t questions_ = 0;  // asked so far
 };
 

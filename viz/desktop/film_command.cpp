@@ -12,6 +12,7 @@
 
 #include "base/decimal.h"
 #include "base/encoding.h"
+#include "base/text.h"
 #include "lab/scenario/given_settings.h"
 #include "lab/timeline/replay_settings.h"
 #include "output/files.h"
@@ -38,6 +39,7 @@ struct VideoOptions {
   std::optional<int> scale;
   std::optional<int> rate;
   std::size_t step = 0;
+  std::string answer;
   bool light = false;
   bool quiet = false;
   CaptureOptions capture;
@@ -70,22 +72,11 @@ base::Status check_selection(const std::string& view) {
   return {};
 }
 
-void add_answer(const VideoSource& source, bool moves, CaptureOptions& capture) {
-  AnswerVideo video = *source.answer;
-  const std::size_t last = source.answer_step.value_or(video.run.ends.size() - 1);
-  for (std::size_t step = source.answer_step.value_or(0); moves && step <= last; ++step)
-    video.add_step(step, capture.rate);
-  if (!moves) video.add_image(last);
-  capture.from_us = video.shots.front().time_us;
-  capture.to_us = video.shots.back().time_us;
-  capture.captions = true;
-  capture.answer = std::make_shared<const AnswerVideo>(std::move(video));
-}
-
 base::Result<CaptureOptions> capture_of(const VideoOptions& options, const VideoFormat& format,
                                         const VideoSource& source) {
   CaptureOptions capture = options.capture;
-  const std::string size = options.size.value_or(source.answer ? "1280x720" : "800x450");
+  const std::string size =
+      options.size.value_or(source.answer ? base::text(kAnswerWidth, 'x', kAnswerHeight) : "800x450");
   char more = 0;
   if (std::sscanf(size.c_str(), "%5dx%5d%c", &capture.width, &capture.height, &more) != 2)
     return base::Error{"--size: expected WIDTHxHEIGHT, such as 800x450, got \"" + base::printable(size) +
@@ -115,7 +106,7 @@ base::Result<CaptureOptions> capture_of(const VideoOptions& options, const Video
   capture.rate = options.rate.value_or(capture.rate);
   capture.dark = !options.light;
   if (const base::Status checked = check(capture); !checked) return checked.error();
-  if (source.answer) add_answer(source, format.moves, capture);
+  if (source.answer) capture_steps(*source.answer, source.answer_step, format.moves, capture);
   return capture;
 }
 
@@ -152,7 +143,7 @@ int make_video(const VideoOptions& options) {
   const auto format = video_format_of(options.out);
   if (!format) return refuse(format.error());
   if (const auto writable = output::check_writable(options.out); !writable) return refuse(writable.error());
-  auto source = read_video_source(options.file, options.step);
+  auto source = read_video_source(options.file, options.step, options.answer);
   if (!source) return refuse(source.error());
   if (source->answer && !options.not_for_answers.empty())
     return refuse(
@@ -183,7 +174,8 @@ int film_command(int count, char** words) {
     targets += (targets.empty() ? "" : ", ") + std::string(target.name);
   CLI::App line{"Renders a scenario as an image or a video, without a display.", "raftarium film"};
   line.allow_windows_style_options(false);  // "/dir/a.json" is a file
-  line.add_option("file", options.file, "Scenario or session (JSON), lesson (Markdown), a link, or -")
+  line.add_option("file", options.file,
+                  "Scenario or session (JSON), lesson or chapter (Markdown), a link, or -")
       ->required();
   line.add_option("-o,--out", options.out,
                   processes_note().empty() ? "File to write: .png, .svg, .gif or .webm (needs ffmpeg)"
@@ -195,6 +187,9 @@ int film_command(int count, char** words) {
   line.add_option("--step", options.step,
                   "Step of an answer or a lesson, from 1 (default for a lesson: its turning point)")
       ->check(CLI::Range(1, 10'000));
+  line.add_option(
+      "--answer", options.answer,
+      "Answer of a chapter's file, as in a link: ID, ID&without or ID&position=3 (default: the first with a run)");
   line.add_option("--panel", options.capture.target, "One of: " + targets)->capture_default_str();
   line.add_option("--select", options.view, "The selection, as in a link: server=S3");
   line.add_flag("--captions", options.capture.captions,

@@ -11,6 +11,7 @@
 #include "viz/desktop/processes.h"
 #include "viz/desktop/video_maker.h"
 #include "viz/drawing/text.h"
+#include "viz/video/answer_video.h"
 #include "viz/video/capture_renderer.h"
 
 namespace raftarium::viz {
@@ -18,12 +19,17 @@ namespace {
 
 class VideoDialog : public FullScreenView {
  public:
-  VideoDialog(Window& window, VideoOrder order, const lab::Scenario& scenario)
-      : window_(window), order_(std::move(order)), scenario_(scenario), renderer_(scenario) {
+  VideoDialog(Window& window, VideoOrder order, const lab::Scenario& scenario,
+              std::optional<AnswerVideo> steps)
+      : window_(window),
+        order_(std::move(order)),
+        scenario_(scenario),
+        renderer_(scenario),
+        steps_(std::move(steps)) {
     constexpr std::int64_t kUsualUs = 1'000'000;
     const LinkParts parts{order_.moment, {}};
     const auto now_us = static_cast<std::int64_t>(number_in(parts.value("t")).value_or(0));
-    capture_.view = order_.moment;
+    if (!steps_) capture_.view = order_.moment;
     capture_.captions = true;
     at_ = kept(text::seconds(now_us, 6));
     from_ = kept(text::seconds(std::max<std::int64_t>(0, now_us - kUsualUs)));
@@ -44,7 +50,8 @@ class VideoDialog : public FullScreenView {
     capture_.dark = ui.theme().dark;
     const CaptureTarget& target = *capture_target_named(capture_.target);
     capture_.height = target.stage && target.panel ? 620 : CaptureOptions().height;
-    const base::Status valid = read_times();
+    if (steps_) choose_steps();
+    const base::Status valid = steps_ ? base::Status() : read_times();
     draw_progress(ui, next_row(ui, rest, ""), valid);
     if (valid) draw_preview(ui, rest.inset(0, 8));
     result.moves = maker_ != nullptr;
@@ -83,8 +90,11 @@ class VideoDialog : public FullScreenView {
 
   void draw_choices(Ui& ui, Rect& rest) {
     Rect row = next_row(ui, rest, "Show");
+    if (steps_ && option(ui, rest, row, "step", "This step", !has_all_steps())) wants_all_steps_ = false;
+    if (steps_ && format_->moves && option(ui, rest, row, "steps", "All steps", wants_all_steps_))
+      wants_all_steps_ = true;
     for (const CaptureTarget& target : kCaptureTargets) {
-      if (option(ui, rest, row, target.name, target.label, capture_.target == target.name))
+      if (!steps_ && option(ui, rest, row, target.name, target.label, capture_.target == target.name))
         capture_.target = target.name;
     }
     row = next_row(ui, rest, "Format");
@@ -92,6 +102,7 @@ class VideoDialog : public FullScreenView {
       if (format.begin == begin_webm && !processes_note().empty()) continue;
       if (option(ui, rest, row, format.ending + 1, format.label, format_ == &format)) format_ = &format;
     }
+    if (steps_) return;
     const char* captions = capture_.captions ? "Captions: on" : "Captions: off";
     if (option(ui, rest, row, "captions", captions, false)) capture_.captions = !capture_.captions;
     if (!format_->moves) return seconds_field(ui, next_row(ui, rest, "Time"), "film.at", at_);
@@ -102,6 +113,15 @@ class VideoDialog : public FullScreenView {
       if (option(ui, rest, row, speed.name, speed.name, capture_.speed == speed.factor))
         capture_.speed = speed.factor;
     }
+  }
+
+  bool has_all_steps() const { return wants_all_steps_ && format_->moves; }
+
+  // The preview is an image of this step.
+  void choose_steps() {
+    capture_.width = kAnswerWidth;
+    capture_.height = kAnswerHeight;
+    if (capture_.answer == nullptr) capture_steps(*steps_, steps_->linked_step, false, capture_);
   }
 
   base::Status read_times() {
@@ -143,7 +163,9 @@ class VideoDialog : public FullScreenView {
         capture_.target + (capture_.captions ? "+" : "-") + std::to_string(capture_.from_us);
     if (wanted != previewed_ && !ImGui::GetIO().WantTextInput) {
       previewed_ = wanted;
-      static_cast<void>(renderer_.set(capture_, capture_.from_us));  // the selection is the user's own
+      // The selection is the user's own.
+      steps_ ? renderer_.set_shot(capture_, 0)
+             : static_cast<void>(renderer_.set(capture_, capture_.from_us));
     }
     if (area.h < 200 || previewed_.empty()) return;
     ImGui::BeginDisabled();
@@ -155,6 +177,8 @@ class VideoDialog : public FullScreenView {
   void begin() {
     CaptureOptions capture = capture_;
     capture.scale = format_->scale;
+    if (steps_)
+      capture_steps(*steps_, has_all_steps() ? std::nullopt : steps_->linked_step, format_->moves, capture);
     // Before the user chooses a name, because a missing ffmpeg would make that pointless.
     auto maker = VideoMaker::begin(Window::loader(), scenario_, capture, *format_);
     if (!maker) return end(maker.error());
@@ -195,6 +219,8 @@ class VideoDialog : public FullScreenView {
   VideoOrder order_;
   lab::Scenario scenario_;
   CaptureRenderer renderer_;
+  std::optional<AnswerVideo> steps_;  // in place of the target and the times
+  bool wants_all_steps_ = true;
   CaptureOptions capture_;
   const VideoFormat* format_ = &kVideoFormats.front();
   std::string at_;  // as typed
@@ -210,10 +236,17 @@ class VideoDialog : public FullScreenView {
 }  // namespace
 
 base::Result<std::unique_ptr<FullScreenView>> make_video_dialog(Window& window, VideoOrder order) {
-  const auto scenario = lab::parse_scenario(order.name, order.session);
+  std::optional<AnswerVideo> steps;
+  if (const LinkParts moment{order.moment, {}}; order.moment.starts_with("answer=")) {
+    auto video = video_of_chapter(order.name, order.session, moment);
+    if (!video) return video.error();
+    steps = std::move(*video);
+  }
+  const auto scenario = steps ? base::Result<lab::Scenario>(steps->run.scenario)
+                              : lab::parse_scenario(order.name, order.session);
   if (!scenario) return scenario.error();
   return std::unique_ptr<FullScreenView>(
-      std::make_unique<VideoDialog>(window, std::move(order), *scenario));
+      std::make_unique<VideoDialog>(window, std::move(order), *scenario, std::move(steps)));
 }
 
 }  // namespace raftarium::viz

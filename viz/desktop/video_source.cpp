@@ -10,6 +10,7 @@
 #include "classroom/content_runs.h"
 #include "classroom/lesson_check.h"
 #include "classroom/own_tasks.h"
+#include "classroom/reading.h"
 #include "embedded/lessons.h"
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
@@ -31,8 +32,19 @@ std::size_t turning_point(const lab::Lesson& lesson) {
   return asks != 0 ? asks : runs;
 }
 
+base::Result<VideoSource> source_of_steps(base::Result<AnswerVideo> video, std::size_t step) {
+  if (!video) return video.error();
+  if (step > video->run.ends.size())
+    return base::Error{base::text("--step: expected 1 to ", video->run.ends.size(), ", got ", step)};
+  VideoSource source{video->run.scenario};
+  source.answer_step = step == 0 ? video->linked_step : step - 1;
+  source.answer = std::move(*video);
+  return source;
+}
+
 base::Result<VideoSource> source_of_lesson(const std::string& name, const std::string& text,
-                                           std::size_t step) {
+                                           std::size_t step, const LinkParts& link = {}) {
+  if (lab::is_chapter(text)) return source_of_steps(video_of_chapter(name, text, link), step);
   const auto lesson = lab::parse_lesson(name, text);
   if (!lesson) return lesson.error();
   if (step == 0) step = turning_point(*lesson);
@@ -62,8 +74,14 @@ base::Result<VideoSource> source_of_linked_lesson(const std::string& link, std::
     const auto tasks = classroom::tasks_in(link);
     if (!tasks) return tasks.error();
     for (const classroom::OwnTask& task : *tasks) {
-      if (task.is_lesson && task.name + ".md" == file) return source_of_lesson(file, task.text, step);
+      if (task.is_lesson && task.name + ".md" == file)
+        return source_of_lesson(file, task.text, step, parts);
     }
+  }
+  if (classroom::names_reading(parts.value("lesson"))) {
+    const auto reading = classroom::built_in_reading(parts.value("lesson"));
+    const auto place = reading ? reading->answer_in(parts) : reading.error();
+    return place ? source_of_steps(video_of_answer(*place->answer, parts), step) : place.error();
   }
   for (const embedded::File& built_in : embedded::lessons::files()) {
     if (built_in.name == file) return source_of_lesson(file, std::string(built_in.text()), step);
@@ -74,17 +92,7 @@ base::Result<VideoSource> source_of_linked_lesson(const std::string& link, std::
 base::Result<VideoSource> source_of_answer(const LinkParts& link, std::size_t step) {
   const lab::Answer* answer = classroom::find_answer(link.value("answer")).answer;
   if (answer == nullptr) return classroom::unknown_answer(link.value("answer"));
-  if (!answer->run) return base::Error{"the answer \"" + answer->id + "\" is only text, and has no run"};
-  const auto position = classroom::position_in_link(*answer, link);
-  if (!position) return position.error();
-  auto run = classroom::run_of(*answer, position->variant);
-  if (!run) return run.error();
-  if (step > run->ends.size())
-    return base::Error{base::text("--step: expected 1 to ", run->ends.size(), ", got ", step)};
-  VideoSource source{run->scenario};
-  source.answer = {&*answer->run, position->variant, std::move(*run)};
-  source.answer_step = step == 0 ? position->step : step - 1;
-  return source;
+  return source_of_steps(video_of_answer(*answer, link), step);
 }
 
 base::Result<VideoSource> source_of_runs(classroom::ContentRuns runs) {
@@ -111,9 +119,15 @@ base::Result<VideoSource> source_of_runs(classroom::ContentRuns runs) {
 
 }  // namespace
 
-base::Result<VideoSource> read_video_source(const std::string& given, std::size_t step) {
+base::Result<VideoSource> read_video_source(const std::string& given, std::size_t step,
+                                            const std::string& answer) {
   const auto content = classroom::read_content(given);
   if (!content) return content.error();
+  if (!answer.empty()) {
+    if (!content->link.empty() || !lab::is_chapter(content->bytes))
+      return base::Error{"--answer is for the file of a chapter; a link names its answer itself"};
+    return source_of_lesson(content->name, content->bytes, step, {"answer=" + answer, {}});
+  }
   if (content->kind == classroom::ContentKind::Lesson) {
     return content->link.empty() ? source_of_lesson(content->name, content->bytes, step)
                                  : source_of_linked_lesson(content->link, step);

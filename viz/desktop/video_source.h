@@ -27,6 +27,8 @@ struct VideoSource {
 
 // `given`: a file, "-" or a link. `step`: of an answer or a lesson, from 1. In a lesson, 0 means its turning point, the
 // last step that asks a question and then lets time run.
-base::Result<VideoSource> read_video_source(const std::string& given, std::size_t step);
+// `answer`: in a chapter's file, what follows "answer=" in a link.
+base::Result<VideoSource> read_video_source(const std::string& given, std::size_t step,
+                                            const std::string& answer = {});
 
 }  // namespace raftarium::viz

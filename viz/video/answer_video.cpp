@@ -1,7 +1,11 @@
 #include "viz/video/answer_video.h"
 
+#include <utility>
+
+#include "base/encoding.h"
 #include "viz/actions/playback.h"
 #include "viz/actions/step_look.h"
+#include "viz/video/capture_options.h"
 
 namespace raftarium::viz {
 
@@ -17,6 +21,45 @@ void AnswerVideo::add_step(std::size_t step, int rate) {
     timeline.run_until(timeline.now_us() + playback.advance(1.0 / (rate * kPartsOfFrame), &timeline));
   }
   for (int i = 0; i < kStepReadingS * rate; ++i) add_image(step);
+}
+
+base::Result<AnswerVideo> video_of_answer(const lab::Answer& answer, const lab::LinkParts& link) {
+  if (!answer.run) return base::Error{"the answer \"" + answer.id + "\" is only text, and has no run"};
+  const auto position = classroom::position_in_link(answer, link);
+  if (!position) return position.error();
+  auto run = classroom::run_of(answer, position->variant);
+  if (!run) return run.error();
+  return AnswerVideo{&*answer.run, position->variant, std::move(*run), {}, answer.question,
+                     {},           position->step};
+}
+
+base::Result<AnswerVideo> video_of_chapter(const std::string& file, std::string_view markdown,
+                                           const lab::LinkParts& link) {
+  auto parsed = lab::parse_chapter(file, markdown);
+  if (!parsed) return parsed.error();
+  const auto chapter = std::make_shared<const lab::Chapter>(std::move(*parsed));
+  std::string ids;
+  for (const lab::Answer& answer : chapter->answers) {
+    if (answer.run) ids += (ids.empty() ? "" : ", ") + answer.id;
+    if (link.has("answer") ? answer.id != link.value("answer") : !answer.run) continue;
+    auto video = video_of_answer(answer, link);
+    if (video) video->owner = chapter;
+    return video;
+  }
+  if (ids.empty()) return base::Error{file + ": no answer of this chapter has a run"};
+  return base::Error{"answer: expected one of " + ids + "; got \"" + base::printable(link.value("answer")) +
+                     '"'};
+}
+
+void capture_steps(AnswerVideo video, std::optional<std::size_t> step, bool moves,
+                   CaptureOptions& capture) {
+  const std::size_t last = step.value_or(video.run.ends.size() - 1);
+  for (std::size_t one = step.value_or(0); moves && one <= last; ++one) video.add_step(one, capture.rate);
+  if (!moves) video.add_image(last);
+  capture.from_us = video.shots.front().time_us;
+  capture.to_us = video.shots.back().time_us;
+  capture.captions = true;
+  capture.answer = std::make_shared<const AnswerVideo>(std::move(video));
 }
 
 }  // namespace raftarium::viz

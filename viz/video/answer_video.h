@@ -3,11 +3,18 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
 #include <vector>
 
 #include "classroom/answer_run.h"
 
 namespace raftarium::viz {
+
+// The usual size, in px of the interface.
+inline constexpr int kAnswerWidth = 1280;
+inline constexpr int kAnswerHeight = 720;
 
 struct AnswerVideo {
   struct Shot {
@@ -20,10 +27,23 @@ struct AnswerVideo {
   std::size_t variant;
   classroom::AnswerRun run;
   std::vector<Shot> shots{};
+  std::string question{};                       // for the caption
+  std::shared_ptr<const lab::Chapter> owner{};  // of `spec`; null if it is built in
+  std::optional<std::size_t> linked_step{};     // that the link names
 
   void add_image(std::size_t step) { shots.push_back({step, run.ends.at(step).time_us, true}); }
   // Its movement, and then the time to read its sentence. `rate`: frames per second.
   void add_step(std::size_t step, int rate);
 };
+
+// The run that a link names with "without" or "position". It has no shots yet.
+base::Result<AnswerVideo> video_of_answer(const lab::Answer& answer, const lab::LinkParts& link);
+// The same in a chapter's text. Without "answer", it is the first one with a run.
+base::Result<AnswerVideo> video_of_chapter(const std::string& file, std::string_view markdown,
+                                           const lab::LinkParts& link);
+
+struct CaptureOptions;
+// Makes `capture` show this step, or else all steps. An image of all steps shows the last one.
+void capture_steps(AnswerVideo video, std::optional<std::size_t> step, bool moves, CaptureOptions& capture);
 
 }  // namespace raftarium::viz

@@ -88,6 +88,7 @@ void CaptureRenderer::draw_shot(Ui& ui, Rect area) {
   if (video.spec->has_choice && video.variant != video.spec->usual) place = place + " · " + variant.name;
   if (!video.spec->control.empty() && !video.spec->has_choice)
     place = place + " · " + video.spec->control + ": " + variant.name;
+  if (!video.question.empty()) place = place + " · " + video.question;
   draw_caption(
       {Words(variant.steps[shot.step].says), place, harms ? Caption::Tone::Harm : Caption::Tone::Normal},
       nullptr, selection_, *this, ui, caption);

@@ -3,7 +3,8 @@
 const retryMs = 3000;
 
 // Only a hint for loading: the program reads the link.
-export const mayNeedChapters = (/** @type {string} */ link) => /[?&](answer|q|course)\b/.test(link);
+export const mayNeedChapters = (/** @type {string} */ link) =>
+  /[?&](answer|q|course)\b|\b(answer|chapter)(:|%3A)/i.test(link);
 
 /** @returns {Promise<string[]>} */
 async function download() {

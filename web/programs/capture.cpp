@@ -8,6 +8,7 @@
 
 #include "json/json_writer.h"
 #include "viz/actions/playback.h"
+#include "viz/video/answer_video.h"
 #include "viz/video/gif.h"
 #include "web/programs/surface.h"
 
@@ -21,6 +22,7 @@ namespace viz = raftarium::viz;
 struct Studio {
   viz::Fonts fonts;
   raftarium::lab::Scenario scenario;
+  std::optional<viz::AnswerVideo> steps;
   std::optional<viz::Camera> camera;
   std::optional<viz::GifVideo> gif;
 };
@@ -61,29 +63,48 @@ EMSCRIPTEN_KEEPALIVE const char* capture_choices() {
   return text_out(json.close(']').close('}').text());
 }
 
+// text_in() has a line with the moment, and the session (viz::Host::film).
 EMSCRIPTEN_KEEPALIVE const char* capture_open() {
-  auto scenario = raftarium::lab::parse_scenario("session", surface().in);
+  const std::size_t line = surface().in.find('\n');
+  const std::string session = surface().in.substr(line + 1);
+  studio().steps.reset();
+  if (surface().in.starts_with("answer=")) {
+    auto video = viz::video_of_chapter("chapter", session, {surface().in.substr(0, line), {}});
+    if (!video) return text_out(video.error().message);
+    studio().scenario = studio().steps.emplace(std::move(*video)).run.scenario;
+    return "";
+  }
+  auto scenario = raftarium::lab::parse_scenario("session", session);
   if (scenario) studio().scenario = std::move(scenario).value();
   return text_out(scenario ? "" : scenario.error().message);
 }
 
+// Returns 0 unless an answer is open.
+EMSCRIPTEN_KEEPALIVE std::size_t capture_step_count() {
+  return studio().steps ? studio().steps->run.ends.size() : 0;
+}
+
 // Sets the fields of viz::CaptureOptions. text_in() has a line with the target, and the view.
+// `step`: of an answer, from 1; 0 for all.
 // REQUIRES: capture_open() has succeeded.
 EMSCRIPTEN_KEEPALIVE const char* capture_set(int width, int height, int scale, double from_us, double to_us,
-                                             double speed, int rate, bool captions, bool dark) {
+                                             double speed, int rate, bool captions, bool dark,
+                                             std::size_t step, bool moves) {
   const std::size_t line = surface().in.find('\n');
-  const viz::CaptureOptions capture{surface().in.substr(0, line),
-                                    surface().in.substr(line + 1),
-                                    width,
-                                    height,
-                                    scale,
-                                    static_cast<std::int64_t>(from_us),
-                                    static_cast<std::int64_t>(to_us),
-                                    speed,
-                                    rate,
-                                    captions,
-                                    dark};
+  viz::CaptureOptions capture{surface().in.substr(0, line),
+                              surface().in.substr(line + 1),
+                              width,
+                              height,
+                              scale,
+                              static_cast<std::int64_t>(from_us),
+                              static_cast<std::int64_t>(to_us),
+                              speed,
+                              rate,
+                              captions,
+                              dark};
   if (const raftarium::base::Status valid = check(capture); !valid) return text_out(valid.error().message);
+  if (studio().steps)
+    viz::capture_steps(*studio().steps, step > 0 ? std::optional(step - 1) : std::nullopt, moves, capture);
   studio().gif.reset();
   studio().camera.emplace(studio().fonts, studio().scenario, capture, render);
   return "";

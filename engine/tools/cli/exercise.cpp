@@ -1,3 +1,4 @@
+#include <algorithm>
 #include <iomanip>
 #include <optional>
 #include <ostream>
@@ -9,6 +10,8 @@
 #include "classroom/exercise.h"
 #include "classroom/fairness.h"
 #include "classroom/lesson_check.h"
+#include "classroom/library.h"
+#include "classroom/reading.h"
 #include "cli/commands.h"
 #include "cli/measure_runs.h"
 #include "json/given_file.h"
@@ -32,6 +35,23 @@ void check_experiments(const lab::Lesson& lesson, std::vector<std::string>& wron
     if (const auto plan = plan_of_given(given); !plan)
       wrong.push_back(base::text(lesson.name, ": \"", step.title, "\": ", plan.error().message));
   }
+}
+
+// Returns the exit status.
+int check_chapter(const std::string& file, const std::string& text, std::ostream& out, std::ostream& err) {
+  const auto chapter = lab::parse_chapter(file, text);
+  if (!chapter) {
+    err << chapter.error().message << '\n';
+    return 2;
+  }
+  const std::vector<std::string> wrong = classroom::check(*chapter);
+  for (const std::string& what : classroom::unused_fields(*chapter))
+    out << "  warning: " << base::printable(what) << '\n';
+  for (const std::string& what : wrong) out << "  " << base::printable(what) << '\n';
+  out << (wrong.empty() ? "ok" : "FAILED") << ' ' << base::printable(classroom::stem(file)) << "  "
+      << chapter->answers.size() << (chapter->answers.size() == 1 ? " question: " : " questions: ")
+      << base::printable(chapter->title) << '\n';
+  return wrong.empty() ? 0 : 1;
 }
 
 base::Status check_winner(const classroom::Exercise& exercise) {
@@ -87,6 +107,10 @@ void print_fairness(const classroom::Exercise& exercise, const classroom::Fairne
 int check_lessons(const std::vector<std::string>& files, std::ostream& out, std::ostream& err) {
   int status = 0;
   for (const auto& [file, text] : classroom::read_task_files(files, classroom::ContentKind::Lesson)) {
+    if (text && lab::is_chapter(*text)) {
+      status = std::max(status, check_chapter(json::given_name(file), *text, out, err));
+      continue;
+    }
     const auto lesson = text ? lab::parse_lesson(json::given_name(file), *text) : text.error();
     if (!lesson) {
       err << lesson.error().message << '\n';

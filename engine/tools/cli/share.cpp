@@ -9,7 +9,9 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/content_runs.h"
+#include "classroom/library.h"
 #include "classroom/own_tasks.h"
+#include "classroom/reading.h"
 #include "classroom/submission.h"
 #include "classroom/task_set.h"
 #include "cli/commands.h"
@@ -30,7 +32,7 @@ namespace {
 
 using classroom::ContentKind;
 
-// A file, or else the name of a built-in lesson or exercise, which has no bytes.
+// A file, or else the name of a built-in lesson, exercise, chapter or answer, which has no bytes.
 base::Result<classroom::Content> content_to_share(const std::string& given) {
   auto content = classroom::read_content(given);
   if (content) return content;
@@ -42,6 +44,14 @@ base::Result<classroom::Content> content_to_share(const std::string& given) {
       return classroom::Content{given, "", is_lesson ? ContentKind::Lesson : ContentKind::Exercise};
     names.push_back(entry.name);
   }
+  for (const classroom::Reading& reading : classroom::built_in_readings()) {
+    const std::string bare = reading.name.substr(reading.name.find(':') + 1);
+    if (reading.name == given || bare == given)
+      return classroom::Content{reading.name, "", ContentKind::Lesson};
+    names.push_back(bare);
+  }
+  if (given == "?course")
+    return classroom::Content{"link", given, ContentKind::Answer, ContentKind::Answer, given};
   return base::Error{content.error().message + json::did_you_mean(given, names)};
 }
 
@@ -103,10 +113,46 @@ base::Result<std::string> link_as_it_is(const classroom::Content& content) {
   return tables::link_of(reading->table);
 }
 
-void warn_of_failing_lessons(const std::string& link, std::ostream& err) {
-  std::ostringstream report;
-  if (check_lessons({link}, report, report) == 1)
-    err << "warning: a lesson in this link fails `raftarium lesson check`:\n" << report.str();
+// What the page would say of a name that it does not know.
+base::Status check_names(const std::string& link) {
+  const lab::LinkParts parts = lab::parts_of_link(link);
+  std::vector<std::string> known;
+  for (const search::GalleryEntry& entry : search::gallery_entries()) {
+    if (entry.kind == search::Kind::Lesson || entry.kind == search::Kind::Exercise)
+      known.push_back(entry.name);
+  }
+  for (const classroom::Reading& reading : classroom::built_in_readings()) known.push_back(reading.name);
+  if (classroom::brings_tasks(link)) {
+    const auto tasks = classroom::tasks_in(link);
+    if (!tasks) return tasks.error();
+    for (const classroom::OwnTask& task : *tasks) known.push_back(task.name);
+  }
+  for (const char* part : {"set", "lesson", "exercise"}) {
+    if (!parts.has(part)) continue;
+    const std::string set =
+        *part == 's' ? '?' + parts.query : "?set=" + base::query_encoded(parts.value(part));
+    if (std::string wrong = classroom::read_task_set(set, known).wrong; !wrong.empty())
+      return base::Error{wrong};
+  }
+  if (parts.has("scenario")) {
+    if (const auto scenario = classroom::linked_scenario(parts.query); !scenario) return scenario.error();
+  }
+  if (!parts.has("answer") || parts.has("lesson")) return {};
+  const lab::Answer* answer = classroom::find_answer(parts.value("answer")).answer;
+  if (answer == nullptr) return classroom::unknown_answer(parts.value("answer"));
+  const auto position = classroom::position_in_link(*answer, parts);
+  return position ? base::Status() : position.error();
+}
+
+void warn_of_failures(const std::string& link, std::ostream& err) {
+  if (const base::Status known = check_names(link); !known)
+    err << "warning: " << base::printable(known.error().message) << '\n';
+  std::ostringstream lessons;
+  if (check_lessons({link}, lessons, lessons) == 1)
+    err << "warning: a lesson in this link fails `raftarium lesson check`:\n" << lessons.str();
+  std::ostringstream exercises;
+  if (check_exercises({link}, 0, exercises, exercises) == 1)
+    err << "warning: an exercise in this link fails `raftarium exercise check`:\n" << exercises.str();
 }
 
 base::Result<std::string> link_to(const std::vector<std::string>& paths, const std::string& title,
@@ -230,7 +276,7 @@ int share(const std::vector<std::string>& files, const std::string& title, std::
   const auto link = link_to(files, title, counts_first, settings, err);
   (link ? out << *link : err << link.error().message) << '\n';
   if (!link) return 2;
-  warn_of_failing_lessons(*link, err);
+  warn_of_failures(*link, err);
   if (const std::string warning = lab::length_warning(*link); !warning.empty())
     err << "warning: " << warning << '\n';
   return 0;

@@ -61,6 +61,9 @@ base::Result<Assignment> read_assignment(const std::string& file, std::string_vi
   }
   Assignment assignment;
   std::vector<std::string> lessons = lesson_names();
+  for (std::string& name : classroom::names_in_set(query)) {
+    if (classroom::names_reading(name)) lessons.push_back(std::move(name));
+  }
   std::vector<std::string> known;
   if (given->text().find("#t=") != std::string::npos) {
     const auto tasks = classroom::tasks_in(given->text());

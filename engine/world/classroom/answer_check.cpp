@@ -21,7 +21,7 @@ bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::
   run.stop_telling();
   run.run_until(from_us, {});
   while (!step.holds->holds(run.world()) || (step.until && !step.until->holds(run.world()))) {
-    if (!run.has_due(until_us, {})) return false;
+    if (run.world().steps() >= lab::kMaxAnswerWorldSteps || !run.has_due(until_us, {})) return false;
     run.step();
   }
   return true;
@@ -33,9 +33,6 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
   const auto report = [&](const auto&... words) {
     problems.push_back(base::text(variant.name, ": ", words...));
   };
-  for (const lab::AnswerStep& step : variant.steps) {
-    if (!step.rule.empty() && !lab::rule_named(step.rule)) return report("unknown rule: ", step.rule);
-  }
   const auto run = run_of(answer, number);
   if (!run) return report(run.error().message);
   lab::Timeline timeline(run->scenario);
@@ -45,8 +42,6 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
     if (!step.holds->holds(timeline.world()))
       report("at step ", i + 1, ", this is false: ", step.holds->text());
     for (const lab::StepPoint& point : step.points) {
-      if (point.server.value() > timeline.world().members().size())
-        report("step ", i + 1, " points at a server that does not exist");
       const auto is_it = [&](const auto& flight) {
         return flight.second.message.from == point.server && flight.second.message.to == point.to;
       };
@@ -57,6 +52,7 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
   }
   const lab::AnswerRunSpec& spec = *answer.run;
   if (number == spec.usual && !spec.is_round()) {
+    if (variant.harms) return;
     if (!lab::play(run->scenario, {}).ok) report("its scenario fails, as `raftarium run` would tell");
     return;
   }

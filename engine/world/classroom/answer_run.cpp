@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "classroom/answer_moves.h"
 #include "classroom/library.h"
+#include "json/did_you_mean.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rulebook.h"
 #include "lab/timeline/decisions.h"
@@ -29,6 +30,13 @@ std::string without_replaced_lines(std::string_view lines) {
   return kept;
 }
 
+std::string did_you_mean_rule(const std::string& name) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < raft::kRuleCount; ++i)
+    names.emplace_back(lab::rule_text(static_cast<raft::Rule>(i)).name);
+  return json::did_you_mean(name, names);
+}
+
 // Returns false if the step does not end by `until_us`.
 bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs until_us) {
   const auto is_wanted = [&](const lab::TimedDecision& each) {
@@ -37,7 +45,7 @@ bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs un
            lab::rule_text(decision.rule).name == step.rule &&
            decision.taken == step.taken.value_or(decision.taken);
   };
-  while (run.has_due(until_us, {})) {
+  while (run.world().steps() < lab::kMaxAnswerWorldSteps && run.has_due(until_us, {})) {
     lab::DecisionLog log;
     log.observe_step(run, run.world(), [&] { run.step(); });
     if ((step.server == raft::kNone ||
@@ -101,12 +109,25 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
   lab::Run run(std::make_shared<const lab::Scenario>(shown.scenario));
   lab::Timeline timeline(shown.scenario);  // only a timeline keeps track of the places within an instant
   run.stop_telling();
-  run.run_until(shown.from_us, {});
   const sim::World& world = run.world();
+  while (world.steps() < lab::kMaxAnswerWorldSteps && run.has_due(shown.from_us, {})) run.step();
+  if (world.steps() < lab::kMaxAnswerWorldSteps) run.run_until(shown.from_us, {});
+  const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : spec.steps) {
     const std::size_t number = shown.ends.size() + 1;
-    if (!play_answer_step(run, step, shown.scenario.duration_us))
-      return base::Error{base::text("step ", number, " never ends")};
+    if (!step.rule.empty() && !lab::rule_named(step.rule))
+      return base::Error{"unknown rule: " + step.rule + did_you_mean_rule(step.rule)};
+    if (!play_answer_step(run, step, until_us)) {
+      return base::Error{
+          world.steps() < lab::kMaxAnswerWorldSteps
+              ? base::text("step ", number, " never ends within the run's ", until_us / 1000, " ms")
+              : base::text("step ", number, " never ends within ", lab::kMaxAnswerWorldSteps, " events")};
+    }
+    const auto is_missing = [&](const lab::StepPoint& point) {
+      return std::max(point.server, point.to).value() > world.members().size();
+    };
+    if (std::any_of(step.points.begin(), step.points.end(), is_missing))
+      return base::Error{base::text("step ", number, " points at a server that does not exist")};
     StepEnd& end = shown.ends.emplace_back(StepEnd{world.now_us()});
     if (!world.events().empty()) end.event = world.moments();
     if (!end.event) run.run_until(end.time_us, {});

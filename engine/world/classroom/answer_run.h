@@ -30,8 +30,8 @@ struct AnswerRun {
 // The error says that the scenario or a setting is unknown. REQUIRES: answer.run is set.
 base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
                                                const lab::AnswerVariant& variant);
-// The error says that the scenario or a setting is unknown, or that a step never ends. REQUIRES: answer.run has this
-// variant.
+// The error says that the scenario or a setting is unknown, or that a step never ends or names what does not exist.
+// REQUIRES: answer.run has this variant.
 base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant);
 
 // What a link says beside "answer=": "&without" for the switch, "&position=3" for the slider or a choice, and

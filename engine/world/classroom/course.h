@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "classroom/task_set.h"
 #include "lab/scenario/chapter.h"
 
 namespace raftarium::classroom {
@@ -16,7 +17,7 @@ struct CourseItem {
   std::string name;
 
   // The name under which a device stores that it is done. An answer may have the same name as a lesson.
-  std::string key() const { return (kind == Kind::Answer ? "answer:" : "") + name; }
+  std::string key() const { return (kind == Kind::Answer ? kAnswerPrefix : "") + name; }
   friend bool operator==(const CourseItem&, const CourseItem&) = default;
 };
 

@@ -8,6 +8,7 @@
 #include "classroom/exercise.h"
 #include "classroom/library.h"
 #include "json/field_reader.h"
+#include "lab/scenario/chapter.h"
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
 
@@ -81,7 +82,11 @@ base::Result<OwnTask> read_own_task(const std::string& file, std::string_view by
     if (!exercise) return exercise.error();
     return OwnTask{own_name(exercise->name), false, std::move(exercise->text)};
   }
-  if (const auto lesson = lab::parse_lesson(file, bytes); !lesson) return lesson.error();
+  if (lab::is_chapter(bytes)) {
+    if (const auto chapter = lab::parse_chapter(file, bytes); !chapter) return chapter.error();
+  } else if (const auto lesson = lab::parse_lesson(file, bytes); !lesson) {
+    return lesson.error();
+  }
   const auto text = json::GivenText::whole(file, bytes, json::kMaxJsonBytes);
   if (!text) return text.error();
   return OwnTask{own_name(stem(file)), true, text->text()};

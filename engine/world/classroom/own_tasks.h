@@ -19,9 +19,9 @@ namespace raftarium::classroom {
 inline constexpr std::size_t kMaxOwnTasks = 20;  // in a link
 
 struct OwnTask {
-  std::string name;  // the file's name as one word, different from all built-in exercises
-  bool is_lesson = false;
-  std::string text;  // the lesson's Markdown, or Exercise::text
+  std::string name;        // the file's name as one word, different from all built-in exercises
+  bool is_lesson = false;  // or a chapter
+  std::string text;        // the lesson's Markdown, or Exercise::text
 };
 
 // Makes OwnTask::name from a file's name without its extension.

@@ -42,6 +42,16 @@ bool is_task_set(std::string_view text) {
          base::query_value(text, "set").has_value();
 }
 
+std::vector<std::string> names_in_set(std::string_view text) {
+  const std::string names = base::query_value(text, "set").value_or("");
+  std::vector<std::string> all;
+  for (std::size_t at = 0, end = 0; at < names.size(); at = end + 1) {
+    end = std::min(names.find_first_of(" ,", at), names.size());
+    all.push_back(names.substr(at, end - at));
+  }
+  return all;
+}
+
 LinkedTasks read_task_set(std::string_view text, const std::vector<std::string>& known) {
   LinkedTasks read;
   read.set.title = shortened(base::query_value(text, "title").value_or(""));
@@ -50,12 +60,8 @@ LinkedTasks read_task_set(std::string_view text, const std::vector<std::string>&
   read.set.counts_first = count == "first";
   if (count != "any" && count != "first")
     read.wrong = "In this link, expected count=first or count=any, got \"" + shortened(count) + "\".";
-  const std::string names = base::query_value(text, "set").value_or("");
-  for (std::size_t at = 0; at < names.size();) {
-    const std::size_t end = std::min(names.find_first_of(" ,", at), names.size());
-    std::string name = names.substr(at, end - at);
+  for (std::string name : names_in_set(text)) {
     if (std::find(known.begin(), known.end(), name) == known.end()) name = present_name(name);
-    at = end + 1;
     if (name.empty() || read.set.place(name) > 0) continue;
     if (std::find(known.begin(), known.end(), name) != known.end()) {
       read.set.toggle(name);

@@ -28,6 +28,15 @@ struct TaskSet {
   void toggle(const std::string& name);
 };
 
+// The names of the course's answers and chapters as tasks (reading.h).
+inline constexpr const char* kAnswerPrefix = "answer:";
+inline constexpr const char* kChapterPrefix = "chapter:";
+inline bool names_reading(std::string_view name) {
+  return name.starts_with(kAnswerPrefix) || name.starts_with(kChapterPrefix);
+}
+// The names in a link to a set, known or not.
+std::vector<std::string> names_in_set(std::string_view text);
+
 std::string to_link(const TaskSet& set);
 
 // True if the text is meant as a link to a set, with or without the page's address.

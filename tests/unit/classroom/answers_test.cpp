@@ -75,6 +75,7 @@ TEST_SUITE("answers") {
       const std::string first_word = answer->lead.substr(0, answer->lead.find_first_of(" .,:"));
       EXPECT((first_word != "Yes" && first_word != "No" && first_word != "Not"));
       EXPECT(ids.insert(answer->id).second);
+      EXPECT((!answer->source.empty() && answer->id.find_first_not_of("0123456789") != std::string::npos));
       for (const std::string& former : answer->former_ids) {
         EXPECT(ids.insert(former).second);
         EXPECT(find_answer(former).answer == answer);

@@ -19,6 +19,14 @@ Words place_in_course(const AnswerCard& card, bool follows_path, bool is_brief) 
   const auto among = [](const auto& all, const auto& one) {
     return digits(static_cast<std::size_t>(&one - all.data()) + 1) + " of " + digits(all.size());
   };
+  if (card.reading != nullptr && card.chapter != &classroom::invent_raft()) {
+    const auto& all = card.reading->answers;
+    const auto is_open = [&](const classroom::AnswerPlace& one) { return one.answer == card.answer; };
+    const Words place = among(all, *std::find_if(all.begin(), all.end(), is_open));
+    return all.size() == 1 ? Words(card.reading->title)
+           : is_brief      ? place
+                           : Words(card.reading->title) + "  ·  " + place;
+  }
   if (card.chapter == &classroom::invent_raft() ||
       (follows_path &&
        classroom::is_on_first_path({classroom::CourseItem::Kind::Answer, card.answer->id}))) {
@@ -147,7 +155,7 @@ struct TopBar {
     draw_course_link();
     const Pen pen = ui.regular(type::kBody, theme.muted);
     if (!ui.narrow()) draw_text(ui.list(), pen, row.cut_left(6).center(), "›", Align::Center);
-    if (card == nullptr) return draw_task_name();
+    if (card == nullptr || (chrome.set && card->reading != nullptr)) return draw_task_name();
     const Words place = place_in_course(*card, chrome.follows_path, ui.narrow());
     draw_text(ui.list(), pen, {row.x + 8, row.center().y}, fitted(pen, place, row.w - 10));
   }

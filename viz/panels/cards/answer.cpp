@@ -174,18 +174,19 @@ struct AnswerPanel {
   void neighbours() const {
     const Pen link = ui.medium(type::kBody, theme.accent);
     const Pen small = ui.regular(type::kSmall, theme.muted);
-    column.paragraph(small, Words("Sources: ") + answer.source, "answer.source");
+    if (!answer.source.empty())
+      column.paragraph(small, Words("Sources: ") + answer.source, "answer.source");
     if (!answer.code.empty() && room.selection.code.offered &&
         column.entry("answer.code", link, "Show the code").clicked)
       room.commands.steer(cmd::OpenLaboratory{true});
-    if (room.chrome.can_open_chapter &&
+    if (room.chrome.can_open_chapter && card.is_built_in() &&
         column.entry("answer.page", link, "Read this chapter as a page").clicked)
       room.commands.steer(cmd::ReadChapter{});
     column.gap(10);
     if (!answer.related.empty()) column.paragraph(small, "Related questions", "answer.related");
     for (const std::string& id : answer.related) {
-      if (column.entry(Words("answer.related.") + id, link, classroom::find_answer(id).answer->question)
-              .clicked)
+      const lab::Answer* other = card.find(id).answer;
+      if (other != nullptr && column.entry(Words("answer.related.") + id, link, other->question).clicked)
         room.commands.steer(cmd::OpenAnswer{id});
     }
   }

@@ -125,7 +125,8 @@ void draw_course(const Chrome& chrome, Selection& selection, CommandSink& comman
   const bool is_asked = selection.open_popup == "course";
   if (!ui.open_popup("course", is_asked, {(window.x - size.x) / 2, 56}, size)) return;
   CourseContents contents{chrome, ui};
-  if (is_asked && selection.answer != nullptr && selection.answer->chapter != &classroom::invent_raft()) {
+  if (is_asked && selection.answer != nullptr && selection.answer->is_built_in() &&
+      selection.answer->chapter != &classroom::invent_raft()) {
     contents.open = static_cast<std::size_t>(selection.answer->chapter - classroom::chapters().data()) + 1;
   } else if (is_asked && ui.narrow()) {
     contents.open.reset();

@@ -227,6 +227,12 @@ Showcase showcase_of(const Chrome& chrome, const Selection& selection, Ui& ui) {
     showcase.matches = &kept.matches;
     for (const std::size_t at : kept.tiles) showcase.shown.push_back(&chrome.scenarios[at]);
   }
+  // Readings are only there to be assigned, and single answers are too many to list without a query.
+  std::erase_if(showcase.shown, [&](const ScenarioInfo* info) {
+    return selection.gallery.making.on
+               ? showcase.matches == nullptr && info->name.starts_with(classroom::kAnswerPrefix)
+               : classroom::names_reading(info->name);
+  });
   if (!selection.gallery.making.on) return showcase;
   showcase.title = "New assignment";
   showcase.hint = text::kMakingSet;

@@ -129,7 +129,10 @@ Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const R
   const bool names_kind = state.names_kind && area.w > 8 * kKindWidth;
   if (names_kind) {
     draw_text(list, tile_line_pen(ui), {area.right() - 18, area.center().y},
-              info.kind == TileKind::Lesson ? "Lesson" : "Exercise", Align::Right);
+              info.kind != TileKind::Lesson         ? "Exercise"
+              : classroom::names_reading(info.name) ? "Reading"
+                                                    : "Lesson",
+              Align::Right);
   }
   const float x = area.x + kTileImage + 2 * kTileInside;
   const float room = room_for_words(area.w) - (names_kind ? kKindWidth : 0);

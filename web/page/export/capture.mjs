@@ -11,6 +11,7 @@ const usualUs = 1e6;
 // stays readable on a slide.
 const sizes = { '640x360': 1, '800x450': 1, '800x600': 1, '1280x720': 1, '1600x900': 2, '1920x1080': 1 };
 const usualSize = '800x450';
+const sizeOfSteps = '1280x720'; // as in `raftarium film`
 
 // `make` returns the file. `size` is the default, if it is not the usual one.
 const formats = {
@@ -45,6 +46,7 @@ function fieldsFor(choices, nowUs) {
   const seconds = (us) => element('input', { type: 'number', min: 0, step: 'any', value: us / 1e6 });
   return {
     motif: ['Show', select(choices.motif, 'stage')],
+    steps: ['Show', select([['one', 'This step'], ['all', 'All steps']], 'one')],
     format: ['Format', select(Object.entries(formats).map(([name, { label }]) => [name, label]), 'png')],
     size: ['Size (pixels)', select(Object.keys(sizes).map((size) => [size, size.replace('x', ' × ')]), usualSize)],
     captions: ['Captions', select([['story', 'Story'], ['', 'None']], 'story')],
@@ -75,8 +77,10 @@ export async function showCapture(name, session, moment, { dark, download }) {
   if (!studio || studio.canvas.getContext('webgl2').isContextLost()) studio = await startStudio();
   if (document.querySelector('dialog.take')) return; // the user has asked twice
   const { module, canvas } = studio;
-  give(module, session);
+  give(module, `${moment}\n${session}`);
   demand(module, module._capture_open());
+  const stepCount = module._capture_step_count();
+  const ownStep = Number(new URLSearchParams(moment).get('step'));
   const choices = JSON.parse(module.UTF8ToString(module._capture_choices()));
   const fields = fieldsFor(choices, Number(new URLSearchParams(moment).get('t')));
   const value = (field) => fields[field][1].value;
@@ -89,18 +93,18 @@ export async function showCapture(name, session, moment, { dark, download }) {
   fields.size[1].addEventListener('change', () => (isSizeChosen = true));
 
   // Gives the fields to the program. Returns the format, or undefined if a field is wrong.
-  function preview() {
+  function preview(step = value('steps') === 'one' ? ownStep : 0) {
     const format = formats[value('format')];
-    for (const field of ['at', 'from', 'to', 'speed']) {
-      fields[field][1].parentElement.hidden = (field === 'at') === Boolean(format.moves);
-    }
-    if (!isSizeChosen) fields.size[1].value = format.size ?? usualSize;
+    const ofRun = ['motif', 'captions', ...(format.moves ? ['from', 'to', 'speed'] : ['at'])];
+    const shown = ['format', 'size', ...(stepCount ? ['steps'] : ofRun)];
+    for (const [field, [, input]] of Object.entries(fields)) input.parentElement.hidden = !shown.includes(field);
+    if (!isSizeChosen) fields.size[1].value = stepCount ? sizeOfSteps : format.size ?? usualSize;
     const scale = format.vector ? 1 : sizes[value('size')];
     const [width, height] = value('size').split('x').map((pixels) => Number(pixels) / scale);
     const times = (format.moves ? ['from', 'to'] : ['at', 'at']).map((field) => Math.round(value(field) * 1e6));
-    give(module, `${value('motif')}\n${moment}`);
-    told.textContent = module.UTF8ToString(module._capture_set(
-      width, height, scale, ...times, Number(value('speed')), rate, value('captions') !== '', dark));
+    give(module, `${value('motif')}\n${stepCount ? '' : moment}`);
+    told.textContent = module.UTF8ToString(module._capture_set(width, height, scale, ...times,
+      Number(value('speed')), rate, value('captions') !== '', dark, step, Boolean(format.moves)));
     if (!format.moves) told.textContent = told.textContent.replace(/^from:/, 'at:');
     if (told.textContent) return undefined;
     Object.assign(canvas, { width: width * scale, height: height * scale });
@@ -131,11 +135,17 @@ export async function showCapture(name, session, moment, { dark, download }) {
     if (!format) return;
     setMaking(true);
     try {
-      const file = `${name}.${value('format')}`;
-      const content = await format.make({ module, canvas, progress });
-      if (canvas.getContext('webgl2').isContextLost()) throw new Error('The browser has lost the WebGL context.');
-      download(file, content);
-      told.textContent = `Saved ${file} to the downloads.`;
+      // An image shows one step, so all steps need a file each.
+      const hasSeries = stepCount > 0 && value('steps') === 'all' && !format.moves;
+      const files = [];
+      for (let step = 1; step <= (hasSeries ? stepCount : 1); step += 1) {
+        if (hasSeries) preview(step);
+        files.push(`${name}${hasSeries ? `-${step}` : ''}.${value('format')}`);
+        const content = await format.make({ module, canvas, progress });
+        if (canvas.getContext('webgl2').isContextLost()) throw new Error('The browser has lost the WebGL context.');
+        download(files.at(-1), content);
+      }
+      told.textContent = `Saved ${files.join(', ')} to the downloads.`;
     } catch (error) {
       told.textContent = error.message;
     }
@@ -145,6 +155,6 @@ export async function showCapture(name, session, moment, { dark, download }) {
   const save = button('Save', make);
   const cancel = Object.assign(button('Cancel', () => (making = false)), { hidden: true });
   const dialog = showDialog('Image or video', [save, cancel], canvas,
-    element('div', { className: 'fields', onchange: preview }, ...labels), told, bar);
+    element('div', { className: 'fields', onchange: () => preview() }, ...labels), told, bar);
   preview();
 }

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "json/given_text.h"
 #include "lab/scenario/lesson_fields.h"
 #include "lab/scenario/lesson_text.h"
 #include "lab/scenario/scenario_parts.h"
@@ -168,7 +169,7 @@ AnswerVariant read_option_run(json::FieldReader& reader, json::Json one, const s
   if (number > 1) variant.scenario = blocks.at(static_cast<std::size_t>(number) - 1);
   if (number > 1 && variant.shared > 0) reader.complain(path + ".same", "expected the first scenario");
   if (number > 1 && !one.contains("do")) variant.acts.clear();
-  variant.from_us = reader.time(one, path, "from", kMaxDurationUs).value_or(failure.from_us);
+  variant.from_us = reader.time(one, path, "from", kMaxAnswerUs).value_or(failure.from_us);
   if (one.contains("hide")) variant.hidden = read_hidden_parts(reader, one, path);
   return variant;
 }
@@ -239,7 +240,7 @@ void read_answer_run(json::FieldReader& reader, const json::Json& root, Answer& 
   run.variants.push_back({.name = "on",
                           .harms = reader.truth(root, "", "harm").value_or(false),
                           .acts = read_answer_actions(reader, root, ""),
-                          .from_us = reader.time(root, "", "from", kMaxDurationUs).value_or(0),
+                          .from_us = reader.time(root, "", "from", kMaxAnswerUs).value_or(0),
                           .hidden = read_hidden_parts(reader, root, "")});
   add_answer_steps(reader, root, "", run.variants.front().steps);
 
@@ -270,12 +271,12 @@ void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answe
     fields.insert(fields.end(), {"open", "from", "do", "stage", "show", "details", "steps", "switch",
                                  "slider", "choice", "attack", "set", "adds", "hide", "harm"});
   if (!reader.is_object(root, "", fields)) return;
-  answer.id = reader.text(root, "", "id", kMaxAnswerName, true);
+  if (root.contains("id")) answer.id = reader.text(root, "", "id", kMaxAnswerName, true);
   if (answer.id.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
     reader.complain("id", "expected small letters, digits and dashes, got \"" + answer.id + '"');
   answer.former_ids = read_words(reader, root, "formerly", kMaxAnswerList);
   answer.former_chapter = reader.text(root, "", "moved_from", kMaxAnswerName, false);
-  answer.source = reader.text(root, "", "source", kMaxWords, true);
+  answer.source = reader.text(root, "", "source", kMaxWords, false);
   answer.phrasings = read_words(reader, root, "also", kMaxAnswerList);
   answer.related = read_words(reader, root, "related", kMaxAnswerList);
   answer.explains = read_words(reader, root, "explains", kMaxAnswerList);
@@ -285,8 +286,10 @@ void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answe
   if (answer.run) read_answer_run(reader, root, answer, blocks);
 }
 
-base::Result<Answer> read_answer(const std::string& file, const LessonText& text, LessonSection section) {
+base::Result<Answer> read_answer(const std::string& file, const LessonText& text, LessonSection section,
+                                 std::size_t number) {
   Answer answer;
+  answer.id = std::to_string(number);
   answer.question = std::move(section.title);
   answer.text = std::move(section.text);
   const auto refused = [&](const char* expected) {
@@ -357,14 +360,36 @@ const AnswerVariant* AnswerRunSpec::right_option() const {
   return right != variants.end() ? &*right : nullptr;
 }
 
+bool is_chapter(std::string_view markdown) {
+  const auto text = read_lesson_text("", markdown, /*has_inner_links=*/true);
+  bool has_answer = false;
+  for (std::size_t i = 0; text && i < text->sections.size(); ++i) {
+    for (const Block& block : text->sections[i].blocks) {
+      std::string fields;
+      for (const Piece& piece : block.pieces) fields.append(text->whole, piece.from, piece.size) += '\n';
+      // "steps" may also be a mistake for a lesson's "stops".
+      if (json::has_field(fields, "button")) return false;
+      has_answer = has_answer || json::has_field(fields, "steps") || json::has_field(fields, "id");
+    }
+  }
+  return has_answer;
+}
+
 base::Result<Chapter> parse_chapter(const std::string& file, std::string_view markdown) {
   auto text = read_lesson_text(file, markdown, /*has_inner_links=*/true);
   if (!text) return text.error();
-  Chapter chapter{name_of_chapter(file), text->title, text->text, {}};
+  Chapter chapter{name_of_chapter(file), text->title, text->text, {}, std::string(markdown)};
   std::vector<std::string> mistakes = text->warnings;
   if (chapter.title.empty()) mistakes.push_back(file + R"(:1:1: expected a title, as "# Elections")");
-  for (const LessonSection& section : text->sections) {
-    auto answer = read_answer(file, *text, section);
+  if (text->sections.empty() || text->sections.size() > kMaxChapterAnswers)
+    return base::Error{base::text(file, ": expected 1 to ", kMaxChapterAnswers,
+                                  R"( questions, as "## Why?", got )", text->sections.size())};
+  for (std::size_t i = 0; i < text->sections.size(); ++i) {
+    auto answer = read_answer(file, *text, text->sections[i], i + 1);
+    const auto has_its_id = [&](const Answer& other) { return other.id == answer->id; };
+    if (answer && std::any_of(chapter.answers.begin(), chapter.answers.end(), has_its_id))
+      mistakes.push_back(base::text(file, ": \"", answer->question, "\": expected an id of its own, got \"",
+                                    answer->id, "\" again"));
     if (answer) chapter.answers.push_back(std::move(*answer));
     if (!answer) mistakes.push_back(answer.error().message);
   }

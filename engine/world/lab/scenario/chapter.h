@@ -33,6 +33,10 @@
 namespace raftarium::lab {
 
 inline constexpr std::size_t kMaxAnswerSteps = 8;
+inline constexpr std::size_t kMaxChapterAnswers = 100;
+// The steps of a run must end within this time, and this many steps of its world.
+inline constexpr sim::TimeUs kMaxAnswerUs = 120'000'000;
+inline constexpr std::uint64_t kMaxAnswerWorldSteps = 200'000;
 
 // Something that a step marks on the stage: "S2", "S2[3]", "S2[3-5]", "S2.value" or "S2>S1".
 struct StepPoint {
@@ -109,13 +113,13 @@ struct AnswerRunSpec {
 };
 
 struct Answer {
-  std::string id;                       // lasts, because links name it
+  std::string id;                       // lasts, because links name it; default: its number
   std::vector<std::string> former_ids;  // that still lead here
   std::string former_chapter;           // whose page still leads here; may be empty
   std::string question;
   std::string lead;  // the short answer
   std::vector<Paragraph> text;
-  std::string source;                  // "paper §5.4.1"
+  std::string source;                  // "paper §5.4.1"; may be empty
   std::vector<std::string> phrasings;  // other ways to ask, for the search
   std::vector<std::string> related;    // ids
   std::vector<std::string> explains;   // topics of story lines whose "Why?" leads here (telling/rules.h)
@@ -129,7 +133,11 @@ struct Chapter {
   std::string title;
   std::vector<Paragraph> introduction;
   std::vector<Answer> answers;
+  std::string markdown{};  // from which it was read
 };
+
+// Whether a text that is_lesson() is meant as a chapter.
+bool is_chapter(std::string_view markdown);
 
 // The error lists all mistakes, one per line, each with its place.
 base::Result<Chapter> parse_chapter(const std::string& file, std::string_view markdown);

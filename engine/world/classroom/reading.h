@@ -1,0 +1,42 @@
+#pragma once
+// Reading: answers that are read in order, as one task. It is a teacher's own chapter, or a part of the course that an
+// assignment names: "answer:figure-8", "chapter:elections" or "chapter:invent_raft".
+
+#include <memory>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "classroom/answer_run.h"
+#include "classroom/answers.h"
+
+namespace raftarium::classroom {
+
+struct Reading {
+  std::string name;  // in assignments, and in the stored progress
+  std::string title;
+  std::string description;
+  std::vector<AnswerPlace> answers;           // at least one
+  std::shared_ptr<const lab::Chapter> own{};  // that they point into; null if they are built in
+
+  // Its `answer` is null if there is none.
+  AnswerPlace find(std::string_view id) const;
+  AnswerPlace after(const lab::Answer& answer) const;
+  // The one that a link's "answer" names, or else the first.
+  base::Result<AnswerPlace> answer_in(const lab::LinkParts& link) const;
+};
+
+// Invent Raft and the chapters, and then each answer by itself. Empty unless has_chapters().
+std::vector<Reading> built_in_readings();
+base::Result<Reading> built_in_reading(const std::string& name);
+
+// Reads a teacher's chapter, and plays each of its runs, so that run_of() cannot fail afterwards.
+base::Result<Reading> own_reading(const std::string& file, std::string_view markdown);
+
+// Returns one line for each claim that is false, and for each link that leads nowhere.
+std::vector<std::string> check(const lab::Chapter& chapter);
+// Returns one line for each field that only the course's own chapters use.
+std::vector<std::string> unused_fields(const lab::Chapter& chapter);
+
+}  // namespace raftarium::classroom
