@@ -130,6 +130,18 @@ TEST_CASE("a sign that may stand for entries, or would join two numbers, is refu
     EXPECT_MESSAGE(!reading_of(text).ok(), std::string(text));
 }
 
+TEST_CASE("a ditto mark of dashes or commas is not read as a hole") {
+  for (const char* mark : {"-\"-", "--\"--", "—„—", "-||-", ",,"}) {
+    for (const std::string& text :
+         {base::text("S1: 1 1 2\nS2: ", mark), base::text("S1: 1 1 2\nS2: ", mark, ' ', mark, " 3"),
+          base::text("S1\t1\t1\t2\nS2\t1\t", mark, "\t3")}) {
+      const auto reading = reading_of(text);
+      EXPECT_MESSAGE((!reading.ok() && all_said(reading).find("ditto mark") != std::string::npos), text);
+    }
+  }
+  EXPECT(to_text(reading_of("S1 ,1,1\nS2 ,,").value().table) == "1 1; -");
+}
+
 TEST_CASE("columns that may be terms are read as indexes only with a warning") {
   const auto reading = reading_of("server,term1,term2,term3\nA,1,1,2\nB,1,1,0");
   EXPECT(reading.ok());

@@ -98,6 +98,8 @@ class DecorationRemover {
     const SignRun& run = runs_[at];
     if ((is_digit(around.left()) && is_digit(around.right())) || run.text.starts_with("〃"))
       return run.as_entry();
+    if (run.is_quote() && around.left() == '-' && around.right() == '-')
+      return base::text(' ', kDitto, ' ');  // -"-
     const auto open = std::find_if(open_.begin(), open_.end(), [&](const SignRun* other) {
       return other->kind == run.kind && (run.kind == '"' || other->text.size() == run.text.size());
     });
@@ -167,6 +169,18 @@ class DecorationRemover {
   std::vector<const SignRun*> open_;  // those that wait for their second half
 };
 
+// Replaces `mark` with kDitto wherever it stands between `borders`, unless it is the whole line.
+std::string with_ditto(std::string line, std::string_view mark, std::string_view borders) {
+  if (base::trimmed(line) == mark) return line;
+  for (std::size_t at = line.find(mark); at != line.npos; at = line.find(mark, at + 1)) {
+    const std::size_t end = at + mark.size();
+    if ((at == 0 || is_one_of(line[at - 1], borders)) &&
+        (end == line.size() || is_one_of(line[end], borders)))
+      line.replace(at, mark.size(), kDitto);
+  }
+  return line;
+}
+
 }  // namespace
 
 void remove_decoration(std::vector<TextRow>& lines, Sheet& sheet) {
@@ -175,8 +189,15 @@ void remove_decoration(std::vector<TextRow>& lines, Sheet& sheet) {
   };
   std::map<char32_t, std::size_t> beginnings;
   for (const TextRow& line : lines) ++beginnings[first_of(line)];
-  for (TextRow& line : lines)
+  // Two commas are a ditto mark too, unless commas separate the cells.
+  const bool has_commas = std::any_of(lines.begin(), lines.end(), [](const TextRow& line) {
+    return has_any(line.plain, kDigits) && has_any(with_ditto(line.plain, ",,", " \t"), ",");
+  });
+  for (TextRow& line : lines) {
     line.plain = DecorationRemover(line, beginnings[first_of(line)] > 1, sheet).plain();
+    line.plain = with_ditto(line.plain, "-||-", " \t,;");
+    if (!has_commas) line.plain = with_ditto(line.plain, ",,", " \t");
+  }
 }
 
 bool has_bullet(std::string_view text) {
