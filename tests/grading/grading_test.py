@@ -280,7 +280,7 @@ def test_a_shared_link_has_no_work(grade):
 
 def test_receipts_of_blackboard_are_left_out(grade):
     status, out, err = grade("blackboard.zip", "--roster", "moodle_gradebook.csv", "--out", "csv")
-    assert (status, err) == (0, "") and row_of(rows_in(out), "Siobhán")["remarks"] == "", out + err
+    assert (status, err) == (0, "") and row_of(rows_in(out), "Siobhán")["remarks"] == "No submission", out + err
 
 
 def test_work_is_found_in_documents_and_mails(grade, table, tmp_path):

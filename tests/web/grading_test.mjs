@@ -24,6 +24,7 @@ test('a roster and an archive become a table', async ({ open, picture }) => {
   await page.setInputFiles('#files', [given('canvas.csv'), given('same_file_two_folders.zip')]);
   const table = await page.textContent('#grading-table');
   assert.match(table, /Okri, Ben0 of 3the file of Okri, Ben is the work of Lovelace/);
+  assert.match(table, /is the work of Lovelace.*0 of 3No submission/s, 'doubts come before missing submissions');
   assert.match(table, /=HYPERLINK/, 'names stay text');
   await page.selectOption('#grading-column', 'Week 3 Raft');
   await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');

@@ -30,11 +30,12 @@ async function graded(start, files, { set, column, points }) {
   return JSON.parse(program.UTF8ToString(program._grade(points)));
 }
 
-// Doubts come first, then ids that were only written in another way.
+// Doubts come first, then missing submissions, then ids that were only written in another way.
 function tableOf(rows) {
   const row = (tag, cells) => element('tr', {}, ...cells.map((cell, i) =>
     element(tag, { css: `${cellStyle}; ${i === 1 ? 'white-space: nowrap' : wrapping}` }, cell)));
-  const weight = ([, , remarks]) => Number(remarks !== '') + Number(!/^(handed in as [^,;]*)?$/.test(remarks));
+  const weight = ([, , remarks]) =>
+    [/^$/, /^submitted as [^,;]*$/, /^No submission$/, /^/].findIndex((kind) => kind.test(remarks));
   const sorted = [...rows].sort((a, b) => weight(b) - weight(a));
   return element('table', { id: 'grading-table', css: 'width: 100%; border-collapse: collapse' },
     row('th', ['Student', 'Solved', 'Remarks']), ...sorted.map((cells) => row('td', cells)));

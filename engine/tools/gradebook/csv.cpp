@@ -126,6 +126,15 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
                converted.has_value()};
 }
 
+void Table::erase_columns(std::size_t first, std::size_t count) {
+  const auto erase = [&](Row& row) {
+    const auto begin = row.begin() + static_cast<std::ptrdiff_t>(first);
+    row.erase(begin, begin + static_cast<std::ptrdiff_t>(count));
+  };
+  erase(header);
+  for (Row& row : rows) erase(row);
+}
+
 std::string to_csv(const Table& table) {
   std::string text(table.has_mark ? base::kByteOrderMark : std::string_view());
   const auto add = [&](const Row& row) {

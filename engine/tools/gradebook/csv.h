@@ -20,6 +20,8 @@ struct Table {
   bool has_mark = false;          // byte order mark, which tells Excel that the file is Unicode
   bool was_windows_1252 = false;  // the input was no Unicode
   bool quotes_all = false;        // to_csv() puts every cell in quotes
+
+  void erase_columns(std::size_t first, std::size_t count);
 };
 
 // Some other code pages cannot be told from Windows-1252.

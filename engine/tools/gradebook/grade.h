@@ -103,7 +103,7 @@ std::vector<CommonMistake> common_mistakes(const GradeBook& book,
 
 // Names of the students on the roster who have neither grades nor remarks.
 std::vector<std::string> without_work(const GradeBook& book, const Roster& roster);
-// The remarks of a roster's row as one text, with the reasons of its refusals.
+// The remarks of a roster's row as one text, with the reasons of its refusals, or "No submission".
 std::string remarks_of(const GradeBook& book, const Roster& roster, std::size_t row);
 
 // For people: each student's results, and a summary for the next lecture.

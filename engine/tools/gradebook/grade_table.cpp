@@ -51,7 +51,6 @@ constexpr std::array<Worksheet, 4> kWorksheets{{{"grade", "maximum grade"},
                                                 {"bewertung", "bestwertung"},
                                                 {"note", "note maximale"},
                                                 {"calificacion", "calificacion maxima"}}};
-constexpr std::array kSums{"solved", "attempts", "actions", "minutes", "remarks"};
 constexpr const char* kReadOnly = "(read only)";  // under a column that Canvas shall ignore
 
 const SchoolSystem& system_of(const Table& table) {
@@ -103,11 +102,13 @@ std::vector<std::size_t> columns_titled(const Table& table, const std::string& w
                        [](const auto& columns) { return !columns.empty(); });
 }
 
+std::string title_of(const Marking& marking) { return marking.title.empty() ? "Raftarium" : marking.title; }
+
 // Returns nullopt if the marks need a new column.
 base::Result<std::optional<std::size_t>> column_for_marks(const Roster& roster, const Marking& marking) {
   const Table& table = roster.table;
   const std::vector<std::size_t> found =
-      columns_titled(table, marking.column.empty() ? marking.title : marking.column);
+      columns_titled(table, marking.column.empty() ? title_of(marking) : marking.column);
   if (found.size() == 1) return std::optional(found.front());
   if (const auto sheet = worksheet_columns(table)) return std::optional(sheet->first);
   if (marking.column.empty()) return std::optional<std::size_t>();
@@ -277,6 +278,20 @@ void keep_ids_and_marks(Table& table, std::size_t marks, const SchoolSystem& sys
   for (Row& row : table.rows) narrow(row);
 }
 
+// Removes the columns that an earlier run added for the same exercises. A column with other values is the teacher's.
+Roster without_results(Roster roster, const GradeBook& book) {
+  Table& table = roster.table;
+  for (std::size_t column = table.header.size(); roster.was_graded && column-- > 0;) {
+    const auto has_result = [&](const Row& row) {
+      return row[column].empty() || row[column] == "0" || row[column] == "1" || row[column] == kReadOnly;
+    };
+    if (std::count(book.exercises.begin(), book.exercises.end(), table.header[column]) > 0 &&
+        std::all_of(table.rows.begin(), table.rows.end(), has_result))
+      table.erase_columns(column, 1);
+  }
+  return roster;
+}
+
 }  // namespace
 
 std::vector<std::string> mark_columns(const Roster& roster) {
@@ -295,7 +310,7 @@ std::vector<std::string> mark_columns(const Roster& roster) {
 }
 
 Table to_table(const GradeBook& book, const Roster* roster) {
-  Table table = roster == nullptr ? table_without_roster(book) : roster->table;
+  Table table = roster == nullptr ? table_without_roster(book) : without_results(*roster, book).table;
   table.header.insert(table.header.end(), book.exercises.begin(), book.exercises.end());
   table.header.insert(table.header.end(), kSums.begin(), kSums.end());
   for (std::size_t row = 0; roster != nullptr && row < table.rows.size(); ++row) {
@@ -317,6 +332,8 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   const Table whole = to_table(book, roster);
   GradeTables tables{whole, std::nullopt, {}};
   if (roster == nullptr) return tables;
+  const Roster cleared = without_results(*roster, book);
+  roster = &cleared;
   const auto found = column_for_marks(*roster, marking);
   if (!found) return found.error();
   const SchoolSystem& system = system_of(roster->table);
@@ -338,8 +355,7 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
     // The last column of Brightspace has to stay the last.
     column = takes_any ? solved : column_headed(table, system.sign).value_or(table.header.size());
     const auto at = static_cast<std::ptrdiff_t>(column);
-    table.header.insert(table.header.begin() + at,
-                        (marking.title.empty() ? "Raftarium" : marking.title) + system.new_column);
+    table.header.insert(table.header.begin() + at, title_of(marking) + system.new_column);
     const std::string most = std::to_string(marking.points > 0 ? marking.points : book.exercises.size());
     for (std::size_t row = 0; row < table.rows.size(); ++row)
       table.rows[row].insert(table.rows[row].begin() + at, roster->students[row].is_maximum ? most : "");

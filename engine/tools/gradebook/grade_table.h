@@ -31,7 +31,7 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
 std::vector<std::string> mark_columns(const Roster& roster);
 
 // One row per student, with a column for each exercise, the sums and the remarks. With a roster, its own rows and
-// columns come first.
+// columns come first, without those that an earlier run added under the same names.
 Table to_table(const GradeBook& book, const Roster* roster);
 
 }  // namespace raftarium::gradebook

@@ -49,6 +49,8 @@ constexpr std::array kLastNames{"last name", "surname",        "lastname",    "f
                                 "nom",       "nom de famille", "apellido(s)", "apellidos",   "achternaam"};
 // Canvas adds this student to every course.
 constexpr std::array kOtherRows{"student, test", "test student"};
+constexpr std::array kSumRows{"total", "total:", "totals",       "sum",    "average",
+                              "summe", "gesamt", "durchschnitt", "moyenne"};
 constexpr std::size_t kMaxAboveHeader = 20;  // rows
 
 // Ignores capitals, accents, blanks and underscores.
@@ -112,6 +114,24 @@ void find_header(Table& table, const std::set<std::string>& handed_in) {
   rows.erase(rows.begin(), header + 1);
 }
 
+// Returns false if the table has no kSums. Remarks contain addresses, which would be taken for ids.
+bool erase_sums(Table& table) {
+  const Row& header = table.header;
+  for (bool has_erased = false;; has_erased = true) {
+    const auto found = std::search(header.begin(), header.end(), kSums.begin(), kSums.end());
+    if (found == header.end()) return has_erased;
+    table.erase_columns(static_cast<std::size_t>(found - header.begin()), kSums.size());
+  }
+}
+
+// Whether the row has no other name or id than a word such as "Total", under which nobody has submitted.
+bool is_sum(const Roster::Student& student, const std::set<std::string>& handed_in) {
+  const auto names_sum = [&](const std::string& cell) {
+    return is_one(kSumRows, cell) && handed_in.count(plain_id(cell)) == 0;
+  };
+  return names_sum(student.called()) && std::all_of(student.ids.begin(), student.ids.end(), names_sum);
+}
+
 // Which columns have ids: those with a known heading, and those with ids that the known ones lack.
 std::vector<bool> id_columns(const Table& table, std::set<std::string> wanted) {
   constexpr std::size_t kShortest = 3;  // shorter cells may be marks
@@ -169,6 +189,8 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
   for (const std::string& id : handed_in) wanted.insert(plain_id(id));
   wanted.erase("");
   find_header(*table, wanted);
+  Roster roster;
+  roster.was_graded = erase_sums(*table);
   const Row& header = table->header;
   const std::vector<bool> is_id = id_columns(*table, wanted);
   if (std::count(is_id.begin(), is_id.end(), true) == 0) {
@@ -185,7 +207,6 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
   const std::size_t first = column_of(kFirstNames);
   const std::size_t last = column_of(kLastNames);
   const std::size_t inner = column_of(std::array{"id"});
-  Roster roster;
   for (const Row& row : table->rows) {
     const auto cell = [&](std::size_t column) { return column < row.size() ? row[column] : std::string(); };
     Roster::Student student;
@@ -201,7 +222,7 @@ base::Result<Roster> read_roster(const std::string& file, std::string_view bytes
     student.is_maximum = std::any_of(
         row.begin(), row.end(), [](const std::string& one) { return heading_of(one) == "pointspossible"; });
     student.is_other = (student.ids.empty() && classroom::normal_id(student.name).empty()) ||
-                       is_one(kOtherRows, student.name);
+                       is_one(kOtherRows, student.name) || is_sum(student, wanted);
     if (!student.is_person()) student.ids.clear();
     roster.students.push_back(std::move(student));
   }

@@ -2,6 +2,7 @@
 // Roster: the students of a course, as an LMS or a spreadsheet exports them. It decides in which row a mark
 // stands, and nothing else.
 
+#include <array>
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -11,6 +12,9 @@
 #include "gradebook/csv.h"
 
 namespace raftarium::gradebook {
+
+// The last columns of a grade table.
+inline constexpr std::array kSums{"solved", "attempts", "actions", "minutes", "remarks"};
 
 struct Roster {
   struct Student {
@@ -24,9 +28,10 @@ struct Roster {
     bool is_person() const { return !is_maximum && !is_other; }
     std::string called() const { return name.empty() && !ids.empty() ? ids.front() : name; }
   };
-  Table table;                    // as it was read, without the lines above the header
+  Table table;                    // as it was read, without the lines above the header, and without kSums
   std::vector<Student> students;  // one for each row
   std::string only_knows{};       // explains to a student why an id is unknown; may be empty
+  bool was_graded = false;        // the file had kSums, so it is a saved grade table
 
   // The first row of the same person. Some exports list a student once for each section.
   std::size_t first_row(std::size_t row) const;

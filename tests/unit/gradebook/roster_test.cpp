@@ -54,6 +54,50 @@ TEST_CASE("A roster without a header offers no columns") {
       to_tables(book, &roster, {"Week 3", "", 0}).error().message.starts_with("the roster has no header"));
 }
 
+TEST_CASE("Grading again with the saved table replaces the added columns") {
+  const auto graded = [](const std::string& csv, const std::vector<HandedIn>& files,
+                         const Marking& marking) {
+    const Roster roster = read_roster("course.csv", csv, ids_in(files)).value();
+    const GradeTables tables = to_tables(grade(files, {}, &roster), &roster, marking).value();
+    return tables.details.value_or(tables.to_import);
+  };
+  const auto by_heading = [](const Table& table) {
+    std::multimap<std::string, Row> columns;
+    for (std::size_t i = 0; i < table.header.size(); ++i) {
+      Row& cells = columns.emplace(table.header[i], Row())->second;
+      for (const Row& row : table.rows) cells.push_back(row[i]);
+    }
+    return columns;
+  };
+  const std::vector early{longest_log_of("a.json", "ada")};
+  const std::vector all{early[0], longest_log_of("b.json", "ben")};
+  for (const char* course :
+       {"Name,Email\nAda,ada@example.org\nBen,ben@example.org\n",
+        "Name,Email,longest_log\nAda,ada@example.org,oral\nBen,ben@example.org,\n",
+        "Student,ID,SIS Login ID,Week 3 (1)\nPoints Possible,,,10\nAda,11,ada,\nBen,12,ben,\n",
+        "Username,Week 3 [Total Pts: 6 Score] |77\nada,\nben,\n"}) {
+    for (const Marking& marking : {Marking{"", "Week 3"}, Marking{"", "", 10}, Marking{}}) {
+      INFO(course, marking.title, marking.points);
+      const Table saved = graded(course, early, marking);
+      EXPECT(saved.rows.back().back() == "No submission");
+      EXPECT(by_heading(graded(to_csv(saved), all, marking)) == by_heading(graded(course, all, marking)));
+    }
+  }
+}
+
+TEST_CASE("A row of sums is not a student") {
+  const auto is_person = [](const std::string& row, const std::vector<std::string>& handed_in = {}) {
+    return read_roster("course.csv", "Name,Login,Quiz\n" + row, handed_in)
+        .value()
+        .students.at(0)
+        .is_person();
+  };
+  EXPECT_FALSE(is_person("Total,,17"));
+  EXPECT_FALSE(is_person(",Average,8"));
+  EXPECT(is_person("Sum,ksum,8"));
+  EXPECT(is_person(",sum,8", {"sum"}));
+}
+
 TEST_CASE("An id finds its row only if no other row fits") {
   const Roster roster = read_roster("course.csv", kCourse).value();
   const RosterSearch search(roster);
@@ -109,7 +153,7 @@ TEST_CASE("Without a sender, a doubtful id gets no mark, and its likely owners g
   const Table table = to_table(
       grade({longest_log_of("a.json", "jnunze"), longest_log_of("b.json", "kim")}, {}, &roster), &roster);
   for (const Row& row : table.rows) EXPECT(row[4] == "0");
-  EXPECT(table.rows[0].back().empty());
+  EXPECT(table.rows[0].back() == "No submission");
   EXPECT(table.rows[1].back() == "not counted: a.json was made for jnunze, which may be this student");
   EXPECT(table.rows[2].back() == "the id kim may be Kim Lee or Kim Lee, so its work is not counted");
   EXPECT(table.rows[3].back() == table.rows[2].back());
