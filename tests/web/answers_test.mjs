@@ -189,6 +189,27 @@ test('the handbook is beside the course, with whole commands and links that lead
   assert.equal(await addressOf('large messages'), '../index.html?scenario=narrow_link');
 });
 
+test('a reload keeps presentation mode, and a shared link does not have it', async ({ open }) => {
+  const lab = await open('?answer=longest-log&step=2');
+  const hasMode = (isOn) => lab.until(`presenting is ${isOn}`, ({ view, wanted }) => view.presenting === wanted.isOn &&
+    view.card?.progress.startsWith('2 of') && /[?&]present(&|$)/.test(location.search) === wanted.isOn, { isOn });
+  const reload = async () => (await lab.page.reload(), lab.ready());
+  await lab.press('q');
+  await hasMode(true);
+  await reload();
+  await hasMode(true);
+  await lab.page.evaluate(() => Object.defineProperty(navigator, 'clipboard', {
+    value: { writeText: async (text) => void (document.body.dataset.copied = text) },
+  }));
+  for (const region of ['more', 'more.sharing', 'share.share']) await lab.click(region);
+  assert.match(await lab.page.locator('body[data-copied]').getAttribute('data-copied'), /\?answer=longest-log&step=2$/);
+  await hasMode(true);
+  await lab.press('q');
+  await hasMode(false);
+  await reload();
+  await hasMode(false);
+});
+
 test('a pasted answer keeps its step and switch over a reload, and back from the laboratory', async ({ open }) => {
   const lab = await open('?course', small);
   await lab.place('course.path');

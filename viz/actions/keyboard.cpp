@@ -296,15 +296,31 @@ void member_keys(const Frame& frame, Selection& selection, CommandSink& commands
   }
 }
 
+// Many remotes send a full stop for a black screen.
+bool typed_full_stop() { return ImGui::GetIO().InputQueueCharacters.contains('.'); }
+
 bool anything_pressed() {
-  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left)) return true;
+  if (ImGui::IsMouseClicked(ImGuiMouseButton_Left) || typed_full_stop()) return true;
   for (int key = ImGuiKey_NamedKey_BEGIN; key < ImGuiKey_NamedKey_END; ++key) {
     if (pressed(static_cast<ImGuiKey>(key))) return true;
   }
   return false;
 }
 
-// Keys of a presenter's remote: next, previous and black screen.
+// In an answer, a digit sets the switch or the slider. In a round, it plays that option while the round asks.
+bool choice_keys(const Guidance& guide, CommandSink& commands) {
+  if (!guide.is_answer() || (guide.round && guide.enter != Guidance::Enter::Choices)) return false;
+  for (int digit = 1; digit <= 9; ++digit) {
+    if (!plain(static_cast<ImGuiKey>(ImGuiKey_0 + digit)) &&
+        !plain(static_cast<ImGuiKey>(ImGuiKey_Keypad0 + digit)))
+      continue;
+    commands.steer(cmd::ChooseAnswer{static_cast<std::size_t>(digit - 1)});
+    return true;
+  }
+  return false;
+}
+
+// Keys of a presenter: next, previous, black screen and choices.
 bool remote_keys(Selection& selection, CommandSink& commands) {
   if (pressed(ImGuiKey_PageDown)) {
     commands.steer(cmd::ToMoment{Direction::Forward});
@@ -313,7 +329,7 @@ bool remote_keys(Selection& selection, CommandSink& commands) {
   } else if (plain(ImGuiKey_B)) {
     selection.blank = true;
   } else {
-    return false;
+    return choice_keys(selection.guide, commands);
   }
   return true;
 }
@@ -366,6 +382,10 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
   if (pressed(ImGuiKey_Menu) || (pressed(ImGuiKey_F10) && held_with(ImGuiKey_F10, ImGuiMod_Shift)))
     selection.menu.wanted = true;
   if (pressed(ImGuiKey_F1)) perform(control_named("help"), frame, selection, commands);
+  if (selection.presenting && typed_full_stop()) {
+    selection.blank = true;
+    return;
+  }
   sign_keys(frame, selection, commands, keys);
   if (!selection.wanted_popup.empty()) return;  // keys pressed after it belong to the pop-up that opens
   if (io.KeyAlt || io.KeySuper) return;

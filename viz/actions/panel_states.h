@@ -217,8 +217,9 @@ struct GalleryState {
 };
 
 struct SubmissionForm {
-  std::string student;   // text in the field for the student's id
-  std::string for_whom;  // exercise to open when the student has entered an id
+  std::string student;      // text in the field for the student's id
+  std::string for_whom;     // exercise to open when the student has entered an id
+  bool is_of_file = false;  // that exercise came as a file, not as a link
 };
 
 // The contents of the pop-ups "script" and "script_form".

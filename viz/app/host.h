@@ -33,6 +33,7 @@ struct Host {
       embed;                           // offers the code that shows this link in a web page
   std::function<void()> choose_files;  // lets the user choose files, and opens them
   std::function<void(bool dark)> theme_changed;
+  std::function<void(bool is_on)> presents;              // presentation mode has begun or ended
   std::function<void(const FileCommand& command)> file;  // if it is empty, there is no File menu
   // Called once for each thing that is opened, after the session before it was stored.
   std::function<void(const Opened& now)> opened;

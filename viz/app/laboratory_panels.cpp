@@ -20,6 +20,12 @@ void add_wanted_panels(Sight& sight, const Frame& frame, const Selection& select
   sight.dock = sight.dock_open || sight.dock_tabs;
 }
 
+Sight::RoundPart part_of_round(const Card& card) {
+  if (!card.text.empty()) return Sight::RoundPart::Opening;
+  if (!card.choices.empty()) return Sight::RoundPart::Options;
+  return card.is_good ? Sight::RoundPart::NewRules : Sight::RoundPart::Step;
+}
+
 }  // namespace
 
 // In presentation mode the side panel opens only while something is selected.
@@ -35,6 +41,8 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
                    : run->is_round()      ? Sight::Player::Round
                    : run->control.empty() ? Sight::Player::Run
                                           : Sight::Player::RunAndControl;
+    sight.hall = bench_.selection().presenting;
+    if (sight.player == Sight::Player::Round) sight.round_part = part_of_round(*bench_.chrome().card);
     return;
   }
   const SettingsAccess::Kind access = bench_.chrome().settings.kind;

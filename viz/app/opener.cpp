@@ -90,6 +90,7 @@ HistoryEntry::Outcome Opener::visit(const HistoryEntry& entry) {
   HistoryEntry::Outcome outcome = HistoryEntry::Outcome::Opened;
   if (entry.session && resume(*entry.session)) {
     outcome = HistoryEntry::Outcome::Resumed;
+    if (parts.has("present")) bench_.selection().presenting = true;
     if (parts.has("answer")) note(answers_.show(parts.value("answer")));
   } else if (is_bare && (entry.welcomes || (entry.link.empty() && has_progress())) &&
              !has_any_part(parts, {"set", "t", "paused", "nonstop", "grade", "task"})) {
@@ -302,7 +303,13 @@ base::Status Opener::open_document(const classroom::Content& content) {
   session->built_in = session->playing = false;
   session->lesson = {};
   session->exercise = session->brings = "";
+  const lab::Answer* origin = classroom::find_answer(session->name).answer;
   if (base::Status opened = continue_session(std::move(*session), {}); !opened) return opened;
+  // A file has no query to name the answer from which its run came, but that run is named after the answer.
+  if (content.link.empty() && origin != nullptr && origin->run) {
+    bench_.selection().stage.rows = origin->run->has_rows;
+    bench_.notices().report(answers_.show(origin->id));
+  }
   const LinkParts parts = parts_of_link(content.link);
   if (parts.has("answer")) bench_.notices().report(answers_.show(parts.value("answer")));
   bench_.notices().report(look_as_linked(parts.query, bench_.screen().frame(), bench_.selection()));
@@ -344,6 +351,7 @@ base::Status Opener::reopen_lesson(const std::string& name, const std::string& m
 base::Status Opener::open_linked_exercise(const std::string& name) {
   base::Status opened = tasks_.open_exercise(name, false);
   if (!opened.ok()) return opened;
+  bench_.selection().submission.is_of_file = false;
   if (bench_.selection().presenting) return {};
   const bool is_assigned = chrome_.set && chrome_.set->place(name) != 0;
   // The question for the id says the same as this notice, which would cover its field.
@@ -359,6 +367,7 @@ base::Status Opener::open_exercise_text(const std::string& name, const std::stri
   const auto imported = catalog_.import_file(name, json);
   base::Status opened = imported ? open_linked_exercise(*imported) : imported.error();
   if (opened.ok()) bench_.notices().dismiss();  // it is about links
+  bench_.selection().submission.is_of_file = opened.ok();
   return opened;
 }
 

@@ -26,8 +26,31 @@ bool RoundActivity::offers_attack() const {
   return phase() == Phase::Over && !spec().attack.empty() && host_.search && !verdict_;
 }
 
+bool RoundActivity::asks_class() const {
+  return bench().selection().presenting && !bench().chrome().card->choices.empty();
+}
+
+bool RoundActivity::has_failed(std::size_t variant) const {
+  return std::find(tried_.begin(), tried_.end(), spec().variants[variant].name) != tried_.end();
+}
+
+void RoundActivity::previous_moment() {
+  if (!asks_class()) return back();
+  highlighted_ = (highlighted_ + 1) % options().size();
+  show_step();
+}
+
+bool RoundActivity::takes_remote() {
+  if (!asks_class()) return false;
+  choose(highlighted_);
+  return true;
+}
+
 void RoundActivity::arrive() {
   if (next_move().kind == classroom::NextMove::Kind::Choose) tried_.push_back(answer_card().variant().name);
+  const std::vector<std::size_t> all = options();
+  highlighted_ = 0;
+  while (highlighted_ + 1 < all.size() && has_failed(all[highlighted_])) ++highlighted_;
   AnswerActivity::arrive();
 }
 
@@ -47,6 +70,12 @@ void RoundActivity::back() {
 
 void RoundActivity::choose(std::size_t option) {
   if (option < options().size()) AnswerActivity::choose(options()[option]);
+}
+
+void RoundActivity::follow() {
+  AnswerActivity::follow();
+  const bool presents = bench().selection().presenting;
+  if (std::exchange(was_presenting_, presents) != presents) show_step();
 }
 
 void RoundActivity::searched(const std::string& report, bool done) {
@@ -98,10 +127,10 @@ Card RoundActivity::make_card() const {
     card.verdict = spec().control;
     for (const std::size_t number : options()) {
       const lab::AnswerVariant& option = spec().variants[number];
-      const bool has_failed = std::find(tried_.begin(), tried_.end(), option.name) != tried_.end();
-      card.choices.push_back({has_failed ? Card::Choice::Mark::Wrong : Card::Choice::Mark::None,
-                              option.name, has_failed ? "You tried this: " + option.verdict : ""});
+      card.choices.push_back({has_failed(number) ? Card::Choice::Mark::Wrong : Card::Choice::Mark::None,
+                              option.name, has_failed(number) ? "You tried this: " + option.verdict : ""});
     }
+    if (bench().selection().presenting) card.choices[highlighted_].mark = Card::Choice::Mark::Chosen;
   }
   return card;
 }

@@ -21,6 +21,10 @@ class RoundActivity : public AnswerActivity {
   void next() override;
   void back() override;
   void choose(std::size_t option) override;
+  // At a question, a presenter's remote moves the highlight with "previous", and plays that option with "next".
+  void previous_moment() override;
+  bool takes_remote() override;
+  void follow() override;
   void searched(const std::string& report, bool done) override;
 
  private:
@@ -29,9 +33,13 @@ class RoundActivity : public AnswerActivity {
   void describe_attack(Card& card) const;
   std::vector<std::size_t> options() const;  // the variants with which they begin
   bool offers_attack() const;
+  bool asks_class() const;
+  bool has_failed(std::size_t variant) const;
 
   const Host& host_;
-  std::vector<std::string> tried_;       // the words of the options that have failed
+  std::vector<std::string> tried_;  // the words of the options that have failed
+  std::size_t highlighted_ = 0;     // index in options()
+  bool was_presenting_ = false;
   std::optional<std::string> progress_;  // of the search, while it runs
   std::optional<lab::RuleVerdict> verdict_;
 };

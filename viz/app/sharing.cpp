@@ -152,6 +152,8 @@ base::Result<Sharing::ViewLink> Sharing::link_of_document(bool is_address) {
 }
 
 void Sharing::tell_changes() {
+  const bool presents = bench_.selection().presenting;
+  if (std::exchange(told_presenting_, presents) != presents && host_.presents) host_.presents(presents);
   const std::pair now(bench_.revision(), views_.editor().revision());
   const std::string position = bench_.activity().position_in_link();
   const bool has_stepped = std::exchange(told_position_, position) != position;

@@ -18,7 +18,7 @@ class Sharing {
 
   // A link to the tasks that a teacher has chosen in the gallery.
   void share_task_set();
-  // Calls Host::changed if the document or its view has changed.
+  // Calls Host::changed if the document or its view has changed, and Host::presents if the mode has.
   void tell_changes();
   // REQUIRES for the following: a cluster is open.
   //
@@ -51,7 +51,8 @@ class Sharing {
   SessionManager& sessions_;
   ViewManager& views_;
   std::pair<std::uint64_t, std::uint64_t> told_;  // revisions of the workbench and of the log editor
-  std::string told_position_;                     // in an answer or a lesson
+  bool told_presenting_ = false;
+  std::string told_position_;  // in an answer or a lesson
 };
 
 }  // namespace raftarium::viz

@@ -197,9 +197,11 @@ void DocumentFiles::carry_out(const FileCommand& command) {
   update();
   if (command.kind == FileCommand::Kind::QuitUnsaved) return services_.quit();
   if (command.kind == FileCommand::Kind::Quit) return quit();
-  const Workbench& bench = app_.workbench();
+  Workbench& bench = app_.workbench();
+  if (!app_.is_covered() && bench.selection().guide.is_answer())
+    return app_.say("Nothing was saved. Press \"Open in the laboratory\" first.", true);
   if (app_.is_covered() || !is_users_own(bench) || bench.activity().has_secrets())
-    return app_.say("Nothing was saved. Save works only on a cluster in free play.", true);
+    return app_.say("Nothing was saved. Save works only on a run of your own in the laboratory.", true);
   save(command);
 }
 

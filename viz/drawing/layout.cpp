@@ -337,6 +337,24 @@ Layout inventing(Vec2 window, bool reads, const Sight& sight) {
   return out;
 }
 
+// An answer's run or a round in presentation mode. In a window of 600 px, the lowest that App::fit() scales to, the
+// stage has 65 %. Only a round's opening text and its new rules take more of it.
+Layout asking_class(Vec2 window, const Sight& sight) {
+  using Part = Sight::RoundPart;
+  constexpr float kBar = 48;
+  Layout out;
+  Rect rest{0, 0, window.x, std::max(window.y, 400.0F)};
+  out.top_bar = rest.cut_top(kHallTopBar);
+  const bool is_round = sight.player == Sight::Player::Round;
+  if (!is_round) out.answer = rest.cut_top(54);
+  out.card = rest.cut_bottom(!is_round ? 66 + kBar : sight.round_part == Part::Opening ? 268 : 168);
+  if (sight.round_part != Part::Options) out.step_bar = out.card.cut_bottom(kBar);
+  if (sight.round_part == Part::NewRules) out.answer = rest.cut_right(340);
+  if (sight.dock) out.dock = rest.cut_bottom(std::floor(rest.h * 0.36F));
+  out.stage = rest;
+  return out;
+}
+
 // A chart or a table of logs. In a narrow window, a run takes its place.
 Layout working(Vec2 window, bool dock_high, Sight sight) {
   const bool has_run = sight.work == Sight::Work::BesideRun;
@@ -385,6 +403,8 @@ Layout compute_layout(Vec2 window, bool dock_high, float card, const Sight& sigh
     return layout;
   };
   if (sight.work != Sight::Work::None) return with_caption(working(window, dock_high, sight));
+  const bool plays_answer = sight.player != Sight::Player::None && sight.player != Sight::Player::Text;
+  if (plays_answer && sight.hall && window.x >= kNarrowBelow) return asking_class(window, sight);
   if (sight.player == Sight::Player::Round) return inventing(window, dock_high, sight);
   if (sight.player != Sight::Player::None) return answering(window, dock_high, sight);
   Layout out = sight.compares            ? comparing(window, card, sight)

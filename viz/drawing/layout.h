@@ -50,6 +50,8 @@ struct Sight {
     RunAndControl,
     Round
   } player = Player::None;  // what an answer has
+  // What a round needs room for in presentation mode.
+  enum class RoundPart : unsigned char { Step, Opening, Options, NewRules } round_part = RoundPart::Step;
 
   static constexpr Sight nothing() { return {false, false, false, false, false}; }
   bool needs_side() const { return code || reading; }
@@ -72,7 +74,7 @@ struct Layout {
   Rect caption;    // at the foot of the stage
   Rect timeline;
   Rect step_bar;
-  Rect answer;  // its text, in its player; in a round, the protocol so far
+  Rect answer;  // its text, in its player; in a round, the protocol so far; on a projector, its question
   Rect card;    // text of a lesson or an exercise, if possible as high as requested
 };
 

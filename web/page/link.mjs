@@ -1,8 +1,8 @@
 // The page's address and the tab's history. Each scenario, lesson, exercise or file that the user opens gets a
 // history entry, and so does each change of the view. Edits only update the address.
 //
-// The program reads links (viz/app/opener.cpp). This module only carries the assignment, the theme and the moment
-// from one address to the next.
+// The program reads links (viz/app/opener.cpp). This module only carries the assignment, the theme, presentation
+// mode and the moment from one address to the next.
 
 import { HistoryWriter } from './history_writer.mjs';
 import { keepsSessions, recall, remember, sessionIn } from './memory.mjs';
@@ -30,6 +30,7 @@ export class Link {
   #writer = new HistoryWriter();
   /** @type {Entry} */
   #here = history.state ?? entryOfAddress();
+  #presents = this.#query.has('present');
   #follows = false; // opened() must add no entry: there is one, or the caller adds it
   #toOwn = ''; // the link to the task opened last, if it is a custom one
   #replaces = false; // changed() must add no entry: this one is new, or the user has just gone to it
@@ -51,6 +52,16 @@ export class Link {
   get theme() {
     const theme = this.#query.get('theme');
     return theme === 'light' || theme === 'dark' ? theme : undefined;
+  }
+
+  // Called when presentation mode begins or ends. The mode is in the address, so that a reload keeps it, but it is no
+  // part of the history: going back changes the address and not the mode.
+  presents(isOn = this.#presents) {
+    this.#presents = isOn;
+    if (this.#query.has('present') === isOn) return;
+    const address = this.#address(this.#here.at);
+    this.#here = { ...this.#here, at: address.slice(location.pathname.length) };
+    this.#write('replaceState', address);
   }
 
   get #query() {
@@ -96,6 +107,7 @@ export class Link {
     this.#writer.cancel();
     if (state?.id === this.#here.id) {
       this.#here = { ...state, session: this.#here.session };
+      this.presents();
       this.#replaces = true;
       if (state.view) program.showAgain(state.view);
       this.#replaces = false;
@@ -104,6 +116,7 @@ export class Link {
       program.close();
       this.setTitle('');
       this.#here = { ...state, session: state.session ?? recall(`visit session ${state.id}`) };
+      this.presents();
       this.#toMoment();
       this.follow(program);
     } else if (hasContent(location.hash)) {
@@ -199,7 +212,7 @@ export class Link {
   }
 
   whole(link) {
-    return new URL(this.#address(link), location.href).href;
+    return new URL(this.#address(link, false), location.href).href;
   }
 
   // True if this history entry shows the logs of a real cluster.
@@ -226,12 +239,14 @@ export class Link {
     this.#write(instead ? 'replaceState' : 'pushState', address);
   }
 
-  #address(link) {
+  #address(link, presents = this.#presents) {
     const { theme } = this;
     const [query] = link.split('#');
     const next = new URLSearchParams(query);
     if (theme) next.set('theme', theme);
-    const text = next.toString().replace(/\b(paused|without)=/g, '$1');
+    if (presents) next.set('present', '');
+    else next.delete('present');
+    const text = next.toString().replace(/\b(paused|without|present)=/g, '$1');
     return location.pathname + (text && `?${text}`) + link.slice(query.length);
   }
 

@@ -112,6 +112,7 @@ async function run() {
         .catch((error) => program.say(`The dialog could not be opened: ${error.message}`, true)),
       theme: (dark) => preferences.choose(dark),
       opened: (...now) => link.opened(...now),
+      presents: (isOn) => link.presents(isOn),
       unkept: (moment) => link.unkept(moment),
       lessonLeft: () => remember('met', 'yes'),
       keep,

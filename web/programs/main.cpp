@@ -87,6 +87,7 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac, bool c
   host.opened = [](const viz::Opened& now) {
     page_opened(now.kind, now.name.c_str(), static_cast<int>(now.place), now.brings.c_str(), now.stays);
   };
+  host.presents = page_presents;
   host.lesson_left = page_lesson_left;
   host.unkept = [](const std::string& moment) { page_unkept(moment.c_str()); };
   host.search = [](const std::string& request) { page_search(request.c_str()); };

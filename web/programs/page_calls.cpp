@@ -27,6 +27,7 @@ EM_JS(void, page_search, (const char* request), { Module["page"]["search"](UTF8T
 EM_JS(void, page_changed, (const char* link, const char* view, const char* title), {
   Module["page"]["changed"](UTF8ToString(link), UTF8ToString(view), UTF8ToString(title));
 })
+EM_JS(void, page_presents, (bool is_on), { Module["page"]["presents"](!!is_on); })
 EM_JS(void, page_embed, (const char* query), { Module["page"]["embed"](UTF8ToString(query)); })
 EM_JS(void, page_run, (const char* experiment), { Module["page"]["run"](UTF8ToString(experiment)); })
 EM_JS(void, page_tabulate, (const char* table), { Module["page"]["tabulate"](UTF8ToString(table)); })

@@ -22,6 +22,7 @@ void page_keep(const char* name, const char* text);  // stores a text for the ne
 void page_recall(const char* name);                  // writes the stored text to text_in(); empty if none
 void page_search(const char* request);               // viz::Host
 void page_changed(const char* link, const char* view, const char* title);  // viz::Host
+void page_presents(bool is_on);                                            // viz::Host
 void page_embed(const char* query);                                        // viz::Host
 void page_run(const char* experiment);  // gives the workers this JSON; empty: stops them
 void page_tabulate(const char* table);  // viz::Host

@@ -195,6 +195,15 @@ TEST_CASE("Save asks before the copy of a built-in scenario loses its moments") 
   EXPECT(program.asks("its expectations and named moments"));
 }
 
+TEST_CASE("in an answer, Save names the button that leads to a run that can be saved") {
+  Computer computer;
+  Program program(computer);
+  REQUIRE(program.app.open_link("?answer=longest-log&step=2").ok());
+  program.settle();
+  program.menu("save");
+  EXPECT(program.app.notice() == "Nothing was saved. Press \"Open in the laboratory\" first.");
+}
+
 TEST_CASE("a lesson reopens at its step, and Save never writes its file") {
   Computer computer;
   const std::string lesson = json::read_given_file("assets/lessons/elections.md").value();

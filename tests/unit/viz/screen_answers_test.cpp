@@ -356,6 +356,27 @@ TEST_SUITE("answers on the screen") {
     EXPECT(teacher.words_in("panel.card").starts_with(teacher.card().title.substr(0, 12)));
   }
 
+  TEST_CASE(
+      "files of a changed answer warn of its later sentences, and a session keeps its rows and its tab") {
+    Asker student("?answer=longest-log&step=2");
+    student.app().act(about(sim::Command::Kind::Crash, raft::NodeId(3)));
+    student.draw(3);
+    student.click("answer.laboratory");
+    student.app().act(about(sim::Command::Kind::Restart, raft::NodeId(3)));
+    student.draw(3);
+    const lab::Scenario branch = student.app().workbench().timeline().recording(true);
+    REQUIRE(branch.moments.size() > 3);
+    for (std::size_t i = 0; i < branch.moments.size(); ++i)
+      EXPECT(branch.moments[i].say.starts_with("The run was changed") == (i >= 2));
+
+    const std::string file = lab::to_json(student.app().session());
+    student.go("?scenario=first_election&stage=ring");
+    REQUIRE(student.app().open_text("mine.branches.json", file).ok());
+    student.draw(3);
+    EXPECT(student.app().workbench().selection().stage.rows);
+    EXPECT(student.view("answer") == "longest-log");
+  }
+
   TEST_CASE("Undo brings back the answer with its run") {
     Asker student("?answer=longest-log");
     student.click("answer.laboratory");

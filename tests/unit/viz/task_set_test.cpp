@@ -203,9 +203,8 @@ TEST_SUITE("sets of tasks") {
     Screen teacher({1280, 800}, desk.host());
     REQUIRE(teacher.app().open_text("quiz 1.json", text).ok());
     teacher.draw(3);
-    teacher.click("hand_in.nobody");
-    teacher.key(ImGuiKey_G);
-    teacher.click("gallery.make_set");
+    EXPECT(teacher.words_in("hand_in").find("This link") == std::string::npos);
+    teacher.click("hand_in.make_set");
     teacher.click("exercise.quiz_1");
     teacher.click("lesson.first_steps");
     teacher.click("set.copy");

@@ -1,5 +1,6 @@
 // Chooses what the caption under the stage says.
 
+#include "viz/actions/answer_card.h"
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
@@ -36,8 +37,11 @@ void draw_step_sentence(const DockRoom& room) {
                                           : Caption::Tone::Normal;
   ui.begin_drawing();
   ui.read(card.title);
-  ui.read(card.verdict);
-  draw_caption({Words(card.title), Words(card.verdict), tone},
+  // A projector shows the short answer nowhere else.
+  const std::string& below =
+      selection.presenting && card.finishes && !ui.narrow() ? selection.answer->answer->lead : card.verdict;
+  ui.read(below);
+  draw_caption({Words(card.title), Words(below), tone},
                ui.narrow() ? nullptr : shown_decision(frame, selection, ui), selection, commands, ui, area,
                "card.text");
   if (const Rect* why = ui.find_region("caption.why")) ui.region("card.verdict", Rect(*why));

@@ -107,9 +107,10 @@ struct TopMenu {
       line(ui.list(), {rest.x + 4, y}, {rest.right() - 4, y}, ink(ui.theme().line));
     }
     for (const Control& control : rows) {
-      if (!ui.button(rest.cut_top(row).inset(4, 1),
-                     {Words(name) + "." + control.name, control.words(), control.tooltip, control.key,
-                      Icon::None, Button::Style::Row}))
+      // In presentation mode, B blanks the screen.
+      const char* key = selection.presenting && std::string_view(control.key) == "B" ? "" : control.key;
+      if (!ui.button(rest.cut_top(row).inset(4, 1), {Words(name) + "." + control.name, control.words(),
+                                                     control.tooltip, key, Icon::None, Button::Style::Row}))
         continue;
       perform(control, frame, selection, commands);
       ImGui::CloseCurrentPopup();

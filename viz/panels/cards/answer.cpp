@@ -79,8 +79,9 @@ struct AnswerPanel {
 
   void draw_slider(Rect box) const {
     const Words label = Words(answer.run->control) + ": " + card.variant().name;
-    box = box.inset(ui.narrow() ? 6 : 12, ui.narrow() ? 3 : 8);
-    const Rect slider = ui.narrow() ? box.cut_right(180) : box.cut_bottom(28);
+    const bool is_low = ui.narrow() || room.selection.presenting;
+    box = box.inset(ui.narrow() ? 6 : 12, is_low ? 3 : 8);
+    const Rect slider = is_low ? box.cut_right(180) : box.cut_bottom(28);
     const Pen pen = ui.semibold(ui.narrow() ? type::kSmall : type::kBody, theme.text);
     Column{ui, true, box.x, box.w, box.center().y - wrapped_height(pen, box.w, label) / 2 - 1}.paragraph(
         pen, label, "answer.value");
@@ -90,18 +91,19 @@ struct AnswerPanel {
       room.commands.steer(cmd::ChooseAnswer{*to});
   }
 
+  void draw_control(const Rect& box) const {
+    const Rgb tone = card.variant().harms ? theme.bad : theme.accent;
+    fill(ui.list(), box, ink(theme.raised), 8);
+    outline(ui.list(), box, ink(tone), 8);
+    answer.run->has_slider ? draw_slider(box) : draw_rule_switch(box, tone);
+  }
+
   void control() const {
     if (answer.run->control.empty()) return;
-    const Rgb tone = card.variant().harms ? theme.bad : theme.accent;
     column.row(ui.narrow()              ? 50.0F
                : answer.run->has_slider ? 76.0F
                                         : 56.0F,
-               [&](const Rect& row) {
-                 const Rect box = row.inset(-4, 0);
-                 fill(ui.list(), box, ink(theme.raised), 8);
-                 outline(ui.list(), box, ink(tone), 8);
-                 answer.run->has_slider ? draw_slider(box) : draw_rule_switch(box, tone);
-               });
+               [&](const Rect& row) { draw_control(row.inset(-4, 0)); });
     column.gap(10);
   }
 
@@ -210,6 +212,24 @@ void draw_answer_heading(const DockRoom& room) {
   AnswerPanel{room, below}.control();
 }
 
+// Above the run on a projector. The text and the list of steps would tell the class what happens next.
+void draw_question_for_class(const DockRoom& room) {
+  Ui& ui = room.ui;
+  const lab::Answer& answer = *room.selection.answer->answer;
+  line(ui.list(), {room.area.x, room.area.bottom()}, {room.area.right(), room.area.bottom()},
+       ink(ui.theme().line));
+  Rect rest = room.area.inset(22, 5);
+  if (!answer.run->control.empty()) {
+    Column unused{ui, true, 0, 0, 0};
+    AnswerPanel{room, unused}.draw_control(rest.cut_right(answer.run->has_slider ? 400 : 340));
+    rest.cut_right(12);
+  }
+  const Pen pen = ui.semibold(type::kTitle, ui.theme().text);
+  Column heading{ui, true, rest.x, rest.w,
+                 rest.center().y - wrapped_height(pen, rest.w, answer.question) / 2};
+  AnswerPanel{room, heading}.question(pen);
+}
+
 }  // namespace
 
 void draw_answer(const DockRoom& room) {
@@ -221,6 +241,8 @@ void draw_answer(const DockRoom& room) {
   ui.region("panel.answer", room.area);
   ui.begin_drawing();
   if (is_player && answer.run && ui.narrow() && !room.selection.dock.high) return draw_answer_heading(room);
+  if (is_player && answer.run && !ui.narrow() && room.selection.presenting)
+    return draw_question_for_class(room);
   const bool is_page = is_player && !answer.run && !ui.narrow();
   ScrolledColumn column(ui, "answer_card", room.area, {18, is_page ? 36.0F : 16.0F});
   ui.scroll_by_keys("answer.scroll", room.area);

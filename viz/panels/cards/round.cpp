@@ -26,38 +26,51 @@ float size_in_round(const Ui& ui) {
   return !ui.narrow() && ImGui::GetIO().DisplaySize.y >= 900 ? type::kLarge + 2 : type::kLarge - 0.5F;
 }
 
-// The reason why an option has failed stands beside its words if there is room, and else below them.
-void draw_option(const Card::Choice& option, std::size_t number, CommandSink& commands, Column& column) {
+bool is_on_projector(const DockRoom& room) { return room.selection.presenting && !room.ui.narrow(); }
+
+// The reason why an option has failed stands beside its words if there is room, and else below them. In presentation
+// mode the options have numbers, and the one that the remote would play is highlighted.
+void draw_option(const Card::Choice& option, std::size_t number, const DockRoom& room, Column& column) {
   constexpr float kPadding = 14;
   Ui& ui = column.ui;
   const Theme& theme = ui.theme();
-  const bool has_failed = option.mark == Card::Choice::Mark::Wrong;
-  const Pen pen = ui.medium(size_in_round(ui) - 0.5F, has_failed ? theme.muted : theme.text);
-  const Pen small = ui.regular(type::kBody, theme.bad);
+  const bool has_failed = !option.note.empty();
+  const bool is_lit = room.selection.presenting && option.mark == Card::Choice::Mark::Chosen;
+  const Words says = (room.selection.presenting ? digits(number + 1) + ".  " : Words()) + option.says;
+  const std::string_view aside = has_failed ? std::string_view(option.note)
+                                 : is_lit   ? "PageDown plays it. PageUp picks another."
+                                            : "";
+  const Pen pen = ui.medium(is_on_projector(room) ? type::kLarge + 1 : size_in_round(ui) - 0.5F,
+                            has_failed ? theme.muted : theme.text);
+  const Pen small = ui.regular(type::kBody, has_failed ? theme.bad : theme.accent);
   const float width = column.width - 2 * kPadding;
-  const float words = wrapped_height(pen, width, option.says);
-  const bool is_beside = text_width(pen, option.says) + text_width(small, option.note) + kPadding <= width;
+  const float words = wrapped_height(pen, width, says);
+  const bool is_beside = text_width(pen, says) + text_width(small, aside) + kPadding <= width;
   const float note = has_failed && !is_beside ? wrapped_height(small, width, option.note) : 0;
-  column.row(
-      std::max(ui.narrow() ? kTouchTarget : 35, words + note + (note > 0 ? 6.0F : 10.0F)),
-      [&](const Rect& row) {
-        const Item it = ui.item("card.choice." + digits(number), row);
-        ui.call(has_failed ? option.says + ". " + option.note : option.says);
-        fill(ui.list(), row, ink(it.hovered ? theme.hover : theme.raised), kCorner);
-        outline(ui.list(), row,
-                ink(has_failed   ? theme.bad
-                    : it.hovered ? theme.accent
-                                 : theme.line),
-                kCorner);
-        const Vec2 at{row.x + kPadding, row.center().y - (words + note) / 2};
-        draw_wrapped(ui.list(), pen, at, width, option.says);
-        if (note > 0) draw_wrapped(ui.list(), small, at + Vec2{0, words}, width, option.note);
-        if (is_beside)
-          draw_text(ui.list(), small, {row.right() - kPadding, row.center().y}, option.note, Align::Right);
-        if (it.focused) ui.ring(row);
-        if (it.clicked) commands.steer(cmd::ChooseAnswer{number});
-      });
-  column.gap(6);
+  column.row(std::max(ui.narrow()             ? kTouchTarget
+                      : is_on_projector(room) ? 28
+                                              : 35,
+                      words + note + (note > 0 ? 6.0F : 10.0F)),
+             [&](const Rect& row) {
+               const Item it = ui.item("card.choice." + digits(number), row);
+               ui.call(has_failed ? option.says + ". " + option.note : option.says);
+               if (is_lit) ui.region("card.highlight", row);
+               fill(ui.list(), row, ink(it.hovered || is_lit ? theme.hover : theme.raised), kCorner);
+               outline(ui.list(), row,
+                       ink(is_lit       ? theme.accent
+                           : has_failed ? theme.bad
+                           : it.hovered ? theme.accent
+                                        : theme.line),
+                       kCorner, is_lit ? 2.0F : 1.0F);
+               const Vec2 at{row.x + kPadding, row.center().y - (words + note) / 2};
+               draw_wrapped(ui.list(), pen, at, width, says);
+               if (note > 0) draw_wrapped(ui.list(), small, at + Vec2{0, words}, width, option.note);
+               if (is_beside)
+                 draw_text(ui.list(), small, {row.right() - kPadding, row.center().y}, aside, Align::Right);
+               if (it.focused) ui.ring(row);
+               if (it.clicked) room.commands.steer(cmd::ChooseAnswer{number});
+             });
+  column.gap(is_on_projector(room) ? 4 : 6);
 }
 
 void draw_round_card(const DockRoom& room) {
@@ -70,12 +83,17 @@ void draw_round_card(const DockRoom& room) {
   line(ui.list(), room.area.min(), {room.area.right(), room.area.y},
        ink(card.harms ? theme.bad : theme.line));
   ui.region("panel.card", room.area);
-  ScrolledColumn column(ui, "round_card", room.area, {ui.narrow() ? 14.0F : 24.0F, 12});
+  ScrolledColumn column(ui, "round_card", room.area,
+                        {ui.narrow() ? 14.0F : 24.0F, is_on_projector(room) ? 8.0F : 12.0F});
   ui.scroll_by_keys("round.scroll", room.area);
   RoundProse& prose = ui.kept<RoundProse>();
   if (std::exchange(prose.card, card.id) != card.id) ImGui::SetScrollY(0);
   const Rgb tone = card.harms ? theme.bad : card.waits ? theme.muted : theme.text;
-  column.paragraph(ui.semibold(size + (ui.narrow() ? 1.0F : 2.0F), tone), card.title, "card.text");
+  // A projector's card is low, so a sentence is large only while it stands alone.
+  const float title = !is_on_projector(room)                      ? size + (ui.narrow() ? 1.0F : 2.0F)
+                      : card.verdict.empty() && card.text.empty() ? type::kTitle + 3
+                                                                  : type::kLarge;
+  column.paragraph(ui.semibold(title, tone), card.title, "card.text");
   if (!card.verdict.empty()) column.paragraph(ui.regular(size, theme.text), card.verdict, "card.verdict");
   // A phone does not show the sheet.
   if (card.is_good && ui.narrow()) {
@@ -83,8 +101,7 @@ void draw_round_card(const DockRoom& room) {
       column.paragraph(ui.semibold(size, theme.good), "New rule: " + added.says, "card.rule");
   }
   column.gap(2);
-  for (std::size_t i = 0; i < card.choices.size(); ++i)
-    draw_option(card.choices[i], i, room.commands, column);
+  for (std::size_t i = 0; i < card.choices.size(); ++i) draw_option(card.choices[i], i, room, column);
   if (card.text.empty()) return;
   prose.lay_out(card.id, card.text, ui, size, std::min(column.width, kWidestText));
   column.row(prose.height(), [&](const Rect& row) {
@@ -147,8 +164,11 @@ void draw_protocol(const DockRoom& room) {
   Rect rest = room.area;
   Column head{ui, true, rest.x + 18, rest.w - 40, rest.y + 14};
   head.paragraph(ui.semibold(type::kTitle - 1, theme.text), "Your protocol", "protocol.title");
-  const float lines_top = head.y + 44;  // the same with and without the line above them
-  if (!room.chrome.card->choices.empty()) {
+  const float lines_top = head.y + 44;          // the same with and without the line above them
+  const bool is_brief = is_on_projector(room);  // only the new lines
+  if (is_brief) {
+    head.paragraph(ui.regular(type::kBody, theme.muted), "New in this round", "protocol.tip");
+  } else if (!room.chrome.card->choices.empty()) {
     draw_open_line(head, "A rule is missing");
   } else if (card.position.variant != run.usual && !has_grown) {
     draw_open_line(head, "Trying: " + card.variant().name);
@@ -156,14 +176,18 @@ void draw_protocol(const DockRoom& room) {
     head.paragraph(ui.regular(type::kSmall, theme.muted), "Choose a rule to see why you needed it.",
                    "protocol.tip");
   }
-  rest.cut_top(std::max(head.y, lines_top) - rest.y);
+  rest.cut_top((is_brief ? head.y : std::max(head.y, lines_top)) - rest.y);
   ScrolledColumn column(ui, "protocol", rest, {18, 0});
   ui.scroll_by_keys("protocol.scroll", rest);
-  const float size = size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
+  const float size = is_brief ? type::kLarge : size_in_round(ui) - (ui.narrow() ? 0 : 1.5F);
   std::uint64_t& revealed = ui.kept<RoundProse>().revealed;
   std::string& explained = ui.kept<RoundProse>().explained;
   const lab::ProtocolLine* before = nullptr;
   for (const lab::ProtocolLine& one : lines) {
+    const bool is_new =
+        has_grown && std::any_of(card.variant().adds.begin(), card.variant().adds.end(),
+                                 [&](const lab::ProtocolLine& added) { return added.id == one.id; });
+    if (is_brief && !is_new) continue;
     if (before == nullptr || before->role != one.role) {
       column.gap(6);
       column.paragraph(ui.medium(type::kSmall, theme.muted), lab::kProtocolRoles.at(one.role),
@@ -171,9 +195,6 @@ void draw_protocol(const DockRoom& room) {
       column.gap(-6);
     }
     before = &one;
-    const bool is_new =
-        has_grown && std::any_of(card.variant().adds.begin(), card.variant().adds.end(),
-                                 [&](const lab::ProtocolLine& added) { return added.id == one.id; });
     const Pen pen = is_new ? ui.semibold(size, theme.good) : ui.regular(size, theme.text);
     if (column.entry(Words("protocol.") + one.id, pen, one.says).clicked)
       explained = explained == one.id ? "" : one.id;
@@ -196,7 +217,7 @@ void draw_round(const DockRoom& room, const Layout& layout) {
   room.ui.begin_drawing();
   room.ui.set_first_stop(room.chrome.card->choices.empty() ? "card.next" : "card.choice.0");
   if (!layout.card.empty()) draw_round_card(room);
-  draw_round_buttons(in(layout.step_bar));
+  if (!layout.step_bar.empty()) draw_round_buttons(in(layout.step_bar));
   if (!layout.answer.empty()) draw_protocol(in(layout.answer));
 }
 

@@ -131,7 +131,12 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   const Pen words = ui.regular(type::kBody, ui.theme().text);
   const WorkCount tally = tally_of(chrome);
   Says says = says_of(chrome, tally);
-  if (!selection.submission.for_whom.empty() && !chrome.set)
+  const bool is_unassigned = !selection.submission.for_whom.empty() && !chrome.set;
+  const bool is_of_file = is_unassigned && selection.submission.is_of_file;
+  const bool offers_assignment = is_of_file && chrome.can_share && !ui.narrow();
+  if (offers_assignment)
+    says.after.emplace_back("A teacher needs no ID to put this exercise into an assignment.");
+  if (is_unassigned && !is_of_file)
     says.after.emplace_back("This link opens the exercise itself. It is not a submission.");
   const bool known = !chrome.student.empty();
   const bool buttons = known || !selection.submission.for_whom.empty();
@@ -164,7 +169,14 @@ void draw_hand_in(const Chrome& chrome, Selection& selection, CommandSink& comma
   if (known) {
     draw_ways(chrome, tally.has_work && !is_new, commands, ui, rest.cut_top(target));
   } else if (buttons) {
-    const Rect at = rest.cut_top(target).cut_left(ui.button_width(text::kForNobody));
+    Rect row = rest.cut_top(target);
+    const char* assign = "Create assignment …";
+    if (offers_assignment && ui.button(row.cut_right(ui.button_width(assign)),
+                                       {"hand_in.make_set", assign, text::kMakeSet, ""})) {
+      selection.wanted_popup = "make_set";
+      ImGui::CloseCurrentPopup();
+    }
+    const Rect at = row.cut_left(ui.button_width(text::kForNobody));
     if (ui.button(at, {"hand_in.nobody", text::kForNobody, text::kForNobodyTip, "", Icon::None,
                        Button::Style::Plain, true}))
       go_on();

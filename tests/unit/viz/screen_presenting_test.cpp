@@ -1,0 +1,147 @@
+// Answers and Invent Raft in presentation mode, as a teacher runs them with a presenter's remote.
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "asker.h"
+#include "classroom/answers.h"
+#include "support/seeds.h"
+#include "viz/actions/answer_card.h"
+
+namespace raftarium::viz {
+namespace {
+
+// What App::fit() makes of 1280 x 800 and of 1920 x 1080.
+constexpr Vec2 kLaptopInHall{1000, 625};
+constexpr Vec2 kProjectorInHall{1067, 600};
+
+float share_of_run(Screen& screen, Vec2 window) {
+  const Rect stage = screen.region("stage");
+  const float dock = screen.has("panel.dock") ? screen.region("panel.dock").h : 0;
+  return stage.w * (stage.h + dock) / (window.x * window.y);
+}
+
+std::size_t variant_shown(Screen& screen) {
+  return screen.app().workbench().selection().answer->position.variant;
+}
+
+// Plays the next step to its end.
+void advance_by_remote(Asker& teacher) {
+  teacher.key(ImGuiKey_PageDown);
+  if (teacher.card().waits) teacher.key(ImGuiKey_PageDown);
+}
+
+}  // namespace
+
+TEST_SUITE("presentation mode") {
+  TEST_CASE(
+      "an answer has a large stage, and its short answer waits until the remote has finished the run") {
+    for (const Vec2 size : {kLaptopInHall, kProjectorInHall}) {
+      Asker teacher("?answer=figure-8&present", size);
+      for (const lab::Chapter& chapter : classroom::chapters()) {
+        for (const lab::Answer& answer : test::some_of(chapter.answers)) {
+          if (!answer.run) continue;
+          INFO(answer.id, " at ", size.x);
+          teacher.go("?answer=" + answer.id);
+          const auto tells_answer = [&] {
+            return teacher.read(Area::Card).find(answer.lead) != std::string::npos;
+          };
+          for (int presses = 0; presses < 40 && !teacher.card().finishes; ++presses) {
+            EXPECT_FALSE(tells_answer());
+            advance_by_remote(teacher);
+          }
+          EXPECT(tells_answer());
+          for (const char* part : {"answer.text", "answer.step.1"}) EXPECT_FALSE(teacher.has(part));
+          EXPECT(teacher.has("answer.question"));
+          const bool has_control = !answer.run->control.empty();
+          EXPECT((teacher.has("answer.without") || teacher.has("answer.value")) == has_control);
+          EXPECT((variant_shown(teacher) != answer.run->usual) == has_control);
+          EXPECT(share_of_run(teacher, size) >= 0.65F);
+          teacher.proofread();
+        }
+      }
+    }
+  }
+
+  TEST_CASE("two keys play every option of every round, up to the finished protocol") {
+    Asker teacher("?answer=invent-copies&present", kLaptopInHall);
+    for (const lab::Answer& round : classroom::invent_raft().answers) {
+      if (!round.run || !round.run->has_choice) break;
+      INFO(round.id);
+      REQUIRE(teacher.view("answer") == round.id);
+      EXPECT(teacher.region("answer.text").bottom() <= teacher.region("panel.card").bottom());
+      const auto play_on = [&] {
+        for (int presses = 0; presses < 40; ++presses) {
+          advance_by_remote(teacher);
+          if (teacher.card().finishes) return;
+          EXPECT(share_of_run(teacher, kLaptopInHall) >= 0.65F);
+          EXPECT_FALSE(teacher.has("panel.protocol"));
+          if (!teacher.card().choices.empty()) return;
+        }
+      };
+      play_on();
+      const lab::AnswerVariant& right = *round.run->right_option();
+      std::vector<Card::Choice> options = teacher.card().choices;
+      const std::string last = "card.choice." + std::to_string(options.size() - 1);
+      std::stable_partition(options.begin(), options.end(),
+                            [&](const Card::Choice& option) { return option.says != right.name; });
+      for (const Card::Choice& option : options) {
+        REQUIRE(teacher.has("card.highlight"));
+        EXPECT(teacher.region(last).bottom() <= teacher.region("panel.card").bottom());
+        teacher.proofread();
+        const auto is_lit = [&](const Card::Choice& one) {
+          return one.says == option.says && one.mark == Card::Choice::Mark::Chosen;
+        };
+        for (std::size_t i = 0; i < options.size(); ++i) {
+          if (std::none_of(teacher.card().choices.begin(), teacher.card().choices.end(), is_lit))
+            teacher.key(ImGuiKey_PageUp);
+        }
+        play_on();
+        EXPECT(round.run->variants[variant_shown(teacher)].name == option.says);
+      }
+      EXPECT(teacher.region("card.verdict").bottom() <= teacher.region("panel.card").bottom());
+      for (const lab::ProtocolLine& line : right.adds)
+        EXPECT(teacher.region("protocol." + line.id).bottom() <= teacher.region("panel.protocol").bottom());
+      teacher.proofread();
+      teacher.key(ImGuiKey_PageDown);
+    }
+    EXPECT(teacher.view("answer") == "invent-attack");
+  }
+
+  TEST_CASE("a digit sets the switch, and plays an option only while the round asks") {
+    Asker teacher("?answer=longest-log&present", kLaptopInHall);
+    teacher.key(ImGuiKey_2);
+    EXPECT(variant_shown(teacher) == 1);
+    teacher.key(ImGuiKey_1);
+    EXPECT(variant_shown(teacher) == 0);
+    teacher.go("?answer=invent-copies&step=1");
+    teacher.key(ImGuiKey_2);
+    EXPECT(variant_shown(teacher) == 0);
+    advance_by_remote(teacher);
+    const std::string second = teacher.card().choices.at(1).says;
+    teacher.key(ImGuiKey_2);
+    EXPECT(teacher.app().workbench().selection().answer->variant().name == second);
+  }
+
+  TEST_CASE("a full stop blanks the screen and brings it back, and the run stays where it is") {
+    Asker teacher("?answer=figure-8&step=2&present", kLaptopInHall);
+    const std::uint64_t digest = teacher.frame().digest;
+    teacher.type(".");
+    EXPECT_FALSE(teacher.has("stage"));
+    teacher.type(".");
+    EXPECT(teacher.has("stage"));
+    EXPECT(teacher.frame().digest == digest);
+  }
+
+  TEST_CASE("the host is told when the mode begins and ends") {
+    std::vector<bool> told;
+    Host host;
+    host.presents = [&](bool is_on) { told.push_back(is_on); };
+    Asker teacher("?answer=figure-8&present", kLaptopInHall, host);
+    teacher.key(ImGuiKey_Q);
+    EXPECT(told == std::vector<bool>{true, false});
+  }
+}
+
+}  // namespace raftarium::viz
