@@ -206,13 +206,12 @@ ReferenceTable changeable_rules_reference() {
 }
 
 ReferenceTable rulebook_reference() {
-  ReferenceTable table{TableRow{"section", "rules"}};
+  ReferenceTable table{TableRow{"name", "rule"}};
   for (std::size_t i = 0; i < raft::kRuleCount; ++i) {
     const RuleText& rule = rule_text(static_cast<raft::Rule>(i));
     const RuleSection& section = section_of(rule.rule);
-    if (section.first == rule.rule) table.push_back({section.title, ""});
-    std::string& rules = table.back().back();
-    rules += base::text(rules.empty() ? "" : " ", rule.says);
+    if (section.first == rule.rule) table.push_back({base::text("**", section.title, "**"), ""});
+    table.push_back({as_code(rule.name), rule.says});
   }
   return table;
 }
