@@ -150,11 +150,17 @@ def test_the_guides_chapter_is_checked_and_shared(call):
         ("leaders == 2", "leaders == 4", 1, "off: step 1 never ends"),
         ('"open"', '"related": ["nowhere"], "open"', 1, 'it links to "nowhere"'),
         ('"open"', '"also": ["Why?"], "open"', 0, '"also" has no effect'),
+        ("Only S1", "Only " * 30, 0, "only 112 fit a phone"),
+        ("Only S1", "\u0641\u0642\u0637 S1", 0, "cannot draw Arabic"),
+        ('"open"', '"details": ["nextIndex"], "open"', 0, 'nextIndex only with "stage": "rows"'),
+        ("once.**", "once.**\n\n[Try it](?exercise=nope) ![A picture](a.png)", 0, 'exercise "nope"'),
         ('"open"', '"from": "3min", "open"', 2, "from"),
         ('"say": "Only', '"sya": "Only', 2, "week3.md:9:"),
         ("**Two", "Two", 2, "bold paragraph"),
     ]:
         call(["lesson", "check", write("week3.md", chapter.replace(right, wrong))], status, said)
+    call(["lesson", "check", write("text.md", "# Text\n## Why?\n**Because.**\n")], 0, "ok text  1 question")
+    assert call("share text.md").stdout.startswith("?lesson=text#t=")
     call.refused(["lesson", "check", write("long.md", chapter + chapter.split("\n", 1)[1] * 100)], "1 to 100 questions")
 
 
@@ -175,9 +181,9 @@ def test_share_warns_of_what_would_fail(call):
     for link, said in [("?set=elections+nonsense", '"nonsense"'), ("?answer=figure8", 'did you mean "figure-8"'),
                        ("?answer=figure-8&step=9", "step: expected"), ("?lesson=electoins", '"elections"')]:
         call(["share", link], 0, "warning: ", said)
-    for link in "?course", "?answer=figure-8&without", "?set=elections+split_vote":
+    for link in "?course", "?gallery", "?answer=figure-8&without", "?set=elections+split_vote":
         done = call(["share", link])
         assert (done.stdout, done.stderr) == (link + "\n", "")
     exercise = read_json(EXERCISE)
-    exercise["solution"] = exercise["solution"][:1]
+    del exercise["solution"]["do"][1:]
     call(["share", write("broken.json", exercise)], 0, "fails `raftarium exercise check`")

@@ -13,6 +13,7 @@
 #include "base/decimal.h"
 #include "base/encoding.h"
 #include "base/text.h"
+#include "classroom/reading.h"
 #include "lab/scenario/given_settings.h"
 #include "lab/timeline/replay_settings.h"
 #include "output/files.h"
@@ -148,6 +149,10 @@ int make_video(const VideoOptions& options) {
   if (source->answer && !options.not_for_answers.empty())
     return refuse(
         {options.not_for_answers + " does not apply to an answer; use --step, or &without in its link"});
+  if (source->answer && source->answer->owner) {
+    for (const std::string& problem : classroom::check(*source->answer->owner))
+      std::cerr << "warning: " << base::printable(problem) << '\n';
+  }
   auto changed = lab::with_given_settings(std::move(source->scenario), options.settings);
   if (!changed) return refuse(changed.error());
   for (const std::string& warning : changed->warnings)

@@ -45,7 +45,7 @@ int check_chapter(const std::string& file, const std::string& text, std::ostream
     return 2;
   }
   const std::vector<std::string> wrong = classroom::check(*chapter);
-  for (const std::string& what : classroom::unused_fields(*chapter))
+  for (const std::string& what : classroom::warnings_of(*chapter))
     out << "  warning: " << base::printable(what) << '\n';
   for (const std::string& what : wrong) out << "  " << base::printable(what) << '\n';
   out << (wrong.empty() ? "ok" : "FAILED") << ' ' << base::printable(classroom::stem(file)) << "  "

@@ -50,8 +50,6 @@ base::Result<classroom::Content> content_to_share(const std::string& given) {
       return classroom::Content{reading.name, "", ContentKind::Lesson};
     names.push_back(bare);
   }
-  if (given == "?course")
-    return classroom::Content{"link", given, ContentKind::Answer, ContentKind::Answer, given};
   return base::Error{content.error().message + json::did_you_mean(given, names)};
 }
 
@@ -181,7 +179,10 @@ base::Result<std::string> link_to(const std::vector<std::string>& paths, const s
     return base::Error{
         "share: --set, --preset and --title have no effect on an experiment; use measure --link"};
   }
-  const bool is_scenario = first.kind == ContentKind::Scenario || first.kind == ContentKind::Unknown;
+  const lab::LinkParts parts = lab::parts_of_link(first.link);
+  const bool opens_dialog = parts.has("course") || parts.has("gallery") || parts.has("grade");
+  const bool is_scenario =
+      first.kind == ContentKind::Scenario || (first.kind == ContentKind::Unknown && !opens_dialog);
   if (!is_scenario && settings.empty() && title.empty()) return link_as_it_is(first);
   const auto scenario = with_settings_of_options(classroom::scenario_in(first), settings, err);
   if (!scenario) return scenario.error();

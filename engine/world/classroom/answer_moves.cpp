@@ -16,7 +16,7 @@ AnswerStop first_stop(const lab::AnswerRunSpec& run, std::size_t variant) {
   return {variant, run.has_choice ? run.variants.at(variant).shared : 0};
 }
 
-NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at) {
+NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at, SliderTour tour) {
   using Kind = NextMove::Kind;
   const lab::AnswerVariant& variant = run.variants.at(at.variant);
   if (at.step + 1 < variant.steps.size()) return {Kind::Play, {at.variant, at.step + 1}, "Next"};
@@ -26,8 +26,14 @@ NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at) {
       return {Kind::Play, first_stop(run, next), "Try another run"};
     return {variant.adds.empty() ? Kind::Choose : Kind::Finish};
   }
-  if (run.control.empty() || at.variant != run.usual) return {Kind::Finish};
-  const std::size_t other = variant_without_rule(run);
+  if (run.control.empty() || (at.variant != run.usual && tour == SliderTour::One)) return {Kind::Finish};
+  const std::size_t first = variant_without_rule(run);
+  std::size_t other = first;
+  if (at.variant != run.usual) {
+    other = at.variant == first ? 0 : at.variant + 1;
+    while (other == first || other == run.usual) ++other;
+    if (other >= run.variants.size()) return {Kind::Finish};
+  }
   const lab::AnswerVariant& changed = run.variants[other];
   const AnswerStop to = stop_after_choosing(run, {at.variant, at.step + 1}, other);
   if (run.has_slider)

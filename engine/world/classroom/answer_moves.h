@@ -29,7 +29,9 @@ std::size_t variant_without_rule(const lab::AnswerRunSpec& run);
 
 // The step with which Replay begins. An option has those before it in common with the failure.
 AnswerStop first_stop(const lab::AnswerRunSpec& run, std::size_t variant);
-NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at);
+// The main button tries one other position of a slider, or else all of them.
+enum class SliderTour : std::uint8_t { One, All };
+NextMove move_after(const lab::AnswerRunSpec& run, AnswerStop at, SliderTour tour = SliderTour::One);
 // Returns nullopt at the first step, before which a round has its opening.
 std::optional<AnswerStop> stop_before(const lab::AnswerRunSpec& run, AnswerStop at);
 // The step to play when the control moves to `variant`: the first one that differs, or an earlier one that the reader

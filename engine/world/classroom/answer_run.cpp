@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "classroom/answer_moves.h"
 #include "classroom/library.h"
+#include "embedded/scenarios.h"
 #include "json/did_you_mean.h"
 #include "lab/scenario/settings.h"
 #include "lab/telling/rulebook.h"
@@ -30,11 +31,12 @@ std::string without_replaced_lines(std::string_view lines) {
   return kept;
 }
 
-std::string did_you_mean_rule(const std::string& name) {
+base::Result<lab::Scenario> opened_scenario(const std::string& name) {
+  if (auto scenario = built_in_scenario(name)) return scenario;
   std::vector<std::string> names;
-  for (std::size_t i = 0; i < raft::kRuleCount; ++i)
-    names.emplace_back(lab::rule_text(static_cast<raft::Rule>(i)).name);
-  return json::did_you_mean(name, names);
+  for (const embedded::File& file : embedded::scenarios::files()) names.push_back(stem(file.name));
+  return base::Error{
+      base::text("open: expected a built-in scenario, got \"", name, '"', json::did_you_mean(name, names))};
 }
 
 // Returns false if the step does not end by `until_us`.
@@ -69,6 +71,22 @@ base::Result<std::size_t> ordinal_in_link(const lab::LinkParts& link, const char
 
 }  // namespace
 
+base::Error unknown_rule(const std::string& name) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < raft::kRuleCount; ++i)
+    names.emplace_back(lab::rule_text(static_cast<raft::Rule>(i)).name);
+  return {base::text("unknown rule: ", name, json::did_you_mean(name, names),
+                     "; the manual has the names under \"All rules\"")};
+}
+
+std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t> variant) {
+  const bool has_own_id = answer.id.find_first_not_of("0123456789") != std::string::npos;
+  const std::string name = has_own_id ? answer.id : '"' + answer.question + '"';
+  if (!variant || *variant == answer.run->usual) return name;
+  const bool is_switch = !answer.run->has_slider && !answer.run->has_choice;
+  return base::text(name, is_switch ? ", switch " : ", ", answer.run->variants.at(*variant).name);
+}
+
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {
   // By time first, because seek_event() gives up after a long silence.
   timeline.seek_time(end.event ? std::max<sim::TimeUs>(0, end.time_us - 1) : end.time_us);
@@ -85,7 +103,7 @@ base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
                                                const lab::AnswerVariant& variant) {
   const lab::AnswerRunSpec& spec = *answer.run;
   const std::optional<lab::Scenario>& own = variant.scenario ? variant.scenario : spec.scenario;
-  auto scenario = own ? base::Result<lab::Scenario>(*own) : built_in_scenario(spec.opens);
+  auto scenario = own ? base::Result<lab::Scenario>(*own) : opened_scenario(spec.opens);
   if (!scenario) return scenario;
   scenario->name = answer.id;
   scenario->moments.clear();
@@ -115,8 +133,7 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
   const sim::TimeUs until_us = std::min(shown.scenario.duration_us, lab::kMaxAnswerUs);
   for (const lab::AnswerStep& step : spec.steps) {
     const std::size_t number = shown.ends.size() + 1;
-    if (!step.rule.empty() && !lab::rule_named(step.rule))
-      return base::Error{"unknown rule: " + step.rule + did_you_mean_rule(step.rule)};
+    if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
     if (!play_answer_step(run, step, until_us)) {
       return base::Error{
           world.steps() < lab::kMaxAnswerWorldSteps

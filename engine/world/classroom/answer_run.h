@@ -27,6 +27,10 @@ struct AnswerRun {
 
   lab::Timeline at_step(std::size_t step) const;  // counted from 0
 };
+base::Error unknown_rule(const std::string& name);
+// "figure-8, switch off". An answer without an id of its own is named by its question.
+std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t> variant = {});
+
 // The error says that the scenario or a setting is unknown. REQUIRES: answer.run is set.
 base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,
                                                const lab::AnswerVariant& variant);

@@ -10,6 +10,7 @@
 #include "classroom/own_tasks.h"
 #include "json/given_file.h"
 #include "json/json_reader.h"
+#include "lab/scenario/chapter.h"
 #include "lab/scenario/link_parts.h"
 #include "lab/timeline/document_link.h"
 #include "tables/reading.h"
@@ -169,7 +170,8 @@ Content recognise(std::string name, std::string bytes) {
   // A string in JSON may quote a lesson's fence, but has no line break. A lesson's front matter may be JSON.
   const bool is_json =
       text.starts_with('{') && text.find("\n```") == text.npos && text.find("\n~~~") == text.npos;
-  if (!is_json && lab::is_lesson(content.bytes)) {
+  if (!is_json &&
+      (lab::is_lesson(content.bytes) || (text.starts_with("# ") && lab::is_chapter(content.bytes)))) {
     content.kind = ContentKind::Lesson;
     return content;
   }

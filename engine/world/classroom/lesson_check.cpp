@@ -160,13 +160,18 @@ base::Result<lab::Scenario> compared_scenario(const lab::Timeline& timeline, con
 
 std::vector<std::string> check(const lab::Lesson& lesson) { return Follower(lesson).follow(); }
 
+std::string script_warning(const std::string& name, const std::string& title, std::string_view text) {
+  const std::string scripts = complex_scripts_in(text);
+  if (scripts.empty()) return {};
+  return name + ": \"" + title + "\": the screen cannot draw " + scripts +
+         " correctly: it places characters one by one, from left to right";
+}
+
 std::vector<std::string> script_warnings(const lab::Lesson& lesson) {
   std::vector<std::string> warnings;
   const auto check_text = [&](const std::string& title, const std::string& text) {
-    const std::string scripts = complex_scripts_in(text);
-    if (scripts.empty()) return;
-    warnings.push_back(lesson.name + ": \"" + title + "\": the screen cannot draw " + scripts +
-                       " correctly: it places characters one by one, from left to right");
+    if (std::string warning = script_warning(lesson.name, title, text); !warning.empty())
+      warnings.push_back(std::move(warning));
   };
   check_text(lesson.title, text_of_card(lesson.title, lesson.text));
   for (const lab::LessonStep& step : lesson.steps) check_text(step.title, text_of_step(step));

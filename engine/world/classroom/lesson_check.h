@@ -28,7 +28,9 @@ base::Result<lab::Scenario> compared_scenario(const lab::Timeline& timeline, con
 // nothing.
 std::vector<std::string> check(const lab::Lesson& lesson);
 
-// Returns one line for the title and for each step that has a script which the screen cannot draw correctly.
+// Returns "" unless the text has a script which the screen cannot draw correctly.
+std::string script_warning(const std::string& name, const std::string& title, std::string_view text);
+// The same for the title and for each step.
 std::vector<std::string> script_warnings(const lab::Lesson& lesson);
 
 // One step of a lesson, played after all those before it.

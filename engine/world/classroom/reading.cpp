@@ -1,12 +1,15 @@
 #include "classroom/reading.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/answer_check.h"
 #include "classroom/course.h"
+#include "classroom/exercise.h"
+#include "classroom/lesson_check.h"
 #include "classroom/library.h"
 #include "classroom/task_set.h"
 #include "json/did_you_mean.h"
@@ -22,12 +25,65 @@ Reading reading_of(const lab::Chapter& chapter, std::string name) {
   return reading;
 }
 
+// What the links of its text name as "?PART=NAME".
+std::vector<std::string> linked_names(const lab::Answer& answer, const char* part) {
+  std::vector<std::string> names;
+  for (const lab::Paragraph& paragraph : answer.text) {
+    for (const lab::Phrase& phrase : paragraph.phrases) {
+      if (phrase.url.starts_with(base::text('?', part, '=')))
+        names.push_back(lab::parts_of_link(phrase.url).value(part));
+    }
+  }
+  return names;
+}
+
+void warn_of_links(const lab::Answer& answer, std::vector<std::string>& lines) {
+  const std::string name = name_in_errors(answer);
+  for (const std::string& linked : linked_names(answer, "exercise")) {
+    if (std::none_of(exercises().begin(), exercises().end(),
+                     [&](const Exercise& one) { return one.name == linked; }))
+      lines.push_back(
+          base::text(name, ": it links to the exercise \"", linked, "\", which is not built in"));
+  }
+  for (const std::string& linked : linked_names(answer, "scenario")) {
+    if (!built_in_scenario(linked))
+      lines.push_back(
+          base::text(name, ": it links to the scenario \"", linked, "\", which is not built in"));
+  }
+}
+
+void warn_of_steps(const lab::Answer& answer, std::size_t number, std::vector<std::string>& lines) {
+  using lab::StageDetail;
+  const lab::AnswerVariant& variant = answer.run->variants[number];
+  for (std::size_t i = variant.shared; i < variant.steps.size(); ++i) {
+    const lab::AnswerStep& step = variant.steps[i];
+    const std::string name = base::text(name_in_errors(answer, number), ": step ", i + 1);
+    if (step.says.size() > lab::kLongestSentence)
+      lines.push_back(base::text(name, " says ", step.says.size(), " bytes, but only ",
+                                 lab::kLongestSentence, " fit a phone"));
+    for (const StageDetail pointer : {StageDetail::CommitIndex, StageDetail::LastApplied,
+                                      StageDetail::NextIndex, StageDetail::MatchIndex}) {
+      if (!answer.run->has_rows && (step.details.has(pointer) || answer.run->details.has(pointer)))
+        lines.push_back(base::text(name, " shows ",
+                                   lab::kStageDetailNames.at(static_cast<std::size_t>(pointer)),
+                                   R"( only with "stage": "rows")"));
+    }
+  }
+}
+
 }  // namespace
 
 AnswerPlace Reading::find(std::string_view id) const {
   const auto found = std::find_if(answers.begin(), answers.end(),
                                   [&](const AnswerPlace& one) { return one.answer->id == id; });
   return found != answers.end() ? *found : AnswerPlace{};
+}
+
+AnswerPlace Reading::before(const lab::Answer& answer) const {
+  for (std::size_t i = 1; i < answers.size(); ++i) {
+    if (answers[i].answer == &answer) return answers[i - 1];
+  }
+  return {};
 }
 
 AnswerPlace Reading::after(const lab::Answer& answer) const {
@@ -80,10 +136,8 @@ base::Result<Reading> own_reading(const std::string& file, std::string_view mark
   for (const lab::Answer& answer : chapter->answers) {
     for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i) {
       const auto run = run_of(answer, i);
-      if (run) continue;
-      const std::string variant = i == answer.run->usual ? "" : ", " + answer.run->variants[i].name;
-      return base::Error{
-          base::text(file, ": \"", answer.question, '"', variant, ": ", run.error().message)};
+      if (!run)
+        return base::Error{base::text(file, ": ", name_in_errors(answer, i), ": ", run.error().message)};
     }
   }
   Reading reading = reading_of(*chapter, stem(file));
@@ -96,31 +150,36 @@ std::vector<std::string> check(const lab::Chapter& chapter) {
   std::vector<std::string> problems;
   for (const lab::Answer& answer : chapter.answers) {
     for (std::string& problem : check(answer)) problems.push_back(std::move(problem));
-    std::vector<std::string> linked = answer.related;
-    for (const lab::Paragraph& paragraph : answer.text) {
-      for (const lab::Phrase& phrase : paragraph.phrases) {
-        if (phrase.url.starts_with("?answer="))
-          linked.push_back(lab::parts_of_link(phrase.url).value("answer"));
-      }
-    }
+    std::vector<std::string> linked = linked_names(answer, "answer");
+    linked.insert(linked.end(), answer.related.begin(), answer.related.end());
     for (const std::string& id : linked) {
       if (reading.find(id).answer == nullptr && find_answer(id).answer == nullptr)
         problems.push_back(
-            base::text(answer.id, ": it links to \"", id, "\", but there is no such answer"));
+            base::text(name_in_errors(answer), ": it links to \"", id, "\", but there is no such answer"));
     }
   }
   return problems;
 }
 
-std::vector<std::string> unused_fields(const lab::Chapter& chapter) {
-  std::vector<std::string> lines;
+std::vector<std::string> warnings_of(const lab::Chapter& chapter) {
+  std::vector<std::string> lines = chapter.warnings;
+  std::set<std::string> unused;
   for (const lab::Answer& answer : chapter.answers) {
+    std::string text = answer.question + answer.lead + lab::plain_text(answer.text);
+    for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i) {
+      warn_of_steps(answer, i, lines);
+      text += answer.run->control + answer.run->variants[i].name + answer.run->variants[i].verdict;
+      for (const lab::AnswerStep& step : answer.run->variants[i].steps) text += step.says;
+    }
+    if (std::string line = script_warning(chapter.name, answer.question, text); !line.empty())
+      lines.push_back(std::move(line));
+    warn_of_links(answer, lines);
     for (const auto& [field, is_absent] : {std::pair("also", answer.phrasings.empty()),
                                            {"explains", answer.explains.empty()},
                                            {"formerly", answer.former_ids.empty()},
                                            {"moved_from", answer.former_chapter.empty()}}) {
-      if (!is_absent)
-        lines.push_back(base::text(answer.id, ": \"", field, "\" has no effect outside the course"));
+      if (!is_absent && unused.insert(field).second)
+        lines.push_back(base::text('"', field, "\" has no effect outside the course"));
     }
   }
   return lines;

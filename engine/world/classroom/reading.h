@@ -22,6 +22,7 @@ struct Reading {
 
   // Its `answer` is null if there is none.
   AnswerPlace find(std::string_view id) const;
+  AnswerPlace before(const lab::Answer& answer) const;
   AnswerPlace after(const lab::Answer& answer) const;
   // The one that a link's "answer" names, or else the first.
   base::Result<AnswerPlace> answer_in(const lab::LinkParts& link) const;
@@ -36,7 +37,7 @@ base::Result<Reading> own_reading(const std::string& file, std::string_view mark
 
 // Returns one line for each claim that is false, and for each link that leads nowhere.
 std::vector<std::string> check(const lab::Chapter& chapter);
-// Returns one line for each field that only the course's own chapters use.
-std::vector<std::string> unused_fields(const lab::Chapter& chapter);
+// Returns one line for each thing that has no effect, or that the screen cannot show as it is meant.
+std::vector<std::string> warnings_of(const lab::Chapter& chapter);
 
 }  // namespace raftarium::classroom

@@ -50,6 +50,8 @@ TEST_SUITE("answers") {
       for (const std::string& problem : check(*answer)) EXPECT(problem == "");
     }
     EXPECT(all_answers().size() >= 80);
+    for (const lab::Chapter& chapter : chapters()) EXPECT_MESSAGE(chapter.warnings.empty(), chapter.name);
+    EXPECT(invent_raft().warnings.empty());
   }
 
   TEST_CASE("the engine confirms the worksheet's solutions") {
@@ -57,7 +59,7 @@ TEST_SUITE("answers") {
     const auto worksheet =
         lab::parse_chapter("worksheet.md", std::string(std::istreambuf_iterator(file), {}));
     REQUIRE_MESSAGE(worksheet.ok(), worksheet.error().message);
-    EXPECT(worksheet->answers.size() == 8);
+    EXPECT((worksheet->answers.size() == 8 && worksheet->warnings.empty()));
     for (const lab::Answer& task : worksheet->answers) {
       EXPECT_MESSAGE(task.run.has_value(), task.id);
       for (const std::string& problem : check(task)) EXPECT(problem == "");
@@ -98,7 +100,7 @@ TEST_SUITE("answers") {
         EXPECT(variant.steps.size() - (is_option ? variant.shared : 0) <= 6);
         EXPECT(variant.changes.find("dialect") == std::string::npos);
         for (const lab::AnswerStep& step : variant.steps)
-          EXPECT_MESSAGE(step.says.size() <= 112, step.says);
+          EXPECT_MESSAGE(step.says.size() <= lab::kLongestSentence, step.says);
       }
     }
   }
@@ -197,11 +199,18 @@ TEST_SUITE("answers") {
              fields + "}";
     };
     EXPECT(mistake_of_answer(elected) == "");
-    EXPECT(mistake_of_answer(
-               run(wins + R"(, "point": ["S1", "S1[1]", "S2[1-2]", "S3.value", "decision"])")) == "");
+    EXPECT(mistake_of_answer(R"("do": [{"do": "put", "key": "x", "value": "1"}], )" +
+                             run(R"("until": "S2.last >= 1", "check": "leaders == 1", )"
+                                 R"("point": ["S1", "S1[1]", "S2[1-2]", "S3.value", "decision"])")) == "");
     for (const auto& [fields, expected] : std::vector<std::pair<std::string, std::string>>{
              {run(R"("until": "leaders == 1", "check": "S1.role == leader")"),
-              "this is false: S1.role == leader"},
+              "so: at step 1, this is false: S1.role == leader; S1 has role follower, term 1"},
+             {run(R"("until": "leaders == 1", "check": "not S7.minority")"), "S7"},
+             {run(wins + R"(, "point": ["S1[7]"])"), "points at entry 7"},
+             {elected + R"(, "do": [{"do": "restart", "node": "S1"}])", "restart S1"},
+             {R"("open": "first_step", "steps": [{"say": "Look.", )" + wins + "}]",
+              R"(did you mean "first_steps")"},
+             {elected + R"(, "rule": "count_vote")", R"(did you mean "count_votes")"},
              {run(R"("until": "leaders == 3", "check": "leaders == 3")"), "step 1 never ends"},
              {run(wins + R"(}, {"say": "Then.", "until": "leaders == 2", "check": "leaders == 2")"),
               "step 2 never ends"},

@@ -286,6 +286,11 @@ void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answe
   if (answer.run) read_answer_run(reader, root, answer, blocks);
 }
 
+bool begins_with_short_answer(const std::vector<Paragraph>& text) {
+  return !text.empty() && text.front().phrases.size() == 1 &&
+         text.front().phrases.front().face == Phrase::Face::Strong;
+}
+
 base::Result<Answer> read_answer(const std::string& file, const LessonText& text, LessonSection section,
                                  std::size_t number) {
   Answer answer;
@@ -295,12 +300,10 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
   const auto refused = [&](const char* expected) {
     return base::Error{base::text(file, ": \"", answer.question, "\": expected ", expected)};
   };
-  if (answer.text.empty() || answer.text.front().phrases.size() != 1 ||
-      answer.text.front().phrases.front().face != Phrase::Face::Strong)
-    return refused("the short answer first, as a bold paragraph");
+  if (!begins_with_short_answer(answer.text)) return refused("the short answer first, as a bold paragraph");
   answer.lead = answer.text.front().phrases.front().text;
   answer.text.erase(answer.text.begin());
-  if (section.blocks.empty()) return refused("a block of fields, perhaps after a scenario");
+  if (section.blocks.empty()) return answer;
   std::vector<Scenario> scenarios;
   for (std::size_t i = 0; i + 1 < section.blocks.size(); ++i) {
     auto scenario = parse_scenario(file, text.only(section.blocks[i]));
@@ -362,24 +365,30 @@ const AnswerVariant* AnswerRunSpec::right_option() const {
 
 bool is_chapter(std::string_view markdown) {
   const auto text = read_lesson_text("", markdown, /*has_inner_links=*/true);
+  if (!text) return false;
   bool has_answer = false;
-  for (std::size_t i = 0; text && i < text->sections.size(); ++i) {
-    for (const Block& block : text->sections[i].blocks) {
+  bool is_only_answers = !text->sections.empty();
+  for (const LessonSection& section : text->sections) {
+    is_only_answers = is_only_answers && begins_with_short_answer(section.text);
+    for (const Block& block : section.blocks) {
       std::string fields;
       for (const Piece& piece : block.pieces) fields.append(text->whole, piece.from, piece.size) += '\n';
       // "steps" may also be a mistake for a lesson's "stops".
       if (json::has_field(fields, "button")) return false;
-      has_answer = has_answer || json::has_field(fields, "steps") || json::has_field(fields, "id");
+      const auto has = [&](const char* field) { return json::has_field(fields, field); };
+      has_answer = has_answer || has("steps") || has("id") || has("source") || has("related");
+      is_only_answers = false;
     }
   }
-  return has_answer;
+  return has_answer || is_only_answers;
 }
 
 base::Result<Chapter> parse_chapter(const std::string& file, std::string_view markdown) {
   auto text = read_lesson_text(file, markdown, /*has_inner_links=*/true);
   if (!text) return text.error();
-  Chapter chapter{name_of_chapter(file), text->title, text->text, {}, std::string(markdown)};
-  std::vector<std::string> mistakes = text->warnings;
+  Chapter chapter{name_of_chapter(file), text->title,   text->text, {},
+                  std::string(markdown), text->warnings};
+  std::vector<std::string> mistakes;
   if (chapter.title.empty()) mistakes.push_back(file + R"(:1:1: expected a title, as "# Elections")");
   if (text->sections.empty() || text->sections.size() > kMaxChapterAnswers)
     return base::Error{base::text(file, ": expected 1 to ", kMaxChapterAnswers,

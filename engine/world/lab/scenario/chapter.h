@@ -34,6 +34,7 @@ namespace raftarium::lab {
 
 inline constexpr std::size_t kMaxAnswerSteps = 8;
 inline constexpr std::size_t kMaxChapterAnswers = 100;
+inline constexpr std::size_t kLongestSentence = 112;  // bytes of a step's sentence that fit a phone
 // The steps of a run must end within this time, and this many steps of its world.
 inline constexpr sim::TimeUs kMaxAnswerUs = 120'000'000;
 inline constexpr std::uint64_t kMaxAnswerWorldSteps = 200'000;
@@ -133,10 +134,11 @@ struct Chapter {
   std::string title;
   std::vector<Paragraph> introduction;
   std::vector<Answer> answers;
-  std::string markdown{};  // from which it was read
+  std::string markdown{};               // from which it was read
+  std::vector<std::string> warnings{};  // as Lesson::warnings
 };
 
-// Whether a text that is_lesson() is meant as a chapter.
+// Whether a Markdown text is meant as a chapter, and not as a lesson.
 bool is_chapter(std::string_view markdown);
 
 // The error lists all mistakes, one per line, each with its place.
