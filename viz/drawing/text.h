@@ -370,8 +370,10 @@ inline constexpr const char* kDeliver = "Delivers this message at once, ahead of
 
 // Stage
 inline constexpr const char* kSelectFirst = "Select a server first: press its number, or click it.";
-inline constexpr const char* kFirstHint = "Click a server to crash it.\nDraw a line to cut the network.";
-inline constexpr const char* kFirstHintTouch = "Tap a server to crash it.\nDraw a line to cut the network.";
+inline constexpr const char* kFirstHint =
+    "Click a server for its actions.\nDraw a line to cut the network.";
+inline constexpr const char* kFirstHintTouch =
+    "Tap a server for its actions.\nDraw a line to cut the network.";
 inline constexpr const char* kTidy =
     "Moves every server back to its default position, and resets the zoom.";
 

@@ -68,9 +68,17 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
     if (entry.committed && row.frame.violations == 0) continue;
     const Conflict conflict = conflict_of(row.frame, entry);
     if (conflict == Conflict::None) continue;
-    if (conflict == Conflict::WithOthers)
+    if (conflict == Conflict::WithOthers) {
+      // Either log may be the better one.
+      const auto other =
+          std::find_if(row.frame.members.begin(), row.frame.members.end(), [&](const MemberView& one) {
+            const EntryView* there = entry_at(one, entry.index);
+            return there != nullptr && !same_entry(*there, entry);
+          });
       return notes.push_back(
-          {"diverges at index " + index_words(entry.index), "diverges", theme.muted, Shown::OnDemand});
+          {"differs from " + server_name(row.frame, other->id) + " at " + index_words(entry.index),
+           "differs", theme.muted, Shown::OnDemand});
+    }
     if (conflict == Conflict::WithLeader)  // by name, because an old leader may remain
       return notes.push_back(
           {"conflicts with leader " + server_name(row.frame, current_leader(row.frame)->id), "conflict",

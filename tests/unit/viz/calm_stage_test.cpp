@@ -199,6 +199,18 @@ TEST_SUITE("calm stage") {
     }
   }
 
+  TEST_CASE("the caption of a repeated event says that its numbers are those of the first time") {
+    Frame frame;
+    frame.time_us = 26'000'000;
+    lab::StoryLine& line = frame.story.emplace_back();
+    line.what = "S3 starts an election for term 4.";
+    line.why = "It timed out. (and 35 more like it, until 25.500 s)";
+    line.last_us = 25'500'000;
+    line.times = 36;
+    line.varies = true;
+    EXPECT(kept(caption_for(frame, nullptr, 1).why) == "It timed out. The first of 36 like it.");
+  }
+
   TEST_CASE("in a partition, servers stay if a wall can separate them, and otherwise glide") {
     struct Split {
       const char* groups;

@@ -49,6 +49,11 @@ Caption caption_for(const Frame& frame, const DecisionMark* decision, double spe
   }
   const lab::StoryLine* line = caption_of(frame, speed);
   if (line == nullptr) return {Words(frame.scenario_title), first_sentence(frame.scenario_description)};
+  // Such a line has the numbers of the first time, which no longer hold. The frame has added how often it came.
+  if (line->times > 1 && line->varies && line->why.find(". (") != std::string::npos)
+    return {
+        Words(line->what), first_sentence(line->why) + " The first of " + digits(line->times) + " like it.",
+        line->is_violation ? Caption::Tone::Harm : Caption::Tone::Normal, ago(line->time_us), line->rule};
   return {Words(line->what), first_sentence(line->why),
           line->is_violation ? Caption::Tone::Harm : Caption::Tone::Normal,
           ago(std::max(line->time_us, line->last_us)), line->rule};

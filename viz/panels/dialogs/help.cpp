@@ -21,10 +21,11 @@ struct HelpRow {
   const char* what;
 };
 
-constexpr std::array<HelpRow, 23> kFirst = {{
+constexpr std::array<HelpRow, 24> kFirst = {{
     {"", "", "Time"},
     {"play", "", "play, pause"},
     {"back step", "", "step back, forward"},
+    {"previous_event next_event", "", "the same by single events"},
     {"previous next", "", "previous, next election or commit"},
     {"next_election next_commit next_violation next_message", "",
      "next election, commit, violation, message"},
