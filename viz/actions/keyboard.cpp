@@ -338,6 +338,7 @@ bool remote_keys(Selection& selection, CommandSink& commands) {
 
 void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands, Ui& ui, KeyScope keys) {
   const ImGuiIO& io = ImGui::GetIO();
+  if (std::exchange(selection.uncovers, false)) ui.close_popups();
   if (io.WantTextInput) return;
   if (keys == KeyScope::WithCtrl) {
     if (pressed(ImGuiKey_F1)) perform(control_named("help"), frame, selection, commands);

@@ -38,6 +38,7 @@ struct ScenarioInfo {
   bool twin = false;   // the scenario before it, with a remedy
   Miniature picture{};
   bool is_in_course = false;  // a built-in lesson
+  bool is_chapter = false;    // an imported lesson that is one
 };
 
 // Returns nullopt for items that are not in the gallery.

@@ -33,8 +33,9 @@ struct Selection {
   bool violation = false;       // a violation is shown instead of the side panel's tab
   bool narrow = false;          // the window has no side panel
   bool presenting =
-      false;           // for a lecture hall: enlarged, and a presenter's remote goes from moment to moment
-  bool blank = false;  // the window is black until the next key
+      false;  // for a lecture hall: enlarged, and a presenter's remote goes from moment to moment
+  bool uncovers = false;     // asks an open pop-up to close, once
+  bool blank = false;        // the window is black until the next key
   std::string open_popup;    // name of the pop-up that opens in this picture, such as "gallery"
   std::string wanted_popup;  // opens in the next picture, because another pop-up is still open
   std::optional<Form> form;  // content of the pop-up "form"

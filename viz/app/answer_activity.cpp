@@ -1,6 +1,7 @@
 #include "viz/app/answer_activity.h"
 
 #include <algorithm>
+#include <iterator>
 #include <memory>
 #include <utility>
 
@@ -20,7 +21,10 @@ void AnswerActivity::begin() {
   had_rows_ = bench().selection().stage.rows;
   bench().playback().set_speed(kAutoSpeed);
   open_run(card_.position.variant);
-  if (run_.ends.empty()) return arrive();
+  presents_ = bench().selection().presenting;
+  // A class gets the question before its answer.
+  if (run_.ends.empty())
+    return presents_ && card_.answer->question.ends_with('?') ? enter(Phase::Ready) : arrive();
   if (card_.position.step) return skip_to(*card_.position.step);
   if (spec().is_round() && stop().variant == spec().usual) return wait_at_start();
   run_to(classroom::first_stop(spec(), stop().variant));
@@ -69,6 +73,12 @@ void AnswerActivity::stand_at(classroom::AnswerStop at) {
   at_ = std::min(at.step, run_.ends.size() - 1);
   classroom::seek_step_end(timeline(), target());
   arrive();
+}
+
+// A remote cannot move a slider.
+classroom::NextMove AnswerActivity::next_move() const {
+  return classroom::move_after(spec(), stop(),
+                               presents_ ? classroom::SliderTour::All : classroom::SliderTour::One);
 }
 
 void AnswerActivity::arrive() {
@@ -126,6 +136,8 @@ Card AnswerActivity::make_card() const {
       card.button = next_move().label;
       card.verdict = next_move().cue;
     }
+  } else if (phase() == Phase::Ready) {
+    card.button = "Show the answer";
   }
   return card;
 }
@@ -140,7 +152,7 @@ void AnswerActivity::show_step() {
 
 void AnswerActivity::next() {
   watch_user();
-  if (phase() == Phase::Ready) return run_to(stop());
+  if (phase() == Phase::Ready) return run_.ends.empty() ? arrive() : run_to(stop());
   if (phase() == Phase::Stopped) return run_to(next_move().to);
   if (phase() != Phase::Over) return stand_at(stop());
   if (card_.is_solved) finish();
@@ -157,6 +169,24 @@ void AnswerActivity::finish() {
 void AnswerActivity::back() {
   if (run_.ends.empty()) return;
   stand_at(phase() == Phase::Detour ? stop() : classroom::stop_before(spec(), stop()).value_or(stop()));
+}
+
+void AnswerActivity::previous_moment() {
+  if (!presents_ || phase() == Phase::Detour) return back();
+  if (run_.ends.empty() || phase() == Phase::Ready) return open_previous();
+  if (spec().is_round()) return back();
+  if (stop().variant != spec().usual && at_ <= card_.variant().shared)
+    return stand_at({spec().usual, spec().variants[spec().usual].steps.size() - 1});
+  at_ == 0 ? open_previous() : back();
+}
+
+void AnswerActivity::open_previous() {
+  if (card_.reading != nullptr) {
+    if (const lab::Answer* before = card_.reading->before(*card_.answer).answer)
+      bench().steer(cmd::OpenAnswer{before->id});
+  } else if (card_.answer != card_.chapter->answers.data()) {
+    bench().steer(cmd::OpenCourseItem{{item().kind, std::prev(card_.answer)->id}, follows_path_at(item())});
+  }
 }
 
 void AnswerActivity::hint() {
@@ -192,12 +222,22 @@ void AnswerActivity::begin_picture(double real_s) {
   StepPlayer::begin_picture(real_s);
 }
 
+void AnswerActivity::follow() {
+  StepPlayer::follow();
+  const bool presents = bench().selection().presenting;
+  if (std::exchange(presents_, presents) == presents) return;
+  run_.ends.empty() || phase() == Phase::Stopped || phase() == Phase::Over ? arrive() : show_step();
+}
+
 void AnswerActivity::trim(Frame& frame) const {
   frame.scenario_description.clear();
   if (at_ < run_.ends.size() && (phase() == Phase::Stopped || phase() == Phase::Over))
     mark_answer_step(card_.variant().steps[at_], frame);
   if (phase() == Phase::Ready) frame.decision.reset();
-  if (const auto& hidden = bench().selection().guide.round) hide_uninvented(*hidden, frame);
+  const auto& hidden = bench().selection().guide.round;
+  if (hidden) hide_uninvented(*hidden, frame);
+  // A screen reader would tell the rules of later rounds.
+  if (hidden && phase() != Phase::Detour) frame.story.clear();
 }
 
 std::string AnswerActivity::position_in_link() const {

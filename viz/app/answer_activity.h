@@ -23,6 +23,8 @@ class AnswerActivity : public StepPlayer {
 
   void next() override;
   void back() override;
+  // A presenter's remote also goes back to the run with the rule, and to the question before.
+  void previous_moment() override;
   void leave() override { bench().steer(cmd::OpenLaboratory{}); }
   void hint() override;                       // plays the run again, from its first step
   void choose(std::size_t variant) override;  // with the switch or the slider
@@ -30,6 +32,7 @@ class AnswerActivity : public StepPlayer {
   void reverted() override;
 
   void begin_picture(double real_s) override;
+  void follow() override;
   void trim(Frame& frame) const override;
 
   bool shares_cluster() const override { return false; }
@@ -41,7 +44,7 @@ class AnswerActivity : public StepPlayer {
   const AnswerCard& answer_card() const { return card_; }
   // These four REQUIRE that the answer has a run.
   const lab::AnswerRunSpec& spec() const { return *card_.answer->run; }
-  classroom::NextMove next_move() const { return classroom::move_after(spec(), stop()); }
+  classroom::NextMove next_move() const;
   void run_to(classroom::AnswerStop to);
   void wait_at_start();
 
@@ -58,12 +61,14 @@ class AnswerActivity : public StepPlayer {
   void stand_at(classroom::AnswerStop at);
   const char* label_of_finish() const;
   void finish();
+  void open_previous();
 
   StudentWork& work_;
   AnswerCard card_;
   bool had_rows_ = false;     // the user's own arrangement
   classroom::AnswerRun run_;  // has no steps if the answer is only text
   std::size_t at_ = 0;
+  bool presents_ = false;  // when the card was made
 };
 
 }  // namespace raftarium::viz

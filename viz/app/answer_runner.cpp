@@ -101,9 +101,11 @@ void AnswerRunner::open_in_course(const cmd::OpenCourseItem& command) {
 // The code is shown with the values of the step that applies the answer's rule.
 void AnswerRunner::open_laboratory(const AnswerCard& card, bool at_code) {
   if (bench_.selection().guide.is_answer()) {
+    // The reader looks for the line that prevents the harm.
+    const bool restores_rule =
+        at_code && card.answer->run && card.variant().harms && !is_round(*card.answer);
     if (at_code && card.answer->run) {
-      if (card.variant().harms &&
-          !is_round(*card.answer)) {  // the reader looks for the line that prevents the harm
+      if (restores_rule) {
         const std::size_t step = bench_.activity().step();
         bench_.activity().choose(card.answer->run->usual);
         bench_.activity().skip_to(step);
@@ -125,6 +127,8 @@ void AnswerRunner::open_laboratory(const AnswerCard& card, bool at_code) {
     bench_.selection().chosen = bench_.selection().subject() != Subject{};
     sessions_.announce();
     bench_.note_change();
+    if (restores_rule)
+      bench_.say("This is the run without the harm, to show the line that prevents it.", false);
   }
   if (at_code && !card.answer->code.empty()) bench_.steer(cmd::ShowCode{card.answer->code});
 }

@@ -61,6 +61,7 @@ std::vector<ScenarioInfo> ImportedTasks::offers() const {
     if (task.is_lesson && lab::is_chapter(task.text)) {
       const lab::Chapter chapter = lab::parse_chapter(task.name + ".md", task.text).value();
       info.kind = ScenarioInfo::Kind::Lesson;
+      info.is_chapter = true;
       info.title = chapter.title;
       info.description = lab::plain_text(chapter.introduction);
     } else if (task.is_lesson) {

@@ -334,7 +334,10 @@ void Opener::look_as(const std::string& query) {
 
 base::Status Opener::open_lesson_text(const std::string& name, const std::string& markdown) {
   const auto imported = catalog_.import_file(name, markdown);
-  return imported ? tasks_.open_lesson(*imported) : imported.error();
+  base::Status opened = imported ? tasks_.open_lesson(*imported) : imported.error();
+  // While a teacher makes an assignment, the gallery stays, and lists the file.
+  bench_.selection().uncovers = opened.ok() && !bench_.selection().gallery.making.on;
+  return opened;
 }
 
 base::Status Opener::reopen_lesson(const std::string& name, const std::string& markdown) {

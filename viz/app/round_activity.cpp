@@ -35,7 +35,7 @@ bool RoundActivity::has_failed(std::size_t variant) const {
 }
 
 void RoundActivity::previous_moment() {
-  if (!asks_class()) return back();
+  if (!asks_class()) return AnswerActivity::previous_moment();
   highlighted_ = (highlighted_ + 1) % options().size();
   show_step();
 }
@@ -70,12 +70,6 @@ void RoundActivity::back() {
 
 void RoundActivity::choose(std::size_t option) {
   if (option < options().size()) AnswerActivity::choose(options()[option]);
-}
-
-void RoundActivity::follow() {
-  AnswerActivity::follow();
-  const bool presents = bench().selection().presenting;
-  if (std::exchange(was_presenting_, presents) != presents) show_step();
 }
 
 void RoundActivity::searched(const std::string& report, bool done) {

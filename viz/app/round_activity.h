@@ -24,7 +24,6 @@ class RoundActivity : public AnswerActivity {
   // At a question, a presenter's remote moves the highlight with "previous", and plays that option with "next".
   void previous_moment() override;
   bool takes_remote() override;
-  void follow() override;
   void searched(const std::string& report, bool done) override;
 
  private:
@@ -37,9 +36,8 @@ class RoundActivity : public AnswerActivity {
   bool has_failed(std::size_t variant) const;
 
   const Host& host_;
-  std::vector<std::string> tried_;  // the words of the options that have failed
-  std::size_t highlighted_ = 0;     // index in options()
-  bool was_presenting_ = false;
+  std::vector<std::string> tried_;       // the words of the options that have failed
+  std::size_t highlighted_ = 0;          // index in options()
   std::optional<std::string> progress_;  // of the search, while it runs
   std::optional<lab::RuleVerdict> verdict_;
 };

@@ -77,6 +77,17 @@ TEST_SUITE("reading") {
     EXPECT(teacher.card().title == "Just S1 gets a majority.");
   }
 
+  TEST_CASE("a chapter without any block opens over the table of contents, with its introduction") {
+    Asker teacher("?answer=roles");
+    teacher.click("course");
+    REQUIRE(teacher.has("course.path"));
+    REQUIRE(teacher.app().open_text("text.md", "# Text\nFor Tuesday.\n## Why?\n**Because.**\n").ok());
+    teacher.draw(4);
+    EXPECT_FALSE(teacher.has("course.path"));
+    EXPECT(teacher.words_in("answer.introduction") == "For Tuesday.\n");
+    EXPECT(teacher.words_in("answer.lead") == "Because.\n");
+  }
+
   TEST_CASE("an assignment leads through its reading to its exercise") {
     Asker student("?set=answer:roles+chapter:invent_raft+split_vote");
     student.push("lesson.answer:roles");
@@ -84,9 +95,10 @@ TEST_SUITE("reading") {
     read_to_end(student, "roles");
     EXPECT(student.app().workbench().chrome().is_done("answer:roles"));
     EXPECT(student.view("answer") == "invent-copies");
-    student.go("?lesson=chapter:invent_raft&answer=invent-next&set=chapter:invent_raft+split_vote");
-    student.push("card.next");
-    EXPECT(student.view("scenario") == "split_vote");
+    Asker later("?lesson=chapter:invent_raft&answer=invent-next&set=chapter:invent_raft+split_vote");
+    later.push("card.next");
+    later.click("hand_in.nobody");
+    EXPECT(later.view("scenario") == "split_vote");
   }
 
   TEST_CASE("a teacher assigns the story, and an answer that they search for") {
@@ -101,7 +113,7 @@ TEST_SUITE("reading") {
     teacher.click("gallery.field");
     teacher.type("why not vote for the longest log");
     teacher.draw(3);
-    teacher.push("lesson.answer:longest-log");
+    teacher.click("lesson.answer:longest-log");  // without scrolling
     teacher.click("set.copy");
     EXPECT(link == "?set=chapter%3Ainvent_raft+answer%3Alongest-log");
   }
@@ -122,6 +134,7 @@ TEST_SUITE("reading") {
     EXPECT((video->variant == 1 && video->linked_step == 1U));
     EXPECT(video->run.at_step(1).digest() == teacher.frame().digest);
     teacher.app().act({.kind = sim::Command::Kind::Crash, .node = raft::NodeId(3)});
+    teacher.draw(3);
     teacher.app().steer(cmd::Export{"film"});
     teacher.draw(3);
     EXPECT_FALSE(moment.starts_with("answer="));

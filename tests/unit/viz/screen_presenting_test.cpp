@@ -1,6 +1,7 @@
 // Answers and Invent Raft in presentation mode, as a teacher runs them with a presenter's remote.
 
 #include <algorithm>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -47,10 +48,13 @@ TEST_SUITE("presentation mode") {
           const auto tells_answer = [&] {
             return teacher.read(Area::Card).find(answer.lead) != std::string::npos;
           };
+          std::set<std::size_t> played{variant_shown(teacher)};
           for (int presses = 0; presses < 40 && !teacher.card().finishes; ++presses) {
             EXPECT_FALSE(tells_answer());
             advance_by_remote(teacher);
+            played.insert(variant_shown(teacher));
           }
+          EXPECT(played.size() == answer.run->variants.size());
           EXPECT(tells_answer());
           for (const char* part : {"answer.text", "answer.step.1"}) EXPECT_FALSE(teacher.has(part));
           EXPECT(teacher.has("answer.question"));
@@ -107,6 +111,26 @@ TEST_SUITE("presentation mode") {
       teacher.key(ImGuiKey_PageDown);
     }
     EXPECT(teacher.view("answer") == "invent-attack");
+  }
+
+  TEST_CASE("a question without a run waits for the remote, which also goes back") {
+    Asker teacher("?answer=longest-log&without&step=1&present", kLaptopInHall);
+    teacher.key(ImGuiKey_PageUp);
+    EXPECT(variant_shown(teacher) == 0);
+    REQUIRE(teacher.app().open_text("two.md", "# Two\n## Why?\n**So.**\n## How?\n**Thus.**\n").ok());
+    teacher.draw(3);
+    EXPECT((teacher.has("answer.question") && !teacher.has("answer.lead")));
+    teacher.key(ImGuiKey_PageDown);
+    EXPECT(teacher.words_in("answer.lead") == "So.\n");
+    teacher.key(ImGuiKey_PageDown);
+    EXPECT((teacher.view("answer") == "2" && !teacher.has("answer.lead")));
+    teacher.key(ImGuiKey_PageUp);
+    EXPECT(teacher.view("answer") == "1");
+    teacher.key(ImGuiKey_Q);
+    EXPECT(teacher.has("answer.lead"));
+    teacher.go("?answer=invent-commit&present");
+    teacher.key(ImGuiKey_PageUp);
+    EXPECT(teacher.view("answer") == "invent-copies");
   }
 
   TEST_CASE("a digit sets the switch, and plays an option only while the round asks") {

@@ -84,6 +84,7 @@ TEST_SUITE("Invent Raft on the screen") {
           const std::string words = student.words_in("stage");
           INFO(round.id, ", position ", number + 1, ", step ", step + 1, ": ", words);
           EXPECT(words.find("term") == std::string::npos);
+          EXPECT(student.frame().story.empty());  // which a screen reader would get
           EXPECT((!variant.hidden.votes || words.find("vote") == std::string::npos));
           EXPECT((!variant.hidden.timers || words.find("heartbeat") == std::string::npos));
         }

@@ -2,6 +2,7 @@
 // that opens the player takes the place of the control and the steps.
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "viz/actions/answer_card.h"
@@ -17,7 +18,8 @@ struct AnswerProse : Prose {
   AnswerProse() : Prose(kTouchTarget) {}
 
   const lab::Answer* shown = nullptr;
-  std::uint64_t number = 0;  // grows with each other answer
+  std::shared_ptr<const classroom::Reading> reading;  // so that no other answer can take that address
+  std::uint64_t number = 0;                           // grows with each other answer
   std::span<const lab::Term* const> known;
 };
 
@@ -249,6 +251,7 @@ void draw_answer(const DockRoom& room) {
   AnswerProse& prose = ui.kept<AnswerProse>();
   if (std::exchange(prose.shown, &answer) != &answer) {
     ++prose.number;
+    prose.reading = room.selection.answer->reading;
     prose.known = ui.kept<CourseTerms>().before(answer);
     ImGui::SetScrollY(0);
   }
@@ -256,7 +259,14 @@ void draw_answer(const DockRoom& room) {
   const AnswerPanel panel{room, column};
   if (!is_player)
     column.paragraph(ui.semibold(type::kSmall, theme.accent), panel.card.chapter->title, "answer.chapter");
+  if (is_player && !panel.card.is_built_in() && &answer == panel.card.chapter->answers.data() &&
+      !panel.card.reading->description.empty()) {
+    column.paragraph(ui.regular(type::kBody, theme.muted), panel.card.reading->description,
+                     "answer.introduction");
+    column.gap(6);
+  }
   panel.question(ui.semibold(is_page ? type::kTitle + 5 : type::kTitle - 1, theme.text));
+  if (is_player && !answer.run && !panel.card.is_solved) return;  // a class is being asked
   column.gap(4);
   column.paragraph(ui.semibold(is_page ? type::kLarge + 1 : type::kLarge - 1, theme.good), answer.lead,
                    "answer.lead");

@@ -52,6 +52,11 @@ struct Showcase {
   const GalleryMatches* matches = nullptr;  // if there is a query; `shown` is then ranked, not grouped
   const TaskSet* making = nullptr;          // a click adds a task to this assignment instead of opening it
   bool is_loading = false;                  // there is a query, but the search is not prepared yet
+  bool has_new_query = false;
+};
+
+struct ShownQuery {
+  std::string words;
 };
 
 // Result of the cards in this picture.
@@ -170,6 +175,7 @@ Outcome draw_shown(const Showcase& showcase, const Chrome& chrome, Ui& ui, const
   const Shown& shown = showcase.shown;
   ImGui::SetCursorScreenPos(im(rest.min()));
   ImGui::BeginChild("gallery", {rest.w, rest.h}, ImGuiChildFlags_None, ImGuiWindowFlags_NoNav);
+  if (showcase.has_new_query) ImGui::SetScrollY(0);
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   const float width = rest.w - 14;
   const auto columns = std::clamp<std::size_t>(static_cast<std::size_t>(width / 320), 1, kMostColumns);
@@ -215,6 +221,8 @@ void draw_description(const ScenarioInfo& info, Ui& ui, const Rect& area) {
 
 Showcase showcase_of(const Chrome& chrome, const Selection& selection, Ui& ui) {
   Showcase showcase;
+  const std::string& query = selection.gallery.filter;
+  showcase.has_new_query = std::exchange(ui.kept<ShownQuery>().words, query) != query;
   if (base::trimmed(selection.gallery.filter).empty()) {
     // The course has the only table of contents. Its lessons are here to be found, or chosen for an assignment.
     for (const ScenarioInfo& info : chrome.scenarios) {

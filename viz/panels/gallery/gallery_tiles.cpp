@@ -129,9 +129,9 @@ Item draw_tile(const ScenarioInfo& info, const TileState& state, Ui& ui, const R
   const bool names_kind = state.names_kind && area.w > 8 * kKindWidth;
   if (names_kind) {
     draw_text(list, tile_line_pen(ui), {area.right() - 18, area.center().y},
-              info.kind != TileKind::Lesson         ? "Exercise"
-              : classroom::names_reading(info.name) ? "Reading"
-                                                    : "Lesson",
+              info.kind != TileKind::Lesson                            ? "Exercise"
+              : info.is_chapter || classroom::names_reading(info.name) ? "Reading"
+                                                                       : "Lesson",
               Align::Right);
   }
   const float x = area.x + kTileImage + 2 * kTileInside;
