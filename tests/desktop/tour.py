@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Retakes every screenshot of the manual and the README's animation, in assets/docs.
+"""Retakes every screenshot of the manual and the README's animations, in assets/docs.
 
     tour.py path/to/raftarium-desktop [--only NAME]
 
@@ -39,7 +39,7 @@ PICTURES = [
     ("first_play", NEW_USER, 0.0, WIDE,
      ["reach 0.7", "click card.leave", "click card.try.0", "reach 1.25", "key space"], []),
     ("ask", "?answer=longest-log&without&step=5", 0.0, LINK_PREVIEW, [], []),
-    ("stage", "split_brain", 2.809, WIDE, [], ["stage"]),
+    ("stage", "split_brain", 2.809, WIDE, [], ["stage", "panel.caption"]),
     ("inspector", "split_brain", 3.2, WIDE, ["click tab.member"], ["tab.story", "panel.inspector"]),
     ("story", "leader_crash", 2.0, WIDE, [], ["tab.story", "panel.story"]),
     ("rules", "?answer=longest-log&step=4&code", 0.0, WIDE, ["click tab.rules"], ["tab.rules", "panel.rules"]),
@@ -69,7 +69,11 @@ PICTURES = [
 ]
 
 
-# The README's animation, as arguments of `film`.
+# The README's first animation: the end of a round's failure, a wrong option, and the right one.
+ROUND = "?answer=invent-better-log&step=4", (1100, 690)
+ROUND_CLICKS = ["card.next", "card.choice.0", "card.next", "card.choice.1", "card.next", "card.next"]
+
+# Its second animation, as arguments of `film`.
 ANIMATION = ["?scenario=figure_7&stage=rows", "--from", "0.18s", "--to", "0.64s", "--speed", "0.05", "--rate", "10",
              "--captions", "--size", "880x600", "--out", str(ROOT / "assets/docs/figure_7.gif")]
 
@@ -137,6 +141,38 @@ def take(program, picture):
             desktop.close()
 
 
+def take_round(program):
+    """Records the window at its own pace, and holds each stop for a reader."""
+    link, size = ROUND
+    with tempfile.TemporaryDirectory() as folder:
+        desktop = Desktop(program, [link], size, folder)
+        frames = []
+
+        def record():
+            is_last = False
+            while not is_last:
+                began, state = time.monotonic(), desktop.state()
+                is_last = state["view"]["settled"] and not state["view"]["playing"]
+                file = f"{folder}/{len(frames)}.ppm"
+                subprocess.run(["import", "-window", "root", file], env=desktop.environment, check=True)
+                reading_s = 6 if "card.choice.0" in state["regions"] else 3.5
+                frames.extend(["-delay", str(round(100 * (reading_s if is_last else time.monotonic() - began))), file])
+
+        try:
+            desktop.until("a first picture", lambda s: s["frame"])
+            desktop.focus()
+            desktop.settled()
+            record()
+            for region in ROUND_CLICKS:
+                desktop.click(region)
+                desktop.xdotool("mousemove", 2, 2)
+                record()
+        finally:
+            desktop.close()
+        subprocess.run(["convert", *frames, "+dither", "-colors", "128", "+remap", "-layers", "optimize",
+                        ROOT / "assets/docs/invent_raft.gif"], check=True)
+
+
 def take_attached(program):
     """A real cluster in the window, after its first leader has crashed."""
     with (tempfile.TemporaryDirectory() as folder, reserved_ports() as port,
@@ -169,6 +205,8 @@ def main():
             take(program, picture)
     if options.only in "attached":
         take_attached(program)
+    if options.only in "round":
+        take_round(program)
     if options.only in "animation":
         subprocess.run([program, "film", *ANIMATION], check=True)
     return 0
