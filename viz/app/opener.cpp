@@ -247,8 +247,10 @@ base::Status Opener::open_task_link(const std::string& link) {
   const LinkParts parts = parts_of_link(link);
   base::Status opened = import_tasks(link);
   if (!opened) return opened;
-  if (parts.has("lesson") && tasks_.is_reading(parts.value("lesson")))
+  if (parts.has("lesson") && tasks_.is_reading(parts.value("lesson"))) {
+    bench_.selection().wanted_popup.clear();  // the list of its assignment would cover it
     return tasks_.open_reading(parts.value("lesson"), parts);
+  }
   if (parts.has("lesson")) {
     opened = tasks_.open_lesson(parts.value("lesson"));
     if (opened && parts.has("step")) bench_.notices().report(go_to_step(parts));

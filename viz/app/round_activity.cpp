@@ -94,7 +94,9 @@ void RoundActivity::describe_attack(Card& card) const {
     card.title = card.harms ? verdict_->headline
                             : base::text("Nothing broke in ", base::grouped(verdict_->random_runs),
                                          " random runs. That is evidence, but not a proof.");
-    card.verdict = card.harms ? verdict_->sentences.front() : spec().attack;
+    std::string harm;
+    for (const std::string& sentence : verdict_->sentences) harm += (harm.empty() ? "" : " ") + sentence;
+    card.verdict = card.harms ? harm : spec().attack;
   }
 }
 

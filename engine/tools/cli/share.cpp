@@ -9,6 +9,7 @@
 #include "base/encoding.h"
 #include "base/text.h"
 #include "classroom/content_runs.h"
+#include "classroom/former.h"
 #include "classroom/library.h"
 #include "classroom/own_tasks.h"
 #include "classroom/reading.h"

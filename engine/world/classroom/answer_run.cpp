@@ -81,7 +81,7 @@ base::Error unknown_rule(const std::string& name) {
 
 std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t> variant) {
   const bool has_own_id = answer.id.find_first_not_of("0123456789") != std::string::npos;
-  const std::string name = has_own_id ? answer.id : '"' + answer.question + '"';
+  std::string name = has_own_id ? answer.id : '"' + answer.question + '"';
   if (!variant || *variant == answer.run->usual) return name;
   const bool is_switch = !answer.run->has_slider && !answer.run->has_choice;
   return base::text(name, is_switch ? ", switch " : ", ", answer.run->variants.at(*variant).name);

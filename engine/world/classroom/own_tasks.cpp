@@ -11,6 +11,7 @@
 #include "lab/scenario/chapter.h"
 #include "lab/scenario/lesson.h"
 #include "lab/scenario/link.h"
+#include "lab/timeline/timeline.h"
 
 namespace raftarium::classroom {
 

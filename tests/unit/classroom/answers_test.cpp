@@ -232,6 +232,12 @@ TEST_SUITE("answers") {
       const std::string told = base::text(fields, " gives: ", mistake);
       EXPECT_MESSAGE(mistake.find(expected) != mistake.npos, told);
     }
+    const auto inline_lead =
+        lab::parse_chapter("a.md", "# A\n## B?\n**It keeps `votedFor` safe.**\nAnd more.\n");
+    REQUIRE(inline_lead.ok());
+    EXPECT(inline_lead->answers.front().lead == "It keeps votedFor safe.");
+    EXPECT(lab::plain_text(inline_lead->answers.front().text) == "And more.");
+    EXPECT(mistake_of_answer(elected, "**Two** majorities overlap.") != "");
     EXPECT(mistake_of_answer(elected, "No.") ==
            "mine.md: \"Is it so?\": expected the short answer first, as a bold paragraph");
   }

@@ -96,7 +96,10 @@ TEST_SUITE("reading") {
     EXPECT(student.app().workbench().chrome().is_done("answer:roles"));
     EXPECT(student.view("answer") == "invent-copies");
     Asker later("?lesson=chapter:invent_raft&answer=invent-next&set=chapter:invent_raft+split_vote");
+    EXPECT(later.view("popup") == "false");
+    EXPECT(later.card().button == "Next task");
     later.push("card.next");
+    later.draw(3);
     later.click("hand_in.nobody");
     EXPECT(later.view("scenario") == "split_vote");
   }

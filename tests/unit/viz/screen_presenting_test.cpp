@@ -133,6 +133,19 @@ TEST_SUITE("presentation mode") {
     EXPECT(teacher.view("answer") == "invent-copies");
   }
 
+  TEST_CASE("a teacher's long question fits above the stage") {
+    Asker teacher("?answer=roles&present", kLaptopInHall);
+    std::string question;
+    while (question.size() < 220) question += "Who wins an election in which nobody else asks for votes? ";
+    const std::string run = R"({"open": "first_steps", "steps": [{"until": "leaders == 1", "say": "S2.", )"
+                            R"("check": "S2.role == leader"}]})";
+    REQUIRE(teacher.app()
+                .open_text("a.md", "# A\n## " + question + "\n**S2.**\n```raftarium\n" + run + "\n```\n")
+                .ok());
+    teacher.draw(3);
+    EXPECT(teacher.region("answer.question").h <= teacher.region("panel.answer").h);
+  }
+
   TEST_CASE("a digit sets the switch, and plays an option only while the round asks") {
     Asker teacher("?answer=longest-log&present", kLaptopInHall);
     teacher.key(ImGuiKey_2);

@@ -50,6 +50,13 @@ class CourseTerms {
   std::vector<std::size_t> counts_{0};  // of the terms before each answer
 };
 
+// The largest pen, up to `size`, with which a text fits. A teacher's may be longer than any of ours.
+Pen pen_to_fit(const Ui& ui, float size, const Rect& room, std::string_view text) {
+  while (size > type::kSmall && wrapped_height(ui.semibold(size, ui.theme().text), room.w, text) > room.h)
+    size = size > type::kLarge ? type::kLarge : size > type::kBody ? type::kBody : type::kSmall;
+  return ui.semibold(size, ui.theme().text);
+}
+
 struct AnswerPanel {
   const DockRoom& room;
   Column& column;
@@ -206,8 +213,7 @@ void draw_answer_heading(const DockRoom& room) {
   ui.call("Read the answer");
   const std::string& question = room.selection.answer->answer->question;
   top.cut_right(6);
-  Pen pen = ui.semibold(type::kLarge, ui.theme().text);
-  if (wrapped_height(pen, top.w, question) > top.h - 8) pen = ui.semibold(type::kBody, ui.theme().text);
+  const Pen pen = pen_to_fit(ui, type::kLarge, top.inset(0, 4), question);
   Column heading{ui, true, top.x, top.w, top.center().y - wrapped_height(pen, top.w, question) / 2};
   AnswerPanel{room, heading}.question(pen);
   Column below{ui, true, rest.x, rest.w, rest.y};
@@ -226,7 +232,7 @@ void draw_question_for_class(const DockRoom& room) {
     AnswerPanel{room, unused}.draw_control(rest.cut_right(answer.run->has_slider ? 400 : 340));
     rest.cut_right(12);
   }
-  const Pen pen = ui.semibold(type::kTitle, ui.theme().text);
+  const Pen pen = pen_to_fit(ui, type::kTitle, rest.inset(0, -5), answer.question);
   Column heading{ui, true, rest.x, rest.w,
                  rest.center().y - wrapped_height(pen, rest.w, answer.question) / 2};
   AnswerPanel{room, heading}.question(pen);

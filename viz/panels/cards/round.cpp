@@ -87,7 +87,8 @@ void draw_round_card(const DockRoom& room) {
                         {ui.narrow() ? 14.0F : 24.0F, is_on_projector(room) ? 8.0F : 12.0F});
   ui.scroll_by_keys("round.scroll", room.area);
   RoundProse& prose = ui.kept<RoundProse>();
-  if (std::exchange(prose.card, card.id) != card.id) ImGui::SetScrollY(0);
+  const bool is_new = std::exchange(prose.card, card.id) != card.id;
+  if (is_new) ImGui::SetScrollY(0);
   const Rgb tone = card.harms ? theme.bad : card.waits ? theme.muted : theme.text;
   // A projector's card is low, so a sentence is large only while it stands alone.
   const float title = !is_on_projector(room)                      ? size + (ui.narrow() ? 1.0F : 2.0F)
@@ -101,7 +102,12 @@ void draw_round_card(const DockRoom& room) {
       column.paragraph(ui.semibold(size, theme.good), "New rule: " + added.says, "card.rule");
   }
   column.gap(2);
-  for (std::size_t i = 0; i < card.choices.size(); ++i) draw_option(card.choices[i], i, room, column);
+  for (std::size_t i = 0; i < card.choices.size(); ++i) {
+    draw_option(card.choices[i], i, room, column);
+    // A remote cannot scroll.
+    if (is_new && card.choices[i].mark == Card::Choice::Mark::Chosen)
+      ImGui::SetScrollY(std::max(0.0F, ImGui::GetScrollY() + column.y - room.area.bottom()));
+  }
   if (card.text.empty()) return;
   prose.lay_out(card.id, card.text, ui, size, std::min(column.width, kWidestText));
   column.row(prose.height(), [&](const Rect& row) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <charconv>
+#include <iterator>
 #include <utility>
 
 #include "base/text.h"
@@ -286,9 +287,24 @@ void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answe
   if (answer.run) read_answer_run(reader, root, answer, blocks);
 }
 
-bool begins_with_short_answer(const std::vector<Paragraph>& text) {
-  return !text.empty() && text.front().phrases.size() == 1 &&
-         text.front().phrases.front().face == Phrase::Face::Strong;
+// Removes the bold sentence at the start of a text, which may contain code. Returns "" if there is none.
+std::string take_short_answer(std::vector<Paragraph>& text) {
+  if (text.empty()) return {};
+  std::vector<Phrase>& phrases = text.front().phrases;
+  const auto has = [](Phrase::Face face) { return [face](const Phrase& one) { return one.face == face; }; };
+  const auto end = std::find_if(phrases.begin(), phrases.end(), has(Phrase::Face::Plain));
+  if (std::none_of(phrases.begin(), end, has(Phrase::Face::Strong))) return {};
+  std::string lead;
+  for (auto one = phrases.begin(); one != end; ++one) lead += one->text;
+  if (lead.empty() || (end != phrases.end() && std::string_view(".!?").find(lead.back()) == lead.npos))
+    return {};
+  phrases.erase(phrases.begin(), end);
+  if (phrases.empty()) {
+    text.erase(text.begin());
+  } else {
+    phrases.front().text.erase(0, phrases.front().text.find_first_not_of(' '));
+  }
+  return lead;
 }
 
 base::Result<Answer> read_answer(const std::string& file, const LessonText& text, LessonSection section,
@@ -300,9 +316,8 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
   const auto refused = [&](const char* expected) {
     return base::Error{base::text(file, ": \"", answer.question, "\": expected ", expected)};
   };
-  if (!begins_with_short_answer(answer.text)) return refused("the short answer first, as a bold paragraph");
-  answer.lead = answer.text.front().phrases.front().text;
-  answer.text.erase(answer.text.begin());
+  answer.lead = take_short_answer(answer.text);
+  if (answer.lead.empty()) return refused("the short answer first, as a bold paragraph");
   if (section.blocks.empty()) return answer;
   std::vector<Scenario> scenarios;
   for (std::size_t i = 0; i + 1 < section.blocks.size(); ++i) {
@@ -364,12 +379,12 @@ const AnswerVariant* AnswerRunSpec::right_option() const {
 }
 
 bool is_chapter(std::string_view markdown) {
-  const auto text = read_lesson_text("", markdown, /*has_inner_links=*/true);
+  auto text = read_lesson_text("", markdown, /*has_inner_links=*/true);
   if (!text) return false;
   bool has_answer = false;
   bool is_only_answers = !text->sections.empty();
-  for (const LessonSection& section : text->sections) {
-    is_only_answers = is_only_answers && begins_with_short_answer(section.text);
+  for (LessonSection& section : text->sections) {
+    is_only_answers = is_only_answers && !take_short_answer(section.text).empty();
     for (const Block& block : section.blocks) {
       std::string fields;
       for (const Piece& piece : block.pieces) fields.append(text->whole, piece.from, piece.size) += '\n';
