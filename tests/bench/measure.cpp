@@ -13,11 +13,11 @@
 #include "bench/bench.h"
 #include "bench/worlds.h"
 #include "lab/scenario/given_settings.h"
+#include "lab/timeline/replay_settings.h"
 #include "lab/timeline/run.h"
 #include "measure/runs.h"
 #ifndef __EMSCRIPTEN__
 #include "cli/measure_runs.h"
-#include "lab/timeline/replay_settings.h"
 #endif
 
 namespace raftarium::bench {
