@@ -36,7 +36,7 @@ void Catalog::add_readings() {
   for (classroom::Reading& reading : classroom::built_in_readings()) {
     chrome_.scenarios.push_back({ScenarioInfo::Kind::Lesson, std::move(reading.name),
                                  std::move(reading.title), reading.description, "Reading",
-                                 first_sentence(reading.description)});
+                                 short_description(reading.description)});
   }
 }
 

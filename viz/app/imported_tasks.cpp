@@ -19,7 +19,7 @@ classroom::Exercise exercise_in(const classroom::OwnTask& task) {
 
 }  // namespace
 
-std::string first_sentence(const std::string& text) {
+std::string short_description(const std::string& text) {
   constexpr std::size_t kMaxLength = 100;
   const std::string sentence = text.substr(0, text.find(". ")) + (text.find(". ") == text.npos ? "" : ".");
   const std::string shown(base::first_characters(sentence, kMaxLength));
@@ -76,7 +76,7 @@ std::vector<ScenarioInfo> ImportedTasks::offers() const {
       info.title = exercise.title;
       info.description = exercise.task;
     }
-    info.line = first_sentence(info.description);
+    info.line = short_description(info.description);
   }
   return offers;
 }

@@ -35,8 +35,8 @@ class ImportedTasks {
   std::vector<classroom::OwnTask> all_;
 };
 
-// A short description for a card of the gallery.
-std::string first_sentence(const std::string& text);
+// The first sentence, cut to fit a card of the gallery.
+std::string short_description(const std::string& text);
 
 // Finds an imported or built-in exercise. Returns nullopt if there is none.
 std::optional<classroom::Exercise> find_exercise(const ImportedTasks& imported, std::string_view name);
