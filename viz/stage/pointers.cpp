@@ -2,6 +2,7 @@
 // indexes as named pointers. Each appears if the step turns on it, or for the selected server.
 
 #include <algorithm>
+#include <cmath>
 
 #include "viz/frame/find.h"
 #include "viz/stage/parts.h"
@@ -17,19 +18,28 @@ const raft::ProgressView* progress_of(const raft::Status& leader, raft::NodeId p
   return found == leader.progress.end() || peer == leader.id ? nullptr : &*found;
 }
 
-// Places in the gap under a row: at `x` on one of two lines, or else as near to it as there is room.
-Passing<Vec2> places_under(const Stage& stage, const Rect& row, float x, Vec2 size) {
+// Places in the gap under a row: at `x` on one of three lines, or else as near to it as there is room. Those under
+// another entry come last, because the label would seem to mean that one.
+Passing<Vec2> places_under(const Stage& stage, std::size_t i, float x, Vec2 size) {
   constexpr int kSteps = 24;
+  const LogMatrix& matrix = stage.matrix;
+  const Rect row = matrix.row_of(i);
+  const raft::Index last = std::clamp(stage.frame.members[i].status.last_index, matrix.first, matrix.last);
+  const Rect log = matrix.cells(row, matrix.first, last);
   Passing<Vec2> places;
+  Passing<Vec2> misleading;
   for (int step = 0; step <= 2 * kSteps; ++step) {
     const int away = step % 2 == 0 ? -step / 2 : (step + 1) / 2;
     const float at = x + 10 * static_cast<float>(away);
     if (at - size.x / 2 < row.x - (stage.area.w < kSmallStage ? 0.0F : 60.0F)) continue;
-    for (const float line : {0.0F, size.y + 2}) {
-      if (line + size.y <= stage.matrix.below + 2)
-        places.push_back({at, row.bottom() + 1 + line + size.y / 2});
+    const bool misleads =
+        std::abs(at - x) > size.x / 2 && std::abs(at - log.center().x) < (log.w + size.x) / 2;
+    for (const float line : {0.0F, size.y + 2, 2 * size.y + 4}) {
+      if (line + size.y <= matrix.below + 2)
+        (misleads ? misleading : places).push_back({at, row.bottom() + 1 + line + size.y / 2});
     }
   }
+  places.insert(places.end(), misleading.begin(), misleading.end());
   return places;
 }
 
@@ -58,7 +68,7 @@ void add_pointer(Stage& stage, std::size_t i, const LogPointer& pointer, Rgb col
             {pointer.region + digits(stage.frame.members[i].id.value()), 0, pen, pointer.name + value,
              pointer.brief + value, 0, Vec2{tip, row.bottom()}},
             {"pointer", Priority::Count},
-            [&stage, i, x](Vec2 size) { return places_under(stage, stage.matrix.row_of(i), x, size); });
+            [&stage, i, x](Vec2 size) { return places_under(stage, i, x, size); });
 }
 
 bool turns_on(const Stage& stage, const MemberView& member, std::initializer_list<raft::Rule> rules) {

@@ -98,6 +98,14 @@ TEST_SUITE("answers on the screen") {
     }
   }
 
+  TEST_CASE("a pointer that has no room under its index does not stand under another entry") {
+    Asker student("?answer=follower-commit-limit&step=3", {1280, 800});
+    REQUIRE(student.words_in("commit.3") == "commitIndex 2\n");
+    const Rect other = student.region("log.3.1");
+    const Rect label = student.region("commit.3");
+    EXPECT((label.right() <= other.x || label.x >= other.right()));
+  }
+
   TEST_CASE("every step plays to its end within 10 seconds, and then waits for the reader") {
     Asker student("?answer=roles");
     for (const lab::Chapter* chapter : all_chapters()) {
