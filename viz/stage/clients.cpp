@@ -158,12 +158,13 @@ void draw_requests(const Stage& stage, const Under& under) {
     const bool chosen = stage.selection.request_shown && stage.selection.request == mark.request->id;
     ui.reachable("asked." + digits(stage.frame.members[mark.member].id.value()),
                  box_around(mark.at, {14, 14}), reach_of(stage, kRequestRadius));
-    if (shares_path(stage, mark) || (is_busy && !chosen && under.request != &mark)) continue;
+    const bool is_wanted = chosen || under.request == &mark;
+    if (shares_path(stage, mark) || (is_busy && !is_wanted)) continue;
     draw_stage_line(stage, stage.route_from_client(mark.member).curve.points(), {ink(theme.dim), 1.5F, 9});
-    if (!stage.room.is_free(box_around(mark.at, Vec2{2, 2} * kDotRadius))) continue;
+    // A dot on a line reads as a message in flight, so the handle waits for the pointer.
+    if (!is_wanted || !stage.room.is_free(box_around(mark.at, Vec2{2, 2} * kDotRadius))) continue;
     ui.list()->AddCircleFilled(im(mark.at), kDotRadius, ink(theme.muted));
-    if (chosen || under.request == &mark)
-      ui.list()->AddCircle(im(mark.at), 2 * kDotRadius, ink(theme.accent), 0, chosen ? 2.0F : 1.25F);
+    ui.list()->AddCircle(im(mark.at), 2 * kDotRadius, ink(theme.accent), 0, chosen ? 2.0F : 1.25F);
   }
 }
 
