@@ -119,6 +119,19 @@ TEST_SUITE("stage") {
     screen.expect_details({"from its disk: currentTerm 1", "votedFor"});
   }
 
+  TEST_CASE("a voter says that it ignores a candidate only until it follows that one") {
+    StageScreen screen(R"({"raftarium": 8, "title": "Ignored", "duration": "1s",
+      "cluster": {"members": 3, "check_quorum": true, "pre_vote": true, "election_timeout": "2s", "heartbeat": "500ms"},
+      "actions": [{"at": "10ms", "do": "timeout", "node": "S1"}, {"at": "300ms", "do": "timeout", "node": "S3"},
+                  {"at": "700ms", "do": "transfer", "from": "S1", "to": "S3"}]})",
+                       "ring");
+    screen.go_to(690'000);
+    screen.expect_in("stage", {"ignores S3"});
+    screen.go_to(950'000);
+    REQUIRE(screen.frame().members[1].status.soft_state.leader == raft::NodeId(3));
+    EXPECT(screen.words_in("stage").find("ignores") == std::string::npos);
+  }
+
   TEST_CASE("the arrow to a client says whether its request was rejected") {
     StageScreen screen("split_brain", "ring");
     screen.step_to("replies:");

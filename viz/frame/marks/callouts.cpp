@@ -277,6 +277,8 @@ class CalloutList {
     for (auto at = frame_.rejections.rbegin();
          at != frame_.rejections.rend() && is_recent(frame_, at->time_us); ++at) {
       if (at->voter != member_.id || at->reason != raft::Refusal::LeaderLease) continue;
+      const raft::NodeId leader = status_.soft_state.leader;
+      if (leader == raft::kNone || leader == at->candidate) break;  // it no longer would
       const Words ignored = "ignores " + server_name(frame_, at->candidate);
       rows_.push_back({Kind::Ignores,
                        ignored + (is_leader(member_) ? ", as the leader" : ": a leader may be alive"),
