@@ -15,6 +15,11 @@ constexpr std::array kMainActs{Act::Crash, Act::Restart, Act::Resume, Act::Isola
 
 Pen offer_pen(const Stage& stage, Rgb color = 0) { return stage.ui.medium(stage.small, color); }
 
+bool is_isolated(const Frame& frame, raft::NodeId id) {
+  return std::all_of(frame.links.begin(), frame.links.end(),
+                     [&](const LinkView& link) { return link.cut || (link.from != id && link.to != id); });
+}
+
 // Returns where the thing is, or nullopt if it has gone.
 std::optional<Vec2> add_offers(Stage& stage) {
   const Subject subject = stage.selection.subject();
@@ -31,6 +36,7 @@ std::optional<Vec2> add_offers(Stage& stage) {
   if (member == nullptr) return std::nullopt;
   for (const Act act : acts_for(*member)) {
     if (std::find(kMainActs.begin(), kMainActs.end(), act) == kMainActs.end()) continue;
+    if (act == Act::Isolate && is_isolated(stage.frame, member->id)) continue;
     const Control& control = control_of(act);
     sim::Command command = command_for(stage.frame, act, member->id);
     if (stage.selection.offers(command.kind))

@@ -335,8 +335,11 @@ TEST_SUITE("calm stage") {
         EXPECT(screen.frame().members[2].status.soft_state.role != raft::Role::Follower);
         choose("isolate");
         EXPECT(screen.frame().islands.back() == std::vector{raft::NodeId(3)});
+        screen.click("member.3");
+        EXPECT((screen.has("offer.crash") && !screen.has("offer.isolate")));
+        screen.key(ImGuiKey_Escape);
         screen.click("member.2");
-        EXPECT((screen.has("offer.crash") && !screen.has("offer.restart")));
+        EXPECT((screen.has("offer.crash") && screen.has("offer.isolate") && !screen.has("offer.restart")));
         screen.key(ImGuiKey_Escape);
         EXPECT(screen.places_of("offer.").empty());
       }
