@@ -55,7 +55,12 @@ base::Status Opener::open_built_in(const std::string& name) {
 }
 
 base::Status Opener::open_text(const std::string& name, const std::string& text) {
-  return open_content(classroom::recognise(name, text));
+  const classroom::Content content = classroom::recognise(name, text);
+  base::Status opened = open_content(content);
+  // While a teacher makes an assignment, the gallery stays, and lists the file.
+  if (opened.ok() && content.link.empty() && !bench_.selection().gallery.making.on)
+    bench_.selection().uncovers = true;
+  return opened;
 }
 
 base::Status Opener::open_link(const std::string& link) {
@@ -336,10 +341,7 @@ void Opener::look_as(const std::string& query) {
 
 base::Status Opener::open_lesson_text(const std::string& name, const std::string& markdown) {
   const auto imported = catalog_.import_file(name, markdown);
-  base::Status opened = imported ? tasks_.open_lesson(*imported) : imported.error();
-  // While a teacher makes an assignment, the gallery stays, and lists the file.
-  bench_.selection().uncovers = opened.ok() && !bench_.selection().gallery.making.on;
-  return opened;
+  return imported ? tasks_.open_lesson(*imported) : imported.error();
 }
 
 base::Status Opener::reopen_lesson(const std::string& name, const std::string& markdown) {

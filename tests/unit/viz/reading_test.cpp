@@ -88,6 +88,16 @@ TEST_SUITE("reading") {
     EXPECT(teacher.words_in("answer.lead") == "Because.\n");
   }
 
+  TEST_CASE("a scenario's file opens over the table of contents too") {
+    Asker teacher("?answer=roles");
+    teacher.click("course");
+    REQUIRE(teacher.has("course.path"));
+    const char* file = R"({"raftarium": 8, "title": "Three", "duration": "1s", "cluster": {"members": 3}})";
+    REQUIRE(teacher.app().open_text("three.json", file).ok());
+    teacher.draw(4);
+    EXPECT_FALSE(teacher.has("course.path"));
+  }
+
   TEST_CASE("an assignment leads through its reading to its exercise") {
     Asker student("?set=answer:roles+chapter:invent_raft+split_vote");
     student.push("lesson.answer:roles");
