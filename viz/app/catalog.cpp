@@ -32,7 +32,7 @@ void Catalog::refresh() {
 
 void Catalog::add_readings() {
   if (!is_listed()) refresh();
-  if (classroom::names_reading(chrome_.scenarios.back().name)) return;
+  if (std::exchange(has_readings_, true)) return;
   for (classroom::Reading& reading : classroom::built_in_readings()) {
     chrome_.scenarios.push_back({ScenarioInfo::Kind::Lesson, std::move(reading.name),
                                  std::move(reading.title), reading.description, "Reading",

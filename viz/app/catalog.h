@@ -35,6 +35,7 @@ class Catalog {
   ImportedTasks& imported_;
   StudentWork& work_;
   SessionManager& sessions_;
+  bool has_readings_ = false;
 };
 
 }  // namespace raftarium::viz
