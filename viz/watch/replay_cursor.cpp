@@ -11,6 +11,7 @@
 #include "json/json_view.h"
 #include "lab/telling/action_words.h"
 #include "sim/kept_settings.h"
+#include "sim/linearizability.h"
 #include "viz/frame/find.h"
 #include "viz/frame/quorum.h"
 
@@ -34,10 +35,9 @@ void read_request(const json::JsonView& body, RequestView& request) {
   request.key = field("key");
   request.read = field("type") == "read";
   request.written = field("type") == "write" ? std::optional(field("value")) : std::nullopt;
-  request.text = request.read ? "read " + request.key
-                 : request.written
-                     ? "write " + request.key + "=" + *request.written
-                     : "swap " + request.key + " from " + field("from") + " to " + field("to");
+  request.text = request.read      ? "read " + request.key
+                 : request.written ? "write " + request.key + "=" + *request.written
+                                   : sim::describe_swap(request.key, field("from"), field("to"));
 }
 
 template <class T>

@@ -84,6 +84,11 @@ void explain(const std::vector<const Operation*>& operations, const Operation& s
 
 }  // namespace
 
+std::string describe_swap(const std::string& key, const std::string& from, const std::string& to) {
+  const auto shown = [](const std::string& value) { return value.empty() ? "\"\"" : value; };
+  return "swap " + key + " from " + shown(from) + " to " + shown(to);
+}
+
 std::string describe(const Operation& operation) {
   switch (operation.kind) {
     case Operation::Kind::Write:
@@ -91,7 +96,7 @@ std::string describe(const Operation& operation) {
     case Operation::Kind::Erase:
       return "delete " + operation.key;
     case Operation::Kind::Swap:
-      return "swap " + operation.key + " from " + operation.expected + " to " + operation.value +
+      return describe_swap(operation.key, operation.expected, operation.value) +
              (operation.succeeded ? "" : ", refused");
     case Operation::Kind::Read:
       break;

@@ -36,6 +36,8 @@ struct Operation {
   std::uint64_t called = 0;
   std::uint64_t returned = kNever;
 };
+// "swap x from 5 to 6". An empty value is written as "".
+std::string describe_swap(const std::string& key, const std::string& from, const std::string& to);
 std::string describe(const Operation& operation);  // "read x=5", "swap x from 5 to 6, refused"
 
 struct LinearizabilityVerdict {

@@ -1,6 +1,7 @@
 #include "sim/requests.h"
 
 #include "base/text.h"
+#include "sim/linearizability.h"
 
 namespace raftarium::sim {
 
@@ -17,8 +18,8 @@ std::string describe(const Request& request) {
     case Request::Kind::Delete:
       return kv::describe(command);
     case Request::Kind::Swap:
-      return base::one_line("swap " + request.key() + " from " + command.compares.front().value + " to " +
-                            request.written());
+      return base::one_line(
+          describe_swap(request.key(), command.compares.front().value, request.written()));
     case Request::Kind::Read:
       break;
   }

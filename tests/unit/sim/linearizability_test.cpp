@@ -226,6 +226,11 @@ TEST_CASE("histories that are not linearizable, and the contradicting operations
   EXPECT(verdict.numbers == std::vector<std::uint64_t>{2, 3});
 }
 
+TEST_CASE("a swap names an empty value") {
+  EXPECT(describe_swap("x", "5", "6") == "swap x from 5 to 6");
+  EXPECT(describe_swap("x", "", "6") == R"(swap x from "" to 6)");
+}
+
 TEST_CASE("keys are judged one by one") {
   std::vector<Operation> history{write(1, "1", 0, 1), read(2, "1", 2, 3)};
   Operation other = read(3, "", 2, 3);
