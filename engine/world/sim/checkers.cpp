@@ -338,7 +338,7 @@ void Checkers::check_complete(raft::NodeId node, raft::Term term) {
     if (at >= seen.size() || link_at(seen, at) != committed.chain) {
       violate(Property::LeaderCompleteness, {node, committed.by}, term.value(),
               wording_.say(frozen::kLeaderLacksEntry,
-                           "{0} leads term {1} without entry {2}, which {3} had committed in term {4}",
+                           "{0} leads term {1} without the entry {2} that {3} had committed in term {4}",
                            node, term, index_at(at), committed.by, committed.in_term),
               {committed.by, committed.event,
                text(name(committed.by), " commits entry ", index_at(at), " in term ", committed.in_term)},
@@ -454,15 +454,15 @@ void Checkers::commit(const MemberState& member, const raft::Entry& entry, Chain
     if (checks_causes() && leader.is_successor && leader.leads_event == 0) continue;
     violate(Property::LeaderCompleteness, {led.node, member.id()}, later->first.value(),
             wording_.say(frozen::kLaterLeaderLacksEntry,
-                         "{0} leads term {1} without entry {2}, which {3} commits in term {4}", led.node,
+                         "{0} leads term {1} without the entry {2} that {3} commits in term {4}", led.node,
                          later->first, entry.index, member.id(), in_term),
             {led.node, led.event,
              text(name(led.node), " leads term ", later->first, " without entry ", entry.index)},
             {member.id(), event_, text(name(member.id()), " commits it in term ", in_term), entry.index},
             leader.leads == later->first
                 ? ""
-                : text(name(led.node), " led term ", later->first, ", and lacks entry ", entry.index,
-                       ", which ", name(member.id()), " commits in term ", in_term));
+                : text(name(led.node), " led term ", later->first, ", and lacks the entry ", entry.index,
+                       " that ", name(member.id()), " commits in term ", in_term));
   }
 }
 

@@ -159,15 +159,15 @@ void Checkers::check_acknowledged(raft::NodeId node, raft::Term term) {
   if (at >= committed_.size() || !must_have_entry(term, committed_[at].in_term)) return;
   const Seen& seen = seen_[node.value()];
   if (at < seen.size() && link_at(seen, at) == committed_[at].chain) return;
-  violate(Property::AcknowledgedWrite, {node, acknowledged_by_.node}, term.value(),
-          wording_.say(
-              frozen::kLeaderLacksWrite,
-              "{0} leads term {1} without entry {2}, although {3} has already confirmed it to a client",
-              node, term, acknowledged_, acknowledged_by_.node, acknowledged_to_),
-          {acknowledged_by_.node, acknowledged_by_.event,
-           text(name(acknowledged_by_.node), " answers request ", acknowledged_to_, " as of entry ",
-                acknowledged_)},
-          {node, event_, text(name(node), " leads term ", term, " without it"), acknowledged_});
+  violate(
+      Property::AcknowledgedWrite, {node, acknowledged_by_.node}, term.value(),
+      wording_.say(frozen::kLeaderLacksWrite,
+                   "{0} leads term {1} without the entry {2} that {3} has already confirmed to a client",
+                   node, term, acknowledged_, acknowledged_by_.node, acknowledged_to_),
+      {acknowledged_by_.node, acknowledged_by_.event,
+       text(name(acknowledged_by_.node), " answers request ", acknowledged_to_, " as of entry ",
+            acknowledged_)},
+      {node, event_, text(name(node), " leads term ", term, " without it"), acknowledged_});
 }
 
 // The answer to a read must match what the committed entries up to there make of the key.

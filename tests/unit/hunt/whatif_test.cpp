@@ -190,7 +190,7 @@ TEST_CASE("what if: the blamed commit is that of the lost entry") {
   const std::string text(std::istreambuf_iterator<char>(file), {});
   const lab::RuleVerdict verdict = verdict_on_run(lab::parse_scenario("run", text).value(), false);
   EXPECT(verdict.sentences.at(1).starts_with("S2 commits entry 3 "));
-  EXPECT(verdict.sentences.at(2).starts_with("S3 leads term 4 without entry 3,"));
+  EXPECT(verdict.sentences.at(2).starts_with("S3 leads term 4 without the entry 3 that"));
 }
 
 TEST_CASE("what if: one thread, several threads and workers give the same verdict") {

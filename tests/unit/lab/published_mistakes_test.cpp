@@ -43,8 +43,7 @@ TEST_CASE("match_index: the log's length or nextIndex counts an entry that no fo
         has_line(story,
                  "S1 sets the matchIndex of S2 to 2 instead of 1, for a request that ends at entry 1"),
         wrong);
-    EXPECT_MESSAGE(has_line(story, "without entry 2, although S1 has already confirmed it to a client"),
-                   wrong);
+    EXPECT_MESSAGE(has_line(story, "without the entry 2 that S1 has already confirmed to a client"), wrong);
   }
   EXPECT(has_line(run.under("match_index", "nextIndex - 1 + entries"), "and repeats entry 1."));
   for (const char* safe : {"paper", "prevLogIndex", "nextIndex - 1", "0 - 5"})

@@ -108,8 +108,8 @@ TEST_CASE("acknowledged write: the write is missing") {
     history.leads(1, 2, write).takes(1, write, {false}).acknowledges(1, 2, 7).leads(3, 3);
     EXPECT(
         history.violations() ==
-        "leader completeness: S3 leads term 3 without entry 2, which S1 had committed in term 2; "
-        "acknowledged write: S3 leads term 3 without entry 2, although S1 has already confirmed it to a client");
+        "leader completeness: S3 leads term 3 without the entry 2 that S1 had committed in term 2; "
+        "acknowledged write: S3 leads term 3 without the entry 2 that S1 has already confirmed to a client");
   }
 }
 

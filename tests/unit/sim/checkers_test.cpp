@@ -130,19 +130,19 @@ TEST_CASE("leader completeness: a later leader lacks a committed entry") {
     History history;
     history.leads(1, 2, log({2, 2})).applies(1, log({2, 2})).appends(2, log({2})).leads(2, 3);
     EXPECT(history.violations() ==
-           "leader completeness: S2 leads term 3 without entry 3, which S1 had committed in term 2");
+           "leader completeness: S2 leads term 3 without the entry 3 that S1 had committed in term 2");
   }
   SUBCASE("when it has another entry in its place") {
     History history;
     history.leads(1, 2, log({2})).applies(1, log({2})).appends(2, log({1})).leads(2, 3);
     EXPECT(history.violations() ==
-           "leader completeness: S2 leads term 3 without entry 2, which S1 had committed in term 2");
+           "leader completeness: S2 leads term 3 without the entry 2 that S1 had committed in term 2");
   }
   SUBCASE("when an older leader commits later") {
     History history;
     history.leads(1, 2, log({2})).leads(2, 3, log({3})).applies(1, log({2}));
     EXPECT(history.violations() ==
-           "leader completeness: S2 leads term 3 without entry 2, which S1 commits in term 2");
+           "leader completeness: S2 leads term 3 without the entry 2 that S1 commits in term 2");
   }
   SUBCASE("though entries after it were committed in later terms") {
     History history;
@@ -150,7 +150,7 @@ TEST_CASE("leader completeness: a later leader lacks a committed entry") {
     history.appends(3, log({2})).leads(3, 5, log({5}, 3)).applies(3, log({2, 5}));
     history.leads(4, 4);
     EXPECT(history.violations() ==
-           "leader completeness: S4 leads term 4 without entry 2, which S1 had committed in term 2");
+           "leader completeness: S4 leads term 4 without the entry 2 that S1 had committed in term 2");
   }
 }
 
