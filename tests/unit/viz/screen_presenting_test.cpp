@@ -56,7 +56,8 @@ TEST_SUITE("presentation mode") {
           }
           EXPECT(played.size() == answer.run->variants.size());
           EXPECT(tells_answer());
-          for (const char* part : {"answer.text", "answer.step.1"}) EXPECT_FALSE(teacher.has(part));
+          for (const char* part : {"answer.text", "answer.step.1", "ask_raft"})
+            EXPECT_FALSE(teacher.has(part));
           EXPECT(teacher.has("answer.question"));
           const bool has_control = !answer.run->control.empty();
           EXPECT((teacher.has("answer.without") || teacher.has("answer.value")) == has_control);

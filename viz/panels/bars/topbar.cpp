@@ -145,7 +145,8 @@ struct TopBar {
                      leave)) {
       commands.steer(cmd::CardButton::Leave);
     }
-    if (draw_ask_button(ui, row.cut_right(ui.narrow() ? row.h : kAskButtonWidth), "ask_raft"))
+    if (!selection.presenting &&
+        draw_ask_button(ui, row.cut_right(ui.narrow() ? row.h : kAskButtonWidth), "ask_raft"))
       selection.open_popup = "ask_raft";
     if (card == nullptr && (chrome.can_undo || chrome.can_redo)) {
       row.cut_right(ui.narrow() ? 0 : 6);
