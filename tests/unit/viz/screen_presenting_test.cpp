@@ -153,7 +153,7 @@ TEST_SUITE("presentation mode") {
     EXPECT(variant_shown(teacher) == 1);
     teacher.key(ImGuiKey_1);
     EXPECT(variant_shown(teacher) == 0);
-    teacher.go("?answer=invent-copies&step=1");
+    teacher.go("?answer=invent-copies&step=2");
     teacher.key(ImGuiKey_2);
     EXPECT(variant_shown(teacher) == 0);
     advance_by_remote(teacher);
