@@ -197,7 +197,7 @@ void draw_details(const DiskView& disk, const RecordView* record, const std::vec
 
 Words summary_of(const DiskView& disk) {
   if (!disk.damage.empty()) return Words(disk.damage);
-  if (disk.unsynced == 0) return "Everything is synced, so a power failure would lose nothing.";
+  if (disk.unsynced == 0) return "All records are synced, so a power failure would lose none.";
   const bool one = disk.unsynced == 1;
   return digits(disk.unsynced) + (one ? " record is" : " records are") +
          " not synced. A power failure would lose " + (one ? "it." : "them.");
