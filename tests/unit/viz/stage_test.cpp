@@ -132,6 +132,15 @@ TEST_SUITE("stage") {
     EXPECT(screen.words_in("stage").find("ignores") == std::string::npos);
   }
 
+  TEST_CASE("a vote that was not saved is not called a second vote") {
+    StageScreen screen(R"({"raftarium": 8, "title": "Unsaved", "duration": "1s",
+      "cluster": {"members": 3, "bugs": ["vote_not_persisted"]},
+      "actions": [{"at": "10ms", "do": "timeout", "node": "S1"}]})",
+                       "ring");
+    screen.go_to(100'000);
+    screen.expect_in("stage", {"voted before saving its state"});
+  }
+
   TEST_CASE("the arrow to a client says whether its request was rejected") {
     StageScreen screen("split_brain", "ring");
     screen.step_to("replies:");

@@ -81,7 +81,9 @@ class HarmFinder {
       std::string note = harm_note(violation, frame_.names);
       if (note.empty() && std::none_of(frame_.members.begin(), frame_.members.end(),
                                        [](const MemberView& one) { return one.harm.any(); }))
-        note = base::text("violated: ", sim::describe(violation.property));
+        note = violation.property == sim::Property::OneVote
+                   ? "voted before saving its state"
+                   : base::text("violated: ", sim::describe(violation.property));
       if (violation.property == sim::Property::ElectionSafety)
         member(violation.nodes.back()).harm.note = note;
       if (!note.empty()) member(violation.nodes.front()).harm.note = note;
