@@ -1,5 +1,6 @@
 """Each command either uses what another one has written, or says what it is and which command takes it."""
 import gzip
+import json
 import random
 
 import pytest
@@ -141,7 +142,7 @@ def test_the_guides_chapter_is_checked_and_shared(call):
     guide = (ROOT / "assets/docs/teachers/teaching.md").read_text(encoding="utf-8")
     chapter = guide.split("````markdown\n")[1].split("````")[0]
     assert len(chapter.splitlines()) <= 12
-    call(["lesson", "check", write("week3.md", chapter)], 0, "ok week3  1 question: Week 3")
+    call(["lesson", "check", write("week3.md", chapter)], 0, "ok week3  1 question, 1 with steps: Week 3")
     shared = call("share week3.md split_vote")
     assert shared.stdout.startswith("?set=week3+split_vote#t=") and not shared.stderr
     assert call(["open", shared.stdout.strip()]).stdout == chapter
@@ -154,6 +155,10 @@ def test_the_guides_chapter_is_checked_and_shared(call):
         ("Only S1", "\u0641\u0642\u0637 S1", 0, "cannot draw Arabic"),
         ('"open"', '"details": ["nextIndex"], "open"', 0, 'nextIndex only with "stage": "rows"'),
         ("once.**", "once.**\n\n[Try it](?exercise=nope) ![A picture](a.png)", 0, 'exercise "nope"'),
+        ("```raftarium", "```", 0, "needs its own ```raftarium fence"),
+        ("```raftarium\n", "", 0, "1 question, 0 with steps"),
+        ("S1.role == leader", "S1.vote == S2", 1, "vote S1"),
+        ("] } }\n```", "] } }\n```\n### Next\n```raftarium\n{}\n```", 2, 'the next question begins with "##"'),
         ('"open"', '"from": "3min", "open"', 2, "from"),
         ('"say": "Only', '"sya": "Only', 2, "week3.md:9:"),
         ("**Two", "Two", 2, "bold paragraph"),
@@ -162,6 +167,20 @@ def test_the_guides_chapter_is_checked_and_shared(call):
     call(["lesson", "check", write("text.md", "# Text\n## Why?\n**Because.**\n")], 0, "ok text  1 question")
     assert call("share text.md").stdout.startswith("?lesson=text#t=")
     call.refused(["lesson", "check", write("long.md", chapter + chapter.split("\n", 1)[1] * 100)], "1 to 100 questions")
+
+
+def test_a_slider_may_reach_the_same_end_by_another_way(call):
+    def chapter(first_check):
+        end = {"until": "leaders == 1", "say": "S1 leads.", "check": "S1.role == leader"}
+        begin = {"until": "S1.role == candidate", "say": "S1 asks.", "check": first_check}
+        timeout = {"do": "timeout", "node": "S1"}
+        other = {"value": "1", "do": [{"do": "crash", "node": "S3"}, timeout], "steps": [begin, end]}
+        run = {"open": "first_steps", "do": [timeout], "steps": [end],
+               "slider": {"label": "Crashed servers", "positions": [{"value": "0"}, other]}}
+        return write("crashes.md", f"# Crashes\n## Who leads?\n**S1.**\n```raftarium\n{json.dumps(run)}\n```\n")
+
+    call(["lesson", "check", chapter("S3.process == crashed")], 0, "ok crashes")
+    call(["lesson", "check", chapter("S1.term == 1")], 1, "slider at 1: all its checks also hold with the slider at 0")
 
 
 def test_the_course_goes_through_the_same_check(call):
@@ -173,6 +192,7 @@ def test_an_assignment_can_begin_with_reading(call):
     shared = call("share invent_raft figure-8 chapter:elections split_vote")
     assert shared.stdout == "?set=chapter%3Ainvent_raft+answer%3Afigure-8+chapter%3Aelections+split_vote\n"
     assert not shared.stderr
+    call.refused("share answer:longest-lg split_vote", "unknown", 'did you mean "answer:longest-log"')
     graded = call(["grade", "--set", write("set.txt", shared.stdout), FIFTH / "submissions/ben.json"], None)
     assert "no such lesson" not in graded.stderr and "split_vote" in graded.stdout + graded.stderr
 

@@ -51,6 +51,7 @@ base::Result<classroom::Content> content_to_share(const std::string& given) {
       return classroom::Content{reading.name, "", ContentKind::Lesson};
     names.push_back(bare);
   }
+  if (classroom::names_reading(given)) return classroom::built_in_reading(given).error();
   return base::Error{content.error().message + json::did_you_mean(given, names)};
 }
 

@@ -37,9 +37,11 @@ std::string states_for(const lab::Predicate& claim, const sim::World& world) {
     std::string state = base::text("; S", i, " is not running");
     if (member.running()) {
       const auto& status = member.status();
-      state = base::text("; S", i, " has role ", lab::word_of(status.soft_state.role), ", term ",
-                         status.hard_state.term.value(), ", last ", status.last_index.value(), ", commit ",
-                         status.hard_state.commit.value());
+      state = base::text(
+          "; S", i, " has role ", lab::word_of(status.soft_state.role), ", term ",
+          status.hard_state.term.value(), ", last ", status.last_index.value(), ", commit ",
+          status.hard_state.commit.value(), ", vote ",
+          status.hard_state.vote == raft::kNone ? "none" : base::text('S', status.hard_state.vote.value()));
     }
     all += state;
     if (claim.text().find(base::text('S', i, '.')) != std::string::npos) named += state;
@@ -108,8 +110,16 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
   if (!variant.harms && !timeline.world().violations().empty())
     report(R"(it has a violation, but no "harm")");
   const auto needs_difference = [&](const lab::Scenario& other, sim::TimeUs from_us) {
-    if (also_happens(other, variant.steps.back(), from_us, timeline.now_us()))
-      report("this also holds with the rule: ", variant.steps.back().holds->text());
+    const auto is_common = [&](const lab::AnswerStep& step) {
+      return also_happens(other, step, from_us, timeline.now_us());
+    };
+    if (!is_common(variant.steps.back())) return;
+    if (!spec.has_slider)
+      return report("this also holds with the rule: ", variant.steps.back().holds->text());
+    // A slider may lead to the same end by another way.
+    if (std::all_of(variant.steps.begin() + static_cast<std::ptrdiff_t>(variant.shared),
+                    variant.steps.end(), is_common))
+      report("all its checks also hold with the slider at ", spec.variants[spec.usual].name);
   };
   if (spec.is_round()) {
     const bool must_fail =

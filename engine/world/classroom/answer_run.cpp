@@ -83,8 +83,8 @@ std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t>
   const bool has_own_id = answer.id.find_first_not_of("0123456789") != std::string::npos;
   std::string name = has_own_id ? answer.id : '"' + answer.question + '"';
   if (!variant || *variant == answer.run->usual) return name;
-  const bool is_switch = !answer.run->has_slider && !answer.run->has_choice;
-  return base::text(name, is_switch ? ", switch " : ", ", answer.run->variants.at(*variant).name);
+  const char* control = answer.run->has_slider ? "slider at " : answer.run->has_choice ? "" : "switch ";
+  return base::text(name, ", ", control, answer.run->variants.at(*variant).name);
 }
 
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {

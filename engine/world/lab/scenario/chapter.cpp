@@ -320,7 +320,10 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
   if (section.blocks.empty()) return answer;
   std::vector<Scenario> scenarios;
   for (std::size_t i = 0; i + 1 < section.blocks.size(); ++i) {
-    auto scenario = parse_scenario(file, text.only(section.blocks[i]));
+    const std::string block = text.only(section.blocks[i]);
+    if (json::has_field(block, "steps"))
+      return refused(R"(one block with "steps", as its last; the next question begins with "##")");
+    auto scenario = parse_scenario(file, block);
     if (!scenario) return scenario.error();
     scenarios.push_back(std::move(*scenario));
   }

@@ -293,7 +293,9 @@ class LessonBuilder {
     if (is_meant && (fence.language == "raftarium" || fence.language == "json") && !out.sections.empty())
       return out.sections.back().blocks.push_back(std::move(fence.block));
     const auto warn_here = [&](const char* what) { source_.warnings.emplace(fence.block.line, what); };
-    if (is_meant || fence.language == "json" || is_lesson(fence.text)) warn_here(kNotABlock);
+    if (is_meant || fence.language == "json" || json::has_field(fence.text, "steps") ||
+        is_lesson(fence.text))
+      warn_here(kNotABlock);
     for (const char* drawn : {"math", "mermaid", "plantuml", "dot"}) {
       if (fence.language == drawn)
         warn_here("a diagram or formula cannot be drawn, so its source is shown");
