@@ -462,6 +462,7 @@ void Ui::tooltip_now(std::string_view text, std::string_view second) {
 bool Ui::open_popup(const char* name, bool asked_for, Vec2 at, Vec2 size, bool centered) {
   if (asked_for) {
     ImGui::OpenPopup(name);
+    close_popups_ = false;  // this one takes the place of those that were meant
     if (!popup_was_open_) focus_before_ = focus_;
     focus_.clear();
   }
