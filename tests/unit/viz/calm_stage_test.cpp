@@ -192,8 +192,10 @@ TEST_SUITE("calm stage") {
         screen.step();
         INFO(size.x, " px, event ", screen.frame().event);
         const Caption caption = caption_for(screen.frame(), screen.frame().decision.get(), 0);
-        EXPECT(screen.sentence_in("caption.what") == kept(caption.what + " "));
-        if (!caption.why.empty()) EXPECT(screen.sentence_in("caption.why") == kept(caption.why + " "));
+        const std::string what = kept(caption.what);  // reading the screen draws another picture
+        const std::string why = kept(caption.why);
+        EXPECT(screen.sentence_in("caption.what") == what + " ");
+        if (!why.empty()) EXPECT(screen.sentence_in("caption.why") == why + " ");
         EXPECT(screen.region("stage.decision") == home);
       }
     }
