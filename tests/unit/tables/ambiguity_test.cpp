@@ -103,6 +103,11 @@ TEST_CASE("each form that a refusal or an assumption suggests is read as meant")
   }
 }
 
+TEST_CASE("a bare number above the header is not dropped without a warning") {
+  EXPECT(warnings_of(reading_of("12234\n112\n1 2 3 4 5 <- index\n12\n12\n")).find("a title in line 1") !=
+         std::string::npos);
+}
+
 // In `entry`, T stands for the term, I for the index and C for a command.
 struct Notation {
   std::string entry;

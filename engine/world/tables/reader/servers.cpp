@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings.h"
 #include "base/text.h"
 
 namespace raftarium::tables::reader {
@@ -206,10 +207,18 @@ class ServerFinder {
     return kServer;
   }
 
+  // A bare number may be a log without spaces.
+  Verdict judge_above_header(std::size_t at) {
+    const std::string_view text = base::trimmed(sheet_.rows[at].plain);
+    if (!text.empty() && std::all_of(text.begin(), text.end(), is_digit))
+      sheet_.assume("There is a title in " + sheet_.place(at) + ", not a server.");
+    return "above the header";
+  }
+
   Verdict judge(std::size_t at) {
     const ParsedRow& row = parsed_[at];
     if (is_ruler(at)) return kIndexes;
-    if (at < first_) return at == header_.row ? "the header" : "above the header";
+    if (at < first_) return at == header_.row ? "the header" : judge_above_header(at);
     if (sheet_.is_one_line || core_.empty()) return judge_typed(at);
     const bool has_names = parsed_[core_[0]].label.exists();
     if (sheet_.rows[at].is_blank() && !has_names && has_any(sheet_.rows[at].plain, "|") && at > core_[0])
