@@ -146,6 +146,7 @@ def test_the_guides_chapter_is_checked_and_shared(call):
     shared = call("share week3.md split_vote")
     assert shared.stdout.startswith("?set=week3+split_vote#t=") and not shared.stderr
     assert call(["open", shared.stdout.strip()]).stdout == chapter
+    assert call("share week3.md figure-8 split_vote").stdout.startswith("?set=week3+answer%3Afigure-8+split_vote#t=")
     for right, wrong, status, said in [
         ("S1.role == leader", "S2.role == leader", 1, "at step 2, this is false: S2.role == leader"),
         ("leaders == 2", "leaders == 4", 1, "off: step 1 never ends"),
