@@ -74,8 +74,7 @@ inline std::string listed(const std::vector<std::string>& all, const char* last 
   return list;
 }
 
-// Escapes control characters as "
-// ", "\t" or "\x1b", so that foreign text cannot look like lines of our own.
+// Escapes control characters as "\n", "\t" or "\x1b", so that foreign text cannot look like lines of our own.
 inline std::string one_line(std::string text) {
   const auto is_control = [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7f; };
   if (std::none_of(text.begin(), text.end(), is_control)) return text;
