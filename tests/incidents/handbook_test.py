@@ -1,7 +1,7 @@
-"""Runs every command block of the answers (assets/answers) on a real etcd, and checks which keys survive.
+"""The answers (assets/answers) have no command that changes another product's data, and their commands work on etcd.
 
-A block runs in bash as it is written, and a case sets only its variables. A case names the answers that it covers, and
-fails unless it has run all their blocks. Members listen on loopback ports that the case has reserved.
+A block runs in bash as it is written, and a case sets only its variables. Members listen on loopback ports that the
+case has reserved.
 """
 import base64
 import contextlib
@@ -29,12 +29,19 @@ ANSWERS = {re.search(r'"id": "(.*?)"', section)[1]: re.sub(r"(?ms)^```raftarium.
            for chapter in CHAPTERS for section in re.split(r"(?m)^## ", chapter.read_text(encoding="utf-8"))[1:]}
 FENCE = re.compile(r"(?ms)^ *```\w*\n(.*?)^ *```")
 BLOCKS = {answer: blocks for answer, text in ANSWERS.items() if (blocks := FENCE.findall(text))}
-COVERED = set()
+PROSE = {answer: " ".join(FENCE.sub("", text).split()) for answer, text in ANSWERS.items()}
 
-
-def covers(*answers):
-    COVERED.update(answers)
-    return pytest.mark.parametrize("lab", [answers], indirect=True, ids=["+".join(answers)])
+# Every command that an answer may give. Without --endpoints, etcdctl would go to whichever etcd has the default port.
+ONLY_READ = {
+    'etcdctl --endpoints "$ENDPOINTS" alarm list',
+    'etcdctl --endpoints "$ENDPOINTS" endpoint status -w table',
+    'etcdctl --endpoints "$ENDPOINTS" member list -w table',
+    'etcdctl snapshot status "$SNAPSHOT" -w table',  # contacts no member
+    # Without mkdir, it could overwrite a backup.
+    'mkdir "$NEW_FOLDER" && etcdctl --endpoints "$CLIENT_URL" snapshot save "$NEW_FOLDER/snapshot.db"',
+    "consul members",
+}
+PROGRAM = r"(?:etcd|etcdctl|etcdutl|kubectl|helm|k3s|consul|nomad|vault|docker|rabbitmq\S*|nats|rm|mv|cp)"
 
 
 def wait_for(what, condition):
@@ -62,27 +69,17 @@ class Member:
         self.client_url, self.peer_url = (f"http://127.0.0.1:{port}" for port in (self.port, self.port + 1))
         self.log = self.directory.with_suffix(".log")
 
-    def variables(self):
-        return {"NAME": self.name, "CLIENT_URL": self.client_url, "PEER_URL": self.peer_url, "NEW_DIR": self.directory}
-
-    def launch(self, command, **variables):
-        with open(self.log, "w", encoding="utf-8") as log:
-            self.process = subprocess.Popen(command, env={**ENVIRONMENT, **variables}, stdout=log, stderr=log,
-                                            cwd=self.directory.parent, process_group=0)
-
     def start(self, *flags):
-        self.launch(["etcd", "--name", self.name, "--data-dir", self.directory, "--listen-peer-urls", self.peer_url,
-                     "--initial-advertise-peer-urls", self.peer_url, "--listen-client-urls", self.client_url,
-                     "--advertise-client-urls", self.client_url, *flags])
+        command = ["etcd", "--name", self.name, "--data-dir", self.directory, "--listen-peer-urls", self.peer_url,
+                   "--initial-advertise-peer-urls", self.peer_url, "--listen-client-urls", self.client_url,
+                   "--advertise-client-urls", self.client_url, *flags]
+        with open(self.log, "w", encoding="utf-8") as log:
+            self.process = subprocess.Popen(command, env=ENVIRONMENT, stdout=log, stderr=log, process_group=0)
 
-    def stop(self, how=signal.SIGKILL):
+    def stop(self):
         if self.process and self.process.poll() is None:
-            os.killpg(self.process.pid, how)
+            os.killpg(self.process.pid, signal.SIGKILL)
             self.process.wait()
-
-    def last_words(self):
-        assert self.process.wait(PATIENCE) != 0
-        return self.log.read_text(encoding="utf-8")
 
     def ask(self, path, **body):
         """The reply, also if it is an error. Empty if there is none."""
@@ -103,13 +100,6 @@ class Member:
         pairs = self.insist("kv/range", key=encoded("\0"), range_end=encoded("\0")).get("kvs", [])
         return {base64.b64decode(pair["key"]).decode(): base64.b64decode(pair["value"]).decode() for pair in pairs}
 
-    def leads(self):
-        status = self.insist("maintenance/status")
-        return status.get("leader") == status["header"]["member_id"]
-
-    def voters(self):
-        return sorted(one["name"] for one in self.insist("cluster/member/list")["members"] if not one.get("isLearner"))
-
 
 class Lab:
     """Real members, and the handbook's commands for them."""
@@ -117,85 +107,38 @@ class Lab:
     def __init__(self, folder, first_port):
         self.folder, self.first_port = folder, first_port
         self.members = []
-        self.used_blocks = set()
-
-    def member(self, in_place_of=None):
-        """A member with a new directory. It has not started."""
-        number = len(self.members) + 1
-        name = in_place_of.name if in_place_of else f"n{number}"
-        port = in_place_of.port if in_place_of else self.first_port + 2 * number
-        self.members.append(Member(name, port, self.folder / f"data{number}"))
-        return self.members[-1]
 
     def cluster(self, size, *flags):
-        """Running members, the leader first."""
-        members = [self.member() for _ in range(size)]
-        for member in members:
-            member.start("--initial-cluster", ",".join(f"{one.name}={one.peer_url}" for one in members), *flags)
-        for member in members:
+        self.members = [Member(f"n{number}", self.first_port + 2 * number, self.folder / f"data{number}")
+                        for number in range(1, size + 1)]
+        for member in self.members:
+            member.start("--initial-cluster", ",".join(f"{one.name}={one.peer_url}" for one in self.members), *flags)
+        for member in self.members:
             assert member.keys() == {}
-        return sorted(members, key=lambda member: not member.leads())
+        return self.members
 
-    def block(self, answer, words):
-        [block] = [block for block in BLOCKS[answer] if words in block]
-        self.used_blocks.add((answer, block))
-        return ["bash", "-euc", block]
+    def run(self, answer, status=0, seconds=PATIENCE, **variables):
+        """Runs the answer's block, which must end with this exit status, and returns its output."""
+        [block] = BLOCKS[answer]
+        done = subprocess.run(["timeout", str(seconds), "bash", "-euc", block], env={**ENVIRONMENT, **variables},
+                              cwd=self.folder, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        assert done.returncode == status, done.stdout
+        return done.stdout
 
-    def attempt(self, answer, words, **variables):
-        """Runs the answer's block that has these words, and returns its exit status and output."""
-        done = subprocess.run(self.block(answer, words), env={**ENVIRONMENT, **variables}, cwd=self.folder, text=True,
-                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, timeout=PATIENCE)
-        print(f"{answer}, {words}: {done.stdout}")
-        return done.returncode, done.stdout
+    def save(self, member, folder, **expected):
+        self.run("backups", CLIENT_URL=member.client_url, NEW_FOLDER=folder, **expected)
+        return self.folder / folder / "snapshot.db"
 
-    def run(self, answer, words, repeat_after=(), **variables):
-        """The output of a block that must succeed. The text says to repeat it after an error of `repeat_after`."""
-        def succeeded():
-            status, output = self.attempt(answer, words, **variables)
-            assert status == 0 or any(error in output for error in repeat_after), output
-            return status == 0 and [output]
-        return wait_for(words, succeeded)[0]
-
-    def save(self, member, name):
-        self.run("backups", "snapshot save", CLIENT_URL=member.client_url, SNAPSHOT=self.folder / name)
-        return self.folder / name
-
-    def start_restored(self, member):
-        member.launch(self.block("restore-etcd", "etcd --name"), **member.variables())
-        return member
-
-    def restore(self, snapshot, in_place_of=None):
-        member = self.member(in_place_of)
-        self.run("restore-etcd", "snapshot restore", SNAPSHOT=snapshot, **member.variables())
-        return self.start_restored(member)
-
-    def force(self, survivor):
-        member = self.member(survivor)
-        member.launch(self.block("force-new-cluster", "--force"), DATA_DIR=survivor.directory, **member.variables())
-        return member
-
-    def join(self, healthy, in_place_of=None):
-        member = self.member(in_place_of)
-        variables = {"ENDPOINTS": endpoints(healthy), **member.variables()}
-        printed = self.run("replace-member", "member add", ["unhealthy cluster"], **variables)
-        healthy[0].insist("kv/deleterange", key=encoded("absent"))  # it commits before the learner has started
-        member.launch(self.block("replace-member", "etcd --name"), **variables,
-                      INITIAL_CLUSTER=re.search(r'INITIAL_CLUSTER="(.*)"', printed)[1])
-        self.run("replace-member", "member promote", ["in sync with leader"], **variables,
-                 NEW_ID=re.search(r"Member +(\w+) added", printed)[1])
-        return member
-
-
-def endpoints(members):
-    return ",".join(member.client_url for member in members)
-
-
-def files_of(member):
-    return {path: hash(path.read_bytes()) for path in member.directory.rglob("*") if path.is_file()}
+    def revision(self, file):
+        before = file.read_bytes()
+        table = self.run("disaster-recovery", SNAPSHOT=file)
+        assert file.read_bytes() == before
+        heading, row = (line.replace(" ", "").split("|") for line in table.splitlines() if line.startswith("|"))
+        return int(row[heading.index("REVISION")])
 
 
 @pytest.fixture(name="lab")
-def lab_fixture(request):
+def lab_fixture():
     if not shutil.which("etcd") or not shutil.which("etcdctl"):
         pytest.skip("etcd is missing: install etcd-server and etcd-client")
     installed = subprocess.check_output(["etcd", "--version"], env=ENVIRONMENT, text=True).split()[2]
@@ -210,200 +153,65 @@ def lab_fixture(request):
             member.stop()
             if member.log.exists():
                 print(member.name, member.log.read_text(encoding="utf-8")[-2000:])
-    assert {(answer, block) for answer in request.param for block in BLOCKS[answer]} <= lab.used_blocks
 
 
-def test_every_block_has_a_case_and_names_the_version():
-    assert set(BLOCKS) == COVERED
-    for answer, blocks in BLOCKS.items():
-        assert f"on etcd {' and '.join(VERSIONS)}" in " ".join(ANSWERS[answer].split()), answer
-        # Any other command would go to whichever etcd has the default port. A restore contacts none.
-        assert not re.findall(r"etcdctl (?!--endpoints |snapshot restore ).*", "".join(blocks)), answer
+def test_every_command_only_reads():
+    for answer, prose in PROSE.items():
+        lines = "".join(BLOCKS.get(answer, [])).replace("\\\n", "").replace("&&\n", "&& ").splitlines()
+        commands = {" ".join(line.split()) for line in lines} | set(re.findall(rf"`({PROGRAM} [^`]*)`", prose))
+        assert commands <= ONLY_READ, answer
 
 
-def test_no_answer_has_a_command_outside_a_block():
-    command = r"`(?:etcd|etcdctl|etcdutl|kubectl|helm|k3s|consul|nomad|vault|docker|rabbitmq\S*|nats|rm|mv|cp) [^`]*`"
-    found = {match for text in ANSWERS.values() for match in re.findall(command, " ".join(FENCE.sub("", text).split()))}
-    assert found == {"`consul members`"}  # it only reads
+def test_every_block_has_a_case_and_names_the_versions():
+    assert set(BLOCKS) == {"backups", "disaster-recovery", "member-status", "space-quota"}
+    for answer in BLOCKS:
+        assert f"on etcd {' and '.join(VERSIONS)}" in PROSE[answer], answer
 
 
-@covers("restore-etcd", "member-status")
-def test_a_survivor_without_a_quorum_has_more_than_the_backup(lab):
+@pytest.mark.parametrize("answer", ["replace-member", "space-quota", "disaster-recovery", "restore-etcd",
+                                    "force-new-cluster", "damaged-wal", "backups"])
+def test_a_question_about_changing_data_links_to_the_procedure_and_lists_no_steps(answer):
+    assert "](https://etcd.io/docs/" in PROSE[answer]
+    assert not re.search(r"(?m)^\d+\. ", ANSWERS[answer])
+
+
+def test_the_search_finds_the_refusal_of_a_new_member(cli):
+    found = subprocess.check_output([cli, "search", "Error: etcdserver: unhealthy cluster"], text=True)
+    assert re.search(r"\?answer=([\w-]+)", found)[1] == "change-fails"
+
+
+def test_a_survivor_without_a_quorum_saves_a_snapshot_until_it_restarts(lab):
     *dead, survivor = members = lab.cluster(3)
     survivor.put(numbered(1))
-    backup = lab.save(survivor, "backup.db")
-    survivor.put(numbered(21))
+    tables = lab.run("member-status", ENDPOINTS=",".join(member.client_url for member in members))
+    assert "IS LEADER" in tables and "RAFT APPLIED INDEX" in tables
+    assert all(f"| {member.client_url} |" in tables and f"| {member.peer_url} |" in tables for member in members)
+    backup = lab.save(survivor, "backup")
+    survivor.put(numbered(5))
+    assert survivor.keys() == numbered(5)
     for member in dead:
         member.stop()
-    status = lab.attempt("member-status", "endpoint status", ENDPOINTS=endpoints(members))[1]
-    assert "RAFT APPLIED INDEX" in status and f"| {survivor.client_url} |" in status
-    assert not survivor.leads()
-    snapshot = lab.save(survivor, "survivor.db")
-
-    # After a restart it is too late.
+    snapshot = lab.save(survivor, "survivor")
+    lab.save(survivor, "backup", status=1)  # it must not overwrite the backup
     survivor.stop()
+    database = shutil.copyfile(survivor.directory / "member/snap/db", lab.folder / "copy.db")
+    assert lab.revision(backup) < lab.revision(snapshot) == lab.revision(database)
+
     survivor.start()
     wait_for("an election", lambda: "starting a new election" in survivor.log.read_text(encoding="utf-8"))
-    late = {**ENVIRONMENT, "CLIENT_URL": survivor.client_url, "SNAPSHOT": lab.folder / "late.db"}
-    assert subprocess.run(["timeout", "3", *lab.block("backups", "snapshot save")], env=late).returncode != 0
-    survivor.stop()
+    lab.save(survivor, "late", seconds=3, status=124)  # it hangs
 
-    from_backup = lab.restore(backup)
-    assert from_backup.keys() == numbered(1)
-    from_backup.stop()
-    restored = [lab.restore(snapshot, survivor)]
-    assert restored[0].keys() == numbered(21)
-    for old in dead:
-        restored.append(lab.join(restored, old))
-    assert restored[0].voters() == ["n1", "n2", "n3"]
-    assert [member.keys() for member in restored] == [numbered(21)] * 3
+    whole = snapshot.read_bytes()
+    assert b"value-of-key3" in whole
+    snapshot.write_bytes(whole.replace(b"value-of-key3", b"value-of-keyX"))
+    assert lab.revision(snapshot) == lab.revision(database)  # the damage goes unnoticed
 
 
-@covers("backups")
-def test_only_a_trial_restore_notices_a_damaged_backup(lab):
-    [member] = lab.cluster(1)
-    member.put(numbered(5))
-    backup = lab.save(member, "backup.db")
-    lab.run("backups", "snapshot restore", SNAPSHOT=backup, SCRATCH_DIR=lab.folder / "scratch")
-    whole = backup.read_bytes()
-    for number, (damaged, error) in enumerate([(whole.replace(b"value-of-key3", b"value-of-keyX"), "expected sha256"),
-                                               (whole[:-32], "snapshot missing hash")]):
-        backup.write_bytes(damaged)
-        subprocess.run(["etcdctl", "--endpoints", member.client_url, "snapshot", "status", backup], env=ENVIRONMENT,
-                       check=True)
-        status, output = lab.attempt("backups", "snapshot restore", SNAPSHOT=backup,
-                                     SCRATCH_DIR=lab.folder / f"scratch{number}")
-        assert status != 0 and error in output
-    # Slips of the reader: restoring over live data, and starting from a directory that was never restored.
-    backup.write_bytes(whole)
-    assert lab.attempt("backups", "snapshot restore", SNAPSHOT=backup, SCRATCH_DIR=member.directory)[0] != 0
-    assert "cannot fetch cluster info" in lab.start_restored(lab.member()).last_words()
-    assert member.keys() == numbered(5)
-
-
-@covers("damaged-wal")
-def test_the_database_file_outlives_a_damaged_wal(lab):
-    [member] = lab.cluster(1)
-    member.put(numbered(20))
-    member.stop(signal.SIGTERM)  # after a crash, the file may lack the last writes
-    [wal] = member.directory.glob("member/wal/*.wal")
-    wal.write_bytes(wal.read_bytes().replace(b"value-of-key3", b"value-of-keyX"))
-    member.start()
-    assert "walpb: crc mismatch" in member.last_words()
-    before = files_of(member)
-    assert "walpb: crc mismatch" in lab.force(member).last_words()
-    restored = lab.member(member)
-    lab.run("damaged-wal", "snapshot restore", DATA_DIR=member.directory, SNAPSHOT=lab.folder / "copy.db",
-            **restored.variables())
-    assert lab.start_restored(restored).keys() == numbered(20)
-    assert files_of(member) == before
-
-
-@covers("force-new-cluster")
-def test_forcing_discards_an_acknowledged_write_that_the_survivor_has(lab):
-    leader, follower, third = lab.cluster(3)
-    third.stop()  # so every write needs the follower
-    leader.put(numbered(20))
-    assert follower.keys() == numbered(20)
-    # etcd writes a new commit index to its WAL only together with the next entry.
-    leader.put({"last": "acknowledged-value"})
-    leader.stop()
-    follower.stop()
-    assert any(b"acknowledged-value" in wal.read_bytes() for wal in follower.directory.glob("member/wal/*.wal"))
-    before = files_of(follower)
-    forced = lab.force(follower)
-    assert forced.keys() == numbered(20)
-    assert re.search(r"discarding (\d+ )?uncommitted WAL entries", forced.log.read_text(encoding="utf-8"))
-    assert files_of(follower) == before
-    snapshot = lab.save(forced, "forced.db")
-    forced.stop(signal.SIGTERM)
-    wait_for("the end of etcd", lambda: not forced.ask("maintenance/status"))
-    restored = lab.restore(snapshot, forced)
-    assert restored.keys() == numbered(20)
-    assert lab.join([restored], third).keys() == numbered(20)
-    assert restored.voters() == sorted([follower.name, third.name])
-
-
-@covers("replace-member")
-def test_a_dead_member_is_replaced_through_a_learner(lab, cli):
-    *healthy, dead = lab.cluster(3)
-    dead.put(numbered(20))
-    dead.stop()
-    variables = {"ENDPOINTS": endpoints(healthy)}
-    listed = lab.run("replace-member", "member list", **variables)
-    status, output = lab.attempt("replace-member", "member add", **variables, **lab.member().variables())
-    error = output.splitlines()[-1]
-    assert status != 0 and error == "Error: etcdserver: unhealthy cluster"
-    found = subprocess.check_output([cli, "search", error], text=True)
-    assert re.search(r"\?answer=([\w-]+)", found)[1] == "change-fails"
-    lab.run("replace-member", "member remove", ["unhealthy cluster"], **variables,
-            OLD_ID=re.search(rf"(\w+), started, {dead.name},", listed)[1])
-    new = lab.join(healthy, dead)
-    assert new.voters() == ["n1", "n2", "n3"]
-    assert new.keys() == numbered(20)
-
-
-QUOTA = 1 << 20
-LARGE = "x" * (QUOTA // 8)
-
-
-def has_space(member, key, value="small"):
-    def reply():
-        said = member.ask("kv/put", key=encoded(key), value=encoded(value))
-        return ("header" in said or "mvcc: database space exceeded" in said.get("message", "")) and said
-    return "header" in wait_for("a reply to a put", reply)
-
-
-def make_room(lab, members):
-    variables = {"ENDPOINTS": endpoints(members)}
-    members[0].keys()
-    status = lab.run("space-quota", "alarm list", **variables)
-    assert "alarm:NOSPACE" in status
-    lab.run("space-quota", "compaction", **variables, REVISION=re.search(r'"Revision" : (\d+)', status)[1])
-    for member in members:
-        member.keys()  # it has applied the compaction
-        lab.run("space-quota", "defrag", CLIENT_URL=member.client_url)
-    lab.run("space-quota", "alarm disarm", **variables)
-
-
-def restart_with_quota(member, quota):
-    member.stop(signal.SIGTERM)
-    member.start(f"--quota-backend-bytes={quota}")
-    member.keys()
-
-
-@covers()
-def test_nospace_ends_when_history_is_compacted(lab):
-    members = lab.cluster(3, f"--quota-backend-bytes={QUOTA}")
-    leader = members[0]
-    leader.put(numbered(20))
-    wait_for("the alarm", lambda: not has_space(leader, "history", LARGE))
-    lab.save(leader, "backup.db")
-    make_room(lab, members)
-    assert has_space(leader, "probe")
-    assert [member.keys() for member in members] == [{**numbered(20), "history": LARGE, "probe": "small"}] * 3
-    assert "compacted" in leader.ask("kv/range", key=encoded("key0"), revision=2)["message"]
-
-
-@covers("space-quota")
-def test_nospace_returns_until_the_quota_is_raised_or_keys_are_deleted(lab):
-    [member] = lab.cluster(1)
-    unneeded = {f"large{number}": LARGE for number in range(10)}
-    member.put({**numbered(20), **unneeded})
-    restart_with_quota(member, QUOTA)
-    assert not has_space(member, "probe")
-    make_room(lab, [member])
-    assert not has_space(member, "probe")
-
-    restart_with_quota(member, 8 * QUOTA)
-    lab.run("space-quota", "alarm disarm", ENDPOINTS=member.client_url)
-    assert has_space(member, "probe")
-    assert member.keys() == {**numbered(20), **unneeded, "probe": "small"}
-
-    restart_with_quota(member, QUOTA)
-    assert not has_space(member, "probe")
-    for key in unneeded:
-        lab.run("space-quota", " del ", ENDPOINTS=member.client_url, KEY=key)
-    make_room(lab, [member])
-    assert has_space(member, "probe")
-    assert member.keys() == {**numbered(20), "probe": "small"}
+def test_the_alarm_of_a_full_database_is_shown(lab):
+    quota = 1 << 20
+    [member] = lab.cluster(1, f"--quota-backend-bytes={quota}")
+    large = {"key": encoded("history"), "value": encoded("x" * (quota // 8))}
+    wait_for("the alarm", lambda: "mvcc: database space exceeded" in member.ask("kv/put", **large).get("message", ""))
+    member.keys()  # it has applied the alarm
+    output = lab.run("space-quota", ENDPOINTS=member.client_url)
+    assert "alarm:NOSPACE" in output and "DB SIZE" in output

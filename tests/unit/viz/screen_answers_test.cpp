@@ -148,13 +148,13 @@ TEST_SUITE("answers on the screen") {
       Host host;
       host.copy = [&](const std::string& text) { copied = text; };
       host.open_url = [&](const std::string& url) { opened = url; };
-      Asker reader("?answer=restore-etcd", size, host);
+      Asker reader("?answer=backups", size, host);
       reader.proofread();
       EXPECT(reader.card().button == "Course");
       reader.push("answer.copy.1");
-      EXPECT(copied.starts_with(
-          "etcdctl snapshot restore \"$SNAPSHOT\" --data-dir \"$NEW_DIR\" \\\n  --name "));
-      EXPECT(copied.ends_with("\"restored-$(date +%s)\""));
+      EXPECT(copied.starts_with("mkdir \"$NEW_FOLDER\" &&\netcdctl --endpoints \"$CLIENT_URL\" \\\n  "));
+      EXPECT(copied.ends_with("snapshot save \"$NEW_FOLDER/snapshot.db\""));
+      reader.go("?answer=restore-etcd");
       reader.push("link.1");
       EXPECT(opened == "https://etcd.io/docs/v3.6/op-guide/recovery/");
 
