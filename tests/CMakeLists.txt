@@ -9,7 +9,7 @@ if(EMSCRIPTEN)
   set(folders bench)
 elseif(NOT RAFTARIUM_HAS_PROCESSES)
   # Only what the portable suites need (suites.cmake).
-  list(FILTER unit_tests EXCLUDE REGEX "/(archive|cli|formats|gradebook|logs)/")
+  list(FILTER unit_tests EXCLUDE REGEX "/(archive|bench|cli|formats|gradebook|logs)/")
   set(folders datadriven bench)
 endif()
 foreach(file IN LISTS unit_tests)

@@ -1,10 +1,12 @@
 #include "bench/bench.h"
 
 #include <algorithm>
+#include <array>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
 #include <iostream>
+#include <string_view>
 #include <utility>
 
 #include "bench/recorded.h"
@@ -70,6 +72,16 @@ double ask(const std::string& command, const std::string& metric) {
 #endif
 }
 
+// True for the units of ratios, counts and sizes.
+bool is_independent_of_speed(std::string_view unit) {
+  constexpr std::array kUnits{"x", "times", "", "/step", "B", "B/entry", "KiB", "MB"};
+  return std::find(kUnits.begin(), kUnits.end(), unit) != kUnits.end();
+}
+
+bool is_worse(Direction direction, double value, double than) {
+  return direction == Direction::HigherIsBetter ? value < than : value > than;
+}
+
 }  // namespace
 
 bool Figure::ok() const {
@@ -77,19 +89,19 @@ bool Figure::ok() const {
   return goal.direction == Direction::HigherIsBetter ? value >= *goal.limit : value <= *goal.limit;
 }
 
-double Figure::floor() const {
-  auto recorded = kRecorded.find(metric);
-#ifdef __EMSCRIPTEN__
-  if (const auto own = kRecorded.find(metric + ", in WebAssembly"); own != kRecorded.end()) recorded = own;
-#endif
-  const double usual = recorded != kRecorded.end() ? recorded->second : *goal.limit;
+std::optional<double> Figure::floor() const {
+  if (!goal.limit || !is_independent_of_speed(unit)) return std::nullopt;
+  double usual = *goal.limit;
+  const auto recorded = kRecorded.find(metric);
+  if (recorded != kRecorded.end() && is_worse(goal.direction, recorded->second, usual))
+    usual = recorded->second;
   const double margin = goal.is_noisy ? kNoise : 1;
   return goal.direction == Direction::HigherIsBetter ? usual / margin : usual * margin;
 }
 
 bool Figure::has_regressed() const {
-  if (!goal.limit) return false;
-  return goal.direction == Direction::HigherIsBetter ? value < floor() : value > floor();
+  const std::optional<double> worst = floor();
+  return worst && is_worse(goal.direction, value, *worst);
 }
 
 std::optional<Options> parse_options(int argc, char** argv) {
@@ -249,11 +261,12 @@ void Report::print_json() const {
     return std::string(text);
   };
   const auto print = [&](const Figure& figure, const std::string& more) {
+    const std::optional<double> worst = figure.floor();
     std::cout << "{\"metric\":" << quoted(figure.metric) << ",\"value\":" << exact(figure.value)
               << ",\"unit\":" << quoted(figure.unit)
               << ",\"goal\":" << (figure.goal.limit ? exact(*figure.goal.limit) : "null")
               << ",\"ok\":" << (figure.ok() ? "true" : "false")
-              << ",\"floor\":" << (figure.goal.limit ? exact(figure.floor()) : "null")
+              << ",\"floor\":" << (worst ? exact(*worst) : "null")
               << ",\"regressed\":" << (figure.has_regressed() ? "true" : "false") << more << "}\n";
   };
   for (const Result& result : results_) {
@@ -273,7 +286,8 @@ void Report::print_table() const {
     const bool higher = judged.goal.direction == Direction::HigherIsBetter;
     const bool held = judged.goal.limit.has_value();
     cells.push_back(held ? (higher ? ">= " : "<= ") + number(*judged.goal.limit) : "");
-    cells.push_back(held ? number(judged.floor()) : "");
+    const std::optional<double> worst = judged.floor();
+    cells.push_back(worst ? number(*worst) : "");
     cells.emplace_back(!held                    ? ""
                        : judged.has_regressed() ? "REGRESSION"
                        : judged.ok()            ? "ok"

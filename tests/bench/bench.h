@@ -11,14 +11,12 @@
 //     return report.finish();
 //   }
 //
-// Speed depends on the machine and on its other work. So a time or a rate has no goal of its own: it is measured in
-// turn with a rival (another program, or the bare machine) that does the same work, and the ratio has the goal.
-// Counts and sizes are equal on all machines and have goals themselves. So does the time to draw a picture, because
-// screens show 60 a second everywhere.
+// Speed depends on the machine and on its other work. So a time or a rate is measured in turn with a rival (another
+// program, or the bare machine) that does the same work. Times are processor time of this process (user and system),
+// which other programs do not disturb much.
 //
-// Times are processor time of this process (user and system), which other programs do not disturb much. A goal may be
-// ambitious, so missing it is not a regression: recorded.h has that rule. Exit status: 1 if a figure has regressed, 2
-// if the program could not start, otherwise 0.
+// A goal may be ambitious, so missing it is not a regression: Figure::floor() has that rule. Exit status: 1 if a figure
+// has regressed, 2 if the program could not start, otherwise 0.
 
 #include <cstdint>
 #include <functional>
@@ -63,8 +61,11 @@ struct Figure {
   double value = 0;
 
   bool ok() const;  // whether it meets its goal
+  // The worst value that is not a regression: the goal or the recorded value (recorded.h), whichever is worse, with a
+  // margin for noise. So a figure that meets its goal never fails. Returns nullopt for a figure without a goal, and for
+  // a time or a rate, which a slower machine would fail with the same code.
+  std::optional<double> floor() const;
   bool has_regressed() const;
-  double floor() const;  // the worst value that is not a regression. REQUIRES: goal.limit
 };
 
 // One repeat: returns a value in the figure's unit.

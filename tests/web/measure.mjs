@@ -1,12 +1,11 @@
 // Measures how fast the page loads on a phone: node measure.mjs [--json] [--runs N] PAGE
 //
 // Chromium limits its network to 10 Mb/s with 40 ms round trip, and its processor to a quarter. Each run is a first
-// visit, in a window that has finished opening; the median counts. The exit status is 1 after a regression. Other
-// programs on the machine slow it down too: see the printed load.
+// visit, in a window that has finished opening; the median counts. These times depend on the machine and on its load,
+// which is printed. So a missed goal is reported, and is not a regression (Figure::floor() in tests/bench/bench.h).
 //
 // An experiment is measured without those limits, from the click on "Measure". That includes starting its workers.
 
-import { readFileSync } from 'node:fs';
 import { cpus, loadavg } from 'node:os';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
@@ -56,18 +55,10 @@ if (options.json) {
 } else {
   for (const [name, value] of Object.entries(result)) {
     const unit = name.startsWith('bytes') ? 'B ' : 'ms';
-    const goal = goals[name] ? `   goal: ${goals[name]} ${unit}` : '';
+    const goal = goals[name] ? `   goal: ${goals[name]} ${unit}${value > goals[name] ? ', missed' : ''}` : '';
     console.log(`${name.padEnd(28)}${String(value).padStart(8)} ${unit}${goal}`);
   }
   console.log(`load of the machine: ${loadavg()[0].toFixed(1)} on ${cpus().length} processors`);
-}
-const recorded = readFileSync(new URL('../bench/recorded.h', import.meta.url), 'utf8');
-const numberAfter = (text) => parseFloat(recorded.split(text)[1]);
-for (const [name, goal] of Object.entries(goals)) {
-  const floor = (numberAfter(`{"${name}",`) || goal) * numberAfter('kNoise =');
-  if (result[name] <= floor) continue;
-  console.error(`REGRESSION: ${name} took more than ${floor} ms`);
-  process.exitCode = 1;
 }
 
 // A new window loads pages of the browser's own, which take most of a core for a second. They are no part of a visit.
