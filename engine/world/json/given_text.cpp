@@ -200,6 +200,28 @@ std::optional<std::size_t> keep_fenced(std::string& text) {
   return std::nullopt;
 }
 
+// The length of the typographic double quote at `at`, or 0.
+std::size_t typographic_quote_at(std::string_view text, std::size_t at) {
+  for (const std::string_view quote : {"“"sv, "”"sv, "„"sv, "«"sv, "»"sv}) {
+    if (text.substr(at).starts_with(quote)) return quote.size();
+  }
+  return 0;
+}
+
+bool is_colon_next(std::string_view text, std::size_t at) {
+  const std::size_t next = text.find_first_not_of(kSpaces, at);
+  return next != text.npos && text[next] == ':';
+}
+
+// Whether the field's name begins at `at`, as a word processor writes it.
+bool is_typographic_field(std::string_view text, std::size_t at, std::string_view name) {
+  const std::size_t opening = typographic_quote_at(text, at);
+  if (opening == 0 || !text.substr(at + opening).starts_with(name)) return false;
+  const std::size_t end = at + opening + name.size();
+  const std::size_t closing = typographic_quote_at(text, end);
+  return closing > 0 && is_colon_next(text, end + closing);
+}
+
 }  // namespace
 
 std::string describe(Place place) {
@@ -236,7 +258,7 @@ base::Result<GivenText> GivenText::decode(const std::string& file, std::string_v
   const std::string seen = given->text_;
   if (const auto second = keep_fenced(given->text_)) {
     return base::Error{base::printable(file) + ":" + describe(place_in(seen, *second)) +
-                       ": a second scenario begins here, expected one"};
+                       ": a second JSON object begins here, expected one"};
   }
   return given;
 }
@@ -249,14 +271,14 @@ bool has_field(std::string_view json, std::string_view name) {
     const char c = json[at];
     if (c == '{' || c == '[') ++depth;
     if (c == '}' || c == ']') --depth;
+    if (depth == 1 && static_cast<unsigned char>(c) > 0x7f && is_typographic_field(json, at, name))
+      return true;
     if (c != '"') continue;
     const std::size_t begin = at + 1;
     const std::size_t end = end_of_quoted(json, at);
     if (end == json.npos) break;
     at = end - 1;
-    if (depth != 1 || json.substr(begin, at - begin) != name) continue;
-    const std::size_t next = json.find_first_not_of(" \t\r\n", at + 1);
-    if (next != json.npos && json[next] == ':') return true;
+    if (depth == 1 && json.substr(begin, at - begin) == name && is_colon_next(json, end)) return true;
   }
   return false;
 }

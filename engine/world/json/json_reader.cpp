@@ -90,7 +90,7 @@ bool JsonReader::skip_comment() {
   } else {
     return false;
   }
-  note(start, "JSON has no comments: leave it out, or say it in \"description\"");
+  note(start, "JSON has no comments: remove this one");
   return true;
 }
 
@@ -109,7 +109,7 @@ bool JsonReader::skip_odd_space() {
 nlohmann::json JsonReader::document() {
   skip();
   if (at_end()) {
-    lose(at_, "expected a scenario, got an empty string");
+    lose(at_, "expected JSON, got an empty text");
     return {};
   }
   const std::string_view token = bare();
@@ -117,7 +117,7 @@ nlohmann::json JsonReader::document() {
                       token == "false" || token == "null";
   if (!begins) {
     const std::size_t brace = text_.find('{', at_);
-    note(at_, "expected \"{\", with which a scenario begins, got " + shown(at_));
+    note(at_, "expected \"{\", with which the JSON begins, got " + shown(at_));
     if (brace == std::string_view::npos) {
       lost_ = true;
       return {};
@@ -127,7 +127,7 @@ nlohmann::json JsonReader::document() {
   Json root = value("", false);
   skip();
   if (!at_end() && !lost_) {
-    note(at_, peek() == '{' ? "a second scenario begins here, expected one a file"
+    note(at_, peek() == '{' ? "a second JSON object begins here, expected one"
                             : "expected the end of the text, got " + shown(at_));
   }
   return root;

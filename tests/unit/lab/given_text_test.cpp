@@ -106,7 +106,7 @@ TEST_CASE("a scenario between Markdown fences is read, and errors keep their pos
   }
   EXPECT(told("```" + kWritten.substr(0, kWritten.size() - 1) + "```") == "title é 😀");
   EXPECT(told("```\n" + kWritten + "```\n\n```\n" + kWritten + "```\n") ==
-         "s.json:11:1: a second scenario begins here, expected one");
+         "s.json:11:1: a second JSON object begins here, expected one");
 }
 
 TEST_CASE("bytes that fit no encoding are reported with their position") {

@@ -41,10 +41,8 @@ TEST_CASE("invalid JSON is reported with its position, the text found and the te
   const std::vector<std::pair<std::string, std::string>> kWrong{
       {"{\n\"a\": 1,\n}", "a.json:2:7: expected no comma before the closing \"}\""},
       {"[1,, 2]", "a.json:1:4: expected one comma, got two"},
-      {"{\"a\": 1 // lucky\n}",
-       "a.json:1:9: JSON has no comments: leave it out, or say it in \"description\""},
-      {"{\"a\": /* x */ 1}",
-       "a.json:1:7: JSON has no comments: leave it out, or say it in \"description\""},
+      {"{\"a\": 1 // lucky\n}", "a.json:1:9: JSON has no comments: remove this one"},
+      {"{\"a\": /* x */ 1}", "a.json:1:7: JSON has no comments: remove this one"},
       {"{“a”: 1}", "a.json:1:2: expected straight double quotes (\"), got \"“\" (U+201C)"},
       {"{'a': 'it's'}",
        "a.json:1:2: expected straight double quotes (\"), got \"'\"\n"
@@ -62,8 +60,8 @@ TEST_CASE("invalid JSON is reported with its position, the text found and the te
       {"{\"a\": }", "a.json:1:7: expected a value, got \"}\""},
       {"{a: 1}", "a.json:1:2: a name stands in quotes: expected \"a\", got a"},
       {"{\"a\": put}", "a.json:1:7: a string needs quotes: expected \"put\", got put"},
-      {"{} {}", "a.json:1:4: a second scenario begins here, expected one a file"},
-      {"Look: {}", "a.json:1:1: expected \"{\", with which a scenario begins, got \"Look\""},
+      {"{} {}", "a.json:1:4: a second JSON object begins here, expected one"},
+      {"Look: {}", "a.json:1:1: expected \"{\", with which the JSON begins, got \"Look\""},
       {"{}\nThanks", "a.json:2:1: expected the end of the text, got \"Thanks\""},
       {"{\n \"a\": [1, 2\n}", "a.json:3:1: expected \"]\" for the \"[\" of 2:7, got \"}\""},
       {"[1, 2", "a.json:1:1: this \"[\" is never closed: expected \"]\""},
@@ -78,7 +76,7 @@ TEST_CASE("invalid JSON is reported with its position, the text found and the te
       {"[\xc2\xa0"
        "1]",
        "a.json:1:2: expected a plain space, got U+00A0"},
-      {"", "a.json:1:1: expected a scenario, got an empty string"},
+      {"", "a.json:1:1: expected JSON, got an empty text"},
       {"[\xe9]",
        "a.json:1:2: expected UTF-8, got the byte 0xe9; save the file as UTF-8, not in a code page such as "
        "Windows-1252"},
@@ -93,7 +91,7 @@ TEST_CASE("invalid JSON is reported with its position, the text found and the te
 TEST_CASE("all errors are reported in order, up to twenty, and the rest is counted") {
   EXPECT(json_complaint("{\n\"a\": True, // x\n'b': [1,]}") ==
          "a.json:2:6: expected true, got True\n"
-         "a.json:2:12: JSON has no comments: leave it out, or say it in \"description\"\n"
+         "a.json:2:12: JSON has no comments: remove this one\n"
          "a.json:3:1: expected straight double quotes (\"), got \"'\"\n"
          "a.json:3:8: expected no comma before the closing \"]\"");
   std::string many = "[w0";

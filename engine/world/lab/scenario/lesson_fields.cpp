@@ -4,7 +4,9 @@
 
 namespace raftarium::lab {
 
-bool has_scenario(std::string_view block) { return block.find("\"raftarium\"") != std::string_view::npos; }
+bool has_scenario(std::string_view block) {
+  return block.find("\"raftarium\"") != std::string_view::npos || json::has_field(block, "raftarium");
+}
 
 std::optional<Predicate> read_predicate(json::FieldReader& reader, const json::Json& object,
                                         const std::string& path, const char* field, bool needed,
