@@ -11,6 +11,13 @@ std::optional<sim::Command> read_untimed(json::FieldReader& reader, const json::
     reader.complain(path, "expected an object, got " + json::kind_of(action));
     return std::nullopt;
   }
+  const std::string timing =
+      action.contains("when") ? "when" : json::FieldReader::time_field_in(action, "at");
+  if (!timing.empty() && !path.empty()) {
+    reader.complain(json::FieldReader::join(path, timing),
+                    "these actions all happen at once; for timed actions, write a scenario block");
+    return std::nullopt;
+  }
   const std::string wanted = reader.text(action, path, "do", 40, true);
   json::Words all;
   for (std::size_t i = 0; i < sim::kCommandKinds; ++i) {

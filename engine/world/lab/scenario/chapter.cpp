@@ -17,6 +17,22 @@ constexpr std::size_t kMaxAnswerName = 60;
 constexpr std::size_t kMaxAnswerList = 50;
 const Servers kAnyServers{sim::kMaxMembers};
 
+// Also tells the line of a value, for mistakes that only show when the run is played.
+class BlockReader : public json::FieldReader {
+ public:
+  BlockReader(const json::JsonText& block, std::string_view source)
+      : FieldReader(block), block_(block), source_(source) {}
+
+  std::uint32_t line_of(const std::string& path) const {
+    const std::string_view before = source_.substr(0, block_.value_at(path));
+    return static_cast<std::uint32_t>(1 + std::count(before.begin(), before.end(), '\n'));
+  }
+
+ private:
+  const json::JsonText& block_;
+  std::string_view source_;
+};
+
 std::optional<StepPoint> parse_step_point(std::string_view text) {
   const std::size_t end = std::min(text.find_first_of("[.>"), text.size());
   StepPoint point{kAnyServers.find(text.substr(0, end))};
@@ -37,10 +53,11 @@ std::optional<StepPoint> parse_step_point(std::string_view text) {
   return point.server != raft::kNone && is_whole ? std::optional(point) : std::nullopt;
 }
 
-AnswerStep read_answer_step(json::FieldReader& reader, const json::Json& one, const std::string& path) {
+AnswerStep read_answer_step(BlockReader& reader, const json::Json& one, const std::string& path) {
   AnswerStep step;
   if (!reader.is_object(one, path, {"until", "server", "rule", "taken", "say", "check", "point"}))
     return step;
+  step.line = reader.line_of(path);
   const bool decides = one.contains("server");
   if (decides) step.server = read_member(reader, one["server"], path + ".server", kAnyServers, {});
   step.rule = reader.text(one, path, "rule", kMaxAnswerName, decides);
@@ -70,7 +87,7 @@ AnswerStep read_answer_step(json::FieldReader& reader, const json::Json& one, co
   return step;
 }
 
-void add_answer_steps(json::FieldReader& reader, const json::Json& object, const std::string& path,
+void add_answer_steps(BlockReader& reader, const json::Json& object, const std::string& path,
                       std::vector<AnswerStep>& steps) {
   const json::Json* list = reader.array(object, path, "steps", kMaxAnswerSteps - steps.size());
   if (list == nullptr || list->empty()) return reader.complain(path, R"(expected a list of "steps")");
@@ -79,7 +96,7 @@ void add_answer_steps(json::FieldReader& reader, const json::Json& object, const
     steps.push_back(read_answer_step(reader, (*list)[i], json::FieldReader::item(field, i)));
 }
 
-std::vector<sim::Command> read_answer_actions(json::FieldReader& reader, const json::Json& object,
+std::vector<sim::Command> read_answer_actions(BlockReader& reader, const json::Json& object,
                                               const std::string& path) {
   std::vector<sim::Command> commands;
   const json::Json* list = reader.array(object, path, "do", kMaxAnswerList);
@@ -92,8 +109,7 @@ std::vector<sim::Command> read_answer_actions(json::FieldReader& reader, const j
   return commands;
 }
 
-HiddenParts read_hidden_parts(json::FieldReader& reader, const json::Json& object,
-                              const std::string& path) {
+HiddenParts read_hidden_parts(BlockReader& reader, const json::Json& object, const std::string& path) {
   HiddenParts hidden;
   const json::Json* list = reader.array(object, path, "hide", 3);
   const std::string field = json::FieldReader::join(path, "hide");
@@ -105,7 +121,7 @@ HiddenParts read_hidden_parts(json::FieldReader& reader, const json::Json& objec
   return hidden;
 }
 
-Protocol read_protocol_lines(json::FieldReader& reader, const json::Json& object, const std::string& path,
+Protocol read_protocol_lines(BlockReader& reader, const json::Json& object, const std::string& path,
                              const std::string& round) {
   constexpr std::size_t kMaxLine = 120;
   Protocol lines;
@@ -122,7 +138,7 @@ Protocol read_protocol_lines(json::FieldReader& reader, const json::Json& object
   return lines;
 }
 
-AnswerVariant read_answer_variant(json::FieldReader& reader, const json::Json& one, const std::string& path,
+AnswerVariant read_answer_variant(BlockReader& reader, const json::Json& one, const std::string& path,
                                   const AnswerVariant& usual) {
   AnswerVariant variant{
       "off", reader.text(one, path, "set", kMaxWords, !one.contains("do") && !one.contains("scenario"))};
@@ -140,7 +156,7 @@ AnswerVariant read_answer_variant(json::FieldReader& reader, const json::Json& o
   return variant;
 }
 
-void read_answer_slider(json::FieldReader& reader, const json::Json& slider, AnswerRunSpec& run) {
+void read_answer_slider(BlockReader& reader, const json::Json& slider, AnswerRunSpec& run) {
   constexpr std::size_t kMaxPositions = 5;
   const AnswerVariant usual = std::exchange(run.variants, {}).front();
   run.has_slider = true;
@@ -160,7 +176,7 @@ void read_answer_slider(json::FieldReader& reader, const json::Json& slider, Ans
 }
 
 // Reads one run of an option. `blocks`: the section's scenarios.
-AnswerVariant read_option_run(json::FieldReader& reader, json::Json one, const std::string& path,
+AnswerVariant read_option_run(BlockReader& reader, json::Json one, const std::string& path,
                               const AnswerVariant& failure, const std::vector<Scenario>& blocks) {
   const auto count = std::max<std::int64_t>(1, static_cast<std::int64_t>(blocks.size()));
   const std::int64_t number = reader.integer(one, path, "scenario", 1, count).value_or(1);
@@ -174,7 +190,7 @@ AnswerVariant read_option_run(json::FieldReader& reader, json::Json one, const s
   return variant;
 }
 
-void read_answer_choice(json::FieldReader& reader, const json::Json& choice, Answer& answer,
+void read_answer_choice(BlockReader& reader, const json::Json& choice, Answer& answer,
                         const std::vector<Scenario>& blocks) {
   constexpr std::size_t kMaxOptions = 4;
   constexpr std::size_t kMaxOptionWords = 120;
@@ -210,7 +226,7 @@ void read_answer_choice(json::FieldReader& reader, const json::Json& choice, Ans
     reader.complain("choice", R"(expected several "options", of which one has "adds")");
 }
 
-StageDetails read_stage_details(json::FieldReader& reader, const json::Json& root) {
+StageDetails read_stage_details(BlockReader& reader, const json::Json& root) {
   const json::Words names(kStageDetailNames.begin(), kStageDetailNames.end());
   StageDetails details;
   const json::Json* list = reader.array(root, "", "details", names.size());
@@ -221,11 +237,14 @@ StageDetails read_stage_details(json::FieldReader& reader, const json::Json& roo
   return details;
 }
 
-void read_answer_run(json::FieldReader& reader, const json::Json& root, Answer& answer,
+void read_answer_run(BlockReader& reader, const json::Json& root, Answer& answer,
                      const std::vector<Scenario>& blocks) {
   constexpr std::size_t kMaxSettings = 2000;
   AnswerRunSpec& run = *answer.run;
-  run.opens = reader.text(root, "", "open", kMaxAnswerName, !run.scenario);
+  if (!run.scenario && !root.contains("open"))
+    reader.miss("", {"open"},
+                R"(a run needs "open", or a scenario in a ```raftarium block before this one)");
+  run.opens = reader.text(root, "", "open", kMaxAnswerName, !run.scenario && root.contains("open"));
   if (run.scenario && !run.opens.empty()) reader.complain("open", "expected no scenario block too");
   const auto word = [&](const char* field, const json::Words& words) {
     const auto which = root.contains(field) ? reader.choice(root[field], field, words) : std::nullopt;
@@ -262,14 +281,14 @@ void read_answer_run(json::FieldReader& reader, const json::Json& root, Answer& 
   run.variants.push_back(read_answer_variant(reader, root[field], field, run.variants.front()));
 }
 
-void read_answer_fields(json::FieldReader& reader, const json::Json& root, Answer& answer,
+void read_answer_fields(BlockReader& reader, const json::Json& root, Answer& answer,
                         const std::vector<Scenario>& blocks) {
-  json::Words fields{"id",      "formerly", "moved_from", "source", "also",
-                     "related", "explains", "rule",       "code"};
-  if (root.contains("open") && !answer.run) answer.run.emplace();
-  if (answer.run)
-    fields.insert(fields.end(), {"open", "from", "do", "stage", "show", "details", "steps", "switch",
-                                 "slider", "choice", "attack", "set", "adds", "hide", "harm"});
+  json::Words fields{"open",   "from",   "do",     "stage", "show", "details", "steps", "switch",
+                     "slider", "choice", "attack", "set",   "adds", "hide",    "harm"};
+  const auto is_given = [&](const std::string& field) { return root.contains(field); };
+  if (!answer.run && std::any_of(fields.begin(), fields.end(), is_given)) answer.run.emplace();
+  fields.insert(fields.begin(),
+                {"id", "formerly", "moved_from", "source", "also", "related", "explains", "rule", "code"});
   if (!reader.is_object(root, "", fields)) return;
   if (root.contains("id")) answer.id = reader.text(root, "", "id", kMaxAnswerName, true);
   if (answer.id.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-") != std::string::npos)
@@ -291,12 +310,18 @@ std::string take_short_answer(std::vector<Paragraph>& text) {
   if (text.empty()) return {};
   std::vector<Phrase>& phrases = text.front().phrases;
   const auto has = [](Phrase::Face face) { return [face](const Phrase& one) { return one.face == face; }; };
-  const auto end = std::find_if(phrases.begin(), phrases.end(), has(Phrase::Face::Plain));
+  auto end = std::find_if(phrases.begin(), phrases.end(), has(Phrase::Face::Plain));
   if (std::none_of(phrases.begin(), end, has(Phrase::Face::Strong))) return {};
   std::string lead;
   for (auto one = phrases.begin(); one != end; ++one) lead += one->text;
-  if (lead.empty() || (end != phrases.end() && std::string_view(".!?").find(lead.back()) == lead.npos))
-    return {};
+  if (lead.empty()) return {};
+  if (end != phrases.end() && std::string_view(".!?").find(lead.back()) == lead.npos) {
+    if (end->text.find_first_of(".!?") != 0) return {};
+    const std::size_t marks = std::min(end->text.find_first_not_of(".!?"), end->text.size());
+    lead += end->text.substr(0, marks);  // "**Yes**."
+    end->text.erase(0, marks);
+    if (end->text.empty()) ++end;
+  }
   phrases.erase(phrases.begin(), end);
   if (phrases.empty()) {
     text.erase(text.begin());
@@ -316,8 +341,8 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
     return base::Error{base::text(file, ": \"", answer.question, "\": expected ", expected)};
   };
   answer.lead = take_short_answer(answer.text);
-  if (answer.lead.empty()) return refused("the short answer first, as a bold paragraph");
   if (section.blocks.empty()) return answer;
+  if (answer.lead.empty()) return refused("the short answer first, as a bold paragraph");
   std::vector<Scenario> scenarios;
   for (std::size_t i = 0; i + 1 < section.blocks.size(); ++i) {
     const std::string block = text.only(section.blocks[i]);
@@ -328,9 +353,12 @@ base::Result<Answer> read_answer(const std::string& file, const LessonText& text
     scenarios.push_back(std::move(*scenario));
   }
   if (!scenarios.empty()) answer.run.emplace().scenario = scenarios.front();
-  const auto block = json::JsonText::read(file, text.only(section.blocks.back()));
+  const std::string source = text.only(section.blocks.back());
+  if (json::has_field(source, "raftarium") && !json::has_field(source, "steps"))
+    return refused(R"(a ```raftarium block with "steps" after the scenario)");
+  const auto block = json::JsonText::read(file, source);
   if (!block) return block.error();
-  json::FieldReader reader(*block);
+  BlockReader reader(*block, source);
   read_answer_fields(reader, block->root(), answer, scenarios);
   if (reader.complaints() > 0) return reader.error();
   if (scenarios.size() > 1 && !answer.run->has_choice)
@@ -367,7 +395,11 @@ Protocol with_lines(Protocol protocol, const Protocol& added) {
   for (const ProtocolLine& line : added) {
     const auto former = std::find_if(protocol.begin(), protocol.end(),
                                      [&](const ProtocolLine& other) { return other.id == line.id; });
-    former != protocol.end() ? void(*former = line) : protocol.push_back(line);
+    if (former != protocol.end()) {
+      *former = line;
+    } else {
+      protocol.push_back(line);
+    }
   }
   std::stable_sort(protocol.begin(), protocol.end(),
                    [](const ProtocolLine& a, const ProtocolLine& b) { return a.role < b.role; });
@@ -381,12 +413,13 @@ const AnswerVariant* AnswerRunSpec::right_option() const {
 }
 
 bool is_chapter(std::string_view markdown) {
-  auto text = read_lesson_text("", markdown, /*has_inner_links=*/true);
+  auto text = read_lesson_text("", markdown, /*is_chapter=*/true);
   if (!text) return false;
   bool has_answer = false;
   bool is_only_answers = !text->sections.empty();
   for (LessonSection& section : text->sections) {
-    is_only_answers = is_only_answers && !take_short_answer(section.text).empty();
+    const bool is_closing = text->sections.size() > 1 && &section == &text->sections.back();
+    is_only_answers = is_only_answers && (is_closing || !take_short_answer(section.text).empty());
     for (const Block& block : section.blocks) {
       std::string fields;
       for (const Piece& piece : block.pieces) fields.append(text->whole, piece.from, piece.size) += '\n';
@@ -401,7 +434,7 @@ bool is_chapter(std::string_view markdown) {
 }
 
 base::Result<Chapter> parse_chapter(const std::string& file, std::string_view markdown) {
-  auto text = read_lesson_text(file, markdown, /*has_inner_links=*/true);
+  auto text = read_lesson_text(file, markdown, /*is_chapter=*/true);
   if (!text) return text.error();
   Chapter chapter{name_of_chapter(file), text->title,   text->text, {},
                   std::string(markdown), text->warnings};

@@ -34,7 +34,7 @@ namespace raftarium::lab {
 
 inline constexpr std::size_t kMaxAnswerSteps = 8;
 inline constexpr std::size_t kMaxChapterAnswers = 100;
-inline constexpr std::size_t kLongestSentence = 112;  // bytes of a step's sentence that fit a phone
+inline constexpr std::size_t kLongestSentence = 112;  // characters of a step's sentence that fit a phone
 // The steps of a run must end within this time, and this many steps of its world.
 inline constexpr sim::TimeUs kMaxAnswerUs = 120'000'000;
 inline constexpr std::uint64_t kMaxAnswerWorldSteps = 200'000;
@@ -54,6 +54,7 @@ struct AnswerStep {
   raft::NodeId server;  // kNone: the step needs no decision
   std::string rule;
   std::optional<bool> taken;       // whether the server does what the rule says; nullopt: either
+  std::uint32_t line = 0;          // in the chapter's file
   std::string says;                // one sentence
   std::optional<Predicate> holds;  // the claims of that sentence
   std::vector<StepPoint> points;
@@ -118,7 +119,7 @@ struct Answer {
   std::vector<std::string> former_ids;  // that still lead here
   std::string former_chapter;           // whose page still leads here; may be empty
   std::string question;
-  std::string lead;  // the short answer
+  std::string lead;  // the short answer; may be empty in a section without a block
   std::vector<Paragraph> text;
   std::string source;                  // "paper §5.4.1"; may be empty
   std::vector<std::string> phrasings;  // other ways to ask, for the search

@@ -44,6 +44,10 @@ bool resembles_step(std::string_view json) {
   return std::any_of(kFields.begin(), kFields.end(),
                      [&](const char* name) { return json::has_field(json, name); });
 }
+// The block of a chapter's answer. Other JSON may have "steps" too, but these do not "say" anything.
+bool resembles_run(std::string_view json) {
+  return json::has_field(json, "steps") && json.find("say") != json.npos;
+}
 bool resembles_block(std::string_view json) {
   return resembles_step(json) || json::has_field(json, "until") || json::has_field(json, "raftarium");
 }
@@ -93,8 +97,7 @@ std::vector<Phrase> with_bare_urls_linked(const std::vector<Phrase>& phrases) {
 // Collects what md4c reports.
 class LessonBuilder {
  public:
-  LessonBuilder(LessonSource& source, bool has_inner_links)
-      : source_(source), has_inner_links_(has_inner_links) {}
+  LessonBuilder(LessonSource& source, bool is_chapter) : source_(source), is_chapter_(is_chapter) {}
 
   void enter(MD_BLOCKTYPE type, const void* detail) {
     end();
@@ -216,7 +219,7 @@ class LessonBuilder {
   }
 
   void link(std::string_view url, bool enters) {
-    if (has_inner_links_ &&
+    if (is_chapter_ &&
         (url.starts_with("?answer=") || url.starts_with("?scenario=") || url.starts_with("?exercise="))) {
       url_ = enters ? url : "";
       return;
@@ -289,7 +292,8 @@ class LessonBuilder {
   }
 
   void end_fence(Fence fence) {
-    const bool is_meant = fence.language == "raftarium" || resembles_block(fence.text);
+    const bool is_meant = fence.language == "raftarium" || resembles_block(fence.text) ||
+                          (is_chapter_ && resembles_run(fence.text));
     if (is_meant && (fence.language == "raftarium" || fence.language == "json") && !out.sections.empty())
       return out.sections.back().blocks.push_back(std::move(fence.block));
     const auto warn_here = [&](const char* what) { source_.warnings.emplace(fence.block.line, what); };
@@ -334,7 +338,7 @@ class LessonBuilder {
   }
 
   LessonSource& source_;
-  bool has_inner_links_;
+  bool is_chapter_;
   std::size_t at_ = 0;    // end of the last text that md4c has reported
   std::size_t line_ = 1;  // of at_
   Paragraph paragraph_;
@@ -367,7 +371,9 @@ bool is_lesson(std::string_view bytes) {
       at = text.find(mark, from);
       const std::string_view fenced = text.substr(from, at - from);
       const std::string language = first_word_of(fenced);
-      if (language == "raftarium" || (language == "json" && resembles_step(fenced))) return true;
+      if (language == "raftarium" ||
+          (language == "json" && (resembles_step(fenced) || resembles_run(fenced))))
+        return true;
     }
   }
   return false;
@@ -405,11 +411,11 @@ bool LessonText::is_closed(const Block& block) const {
 }
 
 base::Result<LessonText> read_lesson_text(const std::string& file, std::string_view markdown,
-                                          bool has_inner_links) {
+                                          bool is_chapter) {
   auto given = json::GivenText::whole(file, markdown, kMaxLessonBytes);
   if (!given) return given.error();
   LessonSource source = lesson_source(given->text());
-  LessonBuilder all(source, has_inner_links);
+  LessonBuilder all(source, is_chapter);
   const std::string& text = source.markdown;
   MD_PARSER parser{};
   // A block of HTML would swallow the headings and fences that directly follow it.

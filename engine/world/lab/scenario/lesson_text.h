@@ -38,9 +38,9 @@ struct LessonText {
   bool is_closed(const Block& block) const;
 };
 
-// With `has_inner_links`, a link may also be "?answer=ID", "?scenario=NAME" or "?exercise=NAME". Its phrase has that
-// as its `url`.
+// In a chapter, a link may also be "?answer=ID", "?scenario=NAME" or "?exercise=NAME". Its phrase has that as its
+// `url`.
 base::Result<LessonText> read_lesson_text(const std::string& file, std::string_view markdown,
-                                          bool has_inner_links = false);
+                                          bool is_chapter = false);
 
 }  // namespace raftarium::lab
