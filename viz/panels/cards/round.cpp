@@ -145,10 +145,17 @@ void draw_open_line(Column& column, std::string_view words) {
 }
 
 // Returns true if the reader wants to play that round again.
-bool draw_reason(Column& column, const lab::Chapter& chapter, const std::string& id) {
+bool draw_reason(Column& column, const lab::Chapter& chapter, const lab::ProtocolLine& rule) {
   Ui& ui = column.ui;
   const lab::Answer& round = *std::find_if(chapter.answers.begin(), chapter.answers.end(),
-                                           [&](const lab::Answer& one) { return one.id == id; });
+                                           [&](const lab::Answer& one) { return one.id == rule.round; });
+  const lab::AnswerVariant* repair = round.run->right_option();
+  const auto is_rule = [&](const lab::ProtocolLine& added) { return added.id == rule.id; };
+  if (repair == nullptr || std::none_of(repair->adds.begin(), repair->adds.end(), is_rule)) {
+    column.paragraph(ui.regular(type::kBody, ui.theme().muted), "You began with this rule.",
+                     "protocol.reason");
+    return false;
+  }
   const std::string& failure = round.run->variants.front().steps.back().says;
   column.paragraph(ui.regular(type::kBody, ui.theme().muted), "Added after this failure: " + failure,
                    "protocol.reason");
@@ -204,8 +211,7 @@ void draw_protocol(const DockRoom& room) {
     const Pen pen = is_new ? ui.semibold(size, theme.good) : ui.regular(size, theme.text);
     if (column.entry(Words("protocol.") + one.id, pen, one.says).clicked)
       explained = explained == one.id ? "" : one.id;
-    if (explained == one.id && one.round != card.answer->id &&
-        draw_reason(column, *card.chapter, one.round))
+    if (explained == one.id && one.round != card.answer->id && draw_reason(column, *card.chapter, one))
       room.commands.steer(cmd::OpenAnswer{one.round});
     if (is_new && column.y > room.area.bottom() &&
         std::exchange(revealed, room.chrome.card->id) != room.chrome.card->id)
