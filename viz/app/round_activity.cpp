@@ -5,6 +5,7 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "classroom/answer_check.h"
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
@@ -23,7 +24,8 @@ std::vector<std::size_t> RoundActivity::options() const {
 }
 
 bool RoundActivity::offers_attack() const {
-  return phase() == Phase::Over && !spec().attack.empty() && host_.search && !verdict_;
+  return phase() == Phase::Over && !spec().attack.empty() && host_.search && !verdict_ &&
+         classroom::attack_refusal(*answer_card().answer).empty();
 }
 
 bool RoundActivity::asks_class() const {
@@ -88,7 +90,8 @@ void RoundActivity::describe_attack(Card& card) const {
   if (offers_attack()) {
     card.button = "Attack my protocol";
     card.busy = progress_.has_value();
-    card.verdict = progress_.value_or("");
+    card.verdict =
+        progress_.value_or("The search keeps your rules, but chooses its own servers, timers and faults.");
   } else if (verdict_) {
     card.harms = verdict_->run.has_value();
     card.title = card.harms ? verdict_->headline
@@ -97,6 +100,8 @@ void RoundActivity::describe_attack(Card& card) const {
     std::string harm;
     for (const std::string& sentence : verdict_->sentences) harm += (harm.empty() ? "" : " ") + sentence;
     card.verdict = card.harms ? harm : spec().attack;
+  } else {
+    card.verdict = classroom::attack_refusal(*answer_card().answer);
   }
 }
 

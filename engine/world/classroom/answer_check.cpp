@@ -1,6 +1,7 @@
 #include "classroom/answer_check.h"
 
 #include <algorithm>
+#include <array>
 #include <memory>
 
 #include "base/text.h"
@@ -8,6 +9,7 @@
 #include "classroom/answer_run.h"
 #include "lab/code/code_page.h"
 #include "lab/scenario/settings.h"
+#include "lab/telling/rule_verdict.h"
 #include "lab/telling/rulebook.h"
 #include "lab/timeline/play.h"
 #include "lab/timeline/run.h"
@@ -26,27 +28,6 @@ bool also_happens(const lab::Scenario& other, const lab::AnswerStep& step, sim::
     run.step();
   }
   return true;
-}
-
-// What the servers that a claim names are like, or all if it names none.
-std::string states_for(const lab::Predicate& claim, const sim::World& world) {
-  std::string named;
-  std::string all;
-  for (std::size_t i = 1; i <= world.members().size(); ++i) {
-    const member::Member& member = world.member(raft::NodeId(i));
-    std::string state = base::text("; S", i, " is not running");
-    if (member.running()) {
-      const auto& status = member.status();
-      state = base::text(
-          "; S", i, " has role ", lab::word_of(status.soft_state.role), ", term ",
-          status.hard_state.term.value(), ", last ", status.last_index.value(), ", commit ",
-          status.hard_state.commit.value(), ", vote ",
-          status.hard_state.vote == raft::kNone ? "none" : base::text('S', status.hard_state.vote.value()));
-    }
-    all += state;
-    if (claim.text().find(base::text('S', i, '.')) != std::string::npos) named += state;
-  }
-  return named.empty() ? all : named;
 }
 
 raft::Index end_of_longest_log(const sim::World& world) {
@@ -79,8 +60,8 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
     const lab::AnswerStep& step = variant.steps[i];
     seek_step_end(timeline, run->ends[i]);
     if (!step.holds->holds(timeline.world()))
-      report("at step ", i + 1, ", this is false: ", step.holds->text(),
-             states_for(*step.holds, timeline.world()));
+      report("at step ", i + 1, ", this is false: ", step.holds->text(), "; ",
+             server_states(step.holds->text(), timeline.world()));
     longest = std::max(longest, end_of_longest_log(timeline.world()));
     for (const lab::StepPoint& point : step.points) {
       if (point.first > longest)
@@ -139,7 +120,41 @@ void check_answer_variant(const lab::Answer& answer, std::size_t number,
   }
 }
 
+// Whether the setting only arranges a run: its servers, their timing, and the network. The search varies these itself.
+bool arranges_run(const lab::SettingInfo& setting) {
+  constexpr std::array<std::string_view, 3> kGroups{"Sites", "Network", "Processes"};
+  constexpr std::array<std::string_view, 8> kNames{
+      "members",         "logs", "seed", "election_timeout", "heartbeat", "tick", "request_timeout",
+      "request_deadline"};
+  return std::count(kGroups.begin(), kGroups.end(), setting.group) > 0 ||
+         std::count(kNames.begin(), kNames.end(), setting.name) > 0 || setting.name.starts_with("sync_");
+}
+
 }  // namespace
+
+std::string attack_refusal(const lab::Answer& answer) {
+  lab::Answer without_set = answer;
+  without_set.run->settings.clear();
+  const auto played = scenario_of_answer(answer, answer.run->variants.front());
+  const auto arranged = scenario_of_answer(without_set, answer.run->variants.front());
+  if (!played || !arranged) return {};
+  const sim::WorldConfig& cluster = played->cluster;
+  // Read back from the request, so that whatever the search does not get counts as left out.
+  const auto searched =
+      lab::parse_scenario("request", lab::verdict_request(cluster).substr(lab::kVerdictRequest.size()));
+  std::string lost;
+  for (const lab::SettingDifference& one : lab::setting_differences(cluster, searched.value().cluster)) {
+    const std::string& name = one.setting->name;
+    if (arranges_run(*one.setting) && one.a == lab::setting_text(arranged->cluster, name, one.server))
+      continue;
+    lost += (lost.empty() ? "" : ", ") + lab::setting_phrase(cluster, name, one.server);
+    if (one.server != raft::kNone) lost += " on " + cluster.names.of(one.server);
+  }
+  if (lost.empty()) return {};
+  return "The search cannot attack this protocol. It plays only the paper's Raft with changed rules, and would leave "
+         "out: " +
+         lost + '.';
+}
 
 std::vector<std::string> check(const lab::Answer& answer) {
   std::vector<std::string> problems;
@@ -150,6 +165,9 @@ std::vector<std::string> check(const lab::Answer& answer) {
     problems.push_back(name + ": the Code tab has no such subject: " + answer.code);
   for (std::size_t i = 0; answer.run && i < answer.run->variants.size(); ++i)
     check_answer_variant(answer, i, problems);
+  if (!answer.run || answer.run->attack.empty()) return problems;
+  if (const std::string refusal = attack_refusal(answer); !refusal.empty())
+    problems.push_back(base::text(name, ": attack: ", refusal));
   return problems;
 }
 

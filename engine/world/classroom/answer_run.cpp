@@ -58,6 +58,23 @@ bool play_answer_step(lab::Run& run, const lab::AnswerStep& step, sim::TimeUs un
   return false;
 }
 
+// `world`: where the run has ended.
+base::Error endless_step(const lab::AnswerStep& step, std::size_t number, const sim::World& world,
+                         sim::TimeUs until_us) {
+  const std::string limit = world.steps() < lab::kMaxAnswerWorldSteps
+                                ? base::text("the run's ", until_us / 1000, " ms")
+                                : base::text(lab::kMaxAnswerWorldSteps, " events");
+  std::string condition = step.until ? step.until->text() : "";
+  if (step.server != raft::kNone) {
+    const char* outcome = step.taken.value_or(false) ? " decides for" : " decides against";
+    condition = base::text('S', step.server.value(), step.taken ? outcome : " applies", " the rule ",
+                           step.rule, step.until ? " while " : "", condition);
+  }
+  const std::string decider = step.server == raft::kNone ? "" : base::text(" S", step.server.value(), '.');
+  return {base::text("step ", number, " never ends within ", limit, ". Line ", step.line, " waits until ",
+                     condition, ". At the end, ", server_states(condition + decider, world))};
+}
+
 // Links count from 1, and the result from 0.
 base::Result<std::size_t> ordinal_in_link(const lab::LinkParts& link, const char* name, std::size_t count) {
   constexpr std::size_t kMaxQuoted = 40;
@@ -85,6 +102,26 @@ std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t>
   if (!variant || *variant == answer.run->usual) return name;
   const char* control = answer.run->has_slider ? "slider at " : answer.run->has_choice ? "" : "switch ";
   return base::text(name, ", ", control, answer.run->variants.at(*variant).name);
+}
+
+std::string server_states(std::string_view condition, const sim::World& world) {
+  std::string named;
+  std::string all;
+  for (std::size_t i = 1; i <= world.members().size(); ++i) {
+    const member::Member& member = world.member(raft::NodeId(i));
+    std::string state = base::text("; S", i, " is not running");
+    if (member.running()) {
+      const auto& status = member.status();
+      state = base::text(
+          "; S", i, " has role ", lab::word_of(status.soft_state.role), ", term ",
+          status.hard_state.term.value(), ", last ", status.last_index.value(), ", commit ",
+          status.hard_state.commit.value(), ", vote ",
+          status.hard_state.vote == raft::kNone ? "none" : base::text('S', status.hard_state.vote.value()));
+    }
+    all += state;
+    if (condition.find(base::text('S', i, '.')) != std::string::npos) named += state;
+  }
+  return (named.empty() ? all : named).substr(2);
 }
 
 void seek_step_end(lab::Timeline& timeline, const StepEnd& end) {
@@ -134,12 +171,7 @@ base::Result<AnswerRun> run_of(const lab::Answer& answer, std::size_t variant) {
   for (const lab::AnswerStep& step : spec.steps) {
     const std::size_t number = shown.ends.size() + 1;
     if (!step.rule.empty() && !lab::rule_named(step.rule)) return unknown_rule(step.rule);
-    if (!play_answer_step(run, step, until_us)) {
-      return base::Error{
-          world.steps() < lab::kMaxAnswerWorldSteps
-              ? base::text("step ", number, " never ends within the run's ", until_us / 1000, " ms")
-              : base::text("step ", number, " never ends within ", lab::kMaxAnswerWorldSteps, " events")};
-    }
+    if (!play_answer_step(run, step, until_us)) return endless_step(step, number, world, until_us);
     const auto is_missing = [&](const lab::StepPoint& point) {
       return std::max(point.server, point.to).value() > world.members().size();
     };

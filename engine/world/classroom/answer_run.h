@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/result.h"
@@ -30,6 +31,8 @@ struct AnswerRun {
 base::Error unknown_rule(const std::string& name);
 // "figure-8, switch off". An answer without an id of its own is named by its question.
 std::string name_in_errors(const lab::Answer& answer, std::optional<std::size_t> variant = {});
+// "S1 has role leader, term 1, ...; S2 is not running": the servers that a condition names, or all if it names none.
+std::string server_states(std::string_view condition, const sim::World& world);
 
 // The error says that the scenario or a setting is unknown. REQUIRES: answer.run is set.
 base::Result<lab::Scenario> scenario_of_answer(const lab::Answer& answer,

@@ -188,6 +188,19 @@ TEST_SUITE("answers") {
     }
   }
 
+  TEST_CASE("an attack is refused unless the search plays every setting of the round") {
+    const auto attack = [](const std::string& set) {
+      return mistake_of_answer(
+          R"("open": "first_steps", "attack": "Unbroken.", "set": ")" + set +
+          R"(", "steps": [{"until": "leaders == 1", "say": "Led.", "check": "leaders == 1"}])");
+    };
+    for (const char* played : {"", "up_to_date=true", "no_op_entry=true"}) EXPECT(attack(played) == "");
+    for (const char* lost : {"bugs=log_not_compared", "dialect=etcd", "pipelining=true", "pre_vote=true",
+                             "S1.check_quorum=true", "snapshot_entries=2", "heartbeat=70ms", "members=4"})
+      EXPECT_MESSAGE(attack(lost).starts_with("so: attack: The search cannot attack"), std::string(lost));
+    EXPECT(attack("pre_vote=true").ends_with("would leave out: PreVote on."));
+  }
+
   TEST_CASE("a false claim is reported") {
     const auto run = [](const std::string& step) {
       return R"("open": "first_steps", "steps": [{"say": "Look.", )" + step + "}]";
@@ -202,32 +215,39 @@ TEST_SUITE("answers") {
     EXPECT(mistake_of_answer(R"("do": [{"do": "put", "key": "x", "value": "1"}], )" +
                              run(R"("until": "S2.last >= 1", "check": "leaders == 1", )"
                                  R"("point": ["S1", "S1[1]", "S2[1-2]", "S3.value", "decision"])")) == "");
-    for (const auto& [fields, expected] : std::vector<std::pair<std::string, std::string>>{
-             {run(R"("until": "leaders == 1", "check": "S1.role == leader")"),
-              "so: at step 1, this is false: S1.role == leader; S1 has role follower, term 1"},
-             {run(R"("until": "leaders == 1", "check": "not S7.minority")"), "S7"},
-             {run(wins + R"(, "point": ["S1[7]"])"), "points at entry 7"},
-             {elected + R"(, "do": [{"do": "restart", "node": "S1"}])", "restart S1"},
-             {R"("open": "first_step", "steps": [{"say": "Look.", )" + wins + "}]",
-              R"(did you mean "first_steps")"},
-             {elected + R"(, "rule": "count_vote")", R"(did you mean "count_votes")"},
-             {run(R"("until": "leaders == 3", "check": "leaders == 3")"), "step 1 never ends"},
-             {run(wins + R"(}, {"say": "Then.", "until": "leaders == 2", "check": "leaders == 2")"),
-              "step 2 never ends"},
-             {run(R"("until": "leaders == 1")"), "check"},
-             {run(wins + R"(, "server": "S2")"), "rule"},
-             {run(wins + R"(, "server": "S2", "rule": "be_nice")"), "unknown rule: be_nice"},
-             {run(wins + R"(, "point": ["S1[2"])"), "expected S2, S2[3]"},
-             {run(wins + R"(, "point": ["S4"])"), "a server that does not exist"},
-             {elected + R"(, "rule": "be_nice")", "unknown rule: be_nice"},
-             {elected + R"(, "details": ["client", "pointers"])", "details[1]"},
-             {elected + R"(, "code": "nowhere")", "no such subject: nowhere"},
-             {off(R"("set": "pre_vote=true")"), "this also holds with the rule"},
-             {off(R"("set": "pre_vote=true", "same": 2)"), "at most the number of steps"},
-             {elected + R"(, "slider": {"label": "A number", "positions": [{"value": "1"}]})",
-              "expected several"},
-             {R"("open": "first_steps")", "steps"},
-             {R"("steps": [])", "steps"}}) {
+    for (
+        const auto& [fields, expected] : std::vector<std::pair<std::string, std::string>>{
+            {run(R"("until": "leaders == 1", "check": "S1.role == leader")"),
+             "so: at step 1, this is false: S1.role == leader; S1 has role follower, term 1"},
+            {run(R"("until": "leaders == 1", "check": "not S7.minority")"), "S7"},
+            {run(wins + R"(, "point": ["S1[7]"])"), "points at entry 7"},
+            {elected + R"(, "do": [{"do": "restart", "node": "S1"}])", "restart S1"},
+            {R"("open": "first_step", "steps": [{"say": "Look.", )" + wins + "}]",
+             R"(did you mean "first_steps")"},
+            {elected + R"(, "rule": "count_vote")", R"(did you mean "count_votes")"},
+            {run(R"("until": "leaders == 3", "check": "leaders == 3")"),
+             "step 1 never ends within the run's 3000 ms. Line 8 waits until leaders == 3. At the end, S1 has role "
+             "follower, term 1"},
+            {run(R"("server": "S1", "rule": "start_election", "check": "leaders == 0")"),
+             "waits until S1 applies the rule start_election. At the end, S1 has role follower"},
+            {elected + R"(, "do": [{"at": "1s", "do": "crash", "node": "S1"}])",
+             "do[0].at: these actions all happen at once"},
+            {run(wins + R"(}, {"say": "Then.", "until": "leaders == 2", "check": "leaders == 2")"),
+             "step 2 never ends"},
+            {run(R"("until": "leaders == 1")"), "check"},
+            {run(wins + R"(, "server": "S2")"), "rule"},
+            {run(wins + R"(, "server": "S2", "rule": "be_nice")"), "unknown rule: be_nice"},
+            {run(wins + R"(, "point": ["S1[2"])"), "expected S2, S2[3]"},
+            {run(wins + R"(, "point": ["S4"])"), "a server that does not exist"},
+            {elected + R"(, "rule": "be_nice")", "unknown rule: be_nice"},
+            {elected + R"(, "details": ["client", "pointers"])", "details[1]"},
+            {elected + R"(, "code": "nowhere")", "no such subject: nowhere"},
+            {off(R"("set": "pre_vote=true")"), "this also holds with the rule"},
+            {off(R"("set": "pre_vote=true", "same": 2)"), "at most the number of steps"},
+            {elected + R"(, "slider": {"label": "A number", "positions": [{"value": "1"}]})",
+             "expected several"},
+            {R"("open": "first_steps")", "steps"},
+            {R"("steps": [])", R"(a run needs "open", or a scenario)"}}) {
       const std::string mistake = mistake_of_answer(fields);
       const std::string told = base::text(fields, " gives: ", mistake);
       EXPECT_MESSAGE(mistake.find(expected) != mistake.npos, told);
@@ -237,6 +257,8 @@ TEST_SUITE("answers") {
     REQUIRE(inline_lead.ok());
     EXPECT(inline_lead->answers.front().lead == "It keeps votedFor safe.");
     EXPECT(lab::plain_text(inline_lead->answers.front().text) == "And more.");
+    EXPECT(lab::parse_chapter("a.md", "# A\n## B?\n**It is**.\n").value().answers.front().lead == "It is.");
+    EXPECT(mistake_of_answer(elected + R"(, "details": ["commits"])") == "");  // as release 8 accepted it
     EXPECT(mistake_of_answer(elected, "**Two** majorities overlap.") != "");
     EXPECT(mistake_of_answer(elected, "No.") ==
            "mine.md: \"Is it so?\": expected the short answer first, as a bold paragraph");

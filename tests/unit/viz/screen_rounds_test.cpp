@@ -99,6 +99,32 @@ TEST_SUITE("Invent Raft on the screen") {
     EXPECT(student.view("answer") == "invent-better-log");
     student.push("protocol.again");
     EXPECT(student.view("answer") == "invent-stale");
+    student.go("?answer=invent-commit");
+    student.push("protocol.commit");
+    EXPECT(student.words_in("protocol.reason") == "You began with this rule.\n");
+  }
+
+  TEST_CASE("a protocol that the search cannot play is not attacked, and the card says why") {
+    Host host;
+    host.search = [](const std::string& asked) { EXPECT(asked == ""); };
+    Asker student("?answer=roles", {1280, 800}, host);
+    const char* chapter = R"(# Mine
+## Can anything break it?
+**Servers vote without comparing logs.**
+```raftarium
+{ "open": "first_steps", "set": "bugs=log_not_compared", "attack": "The search did not break it.",
+  "steps": [{ "until": "leaders == 1", "say": "One server leads.", "check": "leaders == 1" }] }
+```
+## Further reading
+The paper.
+)";
+    REQUIRE(student.app().open_text("mine.md", chapter).ok());
+    student.go("?lesson=mine&step=1");
+    EXPECT(student.card().verdict.starts_with("The search cannot attack this protocol."));
+    student.proofread();
+    student.click("card.next");
+    EXPECT(student.words_in("answer.text").starts_with("The paper."));
+    student.proofread();
   }
 
   TEST_CASE("the search attacks the finished protocol, and its result is not called a proof") {
