@@ -39,18 +39,19 @@ void check_experiments(const lab::Lesson& lesson, std::vector<std::string>& wron
 
 // Returns the exit status.
 int check_chapter(const std::string& file, const std::string& text, std::ostream& out, std::ostream& err) {
-  const auto chapter = lab::parse_chapter(file, text);
+  auto chapter = lab::parse_chapter(file, text);
   if (!chapter) {
     err << chapter.error().message << '\n';
     return 2;
   }
+  chapter->name = classroom::stem(file);  // as in its link
   const std::vector<std::string> wrong = classroom::check(*chapter);
   for (const std::string& what : classroom::warnings_of(*chapter))
     out << "  warning: " << base::printable(what) << '\n';
   for (const std::string& what : wrong) out << "  " << base::printable(what) << '\n';
   const auto runs = std::count_if(chapter->answers.begin(), chapter->answers.end(),
                                   [](const lab::Answer& answer) { return answer.run.has_value(); });
-  out << (wrong.empty() ? "ok" : "FAILED") << ' ' << base::printable(classroom::stem(file)) << "  "
+  out << (wrong.empty() ? "ok" : "FAILED") << ' ' << base::printable(chapter->name) << "  "
       << chapter->answers.size() << (chapter->answers.size() == 1 ? " question, " : " questions, ") << runs
       << " with steps: " << base::printable(chapter->title) << '\n';
   return wrong.empty() ? 0 : 1;
@@ -124,6 +125,8 @@ int check_lessons(const std::vector<std::string>& files, std::ostream& out, std:
     for (const std::string& what : lesson->warnings) out << "  warning: " << base::printable(what) << '\n';
     for (const std::string& what : classroom::script_warnings(*lesson))
       out << "  warning: " << base::printable(what) << '\n';
+    if (const std::string what = classroom::link_warning(file, *text); !what.empty())
+      out << "  warning: " << what << '\n';
     for (const std::string& what : wrong) out << "  " << base::printable(what) << '\n';
     out << (wrong.empty() ? "ok" : "FAILED") << ' ' << lesson->name << "  " << lesson->steps.size()
         << " steps: " << base::printable(lesson->title) << '\n';

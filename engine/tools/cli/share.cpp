@@ -51,8 +51,14 @@ base::Result<classroom::Content> content_to_share(const std::string& given) {
       return classroom::Content{reading.name, "", ContentKind::Lesson};
     names.push_back(bare);
   }
+  if (const lab::Answer* round = classroom::find_answer(given.substr(given.find(':') + 1)).answer) {
+    return base::Error{
+        base::text("share: ", round->id, " is a part of Invent Raft, which is one task: share ",
+                   classroom::invent_raft().name, " instead, or link to ?answer=", round->id)};
+  }
   if (classroom::names_reading(given)) return classroom::built_in_reading(given).error();
-  return base::Error{content.error().message + json::did_you_mean(given, names)};
+  return base::Error{content.error().message + "; no built-in task has this name either" +
+                     json::did_you_mean(given, names)};
 }
 
 // A link to one task opens it directly; several tasks make a set. `set` has the options, and no names yet.
@@ -149,7 +155,7 @@ void warn_of_failures(const std::string& link, std::ostream& err) {
     err << "warning: " << base::printable(known.error().message) << '\n';
   std::ostringstream lessons;
   if (check_lessons({link}, lessons, lessons) == 1)
-    err << "warning: a lesson in this link fails `raftarium lesson check`:\n" << lessons.str();
+    err << "warning: a lesson or chapter in this link fails `raftarium lesson check`:\n" << lessons.str();
   std::ostringstream exercises;
   if (check_exercises({link}, 0, exercises, exercises) == 1)
     err << "warning: an exercise in this link fails `raftarium exercise check`:\n" << exercises.str();

@@ -7,6 +7,7 @@
 #include "base/encoding.h"
 #include "base/writing_systems.h"
 #include "classroom/former.h"
+#include "classroom/own_tasks.h"
 #include "lab/scenario/settings.h"
 
 namespace raftarium::classroom {
@@ -176,6 +177,13 @@ std::vector<std::string> script_warnings(const lab::Lesson& lesson) {
   check_text(lesson.title, text_of_card(lesson.title, lesson.text));
   for (const lab::LessonStep& step : lesson.steps) check_text(step.title, text_of_step(step));
   return warnings;
+}
+
+std::string link_warning(const std::string& file, std::string_view markdown) {
+  const auto task = read_own_task(file, markdown);
+  if (!task || to_link({*task})) return {};
+  return "this file is too long for a link, so no assignment can contain it; split it into files with a link each, or "
+         "give your students the file";
 }
 
 base::Result<PlayedStep> play_step(const lab::Lesson& lesson, std::size_t step) {

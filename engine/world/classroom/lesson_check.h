@@ -33,6 +33,9 @@ std::string script_warning(const std::string& name, const std::string& title, st
 // The same for the title and for each step.
 std::vector<std::string> script_warnings(const lab::Lesson& lesson);
 
+// Returns "" unless this lesson or chapter is too long for a link.
+std::string link_warning(const std::string& file, std::string_view markdown);
+
 // One step of a lesson, played after all those before it.
 struct PlayedStep {
   lab::Scenario session;  // a recording that ends with the step

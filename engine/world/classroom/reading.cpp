@@ -6,11 +6,13 @@
 
 #include "base/encoding.h"
 #include "base/text.h"
+#include "base/writing_systems.h"
 #include "classroom/answer_check.h"
 #include "classroom/course.h"
 #include "classroom/exercise.h"
 #include "classroom/lesson_check.h"
 #include "classroom/library.h"
+#include "classroom/own_tasks.h"
 #include "classroom/task_set.h"
 #include "json/did_you_mean.h"
 
@@ -52,14 +54,22 @@ void warn_of_links(const lab::Answer& answer, std::vector<std::string>& lines) {
   }
 }
 
+// A Chinese, Japanese or Korean character counts twice.
+std::size_t width_in_characters(std::string_view text) {
+  std::size_t width = base::character_count(text);
+  for (std::size_t at = 0; at < text.size(); ++at)
+    width += base::is_full_width(base::character_at(text, at).code) ? 1U : 0U;
+  return width;
+}
+
 void warn_of_steps(const lab::Answer& answer, std::size_t number, std::vector<std::string>& lines) {
   using lab::StageDetail;
   const lab::AnswerVariant& variant = answer.run->variants[number];
   for (std::size_t i = variant.shared; i < variant.steps.size(); ++i) {
     const lab::AnswerStep& step = variant.steps[i];
     const std::string name = base::text(name_in_errors(answer, number), ": step ", i + 1);
-    if (step.says.size() > lab::kLongestSentence)
-      lines.push_back(base::text(name, " says ", step.says.size(), " bytes, but only ",
+    if (const std::size_t width = width_in_characters(step.says); width > lab::kLongestSentence)
+      lines.push_back(base::text(name, ": its sentence is ", width, " characters wide, but only ",
                                  lab::kLongestSentence, " fit a phone"));
     for (const StageDetail pointer : {StageDetail::CommitIndex, StageDetail::LastApplied,
                                       StageDetail::NextIndex, StageDetail::MatchIndex}) {
@@ -163,6 +173,8 @@ std::vector<std::string> check(const lab::Chapter& chapter) {
 
 std::vector<std::string> warnings_of(const lab::Chapter& chapter) {
   std::vector<std::string> lines = chapter.warnings;
+  if (std::string line = link_warning(chapter.name + ".md", chapter.markdown); !line.empty())
+    lines.push_back(std::move(line));
   std::set<std::string> unused;
   for (const lab::Answer& answer : chapter.answers) {
     std::string text = answer.question + answer.lead + lab::plain_text(answer.text);

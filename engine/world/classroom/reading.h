@@ -37,7 +37,8 @@ base::Result<Reading> own_reading(const std::string& file, std::string_view mark
 
 // Returns one line for each claim that is false, and for each link that leads nowhere.
 std::vector<std::string> check(const lab::Chapter& chapter);
-// Returns one line for each thing that has no effect, or that the screen cannot show as it is meant.
+// Returns one line for each thing that has no effect, or that the screen cannot show as it is meant, and one if the
+// chapter is too long for a link.
 std::vector<std::string> warnings_of(const lab::Chapter& chapter);
 
 }  // namespace raftarium::classroom
