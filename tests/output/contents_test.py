@@ -2,6 +2,7 @@
 import gzip
 import json
 import random
+import re
 
 import pytest
 from command_line import ROOT, read_json, write
@@ -156,6 +157,11 @@ def test_the_guides_chapter_is_checked_and_shared(call):
         ("Only S1", "\u0641\u0642\u0637 S1", 0, "cannot draw Arabic"),
         ('"open"', '"details": ["nextIndex"], "open"', 0, 'nextIndex only with "stage": "rows"'),
         ("once.**", "once.**\n\n[Try it](?exercise=nope) ![A picture](a.png)", 0, 'exercise "nope"'),
+        ("Only S1", "\u5b57" * 50, 0, "117 characters wide"),
+        ("```raftarium", "```json", 0, "1 question, 1 with steps"),
+        ("once.**", "once**.", 0, "ok week3"),
+        ("] } }\n```", "] } }\n```\n## Further reading\nThe paper.", 0, "ok week3"),
+        ('"open"', '"opne"', 2, 'did you mean "open"'),
         ("```raftarium", "```", 0, "needs its own ```raftarium fence"),
         ("```raftarium\n", "", 0, "1 question, 0 with steps"),
         ("S1.role == leader", "S1.vote == S2", 1, "vote S1"),
@@ -168,6 +174,35 @@ def test_the_guides_chapter_is_checked_and_shared(call):
     call(["lesson", "check", write("text.md", "# Text\n## Why?\n**Because.**\n")], 0, "ok text  1 question")
     assert call("share text.md").stdout.startswith("?lesson=text#t=")
     call.refused(["lesson", "check", write("long.md", chapter + chapter.split("\n", 1)[1] * 100)], "1 to 100 questions")
+
+
+def examples_in(page):
+    return [part.split("````")[0] for part in (ROOT / page).read_text(encoding="utf-8").split("````markdown\n")[1:]]
+
+
+def test_all_examples_of_chapters_pass_with_either_fence(call):
+    guide = "".join(examples_in("assets/docs/teachers/teaching.md"))
+    for text in (guide, "---\ntitle: Week 3\n---\n" + guide.split("\n", 1)[1].replace("```raftarium", "```json"),
+                 guide.replace("Only S1", "\u0434" * 80)):
+        checked = call(["lesson", "check", write("week3.md", text)])
+        assert checked.stdout == "ok week3  4 questions, 4 with steps: Week 3\n"
+        assert call("share week3.md").stdout.startswith("?lesson=week3#t=")
+    call(["lesson", "check", write("one.md", examples_in("assets/answers/README.md")[0])], 0, "1 with steps")
+
+
+def test_typographic_quotes_are_the_only_complaint(call):
+    for text in ("".join(examples_in("assets/docs/teachers/teaching.md")),
+                 '# A\n## B\n```raftarium\n{"raftarium": 8, "title": "C", "duration": "1s"}\n```\n'):
+        done = call(["lesson", "check", write("word.md", re.sub('"(.*?)"', "\u201c\\1\u201d", text))], 2)
+        assert all("expected straight double quotes" in line for line in done.stderr.splitlines())
+
+
+def test_the_check_warns_if_a_chapter_does_not_fit_a_link(call):
+    head, *questions = (ROOT / "assets/answers/02_elections.md").read_text(encoding="utf-8").split("\n## ")
+    for count, fits in ((5, True), (9, False)):
+        name = write("part.md", "\n## ".join([head, *questions[:count]]))
+        assert ("too long for a link" not in call(["lesson", "check", name]).stdout) == fits
+        call(["share", name], 0 if fits else 2)
 
 
 def test_a_slider_may_reach_the_same_end_by_another_way(call):
@@ -194,6 +229,7 @@ def test_an_assignment_can_begin_with_reading(call):
     assert shared.stdout == "?set=chapter%3Ainvent_raft+answer%3Afigure-8+chapter%3Aelections+split_vote\n"
     assert not shared.stderr
     call.refused("share answer:longest-lg split_vote", "unknown", 'did you mean "answer:longest-log"')
+    call.refused("share invent-copies split_vote", "share invent_raft instead")
     graded = call(["grade", "--set", write("set.txt", shared.stdout), FIFTH / "submissions/ben.json"], None)
     assert "no such lesson" not in graded.stderr and "split_vote" in graded.stdout + graded.stderr
 
