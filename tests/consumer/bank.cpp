@@ -3,9 +3,9 @@
 //   bank CLUSTER DIR ID ADDRESS FOUNDER... [--new]
 //
 // CLUSTER is a number. Choose another one for each cluster, also when you start over, or a forgotten member of the old
-// cluster can take over the new one. The founders are the addresses of members 1, 2, 3 and so on. Every member gets the
-// same list, even one that joins later. Give --new at a member's first start, and never again. Commands are lines on
-// the standard input:
+// cluster can take over the new one. The member listens at ADDRESS, which may be 0.0.0.0:PORT. The founders are the
+// addresses at which the others reach members 1, 2, 3 and so on. Every member gets the same list, even one that joins
+// later. Give --new at a member's first start, and never again. Commands are lines on the standard input:
 //
 //   deposit ACCOUNT AMOUNT    balance ACCOUNT    learner ID ADDRESS    voter ID ADDRESS    remove ID    status
 //
@@ -176,7 +176,8 @@ class Server {
   struct Peer {
     tcp::socket socket;
     std::string configured{};  // its address in the configuration, which may be missing or outdated here
-    std::string announced{};   // its address according to its last message, until that address fails
+    std::string announced{};   // its address according to its last message, which a port mapping may hide
+    bool tries_announced = false;
     base::ByteWriter unsent{};
     bool has_snapshot = false;  // among the unsent messages
     bool is_sending = false;
@@ -240,7 +241,10 @@ class Server {
     while (!to.unsent.str().empty()) {
       const base::ByteWriter frames = std::exchange(to.unsent, {});
       const bool has_snapshot = std::exchange(to.has_snapshot, false);
-      const std::string address = to.announced.empty() ? to.configured : to.announced;
+      // Either address may be the wrong one, so new connections try them in turn.
+      if (!to.socket.is_open())
+        to.tries_announced = !to.announced.empty() && (to.configured.empty() || !to.tries_announced);
+      const std::string address = to.tries_announced ? to.announced : to.configured;
       try {
         if (!to.socket.is_open()) co_await connect(id, address);
         co_await asio::async_write(to.socket, asio::buffer(frames.str()), use_awaitable);
@@ -260,7 +264,10 @@ class Server {
     socket.set_option(tcp::no_delay(true));
     base::ByteWriter greeting;
     greeting.text(std::to_string(member_.identity().cluster));
-    greeting.text(address_);
+    const std::string& configured = peer(member_.id()).configured;
+    const bool is_wildcard =
+        endpoint_of(address_).address().is_unspecified();  // nobody can reply to 0.0.0.0
+    greeting.text(is_wildcard && !configured.empty() ? configured : address_);
     co_await asio::async_write(socket, asio::buffer(greeting.str()), use_awaitable);
     member_.report_reconnected(id);
     // The peer never sends here, so any input means that it has gone. Writes would show that two messages too late.
@@ -271,7 +278,6 @@ class Server {
 
   void disconnect(raft::NodeId id) {
     peer(id).socket.close();
-    peer(id).announced.clear();
     member_.report_unreachable(id);
   }
 
@@ -305,6 +311,8 @@ class Server {
 
   // Has a thread of its own, because Asio would make the terminal non-blocking, also for std::cout and the shell.
   void read_commands() {
+    constexpr std::size_t kMaxQueuedLines = 100;
+    std::size_t lines = 0;
     for (std::string line; std::getline(std::cin, line);) {
       asio::post(context_, [this, line] {
         try {
@@ -314,6 +322,8 @@ class Server {
         }
         work();
       });
+      // Behind a whole file of commands, heartbeats would wait until the leader is deposed. So let the queue drain.
+      if (++lines % kMaxQueuedLines == 0) asio::post(context_, asio::use_future).wait();
     }
     asio::post(context_, [this] { has_input_ended_ = true; });
   }

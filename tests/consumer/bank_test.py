@@ -7,6 +7,7 @@ import shutil
 import signal
 import socket
 import subprocess
+import threading
 from pathlib import Path
 
 import pytest
@@ -33,9 +34,11 @@ class Bank:
     def address(self, member):
         return f"127.0.0.1:{self.port + member}"
 
-    def start(self, *members, new=False, program=None, at=None, founders=(1, 2, 3), stdin=subprocess.PIPE):
+    def start(self, *members, new=False, program=None, at=None, founders=(1, 2, 3), stdin=subprocess.PIPE,
+              host="127.0.0.1"):
         for member in members:
-            words = [self.number, self.folder / str(member), member, *map(self.address, (at or member, *founders))]
+            own = f"{host}:{self.port + (at or member)}"
+            words = [self.number, self.folder / str(member), member, own, *map(self.address, founders)]
             with (self.folder / f"{member}.errors").open("w") as errors:
                 self.running[member] = subprocess.Popen([program or self.program, *map(str, words), *["--new"] * new],
                                                         stdin=stdin, stdout=subprocess.PIPE, stderr=errors, text=True)
@@ -82,6 +85,34 @@ class Bank:
 
     def all_have(self, balance):
         return eventually(lambda: all(self.ask(member, "balance ann") == str(balance) for member in self.running))
+
+
+def read_frame(connection):
+    size = int.from_bytes(connection.recv(4, socket.MSG_WAITALL), "little")
+    return connection.recv(size, socket.MSG_WAITALL).decode()
+
+
+@contextlib.contextmanager
+def port_mapping(outer, inner, unreachable):
+    """Forwards connections. Every port of this machine is reachable, so it also changes the sender's announced one."""
+    def forward(source):
+        with contextlib.suppress(OSError), source, socket.create_connection(("127.0.0.1", inner)) as target:
+            cluster, _ = read_frame(source), read_frame(source)
+            target.sendall(b"".join(len(text).to_bytes(4, "little") + text.encode() for text in (cluster, unreachable)))
+            while data := source.recv(65536):
+                target.sendall(data)
+
+    def accept():
+        with contextlib.suppress(OSError):
+            while True:
+                threading.Thread(target=forward, args=(server.accept()[0],), daemon=True).start()
+
+    with socket.create_server(("127.0.0.1", outer)) as server:
+        threading.Thread(target=accept, daemon=True).start()
+        try:
+            yield
+        finally:
+            server.shutdown(socket.SHUT_RDWR)  # ends accept()
 
 
 @pytest.fixture
@@ -212,6 +243,25 @@ def test_a_member_replies_to_one_that_has_moved_in_its_absence(bank):
     bank.start(moved, at=9)
     bank.start(absent)
     bank.deposit_until(3)
+
+
+def test_a_member_behind_a_port_mapping_catches_up(unstarted):
+    bank = unstarted
+    with port_mapping(bank.port + 2, bank.port + 5, unreachable=bank.address(9)):
+        bank.start(1, new=True, founders=(1,))
+        bank.start(2, new=True, founders=(1,), at=5)
+        bank.deposit_until(1)
+        assert bank.ask(1, f"learner 2 {bank.address(2)}") == "accepted"  # a learner only ever replies
+        bank.deposit_until(2)
+        assert eventually(lambda: bank.status(2, "applied") == bank.status(1, "applied")), bank.errors(2)
+
+
+def test_a_member_that_listens_on_all_addresses_announces_its_configured_one(unstarted):
+    with socket.create_server(("127.0.0.1", unstarted.port + 2)) as peer:
+        peer.settimeout(20)
+        unstarted.start(1, new=True, host="0.0.0.0")
+        with peer.accept()[0] as connection:
+            assert [read_frame(connection), read_frame(connection)] == ["1001", unstarted.address(1)]
 
 
 def test_a_new_cluster_ignores_a_forgotten_member(unstarted):
