@@ -5,6 +5,7 @@ The programs in first/ and second/ were written against earlier releases, and mu
 import contextlib
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 
@@ -64,6 +65,13 @@ def grader(build, cli):
         return ROOT / "raftarium"
     call("cmake", "--build", build, "--target", "raftarium-autograder")
     return cli
+
+
+def test_the_guide_asks_for_this_version():
+    """A lower number would also accept an older installed library, with its faults."""
+    version = re.search(r"project\(\s*\w+\s+VERSION (\d+\.\d+)", (ROOT / "CMakeLists.txt").read_text())[1]
+    for file in ("assets/docs/engineers/library.md", "tests/consumer/CMakeLists.txt"):
+        assert f"find_package(raftarium {version} REQUIRED)" in (ROOT / file).read_text(encoding="utf-8"), file
 
 
 def test_the_program_has_the_version_of_the_launcher(program):
