@@ -148,7 +148,8 @@ def test_a_new_cluster_waits_for_all_initial_members(machines):
     machines.start(1, 2)
     machines.lose(2)  # an abandoned attempt spoils nothing
     machines.start(2)
-    assert re.search(r"hears from member 3,.* write 0 into \S+S2.starts", machines.status(2)["problem"])
+    assert re.search(r"hears from member 3,.* Start the missing members.* write 0 into \S+S2.starts",
+                     machines.status(2)["problem"])
     assert machines.ask(1, "PUT", "/kv/x", "1")[0] == 503
     for member in (1, 2):
         (machines.folder(member) / f"S{member}.starts").write_text("0")
@@ -257,6 +258,23 @@ def test_a_folder_from_before_forcing_is_refused(machines, tmp_path):
     machines.force(1)
     machines.start(1)
     machines.write(1, "after")
+
+
+def test_the_first_advice_keeps_a_write_that_only_a_stopped_member_has(machines):
+    machines.plan(3, 3)
+    machines.start(1, 2, 3)
+    machines.write(2, "old")
+    machines.kill(2)
+    machines.write(1, "new")
+    machines.kill(1)
+    machines.start(2)
+    for segment in machines.folder(3).glob("S3/*.wal"):
+        segment.unlink()
+    assert machines.processes[3].wait(20) == 2
+    assert re.search("Start the other members.*remove this member.*Restore a cluster", machines.errors(3))
+    machines.start(1)
+    assert eventually(lambda: machines.ask(2, "GET", "/kv/x") == (200, "new"))
+    machines.change(2, "DELETE", 3)
 
 
 def test_a_member_stops_when_its_folder_is_deleted(machines):

@@ -91,7 +91,9 @@ std::string Admission::problem() const {
       "waits until it hears from " + base::listed(names) + ", or from a member with a majority";
   if (file_.roster.generation_for(file_.self) > 1)
     return waits + ", to learn whether the earlier machine with this id was removed";
-  return waits + ", to learn whether this id was used before. If it never was, you can write 0 into " +
+  return waits +
+         ", to learn whether this id was used before. Start the missing members. Only if you cannot, and this id "
+         "has never run, write 0 into " +
          plan_.directory_of(file_.self.id.value()) + ".starts";
 }
 

@@ -223,8 +223,8 @@ int main(int argc, char** argv) {
   bool forces = false;
   program.add_flag(
       "--force-new-cluster", forces,
-      "To restore a backup, or after a majority is lost for good: makes --member N the only member, and exits. "
-      "Entries that it does not know to be committed are lost, so use it on a copy of the folder");
+      "The last resort, to restore a backup or if no majority can be started again: makes --member N the only member, "
+      "and exits. Even acknowledged writes can be lost, so use it on a copy of the folder");
   for (const char* name : {"--members", "--port", "--member"})
     program.get_option(name)->transform(CLI::Validator(raftarium::base::make_decimal, ""));
   try {

@@ -136,8 +136,9 @@ base::Status may_begin(const Plan& plan, std::uint64_t id, const Starts& starts)
   return base::Error{
       "expected " + name + " and " + name + ".starts in " + plan.directory +
       ": this cluster was started before, and a member without its log could break promises "
-      "that it has made. Stop it on the machine where it ran and copy both from there, or add "
-      "a new member. If this member has been removed and this machine replaces it, create an empty " +
+      "that it has made. Check --data. If the member ran on another machine, stop it there, and move both here. "
+      "If they are lost, add a member with a new id. If this member has been removed and this machine replaces it, "
+      "create an empty " +
       name + ".starts"};
 }
 
@@ -152,7 +153,7 @@ base::Result<std::unique_ptr<Node>> Node::start(const Start& start, storage::Dis
     return base::Error{base::text(
         "this folder and the plan are not from the same --force-new-cluster: ", start.plan.file(), " has ",
         line(start.plan.forced), ", and the folder has ", line(file->forced),
-        ". If forcing was interrupted, run it again. If the plan is outdated, copy the current one. "
+        ". If the plan is outdated, copy the current one. If forcing was interrupted, repeat it on a copy. "
         "Otherwise, this is a restored backup or an earlier disk. ",
         kKeepTheData)};
   }

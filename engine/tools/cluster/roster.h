@@ -27,12 +27,12 @@ inline constexpr std::uint64_t kContestedToken = 0;  // several machines claim t
 // machine without hearing from it.
 inline constexpr std::uint64_t kOlderToken = 1;
 
-// Ends every error that refuses a folder. The guard cannot know which history is wanted: after a restore without
-// forcing, it stops the healthy members, and the outdated one keeps running.
+// Ends every error that refuses a folder. It begins with the steps that lose nothing. The guard cannot know which
+// history is wanted: after a restore without forcing, it stops the healthy members, and not the outdated one.
 inline constexpr const char* kKeepTheData =
-    "Keep this folder. If a majority of the members runs with the data that you want, remove this member, and add "
-    "one with a new id. Otherwise, stop all members, and use --force-new-cluster on a copy of the member whose data "
-    "you want to keep, which need not be one that still runs. See \"Restore a cluster\" in the manual";
+    "Keep this folder. Start the other members if they are stopped, except those that an earlier forcing left out. "
+    "If a majority then runs with the data that you want, remove this member, and add one with a new id. Only if "
+    "that is impossible, follow \"Restore a cluster\" in the manual, which can lose acknowledged writes";
 
 struct Machine {
   raft::NodeId id{};
