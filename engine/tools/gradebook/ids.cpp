@@ -13,25 +13,35 @@ namespace raftarium::gradebook {
 
 namespace {
 
-// Latin letters without their accents, from U+00C0 and from U+1E00 on. A dot: the character stays.
-constexpr std::string_view kLatin =
-    "aaaaaa.ceeeeiiiidnooooo.ouuuuy..aaaaaa.ceeeeiiiidnooooo.ouuuuy.yaaaaaaccccccccddddeeeeeeeeeegggg"
-    "gggghhhhiiiiiiiiii..jjkk.llllllllllnnnnnn...oooooo..rrrrrrssssssssttttttuuuuuuuuuuuuwwyyyzzzzzz."
-    "................................oo.............uu............................aaiioouuuuuuuuuu.aa"
-    "aa....ggkkoooo..j...gg..nnaa....aaaaeeeeiiiioooorrrruuuusstt..hh";
-constexpr std::string_view kMoreLatin =
-    "aabbbbbbccddddddddddeeeeeeeeeeffgghhhhhhhhhhiiiikkkkkkllllllllmmmmmmnnnnnnnnoooooooopppprrrrrrrr"
-    "ssssssssssttttttttuuuuuuuuuuvvvvwwwwwwwwwwxxxxyyzzzzzzhtwy......aaaaaaaaaaaaaaaaaaaaaaaaeeeeeeee"
-    "eeeeeeeeiiiioooooooooooooooooooooooouuuuuuuuuuuuuuyyyyyyyy";
-constexpr std::array<std::pair<char32_t, const char*>, 9> kSpelledOut{{{U'ß', "ss"},
-                                                                       {U'Æ', "ae"},
-                                                                       {U'æ', "ae"},
-                                                                       {U'Œ', "oe"},
-                                                                       {U'œ', "oe"},
-                                                                       {U'Þ', "th"},
-                                                                       {U'þ', "th"},
-                                                                       {U'’', "'"},
-                                                                       {0xa0, " "}}};
+// The Latin, Greek and Cyrillic letters of Unicode 14. Each word is a plain letter, followed by its capital and
+// accented forms outside ASCII. Escapes stand for letters that an editor could normalize.
+constexpr std::u16string_view kLetterForms =
+    u" aÀÁÂÃÄÅàáâãäåĀāĂăĄąǍǎǞǟǠǡǺǻȀȁȂȃȦȧḀḁẠạẢảẤấẦầẨẩẪẫẬậẮắẰằẲẳẴẵẶặ bḂḃḄḅḆḇ cÇçĆćĈĉĊċČčḈḉ"
+    u" dÐðĎďĐđḊḋḌḍḎḏḐḑḒḓ eÈÉÊËèéêëĒēĔĕĖėĘęĚěȄȅȆȇȨȩḔḕḖḗḘḙḚḛḜḝẸẹẺẻẼẽẾếỀềỂểỄễỆệ fḞḟ gĜĝĞğĠġĢģǦǧǴǵḠḡ"
+    u" hĤĥĦħȞȟḢḣḤḥḦḧḨḩḪḫẖ iÌÍÎÏìíîïĨĩĪīĬĭĮįİıǏǐȈȉȊȋḬḭḮḯỈỉỊị jĴĵǰ kĶķǨǩḰḱḲḳḴḵ lĹĺĻļĽľĿŀŁłḶḷḸḹḺḻḼḽ"
+    u" mḾḿṀṁṂṃ nÑñŃńŅņŇňǸǹṄṅṆṇṈṉṊṋ"
+    u" oÒÓÔÕÖØòóôõöøŌōŎŏŐőƠơǑǒǪǫǬǭǾǿȌȍȎȏȪȫȬȭȮȯȰȱṌṍṎṏṐṑṒṓỌọỎỏỐốỒồỔổỖỗỘộỚớỜờỞởỠỡỢợ pṔṕṖṗ"
+    u" rŔŕŖŗŘřȐȑȒȓṘṙṚṛṜṝṞṟ sŚśŜŝŞşŠšſȘșṠṡṢṣṤṥṦṧṨṩẛ tŢţŤťŦŧȚțṪṫṬṭṮṯṰṱẗ"
+    u" uÙÚÛÜùúûüŨũŪūŬŭŮůŰűŲųƯưǓǔǕǖǗǘǙǚǛǜȔȕȖȗṲṳṴṵṶṷṸṹṺṻỤụỦủỨứỪừỬửỮữỰự vṼṽṾṿ wŴŵẀẁẂẃẄẅẆẇẈẉẘ xẊẋẌẍ"
+    u" yÝýÿŶŷŸȲȳẎẏẙỲỳỴỵỶỷỸỹ zŹźŻżŽžẐẑẒẓẔẕ ßẞ æÆǢǣǼǽ þÞ ĳĲ ŋŊ œŒ ƀɃ ƃƂ ƅƄ ƈƇ ƌƋ ƒƑ ƕǶ ƙƘ ƚȽ ƞȠ ƣƢ ƥƤ ƨƧ"
+    u" ƭƬ ƴƳ ƶƵ ƹƸ ƽƼ ƿǷ ǆǄǅ ǉǇǈ ǌǊǋ ǝƎ ǥǤ ǳǱǲ ȝȜ ȣȢ ȥȤ ȼȻ ȿⱾ ɀⱿ ɂɁ ɇɆ ɉɈ ɋɊ ɍɌ ɏɎ ɐⱯ ɑⱭ ɒⱰ ɓƁ ɔƆ ɖƉ ɗƊ"
+    u" əƏ ɛƐ ɜꞫ ɠƓ ɡꞬ ɣƔ ɥꞍ ɦꞪ ɨƗ ɩƖ ɪꞮ ɫⱢ ɬꞭ ɯƜ ɱⱮ ɲƝ ɵƟ ɽⱤ ʀƦ ʂꟅ ʃƩ ʇꞱ ʈƮ ʉɄ ʊƱ ʋƲ ʌɅ ʒƷǮǯ ʝꞲ ʞꞰ ͱͰ"
+    u" ͳͲ ͷͶ ͻϽ ͼϾ ͽϿ αΆΑάἀἁἂἃἄἅἆἇἈἉἊἋἌἍἎἏὰ\u1f71ᾀᾁᾂᾃᾄᾅᾆᾇᾈᾉᾊᾋᾌᾍᾎᾏᾰᾱᾲᾳᾴᾶᾷᾸᾹᾺ\u1fbbᾼ βΒϐ γΓ δΔ"
+    u" εΈΕέϵἐἑἒἓἔἕἘἙἚἛἜἝὲ\u1f73Ὲ\u1fc9 ζΖ ηΉΗήἠἡἢἣἤἥἦἧἨἩἪἫἬἭἮἯὴ\u1f75ᾐᾑᾒᾓᾔᾕᾖᾗᾘᾙᾚᾛᾜᾝᾞᾟῂῃῄῆῇῊ\u1fcbῌ θΘϑϴ"
+    u" ιΊΐΙΪίϊἰἱἲἳἴἵἶἷἸἹἺἻἼἽἾἿὶ\u1f77\u1fbeῐῑῒ\u1fd3ῖῗῘῙῚ\u1fdb κΚϰ λΛ μΜ νΝ ξΞ"
+    u" οΌΟόὀὁὂὃὄὅὈὉὊὋὌὍὸ\u1f79Ὸ\u1ff9 πΠϖ ρΡϱῤῥῬ σΣς τΤ υΎΥΫΰϋύὐὑὒὓὔὕὖὗὙὛὝὟὺ\u1f7bῠῡῢ\u1fe3ῦῧῨῩῪ\u1feb"
+    u" φΦϕ χΧ ψΨ ωΏΩώὠὡὢὣὤὥὦὧὨὩὪὫὬὭὮὯὼ\u1f7dᾠᾡᾢᾣᾤᾥᾦᾧᾨᾩᾪᾫᾬᾭᾮᾯῲῳῴῶῷῺ\u1ffbῼ ϒϓϔ ϗϏ ϙϘ ϛϚ ϝϜ ϟϞ ϡϠ ϲϹ ϳͿ"
+    u" ϸϷ ϻϺ аАӐӑӒӓ бБ вВᲀ гЃГѓ дДᲁ еЀЁЕѐёӖӗ жЖӁӂӜӝ зЗӞӟ иЍИЙйѝӢӣӤӥ кЌКќ лЛ мМ нН оОӦӧᲂ пП рР сСᲃ тТᲄᲅ"
+    u" уЎУўӮӯӰӱӲӳ фФ хХ цЦ чЧӴӵ шШ щЩ ъЪᲆ ыЫӸӹ ьЬ эЭӬӭ юЮ яЯ ђЂ єЄ ѕЅ іІЇї јЈ љЉ њЊ ћЋ џЏ ѡѠ ѣѢᲇ ѥѤ ѧѦ"
+    u" ѩѨ ѫѪ ѭѬ ѯѮ ѱѰ ѳѲ ѵѴѶѷ ѹѸ ѻѺ ѽѼ ѿѾ ҁҀ ҋҊ ҍҌ ҏҎ ґҐ ғҒ ҕҔ җҖ ҙҘ қҚ ҝҜ ҟҞ ҡҠ ңҢ ҥҤ ҧҦ ҩҨ ҫҪ ҭҬ үҮ"
+    u" ұҰ ҳҲ ҵҴ ҷҶ ҹҸ һҺ ҽҼ ҿҾ ӄӃ ӆӅ ӈӇ ӊӉ ӌӋ ӎӍ ӏӀ ӕӔ әӘӚӛ ӡӠ өӨӪӫ ӷӶ ӻӺ ӽӼ ӿӾ ԁԀ ԃԂ ԅԄ ԇԆ ԉԈ ԋԊ ԍԌ ԏԎ"
+    u" ԑԐ ԓԒ ԕԔ ԗԖ ԙԘ ԛԚ ԝԜ ԟԞ ԡԠ ԣԢ ԥԤ ԧԦ ԩԨ ԫԪ ԭԬ ԯԮ ᵹꝽ ᵽⱣ ᶎꟆ ỻỺ ỽỼ ỿỾ ⱡⱠ ⱥȺ ⱦȾ ⱨⱧ ⱪⱩ ⱬⱫ ⱳⱲ ⱶⱵ ꙁꙀ ꙃꙂ"
+    u" ꙅꙄ ꙇꙆ ꙉꙈ ꙋᲈꙊ ꙍꙌ ꙏꙎ ꙑꙐ ꙓꙒ ꙕꙔ ꙗꙖ ꙙꙘ ꙛꙚ ꙝꙜ ꙟꙞ ꙡꙠ ꙣꙢ ꙥꙤ ꙧꙦ ꙩꙨ ꙫꙪ ꙭꙬ ꚁꚀ ꚃꚂ ꚅꚄ ꚇꚆ ꚉꚈ ꚋꚊ ꚍꚌ ꚏꚎ ꚑꚐ ꚓꚒ ꚕꚔ"
+    u" ꚗꚖ ꚙꚘ ꚛꚚ ꜣꜢ ꜥꜤ ꜧꜦ ꜩꜨ ꜫꜪ ꜭꜬ ꜯꜮ ꜳꜲ ꜵꜴ ꜷꜶ ꜹꜸ ꜻꜺ ꜽꜼ ꜿꜾ ꝁꝀ ꝃꝂ ꝅꝄ ꝇꝆ ꝉꝈ ꝋꝊ ꝍꝌ ꝏꝎ ꝑꝐ ꝓꝒ ꝕꝔ ꝗꝖ ꝙꝘ ꝛꝚ ꝝꝜ"
+    u" ꝟꝞ ꝡꝠ ꝣꝢ ꝥꝤ ꝧꝦ ꝩꝨ ꝫꝪ ꝭꝬ ꝯꝮ ꝺꝹ ꝼꝻ ꝿꝾ ꞁꞀ ꞃꞂ ꞅꞄ ꞇꞆ ꞌꞋ ꞑꞐ ꞓꞒ ꞔꟄ ꞗꞖ ꞙꞘ ꞛꞚ ꞝꞜ ꞟꞞ ꞡꞠ ꞣꞢ ꞥꞤ ꞧꞦ ꞩꞨ ꞵꞴ ꞷꞶ"
+    u" ꞹꞸ ꞻꞺ ꞽꞼ ꞿꞾ ꟁꟀ ꟃꟂ ꟈꟇ ꟊꟉ ꟑꟐ ꟗꟖ ꟙꟘ ꟶꟵ ꭓꞳ";
+constexpr std::array<std::pair<char32_t, const char*>, 6> kSpelledOut{
+    {{U'ß', "ss"}, {U'æ', "ae"}, {U'œ', "oe"}, {U'þ', "th"}, {U'’', "'"}, {0xa0, " "}}};
 
 bool is_within(char32_t code, char32_t first, std::size_t count) {
   return code >= first && code - first < count;
@@ -43,6 +53,13 @@ bool is_invisible(char32_t code) {
          code == 0xfeff || code == 0xad;
 }
 
+char32_t plain_letter(char32_t code) {
+  if (is_within(code, 'A', 26)) return code + 0x20;
+  if (code < 0x80 || code > 0xffff) return code;
+  const std::size_t at = kLetterForms.find(static_cast<char16_t>(code));
+  return at == std::u16string_view::npos ? code : kLetterForms[kLetterForms.rfind(u' ', at) + 1];
+}
+
 std::string without_accents(std::string_view text) {
   std::string out;
   for (std::size_t at = 0; at < text.size();) {
@@ -51,17 +68,13 @@ std::string without_accents(std::string_view text) {
     char32_t code = one.code;
     if (one.bytes == 0 || is_invisible(code)) continue;
     if (is_within(code, 0xff01, 94)) code -= 0xfee0;  // the wide forms of East Asian keyboards
-    // Latin, Greek and Cyrillic capitals.
-    if (is_within(code, 'A', 26) || is_within(code, 0x391, 25) || is_within(code, 0x410, 32)) code += 0x20;
-    char letter = '.';
-    if (is_within(code, 0xc0, kLatin.size())) letter = kLatin[code - 0xc0];
-    if (is_within(code, 0x1e00, kMoreLatin.size())) letter = kMoreLatin[code - 0x1e00];
+    code = plain_letter(code);
     const auto spelled = std::find_if(kSpelledOut.begin(), kSpelledOut.end(),
                                       [&](const auto& pair) { return pair.first == code; });
     if (spelled != kSpelledOut.end()) {
       out += spelled->second;
     } else {
-      base::append_utf8(out, letter == '.' ? code : static_cast<char32_t>(letter));
+      base::append_utf8(out, code);
     }
   }
   return out;

@@ -43,6 +43,23 @@ TEST_CASE("Ids are the same however people and spreadsheets write them") {
   EXPECT_FALSE(differs_by_typo("soneill", "sonexyl"));
 }
 
+TEST_CASE("Latin, Greek and Cyrillic names are the same in capitals, and without accents") {
+  for (const auto& [name, other] : {std::pair("Іван Євтушенко", "іван євтушенко"),
+                                    {"Ёлкин Пётр", "ЕЛКИН ПЕТР"},
+                                    {"Јован Љубић", "ЈОВАН ЉУБИЋ"},
+                                    {"Әлия Қасымова", "ӘЛИЯ ҚАСЫМОВА"},
+                                    {"Андрій Ґудзь", "андріи\u0306 ґудзь"},
+                                    {"Άννα Παππά", "ΑΝΝΑ ΠΑΠΠΑ"},
+                                    {"Νίκος Ζαΐμης", "ΝΙΚΟΣ ΖΑΪΜΗΣ"},
+                                    {"Əli Məmmədov", "ƏLİ MƏMMƏDOV"},
+                                    {"Ŋɔli Weiß", "ŊƆLI WEIẞ"},
+                                    {"Łukasz Sæther", "LUKASZ SAETHER"}}) {
+    INFO(std::string(name));
+    EXPECT(name_key(name) == name_key(other));
+  }
+  EXPECT(name_key("Иван Петров") != name_key("Иван Петрова"));
+}
+
 TEST_CASE("A roster without a header offers no columns") {
   const Roster roster = read_roster("course.csv", "Ada,ada@example.org\nKim,kim@example.org\n").value();
   const GradeBook book = grade({longest_log_of("a.json", "ada@example.org")}, {}, &roster);
