@@ -57,7 +57,7 @@ def row_of(rows, part):
 
 
 def imported_by_canvas(rows):
-    """After lib/gradebook_importer.rb of instructure/canvas-lms."""
+    """After lib/gradebook_importer.rb of instructure/canvas-lms. Every cell replaces a grade, even an empty one."""
     header = rows[0]
     assert header[:2] == ["Student", "ID"] or header[:3] == ["LastName", "FirstName", "ID"], header
     key = header.index("ID")
@@ -69,7 +69,8 @@ def imported_by_canvas(rows):
     for i in range(header.index("Section") + 1, len(header)):
         if re.search("(Current|Final) (Score|Points|Grade)", header[i]) or re.search(r"read\s+only", points[i]):
             continue
-        assert re.search(r"\(\d+\)$", header[i]), f"asks about the new assignment {header[i]}"
+        is_known = re.search(r"\(\d+\)$", header[i]) or header[i] in ("Notes", "Override Score")
+        assert is_known, f"asks about the new assignment {header[i]}"
         grades[header[i]] = {row[key]: row[i] for row in students}
     return grades
 
@@ -81,13 +82,15 @@ def imported_by_moodle(rows, column):
     return {row[2]: row[at] for row in rows[1:]}
 
 
-def imported_by_worksheet(rows):
-    """After importgradeslib.php and locallib.php in mod/assign/feedback/offline, which ignore other columns."""
+def imported_by_worksheet(rows, last_graded="-"):
+    """After importgradeslib.php and locallib.php in mod/assign/feedback/offline, which ignore other columns.
+
+    They skip a row if its student was graded after the time in that row.
+    """
     identifier, grade, changed = (rows[0].index(name) for name in ("Identifier", "Grade", "Last modified (grade)"))
-    assert all(row[changed] == "-" for row in rows[1:])
     maximum = rows[0].index("Maximum Grade")
     assert all(0 <= float(row[grade]) <= float(row[maximum]) for row in rows[1:]), "skips a grade out of range"
-    return {row[identifier].removeprefix("Participant "): row[grade] for row in rows[1:]}
+    return {row[identifier].removeprefix("Participant "): row[grade] for row in rows[1:] if row[changed] == last_graded}
 
 
 def imported_by_blackboard(text):
@@ -160,8 +163,54 @@ def test_canvas_takes_the_table(table):
     grades = imported_by_canvas(rows)
     assert grades["Week 3 Raft (90344)"] == {"8812": "0", "8813": "3", "8814": "0", "8815": "0", "8816": "0",
                                              "8817": "0", "8999": ""}, grades
-    assert grades["Homework 1 (90211)"]["8813"] == "8.00"
     assert [cell for cell in rows[1] if cell] == ["Manual Posting"]
+
+
+def test_a_second_import_into_canvas_keeps_what_was_entered_since_the_export(grade, tmp_path):
+    export = write("export.csv", "Student,ID,SIS Login ID,Section,Notes,Quiz (6),Week 3 (7),Exam (8),Override Score\n"
+                   f"Points Possible,,,,,10,6,50,\nAda,1,{ADA},A,,8,,,\nBen,2,0012345,A,ill,9,,,\n")
+    first, second = tmp_path / "first.csv", tmp_path / "second.csv"
+    assert grade("ada.json", "--roster", export, "--set", WEEK, "--out", first)[0] == 0
+    assert imported_by_canvas(rows_in(first.read_text())) == {"Week 3 (7)": {"1": "6", "2": "0"}}
+    assert row_of(rows_in((tmp_path / "first.details.csv").read_text()), "Ben")["Notes"] == "ill"
+    for roster in (export, first):
+        assert grade("ada.json", "ben_0012345.json", "--roster", roster, "--set", WEEK, "--out", second)[0] == 0
+        assert imported_by_canvas(rows_in(second.read_text())) == {"Week 3 (7)": {"1": "6", "2": "4"}}
+
+
+def test_a_second_import_of_a_worksheet_needs_a_new_export(grade):
+    def graded(text, *submissions):
+        return grade(*submissions, "--roster", write("roster.csv", text), "--set", WEEK, "--out", "csv")[1:]
+
+    sheet = "Identifier,ID number,Grade,Maximum Grade,Last modified (grade)\nParticipant 7,0012345,{},3.00,{}\n"
+    saved, err = graded(sheet.format("", "-"), "ada.json")
+    assert imported_by_worksheet(rows_in(saved)) == {"7": "0"} and "new export" not in err, err
+    out, err = graded(saved, "ada.json", "ben_0012345.json")
+    assert imported_by_worksheet(rows_in(out), last_graded="Monday") == {} and "grade with a new export" in err, err
+    out, err = graded(sheet.format("0.00", "Monday"), "ada.json", "ben_0012345.json")
+    assert imported_by_worksheet(rows_in(out), last_graded="Monday") == {"7": "2"} and "new export" not in err, err
+
+
+def test_a_replaced_remark_is_quoted(grade):
+    def graded(text):
+        return grade("ada.json", "--roster", write("roster.csv", text), "--out", "csv")[1:]
+
+    saved, _ = graded(f"Name,Email\nAda,{ADA}\nBen,ben@example.org\n")
+    assert "remark on" not in graded(saved)[1]
+    assert 'remark on Ben was replaced: "has an extension"' in \
+        graded(saved.replace("No submission", "has an extension"))[1]
+
+
+@pytest.mark.parametrize("before, after", [("```csv\n", "```\n"), ("Our class:\n\n~~~\n", " ~~~"), ("", "```")])
+def test_a_markdown_fence_is_not_a_student(table, before, after):
+    roster = f"Name;Email\nAda;{ADA}\n"
+    assert table("ada.json", "--roster", write("fenced.csv", before + roster + after)) == \
+        table("ada.json", "--roster", write("plain.csv", roster))
+
+
+def test_text_after_a_fenced_roster_is_refused(grade):
+    status, _, err = grade("ada.json", "--roster", write("fenced.csv", f"```\nName,Email\nAda,{ADA}\n```\nThanks!\n"))
+    assert status == 2 and "text after its closing Markdown fence" in err, err
 
 
 def test_canvas_keeps_excused_students(grade):
@@ -236,6 +285,12 @@ def test_blackboard_takes_the_table(grade, tmp_path):
     details = rows_in((tmp_path / "grades.details.csv").read_text(encoding="utf-8-sig"))
     assert row_of(details, "Lovelace")["remarks"] == f"submitted as {ADA}, which is not on the roster; counted " \
         "because the LMS names this student"
+
+
+def test_blackboard_gets_no_other_grades(table):
+    roster = write("gc.csv", "Last Name,First Name,Quiz [Total Pts: 9 Score] |1,Username,"
+                   "Week 3 [Total Pts: 6 Score] |2,Exam [Total Pts: 50 Score] |3\nOkri,Ben,8,0012345,,\n")
+    assert table("ben_0012345.json", "--roster", roster, "--set", WEEK)[1] == ["Okri", "Ben", "0012345", "4"]
 
 
 def test_blackboard_in_another_language(grade):

@@ -40,7 +40,7 @@ WRITERS = {
     "measure --save": [("measure failover --link --save out/a.json", 1)],
     "check --out": [(f"check s.json --seeds 1..1 --out out {SKELETON}", 2)],
     "check --record": [("check run.ndjson --record out/a.ndjson", 1)],
-    "grade --out": [("grade ada.json --roster canvas.csv --out out/a.csv", 1),
+    "grade --out": [("grade ada.json --roster canvas.csv --out out/a.csv", 2),
                     ("grade ada.json --roster brightspace_orgid.csv --out out/a.csv", 2),
                     ("grade --programs no_program --out out/a.csv", 1)],
     "grade --results": [("grade ada.json --results out/a.json --out out/b.json", 2),

@@ -29,7 +29,7 @@ test('a roster and an archive become a table', async ({ open, picture }) => {
   await page.selectOption('#grading-column', 'Week 3 Raft');
   await page.waitForSelector('#grading-told >> text=Week 3 Raft (90344)');
   await picture(lab, 'page-grading');
-  assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,8.00,3,/);
+  assert.match(await saved(page, '#grading-save'), /"Lovelace, Ada",8813,0012002,[^,]*,CS 440-01,3,/);
 
   await page.fill('#grading-set', '?set=longest_lgo');
   await page.press('#grading-set', 'Enter');

@@ -54,6 +54,21 @@ std::size_t implausible_word(std::string_view bytes) {
   return bytes.npos;
 }
 
+bool is_blank(const std::string& cell) { return cell.find_first_not_of(" \t") == std::string::npos; }
+
+// Removes the Markdown fences around a table. Returns false if rows follow the closing one: they may or may not belong
+// to the table.
+bool erase_fences(std::vector<Row>& rows) {
+  const auto is_fence = [](const Row& row) {
+    const std::string_view first = base::trimmed(row.front());
+    return (first.starts_with("```") || first.starts_with("~~~")) &&
+           std::all_of(row.begin() + 1, row.end(), is_blank);
+  };
+  const bool ends_with_fence = !rows.empty() && is_fence(rows.back());
+  const std::size_t fences = std::erase_if(rows, is_fence);
+  return fences <= (ends_with_fence ? 2U : 1U);
+}
+
 }  // namespace
 
 std::optional<std::string> from_windows_1252(std::string_view bytes) {
@@ -104,12 +119,10 @@ base::Result<Table> read_table(const std::string& file, std::string_view bytes) 
     rows.back().push_back(std::move(cell->text));
     if (cell->ends_row) rows.emplace_back();
   }
-  const auto is_blank = [](const Row& row) {
-    return std::all_of(row.begin(), row.end(), [](const std::string& cell) {
-      return cell.find_first_not_of(" \t") == std::string::npos;
-    });
-  };
-  rows.erase(std::remove_if(rows.begin(), rows.end(), is_blank), rows.end());
+  std::erase_if(rows, [](const Row& row) { return std::all_of(row.begin(), row.end(), is_blank); });
+  if (!erase_fences(rows))
+    return base::Error{
+        file + ": expected only a table, got text after its closing Markdown fence; remove that text"};
   if (rows.empty()) return base::Error{file + ": expected a table with a header, got nothing"};
   // A title may be shorter than the rows below it.
   std::size_t width = rows.front().size();

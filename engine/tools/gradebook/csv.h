@@ -28,7 +28,7 @@ struct Table {
 inline constexpr const char* kCheckTheNames = "If a name looks wrong, save the roster as CSV UTF-8.";
 
 // Accepts Unicode and Western European text in Windows-1252, and commas, semicolons or tabs, whichever divides most of
-// the first lines. Skips empty rows and fills missing cells with empty text. Errors name the line.
+// the first lines. Skips empty rows and Markdown fences, and fills missing cells with empty text.
 base::Result<Table> read_table(const std::string& file, std::string_view bytes);
 
 // Windows-1252 as UTF-8. Excel's plain "CSV" and Notepad's "ANSI" are written in it. Returns nullopt if the bytes are

@@ -27,7 +27,7 @@ std::string unread_told(const GradeBook& book) {
   for (std::size_t i = 0; i < std::min(kMost, book.unread_files.size()); ++i)
     all += (i > 0 ? ", " : "") + book.unread_files[i];
   if (book.unread_files.size() > kMost) all += " and others";
-  return all.empty() ? "No submission" : "no readable work from this student; unreadable files: " + all;
+  return all.empty() ? kNoSubmission : "no readable work from this student; unreadable files: " + all;
 }
 
 }  // namespace

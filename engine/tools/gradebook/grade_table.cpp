@@ -12,8 +12,14 @@ namespace raftarium::gradebook {
 
 namespace {
 
-// The columns that an import can be given without asking a question.
-enum class Takes : std::uint8_t { Any, ItsOwn, IdsAndMarks };
+// The columns that an import is given. Most imports store every column, so the export's other grades would overwrite
+// those that were entered since.
+enum class Takes : std::uint8_t {
+  Any,                 // the teacher chooses the columns to import
+  StudentsAndResults,  // the students' columns, the marks, and our results, which it ignores
+  StudentsAndMarks,
+  IdsAndMarks,
+};
 enum class Spelling : std::uint8_t { AsRead, DecimalPoint, AllQuoted };
 
 // The expectations of an LMS's import. A system is recognized by a part of one of its headings.
@@ -28,12 +34,12 @@ struct SchoolSystem {
   Spelling spelling = Spelling::AsRead;
 };
 constexpr std::array<SchoolSystem, 7> kSchoolSystems{{
-    {"SIS Login ID", ": ", " (", "", "", ",;"},  // Canvas
+    {"SIS Login ID", ": ", " (", "", "", ",;", Takes::StudentsAndResults},  // Canvas
     // Brightspace
     {"End-of-Line Indicator", "", " Points Grade", "MaxPoints:", " Points Grade", ",;", Takes::IdsAndMarks},
     // Blackboard, in any language: "Week 3 [Total Pts: 6 Score] |4711". And in English, without the column's number.
-    {"] |", "", " [", " [", "", ",", Takes::ItsOwn, Spelling::AllQuoted},
-    {"[Total Pts:", "", " [", " [", "", ",", Takes::ItsOwn, Spelling::AllQuoted},
+    {"] |", "", " [", " [", "", ",", Takes::StudentsAndMarks, Spelling::AllQuoted},
+    {"[Total Pts:", "", " [", " [", "", ",", Takes::StudentsAndMarks, Spelling::AllQuoted},
     // Moodle, in English and German. An item may also have the columns "(Percentage)", "(Letter)" and "(Feedback)".
     {" (Real)", ": ", " (Real)", "", "", "", Takes::Any, Spelling::DecimalPoint},
     {" (Punkte)", ": ", " (Punkte)", "", "", ""},
@@ -174,14 +180,14 @@ std::uint64_t maximum_of(const Roster& roster, std::size_t column) {
 }
 
 // Tables with semicolons come from languages with a decimal comma, unless their own numbers show a point.
-char decimal_sign(const Table& table, const SchoolSystem& system) {
+char decimal_sign(const Table& table, char separator, const SchoolSystem& system) {
   const auto has_point = [](const Row& row) {
     return std::any_of(row.begin(), row.end(), [](const std::string& cell) {
       return cell.find_first_not_of("0123456789.") == cell.npos && cell.size() > 3 &&
              cell.find('.') == cell.size() - 3;
     });
   };
-  const bool is_comma = table.separator == ';' && system.spelling != Spelling::DecimalPoint &&
+  const bool is_comma = separator == ';' && system.spelling != Spelling::DecimalPoint &&
                         std::none_of(table.rows.begin(), table.rows.end(), has_point);
   return is_comma ? ',' : '.';
 }
@@ -231,7 +237,7 @@ Table table_without_roster(const GradeBook& book) {
 std::vector<std::string> fill_marks(const GradeBook& book, const Roster& roster, const Table& whole,
                                     std::size_t column, std::uint64_t maximum, Table& table) {
   const std::uint64_t count = std::max<std::uint64_t>(book.exercises.size(), 1);
-  const char sign = decimal_sign(table, system_of(roster.table));
+  const char sign = decimal_sign(roster.table, table.separator, system_of(roster.table));
   if (maximum == 0) maximum = 100 * count;
   std::size_t replaced = 0;
   std::vector<std::string> excused;
@@ -260,22 +266,44 @@ std::vector<std::string> fill_marks(const GradeBook& book, const Roster& roster,
   return notes;
 }
 
-// Brightspace imports neither names nor calculated grades. Leaves a table without its ids as it is.
-void keep_ids_and_marks(Table& table, std::size_t marks, const SchoolSystem& system) {
-  std::vector<std::size_t> kept;
-  for (const char* heading : kBrightspaceIds) {
-    if (const auto column = column_headed(table, heading)) kept.push_back(*column);
+// The columns of its own export that an import is given, beside the one for the marks.
+std::vector<bool> imported_columns(const Table& exported, const SchoolSystem& system) {
+  const Row& header = exported.header;
+  std::vector<bool> is_imported(header.size(), system.takes == Takes::Any);
+  if (system.takes == Takes::IdsAndMarks) {
+    for (const char* heading : kBrightspaceIds) {
+      if (const auto column = column_headed(exported, heading)) is_imported[*column] = true;
+    }
+    if (std::count(is_imported.begin(), is_imported.end(), true) == 0)
+      is_imported.flip();  // it has other ids
+    if (const auto last = column_headed(exported, system.sign)) is_imported[*last] = true;
+  } else if (system.takes != Takes::Any) {
+    // The students' columns come before the first grade. In Canvas, the teacher's notes follow "Section".
+    bool is_of_students = true;
+    for (std::size_t column = 0; column < header.size(); ++column) {
+      if (!title_in(header[column], system).empty()) is_of_students = false;
+      is_imported[column] = is_of_students || identifies_students(header[column]);
+      if (system.takes == Takes::StudentsAndResults && header[column] == "Section") is_of_students = false;
+    }
   }
-  if (kept.empty()) return;
-  kept.push_back(marks);
-  if (const auto last = column_headed(table, system.sign)) kept.push_back(*last);
-  const auto narrow = [&](Row& row) {
-    Row cells;
-    for (const std::size_t column : kept) cells.push_back(row[column]);
-    row = std::move(cells);
-  };
-  narrow(table.header);
-  for (Row& row : table.rows) narrow(row);
+  return is_imported;
+}
+
+// Warns of what is lost by grading with a saved table instead of a new export.
+std::vector<std::string> notes_on_saved_table(const GradeBook& book, const Roster& roster) {
+  if (!roster.was_graded) return {};
+  std::vector<std::string> notes{
+      "The roster is a saved grade table. For an LMS, grade with a new export instead: an import of old rows can be "
+      "skipped, or overwrite newer grades."};
+  for (std::size_t row = 0; row < roster.students.size(); ++row) {
+    const Roster::Student& student = roster.students[row];
+    const std::string& saved = student.saved_remarks;
+    if (student.is_person() && !saved.empty() && saved != kNoSubmission &&
+        saved != remarks_of(book, roster, row))
+      notes.push_back(
+          base::text("The earlier remark on ", student.called(), " was replaced: \"", saved, '"'));
+  }
+  return notes;
 }
 
 // Removes the columns that an earlier run added for the same exercises. A column with other values is the teacher's.
@@ -338,37 +366,42 @@ base::Result<GradeTables> to_tables(const GradeBook& book, const Roster* roster,
   if (!found) return found.error();
   const SchoolSystem& system = system_of(roster->table);
   Table& table = tables.to_import;
-  const std::size_t solved = whole.header.size() - kSums.size();
-  std::size_t column = found->value_or(solved);
+  const bool takes_results = system.takes == Takes::Any || system.takes == Takes::StudentsAndResults;
+  if (!takes_results) table = roster->table;
+  std::optional<std::size_t> marks = *found;
   std::uint64_t maximum = std::uint64_t{100} * marking.points;
-  if (*found && maximum == 0) maximum = maximum_of(*roster, column);
-  const bool takes_any = system.takes == Takes::Any;
-  if (!takes_any) {
-    tables.details = whole;
-    table = roster->table;
+  if (marks && maximum == 0) maximum = maximum_of(*roster, *marks);
+  const std::vector<bool> is_imported = imported_columns(roster->table, system);
+  for (std::size_t column = is_imported.size(); column-- > 0;) {
+    if (column == *found || is_imported[column]) continue;
+    table.erase_columns(column, 1);
+    if (marks && column < *marks) --*marks;
   }
+  if (table.header.size() < whole.header.size()) tables.details = whole;
   if (!system.separators.empty() && system.separators.find(table.separator) == std::string_view::npos)
     table.separator = system.separators.front();
   table.quotes_all = system.spelling == Spelling::AllQuoted;
-  if (!*found) {
-    if (takes_any && maximum == 0 && marking.title.empty()) return tables;  // "solved" is the mark
+  tables.notes = notes_on_saved_table(book, *roster);
+  if (!marks) {
+    if (takes_results && maximum == 0 && marking.title.empty()) return tables;  // "solved" is the mark
     // The last column of Brightspace has to stay the last.
-    column = takes_any ? solved : column_headed(table, system.sign).value_or(table.header.size());
-    const auto at = static_cast<std::ptrdiff_t>(column);
+    marks = takes_results ? table.header.size() - kSums.size()
+                          : column_headed(table, system.sign).value_or(table.header.size());
+    const auto at = static_cast<std::ptrdiff_t>(*marks);
     table.header.insert(table.header.begin() + at, title_of(marking) + system.new_column);
     const std::string most = std::to_string(marking.points > 0 ? marking.points : book.exercises.size());
     for (std::size_t row = 0; row < table.rows.size(); ++row)
       table.rows[row].insert(table.rows[row].begin() + at, roster->students[row].is_maximum ? most : "");
   }
-  tables.notes = fill_marks(book, *roster, whole, column, maximum, table);
+  std::vector<std::string> notes = fill_marks(book, *roster, whole, *marks, maximum, table);
   if (!*found && !marking.title.empty() && !mark_columns(*roster).empty())
-    tables.notes.insert(tables.notes.begin() + 1, "That column is new. To fill an existing one, choose it" +
-                                                      marking.how_to_choose + ": " +
-                                                      json::list(mark_columns(*roster)) + ".");
-  for (std::size_t row = 0; takes_any && row < table.rows.size(); ++row) {
+    notes.insert(notes.begin() + 1, "That column is new. To fill an existing one, choose it" +
+                                        marking.how_to_choose + ": " + json::list(mark_columns(*roster)) +
+                                        ".");
+  tables.notes.insert(tables.notes.end(), notes.begin(), notes.end());
+  for (std::size_t row = 0; takes_results && row < table.rows.size(); ++row) {
     if (roster->students[row].is_maximum) table.rows[row][table.header.size() - kSums.size()] = kReadOnly;
   }
-  if (system.takes == Takes::IdsAndMarks) keep_ids_and_marks(table, column, system);
   return tables;
 }
 

@@ -20,7 +20,7 @@ struct Marking {
 
 struct GradeTables {
   Table to_import;
-  std::optional<Table> details;  // each exercise and the remarks, if the system's import cannot ignore them
+  std::optional<Table> details;    // all columns, if `to_import` leaves some out
   std::vector<std::string> notes;  // for the teacher: what was filled in, and how
 };
 
