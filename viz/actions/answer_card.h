@@ -23,6 +23,10 @@ struct AnswerCard : classroom::AnswerPlace {
 
   // REQUIRES: the answer has a run.
   const lab::AnswerVariant& variant() const { return answer->run->variants[position.variant]; }
+  // Whether the sheet "Your protocol" has a line. REQUIRES: the answer has a run.
+  bool has_protocol() const {
+    return !answer->run->protocol.empty() || (is_solved && answer->run->has_choice);
+  }
 };
 
 }  // namespace raftarium::viz

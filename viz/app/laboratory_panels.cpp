@@ -42,7 +42,9 @@ void LaboratoryPanels::arrange(Sight& sight, const Frame& frame, const Ui& ui) {
                    : run->control.empty() ? Sight::Player::Run
                                           : Sight::Player::RunAndControl;
     sight.hall = bench_.selection().presenting;
-    if (sight.player == Sight::Player::Round) sight.round_part = part_of_round(*bench_.chrome().card);
+    if (sight.player != Sight::Player::Round) return;
+    sight.round_part = part_of_round(*bench_.chrome().card);
+    sight.answer = bench_.selection().answer->has_protocol();
     return;
   }
   const SettingsAccess::Kind access = bench_.chrome().settings.kind;

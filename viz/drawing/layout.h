@@ -40,7 +40,7 @@ struct Sight {
   enum class NarrowStage : unsigned char { Above, OpenTab, ClosedTab } narrow_stage = NarrowStage::Above;
   bool code = false;      // the Code tab is open, which needs more room than the others
   bool reading = false;   // an answer is open, or the Rules tab in a task, so a card must leave room for it
-  bool answer = false;    // there is an Answer tab, so the side panel is wider
+  bool answer = false;    // there is an Answer tab, so the side panel is wider; in a round, its sheet
   bool step_bar = false;  // the card is a column, and its buttons and the transport are under the stage
   bool dock_tabs = true;  // false: beside such a card, the dock has no tabs
   enum class Player : unsigned char {

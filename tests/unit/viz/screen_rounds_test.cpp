@@ -8,6 +8,7 @@
 #include "classroom/answer_run.h"
 #include "classroom/answers.h"
 #include "hunt/whatif/whatif.h"
+#include "json/given_file.h"
 #include "support/seeds.h"
 
 namespace raftarium::viz {
@@ -102,6 +103,26 @@ TEST_SUITE("Invent Raft on the screen") {
     student.go("?answer=invent-commit");
     student.push("protocol.commit");
     EXPECT(student.words_in("protocol.reason") == "You began with this rule.\n");
+  }
+
+  TEST_CASE("a teacher's round shows its question, and no sheet until that has a line") {
+    const std::string guide = *json::read_given_file("assets/docs/teachers/teaching.md");
+    const std::size_t from = guide.find("## How many votes");
+    const std::string chapter = "# Mine\n" + guide.substr(from, guide.find("````", from) - from);
+    for (const Vec2 size : {Vec2{1280, 800}, {390, 844}}) {
+      Asker student("?answer=roles", size);
+      REQUIRE(student.app().open_text("mine.md", chapter).ok());
+      student.draw(3);
+      const std::string heading = student.words_in(size.x > 390 ? "answer.place" : "answer.question");
+      EXPECT(heading.find("How many votes should a candidate need?") != std::string::npos);
+      const char* sheet = size.x > 390 ? "panel.protocol" : "round.protocol";
+      EXPECT_FALSE(student.has(sheet));
+      student.proofread();
+      play_to_choice(student);
+      student.push("card.choice.1");
+      play_to_choice(student);
+      EXPECT(student.has(sheet));
+    }
   }
 
   TEST_CASE("a protocol that the search cannot play is not attacked, and the card says why") {

@@ -23,6 +23,9 @@ Words place_in_course(const AnswerCard& card, bool follows_path, bool is_brief) 
     const auto& all = card.reading->answers;
     const auto is_open = [&](const classroom::AnswerPlace& one) { return one.answer == card.answer; };
     const Words place = among(all, *std::find_if(all.begin(), all.end(), is_open));
+    // A round has no panel that shows its question.
+    if (!is_brief && card.answer->run && card.answer->run->is_round())
+      return place + ": " + card.answer->question;
     return all.size() == 1 ? Words(card.reading->title)
            : is_brief      ? place
                            : Words(card.reading->title) + "  ·  " + place;
@@ -158,6 +161,7 @@ struct TopBar {
     if (!ui.narrow()) draw_text(ui.list(), pen, row.cut_left(6).center(), "›", Align::Center);
     if (card == nullptr || (chrome.set && card->reading != nullptr)) return draw_task_name();
     const Words place = place_in_course(*card, chrome.follows_path, ui.narrow());
+    ui.region("answer.place", row);
     draw_text(ui.list(), pen, {row.x + 8, row.center().y}, fitted(pen, place, row.w - 10));
   }
 

@@ -89,6 +89,9 @@ void draw_round_card(const DockRoom& room) {
   RoundProse& prose = ui.kept<RoundProse>();
   const bool is_new = std::exchange(prose.card, card.id) != card.id;
   if (is_new) ImGui::SetScrollY(0);
+  // A phone's top bar has no room for the question.
+  if (ui.narrow() && !room.selection.answer->is_built_in())
+    column.paragraph(ui.regular(type::kSmall, theme.muted), card.part_of, "answer.question");
   const Rgb tone = card.harms ? theme.bad : card.waits ? theme.muted : theme.text;
   // A projector's card is low, so a sentence is large only while it stands alone.
   const float title = !is_on_projector(room)                      ? size + (ui.narrow() ? 1.0F : 2.0F)
@@ -124,7 +127,8 @@ void draw_round_buttons(const DockRoom& room) {
   Rect row = area.inset(ui.narrow() ? 8 : 24, ui.narrow() ? 6 : 9);
   if (!ui.narrow()) return draw_card_buttons(*chrome.card, commands, ui, row, true);
   const char* label = selection.dock.high ? "Back to the round" : "Protocol";
-  if (ui.button(row.cut_right(selection.dock.high ? row.w : ui.button_width(label)),
+  if (selection.answer->has_protocol() &&
+      ui.button(row.cut_right(selection.dock.high ? row.w : ui.button_width(label)),
                 {"round.protocol", label, "", ""}))
     selection.dock.high = !selection.dock.high;
   Card brief = *chrome.card;
