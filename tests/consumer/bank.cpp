@@ -311,7 +311,7 @@ class Server {
 
   // Has a thread of its own, because Asio would make the terminal non-blocking, also for std::cout and the shell.
   void read_commands() {
-    constexpr std::size_t kMaxQueuedLines = 100;
+    constexpr std::size_t kMaxBacklog = 500;
     std::size_t lines = 0;
     for (std::string line; std::getline(std::cin, line);) {
       asio::post(context_, [this, line] {
@@ -322,8 +322,10 @@ class Server {
         }
         work();
       });
-      // Behind a whole file of commands, heartbeats would wait until the leader is deposed. So let the queue drain.
-      if (++lines % kMaxQueuedLines == 0) asio::post(context_, asio::use_future).wait();
+      // A whole file of commands at once would delay heartbeats, and its requests would time out. So take it in parts.
+      if (++lines % kMaxBacklog != 0) continue;
+      while (asio::post(context_, asio::use_future([this] { return pending_; })).get() > kMaxBacklog)
+        std::this_thread::sleep_for(std::chrono::milliseconds(1));
     }
     asio::post(context_, [this] { has_input_ended_ = true; });
   }
