@@ -97,6 +97,25 @@ def test_submission_is_graded_by_the_assignment_that_it_names(call, file):
         assert (grade["exercise"], grade["solved"]) == ("fastest_failover", solved)
 
 
+def test_submission_is_graded_by_an_assignment_with_reading(call):
+    link = read_json(HERE / "eighth/links.json")["assignment"]
+    for options in ([], ["--set", link]):
+        grade, = call.json(["grade", HERE / "eighth/submission.json", *options, "--out", "json"], None)["grades"]
+        assert (grade["student"], grade["exercise"], grade["solved"]) == ("ada@example.org", "fastest_failover", True)
+
+
+@pytest.mark.parametrize("name", ["attack.md", "choice.md", "false_check.md", "slider.md", "switch.md"])
+def test_link_of_a_chapter_contains_its_file(call, name):
+    link = read_json(HERE / "eighth/chapters/shared.json")[name]
+    text = (HERE / "eighth/chapters" / name).read_text(encoding="utf-8")
+    assert call(["open", link]).stdout.removeprefix(f"==> {name} <==\n").strip() == text.strip()
+
+
+@pytest.mark.parametrize("name", ["choice.md", "slider.md", "switch.md"])
+def test_correct_chapter_passes_its_check(call, name):
+    call(["lesson", "check", HERE / "eighth/chapters" / name])
+
+
 @since("third")
 def test_data_resumes_under_its_own_version_and_each_later_one(call, tmp_path, release):
     data = shutil.copytree(release / "data", tmp_path / "data")

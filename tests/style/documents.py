@@ -32,8 +32,8 @@ def links(tree):
             file, _, anchor = match[1].partition("#")
             if re.match(r"[a-z]+:", file):
                 continue
-            if file.startswith("?") and path.startswith("assets/answers/"):
-                continue  # leads into the laboratory; raftarium-test-classroom checks it
+            if file.startswith("?") and path.startswith(("assets/answers/", "tests/released/")):
+                continue  # leads into the laboratory; the check of its chapter follows it
             target = posixpath.normpath(posixpath.join(posixpath.dirname(path), file)) if file else path
             if not _exists(tree, target):
                 found.append(Finding(path, line_at(text, match.start()), f"{match[1]}: there is no {target}"))

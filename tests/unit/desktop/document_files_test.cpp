@@ -359,7 +359,7 @@ TEST_CASE("an exercise without a session is reopened") {
 }
 
 TEST_CASE("the workspaces of earlier releases reopen the same run, file and view") {
-  for (const std::string release : {"sixth"}) {
+  for (const std::string release : {"sixth", "eighth"}) {
     const std::string text =
         json::read_given_file("tests/released/" + release + "/workspaces.json").value();
     for (const nlohmann::json& then : nlohmann::json::parse(text)) {

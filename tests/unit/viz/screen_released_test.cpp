@@ -1,5 +1,6 @@
 // A device's store and links, as earlier releases wrote them (tests/released), still open.
 
+#include <algorithm>
 #include <array>
 #include <fstream>
 #include <map>
@@ -10,6 +11,7 @@
 #include "base/encoding.h"
 #include "classroom/answers.h"
 #include "classroom/former.h"
+#include "json/given_file.h"
 #include "lab/timeline/run.h"
 #include "manual_runner.h"
 #include "screen.h"
@@ -27,8 +29,9 @@ constexpr std::array kSinceThird{"third", "fourth", "fifth", "sixth"};
 constexpr std::array kSinceFourth{"fourth", "fifth", "sixth"};
 constexpr std::array kSinceFifth{"fifth", "sixth"};
 constexpr std::array kSinceSixth{"sixth"};
-// This one has only the formats that it added.
+// These have only the formats that they added.
 constexpr const char* kSeventh = "seventh";
+constexpr const char* kEighth = "eighth";
 
 nlohmann::json released(const std::string& release, const std::string& file) {
   std::ifstream stream(RAFTARIUM_RELEASED "/" + release + "/" + file);
@@ -105,6 +108,28 @@ void expect_linked_run(const nlohmann::json& then) {
     screen.app().steer(cmd::KeepRun{true});
     expect_run(screen, then["b"]);
   }
+}
+
+// Opens the link, which leads to an answer, and to a step if that answer has a run.
+void expect_answer(Screen& screen, const nlohmann::json& then) {
+  CAPTURE(then["link"].get<std::string>().substr(0, 80));
+  REQUIRE(screen.app().open_link(then["link"].get<std::string>()).ok());
+  screen.draw(3, kNoTimeS);
+  const std::shared_ptr<const AnswerCard> card = screen.app().workbench().selection().answer;
+  REQUIRE(card != nullptr);
+  EXPECT(card->answer == card->find(then["answer"].get<std::string>()).answer);
+  if (then.contains("step")) EXPECT(card->position.step == then["step"].get<std::size_t>() - 1);
+  if (then.contains("position")) EXPECT(card->variant().name == then["position"].get<std::string>());
+  if (then.contains("harms")) EXPECT(card->variant().harms == then["harms"].get<bool>());
+  if (then.contains("digest"))
+    EXPECT(base::hex(screen.frame().digest) == then["digest"].get<std::string>());
+}
+
+bool shows(Screen& screen, const std::string& words) {
+  screen.draw(3);
+  const std::vector<NotedText> texts = screen.written();
+  return std::any_of(texts.begin(), texts.end(),
+                     [&](const NotedText& one) { return one.text.find(words) != std::string::npos; });
 }
 
 }  // namespace
@@ -215,7 +240,7 @@ TEST_CASE("the worksheet's links of earlier releases open the same run, and hide
 
 // Links say ?answer=ID or answers/CHAPTER.html#ID.
 TEST_CASE("each answer of earlier releases is found by its id, and from the same chapter") {
-  for (const std::string release : {"sixth", kSeventh}) {
+  for (const std::string release : {"sixth", kSeventh, kEighth}) {
     const nlohmann::json chapters = released(release, "answers.json");
     for (const auto& chapter : chapters.items()) {
       for (const std::string& id : chapter.value().get<std::vector<std::string>>()) {
@@ -229,20 +254,62 @@ TEST_CASE("each answer of earlier releases is found by its id, and from the same
   }
 }
 
-TEST_CASE("links of the seventh release open the same step of an answer, with its switch or slider") {
-  const nlohmann::json steps = released(kSeventh, "steps.json");
-  REQUIRE(steps.size() > 20);
+TEST_CASE("links of earlier releases open the same step of an answer, with its switch, slider or option") {
   Screen screen;
-  for (const nlohmann::json& then : steps) {
-    const std::string link = then["link"];
-    CAPTURE(link);
-    REQUIRE(screen.app().open_link(link).ok());
-    screen.draw(3, kNoTimeS);
-    const AnswerCard& card = *screen.app().workbench().selection().answer;
-    EXPECT(card.answer == classroom::find_answer(then["answer"].get<std::string>()).answer);
-    EXPECT(card.variant().name == then["position"].get<std::string>());
-    EXPECT(card.position.step == then["step"].get<std::size_t>() - 1);
-    EXPECT(screen.app().notice() == "");
+  for (const nlohmann::json& steps : {released(kSeventh, "steps.json"), released(kEighth, "rounds.json")}) {
+    REQUIRE(steps.size() > 20);
+    for (const nlohmann::json& then : steps) {
+      expect_answer(screen, then);
+      EXPECT(screen.app().notice() == "");
+    }
+  }
+}
+
+// The screen may warn about a chapter, such as one with a false check, but must still play it.
+TEST_CASE("links of the eighth release to teachers' chapters open the same step of the same run") {
+  const nlohmann::json steps = released(kEighth, "chapter_steps.json");
+  REQUIRE(steps.size() > 10);
+  Screen screen;
+  for (const nlohmann::json& then : steps) expect_answer(screen, then);
+}
+
+TEST_CASE("teachers' chapters of the eighth release open as files") {
+  Screen screen;
+  for (const auto& each : Texts{{"attack.md", "bug-switch"},
+                                {"choice.md", "when-to-reply"},
+                                {"false_check.md", "1"},
+                                {"slider.md", "copies"},
+                                {"switch.md", "1"}}) {
+    CAPTURE(each.first);
+    const auto text = json::read_given_file(RAFTARIUM_RELEASED "/eighth/chapters/" + each.first);
+    REQUIRE(screen.app().open_text(each.first, text.value()).ok());
+    screen.draw(3);
+    EXPECT(screen.view("answer") == each.second);
+  }
+}
+
+TEST_CASE("a student of the eighth release keeps the reading that they have done in an assignment") {
+  const nlohmann::json links = released(kEighth, "links.json");
+  Texts kept = released(kEighth, "device.json").get<Texts>();
+  std::string saved;
+  Screen screen({1280, 800}, device_with(kept, saved));
+  REQUIRE(screen.app().open_link(links["assignment"].get<std::string>()).ok());
+  EXPECT(shows(screen, "4 of 5 done"));
+  expect_answer(screen, {{"link", links["round_in_assignment"]}, {"answer", "invent-timeouts"}});
+}
+
+TEST_CASE("a reader of the eighth release continues Invent Raft at the same round") {
+  for (const char* device : {"device.json", "device_without_id.json"}) {
+    CAPTURE(device);
+    Texts kept = released(kEighth, device).get<Texts>();
+    std::string saved;
+    Screen screen({1280, 800}, device_with(kept, saved));
+    REQUIRE(screen.app().open_link("?scenario=first_election&paused").ok());
+    screen.app().welcome();
+    screen.draw(3);
+    screen.click("card.next");
+    screen.draw(3);
+    EXPECT(screen.view("answer") == "invent-timeouts");
   }
 }
 
