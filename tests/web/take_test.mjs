@@ -1,6 +1,7 @@
 // Pictures and films from the page, and the lines for an article.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';
 import { until } from './figures.mjs';
 import { picturePath, suite } from './suite.mjs';
@@ -106,7 +107,7 @@ test('Back closes the dialog, because its run is no longer shown', async ({ open
   await lab.page.getByRole('dialog', { name: 'Image or video' }).waitFor({ state: 'detached' });
 });
 
-test('an answer is saved as this step, or as an image for each step', async ({ open }) => {
+test('an answer is saved as this step, or as one archive with an image for each step', async ({ open }) => {
   const lab = await open('?answer=longest-log&without&step=4', { pixels: true });
   await lab.click('more');
   await lab.click('more.sharing');
@@ -123,6 +124,11 @@ test('an answer is saved as this step, or as an image for each step', async ({ o
   assert.equal(await dialog.locator('[name=at]').isVisible(), false);
   assert.match(await save(1), /4 of 5 · Compare last terms before lengths: off/);
   await dialog.locator('[name=steps]').selectOption('all');
-  assert.match(await save(6), /A committed write is lost/);
-  assert.equal(files.at(-1).suggestedFilename(), 'longest-log-5.svg');
+  assert.match(await save(2), /A committed write is lost/);
+  await dialog.getByText('Started the download of longest-log.zip.').waitFor();
+  assert.deepEqual(files.map((file) => file.suggestedFilename()), ['longest-log.svg', 'longest-log.zip']);
+  // Reading an entry verifies its checksum.
+  const list = 'import sys, zipfile; z = zipfile.ZipFile(sys.argv[1]); print(*filter(z.read, z.namelist()))';
+  assert.equal(execFileSync('python3', ['-c', list, await files[1].path()], { encoding: 'utf8' }).trim(),
+    [1, 2, 3, 4, 5].map((step) => `longest-log-${step}.svg`).join(' '));
 });

@@ -137,7 +137,9 @@ async function filesIn(transfer) {
   return found;
 }
 
-const types = { svg: 'image/svg+xml', md: 'text/markdown', json: 'application/json', csv: 'text/csv' };
+const types = {
+  svg: 'image/svg+xml', md: 'text/markdown', json: 'application/json', csv: 'text/csv', zip: 'application/zip',
+};
 
 export function download(name, text) {
   const type = types[name.split('.').at(-1)] ?? 'application/octet-stream';

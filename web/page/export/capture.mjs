@@ -4,6 +4,7 @@ import { button, element, showDialog, status } from '../dialog.mjs';
 import { demand, give } from '../instance.mjs';
 import { startLaboratory } from '../load.mjs';
 import { encodeWebm } from './webm.mjs';
+import { zip } from './zip.mjs';
 
 const rate = 20; // frames per second
 const usualUs = 1e6;
@@ -135,17 +136,20 @@ export async function showCapture(name, session, moment, { dark, download }) {
     if (!format) return;
     setMaking(true);
     try {
-      // An image shows one step, so all steps need a file each.
+      // An image shows one step, so all steps need a file each. Safari would save only one of several downloads.
       const hasSeries = stepCount > 0 && value('steps') === 'all' && !format.moves;
       const files = [];
       for (let step = 1; step <= (hasSeries ? stepCount : 1); step += 1) {
         if (hasSeries) preview(step);
-        files.push(`${name}${hasSeries ? `-${step}` : ''}.${value('format')}`);
         const content = await format.make({ module, canvas, progress });
+        if (!content) throw new Error('The browser could not make the image.');
         if (canvas.getContext('webgl2').isContextLost()) throw new Error('The browser has lost the WebGL context.');
-        download(files.at(-1), content);
+        files.push({ name: `${name}${hasSeries ? `-${step}` : ''}.${value('format')}`, content });
       }
-      told.textContent = `Saved ${files.join(', ')} to the downloads.`;
+      const file = hasSeries ? { name: `${name}.zip`, content: await zip(files) } : files[0];
+      if (!making || !dialog.open) throw new Error('Cancelled.');
+      download(file.name, file.content);
+      told.textContent = `Started the download of ${file.name}.`;
     } catch (error) {
       told.textContent = error.message;
     }
