@@ -150,6 +150,20 @@ test('without JavaScript it is an essay with every sentence, and the wrong optio
   assert.equal(await widthOf(page), 390);
 });
 
+test('a new reader prints the whole story, with its pictures', async (tools) => {
+  const page = await openStory(tools);
+  await page.evaluate(() => {
+    const missing = () => [...document.images].filter((image) => !image.naturalWidth).length;
+    window.print = () => (document.body.dataset.printed = `${missing()} missing`);
+  });
+  await page.getByRole('button', { name: 'Print the whole story' }).click();
+  assert.equal(await page.locator('body[data-printed]').getAttribute('data-printed'), '0 missing');
+  await page.emulateMedia({ media: 'print' });
+  assert.equal((await unfolded(page)).length, parts.length + 1);
+  assert.equal(await page.locator('.option:visible:has(img)').count(),
+    rounds.flatMap(({ choice }) => choice.options).length);
+});
+
 test('a round whose figure cannot start is an essay, and the reader can read on', async (tools) => {
   const { context } = await tools.context();
   await context.addInitScript(() => { HTMLCanvasElement.prototype.getContext = () => null; });

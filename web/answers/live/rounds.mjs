@@ -78,6 +78,16 @@ function noteReading() {
   }
 }
 
+// The pictures load lazily, and Safari prints only those that have loaded. Only our own button can wait for them.
+function offerPrinting() {
+  const loadPictures = () => Promise.allSettled([...document.querySelector('main').querySelectorAll('img')]
+    .map((image) => Object.assign(image, { loading: 'eager' }).decode()));
+  addEventListener('beforeprint', loadPictures);
+  const onclick = () => loadPictures().then(() => print());
+  document.querySelector('.introduction').append(make('p', { className: 'print' },
+    make('button', { className: 'read-on', onclick }, 'Print the whole story, with its solutions')));
+}
+
 export function playStory() {
   document.body.classList.add('playable');
   unfoldTo(sections[0]);
@@ -94,6 +104,7 @@ export function playStory() {
   followAnchor();
   markCurrent();
   noteReading();
+  offerPrinting();
   addEventListener('hashchange', followAnchor);
   addEventListener('pageshow', followProgress);
   addEventListener('scroll', markCurrent, { passive: true });
