@@ -320,6 +320,18 @@ bool choice_keys(const Guidance& guide, CommandSink& commands) {
   return false;
 }
 
+// Right and Left in an answer. Some remotes send them in place of PageDown and PageUp.
+bool step_keys(const Selection& selection, CommandSink& commands) {
+  const bool is_next = plain(ImGuiKey_RightArrow);
+  if (!is_next && !plain(ImGuiKey_LeftArrow)) return false;
+  if (selection.presenting) {
+    commands.steer(cmd::ToMoment{is_next ? Direction::Forward : Direction::Back});
+  } else {
+    commands.steer(is_next ? cmd::CardButton::Next : cmd::CardButton::Back);
+  }
+  return true;
+}
+
 // Keys of a presenter: next, previous, black screen and choices.
 bool remote_keys(Selection& selection, CommandSink& commands) {
   if (pressed(ImGuiKey_PageDown)) {
@@ -354,7 +366,7 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
   if (!ui.focus().empty() && (enter || pressed(ImGuiKey_Space))) ui.activate_focus();
   if (popup) {
     focus_keys(ui, ui.popup_name() == "gallery" || ui.popup_name() == "course");
-    if (pressed(ImGuiKey_Escape)) ui.close_popups();
+    if (pressed(ImGuiKey_Escape) || (selection.presenting && plain(ImGuiKey_PageUp))) ui.close_popups();
     if (pressed(ImGuiKey_Z))
       control_keys(frame, selection, commands, ui, KeyScope::WithCtrl);  // Undo and Redo
     return;
@@ -372,8 +384,7 @@ void handle_keys(const Frame& frame, Selection& selection, CommandSink& commands
     return ui.focus_on("card.choice.0");
   if (selection.guide.is_answer() &&
       (ui.focus().empty() || ui.focus() == "card.next" || ui.focus().starts_with("answer."))) {
-    if (plain(ImGuiKey_RightArrow)) return commands.steer(cmd::CardButton::Next);
-    if (plain(ImGuiKey_LeftArrow)) return commands.steer(cmd::CardButton::Back);
+    if (step_keys(selection, commands)) return;
   }
   if (pressed(ImGuiKey_Escape)) {
     if (!selection.chosen || selection.subject() == Subject{}) selection.side = Tab::Story;

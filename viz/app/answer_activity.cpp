@@ -11,6 +11,11 @@
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
+namespace {
+
+constexpr const char* kToContents = "Course";
+
+}  // namespace
 
 Activity::Task AnswerActivity::task() const {
   if (card_.reading != nullptr) return {"lesson", card_.reading->name, card_.reading->title};
@@ -96,12 +101,12 @@ void AnswerActivity::arrive() {
 const char* AnswerActivity::label_of_finish() const {
   if (card_.reading != nullptr) {
     const lab::Answer* next = card_.reading->after(*card_.answer).answer;
-    if (next == nullptr) return bench().chrome().set ? text::kNextTask : "Course";
+    if (next == nullptr) return bench().chrome().set ? text::kNextTask : kToContents;
     return next->run && next->run->has_choice ? "Next round" : "Continue";
   }
   const bool is_on_path = follows_path_at(item());
   const auto next = classroom::next_in_course(item(), is_on_path);
-  if (!next) return "Course";
+  if (!next) return kToContents;
   if (next->kind != item().kind) return "Start the lesson";
   const lab::Answer& answer = *classroom::find_answer(next->name).answer;
   if (answer.run && answer.run->has_choice) return card_.answer->run ? "Next round" : "Extra rounds";
@@ -156,6 +161,10 @@ void AnswerActivity::next() {
   if (phase() == Phase::Stopped) return run_to(next_move().to);
   if (phase() != Phase::Over) return stand_at(stop());
   if (card_.is_solved) finish();
+}
+
+void AnswerActivity::next_moment() {
+  if (!presents_ || bench().chrome().card->button != kToContents) next();
 }
 
 void AnswerActivity::finish() {

@@ -23,7 +23,9 @@ class AnswerActivity : public StepPlayer {
 
   void next() override;
   void back() override;
-  // A presenter's remote also goes back to the run with the rule, and to the question before.
+  // A presenter's remote stays at the last step, instead of opening the table of contents.
+  void next_moment() override;
+  // It also goes back to the run with the rule, and to the question before.
   void previous_moment() override;
   void leave() override { bench().steer(cmd::OpenLaboratory{}); }
   void hint() override;                       // plays the run again, from its first step

@@ -33,6 +33,13 @@ std::string setting_of(const Steering& steering, Workbench& bench) {
   return grows ? "more members" : name;
 }
 
+// At the question of a round, a presenter's remote moves through the options before it goes back.
+bool highlights_last_option(Workbench& bench) {
+  const std::optional<Card>& card = bench.chrome().card;
+  return bench.selection().guide.round && card && !card->choices.empty() &&
+         card->choices.back().mark == Card::Choice::Mark::Chosen;
+}
+
 bool continues_edit(const Steering& steering) {
   const auto* typed = std::get_if<cmd::SetTable>(std::get_if<cmd::ViewCommand>(&steering));
   return typed != nullptr && typed->continues;
@@ -86,6 +93,8 @@ void Dispatcher::dispatch(const Steering& steering) {
       [&](const cmd::ToMoment& to) {
         if (bench.shows_preview() || (bench.view() != View::Watch && !bench.is_led())) return;
         if (to.direction == Direction::Forward && bench.activity().takes_remote()) return;
+        if (to.direction == Direction::Back && highlights_last_option(bench))
+          return bench.activity().back();
         move([&] {
           to.direction == Direction::Forward ? bench.activity().next_moment()
                                              : bench.activity().previous_moment();

@@ -18,7 +18,7 @@ class StepPlayer : public Activity {
 
   void end() override;
   void play(std::int64_t to_us) final;
-  void next_moment() final { next(); }
+  void next_moment() override { next(); }
   void previous_moment() override { back(); }
   void begin_picture(double real_s) override;
   void follow() override;

@@ -34,6 +34,8 @@ export class Keys {
   }
 
   #press(event) {
+    // The start button of many presenters' remotes sends F5.
+    if (event.key === 'F5' && !event.ctrlKey && this.#program.frame().view?.presenting) event.preventDefault();
     if (belongsToInputMethod(event) || belongsToElement(event) || document.querySelector('dialog[open]')) return;
     const leaves = this.#mayLeave && event.key === 'Tab';
     if (!event.key.startsWith('Shift')) this.#mayLeave = event.key === 'Escape';

@@ -134,6 +134,35 @@ TEST_SUITE("presentation mode") {
     EXPECT(teacher.view("answer") == "invent-copies");
   }
 
+  TEST_CASE("either pair of a remote's keys passes a choice, returns from it, and stays at the last step") {
+    for (const auto& [forward, back] :
+         {std::pair(ImGuiKey_PageDown, ImGuiKey_PageUp), {ImGuiKey_RightArrow, ImGuiKey_LeftArrow}}) {
+      Asker teacher("?answer=invent-copies&present", kLaptopInHall);
+      const auto go_to_choice = [&teacher, key = forward] {
+        for (int presses = 0; presses < 20 && teacher.card().choices.empty(); ++presses) teacher.key(key);
+      };
+      go_to_choice();
+      const std::size_t last_step = teacher.card().step;
+      for (std::size_t left = teacher.card().choices.size(); left > 0; --left) {
+        REQUIRE_FALSE(teacher.card().choices.empty());
+        teacher.key(back);
+      }
+      EXPECT((teacher.card().choices.empty() && teacher.card().step + 1 == last_step));
+      go_to_choice();
+      teacher.key(forward);
+      EXPECT(variant_shown(teacher) != 0);
+
+      REQUIRE(teacher.app().open_text("one.md", "# One\n## Why?\n**So.**\n").ok());
+      teacher.draw(3);
+      for (int presses = 0; presses < 3; ++presses) teacher.key(forward);
+      EXPECT((teacher.has("answer.lead") && teacher.view("popup") == "false"));
+      teacher.push("card.next");
+      REQUIRE(teacher.view("popup") == "true");
+      teacher.key(ImGuiKey_PageUp);
+      EXPECT(teacher.view("popup") == "false");
+    }
+  }
+
   TEST_CASE("a teacher's long question fits above the stage") {
     Asker teacher("?answer=roles&present", kLaptopInHall);
     std::string question;
