@@ -30,6 +30,7 @@ class ImportedTasks {
   base::Result<std::string> link_to(const std::string& task,
                                     const std::optional<classroom::TaskSet>& set) const;
   std::vector<ScenarioInfo> offers() const;
+  const std::vector<classroom::OwnTask>& all() const { return all_; }
 
  private:
   std::vector<classroom::OwnTask> all_;

@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hash.h"
+#include "base/text.h"
+#include "embedded/lessons.h"
+
 namespace raftarium::viz {
 namespace {
 
@@ -10,7 +14,10 @@ namespace {
 constexpr const char* kStudent = "student";
 constexpr const char* kForNobody = "visit for nobody";
 constexpr const char* kFollowsPath = "visit path";
-constexpr const char* kLessons = "lessons";
+constexpr const char* kLessons = "lessons";  // finished without an ID; up to release 8, by anyone
+std::string read_by(const std::string& student) {
+  return student.empty() ? kLessons : "read by " + student;
+}
 std::string work_of(const std::string& student) { return "work of " + student; }
 std::string done_by(const std::string& student) { return "done by " + student; }
 
@@ -23,6 +30,23 @@ std::vector<std::string> names_in(const std::string& text) {
     at = end + 1;
   }
   return words;
+}
+
+bool has_name(const std::vector<std::string>& names, const std::string& name) {
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
+// Teachers' files of the same name are told apart by their text.
+std::string progress_key(const classroom::OwnTask& task) {
+  base::Hasher hasher;
+  hasher.add(task.text);
+  return base::text(task.name, '#', hasher.digest());
+}
+
+bool is_built_in_lesson(const std::string& name) {
+  const auto files = embedded::lessons::files();
+  return std::any_of(files.begin(), files.end(),
+                     [&](const embedded::File& file) { return file.name == name + ".md"; });
 }
 
 }  // namespace
@@ -55,11 +79,10 @@ void StudentWork::recall() {
 void StudentWork::catch_up() {
   if (!recalled_) return recall();
   chrome_.student = work_.student;
+  recall_reading();
   if (!host_.kept) return;
   if (const std::string follows = host_.kept(kFollowsPath); !follows.empty())
     chrome_.follows_path = follows == "1";
-  const std::string followed = host_.kept(kLessons);
-  if (!followed.empty()) chrome_.followed = names_in(followed);
   const std::string work = host_.kept(work_of(work_.student));
   if (work.empty()) return;
   auto read = classroom::read_submission("kept", work);
@@ -77,6 +100,32 @@ void StudentWork::catch_up() {
   note_late();
 }
 
+void StudentWork::recall_reading() {
+  const auto stored = [&](const std::string& place) { return host_.kept ? host_.kept(place) : ""; };
+  // What was read without an ID goes to the device's present student, and so not to the next one.
+  const bool adopts = !student().empty() && stored(kStudent) == student() && !stored(kLessons).empty();
+  std::vector<std::string> all = names_in(stored(read_by(student())));
+  const std::vector<std::string> before = all;
+  if (adopts) {
+    for (std::string& key : names_in(stored(kLessons))) read_.push_back(std::move(key));
+  }
+  for (const std::string& key : read_) {
+    if (!has_name(all, key)) all.push_back(key);
+  }
+  chrome_.followed = all;
+  for (const classroom::OwnTask& own : imported_.all()) {
+    const std::string key = progress_key(own);
+    // Release 8 stored only the name. It stands for the first such file that is opened.
+    if (!is_built_in_lesson(own.name) && std::erase(all, own.name) > 0 && !has_name(all, key))
+      all.push_back(key);
+    std::erase(chrome_.followed, own.name);
+    if (has_name(all, key)) chrome_.followed.push_back(own.name);
+  }
+  read_ = std::move(all);
+  if (read_ != before) keep_names(read_by(student()), read_);
+  if (adopts && names_in(stored(read_by(student()))) == read_) keep_names(kLessons, {});
+}
+
 void StudentWork::set_student(const std::string& id) {
   catch_up();
   std::vector<std::pair<classroom::SubmittedWork, bool>> brought;
@@ -90,6 +139,7 @@ void StudentWork::set_student(const std::string& id) {
     if (!brought.empty()) keep_work();  // the next student at this computer must not get it too
   }
   practice_.clear();
+  if (!work_.student.empty()) read_.clear();
   work_.student = classroom::normal_id(id);
   if (host_.keep) host_.keep(kStudent, work_.student);
   work_.exercises.clear();
@@ -177,8 +227,9 @@ void StudentWork::keep_work() const {
 void StudentWork::note_followed(const std::string& lesson) {
   catch_up();
   if (chrome_.is_done(lesson)) return;
-  chrome_.followed.push_back(lesson);
-  keep_names(kLessons, chrome_.followed);
+  const classroom::OwnTask* own = imported_.find(lesson);
+  read_.push_back(own != nullptr ? progress_key(*own) : lesson);
+  recall_reading();
 }
 
 void StudentWork::set_follows_path(bool follows) {

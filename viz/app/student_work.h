@@ -50,6 +50,8 @@ class StudentWork {
   // The name under which the gallery lists the exercise of a submission. A built-in one may have been renamed since.
   std::string listed_as(const std::string& exercise) const;
   void note_tried();
+  // Merges read_ with what is stored, and brings Chrome::followed up to date.
+  void recall_reading();
   void keep_work() const;
   // Returns nullopt unless the work is of today's exercise.
   std::optional<classroom::Exercise> exercise_of(const classroom::SubmittedWork& work) const;
@@ -60,7 +62,8 @@ class StudentWork {
   Chrome& chrome_;
   classroom::Submission work_;
   std::map<std::string, classroom::Work>
-      practice_;  // the last round of each solved exercise, which is not stored
+      practice_;                   // the last round of each solved exercise, which is not stored
+  std::vector<std::string> read_;  // the student's finished lessons and answers, as they are stored
   bool recalled_ = false;
   bool for_nobody_ = false;
 };

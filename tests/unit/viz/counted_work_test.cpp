@@ -183,11 +183,11 @@ TEST_SUITE("counted work") {
     screen.play_on();
     EXPECT(screen.frame().time_us == 100'000);
     EXPECT(card_has(screen, "Who voted for S1?"));
-    EXPECT(device.store["lessons"].empty());
+    EXPECT_FALSE(screen.app().workbench().chrome().is_done("moment_scenario"));
     screen.click("card.next");
     screen.play_on();
     EXPECT(screen.frame().time_us == 1'000'000);
-    EXPECT(device.store["lessons"] == "moment_scenario");
+    EXPECT(screen.app().workbench().chrome().is_done("moment_scenario"));
     screen.click("card.next");
     EXPECT(screen.view("scenario") == "split_vote");
   }

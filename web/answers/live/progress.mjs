@@ -6,7 +6,8 @@ export function progress(key = '') {
     const read = (/** @type {string} */ name) => localStorage.getItem(`raftarium.${name}`) ?? '';
     const done = new Set(`${read('lessons')} ${key}`.trim().split(' '));
     if (key) localStorage.setItem('raftarium.lessons', [...done].join(' '));
-    return [...done, ...read(`done by ${read('student')}`).split(' ')];
+    const student = read('student');
+    return [...done, ...`${read(`read by ${student}`)} ${read(`done by ${student}`)}`.split(' ')];
   } catch {
     return []; // this frame has no storage
   }
