@@ -59,7 +59,7 @@ raftarium_module(
     log_editor/answers_panel.cpp log_editor/grid_panel.cpp log_editor/log_editor.cpp log_editor/paste_report.cpp
     log_editor/table_draft.cpp log_editor/table_exercise.cpp
     app/activity.cpp app/answer_activity.cpp app/answer_runner.cpp app/round_activity.cpp
-    app/app.cpp app/assigned_scenario_activity.cpp
+    app/app.cpp app/assigned_scenario_activity.cpp app/chapter_checker.cpp
     app/catalog.cpp app/comparer.cpp app/counterexample_activity.cpp app/dispatcher.cpp app/document.cpp
     app/exercise_activity.cpp app/exercising.cpp app/first_play.cpp app/free_play.cpp app/game_activity.cpp
     app/imported_tasks.cpp app/known_bugs.cpp app/laboratory_panels.cpp app/lesson_activity.cpp app/level_activity.cpp

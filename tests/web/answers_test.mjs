@@ -5,12 +5,37 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { small } from './browser.mjs';
 import { drawn, figureOf, inspect, pictureChapter, steerChapter } from './figures.mjs';
-import { paste } from './steps.mjs';
+import { drop, paste } from './steps.mjs';
 import { picturePath, suite } from './suite.mjs';
 
 const test = suite('answers');
 
 const showsAnswer = (lab, id) => lab.until(`the answer ${id}`, ({ view, wanted }) => view.answer === wanted, id);
+
+test("a worker checks a teacher's chapter, and a refusal stays on the first screen", async ({ open, picture }) => {
+  const chapter = (until, check) => `# Mine\n## Who leads?\n**S2.**\n\`\`\`raftarium\n${JSON.stringify({
+    open: 'first_steps', related: ['figure-8'], steps: [{ until, say: 'S2 leads.', check }] })}\n\`\`\`\n`;
+  const lab = await open('');
+  await drop(lab, [['mine.md', chapter('leaders == 3', 'S2.role == leader')]]);
+  await lab.place('report.text');
+  await picture(lab, 'page-chapter-refused');
+  await drop(lab, [['mine.md', chapter('leaders == 1', 'S2.role == leader')]]);
+  await lab.until('it passes', ({ view }) => view.notice === 'mine.md passes its check.');
+  await drop(lab, [['mine.md', chapter('leaders == 1', 'S2.role == follower')]]);
+  await lab.place('report.text');
+  await showsAnswer(lab, '1');
+  await picture(lab, 'page-chapter-check');
+});
+
+test("a remote's F5 does not reload a presentation", async ({ open }) => {
+  const lab = await open('?answer=roles&present', small);
+  const reloads = () => lab.page.evaluate(() =>
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'F5', bubbles: true, cancelable: true })));
+  assert.equal(await reloads(), false);
+  await lab.press('q');
+  await lab.until('the presentation has ended', ({ view }) => !view.presenting);
+  assert.equal(await reloads(), true);
+});
 
 test('a typed question opens its answer', async ({ open, picture }) => {
   const lab = await open('?scenario=first_election&paused');

@@ -200,7 +200,7 @@ test('files are downloaded, and a session goes on when it is dropped', async ({ 
   const [diagramName, diagram] = await download('svg');
   assert.equal(diagramName, 'leader_crash.svg');
   assert.match(diagram, /^<svg[^]*leads term[^]*<\/svg>\s*$/);
-  await lab.until('it says so', ({ view }) => view.notice === 'Saved leader_crash.svg to the downloads');
+  await lab.until('it says so', ({ view }) => view.notice === 'Started the download of leader_crash.svg');
   const [sessionName, session] = await download('session');
   assert.equal(sessionName, 'leader_crash.json');
   const { digest } = await lab.frame();

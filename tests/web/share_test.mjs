@@ -91,6 +91,7 @@ test('without a clipboard the link is shown, and a file offered', async ({ origi
   await page.click('share');
   await page.click('share.share');
   await sheet(page).getByText('did not allow copying').waitFor();
+  assert.match((await page.until('a notice', ({ view }) => view.notice)), /^Link not copied/);
   const shown = await page.page.getByRole('textbox', { name: 'Link' }).inputValue();
   assert.equal(shown, `${origin}?scenario=first_election&v=8&t=900000&paused`);
   await picture(page, 'page-share');

@@ -144,7 +144,8 @@ struct Chrome {
   std::vector<ScenarioInfo> scenarios;
   std::string notice;  // a refusal or a confirmation, for a few seconds
   bool notice_is_bad = false;
-  std::string report;                               // a refusal of several lines, shown until it is closed
+  std::string report_title;
+  std::string report;                               // a message of several lines, shown until it is closed
   std::optional<Comparison> comparison;             // the last comparison
   std::shared_ptr<const lab::RuleVerdict> verdict;  // on the changed rules; null while there is none
   std::string verdict_progress;                     // of the search for it; empty if none runs

@@ -206,7 +206,6 @@ struct DockState {
 // A teacher's choice of tasks in the gallery.
 struct MakingSet {
   bool on = false;
-  bool copied = false;  // the link to the present set was copied
   TaskSet set;
 };
 

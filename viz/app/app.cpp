@@ -55,9 +55,9 @@ void App::receive(std::unique_ptr<FullScreenView> view) {
   wake();
 }
 
-std::string App::link_to_task() const {
+std::string App::link_to_task(bool has_file) const {
   const Activity::Task task = bench_.activity().task();
-  const auto brings = imported_.link_to({task.name});
+  const auto brings = has_file ? std::string() : imported_.link_to({task.name});
   return brings ? "?" + std::string(task.kind) + "=" + base::query_encoded(task.name) +
                       bench_.activity().position_in_link() + *brings
                 : "";

@@ -16,6 +16,7 @@
 #include "base/result.h"
 #include "viz/actions/held_keys.h"
 #include "viz/app/activity.h"
+#include "viz/app/chapter_checker.h"
 #include "viz/app/dispatcher.h"
 #include "viz/app/host.h"
 #include "viz/app/laboratory_panels.h"
@@ -78,8 +79,9 @@ class App : public CommandSink {
   FileMenu& file_menu() { return chrome_.file_menu; }
   const FullScreenView* cover() const { return view_.get(); }
   const SessionStore::Place& stored_place() const { return sessions_.place(); }
-  // Opens the task, without any work. Empty if it is too long for a link. REQUIRES: is_led().
-  std::string link_to_task() const;
+  // Opens the task, without any work. Empty if it is too long for a link. The link to a task that `has_file` does not
+  // contain it, so that file must be opened first. REQUIRES: is_led().
+  std::string link_to_task(bool has_file) const;
   // Continues a session that the host has kept. `place` was its stored_place().
   base::Status restore(lab::KeptSession session, const SessionStore::Place& place);
 
@@ -96,6 +98,8 @@ class App : public CommandSink {
   void searched(const std::string& report, bool done) {
     if (!verdicts_.take(report, done)) bench_.activity().searched(report, done);
   }
+  void checked(const std::string& result) { checker_.take(result); }   // of Host::check
+  void copied(bool succeeded) { bench_.notices().copied(succeeded); }  // by Host::share or Host::copy
 
   // Pictures.
   void say(const std::string& notice, bool bad) { bench_.say(notice, bad); }
@@ -159,7 +163,8 @@ class App : public CommandSink {
   SessionManager sessions_{host_, bench_, imported_};
   Catalog catalog_{chrome_, imported_, work_, sessions_};
   AnswerRunner answers_{host_, bench_, sessions_, work_};
-  TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_, answers_};
+  ChapterChecker checker_{host_, bench_};
+  TaskRunner tasks_{host_, bench_, sessions_, catalog_, work_, answers_, checker_};
   SubmissionDesk desk_{host_, bench_, work_};
   ScenarioEditor editor_{host_, bench_, catalog_};
   SettingsEditor settings_{bench_};

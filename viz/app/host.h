@@ -21,10 +21,11 @@ struct Opened {
   bool stays = false;     // the user stays with the same cluster, or it begins again
 };
 
-// Every function may be empty.
+// Every function may be empty. Only the host knows whether a copy or a save has happened, so the program reports
+// neither on its own: `share` and `copy` are answered with App::copied(), and `save` returns the outcome.
 struct Host {
   std::function<void(const std::string& query)> share;  // "?scenario=split_brain&v=8&t=1200000"
-  // Saves a file of this name for the user. Returns its place, in words for the user.
+  // Saves a file of this name for the user. Returns what has happened, without a full stop: "Saved a.json".
   std::function<base::Result<std::string>(const std::string& name, const std::string& text)> save;
   // Lets the user make a picture or a video of a session. `moment` is the present view, as a link's query.
   // For the steps of an answer, `session` is its chapter, and `moment` has "answer=" and its position.
@@ -53,6 +54,8 @@ struct Host {
   // Ends the search that runs, and begins this one in the background unless it is empty (hunt::search_goal). The host
   // passes its reports to App::searched().
   std::function<void(const std::string& request)> search;
+  // Runs answer_check() (chapter_checker.h) in the background, and passes its result to App::checked().
+  std::function<void(const std::string& request)> check;
   std::shared_ptr<Runner> runner;  // plays the runs of experiments; may be null
   // Called with an experiment's figures when its runs have ended, and with an empty text while there are none to show.
   // Each line is a row of cells with tabs between them. The first has the headings.

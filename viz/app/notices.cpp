@@ -1,5 +1,7 @@
 #include "viz/app/notices.h"
 
+#include <utility>
+
 namespace raftarium::viz {
 
 void Notices::say(const std::string& notice, bool bad) {
@@ -9,9 +11,28 @@ void Notices::say(const std::string& notice, bool bad) {
   chrome_.notice_is_bad = bad;
   left_s_ = kMinS + static_cast<double>(notice.size()) * kSecondsPerByte;
   pacer_.stay_awake(left_s_);
-  if (!bad || notice.find('\n') == std::string::npos) return;
-  chrome_.report = notice;
+  if (bad && notice.find('\n') != std::string::npos) show_report("That did not work", notice);
+}
+
+void Notices::show_report(std::string title, std::string text) {
+  chrome_.report_title = std::move(title);
+  chrome_.report = std::move(text);
   selection_.wanted_popup = "report";
+  pacer_.wake();
+}
+
+void Notices::copy(const std::function<void(const std::string&)>& host, const std::string& text,
+                   std::string what, std::string remark) {
+  dismiss();
+  copy_subject_ = std::move(what);
+  copy_remark_ = std::move(remark);
+  host ? host(text) : copied(false);
+}
+
+void Notices::copied(bool succeeded) {
+  say(copy_subject_ + (succeeded ? " copied." : " not copied: the clipboard is not available.") +
+          (copy_remark_.empty() ? "" : " " + copy_remark_),
+      !succeeded);
 }
 
 void Notices::report(const base::Status& status) {

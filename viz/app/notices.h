@@ -1,6 +1,7 @@
 #pragma once
 // Notices: shows a message to the user for a few seconds. An error of several lines opens a pop-up instead.
 
+#include <functional>
 #include <string>
 
 #include "base/result.h"
@@ -18,6 +19,13 @@ class Notices {
   void say(const std::string& notice, bool bad);
   // Says the error, if there is one.
   void report(const base::Status& status);
+  // Opens the pop-up, whatever the text's length.
+  void show_report(std::string title, std::string text);
+  // Gives `text` to Host::share or Host::copy. The notice waits for copied(): "Link copied.", where `what` is "Link",
+  // and then the `remark`.
+  void copy(const std::function<void(const std::string&)>& host, const std::string& text, std::string what,
+            std::string remark = {});
+  void copied(bool succeeded);
   void dismiss();
   void advance(double real_s);
 
@@ -26,6 +34,8 @@ class Notices {
   Selection& selection_;
   Pacer& pacer_;
   double left_s_ = 0;
+  std::string copy_subject_;  // arguments of the last copy()
+  std::string copy_remark_;
 };
 
 }  // namespace raftarium::viz

@@ -340,6 +340,7 @@ void Opener::look_as(const std::string& query) {
 }
 
 base::Status Opener::open_lesson_text(const std::string& name, const std::string& markdown) {
+  if (lab::is_chapter(markdown)) return tasks_.open_chapter_file(name, markdown, {});
   const auto imported = catalog_.import_file(name, markdown);
   return imported ? tasks_.open_lesson(*imported) : imported.error();
 }
@@ -347,9 +348,9 @@ base::Status Opener::open_lesson_text(const std::string& name, const std::string
 base::Status Opener::reopen_lesson(const std::string& name, const std::string& markdown) {
   const std::size_t step = bench_.activity().step();
   const LinkParts place = parts_of_link('?' + bench_.activity().position_in_link());
+  if (lab::is_chapter(markdown)) return tasks_.open_chapter_file(name, markdown, place);
   const auto imported = catalog_.import_file(name, markdown);
   if (!imported) return imported.error();
-  if (tasks_.is_reading(*imported)) return tasks_.open_reading(*imported, place);
   base::Status opened = tasks_.open_lesson(*imported);
   if (opened.ok()) bench_.activity().skip_to(step);
   return opened;

@@ -34,11 +34,7 @@ void RuleRunner::carry_out(const cmd::RuleCommand& command) {
         if (is_free) show_counterexample(show.bug);
       },
       [&](const cmd::ShowCode& show) { show_code(show.subject); },
-      [&](const cmd::CopyCode& copy) {
-        if (!host_.copy) return;
-        host_.copy(copy.text);
-        bench_.say("Code copied.", false);
-      });
+      [&](const cmd::CopyCode& copy) { bench_.notices().copy(host_.copy, copy.text, "Code"); });
 }
 
 const sim::WorldConfig& RuleRunner::changed_cluster() const {

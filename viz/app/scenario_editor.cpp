@@ -201,7 +201,7 @@ void ScenarioEditor::save() {
   if (!host_.save) return;
   const lab::Scenario script = bench_.timeline().script_to_save();
   const auto saved = host_.save(name_from_title(script.title) + ".json", lab::to_json(script, true));
-  bench_.say(saved ? "Saved " + *saved + lost_action_note(bench_.timeline()) +
+  bench_.say(saved ? *saved + lost_action_note(bench_.timeline()) +
                          other_branches_note(bench_.timeline(), bench_.compared_run())
                    : saved.error().message,
              !saved);
@@ -214,7 +214,6 @@ void ScenarioEditor::add_to_set() {
   if (!name) return bench_.say(name.error().message, true);
   MakingSet& making = bench_.selection().gallery.making;
   if (making.set.place(*name) == 0) making.set.toggle(*name);
-  making.copied = false;
   if (const std::string lost = lost_action_note(bench_.timeline()); !lost.empty())
     bench_.say("Added" + lost + '.', true);
   bench_.open_popup("make_set");

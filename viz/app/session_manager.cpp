@@ -29,8 +29,7 @@ void SessionManager::open(const std::string& name, lab::Scenario scenario, bool 
   const std::string title = has_work ? bench_.timeline().root_scenario().title : "";
   const bool can_return = leave();
   bench_.load(name, std::move(scenario), built_in);
-  if (can_return && has_work)
-    bench_.say("Your session in “" + title + "” is saved. Undo returns to it.", false);
+  if (can_return && has_work) bench_.say("Undo returns to your session in “" + title + "”.", false);
   if (!warning_.empty()) bench_.say(std::exchange(warning_, {}), true);
   announce();
 }

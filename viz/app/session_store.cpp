@@ -100,10 +100,10 @@ base::Result<lab::KeptSession> SessionStore::take(const Place& place) {
   const std::size_t head = text.find('\n');
   auto session = lab::read_session(name, head == text.npos ? "" : std::string_view(text).substr(head + 1));
   if (session.ok()) return session;
-  if (keep_) {
-    keep_(name + " aside", text);
-    keep_(name, "");
-  }
+  if (keep_) keep_(name + " aside", text);
+  if (kept_(name + " aside") != text)
+    return base::Error{"That saved session cannot be opened: " + session.error().message};
+  if (keep_) keep_(name, "");
   return base::Error{"That saved session cannot be opened. It has been renamed to \"" + name +
                      " aside\": " + session.error().message};
 }

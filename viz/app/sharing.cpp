@@ -48,12 +48,19 @@ base::Result<std::string> Sharing::link_of_task(bool is_address) const {
 void Sharing::share_task() {
   const auto link = link_of_task(false);
   if (!link) return bench_.say(link.error().message, true);
-  host_.share(*link);
+  std::string remark = bench_.is_exercising() ? text::kSharedWithoutWork : "";
   if (const std::size_t step = bench_.activity().step(); step > 0)
-    return bench_.say(base::text("Link copied. It opens step ", step + 1, " of this ",
-                                 bench_.activity().task().kind, '.'),
-                      false);
-  bench_.say(bench_.is_exercising() ? text::kSharedWithoutWork : text::kLinkCopied, false);
+    remark = base::text("It opens step ", step + 1, " of this ", bench_.activity().task().kind, '.');
+  bench_.notices().copy(host_.share, *link, "Link", remark);
+}
+
+// Refuses a task when it is chosen, and not only when the teacher has finished.
+void Sharing::follow_task_set() {
+  const MakingSet& making = bench_.selection().gallery.making;
+  if (!making.on || std::exchange(chosen_tasks_, making.set.names) == making.set.names) return;
+  bench_.notices().dismiss();  // it may be about the link to the previous tasks
+  if (const auto brings = imported_.link_to(chosen_tasks_); !brings)
+    bench_.say(brings.error().message, true);
 }
 
 void Sharing::share_task_set() {
@@ -61,7 +68,7 @@ void Sharing::share_task_set() {
   if (!host_.share || set.names.empty()) return;
   const auto brings = imported_.link_to(set.names);
   if (!brings) return bench_.say(brings.error().message, true);
-  host_.share(to_link(set) + *brings);
+  bench_.notices().copy(host_.share, to_link(set) + *brings, "Link", "It opens this assignment.");
 }
 
 // A built-in scenario without manual acts needs only its name, its version and the time. Any other link contains the
@@ -152,6 +159,7 @@ base::Result<Sharing::ViewLink> Sharing::link_of_document(bool is_address) {
 }
 
 void Sharing::tell_changes() {
+  follow_task_set();
   const bool presents = bench_.selection().presenting;
   if (std::exchange(told_presenting_, presents) != presents && host_.presents) host_.presents(presents);
   const std::pair now(bench_.revision(), views_.editor().revision());
@@ -173,12 +181,11 @@ void Sharing::share() {
   if (bench_.is_led() && bench_.view() != View::Measure) return share_task();
   const auto link = bench_.is_led() ? link_of_view(false) : link_of_document(false);
   if (!link) return bench_.say(link.error().message, true);
-  host_.share(link->text);
-  bench_.say(link->is_whole || bench_.is_led()
-                 ? text::kLinkCopied
-                 : "Link copied. It has only what this view shows, because the rest is too large. "
-                   "Save \"Everything\" to keep all of it.",
-             false);
+  bench_.notices().copy(host_.share, link->text, "Link",
+                        link->is_whole || bench_.is_led()
+                            ? ""
+                            : "It has only what this view shows, because the rest is too large. "
+                              "Save \"Everything\" to keep all of it.");
 }
 
 base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
@@ -188,11 +195,10 @@ base::Status Sharing::share_exercise(const cmd::ShareExercise& exercise) {
   const auto saved = task ? host_.save(exercise.file, exercise.json) : task.error();
   if (!saved) return saved.error();
   const auto brings = classroom::to_link(std::vector{*task});
-  if (!brings) return base::Error{"Saved " + *saved + ", but it has no link: " + brings.error().message};
-  host_.share("?exercise=" + base::query_encoded(task->name) + *brings);
-  bench_.say("The link for your students is copied. Saved " + *saved +
-                 ", for grading. Create assignment now offers it too.",
-             false);
+  if (!brings) return base::Error{*saved + ", but it has no link: " + brings.error().message};
+  bench_.notices().copy(host_.share, "?exercise=" + base::query_encoded(task->name) + *brings,
+                        "Link for your students",
+                        *saved + ", for grading. Create assignment now offers it too.");
   return {};
 }
 
@@ -247,8 +253,7 @@ void Sharing::export_file(const std::string& word) {
       host_.save(name + (is_result ? views_.chart().file_suffix(word) : "") + choice->ending, *text);
   if (!saved) return bench_.say(saved.error().message, true);
   const bool is_of_branch = choice->view == View::Watch && !choice->is_everywhere;
-  bench_.say("Saved " + *saved +
-                 (is_of_branch ? other_branches_note(bench_.timeline(), bench_.compared_run()) : ""),
+  bench_.say(*saved + (is_of_branch ? other_branches_note(bench_.timeline(), bench_.compared_run()) : ""),
              false);
 }
 

@@ -2,6 +2,7 @@
 // Sharing: gives the host links and files of the open document, and keeps the page's address up to date.
 
 #include <string>
+#include <vector>
 
 #include "viz/app/host.h"
 #include "viz/app/imported_tasks.h"
@@ -42,6 +43,7 @@ class Sharing {
   base::Result<std::string> link_of_task(bool is_address) const;
   std::string file_stem() const;
   void share_task();
+  void follow_task_set();
   std::string moment() const;
   base::Result<std::string> comparison() const;
 
@@ -52,7 +54,8 @@ class Sharing {
   ViewManager& views_;
   std::pair<std::uint64_t, std::uint64_t> told_;  // revisions of the workbench and of the log editor
   bool told_presenting_ = false;
-  std::string told_position_;  // in an answer or a lesson
+  std::string told_position_;              // in an answer or a lesson
+  std::vector<std::string> chosen_tasks_;  // of the assignment that is being created
 };
 
 }  // namespace raftarium::viz

@@ -53,13 +53,12 @@ void SubmissionDesk::hand_in(bool as_link) {
   if (as_link) {
     const auto link = classroom::to_link(work);
     if (!link) return bench_.say(link.error().message, true);
-    if (host_.share) host_.share(*link);
-    return bench_.say(text::kLinkWithWork, false);
+    return bench_.notices().copy(host_.share, *link, "Link", text::kLinkWithWork);
   }
   if (!host_.save) return;
   const auto saved =
       host_.save("exercises_of_" + in_file_name(work.student) + ".json", classroom::to_json(work));
-  bench_.say(saved ? "Saved " + *saved : saved.error().message, !saved);
+  bench_.say(saved ? *saved : saved.error().message, !saved);
 }
 
 void SubmissionDesk::save_work() {

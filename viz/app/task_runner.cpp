@@ -16,10 +16,26 @@
 #include "viz/drawing/text.h"
 
 namespace raftarium::viz {
+namespace {
+
+// With its second line, the error stays in a pop-up until the teacher has read it.
+base::Result<classroom::Reading> playable_chapter(const std::string& file, const std::string& markdown) {
+  auto reading = classroom::own_reading(file, markdown);
+  if (!reading) return base::Error{reading.error().message + "\nThe chapter was not opened."};
+  return reading;
+}
+
+}  // namespace
 
 TaskRunner::TaskRunner(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog,
-                       StudentWork& work, AnswerRunner& answers)
-    : host_(host), bench_(bench), sessions_(sessions), catalog_(catalog), work_(work), answers_(answers) {
+                       StudentWork& work, AnswerRunner& answers, ChapterChecker& checker)
+    : host_(host),
+      bench_(bench),
+      sessions_(sessions),
+      catalog_(catalog),
+      work_(work),
+      answers_(answers),
+      checker_(checker) {
   bench_.set_navigator(*this);
 }
 
@@ -37,10 +53,23 @@ bool TaskRunner::is_reading(const std::string& name) const {
 base::Status TaskRunner::open_reading(const std::string& name, const lab::LinkParts& link) {
   const classroom::OwnTask* own = catalog_.imported().find(name);
   auto reading =
-      own != nullptr ? classroom::own_reading(name + ".md", own->text) : classroom::built_in_reading(name);
+      own != nullptr ? playable_chapter(name + ".md", own->text) : classroom::built_in_reading(name);
   if (!reading) return reading.error();
   reading->name = name;
-  return answers_.open(std::move(*reading), link);
+  base::Status opened = answers_.open(std::move(*reading), link);
+  if (own != nullptr) checker_.check(*own, false);
+  return opened;
+}
+
+base::Status TaskRunner::open_chapter_file(const std::string& file, const std::string& markdown,
+                                           const lab::LinkParts& link) {
+  auto reading = playable_chapter(file, markdown);
+  const auto name = reading ? catalog_.import_file(file, markdown) : reading.error();
+  if (!name) return name.error();
+  reading->name = *name;
+  base::Status opened = answers_.open(std::move(*reading), link);
+  checker_.check(*catalog_.imported().find(*name), true);
+  return opened;
 }
 
 base::Status TaskRunner::open_lesson(const std::string& name, int version) {

@@ -9,6 +9,7 @@
 #include "classroom/submission.h"
 #include "viz/app/answer_runner.h"
 #include "viz/app/catalog.h"
+#include "viz/app/chapter_checker.h"
 #include "viz/app/navigator.h"
 #include "viz/app/session_manager.h"
 #include "viz/app/student_work.h"
@@ -19,7 +20,7 @@ class TaskRunner final : private Navigator {
  public:
   // Becomes the workbench's navigator. REQUIRES: all of them outlive this.
   TaskRunner(const Host& host, Workbench& bench, SessionManager& sessions, Catalog& catalog,
-             StudentWork& work, AnswerRunner& answers);
+             StudentWork& work, AnswerRunner& answers, ChapterChecker& checker);
   TaskRunner(const TaskRunner&) = delete;
   TaskRunner& operator=(const TaskRunner&) = delete;
 
@@ -31,6 +32,9 @@ class TaskRunner final : private Navigator {
   // The same for a lesson that is a chapter or another reading, at the place that `link` names.
   bool is_reading(const std::string& name) const;
   base::Status open_reading(const std::string& name, const lab::LinkParts& link = {});
+  // Imports a teacher's chapter, and opens it. One that cannot be played replaces nothing.
+  base::Status open_chapter_file(const std::string& file, const std::string& markdown,
+                                 const lab::LinkParts& link);
   // Unless `anew` is set, an exercise that is solved already is shown with the student's answer.
   base::Status open_exercise(const std::string& name, bool anew);
   // Opens the version of the exercise that begins with this scenario. Returns false if the exercise no longer exists,
@@ -65,6 +69,7 @@ class TaskRunner final : private Navigator {
   Catalog& catalog_;
   StudentWork& work_;
   AnswerRunner& answers_;
+  ChapterChecker& checker_;
   std::uint64_t questions_ = 0;  // asked so far
 };
 

@@ -68,7 +68,8 @@ ViewManager::ViewManager(const Host& host, Chrome& chrome, Workbench& bench, Ses
       sessions_(sessions),
       comparer_(comparer),
       chart_(host.runner.get(), host.tabulate),
-      editor_(host.copy, host.request_paste) {}
+      editor_([this](const std::string& text) { bench_.notices().copy(host_.copy, text, "Table"); },
+              host.request_paste) {}
 
 base::Status ViewManager::carry_out(const cmd::ViewCommand& command) {
   base::Status done;

@@ -7,8 +7,10 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "hunt/whatif/whatif.h"
 #include "lab/scenario/link_parts.h"
 #include "output/files.h"
+#include "platform/cores.h"
 #include "platform/folders.h"
 #include "viz/actions/controls.h"
 #include "viz/actions/playback.h"
@@ -42,6 +44,11 @@ int nearest_speed(double factor) {
   return speed;
 }
 
+std::string search_on_all_cores(const std::string& request, const Searcher::GoOn& go_on) {
+  return hunt::answer_search(request, go_on,
+                             platform::fit_threads_to_memory(platform::cores_in_affinity_mask()));
+}
+
 class Desktop {
  public:
   Desktop(const DesktopOptions& options, const StateFolder& state, Window& window)
@@ -65,8 +72,8 @@ class Desktop {
     host.dark = !options_.light;
     host.reduced_motion = options_.still;
     host.save = save_;
-    host.share = share_;
-    host.copy = copy_;
+    host.share = [this](const std::string& link) { share(link); };
+    host.copy = [this](const std::string& text) { app_.copied(window_.copy(text)); };
     host.file = [this](const FileCommand& command) { carry_out(command); };
     host.film = [this](const std::string& name, const std::string& session, const std::string& moment) {
       const auto path_for = [this](const std::string& file) { return files_.path_for(file); };
@@ -91,8 +98,17 @@ class Desktop {
     host.keep = [this](const std::string& name, const std::string& text) { keep(name, text); };
     host.kept = [this](const std::string& name) { return state_.read(name); };
     host.search = [this](const std::string& request) { searcher_.search(request); };
+    host.check = [this](const std::string& request) { checker_.search(request); };
     host.runner = std::make_shared<ThreadRunner>(news_);
     return host;
+  }
+
+  // The window does not know the address of a published page, so its links are only the part after that address.
+  void share(const std::string& link) {
+    const bool succeeded = window_.copy(link);
+    app_.copied(succeeded);
+    const std::string warning = lab::length_warning(link);
+    if (succeeded) app_.say(app_.notice() + kHowToOpenLink + (warning.empty() ? "" : " " + warning), false);
   }
 
   Window::Hooks hooks() {
@@ -106,6 +122,7 @@ class Desktop {
       window_.set_title(documents_.title());
       list_recent();
       if (const auto found = searcher_.take()) app_.searched(found->text, found->done);
+      if (const auto found = checker_.take()) app_.checked(found->text);
     };
     hooks.when_idle = [this] { return documents_.reload_lesson(); };
     if (!options_.automation.empty()) hooks.tell_state = [this] { write_automation(); };
@@ -245,15 +262,6 @@ class Desktop {
   const StateFolder& state_;
   Window& window_;
   std::function<void()> news_ = [this] { window_.tell_news(); };
-  std::function<void(const std::string&)> copy_ = [this](const std::string& text) { window_.copy(text); };
-  // The window does not know the address of a published page, so its links are only the part after that address. The
-  // instructions follow the notice that the caller shows in this frame.
-  std::function<void(const std::string&)> share_ = [this](const std::string& link) {
-    window_.copy(link);
-    after_frame([this, warning = lab::length_warning(link)] {
-      app_.say(app_.notice() + kHowToOpenLink + (warning.empty() ? "" : " " + warning), false);
-    });
-  };
   UserFiles files_{window_, state_, options_.dialogs.value_or(options_.automation.empty())};
   decltype(Host::save) save_ = [this](const std::string& name, const std::string& text) {
     return files_.save(name, text);
@@ -261,7 +269,9 @@ class Desktop {
   std::set<std::string> unstored_;               // names whose last write has failed
   std::uint64_t listed_at_ = ~std::uint64_t{0};  // Window::handled() when the recent files were listed
   bool has_app_ = false;                         // App's constructor may already store something
-  Searcher searcher_{news_};
+  Searcher searcher_{news_, search_on_all_cores};
+  Searcher checker_{
+      news_, [](const std::string& request, const Searcher::GoOn&) { return answer_check(request); }};
   App app_{host()};
   DocumentFiles documents_{app_, services()};
 };

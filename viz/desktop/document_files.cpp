@@ -125,7 +125,7 @@ Workspace DocumentFiles::workspace(const Record& record) const {
   if (!is_users_own(bench) && !bench.is_led()) return now;
   const lab::KeptSession session = app_.session();
   if (bench.is_led() && (!app_.is_stored() || (session.lesson.name.empty() && session.exercise.empty()))) {
-    now.link = app_.link_to_task();
+    now.link = app_.link_to_task(!record.path.empty());
   } else {
     now.session = lab::to_json(session);
     if (!bench.is_led()) now.view = view_in_link(bench.selection());
@@ -172,6 +172,12 @@ base::Status DocumentFiles::reopen_document(const Workspace& workspace) {
   base::Status from_file;
   if (!workspace.file.empty() && (workspace.session.empty() || (differs && !workspace.is_unsaved))) {
     from_file = open({workspace.file});
+    // A chapter has no session, so only its link has the question and the step.
+    if (from_file && !differs && !workspace.link.empty() &&
+        app_.workbench().selection().guide.is_answer()) {
+      from_file = app_.open_link(workspace.link);
+      update();
+    }
     if (from_file || workspace.session.empty()) return from_file;
   }
   if (workspace.session.empty())

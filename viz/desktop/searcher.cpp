@@ -2,9 +2,6 @@
 
 #include <utility>
 
-#include "hunt/whatif/whatif.h"
-#include "platform/cores.h"
-
 namespace raftarium::viz {
 
 Searcher::~Searcher() {
@@ -47,8 +44,7 @@ void Searcher::work() {
     const std::uint64_t number = number_;
     lock.unlock();
     const auto go_on = [&](const std::string& progress) { return report(number, {progress, false}); };
-    const std::size_t jobs = platform::fit_threads_to_memory(platform::cores_in_affinity_mask());
-    report(number, {hunt::answer_search(request, go_on, jobs), true});
+    report(number, {job_(request, go_on), true});
   }
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Searcher: runs the search of "Break this" on a thread of its own, see Host::search.
+// Searcher: answers the requests of Host::search or Host::check on a thread of its own.
 
 #include <condition_variable>
 #include <functional>
@@ -12,8 +12,13 @@ namespace raftarium::viz {
 
 class Searcher {
  public:
+  using GoOn =
+      std::function<bool(const std::string& progress)>;  // returns false if the search was given up
+  using Job = std::function<std::string(const std::string& request, const GoOn& go_on)>;
+
   // The search's thread calls `has_news` when there is a report to take.
-  explicit Searcher(std::function<void()> has_news) : has_news_(std::move(has_news)) {}
+  Searcher(std::function<void()> has_news, Job job)
+      : has_news_(std::move(has_news)), job_(std::move(job)) {}
   Searcher(const Searcher&) = delete;
   Searcher& operator=(const Searcher&) = delete;
   ~Searcher();
@@ -33,6 +38,7 @@ class Searcher {
   bool report(std::uint64_t number, Report report);
 
   std::function<void()> has_news_;
+  Job job_;
   std::mutex mutex_;
   std::condition_variable asked_;
   std::string request_;       // not begun yet

@@ -70,7 +70,7 @@ base::Result<std::string> UserFiles::save(const std::string& name, const std::st
   if (!path) return base::Error{"Cancelled. Nothing was saved."};
   if (const auto written = write_chosen_file(*path, name, text); !written) return written.error();
   if (can_be_opened(name, text)) add_recent(*path);
-  return *path;
+  return "Saved " + *path;
 }
 
 void UserFiles::add_recent(const std::string& name) {

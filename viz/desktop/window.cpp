@@ -187,7 +187,11 @@ void Window::set_title(const std::string& title) {
   glfwSetWindowTitle(handle_, title_.c_str());
 }
 
-void Window::copy(const std::string& text) { glfwSetClipboardString(handle_, text.c_str()); }
+bool Window::copy(const std::string& text) {
+  glfwGetError(nullptr);  // clears an earlier error
+  glfwSetClipboardString(handle_, text.c_str());
+  return glfwGetError(nullptr) == GLFW_NO_ERROR;
+}
 
 GlLoader Window::loader() { return glfwGetProcAddress; }
 

@@ -60,7 +60,7 @@ class Window {
   void block_while(const std::function<bool()>& waits);
 
   void set_title(const std::string& title);
-  void copy(const std::string& text);
+  bool copy(const std::string& text);  // returns false if the system refuses
 
   // Framebuffer pixels for each pixel of the interface.
   double scale() const { return scale_ * enlarged_; }

@@ -83,10 +83,9 @@ inline constexpr const char* kMadeFromId =
     "Your variant of each exercise is generated from this ID, so enter it before you start. Nothing is uploaded.";
 inline constexpr const char* kSomebodyElse = "Switch student";
 inline constexpr const char* kHandedInBy = "Submitted by";
-inline constexpr const char* kSharedWithoutWork =
-    "Link copied. It does not contain your work: use Submit for that.";
+inline constexpr const char* kSharedWithoutWork = "It does not contain your work: use Submit for that.";
 inline constexpr const char* kOpenedWithoutWork = "This link opens an exercise. It is not a submission.";
-inline constexpr const char* kLinkWithWork = "Link copied. It contains your submission.";
+inline constexpr const char* kLinkWithWork = "It contains your submission.";
 inline constexpr const char* kForNobody = "Try without an ID";
 inline constexpr const char* kForNobodyTip = "Without an ID, you cannot submit your work.";
 inline constexpr const char* kSolvedByNobody =
@@ -107,7 +106,6 @@ inline constexpr const char* kDecideFirst = "Time goes on when you have decided.
 inline constexpr const char* kNoneSolved = "You have not solved an exercise yet.";
 inline constexpr const char* kGiveToTeacher =
     "Send the file or the link to your teacher. Nothing is uploaded automatically.";
-inline constexpr const char* kLinkCopied = "Link copied.";
 
 // Transport
 inline constexpr const char* kToStart = "Go to the start, before the first event.";
@@ -406,7 +404,6 @@ inline constexpr const char* kSetTitle = "Title, such as Week 3";
 inline constexpr const char* kSetId = "Student ID, such as Canvas login";
 inline constexpr const char* kCountingTip =
     "For questions that stay the same. Click to change: practice with retries, or only the first answer counts.";
-inline constexpr const char* kSetCopied = "Link copied. It opens this assignment.";
 inline constexpr const char* kSetHint = "Back to the tasks that your teacher chose.";
 inline constexpr const char* kGallerySearch = "Search";
 inline constexpr const char* kGalleryEmpty = "No matching lessons, scenarios or exercises.";

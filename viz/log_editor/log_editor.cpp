@@ -74,7 +74,7 @@ bool LogEditor::take_keys(Ui& ui, CommandSink& commands) {
   // Not in its first picture: that Ctrl + V has opened the editor. A page gets an event of its own.
   if (drawn_in_ == ImGui::GetFrameCount() - 1 && !request_paste_ && pressed_with_ctrl(ImGuiKey_V))
     paste_clipboard({draft_, answers_, rules_, question_, commands, ui});
-  if (pressed_with_ctrl(ImGuiKey_C)) copy(commands);
+  if (pressed_with_ctrl(ImGuiKey_C)) copy();
   if (!ui.focus().empty() && !ui.has_focus(kGridStop)) return false;
   take_grid_keys(ui);
   for (cmd::SetTable& edit : draft_.take_edits()) commands.steer(std::move(edit));
@@ -271,7 +271,7 @@ float LogEditor::draw_tools(const EditorRoom& room, const Rect& area) {
             "A crashed server neither votes nor campaigns."))
     draft_.toggle_crash();
   if (press("clear", "Clear", "Empty all logs.")) draft_.replace({std::vector<tables::Row>(servers)});
-  if (press("copy", "Copy", "Copy the table as text.", "Ctrl + C")) copy(room.commands);
+  if (press("copy", "Copy", "Copy the table as text.", "Ctrl + C")) copy();
   if (press("exercise", "Make an exercise", "Get a link for your students, and a file for grading."))
     wants_exercise_ = true;
   flow.at = {area.x, flow.bottom() + 16};
@@ -337,10 +337,6 @@ void LogEditor::paste_clipboard(const EditorRoom& room) {
   room.report(pasted_.paste(text == nullptr ? "" : text, draft_));
 }
 
-void LogEditor::copy(CommandSink& commands) {
-  const std::string text = tables::to_text(draft_.table());
-  copy_ ? copy_(text) : ImGui::SetClipboardText(text.c_str());
-  commands.steer(cmd::Say{"Table copied."});
-}
+void LogEditor::copy() { copy_(tables::to_text(draft_.table())); }
 
 }  // namespace raftarium::viz

@@ -18,7 +18,8 @@ namespace raftarium::viz {
 
 class LogEditor {
  public:
-  // Both are those of Host (viz/app/host.h). Without them the editor uses Dear ImGui's clipboard.
+  // `copy` also tells the user the outcome. Without `request_paste` (viz/app/host.h), the editor reads Dear ImGui's
+  // clipboard.
   LogEditor(std::function<void(const std::string&)> copy, std::function<void()> request_paste)
       : copy_(std::move(copy)), request_paste_(std::move(request_paste)) {}
 
@@ -56,7 +57,7 @@ class LogEditor {
   base::Status make_exercise(TableQuestion question);
   void draw_preview(const EditorRoom& room, bool asked);
   void paste_clipboard(const EditorRoom& room);
-  void copy(CommandSink& commands);
+  void copy();
   void show_example(const base::Error& refusal);
 
   std::function<void(const std::string&)> copy_;

@@ -50,7 +50,7 @@ class Watch : public FullScreenView, private PanelSet {
   void save() {
     const auto saved = save_("check_live.ndjson", to_ndjson(source_.recording()));
     if (!saved) return result_.refuse(saved.error().message);
-    result_.notice = "Saved " + *saved;
+    result_.notice = *saved;
   }
 
   WatchRoom sheets(const PanelRoom& room) const {

@@ -1,5 +1,7 @@
 // The text of the answers, which is not part of the laboratory's program (programs/chapters.cpp).
 
+import { laboratoryBinary, newWorker } from './load.mjs';
+
 const retryMs = 3000;
 
 // Only a hint for loading: the program reads the link.
@@ -35,5 +37,21 @@ export class Chapters {
     if (this.isLoaded) return false;
     for (const file of files) program.addChapter(file);
     return (this.isLoaded = files.length > 0);
+  }
+
+  /**
+   * Checks a teacher's chapter in a worker (viz::Host::check). Returns the result, or why there is none.
+   * @param {string} request
+   * @returns {Promise<string>}
+   */
+  async check(request) {
+    const unloaded = 'A part of the page could not be loaded. Check your network.';
+    const files = await this.fetch();
+    if (files.length === 0) return unloaded;
+    let worker;
+    return new Promise((resolve, reject) => {
+      worker = Object.assign(newWorker(), { onmessage: ({ data }) => resolve(data[0]), onerror: reject });
+      worker.postMessage([laboratoryBinary, 'check', '', files, request]);
+    }).catch(() => unloaded).finally(() => worker?.terminate());
   }
 }

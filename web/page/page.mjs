@@ -48,7 +48,8 @@ async function run() {
   const loadChapters = async () => (await chapters.load(program)) && screen?.wake();
   const preferences = new Preferences(link.theme);
   const teller = new Teller(document.getElementById('told'));
-  const sharing = new Sharing({ link, saveFile: (whole) => (program.saveSession(whole), screen.wake()) });
+  const reportCopy = (succeeded) => (program.reportCopy(succeeded), screen.wake());
+  const sharing = new Sharing({ link, reportCopy, saveFile: (whole) => (program.saveSession(whole), screen.wake()) });
   /** @type {Program} */
   let program; // the laboratory's
   /** @type {Program} */
@@ -96,7 +97,7 @@ async function run() {
     share: (query) => sharing.share(query),
     save: download,
     requestChapters: loadChapters,
-    copy: (text) => copy(text).then((copied) => copied || shown.say('The browser did not allow copying.', true)),
+    copy: (text) => copy(text).then(reportCopy),
   };
   const complain = (notice) => (program.say(notice, true), screen.wake());
   const workers = new Workers((news) => {
@@ -118,6 +119,7 @@ async function run() {
       keep,
       recall: (name) => program.hand(recall(name) ?? ''),
       search: (request) => search(request, (...report) => (program.searched(...report), screen.wake())),
+      check: (request) => chapters.check(request).then((result) => (program.checked(result), screen?.wake())),
       changed: (address, view, title) => {
         link.changed(address, view);
         link.setTitle(title);
@@ -208,9 +210,9 @@ async function run() {
   loadChapters().then(keepForOffline);
 }
 
-// The program still runs, so its session goes into the address and survives the reload.
+// The program still runs, so its session goes into the address before the reload.
 function tellGraphicsGone(program, sharing) {
-  const advice = 'Reloading the page may restore them. Your session is kept.';
+  const advice = 'Reloading the page may restore them. The page then tries to reopen your session.';
   tellTrouble(new Trouble('The browser has reset the graphics of this page.', advice), () => sharing.keep(program));
 }
 

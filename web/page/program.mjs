@@ -34,6 +34,7 @@ export class Program {
     this.fingerScrolls = module._finger_scrolls;
     this.renewGraphics = module._renew_graphics;
     this.share = module._share;
+    this.reportCopy = module._report_copy;
     this.keepSession = module._keep_session;
     this.saveSession = module._save_session;
     if (this.#size) module._resize(...this.#size);
@@ -103,6 +104,12 @@ export class Program {
   searched(report, done) {
     this.#give(report);
     this.#module._searched(done);
+  }
+
+  // Passes on the result of a chapter's check.
+  checked(result) {
+    this.#give(result);
+    this.#module._checked();
   }
 
   // Shows a notice to the user.

@@ -12,6 +12,7 @@ const subjects = [
 
 export class Sharing {
   #link;
+  #reportCopy;
   #saveFile;
   #keeping = false;
   #sheet = /** @type {HTMLDialogElement} */ (document.getElementById('share'));
@@ -21,10 +22,12 @@ export class Sharing {
   /**
    * @param {object} parts
    * @param {import('./link.mjs').Link} parts.link
+   * @param {(succeeded: boolean) => void} parts.reportCopy tells the program whether the link was copied
    * @param {(whole: boolean) => void} parts.saveFile saves the branch, or the whole document, as a file
    */
-  constructor({ link, saveFile }) {
+  constructor({ link, reportCopy, saveFile }) {
     this.#link = link;
+    this.#reportCopy = reportCopy;
     this.#saveFile = saveFile;
     const on = (id, does) => document.getElementById(id).addEventListener('click', does);
     on('share-copy', () => this.#copyAgain());
@@ -47,6 +50,7 @@ export class Sharing {
     const address = this.#link.remember(query);
     if (this.#keeping) return;
     const copied = await copy(address);
+    this.#reportCopy(copied);
     const long = address.length > maxInChats;
     const isOfMoment = /^\?scenario=|#[sd]=|&d=/.test(query); // the session's file has no tasks or submissions
     // Students cannot reach a page on their teacher's computer.
@@ -91,6 +95,7 @@ export class Sharing {
 
   async #copyAgain() {
     const copied = await copy(this.#field.value);
+    this.#reportCopy(copied);
     this.#why.textContent = copied
       ? 'Link copied.'
       : 'The link is selected. Copy it with the keyboard or the browser menu.';

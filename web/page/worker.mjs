@@ -24,6 +24,15 @@ const jobs = {
   },
   'part of the search': (module, part) => module._search_part(part),
   'summary of the search': (module) => module._summarize_search(),
+  // The chapter may link to those of the course.
+  check(module, chapters, request) {
+    for (const file of chapters) {
+      give(module, file);
+      module._add_chapter();
+    }
+    give(module, request);
+    module._check_chapter();
+  },
   // News are lists of [first run, packed runs].
   runs(module, worker, workers) {
     let batches = [];
@@ -36,12 +45,12 @@ const jobs = {
   },
 };
 
-self.addEventListener('message', async ({ data: [binary, job, request, ...numbers] }) => {
+self.addEventListener('message', async ({ data: [binary, job, request, ...more] }) => {
   try {
     program ??= startProgram(createProgram, binary, { searched: (text, done) => tell(text, done, 100) });
     const module = await program;
     give(module, request);
-    jobs[job](module, ...numbers);
+    jobs[job](module, ...more);
   } catch (error) {
     tell(`The ${job} failed: ${error}`, true);
   }

@@ -91,6 +91,7 @@ EMSCRIPTEN_KEEPALIVE bool start(bool dark, bool reduced_motion, bool mac, bool c
   host.lesson_left = page_lesson_left;
   host.unkept = [](const std::string& moment) { page_unkept(moment.c_str()); };
   host.search = [](const std::string& request) { page_search(request.c_str()); };
+  host.check = [](const std::string& request) { page_check(request.c_str()); };
   host.changed = [](const std::string& link, const std::string& view) {
     page_changed(link.c_str(), view.c_str(), app().title().c_str());
   };
@@ -140,6 +141,11 @@ EMSCRIPTEN_KEEPALIVE void save_work() { app().save_work(); }
 
 // The search that page_search() has begun reports text_in().
 EMSCRIPTEN_KEEPALIVE void searched(bool done) { app().searched(surface().in, done); }
+
+// text_in() has the result of page_check().
+EMSCRIPTEN_KEEPALIVE void checked() { app().checked(std::string(surface().in)); }
+// The outcome of page_share() or page_copy().
+EMSCRIPTEN_KEEPALIVE void report_copy(bool succeeded) { app().copied(succeeded); }
 
 // These call page_share() and page_save() when the next picture is drawn.
 EMSCRIPTEN_KEEPALIVE void share() { app().steer(viz::cmd::Share{}); }

@@ -24,6 +24,7 @@ EM_JS(void, page_keep, (const char* name, const char* text), {
 })
 EM_JS(void, page_recall, (const char* name), { Module["page"]["recall"](UTF8ToString(name)); })
 EM_JS(void, page_search, (const char* request), { Module["page"]["search"](UTF8ToString(request)); })
+EM_JS(void, page_check, (const char* request), { Module["page"]["check"](UTF8ToString(request)); })
 EM_JS(void, page_changed, (const char* link, const char* view, const char* title), {
   Module["page"]["changed"](UTF8ToString(link), UTF8ToString(view), UTF8ToString(title));
 })

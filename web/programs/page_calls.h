@@ -21,6 +21,7 @@ void page_lesson_left(void);                         // the lesson was finished 
 void page_keep(const char* name, const char* text);  // stores a text for the next visit
 void page_recall(const char* name);                  // writes the stored text to text_in(); empty if none
 void page_search(const char* request);               // viz::Host
+void page_check(const char* request);                // viz::Host
 void page_changed(const char* link, const char* view, const char* title);  // viz::Host
 void page_presents(bool is_on);                                            // viz::Host
 void page_embed(const char* query);                                        // viz::Host
@@ -41,10 +42,10 @@ void page_mark(const char* name);  // sets a performance mark
 
 namespace raftarium::web {
 
-// For viz::Host::save.
+// For viz::Host::save. A page cannot tell whether the browser has stored the file: the user may cancel.
 inline base::Result<std::string> save_to_downloads(const std::string& name, const std::string& text) {
   page_save(name.c_str(), text.c_str());
-  return name + " to the downloads";
+  return "Started the download of " + name;
 }
 
 // For viz::Host::open_manual.

@@ -8,6 +8,7 @@
 
 #include "hunt/whatif/whatif.h"
 #include "measure/results.h"
+#include "viz/app/chapter_checker.h"
 #include "web/programs/surface.h"
 
 // clang-format off
@@ -28,6 +29,11 @@ extern "C" EMSCRIPTEN_KEEPALIVE bool play_batches(unsigned worker, unsigned work
     worker_runs(static_cast<double>(first), measure::packed(*plan, samples).c_str());
   }
   return true;
+}
+
+// Checks the chapter in text_in(). REQUIRES: add_chapter() has added the course's.
+extern "C" EMSCRIPTEN_KEEPALIVE void check_chapter() {
+  worker_searched(raftarium::viz::answer_check(raftarium::web::surface().in).c_str(), true);
 }
 
 // The parts of the search that text_in() requests. 0: it needs search_goal().

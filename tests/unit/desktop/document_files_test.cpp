@@ -259,6 +259,32 @@ TEST_CASE("a lesson reloads when its file is saved, until something else is open
   EXPECT(!reloads(program, "Replaced"));
 }
 
+TEST_CASE("a chapter's file opens again at the same question and step, even if it is too long for a link") {
+  Computer computer;
+  const std::string path = computer.path("mine.md");
+  std::string chapter = "# Mine\n## Why?\n**So.**\n";
+  for (std::uint64_t i = 1; i < 2000; ++i)
+    chapter += "\n" + std::to_string(i * i * 0x9e3779b97f4a7c15U) + "\n";
+  chapter +=
+      "## Who leads?\n**S2.**\n```raftarium\n"
+      R"({"open": "first_steps", "steps": [{"until": "max_term == 1", "say": "A.", "check": "leaders == 0"},)"
+      R"({"until": "leaders == 1", "say": "B.", "check": "S2.role == leader"}]})"
+      "\n```\n";
+  REQUIRE(output::write_file(path, chapter).ok());
+  {
+    Program program(computer);
+    REQUIRE(program.files.open({path}).ok());
+    program.steer(cmd::OpenAnswer{"2"});
+    program.steer(cmd::GoToStep{1});
+    program.files.carry_out({FileCommand::Kind::Quit});
+  }
+  Program program(computer);
+  EXPECT(program.screen.view("answer") == "2");
+  EXPECT(program.app.workbench().activity().step() == 1);
+  EXPECT(program.files.title() == "Mine (mine.md) - Raftarium");
+  EXPECT(program.files.reload_lesson());
+}
+
 TEST_CASE("Save as and exports keep a file of another kind") {
   Computer computer;
   const std::string lesson = json::read_given_file("assets/lessons/elections.md").value();

@@ -287,6 +287,7 @@ bool expect_reopened(Laboratory& user, Laboratory& other) {
   const bool has_table = !session.table.empty() || session.view != "logs";
   user.screen.app().steer(cmd::Share{});
   user.screen.draw();
+  user.screen.app().copied(true);
   REQUIRE(user.screen.app().notice().starts_with("Link copied."));
   user.screen.app().keep_session();
   other.screen.take_over();

@@ -563,7 +563,7 @@ TEST_SUITE("exercises on the screen") {
       ada.click("card.choice.0");
       ada.wait();
     }
-    EXPECT(ticks().find("Saved exercises_of_ada_example_org.json") != std::string::npos);
+    EXPECT(ticks().find("exercises_of_ada_example_org.json") != std::string::npos);
     kept["student"] = "ben@example.org";
     EXPECT(ticks().find("you have not attempted an exercise") != std::string::npos);
   }

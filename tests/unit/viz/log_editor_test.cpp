@@ -30,7 +30,7 @@ struct TableUser {
       file = text;
       return base::Result<std::string>(name);
     };
-    made.share = [this](const std::string& link) { clipboard = link; };
+    made.share = made.copy = [this](const std::string& link) { clipboard = link; };
     made.changed = [this](const std::string& link, const std::string&) { last = link; };
     return made;
   }

@@ -1,6 +1,8 @@
 // A teacher's own chapter on the screen, and reading as a task of an assignment.
 
+#include <map>
 #include <string>
+#include <vector>
 
 #include "asker.h"
 #include "json/given_file.h"
@@ -21,6 +23,17 @@ std::string chapter_of_guide() {
 
 void read_to_end(Asker& student, const std::string& id) {
   for (int presses = 0; presses < 40 && student.view("answer") == id; ++presses) student.push("card.next");
+}
+
+std::string with_replaced(std::string text, const std::string& from, const std::string& to) {
+  return text.replace(text.find(from), from.size(), to);
+}
+
+Host host_with_store(std::map<std::string, std::string>& store) {
+  Host host;
+  host.keep = [&store](const std::string& name, const std::string& text) { store[name] = text; };
+  host.kept = [&store](const std::string& name) { return store[name]; };
+  return host;
 }
 
 }  // namespace
@@ -73,8 +86,113 @@ TEST_SUITE("reading") {
     const base::Status refused = teacher.app().reopen_lesson("week3.md", text);
     REQUIRE_FALSE(refused.ok());
     EXPECT(refused.error().message.find("off: step 1 never ends") != std::string::npos);
+    teacher.app().say(refused.error().message, true);
     teacher.draw(3);
+    EXPECT(teacher.has("report.text"));
     EXPECT(teacher.card().title == "Just S1 gets a majority.");
+    EXPECT(teacher.app().open_lesson("week3").ok());
+  }
+
+  TEST_CASE("the check's findings are shown when a chapter is opened or saved, and the chapter plays") {
+    std::vector<std::string> requests;
+    Host host;
+    host.check = [&](const std::string& request) { requests.push_back(request); };
+    Asker teacher("?scenario=first_election&paused", {1280, 800}, host);
+    const auto findings = [&] {
+      for (std::size_t i = 0; i < requests.size(); ++i) teacher.app().checked(answer_check(requests[i]));
+      requests.clear();
+      teacher.draw(4);
+      return teacher.has("report.text") ? teacher.app().workbench().chrome().report : "";
+    };
+    const std::string good = with_replaced(chapter_of_guide(), R"(, "nowhere")", "");
+    const std::string bad = with_replaced(good, "max_term == 1", "max_term == 7");
+    REQUIRE(teacher.app().open_text("week3.md", bad).ok());
+    const std::string link = teacher.app().link_to_task(false);
+    EXPECT(findings().find("this is false: max_term == 7") != std::string::npos);
+    EXPECT(teacher.view("answer") == "1");
+
+    // The check of the first version ends after the second was saved.
+    for (const std::string& text : {bad, good}) REQUIRE(teacher.app().reopen_lesson("week3.md", text).ok());
+    EXPECT(findings().empty());
+    EXPECT(teacher.app().notice() == "week3.md passes its check.");
+
+    const std::string warned = with_replaced(good, "**It is.**", "**It is.**\n\n[Try](?exercise=absent)");
+    for (const bool is_new : {true, false}) {
+      REQUIRE(teacher.app().reopen_lesson("week3.md", warned).ok());
+      EXPECT((findings().find("warning: ") != std::string::npos) == is_new);
+    }
+    teacher.go(link);
+    EXPECT(findings().find("this is false") != std::string::npos);
+
+    REQUIRE(teacher.app().open_text("week3.md", good).ok());
+    teacher.app().checked("No worker.");
+    EXPECT(teacher.app().notice() == "week3.md was not checked. No worker.");
+  }
+
+  TEST_CASE("a link is reported as copied only when the host has copied it") {
+    std::string link;
+    Host host;
+    host.share = [&](const std::string& shared) { link = shared; };
+    Asker teacher("?scenario=first_election&paused", {1280, 800}, host);
+    const auto claims_copy = [&] {
+      for (const NotedText& one : teacher.written()) {
+        if (one.text.find("Link copied") != std::string::npos) return true;
+      }
+      return false;
+    };
+    std::string text = "# Long\n## Why?\n**So.**\n";
+    for (std::uint64_t i = 1; i < 2000; ++i)
+      text += "\n" + std::to_string(i * i * 0x9e3779b97f4a7c15U) + "\n";
+    REQUIRE(teacher.app().open_text("long.md", text).ok());
+    teacher.app().workbench().open_popup("make_set");
+    teacher.draw(4);
+    teacher.push("lesson.long");
+    EXPECT(teacher.app().notice().find("too long for a link") != std::string::npos);
+    teacher.click("set.copy");
+    EXPECT((link.empty() && !claims_copy()));
+
+    teacher.click("set.clear");
+    teacher.push("lesson.chapter:invent_raft");
+    teacher.click("set.copy");
+    EXPECT((!link.empty() && !claims_copy()));
+    teacher.app().copied(false);
+    EXPECT((teacher.app().notice().starts_with("Link not copied") && !claims_copy()));
+    teacher.app().copied(true);
+    EXPECT(claims_copy());
+  }
+
+  TEST_CASE("reading is remembered for each student, and for that chapter") {
+    std::map<std::string, std::string> store;
+    Asker student("?answer=roles", {1280, 800}, host_with_store(store));
+    const Chrome& chrome = student.app().workbench().chrome();
+    const auto become = [&](const char* id) {
+      student.app().steer(cmd::SetStudent{id});
+      student.draw(3);
+    };
+    read_to_end(student, "roles");
+    become("ada");
+    REQUIRE(student.app().open_text("week4.md", "# Ours\n## Why?\n**So.**\n").ok());
+    EXPECT((chrome.is_done("answer:roles") && chrome.is_done("week4")));
+    become("");
+    become("ben");
+    EXPECT((!chrome.is_done("answer:roles") && !chrome.is_done("week4")));
+    become("ada");
+    EXPECT((chrome.is_done("answer:roles") && chrome.is_done("week4")));
+    REQUIRE(student.app().open_text("week4.md", chapter_of_guide()).ok());
+    EXPECT_FALSE(chrome.is_done("week4"));
+  }
+
+  TEST_CASE("reading that release 8 stored belongs to the device's last student") {
+    std::map<std::string, std::string> store{{"student", "ada"}, {"lessons", "answer:roles week3"}};
+    Asker student("?scenario=first_election&paused", {1280, 800}, host_with_store(store));
+    const Chrome& chrome = student.app().workbench().chrome();
+    REQUIRE(student.app().open_text("week3.md", chapter_of_guide()).ok());
+    EXPECT((chrome.is_done("answer:roles") && chrome.is_done("week3")));
+    REQUIRE(student.app().open_text("week3.md", with_replaced(chapter_of_guide(), "Week 3", "Other")).ok());
+    EXPECT_FALSE(chrome.is_done("week3"));
+    student.app().steer(cmd::SetStudent{"ben"});
+    student.draw(3);
+    EXPECT_FALSE(chrome.is_done("answer:roles"));
   }
 
   TEST_CASE("a chapter without any block opens over the table of contents, with its introduction") {

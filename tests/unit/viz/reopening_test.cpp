@@ -152,7 +152,7 @@ TEST_SUITE("reopening") {
     REQUIRE(screen.app().open_text("new_cluster.json", to_json(scenario, false)).ok());
     for (const char* word : {"svg", "markdown", "session", "branches"}) {
       screen.order(cmd::Export{word});
-      EXPECT(screen.app().notice().starts_with("Saved week_3_выборы_选举."));
+      EXPECT(screen.app().notice().starts_with("week_3_выборы_选举."));
     }
     EXPECT(classroom::name_from_title("../..") == "untitled");
   }

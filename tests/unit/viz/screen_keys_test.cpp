@@ -473,7 +473,7 @@ TEST_SUITE("keys") {
     REQUIRE(keys.member(1).process == Process::Crashed);
     REQUIRE(keys.app().open("split_brain").ok());
     keys.draw(2);
-    EXPECT(keys.view("notice").find("“First election” is saved") != std::string::npos);
+    EXPECT(keys.view("notice").find("your session in “First election”") != std::string::npos);
     keys.key(ImGuiKey_U);
     EXPECT(keys.view("scenario") == "first_election");
     EXPECT(keys.member(1).process == Process::Crashed);

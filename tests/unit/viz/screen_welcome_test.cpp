@@ -344,7 +344,7 @@ TEST_SUITE("the first visit") {
   TEST_CASE("on a phone, a notice leaves the buttons of the stage free") {
     FirstPlayer visitor({390, 844});
     visitor.click("card.leave");
-    visitor.app().steer(cmd::Say{"Your session in “Five servers” is saved. Undo returns to it."});
+    visitor.app().steer(cmd::Say{"Undo returns to your session in “Five servers”."});
     visitor.draw(3);
     const auto& regions = visitor.app().regions();
     for (const char* button : {"stage.add_server", "stage.remove_server"}) {

@@ -23,7 +23,7 @@ Host saving(Saved& saved) {
   Host host;
   host.save = [&saved](const std::string& name, const std::string& text) {
     saved = {name, text};
-    return base::Result<std::string>("somewhere");
+    return base::Result<std::string>("Saved somewhere");
   };
   return host;
 }

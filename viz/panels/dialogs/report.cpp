@@ -21,7 +21,7 @@ void draw_report(const Chrome& chrome, const Selection& selection, Ui& ui) {
   if (chrome.report.empty()) ImGui::CloseCurrentPopup();  // another file was opened meanwhile
   const Vec2 origin = vec(ImGui::GetCursorScreenPos());
   draw_text(ui.list(), ui.semibold(type::kTitle, theme.bad), origin + Vec2{kMargin, 30},
-            "That did not work");
+            chrome.report_title);
   const float target = ui.narrow() ? kTouchTarget : 30;
   const Rect close{origin.x + width - target - 12, origin.y + 14, target, target};
   if (ui.button(close, {"report.close", "", "Close.", "Esc", Icon::Close, Button::Style::Ghost, true}))

@@ -349,7 +349,6 @@ bool draw_gallery_cards(const Chrome& chrome, Selection& selection, CommandSink&
   if (chosen == nullptr) return outcome.answer != nullptr;
   if (is_making) {
     selection.gallery.making.set.toggle(chosen->name);
-    selection.gallery.making.copied = false;
     return false;
   }
   commands.steer(opening(*chosen));

@@ -29,11 +29,9 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
     buttons.cut_right(8);
     return ui.button({at.x, at.y, at.w, row}, {name, label, tip, "", Icon::None, style, enabled});
   };
-  if (press("set.copy", "Copy link", "", Button::Style::Primary, count > 0 && chrome.can_share)) {
+  if (press("set.copy", "Copy link", "", Button::Style::Primary, count > 0 && chrome.can_share))
     commands.steer(cmd::ShareAssignment{});
-    making.copied = true;
-  }
-  if (press("set.clear", "Clear", "", Button::Style::Plain, count > 0)) making = {true, false, {}};
+  if (press("set.clear", "Clear", "", Button::Style::Plain, count > 0)) making = {true, {}};
   if (press("set.leave", "Back", "Back to the gallery.", Button::Style::Ghost, true)) making.on = false;
   if (ui.narrow()) area.cut_bottom(4);
   const char* counting = making.set.counts_first ? "First answer counts" : "Retries count";
@@ -41,11 +39,8 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
   Rect toggle = (ui.narrow() ? Rect{area.x, area.bottom() - row, area.w, row} : buttons).cut_right(widest);
   toggle.h = row;
   if (!ui.narrow()) buttons.cut_right(widest + 8);
-  if (ui.button(toggle,
-                {"set.count", counting, text::kCountingTip, "", Icon::None, Button::Style::Plain})) {
+  if (ui.button(toggle, {"set.count", counting, text::kCountingTip, "", Icon::None, Button::Style::Plain}))
     making.set.counts_first = !making.set.counts_first;
-    making.copied = false;
-  }
 
   Rect fields =
       ui.narrow() ? area.cut_top(row) : Rect{buttons.x, buttons.y, std::min(460.0F, 0.7F * buttons.w), row};
@@ -53,18 +48,15 @@ void draw_making_set(const Chrome& chrome, Selection& selection, CommandSink& co
   if (ui.narrow()) words.cut_right(widest + 8);
   if (!ui.narrow()) words = {fields.right() + 14, buttons.y, buttons.right() - fields.right() - 14, row};
   const auto write = [&](const Rect& field, const char* name, const char* example, std::string& value) {
-    const std::string before = value;
     const Written written = ui.text_field(
         field, {name, ui.regular(type::kBody, theme.text), theme.panel, example, false}, value);
     outline(ui.list(), field, ink(written.active ? theme.accent : theme.line), kCorner);
-    if (value != before) making.copied = false;
   };
   write(fields.cut_left(0.42F * fields.w), "set.title", text::kSetTitle, making.set.title);
   fields.cut_left(8);
   write(fields, "set.id", text::kSetId, making.set.id);
   const Pen pen = ui.regular(type::kSmall, theme.muted);
-  const std::string told = making.copied ? std::string(text::kSetCopied)
-                                         : std::to_string(count) + (count == 1 ? " task" : " tasks");
+  const std::string told = std::to_string(count) + (count == 1 ? " task" : " tasks");
   draw_text(ui.list(), pen, {words.x, words.center().y}, fitted(pen, told, words.w));
 }
 

@@ -1,6 +1,7 @@
 // The code that embeds a moment in a web page.
 
 import { button, element, showDialog, status } from '../dialog.mjs';
+import { copy } from '../share.mjs';
 
 /** @param {string} address the link that was shared */
 export function embedCode(address) {
@@ -17,13 +18,13 @@ export function embedCode(address) {
 export function showEmbedCode(address) {
   const field = element('textarea', { readOnly: true, rows: 5, value: embedCode(address), ariaLabel: 'Embed code' });
   const told = status();
-  const copy = async () => {
+  const copyCode = async () => {
     field.select();
-    const copied = await navigator.clipboard?.writeText(field.value).then(() => true, () => false);
+    const copied = await copy(field.value);
     told.textContent = copied ? 'Code copied.' : 'The code is selected. Copy it with the keyboard.';
   };
   const isLocal = /^(localhost|127\.[\d.]+|\[::1])$/.test(location.hostname);
-  showDialog('Embed this moment', [button('Copy code', copy)],
+  showDialog('Embed this moment', [button('Copy code', copyCode)],
     element('p', {}, 'Paste this code into your page. Readers can play the cluster and inject faults.',
       isLocal ? ' The code works only on this computer until you host Raftarium on a server.' : ''), field, told);
   field.select();
