@@ -12,6 +12,7 @@ raftarium_module(
     loss.cpp
     reader/caveats.cpp
     reader/cells.cpp
+    reader/discards.cpp
     reader/entries.cpp
     reader/groups.cpp
     reader/header.cpp

@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "base/writing_systems.h"
 #include "tables/reader/caveats.h"
+#include "tables/reader/discards.h"
 #include "tables/reader/entries.h"
 #include "tables/reader/groups.h"
 #include "tables/reader/layout.h"
@@ -55,7 +56,7 @@ base::Result<Row> row_of_parsed(const reader::ParsedRow& parsed) {
   if (parsed.entries.size() > kMaxEntries)
     return base::Error{
         base::text("expected at most ", kMaxEntries, " entries, got ", parsed.entries.size())};
-  for (const std::string& remark : parsed.remarks) {
+  for (const auto& [remark, position, is_enclosed] : parsed.remarks) {
     for (const std::string& part : reader::cut_at(remark, ',')) {
       if (reader::tells_non_voter(part)) return base::Error{reader::expected(reader::kOnlyVoters, part)};
     }
@@ -83,10 +84,17 @@ base::Result<Row> row_of_parsed(const reader::ParsedRow& parsed) {
 
 // A remark can change what its author meant by the row: "(+2 more)", "(disk wiped)".
 void ignore_remarks(reader::Sheet& sheet, const reader::ServerRow& server) {
-  const std::vector<std::string>& remarks = server.parsed.remarks;
-  if (remarks.empty()) return;
-  sheet.ignore(sheet.rows[server.row].line, reader::joined(remarks, ", "), "a remark");
-  for (const std::string& remark : remarks) {
+  using Place = reader::Discard::Place;
+  for (const auto& [remark, position, is_enclosed] : server.parsed.remarks) {
+    // In "Before: ann: 1 1 2", the field "ann: 1" has taken the first entry.
+    const bool may_have_entry =
+        position > 0 || (remark.find(": ") != std::string::npos &&
+                         reader::Tokens(remark)[0].meaning == reader::Meaning::None);
+    const bool is_between = may_have_entry && position < server.parsed.entries.size();
+    sheet.ignore(sheet.rows[server.row].line, remark, "a remark",
+                 is_enclosed  ? Place::InEntry
+                 : is_between ? Place::BetweenEntries
+                              : Place::Remark);
     if (reader::meaning_of(remark) != reader::Meaning::Role) {
       sheet.assume("The ignored remarks add no entry, remove none, and mark no server as crashed.");
     } else if (server.parsed.term && reader::mentions(remark, " leader ")) {
@@ -124,7 +132,7 @@ base::Status add_server(reader::Sheet& sheet, const reader::ServerRow& server) {
   }
   const std::string& padding = server.parsed.padding;
   if (!padding.empty() && !server.parsed.entries.empty())
-    sheet.ignore(text.line, padding, "empty cells after the log");
+    sheet.ignore(text.line, padding, "empty cells after the log", reader::Discard::Place::Remark);
   if (reader::has_any(padding, ".") || padding.find("·") != std::string::npos)
     sheet.assume("A dot is an empty cell, and does not stand for further entries.");
   if (!server.parsed.has_log && !server.parsed.unknown && !sheet.is_one_line)
@@ -156,7 +164,9 @@ bool is_usual_log(const reader::ParsedRow& row) {
            (entry.bond == reader::TextEntry::Bond::BareWord && reader::has_any(entry.command, " ")) ||
            entry.fields.empty() != row.entries[0].fields.empty();
   };
-  return row.is_log() && !row.is_prose() && reader::joined(row.remarks, " ").size() < kLongRemarks &&
+  std::size_t remarks = 0;
+  for (const reader::Remark& remark : row.remarks) remarks += remark.text.size() + 1;
+  return row.is_log() && !row.is_prose() && remarks <= kLongRemarks &&
          std::none_of(row.entries.begin(), row.entries.end(), is_unusual);
 }
 
@@ -189,6 +199,7 @@ base::Result<Reading> reading_of(std::string_view text, const Corrections& corre
     if (auto status = add_server(*sheet, server); !status) return status.error();
   }
   reader::report_signs(*sheet);
+  if (auto status = reader::check_discards(*sheet, *servers); !status) return status.error();
   std::vector<TextPart>& ignored = sheet->report.ignored;
   std::stable_sort(ignored.begin(), ignored.end(),
                    [](const TextPart& a, const TextPart& b) { return a.line < b.line; });

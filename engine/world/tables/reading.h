@@ -3,9 +3,9 @@
 // ignored, or is refused by name. assets/docs/students/logs.md has the forms.
 //
 // The stages are in reader/, in this order: lines (separators), layout (orientation), header (columns), servers (which
-// rows are logs), caveats (words that change the meaning) and entries (pairs, commands, holes). They read single rows
-// with cells and label. If the header names state such as votedFor, state_columns sorts the cells, and nothing is
-// guessed about layout or header.
+// rows are logs), caveats (words that change the meaning), entries (pairs, commands, holes) and discards (the rule for
+// all ignored text). They read single rows with cells and label. If the header names state such as votedFor,
+// state_columns sorts the cells, and nothing is guessed about layout or header.
 
 #include <cstddef>
 #include <map>

@@ -3,6 +3,7 @@ raftarium_test(
   SOURCES
     ambiguity_test.cpp
     answers_test.cpp
+    discards_test.cpp
     explored_test.cpp
     explorer.cpp
     figure_2_test.cpp

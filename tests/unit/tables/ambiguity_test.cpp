@@ -91,8 +91,24 @@ TEST_CASE("each form that a refusal or an assumption suggests is read as meant")
        "1 1 2; 1 1"},
       {"Server,Alive,Log\nS1,x,1 1\nS2,,1", "yes or no", "Server,Alive,Log\nS1,yes,1 1\nS2,no,1",
        "1 1; 1 (crashed)"},
-      {"Alice Bob Carol\nterm 3 3 2\nlog [1,3] [1,1] [1]", "such as S1 above",
-       "S1 S2 S3\nterm 3 3 2\nlog [1,3] [1,1] [1]", "1 3 @3; 1 1 @3; 1 @2"}};
+      {"Alice Bob Carol\nterm 3 3 2\nlog [1,3] [1,1] [1]", "on its own line",
+       "Alice: 1 3 @3\nBob: 1 1 @3\nCarol: 1 @2", "Alice: 1 3 @3; Bob: 1 1 @3; Carol: 1 @2"},
+      {"S1: [1][1][2]\nS2: [1][X][2]", "after the log and a #", "S1: [1][1][2]\nS2: [1][1][2] # X",
+       "1 1 2; 1 1 2"},
+      {"S1: [1, 1] stale\nS2: [1]", "# before a remark", "S1: [1, 1] # stale\nS2: [1]", "1 1; 1"},
+      {"Leader: [1, 1, 3]\nCase 1 - Follower: [1, 1, 2]", "after one name",
+       "Leader: 1 1 3\nFollower: 1 1 2", "Leader: 1 1 3; S2: 1 1 2"},
+      {"Before: S1: 1 1 2; S2: 1", "one short name", "S1: 1 1 2; S2: 1", "1 1 2; 1"},
+      {"Before: S1: [1, 1, 2]\nS2: [1, 1]\nS3: [1]", "after one name", "S1: 1 1 2\nS2: [1, 1]\nS3: [1]",
+       "1 1 2; 1 1; 1"},
+      {"S1: 1 1\nS2: 1\nNote: S3 is down.", "on its own line", "S1: 1 1\nS2: 1\nS3: crashed",
+       "1 1; 1; ? (crashed)"},
+      {"ann 1 1\nbob 1 1\ncid 2 2", "after one name", "S1: 1 1\nS2: 1 1\nS3: 2 2", "1 1; 1 1; 2 2"},
+      {"ann 1 2 3\nbob 1 1\ncid 1 1", "name all logs alike", "S1: 1 2 3\nS2: 1 1\nS3: 1 1",
+       "1 2 3; 1 1; 1 1"},
+      {"Sunucu,1,2\nfra,1,1\nams,1,", "begin it with \"index\"", "index,1,2\nfra,1,1\nams,1,",
+       "fra: 1 1; ams: 1"},
+      {"S1: 1 1 (uncommitted: 2)\nS2: 1", "as one log", "S1: 1 1 2\nS2: 1", "1 1 2; 1"}};
   for (const Advice& advice : all) {
     const std::string text = advice.text;
     const std::string warnings = warnings_of(reading_of(text));
@@ -103,9 +119,10 @@ TEST_CASE("each form that a refusal or an assumption suggests is read as meant")
   }
 }
 
-TEST_CASE("a bare number above the header is not dropped without a warning") {
-  EXPECT(warnings_of(reading_of("12234\n112\n1 2 3 4 5 <- index\n12\n12\n")).find("a title in line 1") !=
-         std::string::npos);
+TEST_CASE("a bare number above the header is not dropped") {
+  EXPECT(
+      warnings_of(reading_of("12234\n112\n1 2 3 4 5 <- index\n12\n12\n")).find("line 1: cannot ignore") !=
+      std::string::npos);
 }
 
 // In `entry`, T stands for the term, I for the index and C for a command.

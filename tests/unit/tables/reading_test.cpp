@@ -318,6 +318,7 @@ TEST_CASE("a correction makes a line a server, or drops it") {
   EXPECT(corrected(first.ignored.at(0), true) == "line1: 1 2 3; S1: 1 1; S2: 1");
   EXPECT(corrected(first.ignored.at(1), true) == "S1: 1 1; S2: 1; spare: 4");
   EXPECT(corrected(first.servers.at(0), false) == "S2: 1");
+  EXPECT(table_or_refusal(reading_of("S1: 1 1\nS2: 1\nThe leader was S1.", {{0, false}})) == "S2: 1");
 }
 
 TEST_CASE("the logs of real clusters do not resemble tables") {

@@ -14,7 +14,10 @@ namespace {
 
 // The end of the tokens that belong together, as in "x = 3" or "put(x)".
 std::size_t end_of_field(const Tokens& tokens, std::size_t at) {
+  bool has_value = false;
   for (++at; at < tokens.size() && tokens[at].text != "@"; ++at) {
+    if (tokens[at].is_equals() && std::exchange(has_value, true) && !tokens[at].is_glued)
+      break;  // an arrow
     if (!tokens[at].is_glued && !tokens[at].is_equals() && !tokens[at - 1].is_mark()) break;
   }
   return at;
@@ -107,6 +110,7 @@ bool has_bare_pairs(const std::string& text) {
          }) != words.end();
 }
 
+constexpr const char* kOneName = "one short name before each log, such as \"S1: 1 1 2\"";
 constexpr const char* kWholeLog = "all entries from index 1, and no snapshot";
 
 // After "lastIncludedIndex=2", the first entry of the row is not at index 1.
@@ -148,7 +152,12 @@ class RowReader {
       row_.assumptions.push_back("The first number after \"" + excerpt(first[0].text) +
                                  "\" is part of the name, not an entry.");
     for (const std::string& remark : row_.label.remarks) annotate(remark);
+    if (const std::size_t at = row_.label.tokens;
+        row_.label.mark == '=' && first[at].is_glued && first[at].is_number() && first[at + 1].is_name())
+      fail(kOneName, first.text(0, at + 2));  // "t=0 S1"
+    find_box_brackets();
     if (first.size() > 0) read_tokens(first, row_.label.tokens, false);
+    if (!row_.error.empty()) blame_long_name(first);
     if (first.size() == 0 && !style_.has_label_column) add({});
     for (std::size_t at = 1; at < text_.cells.size() && row_.error.empty(); ++at) read_cell(at);
     if (has_progress_list_ && !std::exchange(row_.has_log, true))
@@ -185,6 +194,35 @@ class RowReader {
           expected("\"was\" before an earlier role, or @ before the current term", role_with_term_);
   }
 
+  // Whether the token has brackets that enclose single entries in this row.
+  bool is_box(const Token& token) const {
+    return token.is_group() &&
+           (token.bracket == style_.entry_bracket || has_any(box_brackets_, {&token.bracket, 1}));
+  }
+
+  void find_box_brackets() {
+    const Tokens all(joined(text_.cells, " "));
+    for (std::size_t at = row_.label.tokens; at < all.size(); ++at) {
+      if (!all[at].is_group() || all[at - 1].is_term() || has_any(box_brackets_, {&all[at].bracket, 1}))
+        continue;
+      const Tokens inner(all[at].text);
+      if (inner[0].is_term() && (inner.size() == 1 || inner[1].is_colon()))
+        box_brackets_ += all[at].bracket;
+    }
+  }
+
+  // In "Case 1 - Follower: 1 1", the entries are not the trouble.
+  void blame_long_name(const Tokens& first) {
+    for (std::size_t at = row_.label.tokens + 1; row_.label.exists() && at < first.size(); ++at) {
+      if (first[at].is_colon() && first[at - 1].is_name() && !first[at + 1].is_glued &&
+          (first[at + 1].is_term() || first[at + 1].is_group()) &&
+          means(first[at - 1].text, {Meaning::None, Meaning::Role})) {
+        row_.error = expected(kOneName, first.text(0, at + 1));
+        return;
+      }
+    }
+  }
+
   void fail(const std::string& what, std::string_view got) {
     if (row_.error.empty()) row_.error = expected(what, got);
   }
@@ -205,6 +243,7 @@ class RowReader {
   void attach(const std::string& command, TextEntry::Bond bond) {
     TextEntry& entry = row_.entries.back();
     if (entry.command.empty()) entry.bond = bond;
+    entry.has_enclosed_command = entry.has_enclosed_command || is_enclosed_;
     entry.command += (entry.command.empty() ? "" : " ") + command;
   }
 
@@ -248,7 +287,8 @@ class RowReader {
     }
     if (has_prose) unused.insert(unused.begin(), crash);
     row_.crashed = row_.crashed || (!crash.empty() && !has_prose);
-    if (std::string rest = joined(unused, ", "); !rest.empty()) row_.remarks.push_back(std::move(rest));
+    if (std::string rest = joined(unused, ", "); !rest.empty())
+      row_.remarks.push_back({std::move(rest), row_.entries.size(), is_enclosed_});
   }
 
   void read_cell(std::size_t at) {
@@ -257,6 +297,7 @@ class RowReader {
     const std::vector<Column>& columns = style_.columns;
     const Column column = columns.empty() ? Column::Entries : columns[std::min(at, columns.size() - 1)];
     ++run_;
+    in_box_ = column == Column::OneEntry && at < columns.size();
     if (column == Column::Term || column == Column::Other) {
       if (at >= columns.size())
         return fail(base::text("at most the header's ", columns.size(), " cells"), cell);
@@ -290,9 +331,11 @@ class RowReader {
     while (at < tokens.size() && row_.error.empty()) {
       const Token& token = tokens[at];
       in_progress_list_ = in_progress_list_ && !token.is_name() && !token.is_group();
+      is_enclosed_ = in_box_ || is_box(token) || (token.bracket == '[' && token.text.size() == 1) ||
+                     (in_list && (token.bracket != '(' || token.separators > 0));
       if (in_list && token.separators > (at == 0 ? 0U : 1U)) add({});  // "[1,,2]"
       if (in_progress_list_ && token.is_number()) {
-        row_.remarks.push_back(tokens[at++].text);
+        row_.remarks.push_back({tokens[at++].text});
         has_progress_list_ = true;
       } else if (token.is_group()) {
         read_group(tokens, at++, in_list);
@@ -346,10 +389,6 @@ class RowReader {
                (first.is_term() && !tokens[at + 2].is_name())) {
       fail(kEntryForms, tokens.text(at));
     } else {
-      const Tokens comment(tokens.text(at + 1));
-      if (std::count_if(comment.begin(), comment.end(),
-                        [](const Token& token) { return token.is_term(); }) > (first.is_term() ? 0 : 1))
-        row_.assumptions.emplace_back("The numbers after an arrow or a comment sign are not entries.");
       annotate(tokens.text(at + 1));
     }
   }
@@ -364,7 +403,9 @@ class RowReader {
       return tells_state(token) || token.meaning == Meaning::Term;
     });
     const bool is_list = !inner[0].is_name() || (group.bracket != '(' && has_any(group.text, "[{("));
-    if (inner.size() == 0 || meaning_of(group.text) == Meaning::Gap) return add({text});
+    if (inner.size() == 0 || meaning_of(group.text) == Meaning::Gap ||
+        (is_enclosed_ && meaning_of(group.text) == Meaning::Empty))
+      return add({text});
     if (follows_term && inner[0].is_name() && !is_state) {
       const bool is_certain = group.is_glued || (inner[0].text.size() == 1 && inner[1].is_equals());
       return attach(group.text, is_certain ? TextEntry::Bond::Certain : TextEntry::Bond::Beside);
@@ -373,6 +414,9 @@ class RowReader {
       row_.entries.pop_back();
       return add_fields(tokens[at - 1].text + ',' + group.text, tokens.text(at - 1, at + 1));
     }
+    if (group.bracket == '(' && inner.size() > 2 && inner[0].meaning == Meaning::None &&
+        has_word(inner[0].text) && !has_any(group.text, ",="))
+      return annotate(group.text);  // "(was 1 1)" is not a pair
     if (inner.size() == 1 && inner[0].is_term()) boxes_.push_back(text);
     if ((in_list && !tokens[at - 1].is_mark()) ||
         (group.bracket == style_.entry_bracket &&
@@ -387,7 +431,9 @@ class RowReader {
       row_.assumptions.emplace_back(
           "Two numbers in parentheses are two entries, not an entry with its index.");
     ++run_;
+    const bool was_in_box = std::exchange(in_box_, in_box_ || is_box(group));
     read_tokens(inner, 0, true);
+    in_box_ = was_in_box;
     ++run_;
   }
 
@@ -448,22 +494,27 @@ class RowReader {
     if (next.is_mark() && !tokens[at + 2].is_glued && tokens[at + 3].is_mark() &&
         means(tokens[at + 2].text, {Meaning::Log, Meaning::Term, Meaning::Variable}))
       end = at + 2;  // "votedFor= log=1"
-    in_progress_list_ = names_progress(word.text) && tokens[end - 1].is_number();
+    in_progress_list_ = (names_progress(word.text) || word.text == "votes") && tokens[end - 1].is_number();
     const std::string text = tokens.text(at, end);
     const bool is_field = next.is_mark() && word.text.size() > 1 && !has_any(word.text, kDigits);
     const bool is_note = at == 0 && row_.has_log && word.text.size() > 2 &&
                          !has_any(tokens.text(0), kDigits) && tokens.text(0) == text_.cells.back();
-    if (is_note) {
-      annotate(tokens.text(0));
+    const bool is_range = row_.has_log && word.meaning == Meaning::Index && has_any(next.text, ".-") &&
+                          at + 2 == tokens.size();  // "indices 1..3"
+    if (is_note || is_range) {
+      annotate(tokens.text(at));
       return tokens.size();
     }
     const TextEntry* entry = open_entry();
     const bool continues_prose =
         entry != nullptr && entry->bond == TextEntry::Bond::BareWord && entry->command == "not";
-    if ((tells_state(word) && !continues_prose) || (is_field && entry == nullptr)) {
+    if ((tells_state(word) && !continues_prose) ||
+        (is_field && (entry == nullptr || (next.is_colon() && !entry->command.empty())))) {
       annotate(text);
     } else if (entry == nullptr || (next.is_colon() && !is_field)) {
-      fail(kEntryForms, text);
+      fail(base::text(kEntryForms,
+                      row_.has_log && !is_enclosed_ && has_word(text) ? ", and # before a remark" : ""),
+           text);
     } else {
       attach(text, is_field           ? TextEntry::Bond::Beside
                    : next.is_equals() ? TextEntry::Bond::Certain
@@ -514,8 +565,11 @@ class RowReader {
   const Style& style_;
   ParsedRow row_;
   std::string role_with_term_;
-  Texts boxes_;             // terms that have brackets of their own
-  std::size_t arrows_ = 0;  // between entries
+  Texts boxes_;  // terms that have brackets of their own
+  std::string box_brackets_;
+  bool in_box_ = false;       // within the brackets or the cell of one entry
+  bool is_enclosed_ = false;  // Remark::is_enclosed for the current token
+  std::size_t arrows_ = 0;    // between entries
   std::size_t run_ = 0;
   bool in_progress_list_ = false;   // after "nextIndex=4", numbers are not entries
   bool has_progress_list_ = false;  // such a number was skipped

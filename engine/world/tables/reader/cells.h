@@ -41,9 +41,16 @@ struct TextEntry {
   std::string command{};
   // A command that only stands beside its term may be a remark, "2 (stale)", or a mistyped term, "2 x".
   enum class Bond : unsigned char { Certain, Beside, BareWord } bond = Bond::Certain;
-  std::size_t run = 0;  // equal for entries of the same cell or list
+  bool has_enclosed_command = false;  // see Remark::is_enclosed
+  std::size_t run = 0;                // equal for entries of the same cell or list
 
   bool is_gap() const { return !term && fields.empty(); }
+};
+
+struct Remark {
+  std::string text{};
+  std::size_t position = 0;  // the number of entries before it
+  bool is_enclosed = false;  // like an entry: by brackets, by commas in a list, or by a cell under an index
 };
 
 struct ParsedRow {
@@ -53,7 +60,7 @@ struct ParsedRow {
   bool has_log = false;  // also if it is said to be empty or unknown
   bool unknown = false;
   bool crashed = false;
-  std::vector<std::string> remarks{};
+  std::vector<Remark> remarks{};
   Texts assumptions{};
   Texts signs{};          // that were left out
   std::string padding{};  // the gaps after the last entry, such as "- -"

@@ -312,7 +312,9 @@ base::Status settle_commands(const Sheet& sheet, ServerRows& servers) {
       if (entry.bond == TextEntry::Bond::BareWord &&
           (&entry != &entries.back() || entry.command.size() < (has_any(entry.command, kDigits) ? 4U : 3U)))
         return sheet.error(server.row, expected(kEntryForms, entry.command));
-      server.parsed.remarks.push_back(std::exchange(entry.command, {}));
+      const auto position = static_cast<std::size_t>(&entry - entries.data()) + 1;
+      server.parsed.remarks.push_back(
+          {std::exchange(entry.command, {}), position, entry.has_enclosed_command});
     }
   }
   return {};

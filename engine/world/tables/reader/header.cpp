@@ -320,10 +320,10 @@ class HeaderFinder {
         return column < row.cells.size() && meaning_of(row.cells[column]) == Meaning::Crashed;
       };
       if (columns[column] == Column::Other && !asks_about_crash(headings_[column]))
-        sheet_.ignore(text.line,
-                      headings_[column].empty() ? base::text("column ", column + 1) : headings_[column],
-                      std::any_of(sheet_.rows.begin(), sheet_.rows.end(), says_crashed) ? kAllButCrashes
-                                                                                        : kOtherColumn);
+        sheet_.ignore_column(at + 1, column, headings_[column],
+                             std::any_of(sheet_.rows.begin(), sheet_.rows.end(), says_crashed)
+                                 ? kAllButCrashes
+                                 : kOtherColumn);
     }
     return {};
   }

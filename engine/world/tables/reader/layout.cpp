@@ -120,10 +120,10 @@ bool gather_entries(Sheet& sheet, std::size_t header) {
                    command < std::min(cells.size(), headings.size()) ? cells[command] : "", ")"));
   }
   if (servers.empty()) return false;
-  sheet.ignore(sheet.rows[header].line, sheet.rows[header].source, "the header");
-  for (const std::string& heading : headings) {
-    if (!means(heading, {Meaning::Server, Meaning::Index, Meaning::Term, Meaning::Command}))
-      sheet.ignore(sheet.rows[header].line, heading, kOtherColumn);
+  sheet.ignore(sheet.rows[header].line, sheet.rows[header].source, "the header", Discard::Place::Header);
+  for (std::size_t at = 0; at < headings.size(); ++at) {
+    if (!means(headings[at], {Meaning::Server, Meaning::Index, Meaning::Term, Meaning::Command}))
+      sheet.ignore_column(header + 1, at, headings[at], kOtherColumn);
   }
   sheet.assume("Each line is one entry.");
   replace_rows(sheet, header, end, std::move(servers));
@@ -247,10 +247,6 @@ base::Result<bool> transpose(Sheet& sheet, std::size_t header) {
   if (top.separator == ' ') spread_words(sheet, header, headings.size(), body);
   std::vector<TextRow> columns;
   for (std::size_t at = 0; at < headings.size(); ++at) {
-    if (at + notes >= headings.size()) {
-      sheet.ignore(top.line, headings[at], kOtherColumn);
-      continue;
-    }
     const bool is_index = at == 0 && has_indexes;
     TextRow& column = columns.emplace_back(TextRow{.line = top.line,
                                                    .source = is_index ? top.source : "",
@@ -260,6 +256,9 @@ base::Result<bool> transpose(Sheet& sheet, std::size_t header) {
       column.cells.push_back(is_index && indexes[row] != kMaxTerm ? std::to_string(indexes[row])
                              : at < body[row].size()              ? body[row][at]
                                                                   : "");
+    if (at + notes < headings.size()) continue;
+    sheet.ignore(top.line, joined(column.cells, " "), kOtherColumn, Discard::Place::Remark);
+    columns.pop_back();
   }
   sheet.assume("Each column is a server, and each line an index.");
   for (const std::size_t line : blanks) sheet.ignore(line, "", "an empty row");
@@ -393,11 +392,13 @@ base::Status join_blocks(Sheet& sheet) {
   for (auto block = blocks.rbegin(); block != blocks.rend(); ++block) {
     const auto [name, end] = *block;
     TextRow row{.line = sheet.rows[name].line, .cells = {joined(sheet.rows[name].cells, " ")}};
-    if (parsed[name].label.mark == 0) row.cells[0] += ':';
+    const std::size_t name_end = row.cells[0].size();
     for (std::size_t at = name + 1; at < end; ++at) {
       for (const std::string& cell : sheet.rows[at].cells)
         row.cells[0] += ' ' + (cell.empty() && &cell != sheet.rows[at].cells.data() ? "_" : cell);
     }
+    row.source = row.cells[0];
+    if (parsed[name].label.mark == 0) row.cells[0].insert(name_end, 1, ':');
     replace_rows(sheet, name, end, {row});
   }
   // The indexes above the first name may have a line each too.

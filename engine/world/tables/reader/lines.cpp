@@ -119,7 +119,7 @@ void remove_line_marks(std::vector<TextRow>& lines, Sheet& sheet) {
       if (!is_bullet && !is_heading && !is_quoted && !is_stamp) break;
       const std::size_t offset = line.plain.find(word);
       if (line.plain[offset + word.size()] != ' ') break;
-      if (is_stamp) sheet.ignore(line.line, word, "a time stamp or level");
+      if (is_stamp) sheet.ignore(line.line, word, "a time stamp or level", Discard::Place::Remark);
       if (!is_stamp && Tokens(words[at + 1])[0].is_term())
         sheet.signs.push_back({line.line, word, excerpt(line.source)});
       line.plain.replace(offset, word.size(), word.size(), ' ');
@@ -352,8 +352,20 @@ void add_rows(const std::vector<TextRow>& lines, Sheet& sheet) {
 
 bool TextRow::is_blank() const { return joined(cells, "").empty(); }
 
-void Sheet::ignore(std::size_t line, std::string_view text, const char* why) {
+void Sheet::ignore(std::size_t line, std::string_view text, const char* why, Discard::Place place) {
+  discards.push_back({line, std::string(text), place});
   report.ignored.push_back({line, excerpt(text), why});
+}
+
+void Sheet::ignore_column(std::size_t first, std::size_t column, const std::string& heading,
+                          const char* why) {
+  ignore(rows[first - 1].line, heading.empty() ? base::text("column ", column + 1) : heading, why,
+         Discard::Place::Header);
+  for (std::size_t at = first; at < rows.size(); ++at) {
+    if (column < rows[at].cells.size() && rows[at].cells[column] != heading)
+      discards.push_back(
+          {rows[at].line, joined({heading, rows[at].cells[column]}, " "), Discard::Place::Remark});
+  }
 }
 
 void Sheet::assume(const std::string& sentence) {

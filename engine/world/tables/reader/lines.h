@@ -32,6 +32,21 @@ struct DroppedSign {
   std::string source{};  // excerpt() of its row
 };
 
+// Text that is not part of the table, for check_discards().
+struct Discard {
+  enum class Place : unsigned char {
+    Line,
+    Header,          // its numbers, if any, count up
+    Remark,          // in a server's row, before or after the log
+    BetweenEntries,  // of a log
+    InEntry,         // in the brackets or the cell of an entry, or as an item of the log's list
+    Explained        // the user has dropped it, or it is computed from the logs
+  };
+  std::size_t line = 0;
+  std::string text{};
+  Place place = Place::Line;
+};
+
 // The rows, and what the stages have to report about them.
 struct Sheet {
   std::vector<TextRow> rows{};
@@ -39,9 +54,14 @@ struct Sheet {
   std::optional<std::size_t> state_header{};  // the rows below it are cut only at its separator
   std::string log_heading{};                  // of the columns with the logs, or else their title
   std::vector<DroppedSign> signs{};           // for report_signs()
+  std::vector<Discard> discards{};
   Reading report{};
 
-  void ignore(std::size_t line, std::string_view text, const char* why);
+  // Discards the text, and reports it.
+  void ignore(std::size_t line, std::string_view text, const char* why,
+              Discard::Place place = Discard::Place::Line);
+  // Discards a column's cells from row `first` on, and reports its heading.
+  void ignore_column(std::size_t first, std::size_t column, const std::string& heading, const char* why);
   void assume(const std::string& sentence);
   // `line 3 ("S2: 1 x")`, or "row 2" of a single line.
   std::string place(std::size_t row) const;

@@ -5,6 +5,7 @@
 
 #include "base/strings.h"
 #include "base/text.h"
+#include "tables/reader/signs.h"
 
 namespace raftarium::tables::reader {
 
@@ -38,12 +39,7 @@ class ServerFinder {
           !corrections.contains(at) ? judge(at) : Verdict(corrections.at(at) ? kServer : "dropped by you");
       if (!why) return why.error();
       if (*why != kServer) {
-        if (!corrections.contains(at) && is_log_beside_terms(at))
-          return sheet_.error(at, "expected a header with a name such as S1 above each of these logs");
-        if (!corrections.contains(at) && is_damaged_log(at)) return sheet_.error(at, row.error);
-        if (!corrections.contains(at) && may_be_log(at, *why))
-          sheet_.assume("There is no server's log in " + sheet_.place(at) + ".");
-        sheet_.ignore(text.line, text.source, *why);
+        ignore(at, *why, corrections.contains(at));
         if (corrections.contains(at) || (row.error.empty() && !row.is_prose() &&
                                          (row.has_log || (row.label.words == 1 && at != header_.row))))
           sheet_.report.ignored.back().id = at;
@@ -62,6 +58,8 @@ class ServerFinder {
   using Verdict = base::Result<const char*>;  // why a row is ignored
   static constexpr const char* kServer = nullptr;
   static constexpr const char* kNoLog = "text without a log";
+  static constexpr const char* kHeader = "the header";
+  static constexpr const char* kSums = "the sums of the columns";
   static constexpr const char* kIndexes = "indexes";
   static constexpr const char* kUnlike = "unlike the servers' rows";
 
@@ -75,7 +73,7 @@ class ServerFinder {
       if (commands.size() != above.entries.size()) continue;
       for (std::size_t i = 0; i < commands.size(); ++i) {
         TextEntry& entry = above.entries[i];
-        if (!entry.command.empty()) above.remarks.push_back(entry.command);
+        if (!entry.command.empty()) above.remarks.push_back({entry.command});
         entry.command = commands[i];
         entry.bond = TextEntry::Bond::Certain;
       }
@@ -106,53 +104,29 @@ class ServerFinder {
                        [&](const Ruler& one) { return one.row == at; });
   }
 
-  // A row that only a sign keeps from being a log must not pass as a title or a footer.
-  bool is_damaged_log(std::size_t at) const {
-    const Label& label = parsed_[at].label;
-    if (parsed_[at].error.empty() || core_.empty() || (is_beside_table(at) && !may_be_name(at)))
-      return false;
-    const TextRow& text = sheet_.rows[at];
-    const std::string log = Tokens(joined(text.cells, " ")).text(label.tokens);
-    const bool is_alike = family(at) == family(core_[0]) || label.has_role || label.series == kUsualSeries;
-    const bool has_name = label.mark == ':' && !label.series.empty();
-    if (at == header_.row) return !has_letter(log) && (has_name || (is_alike && !has_any(log, "#")));
-    const bool is_near = std::any_of(core_.begin(), core_.end(), [&](std::size_t other) {
-      return text.line <= sheet_.rows[other].line + 2 && sheet_.rows[other].line <= text.line + 2;
-    });
-    if (label.words > 0 && !has_letter(label.name))
-      return is_near && has_any(text.plain, kDigits) && !has_word(log);
-    const Token first = Tokens(log)[0];
-    const bool has_full_stop = (log.ends_with('?') || log.ends_with('.')) && text.separator == ' ' &&
-                               Tokens(text.plain)[0].meaning != Meaning::Term;
-    const bool is_sentence = (first.is_name() && first.meaning == Meaning::None) ||
-                             (has_full_stop && has_letter(log) && !has_name) ||
-                             (has_word(log) && !(has_name && is_alike));
-    if (is_sentence || log.find("-----") != std::string::npos) return false;
-    const bool has_numbers = has_any(log, kDigits) && has_any(log, " ");
-    return is_alike ? is_near || has_numbers || has_name : is_near && has_numbers;
-  }
-
-  // Whether an ignored row could as well be a server.
-  bool may_be_log(std::size_t at, std::string_view why) const {
+  void ignore(std::size_t at, const char* reason, bool is_dropped) {
     const ParsedRow& row = parsed_[at];
-    const std::string& text = sheet_.rows[at].source;
-    // "Follower: same as the leader", or a line of JSON with a stray bracket.
-    const bool has_list = has_any(text, "[") && has_any(text, kDigits) && mentions(text, " log logs ");
-    if (!row.error.empty() && at != header_.row &&
-        (has_list || (row.label.has_role && row.label.mark == ':')))
-      return true;
-    if (core_.empty() || row.entries.size() < 2 || row.entries[0].is_gap() || row.is_prose() ||
-        is_beside_table(at) || row.label.meaning == Meaning::Server)
-      return false;
+    const TextRow& text = sheet_.rows[at];
+    const std::string_view why = reason;
+    const bool is_header = why == kHeader || why == kIndexes;
     // Beside named rows, numbers that count up are clearly indexes.
-    const bool is_plain_ruler = !row.label.exists() && parsed_[core_[0]].label.exists();
-    return !((at == header_.row || why == kIndexes) && (is_plain_ruler || mentions(text, " index ")));
-  }
-
-  // With a column for each server, the row "term" must not be read as a log in place of the row "log".
-  bool is_log_beside_terms(std::size_t at) const {
-    return at >= first_ && parsed_[at].label.meaning == Meaning::Log && parsed_[at].has_log &&
-           !core_.empty() && Tokens(sheet_.rows[core_[0]].cells[0])[0].meaning == Meaning::Term;
+    const bool is_plain_ruler = !row.label.exists() && !core_.empty() && parsed_[core_[0]].label.exists();
+    if (is_header && row.is_log() && row.entries.size() > 1 && !row.entries[0].is_gap() &&
+        !row.is_prose() && !is_plain_ruler && !is_beside_table(at) &&
+        row.label.meaning != Meaning::Server && !mentions(text.source, " index "))
+      sheet_.assume("There is no server's log in " + sheet_.place(at) + ".");
+    // Sums that never decrease may be a log by chance.
+    const std::vector<std::uint64_t> terms = row.terms();
+    const bool is_explained = is_dropped || (why == kSums && !std::is_sorted(terms.begin(), terms.end()));
+    // A ditto mark stands for entries.
+    const bool has_ditto = text.plain.find(kDitto) != std::string::npos &&
+                           !has_word(Tokens(text.plain).text(row.label.tokens));
+    using Place = Discard::Place;
+    sheet_.ignore(text.line, text.source, reason,
+                  is_explained ? Place::Explained
+                  : has_ditto  ? Place::InEntry
+                  : is_header  ? Place::Header
+                               : Place::Line);
   }
 
   void find_core() {
@@ -207,18 +181,10 @@ class ServerFinder {
     return kServer;
   }
 
-  // A bare number may be a log without spaces.
-  Verdict judge_above_header(std::size_t at) {
-    const std::string_view text = base::trimmed(sheet_.rows[at].plain);
-    if (!text.empty() && std::all_of(text.begin(), text.end(), is_digit))
-      sheet_.assume("There is a title in " + sheet_.place(at) + ", not a server.");
-    return "above the header";
-  }
-
   Verdict judge(std::size_t at) {
     const ParsedRow& row = parsed_[at];
     if (is_ruler(at)) return kIndexes;
-    if (at < first_) return at == header_.row ? "the header" : judge_above_header(at);
+    if (at < first_) return at == header_.row ? kHeader : "above the header";
     if (sheet_.is_one_line || core_.empty()) return judge_typed(at);
     const bool has_names = parsed_[core_[0]].label.exists();
     if (sheet_.rows[at].is_blank() && !has_names && has_any(sheet_.rows[at].plain, "|") && at > core_[0])
@@ -230,14 +196,16 @@ class ServerFinder {
       return sheet_.error(at, "expected one header above the logs, with indexes that count up");
     }
     if (header_.row && sheet_.rows[at].cells == sheet_.rows[*header_.row].cells && has_names)
-      return "the header again";
+      return kHeader;
     if (may_be_name(at) && row.entries.size() > 1 && begins_like_another(at)) return doubted_server(at);
     if (is_beside_table(at)) return row.has_log ? kUnlike : kNoLog;
+    if (at >= core_.back() && row.label.exists() && row.label.series.empty() && !row.label.has_role &&
+        is_sum_of_others(at))
+      return kSums;
     // A row with a current term in its cell is a server, even if its log cannot be read. Spaces are weaker evidence,
     // because "Quiz 2 of 4" fits too.
     const TextRow& text = sheet_.rows[at];
-    if (text.is_sorted && (text.separator != '\t' || has_any(text.source, "\t")) && row.term &&
-        !is_sum_of_others(at))
+    if (text.is_sorted && (text.separator != '\t' || has_any(text.source, "\t")) && row.term)
       return family(at) == family(core_[0]) || row.label.has_role ? Verdict(kServer) : doubted_server(at);
     if (family(at) == family(core_[0]))
       return row.label.series.empty() ? judge_alike(at) : judge_in_series(at);
@@ -295,7 +263,6 @@ class ServerFinder {
     if ((row.is_prose() || (!row.error.empty() && row.entries.size() < 2)) && !is_inside &&
         !begins_like_another(at))
       return kNoLog;
-    if (at == core_.back() && row.label.exists() && is_sum_of_others(at)) return "the sums of the columns";
     if (core_.size() == 1 || row.entries.empty()) return kServer;
     const bool may_be_page = row.label.exists() && row.entries.size() == 1 && !is_inside;
     const bool may_be_indexes =
@@ -315,6 +282,11 @@ class ServerFinder {
     const Label& usual = parsed_[core_[0]].label;
     if (!row.has_log || (row.is_prose() && !(row.entries.size() > 1 && begins_like_another(at))))
       return kNoLog;
+    // Among rows such as "[1][1]", the first box is not a name.
+    if (const Token first = Tokens(sheet_.rows[at].plain)[0];
+        first.is_group() && !usual.exists() && !row.label.has_role &&
+        first.bracket == Tokens(sheet_.rows[core_[0]].plain)[0].bracket)
+      return sheet_.error(at, expected(kEntryForms, first.text));
     if ((row.label.has_role && row.label.words < 2) || row.label.series == kUsualSeries)
       return !row.label.has_role || (row.entries.size() == 1 && !begins_like_another(at))
                  ? doubted_server(at)
@@ -333,13 +305,8 @@ class ServerFinder {
       return sheet_.error(
           at, "expected a name as in the other rows, or indexes that count up, got only numbers");
     }
-    // A second series with other punctuation, such as the choices (a) and (b) below S1 and S2.
-    const auto siblings = std::count_if(parsed_.begin(), parsed_.end(), [&](const ParsedRow& other) {
-      return other.label.series == row.label.series;
-    });
-    if (!row.label.series.empty() && !usual.series.empty() && siblings > 1 &&
-        row.label.mark != usual.mark && core_.size() > 1)
-      return kUnlike;
+    // Other punctuation may set apart a second series, such as the choices (a) and (b) below S1 and S2.
+    if (!row.label.series.empty() && !usual.series.empty() && row.label.mark != usual.mark) return kUnlike;
     const std::vector<std::uint64_t> terms = row.terms();
     const bool is_like_log =
         terms.size() > 1 && begins_like_another(at) && std::is_sorted(terms.begin(), terms.end());

@@ -215,7 +215,7 @@ void report_signs(Sheet& sheet) {
   for (const DroppedSign& sign : sheet.signs) {
     const std::string text = excerpt(sign.text);
     if (reported.contains({sign.line, sign.source}) || !reported.emplace(sign.line, text).second) continue;
-    sheet.ignore(sign.line, text, "a sign of unknown meaning");
+    sheet.ignore(sign.line, text, "a sign of unknown meaning", Discard::Place::Remark);
     if (named.size() < kMaxNamed && std::count(named.begin(), named.end(), text) == 0)
       named.push_back(text);
   }

@@ -184,13 +184,13 @@ class ColumnSorter {
         sorted.push_back(one.index ? std::to_string(*one.index) : "log");
         sheet_.log_heading = joined({sheet_.log_heading, one.text}, ", ");
       } else if (one.term_part) {
-        sheet_.ignore(top_.line, one.text, "all of this column but the term");
+        sheet_.ignore(top_.line, one.text, "all of this column but the term", Discard::Place::Header);
       } else if (one.meaning != Meaning::Term && at != names_ && !asks_about_crash(one.text)) {
         const auto says_crashed = [&](std::size_t row) {
           return at < sheet_.rows[row].cells.size() && is_crash_note(sheet_.rows[row].cells[at]);
         };
-        sheet_.ignore(
-            top_.line, one.text.empty() ? base::text("column ", at + 1) : one.text,
+        sheet_.ignore_column(
+            header_ + 1, at, one.text,
             std::any_of(body_.begin(), body_.end(), says_crashed) ? kAllButCrashes : kOtherColumn);
       }
     }

@@ -26,7 +26,8 @@ constexpr std::pair<Meaning, std::string_view> kVocabulary[] = {
      " lastindex lastterm lastlogindex lastlogterm length loglength logsize len"
      " role state status leaderid currentleader "},
     {Meaning::Caption,
-     " total sum max min average page figure table question exercise problem majority quorum "},
+     " total sum max min average page figure table question exercise problem majority quorum"
+     " quiz exam lecture slide "},
     {Meaning::Crashed, " crashed crash down dead offline failed stopped killed † "},
     {Meaning::Empty, " empty none emptylog noentries "},
     {Meaning::Gap, " nan null nil n/a na . · "},

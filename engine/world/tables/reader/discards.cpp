@@ -1,0 +1,327 @@
+#include "tables/reader/discards.h"
+
+#include <algorithm>
+#include <set>
+
+#include "base/strings.h"
+#include "base/text.h"
+#include "tables/reader/markup.h"
+
+namespace raftarium::tables::reader {
+
+namespace {
+
+using Place = Discard::Place;
+
+// Numbers after these words are not terms. The first kind may have a list of them, the second only one.
+constexpr std::string_view kListWords =
+    " index indexes indices idx next match last prev total sum average copies servers nodes peers"
+    " voters members votes config ";
+constexpr std::string_view kNumberWords =
+    " answer case chapter count date duration example hint homework hw lab marks note notes part points"
+    " q round scenario score section seed size step task time timeout ";
+// These announce entries, also a single one.
+constexpr std::string_view kEntryWords = " uncommitted pending unstable then ";
+
+// What the numbers after a word are.
+enum class Subject : unsigned char { Nothing, List, Number, Entries, UnknownWord, Server };
+
+// "2", "T2", "2:a", "~2"; not "S2", a year or a time stamp.
+bool is_like_entry(const Token& token) {
+  constexpr std::ptrdiff_t kYearDigits = 4;
+  const std::string& text = token.text;
+  const auto is_digit_like = [](char c, char) { return is_digit(c); };
+  return token.is_word() && !token.is_name() && has_any(text, kDigits) &&
+         std::search_n(text.begin(), text.end(), kYearDigits, '0', is_digit_like) == text.end();
+}
+
+// In "10 points", the number is a count.
+bool is_counted_word(const Token& token) {
+  return token.is_name() && token.text.size() > 1 && !has_any(token.text, kDigits) &&
+         !means(token.text, {Meaning::Crashed, Meaning::Role, Meaning::Term, Meaning::Variable});
+}
+
+// Adjacent tokens that are written like entries.
+struct EntryRun {
+  std::size_t entries = 0;
+  std::size_t end = 0;     // the token after it
+  bool is_count = false;   // a single number before a word
+  bool is_listed = false;  // in square brackets
+};
+
+EntryRun run_of_words(const Tokens& tokens, std::size_t at) {
+  EntryRun run{.end = at};
+  for (bool is_apart = false; at < tokens.size(); ++at) {
+    const Token& token = tokens[at];
+    if (run.entries > 0 && token.is_glued && (!token.is_colon() || tokens[at + 1].is_glued)) {
+      run.end = at + 1;  // the rest of "2:x=1"
+    } else if (is_like_entry(token)) {
+      const bool counts = is_counted_word(tokens[at + 1]);
+      if (run.entries > 0 && counts && (is_apart || token.separators > 0)) break;  // "Quiz 2, 10 points"
+      run.entries += std::count(token.text.begin(), token.text.end(), '-') > 1 ? 2 : 1;  // "1-1-2"
+      run.is_count = counts && run.entries == 1;
+      run.end = at + 1;
+      is_apart = token.text.ends_with('.');
+    } else if (run.entries == 0 || token.is_group() || token.is_colon() || token.is_name() ||
+               token.text == "/") {
+      break;
+    } else {
+      is_apart = true;
+    }
+  }
+  return run;
+}
+
+// "[1, 1]", "[1][1]", "(1,a) (1,b)", "[{Term:1} {Term:1}]"
+// NOLINTNEXTLINE(misc-no-recursion): sheet_of() bounds the depth of brackets.
+EntryRun run_at(const Tokens& tokens, std::size_t at) {
+  if (!tokens[at].is_group()) return run_of_words(tokens, at);
+  EntryRun run{
+      .end = at,
+      .is_listed = tokens[at].bracket == '[' && (!tokens[at].is_glued || tokens[at - 1].is_mark())};
+  for (; tokens[run.end].bracket == tokens[at].bracket; ++run.end) {
+    const Tokens inner(tokens[run.end].text);
+    const EntryRun first = run_at(inner, 0);
+    const std::string& text = tokens[run.end].text;
+    const bool has_fields =
+        mentions(text, " t term ") && has_any(text, kDigits) &&
+        (tokens[at].bracket != '(' || (mentions(text, " i index ") && has_any(text, "=:")));
+    const bool is_pair = inner.size() > 1 && is_like_entry(inner[inner.size() - 1]) &&
+                         inner[inner.size() - 1].separators > 0;
+    if ((first.entries == 0 || (first.is_count && inner[1].separators == 0)) && !has_fields && !is_pair)
+      break;
+    run.entries += std::max<std::size_t>(first.entries, 1);
+  }
+  return run;
+}
+
+// "-", "[]", "(empty)", "[? 3]", and after a mark "same as above": a log that does not begin with a term.
+bool stands_for_log(const Tokens& tokens, std::size_t at, bool follows_mark) {
+  const Token& token = tokens[at];
+  if (token.bracket == '[' && (token.text.empty() || (follows_mark && has_any(token.text, kDigits))))
+    return true;
+  if (token.meaning == Meaning::Gap && token.text.size() <= 4)  // a longer line is a border
+
+    return follows_mark || !(tokens[at + 1].is_name() || tokens[at + 1].is_term());
+  if (token.text.empty()) return false;
+  if (token.is_word() && !has_letter(token.text) && !has_any(token.text, kDigits)) return follows_mark;
+  return meaning_of(token.text) == Meaning::Empty ||
+         (follows_mark &&
+          (meaning_of(token.text) == Meaning::Crashed || is_among(" same identical unknown ", token.text)));
+}
+
+class DiscardChecker {
+ public:
+  DiscardChecker(const Sheet& sheet, const std::vector<ServerRow>& servers)
+      : first_line_(sheet.rows[servers[0].row].line) {
+    for (const auto& [row, parsed] : servers) {
+      const Label& label = parsed.label;
+      names_.insert(label.name);
+      series_.insert(label.series);
+      marks_ += label.mark == ')' ? '\0' : label.mark;
+      has_roles_ = has_roles_ || label.has_role;
+      has_free_names_ = has_free_names_ || (label.words > 0 && label.series.empty() && !label.has_role);
+      for (const TextEntry& entry : parsed.entries) terms_.insert(entry.term.value_or(0));
+    }
+    // Other lines may mention a server that the user has dropped.
+    for (const Discard& discard : sheet.discards) {
+      if (discard.place == Place::Explained) names_.insert(label_of(Tokens(discard.text), {}).name);
+    }
+  }
+
+  bool could_be_log(const Discard& discard) const {
+    Texts emphasis;
+    const std::string plain = without_markup(discard.text, emphasis);
+    const Tokens tokens(plain.empty() ? discard.text : plain);
+    const bool tells_state = std::any_of(tokens.begin(), tokens.end(), [](const Token& token) {
+      return means(token.text, {Meaning::Role, Meaning::Crashed, Meaning::Variable});
+    });
+    if (discard.place == Place::InEntry && !tells_state) return true;
+    if (discard.place == Place::BetweenEntries && (has_any(plain, kDigits) || plain.size() < 3))
+      return true;
+    const bool tells_of_others = mentions(plain, " other others remaining ") && !has_any(plain, "?") &&
+                                 mentions(plain, " empty same identical ");
+    // Above the logs, a word and a number is a title.
+    const bool is_short_row = discard.line > first_line_ && tokens.size() == 2 && tokens[0].is_name() &&
+                              subject_of(tokens[0].text, discard.place) == Subject::UnknownWord &&
+                              marks_.find('\0') != std::string::npos && is_term_of_table(tokens[1]);
+    // Among logs without names, any line of numbers and signs may be one, except a date or "2/7".
+    const bool is_bare_row = names_ == std::set<std::string>{""} && !has_roles_ &&
+                             has_any(plain, kDigits) && !has_letter(plain) && !has_any(plain, "/") &&
+                             !is_time_stamp(plain);
+    if (discard.place == Place::Line && (tells_of_others || is_short_row || is_bare_row)) return true;
+    return discard.place != Place::Explained && has_log(tokens, discard.place);
+  }
+
+ private:
+  // The name before a place in the text.
+  struct Owner {
+    Subject subject = Subject::Nothing;
+    char mark = 0;            // after the name
+    bool is_adjacent = true;  // no other word has followed it
+    bool lacks_row = false;   // it is named like the servers, but is none of them
+  };
+
+  // NOLINTNEXTLINE(misc-no-recursion)
+  bool has_log(const Tokens& tokens, Place place) const {
+    const bool is_question = tokens[tokens.size() - 1].text.ends_with('?');
+    Owner owner;
+    for (std::size_t at = 0; at < tokens.size();) {
+      const Token& token = tokens[at];
+      if (const EntryRun run = run_at(tokens, at); run.entries > 0) {
+        owner.is_adjacent = owner.is_adjacent && token.separators == 0;
+        if (is_log(owner, run, tokens, place)) return true;
+        at = run.end;
+        owner.mark = 0;
+        if (owner.subject == Subject::Nothing || owner.subject == Subject::Server)
+          owner = {Subject::UnknownWord};
+      } else if ((owner.mark != 0 || owner.is_adjacent) && stands_for_log(tokens, at, owner.mark != 0) &&
+                 may_be_server(owner, place)) {
+        return true;
+      } else if (token.is_name() || (at == 0 && is_letter_label(tokens))) {
+        at = read_name(tokens, at, place, owner);
+        if (owner.lacks_row && place == Place::Line && (!is_question || tokens[at].is_colon())) return true;
+      } else {
+        if (token.is_group() && owner.subject != Subject::List &&
+            has_log(Tokens(token.text), Place::Remark))
+          return true;
+        if (token.is_mark()) owner.mark = token.is_colon() ? ':' : '=';
+        ++at;
+      }
+    }
+    return false;
+  }
+
+  // "(a)", "B.", "c)"
+  static bool is_letter_label(const Tokens& tokens) {
+    const std::string_view name = base::trimmed(tokens[0].text, ".");
+    return name.size() == 1 && is_letter(name[0]) &&
+           (tokens[0].is_group() || tokens[0].text.size() > 1 || tokens[1].is_colon());
+  }
+
+  // Returns the token after the name.
+  std::size_t read_name(const Tokens& tokens, std::size_t at, Place place, Owner& owner) const {
+    const Token& token = tokens[at];
+    const bool has_colon = tokens[at + 1].is_colon();
+    const bool is_named = owner.subject == Subject::Server || owner.subject == Subject::List;
+    // "S1 has the log", "New node:"
+    if ((token.meaning == Meaning::Filler && !has_colon) ||
+        (is_named && owner.mark == 0 && token.meaning == Meaning::Log) ||
+        (owner.subject == Subject::UnknownWord && owner.is_adjacent && owner.mark == 0 &&
+         means(token.text, {Meaning::Server, Meaning::Log}) && has_colon)) {
+      owner.is_adjacent = false;
+      return at + 1;
+    }
+    const std::string word(base::trimmed(token.text, "*_`'$.;"));
+    Label label = label_of(Tokens(word), {});
+    const bool is_label = at == 0 && place == Place::Line && is_letter_label(tokens);
+    if (tokens[++at].is_number() && place != Place::Header && label.series.empty() &&
+        means(word, {Meaning::None, Meaning::Server, Meaning::Role})) {
+      const Label numbered = label_of(Tokens(word + ' ' + tokens[at].text), {.is_numbered = true});
+      if (label.has_role ? tokens[at + 1].is_colon() : is_in_series(numbered)) {
+        label = numbered;
+        ++at;
+      }
+    }
+    const bool is_server =
+        is_label || is_in_series(label) || (label.has_role && (has_roles_ || place != Place::Remark));
+    owner = {.subject = is_server ? Subject::Server : subject_of(word, place),
+             .lacks_row = lacks_row(label, tokens[at].is_colon() && !tokens[at + 1].is_glued)};
+    return at;
+  }
+
+  // Without a colon, "A" is more often a word, and "S1" may be another name of the row "Leader".
+  bool lacks_row(const Label& label, bool has_colon) const {
+    if (label.has_role) return has_roles_ && has_colon && label.name.empty();
+    if (label.series.empty() || !series_.contains(label.series) || names_.contains(label.name))
+      return false;
+    return has_any(label.name, kDigits) ? has_colon || series_.size() == 1
+                                        : has_colon && label.series != "a";
+  }
+
+  bool is_in_series(const Label& label) const {
+    return label.series == kUsualSeries || (!label.series.empty() && series_.contains(label.series));
+  }
+
+  bool is_term_of_table(const Token& token) const {
+    return token.is_term() && terms_.contains(*term_in(token.text));
+  }
+
+  Subject subject_of(const std::string& word, Place place) const {
+    // Among free names, these may be names too.
+    if (is_among(" max min majority quorum ", word))
+      return has_free_names_ ? Subject::UnknownWord : Subject::List;
+    if (is_among(kEntryWords, word)) return Subject::Entries;
+    if (place == Place::Remark && is_among(" committed applied state ", word)) return Subject::Number;
+    if (means(word, {Meaning::Index, Meaning::Variable, Meaning::Command}) || mentions(word, kListWords))
+      return Subject::List;
+    if (meaning_of(word) == Meaning::Log) return Subject::UnknownWord;
+    const bool is_title =
+        is_among(kNumberWords, stem_of(word)) || word.ends_with('?') || resembles_server(word);
+    return meaning_of(word) != Meaning::None || is_title ? Subject::Number : Subject::UnknownWord;
+  }
+
+  // Whether the name and its mark could begin a row of this table. In a remark, "ci=2" is only a field.
+  bool may_be_server(const Owner& owner, Place place) const {
+    const bool has_usual_mark = marks_.find(owner.mark) != std::string::npos;
+    return owner.subject == Subject::Server ||
+           (owner.subject == Subject::UnknownWord && has_free_names_ && has_usual_mark &&
+            (owner.mark != 0 || place == Place::Line));
+  }
+
+  bool is_log(const Owner& owner, const EntryRun& run, const Tokens& tokens, Place place) const {
+    if (owner.subject == Subject::List) return false;
+    if (place == Place::Header)
+      return (run.entries > 1 || owner.mark == ':') &&
+             (owner.subject == Subject::Server ||
+              (owner.subject == Subject::UnknownWord && (owner.mark == ':' || has_free_names_)));
+    if (run.entries > 1) return true;
+    if (owner.subject == Subject::Server) return !run.is_count || owner.is_adjacent;
+    if (owner.subject == Subject::Number || (run.is_count && owner.mark == 0)) return false;
+    if (owner.subject == Subject::Entries) return !run.is_count;
+    // A bare number is a page number, unless it could continue the log above it.
+    const Token& last = tokens[run.end - 1];
+    if (owner.subject == Subject::Nothing)
+      return place == Place::Line && run.end == tokens.size() && last.is_term() && !terms_.empty() &&
+             *term_in(last.text) <= *terms_.rbegin() + 1;
+    if (may_be_server(owner, place))
+      return owner.mark != 0 || run.is_listed || !last.is_term() || last.is_glued || is_term_of_table(last);
+    const bool is_marked = owner.mark == ':' || (owner.mark != 0 && has_any(marks_, "="));
+    return run.is_listed || (is_marked && !run.is_count && place == Place::Line);
+  }
+
+  std::size_t first_line_;  // of the servers
+  std::set<std::string> names_;
+  std::set<std::string> series_;
+  std::set<std::uint64_t> terms_;
+  std::string marks_;  // that end the servers' names; '\0' for none
+  bool has_roles_ = false;
+  bool has_free_names_ = false;
+};
+
+const char* advice_for(Place place) {
+  switch (place) {
+    case Place::Line:
+      return "Write each log on its own line after one name, such as \"S1: 1 1 2\", or remove this line";
+    case Place::Header:
+      return "If it is a header, begin it with \"index\". Otherwise name all logs alike, such as \"S1: 1 2 3\"";
+    case Place::Remark:
+      return "Write all entries as one log, such as \"S1: 1 1 2\", or remove this text";
+    default:
+      return "Write a term for each entry, such as [1][1][2], and a remark after the log and a #";
+  }
+}
+
+}  // namespace
+
+base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& servers) {
+  const DiscardChecker checker(sheet, servers);
+  for (const Discard& discard : sheet.discards) {
+    if (checker.could_be_log(discard))
+      return base::Error{base::text("line ", discard.line, ": cannot ignore \"", excerpt(discard.text),
+                                    "\", which may be part of a log. ", advice_for(discard.place))};
+  }
+  return {};
+}
+
+}  // namespace raftarium::tables::reader

@@ -1,0 +1,157 @@
+// Known logs, written in many forms with labels, remarks and text around them: the reader gives exactly those logs, or
+// refuses the table.
+
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "base/prng.h"
+#include "base/text.h"
+#include "support/seeds.h"
+#include "support/test.h"
+#include "tables/reading.h"
+
+namespace raftarium::tables {
+namespace {
+
+using Strings = std::vector<std::string>;
+using Logs = std::vector<std::vector<raft::Term>>;
+
+// In `entry`, % stands for the term and ^ for the index.
+struct LogForm {
+  std::string open;
+  std::string entry;
+  std::string between;
+  std::string close;
+};
+
+class PastedTableWriter {
+ public:
+  // Without `has_traps`, nothing that the reader has to discard is like a log.
+  PastedTableWriter(std::size_t seed, bool has_traps)
+      : prng_(seed), has_traps_(has_traps), logs_(2 + below(4)) {
+    for (std::vector<raft::Term>& log : logs_) {
+      const bool may_be_short = has_traps && &log != &logs_[1];
+      std::size_t term = has_traps ? 1 + below(2) : 1;
+      for (std::size_t left = may_be_short ? below(6) : 2 + below(4); left > 0; --left) {
+        log.emplace_back(term);
+        term += log.size() > 1 || has_traps ? below(2) : 0;
+      }
+    }
+  }
+
+  const Logs& logs() const { return logs_; }
+  // Whether an entry was replaced by something that is not a term, so that only a refusal is right.
+  bool is_damaged() const { return is_damaged_; }
+
+  std::string text() {
+    const std::vector<Strings> families = {
+        {"S1", "S2", "S3", "S4", "S5"},
+        {"Server 1", "Server 2", "Server 3", "Server 4", "Server 5"},
+        {"n0", "n1", "n2", "n3", "n4"},
+        {"A", "B", "C", "D", "E"},
+        {"Node A", "Node B", "Node C", "Node D", "Node E"},
+        {"alice", "bob", "carol", "dave", "erin"},
+        {"Leader", "Follower A", "Follower B", "Follower C", "Follower D"}};
+    const std::vector<LogForm> forms = {{"", "%", " ", ""},         {"", "T%", " ", ""},
+                                        {"[", "%", ", ", "]"},      {"[", "%", " ", "]"},
+                                        {"", "[%]", "", ""},        {"", "[t%]", " ", ""},
+                                        {"", "(i=^,t=%)", " ", ""}, {"", "%:x=7", " ", ""},
+                                        {"", "%", " -> ", ""},      {"[", "{Term:% Index:^}", " ", "]"}};
+    const Strings& names = families[below(families.size())];
+    const LogForm& form = forms[below(forms.size())];
+    const std::string mark = one_of({": ", ":   ", " ", " = ", " log: "});
+    const std::string bullet = one_of({"", "", "", "- ", "> ", "• "});
+    const std::size_t trapped = has_traps_ ? below(logs_.size()) : logs_.size();
+    std::string all =
+        one_of({"", "", "Quiz 2\n", "Figure 7: Logs of the servers\n", "Problem 3 (10 points)\n",
+                "can someone check this?\n", "Current term: 7\n", "```\n"});
+    for (std::size_t at = 0; at < logs_.size(); ++at) {
+      const std::size_t trap = at == trapped ? below(4) : 4;
+      all +=
+          base::text(bullet, trap < 2 ? label() : "", names[at], mark, log_text(logs_[at], form, trap == 2),
+                     trap == 3 ? remark_with_numbers() : plain_remark(), '\n');
+    }
+    return all + one_of({"", "", "Page 4 of 12\n", "Which entries are committed?\n", "nextIndex: 4 3 2\n",
+                         "commitIndex = 2\n", "Who can win term 9? [2 marks]\n"});
+  }
+
+ private:
+  std::size_t below(std::size_t count) { return prng_.below(static_cast<std::uint32_t>(count)); }
+  std::string one_of(const Strings& choices) { return choices[below(choices.size())]; }
+
+  std::string label() {
+    return one_of({"Before: ",  "After the crash: ", "(c) ",      "c) ",
+                   "Case 1 - ", "Step 2: ",          "Figure 8 ", "t=0 ",
+                   "Q3. ",      "[10:15] ann: ",     "Note: ",    "% ",
+                   "now ",      "State: ",           "Term 3: ",  "raft.go:42: ",
+                   "Answer: ",  "Total: ",           "Index: ",   "=> ",
+                   "e.g. ",     "Vorher: ",          "(old) ",    "ok so "});
+  }
+
+  std::string plain_remark() {
+    return one_of({"", "", "", "", " # stale", " <- up to date", " (commit=1)", " // 2 entries behind"});
+  }
+
+  std::string remark_with_numbers() {
+    return one_of({" (was 1 1 3)", " # before: [1, 2]", " <- next 2 entries", " indices 1..3", " (index 3)",
+                   " was: 1 1 3", " ci=2", " (lag: 2)", " commit 1", " old: [1]", " -> later 1 2",
+                   " votes: 1 2"});
+  }
+
+  std::string log_text(const std::vector<raft::Term>& log, const LogForm& form, bool may_be_damaged) {
+    if (log.empty()) return one_of({"[]", "-", "(empty)"});
+    // A word after the last entry is a remark, unless it is enclosed like an entry.
+    const bool is_enclosed =
+        !form.open.empty() || (form.entry.size() > 2 && form.entry[0] != '%' && log.size() > 2);
+    const std::size_t damaged = may_be_damaged && is_enclosed ? below(log.size()) : log.size();
+    is_damaged_ = is_damaged_ || damaged < log.size();
+    std::string text = form.open;
+    for (std::size_t at = 0; at < log.size(); ++at) {
+      std::string entry;
+      for (const char c : form.entry)
+        entry += c == '%' ? base::text(log[at]) : c == '^' ? base::text(at + 1) : base::text(c);
+      if (at == damaged) {
+        const std::string word = one_of({"X", "x", "conflict", "??", "new entry"});
+        entry = form.entry.size() > 2 ? base::text(entry.front(), word, entry.back()) : word;
+      }
+      text += (at == 0 ? "" : form.between) + entry;
+    }
+    return text + form.close;
+  }
+
+  base::Prng prng_;
+  bool has_traps_;
+  bool is_damaged_ = false;
+  Logs logs_;
+};
+
+Logs logs_in(const Table& table) {
+  Logs logs;
+  for (const Row& row : table.rows) logs.push_back(row.log);
+  return logs;
+}
+
+TEST_CASE(
+    "a random table with a label, a remark or a word in an entry's place is read exactly, or refused") {
+  for (std::size_t seed = 1; seed <= test::sized(300, 1000, 50'000); ++seed) {
+    PastedTableWriter writer(seed, true);
+    const std::string text = writer.text();
+    const auto table = parse_table(text);
+    if (table)
+      EXPECT_MESSAGE((!writer.is_damaged() && logs_in(*table) == writer.logs()), text, to_text(*table));
+  }
+}
+
+TEST_CASE("a random table among text that is unlike a log is read") {
+  for (std::size_t seed = 1; seed <= test::sized(100, 300, 20'000); ++seed) {
+    PastedTableWriter writer(seed, false);
+    const std::string text = writer.text();
+    const auto table = parse_table(text);
+    EXPECT_MESSAGE((table && logs_in(*table) == writer.logs()), text,
+                   table ? to_text(*table) : table.error().message);
+  }
+}
+
+}  // namespace
+}  // namespace raftarium::tables
