@@ -13,5 +13,5 @@ raftarium_module(
     agenda.h place.h checkers.h command.h event.h faults.h fields.h kept_settings.h linearizability.h names.h nemesis.h
     network.h packet_network.h packet_network_inl.h quorum.h streams.h violations.h wording.h world.h
     known_bugs.h new_settings.h operations.h quantities.h safety_rules.h sites.h tails.h timers.h world_config.h
-    apply_queue.h changed_rules.h client_histories.h first_follower.h member_state.h placeholders.h
+    apply_queue.h attempts.h changed_rules.h client_histories.h first_follower.h member_state.h placeholders.h
   DEPENDS member storage raft kv base)

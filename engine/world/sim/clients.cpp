@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "raft/inspection.h"
+#include "sim/attempts.h"
 #include "sim/event_digest.h"
 #include "sim/frozen_texts.h"
 
@@ -13,8 +14,6 @@ namespace raftarium::sim {
 
 namespace {
 
-// Without a session, each attempt counts as a new client. The low bits of the client's number identify the request.
-constexpr unsigned kRequestBits = 20;
 static_assert(kMaxRequests < std::size_t{1} << kRequestBits);
 
 std::uint64_t bits_of_attempt(std::uint32_t attempts) {

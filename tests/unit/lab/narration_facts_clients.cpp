@@ -5,6 +5,7 @@
 
 #include "kv/command.h"
 #include "narration_facts.h"
+#include "sim/apply_queue.h"
 
 namespace raftarium::lab::facts {
 
@@ -61,6 +62,26 @@ bool took_effect_as(const sim::World& world, const sim::Request& write, std::uin
         return command.ok() && command->client == write.command.client;
       });
   return first != found.entries.end() && first->index.value() == index;
+}
+
+bool is_retry_without_session(const Said&, const sim::Request& r) { return r.no_session && r.attempts > 1; }
+
+// True if the sentence's entry comes before the answered one, and has the same condition and write.
+bool has_earlier_attempt(const Said& s, const sim::Request& r) {
+  const raft::Index index(s.n());
+  const auto found = s.after.member(r.answered_by).node().entries(index, index + 1, raft::kNoLimit);
+  if (found.entries.empty()) return false;
+  const auto command = kv::decode(found.entries.front().data);
+  return index < r.index && command.ok() && command->compares == r.command.compares &&
+         command->then == r.command.then;
+}
+
+bool is_local_read(const Said& s, const sim::Request& r) {
+  return r.mode == member::ReadMode::Serializable && r.answered_by == s.who() && r.index.value() == s.n();
+}
+
+bool has_slow_store(const Said& s, const sim::Request& r) {
+  return sim::takes_time_to_apply(s.after.config(), r.answered_by);
 }
 
 bool has_reply(const Said& s, const sim::Request& r) {
@@ -176,7 +197,15 @@ constexpr Sentence kClients[] = {
      }},
     {"It has no session: if an earlier attempt takes effect as well, it takes effect twice.",
      [](const Said& s) {
-       return about(s, [](const Said&, const sim::Request& r) { return r.no_session && !r.is_read(); });
+       return about(s, [](const Said&, const sim::Request& r) {
+         return r.no_session && !r.is_read() && r.kind != sim::Request::Kind::Swap;
+       });
+     }},
+    {"It has no session: if an earlier attempt takes effect, the store may reject the retry.",
+     [](const Said& s) {
+       return about(s, [](const Said&, const sim::Request& r) {
+         return r.no_session && r.kind == sim::Request::Kind::Swap;
+       });
      }},
     {"Same session and sequence number: it takes effect at most once, however often it is sent.",
      [](const Said& s) {
@@ -192,7 +221,7 @@ constexpr Sentence kClients[] = {
      [](const Said& s) { return refused_with(s, raft::Refusal::NoLeader); }},
     {"A leadership transfer was in progress.",
      [](const Said& s) { return refused_with(s, raft::Refusal::LeaderTransferring); }},
-    {"It had reached its limit of uncommitted entries.",
+    {"The request would have exceeded its limit on the size of uncommitted entries.",
      [](const Said& s) { return refused_with(s, raft::Refusal::UncommittedLimit); }},
     {"It was not in the configuration that it knew.",
      [](const Said& s) { return refused_with(s, raft::Refusal::NotMember); }},
@@ -224,12 +253,11 @@ constexpr Sentence kClients[] = {
        });
      }},
     {"This is {S}'s local state at index {n}, which may be stale.",
-     [](const Said& s) {
-       return about(s, [](const Said& said, const sim::Request& r) {
-         return r.mode == member::ReadMode::Serializable && r.answered_by == said.who() &&
-                r.index.value() == said.n();
-       });
-     }},
+     [](const Said& s) { return about(s, is_local_read) && !about(s, has_slow_store); }},
+    {"{S} answers from the entries that it knows to be committed, through index {n}, so the result may be stale.",
+     [](const Said& s) { return about(s, is_local_read); }},
+    {"In this model, a local read also sees writes that are still being applied.",
+     [](const Said& s) { return about(s, has_slow_store); }},
     {"The leader relies on its lease, and therefore on the clocks: {S} serves the read at index {n}.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {
@@ -283,6 +311,10 @@ constexpr Sentence kClients[] = {
          return r.kind == sim::Request::Kind::Swap && took_effect_as(said.after, r, said.n());
        });
      }},
+    {"That entry is a retry without a session: an earlier attempt took effect as entry {n}.",
+     [](const Said& s) { return about(s, is_retry_without_session) && about(s, has_earlier_attempt); }},
+    {"That entry is a retry without a session, so an earlier attempt may have taken effect.",
+     [](const Said& s) { return about(s, is_retry_without_session); }},
     {"Its fencing token was out of date when entry {n} was applied.",
      [](const Said& s) {
        return about(s, [](const Said& said, const sim::Request& r) {

@@ -34,6 +34,11 @@ std::int64_t jumped_ticks(const Said& s, NodeId node) {
   return 1;
 }
 
+bool is_only_voter(const Said& s) {
+  const raft::ConfState now = status(s.after, s.line.node).conf_state;
+  return now.voters == Nodes{s.line.node} && now.voters_outgoing.empty();
+}
+
 bool timer_ran_out(const Said& s) {
   const raft::Status was = status(s.before, s.line.node);
   return was.election_elapsed_ticks + jumped_ticks(s, s.line.node) >= was.randomized_election_timeout_ticks;
@@ -274,9 +279,10 @@ constexpr Sentence kCore[] = {
        std::erase_if(yes, [&](NodeId voter) {
          return voter != s.line.node && !has_pre_voted(s, voter, s.line.term.value());
        });
-       return role(s.before, s.line.node) != raft::Role::Leader &&
+       return role(s.before, s.line.node) != raft::Role::Leader && !is_only_voter(s) &&
               is_majority(status(s.before, s.line.node).conf_state, yes);
      }},
+    {"It is the only voter, so it needs no other server's pre-vote.", is_only_voter},
     {"It has counted enough pre-votes.",
      [](const Said& s) {
        return s.after.config().bugs.any() && s.after.config().of(s.line.node).pre_vote;
@@ -289,7 +295,7 @@ constexpr Sentence kCore[] = {
      }},
     {"Its election timer expired.",
      [](const Said& s) { return timer_ran_out(s) && !s.after.config().of(s.line.node).pre_vote; }},
-    {"{S} is transferring leadership to it, so it does not wait for its timer.",
+    {"{S} sent it TimeoutNow to transfer leadership, so it does not wait for its timer.",
      [](const Said& s) {
        return was_coming(s.before, Type::MsgTimeoutNow, s.who(), s.line.node) && !leads_without_handover(s);
      }},
@@ -482,12 +488,6 @@ constexpr Sentence kCore[] = {
      [](const Said& s) {
        return was_coming(s.after, Type::MsgTimeoutNow, s.line.node, s.who()) ||
               !s.after.network().connected(s.line.node, s.who());
-     }},
-    {"{S} steps down: {S} is in term {n}.",
-     [](const Said& s) {
-       return (role(s.before, s.who()) == raft::Role::Leader || caught_up(s, s.who())) &&
-              term(s.before, s.who()).value() < s.n() &&
-              (term(s.after, s.who()).value() >= s.n() || ended(s, s.who()));
      }},
     {"A leader of term {n} becomes a follower when it sees a higher term (§5.1).",
      [](const Said& s) { return term(s.before, s.line.node).value() == s.n(); }},

@@ -98,7 +98,47 @@ Fate fate_of(const Said& s) {
   return lost ? Fate::Lost : Fate::Arrives;
 }
 
+// True if such a message has reached the line's member in this step.
+bool has_delivered(const Said& s, NodeId from, const std::function<bool(const sim::Event&)>& is) {
+  return std::any_of(s.after.events().begin(), s.after.events().end(), [&](const sim::Event& e) {
+    return e.kind == sim::Event::Kind::Delivered && e.node == s.line.node && e.peer == from && is(e);
+  });
+}
+
+bool learns_commit(const Said& s) {
+  const auto is_of_election = [](const sim::Event& e) {
+    return e.message_type == Type::MsgVote || e.message_type == Type::MsgVoteResp ||
+           e.message_type == Type::MsgPreVote || e.message_type == Type::MsgPreVoteResp;
+  };
+  return has_delivered(s, s.who(1), is_of_election) &&
+         status(s.before, s.who()).hard_state.commit.value() < s.n() &&
+         (ended(s, s.who()) || status(s.after, s.who()).hard_state.commit.value() >= s.n());
+}
+
+bool commits_change(const Said& s) {
+  if (ended(s, s.line.node)) return true;
+  const raft::Status now = status(s.after, s.line.node);
+  const raft::Index first = status(s.before, s.line.node).hard_state.commit + 1;
+  if (first < now.first_index) return true;  // compacted since
+  const auto read =
+      s.after.member(s.line.node).node().entries(first, now.hard_state.commit + 1, raft::kNoLimit);
+  return std::any_of(read.entries.begin(), read.entries.end(),
+                     [](const raft::Entry& entry) { return entry.type != raft::EntryType::Normal; });
+}
+
 constexpr Sentence kMessages[] = {
+    {"{S} steps down: a message from {S} has term {n}.",
+     [](const Said& s) {
+       return (role(s.before, s.who()) == raft::Role::Leader || caught_up(s, s.who())) &&
+              term(s.before, s.who()).value() < s.n() &&
+              (term(s.after, s.who()).value() >= s.n() || ended(s, s.who())) &&
+              has_delivered(s, s.who(1), [&](const sim::Event& e) {
+                return was_coming(s.before, e.message_type, e.peer, e.node,
+                                  [&](const raft::Message& m) { return m.term.value() == s.n(); });
+              });
+     }},
+    {"{S} learns from {S}'s {*} that entry {n} is committed.", learns_commit},
+    {"The newly committed entries include a configuration change.", commits_change},
     {"It has counted {*} that {S&} granted for the previous term, not for this one.",
      [](const Said& s) {
        const Nodes& late = s.words.lists.front();

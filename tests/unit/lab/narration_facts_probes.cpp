@@ -53,7 +53,7 @@ constexpr Sentence kProbes[] = {
        return s.after.bends_rules() &&
               was_coming(s.before, raft::MessageType::MsgAppResp, s.who(), s.who(1), is_wrong);
      }},
-    {"{S} rejected an AppendEntries that does not match its log, so {S} retries from index {n} (§5.3).",
+    {"{S} rejected an AppendEntries that did not match its log, so {S} retries from index {n} (§5.3).",
      [](const Said& s) {
        const raft::Status was = status(s.before, s.who(1));
        const auto* peer = progress(was, s.who());

@@ -340,7 +340,7 @@ constexpr Sentence kWaiting[] = {
      lacks_votes},
     {"{S} does not know the latest configuration, in which {S&} vote.",
      [](const Said& s) { return nodes(s).size() > 1 && misses_newest(s); }},
-    {"{S} does not know the latest configuration, in which {S&} votes.",
+    {"{S} does not know the latest configuration, in which only {S&} votes.",
      [](const Said& s) { return nodes(s).size() == 1 && misses_newest(s); }},
     {"{S}'s own disk is still writing.",
      [](const Said& s) { return s.who() == s.line.node && s.after.sync_ends_us(s.who()).has_value(); }},

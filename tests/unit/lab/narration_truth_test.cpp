@@ -369,6 +369,33 @@ TEST_CASE("a link that loses everything is not said to work") {
        "The network is healed, but some links still lose every message."});
 }
 
+TEST_CASE("a commit that a candidate learns from a rejection is told, with the voters that result") {
+  expect_story(
+      reported("commit_from_rejection"),
+      {"in which only S2 votes.",
+       "S2 learns from S1's rejection of S2's PreVote that entry 2 is committed.",
+       "The only voter is S2 now.", "It is the only voter, so it needs no other server's pre-vote."});
+}
+
+TEST_CASE("a write that is too large is not told as a full log") {
+  expect_story(reported("write_exceeds_limit"), {"The request would have exceeded its limit"});
+}
+
+TEST_CASE("a swap that fails because of its own earlier attempt is told as such") {
+  expect_story(reported("swap_fails_on_own_write"),
+               {"the store may reject the retry.", "an earlier attempt took effect as entry 3."});
+}
+
+TEST_CASE("a leader steps down for the term of a message, which its sender may have left") {
+  expect_story(reported("sender_in_later_term"), {"S1 steps down: a message from S3 has term 2."});
+}
+
+TEST_CASE("a local read is not told as the state of a store that is still applying") {
+  expect_story(reported("local_read_before_apply"),
+               {"S3 must first apply 1 committed write",
+                "a local read also sees writes that are still being applied."});
+}
+
 TEST_CASE("an action on a message names its kind, its sender and its receiver") {
   expect_story(reported("timeout_now_is_lost"),
                {"S1's TimeoutNow to S2 is lost. It was dropped on purpose.\n"});

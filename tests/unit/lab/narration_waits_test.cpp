@@ -58,7 +58,8 @@ TEST_CASE("a handover, a removal and a commit of an older term are each named co
   REQUIRE(stood.size() == 1);
   EXPECT(
       stood.front() ==
-      "S2 starts an election for term 2. S1 is transferring leadership to it, so it does not wait for its timer.");
+      "S2 starts an election for term 2. S1 sent it TimeoutNow to transfer leadership, so it does not wait for "
+      "its timer.");
   const auto removal = story_of(R"("seed": 1, "duration_ms": 2000, "cluster": {"members": 2}, "actions": [
     {"at_ms": 50, "do": "timeout", "node": "S1"}, {"at_ms": 1000, "do": "reconfigure", "remove": ["S1"]}])");
   EXPECT(told(removal, "S1 steps down as leader of term 1.").size() == 1);

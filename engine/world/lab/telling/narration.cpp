@@ -6,10 +6,12 @@
 
 #include "base/duration.h"
 #include "base/text.h"
+#include "kv/store.h"
 #include "lab/telling/action_words.h"
 #include "lab/telling/narration_mistakes.h"
 #include "lab/telling/narration_parts.h"
 #include "lab/telling/rules.h"
+#include "sim/attempts.h"
 
 namespace raftarium::lab {
 
@@ -44,6 +46,41 @@ std::string entry_of_write(const sim::Request& write) {
   if (write.effect_index() == write.index) return text("It is entry ", write.index, " of the log");
   return text("It took effect as entry ", write.effect_index(), " of the log. Entry ", write.index,
               " is a retry that changed nothing");
+}
+
+// Without a session, the store may reject a retry although an earlier attempt has succeeded. Only a replay of the whole
+// log shows that. Its length is bounded, so that a run with many retries takes linear time.
+std::string about_earlier_attempts(const sim::World& world, const sim::Request& write) {
+  constexpr std::uint64_t kMaxReplayed = 1000;
+  constexpr const char* kUnknown =
+      " That entry is a retry without a session, so an earlier attempt may have taken effect.";
+  if (!write.no_session || !write.in_doubt) return "";
+  const member::Member& member = world.member(write.answered_by);
+  if (!member.running() || member.node().first_index().value() > 1 ||
+      member.node().last_index() < write.index || write.index.value() > kMaxReplayed)
+    return kUnknown;
+  kv::Store store;
+  const auto log = member.node().entries(raft::Index(1), write.index, raft::kNoLimit);
+  for (const raft::Entry& entry : log.entries) {
+    if (entry.type != raft::EntryType::Normal || entry.data.empty()) continue;
+    const auto command = kv::decode(entry.data);
+    if (!command.ok()) continue;
+    const kv::Outcome outcome = store.apply(entry.index.value(), *command);
+    if (outcome.succeeded && outcome.refusal == kv::Refusal::None &&
+        sim::are_attempts_of_one_request(command->client, write.command.client))
+      return text(" That entry is a retry without a session: an earlier attempt took effect as entry ",
+                  entry.index, ".");
+  }
+  return "";
+}
+
+const char* about_retry(const sim::Request& request) {
+  if (request.is_read()) return "A read changes nothing, so it is safe to retry.";
+  if (!request.no_session)
+    return "Same session and sequence number: it takes effect at most once, however often it is sent.";
+  return request.kind == sim::Request::Kind::Swap
+             ? "It has no session: if an earlier attempt takes effect, the store may reject the retry."
+             : "It has no session: if an earlier attempt takes effect as well, it takes effect twice.";
 }
 
 Line about(const sim::World& world, const Memory& memory, const sim::Event& event) {
@@ -89,13 +126,9 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
         return Told{text("The client has no time left to retry ", request_text(request), "."),
                     text("Its deadline comes before the end of its backoff of ", pause, ".")};
       }
-      return Told{
-          text("The client will retry ", request_text(request), " at ", world.name(event.node), " in ",
-               pause, "."),
-          request.is_read() ? "A read changes nothing, so it is safe to retry."
-          : request.no_session
-              ? "It has no session: if an earlier attempt takes effect as well, it takes effect twice."
-              : "Same session and sequence number: it takes effect at most once, however often it is sent."};
+      return Told{text("The client will retry ", request_text(request), " at ", world.name(event.node),
+                       " in ", pause, "."),
+                  about_retry(request)};
     }
     case Kind::RequestRefused:  // comes with the reply, when the server may have another role already
       if (const sim::Request& request = world.requests()[event.request - 1]; request.redirects > 0) {
@@ -126,7 +159,8 @@ Line about(const sim::World& world, const Memory& memory, const sim::Event& even
             text(request_text(request), " is rejected by the store."),
             text(request.kind == sim::Request::Kind::Swap ? "The key did not have the expected value"
                                                           : "Its fencing token was out of date",
-                 " when entry ", request.effect_index(), " was applied.")};
+                 " when entry ", request.effect_index(), " was applied.",
+                 about_earlier_attempts(world, request))};
       }
       if (event.request_state == sim::RequestState::Committed) {
         return Told{text(request_text(request), " is acknowledged."),

@@ -142,11 +142,22 @@ class Around {
   std::size_t at_;
 };
 
-// Members follow their leader's configuration, so only the leader's is told, and that a member is outside of it.
+// Only a commit that a member learns from a vote or a vote request names a peer.
+bool is_commit_from_votes(const raft::Event& e) {
+  return e.kind == RaftKind::CommitAdvanced && e.peer != raft::kNone;
+}
+
+// Members follow their leader's configuration, so only the leader's is told, and that a member is outside of it or has
+// learned of it without a leader.
 Line about_configuration(const sim::World& world, const Memory& memory, const raft::Event& e) {
   const raft::Status status = world.member(e.node).status();
   const raft::ConfState& now = status.conf_state;
-  if (now.has(e.node) && status.soft_state.role != raft::Role::Leader) return std::nullopt;
+  const bool is_from_votes =
+      std::any_of(world.events().begin(), world.events().end(), [&](const sim::Event& one) {
+        return one.kind == sim::Event::Kind::Raft && one.node == e.node && is_commit_from_votes(one.raft);
+      });
+  if (now.has(e.node) && status.soft_state.role != raft::Role::Leader && !is_from_votes)
+    return std::nullopt;
   const raft::ConfState* newest = memory.newest(e.node);
   const bool runs = world.member(e.node).running();
   const bool differs = runs && newest != nullptr && *newest != now;
@@ -292,6 +303,9 @@ std::string why_it_stands(const sim::World& world, const Around& around, const M
                   listed_names(world.config().names, stale),
                   " granted for the previous term, not for this one. It votes for itself.");
     }
+    const raft::ConfState configuration = world.member(node).status().conf_state;
+    if (configuration.voters == std::vector{node} && configuration.voters_outgoing.empty())
+      return "It is the only voter, so it needs no other server's pre-vote. It votes for itself.";
     const raft::Bugs& bugs = world.config().bugs;
     const bool miscounts = bugs.contains(raft::Bug::HalfIsEnough) || bugs.contains(raft::Bug::JointUnion) ||
                            bugs.contains(raft::Bug::LateVotesCount);
@@ -304,7 +318,7 @@ std::string why_it_stands(const sim::World& world, const Around& around, const M
       return text(world.name(leader),
                   " sent it TimeoutNow, but aborted the leadership transfer before the message arrived.");
     return text(world.name(leader),
-                " is transferring leadership to it, so it does not wait for its timer.");
+                " sent it TimeoutNow to transfer leadership, so it does not wait for its timer.");
   }
   if (around.follows(sim::Command::Kind::Timeout)) return "It was forced to time out. It votes for itself.";
   return "Its election timer expired. It votes for itself.";
@@ -328,8 +342,20 @@ std::string why_it_asks(const sim::World& world, const Around& around) {
                          : " A pre-vote only asks whether it could win, and starts no new term.");
 }
 
+Told about_commit_from_votes(const sim::World& world, const sim::Event& event) {
+  const raft::Event& e = event.raft;
+  const sim::Event* by = Around(world, event).cause();
+  const std::string source = by != nullptr && by->kind == sim::Event::Kind::Delivered
+                                 ? message_text(world, e.peer, e.node, by->message_type, by->message_reject)
+                                 : world.name(e.peer);
+  return {
+      text(world.name(e.node), " learns from ", source, " that entry ", e.entry.index, " is committed."),
+      "The newly committed entries include a configuration change."};
+}
+
 Line about_commit(const sim::World& world, const sim::Event& event) {
   const raft::Event& e = event.raft;
+  if (is_commit_from_votes(e)) return about_commit_from_votes(world, event);
   if (world.process(e.node) != sim::ProcessState::Running ||
       world.member(e.node).node().role() != raft::Role::Leader) {
     return std::nullopt;
@@ -399,7 +425,7 @@ Line about_probe(const sim::World& world, const Memory& memory, const sim::Event
     return Told{
         what, text("A rejection from ", world.name(e.peer), " arrived late, when its log already matched. ",
                    world.name(e.node), " cannot tell, so it retries from index ", e.entry.index, ".")};
-  return Told{what, text(world.name(e.peer), " rejected an AppendEntries that does not match its log, so ",
+  return Told{what, text(world.name(e.peer), " rejected an AppendEntries that did not match its log, so ",
                          world.name(e.node), " retries from index ", e.entry.index, " (§5.3).")};
 }
 
@@ -473,7 +499,7 @@ Line about_higher_term(const sim::World& world, const Around& around, const raft
   const std::string who = world.name(e.node);
   if (e.was_leader) {
     return Told{
-        text(who, " steps down: ", world.name(e.peer), " is in term ", e.seen_term, "."),
+        text(who, " steps down: a message from ", world.name(e.peer), " has term ", e.seen_term, "."),
         text("A leader of term ", e.term, " becomes a follower when it sees a higher term (§5.1).")};
   }
   // A changed rule may also take a grant, or an equal term, for a higher term.
@@ -513,8 +539,9 @@ std::string because(raft::Refusal refusal, Tense tense) {
         "It was not in the configuration that it knew."},
        {raft::Refusal::LeaderTransferring, "A leadership transfer is in progress.",
         "A leadership transfer was in progress."},
-       {raft::Refusal::UncommittedLimit, "It has reached its limit of uncommitted entries.",
-        "It had reached its limit of uncommitted entries."}}};
+       {raft::Refusal::UncommittedLimit,
+        "The request would exceed its limit on the size of uncommitted entries.",
+        "The request would have exceeded its limit on the size of uncommitted entries."}}};
   for (const Reason& reason : kReasons) {
     if (reason.refusal == refusal) return tense == Tense::Past ? reason.past : reason.present;
   }

@@ -4,6 +4,7 @@
 #include "kv/command.h"
 #include "lab/telling/leases.h"
 #include "lab/telling/narration_parts.h"
+#include "sim/apply_queue.h"
 
 namespace raftarium::lab {
 
@@ -86,6 +87,10 @@ std::string why_fresh(const sim::World& world, const sim::Request& read) {
   if (read.mode == member::ReadMode::Serializable) {
     const std::string who = world.name(read.answered_by);
     if (read.index.is_zero()) return text(who, " has not applied any entry, so the result may be stale.");
+    if (sim::takes_time_to_apply(world.config(), read.answered_by))
+      return text(
+          who, " answers from the entries that it knows to be committed, through index ", read.index,
+          ", so the result may be stale. In this model, a local read also sees writes that are still being applied.");
     return text("This is ", who, "'s local state at index ", read.index, ", which may be stale.");
   }
   if (!read.by_lease) return about_read_index(world, read) + about_missed_write(world, read);

@@ -310,7 +310,8 @@ std::string outdated_text(const sim::World& world, const Memory& memory, NodeId 
     return "";
   const Nodes voters = voters_of(*newest);
   return text(" ", world.name(candidate), " does not know the latest configuration, in which ",
-              listed_names(world.config().names, voters), voters.size() == 1 ? " votes." : " vote.");
+              voters.size() == 1 ? "only " : "", listed_names(world.config().names, voters),
+              voters.size() == 1 ? " votes." : " vote.");
 }
 
 Nodes without(const Nodes& all, const Nodes& some) {

@@ -64,7 +64,7 @@ const char* rule_of_core(const raft::Event& event) {
       {Kind::LogTruncated, Rule::AppendConflict},
       {Kind::AppendRejected, Rule::AppendConsistency},
       {Kind::ProbeBack, Rule::AppendFailed},
-      {Kind::CommitAdvanced, Rule::Commit},  // the story tells only the leader's commits
+      {Kind::CommitAdvanced, Rule::Commit},
       {Kind::ConfigurationChanged, Rule::ApplyChange},
       {Kind::ConfChangeRefused, Rule::OneChange},
       {Kind::LeaderLeaves, Rule::LeaderRemoved},
@@ -75,6 +75,7 @@ const char* rule_of_core(const raft::Event& event) {
       {Kind::TransferAborted, Rule::AbortTransfer},
   }};
   if (event.kind == Kind::VoteRefused) return rule_of_refusal(event);
+  if (event.kind == Kind::CommitAdvanced && event.peer != raft::kNone) return cite(Rule::CommitFromVotes);
   for (const Row& row : kRows) {
     if (row.kind == event.kind) return cite(row.rule);
   }
