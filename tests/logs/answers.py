@@ -26,7 +26,7 @@ NEVER = (r"force-new-cluster|peers\.json", r"\b1970\b", "nothing speaks of Raft"
 WHOLE = r"(other members'|others') logs|logs of the other"
 CERTIFICATES = r"certificate|\bTLS\b"
 NO_SPACE = r"no space|quota|out of space"
-# The steps are in the handbook, and in etcd's documentation.
+# The risks are in the handbook, and the steps in etcd's documentation.
 REJOIN = (r"replace|join again as new", r"\?answer=replace-member", "etcd.io/docs")
 
 CASES = [
@@ -90,7 +90,7 @@ CASES = [
     # A member crashes, or cannot start or join.
     Case("unknown_panic.log", "s1 crashed", says=("nil pointer",), never=("damaged",), trouble=True),
     Case("downgraded.log", "s1 cannot read.*newer version", never=("replace", "Also:"), trouble=True),
-    Case("gap_in_log.log", "damaged", says=("Replace", r"hashicorp\.com/consul"), trouble=True),
+    Case("gap_in_log.log", "damaged", says=("must be replaced", r"hashicorp\.com/consul"), trouble=True),
     Case("tikv_entries_lost.log", "region 8.*lost.*700.*712", says=("must be replaced", "docs.pingcap.com"),
          trouble=True),
     Case("https_without_key.log", "m1 cannot start.*no certificate", says=("--peer-cert-file",), trouble=True),
@@ -99,7 +99,7 @@ CASES = [
     Case("only_member_leaves.log", "too few started", says=("only member",), never=("missing members",), trouble=True),
     Case("k3s_join_refused.log", "the cluster refused", says=("must be removed", "K3s.*own guides"), trouble=True),
     Case("k3s_quota_panic.log", NO_SPACE, says=("--etcd-arg",), trouble=True),
-    Case("peer_through_proxy.log", "HTTP proxy", says=("NO_PROXY",), never=("remove its old entry",), trouble=True),
+    Case("peer_through_proxy.log", "HTTP proxy", says=("NO_PROXY",), never=("old entry",), trouble=True),
     Case("apiserver_sees_expired.log", "server's certificate.*expired", says=("check-expiration",), trouble=True),
     Case("client_other_authority.log", "TLS fails between a client", never=("--peer-",), trouble=True),
     Case("kubeadm_no_member.log", r"no member.*192\.0\.2\.15", says=("advertise-address",), trouble=True),
@@ -130,7 +130,7 @@ CASES = [
     Case("learner_behind.log", "still a learner", says=("not at risk",), trouble=True),
     Case("client_refused.log", "nothing listening", never=("Also:",), trouble=True),
     Case("consul_cannot_join.log", "cannot join", says=("retry_join",), never=("Also:",), trouble=True),
-    Case("talos_waits.log", "waits", says=("talosctl bootstrap once", "second, empty"), trouble=True),
+    Case("talos_waits.log", "waits", says=("Only a new cluster", "second, empty"), trouble=True),
     Case("discovery_unreachable.log", "discovery failed", never=("replace",), trouble=True),
     Case("cockroach_clock_fatal.log", "ended itself.*clocks", never=("crashed",), trouble=True),
     Case("snapshots_gone.log", "folder of snapshots", never=("cannot reach", "unreachable"), trouble=True),
@@ -165,7 +165,8 @@ CASES = [
     Case("tikv_torn_write.log", never=("damaged", "replace"), trouble=False),
     Case("kraft_new_cluster_id.log", "another cluster", says=("set the stored one",), never=("join it as new",),
          trouble=True),
-    Case("all_damaged.log", "m1 and m2.*damaged", says=("What to do: Delete nothing unless",), trouble=True),
+    Case("all_damaged.log", "m1 and m2.*damaged", says=("What to do: Delete nothing", "only if the remaining"),
+         trouble=True),
     # Prose is no log.
     Case("heading.md", never=("mismatch after a restart", r"\d{4} h", "another cluster")),
     Case("fences.md", says=(r"(kv-2\S*|6{8}-[-0-9]+) led",), never=("```",)),
@@ -196,7 +197,7 @@ CASES = [
     Case("purge_skips_file.log", never=("cannot start",), trouble=False),
     Case("removed_or_forbidden.log", "removed", says=("403", "member list"), never=("certain",), trouble=True),
     Case("watches_used_up.log", "1 error is unexplained", never=("has no space", "What to do"), trouble=True),
-    Case("tikv_newer_format.log", "another version", never=("must be replaced",), trouble=True),
+    Case("tikv_newer_format.log", "another version", never=("store must be replaced",), trouble=True),
     Case("cockroachdb_peer_decommissioned.log", "node 4 was decommissioned", never=("delete its data",)),
     # Lines that no table explains. threads/ has excerpts of public bug reports.
     Case("audit_fails.log", "leads, but 60 errors are unexplained", says=("30 times", "bad file descriptor"),
@@ -217,6 +218,15 @@ CASES = [
     Case("removed_peer_calls.log", "bb22.* was removed", says=("Risk:",), trouble=True),
     Case("sync_then_higher_term", "disk of the leader a took 4 s", never=("stalled",), trouble=True),
     Case("two_clusters", says=("one of 2 Raft groups", "--group (5{16}|7{16})"), never=("Also:",), members=3),
+    Case("tikv_two_silent_voters.log", "no leader", says=("12 and .*13 gave no vote", "at least 3 members"),
+         never=("two members",), members=3, trouble=True),
+    Case("kraft_graceful_resignation.log", "leader node 0 was shut down", says=("term 412", r"\n3 members"),
+         leaders=("0",)),
+    Case("consul_misses_itself.log", "^b .*leaving the cluster", never=("Also:", "Start that server"), trouble=False),
+    Case("cockroach_from_grep.log", "^node 4 ended itself", says=("start node 4 again",), trouble=True),
+    Case("brief_refusals.log", says=(r"Known warnings.*twice.*ignored MsgPreVote from 1a6e",), trouble=False),
+    Case("disruptor_beside_dead_member.log", says=("n3 was down", r"10\.0\.0\.2:8300 disrupted.*log is behind"),
+         trouble=True),
     # Real runs.
     Case("etcd_wal_deleted.log", "started again from the beginning.*term 2", trouble=True),
     Case("consul_killed", "s3 was down.*leader stayed", never=("gossip", "not understood", "Also:"), trouble=True),

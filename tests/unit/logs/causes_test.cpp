@@ -204,15 +204,44 @@ TEST_CASE("a product gets the remedy of its library, but not that of a product t
 }
 
 TEST_CASE("no remedy has steps of its own that change or remove data") {
-  static constexpr const char* kSteps[] = {
-      "member remove",        "member add",      "member update",    "remove-peer",
-      "member delete",        "store delete",    "delete node",      "node decommission",
-      "force-new-cluster",    "peers.json",      "snapshot restore", "pd-recover",
-      "remove-failed-stores", "etcdctl compact", "defrag ",          "alarm disarm",
-      "storage.sh format",    "-migrate",        " aside",           "with an empty",
-      "delete {its",          "delete old",      "delete auxiliary", "num_replicas"};
+  static constexpr const char* kSteps[] = {"member remove",
+                                           "member add",
+                                           "member update",
+                                           "remove-peer",
+                                           "member delete",
+                                           "store delete",
+                                           "delete node",
+                                           "node decommission",
+                                           "force-new-cluster",
+                                           "peers.json",
+                                           "snapshot restore",
+                                           "pd-recover",
+                                           "remove-failed-stores",
+                                           "etcdctl compact",
+                                           "defrag ",
+                                           "alarm disarm",
+                                           "storage.sh format",
+                                           "-migrate",
+                                           " aside",
+                                           "with an empty",
+                                           "delete {its",
+                                           "delete old",
+                                           "delete auxiliary",
+                                           "num_replicas",
+                                           "remove ",
+                                           "replace ",
+                                           "format ",
+                                           "restore ",
+                                           "compact ",
+                                           " init ",
+                                           "ctl bootstrap",
+                                           "raft join",
+                                           "--standalone",
+                                           "for the steps"};
   std::vector<std::string> texts = logs::mapped(all_remedies(), &logs::Remedy::text);
   for (const auto& [name, phrase] : logs::built_in_knowledge().phrases) texts.push_back(phrase);
+  for (const logs::Procedure& procedure : logs::built_in_knowledge().procedures)
+    texts.push_back(procedure.text);
   for (const std::string& text : texts) {
     CAPTURE(text);
     EXPECT(!logs::any_of(kSteps, [&](const char* step) { return logs::has_word(text, step); }));
@@ -220,10 +249,8 @@ TEST_CASE("no remedy has steps of its own that change or remove data") {
 }
 
 TEST_CASE("every remedy that removes or replaces a member names its risk and its procedure") {
-  static constexpr const char* kWords[] = {
-      "remove its", "remove it",       "remove the old",       "remove a dead", "remove those",
-      "be removed", "be replaced",     "replace the",          "replace this",  "{@replace_member}",
-      "as new",     "as a new member", "entry must be changed"};
+  static constexpr const char* kWords[] = {"be removed", "be replaced",     "{@replace_member}",
+                                           "as new",     "as a new member", "entry must be changed"};
   for (const logs::Remedy& remedy : all_remedies()) {
     CAPTURE(remedy.text);
     if (logs::any_of(kWords, [&](const char* word) { return logs::has_word(remedy.text, word); }))
@@ -231,7 +258,38 @@ TEST_CASE("every remedy that removes or replaces a member names its risk and its
   }
 }
 
-TEST_CASE("the procedures of etcd are answers of the handbook, and every product links to its own") {
+TEST_CASE("a remedy that may end in a procedure begins with a step that loses nothing") {
+  static constexpr const char* kOpenings[] = {"{@copy_first}",
+                                              "{@check_",
+                                              "Delete nothing",
+                                              "Keep ",
+                                              "Check ",
+                                              "Compare ",
+                                              "Read ",
+                                              "List ",
+                                              "Find out ",
+                                              "Wait ",
+                                              "Start ",
+                                              "Stop ",
+                                              "Bring ",
+                                              "Give ",
+                                              "Set ",
+                                              "Advertise ",
+                                              "Run etcdctl member list",
+                                              "Run pd-ctl member,",
+                                              "Run vault status",
+                                              "Run vault operator raft list-peers"};
+  for (const logs::Remedy& remedy : all_remedies()) {
+    std::string_view text = remedy.text;
+    while (text.find_first_of("[|") == 0 || text.starts_with("{?"))
+      text.remove_prefix(text[0] == '{' ? text.find('}') + 1 : 1);
+    const bool is_safe =
+        logs::any_of(kOpenings, [&](const char* words) { return text.starts_with(words); });
+    EXPECT_MESSAGE((remedy.procedure.empty() || is_safe), remedy.text);
+  }
+}
+
+TEST_CASE("every product links to its own procedures, and etcd also to answers of the handbook") {
   const logs::Knowledge& known = logs::built_in_knowledge();
   const std::filesystem::path root = std::filesystem::path(RAFTARIUM_MESSAGE_TABLES) / "../..";
   const std::string path = "assets/answers/14_troubleshooting.md";

@@ -103,7 +103,7 @@ TEST_CASE("a peer that accepts connections is not unreachable") {
   expect_answer(
       {R"([2026/03/01 10:00:00.123 +00:00] [ERROR] [raft_client.rs:516] ["connection aborted"] [addr=10.0.0.2:20160] )"
        R"([receiver_err="Socket closed"])"},
-      {"connected to the store", "\n1 member: TiKV; 2026-03-01"}, {"cannot reach"});
+      {"connected to the store", "\nat least 1 member: TiKV; 2026-03-01"}, {"cannot reach"});
 }
 
 TEST_CASE("codes tell errors apart, and random names do not") {
@@ -276,7 +276,7 @@ TEST_CASE("an earlier silence is not the evidence of an outage") {
       {warns(10, "raft: rejecting vote request since we have a leader: from=b leader=10.0.0.1:8300"),
        warns(11, "raft: failed to contact: server-id=b time=5.25s"),
        warns(15, "raft: failed to contact: server-id=b time=2.5s"), append_fails(18, "i/o timeout")},
-      {"from 10:00:12", "earlier silence was reported at 10:00:11"}, {"5.25s"});
+      {"from 10:00:12", "earlier silence was reported at 10:00:11"}, {"ndjson:2  "});
 }
 
 TEST_CASE("a member that was added again need not join, and no member is counted twice") {

@@ -31,6 +31,7 @@ inline std::string yields_of(const Reading& reading) {
   add("sign", saying.sign);
   add("self", saying.self);
   add("peer", saying.peer);
+  add("peers", joined(reading.peers));
   add("leader", saying.leader);
   add("group", saying.group);
   number("term", saying.term);

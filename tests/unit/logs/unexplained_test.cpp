@@ -191,7 +191,7 @@ TEST_CASE("a report invents no fraction, no date and no totals") {
   const std::string leads = R"( [INFO] raft: Node at 10.0.0.1:8300 [Leader] entering Leader state)";
   const std::string report = report_on({"2026/03/01 17:54:15" + leads});
   EXPECT(logs::contains(report, "17:54:15  10.0.0.1:8300 leads"));
-  EXPECT(logs::contains(report, "\n1 member, 1 leader term"));
+  EXPECT(logs::contains(report, "\nat least 1 member, 1 leader term"));
   EXPECT(
       logs::contains(report_on({"2026/03/01 17:54:15" + leads, "2026/03/01 17:54:19.250 [INFO] app: on"}),
                      "17:54:15  10.0.0.1:8300 leads"));

@@ -76,6 +76,7 @@ void Reading::clear() {
   outgoing.clear();
   learners.clear();
   silent.clear();
+  peers.clear();
   introductions.clear();
   rows.clear();
 }

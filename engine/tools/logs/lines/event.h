@@ -194,6 +194,7 @@ struct Reading {
   std::vector<std::string_view> outgoing;
   std::vector<std::string_view> learners;
   std::vector<std::string_view> silent;  // voters that have not answered a candidate
+  std::vector<std::string_view> peers;   // if the line names several, it is one event for each
   std::vector<Introduction> introductions;
   Settings settings;
   std::vector<std::string_view> rows;  // of the tables that matched: "etcd.json: messages[3]"

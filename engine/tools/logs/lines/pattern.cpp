@@ -45,6 +45,7 @@ constexpr SlotName kSlotNames[kSlots] = {
     {"voters", FieldType::Text},
     {"outgoing", FieldType::Text},
     {"learners", FieldType::Text},
+    {"peers", FieldType::Text},
     {"votes", FieldType::Text},
     {"servers", FieldType::Text},
     {"members", FieldType::Text},

@@ -42,6 +42,7 @@ enum class Slot : std::uint8_t {
   Voters,
   Outgoing,
   Learners,
+  Peers,
   Votes,
   Servers,
   Members,

@@ -315,6 +315,7 @@ class LineMatcher {
     read_id_list(values_[Slot::Voters], is(RowMark::DecimalIds), record_.fields, reading_.voters);
     read_id_list(values_[Slot::Outgoing], is(RowMark::DecimalIds), record_.fields, reading_.outgoing);
     read_id_list(values_[Slot::Learners], is(RowMark::DecimalIds), record_.fields, reading_.learners);
+    read_id_list(values_[Slot::Peers], false, record_.fields, reading_.peers);
     if (has(Slot::Votes)) read_vote_list(values_[Slot::Votes], reading_);
     read_server_list(values_[Slot::Servers], reading_);
     if (has(Slot::Members)) read_member_list(values_[Slot::Members], reading_);

@@ -123,7 +123,8 @@ struct Process {
   std::array<std::uint64_t, 3> sentences{};
   bool says_begin = false;  // the line about its start names it
   bool mixed = false;       // lines of several members alternate, so those without a name can be anyone's
-  TimeUs heartbeat_us = 0;  // 0 if unknown
+  bool has_several_stores = false;  // so `store` is only the first of them
+  TimeUs heartbeat_us = 0;          // 0 if unknown
   TimeUs election_us = 0;
   std::optional<bool> pre_vote;
   Names::Id version = 0;
@@ -163,21 +164,16 @@ struct Unread {
   std::string text;  // the start of the example
 };
 
-// An event that may report trouble. Elections and lost connections do not count, because the story tells them.
-struct Complaint {
-  Kind kind = Kind::Sign;
-  Reason reason = Reason::None;
-  Names::Id sign = 0;
-};
-
 // Warnings or errors that differ only in numbers, ids and addresses.
 struct Template {
+  static constexpr std::size_t kMaxPlaces = 8;
+
   Level level = Level::Unknown;
-  bool is_known = false;  // the tables know the message
-  bool is_event = false;
-  std::optional<Complaint> complaint;
+  bool is_known = false;    // the tables know the message
+  Names::Id sign = 0;       // set if the lines are only a sign, which may be good news
   bool is_variant = false;  // several earlier templates begin with the same words
   std::uint64_t count = 0;
+  std::vector<Place> places;   // of the first kMaxPlaces lines that were read
   Place place;                 // of the earliest line
   std::string text;            // its message
   std::optional<Stamp> first;  // its time, as written
@@ -205,7 +201,7 @@ struct Collection {
   std::uint64_t untold = 0;         // events whose member is unknown
   std::uint64_t cut = 0;            // lines whose end is missing
   std::uint64_t unknown_lines = 0;  // counted by template, and not known to the tables
-  // Unknown lines beyond the limit of templates.
+  // Lines beyond the limit of templates.
   std::uint64_t ungrouped_warnings = 0;
   std::uint64_t ungrouped_errors = 0;
   Unread unread;               // in no known format

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "logs/lines/scan.h"
+#include "logs/lines/tables.h"
 #include "logs/merge/sets.h"
 
 namespace raftarium::logs {
@@ -11,6 +12,8 @@ namespace raftarium::logs {
 namespace {
 
 using NameSet = std::set<Names::Id>;
+
+constexpr std::string_view kLogSuffix = ".log";  // a label with it is the name of a file, from grep
 
 bool is_uuid(const std::string& id) { return id.size() == 36 && id[8] == '-' && id[13] == '-'; }
 
@@ -97,6 +100,7 @@ class Census {
       if (!anybody_.contains(sets_.of(name))) by_set[sets_.of(name)];
     }
     describe(by_set);
+    mark_aliases(by_set);
     // Sort by name, so that the order of the files does not matter.
     std::multimap<std::pair<std::string, std::string>, Names::Id> sorted;
     for (const auto& [set, member] : by_set) sorted.emplace(std::pair(member.name, member.id), set);
@@ -178,13 +182,27 @@ class Census {
     }
   }
 
+  // The id of a node or store in the lines is a better name than that of a file, but not than that of a host or pod.
+  std::string name_of_log(const Process& process) const {
+    const std::string& word = products()[process.product].store_word;
+    const bool is_file = process.label == 0 || text(process.label).ends_with(kLogSuffix);
+    const auto known = stores_.find(logs_.key(process));
+    if (!is_file || word.empty() || process.has_several_stores || known == stores_.end())
+      return logs_.name(process);
+    if (process.store == 0 && known->second.size() > 1) return logs_.name(process);
+    return word + ' ' + text(process.store != 0 ? process.store : *known->second.begin());
+  }
+
   // The remaining processes are named after their logs. Pasted parts that overlap in time come from different members.
   void name_by_logs() {
+    for (const Process& process : found_.processes) {
+      if (process.store != 0) stores_[logs_.key(process)].insert(process.store);
+    }
     std::map<std::string, std::uint32_t> first_of;
     for (const auto& [index, peers] : peers_) {
       if (own_[index] != 0) continue;
       const Process& process = found_.processes[index];
-      std::string name = logs_.name(process);
+      std::string name = name_of_log(process);
       const Process& first = found_.processes[first_of.try_emplace(name, index).first->second];
       if (process.has_times && first.first.file == process.first.file && first.part != process.part &&
           first.first_us < process.last_us && process.first_us < first.last_us &&
@@ -348,6 +366,57 @@ class Census {
     }
   }
 
+  // The kinds of names that the lines give a member, as bits. Two members with names of the same kind are different.
+  unsigned kinds_of_names(const Member& member) const {
+    enum : unsigned { kId = 1, kAddress = 2, kName = 4 };
+    const unsigned id = member.id.empty() ? 0U : kId;
+    // A member that has moved logs its new address, while the others still call the old one.
+    if (member.has_log()) return id;
+    const unsigned known = id | (member.address.empty() || is_anywhere(member.address) ? 0U : kAddress);
+    // Only hashicorp/raft and its products call a peer by anything but its id.
+    if (!has_hashicorp_ || is_uuid(member.name)) return known | kId;
+    if (contains(member.name, ":")) return known | kAddress;
+    return member.name == member.id ? known : known | kName;
+  }
+
+  // A run without an id may be the same member as another run in its log, at a new address.
+  void mark_runs_without_id(std::map<Names::Id, Member>& members) const {
+    std::set<std::pair<LogNames::Key, std::uint32_t>> taken;  // logs and their parts
+    for (const bool with_id : {true, false}) {
+      for (auto& [set, member] : members) {
+        if (!member.has_log() || member.is_client || member.id.empty() == with_id) continue;
+        const Process& run = found_.processes[member.processes.front()];
+        const bool is_taken = !taken.emplace(logs_.key(run), run.part).second;
+        member.may_be_alias = is_taken && !with_id && !run.mixed;
+      }
+    }
+  }
+
+  // A member without a log counts only if it differs from all that count so far: by a name of the same kind, or because
+  // their logs name it as a peer.
+  void mark_aliases(std::map<Names::Id, Member>& members) {
+    std::map<Names::Id, NameSet> peers_of;
+    for (const auto& [index, peers] : peers_) {
+      has_hashicorp_ = has_hashicorp_ || found_.processes[index].dialect == Dialect::Hashicorp;
+      for (const Names::Id peer : peers) peers_of[set_of(index)].insert(sets_.of(peer));
+    }
+    std::map<unsigned, NameSet> counted;  // by the kinds of their names
+    mark_runs_without_id(members);
+    for (const auto& [set, member] : members) {
+      if (member.has_log() && !member.is_client && !member.may_be_alias)
+        counted[kinds_of_names(member)].insert(set);
+    }
+    for (auto& entry : members) {
+      if (entry.second.has_log()) continue;
+      const unsigned kinds = kinds_of_names(entry.second);
+      const auto names_it = [&](Names::Id other) { return peers_of[other].contains(entry.first); };
+      entry.second.may_be_alias = any_of(counted, [&](const auto& others) {
+        return (others.first & kinds) == 0 && !all_of(others.second, names_it);
+      });
+      if (!entry.second.may_be_alias) counted[kinds].insert(entry.first);
+    }
+  }
+
   // Names members with a generated id after their host or pod, or after their file, if these differ.
   void name_by_places(std::map<Names::Id, Member>& members, bool by_label) {
     std::map<std::string, NameSet> sets_at;
@@ -376,8 +445,10 @@ class Census {
   NameSet mentioned_;
   NameSet voters_;  // of any configuration
   NameSet leaders_;
+  bool has_hashicorp_ = false;
   NameSet anybody_;  // mentioned members that fit several logs
   std::map<Names::Id, std::string> log_names_;
+  std::map<LogNames::Key, NameSet> stores_;  // that each log names as its own
 };
 
 }  // namespace
@@ -387,6 +458,7 @@ LogNames::LogNames(const Collection& found) : found_(found), stems_(names_of_fil
 std::string LogNames::name(const Process& process) const {
   const std::string& label = found_.names.text(process.label);
   if (label.empty()) return stems_[process.first.file - 1];
+  if (label.ends_with(kLogSuffix)) return label.substr(0, label.size() - kLogSuffix.size());
   return label.starts_with("pod/") ? label.substr(4, label.find('/', 4) - 4) : label;  // from kubectl
 }
 

@@ -19,6 +19,7 @@ struct Member {
   std::vector<std::uint32_t> processes;  // in order of their starts; empty if its own log is missing
   TimeUs offset_us = 0;                  // the correction of its clock
   bool is_client = false;                // its log is that of a client or an agent, so it is no real member
+  bool may_be_alias = false;  // no line rules out that this is another name of a member without this mark
   bool has_log() const { return !processes.empty(); }
 };
 

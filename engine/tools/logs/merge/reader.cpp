@@ -47,7 +47,10 @@ void Reader::read(const WholeLine& line) {
     templates_.add(line, file_, record_, reading_, false);
     return;
   }
-  if (reading_.is_event && repeats_panic()) return;
+  if (reading_.is_event && repeats_panic()) {
+    templates_.add(line, file_, record_, reading_, true);
+    return;
+  }
   // A source changes the stamp, so the line is counted first.
   Source* const writer = known || record_.stamp ? &source_of(line) : nullptr;
   const bool is_counted =
@@ -70,8 +73,12 @@ void Reader::read(const WholeLine& line) {
   }
   event.is_loose = is_loose;
   introduce(found_.processes[event.process]);
-  if (reading_.is_event && refine_by_role(event.process) && buffer_.keep(event, record_, reading_))
-    source.note_event();
+  if (!reading_.is_event || !refine_by_role(event.process)) return;
+  if (reading_.peers.empty()) reading_.peers.push_back(reading_.saying.peer);
+  for (const std::string_view peer : reading_.peers) {
+    reading_.saying.peer = peer;
+    if (buffer_.keep(event, record_, reading_)) source.note_event();
+  }
 }
 
 // After a line of the level "panic", Go prints its message again, but without the error that explains it.

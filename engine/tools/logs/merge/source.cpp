@@ -87,6 +87,8 @@ void Source::note_line(Process& process, const Record& record, const Reading& re
   if (!is_built_on(process.product, product_)) process.product = product_;
   if (is_built_on(reading.product, process.product)) process.product = reading.product;
   if (process.store == 0) process.store = found_.names.id(reading.settings.store);
+  if (!reading.settings.store.empty() && reading.settings.store != found_.names.text(process.store))
+    process.has_several_stores = true;
   process.has_times = process.has_times || line.has_time;
   process.has_zone = zone_us_.has_value();
   auto& sentences = process.sentences;

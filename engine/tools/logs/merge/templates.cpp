@@ -1,6 +1,7 @@
 #include "logs/merge/templates.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <vector>
 
@@ -190,17 +191,20 @@ Level level_of(const WholeLine& line, const Record& record, const Reading& readi
   return record.stamp || !line.is_loose ? Level::Info : Level::Unknown;
 }
 
+// Whether the event may report trouble, even if the product logs it at a low level.
 bool is_complaint(const Saying& saying) {
-  // A sign with a duration only says for how long the peer has been silent.
-  if (saying.is(Kind::PeerDown))
-    return saying.reason >= Reason::Unresolved || (!saying.sign.empty() && saying.duration_us == 0);
-  return saying.is(Kind::Failed, Kind::RefusedStart, Kind::CannotStand, Kind::RefusedRemoved,
-                   Kind::SlowSync, Kind::SlowApply, Kind::LateHeartbeat, Kind::Overloaded, Kind::ClockApart,
-                   Kind::Alarm, Kind::Sign);
+  // Every contested election has rejections for the other reasons.
+  if (saying.is(Kind::RefusedVote))
+    return is_one_of(saying.reason, Reason::HasLeader, Reason::NotAVoter, Reason::NotInConfiguration);
+  return saying.is(Kind::Failed, Kind::RefusedStart, Kind::NoQuorum, Kind::NoLeader, Kind::CannotStand,
+                   Kind::LowerTerm, Kind::RemovedSelf, Kind::RefusedRemoved, Kind::PeerDown, Kind::SlowSync,
+                   Kind::SlowApply, Kind::LateHeartbeat, Kind::Overloaded, Kind::ClockApart, Kind::Alarm,
+                   Kind::Sign);
 }
 
 // Returns whether the line is the earliest of its template so far.
-bool count_line(Template& all, const std::optional<Stamp>& stamp) {
+bool count_line(Template& all, Place place, const std::optional<Stamp>& stamp) {
+  if (all.places.size() < Template::kMaxPlaces) all.places.push_back(place);
   const bool is_first = all.count++ == 0 || (stamp && (!all.first || stamp->time_us < all.first->time_us));
   if (is_first) all.first = stamp;
   if (stamp) all.last_us = std::max(all.last_us, stamp->time_us);
@@ -297,17 +301,15 @@ bool TemplateTable::add(const WholeLine& line, std::uint32_t file, const Record&
   key_.assign(1, static_cast<char>(level)).append(name_of(reading.saying.kind));
   for (const std::string_view row : reading.rows) key_ += row;
   if (complains) key_.append(name_of(saying.reason)).append(saying.sign);
-  // A row without an event may list unrelated messages, which begin with different words.
-  if (!reading.is_event) {
-    std::size_t& variants = openings_[key_];
-    std::string own = key_ + std::string(opening_of(template_of(record.message.substr(0, kOpeningBytes))));
-    if (positions_.contains(own) || ++variants <= kMaxPerOpening) key_ = std::move(own);
-  }
+  // A row may list different messages, which begin with different words.
+  std::size_t& variants = openings_[key_];
+  std::string own = key_ + std::string(opening_of(template_of(record.message.substr(0, kOpeningBytes))));
+  if (positions_.contains(own) || ++variants <= kMaxPerOpening) key_ = std::move(own);
   Template* all = find_or_add(occurrence, key_);
-  if (all == nullptr || !count_line(*all, record.stamp)) return true;
+  if (all == nullptr || !count_line(*all, occurrence.place, record.stamp)) return true;
   set_example(*all, occurrence.place, message_of(record));
-  all->is_event = reading.is_event;
-  if (complains) all->complaint = {saying.kind, saying.reason, found_.signs.id(saying.sign)};
+  if (complains && saying.is(Kind::Sign) && saying.reason == Reason::None)
+    all->sign = found_.signs.id(saying.sign);
   return true;
 }
 
@@ -321,7 +323,7 @@ void TemplateTable::add_message(const Occurrence& line, std::string_view message
     if (similar >= kMaxPerOpening) {
       // An error of the system still makes a difference.
       key_ = opening + " ... " + std::string(guess_for(message));
-    } else if (sizes_[static_cast<std::size_t>(line.level)] < kMaxPerLevel) {
+    } else if (size_for(line) < kMaxPerLevel) {
       const std::size_t near_equals = count_near_equals(message);
       if (near_equals < kMaxPerOpening) ++openings_[opening];
       similar = std::max(similar, near_equals);
@@ -330,7 +332,7 @@ void TemplateTable::add_message(const Occurrence& line, std::string_view message
   Template* all = find_or_add(line, key_);
   if (all == nullptr) return;
   if (all->count == 0) all->is_variant = similar >= kFirstVariant;
-  if (count_line(*all, line.stamp)) set_example(*all, line.place, message);
+  if (count_line(*all, line.place, line.stamp)) set_example(*all, line.place, message);
 }
 
 // Notes the new template in `key_`, and returns how many earlier ones differ from it only in one of its first words.
@@ -364,9 +366,9 @@ Template* TemplateTable::find_or_add(const Occurrence& line, const std::string& 
   found_.unknown_lines += line.is_known ? 0 : 1;
   if (const auto known = positions_.find(key); known != positions_.end())
     return &found_.templates[known->second];
-  std::size_t& size = sizes_[static_cast<std::size_t>(line.level)];
+  std::size_t& size = size_for(line);
   if (size == kMaxPerLevel) {
-    if (!line.is_known && line.level >= Level::Warning)
+    if (line.level >= Level::Warning)
       ++(line.level == Level::Warning ? found_.ungrouped_warnings : found_.ungrouped_errors);
     return nullptr;
   }

@@ -2,12 +2,12 @@
 // TemplateTable: counts the warnings and errors of any program by template, which is a message without its numbers,
 // ids and addresses. Memory is bounded, however many different messages there are.
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "logs/files/joiner.h"
 #include "logs/merge/collection.h"
@@ -19,7 +19,7 @@ std::string template_of(std::string_view message);
 
 class TemplateTable {
  public:
-  // Each level has its own limit, so that a flood of warnings leaves room for a later error.
+  // Each level has its own limit, so that a flood of warnings leaves room for a later error. So have known lines.
   static constexpr std::size_t kMaxPerLevel = 2000;
   // Messages that begin with the same words may differ in a name that is not masked. Further ones share a template.
   static constexpr std::size_t kMaxPerOpening = 20;
@@ -42,13 +42,14 @@ class TemplateTable {
 
   void add_message(const Occurrence& line, std::string_view message);
   std::size_t count_near_equals(std::string_view message);
+  std::size_t& size_for(const Occurrence& line) { return sizes_[{line.level, line.is_known}]; }
   Template* find_or_add(const Occurrence& line, const std::string& key);
 
   Collection& found_;
   std::map<std::string, std::size_t, std::less<>> positions_;  // in Collection::templates
   std::map<std::string, std::size_t, std::less<>> openings_;   // how many templates begin with these words
   std::map<std::uint64_t, std::size_t> near_equals_;           // how many have all words but one in common
-  std::array<std::size_t, 5> sizes_{};                         // by level
+  std::map<std::pair<Level, bool>, std::size_t> sizes_;        // by level, and by whether they are known
   std::string key_;
 };
 

@@ -299,25 +299,15 @@ std::string heading(const Account& account) {
   std::string program = products()[history.product()].title;
   if (!versions.empty())
     program += (program.empty() ? "" : " ") + base::listed({versions.begin(), versions.end()});
-  std::size_t members = count_of(history.members(), [](const Member& one) { return !one.is_client; });
+  const auto [members, is_exact] = account.chronicle.size;
   const std::size_t with_log =
-      members - count_of(history.members(), [](const Member& one) { return !one.has_log(); });
-  // A log without an id or an address is that of a listed member, even if no line shows which one.
-  if (const Event* last = history.last_configuration(history.end_us() + 1)) {
-    MemberList listed = history.voters(*last);
-    add_members(listed, history.learners(*last));
-    const auto is_unmatched = [&](MemberId id) {
-      const Member& one = history.member(id);
-      return one.has_log() && !one.is_client && one.id.empty() && one.address.empty() && !is_in(listed, id);
-    };
-    members -= std::min(count_of(history.everyone(), is_unmatched),
-                        count_of(listed, [&](MemberId id) { return !history.member(id).has_log(); }));
-  }
+      count_of(history.members(), [](const Member& one) { return !one.is_client && one.has_log(); });
   std::string text;
   const auto add = [&](const char* separator, const std::string& part) {
     if (!part.empty()) text += (text.empty() ? "" : separator) + part;
   };
-  if (members > 0) text = counted(members, "member");
+  if (members > 0) text = (is_exact ? "" : "at least ") + counted(members, "member");
+  if (members > 0 && !account.chronicle.changes.empty()) text += " at the end";
   if (with_log > 0 && with_log < members) text += base::text(" (logs of ", with_log, ')');
   const TimeUs length_us = history.end_us() - history.begin_us();
   if (history.collection().has_times && length_us >= kSecondUs) add(", ", duration(length_us));

@@ -34,7 +34,8 @@ std::string dated_quote(const History& history, const Event* event);
 std::vector<std::pair<const char*, std::string>> parts_of(const Finding& finding);
 // "certain", "likely", "only a guess" or "cause unknown"
 const char* sureness_in_words(const Finding& finding);
-// "5 members, 41 s, 3 leader terms: etcd 3.4.23". Totals of nothing are left out, so it may be empty.
+// "5 members, 41 s, 3 leader terms: etcd 3.4.23". It begins with "at least" if no line gives the size. Totals of
+// nothing are left out, so it may be empty.
 std::string heading(const Account& account);
 
 }  // namespace raftarium::logs

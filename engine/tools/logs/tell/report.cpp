@@ -253,7 +253,9 @@ void write_json(const Account& account, std::ostream& out) {
                {"from", iso(history, history.begin_us())},
                {"until", iso(history, history.end_us())},
                {"members", Json::array()},
-               {"voters", names_json(history, account.chronicle.voters)}};
+               {"voters", names_json(history, account.chronicle.voters)},
+               {"size", account.chronicle.size.members},
+               {"size_bound", account.chronicle.size.is_exact ? "exact" : "at_least"}};
   for (const char* list : {"leaders", "outages", "changes", "story"}) json[list] = Json::array();
   for (const Finding& finding : account.diagnosis.findings)
     json["findings"].push_back(finding_json(history, finding));

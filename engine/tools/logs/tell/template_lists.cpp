@@ -12,12 +12,13 @@ namespace raftarium::logs {
 
 namespace {
 
-std::vector<TemplateRow> template_rows(const History& history, std::span<const Template* const> all) {
+std::vector<TemplateRow> template_rows(const History& history, std::span<const Template* const> all,
+                                       bool may_guess) {
   std::set<std::string_view> guessed;
   std::vector<TemplateRow> rows;
   for (const Template* lines : all) {
     const std::string time = first_time(history, *lines);
-    const bool is_new = !lines->guess.empty() && guessed.insert(lines->guess).second;
+    const bool is_new = may_guess && !lines->guess.empty() && guessed.insert(lines->guess).second;
     rows.push_back({base::text(name_of(lines->level), ", ", times(lines->count),
                                time.empty()       ? ""
                                : lines->count > 1 ? ", first at "
@@ -54,18 +55,19 @@ std::vector<TemplateList> template_lists(const Account& account) {
     const std::string count = count_unexplained(diagnosis);
     TemplateList& list = lists.emplace_back();
     list.title = count.empty() ? "Unexplained lines" : "Unexplained: " + count;
-    list.rows = template_rows(account.history, shown);
+    list.rows = template_rows(account.history, shown, true);
     if (const std::size_t more = diagnosis.unexplained.size() - shown.size(); more > 0)
       list.rest = counted(more, "more message") + "; ./raftarium logs --json lists them all.";
     if (const std::uint64_t left = found.ungrouped_errors + found.ungrouped_warnings; left > 0)
       list.rest += " There are too many different messages, so " + counted(left, "line") +
                    " could only be counted; read a shorter period.";
   }
+  // A finding knows more about a known error than a guess does, and the two could contradict each other.
   if (!diagnosis.passing.empty())
     lists.push_back({diagnosis.findings.empty()
                          ? "Known warnings and errors that show no cause by themselves"
-                         : "Other known warnings and errors, which were brief or may follow from the above",
-                     template_rows(account.history, diagnosis.passing), ""});
+                         : "Other known warnings and errors, which may or may not belong to the above",
+                     template_rows(account.history, diagnosis.passing, diagnosis.findings.empty()), ""});
   return lists;
 }
 

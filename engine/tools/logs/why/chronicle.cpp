@@ -195,6 +195,55 @@ void end_with_removal(const Chronicle& chronicle, LeaderTerm& leader_term) {
                     leader_term.ending == Ending::Unseen ? removal->time_us : leader_term.until_us);
 }
 
+// The members that a line shows to be outside the cluster, and that no later line adds or lists again.
+MemberList find_outsiders(const History& history) {
+  MemberList outsiders;
+  for (const Event& event : history.events()) {
+    const bool is_stranger = event.is(Kind::PeerDown, Kind::RefusedVote) &&
+                             is_one_of(event.reason, Reason::OtherCluster, Reason::NotInConfiguration);
+    if (is_stranger || event.is(Kind::Removed, Kind::RefusedRemoved)) add_member(outsiders, event.peer);
+    if (event.is(Kind::RemovedSelf)) add_member(outsiders, event.self);
+    if (event.is(Kind::Added)) std::erase(outsiders, event.peer);
+    for (const MemberId voter : history.voters(event)) std::erase(outsiders, voter);
+    for (const MemberId learner : history.learners(event)) std::erase(outsiders, learner);
+  }
+  return outsiders;
+}
+
+// A member that starts goes through all earlier configurations, and logs each change. So a change gives the size only
+// in a log that has the start, and if a leader is known afterwards.
+bool is_settled(const History& history, const Event& list) {
+  if (!list.is(Kind::Configuration)) return true;
+  const Process& process = history.process(list);
+  return process.begins && (process.restored || is_generic(process.dialect)) && !process.searched &&
+         any_of(history.since(list.time_us), knows_leader);
+}
+
+// The size is exact if the last list of members is settled, and the logs show no member beyond it.
+ClusterSize find_size(const History& history, const Chronicle& chronicle) {
+  const MemberList outsiders = find_outsiders(history);
+  const MemberList seen = filtered(history.everyone(), [&](MemberId id) {
+    return !history.member(id).is_client && !history.member(id).may_be_alias && !is_in(outsiders, id);
+  });
+  const std::size_t at_least = count_of(seen, [&](MemberId id) {
+    return membership_before(chronicle, id, history.end_us() + 1).as != Membership::As::Nothing;
+  });
+  const Event* list = history.last_configuration(history.end_us() + 1);
+  if (list == nullptr) return {at_least, false};
+  MemberList listed = history.voters(*list);
+  add_members(listed, history.learners(*list));
+  const Configuration& names = history.collection().configuration(*list);
+  const std::size_t length = names.voters.size() + names.learners.size();
+  const std::size_t left = count_of(listed, [&](MemberId id) { return is_in(outsiders, id); });
+  // A log without an id may be that of any listed member.
+  const auto is_beyond = [&](MemberId id) {
+    return !is_in(listed, id) && !(history.member(id).has_log() && history.member(id).id.empty());
+  };
+  if (left == 0 && seen.size() <= length && !any_of(seen, is_beyond) && is_settled(history, *list))
+    return {length, true};
+  return {std::max(at_least, length - left), false};
+}
+
 }  // namespace
 
 const char* name_of(Change::Kind kind) {
@@ -226,6 +275,7 @@ Chronicle make_chronicle(const History& history) {
   const Event* last =
       last_of(history.events(), [&](const Event& event) { return !history.voters(event).empty(); });
   if (last != nullptr) chronicle.voters = history.voters(*last);
+  chronicle.size = find_size(history, chronicle);
   return chronicle;
 }
 

@@ -104,11 +104,18 @@ struct Membership {
   const Change* since = nullptr;  // null: from the start
 };
 
+// How many members the cluster has when the logs end, with learners.
+struct ClusterSize {
+  std::size_t members = 0;
+  bool is_exact = false;  // a line lists them all. Otherwise there are at least so many
+};
+
 struct Chronicle {
   std::vector<LeaderTerm> leader_terms;
   std::vector<Outage> outages;
   std::vector<Change> changes;
-  MemberList voters;           // at the end; empty if the logs do not say
+  MemberList voters;  // at the end; empty if the logs do not say
+  ClusterSize size;
   bool uses_pre_vote = false;  // all members do, as far as their logs show
   SpanIndex leader_term_index;
   SpanIndex outage_index;

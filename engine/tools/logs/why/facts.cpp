@@ -298,11 +298,14 @@ Answer missing_logs(In in) {
   return holds(!missing.empty() || in.history.members().size() < 2, {missing});
 }
 
-// The logs name so many members. There may be more.
+// The cluster has at least so many members, and the logs show no more.
 Answer members_are(In in) {
-  const std::size_t count =
-      count_of(in.history.members(), [](const Member& one) { return !one.is_client; });
-  return holds(in.chronicle.voters.empty() && count == number_in(in.argument));
+  return holds(!in.chronicle.size.is_exact && in.chronicle.size.members == number_in(in.argument));
+}
+
+// A line shows that the cluster has exactly so many voters.
+Answer voters_are(In in) {
+  return holds(in.chronicle.size.is_exact && in.chronicle.voters.size() == number_in(in.argument));
 }
 
 // The cluster had one voter at this time, like a new one. Vault seals it after creating its keys.
@@ -439,8 +442,7 @@ constexpr NamedFact kFactsOfAnyCase[] = {
     {"at_least", [](In in) { return holds(in.about.amount_us >= duration_in(in.argument)); },
      Takes::Duration},
     {"times", [](In in) { return holds(in.about.count >= number_in(in.argument)); }, Takes::Number},
-    {"voters", [](In in) { return holds(in.chronicle.voters.size() == number_in(in.argument)); },
-     Takes::Number},
+    {"voters", voters_are, Takes::Number},
     {"members", members_are, Takes::Number},
     {"detail_is", [](In in) { return holds(lists(in.argument, in.about.detail)); }, Takes::Words},
     {"may_hide_stop", may_hide_stop, Takes::Words},

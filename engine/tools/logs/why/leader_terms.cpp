@@ -55,6 +55,7 @@ class LeaderTerms {
     const Event* transfer = nullptr;  // when it began a transfer
     const Event* higher = nullptr;    // when it last received a higher term
     const Event* removed = nullptr;   // the first line about its removal
+    const Event* stopping = nullptr;  // when it was last asked to shut down
     const Event* stepped = nullptr;   // when it last reported that it does not lead
     std::set<std::uint64_t> terms{};  // in which it led
     std::size_t position = 0;         // in leader_terms_: no leader term before it began after its last one
@@ -145,6 +146,7 @@ class LeaderTerms {
         if (of_[peer].removed == nullptr) of_[peer].removed = &event;
         return end(of_[peer], event, Ending::Removed);
       case Kind::Stopping:
+        if (is_request_to_stop(history_, event)) own.stopping = &event;
         return end(own, event, is_request_to_stop(history_, event) ? Ending::Stopped : Ending::Died);
       case Kind::RefusedVote:
         // A refusal may be the only line that names the leader.
@@ -229,6 +231,9 @@ class LeaderTerms {
     } else if (event.is(Kind::NoQuorum)) {
       set_term(leader_term, event.term);
     } else {
+      if (event.is(Kind::Follower)) set_term(leader_term, event.other_term);
+      if (state.stopping != nullptr && state.stopping->process == event.process)
+        return state.resign().end(Ending::Stopped, state.stopping, event.time_us);
       end(state, event, Ending::Unseen);
     }
   }

@@ -34,26 +34,25 @@ bool persists(const History& history, const Chronicle& chronicle, const Diagnosi
          chronicle.outages_in(from_us, from_us + length_us).empty();
 }
 
-// The lines report trouble that no finding quotes, because it was brief or minor, or may follow from a finding.
-bool is_left_out(const History& history, const Knowledge& knowledge, const Diagnosis& diagnosis,
-                 const Template& lines) {
-  if (!lines.complaint) return false;
-  const Complaint& said = *lines.complaint;
-  const auto is_alike = [&](const Event* line) {
-    return line->kind == said.kind && line->reason == said.reason && line->sign == said.sign;
+// Whether the findings quote every one of the lines. One is not enough, because the same message may be about another
+// member, or from another time.
+bool are_quoted(const Diagnosis& diagnosis, const Template& lines) {
+  const auto is_quoted = [&](Place place) {
+    return any_of(diagnosis.findings, [&](const Finding& finding) {
+      return any_of(finding.quoted(), [&](const Event* line) { return line->place == place; });
+    });
   };
-  if (any_of(diagnosis.findings,
-             [&](const Finding& finding) { return any_of(finding.evidence, is_alike); }))
-    return false;
-  if (lines.level >= Level::Warning) return true;
-  // At a low level, a sign may also be good news.
-  const std::string sign = '#' + history.collection().signs.text(said.sign);
-  const auto is_shown = [&](const Cause& cause) {
+  return lines.places.size() == lines.count && all_of(lines.places, is_quoted);
+}
+
+// Below the level warning, a sign reports trouble only if it shows a cause of trouble.
+bool is_good_news(const History& history, const Knowledge& knowledge, const Template& lines) {
+  if (lines.level >= Level::Warning || lines.sign == 0) return false;
+  const std::string sign = '#' + history.collection().signs.text(lines.sign);
+  return !any_of(knowledge.causes, [&](const Cause& cause) {
     return !cause.planned && !cause.shown_by.empty() &&
            lists(split_at(cause.shown_by[0], ':').second, sign);
-  };
-  return !diagnosis.findings.empty() &&
-         (said.kind != Kind::Sign || said.reason != Reason::None || any_of(knowledge.causes, is_shown));
+  });
 }
 
 // Sorts by level, then by an onset near the trouble, then by rarity. Variants of a message come last in their level.
@@ -128,10 +127,7 @@ void add_unexplained(const History& history, const Chronicle& chronicle, const K
       all.push_back(&lines);
       if (lines.level >= Level::Warning)
         (lines.level == Level::Warning ? diagnosis.warnings : diagnosis.errors) += lines.count;
-    } else if (is_left_out(history, knowledge, diagnosis, lines) ||
-               (lines.level >= Level::Error && (diagnosis.findings.empty() || !lines.is_event)) ||
-               (lines.level == Level::Warning && diagnosis.findings.empty() &&
-                chronicle.leader_terms.empty())) {
+    } else if (!are_quoted(diagnosis, lines) && !is_good_news(history, knowledge, lines)) {
       passing.push_back(&lines);
     }
   }

@@ -1,5 +1,6 @@
 #pragma once
-// The fallback of the diagnosis: the warnings and errors that no finding explains.
+// Accounts for every warning and error: a finding quotes the line, or its template is in Diagnosis::unexplained or in
+// Diagnosis::passing.
 
 #include <cstddef>
 #include <span>
