@@ -7,6 +7,7 @@
 #include "base/writing_systems.h"
 #include "lab/scenario/chapter.h"
 #include "lab/scenario/lesson.h"
+#include "viz/drawing/sentences.h"
 
 namespace raftarium::viz {
 namespace {
@@ -21,7 +22,7 @@ classroom::Exercise exercise_in(const classroom::OwnTask& task) {
 
 std::string short_description(const std::string& text) {
   constexpr std::size_t kMaxLength = 100;
-  const std::string sentence = text.substr(0, text.find(". ")) + (text.find(". ") == text.npos ? "" : ".");
+  const std::string_view sentence = first_sentence(text);
   const std::string shown(base::first_characters(sentence, kMaxLength));
   return shown == sentence ? shown : shown + " …";
 }
