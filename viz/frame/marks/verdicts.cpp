@@ -18,7 +18,20 @@ struct WeighedSentence : DecisionMark::Sentence {
   lab::RuleWeight weight = lab::RuleWeight::Normal;
 };
 
-// The reasons below have the placeholders of rule_values.cpp.
+// The words below have the placeholders of rule_values.cpp.
+struct TakenVote {
+  const char* sentence;
+  const char* tag;
+};
+// REQUIRES: the vote is not free.
+TakenVote words_for_taken_vote(const raft::Decision& vote) {
+  const raft::NodeId voted_for = lab::VoteGrounds(vote).voted_for;
+  if (voted_for == vote.node) return {"It has voted for itself.", "refuses: voted for itself"};
+  if (voted_for != raft::kNone && voted_for != vote.peer)
+    return {"It has already voted for {@0}.", "refuses: voted for {@0}"};
+  return {"It knows a leader of this term.", "refuses: knows a leader"};
+}
+
 std::string reason_of_vote(const raft::Decision& vote) {
   // In the order of VoteGrounds::Log.
   static constexpr std::array kLogs{"{p}'s log is empty, and its own is not.",
@@ -31,11 +44,8 @@ std::string reason_of_vote(const raft::Decision& vote) {
   const char* logs = kLogs.at(static_cast<std::size_t>(grounds.log()));
   const bool is_first = vote.rule == raft::Rule::Vote && grounds.voted_for == raft::kNone;
   if (grounds.is_free) return base::text(vote.taken && is_first ? "Its vote was free. " : "", logs);
-  const bool is_spent = grounds.voted_for != raft::kNone && grounds.voted_for != vote.peer;
-  return base::text(grounds.voted_for == vote.node ? "It has voted for itself."
-                    : is_spent                     ? "It has already voted for {@0}."
-                                                   : "It knows a leader of this term.",
-                    grounds.is_up_to_date ? "" : " ", grounds.is_up_to_date ? "" : logs);
+  return base::text(words_for_taken_vote(vote).sentence, grounds.is_up_to_date ? "" : " ",
+                    grounds.is_up_to_date ? "" : logs);
 }
 
 bool skips_duplicate(const ReplayedStep& step, const raft::Decision& apply) {
@@ -61,7 +71,7 @@ void refine_election(const raft::Decision& decision, const DecisionMark& mark,
       one.why = reason_of_vote(decision);
       one.tag = !decision.taken ? (lab::VoteGrounds(decision).is_free  ? "refuses: {p}'s log is behind"
                                    : decision.rule == raft::Rule::Vote ? "refuses"
-                                                                       : "refuses: vote is taken")
+                                                                       : words_for_taken_vote(decision).tag)
                 : decision.rule == raft::Rule::PreVote ? "would vote for {p}"
                                                        : "votes for {p}";
       break;
