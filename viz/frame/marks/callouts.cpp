@@ -16,43 +16,51 @@ namespace {
 using Kind = Callout::Kind;
 using Tone = Callout::Tone;
 
-// In the order of Callout::Kind.
 constexpr std::array<CalloutKind, static_cast<std::size_t>(Kind::Annotation) + 1> kCalloutKinds{{
-    {"you", CalloutShown::Always},
-    {"harm", CalloutShown::Always},
-    {"lost", CalloutShown::Always},
-    {"differs", CalloutShown::Always},
-    {"tag", CalloutShown::Always},
-    {"your_rule", CalloutShown::InFocus},
-    {"your_decision", CalloutShown::InFocus},
-    {"incoming", CalloutShown::Always},
-    {"votes", CalloutShown::InFocus},
-    {"copies", CalloutShown::InFocus},
-    {"read", CalloutShown::InFocus},
-    {"heard", CalloutShown::InFocus},
-    {"old_term", CalloutShown::InFocus},
-    {"vote", CalloutShown::Always},
-    {"fields", CalloutShown::Always},
-    {"values", CalloutShown::Always},
-    {"timer", CalloutShown::Always},
-    {"sync", CalloutShown::InFocus},
-    {"troubles", CalloutShown::InFocus},
-    {"handover", CalloutShown::InFocus},
-    {"lease", CalloutShown::InFocus},
-    {"check_quorum", CalloutShown::OnDemand},
-    {"ignores", CalloutShown::InFocus},
-    {"one_way", CalloutShown::Always},
-    {"slow", CalloutShown::Always},
-    {"fault", CalloutShown::Always},
-    {"logs.note", CalloutShown::InFocus},
-    {"learner", CalloutShown::InFocus},
-    {"saved", CalloutShown::Always},
-    {"own_vote", CalloutShown::OnDemand},
-    {"asking", CalloutShown::OnDemand},
-    {"joint", CalloutShown::OnDemand},
-    {"half", CalloutShown::OnDemand},
-    {"caption", CalloutShown::Always},
+    {Kind::You, "you", CalloutShown::Always},
+    {Kind::Harm, "harm", CalloutShown::Always},
+    {Kind::Lost, "lost", CalloutShown::Always},
+    {Kind::Differs, "differs", CalloutShown::Always},
+    {Kind::Tag, "tag", CalloutShown::Always},
+    {Kind::ChangedRule, "your_rule", CalloutShown::InFocus},
+    {Kind::YourDecision, "your_decision", CalloutShown::InFocus},
+    {Kind::Incoming, "incoming", CalloutShown::Always},
+    {Kind::Votes, "votes", CalloutShown::InFocus},
+    {Kind::Copies, "copies", CalloutShown::InFocus},
+    {Kind::Read, "read", CalloutShown::InFocus},
+    {Kind::Heard, "heard", CalloutShown::InFocus},
+    {Kind::OldTerm, "old_term", CalloutShown::InFocus},
+    {Kind::Vote, "vote", CalloutShown::Always},
+    {Kind::Fields, "fields", CalloutShown::Always},
+    {Kind::Values, "values", CalloutShown::Always},
+    {Kind::Timer, "timer", CalloutShown::Always},
+    {Kind::Sync, "sync", CalloutShown::InFocus},
+    {Kind::Troubles, "troubles", CalloutShown::InFocus},
+    {Kind::Handover, "handover", CalloutShown::InFocus},
+    {Kind::Lease, "lease", CalloutShown::InFocus},
+    {Kind::CheckQuorum, "check_quorum", CalloutShown::OnDemand},
+    {Kind::Ignores, "ignores", CalloutShown::InFocus},
+    {Kind::OneWay, "one_way", CalloutShown::Always},
+    {Kind::Slow, "slow", CalloutShown::Always},
+    {Kind::Fault, "fault", CalloutShown::Always},
+    {Kind::LogNote, "logs.note", CalloutShown::InFocus},
+    {Kind::Learner, "learner", CalloutShown::InFocus},
+    {Kind::Saved, "saved", CalloutShown::Always},
+    {Kind::OwnVote, "own_vote", CalloutShown::OnDemand},
+    {Kind::Asking, "asking", CalloutShown::OnDemand},
+    {Kind::Joint, "joint", CalloutShown::OnDemand},
+    {Kind::Half, "half", CalloutShown::OnDemand},
+    {Kind::Annotation, "caption", CalloutShown::Always},
 }};
+
+constexpr bool has_row_for_each_kind() {
+  for (std::size_t i = 0; i < kCalloutKinds.size(); ++i) {
+    if (kCalloutKinds.at(i).kind != static_cast<Kind>(i)) return false;
+  }
+  return true;
+}
+static_assert(has_row_for_each_kind(),
+              "kCalloutKinds needs a row for each Callout::Kind, in the same order");
 
 const raft::ProgressView* progress_on(const MemberView& leader, raft::NodeId peer) {
   for (const raft::ProgressView& progress : leader.status.progress) {

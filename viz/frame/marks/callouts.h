@@ -62,6 +62,7 @@ enum class CalloutShown : std::uint8_t {
   OnDemand
 };
 struct CalloutKind {
+  Callout::Kind kind;
   const char* region;  // "votes" gives "votes.3"
   CalloutShown shown;
 };
