@@ -3,6 +3,14 @@
 #include <algorithm>
 #include <memory>
 
+// With these marks, AddressSanitizer reports a text that outlives its picture. Without it, they do nothing.
+#if __has_include(<sanitizer/asan_interface.h>)
+#include <sanitizer/asan_interface.h>
+#else
+#define ASAN_POISON_MEMORY_REGION(address, size) static_cast<void>(0)
+#define ASAN_UNPOISON_MEMORY_REGION(address, size) static_cast<void>(0)
+#endif
+
 namespace raftarium::viz::picture_memory {
 namespace {
 
@@ -35,6 +43,7 @@ void* take(std::size_t bytes, std::size_t alignment) {
     at = 0;
   }
   m.used = at + bytes;
+  ASAN_UNPOISON_MEMORY_REGION(m.blocks.back().bytes.get() + at, bytes);
   return m.blocks.back().bytes.get() + at;
 }
 
@@ -42,6 +51,7 @@ void* take(std::size_t bytes, std::size_t alignment) {
 void begin() {
   Memory& m = memory();
   if (m.blocks.size() > 1) m.blocks.erase(m.blocks.begin(), m.blocks.end() - 1);
+  if (!m.blocks.empty()) ASAN_POISON_MEMORY_REGION(m.blocks.back().bytes.get(), m.used);
   m.used = 0;
 }
 
