@@ -1,7 +1,7 @@
 #pragma once
 // FirstPlay: free play for a new user, who has taken over the welcome page's cluster. A card suggests the three things
 // that everybody tries first, says what they have caused, and offers a next step. While it is open, the panels leave
-// out their details (Guidance::quiet).
+// out their details (Guidance::basics()).
 
 #include <bitset>
 #include <cstddef>

@@ -1,5 +1,5 @@
 // Badges: signs at a member whose disk or clock has a fault. A disk's badge is square and a clock's is round; its
-// content shows the fault. Process states are shown by the member's shape (stage_members.cpp).
+// content shows the fault. Process states are shown by the member's shape (members.cpp).
 
 #include <algorithm>
 #include <array>
