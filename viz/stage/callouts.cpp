@@ -306,6 +306,20 @@ Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
   return places;
 }
 
+// In px, from what is drawn of a server: its shape, or the cells of its log.
+float distance_to_server(const Stage& stage, std::size_t member, const Rect& box) {
+  const StatePlaces& state = stage.states[member];
+  const Rect cells = bounds_of(stage.cell_of(member, state.first), stage.cell_of(member, state.last));
+  const float to_shape = distance_to(stage.at[member], box) - stage.radius;
+  return cells.empty() ? to_shape : std::min(to_shape, distance_to(nearest_in(cells, box.center()), box));
+}
+
+bool is_nearest_server(const Stage& stage, std::size_t member, const Rect& box) {
+  const float own = distance_to_server(stage, member, box);
+  return std::none_of(stage.at.begin(), stage.at.end(),
+                      [&](Vec2 other) { return distance_to(other, box) - stage.radius < own - 1; });
+}
+
 // Beside the server on the outside of the ring, or next to its plate. Then all around it.
 Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) {
   const Vec2 at = stage.at[member];
@@ -335,10 +349,7 @@ Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) 
   for (const Vec2 center : centers) {
     const Rect box = stage.room.inside(box_around(center, size + Vec2{12, 4})).inset(6, 2);
     // Behind a wall or nearer to another server, it would seem to be about that one.
-    const float own = std::min(distance_to(at, box), distance_to(plate.center(), box));
-    if (region_at(stage, box.center()) == region_at(stage, at) &&
-        std::none_of(stage.at.begin(), stage.at.end(),
-                     [&](Vec2 other) { return distance_to(other, box) < own - 1; }))
+    if (region_at(stage, box.center()) == region_at(stage, at) && is_nearest_server(stage, member, box))
       places.push_back(box);
   }
   return places;

@@ -132,6 +132,46 @@ TEST_SUITE("stage") {
     EXPECT(screen.words_in("stage").find("ignores") == std::string::npos);
   }
 
+  TEST_CASE("a refused pre-vote has the same reason at the server as in the caption") {
+    StageScreen screen(R"({"raftarium": 8, "title": "Refused", "duration": "3s",
+      "cluster": {"members": 3, "check_quorum": false, "pre_vote": true, "election_timeout": "5s",
+                  "heartbeat": "1s", "latency_min": "10ms", "latency_mean": "0s"},
+      "actions": [{"at": "10ms", "do": "isolate", "node": "S3"}, {"at": "20ms", "do": "timeout", "node": "S1"},
+                  {"at": "200ms", "do": "heal_all"}, {"at": "300ms", "do": "timeout", "node": "S3"}]})",
+                       "ring");
+    screen.step_to("It has already voted for S1");
+    screen.expect_in("tag.2", {"refuses: voted for S1"});
+  }
+
+  TEST_CASE("the dot of an abbreviation does not end the caption's sentence") {
+    StageScreen screen(R"({"raftarium": 8, "title": "T", "duration": "1s",
+      "description": "Fig. 8 of the paper (cf. Sec. 5.4). It has five servers."})",
+                       "ring");
+    EXPECT(screen.words_in("caption.why") == "Fig. 8 of the paper (cf. Sec. 5.4).\n");
+  }
+
+  TEST_CASE("a selected server's notes are never nearer to another server") {
+    StageScreen screen(R"({"raftarium": 8, "title": "T", "seed": 1, "duration": "1s",
+      "cluster": {"members": 5, "dialect": "paper"},
+      "actions": [{"at": "187ms", "do": "put", "key": "x", "value": "1"},
+                  {"at": "187ms", "do": "crash", "node": "S1"}]})",
+                       "ring");
+    screen.go_to(842'000);
+    screen.app().workbench().selection().select(raft::NodeId(1));
+    for (float height = 500; height <= 900; height += 40) {
+      for (const float width : {1000.0F, 1280.0F, 1366.0F}) {
+        screen.resize({width, height});
+        screen.come_to_rest();
+        if (!screen.has("callouts.1")) continue;
+        const auto distance = [&](int id) {
+          return distance_to(screen.region("member." + std::to_string(id)).center(),
+                             screen.region("callouts.1"));
+        };
+        for (int id = 2; id <= 5; ++id) EXPECT_MESSAGE(distance(1) <= distance(id) + 1, width, "x", height);
+      }
+    }
+  }
+
   TEST_CASE("a vote that was not saved is not called a second vote") {
     StageScreen screen(R"({"raftarium": 8, "title": "Unsaved", "duration": "1s",
       "cluster": {"members": 3, "bugs": ["vote_not_persisted"]},
