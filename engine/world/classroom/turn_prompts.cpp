@@ -110,7 +110,7 @@ class PromptWriter {
     if (because_it_is_stale()) return;
     if (message_.term > state_.term) {
       return because(Situation::HigherTerm,
-                     say(sender_, " is in term ", message_.term, ", so your term ", state_.term,
+                     say(sender_, "'s message has term ", message_.term, ", so your term ", state_.term,
                          " is over. Whoever sees a higher term becomes a follower."));
     }
     const raft::Decision* count = handling_.by(Rule::CountVotes);
