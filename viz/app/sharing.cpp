@@ -50,7 +50,7 @@ void Sharing::share_task() {
   if (!link) return bench_.say(link.error().message, true);
   std::string remark = bench_.is_exercising() ? text::kSharedWithoutWork : "";
   if (const std::size_t step = bench_.activity().step(); step > 0)
-    remark = base::text("It opens step ", step + 1, " of this ", bench_.activity().task().kind, '.');
+    remark = base::text("It opens step ", step + 1, '.');
   bench_.notices().copy(host_.share, *link, "Link", remark);
 }
 

@@ -38,7 +38,7 @@ void draw_option(const Card::Choice& option, std::size_t number, const DockRoom&
   const bool is_lit = room.selection.presenting && option.mark == Card::Choice::Mark::Chosen;
   const Words says = (room.selection.presenting ? digits(number + 1) + ".  " : Words()) + option.says;
   const std::string_view aside = has_failed ? std::string_view(option.note)
-                                 : is_lit   ? "PageDown plays it. PageUp picks another."
+                                 : is_lit   ? "PageDown plays it. PageUp skips it."
                                             : "";
   const Pen pen = ui.medium(is_on_projector(room) ? type::kLarge + 1 : size_in_round(ui) - 0.5F,
                             has_failed ? theme.muted : theme.text);
