@@ -104,6 +104,7 @@ LIBRARIES = {
     "png.h": ("viz/desktop/",),
     "emscripten": ("web/", "tests/bench/"),
     "doctest/": ("tests/support/",),
+    "sanitizer/": ("viz/drawing/words.cpp",),
     "pcg_random.hpp": ("engine/core/base/",),
     "zlib.h": ("engine/tools/archive/", "engine/world/lab/", "tests/unit/"),
     "md4c.h": ("engine/world/lab/", "engine/tools/cli/autograder/"),  # the autograder replaces it
