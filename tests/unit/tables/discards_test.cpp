@@ -153,5 +153,42 @@ TEST_CASE("a random table among text that is unlike a log is read") {
   }
 }
 
+std::string table_or_error(const std::string& text) {
+  const auto table = parse_table(text);
+  return table ? to_text(*table) : table.error().message;
+}
+
+TEST_CASE("a remark that is not known to be harmless is refused, and is ignored after a #") {
+  for (const std::string remark :
+       {"(idx 3: term 3)", "(entry 3 has term 3)", "<- also has an entry from term 3", "[no-op]", "two",
+        "②", "(10 more entries)", "(x3)", "(X)", "(2 uncommitted)", "(+2 more)", "(disk wiped)",
+        "(abgestürzt)", "(leader, one more)", "extra=3"}) {
+    const std::string said = table_or_error("S1: 1 1 2\nS2: 1 1 " + remark + "\nS3: 1");
+    INFO(remark, ": ", said);
+    EXPECT(said.starts_with("line 2: cannot ignore"));
+    EXPECT(said.find("after the log and a #") != std::string::npos);
+    const std::string comment = remark.substr(remark.starts_with("<- ") ? 3 : 0);
+    EXPECT(table_or_error("S1: 1 1 2\nS2: 1 1 # " + comment + "\nS3: 1") == "1 1 2; 1 1; 1");
+  }
+}
+
+TEST_CASE("a row for several servers is refused, unless they are numbered") {
+  for (const std::string name : {"Two followers", "Followers", "Others", "Nodes A and B", "A and B"})
+    EXPECT_MESSAGE(
+        table_or_error("Leader: 1 1 2\n" + name + ": 1 1").find("S2-S3: 1 1") != std::string::npos, name);
+  EXPECT(table_or_error("Leader: 1 1 2\nS2-S3: 1 1") == "Leader: 1 1 2; S2: 1 1; S3: 1 1");
+  EXPECT(table_or_error("one: 1 1; others: 1") == "one: 1 1; others: 1");  // as in a link
+}
+
+TEST_CASE("a line that reports a crash is refused, unless the server's row has it too") {
+  for (const std::string line :
+       {"Crashed: S1", "Down: 1", "Offline: Server 1", "The crashed server is S1."}) {
+    INFO(line);
+    EXPECT(table_or_error("S1: 1 1 2\nS2: 1 1\nS3: 1\n" + line).find("S1: 1 1 2 (crashed)") !=
+           std::string::npos);
+    EXPECT(table_or_error("S1: 1 1 2 (crashed)\nS2: 1 1\nS3: 1\n" + line) == "1 1 2 (crashed); 1 1; 1");
+  }
+}
+
 }  // namespace
 }  // namespace raftarium::tables

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/strings.h"
+#include "base/text.h"
 
 namespace raftarium::tables::reader {
 
@@ -54,18 +55,55 @@ bool may_have_headings(const Sheet& sheet, const std::vector<ServerRow>& servers
          words <= parsed.entries.size() + 1 && above.line + 1 == sheet.rows[row].line;
 }
 
-bool tells_unmarked_crash(const std::string& text, const std::vector<ServerRow>& servers) {
-  if (!mentions(text, " crash crashed crashes fails failed dies died down dead ")) return false;
-  const auto is_down = [](const ServerRow& server) { return server.parsed.crashed; };
-  if (mentions(text, " leader ") && !mentions(text, " write ") &&
-      std::none_of(servers.begin(), servers.end(), is_down))
-    return true;
+// "S1", "Server 1", or the number in "Crashed: 1"
+bool names_running_server(const std::string& text, const std::vector<ServerRow>& servers) {
   const Tokens words(text);
-  return std::any_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
-    const auto names_it = [&](const Token& word) { return word.text == server.parsed.label.name; };
-    return !server.parsed.crashed && server.parsed.label.words > 0 &&
-           std::any_of(words.begin(), words.end(), names_it);
-  });
+  const bool is_list = words[0].meaning == Meaning::Crashed && words[1].is_mark();
+  for (std::size_t at = 0; at < words.size(); ++at) {
+    std::string name(base::trimmed(words[at].text, ".;"));
+    if (number_in(name) && (is_list || words[at - 1].meaning == Meaning::Server)) name.insert(0, "S");
+    for (std::size_t i = 0; i < servers.size(); ++i) {
+      const ParsedRow& row = servers[i].parsed;
+      if (!row.crashed && name == (row.label.words > 0 ? row.label.name : base::text('S', i + 1)))
+        return true;
+    }
+  }
+  return false;
+}
+
+// A question may only suppose the crash, and "the leader" may be a server without a row.
+base::Status check_crash(Sheet& sheet, std::size_t at, const std::vector<ServerRow>& servers) {
+  const std::string& text = sheet.rows[at].plain;
+  if (!mentions(text, " crash crashed crashes fails failed dies died down dead offline stopped killed "))
+    return {};
+  const bool is_named = names_running_server(text, servers);
+  if (is_named && !has_any(text, "?"))
+    return sheet.error(
+        at,
+        "cannot ignore a crash. Mark it in the server's row, such as \"S1: 1 1 2 (crashed)\", or remove this line");
+  const auto is_down = [](const ServerRow& server) { return server.parsed.crashed; };
+  if (is_named || (mentions(text, " leader ") && !mentions(text, " write ") &&
+                   std::none_of(servers.begin(), servers.end(), is_down)))
+    sheet.assume("Only servers with (crashed) after their log are down, despite " + sheet.place(at) + ".");
+  return {};
+}
+
+// "Two followers", "Others", "A and B"; not "followers (a)", where the plural heads several rows.
+bool names_several(const Sheet& sheet, const ServerRow& server) {
+  const Label& label = server.parsed.label;
+  if (label.name.size() == 1) return false;
+  const Tokens words(sheet.rows[server.row].cells[0]);
+  for (std::size_t at = 0; at < label.tokens; ++at) {
+    const Token& word = words[at];
+    if (at + 1 < label.tokens && words[at + 1].is_number()) continue;  // one row of "Servers 1-2"
+    // Links have their table on one line, and may have any name.
+    if (!word.is_word() || (sheet.is_one_line && word.text == label.name)) continue;
+    if (is_among(
+            " followers candidates servers nodes peers replicas members others rest both all everyone and ",
+            word.text))
+      return true;
+  }
+  return false;
 }
 
 }  // namespace
@@ -93,10 +131,12 @@ base::Status check_caveats(Sheet& sheet, const Header& header, const std::vector
       // Links have their table on one line, and may have any name.
       if (!sheet.is_one_line && tells_non_voter(server->parsed.label.name))
         return sheet.error(at, expected(kOnlyVoters, server->parsed.label.name));
+      if (names_several(sheet, *server))
+        return sheet.error(
+            at,
+            "expected the name of one server. Give each its own row, or number them, such as \"S2-S3: 1 1\"");
     } else if (at != header.row) {
-      if (tells_unmarked_crash(text, servers))
-        sheet.assume("Only servers with (crashed) after their log are down, despite " + sheet.place(at) +
-                     ".");
+      if (auto status = check_crash(sheet, at, servers); !status) return status;
       if (const std::string_view plain = base::trimmed(sheet.rows[at].plain, " |");
           plain == "..." || plain == "⋮")
         sheet.assume("The cluster has no other servers, despite " + sheet.place(at) +

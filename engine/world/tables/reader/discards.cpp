@@ -1,6 +1,7 @@
 #include "tables/reader/discards.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "base/strings.h"
@@ -113,7 +114,7 @@ bool stands_for_log(const Tokens& tokens, std::size_t at, bool follows_mark) {
 class DiscardChecker {
  public:
   DiscardChecker(const Sheet& sheet, const std::vector<ServerRow>& servers)
-      : first_line_(sheet.rows[servers[0].row].line) {
+      : first_line_(sheet.rows[servers[0].row].line), has_state_header_(sheet.state_header.has_value()) {
     for (const auto& [row, parsed] : servers) {
       const Label& label = parsed.label;
       names_.insert(label.name);
@@ -223,8 +224,10 @@ class DiscardChecker {
         ++at;
       }
     }
-    const bool is_server =
-        is_label || is_in_series(label) || (label.has_role && (has_roles_ || place != Place::Remark));
+    // Among the headings of Figure 2's state, "leader" is one too.
+    const bool is_heading = place == Place::Header && has_state_header_;
+    const bool is_server = is_label || is_in_series(label) ||
+                           (label.has_role && !is_heading && (has_roles_ || place != Place::Remark));
     owner = {.subject = is_server ? Subject::Server : subject_of(word, place),
              .lacks_row = lacks_row(label, tokens[at].is_colon() && !tokens[at + 1].is_glued)};
     return at;
@@ -291,6 +294,7 @@ class DiscardChecker {
   }
 
   std::size_t first_line_;  // of the servers
+  bool has_state_header_;
   std::set<std::string> names_;
   std::set<std::string> series_;
   std::set<std::uint64_t> terms_;
@@ -298,6 +302,87 @@ class DiscardChecker {
   bool has_roles_ = false;
   bool has_free_names_ = false;
 };
+
+// Besides roles, crashes and Figure 2's variables, these are all the words that a remark may have without a #.
+constexpr std::string_view kHarmlessWords =
+    " an the and but then not now is was at by for from in of to too just old new current former previous last"
+    " elected voted promoted learner voter alive up running online restarted recovered rebooted partitioned"
+    " back isolated disconnected unreachable slow stale outdated date up-to-date behind lagging missing short ok"
+    " conflict conflicts conflicting diverged divergent uncommitted ";
+
+// Whether each row has a field with this key, which makes it a column: "ci=2".
+bool is_column(const std::string& key, const std::vector<ServerRow>& servers) {
+  const auto is_field = [&](const Remark& remark) {
+    const Tokens tokens(remark.text);
+    return tokens[0].text == key && tokens[1].is_mark();
+  };
+  return servers.size() > 1 && std::all_of(servers.begin(), servers.end(), [&](const ServerRow& server) {
+           return std::any_of(server.parsed.remarks.begin(), server.parsed.remarks.end(), is_field);
+         });
+}
+
+// The token after "commit 2", "votedFor=S1" or "nextIndex=[4 3]". `key` is the first token.
+std::size_t end_of_value(const Tokens& tokens, std::size_t key) {
+  if (tokens[key + 1].is_mark() && !tokens[key + 2].is_number()) return key + 3;
+  std::size_t at = key + (tokens[key + 1].is_mark() ? 2 : 1);
+  while (is_like_entry(tokens[at])) {
+    ++at;
+    if (!names_progress(tokens[key].text)) break;
+  }
+  return at;
+}
+
+// No list of suspicious words could be complete, so each word must be known, and each number explained by a word.
+bool is_harmless(std::string remark, const std::vector<ServerRow>& servers) {
+  std::replace_if(
+      remark.begin(), remark.end(),
+      [](char c) {
+        return has_any("()[];!", {&c, 1});
+      },
+      ' ');
+  const Tokens tokens(base::trimmed(remark, ". "));
+  const bool counts_missing = mentions(remark, " missing behind ");
+  const bool has_role = mentions(remark, " leader follower candidate ");
+  for (std::size_t at = 0; at < tokens.size();) {
+    const Token& token = tokens[at];
+    const auto is_named = [&](const ServerRow& server) { return server.parsed.label.name == token.text; };
+    if (token.meaning == Meaning::Variable || is_among(" index indexes indices idx timeout ", token.text) ||
+        (has_role && token.meaning == Meaning::Term && tokens[at - 1].meaning == Meaning::Filler) ||
+        (tokens[at + 1].is_mark() && is_column(token.text, servers))) {
+      at = end_of_value(tokens, at);
+    } else if (means(token.text, {Meaning::Role, Meaning::Crashed}) ||
+               is_among(kHarmlessWords, token.text) ||
+               (counts_missing && (token.is_number() || is_among(" entry entries ", token.text))) ||
+               (at > 0 && token.is_word() && std::any_of(servers.begin(), servers.end(), is_named))) {
+      ++at;
+    } else {
+      return false;
+    }
+  }
+  return true;
+}
+
+// The first remark of the row that is neither harmless nor in its comment.
+std::optional<std::string> doubtful_remark(const TextRow& row, const ParsedRow& parsed,
+                                           const std::vector<ServerRow>& servers) {
+  const Tokens tokens(row.plain);
+  const auto sign = std::find_if(tokens.begin(), tokens.end(), [](const Token& token) {
+    return token.is_word() && is_among(" # // % ", token.text);
+  });
+  const std::string comment = sign == tokens.end() ? "" : row.plain.substr(sign->end);
+  const auto is_in_comment = [&](const std::string& part) {
+    return comment.find(part) != std::string::npos;
+  };
+  bool in_list = false;  // each further number of "nextIndex=4 3 2" is a remark of its own
+  for (const Remark& remark : parsed.remarks) {
+    if (in_list && number_in(remark.text)) continue;
+    in_list = names_progress(remark.text) || remark.text.starts_with("votes");
+    const Texts parts = cut_at(remark.text, ',');
+    if (!std::all_of(parts.begin(), parts.end(), is_in_comment) && !is_harmless(remark.text, servers))
+      return remark.text;
+  }
+  return std::nullopt;
+}
 
 const char* advice_for(Place place) {
   switch (place) {
@@ -312,14 +397,24 @@ const char* advice_for(Place place) {
   }
 }
 
+base::Error refusal(std::size_t line, const std::string& text, const char* advice) {
+  return {base::text("line ", line, ": cannot ignore \"", excerpt(text), "\", which may be part of a log. ",
+                     advice)};
+}
+
 }  // namespace
 
 base::Status check_discards(const Sheet& sheet, const std::vector<ServerRow>& servers) {
   const DiscardChecker checker(sheet, servers);
   for (const Discard& discard : sheet.discards) {
     if (checker.could_be_log(discard))
-      return base::Error{base::text("line ", discard.line, ": cannot ignore \"", excerpt(discard.text),
-                                    "\", which may be part of a log. ", advice_for(discard.place))};
+      return refusal(discard.line, discard.text, advice_for(discard.place));
+  }
+  for (const auto& [row, parsed] : servers) {
+    if (const auto remark = doubtful_remark(sheet.rows[row], parsed, servers))
+      return refusal(
+          sheet.rows[row].line, *remark,
+          "Write a term for each entry, and any remark after the log and a #, such as \"S1: 1 1 2 # remark\"");
   }
   return {};
 }
