@@ -336,6 +336,55 @@ raft::Term term_of_line(const sim::Event& event) {
   return adopts ? event.raft.seen_term : event.raft.term;
 }
 
+Topic topic_of(const raft::Event& event) {
+  switch (event.kind) {
+    case RaftKind::BecamePreCandidate:
+      return Topic::PreVote;
+    case RaftKind::BecameCandidate:
+      return Topic::Election;
+    case RaftKind::BecameLeader:
+      return Topic::Leader;
+    case RaftKind::QuorumLost:
+    case RaftKind::LeaderLeft:
+      return Topic::StepDown;
+    case RaftKind::HigherTermSeen:
+      return event.was_leader ? Topic::StepDown : Topic::Detail;
+    case RaftKind::LogTruncated:
+      return Topic::Overwrite;
+    case RaftKind::CommitAdvanced:
+      return Topic::Commit;
+    case RaftKind::VoteRefused:
+    case RaftKind::ProbeBack:
+      return Topic::Detail;
+    default:
+      return Topic::Other;
+  }
+}
+
+Topic topic_of(const sim::Event& event) {
+  using Kind = sim::Event::Kind;
+  switch (event.kind) {
+    case Kind::Acted:
+      if (event.command->kind == sim::Command::Kind::Load) return Topic::Load;
+      return sim::is_of_clients(event.command->kind) ? Topic::Request : Topic::Action;
+    case Kind::Raft:
+      return topic_of(event.raft);
+    case Kind::RequestSent:
+      return Topic::Retry;
+    case Kind::RequestDone:
+      return Topic::Reply;
+    case Kind::Violated:
+      return Topic::Violation;
+    case Kind::Lost:
+    case Kind::RequestRefused:
+    case Kind::RequestTimedOut:
+    case Kind::SnapshotPart:
+      return Topic::Detail;
+    default:
+      return Topic::Other;
+  }
+}
+
 }  // namespace
 
 std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
@@ -351,6 +400,9 @@ std::vector<StoryLine> narrate(const sim::World& world, const Memory& memory) {
     lines.back().is_lost_message =
         event.kind == sim::Event::Kind::Lost && event.loss != sim::LossReason::NetworkFull;
     lines.back().is_violation = event.kind == sim::Event::Kind::Violated;
+    lines.back().topic = topic_of(event);
+    lines.back().index = event.raft.entry.index;
+    lines.back().request = lines.back().topic == Topic::Request ? world.requests().size() : event.request;
   }
   tell_mistakes(world, lines);
   return lines;

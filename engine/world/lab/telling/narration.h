@@ -12,6 +12,24 @@
 
 namespace raftarium::lab {
 
+// What a line is about, for a screen that has room for only one line.
+enum class Topic : std::uint8_t {
+  Detail,   // such as a lost message or a refused vote
+  Action,   // of the scenario or the user, except those of clients
+  Load,     // clients begin to send many requests
+  Request,  // of a single client
+  Retry,
+  Reply,  // a request has ended, also without a reply
+  Commit,
+  PreVote,
+  Election,
+  Leader,
+  StepDown,
+  Overwrite,
+  Other,  // rare and notable: a snapshot, a membership change, a transfer, a disk failure, a mistake
+  Violation,
+};
+
 struct StoryLine {
   sim::TimeUs time_us = 0;
   std::uint64_t event = 0;  // the moment it belongs to: World::moments() right after it
@@ -28,6 +46,9 @@ struct StoryLine {
   bool begins_cycle = false;  // it explains why the lines before it repeat from here on
   bool is_lost_message = false;
   bool is_violation = false;
+  Topic topic = Topic::Detail;
+  raft::Index index{};        // Commit: the entry; Overwrite: the first one
+  std::uint64_t request = 0;  // Request, Retry and Reply
 };
 
 // An event that the timeline marks.

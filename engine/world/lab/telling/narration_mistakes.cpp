@@ -158,6 +158,7 @@ StoryLine line_about(const sim::World& world, const sim::Mistake& mistake) {
   line.node = mistake.node;
   line.term = mistake.term;
   line.names = world.config().names;
+  line.topic = Topic::Other;
   if (mistake.ruling) {
     const ChangeableRule& rule = changeable_rule(mistake.ruling->condition);
     const bool is_chosen = world.config().changed_rules == nullptr;
