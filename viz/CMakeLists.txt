@@ -26,7 +26,7 @@ raftarium_module(
     stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/buttons.cpp stage/callouts.cpp stage/caption.cpp
     stage/cells.cpp stage/clients.cpp stage/input.cpp stage/keys.cpp stage/labels.cpp stage/legend.cpp stage/links.cpp
     stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp
-    stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/room.cpp
+    stage/offers.cpp stage/plates.cpp stage/pointers.cpp stage/regions.cpp stage/ring_layout.cpp stage/label_placer.cpp
     stage/rows.cpp stage/shapes.cpp stage/site_layout.cpp stage/sites.cpp stage/stage.cpp stage/tally.cpp
     stage/words.cpp
     panels/bars/caption.cpp panels/bars/more.cpp panels/bars/notice.cpp panels/bars/topbar.cpp panels/bars/transport.cpp

@@ -47,8 +47,9 @@ struct LogPast {
   std::vector<EntryView> ghosts;  // the last entries of the latest loss
   raft::Index first_lost;         // before the first ghost if many entries were lost
   lab::LogChange::Kind loss = lab::LogChange::Kind::Overwritten;
-  std::int64_t lost_us = -1;                     // -1: no recent loss
-  std::vector<Probe> probes;                     // newest first
+  std::int64_t lost_us = -1;  // -1: no recent loss
+  bool is_fresh = false;      // while time runs: the viewer has had only seconds to see the loss
+  std::vector<Probe> probes;  // newest first
   std::optional<lab::LogChange::Kind> snapshot;  // Compacted or Restored, if its snapshot is new
 };
 

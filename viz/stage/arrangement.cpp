@@ -181,7 +181,7 @@ std::size_t Stage::index_of(raft::NodeId id) const {
 }
 
 float Stage::strength_of(const MemberView& member) const {
-  const bool is_lit = decision == nullptr || !decision->is_latest || decision->involves(member.id) ||
+  const bool is_lit = decision == nullptr || !decision->is_current || decision->involves(member.id) ||
                       member.harm.any() || is_selected(member) || selection.pointed == member.id;
   return is_lit ? 1 : kSteppedBack;
 }
@@ -209,11 +209,11 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   glide(stage);
   for (Vec2& at : stage.at) {
     at = stage.seen(at);
-    stage.room.reserve(at, stage.radius * kServerReach);
+    stage.placer.reserve(at, stage.radius * kServerReach);
   }
   if (!stage.rows) arrange_plates(stage);
   for (const Rect& button : {stage.client, stage.switcher, stage.add_server, stage.remove_server})
-    stage.room.reserve(button);
+    stage.placer.reserve(button);
   update_network(stage);
   return stage;
 }

@@ -26,7 +26,7 @@ struct CalloutStyle {
   bool is_in_line;   // its rows stand side by side, and a tally's dots beside its text
   std::size_t dots;  // in a line; 0: only the text
   float cost;
-  bool is_adrift =
+  bool is_floating =
       false;  // the last resort for harm: in small type, wherever there is room, with the server's name
 };
 constexpr std::array<CalloutStyle, 6> kCalloutStyles{{{false, false, 8, 0},
@@ -93,10 +93,10 @@ void add_variables(const Stage& stage, const MemberView& member, Passing<Callout
 
 void add_decision(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
   const DecisionMark& mark = *stage.decision;
-  if (!mark.gist.tag.empty() && mark.is_latest) rows.push_back({Kind::Tag, Words(mark.gist.tag)});
+  if (!mark.gist.tag.empty() && mark.is_current) rows.push_back({Kind::Tag, Words(mark.gist.tag)});
   if (mark.pointed.timer && *mark.timer != '\0') rows.push_back({Kind::Tag, mark.timer});
   // A step that is about somebody else's request has nothing to do with what the server counts for itself.
-  const bool answers_request = mark.message && !raft::is_response(mark.message->type) && mark.is_latest;
+  const bool answers_request = mark.message && !raft::is_response(mark.message->type) && mark.is_current;
   if (mark.tally.voters.any() || (answers_request && !stage.is_selected(member)))
     std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any(); });
   if (mark.tally.voters.any())
@@ -179,14 +179,14 @@ Passing<Callout> shown_callouts(const Stage& stage, const MemberView& member) {
   const Guidance& guide = stage.selection.guide;
   const bool is_selected = stage.is_selected(member);
   const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
-  const bool is_in_focus = decision == nullptr || !decision->is_latest || is_in_step;
+  const bool is_in_focus = decision == nullptr || !decision->is_current || is_in_step;
   Passing<Callout> rows =
       callouts_of(stage.frame, member,
                   {guide.basics(), guide.votes || (is_in_step && stage.asks_for(lab::StageDetail::Votes)),
                    is_selected, is_selected && decision != nullptr});
   if (!is_selected && is_harm_said_elsewhere(stage, member))
     std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Harm; });
-  if (!is_selected && decision != nullptr && decision->is_latest)
+  if (!is_selected && decision != nullptr && decision->is_current)
     std::erase_if(rows, [&](const Callout& row) { return is_left_over(stage, member, row); });
   // A round counts copies only at the step that decides on them.
   if (guide.round) std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Copies; });
@@ -245,14 +245,14 @@ float steady_width(const Pen& pen, std::string_view text) {
 Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& row,
                   const CalloutStyle& style, const Rect& area = {}) {
   Ui& ui = stage.ui;
-  const Pen pen = style.is_adrift ? ui.semibold(stage.small, ui.theme().bad) : pen_of_callout(stage, row);
+  const Pen pen = style.is_floating ? ui.semibold(stage.small, ui.theme().bad) : pen_of_callout(stage, row);
   Words text = style.is_brief && !row.brief.empty() && (row.tally.old_voters.none() || style.dots == 0)
                    ? row.brief
                    : row.text;
-  if (style.is_adrift) text = server_name(stage.frame, member.id) + ": " + row.text;
+  if (style.is_floating) text = server_name(stage.frame, member.id) + ": " + row.text;
   if (style.is_brief && row.tone == Tone::Harm) text = fitted_lines(pen, text, 12 * stage.small, 3);
   const Vec2 words{steady_width(pen, text), wrapped_height(pen, 1e6F, text) + 2};
-  const bool has_cell = row.kind == Kind::Lost && !stage.rows && !style.is_adrift;
+  const bool has_cell = row.kind == Kind::Lost && !stage.rows && !style.is_floating;
   const Vec2 sign = has_cell         ? Vec2{76, 24} * stage.scale()
                     : row.bar >= 0   ? Vec2{100, kBarHeight}
                     : style.dots > 0 ? draw_tally(stage, row.tally, style.dots)
@@ -347,7 +347,7 @@ Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) 
                                  {at.x - out * beside.x * 0.8F, at.y - up * beside.y * 0.9F}});
   Passing<Rect> places;
   for (const Vec2 center : centers) {
-    const Rect box = stage.room.inside(box_around(center, size + Vec2{12, 4})).inset(6, 2);
+    const Rect box = stage.placer.inside(box_around(center, size + Vec2{12, 4})).inset(6, 2);
     // Behind a wall or nearer to another server, it would seem to be about that one.
     if (region_at(stage, box.center()) == region_at(stage, at) && is_nearest_server(stage, member, box))
       places.push_back(box);
@@ -356,14 +356,14 @@ Passing<Rect> places_in_ring(const Stage& stage, std::size_t member, Vec2 size) 
 }
 
 // On a grid around the server, the nearest first.
-Passing<Rect> places_adrift(const Stage& stage, std::size_t member, Vec2 size) {
+Passing<Rect> floating_places(const Stage& stage, std::size_t member, Vec2 size) {
   constexpr int kSteps = 14;
   const Vec2 at = stage.rows ? stage.matrix.row_of(member).center() : stage.at[member];
   Passing<Rect> places;
   for (int ring = 0; ring <= kSteps; ++ring) {
     for (int x = -ring; x <= ring; ++x) {
       for (int y = -ring; y <= ring; y += std::abs(x) == ring ? 1 : 2 * ring)
-        places.push_back(stage.room.inside(box_around(
+        places.push_back(stage.placer.inside(box_around(
             at + Vec2{24 * static_cast<float>(x), 12 * static_cast<float>(y)} * stage.scale(), size)));
     }
   }
@@ -373,36 +373,36 @@ Passing<Rect> places_adrift(const Stage& stage, std::size_t member, Vec2 size) {
   return places;
 }
 
-void wish_for_callouts(Stage& stage, CalloutPanel& panel) {
+void request_callouts(Stage& stage, CalloutPanel& panel) {
   const MemberView& member = stage.frame.members[panel.member];
   const Callout& first = panel.rows.front();
   const bool is_deciding = stage.decision != nullptr && stage.decision->server == member.id;
-  Wish wish{about(first.kind).region, first.tone == Tone::Harm    ? Priority::Harm
-                                      : is_deciding               ? Priority::Decision
-                                      : first.tone == Tone::Quiet ? Priority::Note
-                                                                  : Priority::Count};
+  LabelRequest request{about(first.kind).region, first.tone == Tone::Harm    ? Priority::Harm
+                                                 : is_deciding               ? Priority::Decision
+                                                 : first.tone == Tone::Quiet ? Priority::Note
+                                                                             : Priority::Count};
   for (std::size_t style = 0; style < kCalloutStyles.size(); ++style) {
     const CalloutStyle& form = kCalloutStyles.at(style);
-    if ((form.is_in_line && !stage.rows) || (form.is_adrift && first.tone != Tone::Harm)) continue;
+    if ((form.is_in_line && !stage.rows) || (form.is_floating && first.tone != Tone::Harm)) continue;
     Vec2 size;
     for (std::size_t count = 1; count <= panel.rows.size(); ++count) {
       const Vec2 own = flow_callout(stage, member, panel.rows[count - 1], form);
       size = form.is_in_line
                  ? Vec2{size.x + own.x + (count > 1 ? 2 * kCalloutGap : 0), std::max(size.y, own.y)}
                  : Vec2{std::max(size.x, own.x), size.y + own.y};
-      if (form.is_adrift && panel.rows[count - 1].tone != Tone::Harm) break;
+      if (form.is_floating && panel.rows[count - 1].tone != Tone::Harm) break;
       float cost = form.cost;
       for (const Callout& lost : std::span(panel.rows).subspan(count))
         cost += lost.tone == Tone::Harm ? kCostOfLostHarm : kCostOfLostRow;
-      for (const Rect& box : (form.is_adrift ? places_adrift
-                              : stage.rows   ? places_in_row
-                                             : places_in_ring)(stage, panel.member, size)) {
-        wish.candidates.push_back({box, cost, style + count * kCalloutStyles.size()});
-        cost += form.is_adrift ? 1.0F : stage.rows ? 3.0F : 12.0F;
+      for (const Rect& box : (form.is_floating ? floating_places
+                              : stage.rows     ? places_in_row
+                                               : places_in_ring)(stage, panel.member, size)) {
+        request.candidates.push_back({box, cost, style + count * kCalloutStyles.size()});
+        cost += form.is_floating ? 1.0F : stage.rows ? 3.0F : 12.0F;
       }
     }
   }
-  panel.ticket = stage.room.wish(std::move(wish));
+  panel.handle = stage.placer.request(std::move(request));
 }
 
 }  // namespace
@@ -411,7 +411,7 @@ void lay_out_callouts(Stage& stage) {
   for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
     CalloutPanel panel{i, shown_callouts(stage, stage.frame.members[i])};
     if (panel.rows.empty()) continue;
-    wish_for_callouts(stage, panel);
+    request_callouts(stage, panel);
     stage.callouts.push_back(std::move(panel));
   }
 }
@@ -419,7 +419,7 @@ void lay_out_callouts(Stage& stage) {
 void draw_callouts(const Stage& stage) {
   for (const CalloutPanel& panel : stage.callouts) {
     const MemberView& member = stage.frame.members[panel.member];
-    const Candidate& placed = stage.room.placed(panel.ticket);
+    const Candidate& placed = stage.placer.placed(panel.handle);
     if (placed.box.empty()) continue;
     const Faded faded(stage.ui, stage.strength_of(member));
     stage.ui.region("callouts." + digits(member.id.value()), placed.box);

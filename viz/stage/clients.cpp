@@ -77,8 +77,8 @@ bool shares_path(const Stage& stage, const RequestMark& mark) {
 // The clients step back while a step is about the servers alone.
 float strength_of_clients(const Stage& stage) {
   const DecisionMark* decision = stage.decision;
-  return decision == nullptr || !decision->is_latest || decision->title.empty() || decision->request != 0 ||
-                 decision->cause == DecisionMark::Cause::Client ||
+  return decision == nullptr || !decision->is_current || decision->title.empty() ||
+                 decision->request != 0 || decision->cause == DecisionMark::Cause::Client ||
                  decision->cause == DecisionMark::Cause::Request
              ? 1
              : kSteppedBack;
@@ -148,7 +148,7 @@ void hint_of_mark(const Stage& stage, const RequestMark& mark) {
 }
 
 // The clients' box says what they wait for, so the line needs no label. It gives way to a step about something else.
-void draw_requests(const Stage& stage, const Under& under) {
+void draw_requests(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
   const bool is_busy = strength_of_clients(stage) < 1 || !stage.arrived.arrows.empty() ||
@@ -158,11 +158,11 @@ void draw_requests(const Stage& stage, const Under& under) {
     const bool chosen = stage.selection.request_shown && stage.selection.request == mark.request->id;
     ui.reachable("asked." + digits(stage.frame.members[mark.member].id.value()),
                  box_around(mark.at, {14, 14}), reach_of(stage, kRequestRadius));
-    const bool is_wanted = chosen || under.request == &mark;
+    const bool is_wanted = chosen || hovered.request == &mark;
     if (shares_path(stage, mark) || (is_busy && !is_wanted)) continue;
     draw_stage_line(stage, stage.route_from_client(mark.member).curve.points(), {ink(theme.dim), 1.5F, 9});
     // A dot on a line reads as a message in flight, so the handle waits for the pointer.
-    if (!is_wanted || !stage.room.is_free(box_around(mark.at, Vec2{2, 2} * kDotRadius))) continue;
+    if (!is_wanted || !stage.placer.is_free(box_around(mark.at, Vec2{2, 2} * kDotRadius))) continue;
     ui.list()->AddCircleFilled(im(mark.at), kDotRadius, ink(theme.muted));
     ui.list()->AddCircle(im(mark.at), 2 * kDotRadius, ink(theme.accent), 0, chosen ? 2.0F : 1.25F);
   }

@@ -40,26 +40,26 @@ void ask_about_link(Selection& selection, const LinkView& link, Vec2 at) {
 }
 
 // Opens the menu of the thing under the pointer, or of the network.
-void ask_for_menu(const Stage& stage, const Under& under, Vec2 at) {
+void ask_for_menu(const Stage& stage, const Hovered& hovered, Vec2 at) {
   Selection& selection = stage.selection;
   selection.stage.gesture = {};
   selection.stage.offers_for = {};
-  if (under.member != SIZE_MAX) {
-    const raft::NodeId member = stage.frame.members[under.member].id;
+  if (hovered.member != SIZE_MAX) {
+    const raft::NodeId member = stage.frame.members[hovered.member].id;
     selection.ask_for_menu(MenuPage::Acts, member, at);
     selection.select(member);
-  } else if (under.message != nullptr) {
-    selection.menu.message = under.message->id;
-    selection.select_message(under.message->id);
+  } else if (hovered.message != nullptr) {
+    selection.menu.message = hovered.message->id;
+    selection.select_message(hovered.message->id);
     selection.ask_for_menu(MenuPage::Message, raft::kNone, at);
-  } else if (under.request != nullptr) {
-    choose_request(*under.request->request, selection);
+  } else if (hovered.request != nullptr) {
+    choose_request(*hovered.request->request, selection);
     selection.ask_for_menu(MenuPage::Ask, raft::kNone, at);
-  } else if (under.link_end != nullptr) {
-    ask_about_link(selection, *under.link_end, at);
-  } else if (under.site != nullptr) {
-    ask_about_site(stage, *under.site, at);
-  } else if (const LinkView* link = under.cut == nullptr ? link_beside(stage, at) : nullptr) {
+  } else if (hovered.link_end != nullptr) {
+    ask_about_link(selection, *hovered.link_end, at);
+  } else if (hovered.site != nullptr) {
+    ask_about_site(stage, *hovered.site, at);
+  } else if (const LinkView* link = hovered.cut == nullptr ? link_beside(stage, at) : nullptr) {
     ask_about_link(selection, *link, at);
   } else {
     selection.ask_for_menu(MenuPage::Acts, raft::kNone, at);
@@ -97,34 +97,34 @@ std::uint64_t next_under(const Stage& stage, const MessageView& message) {
   return next != all.end() ? next->id : std::find_if(all.begin(), all.end(), here)->id;
 }
 
-void click(const Stage& stage, const Under& under, CommandSink& commands) {
+void click(const Stage& stage, const Hovered& hovered, CommandSink& commands) {
   Selection& selection = stage.selection;
   selection.stage.offers_for = {};
-  if (under.member != SIZE_MAX) {
-    selection.select(stage.frame.members[under.member].id);
+  if (hovered.member != SIZE_MAX) {
+    selection.select(stage.frame.members[hovered.member].id);
     selection.stage.offers_for = selection.subject();
-  } else if (under.message != nullptr) {
-    selection.select_message(next_under(stage, *under.message));
+  } else if (hovered.message != nullptr) {
+    selection.select_message(next_under(stage, *hovered.message));
     selection.stage.offers_for = selection.subject();
     // Otherwise it would arrive before the user has chosen.
     if (stage.ui.live()) commands.steer(cmd::TogglePlay{});
-  } else if (under.request != nullptr) {
-    choose_mark(stage, *under.request);
+  } else if (hovered.request != nullptr) {
+    choose_mark(stage, *hovered.request);
     if (stage.ui.narrow()) selection.open(Tab::Member);
-  } else if (under.link_end != nullptr && stage.ui.narrow()) {
+  } else if (hovered.link_end != nullptr && stage.ui.narrow()) {
     // A tap is too imprecise to cut a link at once.
-    ask_for_menu(stage, under, link_end(stage, *under.link_end));
-  } else if (under.link_end != nullptr) {
+    ask_for_menu(stage, hovered, link_end(stage, *hovered.link_end));
+  } else if (hovered.link_end != nullptr) {
     sim::Command command;
-    command.kind = under.link_end->cut ? sim::Command::Kind::Heal : sim::Command::Kind::Cut;
-    command.node = under.link_end->from;
-    command.peer = under.link_end->to;
+    command.kind = hovered.link_end->cut ? sim::Command::Kind::Heal : sim::Command::Kind::Cut;
+    command.node = hovered.link_end->from;
+    command.peer = hovered.link_end->to;
     commands.act(std::move(command));
-  } else if (under.cut != nullptr) {
-    commands.act(heal_border(stage.frame, static_cast<std::size_t>(under.cut->group_a),
-                             static_cast<std::size_t>(under.cut->group_b)));
-  } else if (under.site != nullptr) {
-    ask_about_site(stage, *under.site, vec(ImGui::GetIO().MousePos));
+  } else if (hovered.cut != nullptr) {
+    commands.act(heal_border(stage.frame, static_cast<std::size_t>(hovered.cut->group_a),
+                             static_cast<std::size_t>(hovered.cut->group_b)));
+  } else if (hovered.site != nullptr) {
+    ask_about_site(stage, *hovered.site, vec(ImGui::GetIO().MousePos));
   } else if (!stage.rows || !stage.matrix.clip.contains(vec(ImGui::GetIO().MousePos)) ||
              !click_on_logs(stage.matrix, selection)) {
     selection.clear();
@@ -132,9 +132,9 @@ void click(const Stage& stage, const Under& under, CommandSink& commands) {
 }
 
 // Name of the action for Ui::counts(), so that the second half of a double click does not undo the first.
-const char* what_click_does(const Under& under) {
-  if (under.link_end == nullptr) return under.cut != nullptr ? "stage.heal" : "stage";
-  return under.link_end->cut ? "stage.heal" : "stage.cut";
+const char* what_click_does(const Hovered& hovered) {
+  if (hovered.link_end == nullptr) return hovered.cut != nullptr ? "stage.heal" : "stage";
+  return hovered.link_end->cut ? "stage.heal" : "stage.cut";
 }
 
 // The island into whose region a dragged member has been moved, or -1 if it is still in its own.
@@ -157,16 +157,16 @@ std::vector<Vec2> places_for(const Stage& stage, const Polyline& stroke) {
   return places;
 }
 
-void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 pointer,
+void press_and_drag(Stage& stage, const Hovered& hovered, const Item& item, Vec2 pointer,
                     CommandSink& commands) {
   Gesture& gesture = stage.selection.stage.gesture;
   if (item.held && gesture.kind == Gesture::Kind::None && ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     gesture = {};
     gesture.kind = Gesture::Kind::Press;
     gesture.start = pointer;
-    if (under.member != SIZE_MAX) {
-      gesture.member = stage.frame.members[under.member].id;
-      gesture.grip = stage.at[under.member] - pointer;
+    if (hovered.member != SIZE_MAX) {
+      gesture.member = stage.frame.members[hovered.member].id;
+      gesture.grip = stage.at[hovered.member] - pointer;
     } else if (ImGui::GetIO().KeyShift) {
       gesture.kind = Gesture::Kind::Pan;
       gesture.grip = stage.selection.stage.pan;
@@ -180,7 +180,7 @@ void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 poi
   if (gesture.kind == Gesture::Kind::Press && item.held && !ImGui::IsMouseClicked(ImGuiMouseButton_Left)) {
     gesture.held_s += stage.ui.real_s();
     if (gesture.held_s >= kHoldS) {
-      ask_for_menu(stage, under, pointer);
+      ask_for_menu(stage, hovered, pointer);
       return;
     }
   }
@@ -195,8 +195,8 @@ void press_and_drag(Stage& stage, const Under& under, const Item& item, Vec2 poi
     gesture.stroke.push_back(pointer);
   }
   if (item.held || gesture.kind == Gesture::Kind::None) return;
-  if (gesture.kind == Gesture::Kind::Press && stage.ui.counts(what_click_does(under)))
-    click(stage, under, commands);
+  if (gesture.kind == Gesture::Kind::Press && stage.ui.counts(what_click_does(hovered)))
+    click(stage, hovered, commands);
   if (gesture.kind == Gesture::Kind::DrawCut) {
     for (sim::Command& command :
          commands_for_stroke(stage.frame, gesture.stroke, places_for(stage, gesture.stroke), kCutReach)) {
@@ -237,43 +237,43 @@ void draw_gesture(const Stage& stage) {
   }
 }
 
-void hint(const Stage& stage, const Under& under) {
+void hint(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   if (ImGui::GetIO().MouseSource == ImGuiMouseSource_TouchScreen || ui.popup_is_open()) return;
   if (hint_of_badge(stage, vec(ImGui::GetIO().MousePos))) return;
-  if (under.link_end != nullptr) {
-    const LinkView& link = *under.link_end;
+  if (hovered.link_end != nullptr) {
+    const LinkView& link = *hovered.link_end;
     const Words what = link_name(stage.frame, link.from, link.to);
     ui.tooltip_now(link.cut ? text::kHealLink : text::kCutLink, what);
-  } else if (under.cut != nullptr) {
+  } else if (hovered.cut != nullptr) {
     ui.tooltip_now("Click to heal this cut, or drag a server across it.", "H heals all");
-  } else if (under.message != nullptr) {
-    const raft::Message& m = under.message->message;
+  } else if (hovered.message != nullptr) {
+    const raft::Message& m = hovered.message->message;
     const Words way = link_name(stage.frame, m.from, m.to) + "  ";
     ui.tooltip_now(
         words_of_message(m.type, m.reject, !m.entries.empty(), m.heartbeat),
-        way + label_of(stage.frame, *under.message) + (under.message->doomed ? ", will be lost" : ""));
-  } else if (under.request != nullptr) {
-    hint_of_mark(stage, *under.request);
-  } else if (under.site != nullptr &&
-             under.site->name.inset(-12, -6).contains(vec(ImGui::GetIO().MousePos))) {
-    hint_of_site(stage, *under.site);
+        way + label_of(stage.frame, *hovered.message) + (hovered.message->doomed ? ", will be lost" : ""));
+  } else if (hovered.request != nullptr) {
+    hint_of_mark(stage, *hovered.request);
+  } else if (hovered.site != nullptr &&
+             hovered.site->name.inset(-12, -6).contains(vec(ImGui::GetIO().MousePos))) {
+    hint_of_site(stage, *hovered.site);
   }
 }
 
 // Members come first, then whatever is nearest. At equal distances a message wins over a request, a request over the
 // end of a link, and that over a cut.
-Under pick(const Stage& stage, Vec2 pointer) {
-  Under under;
+Hovered pick(const Stage& stage, Vec2 pointer) {
+  Hovered hovered;
   float nearest = reach_of(stage, stage.radius);
   for (std::size_t i = 0; i < stage.at.size(); ++i) {
     const float away = length(pointer - stage.at[i]);
     if (away > nearest) continue;
     nearest = away;
-    under.member = i;
+    hovered.member = i;
   }
-  if (under.member != SIZE_MAX) return under;
-  if (stage.leading.message != nullptr && stage.room.placed(stage.leading.ticket).box.contains(pointer))
+  if (hovered.member != SIZE_MAX) return hovered;
+  if (stage.leading.message != nullptr && stage.placer.placed(stage.leading.handle).box.contains(pointer))
     return {.message = stage.leading.message};
   for (const Border& cut : stage.kept.cuts) {
     if (heal_button(stage, cut).contains(pointer)) return {.cut = &cut};
@@ -283,40 +283,40 @@ Under pick(const Stage& stage, Vec2 pointer) {
     const float away = length(pointer - message_at(stage, message));
     if (away > nearest) continue;
     nearest = away;
-    under.message = &message;
+    hovered.message = &message;
   }
-  if (under.message == nullptr) nearest = reach_of(stage, kRequestRadius);
+  if (hovered.message == nullptr) nearest = reach_of(stage, kRequestRadius);
   for (const RequestMark& mark : stage.asked) {
     const float away = length(pointer - mark.at);
     if (away >= nearest) continue;
     nearest = away;
-    under = {};
-    under.request = &mark;
+    hovered = {};
+    hovered.request = &mark;
   }
   nearest = std::min(nearest, reach_of(stage, kLinkEndRadius));
   for (const LinkView& link : stage.frame.links) {
     const float away = length(pointer - link_end(stage, link));
     if (away >= nearest) continue;
     nearest = away;
-    under = {};
-    under.link_end = &link;
+    hovered = {};
+    hovered.link_end = &link;
   }
   nearest = std::min(nearest, reach_of(stage, kCutRadius));
   for (const Border& cut : stage.kept.cuts) {
     const float away = distance_to(pointer, cut.line);
     if (away >= nearest) continue;
     nearest = away;
-    under = {};
-    under.cut = &cut;
+    hovered = {};
+    hovered.cut = &cut;
   }
   // The ends of links are not drawn until the pointer is near, so a site's name wins over them.
   for (const SiteBox& site : stage.sites) {
-    const Rect& box = under.link_end != nullptr ? site.name : site.box;
-    if (under.message == nullptr && under.request == nullptr && site.server != SIZE_MAX &&
+    const Rect& box = hovered.link_end != nullptr ? site.name : site.box;
+    if (hovered.message == nullptr && hovered.request == nullptr && site.server != SIZE_MAX &&
         box.contains(pointer))
       return {.site = &site};
   }
-  return under;
+  return hovered;
 }
 
 }  // namespace
@@ -334,14 +334,14 @@ StageInput take_input(Stage& stage, CommandSink& commands) {
   draw_membership(stage, commands);
   input.stage = stage.ui.item("stage", stage.area, false);
   const Vec2 pointer = vec(ImGui::GetIO().MousePos);
-  if (input.stage.hovered || input.stage.held) input.under = pick(stage, pointer);
+  if (input.stage.hovered || input.stage.held) input.hovered = pick(stage, pointer);
   if (!stage.rows) zoom_and_pan(stage, input.stage, pointer);
-  press_and_drag(stage, input.under, input.stage, pointer, commands);
+  press_and_drag(stage, input.hovered, input.stage, pointer, commands);
   if (!ImGui::IsMouseClicked(ImGuiMouseButton_Right)) return input;
   if (input.client.hovered) {
     stage.selection.ask_for_menu(MenuPage::Ask, raft::kNone, pointer);
   } else if (input.stage.hovered) {
-    ask_for_menu(stage, input.under, pointer);
+    ask_for_menu(stage, input.hovered, pointer);
   }
   return input;
 }
@@ -349,7 +349,7 @@ StageInput take_input(Stage& stage, CommandSink& commands) {
 void draw_input(const Stage& stage, const StageInput& input) {
   draw_gesture(stage);
   if (input.stage.hovered && stage.selection.stage.gesture.kind == Gesture::Kind::None)
-    hint(stage, input.under);
+    hint(stage, input.hovered);
 }
 
 }  // namespace raftarium::viz

@@ -1,4 +1,4 @@
-// Plain texts that wish for a place, and those among them that belong to no server.
+// Plain texts that the placer positions, and those among them that belong to no server.
 
 #include <algorithm>
 
@@ -99,7 +99,7 @@ void lay_out_corner_labels(Stage& stage) {
 void draw_labels(const Stage& stage) {
   ImDrawList* list = stage.ui.list();
   for (const StageLabel& label : stage.labels) {
-    const Candidate& placed = stage.room.placed(label.ticket);
+    const Candidate& placed = stage.placer.placed(label.handle);
     Rect box = placed.box;
     if (box.empty()) continue;
     stage.ui.region(label.region, box);

@@ -28,7 +28,7 @@ Curve route_in_ring(const Stage& stage, Vec2 from, Vec2 to, float leave) {
   for (const float bend : {0.0F, 0.15F, -0.15F, 0.3F, -0.3F, 0.5F, -0.5F, 0.75F, -0.75F}) {
     const Curve curve = bent(bend * inwards);
     // The clients' own box does not count.
-    if (stage.room.is_clear(curve.points(leave > 0 ? 0 : 8 / std::max(16.0F, length(to - from)))) &&
+    if (stage.placer.is_clear(curve.points(leave > 0 ? 0 : 8 / std::max(16.0F, length(to - from)))) &&
         stage.area.contains(curve.at(0.5F)))
       return curve;
   }
@@ -107,7 +107,7 @@ void draw_link_fault(const Stage& stage, const LinkView& link, const Route& rout
   if (is_one_way || link.from < link.to)
     draw_stage_line(stage, route.curve.points(),
                     {ink(theme.bad, is_aside ? 0.25F : 0.6F), 1.5F, is_one_way ? 8.0F : 0.0F, true});
-  if (const Vec2 end = link_end(stage, link); stage.room.is_free(box_around(end, {9, 9})))
+  if (const Vec2 end = link_end(stage, link); stage.placer.is_free(box_around(end, {9, 9})))
     cross(stage.ui.list(), end, 4, ink(theme.bad, is_aside ? 0.45F : 1), 2);
 }
 
@@ -150,7 +150,7 @@ void draw_stage_line(const Stage& stage, std::span<const Vec2> points, const Lin
   ImDrawList* list = stage.ui.list();
   if (points.size() < 2) return;
   const Vec2 way = normalised(points.back() - points[points.size() - 2]);
-  for (Passing<Vec2>& part : stage.room.visible_parts(points)) {
+  for (Passing<Vec2>& part : stage.placer.visible_parts(points)) {
     if (style.head > 0 && length(part.back() - points.back()) < 1)
       part.back() =
           part.back() - way * std::min(style.head / 2, length(part.back() - part[part.size() - 2]) * 0.9F);
@@ -161,7 +161,7 @@ void draw_stage_line(const Stage& stage, std::span<const Vec2> points, const Lin
     for (const Vec2 point : part) list->PathLineTo(im(point));
     stroke_path(list, style.color, style.width);
   }
-  if (style.head > 0 && stage.room.is_free(box_around(points.back() - way * style.head, {1, 1})))
+  if (style.head > 0 && stage.placer.is_free(box_around(points.back() - way * style.head, {1, 1})))
     arrow_head(list, points.back(), way, style.head, style.color);
 }
 
@@ -179,7 +179,7 @@ void lay_out_links(Stage& stage) {
       });
 }
 
-void draw_links(const Stage& stage, const Under& under) {
+void draw_links(const Stage& stage, const Hovered& hovered) {
   const Theme& theme = stage.ui.theme();
   ImDrawList* list = stage.ui.list();
   draw_links_near_pointer(stage);
@@ -198,7 +198,7 @@ void draw_links(const Stage& stage, const Under& under) {
     list->AddCircleFilled(im(link_end(stage, *link)), 6, ink(color));
   };
   draw_lit(find_link(stage.frame, stage.selection.link.from, stage.selection.link.to), theme.accent);
-  draw_lit(under.link_end, under.link_end != nullptr && under.link_end->cut ? theme.good : theme.bad);
+  draw_lit(hovered.link_end, hovered.link_end != nullptr && hovered.link_end->cut ? theme.good : theme.bad);
 }
 
 }  // namespace raftarium::viz

@@ -73,7 +73,7 @@ void draw_hourglass(Ui& ui, Vec2 at) {
   }
 }
 
-void draw_members(const Stage& stage, const Under& under) {
+void draw_members(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
   const Selection& selection = stage.selection;
@@ -84,7 +84,7 @@ void draw_members(const Stage& stage, const Under& under) {
     const float around = outer_radius(r) + (member.lease ? 8.0F : 3.0F);
     const bool pointed =
         annotate(stage, {Annotated::Server, member.id}, at, r) || selection.pointed == member.id;
-    if (under.member == i || pointed)
+    if (hovered.member == i || pointed)
       ui.list()->AddCircleFilled(im(at), around + 5, ink(theme.accent, pointed ? 0.3F : 0.12F));
     // The leader is selected until the user chooses something, and it needs no further emphasis.
     if (stage.is_selected(member) || pointed) ui.list()->AddCircle(im(at), around, ink(theme.accent), 0, 2);

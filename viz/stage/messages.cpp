@@ -19,8 +19,8 @@ constexpr float kCostOfCoveringArrow = 25;
 constexpr int kPointedRank = 8;
 
 // How far a message has come, and where it ends. Reduced motion has three steps.
-Lead::Arrow arrow_of(const Stage& stage, const MessageView& message, const Route& route,
-                     std::int64_t shown_us) {
+FeaturedMessage::Arrow arrow_of(const Stage& stage, const MessageView& message, const Route& route,
+                                std::int64_t shown_us) {
   const double total = std::max(1.0, static_cast<double>(message.deliver_us - message.sent_us));
   float share = std::clamp(
       static_cast<float>(message.times_known ? static_cast<double>(shown_us - message.sent_us) / total
@@ -33,7 +33,7 @@ Lead::Arrow arrow_of(const Stage& stage, const MessageView& message, const Route
 }
 
 bool shows_step(const Stage& stage) {
-  return stage.decision != nullptr && !stage.decision->title.empty() && stage.decision->is_latest;
+  return stage.decision != nullptr && !stage.decision->title.empty() && stage.decision->is_current;
 }
 
 bool is_sent_in_step(const Stage& stage, const MessageView& view) {
@@ -81,7 +81,7 @@ int rank_of(const Stage& stage, const MessageView& view) {
 // A step shows only the requests that it has sent. The others appear when the pointer comes near.
 bool is_in_sight(const Stage& stage, const MessageView& view, Vec2 at) {
   constexpr float kNear = 70;  // px
-  const bool is_still = stage.decision != nullptr && stage.decision->is_latest;
+  const bool is_still = stage.decision != nullptr && stage.decision->is_current;
   if (!is_still || length(vec(ImGui::GetIO().MousePos) - at) < kNear) return true;
   if (!shows_step(stage) || !stage.decision->pointed.messages.empty()) return rank_of(stage, view) > 0;
   return is_sent_in_step(stage, view) && !raft::is_response(view.message.type) && !is_routine(view) &&
@@ -104,33 +104,34 @@ bool is_same_broadcast(const MessageView& a, const MessageView& b) {
 Pen lead_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage.font, color); }
 
 // On the first arrow, as near to `share` as there is room, or else on another arrow.
-void wish_for_label(Stage& stage, Lead& lead, float share, Priority priority) {
+void request_label(Stage& stage, FeaturedMessage& lead, float share, Priority priority) {
   constexpr int kSteps = 24;
-  Wish wish{&lead == &stage.arrived ? "arrived" : "message", priority, {}, true};
+  LabelRequest request{&lead == &stage.arrived ? "arrived" : "message", priority, {}, true};
   for (const std::string_view text : {std::string_view(lead.label), std::string_view(lead.brief)}) {
     const std::size_t form = text.data() == lead.brief ? 1 : 0;
     const Vec2 size{text_width(lead_pen(stage), text) + 1.3F * stage.font, 1.8F * stage.font};
     for (std::size_t i = 0; i < std::min<std::size_t>(lead.arrows.size(), 3) && !text.empty(); ++i) {
-      const Lead::Arrow& arrow = lead.arrows[i];
+      const FeaturedMessage::Arrow& arrow = lead.arrows[i];
       for (int step = 0; step <= 2 * kSteps; ++step) {
         const int away = step % 2 == 0 ? step / 2 : -(step + 1) / 2;
         const float at = share * arrow.end + static_cast<float>(away) / kSteps;
-        const Rect box = stage.room.inside(box_around(arrow.curve.at(at), size + Vec2{12, 0})).inset(6, 0);
+        const Rect box =
+            stage.placer.inside(box_around(arrow.curve.at(at), size + Vec2{12, 0})).inset(6, 0);
         // It must hide neither the arrowhead nor the cross.
         if (at < 0 || at > arrow.end || distance_to(arrow.curve.at(arrow.end), box) < 13) continue;
-        wish.candidates.push_back(
+        request.candidates.push_back(
             {box, static_cast<float>(step + 100 * static_cast<int>(i + 4 * form)), form});
       }
       // A short arrow has its label beside it.
       for (const Vec2 side : {Vec2{0, -1}, {0, 1}, {-1, 0}, {1, 0}}) {
         const Vec2 at =
             arrow.curve.at(arrow.end / 2) + Vec2{side.x * (size.x / 2 + 8), side.y * (size.y / 2 + 8)};
-        wish.candidates.push_back(
-            {stage.room.inside(box_around(at, size)), 350 + 400 * static_cast<float>(form), form});
+        request.candidates.push_back(
+            {stage.placer.inside(box_around(at, size)), 350 + 400 * static_cast<float>(form), form});
       }
     }
   }
-  lead.ticket = stage.room.wish(std::move(wish));
+  lead.handle = stage.placer.request(std::move(request));
 }
 
 Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
@@ -179,8 +180,8 @@ Words label_of_arrived(const Stage& stage, const DecisionMark& mark) {
 void lay_out_arrived(Stage& stage) {
   const DecisionMark* mark = stage.decision;
   const std::size_t server = mark != nullptr ? stage.index_of(mark->server) : SIZE_MAX;
-  if (server >= stage.at.size() || !mark->is_latest || stage.arrival < 1) return;
-  Lead& lead = stage.arrived;
+  if (server >= stage.at.size() || !mark->is_current || stage.arrival < 1) return;
+  FeaturedMessage& lead = stage.arrived;
   const bool is_lost = mark->cause == Cause::Loss;
   if (const Route* route =
           is_lost ? route_of(stage, mark->server, mark->peer) : route_of(stage, mark->peer, mark->server)) {
@@ -196,13 +197,13 @@ void lay_out_arrived(Stage& stage) {
   lead.label = label_of_arrived(stage, *mark);
   lead.brief = is_lost ? "lost" : mark->message ? brief_label_of(*mark->message) : "";
   lead.color = is_lost ? stage.ui.theme().bad : stage.ui.theme().text;
-  stage.room.reserve(lead.arrows.front().curve.points(), kCostOfCoveringArrow);
-  wish_for_label(stage, lead, 0.5F, Priority::Decision);
+  stage.placer.reserve(lead.arrows.front().curve.points(), kCostOfCoveringArrow);
+  request_label(stage, lead, 0.5F, Priority::Decision);
 }
 
 // A request is filled, and a reply hollow.
-void draw_lead_label(const Stage& stage, const Lead& lead, bool is_hollow, const char* region) {
-  const Candidate& placed = stage.room.placed(lead.ticket);
+void draw_lead_label(const Stage& stage, const FeaturedMessage& lead, bool is_hollow, const char* region) {
+  const Candidate& placed = stage.placer.placed(lead.handle);
   if (placed.box.empty()) return;
   Ui& ui = stage.ui;
   fill(ui.list(), placed.box, ink(is_hollow ? ui.theme().panel : lead.color), placed.box.h / 2);
@@ -213,13 +214,13 @@ void draw_lead_label(const Stage& stage, const Lead& lead, bool is_hollow, const
   ui.region(region, placed.box);
 }
 
-void draw_loss(const Stage& stage, const Lead::Arrow& arrow, float radius) {
+void draw_loss(const Stage& stage, const FeaturedMessage::Arrow& arrow, float radius) {
   const Vec2 at = arrow.curve.at(arrow.end);
-  if (stage.room.is_free(box_around(at, {2 * radius, 2 * radius}))) draw_lost_cross(stage.ui, at, radius);
+  if (stage.placer.is_free(box_around(at, {2 * radius, 2 * radius}))) draw_lost_cross(stage.ui, at, radius);
 }
 
 void draw_arrived(const Stage& stage) {
-  const Lead::Arrow& arrow = stage.arrived.arrows.front();
+  const FeaturedMessage::Arrow& arrow = stage.arrived.arrows.front();
   const bool is_lost = arrow.end < 1;
   draw_stage_line(stage, arrow.curve.points(0, arrow.end),
                   {ink(stage.arrived.color), 2.5F * stage.scale(), is_lost ? 0 : 13 * stage.scale()});
@@ -229,11 +230,11 @@ void draw_arrived(const Stage& stage) {
 
 // The way behind a message is bright, and the way ahead faint.
 void draw_leading(const Stage& stage) {
-  const Lead& lead = stage.leading;
+  const FeaturedMessage& lead = stage.leading;
   const raft::Message& message = lead.message->message;
   const Rgb color = message_line_color(stage.ui.theme(), message);
   const Rgb faint = blend(stage.ui.theme().ground, color, 0.45F);
-  for (const Lead::Arrow& arrow : lead.arrows) {
+  for (const FeaturedMessage::Arrow& arrow : lead.arrows) {
     const bool is_lost = arrow.end < 1;
     if (has_whole_arrows(stage)) {
       draw_stage_line(stage, arrow.curve.points(0, arrow.end),
@@ -245,10 +246,10 @@ void draw_leading(const Stage& stage) {
                     {ink(faint), 1.5F, is_lost ? 0 : 10 * stage.scale()});
     draw_stage_line(stage, arrow.curve.points(0, arrow.head), {ink(color), 2});
     const Vec2 head = arrow.curve.at(arrow.head);
-    const bool has_label = &arrow == &lead.arrows.front() && !stage.room.placed(lead.ticket).box.empty();
+    const bool has_label = &arrow == &lead.arrows.front() && !stage.placer.placed(lead.handle).box.empty();
     if (is_lost && arrow.head == arrow.end) {
       draw_loss(stage, arrow, 5.5F);
-    } else if (!has_label && stage.room.is_free(box_around(head, {4, 4}))) {
+    } else if (!has_label && stage.placer.is_free(box_around(head, {4, 4}))) {
       draw_message_dot(stage.ui, message, head, 5 * stage.scale());
     }
   }
@@ -264,7 +265,7 @@ void draw_quiet(const Stage& stage) {
     const Vec2 at = one.arrow.curve.at(one.arrow.head);
     if (has_lines)
       draw_stage_line(stage, one.arrow.curve.points(0, one.arrow.end), {ink(ui.theme().line), 1});
-    if (!stage.room.is_free(box_around(at, {6, 6}))) continue;
+    if (!stage.placer.is_free(box_around(at, {6, 6}))) continue;
     const bool is_lost = one.arrow.end < 1 && one.arrow.head == one.arrow.end;
     if (is_lost) cross(ui.list(), at, 3.5F, ink(ui.theme().bad, 0.7F), 1.5F);
     if (!is_lost) draw_message_dot(ui, one.first->message, at, 4 * stage.scale());
@@ -274,8 +275,8 @@ void draw_quiet(const Stage& stage) {
 }  // namespace
 
 Vec2 message_at(const Stage& stage, const MessageView& message) {
-  const Rect& label = &message == stage.leading.message && stage.room.is_placed()
-                          ? stage.room.placed(stage.leading.ticket).box
+  const Rect& label = &message == stage.leading.message && stage.placer.is_placed()
+                          ? stage.placer.placed(stage.leading.handle).box
                           : Rect();
   return label.empty()
              ? stage.message_at.at(static_cast<std::size_t>(&message - stage.frame.messages.data()))
@@ -289,7 +290,7 @@ void lay_out_messages(Stage& stage) {
   const std::int64_t shown_us =
       frame.time_us - static_cast<std::int64_t>(stage.ui.lag(static_cast<double>(frame.time_us)));
   lay_out_arrived(stage);
-  Lead& lead = stage.leading;
+  FeaturedMessage& lead = stage.leading;
   int best = 0;
   for (const MessageView& view : frame.messages) {
     const int rank = stage.arrival < 1 ? 0 : rank_of(stage, view);
@@ -304,7 +305,7 @@ void lay_out_messages(Stage& stage) {
     const Route* route = route_of(stage, view.message.from, view.message.to);
     stage.message_at.push_back(kNowhere);
     if (route == nullptr) continue;
-    const Lead::Arrow arrow = arrow_of(stage, view, *route, shown_us);
+    const FeaturedMessage::Arrow arrow = arrow_of(stage, view, *route, shown_us);
     stage.message_at.back() = arrow.curve.at(arrow.head);
     std::uint32_t& dots = dotted[static_cast<std::size_t>(route - stage.kept.routes.data())];
     const std::uint32_t bit = 1U << static_cast<unsigned>(arrow.head * kDotsOnLink);
@@ -333,13 +334,14 @@ void lay_out_messages(Stage& stage) {
   lead.brief = brief_label_of(message);
   lead.color = color_of_message(stage.ui.theme(), message);
   const bool is_whole = has_whole_arrows(stage);
-  for (const Lead::Arrow& arrow : std::span(lead.arrows).first(is_whole ? lead.arrows.size() : 0))
-    stage.room.reserve(arrow.curve.points(0, arrow.end), kCostOfCoveringArrow);
-  wish_for_label(stage, lead, is_whole ? 0.5F : lead.arrows.front().head / lead.arrows.front().end,
-                 is_whole ? Priority::Decision : Priority::Message);
+  for (const FeaturedMessage::Arrow& arrow :
+       std::span(lead.arrows).first(is_whole ? lead.arrows.size() : 0))
+    stage.placer.reserve(arrow.curve.points(0, arrow.end), kCostOfCoveringArrow);
+  request_label(stage, lead, is_whole ? 0.5F : lead.arrows.front().head / lead.arrows.front().end,
+                is_whole ? Priority::Decision : Priority::Message);
 }
 
-void draw_messages(const Stage& stage, const Under& under) {
+void draw_messages(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   draw_quiet(stage);
   if (stage.leading.message != nullptr) draw_leading(stage);
@@ -355,9 +357,9 @@ void draw_messages(const Stage& stage, const Under& under) {
     const bool pointed = !stage.frame.annotations.empty() &&
                          annotate(stage, {Annotated::Message, {}, {}, message.id}, at, kMessageRadius + 2);
     const bool chosen = stage.selection.message == message.id;
-    if (!chosen && !pointed && under.message != &message) continue;
+    if (!chosen && !pointed && hovered.message != &message) continue;
     const Rect label =
-        &message == stage.leading.message ? stage.room.placed(stage.leading.ticket).box : Rect();
+        &message == stage.leading.message ? stage.placer.placed(stage.leading.handle).box : Rect();
     const Rect around = label.empty() ? box_around(at, {22, 22}) : label.inset(-3, -3);
     outline(ui.list(), around, ink(ui.theme().accent), around.h / 2, chosen ? 2.0F : 1.25F);
   }

@@ -66,19 +66,19 @@ void lay_out_offers(Stage& stage) {
   const float down = at->y <= stage.area.center().y ? 1 : -1;
   const float right = at->x <= stage.area.center().x ? 1 : -1;
   const Vec2 step{right * (away + size.x / 2), down * (away + size.y / 2)};
-  Wish wish{"offers", Priority::Offer, {}, true};
+  LabelRequest request{"offers", Priority::Offer, {}, true};
   for (const Vec2 side : {Vec2{0, 1}, {1, 0}, {0.75F, 0.9F}, {0, -1}, {-1, 0}, {0.75F, -0.9F}}) {
     const Rect box = box_around(*at + Vec2{side.x * step.x, side.y * step.y}, size);
-    wish.candidates.push_back({stage.room.inside(box), static_cast<float>(wish.candidates.size())});
+    request.candidates.push_back({stage.placer.inside(box), static_cast<float>(request.candidates.size())});
   }
   // Without a free place they cover something, like a menu.
-  for (StageOffer& offer : stage.offers) offer.box = offer.box.moved(wish.candidates.front().box.min());
-  stage.offers_ticket = stage.room.wish(std::move(wish));
+  for (StageOffer& offer : stage.offers) offer.box = offer.box.moved(request.candidates.front().box.min());
+  stage.offers_handle = stage.placer.request(std::move(request));
 }
 
 void press_offers(Stage& stage, CommandSink& commands) {
   if (stage.offers.empty()) return;
-  const Rect& placed = stage.room.placed(stage.offers_ticket).box;
+  const Rect& placed = stage.placer.placed(stage.offers_handle).box;
   const Vec2 shift = placed.empty() ? Vec2{} : placed.min() - stage.offers.front().box.min();
   Selection& selection = stage.selection;
   for (StageOffer& offer : stage.offers) {

@@ -4,8 +4,8 @@
 #include "viz/actions/offers.h"
 #include "viz/frame/health.h"
 #include "viz/frame/marks/callouts.h"
+#include "viz/stage/label_placer.h"
 #include "viz/stage/logs_parts.h"
-#include "viz/stage/room.h"
 #include "viz/stage/shapes.h"
 #include "viz/stage/site_layout.h"
 #include "viz/stage/stage.h"
@@ -69,10 +69,10 @@ struct StageKept {
   std::vector<Route> routes;  // by sender and receiver; the clients are the last sender
 };
 
-// A text that has wished for a place.
+// A text that has requested a place.
 struct StageLabel {
   Words region;
-  Room::Ticket ticket;
+  LabelPlacer::Handle handle;
   Pen pen;
   Words text;
   Words brief{};              // its form 1
@@ -80,8 +80,8 @@ struct StageLabel {
   std::optional<Vec2> tip{};  // of a pointer: the place that it points up at
 };
 
-// The messages that lead: one, or a broadcast. They share a label.
-struct Lead {
+// The featured messages: one, or a broadcast. They share a label.
+struct FeaturedMessage {
   struct Arrow {
     Curve curve;
     float head;  // how far it has come, 0..1
@@ -92,27 +92,27 @@ struct Lead {
   Words label;
   const char* brief = "";
   Rgb color = 0;
-  Room::Ticket ticket = 0;
+  LabelPlacer::Handle handle = 0;
 };
 
 // Messages that do not lead, and are so close that they are drawn as one dot.
 struct QuietMessage {
   const MessageView* first;
-  Lead::Arrow arrow;
+  FeaturedMessage::Arrow arrow;
 };
 
 // The callouts of one server, as a block beside it.
 struct CalloutPanel {
   std::size_t member = 0;  // index in frame.members
   Passing<Callout> rows;
-  Room::Ticket ticket = 0;
+  LabelPlacer::Handle handle = 0;
 };
 
 // An entry that a log has lost, below its index in the rows.
 struct LostCell {
   std::size_t member;
   const EntryView* entry;
-  Room::Ticket ticket;
+  LabelPlacer::Handle handle;
 };
 
 struct SiteBox {
@@ -127,7 +127,7 @@ struct SiteLine {
   Vec2 from;
   Vec2 to;
   bool is_cut;
-  Room::Ticket label;
+  LabelPlacer::Handle label;
 };
 
 // A dot for the requests that wait for a member, on the way from the clients to it.
@@ -156,7 +156,7 @@ struct Stage {
   StageKept& kept;
   std::vector<Vec2>& at = kept.at;         // of frame.members
   std::vector<int>& island = kept.island;  // of frame.members: index in frame.islands
-  Room room{area};
+  LabelPlacer placer{area};
   const DecisionMark* decision = nullptr;  // null while time runs
   bool rows = false;
   float plain_radius = 0;
@@ -174,17 +174,17 @@ struct Stage {
   Passing<SiteBox> sites{};  // empty if there are none, or if a partition divides one
   // The lay_out_…() functions fill these.
   Passing<StageLabel> labels{};
-  Passing<Room::Ticket> heal_buttons{};  // of kept.cuts
+  Passing<LabelPlacer::Handle> heal_buttons{};  // of kept.cuts
   Passing<SiteLine> site_lines{};
   Passing<Vec2> message_at{};  // of frame.messages
   Passing<QuietMessage> quiet{};
-  Lead arrived{};  // what has set the decision off
-  Lead leading{};  // in flight
+  FeaturedMessage arrived{};  // what has set the decision off
+  FeaturedMessage leading{};  // in flight
   Passing<RequestMark> asked{};
   Passing<LostCell> lost{};
   Passing<CalloutPanel> callouts{};
   Passing<StageOffer> offers{};
-  Room::Ticket offers_ticket = 0;
+  LabelPlacer::Handle offers_handle = 0;
 
   float scale() const { return small / type::kBody; }
   // Converts a position in the area to one on the screen, and back.
@@ -217,7 +217,7 @@ struct Stage {
   float strength_of(const MemberView& member) const;
 };
 
-struct Under {  // the pointer; at most one is set
+struct Hovered {  // by the pointer; at most one is set
   std::size_t member = SIZE_MAX;
   const MessageView* message = nullptr;
   const RequestMark* request = nullptr;
@@ -261,14 +261,14 @@ void draw_offers(const Stage& stage);
 void find_regions(const Stage& stage);  // fills kept.regions and kept.cuts
 void lay_out_regions(Stage& stage);
 void draw_regions(const Stage& stage);
-void draw_walls(const Stage& stage, const Under& under);
+void draw_walls(const Stage& stage, const Hovered& hovered);
 Rect heal_button(const Stage& stage, const Border& cut);        // empty if there is none
 const IslandRegion* region_at(const Stage& stage, Vec2 point);  // null without a partition
 
 // links.cpp
 void find_routes(const Stage& stage);  // fills kept.routes
 void lay_out_links(Stage& stage);
-void draw_links(const Stage& stage, const Under& under);
+void draw_links(const Stage& stage, const Hovered& hovered);
 const Route* route_of(const Stage& stage, raft::NodeId from, raft::NodeId to);  // null if there is none
 Vec2 link_end(const Stage& stage, const LinkView& link);
 struct LineStyle {
@@ -282,12 +282,12 @@ void draw_stage_line(const Stage& stage, std::span<const Vec2> points, const Lin
 
 // messages.cpp
 void lay_out_messages(Stage& stage);
-void draw_messages(const Stage& stage, const Under& under);
+void draw_messages(const Stage& stage, const Hovered& hovered);
 Vec2 message_at(const Stage& stage, const MessageView& message);  // one of the frame's
 
 // clients.cpp
 void lay_out_requests(Stage& stage);
-void draw_requests(const Stage& stage, const Under& under);
+void draw_requests(const Stage& stage, const Hovered& hovered);
 Item client_item(const Stage& stage, CommandSink& commands);
 bool shows_client(const Stage& stage);
 void draw_client(const Stage& stage, const Item& item);
@@ -298,7 +298,7 @@ void hint_of_mark(const Stage& stage, const RequestMark& mark);
 // sites.cpp
 void plan_sites(Stage& stage, SitePlan& plan);  // also fills stage.sites, without their boxes
 void lay_out_sites(Stage& stage);
-void draw_sites(const Stage& stage, const Under& under);
+void draw_sites(const Stage& stage, const Hovered& hovered);
 void ask_about_site(const Stage& stage, const SiteBox& site, Vec2 at);
 void hint_of_site(const Stage& stage, const SiteBox& site);
 
@@ -314,18 +314,18 @@ Vec2 draw_tally(const Stage& stage, const Tally& tally, std::size_t in_a_line, c
 std::span<const EntryView> shown_losses(const Stage& stage, const MemberView& member);
 void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout>& rows);
 Vec2 size_of_label(const StageLabel& label, std::string_view text);
-// Wishes for a place for one of the label's texts. `places` gives the centres for a size, the best one first.
+// Requests a place for one of the label's texts. `places` gives the centres for a size, the best one first.
 template <class Places>
-void add_label(Stage& stage, StageLabel label, Wish wish, const Places& places) {
+void add_label(Stage& stage, StageLabel label, LabelRequest request, const Places& places) {
   constexpr float kCostOfBrief = 1000;
   for (const std::size_t form : {0U, 1U}) {
     const Words& text = form == 0 ? label.text : label.brief;
     if (text.empty()) continue;
     const Vec2 size = size_of_label(label, text);
     float cost = kCostOfBrief * static_cast<float>(form);
-    for (const Vec2 at : places(size)) wish.candidates.push_back({box_around(at, size), cost++, form});
+    for (const Vec2 at : places(size)) request.candidates.push_back({box_around(at, size), cost++, form});
   }
-  label.ticket = stage.room.wish(std::move(wish));
+  label.handle = stage.placer.request(std::move(request));
   stage.labels.push_back(std::move(label));
 }
 // Along the edges of the stage, from the upper right corner on.
@@ -334,7 +334,7 @@ void lay_out_corner_labels(Stage& stage);
 void draw_labels(const Stage& stage);
 
 // members.cpp, badges.cpp
-void draw_members(const Stage& stage, const Under& under);
+void draw_members(const Stage& stage, const Hovered& hovered);
 const char* role_word(raft::Role role);
 const char* role_word(const MemberView& member, Standing standing);
 void draw_badges(const Stage& stage);                  // for disks and clocks with faults
@@ -359,7 +359,7 @@ struct StageInput {
   StageLists lists;
   Item client;
   Item stage;
-  Under under;
+  Hovered hovered;
 };
 // Handles the keyboard, the screen reader and the pointer.
 StageInput take_input(Stage& stage, CommandSink& commands);

@@ -30,7 +30,7 @@ Words term_in_words(const Stage& stage, const MemberView& member, bool with_chan
 bool draw_harm_in_words(const Stage& stage, std::size_t i) {
   const auto is_dropped = [&](const CalloutPanel& panel) {
     return panel.member == i && panel.rows.front().tone == Callout::Tone::Harm &&
-           stage.room.placed(panel.ticket).box.empty();
+           stage.placer.placed(panel.handle).box.empty();
   };
   const auto panel = std::find_if(stage.callouts.begin(), stage.callouts.end(), is_dropped);
   if (panel == stage.callouts.end()) return false;
@@ -38,7 +38,7 @@ bool draw_harm_in_words(const Stage& stage, std::size_t i) {
   const Harm& harm = member.harm;
   Rect box = stage.states[i].words;
   if (box.empty() && stage.rows) box = stage.matrix.row_of(i).cut_right(stage.matrix.tail - 12).inset(0, 2);
-  if (box.empty() || (stage.states[i].words.empty() && !stage.room.is_free(box))) return false;
+  if (box.empty() || (stage.states[i].words.empty() && !stage.placer.is_free(box))) return false;
   const Pen pen = stage.ui.semibold(stage.small, stage.ui.theme().bad);
   const Words words = harm.lost.empty()
                           ? panel->rows.front().text
@@ -211,7 +211,7 @@ void arrange_plates(Stage& stage) {
     state.words = rest;
     if (plate.cells > 0 && stage.frame.members[i].known.last_index)
       arrange_strip(stage, stage.frame.members[i], log, state);
-    stage.room.reserve(state.whole);
+    stage.placer.reserve(state.whole);
   }
 }
 

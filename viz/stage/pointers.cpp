@@ -161,7 +161,7 @@ void add_lost_cells(Stage& stage, std::size_t i) {
         Rect{above.x, row.bottom() + 2, above.w, std::min(stage.matrix.below - 5, 34 * stage.scale())};
     stage.lost.push_back(
         {i, &entry,
-         stage.room.wish({is_harm ? "lost" : "overwritten", priority, {{cell.inset(1, 0)}}, true})});
+         stage.placer.request({is_harm ? "lost" : "overwritten", priority, {{cell.inset(1, 0)}}, true})});
     all = bounds_of(all, cell);
   }
   // Several logs that have lost the same entry share the words.
@@ -247,7 +247,7 @@ void lay_out_pointers(Stage& stage) {
 
 void draw_pointers(const Stage& stage) {
   for (const LostCell& lost : stage.lost) {
-    const Rect& cell = stage.room.placed(lost.ticket).box;
+    const Rect& cell = stage.placer.placed(lost.handle).box;
     if (cell.empty()) continue;
     const Words which =
         digits(stage.frame.members[lost.member].id.value()) + "." + digits(lost.entry->index.value());

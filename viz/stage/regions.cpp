@@ -64,7 +64,7 @@ RegionLabel label_of(const Stage& stage, const IslandRegion& region) {
 // Near an end of the wall, where no message passes.
 void wish_for_heal_button(Stage& stage, const Border& cut) {
   const Vec2 size = Vec2{54, 28} * stage.scale();
-  Wish wish{"heal", Priority::Button, {}, true};
+  LabelRequest request{"heal", Priority::Button, {}, true};
   const Polyline& line = cut.line;
   for (int step = 0; step < 12; ++step) {
     for (const auto& [end, next] :
@@ -72,11 +72,11 @@ void wish_for_heal_button(Stage& stage, const Border& cut) {
       const float along = 44 + 24 * static_cast<float>(step);
       if (along > length(next - end) + 24) continue;
       const Vec2 at = end + normalised(next - end) * along;
-      wish.candidates.push_back({stage.room.inside(box_around(at, size)),
-                                 static_cast<float>(step) + (end.x < next.x ? 3.0F : 0.0F)});
+      request.candidates.push_back({stage.placer.inside(box_around(at, size)),
+                                    static_cast<float>(step) + (end.x < next.x ? 3.0F : 0.0F)});
     }
   }
-  stage.heal_buttons.push_back(stage.room.wish(std::move(wish)));
+  stage.heal_buttons.push_back(stage.placer.request(std::move(request)));
 }
 
 // The majority needs no label. A side with several bands is counted only once.
@@ -91,7 +91,7 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
       is_first ? (counts ? label.title : Words("cut off"))
                : "same side as " + server_name(stage.frame, stage.frame.islands[region.island].front());
   const bool is_aside =
-      stage.decision != nullptr && stage.decision->is_latest && stage.decision->server != raft::kNone;
+      stage.decision != nullptr && stage.decision->is_current && stage.decision->server != raft::kNone;
   add_label(stage,
             {name, 0,
              is_aside ? stage.ui.regular(stage.small, stage.ui.theme().muted)
@@ -109,7 +109,7 @@ void label_region(Stage& stage, const IslandRegion& region, const char* name) {
 
 // In the rows, a message between two bands of one side passes the walls, which then leave its lane open.
 bool is_passed(const Stage& stage, const Border& cut) {
-  const auto passes = [&](const Lead::Arrow& arrow) {
+  const auto passes = [&](const FeaturedMessage::Arrow& arrow) {
     return arrow.end == 1 &&
            (arrow.curve.at(0).y < cut.line.front().y) != (arrow.curve.at(1).y < cut.line.front().y);
   };
@@ -140,7 +140,7 @@ void lay_out_regions(Stage& stage) {
                            stage.selection.offers(sim::Command::Kind::HealAll) &&
                            !stage.selection.guide.is_answer() && stage.kept.cuts.size() <= kMaxHealButtons;
   for (const Border& cut : stage.kept.cuts) {
-    stage.room.reserve(cut.line, kCostOfCoveringWall);
+    stage.placer.reserve(cut.line, kCostOfCoveringWall);
     if (offers_heal) wish_for_heal_button(stage, cut);
   }
   // An annotation says how much is known about the partition, and takes the name.
@@ -153,7 +153,7 @@ void lay_out_regions(Stage& stage) {
 
 Rect heal_button(const Stage& stage, const Border& cut) {
   const auto at = static_cast<std::size_t>(&cut - stage.kept.cuts.data());
-  return at < stage.heal_buttons.size() ? stage.room.placed(stage.heal_buttons[at]).box : Rect();
+  return at < stage.heal_buttons.size() ? stage.placer.placed(stage.heal_buttons[at]).box : Rect();
 }
 
 void draw_regions(const Stage& stage) {
@@ -179,7 +179,7 @@ void draw_regions(const Stage& stage) {
          ink(theme.ground), 16);
 }
 
-void draw_walls(const Stage& stage, const Under& under) {
+void draw_walls(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   for (std::size_t i = 0; i < stage.kept.cuts.size(); ++i) {
     const Border& cut = stage.kept.cuts[i];
@@ -189,10 +189,10 @@ void draw_walls(const Stage& stage, const Under& under) {
     const std::array opened{cut.line.front() + Vec2{stage.matrix.lane, 0}, cut.line.back()};
     ui.reachable("cut." + digits(i), box_around(middle, {8, 8}), reach_of(stage, kCutRadius));
     draw_stage_line(stage, is_passed(stage, cut) ? opened : std::span<const Vec2>(cut.line),
-                    {ink(ui.theme().bad), under.cut == &cut ? 3.0F : 2.0F, 0, true});
+                    {ink(ui.theme().bad), hovered.cut == &cut ? 3.0F : 2.0F, 0, true});
     if (button.empty()) continue;
     ui.region("heal." + digits(i), button);
-    fill(ui.list(), button, ink(under.cut == &cut ? ui.theme().hover : ui.theme().raised), kCorner);
+    fill(ui.list(), button, ink(hovered.cut == &cut ? ui.theme().hover : ui.theme().raised), kCorner);
     outline(ui.list(), button, ink(ui.theme().line), kCorner);
     draw_text(ui.list(), ui.medium(stage.small, ui.theme().text), button.center(), "Heal", Align::Center);
   }

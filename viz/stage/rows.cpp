@@ -32,7 +32,7 @@ void scroll_rows(Stage& stage) {
   ImGui::Dummy({bar.w + scroll_logs(matrix, stage.selection, stage.decision, stage.ui), 0});
   if (wheel != 0) ImGui::SetScrollX(ImGui::GetScrollX() - 3 * matrix.column * wheel);
   ImGui::EndChild();
-  stage.room.reserve(bar);
+  stage.placer.reserve(bar);
 }
 
 // Divides the height. Returns that of the words above each log.
@@ -61,10 +61,10 @@ void reserve_row(Stage& stage, std::size_t i) {
   const Rect row = matrix.row_of(i);
   const float end =
       end_of_row({stage.frame, member, matrix, stage.selection, nullptr, row, stage.decision});
-  stage.room.reserve({row.x, row.y + 2, std::min(row.right(), end + 2) - row.x, row.h - 4});
-  stage.room.reserve({row.right(), row.y + 2, matrix.progress, row.h - 4});
-  stage.room.reserve(stage.states[i].words);
-  if (!member.store.empty() || !member.harm.value.empty()) stage.room.reserve(stage.states[i].values);
+  stage.placer.reserve({row.x, row.y + 2, std::min(row.right(), end + 2) - row.x, row.h - 4});
+  stage.placer.reserve({row.right(), row.y + 2, matrix.progress, row.h - 4});
+  stage.placer.reserve(stage.states[i].words);
+  if (!member.store.empty() || !member.harm.value.empty()) stage.placer.reserve(stage.states[i].values);
 }
 
 }  // namespace
@@ -95,9 +95,9 @@ void arrange_rows(Stage& stage) {
   matrix.heading = matrix.top - above - matrix.header / 2;
   scroll_rows(stage);
   const float heading_top = matrix.heading - stage.small / 2;
-  stage.room.reserve({rest.x + matrix.margin, heading_top,
-                      matrix.x(matrix.last + 1) - rest.x - matrix.margin, stage.small});
-  stage.room.reserve({matrix.clip.right(), heading_top, matrix.progress + matrix.values, stage.small});
+  stage.placer.reserve({rest.x + matrix.margin, heading_top,
+                        matrix.x(matrix.last + 1) - rest.x - matrix.margin, stage.small});
+  stage.placer.reserve({matrix.clip.right(), heading_top, matrix.progress + matrix.values, stage.small});
 
   const Gesture& gesture = stage.selection.stage.gesture;
   for (std::size_t i = 0; i < frame.members.size(); ++i) {

@@ -116,7 +116,7 @@ void lay_out_site_line(Stage& stage, const SiteBox& a, const SiteBox& b, bool is
               places.push_back(mix(from, to, 0.5F));  // a narrow gap: it reaches into the boxes
               return places;
             });
-  stage.site_lines.push_back({from, to, is_cut, stage.labels.back().ticket});
+  stage.site_lines.push_back({from, to, is_cut, stage.labels.back().handle});
 }
 
 // During a partition, says on the box's lower edge if its side has no majority.
@@ -175,7 +175,7 @@ void lay_out_sites(Stage& stage) {
     site.name =
         box_around({site.box.center().x, site.box.y + heading * 0.56F},
                    {std::min(text_width(pen, site_name(stage, site)) + 1, site.box.w - 4), pen.size});
-    stage.room.reserve(site.name);
+    stage.placer.reserve(site.name);
     label_side_of(stage, site);
   }
   const std::size_t count = stage.sites.size();
@@ -189,12 +189,12 @@ void ask_about_site(const Stage& stage, const SiteBox& site, Vec2 at) {
   stage.selection.ask_for_menu(MenuPage::Site, stage.frame.members[site.server].id, at);
 }
 
-void draw_sites(const Stage& stage, const Under& under) {
+void draw_sites(const Stage& stage, const Hovered& hovered) {
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
   // A line without its round trip would say nothing.
   for (const SiteLine& one : stage.site_lines) {
-    if (one.is_cut || !stage.room.placed(one.label).box.empty())
+    if (one.is_cut || !stage.placer.placed(one.label).box.empty())
       draw_stage_line(stage, std::array{one.from, one.to},
                       {ink(one.is_cut ? theme.bad : theme.line), 1.5F, 0, one.is_cut});
   }
@@ -203,9 +203,9 @@ void draw_sites(const Stage& stage, const Under& under) {
     fill(ui.list(), site.box, ink(site.is_bad ? blend(theme.ground, theme.bad, 0.07F) : theme.panel),
          corner);
     outline(ui.list(), site.box,
-            under.site == &site ? ink(theme.accent)
-            : site.is_bad       ? ink(theme.bad, 0.6F)
-                                : ink(theme.line),
+            hovered.site == &site ? ink(theme.accent)
+            : site.is_bad         ? ink(theme.bad, 0.6F)
+                                  : ink(theme.line),
             corner);
     const Words id = "site." + digits(site.site + 1);
     const Pen pen = pen_of_site(stage, site.is_bad ? theme.bad : theme.text);

@@ -19,10 +19,10 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
   lay_out_callouts(stage);
   lay_out_corner_labels(stage);
   lay_out_offers(stage);
-  stage.room.place();
+  stage.placer.place();
   std::vector<std::string_view>& dropped = ui.kept<DroppedLabels>().names;
   dropped.clear();
-  for (const Wish* wish : stage.room.dropped()) dropped.emplace_back(wish->name);
+  for (const LabelRequest* request : stage.placer.dropped()) dropped.emplace_back(request->name);
   return stage;
 }
 
@@ -47,12 +47,12 @@ void draw_stage(const Frame& frame, Selection& selection, CommandSink& commands,
   draw_switcher(stage);
   if (frame.read_only) ui.region("stage", area);
   const StageInput input = frame.read_only ? StageInput() : take_input(stage, commands);
-  draw_sites(stage, input.under);
-  draw_links(stage, input.under);
-  draw_walls(stage, input.under);
-  draw_requests(stage, input.under);
-  draw_messages(stage, input.under);
-  draw_members(stage, input.under);
+  draw_sites(stage, input.hovered);
+  draw_links(stage, input.hovered);
+  draw_walls(stage, input.hovered);
+  draw_requests(stage, input.hovered);
+  draw_messages(stage, input.hovered);
+  draw_members(stage, input.hovered);
   draw_badges(stage);
   draw_plates(stage);
   draw_pointers(stage);

@@ -2,7 +2,7 @@
 // The stage: the picture of a cluster. Like a panel, it reads a frame, changes the selection, and acts only through
 // commands. What it marks is data in the frame (viz/frame/marks). This folder lays out first, and draws afterwards:
 //
-//   room.cpp                              gives every label its place, and keeps lines out of them
+//   label_placer.cpp                      gives every label its place, and keeps lines out of them
 //   arrangement.cpp, rows.cpp, *_layout   where the servers stand: in a ring, in rows, or at sites
 //   members.cpp, plates.cpp               a server, and its words and log beside it
 //   logs*.cpp, cells.cpp, pointers.cpp    the aligned logs, for the rows and the Logs tab

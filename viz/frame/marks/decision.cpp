@@ -145,7 +145,7 @@ std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline)
   if (mark == nullptr) return nullptr;
   mark->is_stepped_to = false;
   mark->is_routine = chosen.weight == 0;
-  mark->is_latest = mark->event == last || mark->time_us == timeline.now_us();
+  mark->is_current = mark->event == last || mark->time_us == timeline.now_us();
   return mark;
 }
 

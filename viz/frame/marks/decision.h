@@ -47,7 +47,7 @@ struct DecisionMark {
   raft::NodeId redirects_to;  // with that rejection; may be kNone
   bool is_stepped_to = true;  // false: it was chosen from the recent steps, as the one that matters
   bool is_routine = false;    // it has changed nothing
-  bool is_latest = true;      // nothing has happened at a later time
+  bool is_current = true;     // nothing has happened at a later time
 
   // What the server was given.
   std::string title;                                        // "S4 gets S5's RequestVote"

@@ -21,7 +21,7 @@ void draw_stage_caption(const DockRoom& room) {
       selection.guide.asked ? Caption{Words(frame.scenario_title)} : caption_for(frame, decision, speed);
   const bool has_line = !selection.guide.line.empty();
   if (has_line) {
-    const bool is_now = decision != nullptr && decision->is_latest;
+    const bool is_now = decision != nullptr && decision->is_current;
     caption = {Words(selection.guide.line), is_now ? caption.what : Words(),
                is_now ? caption.tone : Caption::Tone::Normal};
   }

@@ -1,5 +1,5 @@
 #pragma once
-// Room: who stands where on the stage. Things with a fixed home reserve it. All others wish for one of several places,
+// LabelPlacer: places the labels of the stage. Fixed things reserve their space. Each label requests one of several places,
 // and place() decides. Lines pass behind whatever has a place. Pure.
 
 #include <cstdint>
@@ -19,31 +19,31 @@ struct Candidate {
   std::size_t form = 0;  // which of the label's forms this is, such as a brief one
 };
 
-struct Wish {
+struct LabelRequest {
   const char* name;  // for dropped()
   Priority priority;
   Passing<Candidate> candidates{};
   bool is_on_line = false;  // it labels a line, so covering one costs nothing
 };
 
-class Room {
+class LabelPlacer {
  public:
-  using Ticket = std::size_t;
+  using Handle = std::size_t;
 
-  explicit Room(const Rect& bounds) : bounds_(bounds) {}
+  explicit LabelPlacer(const Rect& bounds) : bounds_(bounds) {}
 
   void reserve(const Rect& box);
   void reserve(Vec2 center, float radius) { discs_.push_back({center, radius}); }
   // A label may cover a line, at this cost.
   void reserve(std::span<const Vec2> line, float cost);
 
-  Ticket wish(Wish wish);
-  // Gives each wish its cheapest free candidate, in the order of priority. REQUIRES: it is called once.
+  Handle request(LabelRequest request);
+  // Gives each request its cheapest free candidate, in the order of priority. REQUIRES: it is called once.
   void place();
-  // Its box is empty if the wish was dropped. REQUIRES: place() was called.
-  const Candidate& placed(Ticket ticket) const { return placed_.at(ticket); }
-  bool is_placed() const { return placed_.size() == wishes_.size(); }
-  Passing<const Wish*> dropped() const;
+  // Its box is empty if the request was dropped. REQUIRES: place() was called.
+  const Candidate& placed(Handle handle) const { return placed_.at(handle); }
+  bool is_placed() const { return placed_.size() == requests_.size(); }
+  Passing<const LabelRequest*> dropped() const;
 
   // Whether the box is within the bounds, and touches no rectangle and no disc.
   bool is_free(const Rect& box) const;
@@ -72,7 +72,7 @@ class Room {
   Passing<Rect> boxes_;
   Passing<Disc> discs_;
   Passing<Segment> segments_;
-  Passing<Wish> wishes_;
+  Passing<LabelRequest> requests_;
   Passing<Candidate> placed_;
 };
 

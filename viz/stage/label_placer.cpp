@@ -1,4 +1,4 @@
-#include "viz/stage/room.h"
+#include "viz/stage/label_placer.h"
 
 #include <algorithm>
 #include <cmath>
@@ -10,54 +10,54 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr float kRoomMargin = 2;  // px between a label and its neighbours, or a line
+constexpr float kLabelMargin = 2;  // px between a label and its neighbours, or a line
 
 }  // namespace
 
-void Room::reserve(const Rect& box) {
-  if (!box.empty()) boxes_.push_back(box.inset(-kRoomMargin, -kRoomMargin));
+void LabelPlacer::reserve(const Rect& box) {
+  if (!box.empty()) boxes_.push_back(box.inset(-kLabelMargin, -kLabelMargin));
 }
 
-void Room::reserve(std::span<const Vec2> line, float cost) {
+void LabelPlacer::reserve(std::span<const Vec2> line, float cost) {
   for (std::size_t i = 1; i < line.size(); ++i) segments_.push_back({line[i - 1], line[i], cost});
 }
 
-Room::Ticket Room::wish(Wish wish) {
-  wishes_.push_back(std::move(wish));
-  return wishes_.size() - 1;
+LabelPlacer::Handle LabelPlacer::request(LabelRequest request) {
+  requests_.push_back(std::move(request));
+  return requests_.size() - 1;
 }
 
-void Room::place() {
-  CHECK(placed_.empty(), "the wishes have their places already");
-  placed_.resize(wishes_.size());
-  Passing<Ticket> order(wishes_.size());
-  std::iota(order.begin(), order.end(), Ticket{0});
-  std::sort(order.begin(), order.end(), [&](Ticket a, Ticket b) {
-    return std::pair(wishes_[a].priority, a) < std::pair(wishes_[b].priority, b);
+void LabelPlacer::place() {
+  CHECK(placed_.empty(), "the requests have their places already");
+  placed_.resize(requests_.size());
+  Passing<Handle> order(requests_.size());
+  std::iota(order.begin(), order.end(), Handle{0});
+  std::sort(order.begin(), order.end(), [&](Handle a, Handle b) {
+    return std::pair(requests_[a].priority, a) < std::pair(requests_[b].priority, b);
   });
-  for (const Ticket ticket : order) {
+  for (const Handle handle : order) {
     float best = std::numeric_limits<float>::max();
-    for (const Candidate& candidate : wishes_[ticket].candidates) {
+    for (const Candidate& candidate : requests_[handle].candidates) {
       if (candidate.cost >= best || !is_free(candidate.box)) continue;
-      const float cost = candidate.cost + (wishes_[ticket].is_on_line ? 0 : cost_of_lines(candidate.box));
+      const float cost = candidate.cost + (requests_[handle].is_on_line ? 0 : cost_of_lines(candidate.box));
       if (cost >= best) continue;
       best = cost;
-      placed_[ticket] = candidate;
+      placed_[handle] = candidate;
     }
-    reserve(placed_[ticket].box);
+    reserve(placed_[handle].box);
   }
 }
 
-Passing<const Wish*> Room::dropped() const {
-  Passing<const Wish*> all;
+Passing<const LabelRequest*> LabelPlacer::dropped() const {
+  Passing<const LabelRequest*> all;
   for (std::size_t i = 0; i < placed_.size(); ++i) {
-    if (placed_[i].box.empty()) all.push_back(&wishes_[i]);
+    if (placed_[i].box.empty()) all.push_back(&requests_[i]);
   }
   return all;
 }
 
-bool Room::is_free(const Rect& box) const {
-  const Rect in = bounds_.inset(kRoomMargin - 0.1F, kRoomMargin - 0.1F);
+bool LabelPlacer::is_free(const Rect& box) const {
+  const Rect in = bounds_.inset(kLabelMargin - 0.1F, kLabelMargin - 0.1F);
   if (box.x < in.x || box.y < in.y || box.right() > in.right() || box.bottom() > in.bottom()) return false;
   const auto touches = [&](const Disc& disc) { return distance_to(disc.center, box) < disc.radius; };
   const auto overlaps = [&](const Rect& other) { return overlap(other, box); };
@@ -65,14 +65,14 @@ bool Room::is_free(const Rect& box) const {
          std::none_of(discs_.begin(), discs_.end(), touches);
 }
 
-Rect Room::inside(Rect box) const {
-  const Rect in = bounds_.inset(kRoomMargin, kRoomMargin);
+Rect LabelPlacer::inside(Rect box) const {
+  const Rect in = bounds_.inset(kLabelMargin, kLabelMargin);
   box.x = std::max(in.x, std::min(box.x, in.right() - box.w));
   box.y = std::max(in.y, std::min(box.y, in.bottom() - box.h));
   return box;
 }
 
-float Room::cost_of_lines(const Rect& box) const {
+float LabelPlacer::cost_of_lines(const Rect& box) const {
   float cost = 0;
   for (const Segment& segment : segments_) {
     if (segment.cost > cost && part_within(segment.from, segment.to, box)) cost = segment.cost;
@@ -80,7 +80,7 @@ float Room::cost_of_lines(const Rect& box) const {
   return cost;
 }
 
-Passing<Room::Interval> Room::hidden_parts(Vec2 from, Vec2 to) const {
+Passing<LabelPlacer::Interval> LabelPlacer::hidden_parts(Vec2 from, Vec2 to) const {
   Passing<Interval> hidden;
   for (const Rect& box : boxes_) {
     if (const auto part = part_within(from, to, box)) hidden.push_back(*part);
@@ -99,14 +99,14 @@ Passing<Room::Interval> Room::hidden_parts(Vec2 from, Vec2 to) const {
   return hidden;
 }
 
-bool Room::is_clear(std::span<const Vec2> line) const {
+bool LabelPlacer::is_clear(std::span<const Vec2> line) const {
   for (std::size_t i = 1; i < line.size(); ++i) {
     if (!hidden_parts(line[i - 1], line[i]).empty()) return false;
   }
   return true;
 }
 
-Passing<Passing<Vec2>> Room::visible_parts(std::span<const Vec2> line) const {
+Passing<Passing<Vec2>> LabelPlacer::visible_parts(std::span<const Vec2> line) const {
   Passing<Passing<Vec2>> parts;
   bool goes_on = false;  // the last part reaches the end of the last segment
   for (std::size_t i = 1; i < line.size(); ++i) {
