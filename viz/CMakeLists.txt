@@ -17,7 +17,8 @@ raftarium_module(
     frame/log_past.cpp frame/mechanisms.cpp frame/message_words.cpp frame/metrics.cpp frame/next.cpp frame/origin.cpp
     frame/progress.cpp frame/quorum.cpp frame/step_weight.cpp frame/summary.cpp frame/veil.cpp
     frame/marks/callouts.cpp frame/marks/caption.cpp frame/marks/causes.cpp frame/marks/decision.cpp
-    frame/marks/evidence.cpp frame/marks/harm.cpp frame/marks/verdicts.cpp
+    frame/marks/director.cpp frame/marks/evidence.cpp frame/marks/focus.cpp frame/marks/focus_words.cpp
+    frame/marks/harm.cpp frame/marks/verdicts.cpp
     actions/acts.cpp actions/auto_speed.cpp actions/commands.cpp actions/controls.cpp actions/exports.cpp
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp

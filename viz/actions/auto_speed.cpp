@@ -12,6 +12,8 @@ namespace {
 constexpr double kCrossingS = 1;
 constexpr double kIdleS = 0.7;
 constexpr double kTimerRaceS = 1.8;
+constexpr double kBetweenTermsS = 1.3;
+constexpr double kBetweenRepliesS = 0.35;
 
 std::int64_t crossing_us(const sim::World& world, raft::NodeId from, raft::NodeId to) {
   constexpr std::int64_t kShortestUs = 100;
@@ -48,6 +50,16 @@ std::optional<std::int64_t> next_plan_us(const lab::Timeline& timeline, std::int
   for (const lab::JournalItem& item : timeline.journal()) plan(item.time_us);
   for (const lab::MomentPlace& moment : timeline.moments()) plan(moment.time_us);
   return next_us;
+}
+
+// Whether the last step has brought a reply to the tally that the focus is about. Many voters would take too long.
+bool brings_counted_reply(const sim::World& world, const Focus& focus) {
+  constexpr std::size_t kMaxVoters = 7;
+  const sim::Event& event = world.events().front();
+  return focus.kind >= Focus::Kind::Request && focus.kind <= Focus::Kind::Election &&
+         event.kind == sim::Event::Kind::Delivered && raft::is_response(event.message_type) &&
+         event.apparent_type() != raft::MessageType::MsgHeartbeatResp &&
+         world.members().size() <= kMaxVoters;
 }
 
 }  // namespace
@@ -106,12 +118,17 @@ double AutoSpeed::haste(const lab::Timeline& timeline, double real_s) {
   return std::exp2(std::clamp((busy_s_ - kCalmS) / kDoublingS, 0.0, 16.0));
 }
 
-double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us) {
-  constexpr double kMaxHastyUs = 500'000;  // in a second
+// Starts afresh after an action or a jump.
+void AutoSpeed::follow(const lab::Timeline& timeline) {
   const std::tuple played(&timeline.scenario(), timeline.branch(), timeline.journal().size());
   if (played != played_ || timeline.now_us() < now_us_) *this = AutoSpeed();
   played_ = played;
   now_us_ = timeline.now_us();
+}
+
+double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us) {
+  constexpr double kMaxHastyUs = 500'000;  // in a second
+  follow(timeline);
   if (target_ && target_->time_us <= now_us_) {
     target_.reset();
     if (!ahead_) waited_s_ = 0;
@@ -139,6 +156,72 @@ double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int
   const double forward_us = factor_ * 1e6 * real_s;
   if (target_->time_us <= now_us_) return std::max(1.0, forward_us);
   return idles ? std::min(forward_us, std::max(idle_us, quicker > 1 ? hasty_us * real_s : 0)) : forward_us;
+}
+
+void AutoSpeed::find_cue(const lab::Timeline& timeline, std::int64_t until_us) {
+  constexpr int kStepsPerCall = 1000;
+  auto& [run, picker, serial, cue] = *scout_;
+  const sim::World& world = run.world();
+  const lab::Journal& journal = timeline.journal();
+  // A cue has all steps of its instant.
+  for (int step = 0; step < kStepsPerCall && run.next_due_us(journal) <= (cue ? cue->time_us : until_us);
+       ++step) {
+    run.step(journal);
+    if (world.events().empty()) continue;
+    const std::uint64_t last_event = picker.focus().event;
+    Cue found = cue.value_or(Cue{world.now_us()});
+    found.is_counted = found.is_counted || brings_counted_reply(world, picker.focus());
+    for (const lab::StoryLine& line : run.story()) {
+      // Rivals for one term come together. A server that repeats a pre-vote stays in its term.
+      const bool is_campaign = line.topic == lab::Topic::Election || line.topic == lab::Topic::PreVote;
+      picker.add(event_of(line, world, journal));
+      if (is_campaign && (std::exchange(election_term_, line.term) != line.term ||
+                          traits_of(picker.focus().kind).lasts == FocusKind::Lasts::Summary))
+        found.starts_election = true;
+    }
+    found.changes_caption = picker.focus().serial != serial;
+    const bool is_marked = picker.focus().event != last_event && traits_of(picker.focus().kind).still_s > 0;
+    if (found.time_us > now_us_ &&
+        (found.changes_caption || found.starts_election || found.is_counted || is_marked))
+      cue = found;
+    if (found.time_us <= now_us_) serial = picker.focus().serial;
+  }
+}
+
+double AutoSpeed::advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us,
+                          const Director& director, double clock_s) {
+  constexpr double kSlowestFactor = 1e-5;  // 0 would mean that there is none yet
+  follow(timeline);
+  if (scout_ && scout_->cue && scout_->cue->time_us <= now_us_) {
+    if (scout_->cue->starts_election) next_election_s_ = clock_s + kBetweenTermsS;
+    if (scout_->cue->is_counted) next_reply_s_ = clock_s + kBetweenRepliesS;
+    scout_.reset();
+  }
+  factor_ = kSlowestFactor;
+  if (!director.has_seen(timeline) || director.wants_stillness(clock_s) || real_s <= 0) return 0;
+  const Focus& focus = director.picker().focus();
+  const double unread_s = director.unread_s(clock_s);
+  if (unread_s > 0 && traits_of(focus.kind).lasts != FocusKind::Lasts::Summary) busy_s_ = 0;
+  double forward_us = advance(timeline, real_s, stop_us);
+
+  // The director may have changed its focus without an event.
+  if (scout_ && !scout_->cue && scout_->serial != focus.serial) scout_.reset();
+  if (!scout_) scout_.emplace(Scout{timeline.run(), director.picker(), focus.serial});
+  const double longest_wait_s =
+      std::max({0.0, unread_s, next_election_s_ - clock_s, next_reply_s_ - clock_s});
+  find_cue(timeline, now_us_ + 1 + std::llround(forward_us * (1 + longest_wait_s / real_s)));
+  const std::optional<Cue>& cue = scout_->cue;
+  const double wait_s = !cue ? 0
+                             : std::max({cue->changes_caption ? unread_s : 0,
+                                         cue->starts_election ? next_election_s_ - clock_s : 0,
+                                         cue->is_counted ? next_reply_s_ - clock_s : 0});
+  const auto left_us =
+      static_cast<double>((cue ? cue->time_us : scout_->run.next_due_us(timeline.journal()) - 1) - now_us_);
+  // It approaches evenly, so that nothing stops and then leaps.
+  forward_us = std::min(forward_us,
+                        std::max(0.0, wait_s > 0 ? (left_us - 1) * real_s / (wait_s + real_s) : left_us));
+  factor_ = std::max(kSlowestFactor, forward_us / 1e6 / real_s);
+  return forward_us;
 }
 
 }  // namespace raftarium::viz

@@ -7,6 +7,9 @@
 // 3. The message that causes the next step takes a second to cross.
 //
 // If the cluster stays busy without a turning point, all phases get quicker.
+//
+// These phases say how fast time may go. With a Director, it also waits: no caption comes before the last one is read, no
+// term follows another within a second, and the replies that a tally counts arrive one by one.
 
 #include <cstdint>
 #include <optional>
@@ -15,6 +18,7 @@
 
 #include "lab/timeline/run.h"
 #include "lab/timeline/timeline.h"
+#include "viz/frame/marks/director.h"
 
 namespace raftarium::viz {
 
@@ -22,6 +26,9 @@ class AutoSpeed {
  public:
   // Returns the virtual microseconds that pass in `real_s` seconds. `stop_us`: the caller stops there; 0: nowhere.
   double advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us);
+  // The same, but it waits for the director. `clock_s`: as in PlayClock.
+  double advance(const lab::Timeline& timeline, double real_s, std::int64_t stop_us,
+                 const Director& director, double clock_s);
   // Virtual seconds per real second in the last call.
   double factor() const { return factor_; }
 
@@ -31,6 +38,24 @@ class AutoSpeed {
     std::int64_t crossing_us = 0;  // of the message that arrives then; 0: none does
     bool is_timeout = false;       // a follower gives up on its leader
   };
+  // A step that time must neither pass within a picture, nor reach too early.
+  struct Cue {
+    std::int64_t time_us = 0;
+    bool changes_caption = false;
+    bool starts_election = false;
+    bool is_counted = false;  // a reply
+  };
+  // Plays a copy of the run, and picks its focus as the director will.
+  struct Scout {
+    lab::Run run;
+    FocusPicker picker;
+    std::uint64_t serial;  // of the director's focus when it set out
+    std::optional<Cue> cue{};
+  };
+
+  void follow(const lab::Timeline& timeline);
+  // Takes a limited number of steps.
+  void find_cue(const lab::Timeline& timeline, std::int64_t until_us);
   // Takes a limited number of steps, so it may need several calls to set `target_`.
   void look_ahead(const lab::Timeline& timeline, std::int64_t stop_us);
   double haste(const lab::Timeline& timeline, double real_s);
@@ -44,6 +69,11 @@ class AutoSpeed {
   double busy_s_ = 0;                // since the last turning point
   std::pair<std::uint64_t, lab::Mark::Kind> turn_{0, lab::Mark::Kind::Restart};  // its event and kind
   double factor_ = 0;
+  std::optional<Scout> scout_;
+  // By the clock, the earliest time for the next one.
+  double next_election_s_ = 0;
+  double next_reply_s_ = 0;
+  raft::Term election_term_;  // of the last election
 };
 
 }  // namespace raftarium::viz

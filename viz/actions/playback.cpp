@@ -48,9 +48,11 @@ void Playback::aim_at(const lab::Timeline& timeline, std::int64_t stop_us, doubl
   aim_ = Aim{stop_us, std::max(1.0, frames * kTrialFrameS / most_s), most_s};
 }
 
-std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std::int64_t stop_us) {
+std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std::int64_t stop_us,
+                               const Director* director) {
   if (!playing_) return 0;
   const double passed_s = std::clamp(real_s, 0.0, 0.25);
+  played_s_ += passed_s;
   if (speed_ != kAutoSpeed || timeline == nullptr) {
     owed_us_ += passed_s * factor() * 1e6;
   } else if (aim_) {
@@ -58,6 +60,8 @@ std::int64_t Playback::advance(double real_s, const lab::Timeline* timeline, std
     aim_->left_s -= passed_s;
     owed_us_ += aim_->left_s > 0 ? auto_.advance(*timeline, passed_s * aim_->haste, aim_->stop_us)
                                  : static_cast<double>(aim_->stop_us - timeline->now_us());
+  } else if (director != nullptr) {
+    owed_us_ += auto_.advance(*timeline, passed_s, stop_us, *director, played_s_);
   } else {
     owed_us_ += auto_.advance(*timeline, passed_s, stop_us);
   }

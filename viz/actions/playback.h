@@ -60,6 +60,7 @@ class Playback {
 
   // Until the next pause, automatic speed hurries as much as it must to reach `stop_us` within `most_s` seconds.
   void aim_at(const lab::Timeline& timeline, std::int64_t stop_us, double most_s);
+  void drop_aim() { aim_.reset(); }
 
   // Slow motion: for the next two real seconds time runs at a tenth of its speed.
   void linger() { lingers_s_ = speed_ == kAutoSpeed ? 0 : kLingerS; }
@@ -73,7 +74,14 @@ class Playback {
   // Returns the virtual time that passes in `real_s` seconds. Fractions of a microsecond are kept for the next call. A
   // long gap, such as a tab in the background, counts as a quarter of a second.
   // Automatic speed needs the `timeline`, and hurries to `stop_us` if nothing happens before it.
-  std::int64_t advance(double real_s, const lab::Timeline* timeline = nullptr, std::int64_t stop_us = 0);
+  // Unless it has an aim, it waits for the `director`.
+  std::int64_t advance(double real_s, const lab::Timeline* timeline = nullptr, std::int64_t stop_us = 0,
+                       const Director* director = nullptr);
+  // Returns nullopt while paused.
+  std::optional<PlayClock> clock() const {
+    if (!playing_) return std::nullopt;
+    return PlayClock{played_s_, factor() * (aim_ ? aim_->haste : 1), speed_ == kAutoSpeed && !aim_};
+  }
 
  private:
   int fixed_speed() const { return speed_ == kAutoSpeed ? kUsualSpeed : speed_; }
@@ -92,6 +100,7 @@ class Playback {
   std::optional<Aim> aim_;
   double lingers_s_ = 0;
   double owed_us_ = 0;
+  double played_s_ = 0;
 };
 
 }  // namespace raftarium::viz

@@ -35,6 +35,8 @@ class AnswerActivity : public StepPlayer {
 
   void begin_picture(double real_s) override;
   void follow() override;
+  // Its own sentences tell the story, and a round may not have invented terms yet.
+  bool shows_focus() const override { return false; }
   void trim(Frame& frame) const override;
 
   bool shares_cluster() const override { return false; }

@@ -23,6 +23,7 @@ class FirstPlay : public FreePlay {
   void acted(const sim::Command& command, bool on_new_branch) override;
   void follow() override;
   bool is_quiet() const override { return true; }
+  bool shows_focus() const override { return true; }
   void trim(Frame& frame) const override;
   void keep(lab::KeptSession& session) const override;
   void restore(const lab::KeptSession& session) override;

@@ -357,7 +357,7 @@ void Workbench::advance(double real_s) {
     continue_seek();
   } else if (shows_preview_) {
     preview_.advance(playback(), real_s);
-  } else if (const std::int64_t forward_us = playback().advance(real_s, &timeline());
+  } else if (const std::int64_t forward_us = playback().advance(real_s, &timeline(), 0, source_.director());
              forward_us > 0 && !greets_) {
     // The cards of named moments describe a single run.
     if (view() != View::Watch && !is_led()) {

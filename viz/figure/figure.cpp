@@ -115,6 +115,7 @@ base::Status Figure::open(const std::string& name, std::string_view text, const 
   notice_s_ = 0;
   playback_.pause();
   frame_ = {};
+  director_ = {};
   step_.reset();
   if (parts.has("answer_step")) open_step(parts.value("answer_step"));
   refresh();
@@ -149,6 +150,7 @@ void Figure::set_speed(double factor) {
 
 void Figure::seek(std::int64_t time_us) {
   is_frozen_ = false;
+  director_ = {};
   timeline_->seek_time(std::clamp<std::int64_t>(time_us, 0, kLatestUs));
   refresh();
 }
@@ -261,6 +263,8 @@ void Figure::refresh() {
                        *timeline_,
                        {raft::kNone, selection_.logs.from, false, false, false, {}, !playback_.playing()},
                        std::move(frame_));
+  if (!follows_step()) director_.direct(*timeline_, playback_.clock(), frame_);
+  if (step_) frame_.focus.reset();  // the step has a sentence of its own
   if (side_by_side_) side_by_side_->follow(*timeline_, frame_);
   wake();
 }
@@ -268,14 +272,16 @@ void Figure::refresh() {
 void Figure::play_on(double real_s) {
   const bool aims = follows_step() && playback_.playing();
   if (aims) playback_.aim_at(*timeline_, until_us_, kLongestStepS);
-  const std::int64_t forward_us = playback_.advance(real_s, &*timeline_, until_us_);
+  const std::int64_t forward_us =
+      playback_.advance(real_s, &*timeline_, until_us_, step_ ? nullptr : &director_);
   if (aims && timeline_->now_us() + forward_us >= until_us_) {
     classroom::seek_step_end(*timeline_, step_->end);
     playback_.pause();
     return refresh();
   }
-  if (forward_us == 0) return;
-  timeline_->run_until(std::min(timeline_->now_us() + forward_us, until_us_), kStepsPerFrame);
+  if (!playback_.playing()) return;
+  if (forward_us > 0)
+    timeline_->run_until(std::min(timeline_->now_us() + forward_us, until_us_), kStepsPerFrame);
   if (timeline_->now_us() >= until_us_) playback_.pause();
   refresh();
 }
@@ -362,9 +368,7 @@ std::string Figure::state_json() const {
   }
   const bool runs = playback_.playing() || is_frozen_;
   const Caption caption =
-      frame_.story.empty()
-          ? Caption()
-          : caption_for(frame_, runs ? nullptr : decision_to_mark(frame_), runs ? speed() : 0);
+      frame_.story.empty() ? Caption() : caption_for(frame_, decision_to_mark(frame_), runs);
   json.field("what", std::string_view(stands_at_it ? last->name + "." : kept(caption.what)));
   json.field("why", std::string_view(stands_at_it ? last->say : kept(caption.why)));
   json.field("moment", last != nullptr ? last->name.c_str() : "");

@@ -77,7 +77,6 @@ class Figure : private CommandSink {
   void steer(Steering steering) override;
   base::Status carry_out(const sim::Command& command);
   std::vector<Offered> offers() const;
-  double speed() const { return playback_.factor(); }
   base::Status change_setting(const std::string& lines);
   void open_step(const std::string& query);
   bool follows_step() const { return step_ && !touched_; }
@@ -103,6 +102,7 @@ class Figure : private CommandSink {
   Playback playback_;
   Selection selection_;
   Frame frame_;
+  Director director_;
   std::vector<sim::Command> acts_;  // since the last picture
   std::string notice_;
   double notice_s_ = 0;

@@ -202,6 +202,15 @@ struct Annotation {
 
 struct LitRules;      // lit_rules.h
 struct DecisionMark;  // marks/decision.h
+struct Focus;         // marks/focus.h
+
+// Real time, for somebody who watches a run.
+struct PlayClock {
+  double seconds = 0;  // for which it has played
+  double speed = 0;    // virtual seconds per real second
+  bool waits = false;  // the speed is automatic, and gives each caption its time
+  friend bool operator==(const PlayClock&, const PlayClock&) = default;
+};
 
 // How much of the tabs Rules and Code a frame allows.
 enum class RuleAccess : std::uint8_t {
@@ -262,6 +271,9 @@ struct Frame {
   RuleAccess rule_access = RuleAccess::None;
   std::shared_ptr<const LitRules> rules;         // null unless they were requested and are allowed
   std::shared_ptr<const DecisionMark> decision;  // the last one; null unless it was requested
+  // Set by a Director (marks/director.h).
+  std::shared_ptr<const Focus> focus;  // null if the source has none, or a task hides it
+  std::optional<PlayClock> clock;      // nullopt while paused
 };
 
 // Which decisions the Rules tab or the Code tab asks for.
@@ -278,13 +290,14 @@ struct RulesLooking {
 
 // Selects the parts of a world that a frame contains, because all of it would be too much.
 struct Looking {
-  raft::NodeId disk_of;   // member whose disk is included; none: no disk
-  raft::Index entry;      // first visible entry; zero: the end of the longest log
-  bool trace = true;      // includes recent messages and disk work
-  bool ahead = false;     // includes the next event, which takes a look ahead
-  bool settings = false;  // includes Frame::running_cluster
-  RulesLooking rules{};   // for add_lit_rules()
-  bool decision = false;  // includes the last decision, which takes a short replay
+  raft::NodeId disk_of;              // member whose disk is included; none: no disk
+  raft::Index entry;                 // first visible entry; zero: the end of the longest log
+  bool trace = true;                 // includes recent messages and disk work
+  bool ahead = false;                // includes the next event, which takes a look ahead
+  bool settings = false;             // includes Frame::running_cluster
+  RulesLooking rules{};              // for add_lit_rules()
+  bool decision = false;             // includes the last decision, which takes a short replay
+  std::optional<PlayClock> clock{};  // for the Director
   friend bool operator==(const Looking&, const Looking&) = default;
 };
 inline constexpr std::uint64_t kEntriesShown = 160;  // of each log

@@ -39,13 +39,4 @@ Words values_in_words(const MemberView& member) {
   return member.store.size() > kMost ? words + " …" : words;
 }
 
-const lab::StoryLine* caption_of(const Frame& frame, double speed) {
-  constexpr double kReadingUs = 1.5e6;  // of real time
-  const std::int64_t since_us = frame.time_us - static_cast<std::int64_t>(kReadingUs * speed);
-  for (auto line = frame.story.rbegin(); line != frame.story.rend() && line->time_us >= since_us; ++line) {
-    if (line->turns) return &*line;
-  }
-  return frame.story.empty() ? nullptr : &frame.story.back();
-}
-
 }  // namespace raftarium::viz

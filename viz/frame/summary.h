@@ -10,10 +10,6 @@ namespace raftarium::viz {
 // "S5 has crashed. S2 leads. A client is waiting."
 Words summary_of(const Frame& frame);
 
-// Returns the newest turning point that a reader has not had time to read, or else the newest line. Returns null if
-// nothing has happened. `speed`: virtual seconds per real second.
-const lab::StoryLine* caption_of(const Frame& frame, double speed);
-
 // The first pairs of the store: "x = 1, y = 2". Empty if the store is.
 Words values_in_words(const MemberView& member);
 

@@ -21,7 +21,8 @@ const Frame& ClusterScreen::frame() {
   const bool trace = needs == DockTab::Needs::Trace || selection_.message != 0;
   return source_->frame({needs == DockTab::Needs::Disk ? selection_.member : raft::kNone,
                          selection_.logs.from, trace, !playback_.playing(), selection_.settings.from_now_on,
-                         rules_looking(), !playback_.playing() && !selection_.guide.asked});
+                         rules_looking(), !playback_.playing() && !selection_.guide.asked,
+                         playback_.clock()});
 }
 
 RulesLooking ClusterScreen::rules_looking() const {

@@ -12,6 +12,7 @@
 #include "lab/timeline/replay_settings.h"
 #include "lab/timeline/timeline.h"
 #include "viz/actions/selection.h"
+#include "viz/frame/marks/director.h"
 #include "viz/frame/sides.h"
 
 namespace raftarium::viz {
@@ -56,6 +57,7 @@ class SideBySide {
   bool other_is_a_ = false;
   Selection selection_;
   Frame frame_;
+  Director director_;
   Sides sides_;
   std::optional<std::array<std::shared_ptr<const DecisionMark>, 2>>
       differing_;  // of A and B, once they are found

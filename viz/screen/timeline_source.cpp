@@ -49,8 +49,7 @@ void TimelineSource::open(lab::Timeline timeline) {
 
 std::optional<lab::Timeline> TimelineSource::close() {
   seek_target_us_.reset();
-  frame_ = Frame();
-  invalidate();
+  rebuild();
   return std::exchange(timeline_, std::nullopt);
 }
 
@@ -80,6 +79,9 @@ const Frame& TimelineSource::frame(const Looking& looking) {
   if (std::exchange(was_quiet_, is_quiet) || is_quiet) frame_ = {};
   frame_ = build_frame(*timeline_, allowed, std::move(frame_));
   frame_.rule_access = access;
+  if (allowed.clock && filter_ != nullptr && !filter_->shows_decision()) allowed.clock->waits = false;
+  director_.direct(*timeline_, allowed.clock, frame_);
+  if (filter_ != nullptr && !filter_->shows_focus()) frame_.focus.reset();
   if (looking.rules.wanted && access == RuleAccess::Live)
     add_lit_rules(*timeline_, looking.rules, std::move(lit), frame_);
   if (filter_ == nullptr) return frame_;

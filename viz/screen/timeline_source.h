@@ -6,6 +6,7 @@
 #include <string>
 
 #include "lab/timeline/timeline.h"
+#include "viz/frame/marks/director.h"
 #include "viz/screen/frame_source.h"
 
 namespace raftarium::viz {
@@ -29,6 +30,7 @@ class FrameFilter {
   virtual bool allows_edits() const { return false; }
   virtual RuleAccess rule_access() const { return RuleAccess::Live; }
   virtual bool shows_decision() const { return rule_access() == RuleAccess::Live; }
+  virtual bool shows_focus() const { return !is_quiet(); }
 };
 
 class TimelineSource : public FrameSource {
@@ -43,9 +45,12 @@ class TimelineSource : public FrameSource {
   // Both are empty while no timeline is open.
   const Frame& frame(const Looking& looking) override;
   const Frame& last_frame() const { return frame_; }
+  // For automatic speed. Null if the last frame has no focus.
+  const Director* director() const { return frame_.focus != nullptr ? &director_ : nullptr; }
   // After a change of the past, such as the name of a moment: the next frame takes nothing from the last one.
   void rebuild() {
     frame_ = Frame();
+    director_ = {};
     invalidate();
   }
   // Call it after a change that does not move the position, such as renaming a branch.
@@ -88,6 +93,7 @@ class TimelineSource : public FrameSource {
   const FrameFilter* filter_ = nullptr;
   std::optional<std::int64_t> seek_target_us_;
   Frame frame_;
+  Director director_;
   std::optional<Position> built_for_;
   bool was_quiet_ = false;  // the filter has removed parts of `frame_`
 };

@@ -10,8 +10,9 @@ namespace {
 
 constexpr float kWhyGap = 4;
 
-// Sizes of type for the two parts, from the largest. The first pair that fits is used.
-constexpr std::array<Vec2, 6> kCaptionTypes{{{24, 19}, {19, 15}, {19, 13}, {15, 15}, {15, 13}, {13, 13}}};
+// Sizes of type for the two parts. The first pair that fits is used, so a long reason shrinks before the headline does.
+constexpr std::array<Vec2, 8> kCaptionTypes{
+    {{24, 19}, {24, 15}, {24, 13}, {19, 15}, {19, 13}, {15, 15}, {15, 13}, {13, 13}}};
 
 bool caption_link(Ui& ui, Rect& row, const char* name, const char* words, const char* tip) {
   const Pen pen = ui.medium(type::kBody, ui.theme().accent);
@@ -56,18 +57,25 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
     ui.region("stage.decision", area);
     if (has_pointer()) draw_caption_links(caption, selection, commands, ui, room);
   }
-  if (const Pen pen = ui.regular(type::kBody, theme.muted); !caption.when.empty() && room.w >= 300)
-    draw_text(ui.list(), pen,
-              {room.cut_right(text_width(pen, caption.when) + 16).right() - 6, room.center().y},
-              caption.when, Align::Right);
+  // Its width stays while its digits change, so that the text beside it is not wrapped anew. A narrow caption has it
+  // before the reason.
+  const bool has_room_for_time = room.w >= 300;
+  if (const Pen pen = ui.regular(type::kBody, theme.muted); !caption.when.empty() && has_room_for_time) {
+    const float width =
+        std::max(text_width(pen, caption.when), ui.live() ? text_width(pen, "444 ms ago") : 0);
+    const Rect box = room.cut_right(width + 16);
+    draw_text(ui.list(), pen, {box.right() - 6, box.center().y}, caption.when, Align::Right);
+    ui.region("caption.when", box);
+  }
+  const Words reason =
+      caption.when.empty() || has_room_for_time ? caption.why : "(" + caption.when + ") " + caption.why;
   const Rgb color = is_harm ? theme.bad : caption.tone == Caption::Tone::Pending ? theme.muted : theme.text;
   const auto pens_of = [&](Vec2 sizes) {
     return std::pair(ui.semibold(sizes.x, color), ui.regular(sizes.y, theme.text));
   };
   const auto fits = [&](Vec2 sizes) {
     const auto [what, why] = pens_of(sizes);
-    const Vec2 heights{wrapped_height(what, room.w, caption.what),
-                       wrapped_height(why, room.w, caption.why)};
+    const Vec2 heights{wrapped_height(what, room.w, caption.what), wrapped_height(why, room.w, reason)};
     // Two lines at most, unless the stage is too narrow for that.
     const bool is_short = heights.x / what.size + heights.y / why.size < 2.5F ||
                           (room.w < kSmallStage && sizes.x <= type::kLarge);
@@ -78,7 +86,7 @@ void draw_caption(const Caption& caption, const DecisionMark* decision, Selectio
   const Words first = fitted_lines(what, caption.what, room.w, static_cast<int>(room.h / what.size));
   const float above = wrapped_height(what, room.w + 1, first);
   const int lines = static_cast<int>((room.h - above - kWhyGap) / why.size);
-  const Words second = lines > 0 ? fitted_lines(why, caption.why, room.w, lines) : Words();
+  const Words second = lines > 0 ? fitted_lines(why, reason, room.w, lines) : Words();
   const float below = wrapped_height(why, room.w + 1, second);
   const float y = room.center().y - (above + (below > 0 ? kWhyGap + below : 0)) / 2;
   draw_wrapped(ui.list(), what, {room.x, y}, room.w + 1, first);

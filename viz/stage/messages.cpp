@@ -62,6 +62,10 @@ int rank_of(const Stage& stage, const MessageView& view) {
   if (stage.selection.message == view.id) return kPointedRank + 1;
   if (decision != nullptr && !decision->pointed.messages.empty())
     return is_pointed_at(stage, view) ? kPointedRank : 0;
+  if (const Focus* focus = stage.frame.focus.get(); focus != nullptr && decision == nullptr &&
+                                                    stage.selection.guide.line.empty() &&
+                                                    !names_message(*focus, stage.frame, view))
+    return 0;
   const bool is_reply = raft::is_response(m.type);
   const bool is_verdict =
       m.reject || m.type == raft::MessageType::MsgVoteResp || m.type == raft::MessageType::MsgPreVoteResp;
@@ -75,7 +79,8 @@ int rank_of(const Stage& stage, const MessageView& view) {
     if (!decision->involves(m.from) || (is_chatter && !is_asked)) return 0;
   }
   if (is_routine(view)) return is_reply || view.doomed ? 0 : 1;
-  return (is_reply && !is_verdict ? 2 : is_reply ? 4 : 6) + (view.doomed ? 0 : 1);
+  // A message that is lost says less than any that arrives.
+  return view.doomed ? (is_reply ? 2 : 3) : !is_reply ? 7 : is_verdict ? 5 : 4;
 }
 
 // A step shows only the requests that it has sent. The others appear when the pointer comes near.
@@ -104,11 +109,11 @@ bool is_same_broadcast(const MessageView& a, const MessageView& b) {
 Pen lead_pen(const Stage& stage, Rgb color = 0) { return stage.ui.semibold(stage.font, color); }
 
 // On the first arrow, as near to `share` as there is room, or else on another arrow.
-void request_label(Stage& stage, FeaturedMessage& lead, float share, Priority priority) {
+void request_label(Stage& stage, FeaturedMessage& lead, const char* name, float share, Priority priority) {
   constexpr int kSteps = 24;
-  LabelRequest request{&lead == &stage.arrived ? "arrived" : "message", priority, {}, true};
-  for (const std::string_view text : {std::string_view(lead.label), std::string_view(lead.brief)}) {
-    const std::size_t form = text.data() == lead.brief ? 1 : 0;
+  LabelRequest request{name, priority, {}, true};
+  for (const std::size_t form : {0U, 1U}) {
+    const std::string_view text = form == 0 ? std::string_view(lead.label) : lead.brief;
     const Vec2 size{text_width(lead_pen(stage), text) + 1.3F * stage.font, 1.8F * stage.font};
     for (std::size_t i = 0; i < std::min<std::size_t>(lead.arrows.size(), 3) && !text.empty(); ++i) {
       const FeaturedMessage::Arrow& arrow = lead.arrows[i];
@@ -198,7 +203,7 @@ void lay_out_arrived(Stage& stage) {
   lead.brief = is_lost ? "lost" : mark->message ? brief_label_of(*mark->message) : "";
   lead.color = is_lost ? stage.ui.theme().bad : stage.ui.theme().text;
   stage.placer.reserve(lead.arrows.front().curve.points(), kCostOfCoveringArrow);
-  request_label(stage, lead, 0.5F, Priority::Decision);
+  request_label(stage, lead, "arrived", 0.5F, Priority::Decision);
 }
 
 // A request is filled, and a reply hollow.
@@ -337,7 +342,8 @@ void lay_out_messages(Stage& stage) {
   for (const FeaturedMessage::Arrow& arrow :
        std::span(lead.arrows).first(is_whole ? lead.arrows.size() : 0))
     stage.placer.reserve(arrow.curve.points(0, arrow.end), kCostOfCoveringArrow);
-  request_label(stage, lead, is_whole ? 0.5F : lead.arrows.front().head / lead.arrows.front().end,
+  request_label(stage, lead, "message",
+                is_whole ? 0.5F : lead.arrows.front().head / lead.arrows.front().end,
                 is_whole ? Priority::Decision : Priority::Message);
 }
 

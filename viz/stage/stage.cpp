@@ -30,7 +30,12 @@ Stage lay_out_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
 
 const DecisionMark* shown_decision(const Frame& frame, const Selection& selection, const Ui& ui,
                                    const DecisionMark* differing) {
-  if (frame.decision == nullptr || ui.frozen() || selection.guide.hides_decision()) return nullptr;
+  if (selection.guide.hides_decision()) return nullptr;
+  if (frame.decision == nullptr || ui.frozen()) {
+    const bool is_held =
+        frame.focus != nullptr && frame.focus->time_us == frame.time_us && !selection.guide.asked;
+    return is_held ? frame.focus->decision.get() : nullptr;
+  }
   return differing != nullptr && differing->time_us == frame.time_us ? differing : decision_to_mark(frame);
 }
 

@@ -29,7 +29,8 @@ struct StageOptions {
 // The stage fits any rectangle. To draw several, give each a Selection and a Ui::Scope of its own.
 void draw_stage(const Frame&, Selection&, CommandSink&, Ui&, const Rect& area, const StageOptions& = {});
 
-// The decision that a stage shows, or null. Pause freezes the picture, so it brings up none.
+// The decision that a stage shows, or null. While time runs, it is that of a turning point at which time
+// stands still. Pause freezes the picture, so it brings up no other.
 const DecisionMark* shown_decision(const Frame&, const Selection&, const Ui&,
                                    const DecisionMark* differing = nullptr);
 

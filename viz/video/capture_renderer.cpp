@@ -55,6 +55,9 @@ base::Status CaptureRenderer::set(const CaptureOptions& capture, std::int64_t ti
     looking.disk_of = selection_.member;
     frame_ = build_frame(timeline_, looking, std::move(frame_));
   }
+  const PlayClock clock{static_cast<double>(time_us - capture.from_us) / 1e6 / capture.speed,
+                        capture.speed};
+  director_.direct(timeline_, looking.decision ? std::nullopt : std::optional(clock), frame_);
   if (target.tab == Tab::Rules) {
     const auto hold_us = static_cast<std::int64_t>(plays ? capture.speed * RulesLooking::kHoldS * 1e6 : 0);
     add_lit_rules(timeline_, {true, selection_.member, selection_.message, hold_us}, lit, frame_);
@@ -106,7 +109,7 @@ void CaptureRenderer::draw(Ui& ui, Rect area) {
   const bool plays = capture_.from_us < capture_.to_us;
   if (capture_.captions || (target.stage && !plays)) {
     Caption caption =
-        caption_for(frame_, target.stage ? decision_to_mark(frame_) : nullptr, plays ? capture_.speed : 0);
+        caption_for(frame_, target.stage ? decision_to_mark(frame_) : nullptr, frame_.clock.has_value());
     if (capture_.captions)
       caption.when += (caption.when.empty() ? "" : " · now ") + text::seconds(frame_.time_us) + " s";
     draw_caption(caption, nullptr, selection_, *this, ui,

@@ -191,7 +191,7 @@ TEST_SUITE("calm stage") {
       for (int step = 0; step < 25; ++step) {
         screen.step();
         INFO(size.x, " px, event ", screen.frame().event);
-        const Caption caption = caption_for(screen.frame(), screen.frame().decision.get(), 0);
+        const Caption caption = caption_for(screen.frame(), screen.frame().decision.get(), false);
         const std::string what = kept(caption.what);  // reading the screen draws another picture
         const std::string why = kept(caption.why);
         EXPECT(screen.sentence_in("caption.what") == what + " ");
@@ -201,7 +201,7 @@ TEST_SUITE("calm stage") {
     }
   }
 
-  TEST_CASE("the caption of a repeated event says that its numbers are those of the first time") {
+  TEST_CASE("the caption of a repeated event says when its numbers were true") {
     Frame frame;
     frame.time_us = 26'000'000;
     lab::StoryLine& line = frame.story.emplace_back();
@@ -210,7 +210,7 @@ TEST_SUITE("calm stage") {
     line.last_us = 25'500'000;
     line.times = 36;
     line.varies = true;
-    EXPECT(kept(caption_for(frame, nullptr, 1).why) == "It timed out. The first of 36 like it.");
+    EXPECT(kept(caption_for(frame, nullptr, true).when) == "26 s ago");
   }
 
   TEST_CASE("in a partition, servers stay if a wall can separate them, and otherwise glide") {

@@ -50,18 +50,6 @@ TEST_SUITE("film") {
     EXPECT(table.colours()[table.index_of(0xF00808)] == 0xFF0000U);
   }
 
-  TEST_CASE("a turning point stays as the caption until it can have been read") {
-    Frame frame;
-    EXPECT(caption_of(frame, 0.2) == nullptr);
-    frame.story.resize(2);
-    frame.story[0].turns = true;
-    frame.story[1].time_us = 1000;
-    frame.time_us = 290'000;
-    EXPECT(caption_of(frame, 0.2) == &frame.story.front());
-    frame.time_us = 310'000;
-    EXPECT(caption_of(frame, 0.2) == &frame.story.back());
-  }
-
   TEST_CASE("a step of an answer reaches its figure with every field") {
     lab::AnswerStep step;
     step.server = raft::NodeId(3);

@@ -5,7 +5,6 @@
 #include "lab/telling/rules.h"
 #include "viz/drawing/sentences.h"
 #include "viz/drawing/text.h"
-#include "viz/frame/summary.h"
 
 namespace raftarium::viz {
 namespace {
@@ -29,31 +28,29 @@ const DecisionMark* decision_to_mark(const Frame& frame) {
   return violation == nullptr || violation->event == decision->event ? decision : nullptr;
 }
 
-Caption caption_for(const Frame& frame, const DecisionMark* decision, double speed) {
-  const auto ago = [&](std::int64_t time_us) {
-    return speed == 0 && time_us < frame.time_us ? text::duration(frame.time_us - time_us) + " ago"
-                                                 : Words();
-  };
-  if (const ViolationView* violation = speed == 0 ? violation_to_tell(frame, decision) : nullptr)
+Words time_ago(const Frame& frame, std::int64_t time_us) {
+  const std::int64_t age_us = frame.time_us - time_us;
+  if (age_us <= 0) return {};
+  return (frame.clock && age_us >= 1'000'000 ? text::seconds(age_us, 1) + " s" : text::duration(age_us)) +
+         " ago";
+}
+
+Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs) {
+  if (const ViolationView* violation = runs ? nullptr : violation_to_tell(frame, decision))
     return {Words("Violated: ") + violation->property, Words(first_sentence(violation->why)),
-            Caption::Tone::Harm, ago(violation->time_us)};
-  if (decision != nullptr && !decision->gist.what.empty()) {
+            Caption::Tone::Harm, time_ago(frame, violation->time_us)};
+  if (!runs && decision != nullptr && !decision->gist.what.empty()) {
     const DecisionMark::Sentence& gist = decision->gist;
-    return {Words(gist.what), gist.rule ? Words(gist.why) : Words(first_sentence(gist.why)),
-            Caption::Tone::Normal, ago(decision->time_us), gist.rule ? lab::cite(*gist.rule) : ""};
+    return {Words(gist.what), Words(gist.rule ? gist.why : first_sentence(gist.why)), Caption::Tone::Normal,
+            time_ago(frame, decision->time_us), gist.rule ? lab::cite(*gist.rule) : ""};
   }
-  const lab::StoryLine* line = caption_of(frame, speed);
-  if (line == nullptr)
-    return {Words(frame.scenario_title), Words(first_sentence(frame.scenario_description))};
-  // Such a line has the numbers of the first time, which no longer hold. The frame has added how often it came.
-  if (line->times > 1 && line->varies && line->why.find(". (") != std::string::npos)
-    return {Words(line->what),
-            Words(first_sentence(line->why)) + " The first of " + digits(line->times) + " like it.",
-            line->is_violation ? Caption::Tone::Harm : Caption::Tone::Normal, ago(line->time_us),
-            line->rule};
-  return {Words(line->what), Words(first_sentence(line->why)),
-          line->is_violation ? Caption::Tone::Harm : Caption::Tone::Normal,
-          ago(std::max(line->time_us, line->last_us)), line->rule};
+  if (frame.focus != nullptr) return caption_of(*frame.focus, frame);
+  // A task hides the focus, and leaves in the story what may be told. A repeated line has the numbers of its first time.
+  if (frame.story.empty()) return caption_of(Focus(), frame);
+  const lab::StoryLine& line = frame.story.back();
+  return {Words(line.what), Words(first_sentence(line.why)),
+          line.is_violation ? Caption::Tone::Harm : Caption::Tone::Normal,
+          time_ago(frame, line.varies ? line.time_us : std::max(line.time_us, line.last_us)), line.rule};
 }
 
 }  // namespace raftarium::viz

@@ -6,6 +6,7 @@
 #include "viz/drawing/words.h"
 #include "viz/frame/frame.h"
 #include "viz/frame/marks/decision.h"
+#include "viz/frame/marks/focus.h"
 
 namespace raftarium::viz {
 
@@ -20,8 +21,19 @@ struct Caption {
 // The decision that the stage marks, or null. A link does not draw attention to a step that has changed nothing.
 const DecisionMark* decision_to_mark(const Frame& frame);
 
-// Tells of `decision`, or of the story's latest line if that is null. `speed`: virtual seconds per real second, so
-// that a turning point stays until it can have been read; 0 while paused.
-Caption caption_for(const Frame& frame, const DecisionMark* decision, double speed);
+// While time runs, or stands still as it ran, the caption is that of the frame's focus. Otherwise a violation comes
+// first, and then `decision`, which may be null.
+Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs);
+// "40 ms ago"; empty for the frame's own time.
+Words time_ago(const Frame& frame, std::int64_t time_us);
+
+// focus_words.cpp. REQUIRES: the frame is that of a simulation, at the focus or later.
+Caption caption_of(const Focus& focus, const Frame& frame);
+// Whether the frame still shows what the focus says, such as a candidate that has neither won nor given up.
+bool is_current(const Focus& focus, const Frame& frame);
+// Whether the caption of the focus is about this message. No other one gets a label.
+bool names_message(const Focus& focus, const Frame& frame, const MessageView& view);
+// Whether the follower runs, and lacks an entry that the leader has committed.
+bool lags_behind(const MemberView& follower, const MemberView& leader);
 
 }  // namespace raftarium::viz

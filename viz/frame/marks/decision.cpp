@@ -149,6 +149,15 @@ std::shared_ptr<const DecisionMark> last_decision(const lab::Timeline& timeline)
   return mark;
 }
 
+std::shared_ptr<const DecisionMark> decision_of_event(const lab::Timeline& timeline, std::uint64_t event) {
+  const lab::Run start = timeline.run_at(event - 1);
+  const ChosenStep chosen =
+      choose_step(start, timeline.journal(), event, [](const sim::World&) { return true; });
+  const std::shared_ptr<DecisionMark> mark = mark_step(timeline, start, chosen.number);
+  if (mark != nullptr) mark->is_stepped_to = false;
+  return mark;
+}
+
 std::array<std::shared_ptr<const DecisionMark>, 2> differing_decisions(
     const lab::Timeline& a, const lab::Timeline& b, const lab::FirstDifference& difference) {
   const auto last_mistake = [&](const lab::Timeline& run) {

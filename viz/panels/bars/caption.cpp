@@ -4,21 +4,13 @@
 #include "viz/panels/panels.h"
 
 namespace raftarium::viz {
-namespace {
-
-struct CaptionSpeed {
-  double factor = 0;  // at which time ran last
-};
-
-}  // namespace
 
 void draw_stage_caption(const DockRoom& room) {
   const auto& [frame, chrome, selection, commands, ui, area] = room;
-  double& speed = ui.kept<CaptionSpeed>().factor;
-  if (!ui.frozen()) speed = chrome.playing ? chrome.factor : 0;
-  const DecisionMark* decision = shown_decision(frame, selection, ui);
+  const bool runs = chrome.playing || ui.frozen();
+  const DecisionMark* decision = runs ? nullptr : shown_decision(frame, selection, ui);
   Caption caption =
-      selection.guide.asked ? Caption{Words(frame.scenario_title)} : caption_for(frame, decision, speed);
+      selection.guide.asked ? Caption{Words(frame.scenario_title)} : caption_for(frame, decision, runs);
   const bool has_line = !selection.guide.line.empty();
   if (has_line) {
     const bool is_now = decision != nullptr && decision->is_current;

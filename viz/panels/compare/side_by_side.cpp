@@ -183,12 +183,10 @@ bool has_entries(const SideView& side) {
 
 void draw_side_caption(const SidesRoom& room, std::size_t which, Selection& selection,
                        CommandSink& commands, const Rect& area) {
-  constexpr double kUsualCaptionSpeed = 0.1;
   if (area.empty()) return;
   const SideView& side = room.sides.runs.at(which);
   const DecisionMark* decision = shown_decision(*side.frame, selection, room.ui, side.differing.get());
-  Caption caption =
-      caption_for(*side.frame, decision, room.ui.live() || room.ui.frozen() ? kUsualCaptionSpeed : 0);
+  Caption caption = caption_for(*side.frame, decision, room.ui.live() || room.ui.frozen());
   if (decision != nullptr && decision == side.differing.get())
     caption.why = "A and B differ here. " + caption.why;
   draw_caption(caption, nullptr, selection, commands, room.ui, area);

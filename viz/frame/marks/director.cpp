@@ -1,0 +1,196 @@
+#include "viz/frame/marks/director.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "viz/frame/conflicts.h"
+#include "viz/frame/find.h"
+#include "viz/frame/marks/caption.h"
+#include "viz/frame/marks/decision.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr std::size_t kLinesLookedBack = 1000;
+constexpr double kLongestMomentS = 6;  // then the caption describes the cluster again
+constexpr double kFreshLossS = 10;
+
+constexpr std::uint64_t with_value(std::uint64_t hash, std::uint64_t value) {
+  return hash * 1'000'003 + value;
+}
+
+// All that decides the colours of a server, of its cells and of its tally.
+std::uint64_t colours_of(const MemberView& member) {
+  const raft::Status& status = member.status;
+  std::uint64_t hash = 0;
+  for (const std::uint64_t value :
+       {status.hard_state.term.value(), status.hard_state.commit.value(), status.last_index.value(),
+        static_cast<std::uint64_t>(status.soft_state.role), static_cast<std::uint64_t>(member.process)})
+    hash = with_value(hash, value);
+  return hash;
+}
+
+std::uint64_t colours_of(const std::vector<LinkView>& links) {
+  std::uint64_t hash = 0;
+  for (const LinkView& link : links) hash = with_value(hash, link.cut ? 1 : 0);
+  return hash;
+}
+
+// The leader, and the followers to which it is sending committed entries. Kind None if there are none.
+Focus repair_in(const Frame& frame) {
+  Focus repair{Focus::Kind::None, 0, frame.event, frame.time_us};
+  const MemberView* leader = current_leader(frame);
+  if (leader == nullptr) return repair;
+  for (const MessageView& view : frame.messages) {
+    const MemberView* follower = find_member(frame, view.message.to);
+    if (view.message.from != leader->id || view.doomed || follower == nullptr ||
+        (view.message.entries.empty() && !view.is_probe) || !lags_behind(*follower, *leader))
+      continue;
+    repair.kind = Focus::Kind::Repair;
+    repair.server = leader->id;
+    repair.servers.set(static_cast<std::size_t>(follower->id.value()));
+  }
+  return repair;
+}
+
+}  // namespace
+
+// Two quick changes may be the start of many, so from then on they are spread evenly.
+double FlashGuard::Watched::next_change_s() const {
+  constexpr double kApartS = 0.35;
+  const bool is_quick = changed_s[0] - changed_s[1] < 1.5 * kApartS;
+  return std::max(changed_s[2] + 3 * kApartS, is_quick ? changed_s[0] + kApartS : 0);
+}
+
+bool FlashGuard::pass(double clock_s, Frame& frame) {
+  const std::size_t servers = frame.members.size();
+  const auto colours = [&](std::size_t i) {
+    return i < servers ? colours_of(frame.members[i]) : colours_of(frame.links);
+  };
+  if (watched_.size() != servers + 1) {
+    watched_.assign(servers + 1, {});
+    for (std::size_t i = 0; i <= servers; ++i) watched_[i].colours = colours(i);
+  }
+  for (std::size_t i = 0; i <= servers; ++i) {
+    if (clock_s >= watched_[i].next_change_s() || watched_[i].colours == colours(i)) continue;
+    frame.members = held_.members;
+    frame.links = held_.links;
+    frame.islands = held_.islands;
+    frame.requests = held_.requests;
+    return false;
+  }
+  bool has_changed = false;
+  for (std::size_t i = 0; i <= servers; ++i) {
+    Watched& one = watched_[i];
+    if (std::exchange(one.colours, colours(i)) == colours(i)) continue;
+    one.changed_s = {clock_s, one.changed_s[0], one.changed_s[1]};
+    has_changed = true;
+  }
+  const auto has_to_wait = [&](const Watched& one) { return clock_s < one.next_change_s(); };
+  if (has_changed && std::any_of(watched_.begin(), watched_.end(), has_to_wait))
+    held_ = {frame.members, frame.links, frame.islands, frame.requests};
+  return true;
+}
+
+void Director::read_story(const lab::Timeline& timeline) {
+  const std::span<const lab::StoryLine> story = timeline.story(kLinesLookedBack);
+  const auto first = std::partition_point(story.begin(), story.end(),
+                                          [&](const lab::StoryLine& line) { return line.event <= event_; });
+  for (auto line = first; line != story.end(); ++line) {
+    picker_.add(event_of(*line, timeline.world(), timeline.journal()));
+    const Focus& focus = picker_.focus();
+    if (shown_ == nullptr || focus.serial == shown_->serial) continue;
+    if (!next_ || !is_turning_point(*next_) || focus.kind >= next_->kind || focus.is_by_hand) next_ = focus;
+    if (!focus.is_by_hand || focus.event != line->event) continue;
+    for (Loss& loss : losses_) loss.fresh_until_s = 0;
+  }
+}
+
+bool Director::may_show_next() const {
+  constexpr double kGlimpseS = 0.5;
+  return next_->is_by_hand || clock_s_ >= read_s_ ||
+         (is_turning_point(*next_) && !is_turning_point(*shown_) && clock_s_ - shown_s_ >= kGlimpseS);
+}
+
+// If an event has joined the focus that is shown, it gets half the time again.
+void Director::show(Focus focus, const lab::Timeline& timeline, const Frame& frame) {
+  const FocusKind& traits = traits_of(focus.kind);
+  const bool is_new = shown_ == nullptr || shown_->serial != focus.serial;
+  const bool stops =
+      frame.clock && frame.clock->waits && traits.still_s > 0 && focus.time_us == frame.time_us;
+  const double share = !frame.clock ? 0 : is_new ? 1 : stops ? 0.5 : 0;
+  if (is_new) shown_s_ = clock_s_;
+  read_s_ = std::max(is_new ? 0 : read_s_, clock_s_ + share * traits.reading_s);
+  still_until_s_ = stops ? clock_s_ + share * traits.still_s : 0;
+  if (stops) focus.decision = decision_of_event(timeline, focus.event);
+  shown_ = std::make_shared<const Focus>(std::move(focus));
+}
+
+void Director::replace_if_over(const lab::Timeline& timeline, const Frame& frame) {
+  using Kind = Focus::Kind;
+  const Focus& focus = *shown_;
+  const FocusKind::Lasts lasts = traits_of(focus.kind).lasts;
+  const bool is_old = lasts == FocusKind::Lasts::Summary || !frame.clock
+                          ? !picker_.goes_on(focus, frame.time_us)
+                          : clock_s_ - shown_s_ > kLongestMomentS;
+  const bool is_over = !is_current(focus, frame) || (lasts != FocusKind::Lasts::UntilDone && is_old);
+  const bool leads_to_repair = is_over || focus.kind == Kind::State || focus.kind == Kind::Action ||
+                               focus.kind == Kind::Leader || focus.kind == Kind::StepDown;
+  if (!leads_to_repair) return;
+  Focus next = repair_in(frame);
+  if (next.kind == Kind::None && !is_over) return;
+  if (next.kind == Kind::None) next.kind = Kind::State;
+  picker_.replace(std::move(next));
+  show(picker_.focus(), timeline, frame);
+}
+
+// A frame forgets a loss after some virtual time, which at a high speed is gone in a blink.
+void Director::keep_losses(Frame& frame) {
+  losses_.resize(frame.members.size());
+  for (std::size_t i = 0; i < losses_.size(); ++i) {
+    Loss& loss = losses_[i];
+    LogPast& past = frame.members[i].past;
+    if (past.lost_us > loss.past.lost_us)
+      loss = {past, frame.clock && past.lost_us >= time_us_ ? clock_s_ + kFreshLossS : 0};
+    const bool is_fresh = clock_s_ < loss.fresh_until_s;
+    if (is_fresh && past.lost_us < 0) past = loss.past;
+    past.is_fresh = is_fresh;
+  }
+}
+
+void Director::direct(const lab::Timeline& timeline, const std::optional<PlayClock>& clock, Frame& frame) {
+  if (shown_ == nullptr || branch_ != frame.branch || frame.event < event_ || frame.time_us < time_us_ ||
+      (clock && clock->seconds < clock_s_)) {
+    *this = Director();
+    picker_ = FocusPicker(timeline.world().config().shortest_election_us());
+    time_us_ = frame.time_us;
+  }
+  const bool has_moved = shown_ == nullptr || frame.event != event_ || frame.time_us != time_us_;
+  frame.clock = clock;
+  if (clock) clock_s_ = clock->seconds;
+  read_story(timeline);
+  if (!clock && has_moved) losses_.clear();
+  keep_losses(frame);
+  branch_ = frame.branch;
+  event_ = frame.event;
+  time_us_ = frame.time_us;
+
+  if (!clock) guard_ = {};
+  // The caption waits for a picture that is held back. Pause changes nothing, but a step goes to the present at once.
+  if (clock ? guard_.pass(clock_s_, frame) : has_moved) {
+    const Focus& newest = picker_.focus();
+    if (shown_ == nullptr || !clock) {
+      next_.reset();
+      show(newest, timeline, frame);
+    } else if (next_ && may_show_next()) {
+      show(next_->serial == newest.serial ? newest : *next_, timeline, frame);
+      next_ = shown_->serial == newest.serial ? std::nullopt : std::optional(newest);
+    } else if (newest.serial == shown_->serial && newest.event != shown_->event) {
+      show(newest, timeline, frame);
+    }
+    if (!next_ && clock_s_ >= read_s_) replace_if_over(timeline, frame);
+  }
+  frame.focus = shown_;
+}
+
+}  // namespace raftarium::viz
