@@ -166,6 +166,49 @@ void FreePlay::previous_moment() {
   timeline().seek_event(0);
 }
 
+void FreePlay::begin_picture(double real_s) {
+  constexpr double kTitleS = 2;
+  Playback& playback = bench().playback();
+  if (std::exchange(introduced_, bench().serial()) != bench().serial()) {
+    const bool has_start = bench().is_built_in() && timeline().now_us() == 0 && !bench().is_led();
+    title_left_s_ = has_start ? std::optional(kTitleS) : std::nullopt;
+  }
+  const bool is_watched = playback.playing() && playback.speed() == kAutoSpeed &&
+                          timeline().journal().empty() && bench().view() == View::Watch &&
+                          (bench().chrome().breakpoints & kStopAtMoment) != 0;
+  if (run_up_us_ && (!is_watched || timeline().now_us() >= *run_up_us_)) {
+    run_up_us_.reset();
+    playback.drop_aim();
+  }
+  if (!is_watched) title_left_s_.reset();
+  if (!title_left_s_ || (*title_left_s_ -= real_s) > 0) return;
+  title_left_s_.reset();
+  run_up_to_first_moment();
+}
+
+void FreePlay::run_up_to_first_moment() {
+  constexpr double kRunUpS = 2.6;
+  const lab::Scenario& scenario = timeline().scenario();
+  if (scenario.moments.empty()) return;
+  lab::Run ahead = timeline().run();
+  while (ahead.moments().places().empty() && ahead.world().now_us() < scenario.end_us())
+    ahead.run_until(std::min(ahead.world().next_due_us(), scenario.end_us()), timeline().journal());
+  if (ahead.moments().places().empty()) return;
+  const lab::MomentPlace first = ahead.moments().places().front();
+  if (first.time_us <= timeline().now_us()) return;
+  const std::int64_t timeout_us = scenario.cluster.shortest_election_us();
+  const bool skips = first.time_us - timeline().now_us() > 3 * timeout_us;
+  if (skips) {
+    timeline().seek_time(first.time_us - timeout_us / 2);
+    bench().source().rebuild();
+  }
+  bench().say("Watch for this: “" + scenario.moments[first.number].name + "”." +
+                  (skips ? " The timeline has what was skipped." : ""),
+              false);
+  run_up_us_ = first.time_us;
+  bench().playback().aim_at(timeline(), first.time_us, kRunUpS);
+}
+
 void FreePlay::follow() {
   follow_stop();
   follow_known_bugs();

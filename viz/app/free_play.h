@@ -18,6 +18,7 @@ class FreePlay : public Activity {
   void play(std::int64_t to_us) override;
   void next_moment() override;
   void previous_moment() override;
+  void begin_picture(double real_s) override;
   void follow() override;
   bool allows_edits() const override { return true; }
   SettingsAccess settings() const override {
@@ -29,6 +30,7 @@ class FreePlay : public Activity {
   bool run_to_pause(std::int64_t to_us, std::uint32_t breakpoints, bool slow_motion);
   bool stop_at_mark(const lab::Mark& mark, std::uint32_t breakpoints);
   void stop_at(const lab::MomentPlace& moment);
+  void run_up_to_first_moment();
   void follow_stop();
   void follow_known_bugs();
   bool has_known_bug_to_name() const;
@@ -40,9 +42,14 @@ class FreePlay : public Activity {
     std::uint64_t card = 0;
   };
   std::optional<Stop> stop_;
-  std::uint64_t known_bugs_card_ = 0;  // id of the last card that named known bugs; 0: none
-  std::size_t named_bugs_ = 0;         // number of bugs on that card
-  std::size_t dismissed_bugs_ = 0;     // number of bugs on the card that the user has closed
+  // A built-in scenario shows its title for a while, and then runs up to its first named moment.
+  std::uint64_t introduced_ = 0;  // Workbench::serial() of the last cluster
+  std::optional<double>
+      title_left_s_;  // nullopt once the title has had its time, or the user has taken over
+  std::optional<std::int64_t> run_up_us_;  // the time of that moment, while the playback aims at it
+  std::uint64_t known_bugs_card_ = 0;      // id of the last card that named known bugs; 0: none
+  std::size_t named_bugs_ = 0;             // number of bugs on that card
+  std::size_t dismissed_bugs_ = 0;         // number of bugs on the card that the user has closed
 };
 
 }  // namespace raftarium::viz
