@@ -1,0 +1,406 @@
+// Seeded visits of a curious student, at 60 frames a second. Every frame is checked for what a viewer who never pauses
+// needs. The checks compare the drawn texts with the frame's servers, and know nothing of how a caption is chosen.
+//
+// RAFTARIUM_VISITS=7 repeats a visit, and RAFTARIUM_TRACE=1 prints its gestures and captions.
+
+#include <algorithm>
+#include <cstdio>
+#include <deque>
+#include <map>
+#include <set>
+
+#include "base/prng.h"
+#include "base/text.h"
+#include "screen.h"
+#include "support/seeds.h"
+#include "support/test.h"
+#include "viz/actions/acts.h"
+#include "viz/frame/find.h"
+
+namespace raftarium::viz {
+namespace {
+
+constexpr double kVisitFrameS = 1.0 / 60;
+
+// The numbers that stand for each # of the pattern, or nothing if the text does not contain it.
+std::vector<std::uint64_t> numbers_matching(const std::string& text, std::string_view pattern) {
+  for (std::size_t begin = 0; begin < text.size(); ++begin) {
+    std::vector<std::uint64_t> numbers;
+    std::size_t at = begin;
+    const bool matches = std::all_of(pattern.begin(), pattern.end(), [&](char wanted) {
+      if (wanted != '#') return at < text.size() && text[at++] == wanted;
+      const std::size_t end = std::min(text.find_first_not_of("0123456789", at), text.size());
+      if (end > at) numbers.push_back(std::stoull(text.substr(at, end - at)));
+      return std::exchange(at, end) < end;
+    });
+    if (matches) return numbers;
+  }
+  return {};
+}
+
+// What a caption claims of the picture, unless it says how long ago that was.
+struct CaptionClaim {
+  const char* words;
+  bool (*holds)(const Frame&, const std::vector<std::uint64_t>&);
+};
+using ClaimNumbers = const std::vector<std::uint64_t>&;
+
+const MemberView& claimed_server(const Frame& frame, ClaimNumbers n) { return frame.members.at(n[0] - 1); }
+bool is_in_claimed_term(const Frame& frame, ClaimNumbers n) {
+  return claimed_server(frame, n).status.hard_state.term.value() == n[1];
+}
+bool leads_claimed_term(const Frame& frame, ClaimNumbers n) {
+  return is_in_claimed_term(frame, n) && is_leader(claimed_server(frame, n));
+}
+
+const std::vector<CaptionClaim> kCaptionClaims{
+    {"S# starts an election for term #", is_in_claimed_term},
+    {"S# keeps starting elections: terms # to #",
+     [](const Frame& f, ClaimNumbers n) {
+       return is_in_claimed_term(f, {n[0], n[2]});
+     }},
+    {"S# wins term #", leads_claimed_term},
+    {"S# leads term #", leads_claimed_term},
+    {"S# has not heard of it, and still acts as the leader of term #", leads_claimed_term},
+    {"S# steps down", [](const Frame& f, ClaimNumbers n) { return !is_leader(claimed_server(f, n)); }},
+    {"S# has committed through index #",
+     [](const Frame& f, ClaimNumbers n) {
+       return claimed_server(f, n).status.hard_state.commit.value() == n[1];
+     }},
+    {"# waiting", [](const Frame& f, ClaimNumbers n) { return count_waiting(f) == n[0]; }},
+    {"read k# (linearizable) returns",  // of a load, whose requests get a summary
+     [](const Frame& f, ClaimNumbers) { return count_waiting(f) == 0; }},
+};
+
+// Captions with these words name one event each.
+constexpr std::array kEventWords{" wins term ", " starts an election for ", " commits ",
+                                 " is acknowledged"};
+
+// What stays while a caption updates its numbers and its list of servers.
+std::string gist_of_caption(std::string text) {
+  for (const char* list : {" overwritten on ", "The log from index "}) {
+    if (text.find(list) != std::string::npos) return "overwritten";
+  }
+  if (text.find(" keep") != std::string::npos)
+    return text.substr(text.find(' ', text.find(" keep") + 1), 12);
+  std::erase_if(text, [](char c) { return c >= '0' && c <= '9'; });
+  return text;
+}
+
+class Visit {
+ public:
+  explicit Visit(std::uint64_t seed)
+      : dice_(seed), screen_(seed % 4 == 3 ? Vec2{390, 844} : Vec2{1280, 800}) {
+    screen_.app().set_reduced_motion(seed % 5 == 4);
+    if (seed % 2 == 0) {
+      REQUIRE(screen_.app().open("new_cluster").ok());
+    } else {
+      screen_.app().welcome();
+      screen_.draw(2);
+      screen_.click("card.leave");
+    }
+    screen_.app().set_playing(true);
+    screen_.draw(2);
+    watch(6);
+  }
+
+  void go_on_for(double seconds) {
+    constexpr std::array kWaitsS{0.5, 2.0, 4.0, 4.0, 8.0, 8.0, 14.0, 20.0, 60.0};
+    while (now_s_ < seconds) {
+      forget_expectations();
+      gesture();
+      watch(std::min(kWaitsS.at(below(kWaitsS.size())), seconds - now_s_));
+    }
+  }
+  const std::set<std::string>& faults() const { return faults_; }
+
+ private:
+  struct Seen {
+    raft::Term term;
+    raft::Role role = raft::Role::Follower;
+    raft::Index commit;
+    std::int64_t lost_us = -1;
+    std::deque<double> colour_changes_s;
+    std::deque<double> term_changes_s;
+    double shows_loss_until_s = 0;
+  };
+  struct Awaited {
+    std::string words;
+    double until_s;
+  };
+
+  std::size_t below(std::size_t count) { return dice_.below(static_cast<std::uint32_t>(count)); }
+  raft::NodeId any_server() { return raft::NodeId(below(screen_.frame().members.size()) + 1); }
+  raft::NodeId leader_or_any() {
+    std::vector<raft::NodeId> leaders;
+    for (const MemberView& member : screen_.frame().members) {
+      if (is_leader(member)) leaders.push_back(member.id);
+    }
+    return leaders.empty() || below(4) == 0 ? any_server() : leaders[below(leaders.size())];
+  }
+  bool is_automatic() { return screen_.app().workbench().playback().speed() == kAutoSpeed; }
+  void trace(const std::string& text) const {
+    if (std::getenv("RAFTARIUM_TRACE") != nullptr) std::printf("%7.2f %s\n", now_s_, text.c_str());
+  }
+  // Only the first of each kind is kept.
+  void report(const char* kind, const std::string& details) {
+    trace(base::text("FAULT ", kind, ": ", details));
+    if (fault_kinds_.insert(kind).second)
+      faults_.insert(base::text("\n    ", kind, " after ", static_cast<int>(now_s_), " s: ", details));
+  }
+
+  // Presses one of a server's buttons, after looking at them for a while.
+  void use_server(raft::NodeId id) {
+    screen_.quick_click(base::text("member.", id.value()));
+    watch(1.5);
+    forget_expectations();
+    std::vector<std::string> offers = screen_.regions();
+    std::erase_if(offers, [](const std::string& name) {
+      return !name.starts_with("offer.") || name == "offer.more";
+    });
+    if (offers.empty() || screen_.view("selected") != base::text(id.value())) return;
+    const std::string offer = offers[below(offers.size())];
+    const sim::RequestList& requests = screen_.app().workbench().timeline().world().requests();
+    const std::size_t before = requests.size();
+    trace(base::text("> ", offer, " at S", id.value()));
+    screen_.quick_click(offer);
+    for (std::size_t i = before; i < requests.size(); ++i) {
+      if (requests[i].load == 0 && requests[i].target != id)
+        report("a write goes to another server", offer);
+    }
+  }
+
+  sim::Command random_command() {
+    using Kind = sim::Command::Kind;
+    const Frame& frame = screen_.frame();
+    const std::size_t choice = below(12);
+    if (choice < 4) return next_put(frame, leader_or_any());
+    if (choice < 7 && frame.islands.size() > 1) return about(Kind::HealAll, raft::kNone);
+    if (choice < 6) return about(Kind::Isolate, leader_or_any());
+    sim::Command command = about(choice < 9    ? Kind::Partition
+                                 : choice < 11 ? Kind::Read
+                                               : Kind::Load,
+                                 raft::kNone);
+    if (command.kind == Kind::Partition) {
+      const raft::NodeId first = leader_or_any();
+      command.groups.resize(2);
+      for (const MemberView& one : frame.members)
+        command.groups[one.id == first || one.id.value() == first.value() + 1 ? 0 : 1].push_back(one.id);
+    } else if (command.kind == Kind::Read) {
+      command.node = leader_or_any();
+      command.key = kClientKey;
+      command.mode = member::ReadMode::Serializable;
+    } else {
+      command.key = "k";
+      command.load = {.clients = 5, .count = 100, .keys = 5, .reads_per_million = 500'000};
+    }
+    return command;
+  }
+
+  void act_and_watch(const sim::Command& command, double seconds) {
+    forget_expectations();
+    trace("> " + sim::describe(command));
+    screen_.app().act(command);
+    screen_.draw();
+    watch(seconds);
+  }
+
+  // The experiment that everybody tries: a write on each side of a partition, which then heals.
+  void write_on_both_sides() {
+    using Kind = sim::Command::Kind;
+    const raft::NodeId old_leader = leader_or_any();
+    act_and_watch(about(Kind::Isolate, old_leader), 1);
+    act_and_watch(next_put(screen_.frame(), old_leader), 12);
+    act_and_watch(next_put(screen_.frame(), sim::kTheLeader), 6);
+    act_and_watch(about(Kind::HealAll, raft::kNone), 14);
+    forget_expectations();
+  }
+
+  void gesture() {
+    const std::size_t choice = below(14);
+    if (choice >= 12) {
+      write_on_both_sides();
+    } else if (choice < 3) {
+      use_server(leader_or_any());
+    } else if (choice == 3 || (choice < 7 && !is_automatic())) {
+      const int speed = is_automatic() ? kUsualSpeed + static_cast<int>(below(5)) : kAutoSpeed;
+      trace(base::text("> speed ", speed_name(speed)));
+      screen_.app().steer(cmd::SetSpeed{speed});
+    } else {
+      act_and_watch(random_command(), 0);
+    }
+    screen_.app().set_playing(true);  // a click may have hit a message
+    screen_.draw();
+  }
+
+  // The student's own gesture may replace whatever was shown.
+  void forget_expectations() {
+    gesture_s_ = now_s_;
+    awaited_.clear();
+    buttons_.reset();
+    for (Seen& one : seen_) one.shows_loss_until_s = 0;
+  }
+
+  void watch(double seconds) {
+    for (const double end_s = now_s_ + seconds; now_s_ < end_s;) {
+      const std::vector<NotedText> texts = screen_.written();
+      now_s_ += kVisitFrameS;
+      const auto sentence = [&](const char* region) {
+        std::string words = screen_.words_in(region, texts);
+        std::replace(words.begin(), words.end(), '\n', ' ');
+        return words;
+      };
+      const std::string whole = sentence("panel.caption");
+      check_servers();
+      check_truth(whole);
+      check_order(sentence("caption.what"), whole);
+      check_turning_points(whole);
+      check_buttons();
+    }
+  }
+
+  void check_truth(const std::string& caption) {
+    if (caption.find(" ago") != std::string::npos) return;
+    for (const CaptionClaim& claim : kCaptionClaims) {
+      const std::vector<std::uint64_t> numbers = numbers_matching(caption, claim.words);
+      if (!numbers.empty() && !claim.holds(screen_.frame(), numbers))
+        report("a caption is out of date", caption);
+    }
+  }
+
+  void check_order(const std::string& headline, const std::string& whole) {
+    constexpr double kReadingS = 1.5;
+    if (headline == headline_) return;
+    trace(whole);
+    const bool names_event = std::any_of(kEventWords.begin(), kEventWords.end(), [&](const char* words) {
+      return headline.find(words) != std::string::npos;
+    });
+    if (names_event && !told_.insert(headline).second) report("a caption returns", headline);
+    if (gist_of_caption(headline) != gist_of_caption(headline_)) {
+      if (is_automatic() && now_s_ - headline_s_ < kReadingS && now_s_ - gesture_s_ > 1.1 &&
+          headline_s_ > gesture_s_)
+        report("a caption is gone too soon", headline_ + "/ " + headline);
+      headline_s_ = now_s_;
+    }
+    headline_ = headline;
+  }
+
+  void await(const std::string& words) {
+    constexpr double kDelayS = 1.2;
+    if (!is_automatic() || now_s_ - gesture_s_ < 2 * kVisitFrameS) return;
+    awaited_.push_back({words, now_s_ + kDelayS});
+  }
+
+  // A summary or a violation may stand for a turning point.
+  void check_turning_points(const std::string& caption) {
+    const Frame& frame = screen_.frame();
+    if (std::exchange(violations_, frame.violations) == 0 && frame.violations > 0) await("Violated");
+    for (const RequestView& request : frame.requests) {
+      if (request.stale && stale_.insert(request.id).second) await("Stale read");
+    }
+    const auto says = [&](const std::string& words) { return caption.find(words) != std::string::npos; };
+    std::erase_if(awaited_, [&](const Awaited& one) {
+      const bool is_told = says(one.words) || says("Leaders keep changing") || says("Violated");
+      if (!is_told && now_s_ > one.until_s)
+        report("a turning point has no caption", one.words + " / " + caption);
+      return is_told || now_s_ > one.until_s;
+    });
+  }
+
+  // Returns how many of the changes fall into the last `span_s` seconds.
+  std::size_t add_change(std::deque<double>& changes_s, double span_s) const {
+    changes_s.push_back(now_s_);
+    while (changes_s.front() <= std::max(now_s_ - span_s, gesture_s_ + kVisitFrameS) &&
+           changes_s.size() > 1)
+      changes_s.pop_front();
+    return changes_s.size();
+  }
+
+  void check_losses(const MemberView& member, Seen& seen) {
+    const std::string id = base::text(member.id.value());
+    const LogPast& past = member.past;
+    if (past.lost_us > seen.lost_us && past.loss == lab::LogChange::Kind::Overwritten &&
+        !past.ghosts.empty()) {
+      await("overwritten");
+      if (now_s_ - gesture_s_ > 2 * kVisitFrameS) seen.shows_loss_until_s = now_s_ + 3;
+    }
+    seen.lost_us = std::max(seen.lost_us, past.lost_us);
+    if (now_s_ >= seen.shows_loss_until_s || (past.lost_us >= 0 && past.ghosts.empty())) return;
+    const std::vector<std::string> regions = screen_.regions();
+    const auto shows_it = [&](const std::string& name) {
+      return name == "lost." + id || name.starts_with("ghost." + id + ".");
+    };
+    if (std::none_of(regions.begin(), regions.end(), shows_it))
+      report("an overwritten entry is not drawn", "S" + id);
+  }
+
+  void check_servers() {
+    const Frame& frame = screen_.frame();
+    seen_.resize(frame.members.size());
+    for (const MemberView& member : frame.members) {
+      Seen& seen = seen_[member.id.value() - 1];
+      const std::string name = base::text("S", member.id.value());
+      const raft::Term term = member.status.hard_state.term;
+      const raft::Role role = member.status.soft_state.role;
+      const raft::Index commit = member.status.hard_state.commit;
+      if ((term != seen.term || role != seen.role || commit != seen.commit) &&
+          add_change(seen.colour_changes_s, 1) > 3)
+        report("a server flashes", name);
+      if (term != seen.term && is_automatic()) {
+        const bool counts_on =
+            role == raft::Role::Candidate && seen.role == role && now_s_ - gesture_s_ > 1.1;
+        if (add_change(seen.term_changes_s, 4) > 5 || (counts_on && term.value() > seen.term.value() + 1))
+          report("terms run away", base::text(name, " in term ", term));
+      }
+      if (role == raft::Role::Leader && seen.role != role) await(base::text(name, " wins term ", term));
+      if (seen.role == raft::Role::Leader && role != seen.role && member.process == Process::Running)
+        await(name + " steps down");
+      seen.term = term;
+      seen.role = role;
+      seen.commit = commit;
+      check_losses(member, seen);
+    }
+  }
+
+  // Servers that change seats take their buttons along.
+  void check_buttons() {
+    if (!screen_.has("offer.more") || now_s_ - gesture_s_ < 0.7) return buttons_.reset();
+    if (buttons_ && !(*buttons_ == screen_.region("offer.more")))
+      report("a server's buttons move", headline_);
+    buttons_ = screen_.region("offer.more");
+  }
+
+  base::Prng dice_;
+  Screen screen_;
+  double now_s_ = 0;
+  double gesture_s_ = 0;
+  std::string headline_;
+  double headline_s_ = 0;
+  std::set<std::string> told_;
+  std::vector<Seen> seen_;
+  std::vector<Awaited> awaited_;
+  std::set<std::uint64_t> stale_;
+  std::size_t violations_ = 0;
+  std::optional<Rect> buttons_;
+  std::set<std::string> fault_kinds_;
+  std::set<std::string> faults_;
+};
+
+}  // namespace
+
+TEST_SUITE("random visits") {
+  TEST_CASE(
+      "while time runs, captions are true and readable, turning points are told, and nothing flashes or jumps") {
+    constexpr double kVisitS = 90;
+    const test::Seeds seeds = test::seeds_of("RAFTARIUM_VISITS", {1, test::sized(2, 8, 2000)});
+    for (std::uint64_t seed = seeds.first; seed <= seeds.last; ++seed) {
+      Visit visit(seed);
+      visit.go_on_for(kVisitS);
+      std::string faults;
+      for (const std::string& fault : visit.faults()) faults += fault;
+      EXPECT_MESSAGE(faults.empty(), "RAFTARIUM_VISITS=", seed, faults);
+    }
+  }
+}
+
+}  // namespace raftarium::viz
