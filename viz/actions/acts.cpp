@@ -67,6 +67,7 @@ Command command_for(const Frame& frame, Act act, raft::NodeId id) {
       return command;
     }
     case Act::Propose:
+      return next_put(frame, id);
     case Act::Put:
       return next_put(frame, raft::kNone);
     case Act::HealAll:

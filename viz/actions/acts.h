@@ -20,15 +20,15 @@ enum class Act : std::uint8_t {
   Isolate,
   Timeout,
   Transfer,
-  Propose,
-  Put,  // through the leader
+  Propose,  // a write to this member
+  Put,      // through the leader
   HealAll
 };
 
 // The acts that make sense for `member` now, in the order of the menu.
 Passing<Act> acts_for(const MemberView& member);
 sim::Command about(sim::Command::Kind kind, raft::NodeId node);
-// The command for an act on the member `id`. A write goes to the leader instead.
+// The command for an act on the member `id`. Put and HealAll ignore `id`.
 sim::Command command_for(const Frame& frame, Act act, raft::NodeId id);
 // Why the interface refuses a command that a scenario may contain: a client must not ask a member that is down,
 // because it would retry for ever. Empty if the command is allowed.

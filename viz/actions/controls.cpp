@@ -162,7 +162,7 @@ std::vector<Control> make_controls() {
       Control{"isolate", "Isolate", "", text::kIsolate, "I", "", Act::Isolate},
       Control{"timeout", "Force an election timeout on", "Time out", text::kTimeout, "T", "", Act::Timeout},
       Control{"transfer", "Transfer leadership from", "Transfer", text::kTransfer, "L", "", Act::Transfer},
-      Control{"propose", "Write a value to", "Write", text::kClient, "P", "", Act::Propose},
+      Control{"propose", "Write a value to", "Write", text::kPropose, "", "", Act::Propose},
   };
 }
 

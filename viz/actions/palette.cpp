@@ -23,10 +23,6 @@ void add_member_acts(const Frame& frame, const MemberView& member, bool keys,
     const std::string name =
         control.name + (keys ? std::string() : "." + std::to_string(member.id.value()));
     const std::string label = control.label + (" " + who);
-    if (act == Act::Propose) {  // its key writes through the leader instead
-      lines.push_back({name, label, "", next_put(frame, member.id)});
-      continue;
-    }
     lines.push_back({name, label, keys ? control.key : "", command_for(frame, act, member.id),
                      is_leader(member) ? "the leader" : ""});
   }

@@ -116,10 +116,10 @@ TEST_SUITE("acts") {
     EXPECT(next.key + "=" + next.value == "x=45");
   }
 
-  TEST_CASE(
-      "a write goes to the leader, whichever member is selected; a client cannot ask a member that is down") {
+  TEST_CASE("a member's Write goes to that member; a client cannot ask a member that is down") {
     Frame frame = sample_frame();
-    EXPECT(command_for(frame, Act::Propose, NodeId(2)).node == raft::kNone);
+    EXPECT(command_for(frame, Act::Propose, NodeId(2)).node == NodeId(2));
+    EXPECT(command_for(frame, Act::Put, NodeId(2)).node == raft::kNone);
     EXPECT(refusal_of(frame, next_put(frame, NodeId(2))).empty());
     frame.members[1].process = Process::Crashed;
     EXPECT(refusal_of(frame, next_put(frame, NodeId(2))) ==
