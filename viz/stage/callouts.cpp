@@ -381,6 +381,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
                                                  : is_deciding               ? Priority::Decision
                                                  : first.tone == Tone::Quiet ? Priority::Note
                                                                              : Priority::Count};
+  request.key = {"callouts", stage.at[panel.member]};
   for (std::size_t style = 0; style < kCalloutStyles.size(); ++style) {
     const CalloutStyle& form = kCalloutStyles.at(style);
     if ((form.is_in_line && !stage.rows) || (form.is_floating && first.tone != Tone::Harm)) continue;

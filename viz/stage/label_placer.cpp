@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 #include <numeric>
+#include <tuple>
 
 #include "base/check.h"
 
@@ -11,6 +12,24 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kLabelMargin = 2;  // px between a label and its neighbours, or a line
+
+float area_of(const Rect& box) { return box.empty() ? 0 : box.w * box.h; }
+
+// A label's size changes with its text, so a candidate is at the last place if most of the smaller box is shared. The
+// best match is the cheapest.
+float cost_after(const Rect& last, const Candidate& candidate, std::span<const Candidate> all) {
+  constexpr float kSamePlace = 0.7F;
+  if (last.empty() || !overlap(last, candidate.box)) return candidate.cost;
+  const float shared = area_of(common(last, candidate.box));
+  const float before = area_of(last);
+  const float now = area_of(candidate.box);
+  if (shared < kSamePlace * std::min(before, now)) return candidate.cost;
+  float cost = candidate.cost;
+  for (const Candidate& other : all) {
+    if (other.form == candidate.form) cost = std::min(cost, other.cost);
+  }
+  return cost - shared / std::max(before, now);
+}
 
 }  // namespace
 
@@ -27,24 +46,46 @@ LabelPlacer::Handle LabelPlacer::request(LabelRequest request) {
   return requests_.size() - 1;
 }
 
+std::optional<Rect> LabelPlacer::last_place_of(const LabelRequest& request) const {
+  if (memory_ == nullptr || request.key.kind.empty()) return Rect();
+  const auto found = std::find_if(memory_->begin(), memory_->end(),
+                                  [&](const LastPlace& last) { return last.key == request.key; });
+  if (found == memory_->end()) return std::nullopt;
+  return found->box;
+}
+
+Candidate LabelPlacer::choose(const LabelRequest& request, const Rect& last) const {
+  Candidate chosen;
+  float best = std::numeric_limits<float>::max();
+  for (const Candidate& candidate : request.candidates) {
+    float cost = cost_after(last, candidate, request.candidates);
+    if (cost >= best || !is_free(candidate.box)) continue;
+    if (!request.is_on_line) cost += cost_of_lines(candidate.box);
+    if (cost >= best) continue;
+    best = cost;
+    chosen = candidate;
+  }
+  return chosen;
+}
+
 void LabelPlacer::place() {
   CHECK(placed_.empty(), "the requests have their places already");
   placed_.resize(requests_.size());
+  Passing<std::optional<Rect>> last;
+  last.reserve(requests_.size());
+  for (const LabelRequest& request : requests_) last.push_back(last_place_of(request));
   Passing<Handle> order(requests_.size());
   std::iota(order.begin(), order.end(), Handle{0});
-  std::sort(order.begin(), order.end(), [&](Handle a, Handle b) {
-    return std::pair(requests_[a].priority, a) < std::pair(requests_[b].priority, b);
-  });
+  const auto rank = [&](Handle handle) {
+    return std::tuple(requests_[handle].priority, !last[handle].has_value(), handle);
+  };
+  std::sort(order.begin(), order.end(), [&](Handle a, Handle b) { return rank(a) < rank(b); });
+  if (memory_ != nullptr) memory_->clear();
   for (const Handle handle : order) {
-    float best = std::numeric_limits<float>::max();
-    for (const Candidate& candidate : requests_[handle].candidates) {
-      if (candidate.cost >= best || !is_free(candidate.box)) continue;
-      const float cost = candidate.cost + (requests_[handle].is_on_line ? 0 : cost_of_lines(candidate.box));
-      if (cost >= best) continue;
-      best = cost;
-      placed_[handle] = candidate;
-    }
+    const LabelRequest& request = requests_[handle];
+    placed_[handle] = choose(request, last[handle].value_or(Rect()));
     reserve(placed_[handle].box);
+    if (memory_ != nullptr) memory_->push_back({request.key, request.priority, placed_[handle].box});
   }
 }
 

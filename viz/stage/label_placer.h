@@ -1,9 +1,18 @@
 #pragma once
 // LabelPlacer: places the labels of the stage. Fixed things reserve their space. Each label requests one of several places,
 // and place() decides. Lines pass behind whatever has a place. Pure.
+//
+// Invariants, after place():
+// - A placed label is within the bounds, and touches no other label and nothing that was reserved as a box or a disc.
+// - No label loses a place to one of a later priority. Within a priority, labels with a new key choose last, and the
+//   others in the order of their requests.
+// - A label with a key leaves its last place only if that is taken or crossed by a line, or for a better form.
 
 #include <cstdint>
+#include <optional>
 #include <span>
+#include <string_view>
+#include <vector>
 
 #include "viz/drawing/geometry.h"
 #include "viz/drawing/words.h"
@@ -19,18 +28,37 @@ struct Candidate {
   std::size_t form = 0;  // which of the label's forms this is, such as a brief one
 };
 
+// Identifies a label from one frame to the next. If its anchor moves, it counts as a new label.
+struct LabelKey {
+  std::string_view
+      kind{};     // a literal; empty if the label travels, or points at something, and so has no last place
+  Vec2 anchor{};  // position of the thing that it labels
+  friend bool operator==(const LabelKey&, const LabelKey&) = default;
+};
+
 struct LabelRequest {
   const char* name;  // for dropped()
   Priority priority;
   Passing<Candidate> candidates{};
   bool is_on_line = false;  // it labels a line, so covering one costs nothing
+  LabelKey key{};
 };
+
+// Where a label was in the last frame.
+struct LastPlace {
+  LabelKey key;
+  Priority priority;
+  Rect box;
+};
+using LabelMemory = std::vector<LastPlace>;
 
 class LabelPlacer {
  public:
   using Handle = std::size_t;
 
-  explicit LabelPlacer(const Rect& bounds) : bounds_(bounds) {}
+  // place() reads `memory`, and replaces it with the places of this frame. It may be null.
+  explicit LabelPlacer(const Rect& bounds, LabelMemory* memory = nullptr)
+      : bounds_(bounds), memory_(memory) {}
 
   void reserve(const Rect& box);
   void reserve(Vec2 center, float radius) { discs_.push_back({center, radius}); }
@@ -38,7 +66,8 @@ class LabelPlacer {
   void reserve(std::span<const Vec2> line, float cost);
 
   Handle request(LabelRequest request);
-  // Gives each request its cheapest free candidate, in the order of priority. REQUIRES: it is called once.
+  // Gives each request its cheapest free candidate, in the order of priority. A label's last place counts as the
+  // cheapest of its form. REQUIRES: it is called once.
   void place();
   // Its box is empty if the request was dropped. REQUIRES: place() was called.
   const Candidate& placed(Handle handle) const { return placed_.at(handle); }
@@ -65,10 +94,14 @@ class LabelPlacer {
   };
   using Interval = std::pair<float, float>;  // shares of a segment
 
+  // Nullopt if its key is new. Empty if it has no key, or was dropped.
+  std::optional<Rect> last_place_of(const LabelRequest& request) const;
+  Candidate choose(const LabelRequest& request, const Rect& last) const;
   Passing<Interval> hidden_parts(Vec2 from, Vec2 to) const;
   float cost_of_lines(const Rect& box) const;
 
   Rect bounds_;
+  LabelMemory* memory_;
   Passing<Rect> boxes_;
   Passing<Disc> discs_;
   Passing<Segment> segments_;

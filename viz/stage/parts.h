@@ -67,6 +67,7 @@ struct StageKept {
   std::vector<IslandRegion> regions;
   std::vector<Border> cuts;
   std::vector<Route> routes;  // by sender and receiver; the clients are the last sender
+  LabelMemory last_places;
 };
 
 // A text that has requested a place.
@@ -156,7 +157,7 @@ struct Stage {
   StageKept& kept;
   std::vector<Vec2>& at = kept.at;         // of frame.members
   std::vector<int>& island = kept.island;  // of frame.members: index in frame.islands
-  LabelPlacer placer{area};
+  LabelPlacer placer{area, &kept.last_places};
   const DecisionMark* decision = nullptr;  // null while time runs
   bool rows = false;
   float plain_radius = 0;
@@ -325,6 +326,9 @@ void add_label(Stage& stage, StageLabel label, LabelRequest request, const Place
     float cost = kCostOfBrief * static_cast<float>(form);
     for (const Vec2 at : places(size)) request.candidates.push_back({box_around(at, size), cost++, form});
   }
+  // A pointer belongs under its index, so it returns there as soon as it can.
+  if (!label.tip && !request.candidates.empty())
+    request.key = {request.name, request.candidates.front().box.center()};
   label.handle = stage.placer.request(std::move(request));
   stage.labels.push_back(std::move(label));
 }

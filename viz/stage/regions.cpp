@@ -64,8 +64,8 @@ RegionLabel label_of(const Stage& stage, const IslandRegion& region) {
 // Near an end of the wall, where no message passes.
 void wish_for_heal_button(Stage& stage, const Border& cut) {
   const Vec2 size = Vec2{54, 28} * stage.scale();
-  LabelRequest request{"heal", Priority::Button, {}, true};
   const Polyline& line = cut.line;
+  LabelRequest request{"heal", Priority::Button, {}, true, {"heal", mix(line.front(), line.back(), 0.5F)}};
   for (int step = 0; step < 12; ++step) {
     for (const auto& [end, next] :
          {std::pair(line.back(), line[line.size() - 2]), {line.front(), line[1]}}) {

@@ -70,6 +70,44 @@ TEST_SUITE("placer") {
     EXPECT(place_with(11, true) == kUpperPlace);
   }
 
+  TEST_CASE("a label that had to move stays at its new place, until its anchor moves or it has been away") {
+    LabelMemory memory;
+    const auto place = [&](LabelKey key, const Rect& obstacle = {}, float grown = 0) {
+      LabelPlacer placer(kRoomBounds, &memory);
+      placer.reserve(obstacle);
+      const LabelPlacer::Handle handle = placer.request(
+          {"label", Priority::Note, {{kUpperPlace, 0}, {kLowerPlace.inset(-grown, 0), 50}}, false, key});
+      placer.place();
+      return placer.placed(handle).box.y;
+    };
+    const LabelKey key{"label", {1, 1}};
+    for (const LabelKey other : {LabelKey{"label", {2, 1}}, LabelKey{"other", {1, 1}}, LabelKey{}}) {
+      EXPECT(place(key) == kUpperPlace.y);
+      EXPECT(place(key, kUpperPlace) == kLowerPlace.y);
+      EXPECT(place(key) == kLowerPlace.y);
+      EXPECT(place(key, {}, 20) == kLowerPlace.y);
+      EXPECT(place(other) == kUpperPlace.y);
+    }
+    EXPECT(place({}, kUpperPlace) == kLowerPlace.y);
+    EXPECT(place({}) == kUpperPlace.y);
+  }
+
+  TEST_CASE("a label leaves its last place for a better form or for harm, but not for a new equal") {
+    const LabelKey key{"label", {}};
+    const auto place_after = [&](Priority newcomer, std::size_t form_of_lower) {
+      LabelMemory memory{{key, Priority::Count, kLowerPlace}};
+      LabelPlacer placer(kRoomBounds, &memory);
+      placer.request({"new", newcomer, {{kLowerPlace, 0}}, false, {"new", {}}});
+      const LabelPlacer::Handle handle = placer.request(
+          {"label", Priority::Count, {{kUpperPlace, 0}, {kLowerPlace, 50, form_of_lower}}, false, key});
+      placer.place();
+      return placer.placed(handle).box;
+    };
+    EXPECT(place_after(Priority::Count, 0) == kLowerPlace);
+    EXPECT(place_after(Priority::Count, 1) == kUpperPlace);
+    EXPECT(place_after(Priority::Harm, 0) == kUpperPlace);
+  }
+
   TEST_CASE("a box is moved inside as little as needed") {
     const LabelPlacer placer(kRoomBounds);
     EXPECT(placer.inside(kUpperPlace) == kUpperPlace);
