@@ -100,6 +100,7 @@ std::uint64_t next_under(const Stage& stage, const MessageView& message) {
 void click(const Stage& stage, const Hovered& hovered, CommandSink& commands) {
   Selection& selection = stage.selection;
   selection.stage.offers_for = {};
+  stage.kept.bar = {};
   if (hovered.member != SIZE_MAX) {
     selection.select(stage.frame.members[hovered.member].id);
     selection.stage.offers_for = selection.subject();

@@ -20,7 +20,7 @@
 namespace raftarium::viz {
 
 // A moving label comes late, so that it displaces nothing.
-enum class Priority : std::uint8_t { Harm, Button, Decision, Count, Note, Corner, Message, Offer };
+enum class Priority : std::uint8_t { Harm, Button, Decision, Count, Note, Corner, Message };
 
 struct Candidate {
   Rect box;

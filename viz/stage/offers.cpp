@@ -1,7 +1,9 @@
-// The main actions of a server or a message, as buttons at the place where it was clicked.
+// The main actions of a server or a message, as buttons at the place where it was clicked. They stay there,
+// and labels give way to them. An action that is no longer possible keeps its place, and is disabled.
 
 #include <algorithm>
 #include <array>
+#include <limits>
 
 #include "viz/actions/acts.h"
 #include "viz/actions/controls.h"
@@ -11,7 +13,8 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::array kMainActs{Act::Crash, Act::Restart, Act::Resume, Act::Isolate, Act::Timeout};
+constexpr std::array kMainActs{Act::Crash,   Act::Restart, Act::Resume,
+                               Act::Isolate, Act::Timeout, Act::Propose};
 
 Pen offer_pen(const Stage& stage, Rgb color = 0) { return stage.ui.medium(stage.small, color); }
 
@@ -20,8 +23,33 @@ bool is_isolated(const Frame& frame, raft::NodeId id) {
                      [&](const LinkView& link) { return link.cut || (link.from != id && link.to != id); });
 }
 
+std::uint32_t bit_of(Act act) { return 1U << static_cast<unsigned>(act); }
+
+std::uint32_t possible_acts(const Stage& stage, const MemberView& member) {
+  std::uint32_t acts = 0;
+  for (const Act act : acts_for(member)) acts |= bit_of(act);
+  if (is_isolated(stage.frame, member.id)) acts &= ~bit_of(Act::Isolate);
+  if (stage.client.empty()) acts &= ~bit_of(Act::Propose);
+  return acts;
+}
+
+void add_member_offers(Stage& stage, const MemberView& member, bool is_opening) {
+  std::uint32_t& shown = stage.kept.bar.acts;
+  const std::uint32_t possible = possible_acts(stage, member);
+  for (const Act act : kMainActs) {
+    if (((is_opening ? possible : shown) & bit_of(act)) == 0) continue;
+    sim::Command command = command_for(stage.frame, act, member.id);
+    const bool is_enabled = (possible & bit_of(act)) != 0 && stage.selection.offers(command.kind);
+    if (is_opening && !is_enabled) continue;
+    shown |= bit_of(act);
+    const Control& control = control_of(act);
+    stage.offers.push_back(
+        {Words("offer.") + control.name, control.words(), std::move(command), is_enabled});
+  }
+}
+
 // Returns where the thing is, or nullopt if it has gone.
-std::optional<Vec2> add_offers(Stage& stage) {
+std::optional<Vec2> add_offers(Stage& stage, bool is_opening) {
   const Subject subject = stage.selection.subject();
   for (const MessageView& message : stage.frame.messages) {
     if (message.id != subject.message) continue;
@@ -34,58 +62,112 @@ std::optional<Vec2> add_offers(Stage& stage) {
   }
   const MemberView* member = find_member(stage.frame, subject.member);
   if (member == nullptr) return std::nullopt;
-  for (const Act act : acts_for(*member)) {
-    if (std::find(kMainActs.begin(), kMainActs.end(), act) == kMainActs.end()) continue;
-    if (act == Act::Isolate && is_isolated(stage.frame, member->id)) continue;
-    const Control& control = control_of(act);
-    sim::Command command = command_for(stage.frame, act, member->id);
-    if (stage.selection.offers(command.kind))
-      stage.offers.push_back({Words("offer.") + control.name, control.words(), std::move(command)});
-  }
+  add_member_offers(stage, *member, is_opening);
   return stage.at[stage.index_of(member->id)];
+}
+
+// Gives the buttons their boxes, in lines of equal width. Returns the size of the bar.
+Vec2 arrange_offers(Stage& stage, std::size_t lines, Vec2 corner = {}) {
+  const float height = stage.ui.narrow() ? kTouchTarget : 32 * stage.scale();
+  const std::size_t in_a_line = (stage.offers.size() + lines - 1) / lines;
+  Passing<float> widths(lines, 0);
+  for (std::size_t i = 0; i < stage.offers.size(); ++i) {
+    StageOffer& offer = stage.offers[i];
+    const std::size_t line = i / in_a_line;
+    offer.box = {widths[line], height * static_cast<float>(line),
+                 std::max(kTouchTarget, text_width(offer_pen(stage), offer.label) + 20), height};
+    widths[line] += offer.box.w;
+  }
+  const float width = *std::max_element(widths.begin(), widths.end());
+  for (std::size_t i = 0; i < stage.offers.size(); ++i) {
+    Rect& box = stage.offers[i].box;
+    const float stretch = width / widths[i / in_a_line];
+    box = Rect{box.x * stretch, box.y, box.w * stretch, box.h}.moved(corner);
+  }
+  return {width, height * static_cast<float>(lines)};
+}
+
+// Like a menu, the bar may cover things: rather labels than logs, and rather those than what can be clicked.
+float cost_of_covering(const Stage& stage, const Rect& box, Vec2 subject, float radius) {
+  float cost = stage.placer.is_free(box) ? 0 : 60;
+  if (distance_to(subject, box) < radius) cost += 5000;
+  for (const Vec2 server : stage.at) {
+    if (const float depth = stage.radius - distance_to(server, box); depth > 0) cost += 100 + 10 * depth;
+  }
+  for (const Rect& button : {stage.client, stage.switcher, stage.add_server, stage.remove_server}) {
+    if (!button.empty() && overlap(button, box)) cost += 200;
+  }
+  const Priority least = stage.kept.bar.subject.message != 0 ? Priority::Message : Priority::Count;
+  for (const LastPlace& label : stage.kept.last_places) {
+    if (label.priority <= least && !label.box.empty() && overlap(label.box.inset(-2, -2), box)) cost += 25;
+  }
+  return cost;
+}
+
+// Towards the middle first, where nothing else has a fixed position.
+void place_bar(Stage& stage, Vec2 at) {
+  constexpr std::array<Vec2, 10> kSides{{{0, 1},
+                                         {1, 0},
+                                         {0.4F, 1},
+                                         {0.75F, 0.9F},
+                                         {1, 0.4F},
+                                         {0, -1},
+                                         {-1, 0},
+                                         {0.75F, -0.9F},
+                                         {1, -0.4F},
+                                         {-0.75F, 0.9F}}};
+  OfferBar& bar = stage.kept.bar;
+  const float radius = bar.subject.message != 0 ? kMessageRadius : stage.radius;
+  const float away = bar.subject.message != 0 ? 18 * stage.scale() : outer_radius(stage.radius) + 4;
+  const float down = at.y <= stage.area.center().y ? 1 : -1;
+  const float right = at.x <= stage.area.center().x ? 1 : -1;
+  float best = std::numeric_limits<float>::max();
+  float rank = 0;
+  for (std::size_t lines = 1; lines <= (stage.offers.size() > 3 ? 2U : 1U); ++lines) {
+    const Vec2 size = arrange_offers(stage, lines);
+    const Vec2 step{right * (away + size.x / 2), down * (away + size.y / 2)};
+    for (const Vec2 side : kSides) {
+      const Rect box = stage.placer.inside(box_around(at + Vec2{side.x * step.x, side.y * step.y}, size));
+      const float cost =
+          rank++ + cost_of_covering(stage, box, at, radius) + (size.x > stage.area.w ? 1e4F : 0);
+      if (cost >= best) continue;
+      best = cost;
+      bar.box = box;
+      bar.lines = lines;
+    }
+  }
 }
 
 }  // namespace
 
 void lay_out_offers(Stage& stage) {
   const StageView& view = stage.selection.stage;
-  if (!view.offers_actions || view.offers_for == Subject{} ||
-      view.offers_for != stage.selection.subject() || view.gesture.kind == Gesture::Kind::MoveMember ||
-      view.gesture.kind == Gesture::Kind::DrawCut)
-    return;
-  const std::optional<Vec2> at = add_offers(stage);
+  OfferBar& bar = stage.kept.bar;
+  const bool is_wanted =
+      view.offers_actions && view.offers_for != Subject{} && view.offers_for == stage.selection.subject() &&
+      view.gesture.kind != Gesture::Kind::MoveMember && view.gesture.kind != Gesture::Kind::DrawCut;
+  const bool is_opening = bar.subject != view.offers_for;
+  if (is_opening) bar = {};
+  const std::optional<Vec2> at = is_wanted ? add_offers(stage, is_opening) : std::nullopt;
+  bar.subject = at ? view.offers_for : Subject{};
   if (!at) return;
   stage.offers.push_back({"offer.more", "More …", std::nullopt});
-  Vec2 size{0, stage.ui.narrow() ? kTouchTarget : 32 * stage.scale()};
-  for (StageOffer& offer : stage.offers) {
-    offer.box = {size.x, 0, std::max(kTouchTarget, text_width(offer_pen(stage), offer.label) + 20), size.y};
-    size.x += offer.box.w;
-  }
-  // Towards the middle first, where nothing else has its home.
-  const float away = view.offers_for.message != 0 ? 18 * stage.scale() : outer_radius(stage.radius) + 4;
-  const float down = at->y <= stage.area.center().y ? 1 : -1;
-  const float right = at->x <= stage.area.center().x ? 1 : -1;
-  const Vec2 step{right * (away + size.x / 2), down * (away + size.y / 2)};
-  LabelRequest request{"offers", Priority::Offer, {}, true};
-  for (const Vec2 side : {Vec2{0, 1}, {1, 0}, {0.75F, 0.9F}, {0, -1}, {-1, 0}, {0.75F, -0.9F}}) {
-    const Rect box = box_around(*at + Vec2{side.x * step.x, side.y * step.y}, size);
-    request.candidates.push_back({stage.placer.inside(box), static_cast<float>(request.candidates.size())});
-  }
-  // Without a free place they cover something, like a menu.
-  for (StageOffer& offer : stage.offers) offer.box = offer.box.moved(request.candidates.front().box.min());
-  stage.offers_handle = stage.placer.request(std::move(request));
+  const OfferBar::View now{stage.area, stage.rows, view.zoom, view.pan};
+  const bool follows = !is_opening && (bar.view != now || (bar.follows && !(*bar.follows == *at)));
+  if (is_opening || follows) place_bar(stage, *at);
+  bar.view = now;
+  bar.follows = follows ? at : std::nullopt;
+  arrange_offers(stage, bar.lines, bar.box.min());
+  stage.placer.reserve(bar.box);
 }
 
 void press_offers(Stage& stage, CommandSink& commands) {
-  if (stage.offers.empty()) return;
-  const Rect& placed = stage.placer.placed(stage.offers_handle).box;
-  const Vec2 shift = placed.empty() ? Vec2{} : placed.min() - stage.offers.front().box.min();
   Selection& selection = stage.selection;
   for (StageOffer& offer : stage.offers) {
-    offer.box = offer.box.moved(shift);
     offer.item = stage.ui.item(offer.name, offer.box);
     stage.ui.call(offer.label);
-    if (!offer.item.clicked) continue;
+    stage.ui.listed().disabled = !offer.is_enabled;
+    if (!offer.item.clicked || !offer.is_enabled) continue;
     selection.stage.offers_for = {};
     selection.menu.wanted = !offer.command;
     if (offer.command) commands.act(*offer.command);
@@ -96,10 +178,11 @@ void draw_offers(const Stage& stage) {
   if (stage.offers.empty()) return;
   Ui& ui = stage.ui;
   const Theme& theme = ui.theme();
-  const Rect whole = bounds_of(stage.offers.front().box, stage.offers.back().box);
+  const Rect& whole = stage.kept.bar.box;
   fill(ui.list(), whole, ink(theme.raised), kCorner + 2);
   for (const StageOffer& offer : stage.offers) {
-    if (offer.item.hovered) fill(ui.list(), offer.box, ink(theme.hover), kCorner + 2);
+    const Faded faded(ui, offer.is_enabled ? 1 : 0.4F);
+    if (offer.item.hovered && offer.is_enabled) fill(ui.list(), offer.box, ink(theme.hover), kCorner + 2);
     draw_text(ui.list(), offer_pen(stage, offer.command ? theme.text : theme.muted), offer.box.center(),
               offer.label, Align::Center);
     if (offer.item.focused) ui.ring(offer.box);

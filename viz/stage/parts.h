@@ -46,6 +46,24 @@ struct IslandRegion {
   Polyline outline;    // later regions lie on top of earlier ones
 };
 
+// The bar of buttons at the server or the message that was clicked.
+// Invariant: from one click to the next, its buttons and their boxes change only if `view` does.
+struct OfferBar {
+  struct View {
+    Rect area;
+    bool rows = false;
+    float zoom = 1;
+    Vec2 pan;
+    friend bool operator==(const View&, const View&) = default;
+  };
+  Subject subject;         // empty: the bar is closed
+  std::uint32_t acts = 0;  // a bit for each Act that was possible when it opened
+  Rect box;
+  std::size_t lines = 1;
+  View view;
+  std::optional<Vec2> follows;  // the subject's position, while it glides after a change of the view
+};
+
 // Kept from frame to frame: the layout, with the values from which it was computed.
 struct StageKept {
   RingRoom room;
@@ -68,6 +86,7 @@ struct StageKept {
   std::vector<Border> cuts;
   std::vector<Route> routes;  // by sender and receiver; the clients are the last sender
   LabelMemory last_places;
+  OfferBar bar;
 };
 
 // A text that has requested a place.
@@ -144,6 +163,7 @@ struct StageOffer {
   Words name;
   Words label;
   std::optional<sim::Command> command;
+  bool is_enabled = true;
   Rect box{};
   Item item{};
 };
@@ -185,7 +205,6 @@ struct Stage {
   Passing<LostCell> lost{};
   Passing<CalloutPanel> callouts{};
   Passing<StageOffer> offers{};
-  LabelPlacer::Handle offers_handle = 0;
 
   float scale() const { return small / type::kBody; }
   // Converts a position in the area to one on the screen, and back.

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <set>
 
 #include "lab/telling/counterexamples.h"
@@ -345,6 +346,62 @@ TEST_SUITE("calm stage") {
         screen.key(ImGuiKey_Escape);
         EXPECT(screen.places_of("offer.").empty());
       }
+    }
+  }
+
+  TEST_CASE("a server's buttons stay as they opened, while messages pass and its role changes") {
+    CalmScreen screen;
+    for (const std::string arrangement : {"ring", "rows"}) {
+      for (const Vec2 size : {kCalmWindows[0], kCalmWindows[1]}) {
+        INFO(arrangement, ", ", size.x, " px");
+        screen.resize(size);
+        screen.open(calm_scenario(5, R"(, {"at": "510ms", "do": "transfer", "from": "S1", "to": "S3"},
+            {"at": "620ms", "do": "put", "key": "x", "value": "1"}, {"at": "760ms", "do": "crash", "node": "S3"})"),
+                    arrangement, 500'000);
+        screen.click("member.3");
+        const auto buttons = [&] {
+          std::map<std::string, Rect> all;
+          for (const std::string& name : screen.regions()) {
+            if (name.starts_with("offer.")) all[name] = screen.region(name);
+          }
+          return all;
+        };
+        const auto opened = buttons();
+        REQUIRE(opened.size() == 5);
+        for (const auto& [name, box] : opened) {
+          for (const Vec2 server : screen.places_of("member.")) EXPECT_MESSAGE(!box.contains(server), name);
+        }
+        std::set<raft::Role> roles;
+        for (screen.play(); screen.frame().time_us < 780'000; screen.draw(1, 0.08)) {
+          roles.insert(screen.frame().members[2].status.soft_state.role);
+          REQUIRE(buttons() == opened);
+          for (const char* label : {"cargo", "stage.leading", "callouts.3"}) {
+            for (const auto& [name, box] : opened)
+              EXPECT_FALSE((screen.has(label) && overlap(box, screen.region(label))));
+          }
+        }
+        EXPECT(roles.contains(raft::Role::Leader));
+        screen.click("offer.crash");  // too late, so it must not restart the server
+        EXPECT(screen.frame().members[2].process == Process::Crashed);
+        EXPECT(buttons() == opened);
+        screen.click("member.3");
+        EXPECT((screen.has("offer.restart") && !screen.has("offer.crash")));
+      }
+    }
+  }
+
+  TEST_CASE("in a partition, a server's Write goes to it, from its bar, its menu and its panel") {
+    CalmScreen screen;
+    screen.open(calm_scenario(5, R"(, {"at": "200ms", "do": "put", "key": "x", "value": "1"},
+        {"at": "500ms", "do": "partition", "groups": [["S1", "S2"], ["S3", "S4", "S5"]]})"),
+                "ring", 510'000);
+    std::size_t requests = screen.frame().requests.size();
+    for (const std::string way : {"offer", "menu", "act"}) {
+      CAPTURE(way);
+      screen.click("member.4", way == "menu" ? ImGuiMouseButton_Right : ImGuiMouseButton_Left);
+      screen.click(way + ".propose");
+      REQUIRE(screen.frame().requests.size() == ++requests);
+      EXPECT(screen.frame().requests.back().node == raft::NodeId(4));
     }
   }
 
