@@ -23,7 +23,7 @@ raftarium_module(
     actions/forms.cpp actions/held_keys.cpp actions/keyboard.cpp actions/library.cpp actions/link_view.cpp
     actions/log_table.cpp actions/offers.cpp actions/offers_chance.cpp actions/palette.cpp actions/playback.cpp
     actions/script_forms.cpp actions/search_results.cpp actions/site_acts.cpp actions/round_look.cpp
-    actions/step_look.cpp actions/walk.cpp
+    actions/shown_callouts.cpp actions/step_look.cpp actions/walk.cpp
     stage/annotations.cpp stage/arrangement.cpp stage/badges.cpp stage/buttons.cpp stage/callouts.cpp stage/caption.cpp
     stage/cells.cpp stage/clients.cpp stage/input.cpp stage/keys.cpp stage/labels.cpp stage/legend.cpp stage/links.cpp
     stage/logs.cpp stage/logs_columns.cpp stage/logs_notes.cpp stage/logs_row.cpp stage/members.cpp stage/messages.cpp

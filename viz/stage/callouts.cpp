@@ -4,10 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "lab/telling/rulebook.h"
-#include "viz/drawing/text.h"
 #include "viz/frame/find.h"
-#include "viz/frame/summary.h"
 #include "viz/stage/parts.h"
 
 namespace raftarium::viz {
@@ -16,8 +13,7 @@ namespace {
 using Kind = Callout::Kind;
 using Tone = Callout::Tone;
 
-constexpr std::size_t kMaxCallouts = 3;  // of one server
-constexpr float kCalloutGap = 8;         // px between the parts of a line
+constexpr float kCalloutGap = 8;  // px between the parts of a line
 constexpr float kBarHeight = 8;
 
 // The forms of a block, each with what it costs. It may also lose its last rows.
@@ -38,191 +34,21 @@ constexpr std::array<CalloutStyle, 6> kCalloutStyles{{{false, false, 8, 0},
 constexpr float kCostOfLostRow = 200;
 constexpr float kCostOfLostHarm = 2000;
 
-// ---- Which callouts a server has
-
-void add_losses(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
-  if (stage.rows && stage.matrix.has_pointers()) return;  // they stand below their indexes
-  if (shown_losses(stage, member).empty()) return;
-  const bool is_harm = !member.harm.lost.empty();
-  // Beside the entry that has replaced it, the words must name the lost one.
-  const Words lost =
-      is_harm && stage.selection.guide.round ? Words(member.harm.lost.front().text) + " " : Words();
-  rows.push_back({Kind::Lost, lost + loss_in_words(member), is_harm ? lost + member.harm.how : Words(),
-                  is_harm ? Tone::Harm : Tone::Quiet});
+Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member) {
+  CalloutContext context{stage.frame,
+                         stage.selection.guide,
+                         stage.decision,
+                         stage.options.differing,
+                         stage.is_selected(member),
+                         stage.rows};
+  // With room for pointers, lost entries are drawn below their indexes.
+  if (!(stage.rows && stage.matrix.has_pointers()) && !shown_losses(stage, member).empty())
+    context.loss = loss_in_words(member);
+  if (shows_values(context, member) && !member.store.empty())
+    context.values = newest_values(member, stage.ui.medium(stage.font, 0), 9 * stage.font);
+  if (stage.rows) add_log_notes(stage, member, context.log_notes);
+  return shown_callouts(context, member);
 }
-
-// The variables that the step turns on.
-void add_variables(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
-  const DecisionMark* decision = stage.decision;
-  const Guidance& guide = stage.selection.guide;
-  const bool is_deciding = decision != nullptr && decision->server == member.id;
-  const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
-  const raft::NodeId vote = member.status.hard_state.vote;
-  const bool is_asked = stage.is_selected(member) ||
-                        (is_in_step && stage.asks_for(lab::StageDetail::Votes) && !is_leader(member));
-  const bool is_of_step =
-      is_deciding && decision->turns_on_vote && (vote != raft::kNone || !guide.is_answer());
-  if (member.known.last_index &&
-      (is_asked || is_of_step || (guide.votes && vote != raft::kNone && vote != member.id))) {
-    const Words name = vote == raft::kNone ? Words("none") : server_name(stage.frame, vote);
-    rows.push_back({Kind::Vote,
-                    (guide.plain ? "voted for " : "votedFor ") + name,
-                    {},
-                    is_of_step || is_in_step ? Tone::Normal : Tone::Quiet});
-  }
-  const bool has_applied = is_deciding && decision->gist.rule == raft::Rule::Apply;
-  const bool is_pointed =
-      decision != nullptr && decision->pointed.values[static_cast<std::size_t>(member.id.value())];
-  if (!stage.rows && !member.harm.value.empty()) {
-    rows.push_back(
-        {Kind::Values, Words("state: ") + member.harm.value, Words(member.harm.value), Tone::Harm});
-  } else if (!stage.rows && (is_pointed || ((guide.values || has_applied || stage.is_selected(member)) &&
-                                            !member.store.empty()))) {
-    const Words values = member.store.empty()
-                             ? Words("empty")
-                             : newest_values(member, stage.ui.medium(stage.font, 0), 9 * stage.font);
-    rows.push_back(
-        {Kind::Values, "state: " + values, values, is_pointed || has_applied ? Tone::Normal : Tone::Quiet});
-  }
-  // A candidate's timer has just run out and begun again, so its time would suggest the opposite.
-  if (stage.asks_for(lab::StageDetail::Timers) && is_in_step && member.process == Process::Running &&
-      member.status.soft_state.role == raft::Role::Follower)
-    rows.push_back(
-        {Kind::Timer, text::duration(member.timer_left_us / 1000 * 1000) + " left", {}, Tone::Quiet});
-}
-
-void add_decision(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
-  const DecisionMark& mark = *stage.decision;
-  if (!mark.gist.tag.empty() && mark.is_current) rows.push_back({Kind::Tag, Words(mark.gist.tag)});
-  if (mark.pointed.timer && *mark.timer != '\0') rows.push_back({Kind::Tag, mark.timer});
-  // A step that is about somebody else's request has nothing to do with what the server counts for itself.
-  const bool answers_request = mark.message && !raft::is_response(mark.message->type) && mark.is_current;
-  if (mark.tally.voters.any() || (answers_request && !stage.is_selected(member)))
-    std::erase_if(rows, [](const Callout& row) { return row.tally.voters.any(); });
-  if (mark.tally.voters.any())
-    rows.push_back(count_callout(mark.counted, mark.tally, Words(mark.tally_title)));
-  if (mark.gist.rule == raft::Rule::Commit)
-    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::OldTerm; });
-  std::erase_if(rows, [&](const Callout& row) { return row.kind == Kind::Ignores && mark.is_ignored; });
-  if (!stage.rows && member.saved_index > member.snapshot_index && stage.is_selected(member))
-    rows.push_back(
-        {Kind::Saved, "snapshot through " + digits(member.saved_index.value()), {}, Tone::Quiet});
-  if (!stage.asks_for(lab::StageDetail::Fields)) return;
-  Words fields;
-  for (const auto& [name, value] : mark.fields) {
-    if (name != "term" || mark.fields.size() == 1)
-      fields += (fields.empty() ? "" : "\n") + Words(name) + " " + value;
-  }
-  if (!fields.empty()) rows.push_back({Kind::Fields, fields});
-}
-
-// In a view of real logs, the server's log has an annotation that says where the numbers come from.
-void add_annotated_log(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
-  if (find_annotation(stage.frame, {Annotated::Log, member.id}) == nullptr) return;
-  const Words commit =
-      member.known.commit ? "commit " + digits(member.status.hard_state.commit.value()) : Words();
-  const Words last =
-      member.known.last_index ? "last index " + digits(member.status.last_index.value()) : Words();
-  const Words both = commit + (commit.empty() || last.empty() ? "" : " · ") + last;
-  rows.push_back({Kind::Annotation, both.empty() ? Words("log unknown") : both, commit, Tone::Quiet});
-}
-
-// What a step is not about, but would seem to be its result.
-bool is_left_over(const Stage& stage, const MemberView& member, const Callout& row) {
-  const DecisionMark& mark = *stage.decision;
-  const bool is_answer = stage.selection.guide.is_answer();
-  const bool is_decided = row.tally.voters.any() && row.tally.share(row.tally.voters).decides();
-  const auto is_counted = [&](const CellMark& cell) {
-    raft::Index index = member.status.hard_state.commit;
-    const auto is_own = [&](const EntryView& entry) {
-      return entry.index > index && entry.term == member.status.hard_state.term;
-    };
-    if (const auto own = std::find_if(member.entries.begin(), member.entries.end(), is_own);
-        own != member.entries.end())
-      index = own->index;
-    return cell.first <= index && index <= cell.last;
-  };
-  switch (row.kind) {
-    case Kind::Votes:
-      return is_decided && (!mark.cells.empty() || member.harm.any()) &&
-             !stage.asks_for(lab::StageDetail::Votes);
-    case Kind::Copies:
-      return (is_decided || (is_answer && !mark.cells.empty())) &&
-             std::none_of(mark.cells.begin(), mark.cells.end(), is_counted);
-    case Kind::Read:
-      if (mark.counted == Counted::Read && mark.tally.voters.any())
-        return true;  // it may be of another read
-      return !is_answer && mark.request == 0 &&
-             !(mark.gist.rule && lab::section_of(*mark.gist.rule).first == raft::Rule::ReadAfterCommit);
-    case Kind::Troubles:
-      return is_answer && !mark.pointed.servers[static_cast<std::size_t>(member.id.value())];
-    case Kind::Harm:
-      return is_answer && !member.harm.lost.empty();
-    default:
-      return false;
-  }
-}
-
-// Two servers that contradict each other both say so. Of more, only one does: the deciding one, or else the first.
-bool is_harm_said_elsewhere(const Stage& stage, const MemberView& member) {
-  const MemberView* speaker = nullptr;
-  int count = 0;
-  for (const MemberView& other : stage.frame.members) {
-    if (other.harm.note.empty() || other.harm.note != member.harm.note) continue;
-    if (++count == 1 || (stage.decision != nullptr && stage.decision->server == other.id)) speaker = &other;
-  }
-  return count > 2 && speaker != &member;
-}
-
-Passing<Callout> shown_callouts(const Stage& stage, const MemberView& member) {
-  const DecisionMark* decision = stage.decision;
-  const Guidance& guide = stage.selection.guide;
-  const bool is_selected = stage.is_selected(member);
-  const bool is_in_step = decision != nullptr && decision->centers_on(member.id);
-  const bool is_in_focus = decision == nullptr || !decision->is_current || is_in_step;
-  Passing<Callout> rows =
-      callouts_of(stage.frame, member,
-                  {guide.basics(), guide.votes || (is_in_step && stage.asks_for(lab::StageDetail::Votes)),
-                   is_selected, is_selected && decision != nullptr});
-  if (!is_selected && is_harm_said_elsewhere(stage, member))
-    std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Harm; });
-  if (!is_selected && decision != nullptr && decision->is_current)
-    std::erase_if(rows, [&](const Callout& row) { return is_left_over(stage, member, row); });
-  // A round counts copies only at the step that decides on them.
-  if (guide.round) std::erase_if(rows, [](const Callout& row) { return row.kind == Kind::Copies; });
-  if (stage.rows) add_log_notes(stage, member, rows);
-  add_losses(stage, member, rows);
-  if (stage.frame.player == raft::kNone) add_variables(stage, member, rows);
-  if (decision != nullptr && decision->server == member.id) add_decision(stage, member, rows);
-  if (const DecisionMark* differing = stage.options.differing;
-      differing != nullptr && differing->server == member.id && differing != decision) {
-    const Words when = text::seconds(differing->time_us) + " s";
-    rows.push_back({Kind::Differs, "First difference, at " + when + ":\n" + differing->gist.what,
-                    "differs at " + when, Tone::Warning});
-  }
-  add_annotated_log(stage, member, rows);
-  std::erase_if(rows, [&](const Callout& row) {
-    const CalloutShown shown = about(row.kind).shown;
-    const bool is_wanted =
-        is_selected || shown == CalloutShown::Always || (shown == CalloutShown::InFocus && is_in_focus);
-    // An answer's sentence says which rule is changed, and the rows show how far a log has come.
-    return !is_wanted || (row.kind == Kind::ChangedRule && guide.is_answer()) ||
-           (stage.rows && (row.kind == Kind::Incoming || row.kind == Kind::Learner));
-  });
-  Passing<Callout> sorted;
-  for (Callout& row : rows) {
-    const auto is_later = [&](const Callout& other) {
-      return std::pair(other.tone != Tone::Harm, other.kind) > std::pair(row.tone != Tone::Harm, row.kind);
-    };
-    const auto has_tally = [](const Callout& other) { return other.tally.voters.any(); };
-    if (has_tally(row) && !is_selected && std::any_of(sorted.begin(), sorted.end(), has_tally)) continue;
-    sorted.insert(std::find_if(sorted.begin(), sorted.end(), is_later), std::move(row));
-  }
-  if (!is_selected && sorted.size() > kMaxCallouts) sorted.resize(kMaxCallouts);
-  return sorted;
-}
-
-// ---- Their layout
 
 Pen pen_of_callout(const Stage& stage, const Callout& row) {
   const Theme& theme = stage.ui.theme();
@@ -410,7 +236,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
 
 void lay_out_callouts(Stage& stage) {
   for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
-    CalloutPanel panel{i, shown_callouts(stage, stage.frame.members[i])};
+    CalloutPanel panel{i, callouts_on_stage(stage, stage.frame.members[i])};
     if (panel.rows.empty()) continue;
     request_callouts(stage, panel);
     stage.callouts.push_back(std::move(panel));

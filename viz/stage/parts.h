@@ -2,6 +2,7 @@
 // Shared by the parts of the stage: all positions in this frame, and the thing under the pointer.
 
 #include "viz/actions/offers.h"
+#include "viz/actions/shown_callouts.h"
 #include "viz/frame/health.h"
 #include "viz/frame/marks/callouts.h"
 #include "viz/stage/label_placer.h"
@@ -230,9 +231,7 @@ struct Stage {
     return selection.chosen && selection.subject().member == member.id && !is_for_disk;
   }
   // Whether a step of an answer asks for this detail.
-  bool asks_for(lab::StageDetail detail) const {
-    return selection.guide.shows(detail) || (decision != nullptr && decision->pointed.details.has(detail));
-  }
+  bool asks_for(lab::StageDetail detail) const { return viz::asks_for(selection.guide, decision, detail); }
   // How bright a server is drawn: it steps back if the decision is not about it.
   float strength_of(const MemberView& member) const;
 };
