@@ -224,9 +224,10 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
       for (const Rect& box : (form.is_floating ? floating_places
                               : stage.rows     ? places_in_row
                                                : places_in_ring)(stage, panel.member, size)) {
-        request.candidates.push_back({box, cost, style + count * kCalloutStyles.size()});
+        request.candidates.push_back({box, cost, panel.forms.size()});
         cost += form.is_floating ? 1.0F : stage.rows ? 3.0F : 12.0F;
       }
+      panel.forms.push_back({style, count});
     }
   }
   panel.handle = stage.placer.request(std::move(request));
@@ -250,9 +251,10 @@ void draw_callouts(const Stage& stage) {
     if (placed.box.empty()) continue;
     const Faded faded(stage.ui, stage.strength_of(member));
     stage.ui.region("callouts." + digits(member.id.value()), placed.box);
-    const CalloutStyle& style = kCalloutStyles.at(placed.form % kCalloutStyles.size());
+    const CalloutPanel::Form& form = panel.forms.at(placed.form);
+    const CalloutStyle& style = kCalloutStyles.at(form.style);
     Rect rest = placed.box;
-    for (const Callout& row : std::span(panel.rows).first(placed.form / kCalloutStyles.size())) {
+    for (const Callout& row : std::span(panel.rows).first(form.rows)) {
       const Vec2 size = flow_callout(stage, member, row, style);
       flow_callout(stage, member, row, style,
                    style.is_in_line ? rest.cut_left(size.x) : rest.cut_top(size.y));

@@ -74,6 +74,7 @@ void lay_out_corner_labels(Stage& stage) {
               {"cut.label", 0, pen, fitted_lines(pen, partition->label, width, 6),
                fitted_lines(pen, partition->label, 100, 9)},
               {"partition", Priority::Count}, at_foot);
+    stage.labels.back().annotated = Annotation::Target{Annotated::Partition};
   }
   const auto counts_both = [](const CalloutPanel& panel) {
     return panel.rows.front().tally.old_voters.any();
@@ -103,7 +104,7 @@ void draw_labels(const Stage& stage) {
     Rect box = placed.box;
     if (box.empty()) continue;
     stage.ui.region(label.region, box);
-    if (label.region == "cut.label") annotate(stage, {Annotated::Partition}, box);
+    if (label.annotated) annotate(stage, *label.annotated, box);
     if (label.pill != 0) {
       fill(list, box, label.pill, box.h / 2);
       box = box.inset(7, 3);

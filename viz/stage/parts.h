@@ -99,6 +99,7 @@ struct StageLabel {
   Words brief{};              // its form 1
   ImU32 pill = 0;             // the colour of a rounded box behind it; 0: none
   std::optional<Vec2> tip{};  // of a pointer: the place that it points up at
+  std::optional<Annotation::Target> annotated{};
 };
 
 // The featured messages: one, or a broadcast. They share a label.
@@ -126,6 +127,11 @@ struct QuietMessage {
 struct CalloutPanel {
   std::size_t member = 0;  // index in frame.members
   Passing<Callout> rows;
+  struct Form {
+    std::size_t style;  // index in the table of styles
+    std::size_t rows;   // how many of them it shows
+  };
+  Passing<Form> forms{};  // by Candidate::form
   LabelPlacer::Handle handle = 0;
 };
 
