@@ -19,18 +19,22 @@ constexpr float kBarHeight = 8;
 // The forms of a block, each with what it costs. It may also lose its last rows.
 struct CalloutStyle {
   bool is_brief;
-  bool is_in_line;   // its rows stand side by side, and a tally's dots beside its text
-  std::size_t dots;  // in a line; 0: only the text
+  bool is_in_line;  // its rows stand side by side, and a tally's dots beside its text
+  TallyForm tally;
   float cost;
   bool is_floating =
       false;  // the last resort for harm: in small type, wherever there is room, with the server's name
 };
-constexpr std::array<CalloutStyle, 6> kCalloutStyles{{{false, false, 8, 0},
-                                                      {false, true, 15, 20},
-                                                      {true, false, 4, 30},
-                                                      {true, true, 15, 40},
-                                                      {true, false, 0, 150},
-                                                      {true, false, 0, 600, true}}};
+constexpr std::array<CalloutStyle, 8> kCalloutStyles{{{false, false, TallyForm::Dots, 0},
+                                                      {false, true, TallyForm::Dots, 20},
+                                                      {true, false, TallyForm::FourDots, 30},
+                                                      {true, true, TallyForm::Dots, 40},
+                                                      {true, true, TallyForm::Bar, 90},
+                                                      {true, false, TallyForm::Bar, 90},
+                                                      {true, false, TallyForm::None, 190},
+                                                      {true, false, TallyForm::None, 600, true}}};
+// A bar beside the links is better than dots on them, but those are better than a lost row.
+constexpr float kCostOfCuttingLinks = 70;
 constexpr float kCostOfLostRow = 200;
 constexpr float kCostOfLostHarm = 2000;
 
@@ -49,6 +53,8 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
   if (stage.rows) add_log_notes(stage, member, context.log_notes);
   return shown_callouts(context, member);
 }
+
+bool has_tally(const Callout& row) { return row.tally.voters.any(); }
 
 Pen pen_of_callout(const Stage& stage, const Callout& row) {
   const Theme& theme = stage.ui.theme();
@@ -72,17 +78,17 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
                   const CalloutStyle& style, const Rect& area = {}) {
   Ui& ui = stage.ui;
   const Pen pen = style.is_floating ? ui.semibold(stage.small, ui.theme().bad) : pen_of_callout(stage, row);
-  Words text = style.is_brief && !row.brief.empty() && (row.tally.old_voters.none() || style.dots == 0)
+  Words text = style.is_brief && !row.brief.empty() &&
+                       (row.tally.old_voters.none() || style.tally == TallyForm::None)
                    ? row.brief
                    : row.text;
   if (style.is_floating) text = server_name(stage.frame, member.id) + ": " + row.text;
   if (style.is_brief && row.tone == Tone::Harm) text = fitted_lines(pen, text, 12 * stage.small, 3);
   const Vec2 words{steady_width(pen, text), wrapped_height(pen, 1e6F, text) + 2};
   const bool has_cell = row.kind == Kind::Lost && !stage.rows && !style.is_floating;
-  const Vec2 sign = has_cell         ? Vec2{76, 24} * stage.scale()
-                    : row.bar >= 0   ? Vec2{100, kBarHeight}
-                    : style.dots > 0 ? draw_tally(stage, row.tally, style.dots)
-                                     : Vec2{};
+  const Vec2 sign = has_cell       ? Vec2{76, 24} * stage.scale()
+                    : row.bar >= 0 ? Vec2{100, kBarHeight}
+                                   : size_of_tally(stage, row.tally, style.tally);
   const Vec2 size = style.is_in_line
                         ? Vec2{words.x + sign.x + (sign.x > 0 ? kCalloutGap : 0), std::max(words.y, sign.y)}
                         : Vec2{std::max(words.x, sign.x), words.y + sign.y + (sign.y > 0 ? 2.0F : 0.0F)};
@@ -103,7 +109,7 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
     fill(ui.list(), box, ink(ui.theme().line), box.h / 2);
     fill(ui.list(), box.cut_left(box.w * static_cast<float>(row.bar)), ink(color), box.h / 2);
   } else if (sign.x > 0) {
-    draw_tally(stage, row.tally, style.dots, &sign_at, color);
+    draw_tally(stage, row.tally, style.tally, sign_at, color);
   }
   ui.region(Words(about(row.kind).region) + "." + digits(member.id.value()), area);
   if (row.kind == Kind::Annotation) annotate(stage, {Annotated::Log, member.id}, area);
@@ -129,6 +135,25 @@ Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
     for (const float x : {own + 10, row.right() - size.x, right, row.x + 4})
       places.push_back({std::min(x, right), y, size.x, size.y});
   }
+  return places;
+}
+
+// A tally does not follow the end of the log. It is at the end of the row for as long as the log leaves room there.
+// Then it is under the server's words, far from the pointers at a long log's end.
+Passing<Rect> tally_places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
+  const LogMatrix& matrix = stage.matrix;
+  const Rect row = matrix.row_of(member);
+  const Rect& words = stage.states[member].words;
+  Passing<Rect> places;
+  if (size.y > matrix.pitch + 2) return places;
+  const float right = stage.area.right() - size.x - 6;
+  places.push_back(
+      {std::min(row.right() - size.x - 4, right), row.center().y - size.y / 2, size.x, size.y});
+  if (size.y <= matrix.below + 4)
+    places.push_back({std::min(words.empty() ? row.x : words.x, right),
+                      std::max(row.bottom() + 1, words.bottom() + 2.5F), size.x, size.y});
+  const Passing<Rect> others = places_in_row(stage, member, size);
+  places.insert(places.end(), others.begin(), others.end());
   return places;
 }
 
@@ -199,35 +224,61 @@ Passing<Rect> floating_places(const Stage& stage, std::size_t member, Vec2 size)
   return places;
 }
 
+// A tally is shown while its server's messages travel, so it should not hide them.
+bool cuts_links(const Stage& stage, std::size_t member, const Rect& box) {
+  return !stage.rows && std::any_of(stage.at.begin(), stage.at.end(), [&](Vec2 other) {
+    return part_within(stage.at[member], other, box).has_value();
+  });
+}
+
+// Adds the places for the panel's newest form.
+void add_candidates(const Stage& stage, const CalloutPanel& panel, Vec2 size, LabelRequest& request) {
+  const CalloutPanel::Form& form = panel.forms.back();
+  const CalloutStyle& style = kCalloutStyles.at(form.style);
+  const auto shown = std::span(panel.rows).first(form.rows);
+  const bool counts = std::any_of(shown.begin(), shown.end(), has_tally);
+  float cost = style.cost;
+  for (const Callout& lost : std::span(panel.rows).subspan(form.rows))
+    cost += lost.tone == Tone::Harm ? kCostOfLostHarm : kCostOfLostRow;
+  auto* places = stage.rows ? places_in_row : places_in_ring;
+  float step = stage.rows ? 3 : 12;
+  if (stage.rows && counts) places = tally_places_in_row;
+  if (style.is_floating) {
+    places = floating_places;
+    step = 1;
+  }
+  for (const Rect& box : places(stage, panel.member, size)) {
+    const bool hides = counts && cuts_links(stage, panel.member, box);
+    request.candidates.push_back({box, cost + (hides ? kCostOfCuttingLinks : 0), panel.forms.size() - 1});
+    cost += step;
+  }
+}
+
 void request_callouts(Stage& stage, CalloutPanel& panel) {
   const MemberView& member = stage.frame.members[panel.member];
   const Callout& first = panel.rows.front();
   const bool is_deciding = stage.decision != nullptr && stage.decision->server == member.id;
+  const bool counts = std::any_of(panel.rows.begin(), panel.rows.end(), has_tally);
   LabelRequest request{about(first.kind).region, first.tone == Tone::Harm    ? Priority::Harm
                                                  : is_deciding               ? Priority::Decision
                                                  : first.tone == Tone::Quiet ? Priority::Note
                                                                              : Priority::Count};
   request.key = {"callouts", stage.at[panel.member]};
-  for (std::size_t style = 0; style < kCalloutStyles.size(); ++style) {
-    const CalloutStyle& form = kCalloutStyles.at(style);
-    if ((form.is_in_line && !stage.rows) || (form.is_floating && first.tone != Tone::Harm)) continue;
+  for (std::size_t index = 0; index < kCalloutStyles.size(); ++index) {
+    const CalloutStyle& style = kCalloutStyles.at(index);
+    if ((style.is_in_line && !stage.rows) || (style.is_floating && first.tone != Tone::Harm)) continue;
+    if (!counts &&
+        (style.tally == TallyForm::Bar || (style.tally == TallyForm::None && !style.is_floating)))
+      continue;
     Vec2 size;
     for (std::size_t count = 1; count <= panel.rows.size(); ++count) {
-      const Vec2 own = flow_callout(stage, member, panel.rows[count - 1], form);
-      size = form.is_in_line
+      if (style.is_floating && panel.rows[count - 1].tone != Tone::Harm) break;
+      const Vec2 own = flow_callout(stage, member, panel.rows[count - 1], style);
+      size = style.is_in_line
                  ? Vec2{size.x + own.x + (count > 1 ? 2 * kCalloutGap : 0), std::max(size.y, own.y)}
                  : Vec2{std::max(size.x, own.x), size.y + own.y};
-      if (form.is_floating && panel.rows[count - 1].tone != Tone::Harm) break;
-      float cost = form.cost;
-      for (const Callout& lost : std::span(panel.rows).subspan(count))
-        cost += lost.tone == Tone::Harm ? kCostOfLostHarm : kCostOfLostRow;
-      for (const Rect& box : (form.is_floating ? floating_places
-                              : stage.rows     ? places_in_row
-                                               : places_in_ring)(stage, panel.member, size)) {
-        request.candidates.push_back({box, cost, panel.forms.size()});
-        cost += form.is_floating ? 1.0F : stage.rows ? 3.0F : 12.0F;
-      }
-      panel.forms.push_back({style, count});
+      panel.forms.push_back({index, count});
+      add_candidates(stage, panel, size, request);
     }
   }
   panel.handle = stage.placer.request(std::move(request));

@@ -71,6 +71,12 @@ const std::array kSigns = {
     server_sign<raft::Role::Follower, Process::Crashed>("crashed"),
     Sign{"election timer", SignGroup::Members,
          [](Ui& ui, Vec2 at) { draw_election_timer(ui, {}, at, kSignRadius - 3, 0.7F); }},
+    Sign{"lease", SignGroup::Members,
+         [](Ui& ui, Vec2 at) { draw_lease_ring(ui, at, kSignRadius - 5, 0.7F); }},
+    Sign{"replies, with a mark at the majority", SignGroup::Members,
+         [](Ui& ui, Vec2 at) {
+           draw_tally_bar(ui, box_around(at, {22, 8}), {2, 5}, 0, term_fill(kSampleTerm), true);
+         }},
     cell_sign<false, false>("not committed"),
     cell_sign<false, true>("committed"),
     cell_sign<true, false>("committed, and its server knows"),

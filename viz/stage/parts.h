@@ -332,9 +332,13 @@ void lay_out_pointers(Stage& stage);
 void draw_pointers(const Stage& stage);
 void lay_out_callouts(Stage& stage);
 void draw_callouts(const Stage& stage);
-// A named dot for each voter, at most `in_a_line` side by side. Returns the size, and draws only if there is a corner.
-Vec2 draw_tally(const Stage& stage, const Tally& tally, std::size_t in_a_line, const Vec2* corner = nullptr,
-                Rgb color = 0);
+// A named dot for each voter, in one line or in lines of four, or a bar. From seven voters on, every form is a bar.
+enum class TallyForm : std::uint8_t { None, Dots, FourDots, Bar };
+Vec2 size_of_tally(const Stage& stage, const Tally& tally, TallyForm form);  // zero if nothing is counted
+void draw_tally(const Stage& stage, const Tally& tally, TallyForm form, Vec2 corner, Rgb color);
+// A segment for each voter. Those in favour fill it from the left, and `against` from the right.
+void draw_tally_bar(Ui& ui, const Rect& bar, const Share& share, std::size_t against, Rgb color,
+                    bool marks_majority);
 // An entry that was not committed is shown only while its loss is news.
 std::span<const EntryView> shown_losses(const Stage& stage, const MemberView& member);
 void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout>& rows);

@@ -306,6 +306,41 @@ TEST_SUITE("calm stage") {
     }
   }
 
+  TEST_CASE("from seven servers on, a tally is a compact bar") {
+    CalmScreen screen;
+    for (const int servers : {6, 7, 9, 15}) {
+      for (const std::string arrangement : {"ring", "rows"}) {
+        INFO(servers, " servers, ", arrangement);
+        screen.open(calm_scenario(servers, ""), arrangement, 21'000);
+        REQUIRE(screen.has("votes.1"));
+        const Rect tally = screen.region("votes.1");
+        EXPECT((screen.words_in("votes.1").find("S2") != std::string::npos) == (servers == 6));
+        if (servers > 6) EXPECT(tally.w * tally.h < 5000);
+      }
+    }
+  }
+
+  TEST_CASE("under load, a tally stays in its place") {
+    CalmScreen screen;
+    for (const std::string arrangement : {"ring", "rows"}) {
+      CAPTURE(arrangement);
+      screen.open(
+          calm_scenario(5, R"(, {"at": "200ms", "do": "load", "key": "k", "clients": 5, "count": 200,
+                                         "keys": 5, "reads_per_million": 500000})"),
+          arrangement, 1'500'000);
+      std::optional<Rect> first;
+      int seen = 0;
+      for (screen.play(); screen.frame().time_us < 2'000'000; screen.draw(1, 0.08)) {
+        if (!screen.has("copies.1") && !screen.has("read.1")) continue;
+        const Rect box = screen.region("callouts.1");
+        if (!first) first = box;
+        EXPECT_MESSAGE(overlap(box, *first), screen.frame().time_us);
+        ++seen;
+      }
+      EXPECT(seen > 20);
+    }
+  }
+
   TEST_CASE("a click on a server offers its main actions there, and each of them acts") {
     CalmScreen screen;
     for (const std::string arrangement : {"ring", "rows"}) {
