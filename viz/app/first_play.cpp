@@ -7,28 +7,31 @@
 #include "viz/drawing/text.h"
 #include "viz/frame/consequence.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/callouts.h"
 
 namespace raftarium::viz {
 namespace {
 
-// Leaves the leader in the minority. Crashed servers join it, so that the other side can elect a new leader.
+// Cuts the leader off, with as many of its neighbours in the ring as the other side can spare and still elect a leader.
+// Only neighbours can be walled off without changing seats.
 sim::Command split_off_leader(const Frame& frame) {
+  const std::size_t count = frame.members.size();
   const MemberView* leader = current_leader(frame);
-  const auto rank = [&](const MemberView& member) {
-    if (&member == leader) return 0;
-    return member.process == Process::Running ? 2 : 1;
+  const std::size_t seat = leader != nullptr ? static_cast<std::size_t>(leader - frame.members.data()) : 0;
+  const auto split = [&](std::size_t first, std::size_t size) {
+    sim::Command command = about(sim::Command::Kind::Partition, raft::kNone);
+    command.groups.resize(2);
+    for (std::size_t i = 0; i < count; ++i)
+      command.groups[(i + count - first) % count < size ? 0 : 1].push_back(frame.members[i].id);
+    return command;
   };
-  const std::size_t minority = std::max<std::size_t>(1, (frame.members.size() - 1) / 2);
-  sim::Command command = about(sim::Command::Kind::Partition, raft::kNone);
-  command.groups.resize(2);
-  for (const int wanted : {0, 1, 2}) {
-    for (const MemberView& member : frame.members) {
-      if (rank(member) == wanted)
-        command.groups[command.groups[0].size() < minority ? 0 : 1].push_back(member.id);
+  for (std::size_t size = (count - 1) / 2; size > 1; --size) {
+    for (std::size_t before = 0; before < size; ++before) {
+      sim::Command command = split((seat + count - before) % count, size);
+      if (label_of_region(frame, command.groups[1]).can_commit) return command;
     }
   }
-  for (std::vector<raft::NodeId>& group : command.groups) std::sort(group.begin(), group.end());
-  return command;
+  return split(seat, 1);
 }
 
 raft::NodeId first_crashed_server(const Frame& frame) {

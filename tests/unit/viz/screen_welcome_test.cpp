@@ -8,6 +8,7 @@
 #include "screen.h"
 #include "support/test.h"
 #include "text_faults.h"
+#include "viz/actions/acts.h"
 #include "viz/frame/consequence.h"
 #include "viz/frame/find.h"
 
@@ -254,6 +255,32 @@ TEST_SUITE("the first visit") {
              std::string::npos);
       visitor.click("transport.undo");
       EXPECT(visitor.frame().islands.size() == 2);
+    }
+  }
+
+  TEST_CASE("the card's split moves no server, and leaves a majority that can elect a leader") {
+    for (std::uint64_t crashed = 1; crashed <= 5; ++crashed) {
+      CAPTURE(crashed);
+      FirstPlayer visitor;
+      visitor.app().set_playing(false);
+      visitor.app().act(about(sim::Command::Kind::Crash, raft::NodeId(crashed)));
+      visitor.draw();
+      visitor.app().seek(4'000'000);
+      visitor.draw(3);
+      const auto seats = [&] {
+        std::vector<Rect> all;
+        for (const std::string& name : visitor.regions_like("member.")) all.push_back(visitor.region(name));
+        return all;
+      };
+      const std::vector<Rect> before = seats();
+      REQUIRE(current_leader(visitor.frame()) != nullptr);
+      const raft::Term term = current_leader(visitor.frame())->status.hard_state.term;
+      visitor.click("card.try.2");
+      visitor.app().seek(9'000'000);
+      visitor.draw(4, Screen::kLongPictureS);
+      REQUIRE(visitor.frame().islands.size() == 2);
+      EXPECT(seats() == before);
+      EXPECT(visitor.has_leader_of(term.value() + 1));
     }
   }
 
