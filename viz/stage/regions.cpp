@@ -62,20 +62,26 @@ RegionLabel label_of(const Stage& stage, const IslandRegion& region) {
 }
 
 // Near an end of the wall, where no message passes.
-void wish_for_heal_button(Stage& stage, const Border& cut) {
-  const Vec2 size = Vec2{54, 28} * stage.scale();
-  const Polyline& line = cut.line;
-  LabelRequest request{"heal", Priority::Button, {}, true, {"heal", mix(line.front(), line.back(), 0.5F)}};
+void add_heal_places(const Stage& stage, const Polyline& line, Vec2 size, std::size_t form,
+                     LabelRequest& request) {
   for (int step = 0; step < 12; ++step) {
     for (const auto& [end, next] :
          {std::pair(line.back(), line[line.size() - 2]), {line.front(), line[1]}}) {
       const float along = 44 + 24 * static_cast<float>(step);
       if (along > length(next - end) + 24) continue;
       const Vec2 at = end + normalised(next - end) * along;
-      request.candidates.push_back({stage.placer.inside(box_around(at, size)),
-                                    static_cast<float>(step) + (end.x < next.x ? 3.0F : 0.0F)});
+      const float cost =
+          static_cast<float>(step) + 100 * static_cast<float>(form) + (end.x < next.x ? 3.0F : 0.0F);
+      request.candidates.push_back({stage.placer.inside(box_around(at, size)), cost, form});
     }
   }
+}
+
+void request_heal_button(Stage& stage, const Border& cut) {
+  const Polyline& line = cut.line;
+  LabelRequest request{"heal", Priority::Button, {}, true, {"heal", mix(line.front(), line.back(), 0.5F)}};
+  if (stage.ui.narrow()) add_heal_places(stage, line, {54 * stage.scale(), kTouchTarget}, 0, request);
+  add_heal_places(stage, line, Vec2{54, 28} * stage.scale(), 1, request);
   stage.heal_buttons.push_back(stage.placer.request(std::move(request)));
 }
 
@@ -141,7 +147,7 @@ void lay_out_regions(Stage& stage) {
                            !stage.selection.guide.is_answer() && stage.kept.cuts.size() <= kMaxHealButtons;
   for (const Border& cut : stage.kept.cuts) {
     stage.placer.reserve(cut.line, kCostOfCoveringWall);
-    if (offers_heal) wish_for_heal_button(stage, cut);
+    if (offers_heal) request_heal_button(stage, cut);
   }
   // An annotation says how much is known about the partition, and takes the name.
   bool is_named = find_annotation(stage.frame, {Annotated::Partition}) != nullptr;

@@ -251,6 +251,14 @@ TEST_SUITE("calm stage") {
     }
   }
 
+  TEST_CASE("on a phone, Heal is as large as a finger") {
+    CalmScreen screen;
+    screen.resize(kCalmWindows[1]);
+    screen.open(calm_scenario(5, partition_for_a_while(R"([["S1", "S2"], ["S3", "S4", "S5"]])")), "ring",
+                600'000);
+    EXPECT(screen.region("heal.0").h >= kTouchTarget);
+  }
+
   TEST_CASE("on a laptop, every text of the stage and its caption has at least 13 px") {
     CalmScreen screen;
     for (const auto& [scenario, time_us] : {std::pair<std::string, std::int64_t>("split_brain", 2'891'000),
