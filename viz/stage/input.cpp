@@ -249,6 +249,8 @@ void hint(const Stage& stage, const Hovered& hovered) {
   } else if (hovered.cut != nullptr) {
     ui.tooltip_now("Click to heal this cut, or drag a server across it.", "H heals all");
   } else if (hovered.message != nullptr) {
+    if (hovered.message->id == stage.kept.bar.subject.message)
+      return;  // it would cover the message's buttons
     const raft::Message& m = hovered.message->message;
     const Words way = link_name(stage.frame, m.from, m.to) + "  ";
     ui.tooltip_now(

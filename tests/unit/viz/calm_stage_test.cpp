@@ -469,6 +469,9 @@ TEST_SUITE("calm stage") {
       const std::int64_t planned_us = arrival_us();
       REQUIRE(planned_us > 0);
       EXPECT(length(screen.region(offer).center() - screen.region("cargo").center()) < 200);
+      screen.move(screen.region("cargo").center());
+      screen.come_to_rest();
+      EXPECT_FALSE(screen.tooltip().has_value());
       screen.click(offer);
       EXPECT((offer.ends_with("drop") ? arrival_us() == -1 : arrival_us() > planned_us));
       EXPECT_FALSE(screen.has(offer));
