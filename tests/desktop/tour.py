@@ -37,7 +37,7 @@ def turns(*answers):
 # Name, scenario or link, virtual second, window size, steps, regions to keep (empty: the whole window).
 PICTURES = [
     ("first_play", NEW_USER, 0.0, WIDE,
-     ["reach 0.7", "click card.leave", "click card.try.0", "reach 1.25", "key space"], []),
+     ["reach 0.8", "click card.leave", "click card.try.0", "reach 1.35", "key space"], []),
     ("ask", "?answer=longest-log&without&step=5", 0.0, LINK_PREVIEW, [], []),
     ("stage", "split_brain", 2.809, WIDE, [], ["stage", "panel.caption"]),
     ("inspector", "split_brain", 3.2, WIDE, ["click tab.member"], ["tab.story", "panel.inspector"]),

@@ -13,10 +13,11 @@
 namespace raftarium::viz {
 namespace {
 
-// The links are slow enough for the labels of messages to be read. With this seed no election is split.
+// The links are slow enough for the labels of messages to be read. Their jitter lets replies arrive one by one, so that
+// the majority is a moment of its own. With this seed no election is split.
 constexpr const char* kWelcomeCluster =
-    R"({"raftarium": 8, "title": "Five servers", "seed": 38, "duration": "10s",
-"cluster": {"dialect": "paper", "latency_min": "80ms", "latency_mean": "0s", "election_timeout": ["400ms", "900ms"],
+    R"({"raftarium": 8, "title": "Your cluster", "seed": 1079, "duration": "10s",
+"cluster": {"dialect": "paper", "latency_min": "60ms", "latency_mean": "20ms", "election_timeout": ["400ms", "900ms"],
 "heartbeat": "200ms", "request_timeout": "1s"}})";
 constexpr int kWelcomeSpeed = 6;              // index in kSpeeds
 constexpr std::int64_t kInFlightUs = 30'000;  // the first picture shows the vote requests on their way

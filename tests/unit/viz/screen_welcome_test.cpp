@@ -137,6 +137,19 @@ TEST_SUITE("the first visit") {
     EXPECT(visitor.view("playing") == "true");
   }
 
+  TEST_CASE("the votes arrive one by one, and the third makes the leader") {
+    Screen visitor;
+    visitor.app().welcome();
+    std::set<std::size_t> votes;
+    for (visitor.draw(); current_leader(visitor.frame()) == nullptr; visitor.draw(1, 0.05))
+      votes.insert(visitor.frame().members[0].status.votes_granted.size());
+    EXPECT(votes == std::set<std::size_t>{1, 2});
+    const auto is_vote = [](const MessageView& view) {
+      return view.message.type == raft::MessageType::MsgVoteResp;
+    };
+    EXPECT(std::any_of(visitor.frame().messages.begin(), visitor.frame().messages.end(), is_vote));
+  }
+
   TEST_CASE("with reduced motion it waits for a click") {
     NewDevice device;
     Screen visitor({1280, 800}, device.host(true));
