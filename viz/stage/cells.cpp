@@ -1,6 +1,7 @@
 #include "viz/stage/cells.h"
 
 #include <algorithm>
+#include <array>
 
 #include "viz/frame/entry_words.h"
 
@@ -25,43 +26,72 @@ void dashed_cell(ImDrawList* list, const Rect& cell, ImU32 color) {
          color, 1.5F, 4, 3);
 }
 
-// As much of the entry's text as fits; may be empty.
+// As much of the entry's text as fits; may be empty. A write that is shortened has an ellipsis.
 Words text_in_cell(const EntryView& entry, const Pen& pen, float width) {
   if (entry.kind == EntryView::Kind::Initial) return {};
   const std::string_view text =
       entry.kind == EntryView::Kind::NoOp ? std::string_view("no-op") : entry.text;
   if (text_width(pen, text) <= width) return Words(text);
+  if (width < 1.5F * pen.size || entry.kind == EntryView::Kind::NoOp) return {};
+  if (entry.type != raft::EntryType::Normal) return fitted(pen, entry.brief, width);
   // Long values often differ only at their ends. In a narrow cell, the key says more.
-  if (entry.type == raft::EntryType::Normal && width >= 4 * pen.size)
-    return fitted_in_middle(pen, text, width);
-  return text_width(pen, entry.brief) <= width ? Words(entry.brief)
-         : width < 2 * pen.size                ? Words()
-                                               : fitted(pen, entry.brief, width);
+  if (width >= 4 * pen.size) return fitted_in_middle(pen, text, width);
+  const Words key = Words(entry.brief) + "=";
+  if (text.starts_with(key) && text_width(pen, key + "…") <= width) return key + "…";
+  return fitted(pen, text, width);
 }
 
-// The term above the entry's text, or in a low cell before it.
-void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
-  const Pen bold = ui.semibold(size, color);
-  const Words term = entry.shows_term ? digits(entry.term.value()) : Words();
-  const bool has_two_lines = cell.h >= 2.6F * size && entry.shows_term;
-  const float before = has_two_lines || !entry.shows_term ? 0 : text_width(bold, term) + 0.45F * size;
-  const float room = cell.w - before -
-                     (!entry.shows_term   ? 2.0F
-                      : !has_two_lines    ? 6.0F
-                      : cell.w < 4 * size ? 2.0F
-                                          : 8.0F);
-  Pen pen = ui.medium(cell.h >= 3.4F * size ? size + 2 : size, color);
-  if (text_width(pen, entry.text) > room) pen = ui.medium(size, color);
-  const Words words = text_in_cell(entry, pen, room);
-  if (words.empty()) return draw_text(ui.list(), bold, cell.center(), term, Align::Center);
-  if (has_two_lines) {
-    const Vec2 step{0, std::min(cell.h * 0.21F, 0.85F * size)};
-    draw_text(ui.list(), bold, cell.center() - step, term, Align::Center);
-    return draw_text(ui.list(), pen, cell.center() + step, words, Align::Center);
+// The longest form of the term that fits, and at least its number. Empty if terms are hidden.
+Words note_in_cell(const EntryView& entry, const Pen& pen, float width) {
+  if (!entry.shows_term) return {};
+  const Words number = digits(entry.term.value());
+  const Words term = "term " + number;
+  return text_width(pen, term) <= width ? term : number;
+}
+
+float room_in(const Rect& cell, float size) { return cell.w - (cell.w < 4.5F * size ? 3.0F : 8.0F); }
+
+// The entry's text above its term.
+void write_high_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
+  const float room = room_in(cell, size);
+  const Pen small = ui.regular(size, color);
+  Pen pen = ui.semibold(cell.h >= 3.4F * size ? size + 2 : size, color);
+  if (text_width(pen, entry.text) > room - 4) pen = ui.semibold(size, color);
+  const std::array lines{text_in_cell(entry, pen, room), note_in_cell(entry, small, room)};
+  const auto count = static_cast<float>(
+      std::count_if(lines.begin(), lines.end(), [](const Words& line) { return !line.empty(); }));
+  const float pitch = std::min((cell.h - 6) / std::max(1.0F, count), 1.5F * size);
+  Vec2 at = cell.center() - Vec2{0, pitch * (count - 1) / 2};
+  for (const Words& line : lines) {
+    if (line.empty()) continue;
+    draw_text(ui.list(), count == 1 || &line == lines.data() ? pen : small, at, line, Align::Center);
+    at.y += pitch;
   }
-  const Vec2 left{cell.center().x - (before + text_width(pen, words)) / 2, cell.center().y};
-  draw_text(ui.list(), bold, left, term);
-  draw_text(ui.list(), pen, left + Vec2{before, 0}, words);
+}
+
+// The entry's text before its term. If the term is a bare number, it comes first, so that it is not read as a value.
+void write_low_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
+  const Pen bold = ui.semibold(size, color);
+  const Pen small = ui.regular(size, color);
+  const float gap = 0.45F * size;
+  const float room = cell.w - (entry.shows_term ? 6.0F : 2.0F);
+  const Words note =
+      note_in_cell(entry, small, room - gap - text_width(bold, text_in_cell(entry, bold, 1e6F)));
+  const float beside = note.empty() ? 0 : text_width(small, note) + gap;
+  const Words text = text_in_cell(entry, bold, room - beside);
+  if (text.empty())
+    return draw_text(ui.list(), bold, cell.center(), note_in_cell(entry, bold, room), Align::Center);
+  const float width = text_width(bold, text);
+  const Vec2 left = cell.center() - Vec2{(width + beside) / 2, 0};
+  const bool is_bare = note == digits(entry.term.value());
+  draw_text(ui.list(), bold, left + Vec2{is_bare ? beside : 0, 0}, text);
+  draw_text(ui.list(), small, left + Vec2{is_bare ? 0 : width + gap, 0}, note);
+}
+
+bool is_high(const Rect& cell, float size) { return cell.h >= 2.6F * size - 1; }
+
+void write_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size, Rgb color) {
+  (is_high(cell, size) ? write_high_cell : write_low_cell)(ui, entry, cell, size, color);
 }
 
 }  // namespace
@@ -107,9 +137,7 @@ void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size
   // It is committed, but other logs keep it safe so far.
   if (!is_harm && entry.stays) outline(ui.list(), cell, ink(theme.muted), kCellCorner, 2);
   if (!entry.is_committed()) dashed_cell(ui.list(), cell, ink(theme.dim));
-  if (size > 0)
-    write_cell(ui, entry, cell.inset(0, std::max(0.0F, cell.h / 2 - size)), size,
-               is_harm ? theme.text : theme.muted);
+  if (size > 0) write_cell(ui, entry, cell, size, is_harm ? theme.text : theme.muted);
 }
 
 void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out) {

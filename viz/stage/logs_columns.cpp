@@ -47,16 +47,22 @@ void find_columns(const Frame& frame, LogMatrix& matrix) {
   }
 }
 
-// Wide enough for the longest text, up to a limit.
-float wanted_column(const Frame& frame, float least, float most) {
-  constexpr float kLetter = 6.6F;
-  constexpr float kBesideText = 28;
+// In px, for the smallest type.
+float width_of_longest_text(const Frame& frame) {
+  constexpr float kLetter = 7;
   std::size_t longest = 0;
   for (const MemberView& member : frame.members) {
     for (const EntryView& entry : member.entries)
       longest = std::max(longest, entry.kind == EntryView::Kind::Initial ? 0 : entry.text.size());
   }
-  return std::clamp(std::ceil(kBesideText + kLetter * static_cast<float>(longest)), least, most);
+  return kLetter * static_cast<float>(longest);
+}
+
+// Wide enough for a text and its term, up to a limit. A low cell has them side by side.
+float wanted_column(const LogMatrix& matrix, float text, bool is_wide) {
+  if (matrix.lane == 0 || matrix.row <= 36) return std::clamp(text + 64, 76.0F, is_wide ? 170.0F : 110.0F);
+  return (is_wide ? std::clamp(text + 28, 76.0F, 132.0F) : std::clamp(text + 28, 60.0F, 96.0F)) *
+         (is_wide && matrix.row > 50 ? 1.3F : 1.15F) * matrix.scale;
 }
 
 }  // namespace
@@ -114,9 +120,8 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
   float room = area.w - matrix.names - matrix.values - matrix.tail -
                matrix.fold * static_cast<float>(matrix.folds.size());
 
-  const float wanted =
-      (is_wide ? wanted_column(frame, 76, 132) : wanted_column(frame, 60, 96)) *
-      (matrix.lane > 0 && matrix.row > 36 ? (is_wide && matrix.row > 50 ? 1.3F : 1.15F) * matrix.scale : 1);
+  const float text = width_of_longest_text(frame);
+  const float wanted = wanted_column(matrix, text, is_wide);
   // What a step turns on stands after the logs, as long as the cells stay readable.
   if (matrix.has_pointers() && is_wide) {
     const float spare =
@@ -128,7 +133,9 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
     // Rows that are too low for pointers have the numbers while a server is selected.
     const bool is_wanted =
         matrix.lane == 0 || (!matrix.has_pointers() && selection.chosen && selection.member != raft::kNone);
-    if (selection.guide.basics() || !is_wanted || (!is_wide && room - width < count * wanted)) return 0.0F;
+    if (selection.guide.basics() || !is_wanted ||
+        (!is_wide && room - width < count * std::min(wanted, text + 40)))
+      return 0.0F;
     room -= width;
     return width;
   };
