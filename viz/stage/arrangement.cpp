@@ -18,12 +18,16 @@ constexpr std::array<StageType, 4> kStageTypes{
     {{{1700, 860}, 24, 19}, {{1250, 660}, 19, 15}, {{800, 400}, 15, 13}, {{0, 0}, 13, 13}}};
 
 // From the largest to none.
-constexpr std::array<Plate, 6> kPlates{{{{200, 60}, {43, 37}, 4, 24},
-                                        {{154, 58}, {43, 37}, 3, 19},
-                                        {{114, 57}, {43, 36}, 2, 19},
-                                        {{112, 42}, {28, 22}, 3, 13},
+constexpr std::array<Plate, 9> kPlates{{{{232, 72}, {52, 36}, 4, 30, 15},
+                                        {{157, 72}, {52, 36}, 3, 19, 15},
+                                        {{118, 70}, {50, 35}, 2, 19, 15},
+                                        {{128, 55}, {50, 35}, 2, 17},
+                                        {{112, 55}, {64, 35}, 1, 17},
+                                        {{128, 42}, {50, 22}, 2, 13},
+                                        {{112, 42}, {90, 22}, 1, 13},
                                         {{112, 18}, {}, 0, 12},
                                         {}}};
+constexpr std::size_t kWordsOnly = 7;  // in kPlates
 
 void choose_type(Stage& stage) {
   constexpr std::size_t kCrowd = 8;  // servers
@@ -65,7 +69,8 @@ void update_layout(const Stage& stage, const RingRoom& room) {
   kept.plan = kept.next_plan;
   for (const Plate& plate : kPlates) {
     if (plate.size.y > room.plate.y) continue;
-    kept.plate = {plate.size * stage.scale(), plate.cell * stage.scale(), plate.cells};
+    kept.plate = {plate.size * stage.scale(), plate.cell * stage.scale(), plate.cells, plate.min_radius,
+                  plate.heading * stage.scale()};
     RingRoom ring = room;
     ring.plate = kept.plate.size;
     SitePlan plan = kept.plan;
@@ -111,8 +116,8 @@ void arrange_ring(Stage& stage) {
   const Rect buttons = bounds_of(stage.switcher, stage.remove_server);
   // Real logs know too little to fill a plate.
   const bool has_logs = stage.options.shows_logs && stage.frame.annotations.empty();
-  update_layout(stage,
-                {stage.area, buttons, stage.client, kPlates.at(has_logs ? 0 : 4).size, stage.at.size()});
+  update_layout(stage, {stage.area, buttons, stage.client, kPlates.at(has_logs ? 0 : kWordsOnly).size,
+                        stage.at.size()});
   if (kept.seated != stage.island) {
     std::vector<std::size_t> seat = seats_in_partition(stage.island);
     if (seat != kept.seat && stage.sites.empty()) begin_glide(kept);

@@ -21,6 +21,7 @@ struct Plate {
   Vec2 cell{};            // zero: only words
   std::size_t cells = 0;  // side by side
   float min_radius = 0;   // smaller servers get a smaller plate
+  float heading = 0;      // height of the indexes above the cells; 0: the first index is before them
 };
 
 // The homes of one server's state. Those that are not shown are empty.
@@ -32,7 +33,6 @@ struct StatePlaces {
   Rect cell;    // in the ring: of the entry `first`
   raft::Index first;
   raft::Index last;
-  bool is_apart = false;  // it shows other indexes than the other logs
 };
 
 // The way from one server to another, or from the clients.

@@ -13,7 +13,7 @@ namespace {
 using Side = Seat::Side;
 
 constexpr float kStripGap = 3;    // px between cells
-constexpr float kStripRest = 18;  // px for the sign of earlier entries
+constexpr float kStripRest = 15;  // px for the sign of earlier or later entries
 
 // "term 1 → 2" only right after the change.
 Words term_in_words(const Stage& stage, const MemberView& member, bool with_change) {
@@ -91,44 +91,82 @@ raft::Index common_end(const Stage& stage) {
   return end;
 }
 
-Words words_after_strip(const StatePlaces& state) {
-  return state.is_apart ? "entry " + digits(state.last.value()) : Words();
+// The indexes that the strip must not leave out: its log's end, or else its marks.
+std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const MemberView& member) {
+  raft::Index first = member.status.last_index;
+  raft::Index last = first;
+  for (const CellMark& mark : marks_of(stage.decision)) {
+    if (mark.server != member.id || mark.last > std::max(common_end(stage), member.status.last_index + 1))
+      continue;
+    first = std::min(first, mark.last);
+    last = std::max(last, mark.last);
+  }
+  return {first, last};
 }
 
-// What stands before the first cell: an ellipsis for earlier entries, or a snapshot.
+// Logs show the same indexes if they can, so that they can be compared.
+void choose_indexes(const Stage& stage, const MemberView& member, StatePlaces& state) {
+  const std::uint64_t cells = stage.kept.plate.cells;
+  const auto ending_at = [&](raft::Index end) { return end + 1 - std::min(end.value(), cells); };
+  const auto [wanted, last] = wanted_indexes(stage, member);
+  state.last = last;
+  state.first = ending_at(std::max(common_end(stage), last));
+  if (wanted < state.first) state.first = ending_at(last);
+  if (wanted < state.first && wanted > member.snapshot_index) {
+    state.first = wanted;
+    // The last cell makes room for the sign of later entries.
+    state.last = wanted + (std::max<std::uint64_t>(cells, 2) - (wanted.value() > 1 ? 2 : 1));
+    state.last = std::min(state.last, wanted + (cells - 1));
+  }
+  state.first = std::min(std::max(state.first, member.snapshot_index + 1), state.last + 1);
+}
+
+// Empty unless the plate is too low for a line of indexes.
+Words index_before_cell(const Stage& stage, const StatePlaces& state) {
+  if (stage.kept.plate.heading > 0 || state.first > state.last) return {};
+  return "#" + digits(state.first.value());
+}
+
+// What stands before the first cell: its index, an ellipsis for earlier entries, or a snapshot.
 float width_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
-  const bool has_only_snapshot = state.first > member.status.last_index && !member.snapshot_index.is_zero();
-  const float room = stage.kept.plate.size.x;
-  return has_only_snapshot         ? std::min(room, 8.5F * stage.small)
-         : state.first.value() > 1 ? kStripRest * stage.scale()
-                                   : 0;
+  if (const Words index = index_before_cell(stage, state); !index.empty())
+    return text_width(stage.ui.regular(stage.small, 0), index) + 2 * kStripGap;
+  if (state.first > state.last && !member.snapshot_index.is_zero())
+    return std::min(stage.kept.plate.size.x, 8.5F * stage.small);
+  return state.first.value() > 1 ? kStripRest * stage.scale() : 0;
 }
 
-// All logs show the same indexes, so that they can be compared. One that ends before them, or has a mark elsewhere,
-// shows a single entry with its index.
 void arrange_strip(const Stage& stage, const MemberView& member, const Rect& room, StatePlaces& state) {
   const Plate& plate = stage.kept.plate;
-  const raft::Index end = common_end(stage);
-  raft::Index wanted = member.status.last_index;
-  state.last = wanted;
-  for (const CellMark& mark : marks_of(stage.decision)) {
-    if (mark.server != member.id || mark.last > std::max(end, member.status.last_index + 1)) continue;
-    wanted = std::min(wanted, mark.last);
-    state.last = std::max(state.last, mark.last);
-  }
-  state.first = end + 1 - std::min<std::uint64_t>(end.value(), plate.cells);
-  if (state.last + 1 > state.first + plate.cells) state.first = state.last + 1 - plate.cells;
-  state.is_apart = wanted < state.first && wanted > member.snapshot_index;
-  if (state.is_apart) state.first = state.last = wanted;
-  if (wanted < state.first && wanted == member.status.last_index) state.first = (state.last = wanted) + 1;
-  state.first = std::min(std::max(state.first, member.snapshot_index + 1), state.last + 1);
+  choose_indexes(stage, member, state);
   const float before = width_before_strip(stage, member, state);
-  const float width = before +
-                      (plate.cell.x + kStripGap) * static_cast<float>(state.last + 1 - state.first) +
-                      text_width(stage.ui.regular(stage.small, 0), words_after_strip(state)) -
-                      (state.is_apart ? 0 : kStripGap);
+  const float after = state.last < member.status.last_index ? kStripRest * stage.scale() : 0;
+  const auto count = static_cast<float>(state.last + 1 - state.first);
+  const float pitch = std::min(plate.cell.x + kStripGap,
+                               std::floor((room.w + kStripGap - before - after) / std::max(1.0F, count)));
+  const float width = before + pitch * count - kStripGap + after;
   const float share = state.side == Side::Right ? 0 : state.side == Side::Left ? 1 : 0.5F;
-  state.cell = {std::round(room.x + (room.w - width) * share + before), room.y, plate.cell.x, plate.cell.y};
+  state.cell = {std::round(room.x + (room.w - width) * share + before), room.y + plate.heading,
+                std::max(1.0F, pitch - kStripGap), plate.cell.y};
+}
+
+void draw_strip_indexes(const Stage& stage, std::size_t i) {
+  Ui& ui = stage.ui;
+  const MemberView& member = stage.frame.members[i];
+  const StatePlaces& state = stage.states[i];
+  const Pen pen = ui.regular(stage.small, ui.theme().muted);
+  const float heading = stage.kept.plate.heading;
+  for (raft::Index index = state.first; index <= state.last && heading > 0; ++index) {
+    const Rect cell = stage.cell_of(i, index);
+    const Words number = digits(index.value());
+    const Words named = "index " + number;
+    const bool is_named = index == state.first && text_width(pen, named) <= cell.w + 2 * kStripGap;
+    draw_text(ui.list(), pen, {cell.center().x, cell.y - heading / 2 - 2}, is_named ? named : number,
+              Align::Center);
+  }
+  if (state.last < member.status.last_index)
+    draw_text(ui.list(), pen, {stage.cell_of(i, state.last).right() + kStripGap, state.cell.center().y},
+              "…");
 }
 
 void draw_before_strip(const Stage& stage, const MemberView& member, const StatePlaces& state) {
@@ -136,6 +174,9 @@ void draw_before_strip(const Stage& stage, const MemberView& member, const State
   const float width = width_before_strip(stage, member, state);
   if (width == 0) return;
   const Rect box{state.cell.x - width, state.cell.y, width - kStripGap, state.cell.h};
+  if (const Words index = index_before_cell(stage, state); !index.empty())
+    return draw_text(ui.list(), ui.regular(stage.small, ui.theme().muted), box.center(), index,
+                     Align::Center);
   const Words last = digits(state.first.value() - 1);
   const bool is_snapshot = state.first == member.snapshot_index + 1;
   const Pen pen = ui.regular(stage.small, is_snapshot ? ui.theme().text : ui.theme().muted);
@@ -150,8 +191,9 @@ void draw_before_strip(const Stage& stage, const MemberView& member, const State
                                             : "…",
             Align::Center);
   if (points_at(ui, box))
-    ui.tooltip_now(is_snapshot ? "A snapshot replaces the log through index " + last + "."
-                               : "The entries through index " + last + ". The rows show the whole log.");
+    ui.tooltip_now(is_snapshot
+                       ? "A snapshot replaces the log through index " + last + "."
+                       : "The entries through index " + last + ". The Logs tab shows the whole log.");
 }
 
 void draw_strip(const Stage& stage, std::size_t i) {
@@ -172,8 +214,7 @@ void draw_strip(const Stage& stage, std::size_t i) {
       fill(ui.list(), cell, ink(ui.theme().line), kCellCorner);
     }
   }
-  draw_text(ui.list(), ui.regular(stage.small, ui.theme().muted),
-            {state.cell.right() + kStripGap + 2, state.cell.center().y}, words_after_strip(state));
+  draw_strip_indexes(stage, i);
   for (const CellMark& mark : marks_of(stage.decision)) {
     const Rect first = stage.cell_of(i, std::max(mark.first, state.first));
     const Rect last = stage.cell_of(i, std::min(mark.last, state.last));
@@ -207,7 +248,8 @@ void arrange_plates(Stage& stage) {
   for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {
     StatePlaces& state = stage.states[i];
     Rect rest = state.whole = plate_of({stage.at[i], state.side}, stage.radius, plate.size);
-    const Rect log = state.side == Side::Above ? rest.cut_top(plate.cell.y) : rest.cut_bottom(plate.cell.y);
+    const float height = plate.heading + plate.cell.y;
+    const Rect log = state.side == Side::Above ? rest.cut_top(height) : rest.cut_bottom(height);
     state.words = rest;
     if (plate.cells > 0 && stage.frame.members[i].known.last_index)
       arrange_strip(stage, stage.frame.members[i], log, state);

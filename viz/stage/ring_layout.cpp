@@ -14,6 +14,7 @@ using Side = Seat::Side;
 
 constexpr float kRingMargin = 8;     // px at the edges of the area
 constexpr float kMinRingRadius = 7;  // px
+constexpr float kHighPlate = 60;     // px
 
 // Places on a ring that touches all four sides of the square from -1 to 1.
 std::vector<Vec2> unit_ring(std::size_t count) {
@@ -179,11 +180,14 @@ RingLayout lay_out_ring(const RingRoom& room) {
   const std::vector<Vec2> ring = unit_ring(room.servers);
   Rect below_buttons = room.area;
   below_buttons.cut_top(std::max({room.area.y, room.buttons.bottom(), room.client.bottom()}) - room.area.y);
+  // Beside the top seat, a high plate would seem to be its neighbour's, or lie in the way of the clients.
+  const bool allows_all_beside = room.plate.y <= kHighPlate || room.area.w > 2.2F * room.area.h;
   const auto first = static_cast<int>(max_server_radius(room.servers, room.area));
   for (int radius = first; static_cast<float>(radius) >= kMinRingRadius; radius -= 1 + radius / 16) {
     const auto r = static_cast<float>(radius);
     // Plates beside the ring's flanks, or else none beside it, or more and more in a low area.
     for (const float beside : {0.7F, 0.0F, 0.95F, 2.0F}) {
+      if (beside > 1 && !allows_all_beside) continue;
       for (const Rect& area : {room.area, below_buttons}) {
         std::vector<Seat> seats = seats_in(area, ring, r, room.plate, beside);
         if (fits_room(seats, r, room)) return {r, std::move(seats)};
