@@ -1,5 +1,5 @@
 // The layout of the log matrix. Every server has a row. As logs grow, cells narrow to their term alone, and only then
-// does the matrix scroll.
+// does the matrix scroll. The rows of the stage keep their cells readable instead, and fold the committed entries.
 
 #include <algorithm>
 #include <cmath>
@@ -12,8 +12,9 @@ namespace raftarium::viz {
 namespace {
 
 constexpr float kLogHeader = 24;
-constexpr float kLogFooter = 18;  // a narrow matrix has its notes there
-constexpr float kWideLogs = 620;  // px from which notes and both side columns always have room
+constexpr float kLogFooter = 18;        // a narrow matrix has its notes there
+constexpr float kWideLogs = 620;        // px from which notes and both side columns always have room
+constexpr float kMaxNarrowColumns = 8;  // in the rows of the stage
 
 float columns_between(raft::Index from, raft::Index to) {
   return static_cast<float>(static_cast<std::int64_t>(to.value() - from.value()));
@@ -45,6 +46,36 @@ void find_columns(const Frame& frame, LogMatrix& matrix) {
     if (range.first > free + 1) matrix.folds.push_back({free, range.first - 1});
     free = std::max(free, range.last + 1);
   }
+}
+
+// The indexes after all snapshots, up to the first one that is uncommitted, lost, marked or selected in some log.
+LogMatrix::Fold foldable_entries(const Frame& frame, const Selection& selection,
+                                 const DecisionMark* decision, const LogMatrix& matrix) {
+  raft::Index first = matrix.first;
+  raft::Index end = std::min(matrix.last + 1, selection.entry.value_or(matrix.last + 1));
+  for (const MemberView& member : frame.members) {
+    first = std::max(first, member.snapshot_index + 1);
+    const auto newest = std::find_if(member.entries.rbegin(), member.entries.rend(),
+                                     [](const EntryView& entry) { return entry.is_committed(); });
+    const raft::Index committed = std::max(member.status.hard_state.commit,
+                                           newest == member.entries.rend() ? raft::Index() : newest->index);
+    if (committed < member.status.last_index || member.snapshot_transfer)
+      end = std::min(end, committed + 1);
+    if (!ghosts_of(member).empty()) end = std::min(end, ghosts_of(member).front().index);
+  }
+  for (const CellMark& mark : marks_of(decision)) end = std::min(end, mark.first);
+  return {first, std::max(first, end) - 1, true};
+}
+
+// Folds as many of `entries` as it takes to get rid of `lacking` px. Returns how many those are.
+float fold_entries(LogMatrix::Fold entries, float lacking, float column, LogMatrix& matrix) {
+  const float count = std::min(std::ceil((lacking + matrix.fold) / column),
+                               std::min(columns_between(entries.first, entries.last + 1),
+                                        columns_between(entries.first, matrix.last) - 1));
+  if (lacking <= 0 || count * column <= matrix.fold) return 0;
+  entries.last = entries.first + (static_cast<std::uint64_t>(count) - 1);
+  matrix.folds.push_back(entries);
+  return count;
 }
 
 // In px, for the smallest type.
@@ -103,11 +134,12 @@ Rect LogMatrix::cells(const Rect& in, raft::Index from, raft::Index to) const {
   return {at, in.y + inset, x(to + 1) - at - gap(), in.h - 2 * inset};
 }
 
-void measure_columns(const Frame& frame, const Selection& selection, const Rect& area, LogMatrix& matrix) {
+void measure_columns(const Frame& frame, const Selection& selection, const DecisionMark* decision,
+                     const Rect& area, LogMatrix& matrix) {
   const bool is_wide = area.w >= kWideLogs;
   matrix.first = raft::Index(selection.guide.plain && hides_setup(frame) ? 3 : 1);
   find_columns(frame, matrix);
-  matrix.fold = is_wide ? 124 : 84;
+  matrix.fold = is_wide && !matrix.folds.empty() ? 124 : 84 * matrix.scale;
   float count = columns_between(matrix.first, matrix.last + 1);
   for (const LogMatrix::Fold& fold : matrix.folds) count -= columns_between(fold.first, fold.last + 1);
   matrix.tail = matrix.has_pointers() ? 30 : is_wide ? 180 * matrix.scale : 6;
@@ -122,8 +154,18 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
 
   const float text = width_of_longest_text(frame);
   const float wanted = wanted_column(matrix, text, is_wide);
+  const float readable = std::min(wanted, std::clamp(text + 22, 58.0F, 92.0F) * matrix.scale);
+  // Logs that a scenario begins with, and those that a violation has damaged, are there to be compared as a whole.
+  const bool is_long = matrix.lane > 0 && count > kMaxNarrowColumns && frame.cluster != nullptr &&
+                       frame.cluster->logs.empty() && frame.violations == 0;
+  if (is_long) {
+    const float folded = fold_entries(foldable_entries(frame, selection, decision, matrix),
+                                      count * readable - room, readable, matrix);
+    count -= folded;
+    room -= folded > 0 ? matrix.fold : 0;
+  }
   // What a step turns on stands after the logs, as long as the cells stay readable.
-  if (matrix.has_pointers() && is_wide) {
+  if (matrix.has_pointers() && is_wide && !is_long) {
     const float spare =
         std::clamp(room - count * std::min(wanted, 58 * matrix.scale), 0.0F, 140 * matrix.scale);
     matrix.tail += spare;
@@ -143,14 +185,15 @@ void measure_columns(const Frame& frame, const Selection& selection, const Rect&
   if (frame.cluster != nullptr) matrix.progress = take(is_wide ? 132 : 92);
   if (matrix.lane == 0) matrix.commit = take(is_wide ? 60 : 48);
   const raft::Term term = frame.leaders.empty() ? raft::Term() : frame.leaders.back().term;
-  const float least = std::min(wanted, term.value() < 100 ? 22.0F : 32.0F);
+  const float narrowest = term.value() < 100 ? 22.0F : 32.0F;
+  const float least = is_long ? readable : std::min(wanted, narrowest);
   // Notes give way if the logs then need no scrolling.
   if (const float lacking = count * least - room;
       matrix.lane > 0 && lacking > 0 && lacking < matrix.tail - least) {
     matrix.tail -= lacking + 1;
     room += lacking + 1;
   }
-  matrix.column = std::clamp(std::floor(room / std::max(1.0F, count)), least, wanted);
+  matrix.column = std::clamp(std::floor(room / std::max(1.0F, count)), least, is_long ? least : wanted);
   matrix.clip = {area.x + matrix.names - 4, area.y,
                  area.w - matrix.names - matrix.values - matrix.commit - matrix.progress + 4, area.h};
   matrix.left = area.x + matrix.names;
@@ -164,7 +207,7 @@ LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui&
   matrix.margin = is_wide ? 18 : 8;
   const float name = names_width(frame, ui.semibold(type::kBody, 0), area.w * 0.2F);
   matrix.names = std::max(name, rows > 9 ? 25.0F : 18.0F) + (is_wide ? 48.0F : 30.0F);
-  measure_columns(frame, selection, area, matrix);
+  measure_columns(frame, selection, nullptr, area, matrix);
 
   const bool scrolls = matrix.x(matrix.last + 1) + matrix.tail > matrix.clip.right();
   const float whole = area.h - (scrolls ? ImGui::GetStyle().ScrollbarSize : 0);

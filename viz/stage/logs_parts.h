@@ -11,10 +11,11 @@
 namespace raftarium::viz {
 
 struct LogMatrix {
-  // Indexes at which no server has an entry, because snapshots cover them. They share one wide column.
+  // Indexes that share one wide column, because snapshots cover them, or because the logs are long.
   struct Fold {
     raft::Index first;
     raft::Index last;
+    bool has_entries = false;  // all of them are committed; false: no server has one
   };
   raft::Index first;  // the first column
   raft::Index last;   // first - 1 if there is none
@@ -61,7 +62,9 @@ struct LogMatrix {
 };
 
 // Divides the width of `area` after `names`. The first column begins at the left edge of `clip`.
-void measure_columns(const Frame& frame, const Selection& selection, const Rect& area, LogMatrix& matrix);
+// The marks of `decision`, which may be null, are not folded.
+void measure_columns(const Frame& frame, const Selection& selection, const DecisionMark* decision,
+                     const Rect& area, LogMatrix& matrix);
 // Divides the whole of the Logs tab.
 LogMatrix measure_logs(const Frame& frame, const Selection& selection, const Ui& ui, const Rect& area);
 

@@ -72,9 +72,11 @@ void draw_entries(const LogRow& row, Ui& ui) {
   const raft::Index from = row.matrix.index_at(row.area.x);
   for (const EntryView& entry : row.member.entries) {
     if (entry.index < from || entry.term.is_zero()) continue;  // an exercise's table may have holes
+    if (row.matrix.fold_of(entry.index) != nullptr) continue;
     const Rect cell = row.matrix.cells(row.area, entry.index, entry.index);
     if (cell.x > row.area.right()) break;
-    draw_log_cell(row.frame, row.selection, ui, row.member, entry, cell, size_in(row, cell));
+    draw_log_cell(row.frame, row.selection, ui, row.member, entry,
+                  common(cell, row.area.inset(-2 * kCellCorner, 0)), size_in(row, cell));
     // A click highlights the whole column.
     ui.reachable(region_of("log.", row, entry.index), cell,
                  {row.matrix.column, row.matrix.row * static_cast<float>(row.frame.members.size())});
@@ -116,6 +118,35 @@ void draw_snapshot(const LogRow& row, Ui& ui) {
   write_in_box(row, seen, {what + " through " + last, what + " 1–" + last, what, "snap", "…"}, ui);
   ui.region(region_of("snapshot.", row), seen);
   if (points_at(ui, seen)) ui.tooltip_now("A snapshot replaces the log through index " + last + ".");
+}
+
+// The block for the folded entries of this log. It is shorter if the log ends among them, and empty if it has none.
+Rect folded_block(const LogRow& row) {
+  if (row.matrix.folds.empty()) return {};
+  const LogMatrix::Fold& fold = row.matrix.folds.back();
+  const raft::Index last = row.member.status.last_index;
+  if (!fold.has_entries || last < fold.first) return {};
+  Rect block = row.matrix.cells(row.area, fold.first, fold.last);
+  if (last < fold.last) block.w *= 0.75F;
+  return block;
+}
+
+void draw_folded_entries(const LogRow& row, Ui& ui) {
+  const Rect block = common(folded_block(row), row.area);
+  if (block.w < 2 * kCellCorner) return;
+  const LogMatrix::Fold& fold = row.matrix.folds.back();
+  const raft::Index last = std::min(fold.last, row.member.status.last_index);
+  const Words range =
+      digits(fold.first.value()) + (last > fold.first ? "–" + digits(last.value()) : Words());
+  outline(ui.list(), block.inset(0.5F, 0.5F), ink(ui.theme().muted), kCellCorner, 1.5F);
+  const float size = row.matrix.text_size();
+  Rect upper = block.inset(0, std::max(0.0F, block.h / 2 - 1.3F * size));
+  const bool has_two_lines = block.h >= 2.5F * size && last == fold.last;
+  if (has_two_lines) write_in_box(row, upper.cut_bottom(upper.h / 2), {"committed"}, ui);
+  write_in_box(row, upper, {range, "…"}, ui);
+  ui.region(region_of("folded.", row), block);
+  if (points_at(ui, block))
+    ui.tooltip_now("Committed entries. The Logs tab shows each of them.", "index " + range);
 }
 
 // The leader's snapshot on its way, as a bar over the entries that this server lacks. Empty if it would add nothing.
@@ -180,11 +211,13 @@ float end_of_row(const LogRow& row) {
     if (mark.server == row.member.id) last = std::max(last, mark.last);
   }
   const Rect bar = transfer_bar(row);
-  return std::max(row.matrix.x(last + 1) - row.matrix.gap(), bar.empty() ? row.area.x : bar.right());
+  return std::max({row.matrix.x(last + 1) - row.matrix.gap(), bar.empty() ? row.area.x : bar.right(),
+                   folded_block(row).right()});
 }
 
 void draw_log_row(const LogRow& row, Ui& ui) {
   draw_snapshot(row, ui);
+  draw_folded_entries(row, ui);
   draw_entries(row, ui);
   if (!row.matrix.has_pointers()) draw_ghosts(row, ui);
   if (const Rect bar = transfer_bar(row); !bar.empty()) draw_transfer(row, bar, ui);

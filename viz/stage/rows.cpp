@@ -90,8 +90,8 @@ void arrange_rows(Stage& stage) {
   matrix.names = matrix.lane + server + words + 10;
   matrix.margin = matrix.names - 46 * scale;
   matrix.values = frame.cluster == nullptr ? 0 : is_wide ? std::min(rest.w * 0.14F, 132 * scale) : 64;
-  measure_columns(frame, stage.selection, {rest.x, rest.y, rest.w - (is_wide ? 8.0F : 0.0F), rest.h},
-                  matrix);
+  measure_columns(frame, stage.selection, stage.decision,
+                  {rest.x, rest.y, rest.w - (is_wide ? 8.0F : 0.0F), rest.h}, matrix);
   matrix.heading = matrix.top - above - matrix.header / 2;
   scroll_rows(stage);
   const float heading_top = matrix.heading - stage.small / 2;
