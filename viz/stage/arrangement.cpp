@@ -216,9 +216,9 @@ Stage arrange_stage(const Frame& frame, Selection& selection, Ui& ui, const Rect
     at = stage.seen(at);
     stage.placer.reserve(at, stage.radius * kServerReach);
   }
-  if (!stage.rows) arrange_plates(stage);
   for (const Rect& button : {stage.client, stage.switcher, stage.add_server, stage.remove_server})
     stage.placer.reserve(button);
+  if (!stage.rows) arrange_plates(stage);
   update_network(stage);
   return stage;
 }

@@ -45,8 +45,7 @@ Passing<Callout> callouts_on_stage(const Stage& stage, const MemberView& member)
                          stage.options.differing,
                          stage.is_selected(member),
                          stage.rows};
-  // With room for pointers, lost entries are drawn below their indexes.
-  if (!(stage.rows && stage.matrix.has_pointers()) && !shown_losses(stage, member).empty())
+  if (!has_losses_at_indexes(stage, member) && !shown_losses(stage, member).empty())
     context.loss = loss_in_words(member);
   if (shows_values(context, member) && !member.store.empty())
     context.values = newest_values(member, stage.ui.medium(stage.font, 0), 9 * stage.font);
@@ -104,7 +103,7 @@ Vec2 flow_callout(const Stage& stage, const MemberView& member, const Callout& r
                         : term_fill(member.status.hard_state.term);
   Rect box{sign_at.x, sign_at.y, sign.x, sign.y};
   if (has_cell) {
-    draw_lost_cell(ui, ghosts_of(member).front(), box, stage.small);
+    draw_ghost(ui, member, ghosts_of(member).front(), box, stage.small);
   } else if (row.bar >= 0) {
     fill(ui.list(), box, ink(ui.theme().line), box.h / 2);
     fill(ui.list(), box.cut_left(box.w * static_cast<float>(row.bar)), ink(color), box.h / 2);

@@ -135,9 +135,19 @@ void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size
   if (is_harm) fill(ui.list(), cell, ink(blend(theme.ground, theme.bad, 0.16F)), kCellCorner);
   if (is_harm) outline(ui.list(), cell, ink(theme.bad), kCellCorner, 2);
   // It is committed, but other logs keep it safe so far.
-  if (!is_harm && entry.stays) outline(ui.list(), cell, ink(theme.muted), kCellCorner, 2);
-  if (!entry.is_committed()) dashed_cell(ui.list(), cell, ink(theme.dim));
-  if (size > 0) write_cell(ui, entry, cell, size, is_harm ? theme.text : theme.muted);
+  const ImU32 edge = ink(term_color(theme, entry.term));
+  if (!is_harm && entry.stays) outline(ui.list(), cell, edge, kCellCorner, 2);
+  if (!entry.is_committed()) dashed_cell(ui.list(), cell, edge);
+  const Rect in = cell.inset(2, 2);
+  const Rgb stroke = blend(theme.ground, is_harm ? theme.bad : term_color(theme, entry.term), 0.65F);
+  ui.list()->AddLine(im(Vec2{in.x, in.bottom()}), im(Vec2{in.right(), in.y}), ink(stroke), 2);
+  if (size <= 0) return;
+  // With room for only one of them, the text says more than the term.
+  const Pen pen = ui.semibold(size, theme.text);
+  const Words text = text_in_cell(entry, pen, room_in(cell, size));
+  if (is_high(cell, size) || text.empty() || text_width(pen, text) + 5 * size <= cell.w)
+    return write_cell(ui, entry, cell, size, theme.text);
+  draw_text(ui.list(), pen, cell.center(), text, Align::Center);
 }
 
 void draw_spotlight(Ui& ui, const Rect& around, Rgb color, float out) {

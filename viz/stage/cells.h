@@ -13,7 +13,7 @@ inline constexpr float kCellCorner = 5;
 // A cell has three looks. Dashed: not committed. A solid outline with a tint: committed. Filled: its server knows that.
 // `size`: of its type; 0: no text, for a cell that is partly out of view.
 void draw_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
-// An entry that its log has lost: red if it was committed, and otherwise grey.
+// An entry that its log has lost, struck out. It is red if it was committed.
 void draw_lost_cell(Ui& ui, const EntryView& entry, const Rect& cell, float size);
 inline Rgb snapshot_color(const Theme& theme) { return blend(theme.panel, theme.muted, 0.24F); }
 

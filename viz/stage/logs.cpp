@@ -128,7 +128,7 @@ float draw_note_ghosts(const LogRow& row, std::span<const EntryView> ghosts, flo
   for (const EntryView& ghost : ghosts) {
     Rect cell = matrix.cells(row.area, ghost.index, ghost.index);
     cell.x = x - 6;
-    draw_ghost(ui, ghost, cell, matrix.text_size());
+    draw_ghost(ui, row.member, ghost, cell, matrix.text_size());
     ui.region("replaced." + digits(row.member.id.value()) + "." + digits(ghost.index.value()), cell);
     x += matrix.column;
   }

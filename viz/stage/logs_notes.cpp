@@ -4,6 +4,7 @@
 
 #include "viz/frame/conflicts.h"
 #include "viz/frame/find.h"
+#include "viz/frame/marks/harm.h"
 #include "viz/frame/message_words.h"
 #include "viz/stage/logs_parts.h"
 
@@ -38,14 +39,21 @@ LogNote read_note(const ReadView& read, const MemberView& member, const Theme& t
   return {index + ": waiting for apply, " + applied, index + ", " + applied, theme.text};
 }
 
-bool may_return(const MemberView& member) {
-  return member.past.loss == lab::LogChange::Kind::MaybeLost && member.process == Process::Crashed;
+Words cause_of_loss(const MemberView& member) {
+  using Kind = lab::LogChange::Kind;
+  const LogPast& past = member.past;
+  if (!member.harm.lost.empty()) return Words("committed, but ") + member.harm.how;
+  if (past.loss == Kind::Overwritten)
+    return past.ghosts.front().index > member.status.last_index ? "deleted" : "overwritten";
+  if (past.loss == Kind::Wiped) return "lost with the disk";
+  if (past.loss == Kind::MissingAtStart) return "missing after the restart";
+  return may_return(member) ? "not synced, may be lost" : "lost in the crash";
 }
 
 LogNote loss_note(const MemberView& member, const Theme& theme) {
   using Kind = lab::LogChange::Kind;
   const LogPast& past = member.past;
-  const Words cause = loss_in_words(member);
+  const Words cause = cause_of_loss(member);
   const raft::Index last = past.ghosts.back().index;
   const Words which = past.first_lost == last
                           ? "entry " + index_words(last)
@@ -133,16 +141,16 @@ const ReadView* shown_read(const MemberView& member) {
   return nullptr;
 }
 
-Words loss_in_words(const MemberView& member) {
-  using Kind = lab::LogChange::Kind;
-  const LogPast& past = member.past;
-  if (!member.harm.lost.empty()) return Words("committed, but ") + member.harm.how;
-  if (past.loss == Kind::Overwritten)
-    return past.ghosts.front().index > member.status.last_index ? "deleted" : "overwritten";
-  return past.loss == Kind::Wiped            ? "lost with the disk"
-         : past.loss == Kind::MissingAtStart ? "missing after the restart"
-         : may_return(member)                ? "not synced, may be lost"
-                                             : "lost in the crash";
+Words count_of_losses(const MemberView& member, std::size_t drawn) {
+  const std::size_t harmed = member.harm.lost.size();
+  const std::uint64_t count =
+      harmed > 0 ? harmed : member.past.ghosts.back().index + 1 - member.past.first_lost;
+  if (harmed == kMaxLost) return digits(count) + "+ entries ";
+  return count > std::max<std::size_t>(drawn, 1) ? digits(count) + " entries " : Words();
+}
+
+Words loss_in_words(const MemberView& member, std::size_t drawn) {
+  return count_of_losses(member, drawn) + cause_of_loss(member);
 }
 
 Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
@@ -158,7 +166,7 @@ Passing<LogNote> notes_of(const LogRow& row, const Theme& theme) {
   }
   if (const Harm& harm = member.harm; !harm.lost.empty()) {
     const bool are_replaced = harm.lost.back().index <= last;
-    return {{loss_in_words(member), name_of_entry(harm.lost.front()) + " " + harm.how, theme.bad,
+    return {{cause_of_loss(member), name_of_entry(harm.lost.front()) + " " + harm.how, theme.bad,
              Shown::InTab, std::span(harm.lost).first(are_replaced ? harm.lost.size() : 0)}};
   }
   if (member.snapshot_transfer) {

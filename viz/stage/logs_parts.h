@@ -104,10 +104,17 @@ float end_of_row(const LogRow& row);
 // An entry in its log, with its marks and its tooltip. `size`: as for draw_cell().
 void draw_log_cell(const Frame& frame, const Selection& selection, Ui& ui, const MemberView& member,
                    const EntryView& entry, const Rect& cell, float size);
-// The same for an entry that the log no longer has.
-void draw_ghost(Ui& ui, const EntryView& ghost, const Rect& cell, float size);
-// What has become of ghosts_of(member): "committed, and now lost". REQUIRES: there is one.
-Words loss_in_words(const MemberView& member);
+// The same for an entry that the log no longer has. It is struck out, unless it may return.
+void draw_ghost(Ui& ui, const MemberView& member, const EntryView& ghost, const Rect& cell, float size);
+// What has become of ghosts_of(member): "overwritten", or "6 entries overwritten" if fewer than these are `drawn`.
+// REQUIRES: there is one.
+Words loss_in_words(const MemberView& member, std::size_t drawn = 1);
+// The first part of that: "6 entries ", or nothing.
+Words count_of_losses(const MemberView& member, std::size_t drawn);
+// Whether a restart may still find the entries that a crash has taken.
+inline bool may_return(const MemberView& member) {
+  return member.past.loss == lab::LogChange::Kind::MaybeLost && member.process == Process::Crashed;
+}
 
 // The oldest read on this server that has its index, or null.
 const ReadView* shown_read(const MemberView& member);

@@ -33,6 +33,7 @@ struct StatePlaces {
   Rect cell;    // in the ring: of the entry `first`
   raft::Index first;
   raft::Index last;
+  Rect lost;  // in the ring: around the lost entries, each in the column of its index
 };
 
 // The way from one server to another, or from the clients.
@@ -341,6 +342,8 @@ void draw_tally_bar(Ui& ui, const Rect& bar, const Share& share, std::size_t aga
                     bool marks_majority);
 // An entry that was not committed is shown only while its loss is news.
 std::span<const EntryView> shown_losses(const Stage& stage, const MemberView& member);
+// Whether they are drawn in the columns of their indexes. If not, they need a callout.
+bool has_losses_at_indexes(const Stage& stage, const MemberView& member);
 void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout>& rows);
 Vec2 size_of_label(const StageLabel& label, std::string_view text);
 // Requests a place for one of the label's texts. `places` gives the centres for a size, the best one first.

@@ -91,17 +91,27 @@ raft::Index common_end(const Stage& stage) {
   return end;
 }
 
-// The indexes that the strip must not leave out: its log's end, or else its marks.
+// The indexes that the strip must not leave out: its log's end, its marks, and what it has lost.
 std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const MemberView& member) {
   raft::Index first = member.status.last_index;
   raft::Index last = first;
+  raft::Index marked;
   for (const CellMark& mark : marks_of(stage.decision)) {
     if (mark.server != member.id || mark.last > std::max(common_end(stage), member.status.last_index + 1))
       continue;
     first = std::min(first, mark.last);
     last = std::max(last, mark.last);
+    marked = std::max(marked, mark.last);
   }
-  return {first, last};
+  const std::span<const EntryView> lost = shown_losses(stage, member);
+  if (lost.empty()) return {first, last};
+  // Harm lasts, so it must not keep the end of a growing log out of view.
+  constexpr std::uint64_t kMaxHidden = 8;
+  const raft::Index from = lost.front().index;
+  const bool is_outgrown = !member.harm.lost.empty() && last > from + kMaxHidden;
+  const bool hides_mark = marked > from && marked + 1 >= from + stage.kept.plate.cells;
+  if (is_outgrown || hides_mark) return {first, last};
+  return {marked.is_zero() ? from : std::min(first, from), std::max(last, lost.back().index)};
 }
 
 // Logs show the same indexes if they can, so that they can be compared.
@@ -223,6 +233,40 @@ void draw_strip(const Stage& stage, std::size_t i) {
   }
 }
 
+// A free place for a server's words, before its lost entries or beside it. If there is none, its shape shows the term.
+Rect place_aside(const Stage& stage, std::size_t i) {
+  const StatePlaces& state = stage.states[i];
+  const Vec2 size{8.2F * stage.font, state.words.h - 4};
+  const Vec2 away{outer_radius(stage.radius) + 6 + size.x / 2, 0};
+  for (const Vec2 at : {Vec2{state.lost.x - 4 - size.x / 2, state.lost.center().y}, stage.at[i] - away,
+                        stage.at[i] + away}) {
+    if (stage.placer.is_free(box_around(at, size))) return box_around(at, size);
+  }
+  return {};
+}
+
+// Lost entries are on the outer side of the log, or else in the place of the server's words.
+void arrange_losses(Stage& stage, std::size_t i) {
+  StatePlaces& state = stage.states[i];
+  Rect columns;
+  for (const EntryView& entry : shown_losses(stage, stage.frame.members[i]))
+    columns = bounds_of(columns, stage.cell_of(i, entry.index));
+  if (columns.empty()) return;
+  const auto is_free = [&](const Rect& box) {
+    return stage.placer.is_free(box) &&
+           std::none_of(stage.states.begin(), stage.states.end(),
+                        [&](const StatePlaces& one) { return overlap(one.whole, box); });
+  };
+  for (const float height : {columns.h, state.words.h - 2}) {
+    const float y = state.side == Side::Above ? state.whole.y - height - 4 : state.whole.bottom() + 4;
+    state.lost = {columns.x, y, columns.w, height};
+    if (is_free(state.lost)) return;
+  }
+  state.lost.y = state.words.y + (state.side == Side::Above ? 3.0F : -1.0F);
+  stage.placer.reserve(state.lost);
+  state.words = place_aside(stage, i);
+}
+
 // Servers that change seats pass each other, and so do their plates.
 bool has_arrived(const Stage& stage, std::size_t i) {
   const StageKept& kept = stage.kept;
@@ -253,7 +297,13 @@ void arrange_plates(Stage& stage) {
     state.words = rest;
     if (plate.cells > 0 && stage.frame.members[i].known.last_index)
       arrange_strip(stage, stage.frame.members[i], log, state);
-    stage.placer.reserve(state.whole);
+    stage.placer.reserve(shown_losses(stage, stage.frame.members[i]).empty() ? state.whole : log);
+  }
+  for (std::size_t i = 0; plate.size.y > 0 && i < stage.at.size(); ++i) {
+    if (shown_losses(stage, stage.frame.members[i]).empty()) continue;
+    arrange_losses(stage, i);
+    stage.placer.reserve(stage.states[i].lost);
+    stage.placer.reserve(stage.states[i].words);
   }
 }
 

@@ -1,5 +1,5 @@
-// What stands under a log in the rows: the entries that it has lost, how it compares with another log, and Figure 2's
-// indexes as named pointers. Each appears if the step turns on it, or for the selected server.
+// What stands under a log: the entries that it has lost, and in the rows also how it compares with another log, and
+// Figure 2's indexes as named pointers. Each appears if the step depends on it, or for the selected server.
 
 #include <algorithm>
 #include <cmath>
@@ -148,12 +148,42 @@ void add_leaders_pointers(Stage& stage, std::size_t i, const MemberView& leader)
                 stage.ui.theme().text);
 }
 
+// Beside `cells`, of which there are `drawn`. In the ring it may also be above or below them, or beside the plate.
+void add_loss_label(Stage& stage, std::size_t i, const Rect& cells, std::size_t drawn) {
+  const MemberView& member = stage.frame.members[i];
+  const bool is_harm = !member.harm.lost.empty();
+  const Theme& theme = stage.ui.theme();
+  const Pen pen =
+      is_harm ? stage.ui.semibold(stage.font, theme.bad) : stage.ui.medium(stage.small, theme.text);
+  const Words text = loss_in_words(member, drawn);
+  const auto places = [&](Vec2 size) {
+    const float gap = (stage.rows ? 10 : 6) + size.x / 2;
+    Passing<Vec2> all{{cells.right() + gap, cells.center().y}, {cells.x - gap, cells.center().y}};
+    if (stage.rows) return all;
+    const Rect plate = bounds_of(cells, stage.states[i].whole);
+    for (const Vec2 at : {Vec2{cells.center().x, cells.bottom() + 3 + size.y / 2},
+                          {cells.center().x, cells.y - 3 - size.y / 2},
+                          {plate.right() + gap, cells.center().y},
+                          {plate.x - gap, cells.center().y},
+                          {cells.center().x, plate.bottom() + 3 + size.y / 2},
+                          {cells.center().x, plate.y - 3 - size.y / 2}})
+      all.push_back(stage.placer.inside(box_around(at, size)).center());
+    return all;
+  };
+  const Words brief = count_of_losses(member, drawn) + (is_harm              ? member.harm.how
+                                                        : may_return(member) ? "may be lost"
+                                                                             : "lost");
+  add_label(stage, {"lost." + digits(member.id.value()), 0, pen, text, brief},
+            {is_harm ? "lost" : "overwritten", is_harm ? Priority::Harm : Priority::Decision}, places);
+}
+
 void add_lost_cells(Stage& stage, std::size_t i) {
   const MemberView& member = stage.frame.members[i];
   const Rect row = stage.matrix.row_of(i);
   const bool is_harm = !member.harm.lost.empty();
   const Priority priority = is_harm ? Priority::Harm : Priority::Decision;
   Rect all;
+  std::size_t drawn = 0;
   for (const EntryView& entry : shown_losses(stage, member)) {
     const Rect above = stage.cell_of(i, entry.index);
     if (above.empty()) continue;
@@ -163,6 +193,7 @@ void add_lost_cells(Stage& stage, std::size_t i) {
         {i, &entry,
          stage.placer.request({is_harm ? "lost" : "overwritten", priority, {{cell.inset(1, 0)}}, true})});
     all = bounds_of(all, cell);
+    ++drawn;
   }
   // Several logs that have lost the same entry share the words.
   const auto has_lost_it = [&](const MemberView& other) {
@@ -171,19 +202,10 @@ void add_lost_cells(Stage& stage, std::size_t i) {
            other.harm.lost.empty() != is_harm;
   };
   if (shown_losses(stage, member).empty() ||
-      (!all.empty() && std::any_of(stage.frame.members.data(), &member, has_lost_it)))
+      (drawn == ghosts_of(member).size() && std::any_of(stage.frame.members.data(), &member, has_lost_it)))
     return;
   if (all.empty()) all = {row.x, row.bottom() + 2, 1, 20};  // they are scrolled out of view
-  const Theme& theme = stage.ui.theme();
-  const Pen pen =
-      is_harm ? stage.ui.semibold(stage.font, theme.bad) : stage.ui.regular(stage.small, theme.muted);
-  add_label(stage,
-            {"lost." + digits(member.id.value()), 0, pen, loss_in_words(member),
-             is_harm ? member.harm.how : "lost"},
-            {is_harm ? "lost" : "overwritten", priority}, [&all](Vec2 size) {
-              return Passing<Vec2>{{all.right() + 10 + size.x / 2, all.center().y},
-                                   {all.x - 10 - size.x / 2, all.center().y}};
-            });
+  add_loss_label(stage, i, all, drawn);
 }
 
 // Between the two cells if they are neighbours, and otherwise at the deciding server's.
@@ -214,8 +236,13 @@ std::span<const EntryView> shown_losses(const Stage& stage, const MemberView& me
           ? decision->centers_on(member.id) &&
                 (decision->time_us == member.past.lost_us || stage.selection.guide.is_answer())
           : is_recent(stage.frame, member.past.lost_us) || member.process == Process::Crashed;
-  if (member.harm.lost.empty() && !is_news && !stage.is_selected(member)) return {};
+  if (member.harm.lost.empty() && !is_news && !member.past.is_fresh && !stage.is_selected(member))
+    return {};
   return ghosts_of(member);
+}
+
+bool has_losses_at_indexes(const Stage& stage, const MemberView& member) {
+  return stage.rows ? stage.matrix.has_pointers() : !stage.states[stage.index_of(member.id)].lost.empty();
 }
 
 void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout>& rows) {
@@ -234,6 +261,14 @@ void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout
 }
 
 void lay_out_pointers(Stage& stage) {
+  for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
+    const StatePlaces& state = stage.states[i];
+    if (state.lost.empty()) continue;
+    const auto is_drawn = [&](const EntryView& entry) { return !stage.cell_of(i, entry.index).empty(); };
+    const std::vector<EntryView>& ghosts = ghosts_of(stage.frame.members[i]);
+    add_loss_label(stage, i, state.lost,
+                   static_cast<std::size_t>(std::count_if(ghosts.begin(), ghosts.end(), is_drawn)));
+  }
   if (!stage.rows || !stage.matrix.has_pointers() || stage.arrival < 1) return;
   const MemberView* leader = shown_leader(stage.frame, stage.selection, stage.decision);
   if (stage.decision != nullptr && !stage.decision->comparison.empty()) add_comparison(stage);
@@ -246,14 +281,22 @@ void lay_out_pointers(Stage& stage) {
 }
 
 void draw_pointers(const Stage& stage) {
-  for (const LostCell& lost : stage.lost) {
-    const Rect& cell = stage.placer.placed(lost.handle).box;
-    if (cell.empty()) continue;
-    const Words which =
-        digits(stage.frame.members[lost.member].id.value()) + "." + digits(lost.entry->index.value());
-    draw_ghost(stage.ui, *lost.entry, cell, stage.small);
+  const auto draw = [&](const MemberView& member, const EntryView& entry, const Rect& cell) {
+    if (cell.empty()) return;
+    const Words which = digits(member.id.value()) + "." + digits(entry.index.value());
+    draw_ghost(stage.ui, member, entry, cell, stage.small);
     stage.ui.region("ghost." + which, cell);
     stage.ui.region("replaced." + which, cell);
+  };
+  for (const LostCell& lost : stage.lost)
+    draw(stage.frame.members[lost.member], *lost.entry, stage.placer.placed(lost.handle).box);
+  for (std::size_t i = 0; i < stage.at.size() && stage.arrival >= 1; ++i) {
+    const Rect& line = stage.states[i].lost;
+    if (line.empty()) continue;
+    for (const EntryView& entry : ghosts_of(stage.frame.members[i])) {
+      const Rect column = stage.cell_of(i, entry.index);
+      draw(stage.frame.members[i], entry, {column.x, line.y, column.w, line.h});
+    }
   }
 }
 

@@ -11,8 +11,6 @@
 namespace raftarium::viz {
 namespace {
 
-constexpr std::size_t kMaxLost = 4;  // of each log
-
 // Old logs and wrong stores stay, but most other facts pass. So the notes are in the past tense.
 std::string harm_note(const sim::Violation& violation, const sim::Names& names) {
   using Property = sim::Property;

@@ -8,6 +8,8 @@
 
 namespace raftarium::viz {
 
+inline constexpr std::size_t kMaxLost = 10;  // entries in Harm::lost
+
 // Sets MemberView::harm. REQUIRES: the frame has the members of the timeline's present moment.
 void add_harm(const lab::Timeline& timeline, const std::vector<sim::Violation>& violations, Frame& frame);
 
