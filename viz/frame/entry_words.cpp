@@ -63,6 +63,7 @@ EntryView view_of_entry(const raft::Entry& entry, const sim::Names& names) {
   } else if (const auto command = kv::decode(entry.data); command.ok()) {
     view.text = kept_without_padding(kv::describe(*command));
     view.brief = base::one_line(command->key);
+    view.client = command->client;
   }
   return view;
 }

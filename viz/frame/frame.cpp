@@ -42,8 +42,9 @@ raft::Entries entries_of(const member::Member& member, const raft::Status& statu
 }
 
 // Reuses the text of unchanged entries. Equal addresses mean equal entries, so their bytes need not be compared.
+// Lowers `first_new` to the first index that `before` did not have.
 std::vector<EntryView> views_of(const raft::Entries& entries, raft::Index commit, const sim::Names& names,
-                                std::vector<EntryView> before) {
+                                std::vector<EntryView> before, raft::Index& first_new) {
   std::vector<EntryView> views;
   views.reserve(entries.size());
   auto old = before.begin();
@@ -56,6 +57,7 @@ std::vector<EntryView> views_of(const raft::Entries& entries, raft::Index commit
       views.push_back(std::move(*old));
     } else {
       views.push_back(view_of_entry(entry, names));
+      first_new = std::min(first_new, entry.index);
     }
     views.back().committed = entry.index <= commit;
     views.back().stays = false;
@@ -132,7 +134,8 @@ raft::Index first_shown(const sim::World& world, raft::Index looked_at) {
   return looked_at.value() <= kBefore ? raft::Index(1) : looked_at - kBefore;
 }
 
-MemberView view_member(const sim::World& world, raft::NodeId id, raft::Index from, MemberView before) {
+MemberView view_member(const sim::World& world, raft::NodeId id, raft::Index from, MemberView before,
+                       raft::Index& first_new) {
   const member::Member& member = world.member(id);
   MemberView view;
   view.id = id;
@@ -140,7 +143,7 @@ MemberView view_member(const sim::World& world, raft::NodeId id, raft::Index fro
   view.status = member.status();
   view.snapshot_index = view.status.first_index.is_zero() ? raft::Index{} : view.status.first_index - 1;
   view.entries = views_of(entries_of(member, view.status, from), view.status.hard_state.commit,
-                          world.config().names, std::move(before.entries));
+                          world.config().names, std::move(before.entries), first_new);
   view.durable = member.storage().last_index();
   // The disk may still hold the entries that these have overwritten.
   for (auto entry = view.entries.rbegin(); entry != view.entries.rend(); ++entry) {
@@ -402,8 +405,11 @@ Frame build_frame(const lab::Timeline& timeline, const Looking& looking, Frame b
   if (looking.entry.is_zero() && frame.decision && !frame.decision->cells.empty())
     from = std::min(from, first_shown(world, frame.decision->cells.front().last));
   before.members.resize(world.members().size());
+  raft::Index first_new = from + kEntriesShown;
   for (std::size_t i = 0; i < before.members.size(); ++i)
-    frame.members.push_back(view_member(world, world.members()[i], from, std::move(before.members[i])));
+    frame.members.push_back(
+        view_member(world, world.members()[i], from, std::move(before.members[i]), first_new));
+  mark_retries(timeline, first_new, frame);
   add_log_past(timeline.history(), frame);
   frame.configuration = configuration_of(frame.members);
   frame.links = emptied(std::move(before.links));

@@ -32,6 +32,8 @@ struct EntryView {
   enum class Kind : std::uint8_t { Command, NoOp, Initial } kind = Kind::Command;
   std::string brief{};  // for a narrow cell: a write's key, or "+S4"; may be empty
   bool shows_term = true;
+  std::uint64_t client = 0;  // the session of its command; 0: none
+  bool is_retry = false;     // an earlier entry, which may be gone by now, was made for the same request
   bool is_committed() const { return committed || stays; }
 };
 

@@ -1,7 +1,9 @@
 #include "viz/frame/log_past.h"
 
 #include <algorithm>
+#include <tuple>
 
+#include "kv/command.h"
 #include "viz/frame/conflicts.h"
 #include "viz/frame/entry_words.h"
 #include "viz/frame/find.h"
@@ -42,7 +44,54 @@ bool has_new_leader_since(const lab::History& history, const Frame& frame, std::
   });
 }
 
+// The simulator gives each request a session. Without sessions, these bits of the client's id count the attempts.
+constexpr std::uint64_t kAttemptBits = 0xFFF0'0000;
+
+// Null if the entry is not from a client of this run.
+const sim::Request* request_of(const sim::World& world, const EntryView& entry) {
+  const sim::RequestList& all = world.requests();
+  if (all.size() == 0 || entry.client == 0) return nullptr;
+  const std::uint64_t position = (entry.client & ~kAttemptBits) - (all[0].command.client & ~kAttemptBits);
+  return position < all.size() ? &all[static_cast<std::size_t>(position)] : nullptr;
+}
+
+// Attempts within a session are equal, so the one with the lower term or index counts as the earlier one.
+bool is_earlier_attempt(std::uint64_t client, raft::EntryId id, const EntryView& entry) {
+  return (client & ~kAttemptBits) == (entry.client & ~kAttemptBits) &&
+         std::tuple(client, id.term, id.index) < std::tuple(entry.client, entry.term, entry.index);
+}
+
+bool is_retry(const lab::Timeline& timeline, const Frame& frame, const EntryView& entry) {
+  const sim::Request* request = request_of(timeline.world(), entry);
+  if (request == nullptr || request->attempts <= 1) return false;
+  const auto is_in_log = [&](const MemberView& member) {
+    return std::any_of(member.entries.begin(), member.entries.end(), [&](const EntryView& other) {
+      return is_earlier_attempt(other.client, {other.term, other.index}, entry);
+    });
+  };
+  if (std::any_of(frame.members.begin(), frame.members.end(), is_in_log)) return true;
+  const auto was_lost = [&](const raft::Entry& lost) {
+    if (lost.type != raft::EntryType::Normal || lost.data.size() == 0) return false;
+    const auto command = kv::decode(lost.data);
+    return command.ok() && is_earlier_attempt(command->client, lost.id(), entry);
+  };
+  const std::vector<lab::LogChange>& changes = timeline.history().log_changes;
+  for (auto at = changes.rbegin(); at != changes.rend() && at->time_us >= request->sent_us; ++at) {
+    if (at->event <= frame.event && std::any_of(at->entries.begin(), at->entries.end(), was_lost))
+      return true;
+  }
+  return false;
+}
+
 }  // namespace
+
+void mark_retries(const lab::Timeline& timeline, raft::Index from, Frame& frame) {
+  for (MemberView& member : frame.members) {
+    for (auto entry = member.entries.rbegin(); entry != member.entries.rend() && entry->index >= from;
+         ++entry)
+      entry->is_retry = entry->is_retry || is_retry(timeline, frame, *entry);
+  }
+}
 
 void add_log_past(const lab::History& history, Frame& frame) {
   using Kind = lab::LogChange::Kind;

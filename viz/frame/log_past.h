@@ -13,5 +13,7 @@ inline constexpr std::int64_t kRejectedProbeUs = 250'000;
 
 // Sets MemberView::past. REQUIRES: the frame has its members with their entries.
 void add_log_past(const lab::History& history, Frame& frame);
+// Sets EntryView::is_retry, from this index on. REQUIRES: the same.
+void mark_retries(const lab::Timeline& timeline, raft::Index from, Frame& frame);
 
 }  // namespace raftarium::viz

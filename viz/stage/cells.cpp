@@ -42,11 +42,18 @@ Words text_in_cell(const EntryView& entry, const Pen& pen, float width) {
 }
 
 // The longest form of the term that fits, and at least its number. Empty if terms are hidden.
-Words note_in_cell(const EntryView& entry, const Pen& pen, float width) {
+Words term_in_cell(const EntryView& entry, const Pen& pen, float width) {
   if (!entry.shows_term) return {};
   const Words number = digits(entry.term.value());
   const Words term = "term " + number;
   return text_width(pen, term) <= width ? term : number;
+}
+
+// The same, with "retry" if it is one. That takes the term's place if there is no room for both.
+Words note_in_cell(const EntryView& entry, const Pen& pen, float width) {
+  if (!entry.is_retry || text_width(pen, "retry") > width) return term_in_cell(entry, pen, width);
+  const Words both = term_in_cell(entry, pen, 1e6F) + ", retry";
+  return entry.shows_term && text_width(pen, both) <= width ? both : Words("retry");
 }
 
 float room_in(const Rect& cell, float size) { return cell.w - (cell.w < 4.5F * size ? 3.0F : 8.0F); }
@@ -57,7 +64,10 @@ void write_high_cell(Ui& ui, const EntryView& entry, const Rect& cell, float siz
   const Pen small = ui.regular(size, color);
   Pen pen = ui.semibold(cell.h >= 3.4F * size ? size + 2 : size, color);
   if (text_width(pen, entry.text) > room - 4) pen = ui.semibold(size, color);
-  const std::array lines{text_in_cell(entry, pen, room), note_in_cell(entry, small, room)};
+  const bool has_third_line = entry.is_retry && cell.h >= 3.8F * size && text_width(small, "retry") <= room;
+  const std::array lines{text_in_cell(entry, pen, room),
+                         (has_third_line ? term_in_cell : note_in_cell)(entry, small, room),
+                         Words(has_third_line ? "retry" : "")};
   const auto count = static_cast<float>(
       std::count_if(lines.begin(), lines.end(), [](const Words& line) { return !line.empty(); }));
   const float pitch = std::min((cell.h - 6) / std::max(1.0F, count), 1.5F * size);

@@ -56,7 +56,8 @@ void explain_entry(const EntryView& entry, std::string_view standing, Ui& ui) {
                          ? "A new leader's no-op entry. Committing it commits all earlier entries"
                      : entry.type == raft::EntryType::Normal ? Words(entry.text)
                                                              : "Configuration change: " + Words(entry.text);
-  ui.tooltip_now(what + (what.empty() ? "" : ". ") + standing,
+  const char* retry = entry.is_retry ? "A retry: the client's earlier attempt was appended too. " : "";
+  ui.tooltip_now(what + (what.empty() ? "" : ". ") + retry + standing,
                  "index " + digits(entry.index.value()) + ", term " + digits(entry.term.value()));
 }
 

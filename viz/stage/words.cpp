@@ -47,6 +47,7 @@ Words whole_member(const Frame& frame, const MemberView& member) {
     separator = "; ";
     words += entry.kind == EntryView::Kind::NoOp ? "no-op" : entry.text.c_str();
     if (entry.shows_term) words += ", term " + digits(entry.term.value());
+    if (entry.is_retry) words += ", retry";
     if (!entry.is_committed()) words += ", not committed";
     if (entry.index > member.durable) words += ", not on disk";
   }
