@@ -69,6 +69,19 @@ LogNote loss_note(const MemberView& member, const Theme& theme) {
           Shown::InTab, std::span(past.ghosts).first(are_replaced ? past.ghosts.size() : 0)};
 }
 
+// It names all indexes from `first` on, because the violation may have been noticed at a later one.
+Words committed_conflicts_in_words(const LogRow& row, raft::Index first) {
+  const auto differs = [&](raft::Index index) {
+    const EntryView* entry = entry_at(row.member, index);
+    return entry != nullptr && entry->committed &&
+           conflict_of(row.frame, *entry) == Conflict::WithCommitted;
+  };
+  raft::Index last = first;
+  while (differs(last + 1)) ++last;
+  if (last == first) return "two different entries committed at index " + index_words(first);
+  return "different entries committed at indexes " + index_words(first) + "–" + index_words(last);
+}
+
 // An entry that conflicts only with the leader may still survive, if that leader fails (Figure 8).
 void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& notes) {
   for (const EntryView& entry : row.member.entries) {
@@ -94,14 +107,22 @@ void add_conflict_note(const LogRow& row, const Theme& theme, Passing<LogNote>& 
     // After a violation, and with changed rules, the committed entry may be the one that is overwritten.
     if (!entry.is_committed() &&
         (row.frame.violations > 0 || row.frame.bends_rules || row.selection.guide.details))
-      return notes.push_back({"conflicts with a committed entry", "conflict",
-                              row.frame.violations > 0 ? theme.bad : theme.muted, Shown::OnDemand});
+      return notes.push_back({"conflicts with a committed entry",
+                              "conflict",
+                              row.frame.violations > 0 ? theme.bad : theme.muted,
+                              Shown::OnDemand,
+                              {},
+                              row.frame.violations > 0});
     if (!entry.is_committed())
       return notes.push_back(same_note("will be overwritten", theme.muted, Shown::OnDemand));
     if (!entry.committed) return;           // the servers that have committed them say so
     if (row.selection.guide.round) return;  // its sentence says so, in the words that the reader has
-    return notes.push_back({"two different entries committed at index " + index_words(entry.index),
-                            "committed entries differ", theme.bad, Shown::Everywhere});
+    return notes.push_back({committed_conflicts_in_words(row, entry.index),
+                            "committed entries differ",
+                            theme.bad,
+                            Shown::Everywhere,
+                            {},
+                            true});
   }
 }
 

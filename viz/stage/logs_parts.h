@@ -127,6 +127,7 @@ struct LogNote {
   // The Logs tab shows them all. The stage has other signs for some, and shows others only for the selected server.
   enum class Shown : std::uint8_t { Everywhere, OnDemand, InTab } shown = Shown::InTab;
   std::span<const EntryView> ghosts{};  // overwritten entries, drawn after the text if there is room
+  bool is_harm = false;                 // a violation has caused it
 };
 // The most important one comes first.
 Passing<LogNote> notes_of(const LogRow& row, const Theme& theme);

@@ -254,9 +254,8 @@ void add_log_notes(const Stage& stage, const MemberView& member, Passing<Callout
     if (note.shown == LogNote::Shown::InTab ||
         (note.shown == LogNote::Shown::OnDemand && !stage.is_selected(member)))
       continue;
-    const bool is_harm = note.color == stage.ui.theme().bad;
-    rows.push_back({is_harm ? Callout::Kind::Harm : Callout::Kind::LogNote, note.text, note.brief,
-                    is_harm ? Callout::Tone::Harm : Callout::Tone::Quiet});
+    rows.push_back({note.is_harm ? Callout::Kind::Harm : Callout::Kind::LogNote, note.text, note.brief,
+                    note.is_harm ? Callout::Tone::Harm : Callout::Tone::Quiet});
   }
 }
 
