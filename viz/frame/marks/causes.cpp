@@ -84,8 +84,8 @@ void describe_loss(const sim::World& world, const sim::Event& lost, DecisionMark
 // The server's shape does not show that the change is new.
 const char* tag_of_action(sim::Command::Kind kind) {
   using Kind = sim::Command::Kind;
-  return kind == Kind::Crash    ? "crashes now"
-         : kind == Kind::Pause  ? "pauses now"
+  return kind == Kind::Crash    ? "has just crashed"
+         : kind == Kind::Pause  ? "has just paused"
          : kind == Kind::Resume ? "resumes"
                                 : "";
 }
@@ -126,6 +126,17 @@ void describe_restart(const ReplayedStep& step, DecisionMark& mark) {
     mark.side_effects.push_back({"It has repaired its log."});  // the story says how
 }
 
+// By the time that a rejection reaches the client, the picture may show a leader.
+void add_leader_since(const ReplayedStep& step, DecisionMark& mark) {
+  const sim::World& now = step.timeline.world();
+  if (!contains(now.members(), mark.server) || !now.member(mark.server).running()) return;
+  const raft::NodeId leader = now.member(mark.server).node().leader();
+  if (leader == raft::kNone) return;
+  mark.gist.why = leader == mark.server ? "The request arrived before it became the leader."
+                                        : base::text("The request arrived before it learned that ",
+                                                     now.name(leader), " leads.");
+}
+
 void describe_client(const ReplayedStep& step, const sim::Event& event, DecisionMark& mark) {
   const sim::Request& request = step.after.requests()[static_cast<std::size_t>(event.request - 1)];
   const std::string what = kept_without_padding(sim::describe(request));
@@ -140,6 +151,7 @@ void describe_client(const ReplayedStep& step, const sim::Event& event, Decision
   mark.request = request.id;
   describe_as_told(step, mark);
   if (mark.title.empty()) mark.title = "A client's request: " + what;
+  if (mark.is_rejected && event.refusal == raft::Refusal::NoLeader) add_leader_since(step, mark);
   if (!is_answered) return;
   mark.server = request.answered_by;
   mark.title = step.after.name(mark.server) + " replies: " + mark.title;
@@ -201,7 +213,7 @@ bool describe_own_cause(const ReplayedStep& step, DecisionMark& mark) {
     const raft::Decision* decision = step.find(row.rule);
     if (decision == nullptr || (has_synced && row.cause == Cause::Request)) continue;
     mark.cause = row.cause;
-    mark.title += row.title;
+    mark.title += is_membership_change(step, *decision) ? " proposes a membership change" : row.title;
     if (*row.period != '\0')
       add_field(mark, "timeout", lab::placeholder_value(row.period, *decision, step.after.config()));
     break;

@@ -130,6 +130,26 @@ const CountingRule* counting_rule(const raft::Decision& decision) {
   return row == kCountingRules.end() ? nullptr : &*row;
 }
 
+// What follows the count: "confirm entry 3".
+std::string title_of_tally(const ReplayedStep& step, const raft::Decision& count,
+                           const DecisionMark& mark) {
+  const auto& [before, after] = *mark.change;
+  std::string title = counting_rule(count)->title;
+  if (count.rule == raft::Rule::Commit) title += base::text(index_in(count, 0));
+  if (count.rule == raft::Rule::CheckQuorum) {
+    const sim::World& now = step.timeline.world();
+    const bool has_stopped = std::any_of(count.counted.begin(), count.counted.end(), [&](raft::NodeId id) {
+      return contains(now.members(), id) && now.process(id) != sim::ProcessState::Running;
+    });
+    title = title_of_check_quorum(before);
+    if (has_stopped) title.insert(0, "had ");
+  }
+  const bool has_changed = after.conf_state.voters != before.conf_state.voters ||
+                           after.conf_state.voters_outgoing != before.conf_state.voters_outgoing;
+  // A joint tally names its halves itself.
+  return has_changed && mark.tally.old_voters.none() ? "previous voters " + title : title;
+}
+
 // The first count that has succeeded, or else the last one.
 void add_tally(const ReplayedStep& step, DecisionMark& mark) {
   const raft::Decision* count = nullptr;
@@ -139,6 +159,8 @@ void add_tally(const ReplayedStep& step, DecisionMark& mark) {
   if (count == nullptr || !mark.change) return;
   // A new leader's first entry is not what the step is about.
   if (count->rule == raft::Rule::Commit && !count->taken && step.find(raft::Rule::NoOp) != nullptr) return;
+  // A transfer times out on the same tick as CheckQuorum, whose replies would seem to be about it.
+  if (count->rule == raft::Rule::CheckQuorum && mark.gist.rule == raft::Rule::AbortTransfer) return;
   // The copies of an earlier entry would seem to be those of the new one.
   const raft::Decision* write = step.find(raft::Rule::ClientWrite);
   if (write != nullptr && count->rule == raft::Rule::Commit && !count->taken &&
@@ -162,12 +184,7 @@ void add_tally(const ReplayedStep& step, DecisionMark& mark) {
   }
   mark.tally = tally;
   mark.counted = counting_rule(*count)->counted;
-  mark.tally_title =
-      count->rule == raft::Rule::CheckQuorum ? title_of_check_quorum(before) : counting_rule(*count)->title;
-  if (count->rule == raft::Rule::Commit) mark.tally_title += base::text(index_in(*count, 0));
-  const raft::ConfState& now = mark.change->after.conf_state;
-  if (now.voters != configuration.voters || now.voters_outgoing != configuration.voters_outgoing)
-    mark.tally_title += ", before the change";
+  mark.tally_title = title_of_tally(step, *count, mark);
 }
 
 }  // namespace

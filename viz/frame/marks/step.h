@@ -26,6 +26,13 @@ inline raft::Index index_in(const raft::Decision& decision, std::size_t value) {
 // Returns nullopt if the log has no such entry, or has compacted it.
 std::optional<raft::Entry> entry_in(const sim::World& world, raft::NodeId server, raft::Index index);
 
+// Whether the entry that a leader has appended by Rule::ClientWrite is a membership change.
+inline bool is_membership_change(const ReplayedStep& step, const raft::Decision& write) {
+  if (write.rule != raft::Rule::ClientWrite) return false;
+  const auto entry = entry_in(step.after, write.node, index_in(write, 0));
+  return entry && entry->type != raft::EntryType::Normal;
+}
+
 // "the link is cut" becomes "The link is cut."
 std::string as_sentence(std::string clause);
 

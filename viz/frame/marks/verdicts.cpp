@@ -125,6 +125,14 @@ void refine(const ReplayedStep& step, const raft::Decision& decision, const Deci
     case raft::Rule::PreVoteStaleTerm:
       if (decision.taken) one.tag = "rejects: old term {0}";
       break;
+    case raft::Rule::ClientWrite:
+      if (is_membership_change(step, decision))
+        one = {"{n} appends a membership change as entry {0}.", "It is replicated like any other entry."};
+      break;
+    case raft::Rule::AppendSucceeded:
+      if (index_in(decision, 1).is_zero())
+        one = {"{n} gets {p}'s reply.", "{p} has confirmed no entry yet."};
+      break;
     case raft::Rule::AppendOutdated:
       one.tag = "appends nothing";
       break;
@@ -257,6 +265,13 @@ std::string reason_of_refusal(raft::Refusal refusal) {
   return as_sentence(raft::describe(refusal));
 }
 
+// `error` is the storage's message, such as "sync 00000001.wal: Input/output error".
+const char* reason_of_halt(std::string_view error) {
+  if (error.starts_with("sync ")) return "An fsync has failed, so it cannot tell what is on its disk.";
+  if (error.starts_with("write ")) return "A write to its disk has failed, so it cannot store its log.";
+  return "It cannot trust its disk, so it must not vote or acknowledge anything.";
+}
+
 // What only the step's events tell.
 void add_event_sentences(const ReplayedStep& step, const DecisionMark& mark,
                          std::vector<WeighedSentence>& all) {
@@ -284,8 +299,10 @@ void add_event_sentences(const ReplayedStep& step, const DecisionMark& mark,
                           voters_in_words(step.after, mark.change->after.conf_state),
                       raft::Rule::ApplyChange, "new configuration"},
                      kDecisive});
-    if (event.kind == Kind::StorageFailed)
-      all.push_back({{who + " halts.", as_sentence(event.text), {}, "halts"}, kDecisive});
+    if (event.kind == Kind::StorageFailed) {
+      all.push_back({{who + " halts.", reason_of_halt(event.text), {}, "halts"}, kDecisive});
+      all.push_back({{as_sentence("the error: " + event.text)}, lab::RuleWeight::Routine});
+    }
   }
 }
 
