@@ -84,6 +84,18 @@ float strength_of_clients(const Stage& stage) {
              : kSteppedBack;
 }
 
+// On the way from the clients, clear of the server's words and log if possible.
+Vec2 place_of_request(const Stage& stage, std::size_t member) {
+  const Curve& way = stage.route_from_client(member).curve;
+  const StatePlaces& state = stage.states[member];
+  const Rect cells = bounds_of(stage.cell_of(member, state.first), stage.cell_of(member, state.last));
+  for (const float share : {0.72F, 0.6F, 0.48F, 0.36F, 0.24F, 0.12F}) {
+    const Rect box = box_around(way.at(share), {16, 16});
+    if (stage.rows || (!overlap(state.words, box) && !overlap(cells, box))) return box.center();
+  }
+  return way.at(0.72F);
+}
+
 }  // namespace
 
 // Without a read's mode or a write's token.
@@ -111,7 +123,7 @@ void lay_out_requests(Stage& stage) {
   for (std::size_t member = 0; member < stage.at.size(); ++member) {
     const raft::NodeId id = stage.frame.members[member].id;
     if (!asked[member]) continue;
-    RequestMark mark{member, nullptr, 0, stage.route_from_client(member).curve.at(0.72F)};
+    RequestMark mark{member, nullptr, 0, place_of_request(stage, member)};
     for (const RequestView& request : stage.frame.requests) {
       if (!waits_for(request, id)) continue;
       ++mark.count;
