@@ -18,7 +18,7 @@ constexpr std::array<StageType, 4> kStageTypes{
     {{{1700, 860}, 24, 19}, {{1250, 660}, 19, 15}, {{800, 400}, 15, 13}, {{0, 0}, 13, 13}}};
 
 // From the largest to none.
-constexpr std::array<Plate, 9> kPlates{{{{232, 72}, {52, 36}, 4, 30, 15},
+constexpr std::array<Plate, 9> kPlates{{{{204, 72}, {52, 36}, 4, 30, 15},
                                         {{157, 72}, {52, 36}, 3, 19, 15},
                                         {{118, 70}, {50, 35}, 2, 19, 15},
                                         {{128, 55}, {50, 35}, 2, 17},

@@ -91,6 +91,14 @@ raft::Index common_end(const Stage& stage) {
   return end;
 }
 
+// One cell gives way if the others need its room for "term 10".
+std::uint64_t cells_in_strip(const Stage& stage) {
+  const auto has_long_term = [](const MemberView& member) { return member.status.last_term.value() >= 10; };
+  const std::vector<MemberView>& all = stage.frame.members;
+  const std::size_t cells = stage.kept.plate.cells;
+  return cells > 2 && std::any_of(all.begin(), all.end(), has_long_term) ? cells - 1 : cells;
+}
+
 // The indexes that the strip must not leave out: its log's end, its marks, and what it has lost.
 std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const MemberView& member) {
   raft::Index first = member.status.last_index;
@@ -109,14 +117,14 @@ std::pair<raft::Index, raft::Index> wanted_indexes(const Stage& stage, const Mem
   constexpr std::uint64_t kMaxHidden = 8;
   const raft::Index from = lost.front().index;
   const bool is_outgrown = !member.harm.lost.empty() && last > from + kMaxHidden;
-  const bool hides_mark = marked > from && marked + 1 >= from + stage.kept.plate.cells;
+  const bool hides_mark = marked > from && marked + 1 >= from + cells_in_strip(stage);
   if (is_outgrown || hides_mark) return {first, last};
   return {marked.is_zero() ? from : std::min(first, from), std::max(last, lost.back().index)};
 }
 
 // Logs show the same indexes if they can, so that they can be compared.
 void choose_indexes(const Stage& stage, const MemberView& member, StatePlaces& state) {
-  const std::uint64_t cells = stage.kept.plate.cells;
+  const std::uint64_t cells = cells_in_strip(stage);
   const auto ending_at = [&](raft::Index end) { return end + 1 - std::min(end.value(), cells); };
   const auto [wanted, last] = wanted_indexes(stage, member);
   state.last = last;
@@ -170,7 +178,7 @@ void draw_strip_indexes(const Stage& stage, std::size_t i) {
     const Rect cell = stage.cell_of(i, index);
     const Words number = digits(index.value());
     const Words named = "index " + number;
-    const bool is_named = index == state.first && text_width(pen, named) <= cell.w + 2 * kStripGap;
+    const bool is_named = index == state.first && text_width(pen, named) <= cell.w + stage.small;
     draw_text(ui.list(), pen, {cell.center().x, cell.y - heading / 2 - 2}, is_named ? named : number,
               Align::Center);
   }
