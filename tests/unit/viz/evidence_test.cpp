@@ -64,9 +64,8 @@ TEST_SUITE("evidence") {
       student.look_at("x = 2 is overwritten", [&] {
         EXPECT(student.has("copies.1"));
         EXPECT_FALSE(student.has("old_term.1"));
-        // In the ring, the lost cell stands in a callout.
-        const std::string lost = student.words_in(student.has("replaced.3.2") ? "replaced.3.2" : "lost.3");
-        EXPECT_MESSAGE(lost.ends_with("2\nx=2\n"), lost);
+        const std::string lost = student.words_in("replaced.3.2");
+        EXPECT_MESSAGE(lost.starts_with("x=2\n"), lost);
       });
     }
   }
@@ -74,7 +73,7 @@ TEST_SUITE("evidence") {
   TEST_CASE("Figure 7 explains the last match while S7 still has its own entries") {
     LessonReader student("figure_7", {1280, 800});
     student.look_at("Back at index 3", [&] {
-      EXPECT(student.words_in("log.7.4") == "2\n");
+      EXPECT(student.words_in("log.7.4") == "term 2\n");
       EXPECT(student.has("probe.7.4"));
     });
   }

@@ -155,7 +155,7 @@ TEST_SUITE("log matrix") {
     EXPECT(screen.notes(4, "not in the configuration"));
     screen.go_to(500'000);
     REQUIRE(screen.reaches("match.4"));
-    EXPECT(screen.words_in("log.1.2") == "1\nadd learner S4\n");
+    EXPECT(screen.words_in("log.1.2") == "add learner S4\nterm 1\n");
     EXPECT(screen.notes(4, "learner, catching up: 0 of 2"));
     screen.go_to(2'000'000);
     EXPECT(screen.notes(4, "learner: has no vote"));

@@ -401,7 +401,7 @@ TEST_SUITE("look") {
     screen.app().seek(2'000'000);
     screen.draw(3);
     screen.click("tab.logs");
-    EXPECT(screen.region("log.1.2").w == 72);
+    EXPECT(screen.words_in("log.1.2").ends_with("\nterm 1\n"));
     REQUIRE(screen.app().open("fifty_clients").ok());
     screen.app().seek(2'000'000);
     screen.draw(3);

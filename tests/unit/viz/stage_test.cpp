@@ -257,7 +257,7 @@ TEST_SUITE("stage") {
       StageScreen screen(std::string(lab::counterexample_of(raft::Bug::OldTermCommits)), arrangement);
       screen.go_to(9'000'000);
       screen.expect_in("stage", {"committed, but overwritten", "led term 4, but lacked a committed entry"});
-      screen.expect_in(arrangement == "rows" ? "replaced.2.2" : "lost.2", {"x=1"});
+      screen.expect_in("replaced.2.2", {"x=1"});
       screen.expect_in("values.1", {"was x=1"});
       screen.expect_in("values.2", {"no x"});
     }
