@@ -91,12 +91,19 @@ raft::Index common_end(const Stage& stage) {
   return end;
 }
 
-// One cell gives way if the others need its room for "term 10".
+// One cell gives way if the others need its room: for "term 10", or in a long log for a value such as "k4=32".
 std::uint64_t cells_in_strip(const Stage& stage) {
-  const auto has_long_term = [](const MemberView& member) { return member.status.last_term.value() >= 10; };
+  const auto needs_room = [](const MemberView& member) {
+    constexpr std::ptrdiff_t kRecent = 8;  // entries
+    const auto newest = member.entries.rbegin();
+    return member.status.last_term.value() >= 10 ||
+           (std::ssize(member.entries) > kRecent &&
+            std::any_of(newest, newest + kRecent,
+                        [](const EntryView& entry) { return entry.text.size() >= 5; }));
+  };
   const std::vector<MemberView>& all = stage.frame.members;
   const std::size_t cells = stage.kept.plate.cells;
-  return cells > 2 && std::any_of(all.begin(), all.end(), has_long_term) ? cells - 1 : cells;
+  return cells > 2 && std::any_of(all.begin(), all.end(), needs_room) ? cells - 1 : cells;
 }
 
 // The indexes that the strip must not leave out: its log's end, its marks, and what it has lost.

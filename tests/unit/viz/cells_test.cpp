@@ -15,7 +15,7 @@ struct CellScreen : Screen {
       : Screen(size) {
     REQUIRE(app()
                 .open_text("cells.json",
-                           R"({"raftarium": 8, "title": "T", "seed": 1, "duration": "20s", 
+                           R"({"raftarium": 8, "title": "T", "seed": 1, "duration": "20s",
                                "cluster": {"members": 5},
                                "actions": [{"at": "20ms", "do": "timeout", "node": "S1"}, )" +
                                actions + "]}")
@@ -68,7 +68,7 @@ TEST_SUITE("cells") {
     REQUIRE(screen.frame().members[0].status.last_index.value() == 43);
     EXPECT(screen.words_in("log.1.43").ends_with("\nterm 1\n"));
     EXPECT((screen.has("log.5.1") && screen.has("log.5.3")));
-    for (const char* words : {"index 1\n2\n3\n", "index 40\n41\n42\n43\n"})
+    for (const char* words : {"index 1\n2\n3\n", "index 41\n42\n43\n"})
       EXPECT_MESSAGE(screen.words_in("stage").find(words) != std::string::npos, std::string(words));
   }
 
