@@ -1,6 +1,6 @@
 #pragma once
-// LabelPlacer: places the labels of the stage. Fixed things reserve their space. Each label requests one of several places,
-// and place() decides. Lines pass behind whatever has a place. Pure.
+// LabelPlacer: places the labels of the stage. Fixed things reserve their space. Each label requests one of several
+// places, and place() decides. Lines pass behind whatever has a place. Pure.
 //
 // Invariants, after place():
 // - A placed label is within the bounds, and touches no other label and nothing that was reserved as a box or a disc.
