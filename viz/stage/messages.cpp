@@ -62,10 +62,11 @@ int rank_of(const Stage& stage, const MessageView& view) {
   if (stage.selection.message == view.id) return kPointedRank + 1;
   if (decision != nullptr && !decision->pointed.messages.empty())
     return is_pointed_at(stage, view) ? kPointedRank : 0;
-  if (const Focus* focus = stage.frame.focus.get(); focus != nullptr && decision == nullptr &&
-                                                    stage.selection.guide.line.empty() &&
-                                                    !names_message(*focus, stage.frame, view))
-    return 0;
+  // While time runs, the caption is that of the focus, unless a card has its own.
+  const Guidance& guide = stage.selection.guide;
+  const bool follows_focus = stage.frame.focus != nullptr && (stage.frame.clock || stage.ui.frozen()) &&
+                             decision == nullptr && guide.line.empty() && !guide.asked;
+  if (follows_focus && !names_message(*stage.frame.focus, stage.frame, view)) return 0;
   const bool is_reply = raft::is_response(m.type);
   const bool is_verdict =
       m.reject || m.type == raft::MessageType::MsgVoteResp || m.type == raft::MessageType::MsgPreVoteResp;
