@@ -137,8 +137,8 @@ Passing<Rect> places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
   return places;
 }
 
-// A tally does not follow the end of the log. It is at the end of the row for as long as the log leaves room there.
-// Then it is under the server's words, far from the pointers at a long log's end.
+// A tally does not follow the end of the log. It is at the end of the row while the logs are short. Then it is under
+// the server's words, far from the pointers at a long log's end.
 Passing<Rect> tally_places_in_row(const Stage& stage, std::size_t member, Vec2 size) {
   const LogMatrix& matrix = stage.matrix;
   const Rect row = matrix.row_of(member);
@@ -151,6 +151,8 @@ Passing<Rect> tally_places_in_row(const Stage& stage, std::size_t member, Vec2 s
   if (size.y <= matrix.below + 4)
     places.push_back({std::min(words.empty() ? row.x : words.x, right),
                       std::max(row.bottom() + 1, words.bottom() + 2.5F), size.x, size.y});
+  constexpr std::uint64_t kShortLog = 8;
+  if (matrix.last.value() > kShortLog) std::reverse(places.begin(), places.end());
   const Passing<Rect> others = places_in_row(stage, member, size);
   places.insert(places.end(), others.begin(), others.end());
   return places;
@@ -259,6 +261,7 @@ void request_callouts(Stage& stage, CalloutPanel& panel) {
   const bool is_deciding = stage.decision != nullptr && stage.decision->server == member.id;
   const bool counts = std::any_of(panel.rows.begin(), panel.rows.end(), has_tally);
   LabelRequest request{about(first.kind).region, first.tone == Tone::Harm    ? Priority::Harm
+                                                 : is_deciding && counts     ? Priority::Tally
                                                  : is_deciding               ? Priority::Decision
                                                  : first.tone == Tone::Quiet ? Priority::Note
                                                                              : Priority::Count};

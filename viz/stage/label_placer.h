@@ -20,7 +20,7 @@
 namespace raftarium::viz {
 
 // A moving label comes late, so that it displaces nothing.
-enum class Priority : std::uint8_t { Harm, Button, Decision, Count, Note, Corner, Message };
+enum class Priority : std::uint8_t { Harm, Button, Tally, Decision, Count, Note, Corner, Message };
 
 struct Candidate {
   Rect box;

@@ -101,7 +101,10 @@ void add_own_pointers(Stage& stage, std::size_t i) {
                 {raft::Rule::Commit, raft::Rule::AppendCommit, raft::Rule::HeartbeatCommit})))
     add_pointer(stage, i, {"commit.", "commitIndex", "commit", commit, before.hard_state.commit},
                 theme.text);
-  const ReadView* read = shown_read(member);
+  // Under load, a pointer for each read would hop about, and push the tally away.
+  const Frame& frame = stage.frame;
+  const bool is_loaded = frame.clock && frame.focus != nullptr && frame.focus->kind == Focus::Kind::Load;
+  const ReadView* read = is_loaded && !is_selected ? nullptr : shown_read(member);
   const bool waits_to_apply = read != nullptr && read->phase == ReadView::Phase::Applying;
   if (stage.frame.cluster != nullptr && (is_asked(StageDetail::LastApplied) || waits_to_apply ||
                                          turns_on(stage, member, {raft::Rule::Apply})))
