@@ -88,8 +88,11 @@ void zoom_and_pan(const Stage& stage, const Item& item, Vec2 pointer) {
 // For messages on top of each other: clicking the selected one selects the next.
 std::uint64_t next_under(const Stage& stage, const MessageView& message) {
   const std::vector<MessageView>& all = stage.frame.messages;
-  const Vec2 at = message_at(stage, message);
-  const auto here = [&](const MessageView& other) { return length(message_at(stage, other) - at) < 1; };
+  // The label of the selected one may have given way to its buttons, so their places on the link count.
+  const auto on_link = [&](const MessageView& one) {
+    return stage.message_at.at(static_cast<std::size_t>(&one - all.data()));
+  };
+  const auto here = [&](const MessageView& other) { return length(on_link(other) - on_link(message)) < 1; };
   const auto selected = std::find_if(all.begin(), all.end(),
                                      [&](const MessageView& m) { return m.id == stage.selection.message; });
   if (selected == all.end() || !here(*selected)) return message.id;
