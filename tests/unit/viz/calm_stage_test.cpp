@@ -211,7 +211,7 @@ TEST_SUITE("calm stage") {
     line.last_us = 25'500'000;
     line.times = 36;
     line.varies = true;
-    EXPECT(kept(caption_for(frame, nullptr, true).when) == "26 s ago");
+    EXPECT(kept(caption_for(frame, nullptr, true).when) == "26.0 s ago");
   }
 
   TEST_CASE("in a partition, servers stay if a wall can separate them, and otherwise glide") {

@@ -140,12 +140,12 @@ TEST_SUITE("everyday") {
 
   TEST_CASE("an exported caption has the time of its sentence, apart from that of the picture") {
     NewUser user;  // for its fonts
-    const lab::StoryLine last = user.frame().story.back();
-    REQUIRE(last.time_us < 800'000);
+    const lab::LeaderTerm won = user.frame().leaders.back();
+    REQUIRE(won.from_us < 400'000);
     CaptureRenderer renderer(*classroom::built_in_scenario("first_election"));
     CaptureOptions capture;
     capture.captions = true;
-    REQUIRE(renderer.set(capture, 900'000).ok());
+    REQUIRE(renderer.set(capture, 700'000).ok());
     std::vector<NotedText> all;
     Ui& ui = user.app().ui();
     ImGui::NewFrame();
@@ -161,8 +161,8 @@ TEST_SUITE("everyday") {
       REQUIRE_MESSAGE(found != all.rend(), words);
       return found->at;
     };
-    const Vec2 times = place(text::duration(900'000 - last.time_us) + " ago · now 0.900 s");
-    EXPECT(times.x > place(last.what).x);
+    const Vec2 times = place(text::duration(700'000 - won.from_us) + " ago · now 0.700 s");
+    EXPECT(times.x > place("S" + std::to_string(won.node.value()) + " wins term 1.").x);
   }
 
   TEST_CASE("the screen writes a time as the commands do") {

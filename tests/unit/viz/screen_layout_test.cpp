@@ -202,7 +202,8 @@ TEST_SUITE("layout") {
         EXPECT(stage_share(screen) >= 0.65F);
         for (int id = 1; id <= servers && servers <= 7; ++id)
           EXPECT(screen.has("log." + std::to_string(id) + ".1"));
-        EXPECT(screen.words_in("caption.what").starts_with(screen.frame().story.back().what.substr(0, 8)));
+        const std::string leader = std::to_string(screen.frame().leaders.back().node.value());
+        EXPECT(screen.words_in("caption.what").starts_with("S" + leader + " "));
       }
       if (size.x < kNarrowBelow) continue;
       open_paused(screen, "split_brain", 0);
