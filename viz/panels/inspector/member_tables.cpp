@@ -73,11 +73,15 @@ void draw_progress_row(const Frame& frame, const MemberView& leader, const raft:
   const Pen pen = ui.regular(type::kSmall, !reached                              ? theme.muted
                                            : replicates && !progress.flow_paused ? theme.good
                                                                                  : theme.warning);
-  const Words more = !reached                ? ", cut off"
+  const MemberView* follower = find_member(frame, progress.id);
+  const Words away = follower == nullptr || follower->process == Process::Running ? "cut off"
+                     : follower->process == Process::Crashed                      ? "crashed"
+                                                                                  : "not running";
+  const Words more = !reached                ? ", " + away
                      : progress.inflight > 0 ? ", " + digits(progress.inflight) + " in flight"
                                              : "";
   if (text_width(pen, state + more) <= row.w - 6) state += more;
-  if (!has_state) state = reached ? "" : "cut off";
+  if (!has_state) state = reached ? Words() : away;
   draw_text(ui.list(), pen, {row.x + 4, y}, fitted(pen, state, row.w - 6));
   index(Value::Match, "match.", "matchIndex", progress.match,
         "The leader knows that " + peer + "'s log matches its own up to this index.", match);
