@@ -76,6 +76,7 @@ TEST_SUITE("focus") {
     PickedEvents picked;
     EXPECT(picked.take(FocusOf::Election, 200, 3, 4) == FocusOf::Election);
     EXPECT(picked.take(FocusOf::Election, 400, 3, 5) == FocusOf::Election);
+    EXPECT(picked.focus().why.starts_with("Nobody has won term 4."));
     EXPECT(picked.take(FocusOf::Election, 600, 3, 6) == FocusOf::Campaigns);
     const std::uint64_t serial = picked.focus().serial;
     picked.take(FocusOf::Election, 800, 3, 7);

@@ -63,10 +63,13 @@ const std::vector<CaptionClaim> kCaptionClaims{
     {"S# leads term #", leads_claimed_term},
     {"S# has not heard of it, and still acts as the leader of term #", leads_claimed_term},
     {"S# steps down", [](const Frame& f, ClaimNumbers n) { return !is_leader(claimed_server(f, n)); }},
-    {"S# has committed through index #",
+    {"S# leads, and its commit index is #",
      [](const Frame& f, ClaimNumbers n) {
        return claimed_server(f, n).status.hard_state.commit.value() == n[1];
      }},
+    {"S# restarts. It recovers term #", is_in_claimed_term},
+    {"S# restarts",
+     [](const Frame& f, ClaimNumbers n) { return claimed_server(f, n).process == Process::Running; }},
     {"# waiting", [](const Frame& f, ClaimNumbers n) { return count_waiting(f) == n[0]; }},
     {"read k# (linearizable) returns",  // of a load, whose requests get a summary
      [](const Frame& f, ClaimNumbers) { return count_waiting(f) == 0; }},

@@ -50,6 +50,10 @@ void describe_commit(const sim::World& world, Focus& event) {
   constexpr std::size_t kMaxName = 24;  // bytes
   const auto entry = entry_in(world, event.server, event.index);
   if (entry && (entry->type != raft::EntryType::Normal || entry->data.size() == 0)) return;
+  if (world.requests_in(sim::RequestState::Waiting) > kMaxWaitingRequests) {
+    event.kind = Focus::Kind::Load;  // the tally is at the next entry already
+    return;
+  }
   const std::string text = entry ? view_of_entry(*entry, world.config().names).text : "";
   event.kind = Focus::Kind::Commit;
   event.what = base::text(world.name(event.server), " commits ",
@@ -161,6 +165,11 @@ void FocusPicker::extend(Streak& streak, const Focus& event) const {
 
 void FocusPicker::summarize_campaign(Focus& event) {
   Streak& own = campaigns_.at(static_cast<std::size_t>(event.server.value()));
+  const auto has_failed = [&](const Streak& one) {
+    return one.count > 0 && !one.is_pre_vote && one.last_term + 1 == event.term;
+  };
+  if (!event.is_pre_vote && std::any_of(campaigns_.begin(), campaigns_.end(), has_failed))
+    event.why = base::text("Nobody has won term ", event.term.value() - 1, ". ", event.why);
   extend(own, event);
   if (own.count <= kMaxRepeats) return;
   event.kind = Focus::Kind::Campaigns;

@@ -76,11 +76,32 @@ bool can_elect(const Frame& frame) {
   });
 }
 
+// The running candidates of the highest term.
+ServerSet latest_candidates(const Frame& frame) {
+  raft::Term highest;
+  for (const MemberView& member : frame.members) highest = std::max(highest, member.status.hard_state.term);
+  return servers_where(frame, [&](const MemberView& one) {
+    return one.process == Process::Running && one.status.soft_state.role == raft::Role::Candidate &&
+           one.status.hard_state.term == highest;
+  });
+}
+
+Words why_no_leader(const Frame& frame) {
+  if (!can_elect(frame)) return "Too few servers can reach each other to elect one.";
+  const ServerSet candidates = latest_candidates(frame);
+  if (candidates.none()) return "Nothing is committed until one is elected.";
+  return list_of_servers(frame, candidates) + (candidates.count() == 1 ? " is" : " are") +
+         " asking for votes.";
+}
+
+bool is_replicating(const MemberView& leader) {
+  return leader.status.last_index > leader.status.hard_state.commit &&
+         leader.status.last_term == leader.status.hard_state.term;
+}
+
 Caption caption_of_state(const Frame& frame) {
   const MemberView* leader = current_leader(frame);
-  if (leader == nullptr)
-    return {"There is no leader.", can_elect(frame) ? "Nothing is committed until one is elected."
-                                                    : "Too few servers can reach each other to elect one."};
+  if (leader == nullptr) return {"There is no leader.", why_no_leader(frame)};
   Caption caption{server_name(frame, leader->id) + " leads term " + term_of_server(*leader) + ".",
                   old_leader_beside(frame, *leader)};
   const ServerSet away = servers_where(frame, [&](const MemberView& one) {
@@ -92,6 +113,8 @@ Caption caption_of_state(const Frame& frame) {
     caption.why = "It is paused, so it sends no heartbeats.";
   } else if (leader->leads_minority) {
     caption.why = "It " + reach_in_words(frame, *leader) + ", so it cannot commit new entries.";
+  } else if (caption.why.empty() && is_replicating(*leader)) {
+    caption.why = "It is sending entry " + digits(leader->status.last_index.value()) + " to the followers.";
   } else if (caption.why.empty() && away.any()) {
     caption.why = "It cannot reach " + list_of_servers(frame, away) + ", but " +
                   in_words(reached_by(frame, *leader)) + " voters are enough.";
@@ -116,10 +139,10 @@ Caption caption_of_load(const Frame& frame) {
     why += server_name(frame, leader->id) + " " +
            (leader->leads_minority
                 ? reach_in_words(frame, *leader)
-                : "has committed through index " + digits(leader->status.hard_state.commit.value())) +
+                : "leads, and its commit index is " + digits(leader->status.hard_state.commit.value())) +
            ".";
   }
-  return {"Clients keep sending requests.", why};
+  return {"The cluster is under load.", why};
 }
 
 Words terms_since(const Focus& focus, const Frame& frame, const ServerSet& servers) {
@@ -142,7 +165,7 @@ Caption caption_of_campaigns(const Focus& focus, const Frame& frame) {
   const Words name = is_one ? Words("It") : server_name(frame, first->id);
   caption.why =
       name + " " +
-      (reached_by(frame, *first).decides() ? Words("gets too few votes") : reach_in_words(frame, *first));
+      (reached_by(frame, *first).decides() ? Words("has not won so far") : reach_in_words(frame, *first));
   caption.why += focus.is_pre_vote ? ", so its term stays " + term_of_server(*first) + "."
                                    : Words(", and each attempt raises its term.");
   return caption;
@@ -158,7 +181,7 @@ Words why_of_request(const Focus& focus, const Frame& frame, const RequestView& 
   if (!focus.why.empty()) return Words(focus.why);
   if (!is_leader(*server)) return name + " is not the leader.";
   if (server->leads_minority) return name + " " + reach_in_words(frame, *server) + ".";
-  return request.read ? Words() : name + " leads, so it appends the write and sends it to the followers.";
+  return request.read ? "" : "A leader appends each write to its log, and sends it to the followers.";
 }
 
 Words why_of_commit(const Focus& focus, const Frame& frame, const MemberView& leader) {
@@ -213,6 +236,14 @@ Caption caption_of_violation(const Focus& focus, const Frame& frame) {
   return {Words(focus.what)};
 }
 
+// Crosses on a healed link would seem to contradict the caption.
+bool loses_earlier_messages(const Frame& frame) {
+  return std::any_of(frame.messages.begin(), frame.messages.end(), [&](const MessageView& view) {
+    const LinkView* link = find_link(frame, view.message.from, view.message.to);
+    return view.link_cut && link != nullptr && !link->cut;
+  });
+}
+
 Caption words_of_focus(const Focus& focus, const Frame& frame) {
   using Kind = Focus::Kind;
   const MemberView* server = find_member(frame, focus.server);
@@ -233,6 +264,10 @@ Caption words_of_focus(const Focus& focus, const Frame& frame) {
     case Kind::Churn:
       return {"Leaders keep changing: " + terms_since(focus, frame, ~ServerSet()),
               caption_of_state(frame).what};
+    case Kind::Action:
+      return {Words(focus.what), focus.server == raft::kNone && loses_earlier_messages(frame)
+                                     ? Words("Messages that were sent during the cut are still lost.")
+                                     : Words(focus.why)};
     case Kind::Request:
       return {Words(focus.what), request != nullptr ? why_of_request(focus, frame, *request) : Words()};
     case Kind::Commit:
@@ -318,10 +353,11 @@ Caption caption_of(const Focus& focus, const Frame& frame) {
   if (!focus.also.empty()) caption.why = Words(focus.also);
   caption.citation = focus.citation;
   if (focus.kind >= Focus::Kind::StaleRead) caption.tone = Caption::Tone::Harm;
+  // The story's own sentences may have numbers, such as a restarted server's term, that the next message changes.
+  const bool is_of_story = focus.kind == Focus::Kind::Action || focus.kind == Focus::Kind::Other;
   const bool is_past =
       traits_of(focus.kind).lasts == FocusKind::Lasts::Moment && !is_recent(frame, focus.time_us);
-  if (focus.time_us < frame.time_us && (is_past || !is_current(focus, frame)))
-    caption.when = time_ago(frame, focus.time_us);
+  if (is_of_story || is_past || !is_current(focus, frame)) caption.when = time_ago(frame, focus.time_us);
   return caption;
 }
 
@@ -337,13 +373,15 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
       static_cast<double>(view.deliver_us - view.sent_us) < kShortestFlightS * 1e6 * frame.clock->speed)
     return false;
   const bool is_reply = raft::is_response(m.type);
+  const bool is_ballot = m.type == Type::MsgVote || m.type == Type::MsgVoteResp;
   const raft::NodeId asker = is_reply ? m.to : m.from;
   const raft::NodeId asked = is_reply ? m.from : m.to;
   const RequestView* request = request_of(focus, frame);
   const MemberView* leader = current_leader(frame);
   switch (focus.kind) {
     case Kind::State:
-      return leader != nullptr && asker == leader->id && is_routine(view);
+      if (leader == nullptr) return is_ballot && is_among_servers(latest_candidates(frame), asker);
+      return asker == leader->id && is_routine(view) != is_replicating(*leader);
     case Kind::Repair:
       return asker == focus.server && is_among_servers(focus.servers, asked) && !is_routine(view);
     case Kind::Request:
@@ -356,8 +394,7 @@ bool names_message(const Focus& focus, const Frame& frame, const MessageView& vi
     case Kind::PreVote:
     case Kind::Election:
       return is_among_servers(focus.servers, asker) &&
-             (focus.is_pre_vote ? m.type == Type::MsgPreVote || m.type == Type::MsgPreVoteResp
-                                : m.type == Type::MsgVote || m.type == Type::MsgVoteResp);
+             (focus.is_pre_vote ? m.type == Type::MsgPreVote || m.type == Type::MsgPreVoteResp : is_ballot);
     case Kind::Other:
       return asker == focus.server && (m.type == Type::MsgSnap || m.type == Type::MsgTimeoutNow);
     default:
