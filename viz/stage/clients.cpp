@@ -84,7 +84,8 @@ float strength_of_clients(const Stage& stage) {
              : kSteppedBack;
 }
 
-// On the way from the clients, clear of the server's words and log if possible.
+// On the way from the clients, clear of the server's words and log. On a phone the whole way may be behind
+// them, and then it is at their upper edge.
 Vec2 place_of_request(const Stage& stage, std::size_t member) {
   const Curve& way = stage.route_from_client(member).curve;
   const StatePlaces& state = stage.states[member];
@@ -93,7 +94,7 @@ Vec2 place_of_request(const Stage& stage, std::size_t member) {
     const Rect box = box_around(way.at(share), {16, 16});
     if (stage.rows || (!overlap(state.words, box) && !overlap(cells, box))) return box.center();
   }
-  return way.at(0.72F);
+  return {way.at(0.72F).x, bounds_of(state.words, cells).y - 8};
 }
 
 }  // namespace

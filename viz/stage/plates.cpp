@@ -248,6 +248,14 @@ void draw_strip(const Stage& stage, std::size_t i) {
   }
 }
 
+// The words of a server with lost entries are not reserved yet, so the other plates count as a whole.
+bool is_free_beside_plates(const Stage& stage, std::size_t own, const Rect& box) {
+  return stage.placer.is_free(box) &&
+         std::none_of(stage.states.begin(), stage.states.end(), [&](const StatePlaces& one) {
+           return &one != &stage.states[own] && overlap(one.whole, box);
+         });
+}
+
 // A free place for a server's words, before its lost entries or beside it. If there is none, its shape shows the term.
 Rect place_aside(const Stage& stage, std::size_t i) {
   const StatePlaces& state = stage.states[i];
@@ -255,7 +263,7 @@ Rect place_aside(const Stage& stage, std::size_t i) {
   const Vec2 away{outer_radius(stage.radius) + 6 + size.x / 2, 0};
   for (const Vec2 at : {Vec2{state.lost.x - 4 - size.x / 2, state.lost.center().y}, stage.at[i] - away,
                         stage.at[i] + away}) {
-    if (stage.placer.is_free(box_around(at, size))) return box_around(at, size);
+    if (is_free_beside_plates(stage, i, box_around(at, size))) return box_around(at, size);
   }
   return {};
 }
@@ -267,15 +275,10 @@ void arrange_losses(Stage& stage, std::size_t i) {
   for (const EntryView& entry : shown_losses(stage, stage.frame.members[i]))
     columns = bounds_of(columns, stage.cell_of(i, entry.index));
   if (columns.empty()) return;
-  const auto is_free = [&](const Rect& box) {
-    return stage.placer.is_free(box) &&
-           std::none_of(stage.states.begin(), stage.states.end(),
-                        [&](const StatePlaces& one) { return overlap(one.whole, box); });
-  };
   for (const float height : {columns.h, state.words.h - 2}) {
     const float y = state.side == Side::Above ? state.whole.y - height - 4 : state.whole.bottom() + 4;
     state.lost = {columns.x, y, columns.w, height};
-    if (is_free(state.lost)) return;
+    if (is_free_beside_plates(stage, i, state.lost)) return;
   }
   state.lost.y = state.words.y + (state.side == Side::Above ? 3.0F : -1.0F);
   stage.placer.reserve(state.lost);
