@@ -160,7 +160,7 @@ void add_loss_label(Stage& stage, std::size_t i, const Rect& cells, std::size_t 
       is_harm ? stage.ui.semibold(stage.font, theme.bad) : stage.ui.medium(stage.small, theme.text);
   const Words text = loss_in_words(member, drawn);
   const auto places = [&](Vec2 size) {
-    const float gap = (stage.rows ? 10 : 6) + size.x / 2;
+    const float gap = (stage.rows ? 10.0F : 6.0F) + size.x / 2;
     Passing<Vec2> all{{cells.right() + gap, cells.center().y}, {cells.x - gap, cells.center().y}};
     if (stage.rows) return all;
     const Rect plate = bounds_of(cells, stage.states[i].whole);

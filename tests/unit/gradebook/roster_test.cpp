@@ -54,7 +54,8 @@ TEST_CASE("Latin, Greek and Cyrillic names are the same in capitals, and without
                                     {"Əli Məmmədov", "ƏLİ MƏMMƏDOV"},
                                     {"Ŋɔli Weiß", "ŊƆLI WEIẞ"},
                                     {"Łukasz Sæther", "LUKASZ SAETHER"}}) {
-    INFO(std::string(name));
+    const std::string shown = name;
+    CAPTURE(shown);
     EXPECT(name_key(name) == name_key(other));
   }
   EXPECT(name_key("Иван Петров") != name_key("Иван Петрова"));

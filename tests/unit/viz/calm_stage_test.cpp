@@ -412,7 +412,7 @@ TEST_SUITE("calm stage") {
         const auto opened = buttons();
         REQUIRE(opened.size() == 5);
         for (const auto& [name, box] : opened) {
-          for (const Vec2 server : screen.places_of("member.")) EXPECT_MESSAGE(!box.contains(server), name);
+          for (const Vec2 server : screen.places_of("member.")) EXPECT_FALSE(box.contains(server));
         }
         std::set<raft::Role> roles;
         for (screen.play(); screen.frame().time_us < 780'000; screen.draw(1, 0.08)) {
