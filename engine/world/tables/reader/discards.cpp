@@ -102,7 +102,6 @@ bool stands_for_log(const Tokens& tokens, std::size_t at, bool follows_mark) {
   if (token.bracket == '[' && (token.text.empty() || (follows_mark && has_any(token.text, kDigits))))
     return true;
   if (token.meaning == Meaning::Gap && token.text.size() <= 4)  // a longer line is a border
-
     return follows_mark || !(tokens[at + 1].is_name() || tokens[at + 1].is_term());
   if (token.text.empty()) return false;
   if (token.is_word() && !has_letter(token.text) && !has_any(token.text, kDigits)) return follows_mark;
@@ -146,10 +145,12 @@ class DiscardChecker {
     const bool is_short_row = discard.line > first_line_ && tokens.size() == 2 && tokens[0].is_name() &&
                               subject_of(tokens[0].text, discard.place) == Subject::UnknownWord &&
                               marks_.find('\0') != std::string::npos && is_term_of_table(tokens[1]);
-    // Among logs without names, any line of numbers and signs may be one, except a date or "2/7".
+    // Among logs without names, any line of numbers and signs may be one, except a date or "2/7". So may a
+    // line with numbers whose bracket is never closed.
+    const bool is_all_signs = !has_letter(plain) && !has_any(plain, "/") && !is_time_stamp(plain);
+    const bool is_unclosed = has_any(plain, "([{") && !has_any(plain, ")]}");
     const bool is_bare_row = names_ == std::set<std::string>{""} && !has_roles_ &&
-                             has_any(plain, kDigits) && !has_letter(plain) && !has_any(plain, "/") &&
-                             !is_time_stamp(plain);
+                             has_any(plain, kDigits) && (is_all_signs || is_unclosed);
     if (discard.place == Place::Line && (tells_of_others || is_short_row || is_bare_row)) return true;
     return discard.place != Place::Explained && has_log(tokens, discard.place);
   }
