@@ -248,7 +248,7 @@ TEST_SUITE("the first visit") {
       visitor.click("card.try.0");
       double real_s = visitor.wait_until([&] { return count_waiting(visitor.frame()) == 0; });
       EXPECT(visitor.frame().requests.at(0).status == sim::RequestState::Committed);
-      EXPECT(visitor.regions_like("marked.story.").empty());     // a suggestion selects no server
+      EXPECT(visitor.regions_like("marked.story.").empty());  // a suggestion selects no server
       EXPECT(visitor.words_in("log.1.1").ends_with("\nterm 1\n"));
 
       visitor.click("card.try.1");

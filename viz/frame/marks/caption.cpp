@@ -45,7 +45,8 @@ Caption caption_for(const Frame& frame, const DecisionMark* decision, bool runs)
             time_ago(frame, decision->time_us), gist.rule ? lab::cite(*gist.rule) : ""};
   }
   if (frame.focus != nullptr) return caption_of(*frame.focus, frame);
-  // A task hides the focus, and leaves in the story what may be told. A repeated line has the numbers of its first time.
+  // A task hides the focus, and leaves in the story what may be told.
+  // A repeated line has the numbers of its first time.
   if (frame.story.empty()) return caption_of(Focus(), frame);
   const lab::StoryLine& line = frame.story.back();
   return {Words(line.what), Words(first_sentence(line.why)),
