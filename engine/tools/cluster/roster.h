@@ -32,7 +32,8 @@ inline constexpr std::uint64_t kOlderToken = 1;
 inline constexpr const char* kKeepTheData =
     "Keep this folder. Start the other members if they are stopped, except those that an earlier forcing left out. "
     "If a majority then runs with the data that you want, remove this member, and add one with a new id. Only if "
-    "that is impossible, follow \"Restore a cluster\" in the manual, which can lose acknowledged writes";
+    "that is impossible, follow \"Restore a cluster\" in the manual, which can lose acknowledged writes. Force "
+    "the member whose data you want to keep, which need not be one that still runs";
 
 struct Machine {
   raft::NodeId id{};
