@@ -219,6 +219,16 @@ bool is_settled(const History& history, const Event& list) {
          any_of(history.since(list.time_us), knows_leader);
 }
 
+// A member that restarts and lists the same members again does not put a settled list in doubt.
+bool repeats_settled(const History& history, const Event& last) {
+  for (const Event* list = &last; list != nullptr; list = history.last_configuration(list->time_us - 1)) {
+    if (history.voters(*list) != history.voters(last) || history.learners(*list) != history.learners(last))
+      break;
+    if (is_settled(history, *list)) return true;
+  }
+  return false;
+}
+
 // The size is exact if the last list of members is settled, and the logs show no member beyond it.
 ClusterSize find_size(const History& history, const Chronicle& chronicle) {
   const MemberList outsiders = find_outsiders(history);
@@ -239,7 +249,7 @@ ClusterSize find_size(const History& history, const Chronicle& chronicle) {
   const auto is_beyond = [&](MemberId id) {
     return !is_in(listed, id) && !(history.member(id).has_log() && history.member(id).id.empty());
   };
-  if (left == 0 && seen.size() <= length && !any_of(seen, is_beyond) && is_settled(history, *list))
+  if (left == 0 && seen.size() <= length && !any_of(seen, is_beyond) && repeats_settled(history, *list))
     return {length, true};
   return {std::max(at_least, length - left), false};
 }
