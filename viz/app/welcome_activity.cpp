@@ -18,7 +18,7 @@ namespace {
 constexpr const char* kWelcomeCluster =
     R"({"raftarium": 8, "title": "Your cluster", "seed": 1079, "duration": "10s",
 "cluster": {"dialect": "paper", "latency_min": "60ms", "latency_mean": "20ms", "election_timeout": ["400ms", "900ms"],
-"heartbeat": "200ms", "request_timeout": "1s"}})";
+"heartbeat": "200ms", "request_timeout": "1s", "client_failover": true}})";
 constexpr int kWelcomeSpeed = 6;              // index in kSpeeds
 constexpr std::int64_t kInFlightUs = 30'000;  // the first picture shows the vote requests on their way
 constexpr std::int64_t kReadingUs = 320'000;  // a caption about a state stays this long

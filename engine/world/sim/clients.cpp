@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 #include <string>
+#include <utility>
 
 #include "base/text.h"
 #include "raft/inspection.h"
@@ -30,6 +31,11 @@ TimeUs retry_pause(std::uint32_t attempts) {
 
 TimeUs deadline_us(const Scene& scene, const Request& request) {
   return request.sent_us + scene.config().request_deadline_us;
+}
+
+// Followers of a deposed leader would send the client back to it for ever.
+bool avoids(const Scene& scene, const Request& request, raft::NodeId node) {
+  return scene.config().client_failover && request.silent == node && request.timeouts >= 2;
 }
 
 void send_answer(Scene& scene, const Request& request) {
@@ -245,7 +251,8 @@ void Clients::on_answer(Scene& scene, const Due& due) {
   event.refusal = request.refusal;
   // A redirect is followed at once (§8), unless members that have left keep naming each other.
   if (request.refusal == raft::Refusal::NotLeader && scene.is_member(request.redirected_to) &&
-      request.redirects < scene.size() && scene.now_us() < deadline_us(scene, request)) {
+      !avoids(scene, request, request.redirected_to) && request.redirects < scene.size() &&
+      scene.now_us() < deadline_us(scene, request)) {
     ++request.redirects;
     return ask(scene, request, request.redirected_to, 0);
   }
@@ -258,6 +265,7 @@ void Clients::on_timeout(Scene& scene, const Due& due) {
   if (scene.now_us() >= request.asked_us) {  // else the deadline passed in the pause before the attempt
     scene.tell(Event::Kind::RequestTimedOut, request.at).request = request.id;
     request.in_doubt = true;
+    request.timeouts = std::exchange(request.silent, request.at) == request.at ? request.timeouts + 1 : 1;
     scene.count(Fault::LateAnswer);
   }
   try_again(scene, request);
@@ -282,7 +290,8 @@ void Clients::try_again(Scene& scene, Request& request) {
     const raft::NodeId hint =
         asked.process == ProcessState::Running ? asked.member().node().leader() : raft::kNone;
     // Members that have left may take each other for the leader, so all members get a turn after one hint.
-    const bool useful = hint != raft::kNone && hint != request.at && request.turns_left == 0;
+    const bool useful = hint != raft::kNone && hint != request.at && request.turns_left == 0 &&
+                        !avoids(scene, request, hint);
     next = useful ? hint : neighbour;
     if (useful) {
       request.turns_left = static_cast<std::uint32_t>(members - 1);

@@ -620,6 +620,7 @@ constexpr std::array kPlainSettings{
     setting<&Config::apply_p99_us>("apply_p99_us", 0, kMaxTailUs, kOwn),
     setting<&Config::priority>("priority", 0, 100, kOwn),
     setting<&Config::no_op_entry>("no_op_entry", 0, 1),
+    setting<&Config::client_failover>("client_failover", 0, 1),
 };
 
 template <std::size_t... Plain, std::size_t... Option>

@@ -35,8 +35,10 @@ struct Request {
   std::uint32_t attempts = 0;
   // Members still to be asked in turn before the client follows a hint to the leader again.
   std::uint32_t turns_left = 0;
-  std::uint32_t load = 0;    // the load that it belongs to, from 1; 0: none
-  std::uint32_t client = 0;  // of that load, from 0
+  raft::NodeId silent;         // the member at which it timed out last
+  std::uint32_t timeouts = 0;  // there
+  std::uint32_t load = 0;      // the load that it belongs to, from 1; 0: none
+  std::uint32_t client = 0;    // of that load, from 0
   // Set once the member has an answer: the index as of which a read was answered, or the entry that led to a write's
   // reply. That entry may be a retry; see effect_index().
   raft::Index index;

@@ -68,6 +68,7 @@ struct WorldConfig {
   std::int64_t max_messages_in_flight = 10'000;
   TimeUs request_timeout_us = 400'000;      // a client waits this long for an answer, then retries
   TimeUs request_deadline_us = 4'000'000;   // a client gives up after this long; up to a day
+  bool client_failover = false;             // a request avoids a server at which it has timed out twice
   std::int64_t max_size_per_msg = 1 << 20;  // bytes of entries in one append; 0: a single entry
   int max_inflight_msgs = 256;              // > 0: unanswered appends to one follower
   // Bytes of unanswered appends to one follower, >= max_size_per_msg; 0: no limit.
